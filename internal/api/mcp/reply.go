@@ -2,8 +2,9 @@ package mcp
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
-	"slices"
+	"strings"
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
@@ -12,29 +13,33 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
+// maxComparedJSON bounds the replies that [plainForm] decodes, because no limit counts that memory.
+const maxComparedJSON = 64 << 10
+
 // reply answers the question of a task.
-func reply(ctx context.Context, c *httpapi.Caller, in askInput) (err error) {
+func reply(ctx context.Context, c *httpapi.Caller, in askInput) (warning string, err error) {
 	input := httpapi.Input{Data: []byte(in.Message), QuestionToken: in.QuestionToken}
 	if input.Files, err = decodeFiles(in.Files); err != nil {
-		return err
+		return "", err
 	}
 	if in.QuestionID != nil {
 		input.Question = *in.QuestionID
-	} else if input.Question, err = impliedQuestion(ctx, c, in); err != nil {
-		return err
+	} else if input.Question, warning, err = impliedQuestion(ctx, c, in); err != nil {
+		return "", err
 	}
 	err = c.Reply(ctx, in.TaskID, input)
 	if err != nil && wireerr.From(err).Code == wireerr.StaleQuestion {
 		err = fmt.Errorf("%w; call get_task to read that question, and do not reuse this answer for it", err)
 	}
-	return err
+	return warning, err
 }
 
 // impliedQuestion returns the question of a reply without question_id; 0 means the open one.
 //
 // MCP has no idempotency key, so a reply that repeats an earlier one may be a host's retry. It must not
 // approve the next action of a resumable call. Other calls accept it, as in release 0.2.0.
-func impliedQuestion(ctx context.Context, c *httpapi.Caller, in askInput) (uint64, error) {
+// A repeat in another spelling is accepted, as in release 0.6.0, but with a warning.
+func impliedQuestion(ctx context.Context, c *httpapi.Caller, in askInput) (question uint64, warning string, err error) {
 	call, err := c.Outline(ctx, in.TaskID)
 	if httpapi.IsNotFound(err) {
 		if _, err = c.Approval(ctx, in.TaskID, 0); err == nil {
@@ -42,17 +47,39 @@ func impliedQuestion(ctx context.Context, c *httpapi.Caller, in askInput) (uint6
 		}
 	}
 	if err != nil || in.QuestionToken != "" || !call.Task.Replay.Required || call.Task.State.Over() {
-		return 0, err
+		return 0, "", err
 	}
 	if call, err = c.Read(ctx, in.TaskID); err != nil {
-		return 0, err
+		return 0, "", err
 	}
-	if slices.ContainsFunc(call.Events, func(e *aetherv1.StoredEvent) bool {
-		return e.GetKind() == aetherv1.StoredEvent_KIND_INPUT && !e.GetInterjected() && string(e.GetData()) == in.Message
-	}) {
-		return 0, wireerr.New(wireerr.StaleQuestion, "an earlier question already has this answer; call get_task to read the open question, and pass its question_id")
+	plain, resembles := plainForm(in.Message), false
+	for _, e := range call.Events {
+		if e.GetKind() != aetherv1.StoredEvent_KIND_INPUT || e.GetInterjected() {
+			continue
+		}
+		if string(e.GetData()) == in.Message {
+			return 0, "", wireerr.New(wireerr.StaleQuestion, "an earlier question already has this answer; call get_task to read the open question, and pass its question_id")
+		}
+		resembles = resembles || strings.EqualFold(plainForm(string(e.GetData())), plain)
 	}
-	return call.Question().GetSeq(), nil
+	open := call.Question()
+	if resembles && open != nil {
+		warning = fmt.Sprintf("Warning: this message resembles an earlier answer, but has answered the later question %q. "+
+			"If it was a retry, tell the user. Always pass question_id.", open.GetData())
+	}
+	return open.GetSeq(), warning, nil
+}
+
+// plainForm returns a text without the space around it, or JSON in its compact form with sorted members.
+func plainForm(text string) string {
+	var value any
+	decoder := json.NewDecoder(strings.NewReader(text))
+	decoder.UseNumber()
+	if len(text) > maxComparedJSON || !json.Valid([]byte(text)) || decoder.Decode(&value) != nil {
+		return strings.TrimSpace(text)
+	}
+	sorted, _ := json.Marshal(value) // it was decoded
+	return string(sorted)
 }
 
 // showApproval shows the open question of another caller's task to one of its approvers.
