@@ -38,7 +38,7 @@ func (s *Service) FailedTriggerCalls(ctx context.Context, t *forward.Trigger) (i
 	return s.countTriggerCalls(ctx, t, store.TaskFilter{States: []store.TaskState{store.TaskFailed}})
 }
 
-// formerTargets returns a warning for each target other than this gateway's that has queued calls of a trigger.
+// formerTargets returns warnings for each target other than this gateway's that has open calls of a trigger.
 func (s *Service) formerTargets(ctx context.Context, t *forward.Trigger) (warnings []string, err error) {
 	seen := []address.Address{t.To}
 	for i, d := range t.Definitions() {
@@ -59,6 +59,18 @@ func (s *Service) formerTargets(ctx context.Context, t *forward.Trigger) (warnin
 		}
 		if count > 0 {
 			warnings = append(warnings, fmt.Sprintf("its former target %s still has queued calls (%d); run a worker there until they have ended, because no replay moves them", d.To, count))
+		}
+		begun := queued
+		begun.States = []store.TaskState{
+			store.TaskAssigned, store.TaskStarting, store.TaskRunning,
+			store.TaskWaitingInput, store.TaskWaitingAuthority, store.TaskWaitingDependency, store.TaskHibernated,
+		}
+		count, err = s.countTriggerCalls(ctx, t, begun)
+		if err != nil {
+			return nil, err
+		}
+		if count > 0 {
+			warnings = append(warnings, fmt.Sprintf("its former target %s still has running or waiting calls (%d); they need a worker there, and no new event joins them", d.To, count))
 		}
 	}
 	return warnings, nil

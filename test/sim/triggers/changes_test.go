@@ -245,6 +245,24 @@ func TestCallsToAFormerTargetStayVisible(t *testing.T) {
 	})
 }
 
+func TestWaitingCallsOfAFormerTargetWarnAlsoAfterARollback(t *testing.T) {
+	join := trigger("key: subject, when_busy: join")
+	inRollout(t, join, func(s *rollout) {
+		wait := func(ctx context.Context, call *client.Call) error { return call.Sleep(ctx, time.Hour) }
+		s.serve(wait)
+		go s.connect(client.Task("w", "packer")).Serve(s.ctx, wait, client.ServeResumable(), client.ServeMessages())
+		s.sendAll("paid")
+		s.expect()
+		s.deploy(strings.Replace(join, "clerk", "packer", 1), 0, 1)
+		s.sendAll("packed")
+		s.expect()
+		s.expectText(fmt.Sprint(s.status().GetWarnings()), "tb::w::clerk still has running or waiting calls (1)")
+		s.deploy(join, 0, 1)
+		s.expect()
+		s.expectText(fmt.Sprint(s.status().GetWarnings()), "tb::w::packer still has running or waiting calls (1)")
+	})
+}
+
 func TestReplayedDeadLetterMustMatchFromAndSource(t *testing.T) {
 	inRollout(t, trigger("key: /id"), func(s *rollout) {
 		s.sendAll("private")
