@@ -168,7 +168,9 @@ func TestOnlyTheOwnersNextMessageAnswersAQuestion(t *testing.T) {
 		other.Post(completions, chat("refund", asked, "reject")).Want(200, content+"=reject")
 	}
 	ann.Post(completions, chat("refund", asked, "hi", "hi", "reject")).Want(200, content+"=reject")
-	ann.Post(completions, chat("refund", asked+" more", "reject")).Want(200, content+"=reject")
+	if got := ann.Post(completions, chat("refund", asked+" more", "reject")).At(content); !strings.HasPrefix(got, "Text was added") || !strings.HasSuffix(got, "\n\nreject") {
+		t.Errorf("with text after the marker: %q", got)
+	}
 	ann.With("Aether-Side-Request", "title_generation").Post(completions, chat("refund", asked, "reject")).Want(400, "error.param=Aether-Side-Request")
 	again := ann.Post(completions, chat("refund", asked, "why?")).At(content)
 	if !strings.HasPrefix(again, "Your reply was not accepted") {

@@ -50,6 +50,15 @@ func markersAtEnd(text string) (markers []*marker) {
 	return markers
 }
 
+// throughLastMarker cuts off what follows a text's last marker, such as a footer that the client has added.
+func throughLastMarker(text string) string {
+	start := strings.LastIndex(text, markerOpening+":")
+	if start < 0 {
+		return ""
+	}
+	return text[:start+strings.IndexByte(text[start:], ')')+1]
+}
+
 func withoutMarkers(text string) string {
 	if !strings.Contains(text, markerOpening) {
 		return text

@@ -22,6 +22,9 @@ const waitToken = "wait"
 // leftBehind is the notice about a call whose marker has reached another model, or a copy of its conversation.
 const leftBehind = "The model or the conversation has changed, so your message is not a reply to the call %s of %s, and its result will not appear here.\n\n"
 
+// afterFooter is the notice about a call whose marker no longer ends its answer. The added text may ask something else.
+const afterFooter = "Text was added to the last answer, so your message is not a reply to the call %s of %s, and its result will not appear here.\n\n"
+
 // backgroundWait returns the event that ends a response at a seq, or nil unless the call waits in the background at that status.
 func (c *completion) backgroundWait(status aetherv1.TaskStatus, seq uint64) *aetherv1.StoredEvent {
 	waits := status == aetherv1.TaskStatus_TASK_STATUS_HIBERNATED || status == aetherv1.TaskStatus_TASK_STATUS_WAITING_DEPENDENCY
@@ -33,6 +36,10 @@ func (c *completion) backgroundWait(status aetherv1.TaskStatus, seq uint64) *aet
 
 // followMarkers sets c.pending and c.results. It returns the call to which the request replies, or nil.
 func (c *completion) followMarkers(ctx context.Context, q *request) (asking *httpapi.Call, err error) {
+	notice := leftBehind
+	if q.hasFooter {
+		notice = afterFooter
+	}
 	for _, m := range q.markers {
 		call, err := c.markedCall(ctx, m)
 		if err != nil {
@@ -43,9 +50,9 @@ func (c *completion) followMarkers(ctx context.Context, q *request) (asking *htt
 		}
 		at := slices.IndexFunc(call.Events, func(e *aetherv1.StoredEvent) bool { return e.GetQuestionToken() == m.reply.QuestionToken })
 		switch {
-		case call.Target != q.to || call.Task.ContextID != q.contextID:
+		case q.hasFooter || call.Target != q.to || call.Task.ContextID != q.contextID:
 			if m.reply.QuestionToken == waitToken || call.Question().GetQuestionToken() == m.reply.QuestionToken {
-				c.results = fmt.Sprintf(leftBehind, m.callID, call.Target) + c.results
+				c.results = fmt.Sprintf(notice, m.callID, call.Target) + c.results
 			}
 		case m.reply.QuestionToken != waitToken && (at < 0 || c.caller.IsAsked(call.Events[at])):
 			// After a reply that the call has taken, another text is a new request.

@@ -64,8 +64,9 @@ type request struct {
 	marker *marker
 	// unanswered are the user's messages between that answer and the last message, which got an error or were stopped.
 	unanswered []string
-	// markers end the assistant's last message.
-	markers []*marker
+	// markers end the assistant's last message, unless hasFooter reports that other text follows them.
+	markers   []*marker
+	hasFooter bool
 
 	contextID string
 	// key is the call's idempotency key, and label identifies its place in the chat. Both may be empty.
@@ -161,6 +162,10 @@ func (q *request) readMessages(body *requestBody) error {
 			if strings.TrimSpace(text) != "" { // a chat product keeps an empty answer after an error
 				q.markers, q.unanswered = markersAtEnd(text), nil
 				q.marker = cmp.Or(q.markers...)
+				q.hasFooter = q.marker == nil
+				if q.hasFooter {
+					q.markers = markersAtEnd(throughLastMarker(text))
+				}
 			}
 			q.addAnswer(withoutMarkers(withoutWithdrawn(text)))
 		case "user", "system", "developer": // all are the caller's words
