@@ -176,6 +176,18 @@ def test_gaps_in_the_script_and_failures_are_named(agent_tester):
         agent_tester.call(read, children={HOTEL: ValueError("full")})
 
 
+def test_timeout_names_the_unfinished_step(agent_tester):
+    async def handle(call):
+        await call.step("reserve", int)
+        await call.step("charge", asyncio.sleep, DAY)
+
+    with pytest.raises(AssertionError, match="the time is up") as failure:
+        agent_tester.call(handle, replay=False, timeout=3)
+    assert failure.value.__notes__ == [
+        "Unfinished steps: 'charge'. Last finished step: 'reserve'. Runs: 1. Skipped waits: 0 s."
+    ]
+
+
 def checkout(call):
     seen = [message.text for message in call.messages()]
     payment = call.callback("payment")

@@ -36,6 +36,14 @@ class Rehearsal(Monitor):
         self._awaited: set[str] = set()
         """The ids of the children that the tested handler has waited for."""
         self._running = weakref.WeakKeyDictionary[Operation, Arguments]()
+        self._unfinished: dict[tuple[str, str], str] = {}
+        """The names of the steps without a result, by call and id."""
+        self._last_finished = "none"
+
+    def describe_steps(self) -> str:
+        """Says how far the handler and its children have come."""
+        unfinished = ", ".join(self._unfinished.values()) or "none"
+        return f"Unfinished steps: {unfinished}. Last finished step: {self._last_finished}."
 
     def leaves_at_end(self, run: RunState) -> bool:
         if run.has_parent or not self._replays_end:
@@ -78,12 +86,14 @@ class Rehearsal(Monitor):
         place = run.turn.call_id, run.order.attempt, step.id
         if step.id not in run.order.results:
             self.arguments[place] = self._running[step] = Arguments(function.arguments)
+            self._unfinished[run.turn.call_id, step.id] = repr(name)
         elif place in self.arguments:
             how = self.arguments[place].difference(name, function.arguments)
             if how:
                 self.differences.append(how)
 
     def note_step_end(self, run: RunState, step: Operation) -> None:
+        self._last_finished = self._unfinished.pop((run.turn.call_id, step.id), self._last_finished)
         if run.strict and step in self._running:
             self._running[step].note_end()
 

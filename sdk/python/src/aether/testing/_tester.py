@@ -261,7 +261,11 @@ class _Play:
             reason = f"the time is up, and the call is {answer.status}"
             if conversation.done():
                 reason += ", but a detached child or a clean-up has not ended"
-            raise AssertionError(reason) from None
+            error = AssertionError(reason)
+            steps = self._rehearsal.describe_steps()
+            skipped = self._skipped_ms.get(answer.id, 0) // 1000
+            error.add_note(f"{steps} Runs: {len(runs)}. Skipped waits: {skipped} s.")
+            raise error from None
         finally:
             conversation.cancel()
             # Without a limit, the request would wait for ever for a gateway that does not respond.
