@@ -2,6 +2,8 @@ package client
 
 import (
 	"context"
+	"errors"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
@@ -81,6 +83,9 @@ func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ..
 // does. The sender chooses ReplyTo; to reach only the verified sender, Send to
 // m.Source instead.
 //
+// Unless it fails fast, it retries for up to a minute while the log is unavailable,
+// because a handler that fails runs again.
+//
 // A [Client.Request] accepts one reply. To stream an answer, use [Client.Call].
 func (m *Message) Reply(ctx context.Context, payload []byte, opts ...SendOption) (Receipt, error) {
 	to, id := m.Metadata[ReplyTo], m.Metadata[CorrelationID]
@@ -97,5 +102,42 @@ func (m *Message) Reply(ctx context.Context, payload []byte, opts ...SendOption)
 	if m.client == nil {
 		return Receipt{}, refused(CodeInvalidArgument, "this message was not received by a client")
 	}
-	return m.client.Send(ctx, to, payload, append(own, opts...)...)
+	return m.client.sendReply(ctx, to, payload, append(own, opts...))
+}
+
+// A reply is retried every replyRetry during an outage, for up to replyPatience.
+const (
+	replyRetry    = time.Second
+	replyPatience = time.Minute
+)
+
+func (c *Client) sendReply(ctx context.Context, to string, payload []byte, opts []SendOption) (Receipt, error) {
+	var failed *Error
+	failFast := c.opts.FailFast
+	opts = append(opts, func(s *aetherv1.SendMessage) {
+		failFast = failFast || s.GetSequence() == 0 // see enqueue
+		if failed != nil {
+			s.MessageId = failed.MessageID
+		}
+	})
+	for began := time.Now(); ; {
+		receipt, err := c.Send(ctx, to, payload, opts...)
+		e, ok := errors.AsType[*Error](err)
+		if !ok {
+			return receipt, err
+		}
+		if failed != nil && !failed.notStored && e.notStored {
+			e = failed // an earlier try may have stored it
+		}
+		failed = e
+		outage := CodeOf(err) == CodeUnavailable || CodeOf(err) == CodePublishFailed
+		if !outage || failFast || !SafeToRetry(err) || time.Since(began) >= replyPatience {
+			return receipt, failed
+		}
+		select {
+		case <-time.After(replyRetry):
+		case <-ctx.Done():
+			return receipt, failed
+		}
+	}
 }

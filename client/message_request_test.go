@@ -194,3 +194,40 @@ func TestMessageMadeByATest(t *testing.T) {
 		t.Error("Reply without a client")
 	}
 }
+
+func TestReplyWaitsOutAnOutage(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		c, p := g.connect(g.options(), g.welcome)
+		p.deliver(1, "id", "question")
+		m, err := c.Receive(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		errs := make(chan error, 1)
+		reply := func(opts ...SendOption) {
+			_, err := m.Reply(t.Context(), nil, opts...)
+			errs <- err
+		}
+		go reply()
+		s := p.nextSend()
+		id := s.GetMessageId()
+		for _, code := range []string{"ERR_PUBLISH_FAILED", "ERR_UNAVAILABLE"} {
+			p.refusal(s.GetRequestId(), code, true)
+			time.Sleep(time.Second)
+			if s = p.nextSend(); s.GetMessageId() != id {
+				t.Errorf("the retry has the id %s, want %s", s.GetMessageId(), id)
+			}
+		}
+		p.receipt(s)
+		if err := expect(t, errs); err != nil {
+			t.Error(err)
+		}
+
+		go reply(WithFailFast())
+		p.refusal(p.nextSend().GetRequestId(), "ERR_UNAVAILABLE", true)
+		if err := expect(t, errs); CodeOf(err) != CodeUnavailable {
+			t.Errorf("a reply that fails fast: %v", err)
+		}
+		g.close(c, p)
+	})
+}

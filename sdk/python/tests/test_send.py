@@ -6,6 +6,7 @@ import pytest
 
 import aether
 from aether import notices, proto
+from aether._messages import sender
 from world import notice, reconnected, texts
 
 
@@ -221,3 +222,27 @@ async def test_raw_frames_get_their_responses_as_notices(world):
     assert (await notice(agent, notices.Frame)).frame.message_status.request_id == "mine"
     with pytest.raises(aether.InvalidArgument):
         await agent.send_frame(proto.UpstreamMessage(ack=proto.DeliveryAck(up_to=1)))
+
+
+async def test_reply_waits_out_an_outage(world, monkeypatch):
+    agent, user = await world.agent(), await world.user()
+    await user.send(agent.address, "question")
+    message = await agent.receive()
+    send = sender.Sender.send
+
+    async def lose_first_receipt(self, to, payload, options):
+        receipt = await send(self, to, payload, options)
+        if receipt.duplicate:
+            return receipt
+        error = aether.Unavailable("the log is down", code="ERR_PUBLISH_FAILED", retryable=True)
+        error.message_id, error._deduplicated = receipt.message_id, True
+        raise error
+
+    monkeypatch.setattr(sender.Sender, "send", lose_first_receipt)
+    monkeypatch.setattr(sender, "_REPLY_RETRY", 0.01)
+    assert (await message.reply("answer")).duplicate
+    with pytest.raises(aether.Unavailable):
+        await message.reply("answer", fail_fast=True)
+    monkeypatch.setattr(sender, "_REPLY_PATIENCE", 0)
+    with pytest.raises(aether.Unavailable):
+        await message.reply("answer")

@@ -97,7 +97,7 @@ export class Message {
   /**
    * Sends a reply with the message's correlation id and type to the address in its `reply-to` metadata, or else to its
    * sender. The sender chooses `reply-to`; to reach only the verified sender, send to {@link source}. A request
-   * accepts one reply; stream with `send`.
+   * accepts one reply; stream with `send`. Without `failFast`, it retries for up to a minute while the log is unavailable.
    */
   reply(payload: Uint8Array | string, options: SendOptions = {}): Promise<Receipt> {
     const metadata = { [correlationId]: this.metadata[correlationId] || this.id, ...options.metadata };

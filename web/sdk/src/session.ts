@@ -21,6 +21,7 @@ import { TaskOperation_OpType as Op, TaskQuery_OpType } from "./gen/aether/v1/ta
 import { randomId } from "./ids.js";
 import type { Handler } from "./inbox.js";
 import { Inbox } from "./inbox.js";
+import { sendReply } from "./messages/reply.js";
 import { processOptions } from "./connection/launch.js";
 import type { Link } from "./link.js";
 import { correlationId, replyTo } from "./message.js";
@@ -183,7 +184,7 @@ export class Session {
     this.#requests = new Requests(env.clock, (reply) => this.lateReply(reply));
     this.#inbox = new Inbox({
       clock: env.clock,
-      home: this,
+      home: { send: (topic, payload, o) => sendReply(env.clock, { ...o, failFast: o.failFast ?? s.failFast }, (next) => this.send(topic, payload, next)) },
       maxUnacked: s.maxUnacked,
       sharedBuffer: s.sharedBuffer,
       fair: (topic) =>

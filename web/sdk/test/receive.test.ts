@@ -264,3 +264,26 @@ test("an id keeps its leading byte order mark, and so is no duplicate", async ()
   assert.deepEqual(seen, ids);
   await s.close();
 });
+
+test("a reply waits out an outage of the log, for up to a minute", async () => {
+  const b = bench();
+  const s = await b.connect();
+  const ids = new Set<string>();
+  const outcomes: string[] = [];
+  let down: boolean = true;
+  b.gateway.answer = (frame) => {
+    if (frame.case !== "send") return undefined;
+    ids.add(frame.value.messageId);
+    return down ? [{ case: "error", value: { requestId: frame.value.requestId, code: "ERR_UNAVAILABLE", retryable: true } }] : undefined;
+  };
+  s.on("message", async (m) => void outcomes.push((await m.reply("fine").catch(() => ({ status: "failed" }))).status));
+  b.gateway.stream.message("q");
+  await b.clock.advance(10_000);
+  down = false;
+  await b.clock.advance(2000);
+  assert.deepEqual([outcomes, ids.size], [["stored"], 1]);
+  down = true;
+  b.gateway.stream.message("r");
+  await b.clock.advance(62_000);
+  assert.deepEqual(outcomes, ["stored", "failed"]);
+});

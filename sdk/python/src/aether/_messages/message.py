@@ -184,6 +184,7 @@ class Message(MessageFields):
         """Replies to the address in the `reply-to` metadata, or else to the sender.
 
         The sender chooses that address. To reach only the verified sender, send to `source`.
+        Without `fail_fast`, it retries for up to a minute while the log is unavailable.
         A request takes one reply; use a call to stream an answer.
         """
         received = self._frame.metadata

@@ -202,7 +202,7 @@ class Receiver(Part):
             self._link.wake()
 
     async def send(self, to: str, payload: Content, options: SendOptions) -> Receipt:
-        return await self._sender.send(to, payload, options)
+        return await self._sender.reply(to, payload, options)
 
     def stop(self) -> None:
         """Hands out no more messages, and returns the unstarted jobs to their pool."""

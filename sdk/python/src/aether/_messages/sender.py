@@ -21,6 +21,9 @@ _MAX_WRITES = 8
 """If the connection broke after each of this many writes, the send may be the cause."""
 THROTTLE_TIMEOUT = 30.0
 """How long a send without a timeout waits out throttling."""
+_REPLY_RETRY = 1.0
+_REPLY_PATIENCE = 60.0
+"""How long a reply waits out an outage of the log."""
 
 
 class Sender(Part):
@@ -43,6 +46,27 @@ class Sender(Part):
 
     async def send(self, to: str, payload: Content, options: SendOptions) -> Receipt:
         return await (await self.submit(to, payload, options)).result
+
+    async def reply(self, to: str, payload: Content, options: SendOptions) -> Receipt:
+        """Sends, and waits out an outage of the log, because a handler that fails runs again."""
+        began, timeout, not_stored = time.monotonic(), options.get("timeout"), True
+        while True:
+            try:
+                return await self.send(to, payload, options)
+            except AetherError as error:
+                error.not_stored = not_stored = not_stored and error.not_stored
+                spent = time.monotonic() - began + _REPLY_RETRY
+                if (
+                    error.code not in ("ERR_UNAVAILABLE", "ERR_PUBLISH_FAILED")
+                    or not error.safe_to_retry
+                    or options.get("fail_fast", self._options.fail_fast)
+                    or spent >= min(timeout or _REPLY_PATIENCE, _REPLY_PATIENCE)
+                ):
+                    raise
+                options = options | {"message_id": error.message_id}
+                if timeout:
+                    options["timeout"] = timeout - spent
+            await asyncio.sleep(_REPLY_RETRY)
 
     async def post(self, to: str, payload: Content, options: SendOptions) -> str:
         if options.get("track") is not None:
