@@ -25,12 +25,6 @@ import (
 // maxWait is the longest that a tool waits for an agent. Hosts end a request after 30 to 60 s.
 const maxWait = 25 * time.Second
 
-// While the store is unavailable, ask tries every startRetry, for up to startPatience. The last try can take 10 s more.
-const (
-	startRetry    = time.Second
-	startPatience = 15 * time.Second
-)
-
 // taskType is the type of the tasks that ask creates.
 const taskType = "mcp"
 
@@ -168,30 +162,9 @@ func start(ctx context.Context, c *httpapi.Caller, in askInput) (string, error) 
 	if err != nil {
 		return "", err
 	}
-	return startOnce(ctx, c.Start, httpapi.Request{
+	return httpapi.StartOnce(ctx, c.Start, httpapi.Request{
 		To: agent.Address, Type: taskType, ContextID: cmp.Or(in.ContextID, uuid.NewString()), MediaType: mediaTypeOf(agent, in.Message), Data: []byte(in.Message), Files: files,
 	})
-}
-
-// startOnce makes a call, and retries under one idempotency key while the store is unavailable.
-// A failed try may have stored the call, and a host has no key, so its own retry would make a second one.
-func startOnce(ctx context.Context, try func(context.Context, httpapi.Request) (string, error), r httpapi.Request) (string, error) {
-	r.Key = uuid.NewString()
-	began := time.Now()
-	id, err := try(ctx, r)
-	if err == nil || wireerr.From(err).Code != wireerr.Unavailable {
-		return id, err
-	}
-	for wireerr.From(err).Code == wireerr.Unavailable && ctx.Err() == nil && time.Since(began)+startRetry <= startPatience {
-		select {
-		case <-ctx.Done():
-		case <-time.After(startRetry):
-			if id, err = try(ctx, r); err == nil {
-				return id, nil
-			}
-		}
-	}
-	return "", fmt.Errorf("%w; the agent may still get the request, with context_id %s, so asking again can run it twice", err, r.ContextID)
 }
 
 // mediaTypeOf returns the media type of a message: JSON for an object to an agent that asks for JSON, else text.

@@ -147,7 +147,7 @@ func (c *completion) start(ctx context.Context, q *request) (err error) {
 		return err
 	}
 	c.caused, c.repeatable = repeated == nil, q.key != ""
-	c.callID, err = c.caller.Create(ctx, httpapi.Request{
+	c.callID, err = httpapi.StartOnce(ctx, c.caller.Create, httpapi.Request{
 		To: q.to, ContextID: q.contextID, Key: q.key, Label: cmp.Or(q.label, q.digest), Replaces: replaces,
 		Data: []byte(q.text), Files: q.files, History: q.history, Metadata: map[string]string{digestKey: q.digest},
 	})

@@ -1,4 +1,4 @@
-package mcp
+package httpapi
 
 import (
 	"context"
@@ -7,23 +7,22 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-func TestAskMakesOneCallDuringAnOutage(t *testing.T) {
+func TestRequestWithoutAKeyMakesOneCallDuringAnOutage(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		during := func(outage time.Duration) (string, error) {
 			began, keys := time.Now(), map[string]bool{}
-			id, err := startOnce(t.Context(), func(_ context.Context, r httpapi.Request) (string, error) {
+			id, err := StartOnce(t.Context(), func(_ context.Context, r Request) (string, error) {
 				keys[r.Key] = true
 				if time.Since(began) < outage {
 					return "", wireerr.New(wireerr.Unavailable, "tasks are temporarily unavailable")
 				}
 				return "call", nil
-			}, httpapi.Request{})
-			if len(keys) != 1 || keys[""] || time.Since(began) > maxWait {
+			}, Request{})
+			if len(keys) != 1 || keys[""] || time.Since(began) > 15*time.Second {
 				t.Errorf("tried for %s with the keys %v", time.Since(began), keys)
 			}
 			return id, err
