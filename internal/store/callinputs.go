@@ -59,8 +59,10 @@ type CallInputs interface {
 	CallInputs(ctx context.Context, q InputQuery) ([]CallInput, error)
 	// CountCallInputs returns the length of each list of a call that is not empty.
 	CountCallInputs(ctx context.Context, id string) (map[string]int64, error)
-	// MarkMessagesRead marks the first count messages of a call.
-	MarkMessagesRead(ctx context.Context, id string, count int64) error
+	// CountUnreadBodies returns the number of unmarked inputs in each list of a callback that has any.
+	CountUnreadBodies(ctx context.Context, id string) (map[string]int64, error)
+	// MarkInputsRead marks the first count inputs of a list.
+	MarkInputsRead(ctx context.Context, id, list string, count int64) error
 	// ReadsMessages returns [CallDefault.ReadsMessages] for the target of a call.
 	ReadsMessages(ctx context.Context, call *Task) (bool, error)
 	// CallbackKey returns a secret that all gateways share, and that never changes.

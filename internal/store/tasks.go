@@ -403,8 +403,9 @@ type Tasks interface {
 	Successors(ctx context.Context, id string) (map[string]string, error)
 	SetSuccessor(ctx context.Context, id string, approvers []string, successor string) error
 	// AwaitedTasks returns those of the tasks that have a dependent, or an open child that is not detached. It
-	// also returns the calls whose thread has a blocked call.
-	AwaitedTasks(ctx context.Context, ids []string) ([]string, error)
+	// also returns the calls whose thread has a blocked call, and those with unread bodies of callbacks, which
+	// are in both results.
+	AwaitedTasks(ctx context.Context, ids []string) (awaited, unread []string, err error)
 	// BeatTasks records heartbeats. It ignores unknown tasks and times before the recorded one,
 	// and does not change revisions.
 	BeatTasks(ctx context.Context, beats []TaskBeat) error

@@ -96,6 +96,15 @@ func (s *Service) logUnhandled(ctx context.Context, id string) {
 	}
 }
 
+// logUnread logs the callbacks whose bodies an ended call has left unread. Their senders have got a success.
+func (s *Service) logUnread(ctx context.Context, id string) {
+	unread, err := s.Waits.UnreadBodies(ctx, id)
+	s.errors.LogFailure("counting the unread bodies of an ended call failed", err)
+	for name, count := range unread {
+		s.o.Logger.Warn("a call has ended before it read all accepted bodies of a callback", "task", id, "callback", name, "unread", count)
+	}
+}
+
 // spreadHold follows a change, and passes a hold or its end on towards the root's caller. Each later change of a
 // call that shows a hold repeats that, which repairs a race between two gateways.
 func (s *Service) spreadHold(before, after *store.Task) {

@@ -64,8 +64,11 @@ func (s *Service) findAwaited(ctx context.Context) {
 		s.findAwaitedLater()
 	}
 	e.mu.Unlock()
-	awaited, err := s.o.Store.AwaitedTasks(ctx, ids)
+	awaited, unread, err := s.o.Store.AwaitedTasks(ctx, ids)
 	s.errors.LogFailure("reading the dependents of ended tasks failed", err)
+	for _, id := range unread {
+		s.logUnreadLater(id)
+	}
 	for _, id := range awaited {
 		s.followEndLater(id)
 		if thread, ok := threads[id]; ok {

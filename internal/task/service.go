@@ -194,6 +194,7 @@ type Service struct {
 	findAwaitedLater    func()
 	followEndLater      func(id string)
 	reviewChildrenLater func(id string)
+	logUnreadLater      func(id string)
 	logUnhandledLater   func(id string)
 	syncGrantLater      func(id string)
 }
@@ -211,6 +212,7 @@ func New(o Options) *Service {
 	s.findAwaitedLater = chore.DefineSingle(s.chores, s.findAwaited)
 	s.followEndLater = chore.Define(s.chores, s.followEnd)
 	s.reviewChildrenLater = chore.Define(s.chores, s.reviewChildren)
+	s.logUnreadLater = chore.Define(s.chores, s.logUnread)
 	s.logUnhandledLater = chore.Define(s.chores, s.logUnhandled)
 	s.syncGrantLater = chore.Define(s.chores, s.syncGrant)
 	s.inputs.Store = o.Store

@@ -173,7 +173,7 @@ func createAssignedCall(t *testing.T, b *fixture) {
 	blocked := tripCall(1001, "blocked")
 	blocked.Gate = store.GateQueue
 	b.addCall(blocked)
-	if ids, err := b.s.AwaitedTasks(t.Context(), []string{"gated", "m"}); err != nil || !slices.Equal(ids, []string{"m"}) {
+	if ids, _, err := b.s.AwaitedTasks(t.Context(), []string{"gated", "m"}); err != nil || !slices.Equal(ids, []string{"m"}) {
 		t.Errorf("the calls that hold up their threads are %v, %v", ids, err)
 	}
 }

@@ -11,6 +11,7 @@ import (
 func inputsAreOrderedAndBounded(t *testing.T, b *fixture) {
 	ctx, open, other, ended := t.Context(), task(0, "a"), task(1, "b"), task(2, "c")
 	ended.State, ended.EndedAt = store.TaskCompleted, ended.CreatedAt
+	open.Replay.Journal, other.Replay.Journal = true, true
 	b.createTask(open, other, ended)
 	add := func(call store.Task, list, text string, want error) (size int64) {
 		t.Helper()
@@ -33,7 +34,14 @@ func inputsAreOrderedAndBounded(t *testing.T, b *fixture) {
 			t.Errorf("content %d under one key: got %v, want %v", content, err, want)
 		}
 	}
-	b.succeeds(b.s.MarkMessagesRead(ctx, "a", 2))
+	b.succeeds(b.s.MarkInputsRead(ctx, "a", store.MessageList, 2))
+	b.succeeds(b.s.MarkInputsRead(ctx, "a", "keyed", 1))
+	if unread, err := b.s.CountUnreadBodies(ctx, "a"); len(unread) != 1 || unread["payment"] != 1 {
+		t.Errorf("the unread bodies are %v: %v", unread, err)
+	}
+	if _, unread, err := b.s.AwaitedTasks(ctx, []string{"a", "b"}); len(unread) != 1 || unread[0] != "a" {
+		t.Errorf("the calls with unread bodies are %v: %v", unread, err)
+	}
 
 	for q, want := range map[store.InputQuery]string{
 		{TaskID: "a"}:                               "x:1:1 ",

@@ -365,7 +365,7 @@ func concurrentSavesKeepTheCounts(t *testing.T, b *fixture) {
 func awaitedTasks(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	err := errors.Join(b.s.WaitTask(ctx, "first", []string{"a", "c"}), b.s.WaitTask(ctx, "second", []string{"a", "d"}))
-	got, readErr := b.s.AwaitedTasks(ctx, []string{"a", "b", "c"})
+	got, _, readErr := b.s.AwaitedTasks(ctx, []string{"a", "b", "c"})
 	if slices.Sort(got); !slices.Equal(got, []string{"a", "c"}) || err != nil || readErr != nil {
 		t.Errorf("the awaited tasks are %q: %v, %v", got, err, readErr)
 	}

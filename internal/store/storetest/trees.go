@@ -71,7 +71,7 @@ func childrenOfCalls(t *testing.T, b *fixture) {
 	b.endCalls(time.Now(), "ended")
 	b.wantCalls(store.TaskFilter{ChildrenOf: []string{"root", "open"}}, "below", "detached", "ended", "open")
 	b.wantCalls(store.TaskFilter{ChildrenOf: []string{"root", "open"}, Attached: true}, "open")
-	if got, err := b.s.AwaitedTasks(t.Context(), []string{"root", "open"}); err != nil || !slices.Equal(got, []string{"root"}) {
+	if got, _, err := b.s.AwaitedTasks(t.Context(), []string{"root", "open"}); err != nil || !slices.Equal(got, []string{"root"}) {
 		t.Errorf("the calls with children to cancel are %q, %v", got, err)
 	}
 	for most, want := range map[int]int{2: 2, 10: 4} {

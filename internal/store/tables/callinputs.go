@@ -7,8 +7,9 @@ import (
 )
 
 const (
-	inInputList  = ` from call_inputs where task_id = $1 and list = $2`
-	seqOfLastRow = `(select seq from task_events where task_id = $1 order by seq desc limit 1)`
+	inInputList    = ` from call_inputs where task_id = $1 and list = $2`
+	seqOfLastRow   = `(select seq from task_events where task_id = $1 order by seq desc limit 1)`
+	inUnreadBodies = ` from call_inputs where list <> '' and read_seq = 0 and task_id = `
 
 	lockCallEnd   = `select ended_at from tasks where id = $1`
 	measureInputs = `select count(*), coalesce(max(bytes), 0), count(*) filter (where digest = $3),
@@ -19,9 +20,9 @@ const (
 
 	selectInputs = `select list, sent_seq, read_seq, data` + inInputList + ` and position > $3 and (position = $3 + 1
 		or bytes <= $4 + coalesce((select bytes` + inInputList + ` and position = $3), 0)) order by position`
-	countInputs      = `select list, count(*) from call_inputs where task_id = $1 group by list`
-	markMessagesRead = `update call_inputs set read_seq = coalesce(` + seqOfLastRow + `, 0)
-		where task_id = $1 and list = '' and position <= $2 and read_seq = 0`
+	countInputs    = `select list, count(*) from call_inputs where task_id = $1 group by list`
+	markInputsRead = `update call_inputs set read_seq = coalesce(` + seqOfLastRow + `, 0)
+		where task_id = $1 and list = $2 and position <= $3 and read_seq = 0`
 	selectMessageReader = `select target from call_defaults where workspace = $1 and implementation = $2 and target = $3 and reads_messages = 1`
 )
 
@@ -67,10 +68,15 @@ func (t *Tables) CountCallInputs(ctx context.Context, id string) (map[string]int
 	return t.counts(ctx, "count the input of a call", countInputs, id)
 }
 
-// MarkMessagesRead implements [store.CallInputs].
-func (t *Tables) MarkMessagesRead(ctx context.Context, id string, count int64) error {
-	return t.db.Write(ctx, "mark the messages of a call as read", func(w Writer) error {
-		_, err := w.Exec(markMessagesRead, id, count)
+// CountUnreadBodies implements [store.CallInputs].
+func (t *Tables) CountUnreadBodies(ctx context.Context, id string) (map[string]int64, error) {
+	return t.counts(ctx, "count the unread bodies of a call", `select list, count(*)`+inUnreadBodies+`$1 group by list`, id)
+}
+
+// MarkInputsRead implements [store.CallInputs].
+func (t *Tables) MarkInputsRead(ctx context.Context, id, list string, count int64) error {
+	return t.db.Write(ctx, "mark the input of a call as read", func(w Writer) error {
+		_, err := w.Exec(markInputsRead, id, list, count)
 		return err
 	})
 }

@@ -30,7 +30,9 @@ const (
 	keyColumns    = `(case when owner = '' then creator else owner end), workspace, idempotency_key`
 	selectPayload = `select payload from tasks where id = $1`
 
-	deleteWaits   = `delete from task_waits where task = $1`
+	deleteWaits = `delete from task_waits where task = $1`
+	// leavesWork is a condition for an ended call c. Only a call with a journal can have callbacks.
+	leavesWork    = `(` + holdsUpThread + ` or c.needs_journal = 1 and (select true` + inUnreadBodies + `c.id limit 1))`
 	selectWaiters = `select task from task_waits where awaited = $1 and task > $2 order by task limit $3`
 
 	purgedTasks = `delete from tasks where id in (select id from tasks where workspace = $1 limit $2)
@@ -47,12 +49,13 @@ var markNotified = &Bulk{
 // awaitedTasks hides the array's length in a subquery. PostgreSQL would otherwise plan each run anew, which costs
 // ten times as much as the run.
 var awaitedTasks = &Bulk{
-	Row: `select awaited from task_waits where awaited = $1
+	Row: `select w.awaited, (select count(*)` + inUnreadBodies + `$1) from (select awaited from task_waits where awaited = $1
 		union all select parent_id from tasks where parent_id = $1 and ` + isOpenChild + `
-		union all select id from tasks c where id = $1 and ` + holdsUpThread + ` limit 1`,
-	Rows: `select w.* from unnest((select $1::text[])) as t (id), lateral (select awaited from task_waits where awaited = t.id
+		union all select id from tasks c where id = $1 and ` + leavesWork + ` limit 1) as w`,
+	Rows: `select w.awaited, (select count(*)` + inUnreadBodies + `t.id)
+		from unnest((select $1::text[])) as t (id), lateral (select awaited from task_waits where awaited = t.id
 		union all select parent_id from tasks where parent_id = t.id and ` + isOpenChild + `
-		union all select id from tasks c where id = t.id and ` + holdsUpThread + ` limit 1) as w`,
+		union all select id from tasks c where id = t.id and ` + leavesWork + ` limit 1) as w`,
 }
 
 var beatTasks = &Bulk{
@@ -222,22 +225,26 @@ func (t *Tables) TaskWaiters(ctx context.Context, on, after string, limit int) (
 }
 
 // AwaitedTasks implements [store.Tasks].
-func (t *Tables) AwaitedTasks(ctx context.Context, ids []string) (awaited []string, err error) {
+func (t *Tables) AwaitedTasks(ctx context.Context, ids []string) (awaited, unread []string, err error) {
 	if err := checkTexts(ids...); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	err = t.db.Read(ctx, "list tasks with dependents", func(r Reader) error {
-		awaited = nil
+		awaited, unread = nil, nil
 		_, err := r.Bulk(awaitedTasks, len(ids), func(scan Scan) error {
-			awaited = append(awaited, "")
-			return scan(&awaited[len(awaited)-1])
+			id, bodies := "", int64(0)
+			err := scan(&id, &bodies)
+			if awaited = append(awaited, id); bodies > 0 {
+				unread = append(unread, id)
+			}
+			return err
 		}, ids)
 		return err
 	})
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return awaited, nil
+	return awaited, unread, nil
 }
 
 // BeatTasks implements [store.Tasks].

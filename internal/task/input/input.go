@@ -81,8 +81,8 @@ func (l Lists) Read(ctx context.Context, call *store.Task, r *aetherv1.ReadInput
 	for _, in := range inputs {
 		page.Inputs = append(page.Inputs, in.Event)
 	}
-	if q.List == store.MessageList && len(inputs) > 0 {
-		err = l.Store.MarkMessagesRead(ctx, call.ID, q.After+int64(len(inputs)))
+	if len(inputs) > 0 {
+		err = l.Store.MarkInputsRead(ctx, call.ID, q.List, q.After+int64(len(inputs)))
 	}
 	return page, err
 }

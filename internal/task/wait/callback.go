@@ -1,6 +1,7 @@
 package wait
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -8,6 +9,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/input"
+	"github.com/aether-gateway/gateway/internal/task/journal"
+	"github.com/aether-gateway/gateway/internal/wire/journalid"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -67,4 +70,26 @@ func (s *Service) postCallback(ctx context.Context, to input.Callback, body *aet
 	// that begins later finds the body by its own check.
 	_, err = s.endWait(ctx, t.ID)
 	return err
+}
+
+// UnreadBodies counts the bodies of an ended call that no worker has read, by the name of their callback. Only the
+// journal has the names. If it lacks one or is unavailable, the list stands for the name, as in the URL.
+func (s *Service) UnreadBodies(ctx context.Context, id string) (map[string]int64, error) {
+	if call, err := s.o.Writer.Read(ctx, id); err != nil || !call.State.Over() {
+		return nil, err
+	}
+	lists, err := s.o.Store.CountUnreadBodies(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	names, unread := map[string]string{}, map[string]int64{}
+	err = journal.EachEntry(ctx, s.o.Store, id, func(e *aetherv1.JournalEntry) {
+		if name := journalid.CallbackName(e.GetId()); journalid.IsCallback(e.GetId()) {
+			names[input.ListOf(name)] = name
+		}
+	})
+	for list, count := range lists {
+		unread[cmp.Or(names[list], list)] = count
+	}
+	return unread, err
 }

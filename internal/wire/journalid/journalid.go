@@ -18,11 +18,13 @@ const EndlessWait = "callback"
 func IsStep(id string) bool { return strings.HasPrefix(id, "step:") }
 
 // StepName returns the name that the handler has given a step.
-func StepName(id string) string {
+func StepName(id string) string { return nameOf(id, "step:") }
+
+func nameOf(id, prefix string) string {
 	if number := strings.LastIndex(id, "#"); number >= 0 {
 		id = id[:number]
 	}
-	return strings.TrimPrefix(id, "step:")
+	return strings.TrimPrefix(id, prefix)
 }
 
 // MakesFailuresFinal reports whether a new attempt keeps the failures that precede the begin of an operation.
@@ -50,6 +52,9 @@ func IsStateAccess(id string) bool {
 
 // IsCallback reports whether an operation opens a callback. Its result is then a secret URL.
 func IsCallback(id string) bool { return strings.HasPrefix(id, "callback:") }
+
+// CallbackName returns the name that the handler has given a callback.
+func CallbackName(id string) string { return nameOf(id, "callback:") }
 
 // MessagesPosition returns how many follow-ups the handler had got before an operation that reads further ones.
 // ok is false for any other id.

@@ -76,7 +76,7 @@ var unguardedWrites = map[string]string{
 	"LinkFile":      byFileRefs, "AdvanceFile": noGrowth, "TombstoneFile": noGrowth,
 	"SaveStored": byCounts, "ResetStored": byCounts,
 	"BeatTasks":    "a report of at most 8 KiB per task, which counts; the router checks the quota for each report",
-	"MarkNotified": noGrowth, "MarkMessagesRead": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
+	"MarkNotified": noGrowth, "MarkInputsRead": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
 	"DelegateGrants": noGrowth, "PackOutput": noGrowth, "ClaimWebhooks": noGrowth, "SettleWebhooks": noGrowth,
 	"RevokeGrants": byGrants, "RevokeGrantsOf": byGrants,
 }
