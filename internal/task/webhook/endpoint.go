@@ -86,6 +86,7 @@ func (e *Endpoint) request(ctx context.Context, d *store.WebhookDelivery, now ti
 	if err != nil {
 		return nil, err
 	}
+	r.URL.RawQuery = strings.ReplaceAll(r.URL.RawQuery, " ", "%20") // net/url escapes only the path
 	r.Header.Set("Content-Type", "application/json")
 	r.Header.Set(standardwebhooks.HeaderWebhookID, d.ID)
 	r.Header.Set(standardwebhooks.HeaderWebhookTimestamp, strconv.FormatInt(now.Unix(), 10))

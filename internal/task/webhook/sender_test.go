@@ -107,3 +107,26 @@ func TestTheBacklogOfAFormerWorkspaceWaitsForARollback(t *testing.T) {
 		t.Error("the delivery has not gone to its own workspace's endpoint alone")
 	}
 }
+
+func TestASpaceInTheQueryIsEscaped(t *testing.T) {
+	t.Parallel()
+	receiver := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		if want := "/a%20b?team=night%20shift&sig=a%2Fb+c;d"; r.RequestURI != want {
+			t.Errorf("got %s, want %s", r.RequestURI, want)
+		}
+	}))
+	defer receiver.Close()
+	e := Endpoint{URL: receiver.URL + "/a b?team=night shift&sig=a%2Fb+c;d", Secret: "AAAA"}
+	r, err := e.request(t.Context(), &store.WebhookDelivery{ID: "a"}, time.Now())
+	if err != nil {
+		t.Fatal(err)
+	}
+	response, err := receiver.Client().Do(r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusOK {
+		t.Errorf("got %s", response.Status)
+	}
+}
