@@ -71,7 +71,7 @@ func (s *Service) FindMessage(ctx context.Context, r *adminv1.FindMessageRequest
 const deadSearchTimeout = 2 * time.Second
 
 // deadLettered returns the dead letter of a message that is done, or nil. why names the dead letter,
-// or says that the search was inconclusive.
+// or says that the search was inconclusive. It corrects a status whose dead letter has been removed.
 func (s *Service) deadLettered(ctx context.Context, x *locate.Status) (letter *adminv1.DeadLetter, why string) {
 	if x.State != inspect.StateAcked && x.Disposition != inspect.DeadLettered {
 		return nil, ""
@@ -82,7 +82,15 @@ func (s *Service) deadLettered(ctx context.Context, x *locate.Status) (letter *a
 			return deadLetter(&d), fmt.Sprintf("dead-lettered after %d deliveries (%s): see dead letter %d", d.Attempts, d.Reason, d.Position)
 		}
 	}
-	if err != nil {
+	if err == nil && x.State == inspect.StateAcked { // a restart loses the disposition
+		ctx, cancel := context.WithTimeout(ctx, deadSearchTimeout)
+		defer cancel()
+		var removed bool
+		if removed, err = s.o.DeadLetters.Removed(ctx, x.Topic, x.Position, deadLookupStaleness); removed {
+			x.State, x.Reason = inspect.StateRefused, locate.ReasonDeadLettered
+		}
+	}
+	if err != nil && !errors.Is(err, deadletter.ErrNoQueue) {
 		return nil, "acknowledged or dead-lettered; the search of the dead letters timed out"
 	}
 	return nil, ""

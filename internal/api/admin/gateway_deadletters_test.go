@@ -153,3 +153,42 @@ func TestDeadLettersOnTwoGateways(t *testing.T) {
 		}
 	}
 }
+
+// After a restart, only the dead-letter queue knows that a replayed or purged message was not acknowledged.
+func TestRemovedDeadLetterIsNotAckedAfterARestart(t *testing.T) {
+	t.Parallel()
+	shared, ctx := gatewaytest.Shared(t), gatewaytest.Within(t, waitLimit)
+	g := gatewaytest.Start(t, shared)
+	agent := gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", "echo"), gatewaytest.AgentInit("w", "echo", "1"))
+	user := gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "w"), gatewaytest.UserInit("u", "1"))
+	for _, id := range []string{"replayed", "purged"} {
+		user.Send(gatewaytest.WithID(gatewaytest.Chat(gatewaytest.Echo, id, id), id))
+		user.Receipt()
+		nackAll(agent, 1)
+		gatewaytest.AwaitStatus(t, user, id, aetherv1.MessageStatus_STATE_REFUSED)
+	}
+	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
+	page, err := op.ListDeadLetters(ctx, &adminv1.ListDeadLettersRequest{})
+	if len(page.GetDeadLetters()) != 2 {
+		t.Fatalf("got %v, %v", page, err)
+	}
+	sent, err := op.ReplayDeadLetter(ctx, &adminv1.ReplayDeadLetterRequest{Position: page.GetDeadLetters()[0].GetPosition()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := g.Router.DeadLetters().Purge(ctx, 0, page.GetDeadLetters()[1].GetPosition()); err != nil {
+		t.Fatal(err)
+	}
+	agent.Acknowledge(&aetherv1.DeliveryAck{UpTo: agent.Message().GetDeliveryId()})
+	_, _ = agent.Leave(), user.Leave()
+	g.Stop()
+
+	g = gatewaytest.Start(t, shared)
+	op = gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
+	for id, want := range map[string]string{"replayed": "refused", "purged": "refused", sent.GetMessageId(): "acked"} {
+		found, err := op.FindMessage(ctx, &adminv1.FindMessageRequest{MessageId: id, SinceMs: 1})
+		if list := found.GetMessages(); len(list) != 1 || list[0].GetState() != want || strings.Contains(list[0].GetReason(), "dead-lettered") != (want == "refused") {
+			t.Errorf("%s: got %v, %v, want %s", id, found, err, want)
+		}
+	}
+}

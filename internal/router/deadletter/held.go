@@ -18,6 +18,9 @@ import (
 // are still listed from the oldest on, but are not counted.
 const maxHeld = 1 << 20
 
+// maxFormer bounds the replayed and purged dead letters that a gateway indexes.
+const maxFormer = 1 << 18
+
 // How long a count waits for the first record of the queue, and for each further one.
 const (
 	firstRecordWait = 200 * time.Millisecond
@@ -52,6 +55,14 @@ func (x *index) hold(position uint64, e *aetherv1.MessageEnvelope) {
 func (x *index) search(position uint64) int {
 	i, _ := slices.BinarySearchFunc(x.held, position, func(h held, p uint64) int { return cmp.Compare(h.position, p) })
 	return i
+}
+
+// remember adds the held dead letters of a tombstone to the former ones.
+func (x *index) remember(s span) {
+	if i, j := x.search(s.first), x.search(s.last+1); i < j {
+		x.former = append(x.former, x.held[max(i, j-maxFormer):j]...)
+		x.former = x.former[max(0, len(x.former)-maxFormer):]
+	}
 }
 
 // release forgets the dead letters from a position up to end, exclusive.

@@ -176,6 +176,29 @@ func (q *Queue) get(ctx context.Context, position, end uint64) (r Record, err er
 	return r, err
 }
 
+// Removed reports whether the message at a position of a topic has a dead letter that was replayed or purged.
+// That of a trigger does not count. stale is as in [Filter].
+func (q *Queue) Removed(ctx context.Context, topic string, original uint64, stale time.Duration) (found bool, err error) {
+	end, done, err := q.begin(ctx, stale)
+	if err != nil {
+		return false, err
+	}
+	defer done()
+	for _, h := range q.index.former {
+		if h.original != original {
+			continue
+		}
+		err = q.read(ctx, h.position, end, func(at uint64, e *aetherv1.MessageEnvelope) bool {
+			found = at == h.position && e.GetTopic() == topic && recordOf(at, e).Reason != Trigger
+			return false
+		})
+		if err != nil || found {
+			break
+		}
+	}
+	return found, err
+}
+
 // listed reports whether an envelope is a dead letter that has no tombstone, and whose workspace
 // was not deleted.
 func (q *Queue) listed(position uint64, e *aetherv1.MessageEnvelope) bool {

@@ -23,6 +23,8 @@ type index struct {
 	// held lists the dead letters from heldFrom on, in order.
 	held     []held
 	heldFrom uint64
+	// former lists the last maxFormer of those that tombstones have removed.
+	former []held
 }
 
 // stamp identifies a record.
@@ -95,6 +97,7 @@ func (q *Queue) refresh(ctx context.Context) error {
 		if s, ok := spanOf(e); ok && position > 0 {
 			s.last = min(s.last, position-1) // a tombstone hides only earlier records
 			x.removed.add(s)
+			x.remember(s)
 			x.release(s.first, s.last+1)
 		} else if e.GetKind() == aetherv1.MessageEnvelope_KIND_DEAD_LETTER {
 			x.hold(position, e)

@@ -24,6 +24,10 @@ const retryTimeout = time.Second
 // ReasonOffline is the reason of a message that only waits for its receiver.
 const ReasonOffline = "its receiver is not connected"
 
+// ReasonDeadLettered is the reason of a message that has or had a dead letter.
+const ReasonDeadLettered = "its last delivery attempt failed: it was dead-lettered; " +
+	"a replay gets a new message id, which the audit log records (`gateway audit list --kind operator`)"
+
 const reasonBehind = "its receiver is connected, but has yet to read or acknowledge earlier messages; delivery pauses at max_unacked"
 
 const reasonExpired = "it expired before delivery or redelivery"
@@ -325,8 +329,7 @@ func (f *Finder) disposition(ctx context.Context, s *Status) {
 	case inspect.Filtered:
 		s.State, s.Reason = inspect.StateStored, "its receiver's filter excluded it: it was not delivered"
 	case inspect.DeadLettered:
-		s.State, s.Reason = inspect.StateRefused, "its last delivery attempt failed: it was dead-lettered; "+
-			"a replay gets a new message id, which the audit log records (`gateway audit list --kind operator`)"
+		s.State, s.Reason = inspect.StateRefused, ReasonDeadLettered
 	case inspect.QueueFull:
 		s.State, s.Reason = inspect.StateRefused, "its pool's queue was full: it was dropped"
 	case inspect.Dropped: // the protocol has no state for it
