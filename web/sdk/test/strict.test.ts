@@ -308,17 +308,3 @@ test("a step whose result exceeds the quota runs once", async (t) => {
   await assert.rejects(answer.text(), /ERR_QUOTA_EXCEEDED/);
   assert.equal(runs, 1);
 });
-
-test("a step warns once of a Map or a Set in its result", async (t) => {
-  const warn = t.mock.method(console, "warn", () => undefined);
-  const site: Site = await Site.start();
-  t.after(() => site.close());
-  const results = { map: new Map([[1, 2]]), nested: { a: [new Set([1]), new Set([2])] }, converted: Object.assign(new Set([1]), { toJSON: () => [1] }), plain: {} };
-  const handler = async (call: Call): Promise<void> => {
-    for (const [name, result] of Object.entries(results)) await call.write(JSON.stringify(await call.step(name, () => result)));
-  };
-  await (await site.replica("maps")).serve(handler, { strict: true });
-  const answer: Answer = await (await site.user("ann")).call("tb::demo::maps", "");
-  assert.equal(await answer.text(), '{}{"a":[{},{}]}[1]{}');
-  assert.deepEqual(warn.mock.calls.flatMap((c) => /step "(\w+)".* a Map or a Set/.exec(String(c.arguments[0]))?.[1] ?? []), ["map", "nested"]);
-});

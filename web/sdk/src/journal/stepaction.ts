@@ -218,7 +218,7 @@ export class StepAction implements Action {
       log.late.push({ id: operation.id, result, step: this.#stepOf(content, false), state, events });
     };
     try {
-      const encoded: Encoded = encode(value, run.host.rpc.maxContent, `the step "${step.name}" of call ${run.fence.taskId}`);
+      const encoded: Encoded = encode(value, run.host.rpc.maxContent);
       this.value = await this.#decode(encoded);
       content = { ...encoded, files: [] };
       content = await run.output.files.spill(encoded, { taskId: run.fence.taskId, signal: run.life.signal, patient: true });
@@ -300,24 +300,9 @@ export class StepAction implements Action {
   }
 }
 
-/** `JSON.stringify`, with one warning if that drops the entries of a Map or a Set. */
-function stringify(value: unknown, source: string): string | undefined {
-  let drops: boolean = false;
-  try {
-    const json: string | undefined = JSON.stringify(value, (_key: string, member: unknown): unknown => {
-      drops ||= member instanceof Map || member instanceof Set;
-      return member;
-    });
-    if (drops) console.warn(`aether: the result of ${source} has a Map or a Set, which is stored as {}; return an array or a plain object`);
-    return json;
-  } catch {
-    return JSON.stringify(value); // a replacer lowers the depth at which the stack overflows
-  }
-}
-
-function encode(value: unknown, limit: number, source: string): Encoded {
+function encode(value: unknown, limit: number): Encoded {
   if (value instanceof Uint8Array) return { mediaType: bytesType, data: bytesOf("the result", value, limit) };
-  const json: string | undefined = stringify(value ?? null, source);
+  const json: string | undefined = JSON.stringify(value ?? null);
   if (json === undefined) throw invalid("the result is neither a JSON value nor a Uint8Array");
   return { mediaType: jsonType, data: bytesOf("the result", json, limit) };
 }
