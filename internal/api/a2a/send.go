@@ -83,6 +83,8 @@ func (x *agentRequest) send(ctx context.Context, r *a2a.SendMessageRequest) (*ht
 	if err := checkRequest(r); err != nil {
 		return nil, err
 	}
+	x.raw.restore(r)
+	x.raw = nil
 	if r.Message.TaskID != "" {
 		return x.reply(ctx, r)
 	}

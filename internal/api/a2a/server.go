@@ -68,6 +68,8 @@ type agentRequest struct {
 	extensions       string
 	badStatus        error
 	isREST, isLegacy bool
+	// raw is dropped before the request begins to wait.
+	raw *rawValues
 
 	// failure, if set, replaces the status of the response.
 	failure atomic.Pointer[httpapi.Rejection]
@@ -158,6 +160,7 @@ func (s *Server) dispatch(w http.ResponseWriter, r *http.Request, target address
 	r.Header.Set(a2a.SvcParamVersion, string(version))
 	r.Header.Add("Accept", "application/json") // so that an error before a stream's first event is a plain response
 	acceptAnyBase64(r, x.isREST, version == a2av0.Version)
+	x.raw = readRawValues(r, x.isREST)
 	switch {
 	case rest != "" && version != a2a.Version:
 		writeError(w, false, http.StatusBadRequest, a2a.NewError(a2a.ErrVersionNotSupported, fmt.Sprintf("HTTP+JSON is not served in version %.16q; %s", version, versionHint)))

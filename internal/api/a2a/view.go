@@ -99,6 +99,7 @@ func (v *view) task(historyLength *int) *a2a.Task {
 // stream yields a call as a task, and then its later events until it ends or asks. A subscription
 // continues across questions. In version 0.3 a question is a final event, so the next one ends it.
 func (x *agentRequest) stream(ctx context.Context, call *httpapi.Call, historyLength *int, subscribes bool, yield func(a2a.Event, error) bool) {
+	x.raw = nil
 	v := viewOf(call)
 	first := v.task(historyLength)
 	state := first.Status.State
