@@ -132,12 +132,16 @@ func TestRoutesNeedPermission(t *testing.T) {
 	w := setup(t, closed, open)
 	a, out := w.agent("a"), w.agent("out")
 	for i := range 3 {
-		if err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::in", Payload: fmt.Append(nil, i), Subject: "secret.x"}); err != nil {
+		if err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::in", Payload: fmt.Append(nil, i), Subject: "secret.x", MessageId: fmt.Sprint("m", i)}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	out.wants("0", "1", "2")
 	w.count(&w.f.stats.Rejected, 3)
+	x := w.f.o.Router.Inspector()
+	if got := x.Rejections("m1"); len(got) != 1 || got[0].Copy.Route != "closed" || got[0].Copy.Position != x.FindRecent("m1")[0].Position {
+		t.Errorf("the rejections of the original's id: %+v", got)
+	}
 }
 
 // An outage of the log causes no loss, no duplicate and no reordering.

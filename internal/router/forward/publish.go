@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -75,8 +76,7 @@ func (r *reader) forward(ctx context.Context, list []match) bool {
 				failed = append(failed, list[i])
 			default:
 				rejected[copyKey{list[i].route, list[i].position}] = true
-				r.f.stats.Rejected.Add(1)
-				r.f.rejections.add(r.f.o.Routes[list[i].route].Name, err)
+				r.f.reportSkipped(&list[i], err)
 			}
 		}
 		if list = failed; len(list) == 0 {
@@ -88,6 +88,18 @@ func (r *reader) forward(ctx context.Context, list []match) bool {
 		}
 	}
 	return false
+}
+
+// reportSkipped records a rejected copy under the id of its original, which is the one that people know.
+func (f *Forwarder) reportSkipped(m *match, err *wireerr.Error) {
+	route := &f.o.Routes[m.route]
+	f.o.Router.Inspector().Record(inspect.Rejection{
+		MessageID: string(m.view.MessageID), Source: f.principals[m.route].Name(), Topic: route.To.String(),
+		Code: err.Code, Message: err.Message, At: time.Now(),
+		Copy: &inspect.Copy{Route: route.Name, Topic: string(m.view.Topic), Position: uint64(m.position)},
+	})
+	f.stats.Rejected.Add(1)
+	f.rejections.add(route.Name, err)
 }
 
 // publish begins a batch. The previous batch has settled.

@@ -71,6 +71,14 @@ type Rejection struct {
 	Code                     wireerr.Code
 	Message                  string
 	At                       time.Time
+	// Copy is set if the send was a route's. MessageID is then that of the original.
+	Copy *Copy `json:",omitempty"`
+}
+
+// Copy names a route, and the place of the message that it has copied.
+type Copy struct {
+	Route, Topic string
+	Position     uint64
 }
 
 // Reject records a rejected send, if it has a valid message id.
@@ -82,7 +90,11 @@ func (x *Inspector) Reject(source string, msg *aetherv1.SendMessage, err *wireer
 	if len(topic) > 4*address.MaxRunes {
 		topic = ""
 	}
-	r := Rejection{MessageID: id, Source: source, Topic: strings.Clone(topic), Code: err.Code, Message: err.Message, At: time.Now()}
+	x.Record(Rejection{MessageID: id, Source: source, Topic: strings.Clone(topic), Code: err.Code, Message: err.Message, At: time.Now()})
+}
+
+// Record keeps a rejection until newer ones displace it.
+func (x *Inspector) Record(r Rejection) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.rejected++

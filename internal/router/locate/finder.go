@@ -124,15 +124,29 @@ func (f *Finder) Stored(ctx context.Context, id string, since time.Time) (list [
 		}
 	}
 	list = f.describe(ctx, id, found, nil)
+	var rejections []inspect.Rejection
+	if len(found) > 0 {
+		rejections = f.rejections(ctx, id)
+	}
 	for i := range list {
-		if s := &list[i]; s.worker != "" {
-			if s.Reason != "" {
-				s.Reason += "; "
+		s := &list[i]
+		if s.worker != "" {
+			s.addReason("the worker " + s.worker + " has it")
+		}
+		for _, r := range rejections {
+			if c := r.Copy; c != nil && c.Topic == s.Topic && c.Position == s.Position {
+				s.addReason(fmt.Sprintf("the route %s has not forwarded it to %s (%s: %s)", c.Route, r.Topic, r.Code, r.Message))
 			}
-			s.Reason += "the worker " + s.worker + " has it"
 		}
 	}
 	return list, whole, nil
+}
+
+func (s *Status) addReason(reason string) {
+	if s.Reason != "" {
+		s.Reason += "; "
+	}
+	s.Reason += reason
 }
 
 func (f *Finder) describe(ctx context.Context, id string, found []inspect.Found, wanted func(source, topic string) bool) []Status {
@@ -146,7 +160,7 @@ func (f *Finder) describe(ctx context.Context, id string, found []inspect.Found,
 		return list // earlier rejections no longer matter
 	}
 	for _, r := range f.rejections(ctx, id) {
-		if wanted == nil || wanted(r.Source, "") {
+		if wanted == nil || r.Copy == nil && wanted(r.Source, "") {
 			list = append(list, Status{
 				Found: inspect.Found{MessageID: id, Source: r.Source, Topic: r.Topic, TimestampMS: r.At.UnixMilli()},
 				State: inspect.StateRefused, Reason: string(r.Code) + ": " + r.Message,
