@@ -102,7 +102,7 @@ func withQuotaWarning(warning, cause string) string {
 	if !strings.Contains(cause, "bytes in its storage quota") {
 		return warning
 	}
-	return strings.TrimPrefix(warning+"; if the storage quota has rejected a step's result, that step runs again, with the same step key", "; ")
+	return strings.TrimPrefix(warning+"; if the storage quota has rejected a step's result, that step runs again with the same step key, unless the result needed a file", "; ")
 }
 
 // failedOrHeld returns a page of calls, oldest first. The reason of a held one is the cause of its hold.
