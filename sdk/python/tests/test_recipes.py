@@ -58,6 +58,8 @@ async def test_one_call_at_a_time_for_each_order(world):
     assert await other.text() == "Not refunded."
     await first.reply("yes")
     assert (await first.text(), await second.text()) == ("Refunded.", "Already refunded.")
+    with pytest.raises(aether.CallFailed, match="id is missing"):
+        await (await backend.call(world.pool, "", context_id="")).text()
     assert paid == ["order 7"]
 
 
@@ -91,6 +93,20 @@ async def test_join(own_world):
     variables["PATIENCE_SECONDS"] = 0.05
     await send("9", "paid")
     assert await ends.get() == ("9", ["order.packed"])
+
+    # A repeat with a new message id neither ships nor escalates.
+    handled = asyncio.Queue()
+
+    async def ship_and_report(call):
+        await variables["ship"](call)
+        handled.put_nowait(call.context_id)
+
+    await variables["client"].close()
+    (await world.replica("shipper")).serve(ship_and_report, strict=True, messages=True)
+    await send("7", "paid")
+    while await handled.get() != "7":
+        pass
+    assert ends.empty()
 
 
 async def test_rate_limit(world):
