@@ -1,6 +1,7 @@
 """Mistakes of a caller that the SDK points out."""
 
 import asyncio
+import io
 
 import pytest
 
@@ -28,6 +29,28 @@ async def test_empty_end_user_finds_no_other_users_data(world, caplog):
         assert [question async for question in backend.questions(end_user="")] == []
     warned = [text.split(":")[0] for text in caplog.messages if "end_user is empty" in text]
     assert warned == ["call", "questions"]
+
+
+async def test_empty_key_is_logged_once(world, caplog):
+    user = await world.user()
+    await user.call(world.pool, "hello")
+    await user.call(world.pool, "hello", key="a")
+    assert "key is empty" not in caplog.text
+    for _ in range(2):
+        await user.call(world.pool, "hello", key="")
+    assert caplog.text.count("key is empty") == 1
+
+
+async def test_stream_at_its_end_is_logged(world, caplog):
+    user, stream = await world.user(), io.BytesIO()
+    await user.call(world.pool, "empty", files=[aether.File(stream)])
+    stream.write(b"chart")
+    stream.seek(1)
+    await user.call(world.pool, "the rest", files=[aether.File(stream)])
+    assert "seek(0)" not in caplog.text
+    stream.read()
+    await user.call(world.pool, "nothing", files=[aether.File(stream)])
+    assert "seek(0)" in caplog.text
 
 
 async def test_call_to_an_unknown_address_is_logged_once(world, caplog):

@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 import functools
 import io
+import logging
 import mimetypes
 import os
 import uuid
@@ -17,6 +18,8 @@ from .._connection.connection import Connection
 from .._connection.session import FILES
 from ..errors import InvalidArgument
 from .transfer import Transfers
+
+log = logging.getLogger("aether")
 
 FileSource: TypeAlias = str | os.PathLike[str] | bytes | bytearray | memoryview | BinaryIO
 
@@ -197,6 +200,11 @@ class Files(Transfers):
         async with file._open() as source:
             with _keeping_position(source) as start:
                 size = max(source.seek(0, os.SEEK_END) - start, 0)
+            if start and not size:
+                log.warning(
+                    "the upload of %r is empty, because its stream is at the end; call seek(0)",
+                    file.name,
+                )
             ref = pb.FileRef(name=file.name, media_type=file.media_type, size=size, task_id=call_id)
             return await self.upload(source, ref, workspace)
 
