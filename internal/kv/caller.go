@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
+	"sync/atomic"
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -23,6 +23,8 @@ type Caller struct {
 	Implementation string
 	// Home is the result of [Service.Home].
 	Home string
+	// Warned records that the session has caused the warning about an ignored user. It may be nil.
+	Warned *atomic.Bool
 }
 
 // The stored scope values. They equal the wire's, with additional ones for checkpoints and engines.
@@ -95,11 +97,10 @@ func (s *Service) workspace(c *Caller, named string) (string, *wireerr.Error) {
 	return named, nil
 }
 
-// warnOfIgnoredUser logs at most once a minute. The request is valid, but may be a mistake: the public Python
+// warnOfIgnoredUser logs once for each session. The request is valid, but may be a mistake: the public Python
 // SDK sends the default scope for a name that it does not know.
 func (s *Service) warnOfIgnoredUser(c *Caller, scope string) {
-	now, last := time.Now().Unix(), s.warnedAt.Load()
-	if now-last >= 60 && s.warnedAt.CompareAndSwap(last, now) {
+	if c.Warned == nil || !c.Warned.Swap(true) {
 		s.o.Logger.Warn("a key request names a user, but all users share its scope; check the scope's spelling", "identity", c.Identity, "scope", scope)
 	}
 }

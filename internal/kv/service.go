@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"sync/atomic"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -53,8 +52,6 @@ type Options struct {
 type Service struct {
 	o     Options
 	stats Stats
-	// warnedAt is the Unix time of the last warning about an ignored user.
-	warnedAt atomic.Int64
 }
 
 // New returns a service. It starts nothing.

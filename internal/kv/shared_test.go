@@ -3,6 +3,7 @@ package kv
 import (
 	"log/slog"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -36,11 +37,14 @@ func TestUserThatTheScopeIgnoresIsLogged(t *testing.T) {
 		{aetherv1.KVOperation_SCOPE_UNSPECIFIED, "", 0},
 		{aetherv1.KVOperation_SCOPE_USER, "u", 0},
 		{aetherv1.KVOperation_SCOPE_UNSPECIFIED, "u", 1},
+		{aetherv1.KVOperation_SCOPE_GLOBAL, "u", 2},
 	} {
 		op := put("k", "v")
 		op.Scope, op.UserId = c.scope, c.user
-		b.do(agent("w", "a", "1"), op)
-		b.do(agent("w", "a", "1"), op)
+		session := agent("w", "a", "1")
+		session.Warned = new(atomic.Bool)
+		b.do(session, op)
+		b.do(session, op)
 		if got := strings.Count(log.String(), "all users share its scope"); got != c.warnings {
 			t.Errorf("%v with user %q: %d warnings, want %d", c.scope, c.user, got, c.warnings)
 		}

@@ -16,7 +16,7 @@ const snapshotTimeout = 2 * time.Second
 
 // kvCaller returns a snapshot of the session's principal for the key-value service.
 func (s *Session) kvCaller() *kv.Caller {
-	return &kv.Caller{Principal: s.principal, Identity: s.identity, Session: s.id, Implementation: s.claimedID.Implementation, Home: s.home}
+	return &kv.Caller{Principal: s.principal, Identity: s.identity, Session: s.id, Implementation: s.claimedID.Implementation, Home: s.home, Warned: &s.warnedOfKeyUser}
 }
 
 // kvOp queues a key-value request. A request that Prepare rejects is queued too, because some

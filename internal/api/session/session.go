@@ -50,6 +50,7 @@ type Session struct {
 	claimedID          auth.Identity // the parts of identity, from init; a workspace switch does not change it
 	assignedID         string        // the bare id of a non-unique task
 	home               string        // of a workflow engine; see kv.Service.Home
+	warnedOfKeyUser    atomic.Bool   // see kv.Caller.Warned
 	instance           string        // InitConnection.client_instance; may be empty
 	publicURL          string        // set if the client announced a card
 	kind               acl.Kind
