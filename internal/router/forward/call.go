@@ -42,6 +42,7 @@ func (t *Trigger) pendingOf(by *topology.Trigger, v *envelope.View, position int
 	if err != nil {
 		p.invalid = wireerr.New(wireerr.InvalidArgument, "%v", err)
 	}
+	t.warnOfFloatKey(p.ContextID, v.MessageID)
 	return p
 }
 

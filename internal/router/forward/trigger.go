@@ -48,6 +48,7 @@ type Trigger struct {
 
 	known                      atomic.Pointer[snapshot]
 	unsavedCalls, unsavedSkips atomic.Int64
+	warnedOfFloatKey           atomic.Bool
 
 	updating store.Lock
 	member   bool                 // whether this gateway belongs in the record
