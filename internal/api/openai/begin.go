@@ -37,6 +37,8 @@ type completion struct {
 	refusal string
 	// pending has the markers of the earlier calls that wait for an approver, and results the output of those that have ended.
 	pending, results string
+	// warning begins the reasoning, where it cannot disturb a program that parses the answer.
+	warning string
 }
 
 // begin replies to a question, finds the call that a request repeats, or starts one.
@@ -50,6 +52,9 @@ func begin(r *http.Request) (*completion, error) {
 	asking, err := c.followMarkers(ctx, q)
 	if err != nil {
 		return nil, err
+	}
+	if asking != nil || q.contextID != "" { // otherwise the agent gets the request's history
+		c.warning = q.omissionWarning()
 	}
 	if asking != nil {
 		return c, c.reply(ctx, q, asking)

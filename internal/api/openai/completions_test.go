@@ -136,6 +136,30 @@ func TestHistoryComesFromTheCallerOrFromTheConversation(t *testing.T) {
 	s.User("bob").With("Aether-Conversation", "c").Post(completions, chat("history")).Want(200, content+"=")
 }
 
+func TestAnAnswerWarnsOfAMessageThatTheAgentDoesNotGet(t *testing.T) {
+	t.Parallel()
+	ann := start(t).Serve().User("ann")
+	stored := ann.With("Aether-Conversation", "c")
+	for name, c := range map[string]struct {
+		client httpapitest.Client
+		body   string
+		warns  bool
+	}{
+		"two new messages":    {stored, chat("order 7", "", "hi"), true},
+		"an answered message": {stored, chat("order 7", "noted", "hi"), false},
+		"a repeat":            {stored, chat("hi", "", "hi"), false},
+		"a supplied history":  {ann, chat("order 7", "", "hi"), false},
+	} {
+		whole := c.client.Post(completions, c.body).Want(200, content+"=hi").At("choices.0.message.reasoning_content")
+		inChunks := joined(slices.Collect(c.client.Post(completions, streamed(c.body)).Events), "choices.0.delta.reasoning_content")
+		for _, reasoning := range []string{whole, inChunks} {
+			if strings.Contains(reasoning, "only the last one") != c.warns {
+				t.Errorf("%s: the reasoning is %q", name, reasoning)
+			}
+		}
+	}
+}
+
 func TestEditedMessageReplacesItsEarlierVersion(t *testing.T) {
 	t.Parallel()
 	ann := start(t).Serve().User("ann").With("Aether-Conversation", "c")

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -180,6 +181,15 @@ func (q *request) readMessages(body *requestBody) error {
 		}
 	}
 	return nil
+}
+
+// omissionWarning is empty unless the user has written different messages since the last answer. The gateway
+// cannot pass the earlier ones on, because the user may have sent and stopped them.
+func (q *request) omissionWarning() string {
+	if !slices.ContainsFunc(q.unanswered, func(text string) bool { return text != q.text }) {
+		return ""
+	}
+	return "Several of your messages have no answer, and this request passes only the last one to the agent. To send several texts at once, put them into one message.\n\n"
 }
 
 func (q *request) addAnswer(text string) {

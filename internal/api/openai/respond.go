@@ -119,7 +119,7 @@ func (c *completion) respondWhole(ctx context.Context, w http.ResponseWriter, er
 		return
 	}
 	whole := c.emptyResponse("chat.completion")
-	whole.Choices = []choice{{Message: &message{Role: "assistant", Content: c.results + content.String(), Reasoning: reasoning.String()}, FinishReason: new("stop")}}
+	whole.Choices = []choice{{Message: &message{Role: "assistant", Content: c.results + content.String(), Reasoning: c.warning + reasoning.String()}, FinishReason: new("stop")}}
 	whole.Usage = usageOf(a.usage)
 	httpapi.WriteJSON(w, http.StatusOK, whole)
 }
@@ -176,7 +176,7 @@ func (c *completion) respondInChunks(ctx context.Context, w http.ResponseWriter,
 			sendChunk([]choice{{Delta: &d}})
 		}
 	}}
-	a.send(delta{Role: "assistant", Content: c.results})
+	a.send(delta{Role: "assistant", Content: c.results, Reasoning: c.warning})
 	status, err := c.follow(ctx, a)
 	if err != nil {
 		fail(c.interruption(wireerr.From(err)))
