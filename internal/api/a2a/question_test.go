@@ -1,6 +1,7 @@
 package a2a_test
 
 import (
+	"context"
 	"strings"
 	"testing"
 
@@ -69,4 +70,29 @@ func TestNewAttemptKeepsTheFinishedTurns(t *testing.T) {
 	id := s.Send(c, ask("plan", "")).ID
 	want(t, a2atest.Read(t, c.SendStreamingMessage(s.Ctx, ask("flaky", id)), nil), a2a.TaskStateCompleted, "Planned. flaky owes nothing.", "")
 	want(t, s.Await(c, id, a2atest.Ended), a2a.TaskStateCompleted, "Planned. flaky owes nothing.", "")
+}
+
+func TestInputModesDoNotRejectAnOfferedChoice(t *testing.T) {
+	t.Parallel()
+	s, done := connectShop(t, &client.Card{InputModes: []string{"application/json"}}, httpapi.Options{}), make(chan struct{})
+	go func() {
+		defer close(done)
+		_ = s.agent.Serve(s.Ctx, func(ctx context.Context, call *client.Call) error {
+			if _, err := call.Ask(ctx, "Ship?", client.AskChoices("yes")); err != nil {
+				return err
+			}
+			_, err := call.Ask(ctx, "Where?")
+			return err
+		}, client.ServeResumable())
+	}()
+	t.Cleanup(func() { <-done })
+	ann, order := s.As("ann"), ask("", "")
+	order.Message.Parts[0] = a2a.NewDataPart(map[string]any{"order": 7})
+	id := s.Send(ann, order).ID
+	reply := ask("yes", id)
+	for range 2 { // the second is a retry
+		want(t, s.Send(ann, reply), a2a.TaskStateInputRequired, "", "Where?")
+	}
+	_, err := ann.SendMessage(s.Ctx, ask("yes", id))
+	wantError(t, err, a2a.ErrUnsupportedContentType)
 }

@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"slices"
 	"sync"
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
@@ -31,7 +32,7 @@ func (x *agentRequest) reply(ctx context.Context, r *a2a.SendMessageRequest) (*h
 	case m.ContextID != "" && m.ContextID != contextOf(call):
 		return nil, invalid("the contextId is not that of the task")
 	}
-	in, err := x.inputForAgent(ctx, r, x.caller.CardForReply)
+	in, err := x.inputForAgent(ctx, r, x.caller.CardForReply, call)
 	if err != nil {
 		return nil, err
 	}
@@ -45,6 +46,19 @@ func (x *agentRequest) reply(ctx context.Context, r *a2a.SendMessageRequest) (*h
 		return nil, x.taskFailed(m.TaskID, err)
 	}
 	return queuedAgain(call, false), nil
+}
+
+// isChoice reports whether a message is the text of a choice of the open question, or the retry of a text that the
+// call has taken. The card's input modes do not apply to either. The call may be nil.
+func isChoice(m *a2a.Message, call *httpapi.Call) bool {
+	text := m.Parts[0].Text()
+	if call == nil || len(m.Parts) > 1 || text == "" {
+		return false
+	}
+	repeats := func(e *aetherv1.StoredEvent) bool {
+		return e.GetKind() == aetherv1.StoredEvent_KIND_INPUT && e.GetName() == m.ID && string(e.GetData()) == text
+	}
+	return slices.Contains(call.Question().GetQuestion().GetChoices(), text) || slices.ContainsFunc(call.Events, repeats)
 }
 
 // deliver gives an input to a call: as a message if it meets no question and the handler reads messages, and otherwise

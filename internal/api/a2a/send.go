@@ -88,15 +88,15 @@ func (x *agentRequest) send(ctx context.Context, r *a2a.SendMessageRequest) (*ht
 	if r.Message.TaskID != "" {
 		return x.reply(ctx, r)
 	}
-	in, err := x.inputForAgent(ctx, r, x.caller.Card)
+	in, err := x.inputForAgent(ctx, r, x.caller.Card, nil)
 	if err != nil {
 		return nil, err
 	}
 	return x.start(ctx, r, in)
 }
 
-// inputForAgent checks a request against the agent's card, and encodes it.
-func (x *agentRequest) inputForAgent(ctx context.Context, r *a2a.SendMessageRequest, read cardReader) (httpapi.Input, error) {
+// inputForAgent checks a request against the agent's card, and encodes it. The call is nil for a new task.
+func (x *agentRequest) inputForAgent(ctx context.Context, r *a2a.SendMessageRequest, read cardReader, call *httpapi.Call) (httpapi.Input, error) {
 	agent, err := agentOf(ctx, read, x.target)
 	if err != nil {
 		return httpapi.Input{}, x.failed(err)
@@ -111,7 +111,7 @@ func (x *agentRequest) inputForAgent(ctx context.Context, r *a2a.SendMessageRequ
 		if err := x.labelUploads(ctx, r.Message); err != nil {
 			return httpapi.Input{}, x.failed(err)
 		}
-		if err := checkModes(r.Message, modes); err != nil {
+		if err := checkModes(r.Message, modes); err != nil && !isChoice(r.Message, call) {
 			return httpapi.Input{}, err
 		}
 	}
