@@ -56,8 +56,10 @@ func (s *Service) sendToCall(ctx context.Context, c *access.Caller, r *aetherv1.
 	if change.Rejection != nil {
 		return store.ErrCallEnded // its deadline or its parent is about to end it
 	}
-	if err := s.checkReadsMessages(ctx, t); err != nil {
-		return err
+	// The retry of a stored message succeeds, even if a deploy has since dropped the declaration.
+	unread := s.checkReadsMessages(ctx, t)
+	if mayBeRetry := errors.Is(unread, ErrNoMessages) && t.MessageBytes > 0; unread != nil && !mayBeRetry {
+		return unread
 	}
 	if err := s.o.Access.AttachFiles(ctx, sender, t, store.FileOfCall, sent); err != nil {
 		return err
@@ -65,7 +67,7 @@ func (s *Service) sendToCall(ctx context.Context, c *access.Caller, r *aetherv1.
 	err = s.o.Inputs.Add(ctx, t, store.MessageList, cmp.Or(r.GetKey(), rand.Text()), &aetherv1.StoredEvent{
 		Kind: sent.GetKind(), Name: sent.GetName(), MediaType: sent.GetMediaType(), Data: sent.GetData(),
 		Files: file.Decode(file.Encode(sent.GetFiles()), t.ID), By: sender.Author(), AtMs: s.o.Now().UnixMilli(),
-	}, s.o.Cascades.CheckDailyBudget(ctx, t))
+	}, cmp.Or(unread, s.o.Cascades.CheckDailyBudget(ctx, t)))
 	if err != nil {
 		return err
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/api/httpapi/httpapitest"
 	"github.com/aether-gateway/gateway/internal/api/rest"
+	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
@@ -273,5 +274,34 @@ func TestOperatorSeesThatACallWaitsForACallback(t *testing.T) {
 		if got := listed.GetCalls()[0].GetAwaitedInput(); got != "callback" {
 			s.t.Errorf("the call waits for %q", got)
 		}
+	})
+}
+
+func TestARetryFindsItsMessageAfterADeployWithoutMessages(t *testing.T) {
+	inShop(t, func(s *shop) {
+		o := s.order(time.Hour)
+		send := func(key string, want int) {
+			s.t.Helper()
+			r := httptest.NewRequest(http.MethodPost, "http://localhost/v1/ws/w/calls/"+o.ID+"/messages", strings.NewReader(`{"text":"gift wrap"}`))
+			r.Header.Set("Authorization", "Bearer "+s.Token(auth.Claims{Kind: auth.KindUser, User: "ann", Workspaces: []string{"w"}}))
+			r.Header.Set("Content-Type", "application/json")
+			r.Header.Set("Idempotency-Key", key)
+			response := httptest.NewRecorder()
+			rest.New(s.frontend.Load()).ServeHTTP(response, r)
+			if response.Code != want {
+				s.t.Errorf("key %s: got %d %s, want %d", key, response.Code, response.Body, want)
+			}
+		}
+		send("first", http.StatusNoContent)
+		s.agent.Crash()
+		next := s.Host("next")
+		go next.MustConnect(client.Options{Identity: client.Task("w", "shop")}).Serve(next.Context(), s.copyInput, client.ServeResumable())
+		time.Sleep(time.Minute)
+		send("first", http.StatusNoContent)
+		send("second", http.StatusBadRequest)
+		next.Crash()
+		s.startAgent()
+		o.wantStatus(".", http.StatusOK)
+		o.wantText(".gift wrap")
 	})
 }
