@@ -2,8 +2,6 @@ package create
 
 import (
 	"context"
-	"sync"
-	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -52,7 +50,7 @@ func (s *Service) checkOpenLimit(ctx context.Context, t *store.Task) *wireerr.Er
 	}
 	// Only a count that rejects is cached, so a caller that keeps trying costs no further count.
 	key := t.Workspace + " " + t.RootCaller
-	if _, full := s.fullCallers.known(key, s.o.Now()); !full {
+	if !s.fullCallers.get(key).isRecent(s.o.Now()) {
 		own, err := s.o.Store.IdleCalls(ctx, t.Workspace, t.RootCaller, s.fewCalls())
 		if err != nil {
 			return s.o.Errors.StoreError(err)
@@ -60,69 +58,8 @@ func (s *Service) checkOpenLimit(ctx context.Context, t *store.Task) *wireerr.Er
 		if own < s.fewCalls() {
 			return nil
 		}
-		s.fullCallers.set(key, own, s.o.Now())
+		s.fullCallers.set(key, openCount{n: own, at: s.o.Now()})
 	}
 	return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks, and the caller has %d or more queued or waiting calls",
 		s.o.MaxOpen, s.fewCalls())
-}
-
-func (s *Service) countOpen(ctx context.Context, workspace string) (int, *wireerr.Error) {
-	if n, known := s.open.known(workspace, s.o.Now()); known {
-		return n, nil
-	}
-	n, err := s.o.Store.OpenTasks(ctx, workspace)
-	if err != nil {
-		return 0, s.o.Errors.StoreError(err)
-	}
-	s.open.set(workspace, n, s.o.Now())
-	return n, nil
-}
-
-// openTasks caches each workspace's number of open tasks, and adjusts it for local changes. The
-// count is read again after countEvery. A workspace can therefore exceed MaxOpen by what the
-// other gateways create in that time.
-type openTasks struct {
-	mu sync.Mutex
-	by map[string]*openCount // at most maxCounted; a full map is cleared
-}
-
-type openCount struct {
-	n  int
-	at time.Time
-}
-
-const (
-	countEvery = 2 * time.Second
-	maxCounted = 10_000
-)
-
-func (o *openTasks) add(workspace string)  { o.move(workspace, 1) }
-func (o *openTasks) drop(workspace string) { o.move(workspace, -1) }
-
-func (o *openTasks) move(workspace string, by int) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	if c := o.by[workspace]; c != nil {
-		c.n += by
-	}
-}
-
-// known returns the count, if it is not too old.
-func (o *openTasks) known(workspace string, now time.Time) (int, bool) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	c := o.by[workspace]
-	if c == nil || now.Sub(c.at) > countEvery || now.Before(c.at) {
-		return 0, false
-	}
-	return c.n, true
-}
-
-func (o *openTasks) set(workspace string, n int, now time.Time) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	if o.by == nil || len(o.by) >= maxCounted {
-		o.by = map[string]*openCount{}
-	}
-	o.by[workspace] = &openCount{n, now}
 }

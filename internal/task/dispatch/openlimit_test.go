@@ -83,3 +83,14 @@ func TestFullWorkspaceAcceptsTheRetryOfAStoredRequest(t *testing.T) {
 		}
 	})
 }
+
+func TestCallsThatEndOnAnotherGatewayLeaveRoomAtOnce(t *testing.T) {
+	const limit = 3
+	withDispatching(t, func(o *task.Options) { o.MaxOpen = limit }, func(_ *testing.T, d *dispatching) {
+		ann, w := d.caller(d.a, "ann"), d.server(d.b, echo, oneAtATime())
+		for range 4 * limit {
+			ann.call(echo, "next")
+			w.wantRun("next")
+		}
+	})
+}

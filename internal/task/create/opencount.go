@@ -1,0 +1,84 @@
+package create
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+const (
+	countEvery = 2 * time.Second
+	maxCounted = 10_000
+)
+
+// countOpen returns a workspace's number of open tasks. It reads it again after countEvery, so a workspace can
+// exceed MaxOpen by what the other gateways create in that time.
+//
+// Each local change can put the cached number off by one: the task may begin or end on another gateway, or the
+// read may already include the change. Near the lowest limit, which is a trigger's, a few changes therefore expire it too.
+func (s *Service) countOpen(ctx context.Context, workspace string) (int, *wireerr.Error) {
+	cached := s.open.get(workspace)
+	doubt := cached.changes - cached.changesAtRead
+	if cached.isRecent(s.o.Now()) && (doubt < s.fewCalls() || cached.n+doubt < s.o.MaxOpen/2) {
+		return cached.n, nil
+	}
+	n, err := s.o.Store.OpenTasks(ctx, workspace)
+	if err != nil {
+		return 0, s.o.Errors.StoreError(err)
+	}
+	s.open.set(workspace, openCount{n: n, at: s.o.Now(), changesAtRead: cached.changes})
+	return n, nil
+}
+
+// openTasks caches each workspace's number of open tasks, and adjusts it for local changes.
+type openTasks struct {
+	mu sync.Mutex
+	by map[string]openCount // at most maxCounted; a full map is cleared
+}
+
+type openCount struct {
+	n  int
+	at time.Time // zero before the first read
+	// changes counts all local changes, and changesAtRead those before the last read began.
+	changes, changesAtRead int
+}
+
+func (c openCount) isRecent(now time.Time) bool {
+	return now.Sub(c.at) <= countEvery && !now.Before(c.at)
+}
+
+func (o *openTasks) add(workspace string)  { o.move(workspace, 1) }
+func (o *openTasks) drop(workspace string) { o.move(workspace, -1) }
+
+func (o *openTasks) move(workspace string, by int) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	c := o.by[workspace]
+	c.n += by
+	c.changes++
+	o.put(workspace, c)
+}
+
+func (o *openTasks) get(workspace string) openCount {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.by[workspace]
+}
+
+// set stores the result of a read.
+func (o *openTasks) set(workspace string, read openCount) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	read.changes = max(o.by[workspace].changes, read.changesAtRead)
+	o.put(workspace, read)
+}
+
+// put needs the lock.
+func (o *openTasks) put(workspace string, c openCount) {
+	if o.by == nil || len(o.by) >= maxCounted {
+		o.by = map[string]openCount{}
+	}
+	o.by[workspace] = c
+}
