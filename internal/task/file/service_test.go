@@ -260,3 +260,18 @@ func FuzzChangedTicketIsRejected(f *testing.F) {
 		}
 	})
 }
+
+func TestTruncatedFileIsAFinalError(t *testing.T) {
+	t.Parallel()
+	f := setup(t)
+	id := must(f.upload(f.announce(4), "abcd")).GetId()
+	for _, size := range []int64{4, 3, 0} {
+		must(0, os.Truncate(filepath.Join(f.dir, "files", id), size))
+		content := must(f.Open(t.Context(), id))
+		_, err := io.ReadAll(content)
+		must(0, content.Close())
+		if truncated := strings.Contains(fmt.Sprint(err), "ERR_NOT_FOUND: the file "+id+" is truncated"); truncated != (size < 4) {
+			t.Errorf("with %d of 4 bytes: %v", size, err)
+		}
+	}
+}

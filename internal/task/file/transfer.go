@@ -252,5 +252,27 @@ func (s *Service) open(ctx context.Context, f *store.File, offset int64) (io.Rea
 		s.o.Logger.Warn("a file is missing from the file store; all gateways must share files.url", "file", f.ID)
 		return nil, wireerr.New(wireerr.NotFound, "the bytes of the file %s are missing from this gateway's file store (files.url)", f.ID)
 	}
-	return r, s.failure(err)
+	if err != nil {
+		return nil, s.failure(err)
+	}
+	return &outgoing{ReadCloser: r, s: s, file: f, offset: offset}, nil
+}
+
+// outgoing gives a final error for a blob that is shorter than its file, as after an interrupted copy of
+// the store. A broken connection to the store is no [io.EOF], and so stays retryable.
+type outgoing struct {
+	io.ReadCloser
+	s      *Service
+	file   *store.File
+	offset int64
+}
+
+func (out *outgoing) Read(p []byte) (int, error) {
+	n, err := out.ReadCloser.Read(p)
+	out.offset += int64(n)
+	if f := out.file; errors.Is(err, io.EOF) && out.offset < f.Size {
+		out.s.o.Logger.Warn("a file is truncated in the file store; restore it from a backup", "file", f.ID, "size", f.Size)
+		return n, wireerr.New(wireerr.NotFound, "the file %s is truncated in this gateway's file store (files.url); it should have %d bytes", f.ID, f.Size)
+	}
+	return n, err
 }

@@ -112,6 +112,9 @@ func (b *Bucket) Open(ctx context.Context, id string, offset int64) (io.ReadClos
 		}
 	}
 	body, _, header, err := b.client.GetObject(ctx, b.name, path.Join(b.prefix, id), o)
+	if minio.ToErrorResponse(err).StatusCode == http.StatusRequestedRangeNotSatisfiable {
+		return http.NoBody, nil // a truncated object ends early, as it does in a directory
+	}
 	if err == nil && offset > 0 && header.Get("Content-Range") == "" { // a proxy may ignore the range
 		if _, err := io.CopyN(io.Discard, body, offset); err != nil {
 			return nil, errors.Join(err, body.Close())

@@ -80,3 +80,23 @@ func TestVariablesMayHaveQuotesAndCarriageReturns(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestObjectEndsBeforeTheOffset(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.WriteHeader(http.StatusRequestedRangeNotSatisfiable)
+	}))
+	defer server.Close()
+	b, err := New("s3://key:secret@files?region=r&endpoint="+server.URL, func(string) string { return "" })
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer b.Close()
+	content, err := b.Open(t.Context(), "a", 4)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer content.Close()
+	if got, err := io.ReadAll(content); len(got) != 0 || err != nil {
+		t.Errorf("the download continues with %q, %v", got, err)
+	}
+}
