@@ -6,11 +6,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
 	"google.golang.org/protobuf/proto"
 
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
@@ -399,5 +401,23 @@ func TestTaskActsForItsSubject(t *testing.T) {
 	agent.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CreateTask{CreateTask: create}})
 	if refused := agent.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetCreateTask() != nil }).GetCreateTask(); refused.GetErrorCode() != "ERR_GRANT_INVALID" {
 		t.Errorf("under no grant: %v", refused)
+	}
+}
+
+func TestAuditNamesEachRefusedGrant(t *testing.T) {
+	t.Parallel()
+	g := gatewaytest.Start(t)
+	user, agent := userOf(t, g, "u"), agentOf(t, g, "1")
+	narrow, revoked := user.must(exchangeFor(gatewaytest.Echo)).GetGrantId(), user.must(exchangeFor(gatewaytest.Echo)).GetGrantId()
+	user.must(onGrant(revokeGrant, revoked))
+	for _, id := range []string{narrow, revoked, "gr_unknown"} {
+		gatewaytest.SendCode(agent.Peer, under(id, "us::u::1", id))
+	}
+	operator := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
+	for _, want := range []string{"the grant does not cover the address (" + narrow + ")", "the grant was revoked (" + revoked + ")", "there is no such grant"} {
+		testwait.Eventually(t, want, func() bool {
+			page, _ := operator.ListAudit(t.Context(), &adminv1.ListAuditRequest{Kind: "refusal"})
+			return slices.ContainsFunc(page.GetRecords(), func(r *adminv1.AuditRecord) bool { return r.GetDetail() == want })
+		})
 	}
 }

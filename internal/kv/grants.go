@@ -53,7 +53,7 @@ func (o *Operation) authorize(ctx context.Context) *wireerr.Error {
 			return err
 		}
 		if !o.subjectMay(subject, action) {
-			return wireerr.New(wireerr.GrantInvalid, "the grant's subject lacks %s on these keys", action)
+			return wireerr.New(wireerr.GrantInvalid, "the grant's subject lacks %s on these keys", action).With("grant", o.op.GetAuthorization().GetGrantId())
 		}
 	}
 	return nil

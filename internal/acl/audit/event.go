@@ -45,6 +45,9 @@ type Event struct {
 	Detail string
 	// Tool is the result of [ToolFor]. It precedes the detail, and only events with the same one share a record.
 	Tool string
+	// Grant is the id of a grant that the actor holds and could not use. It follows the detail, and only
+	// events with the same one share a record.
+	Grant string
 }
 
 // ToolFor describes a tool and its user. It returns "" without a tool.
@@ -53,6 +56,14 @@ func ToolFor(tool, user string) string {
 		return ""
 	}
 	return fmt.Sprintf("the tool %.128q for %.256q: ", tool, user)
+}
+
+// detail returns the text of the event's record.
+func (e *Event) detail() string {
+	if e.Grant != "" {
+		return e.Tool + e.Detail + " (" + e.Grant + ")"
+	}
+	return e.Tool + e.Detail
 }
 
 // mergeKey returns the fields that events must share to be counted in one record, which keeps

@@ -41,14 +41,18 @@ const (
 // rates limits the records per kind, so that a flood of them cannot fill the disk. Events
 // beyond the rate only count as overflow. The other kinds have no rate limit.
 var rates = map[Kind]bucket.Rate{
-	Refusal:     {PerSecond: 20, Burst: 2000},
-	Connect:     {PerSecond: 200, Burst: 20_000},
-	Task:        {PerSecond: 200, Burst: 20_000},
-	toolRefusal: {PerSecond: 20, Burst: 2000},
+	Refusal:      {PerSecond: 20, Burst: 2000},
+	Connect:      {PerSecond: 200, Burst: 20_000},
+	Task:         {PerSecond: 200, Burst: 20_000},
+	grantRefusal: {PerSecond: 20, Burst: 2000},
+	toolRefusal:  {PerSecond: 20, Burst: 2000},
 }
 
 // toolRefusal only names a rate. A denied client chooses its tool, and must not displace the other refusals.
 const toolRefusal Kind = "refusal of a tool"
+
+// grantRefusal does the same for a client that holds many grants.
+const grantRefusal Kind = "refusal of a grant"
 
 // Recorder records events. All methods are safe for concurrent use. It must be
 // closed.
@@ -117,6 +121,8 @@ func (r *Recorder) allowed(e *Event, now time.Time) bool {
 	kind := e.Kind
 	if kind == Refusal && e.Tool != "" {
 		kind = toolRefusal
+	} else if kind == Refusal && e.Grant != "" {
+		kind = grantRefusal
 	}
 	b := r.buckets[kind]
 	return b == nil || b.Take(rates[kind], now)
@@ -141,7 +147,7 @@ func (r *Recorder) record(e *Event, now time.Time) *store.AuditRecord {
 	return &store.AuditRecord{
 		AuditKey: store.AuditKey{At: time.UnixMilli(now.UnixMilli()), Origin: r.o.Origin, Seq: r.seq},
 		Gateway:  clean(r.o.Gateway), Kind: string(e.Kind), Actor: clean(e.Actor), Action: clean(e.Action), Target: clean(e.Target),
-		Outcome: clean(e.Outcome), Reason: clean(e.Reason), Detail: clean(e.Tool + e.Detail), Count: 1,
+		Outcome: clean(e.Outcome), Reason: clean(e.Reason), Detail: clean(e.detail()), Count: 1,
 	}
 }
 

@@ -101,19 +101,23 @@ func (s *Service) Covers(p *acl.Principal, onBehalf []byte, to address.Address, 
 	})
 }
 
-// checkUse finds the grant that u names and checks that it covers u, from memory.
+// checkUse finds the grant that u names and checks that it covers u, from memory. If the actor holds
+// the grant, an error has its id in the detail "grant", for the audit log.
 func (s *Service) checkUse(u *Use) (e *entry, cacheMiss bool, err *wireerr.Error) {
 	e = s.find(u.Authorization.GetGrantId())
 	if e == nil || !e.hasDelegate(u.Actor, u.Session) {
 		return nil, true, errNoGrant()
 	}
 	if sub := u.Authorization.GetSubject(); sub != nil && !e.isSubject(sub) {
-		return nil, false, errGrantInvalid("the request's subject does not match the grant")
+		return nil, false, errGrantInvalid("the request's subject does not match the grant").With("grant", e.ID)
 	}
 	if err := s.checkChain(e, u); err != nil {
-		return nil, false, err
+		return nil, false, err.With("grant", e.ID)
 	}
-	return e, false, s.checkSubjectPermission(e, u)
+	if err := s.checkSubjectPermission(e, u); err != nil {
+		return e, false, err.With("grant", e.ID)
+	}
+	return e, false, nil
 }
 
 // checkUseWithLookup is checkUse with one refresh after a cache miss. It may block, so sends do not

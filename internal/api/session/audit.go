@@ -75,7 +75,7 @@ func (s *Session) auditRejection(action, target string, err *wireerr.Error) {
 	}
 	s.m.o.Audit.Record(audit.Event{
 		Kind: audit.Refusal, Actor: s.identity, Action: action, Target: target, Outcome: audit.Refused,
-		Reason: string(err.Code), Detail: err.Message,
+		Reason: string(err.Code), Detail: err.Message, Grant: err.Details["grant"],
 	})
 }
 

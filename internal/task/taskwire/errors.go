@@ -72,6 +72,7 @@ func (e *Errors) RecordToolRejection(actor, action, target, tool string, err *wi
 	}
 	e.audit.Record(audit.Event{
 		Kind: audit.Refusal, Actor: actor, Action: action, Target: target, Outcome: audit.Refused, Reason: string(err.Code), Detail: err.Message, Tool: tool,
+		Grant: err.Details["grant"],
 	})
 }
 
