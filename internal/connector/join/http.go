@@ -46,6 +46,7 @@ func Forward(s *Server) http.Handler {
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.Out.URL.RawQuery = r.In.URL.RawQuery // ReverseProxy drops the parameters that it cannot parse
 			r.SetURL(base)
+			preventResend(r.Out.Header)
 			if r.In.URL.Path == "/" {
 				r.Out.URL.Path, r.Out.URL.RawPath = base.Path, base.RawPath
 			}
@@ -82,6 +83,17 @@ func Forward(s *Server) http.Handler {
 		defer release()
 		proxy.ServeHTTP(w, r)
 	})
+}
+
+// preventResend writes the names of idempotency headers in lower case. With the canonical name,
+// [http.Transport] resends even a POST when a reused connection breaks, and the server may ignore the key.
+func preventResend(h http.Header) {
+	for _, name := range []string{"Idempotency-Key", "X-Idempotency-Key"} {
+		if values, ok := h[name]; ok {
+			delete(h, name)
+			h[strings.ToLower(name)] = values
+		}
+	}
 }
 
 // AcquireFor is [Server.Acquire] for a request, which it fails if the server does not start.
