@@ -82,10 +82,12 @@ func (l *poolLog) Obsolete(v *envelope.View) bool {
 	return l.void != nil && l.void(v) || v.ExpiresAtMS != 0 && v.Expired(l.p.r.nowMS())
 }
 
-func (l *poolLog) Discard(v *envelope.View) {
-	if l.void == nil || !l.void(v) {
-		l.p.expired(v)
+func (l *poolLog) Discard(v *envelope.View) (expired bool) {
+	if l.void != nil && l.void(v) {
+		return false
 	}
+	l.p.expired(v)
+	return true
 }
 
 func (l *poolLog) DeadLetter(job store.Retry, lastError string, done func()) {

@@ -92,4 +92,17 @@ func TestRetentionOfJobs(t *testing.T) {
 	a.sendFor(workersTopic, "new", 0)
 	one.ack(1)
 	one.wants("new")
+	one.wantsOneGap(store.GapRetention, workersTopic)
+}
+
+func TestRetentionOfAJobBetweenAttempts(t *testing.T) {
+	t.Parallel()
+	w, c := keepingAnHour(t, workersTopic)
+	a, one := w.agent("a", client(0)), w.worker("1", client(1))
+	a.sendFor(workersTopic, "fails", 0)
+	one.wants("fails")
+	c.add(2 * time.Hour)
+	one.nack(1)
+	testwait.Eventually(t, "a gap is reported", func() bool { one.pump(); return len(one.reportedGaps()) > 0 })
+	one.wantsOneGap(store.GapRetention, workersTopic)
 }

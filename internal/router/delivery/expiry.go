@@ -25,13 +25,11 @@ func (in *Inbox) expired(v *envelope.View, position int64) bool {
 	return true
 }
 
-// reportAged queues one gap for a run of messages that retention has ended. A worker gets
-// none, because a pool's jobs belong to no particular worker.
+// reportAged queues one gap for a run of messages that retention has ended.
 func (in *Inbox) reportAged(position int64) {
-	if in.Worker {
-		return
+	if !in.Worker {
+		in.markDue() // commit, or the next session would get the gap again
 	}
-	in.markDue() // commit, or the next session would get the gap again
 	if !in.inGap {
 		in.reportGap(store.GapRetention, position)
 	}

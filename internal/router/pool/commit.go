@@ -33,7 +33,9 @@ func (p *Pool) committed(ctx context.Context, r *round) error {
 		j.evicted = false
 	}
 	for _, j := range r.obsolete {
-		p.log.Discard(j.view)
+		if p.log.Discard(j.view) {
+			p.reportAged(j, r.now)
+		}
 	}
 	p.queue.Remove(r.consumed, r.plan.free)
 	p.m.announce(p, &r.before, state)

@@ -37,7 +37,8 @@ type Log interface {
 	// Obsolete reports whether a job has expired or its workspace is deleted. Discard
 	// reports that the pool has dropped such a job.
 	Obsolete(v *envelope.View) bool
-	Discard(v *envelope.View)
+	// Discard reports whether the job has ended by its expiry.
+	Discard(v *envelope.View) (expired bool)
 	// DeadLetter stores a job in the dead-letter log, and calls done once it is there.
 	// It does not block. lastError is empty if the last attempt was a crash.
 	DeadLetter(job store.Retry, lastError string, done func())

@@ -88,7 +88,11 @@ func (l *memoryLog) Fetch(_ context.Context, position uint64) (*envelope.View, e
 func (*memoryLog) MayRepeat(*envelope.View, uint64) bool { return false }
 
 func (*memoryLog) Obsolete(v *envelope.View) bool { return string(v.Payload) == "expired" }
-func (l *memoryLog) Discard(*envelope.View)       { l.locked(func() { l.discarded++ }) }
+
+func (l *memoryLog) Discard(*envelope.View) bool {
+	l.locked(func() { l.discarded++ })
+	return true
+}
 
 // DeadLetter leaves the call of done to the test.
 func (l *memoryLog) DeadLetter(job store.Retry, lastError string, done func()) {

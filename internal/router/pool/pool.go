@@ -56,6 +56,7 @@ type Pool struct {
 	changes changes
 	known   known
 	warned  time.Time // of the last warning about the store
+	aged    time.Time // of the last report of jobs beyond the topic's max_age
 }
 
 // event is an ack, or a function that the pool's goroutine runs.
@@ -313,6 +314,17 @@ func (p *Pool) unreadable(j *job, err error) error {
 func (p *Pool) ReportRemoved(first int64) {
 	p.m.o.Logger.Warn("retention removed pool jobs before their delivery", "pool", p.address, "position", first)
 	p.post(event{do: func() { p.reportGap(first) }})
+}
+
+// reportAged reports a discarded job if the topic's max_age has ended it. It does so at most once a
+// minute, because an overloaded pool loses jobs in every round.
+func (p *Pool) reportAged(j *job, now time.Time) {
+	if !j.view.ByRetention || now.Sub(p.aged) < time.Minute {
+		return
+	}
+	p.aged = now
+	p.m.o.Logger.Warn("pool jobs exceeded the topic's max_age before their delivery", "pool", p.address, "position", j.Position)
+	p.reportGap(int64(j.Position))
 }
 
 // reportGap gives this gateway's workers a gap notice for jobs that retention has removed.
