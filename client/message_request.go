@@ -6,6 +6,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 // The metadata keys that correlate replies with requests.
@@ -134,9 +135,7 @@ func (c *Client) sendReply(ctx context.Context, to string, payload []byte, opts 
 		if !outage || failFast || !SafeToRetry(err) || time.Since(began) >= replyPatience {
 			return receipt, failed
 		}
-		select {
-		case <-time.After(replyRetry):
-		case <-ctx.Done():
+		if !delay.Sleep(ctx, replyRetry) {
 			return receipt, failed
 		}
 	}
