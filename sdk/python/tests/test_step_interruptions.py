@@ -243,7 +243,6 @@ async def test_state_waits_for_a_step_that_is_stored_after_its_time_limit(
     async def handle(call):
         async def stalling(*args):
             monkeypatch.setattr(Files, "spill", spill)
-            monkeypatch.setattr(Run, "now_ms", lambda run: now_ms(run) + 7_200_000)
             call._run.nudge()
             await available.wait()
             return await spill(*args)
@@ -251,6 +250,7 @@ async def test_state_waits_for_a_step_that_is_stored_after_its_time_limit(
         async def book():
             await call.state.put("room", "7")
             monkeypatch.setattr(Files, "spill", stalling)
+            monkeypatch.setattr(Run, "now_ms", lambda run: now_ms(run) + 7_200_000)
 
         async def use():
             asyncio.get_running_loop().call_later(0.1, available.set)
@@ -298,3 +298,55 @@ async def test_step_that_ends_in_time_counts_although_it_is_stored_late(
     agent = await world.serving(handle, resumable=True, strict=strict)
     assert await (await (await world.user()).call(agent.address, "")).text() == "paid"
     assert not ran
+
+
+@pytest.mark.parametrize("strict", [True, False])
+@pytest.mark.parametrize("slow", [(Log, "_send"), (Files, "spill")], ids=["write", "upload"])
+@pytest.mark.parametrize("other", ["nothing", "hangs", "begins", "retries"])
+async def test_time_limit_waits_for_each_step_that_ends_in_time(
+    world, monkeypatch, strict, slow, other
+):
+    seen, runs, paid, overdue = [], [], asyncio.Event(), asyncio.Event()
+    store, now_ms = getattr(*slow), Run.now_ms
+
+    async def stall(*args):
+        if paid.is_set() and not overdue.is_set():
+            monkeypatch.setattr(Run, "now_ms", lambda run: now_ms(run) + 7_200_000)
+            runs[-1].nudge()
+            for _ in range(200):
+                await asyncio.sleep(0)
+            overdue.set()
+            await asyncio.sleep(0.2)
+        return await store(*args)
+
+    async def pay():
+        await asyncio.sleep(0.05)
+        paid.set()
+        return "paid"
+
+    async def ship():
+        if overdue.is_set():
+            seen.append("too late")
+        await (overdue if other == "retries" else asyncio.Event()).wait()
+        fail()
+
+    async def paying(call):
+        seen.append(await call.step("pay", pay))
+
+    async def shipping(call):
+        if other == "begins":
+            await overdue.wait()
+        if other != "nothing":
+            await call.step(StepOptions("ship", attempts=2, backoff=0), ship)
+
+    async def handle(call):
+        try:
+            async with call.timeout(3600):
+                await asyncio.gather(paying(call), shipping(call))
+        except TimeoutError:
+            seen.append(await call.step("undo", str, "expired"))
+
+    monkeypatch.setattr(*slow, stall)
+    monkeypatch.setattr(Run, "now_ms", lambda run: runs.append(run) or now_ms(run))
+    await (await start(world, handle, strict=strict)).text()
+    assert seen == (["paid"] if other == "nothing" else ["paid", "expired"])

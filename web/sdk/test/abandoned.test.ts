@@ -44,6 +44,43 @@ describe("a step that is stored after its time limit", { concurrency: 4, timeout
     });
   }
 
+  for (const [other, size] of [["nothing", 2_000_000], ["hangs", 1], ["begins", 2_000_000], ["retries", 2_000_000]] as const) {
+    test(`counts if it has ended in time with ${size} bytes; another branch: ${other}`, async () => {
+      const limitMs: number = 3000;
+      const [seen, paid] = [[] as string[], deferred<void>()];
+      let outage: Promise<void> | undefined;
+      const stall: Interceptor = (next) => async (request) => {
+        await outage;
+        return next(request);
+      };
+      const agent = await site.replica(other, { transport: (baseUrl) => createGrpcWebTransport({ baseUrl, interceptors: [stall] }) });
+      const pay = async (): Promise<Uint8Array> => {
+        await delay(50);
+        outage = delay(limitMs + 100);
+        paid.resolve();
+        return new Uint8Array(size);
+      };
+      const ship = async ({ signal }: { signal: AbortSignal }): Promise<void> => {
+        if (outage) seen.push("too late");
+        await (other === "retries" ? paid.promise : delay(100_000, undefined, { signal }));
+        throw new Error("no truck");
+      };
+      await agent.serve(
+        async (call) => {
+          const shipping = async (): Promise<void> => {
+            if (other === "begins") await paid.promise;
+            if (other !== "nothing") await call.step({ name: "ship", attempts: 2, backoffMs: 1 }, ship);
+          };
+          const order = () => Promise.all([shipping(), call.step("pay", pay).then(() => seen.push("paid"))]);
+          await call.timeout(limitMs, order).catch(() => call.step("undo", () => seen.push("expired")));
+        },
+        { strict: true },
+      );
+      await (await (await site.user(other)).call(`tb::demo::${other}`, "")).text();
+      assert.deepEqual(seen, other === "nothing" ? ["paid"] : ["paid", "expired"]);
+    });
+  }
+
   for (const place of ["handler", "step"]) {
     for (const access of ["get", "delete"]) {
       test(`delays a ${access} of its key in a ${place}`, async () => {

@@ -37,6 +37,8 @@ export class Operation {
   running: boolean = false;
   /** Set while a step waits like a timer after its `retryAfter`. If it `sleeps`, that frees the worker. */
   postponed: { dueMs: bigint; sleeps: boolean } | undefined;
+  /** When a step's function ended for good. Its result may still be unstored. */
+  endedMs: bigint | undefined;
   result: Result | undefined;
   /** What `perform` has thrown in this run. */
   error: unknown;

@@ -107,6 +107,7 @@ export class StepAction implements Action {
     }
     for (;;) {
       await run.turn.confirm();
+      if (work.delayedTimer) await work.delayedTimer.promise;
       signal.throwIfAborted();
       const isLast: boolean = ++this.#tries >= attempts;
       const scope: Branch = run.life.branch(signal);
@@ -220,6 +221,7 @@ export class StepAction implements Action {
     try {
       const encoded: Encoded = encode(value, run.host.rpc.maxContent);
       this.value = await this.#decode(encoded);
+      operation.endedMs = this.engine.state.nowMs(); // a time limit also covers `parse`
       content = { ...encoded, files: [] };
       content = await run.output.files.spill(encoded, { taskId: run.fence.taskId, signal: run.life.signal, patient: true });
     } catch (error) {
@@ -268,12 +270,13 @@ export class StepAction implements Action {
     return create(CallStepSchema, { ...content, name: this.options.name, failed, tries: this.#tries, durationMs });
   }
 
-  async #store({ id }: Operation, result: Result, content: WireContent | undefined, attached: Attached = {}): Promise<Result> {
+  async #store(operation: Operation, result: Result, content: WireContent | undefined, attached: Attached = {}): Promise<Result> {
     const { log, ordered, seed } = this.engine.state;
     const step: CallStep | undefined = content && this.#stepOf(content, result.failed);
-    result.atMs = this.engine.state.nowMs();
+    operation.endedMs ??= this.engine.state.nowMs();
+    result.atMs = operation.endedMs;
     if (ordered || (seed && step)) {
-      log.append(newEntry({ kind: Kind.RESULT, id, result }), { ...attached, step });
+      log.append(newEntry({ kind: Kind.RESULT, id: operation.id, result }), { ...attached, step });
       await log.flush();
     } else {
       await log.saveSeparately({ ...attached, step });

@@ -4,6 +4,7 @@ import type { Operation as TaskOperation } from "../calls/rpc.js";
 import { sleep } from "../clock.js";
 import { lostTurn, turnEnded } from "../connection/responses.js";
 import { reasonOf } from "../errors.js";
+import { deferred } from "../events.js";
 import type { CallJournal, EndedWait } from "../gen/aether/v1/application_pb.js";
 import type { JournalPage } from "../gen/aether/v1/journal_pb.js";
 import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
@@ -161,17 +162,21 @@ export class Waits {
     }
     // A callback may have come in time.
     const caughtUp: boolean[] = [...state.receives].map(([operation, receive]) => receive.catchUp(operation, timer, due));
-    if (releases || caughtUp.includes(false) || (!timer.isNew && this.catchingUp.size > 0) || this.#onlyStoresSteps(due)) return;
+    if (releases || caughtUp.includes(false) || (!timer.isNew && this.catchingUp.size > 0)) return;
+    if (this.#stepDelaysTimer()) {
+      this.work.delayedTimer ??= deferred();
+      return;
+    }
     const isLimit: boolean = typeOf(timer.id) === "timeout";
     if (isLimit && this.work.nextEnded()) this.work.admit(false); // the limit may cancel what follows that result
     this.work.end(timer, newResult({ atMs: due, failed: isLimit }));
   }
 
-  /** Whether the running steps have all ended by a time, and wait only for the gateway. */
-  #onlyStoresSteps(dueMs: bigint): boolean {
-    const { open, order } = this.state;
-    const results = [...open.values()].filter((o) => typeOf(o.id) === "step" && o.running && !o.result && !o.cancelled).map((o) => order.results.get(o.id));
-    return results.length > 0 && results.every((result) => result !== undefined && result.atMs <= dueMs);
+  /** Whether a step has ended before a timer that is due, and waits only for the gateway. */
+  #stepDelaysTimer(): boolean {
+    const [state, timer] = [this.state, this.#firstTimer()];
+    if (!timer || state.due(timer) > state.nowMs()) return false;
+    return [...state.open.values()].some((o) => o.running && !o.cancelled && o.endedMs !== undefined && o.endedMs <= state.due(timer));
   }
 
   /** Whether a timer of an earlier run is due, and the handler has not got it. Work that it would have prevented must not start. */
@@ -185,6 +190,7 @@ export class Waits {
     const { work } = this;
     const { open, ordered, clock } = this.state;
     const wait: Wait | undefined = this.#nextWait();
+    if (work.delayedTimer && !this.#stepDelaysTimer()) work.endTimerDelay();
     const overdue: boolean = wait !== undefined && (!ordered || clock.now() > wait.since + patienceMs);
     const missed: boolean = this.catchingUp.size + this.state.receives.size > 0 && this.hasMissedTimer();
     work.admit(!this.draining && !overdue && !missed);

@@ -37,6 +37,8 @@ export interface WorkScheduler extends Scheduler {
 export class Work {
   /** What an earlier run has abandoned, with the time by which this one must do so. */
   readonly stalled = new Map<Operation, number>();
+  /** Set while a due timer is delayed. No effect begins, because the timer may cancel it. */
+  delayedTimer: Deferred<void> | undefined;
   readonly #busy = new Set<object>();
   readonly #resting = new Set<object>();
   readonly #overrunning = new Set<Promise<void>>();
@@ -192,7 +194,13 @@ export class Work {
     waiting.done();
   }
 
+  endTimerDelay(): void {
+    this.delayedTimer?.resolve();
+    this.delayedTimer = undefined;
+  }
+
   async idle(): Promise<void> {
+    this.endTimerDelay();
     if (!this.busy) return;
     this.#idle ??= deferred();
     await this.#idle.promise;
@@ -210,6 +218,7 @@ export class Work {
       if (action.hasEffect && !this.#isImplied(operation)) await state.log.flush();
       else if (action.hasEffect && state.order.strict) clearTimer = state.clock.after(unstoredBeginMs, () => this.#storeBegin());
       if (this.#overrunning.size > 0 && ["step", "child"].includes(typeOf(operation.id))) await this.#awaitOverruns(branch.signal);
+      if (action.hasEffect && this.delayedTimer) await this.delayedTimer.promise;
       branch.signal.throwIfAborted();
       result = (await action.perform?.(branch.signal, operation)) ?? newResult();
     } catch (e) {
@@ -228,6 +237,7 @@ export class Work {
     const { state } = this;
     if (!state.open.has(operation.id)) return;
     if (state.over) {
+      this.endTimerDelay();
       this.scheduler.interrupt(operation);
       return;
     }

@@ -31,6 +31,8 @@ class Operation:
     """When a postponed step goes on, by the gateway's clock."""
     sleeps = False
     """That wait is long enough to release the worker."""
+    ended_ms = 0
+    """When a step's function ended for good, by that clock. Its result may still be unstored."""
 
     def __init__(self, id: str) -> None:
         self.id = id

@@ -166,6 +166,7 @@ class StepOperation(Operation):
         while True:
             tries = self._tries = self._tries + 1
             await self._run.turn.confirm_if_stale()
+            await self._run.work.timers_on_time.wait()
             step = Step(self._run.turn, options.name)
             if self._run.ordered:
                 step.source.copy = StepCopy(step.name)
@@ -187,7 +188,7 @@ class StepOperation(Operation):
                 if is_last or stored.code == DROP or hint > _MAX_BACKOFF:
                     return await self._store_failure(stored, error)
             else:
-                self._returned = step
+                self._returned, self.ended_ms = step, self._run.now_ms()
                 return await self._store_value(step, value)
             self._storing = False
             log.warning(_TRY_FAILED, tries, options.name, self._run.turn.call_id, stored.message)
@@ -311,7 +312,7 @@ class StepOperation(Operation):
             saved.tries = self._tries
             saved.duration_ms = round((time.monotonic() - self._started) * 1000)
         if run.ordered:
-            result.at_ms = run.now_ms()
+            result.at_ms = self.ended_ms = self.ended_ms or run.now_ms()
             self.observer.add_to(result)
             run.log.append(
                 Entry(kind=RESULT, id=self.id, result=result), saved, state, copy, staged

@@ -173,7 +173,8 @@ class Waits:
         caught_up = [receive.catch_up(timer, due) for receive in run.receives.values()]
         if not all(caught_up):
             return  # A callback may have come in time.
-        if self._only_stores_steps(due):
+        if self._step_delays_timer():
+            self._work.timers_on_time.clear()
             return
         if timer.new or not self.catching_up:
             is_limit = type_of(timer.id) == "timeout"
@@ -181,15 +182,13 @@ class Waits:
                 self._work.admit(False)  # The limit may cancel what follows that result.
             self._work.end(timer, pb.JournalResult(at_ms=due, failed=is_limit))
 
-    def _only_stores_steps(self, due_ms: int) -> bool:
-        """Whether the running steps have all ended by a time, and wait only for the gateway."""
-        run = self._run
-        results = [
-            run.order.results.get(o.id)
-            for o in run.open.values()
-            if type_of(o.id) == "step" and o.task in self._work.busy and not o.cancelled
-        ]
-        return bool(results) and all(r is not None and r.at_ms <= due_ms for r in results)
+    def _step_delays_timer(self) -> bool:
+        """Whether a step has ended before a timer that is due, and waits only for the gateway."""
+        run, timer = self._run, self._first_timer()
+        if timer is None or (due := run.due_ms(timer)) > run.now_ms():
+            return False
+        running = (o for o in run.open.values() if o.task in self._work.busy and not o.cancelled)
+        return any(0 < operation.ended_ms <= due for operation in running)
 
     def has_missed_timer(self, operations: Iterable[Operation]) -> bool:
         """Whether a timer of an earlier run is due. No step starts before it could cancel that."""
@@ -199,6 +198,8 @@ class Waits:
     def consider(self) -> None:
         """Starts a release if the handler can only wait."""
         run, wait = self._run, self._next_wait()
+        if not self._work.timers_on_time.is_set() and not self._step_delays_timer():
+            self._work.timers_on_time.set()
         overdue = wait and (not run.ordered or time.monotonic() > wait.since + _PATIENCE)
         missed = (self.catching_up or run.receives) and self.has_missed_timer(run.timers)
         self._work.admit(not (self.draining or overdue or missed))

@@ -44,6 +44,9 @@ class Work:
         self.admitting = asyncio.Event()
         """Clear while the call prepares to release its worker."""
         self.admitting.set()
+        self.timers_on_time = asyncio.Event()
+        """Clear while a due timer is delayed. No effect begins, because the timer may cancel it."""
+        self.timers_on_time.set()
         self.stalled: dict[Operation, float] = {}
         """What an earlier run has abandoned, with the time by which this one must do so."""
         self.blocked = False
@@ -213,6 +216,7 @@ class Work:
         await self.wait()
 
     async def wait(self) -> None:
+        self.timers_on_time.set()
         if self.busy:
             await asyncio.wait(self.busy)
         run = self._run
@@ -267,6 +271,8 @@ class Work:
                 )
             if self._overrunning and type_of(operation.id) in ("step", "child"):
                 await self._await_overruns()
+            if operation.has_effect:
+                await self.timers_on_time.wait()
             result = await operation.perform()
         except Postponed:
             self._postpone(operation)
