@@ -131,3 +131,17 @@ def test_default_message_id_is_a_random_uuid():
 
 def test_media_type_of_text_has_any_letter_case():
     assert text_of("Text/Plain; charset=UTF-8", b"no") == "no"
+
+
+async def test_text_of_a_request_follows_its_charset(world):
+    agent, user = await world.serving(lambda call: call.text), await world.user()
+    for charset, content, text in [
+        ("iso-8859-1", b"M\xfcller", "Müller"),
+        ("iso-8859-1", "Müller", "Müller"),  # A str travels as UTF-8.
+        ("UTF-16LE", b"n\0o\0", "no"),
+        ("iso-2022-jp", "日本".encode("iso-2022-jp"), "日本"),
+        ("unknown", b"\xfc", "\ufffd"),
+        ("punycode", b"\1-a", "\1-a"),
+    ]:
+        answer = await user.call(agent.address, content, media_type=f"text/csv; charset={charset}")
+        assert await answer.text() == text

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decodeBody } from "../src/worker/input.js";
+import { decodeBody } from "../src/calls/content.js";
 
 for (const [charset, hex, text] of [
   ["UTF-16", "feff00fc", "ü"],

@@ -131,3 +131,10 @@ test("origins are spoken of only where the page is of another one", () => {
 test("the media type of text has any letter case", (): void => {
   assert.equal(textOf("Text/Plain; charset=UTF-8", new TextEncoder().encode("no")), "no");
 });
+
+test("text follows its charset, unless it is UTF-8", () => {
+  assert.equal(textOf("text/plain; charset=iso-8859-1", Buffer.from("Müller", "latin1")), "Müller");
+  assert.equal(textOf("text/plain; charset=iso-8859-1", Buffer.from("Müller")), "Müller");
+  assert.equal(textOf("text/plain; charset=UTF-16LE", Buffer.from("no", "utf16le")), "no");
+  assert.equal(textOf("text/plain; charset=unknown", Buffer.from("ü", "latin1")), "\ufffd");
+});

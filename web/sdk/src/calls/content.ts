@@ -24,7 +24,28 @@ export function bytesOf(what: string, value: Uint8Array | string, limit: number)
 
 /** Content as text; "" unless its media type is empty or text/*. */
 export function textOf(mediaType: string, data: Uint8Array): string {
-  return mediaType === "" || mediaType.toLowerCase().startsWith("text/") ? decoder.decode(data) : "";
+  if (!mediaType.toLowerCase().startsWith("text/")) return mediaType === "" ? decoder.decode(data) : "";
+  const text: string = decoder.decode(data);
+  if (decoderOf(mediaType).encoding === "utf-8") return text;
+  // The SDKs send a string as UTF-8 under any charset. Control bytes show UTF-16 or ISO 2022.
+  return text.includes("\ufffd") || data.some((byte) => byte <= 8 || byte === 0x1b) ? decodeBody(mediaType, data) : text;
+}
+
+/** Decodes data by the charset of its media type. */
+export function decodeBody(mediaType: string, data: Uint8Array): string {
+  let decoder: TextDecoder = decoderOf(mediaType);
+  // TextDecoder takes "utf-16" for little-endian, whatever the byte order mark says.
+  if (decoder.encoding === "utf-16le" && data[0] === 0xfe && data[1] === 0xff) decoder = new TextDecoder("utf-16be");
+  // Without streaming, some releases of Node read Windows-1252 as Latin-1.
+  return decoder.decode(data, { stream: true }) + decoder.decode();
+}
+
+function decoderOf(mediaType: string): TextDecoder {
+  try {
+    return new TextDecoder(/;\s*charset="?([^";\s]+)/i.exec(mediaType)?.[1]);
+  } catch {
+    return new TextDecoder(); // the charset is unknown
+  }
 }
 
 /** Validates content, and returns a copy of its bytes. */

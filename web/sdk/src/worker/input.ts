@@ -1,6 +1,6 @@
 // Input into a running call: callbacks, and the further messages of the caller.
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
-import { textOf } from "../calls/content.js";
+import { decodeBody, textOf } from "../calls/content.js";
 import { checkLabel } from "../calls/output.js";
 import { Reply } from "../calls/question.js";
 import { journalExtension } from "../connection/extensions.js";
@@ -135,22 +135,5 @@ export class Inputs {
       const text: string = decodeBody(mediaType, data);
       return { text, data, mediaType, timestamp: new Date(Number(atMs)), json: (): unknown => JSON.parse(text) };
     }
-  }
-}
-
-/** Decodes the body of a callback by the charset of its media type. */
-export function decodeBody(mediaType: string, data: Uint8Array): string {
-  let decoder: TextDecoder = decoderOf(mediaType);
-  // TextDecoder takes "utf-16" for little-endian, whatever the byte order mark says.
-  if (decoder.encoding === "utf-16le" && data[0] === 0xfe && data[1] === 0xff) decoder = new TextDecoder("utf-16be");
-  // Without streaming, some releases of Node read Windows-1252 as Latin-1.
-  return decoder.decode(data, { stream: true }) + decoder.decode();
-}
-
-function decoderOf(mediaType: string): TextDecoder {
-  try {
-    return new TextDecoder(/;\s*charset="?([^";\s]+)/i.exec(mediaType)?.[1]);
-  } catch {
-    return new TextDecoder(); // the charset is unknown
   }
 }

@@ -3,11 +3,13 @@
 import contextlib
 import functools
 import json
+import re
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, Literal, TypeAlias
 
 from .. import proto as pb
+from .._base import charsets
 from .._base import checks as check
 from .._base.frozen import constructor
 from .._base.time import from_milliseconds
@@ -164,8 +166,13 @@ def decode_value(media_type: str, data: bytes) -> Any:
 
 def text_of(media_type: str, data: bytes) -> str:
     """Returns content as text, or "" if its media type is not a text type."""
-    is_text = not media_type or media_type.lower().startswith("text/")
-    return data.decode(errors="replace") if is_text else ""
+    if not media_type.lower().startswith("text/"):
+        return "" if media_type else data.decode(errors="replace")
+    # The SDKs send a string as UTF-8 under any charset. Control bytes show UTF-16 or ISO 2022.
+    if not re.search(rb"[\x00-\x08\x1b]", data):
+        with contextlib.suppress(UnicodeDecodeError):
+            return data.decode()
+    return charsets.decode(media_type, data)
 
 
 def is_json(media_type: str) -> bool:

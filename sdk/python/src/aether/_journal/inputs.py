@@ -2,12 +2,12 @@
 
 import collections
 import dataclasses
-import email.message
 import json
 from datetime import datetime
 from typing import Any
 
 from .. import proto as pb
+from .._base import charsets
 from .._base import checks as check
 from .._base.time import from_milliseconds
 from .._calls.question import Reply
@@ -19,17 +19,6 @@ from .operation import Request
 from .receive import ReadMessages, Receive
 from .run import Run
 from .scope import require_outside_step
-
-_CODECS = {
-    "iso-8859-8-i": "iso-8859-8",
-    "windows-31j": "cp932",
-    "windows-874": "cp874",
-    "windows-949": "cp949",
-    "x-euc-jp": "euc-jp",
-    "x-gbk": "gbk",
-    "x-sjis": "cp932",
-}
-"""Charsets of the web that some releases of Python know only by another name."""
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -48,13 +37,7 @@ class CallbackBody:
     @property
     def text(self) -> str:
         """`data` in the charset of its media type, or else as UTF-8."""
-        headers = email.message.Message()
-        headers["Content-Type"] = self.media_type
-        try:
-            charset = headers.get_content_charset("utf-8")
-            return self.data.decode(_CODECS.get(charset, charset), "replace")
-        except (LookupError, ValueError):
-            return self.data.decode(errors="replace")
+        return charsets.decode(self.media_type, self.data)
 
     def json(self) -> Any:
         """Parses `text` as JSON."""
