@@ -47,6 +47,27 @@ test("a worker fails only the listed attempts that it does not have", async () =
   await s.close();
 });
 
+test("a worker polls a task only while it waits, also after a reconnect", async () => {
+  const b: Bench = extendedBench();
+  const s: Session = await b.connect();
+  const task = { taskId: "t", attempt: 1, status: TaskStatus.WAITING_INPUT, assignedTo: s.address };
+  const states: string[] = [];
+  const queries = (): number => b.gateway.stream.frames.filter((f) => f.case === "taskQuery").length;
+  s.on("progress", (update: Progress): void => void states.push(update.state));
+  b.gateway.answer = (f) => (f.case === "taskQuery" ? [{ case: "taskQuery", value: { success: true, tasks: [task] } }] : undefined);
+  b.gateway.stream.push({ case: "taskAssignment", value: { ...task, inherited: true } });
+  await b.clock.advance(5000);
+  assert.equal(queries(), 2);
+  b.gateway.stream.cut();
+  await b.clock.advance(5000);
+  task.status = TaskStatus.RUNNING;
+  await b.clock.advance(2500);
+  const sent: number = queries();
+  await b.clock.advance(5000);
+  assert.deepEqual([states, queries()], [["running"], sent]);
+  await s.close();
+});
+
 test("many task operations wait out an outage of the store and throttling", async () => {
   const b: Bench = extendedBench();
   const s: Session = await b.connect();
@@ -131,6 +152,17 @@ describe("tasks on the gateway's own program", { concurrency: 8, timeout: 120_00
   function notified(p: Peer, taskId: string, state: string): Promise<void> {
     return p.events.until(() => p.progress.some((u: Progress): boolean => u.taskId === taskId && u.state === state));
   }
+
+  test("a worker learns that its paused task was resumed", { timeout: 30_000 }, async (t: TestContext) => {
+    const [creator, worker] = await Promise.all([peer(t, "pausing"), peer(t, "paused")]);
+    const id: string = await create(creator, worker);
+    await operate(worker, Op.CLAIM, id);
+    await operate(creator, Op.PAUSE, id);
+    await notified(worker, id, "waiting_input");
+    await operate(creator, Op.RESUME, id);
+    await notified(worker, id, "running");
+    await operate(worker, Op.COMPLETE, id);
+  });
 
   test("a task that ends during a break is completed, and its offline creator learns of it", async (t: TestContext) => {
     const [creator, worker] = await Promise.all([peer(t, "boss"), peer(t, "finisher")]);

@@ -18,6 +18,7 @@ const maxEnded: number = 1024;
 /** The number of tasks that one query covers. */
 const pageSize: number = 200;
 const retryMs: number = 1000;
+const pollMs: number = 2000;
 
 const finalStates: readonly string[] = ["completed", "failed", "cancelled", "rejected"];
 /** The operations that belong to one attempt, and end it. */
@@ -52,6 +53,7 @@ export class TaskTracker {
   readonly #reported: Remembered = new Remembered(maxEnded); // the ended attempts that a reconciliation found
   readonly #operating = new Set<{ taskId: string }>(); // operations in flight
   #link: Link | undefined;
+  #polling: Link | undefined;
   #incomplete: boolean = false; // the tracker has forgotten an open task
 
   constructor(private readonly parts: TaskParts) {}
@@ -60,6 +62,7 @@ export class TaskTracker {
   begin(link: Link): void {
     this.#link = link;
     void this.reconcile([...this.#open.keys()]);
+    void this.poll();
   }
 
   /** Records an assignment; false if the program already has it. */
@@ -140,10 +143,24 @@ export class TaskTracker {
     if (finalStates.includes(state)) this.#ended.add(`${id} ${attempt}`);
     if (finalStates.includes(state) || (!next.assigned && !next.created)) return void this.#open.delete(id);
     this.#open.set(id, next);
+    if (waits(next)) void this.poll();
     const [oldest] = this.#open.keys();
     if (oldest === undefined || this.#open.size <= maxTracked) return;
     this.#open.delete(oldest);
     this.#incomplete = true;
+  }
+
+  /** Polls the worker's waiting tasks, because the gateway sends no notice when one resumes. */
+  private async poll(): Promise<void> {
+    const link: Link | undefined = this.#link;
+    if (!link || this.#polling === link) return;
+    this.#polling = link;
+    const waiting = (): string[] => [...this.#open].filter(([, known]) => waits(known)).map(([id]) => id);
+    while (link.alive && waiting().length > 0) {
+      await sleep(this.parts.clock, pollMs);
+      if (link.alive) await this.reconcile(waiting());
+    }
+    if (this.#polling === link) this.#polling = undefined;
   }
 
   /** Compares tasks with the gateway. It retries until the session ends; the next one starts again. */
@@ -194,6 +211,10 @@ export class TaskTracker {
     if (finalStates.includes(state)) this.#reported.add(`${id} ${task.attempt}`);
     if (state !== known.state || task.attempt !== known.attempt || assigned !== known.assigned) this.parts.missed(missedNotice(id, task));
   }
+}
+
+function waits({ assigned, state }: Known): boolean {
+  return assigned && state.startsWith("waiting_");
 }
 
 function stateOf(status: TaskStatus): string {
