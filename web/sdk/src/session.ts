@@ -157,7 +157,6 @@ export class Session {
   readonly #firstConfig: Deferred<Config> = deferred();
   #keepalive = false;
   #warnedOfLateReply = false;
-  #warnedOfEmptyKey = false;
 
   /** @internal */
   constructor(
@@ -550,10 +549,6 @@ export class Session {
   call(frame: Frame, options?: CallOptions): Promise<DownstreamMessage[]>;
   async call(first: string | Frame, second?: Content | CallOptions, options: AskOptions = {}): Promise<Answer | DownstreamMessage[]> {
     if (typeof first !== "string") return this.execute(first, second as CallOptions | undefined);
-    if (options?.key === "" && !this.#warnedOfEmptyKey) {
-      this.#warnedOfEmptyKey = true;
-      console.warn("aether: a call's key is empty, so a repeated call runs again; pass an id, or omit it");
-    }
     const { id, early } = await createCall(this.#rpc, this.#feeds, first, second as Content, options, this.#serving.parent(options?.contextId));
     return new Answer(id, this.#rpc, this.#feeds, { live: options.live, endUser: endUserOf(options), early });
   }

@@ -87,7 +87,6 @@ class Client:
         self._consumer = Consumer(connection, receiver)
         self._scope = Scope(connection, receiver)
         self._end_users = EndUsers(self._connection.identity)
-        self._warned_of_empty_key = False
         self._feeds = Feeds(connection)
         self._server = Server(connection, self._feeds, self._sender)
         self._http = HTTPCalls(connection)
@@ -235,9 +234,6 @@ class Client:
         """
         if "end_user" in options:
             self._end_users.for_scope("call", options["end_user"])
-        if options.get("key") == "" and not self._warned_of_empty_key:
-            self._warned_of_empty_key = True
-            log.warning("call: key is empty, so a repeated call runs again; pass an id, or omit it")
         return await make_call(self._connection, self._feeds, to, content, options)
 
     async def attach(

@@ -13,6 +13,7 @@ from ._base.threads import Function
 from ._calls import answer as _answer
 from ._calls import files as _files
 from ._calls.conversation import CallRecord, ChatMessage
+from ._calls.enduser import OMITTED
 from ._calls.event import Content, Event
 from ._calls.ownedturn import OwnedTurn
 from ._calls.question import Reply
@@ -137,7 +138,7 @@ class Answer(View[_answer.Answer]):
         *,
         media_type: str = "",
         files: Iterable[_files.Attachment] | None = None,
-        key: str = "",
+        key: str = OMITTED,
     ) -> None:
         """As `aether.Answer.send`."""
         self._bridge.wait(self._target.send(content, media_type=media_type, files=files, key=key))

@@ -1,3 +1,4 @@
+import { warnIfEmpty } from "../base/emptyoptions.js";
 import type { CallOptions } from "../calls.js";
 import { journalExtension } from "../connection/extensions.js";
 import { rejection } from "../connection/responses.js";
@@ -244,6 +245,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
    * call has ended, or if its handler lacks the option `messages`. A message that repeats `key` and the content has no effect.
    */
   async send(content: Content, options: CallOptions & FilesOptions & { key?: string } = {}): Promise<void> {
+    warnIfEmpty(this.rpc, "a follow-up", "key", options.key);
     const key: string = options.key || randomId();
     await this.#files.attach(content, { ...options, taskId: this.id }, (input) => {
       const value = { taskId: this.id, key, endUser: this.#endUser, message: { kind: Kind.INPUT, ...input } };

@@ -1,3 +1,4 @@
+import { warnIfEmpty } from "../base/emptyoptions.js";
 import type { CallOptions } from "../calls.js";
 import { bytesOf } from "../calls/content.js";
 import type { Execute } from "../connection/responses.js";
@@ -68,6 +69,7 @@ export async function createTask(execute: Execute, spec: TaskSpec, maxPayload: n
   if (reportTimeoutMs !== undefined && !(Number.isFinite(reportTimeoutMs) && reportTimeoutMs >= 1000 && reportTimeoutMs <= maxReportTimeoutMs)) {
     throw invalid(`reportTimeoutMs is ${reportTimeoutMs}; expected 1000 to ${maxReportTimeoutMs}`);
   }
+  warnIfEmpty(execute, "a task", "key", spec.key);
   const value = {
     ...(to !== undefined && { assignmentMode: TaskAssignmentMode.TARGETED, targetAgentId: to }),
     ...(pool !== undefined && { assignmentMode: TaskAssignmentMode.POOL, targetImplementation: pool }),

@@ -1,4 +1,5 @@
 import { create } from "@bufbuild/protobuf";
+import { warnIfEmpty } from "../base/emptyoptions.js";
 import type { Branch } from "../base/lifetime.js";
 import { never } from "../base/lifetime.js";
 import type { CallOptions } from "../calls.js";
@@ -149,6 +150,7 @@ export class ChildAnswer extends Answer {
     if (this.#run.released) return never();
     const engine: Engine | undefined = this.#run.engineOutsideSteps;
     if (!engine?.state.ordered || engine.state.over) return super.send(content, options);
+    warnIfEmpty(this.#run.host.rpc, "a follow-up", "key", options.key);
     const encoded = encodeContent(content, this.#run.host.rpc.maxContent);
     const id: string = engine.numbers.take(`send:${digest(this.#child.creation, encoded.mediaType, encoded.data)}`);
     // With this key, a run that repeats the request after a crash adds no second message.

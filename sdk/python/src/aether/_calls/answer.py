@@ -15,6 +15,8 @@ from .._connection.query import query
 from .._connection.session import APPS, CALLS, JOURNAL
 from ..errors import AetherError, CallCancelled, CallFailed, InputRequired, InvalidArgument
 from . import ownedturn
+from .emptyoptions import warn_if_empty
+from .enduser import OMITTED
 from .event import Content, Event, decode_value, encode_content, is_json
 from .feeds import Feeds, position_after
 from .files import Attachment, Files, StoredFile, content_limit
@@ -120,6 +122,7 @@ def build_call(
     """Checks the arguments of a call."""
     if unknown := options.keys() - CallOptions.__optional_keys__:
         raise TypeError(f"unexpected keyword argument {min(unknown)!r}")
+    warn_if_empty(connection, "call", key=options.get("key"), context_id=options.get("context_id"))
     limit = content_limit(connection)
     media_type, payload = encode_content(content, options.get("media_type", ""), limit)
     request = pb.CreateTaskRequest(
@@ -342,7 +345,7 @@ class Answer:
         *,
         media_type: str = "",
         files: Iterable[Attachment] | None = None,
-        key: str = "",
+        key: str = OMITTED,
     ) -> None:
         """Adds a message to the open call, for its handler's `Call.messages`. It is no reply.
 
@@ -354,6 +357,7 @@ class Answer:
             InvalidArgument: The call has ended, or its handler lacks `serve(messages=True)`.
             CallLimit: The call has 1,000 messages, or 16 MiB of them.
         """
+        warn_if_empty(self._connection, "answer.send", key=key)
         key = check.text("key", key, check.MAX_NAME) or _new_id()
         media_type, data = encode_content(content, media_type, content_limit(self._connection))
         async with self._files.attach(media_type, data, files, "", self.id) as stored:

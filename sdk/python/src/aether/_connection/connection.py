@@ -79,6 +79,8 @@ class Connection:
         """The credentials that the gateway accepted last."""
         self.workspace = self.identity.workspace or options.workspace
         self.notifier = Notifier()
+        self.empty_options: set[tuple[str, str]] = set()
+        """The methods and options of whose empty value the client has warned."""
         self.parts: list[Part] = []
         self.routes: dict[str, Route] = {"signal": Link.obey, "error": self._on_error}
         """The handlers of downstream frames, by the name of the payload."""

@@ -7,6 +7,8 @@ from collections.abc import AsyncGenerator, Awaitable, Callable, Iterable
 
 from .. import proto as pb
 from .._calls.answer import Answer
+from .._calls.emptyoptions import warn_if_empty
+from .._calls.enduser import OMITTED
 from .._calls.event import Content, Event, encode_content
 from .._calls.feeds import Feeds
 from .._calls.files import Attachment, Files, content_limit
@@ -92,8 +94,9 @@ class ChildAnswer(Answer):
         *,
         media_type: str = "",
         files: Iterable[Attachment] | None = None,
-        key: str = "",
+        key: str = OMITTED,
     ) -> None:
+        warn_if_empty(self._connection, "answer.send", key=key)
         send = functools.partial(super().send, content, media_type=media_type, files=files)
         run = self._engine()
         if run is None or not run.ordered or run.over:

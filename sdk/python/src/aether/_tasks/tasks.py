@@ -5,6 +5,8 @@ from collections.abc import AsyncIterator, Iterable, Mapping
 
 from .. import proto as pb
 from .._base import checks as check
+from .._calls.emptyoptions import warn_if_empty
+from .._calls.enduser import OMITTED
 from .._calls.taskinfo import MAX_ATTEMPTS, STATUSES, TERMINAL, TaskInfo, TaskStatus
 from .._connection.connection import Connection
 from .._connection.query import query
@@ -39,7 +41,7 @@ class Tasks:
         type: str = "",
         metadata: Mapping[str, str] | None = None,
         workspace: str = "",
-        key: str = "",
+        key: str = OMITTED,
         attempts: int = 1,
         backoff: float | None = None,
         launch_params: Mapping[str, str] | None = None,
@@ -62,6 +64,7 @@ class Tasks:
                 `Progressed` notice, and the next attempt prefers another worker. It needs
                 `gateway migrate finalize`.
         """
+        warn_if_empty(self._connection, "tasks.create", key=key)
         if target and pool:
             raise InvalidArgument("a task has a target or a pool, not both")
         request = pb.CreateTaskRequest(

@@ -14,6 +14,7 @@ from .._base.time import from_milliseconds
 from .._calls.activity import MAX_LABEL, MAX_TOKENS, REPORT, TOOL_CALL, TOOL_RESULT, USAGE
 from .._calls.answer import Answer, CallOptions
 from .._calls.conversation import ChatMessage, read_history
+from .._calls.enduser import OMITTED
 from .._calls.event import Content, encode_content, text_of
 from .._calls.files import Attachment, File, FileSource, StoredFile, content_limit
 from .._calls.output import Source
@@ -283,7 +284,7 @@ class Call(CallFields):
         name: str,
         arguments: Mapping[str, Any] | None = None,
         *,
-        key: str = "",
+        key: str = OMITTED,
         deadline: float | None = None,
         tool_call_id: str = "",
     ) -> dict[str, Any]:

@@ -1,0 +1,9 @@
+const effects = { key: "a repeat can run again", contextId: "the call waits for no earlier call" } as const;
+const warned = new WeakMap<object, Set<string>>();
+
+/** Warns of an option whose empty value turns off a protection. It does so once for each `owner`, which lives as long as its session. */
+export function warnIfEmpty(owner: object, what: string, option: keyof typeof effects, value: string | undefined): void {
+  if (value !== "" || warned.get(owner)?.has(what + option)) return;
+  warned.set(owner, new Set(warned.get(owner)).add(what + option));
+  console.warn(`aether: ${what}'s ${option} is empty, so ${effects[option]}; set or omit it`);
+}
