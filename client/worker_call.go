@@ -363,12 +363,15 @@ func (t *callTurn) finish(op *aetherv1.TaskOperation) {
 	if t.resumption != nil {
 		end = t.resumption.end
 	}
+	// The notice of the turn's end can overtake the response to the operation that has caused it.
+	wasOpen := t.ctx.Err() == nil
 	err := end(op)
 	if err != nil && !lostTurn(err) && t.ctx.Err() == nil {
 		op = insteadOf(op, err)
 		err = t.operate(op)
 	}
-	if t.report("ending a call failed", err); op.GetOp() == aetherv1.TaskOperation_OP_TYPE_FAIL && !lostTurn(err) && CodeOf(err) != CodeGaveUp {
+	t.report("ending a call failed", err)
+	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_FAIL && wasOpen && !lostTurn(err) {
 		t.call.c.opts.failureLog().Warn("call failed", "task", t.call.ID, "attempt", t.call.Attempt, "error", op.GetReason())
 	}
 }
