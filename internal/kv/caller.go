@@ -5,8 +5,10 @@ import (
 	"slices"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/base/bucket"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -222,5 +224,38 @@ func (s *Service) permitted(c *Caller, name string, actions ...acl.Action) *wire
 }
 
 func (s *Service) denied(c *Caller, action acl.Action, name string) bool {
-	return s.o.Rules != nil && s.o.Rules.EffectOn(c.Identity, action, name) == acl.Deny
+	if s.o.Rules == nil {
+		return false
+	}
+	denied := s.o.Rules.EffectOn(c.Identity, action, name) == acl.Deny
+	if !denied && s.o.SharedScopes {
+		s.warnOfLapsedRule(c, action, name)
+	}
+	return denied
+}
+
+// warnOfLapsedRule logs a permitted access that a rule denies under the name that it has without SharedScopes.
+func (s *Service) warnOfLapsedRule(c *Caller, action acl.Action, name string) {
+	parts := strings.Split(name, "::")
+	implementation := strings.TrimPrefix(c.implementation(), "#")
+	var former []string
+	switch parts[0] {
+	case "global":
+		former = []string{"global", implementation}
+	case "workspace_shared":
+		former = []string{"workspace", parts[1], implementation}
+	default:
+		return
+	}
+	scope, key := parts[:len(former)-1], parts[len(former)-1:]
+	if s.o.Rules.EffectOn(c.Identity, action, strings.Join(slices.Concat(former, key), "::")) != acl.Deny {
+		return
+	}
+	s.mu.Lock()
+	warn := s.warnings.Take(bucket.Rate{PerSecond: 1, Burst: 10}, time.Now())
+	s.mu.Unlock()
+	if warn {
+		s.o.Logger.Warn("a deny rule has no effect, because kv.shared_scopes renames its keys; add a rule with the new prefix",
+			"identity", c.Identity, "action", action.String(), "old_prefix", strings.Join(former, "::"), "new_prefix", strings.Join(scope, "::"))
+	}
 }

@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"sync"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/base/bucket"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -52,6 +54,9 @@ type Options struct {
 type Service struct {
 	o     Options
 	stats Stats
+
+	mu       sync.Mutex
+	warnings bucket.Bucket // limits warnOfLapsedRule
 }
 
 // New returns a service. It starts nothing.

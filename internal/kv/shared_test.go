@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
 )
 
 func TestSharedScopesSpanImplementations(t *testing.T) {
@@ -47,6 +48,29 @@ func TestUserThatTheScopeIgnoresIsLogged(t *testing.T) {
 		b.do(session, op)
 		if got := strings.Count(log.String(), "all users share its scope"); got != c.warnings {
 			t.Errorf("%v with user %q: %d warnings, want %d", c.scope, c.user, got, c.warnings)
+		}
+	}
+}
+
+func TestRuleThatSharedScopesDisableIsLogged(t *testing.T) {
+	t.Parallel()
+	var log strings.Builder
+	b := newFixture(t, func(o *Options) {
+		o.SharedScopes, o.Logger = true, slog.New(slog.NewTextHandler(&log, nil))
+		o.Rules = rules{"kv:write global::a::k::1": acl.Deny, "kv:write workspace::w::a::k::1": acl.Deny}
+	})
+	for scope, want := range map[aetherv1.KVOperation_Scope]string{
+		aetherv1.KVOperation_SCOPE_GLOBAL:    "old_prefix=global::a new_prefix=global\n",
+		aetherv1.KVOperation_SCOPE_WORKSPACE: "old_prefix=workspace::w::a new_prefix=workspace_shared::w\n",
+	} {
+		for _, key := range []string{"k::1", "k::2"} {
+			log.Reset()
+			op := put(key, "v")
+			op.Scope = scope
+			b.do(agent("w", "a", "1"), op)
+			if strings.Contains(log.String(), want) != (key == "k::1") {
+				t.Errorf("%v, key %s: the log has %q", scope, key, &log)
+			}
 		}
 	}
 }
