@@ -136,6 +136,8 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 		if err := s.sameCall(ctx, &stored, t); err != nil {
 			return err
 		}
+	} else if !created && stored.ID != firstID {
+		s.warnOfReusedKey(ctx, &stored, t)
 	}
 	if created || stored.ID == firstID { // the response to a delegation may be lost
 		s.recordStart(c, &stored, to, r.GetPayload())
@@ -153,6 +155,19 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 	s.o.Writer.NoteChild(parent, &stored)
 	describe(&stored, response)
 	return nil
+}
+
+// warnOfReusedKey logs a task that has the idempotency key of a different one. Unlike such a call, it is not rejected.
+func (s *Service) warnOfReusedKey(ctx context.Context, first, t *store.Task) {
+	if !first.IsCall() && first.Type == t.Type && first.Target == t.Target && first.Implementation == t.Implementation {
+		if payload, err := s.o.Store.TaskPayload(ctx, first.ID); err != nil || bytes.Equal(payload, t.Payload) {
+			return
+		}
+	}
+	if s.mayWarn() {
+		s.o.Logger.Warn("a task is not created, because its idempotency key was used with another type, target or payload; give each task its own key",
+			"creator", t.Creator, "workspace", t.Workspace, "first_task", first.ID)
+	}
 }
 
 // startOrQueue stores a client's task. If a worker has room, the task is stored as assigned to it. Otherwise the

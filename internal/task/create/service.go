@@ -82,7 +82,7 @@ type Service struct {
 	triggering  *permit.Pool // all triggers together use the store as much as one session
 
 	mu       sync.Mutex
-	warnings bucket.Bucket // limits warnOfReusedID
+	warnings bucket.Bucket // see mayWarn
 }
 
 // New returns a service.
@@ -90,4 +90,11 @@ func New(o Options) *Service {
 	s := &Service{o: o}
 	s.triggering = permit.NewPool(o.Shares.Session())
 	return s
+}
+
+// mayWarn limits the warnings about reused ids and keys.
+func (s *Service) mayWarn() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.warnings.Take(bucket.Rate{PerSecond: 1, Burst: 10}, s.o.Now())
 }

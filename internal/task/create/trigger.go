@@ -6,7 +6,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/base/bucket"
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
@@ -85,10 +84,7 @@ func (s *Service) checkUser(t *Triggered) *wireerr.Error {
 // warnOfReusedID logs an event that has the id of an earlier one, but another subject.
 func (s *Service) warnOfReusedID(call *store.Task, event *machine.Trigger) {
 	first := machine.SpecOf(call).Trigger
-	s.mu.Lock()
-	warn := first != nil && first.Subject != event.Subject && s.warnings.Take(bucket.Rate{PerSecond: 1, Burst: 10}, s.o.Now())
-	s.mu.Unlock()
-	if warn {
+	if first != nil && first.Subject != event.Subject && s.mayWarn() {
 		s.o.Logger.Warn("an event starts no call, because its sender has used its id for another subject; give each event its own id",
 			"trigger", event.Name, "id", event.EventID, "source", event.Source, "subject", event.Subject, "first_subject", first.Subject, "first_call", call.ID)
 	}
