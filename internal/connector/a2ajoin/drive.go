@@ -182,6 +182,8 @@ func (t *turn) consume(ctx context.Context, open request, timeout time.Duration)
 	})
 	silence := time.NewTimer(timeout)
 	defer silence.Stop()
+	responded := t.server.CallWaiting(t.call.ID)
+	defer responded()
 	for stored := t.stored; t.outcome == nil; {
 		select {
 		case <-ctx.Done():
@@ -204,6 +206,7 @@ func (t *turn) consume(ctx context.Context, open request, timeout time.Duration)
 				stored = nil // the call has ended, and ctx follows
 			}
 		case next, ok := <-items:
+			responded()
 			switch {
 			case !ok:
 				return nil

@@ -94,6 +94,17 @@ func (s *Server) Logger() *slog.Logger { return s.o.Logger }
 // quietWait is how long the connector waits for its server before it logs that.
 const quietWait = 2 * time.Second
 
+// quietCall is how long a call waits for the server's response before the connector logs that.
+const quietCall = 10 * time.Second
+
+// CallWaiting logs a call that the server does not answer, unless done is called soon. done may be called again.
+func (s *Server) CallWaiting(id string, attrs ...any) (done func()) {
+	timer := time.AfterFunc(quietCall, func() {
+		s.o.Logger.With(attrs...).Info("a call is still waiting for the server's response", "task", id, "after", quietCall)
+	})
+	return func() { timer.Stop() }
+}
+
 // Waiting logs what the connector waits for, unless done is called soon.
 func (s *Server) Waiting(what string, limit time.Duration) (done func()) {
 	timer := time.AfterFunc(quietWait, func() { s.o.Logger.Info("waiting for "+what, "limit", limit) })

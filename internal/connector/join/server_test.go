@@ -8,11 +8,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"net"
 	"net/url"
 	"strings"
 	"syscall"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
@@ -111,4 +113,18 @@ func TestWorkThatArrivesDuringAStopGetsANewProcess(t *testing.T) {
 	if _, err := acquire(t, s); !errors.Is(err, errClosed) || !errors.Is(syscall.Kill(second, 0), syscall.ESRCH) {
 		t.Errorf("after Close: %v, or the process still runs", err)
 	}
+}
+
+func TestUnansweredCallIsLogged(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var log strings.Builder
+		s := NewServer(ServerOptions{Logger: slog.New(slog.NewTextHandler(&log, nil))})
+		s.CallWaiting("fast")()
+		defer s.CallWaiting("slow", "tool", "search")()
+		time.Sleep(quietCall)
+		synctest.Wait()
+		if got := log.String(); !strings.Contains(got, "tool=search task=slow") || strings.Contains(got, "fast") {
+			t.Errorf("the log has %q, want only the slow call", got)
+		}
+	})
 }

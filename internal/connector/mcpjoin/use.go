@@ -162,6 +162,7 @@ func (u *toolUse) invoke(ctx context.Context, header http.Header, isFirst bool) 
 	}
 	limited, cancel := u.withToolTimeout(ctx)
 	defer cancel()
+	defer u.server.CallWaiting(u.call.ID, "tool", u.Name)()
 	result, err = u.client.CallTool(limited, u.Name, u.Arguments, header)
 	failure, failed := errors.AsType[*httpcall.Error](err)
 	response, responded := errors.AsType[*catalog.ResponseError](err)
