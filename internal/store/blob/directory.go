@@ -9,13 +9,17 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"sync/atomic"
 	"syscall"
 
 	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
 )
 
 // Directory is a [Store] with one file for each blob.
-type Directory struct{ path string }
+type Directory struct {
+	path  string
+	inode atomic.Uint64 // of the directory; unlike its device number, it survives a remount
+}
 
 var _ Store = (*Directory)(nil)
 
@@ -31,7 +35,42 @@ func OpenDirectory(path string) (*Directory, error) {
 	if err != nil && !isFull(err) { // a full store still serves downloads
 		return nil, err
 	}
-	return &Directory{path}, nil
+	inode, err := inodeOf(path)
+	if err != nil {
+		return nil, err
+	}
+	d := &Directory{path: path}
+	d.inode.Store(inode)
+	return d, nil
+}
+
+func inodeOf(path string) (uint64, error) {
+	info, err := os.Stat(path)
+	if err != nil {
+		return 0, err
+	}
+	return info.Sys().(*syscall.Stat_t).Ino, nil
+}
+
+// away returns an error if the directory is missing, or if an empty one has taken its place, as the
+// mount point of an unmounted volume does. A replacement that has files becomes the store.
+func (d *Directory) away() error {
+	inode, err := inodeOf(d.path)
+	if err != nil || inode == d.inode.Load() {
+		return err
+	}
+	dir, err := os.Open(d.path)
+	if err != nil {
+		return err
+	}
+	defer dir.Close()
+	if _, err := dir.Readdirnames(1); errors.Is(err, io.EOF) {
+		return fmt.Errorf("an empty directory has replaced %s; mount its volume again, or restart the gateway to use the empty one", d.path)
+	} else if err != nil {
+		return err
+	}
+	d.inode.Store(inode)
+	return nil
 }
 
 func isFull(err error) bool { return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) }
@@ -46,6 +85,9 @@ func (d *Directory) Put(_ context.Context, id string, r io.Reader, size int64) e
 }
 
 func (d *Directory) write(id string, r io.Reader, size int64) error {
+	if err := d.away(); err != nil {
+		return err
+	}
 	f, err := os.OpenFile(filepath.Join(d.path, id), os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
@@ -63,8 +105,7 @@ func (d *Directory) write(id string, r io.Reader, size int64) error {
 func (d *Directory) Open(_ context.Context, id string, offset int64) (io.ReadCloser, error) {
 	f, err := os.Open(filepath.Join(d.path, id))
 	if errors.Is(err, fs.ErrNotExist) {
-		_, away := os.Stat(d.path) // without the directory, the store is unavailable and the blob may exist
-		return nil, cmp.Or(away, ErrNotFound)
+		return nil, cmp.Or(d.away(), ErrNotFound) // without the directory, the blob may exist
 	} else if err != nil {
 		return nil, err
 	}
@@ -76,9 +117,11 @@ func (d *Directory) Open(_ context.Context, id string, offset int64) (io.ReadClo
 
 // Delete implements [Store].
 func (d *Directory) Delete(_ context.Context, id string) error {
+	if err := d.away(); err != nil {
+		return err
+	}
 	if err := os.Remove(filepath.Join(d.path, id)); errors.Is(err, fs.ErrNotExist) {
-		_, away := os.Stat(d.path) // as in Open; otherwise the blob would outlive its row
-		return away
+		return d.away() // as in Open; otherwise the blob would outlive its row
 	} else if err != nil {
 		return err
 	}
