@@ -263,6 +263,7 @@ configure() {
 	set_default AETHER_RABBITMQ_PASSWORD_FILE "$dir/secrets/rabbitmq_password"
 	set_default AETHER_REDIS_URL "redis://127.0.0.1:$redis/0"
 	set_default AETHER_REDIS_PASSWORD_FILE "$dir/secrets/redis_password"
+	set_default AETHER_HTTP_PUBLIC_URL "http://127.0.0.1:$http"
 	set_default AETHER_FILES_URL "$dir/files"
 	set_default AETHER_JWT_KEY_FILE "$dir/secrets/signing.hs256"
 }

@@ -339,6 +339,10 @@ func TestComposeServicesAgree(t *testing.T) {
 		t.Errorf("haproxy: %v\n%s", err, out)
 	}
 
+	if !strings.Contains(readFile(t, "scripts/local-stack.sh"), `AETHER_HTTP_PUBLIC_URL "http://127.0.0.1:$http"`) {
+		t.Error("the local stack does not give launched replicas the URL of its balancer")
+	}
+
 	// The local stack has the same parts.
 	parts := regexp.MustCompile(`(?m)^all="(.*)"$`).FindStringSubmatch(readFile(t, "scripts/local-stack.sh"))
 	if parts == nil || len(strings.Fields(parts[1])) != len(c.Services)-len(preparations)-len(demoServices) {

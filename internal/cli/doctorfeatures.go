@@ -16,6 +16,7 @@ func examineFeatures(r *report, cfg *config.Config, getenv func(string) string) 
 	r.ok("schedules use the time zones of IANA's release %s", schedule.Zones.Comment)
 	traces, _ := app.TraceDestination(cfg, getenv) // examineTracing reports an error
 	off(cfg.HTTP.PublicURL == "", "handlers cannot create callback URLs", "http.public_url")
+	off(cfg.HTTP.PublicURL == "" && !cfg.EmbeddedLog(), "launched TypeScript replicas cannot move to another gateway", "http.public_url")
 	off(app.FilesURL(cfg) == "", "calls cannot carry files, such as photos", "files.url")
 	off(len(cfg.HTTP.Origins) == 0, "web pages of other origins cannot call the gateway", "http.cors.origins")
 	off(!cfg.IsSet(app.ConversationRetentionKey), "idle conversations expire with "+app.TaskRetentionKey+", unless the store remembers a longer time", app.ConversationRetentionKey)
