@@ -93,7 +93,7 @@ func (s *Service) RemoveImplementation(ctx context.Context, r *adminv1.RemoveImp
 	if err == nil {
 		i, err = s.o.Implementations.Remove(ctx, r.GetImplementation(), r.GetWorkspace())
 		if errors.Is(err, store.ErrNotFound) {
-			err = status.Errorf(codes.NotFound, "there is no entry for %s; `gateway impl list` shows the entries", named(r.GetImplementation(), r.GetWorkspace()))
+			err = status.Errorf(codes.NotFound, "there is no entry for %s; `gateway impl list` shows the entries, and `gateway agents remove` removes a card", named(r.GetImplementation(), r.GetWorkspace()))
 		} else {
 			err = s.implementationError("remove the implementation", err)
 		}
