@@ -143,7 +143,19 @@ func callReason(c *adminv1.Call) string {
 	case c.GetDueAtMs() > 0:
 		return "it sleeps until " + clock(c.GetDueAtMs())
 	}
-	return c.GetReason()
+	return withDisconnect(c.GetReason(), c.GetStatus(), time.UnixMilli(c.GetDisconnectedAtMs()).Unix())
+}
+
+// withDisconnect adds the loss of the worker to a reason, because work stays "running" during the grace window.
+// disconnectedAt is in Unix seconds, or 0.
+func withDisconnect(reason, status string, disconnectedAt int64) string {
+	if status != "running" || disconnectedAt == 0 {
+		return reason
+	}
+	if reason != "" {
+		reason += "; "
+	}
+	return reason + "its worker disconnected at " + time.Unix(disconnectedAt, 0).UTC().Format(time.RFC3339)
 }
 
 type callsCancelCmd struct {

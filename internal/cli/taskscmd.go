@@ -51,12 +51,15 @@ func (c *tasksListCmd) Run(p *program) error {
 	})
 }
 
-// reasonOf returns why a task is queued, and the reason of its last transition.
+// reasonOf returns why a task waits for a worker, and the reason of its last transition.
 func reasonOf(t *adminv1.Task) string {
-	if t.GetQueueReason() != "" && t.GetError() != "" {
+	if t.GetQueueReason() == "" {
+		return withDisconnect(t.GetError(), t.GetStatus(), t.GetDisconnectedAt())
+	}
+	if t.GetError() != "" {
 		return t.GetError() + "; " + t.GetQueueReason()
 	}
-	return t.GetError() + t.GetQueueReason()
+	return t.GetQueueReason()
 }
 
 func printTasks(p *program, output string, list []*adminv1.Task) error {
