@@ -93,6 +93,8 @@ async def test_join(own_world):
     variables["PATIENCE_SECONDS"] = 0.05
     await send("9", "paid")
     assert await ends.get() == ("9", ["order.packed"])
+    await send("9", "packed")
+    assert await ends.get() == ("9",)
 
     # A repeat with a new message id neither ships nor escalates.
     handled = asyncio.Queue()
