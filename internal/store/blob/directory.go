@@ -49,7 +49,7 @@ func inodeOf(path string) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
-	return info.Sys().(*syscall.Stat_t).Ino, nil
+	return inodeNumber(info), nil
 }
 
 // away returns an error if the directory is missing, or if an empty one has taken its place, as the
