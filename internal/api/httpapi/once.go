@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"context"
+	"net/http"
 	"time"
 
 	"github.com/google/uuid"
@@ -37,4 +38,11 @@ func StartOnce(ctx context.Context, try func(context.Context, Request) (string, 
 	unknown := *wireerr.From(err)
 	unknown.Message += "; the agent may still get the request, so asking again can run it twice"
 	return "", &unknown
+}
+
+// warnOfEmptyKey marks the response to a request whose key protects nothing. Release 0.6.0 accepts such a request.
+func warnOfEmptyKey(w http.ResponseWriter, r *http.Request) {
+	if keys := r.Header.Values("Idempotency-Key"); len(keys) > 0 && keys[0] == "" {
+		w.Header().Set("Aether-Warning", "Idempotency-Key is empty, so a retry can run the agent again; set or omit it")
+	}
 }
