@@ -45,6 +45,7 @@ type instanceList struct {
 	done      chan struct{} // closed when the other fields are set
 	at        time.Time
 	instances []instance
+	partial   bool // a gateway's answer may be missing
 }
 
 // pickInstance selects an instance of a service that the caller may call, at random. It prefers
@@ -78,8 +79,12 @@ func (r *Service) pickInstance(ctx context.Context, q *request, wait bool) (addr
 		if !wait {
 			return address.Address{}, errLookup
 		}
-		if to, ok := pick(r.askPeers(ctx, query)); ok {
+		list := r.askPeers(ctx, query)
+		if to, ok := pick(list.instances); ok {
 			return to, nil
+		}
+		if list.partial && refusal.Kind == httpcall.Unavailable {
+			refusal.Message += ", or its gateway cannot be reached"
 		}
 	}
 	return address.Address{}, refusal
@@ -136,14 +141,14 @@ func (l *instanceList) finished() bool {
 }
 
 // askPeers lists the instances of a service at the other gateways. Concurrent calls share one query.
-func (r *Service) askPeers(ctx context.Context, q instancesQuery) []instance {
+func (r *Service) askPeers(ctx context.Context, q instancesQuery) *instanceList {
 	s := &r.remote
 	s.mu.Lock()
 	l, ok := s.lists.Get(q)
 	if ok && !l.finished() {
 		s.mu.Unlock()
 		<-l.done // the query has a deadline
-		return l.instances
+		return l
 	}
 	l = &instanceList{done: make(chan struct{})}
 	s.lists.Put(q, l)
@@ -151,15 +156,18 @@ func (r *Service) askPeers(ctx context.Context, q instancesQuery) []instance {
 	defer close(l.done)
 	request, err := json.Marshal(q)
 	if err != nil {
-		return nil
+		return l
 	}
-	responses, _ := r.o.Peers.CallAll(ctx, instancesKind, request)
+	responses, certain := r.o.Peers.CallAll(ctx, instancesKind, request)
+	l.partial = !certain
 	for _, response := range responses {
 		var list []instance
 		if response.Err == nil && json.Unmarshal(response.Payload, &list) == nil {
 			l.instances = append(l.instances, list...)
+		} else {
+			l.partial = true
 		}
 	}
 	l.at = time.Now()
-	return l.instances
+	return l
 }
