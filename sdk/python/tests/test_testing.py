@@ -188,6 +188,21 @@ def test_timeout_names_the_unfinished_step(agent_tester):
     ]
 
 
+def test_timeout_names_the_unfinished_child(agent_tester):
+    async def hang(call):
+        await asyncio.sleep(DAY)
+
+    children = {HOTEL: "ok", f"{HOTEL}-slow": hang}
+
+    async def handle(call):
+        for address in children:
+            await (await call.call(address, "")).text()
+
+    with pytest.raises(AssertionError, match="the time is up") as failure:
+        agent_tester.call(handle, children=children, replay=False, timeout=3)
+    assert failure.value.__notes__[1:] == [f"Unfinished children: {HOTEL}-slow."]
+
+
 def checkout(call):
     seen = [message.text for message in call.messages()]
     payment = call.callback("payment")

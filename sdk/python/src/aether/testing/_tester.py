@@ -265,6 +265,9 @@ class _Play:
             steps = self._rehearsal.describe_steps()
             skipped = self._skipped_ms.get(answer.id, 0) // 1000
             error.add_note(f"{steps} Runs: {len(runs)}. Skipped waits: {skipped} s.")
+            unfinished = [to for to in children if {c.id for c in children[to]} - self._ended]
+            if unfinished:
+                error.add_note(f"Unfinished children: {', '.join(unfinished)}.")
             raise error from None
         finally:
             conversation.cancel()
