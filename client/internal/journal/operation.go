@@ -262,6 +262,9 @@ func (r *Run) hand(op *Operation, result *Result) {
 	switch {
 	case result == nil:
 		r.record(r.abandonOf(op))
+		if op.Type == Receive && op.result != nil { // the gateway takes the body for read, and does not warn
+			r.Logger.Warn("a wait for a callback has ended although a body has come; only another wait gets it", "task", r.Assignment.GetTaskId(), "callback", op.receiving.callback)
+		}
 	case r.order.results[op.ID] == nil:
 		r.record(&entry{Kind: kindEnd, Id: op.ID, Result: result})
 	default:

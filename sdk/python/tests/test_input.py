@@ -147,6 +147,24 @@ async def test_bodies_that_came_in_time_count_although_the_worker_is_late(shop, 
     assert await answer.text() == "shipped"
 
 
+async def test_body_that_loses_against_its_timeout_is_logged(shop, monkeypatch, caplog):
+    async def handle(call, callback):
+        with contextlib.suppress(TimeoutError):
+            return (await callback.wait(DAY)).text
+        return "expired"
+
+    now_ms = Run.now_ms
+    with monkeypatch.context() as earlier:
+        earlier.setattr(Run, "now_ms", lambda run: now_ms(run) - 2 * DAY * 1000)
+        answer, url = await shop.start(handle)
+        await hibernated(answer)
+        await shop.agent.close()
+    await post(url, "paid")
+    await shop.serve(handle)
+    assert await answer.text() == "expired"
+    assert caplog.text.count("although a body has come") == 1
+
+
 async def test_wait_after_a_time_limit_returns_the_unread_body(shop, monkeypatch):
     async def handle(call, callback):
         with contextlib.suppress(TimeoutError):

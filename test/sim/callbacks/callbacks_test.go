@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
@@ -219,9 +220,16 @@ func TestTheTimeOfThePostDecidesAndNotThatOfTheWorker(t *testing.T) {
 		inTime.wantStatus(".", http.StatusOK)
 		time.Sleep(6 * time.Second)
 		late.wantStatus(".", http.StatusOK)
-		s.startAgent()
+		var log strings.Builder
+		agent := s.Host("next agent").MustConnect(client.Options{Identity: client.Task("w", "shop"), Logger: slog.New(slog.NewTextHandler(&log, nil))})
+		go agent.Serve(s.t.Context(), s.copyInput, client.ServeResumable(), client.ServeMessages())
 		inTime.wantText(".")
 		late.wantText("-.")
+		httpapitest.Check(s.t, agent.Close(s.t.Context()))
+		synctest.Wait()
+		if got := log.String(); strings.Count(got, "although a body has come") != 1 || !strings.Contains(got, late.ID) {
+			s.t.Errorf("the log must warn of only the late body: %s", got)
+		}
 	})
 }
 

@@ -217,6 +217,10 @@ export class Engine implements TranscriptListener, WaitsScheduler, WorkScheduler
   hand(operation: Operation, result: Result | undefined): void {
     const { state } = this;
     const { id } = operation;
+    if (!result && operation.result && typeOf(id) === "receive") {
+      // The gateway takes the body for read, and does not warn.
+      console.warn(`aether: call ${this.run.fence.taskId} has given up "${id}" although a body has come; only another wait gets it`);
+    }
     if (state.replay) state.replay.step();
     else if (state.records && !result) this.record(newEntry({ kind: Kind.ABANDON, id, waitMs: this.#elapsedMs() }));
     else if (state.records) this.record(newEntry({ kind: Kind.END, id, ...(!state.order.results.has(id) && { result }) }));

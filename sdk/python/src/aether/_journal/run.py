@@ -532,6 +532,13 @@ class Run(RunState):
         if abandoned:
             self.rules.before_abandon(operation)
             entry.wait_ms, entry.prompt = self._elapsed_ms(), operation.cancelled_promptly
+            if type_of(operation.id) == "receive" and operation.result is not None:
+                # The gateway takes the body for read, and does not warn.
+                log.warning(
+                    "call %s has given up %r although a body has come; only another wait gets it",
+                    self.turn.call_id,
+                    operation.id,
+                )
         elif operation.result is not None and operation.id not in self.order.results:
             entry.result.CopyFrom(operation.result)
         self.record(entry)
