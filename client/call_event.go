@@ -2,9 +2,15 @@ package client
 
 import (
 	"cmp"
+	"mime"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
+
+	"golang.org/x/text/encoding/htmlindex"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
@@ -86,10 +92,23 @@ func newEvent(w *aetherv1.StoredEvent) AnswerEvent {
 
 // textOf is content as text; empty unless its media type is empty or text/*.
 func textOf(mediaType string, data []byte) string {
-	if mediaType == "" || strings.HasPrefix(strings.ToLower(mediaType), "text/") && utf8.Valid(data) {
+	if mediaType == "" {
 		return string(data)
 	}
-	return ""
+	if !strings.HasPrefix(strings.ToLower(mediaType), "text/") {
+		return ""
+	}
+	// The SDKs send a string as UTF-8 under any charset. Control bytes show UTF-16 or ISO 2022.
+	if !utf8.Valid(data) || slices.ContainsFunc(data, func(b byte) bool { return b <= 8 || b == 0x1b }) {
+		_, parameters, _ := mime.ParseMediaType(mediaType)
+		if charset, err := htmlindex.Get(parameters["charset"]); err == nil && charset != unicode.UTF8 {
+			data, _, _ = transform.Bytes(unicode.BOMOverride(charset.NewDecoder()), data) // it replaces bad bytes
+		}
+	}
+	if !utf8.Valid(data) {
+		return ""
+	}
+	return string(data)
 }
 
 func isJSON(mediaType string) bool {

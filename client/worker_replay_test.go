@@ -214,6 +214,21 @@ func TestAFailedTryIsLoggedBeforeTheNext(t *testing.T) {
 	})
 }
 
+func TestTextFollowsItsCharsetUnlessItIsUTF8(t *testing.T) {
+	for _, c := range []struct{ charset, data, want string }{
+		{"iso-8859-1", "M\xfcller", "Müller"},
+		{"iso-8859-1", "Müller", "Müller"},
+		{"UTF-16LE", "n\x00o\x00", "no"},
+		{"utf-16", "\xfe\xff\x00\xfc", "ü"},
+		{"utf-8", "\xfc", ""},
+		{"unknown", "\xfc", ""},
+	} {
+		if got := textOf("text/plain; charset="+c.charset, []byte(c.data)); got != c.want {
+			t.Errorf("%q in %s is %q, want %q", c.data, c.charset, got, c.want)
+		}
+	}
+}
+
 func TestTheMediaTypeOfTextHasAnyLetterCase(t *testing.T) {
 	t.Parallel()
 	if got := textOf("Text/Plain; charset=UTF-8", []byte("no")); got != "no" {
