@@ -17,7 +17,8 @@ const (
 // exceed MaxOpen by what the other gateways create in that time.
 //
 // Each local change can put the cached number off by one: the task may begin or end on another gateway, or the
-// read may already include the change. Near the lowest limit, which is a trigger's, a few changes therefore expire it too.
+// read may already include the change. So from half of MaxOpen on, where triggers stop, it also reads the number
+// again after a few changes.
 func (s *Service) countOpen(ctx context.Context, workspace string) (int, *wireerr.Error) {
 	cached := s.open.get(workspace)
 	doubt := cached.changes - cached.changesAtRead

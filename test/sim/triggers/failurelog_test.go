@@ -9,7 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
-// Nobody reads the answer of a triggered call, so its worker's log must show the failure.
+// A trigger does not read the answers of its calls, so the worker's log must show a failure.
 func TestAWorkerLogsEachCallThatFailsAfterAStep(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
