@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
@@ -46,114 +45,38 @@ func (s *Service) CreateWithHistory(ctx context.Context, c *access.Caller, r *ae
 }
 
 func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, history []conversation.Exchange, response *aetherv1.CreateTaskResponse) *wireerr.Error {
-	c, err := s.o.Access.Continuing(ctx, c, r.GetWorkspace(), r.GetIdempotencyKey(), r.GetContextId())
+	n, err := s.prepare(ctx, c, r, history)
 	if err != nil {
 		return err
 	}
-	if err := s.o.Access.CheckWhenBusy(ctx, r.GetCall().GetWhenBusy()); err != nil {
-		return err
-	}
-	t, to, err := s.draft(c, r)
-	if err != nil {
-		return err
-	}
-	if r.GetReportTimeoutMs() != 0 {
-		if err := s.o.Access.RequireSchema(ctx, store.ReportsSchema, "report_timeout"); err != nil {
-			return err
-		}
-	}
-	parent, err := s.setParent(ctx, c, r, t)
-	if err != nil {
-		return err
-	}
-	if err := s.draftFiles(ctx, c, r.GetCall(), t); err != nil {
-		return err
-	}
-	conversation.Supply(t, history, s.o.MaxPayload())
-	if t.IsChild() {
-		earlier, err := s.earlierChild(ctx, r, parent, t)
+	if n.task.IsChild() {
+		earlier, err := s.earlierChild(ctx, r, n.parent, n.task)
 		if err != nil {
 			return err
 		}
 		if earlier != nil {
-			s.o.Writer.NoteChild(parent, earlier)
+			s.o.Writer.NoteChild(n.parent, earlier)
 			describe(earlier, response)
 			return nil
 		}
-		done, err := s.admitChild(ctx, t)
-		if err != nil {
-			return err
-		}
-		defer done()
 	}
-	if err := s.o.Cascades.PermitNewCall(ctx, t); err != nil {
+	defer n.release()
+	if err := s.checkLimits(ctx, n); err != nil {
 		return err
 	}
-	if c.Trigger != nil {
-		done, err := s.admitTriggered(ctx, t)
-		if err != nil {
-			return err
-		}
-		defer done()
-	}
-	if err := s.admitOpen(ctx, t); err != nil {
+	if err := s.attachGrant(ctx, n); err != nil {
 		return err
 	}
-	if r.GetAuthorization() != nil {
-		if s.o.Grants == nil {
-			return wireerr.New(wireerr.GrantInvalid, "authorization: there is no such grant")
-		}
-		t.Grant, err = s.o.Grants.ForTask(ctx, c, r.GetAuthorization(), t, to)
-		if err != nil {
+	if err := s.persist(ctx, n); err != nil {
+		return err
+	}
+	if !n.created {
+		if err := s.checkRetry(ctx, n); err != nil {
 			return err
 		}
 	}
-	if err := s.setFirstState(c, t); err != nil {
-		return s.o.Errors.StoreError(err)
-	}
-	if t.IsCall() {
-		s.o.Events.Expect(c.Session, t.ID)
-	}
-	firstID := t.ID
-	stored, created, assigned, storeErr := s.startOrQueue(ctx, c, r, t)
-	if storeErr == nil && !created && t.Launch != "" && !sameRequest(&stored, t) || errors.Is(storeErr, store.ErrActive) {
-		// The identity already has a launch, so the task waits in its queue.
-		t.Launch = ""
-		stored, created, storeErr = s.Create(ctx, *t)
-	}
-	if t.Grant.GrantID != "" && (storeErr != nil || !created) {
-		s.o.Errors.LogFailure("revoking the grant of a task that was not created failed", s.o.Grants.EndTask(ctx, t.ID))
-	}
-	if storeErr != nil {
-		return s.o.Errors.StoreError(storeErr)
-	}
-	if !created && (stored.Grant.SubjectType != t.Grant.SubjectType || stored.Grant.SubjectID != t.Grant.SubjectID) {
-		return wireerr.New(wireerr.KeyReused, "the idempotency key was used on behalf of another principal")
-	}
-	if !created && c.Trigger != nil {
-		s.warnOfReusedID(&stored, c.Trigger)
-	} else if !created && t.IsCall() {
-		if err := s.sameCall(ctx, &stored, t); err != nil {
-			return err
-		}
-	} else if !created && stored.ID != firstID {
-		s.warnOfReusedKey(ctx, &stored, t)
-	}
-	if created || stored.ID == firstID { // the response to a delegation may be lost
-		s.recordStart(c, &stored, to, r.GetPayload())
-		s.o.Index.Observe(&stored)
-	}
-	switch {
-	case !created || assigned || stored.Blocked():
-	case machine.IsCleanup(&stored):
-		s.o.Waits.WatchParent(ctx, &stored)
-	case r.GetTargetIdentity() != "":
-		s.issueToken(ctx, c, &stored, response)
-	default:
-		s.o.Dispatcher.DispatchNew(ctx, &stored)
-	}
-	s.o.Writer.NoteChild(parent, &stored)
-	describe(&stored, response)
+	s.announce(ctx, n, response)
+	describe(&n.stored, response)
 	return nil
 }
 
