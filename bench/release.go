@@ -18,8 +18,8 @@ const (
 	// nameRelease is the previous release: its gateway and its SDKs. It is also the role of the
 	// process that measures it.
 	nameRelease    = "release"
-	releaseVersion = "0.6.0"
-	releaseCommit  = "5f081fb814ab2bc77a352f09949b27c7f51ce488"
+	releaseVersion = "0.7.0"
+	releaseCommit  = "63d713e03278b46f86d9020889e7d5045ef03b0e"
 )
 
 // release measures the previous release. One program cannot link two versions of the Go SDK, so a

@@ -83,6 +83,9 @@ func restoreDirectory(t *testing.T, r *release, path string, by shift) (dir stri
 	if r.has(events) {
 		spendToday(t, db)
 	}
+	if r.has(reports) {
+		by.reports(t, db)
+	}
 	return dir
 }
 
@@ -128,6 +131,9 @@ func (s *servers) restorePostgres(t *testing.T, r *release, dump string, by shif
 	}
 	if r.has(events) {
 		spendToday(t, db)
+	}
+	if r.has(reports) {
+		by.reports(t, db)
 	}
 }
 

@@ -50,6 +50,8 @@ type gateway struct {
 	program    string
 	grpc, http string // addresses
 	keyFile    string // signs its tokens
+	// host has its ports and settings, for a restart.
+	host *testgateway.Gateway
 }
 
 // settings differ from the defaults only so that no task times out on a slow
@@ -74,7 +76,7 @@ func prepareGateway(t *testing.T, program string, env []string, args ...string) 
 func runGateway(t *testing.T, g *testgateway.Gateway, keyFile string) *gateway {
 	t.Helper()
 	check(t, g.Start())
-	return &gateway{process: &process{Child: g.Child}, program: g.Program, grpc: g.GRPC, http: g.HTTP, keyFile: keyFile}
+	return &gateway{process: &process{Child: g.Child}, program: g.Program, grpc: g.GRPC, http: g.HTTP, keyFile: keyFile, host: g}
 }
 
 func startDev(t *testing.T, program, dir string, env ...string) *gateway {

@@ -31,6 +31,8 @@ const (
 	strictHandlers
 	// events: triggers, hooks, call.send, joined tools with approvals, and budgets.
 	events
+	// reports: the stored last report of a task, report timeouts, and launchers with a pattern.
+	reports
 )
 
 // releases lists every release, oldest first.
@@ -41,6 +43,7 @@ var releases = []*release{
 	newRelease("0.4.0", "9f88d0d96bdc1d1dcdc91b6d6492a65c41f64875", storedPools|calls|pythonSDK|applications|journals|sideBySide),
 	newRelease("0.5.0", "f1d728070c65c5026233b80bf7fefc3080d73c07", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers),
 	newRelease("0.6.0", "5f081fb814ab2bc77a352f09949b27c7f51ce488", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers|events),
+	newRelease("0.7.0", "63d713e03278b46f86d9020889e7d5045ef03b0e", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers|events|reports),
 }
 
 // newest is the release whose files -update records. Those of the others never change.

@@ -91,6 +91,18 @@ func (s shift) journals(t *testing.T, db *sql.DB) {
 	}
 }
 
+// reports shifts the time in each task's last report, and the start of its silence, which a release stores as text.
+func (s shift) reports(t *testing.T, db *sql.DB) {
+	t.Helper()
+	for id, report := range pairs[string, []byte](t, db, "select id, last_report from tasks where length(last_report) > 0") {
+		s.message(report)
+		try(db.Exec("update tasks set last_report = $1 where id = $2", report, id)).or(t)
+	}
+	for id, since := range pairs[string, int64](t, db, "select id, silent_since from tasks where silent_since <> ''") {
+		try(db.Exec("update tasks set silent_since = $1 where id = $2", fmt.Sprint(s.number(since)), id)).or(t)
+	}
+}
+
 // message shifts the times of a protobuf message in place, at any depth. It stops where data is no message.
 func (s shift) message(data []byte) {
 	for len(data) > 0 {
