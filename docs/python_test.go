@@ -12,6 +12,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // block returns a page's only code block in a language.
@@ -33,6 +34,8 @@ func block(t *testing.T, page, language string) string {
 // acknowledges its messages. Its acks and its counter survive a restart.
 func TestPythonQuickStart(t *testing.T) {
 	t.Parallel()
+	testservices.Need(t, "protoc", "/usr/bin/grpc_python_plugin")
+	testservices.NeedSystemPython(t)
 	dir := t.TempDir()
 	protos, err := filepath.Glob("../proto/aether/v1/*.proto")
 	if err != nil || len(protos) == 0 {
@@ -40,7 +43,7 @@ func TestPythonQuickStart(t *testing.T) {
 	}
 	args := append([]string{"-I", "../proto", "--python_out=" + dir, "--grpc_out=" + dir, "--plugin=protoc-gen-grpc=/usr/bin/grpc_python_plugin"}, protos...)
 	if out, err := exec.Command("protoc", args...).CombinedOutput(); err != nil {
-		t.Fatalf("the stubs could not be made (scripts/deps.sh installs what that needs): %v\n%s", err, out)
+		t.Fatalf("the stubs could not be made: %v\n%s", err, out)
 	}
 	program := filepath.Join(dir, "hello.py")
 	if err := os.WriteFile(program, []byte(block(t, "reference/protocol.md", "python")), 0o600); err != nil {

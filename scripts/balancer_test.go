@@ -25,6 +25,7 @@ import (
 // x-forwarded-for.
 func TestBalancerTakesManyStreams(t *testing.T) {
 	t.Parallel()
+	testservices.Need(t, "haproxy")
 	const streams = 200 // a gateway allows 1,024
 	port := testservices.FreePortRange(t, 4)
 	at := func(i int) string { return fmt.Sprintf("127.0.0.1:%d", port+i) }

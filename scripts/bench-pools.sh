@@ -4,6 +4,7 @@
 #
 #   scripts/bench-pools.sh [ROUNDS]
 set -eu
+export AETHER_TEST_STRICT=1
 cd "$(dirname "$0")/.."
 scripts/deps.sh
 release=3a30d863f73b7a0d89fbf1764e8cb13aa6f04b3d

@@ -11,6 +11,7 @@
 #   scripts/python.sh install-bench  the same for the benchmark's environment
 #   scripts/python.sh install-build  the same for an environment that can only build wheels
 #   scripts/python.sh install-model  the same for the environment that converts the tests' model
+#   scripts/python.sh installed   print the path of the interpreter, or fail if the environment is not up to date
 #   scripts/python.sh fmt         format the code
 #   scripts/python.sh generate    compile proto/ into sdk/python/src/aether/proto
 #
@@ -39,6 +40,7 @@ environment() {
 	if [ "$(cat "$venv/.state" 2>/dev/null || true)" = "$state" ] && [ -x "$venv/bin/python" ]; then
 		return
 	fi
+	[ "$command" != installed ] || fail "$venv is missing or out of date"
 	# venv would empty the target of a link, and then fail.
 	[ ! -L "$venv" ] || fail "$venv is a link to an environment that does not match $requirements"
 	# The system's interpreter is an optimised build, and one from pyenv usually is not.
@@ -120,7 +122,7 @@ test-fastmcp)
 	prefer_packages python-fastmcp
 	run_tests "$@"
 	;;
-install)
+install | installed)
 	environment
 	echo "$venv/bin/python"
 	;;
@@ -145,5 +147,5 @@ generate)
 	rm -f "$modules"/*_pb2.py "$modules"/*_pb2.pyi
 	cp "$temp"/aether/v1/* "$modules"
 	;;
-*) fail "unknown command $command; use lint, test, test-lowest, test-lowest-openai, test-fastmcp, install, install-bench, install-build, install-model, fmt or generate" ;;
+*) fail "unknown command $command; use lint, test, test-lowest, test-lowest-openai, test-fastmcp, install, installed, install-bench, install-build, install-model, fmt or generate" ;;
 esac

@@ -36,4 +36,5 @@ unshare --mount --pid --fork chroot "$root" sh -ec '
 	mount -t proc proc /proc
 	dpkg-query -W rabbitmq-server
 	cd /test/src
+	export AETHER_TEST_STRICT=1
 	exec ../bin/driver.test -test.timeout 10m "$@"' sh "$@"

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // bare makes a directory for PATH that holds the named programs only.
@@ -27,6 +29,7 @@ func bare(t *testing.T, programs ...string) string {
 
 func TestSyntax(t *testing.T) {
 	t.Parallel()
+	testservices.Need(t, "bash")
 	files, err := filepath.Glob("*.sh")
 	if err != nil {
 		t.Fatal(err)
@@ -53,11 +56,67 @@ func TestSyntax(t *testing.T) {
 	}
 }
 
-func TestDepsIsContentWithThisMachine(t *testing.T) {
+// sandbox returns a directory with copies of some files of the checkout, and with fake programs,
+// which map a path to a shell script.
+func sandbox(t *testing.T, fakes map[string]string, copies ...string) string {
+	t.Helper()
+	dir := t.TempDir()
+	// A child writes the programs: if this process did, a concurrent fork could keep one open, and so busy.
+	create := func(path, command, argument string) {
+		out, err := exec.Command("sh", "-ec", `mkdir -p "${0%/*}"; `+command+` "$1" >"$0"; chmod +x "$0"`, filepath.Join(dir, path), argument).CombinedOutput()
+		if err != nil {
+			t.Fatalf("%v\n%s", err, out)
+		}
+	}
+	testservices.DependOn(t, copies...)
+	for _, path := range copies {
+		create(path, "cat", "../"+path)
+	}
+	for path, script := range fakes {
+		create(path, `printf '#!/bin/sh\n%s\n'`, script)
+	}
+	return dir
+}
+
+// runIn runs a command line in a sandbox, whose directory bin comes first in PATH.
+func runIn(dir, line string) (string, error) {
+	env := []string{"PATH=" + dir + "/bin:" + os.Getenv("PATH")}
+	out, err := testservices.Command(dir, env, "sh", "-c", line).CombinedOutput()
+	return string(out), err
+}
+
+func TestAskingForPackagesInstallsNone(t *testing.T) {
 	t.Parallel()
-	// These tests are running, so all dependencies must be installed.
-	if out, err := exec.Command("./deps.sh").CombinedOutput(); err != nil || len(out) > 0 {
-		t.Errorf("%v\n%s; want success in silence", err, out)
+	const installer = `echo installer ran >&2; mkdir -p node_modules .cache/python/bin; [ -e .cache/python/bin/python ] || cp "$0" .cache/python/bin/python`
+	for script, install := range map[string]string{"scripts/npm.sh": "", "PYTHON=python scripts/python.sh": " install"} {
+		dir := sandbox(t, map[string]string{"bin/node": "", "bin/npm": installer, "bin/python": installer},
+			"scripts/npm.sh", "scripts/python.sh", "tools/python.txt", "package.json", "package-lock.json", "web/sdk/package.json")
+		for _, step := range []struct {
+			argument           string
+			succeeds, installs bool
+		}{{" installed", false, false}, {install, true, true}, {" installed", true, false}} {
+			out, err := runIn(dir, script+step.argument)
+			if (err == nil) != step.succeeds || strings.Contains(out, "installer ran") != step.installs {
+				t.Errorf("%s, want %+v: %v\n%s", script, step, err, out)
+			}
+		}
+	}
+}
+
+// The tests of this file run the installers only with fake programs, or without a package manager in PATH.
+// The exempt suites test third-party software and the installation itself, behind testtier.Setup or testtier.Infra.
+func TestNoTestNamesAnInstaller(t *testing.T) {
+	t.Parallel()
+	testservices.DependOn(t, "*_test.go")
+	for pattern, exempt := range map[string][]string{
+		`"(sudo|apt-get|apt)[" ]|/(deps|test)\.sh"`:                                        nil,
+		`"(npm|pip|micromamba)",|npm\.sh"\)|python\.sh", "install"|testservices\.Python\(`: {":!../test/infra", ":!../test/packages", ":!../test/protocols"},
+	} {
+		grep := exec.Command("git", append([]string{"grep", "-nE", pattern, "--", "../*_test.go", ":!scripts_test.go"}, exempt...)...)
+		out, err := grep.CombinedOutput()
+		if grep.ProcessState.ExitCode() != 1 {
+			t.Errorf("a test must ask for its tools with testservices.Need, and not install them (git grep: %v):\n%s", err, out)
+		}
 	}
 }
 

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs one tier of the tests; docs/internals/testing.md describes the tiers.
 #
-#   scripts/test.sh quick|all|setups|long|bounds|model [STAGES]
+#   scripts/test.sh quick|essentials|all|setups|long|bounds|model [STAGES]
 #   scripts/test.sh infra [TESTS]
 #
 # STAGES and TESTS are regular expressions that select by name. Other arguments go to `go test -race`:
@@ -20,6 +20,7 @@ quick | short) ;;
 *)
 	scripts/deps.sh "${1:-}"
 	scripts/npm.sh
+	scripts/python.sh install >/dev/null
 	;;
 esac
 

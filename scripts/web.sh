@@ -9,10 +9,12 @@ cd "$(dirname "$0")/.."
 
 scripts/npm.sh
 node_modules/.bin/tsc -p web/sdk --noCheck --noResolve --declaration false
-[ $# != 0 ] || node web/console/test/run.mjs
+status=0
+[ $# != 0 ] || node web/console/test/run.mjs || status=$?
 GATEWAY=${AETHER_TEST_GATEWAY:-$PWD/web/sdk/dist/gateway}
 [ -n "${AETHER_TEST_GATEWAY:-}" ] || scripts/go.sh build -ldflags=-w -o "$GATEWAY" ./cmd/gateway
 export GATEWAY
 # A test that fails may leave a session that goes on trying.
 # shellcheck disable=SC2086 # a pattern
-exec node --test-force-exit --test-reporter=spec --test web/sdk/dist/test/${1:-*}.test.js
+node --test-force-exit --test-reporter=spec --test web/sdk/dist/test/${1:-*}.test.js
+exit "$status"

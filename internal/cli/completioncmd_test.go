@@ -35,6 +35,7 @@ func TestCompletionCandidates(t *testing.T) {
 
 func TestBashCompletes(t *testing.T) {
 	t.Parallel()
+	testservices.Need(t, "bash")
 	dir := t.TempDir()
 	if err := os.Symlink(testservices.Gateway(t), filepath.Join(dir, "gateway")); err != nil {
 		t.Fatal(err)

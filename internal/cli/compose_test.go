@@ -327,6 +327,7 @@ func TestComposeServicesAgree(t *testing.T) {
 		}
 	}
 	testservices.DependOn(t, "deploy/haproxy.cfg")
+	testservices.Need(t, "haproxy")
 	check := exec.Command("haproxy", "-c", "-f", root+"deploy/haproxy.cfg")
 	check.Env = []string{"PATH=" + os.Getenv("PATH")}
 	for name, value := range balancer.Environment {

@@ -62,6 +62,7 @@ func (x slowTasks) SaveTasks(ctx context.Context, writes []*store.TaskWrite) err
 func newSite(t *testing.T) *site {
 	t.Helper()
 	testtier.SkipShort(t)
+	testservices.NeedServers(t)
 	s := &site{Cluster: &gatewaytest.Cluster{Redis: redistest.Aged(t)}, starting: make(chan struct{}), may: make(chan struct{})}
 	var starting sync.WaitGroup
 	starting.Go(func() { s.database = testservices.NewPostgres(t) })

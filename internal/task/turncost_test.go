@@ -67,6 +67,7 @@ type turnMeter struct {
 }
 
 func startTurnMeter(t *testing.T) *turnMeter {
+	python := testservices.NeedPython(t)
 	url := testservices.NewPostgres(t).URL() // all databases of a server share its WAL
 	m := &turnMeter{t: t, log: logStatements(t, url), database: a2atest.Must(pgx.Connect(t.Context(), url))(t)}
 	t.Cleanup(func() { _ = m.database.Close(t.Context()) })
@@ -77,8 +78,7 @@ func startTurnMeter(t *testing.T) *turnMeter {
 	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { o.Store, o.ClaimWait, o.Search = s, testtier.HangGuard, true })
 
 	testservices.DependOn(t, "scripts/python.sh", "tools/python.txt", "sdk/python/src", "bench/python", "internal/task/testdata")
-	python := a2atest.Must(exec.CommandContext(t.Context(), "../../scripts/python.sh", "install").Output())(t)
-	cmd := exec.CommandContext(t.Context(), strings.TrimSpace(string(python)), "testdata/turns.py",
+	cmd := exec.CommandContext(t.Context(), python, "testdata/turns.py",
 		g.Addr, g.AgentToken("shop", "echo"), g.AgentToken("shop", "chat"), g.AgentToken("shop", "caller"))
 	cmd.Env, cmd.Stderr = append(os.Environ(), "PYTHONPATH=../../sdk/python/src:../../bench/python"), t.Output()
 	m.commands, m.reports = a2atest.Must(cmd.StdinPipe())(t), bufio.NewReader(a2atest.Must(cmd.StdoutPipe())(t))

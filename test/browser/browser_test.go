@@ -2,6 +2,7 @@ package browser
 
 import (
 	"bufio"
+	"cmp"
 	"crypto/tls"
 	"encoding/json"
 	"fmt"
@@ -39,6 +40,9 @@ type outcome struct {
 
 // TestScenarios runs all scenarios in one browser, one after the other.
 func TestScenarios(t *testing.T) {
+	testservices.NeedServers(t)
+	testservices.NeedNode(t)
+	testservices.Need(t, cmp.Or(os.Getenv("CHROMIUM"), "/usr/bin/chromium-headless-shell"))
 	authority := tlstest.New(t, "browser")
 	c := &control{ca: &tls.Config{RootCAs: authority.Pool()}, gateways: map[string]*gateway{}, wanted: make(chan struct{})}
 	serve := func(h http.Handler) string {
@@ -127,7 +131,7 @@ func bundle(tb testing.TB) (dir string) {
 	tb.Helper()
 	dir = tb.TempDir()
 	if out, err := exec.Command("node", "harness/bundle.mjs", dir).CombinedOutput(); err != nil {
-		tb.Fatalf("the pages cannot be made (has `npm ci` been run?): %v\n%s", err, out)
+		tb.Fatalf("the pages cannot be made: %v\n%s", err, out)
 	}
 	return dir
 }

@@ -150,7 +150,7 @@ func TestPilotGrowsIntoACluster(t *testing.T) {
 
 // The fixture has rows of every kind, and messages whose positions must stay valid.
 func TestReleasedDevDirectoryMovesWhole(t *testing.T) {
-	testtier.SkipShort(t)
+	needTools(t)
 	if !*update { // otherwise it ends before a parallel test records the same fixture again
 		t.Parallel()
 	}

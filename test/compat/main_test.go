@@ -31,8 +31,19 @@ func TestMain(m *testing.M) {
 // slow marks a parallel test that builds programs or starts servers.
 func slow(t *testing.T) {
 	t.Helper()
-	testtier.SkipShort(t)
+	needTools(t)
 	t.Parallel()
+}
+
+// needTools checks for the tools with which the suite builds and runs the releases and their three SDKs.
+// Tests share those builds, so a build cannot skip the test that happens to start it.
+func needTools(t *testing.T) {
+	t.Helper()
+	testtier.SkipShort(t)
+	testservices.Need(t, "tar")
+	testservices.NeedNode(t)
+	testservices.NeedPython(t)
+	testservices.NeedSystemPython(t)
 }
 
 func check(t *testing.T, err error) {

@@ -11,16 +11,10 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
 )
-
-var nodeModules = sync.OnceValue(func() error {
-	_, err := output(root, "scripts/npm.sh")
-	return err
-})
 
 // A reader returns the names that a version has. Where names cannot be listed,
 // it tries those of wanted.
@@ -160,7 +154,6 @@ func migrationFiles(t *testing.T, v version, _ []string) (names []string) {
 }
 
 func typeScriptExports(t *testing.T, v version, _ []string) []string {
-	check(t, nodeModules())
 	return lines(try(output(".", "node", "testdata/exports.mjs", filepath.Join(try(v.tree()).or(t), "web/sdk"))).or(t))
 }
 

@@ -17,7 +17,6 @@ func bufBreaking(t *testing.T, r *release, edit func(dir string)) error {
 	dir := t.TempDir()
 	check(t, copyPaths(dir, root, "buf.yaml", "proto"))
 	edit(dir)
-	check(t, nodeModules())
 	_, err := output(root, "scripts/buf.sh", "breaking", dir, "--against", try(filepath.Abs(r.file(releasedProto))).or(t))
 	return err
 }

@@ -25,7 +25,7 @@ var (
 // frameworkPython returns an interpreter that has the frameworks of the adapters. It imports them
 // once, so that parallel tests do not each compile them.
 var frameworkPython = sync.OnceValues(func() (string, error) {
-	path, err := output(root, "scripts/python.sh", "install")
+	path, err := output(root, "scripts/python.sh", "installed")
 	if err != nil {
 		return "", err
 	}
@@ -59,9 +59,6 @@ func buildApplication(application, tree, pkg, versionName string) (shopCommands,
 
 // bundle writes a program with the TypeScript SDK of a tree to the file target, and returns that path.
 func bundle(tree, source, target string) (string, error) {
-	if err := nodeModules(); err != nil {
-		return "", err
-	}
 	here, err := os.Getwd()
 	if err != nil {
 		return "", err

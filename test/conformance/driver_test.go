@@ -30,29 +30,25 @@ type program struct {
 	args, env []string
 }
 
-// buildDrivers returns the programs by SDK. It installs the packages that they need.
+// buildDrivers returns the programs by SDK.
 func buildDrivers(t *testing.T) map[string]program {
 	root, err := filepath.Abs("../..")
 	must(t, err)
-	run := func(tool string, args ...string) string {
-		cmd := exec.Command(filepath.Join(root, tool), args...)
-		cmd.Stderr = os.Stderr
-		out, err := cmd.Output()
-		if err != nil {
-			t.Fatalf("%s: %v", tool, err)
-		}
-		return strings.TrimSpace(string(out))
-	}
+	testservices.NeedNode(t)
+	interpreter := testservices.NeedPython(t)
 	bundle := filepath.Join(t.TempDir(), "driver.mjs")
-	run("scripts/npm.sh")
-	run("node_modules/.bin/esbuild", "drivers/typescript/driver.ts", "--bundle", "--format=esm", "--platform=node",
-		"--conditions=source", "--log-level=warning", "--outfile="+bundle)
+	esbuild := exec.Command(filepath.Join(root, "node_modules/.bin/esbuild"), "drivers/typescript/driver.ts",
+		"--bundle", "--format=esm", "--platform=node", "--conditions=source", "--log-level=warning", "--outfile="+bundle)
+	out, err := esbuild.CombinedOutput()
+	if err != nil {
+		t.Fatalf("esbuild: %v\n%s", err, out)
+	}
 	return map[string]program{
 		golang:     {golang, []string{testservices.Program(t, "test/conformance/drivers/go")}, nil},
 		typescript: {typescript, []string{"node", bundle}, nil},
 		python: {
 			python,
-			[]string{run("scripts/python.sh", "install"), filepath.Join(root, "test/conformance/drivers/python/driver.py")},
+			[]string{interpreter, filepath.Join(root, "test/conformance/drivers/python/driver.py")},
 			[]string{"PYTHONPATH=" + filepath.Join(root, "sdk/python/src")},
 		},
 	}

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
@@ -196,6 +197,7 @@ func (s scenario) name() string {
 func TestConformance(t *testing.T) {
 	testtier.SkipShort(t)
 	t.Parallel()
+	testservices.NeedServers(t)
 	drivers := map[string]*driver{}
 	for sdk, program := range buildDrivers(t) {
 		drivers[sdk] = program.start(t)

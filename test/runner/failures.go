@@ -1,6 +1,8 @@
 package main
 
 import (
+	"cmp"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -15,6 +17,8 @@ type findings struct {
 
 type failure struct {
 	name string
+	// firstError may have several lines. It is empty if the output has none.
+	firstError string
 	// repeat is the command that runs this test alone.
 	repeat []string
 }
@@ -23,6 +27,8 @@ var (
 	// packageResult ends the output of a package.
 	packageResult = regexp.MustCompile(`^(ok  |FAIL|\?   )\t(\S+)`)
 	failedGoTest  = regexp.MustCompile(`(?m)^( *)--- FAIL: (\S+) \(`)
+	// unfinishedGoTest matches an entry of the list that follows a timeout.
+	unfinishedGoTest = regexp.MustCompile(`(?m)^\t\t(Test\S*) \(\w+\)$`)
 )
 
 // readGoTest leaves out the packages that have passed. build are the flags that change what a test does.
@@ -50,12 +56,12 @@ func readGoTest(output string, build []string) findings {
 		}
 		repeat := slices.Concat([]string{goScript, "test"}, build, []string{"-vet=off", "-count=1"})
 		tests := failedGoTests(text)
-		if len(tests) == 0 { // the package did not compile, has timed out, or has failed outside its tests
-			found.failures = append(found.failures, failure{dir, append(repeat, target)})
+		if len(tests) == 0 { // the package did not compile, or has failed outside its tests
+			found.failures = append(found.failures, failure{dir, packageError(output, text, result[2]), append(repeat, target)})
 		}
 		for _, test := range tests {
 			pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(test), "/", "$/^") + "$"
-			found.failures = append(found.failures, failure{dir + " " + test, slices.Concat(repeat, []string{"-run", pattern, target})})
+			found.failures = append(found.failures, failure{dir + " " + test, firstGoError(text, dir, test), slices.Concat(repeat, []string{"-run", pattern, target})})
 		}
 	}
 	found.output += pending.String()
@@ -89,23 +95,29 @@ func failedGoTests(output string) []string {
 			innermost = append(innermost, subtests[test]...)
 		}
 	}
+	for _, match := range unfinishedGoTest.FindAllStringSubmatch(output, -1) {
+		innermost = append(innermost, match[1])
+	}
 	return innermost
 }
 
 // failedPytest matches a line of pytest's short summary.
-var failedPytest = regexp.MustCompile(`(?m)^(?:FAILED|ERROR) (\S+?\.py(?:::[^\s\[]+(?:\[.*?\])?)?)(?: - .*)?$`)
+var failedPytest = regexp.MustCompile(`(?m)^(?:FAILED|ERROR) (\S+?\.py(?:::[^\s\[]+(?:\[.*?\])?)?)(?: - (.*))?$`)
 
 // readPytest reads the output of a command of scripts/python.sh.
 func readPytest(output, command string) findings {
 	found := findings{output: output}
 	for _, match := range failedPytest.FindAllStringSubmatch(output, -1) {
-		found.failures = append(found.failures, failure{match[1], []string{pythonScript, command, match[1]}})
+		found.failures = append(found.failures, failure{match[1], cmp.Or(match[2], collectionError(output, match[1])), []string{pythonScript, command, match[1]}})
 	}
 	return found
 }
 
-// failedNodeTest matches the place and the name of a test in Node's list of failures.
-var failedNodeTest = regexp.MustCompile(`(?m)^test at \S*web/sdk/(?:dist/)?test/([\w-]+)\.test\.[jt]s\S*\n✖ (.*) \(`)
+var (
+	// failedNodeTest matches the file, the name and the error of a test in Node's list of failures.
+	failedNodeTest = regexp.MustCompile(`(?m)^test at (.+):\d+:\d+\n✖ (.*?)(?: \([\d.]+ms\))?$((?:\n .*|\n$)*)`)
+	sdkTestFile    = regexp.MustCompile(`web/sdk/(?:dist/)?test/([\w-]+)\.test\.[jt]s$`)
+)
 
 // readNodeTest keeps the list of failures with which Node ends its report.
 func readNodeTest(output string) findings {
@@ -115,7 +127,12 @@ func readNodeTest(output string) findings {
 		found.output = output[start:]
 	}
 	for _, match := range failedNodeTest.FindAllStringSubmatch(found.output, -1) {
-		found.failures = append(found.failures, failure{match[1] + ".test.ts: " + match[2], []string{webScript, match[1]}})
+		file, repeat := filepath.Base(match[1]), []string{webScript}
+		if own := sdkTestFile.FindStringSubmatch(match[1]); own != nil {
+			file, repeat = own[1]+".test.ts", append(repeat, own[1])
+		}
+		message, _, _ := strings.Cut(match[3], "    at ")
+		found.failures = append(found.failures, failure{file + ": " + match[2], message, repeat})
 	}
 	return found
 }

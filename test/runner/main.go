@@ -1,7 +1,7 @@
 // Command runner runs one tier of the tests for scripts/test.sh, from the top of the checkout.
 //
 // A tier is a list of stages, and a stage is one command. The runner prints a line for each stage, and the
-// output of those that fail. It ends with the failed tests, each with the command that repeats it.
+// output of those that fail. It ends with the failed tests, each with its first error and the command that repeats it.
 // It uses only the standard library, so that it compiles in a moment.
 package main
 
@@ -72,6 +72,7 @@ func run(args []string) error {
 // runGoTest passes the arguments to go test, with the race detector.
 func runGoTest(args []string) error {
 	cmd := exec.Command(goScript, append([]string{"test", "-race", "-p", "2", "-timeout", "20m"}, args...)...)
+	cmd.Env = append(os.Environ(), strict)
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	return cmd.Run()
 }

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -47,6 +49,7 @@ func (r *runner) run(t tier, only string) error {
 	if only != everything {
 		t.leftOut = strings.TrimSpace(fmt.Sprintf("ONLY has selected a part of \"make %s\".\n%s", t.target, t.leftOut))
 	}
+	t.env = slices.Concat(t.env, []string{strict})
 	r.tier, r.began, r.running = t, time.Now(), map[string]stage{}
 
 	done := make(chan struct{})
@@ -156,7 +159,11 @@ func (r *runner) execute(s stage) error {
 	cmd := exec.Command(s.command[0], s.command[1:]...)
 	cmd.Env = slices.Concat(os.Environ(), r.tier.env, s.env)
 	cmd.Stdout, cmd.Stderr = log, log
-	return cmd.Run()
+	err = cmd.Run()
+	if err != nil {
+		return err
+	}
+	return s.checkSelection(r.outputOf(s))
 }
 
 var notInFileName = regexp.MustCompile(`\W+`)
@@ -183,10 +190,14 @@ func (r *runner) noteFailure(s stage, cause error, whole []string) {
 	}
 	env := slices.DeleteFunc(slices.Concat(r.tier.env, s.env), func(entry string) bool { return !tierVariable.MatchString(entry) })
 	for _, f := range found.failures {
-		r.failures = append(r.failures, f.name+"\n    "+shellLine(slices.Concat(env, f.repeat)))
+		r.failures = append(r.failures, f.name+": "+oneLine(cmp.Or(f.firstError, cause.Error()))+"\n    "+shellLine(slices.Concat(env, f.repeat)))
 	}
 	if len(found.failures) == 0 {
-		r.failures = append(r.failures, s.name+"\n    "+shellLine(whole))
+		reason := cause.Error()
+		if !errors.Is(cause, errNotRun) {
+			reason += ": " + found.output
+		}
+		r.failures = append(r.failures, s.name+": "+oneLine(reason)+"\n    "+shellLine(whole))
 	}
 }
 
@@ -217,6 +228,7 @@ func (r *runner) printRunning() {
 	fmt.Fprintf(r.out, "==> after %.0f s, running: %s\n", time.Since(r.began).Seconds(), strings.Join(names, "; "))
 }
 
+// summarise prints the stages and the failures. .ci/run finds both lists by their headings.
 func (r *runner) summarise() error {
 	fmt.Fprintf(r.out, "\n==> stages\n%s\n%5.0f s  in all\n", strings.Join(r.results, "\n"), time.Since(r.began).Seconds())
 	if r.tier.leftOut != "" {

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"errors"
+	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -23,6 +25,8 @@ type stage struct {
 	read func(output string) findings
 	// packages is the number of Go packages that the stage tests.
 	packages int
+	// tests are the Go tests that must run and pass, if the stage names any.
+	tests []string
 }
 
 // with adds variables to the stage's environment.
@@ -33,6 +37,9 @@ func (s stage) with(env ...string) stage {
 
 // roomy makes compilers, linkers and tests trade memory for processor time.
 const roomy = "GOGC=400"
+
+// strict makes a test fail if its server or tool is missing; see testtier.Missing.
+const strict = "AETHER_TEST_STRICT=1"
 
 // goTest describes a run of go test.
 type goTest struct {
@@ -56,6 +63,29 @@ func (g goTest) stage(name string, dirs ...string) stage {
 	}
 }
 
+// namedTests runs a fixed list of tests. The stage fails if one of them is skipped or no longer exists.
+func namedTests(name, dir string, tests ...string) stage {
+	s := goTest{flags: "-v " + rerun("named") + " -run ^(" + strings.Join(tests, "|") + ")$"}.stage(name, dir)
+	s.tests = tests
+	return s
+}
+
+var errNotRun = errors.New("go test ran no test")
+
+// checkSelection reads the output of a stage that has succeeded, as go test also does if it selects no test.
+// pytest and Node fail by themselves in that case.
+func (s stage) checkSelection(output string) error {
+	for _, test := range s.tests {
+		if !strings.Contains(output, "--- PASS: "+test+" (") {
+			return fmt.Errorf("%w named %s", errNotRun, test)
+		}
+	}
+	if s.packages > 0 && strings.Count("\n"+output, "\nok  \t") == strings.Count(output, " [no tests to run]\n") {
+		return errNotRun
+	}
+	return nil
+}
+
 // rerun returns the flags that ignore the cache of results. Go keeps the test programs, and links one again
 // only if it has changed. The packages of a group must have different base names.
 func rerun(group string) string {
@@ -66,6 +96,7 @@ func rerun(group string) string {
 func pytest(name, command string, args ...string) stage {
 	return stage{
 		name: name, command: append([]string{pythonScript, command}, args...),
+		env:  []string{"CI=true"}, // otherwise pytest cuts the errors in its summary to the width of a terminal
 		read: func(output string) findings { return readPytest(output, command) },
 	}
 }
@@ -90,6 +121,3 @@ func compile(name, flags string, dirs packages) stage {
 	command := slices.Concat([]string{goScript, "list"}, strings.Fields(flags), []string{"-test", "-export", "-deps", "-f", "{{/* nothing */}}"}, dirs)
 	return stage{name: name, command: command, env: []string{roomy}}
 }
-
-// installPython creates the Python environment, which stages that run at once must not do.
-var installPython = stage{name: "installation of the Python packages", command: []string{pythonScript, "install"}}

@@ -32,14 +32,15 @@ type lane []stage
 func inOrder(stages ...stage) phase { return phase{stages} }
 
 var tiers = map[string]func(*checkout) tier{
-	"quick":  quickTier,
-	"short":  quickTier,
-	"all":    fullTier,
-	"setups": setupsTier,
-	"long":   longTier,
-	"bounds": boundsTier,
-	"infra":  infraTier,
-	"model":  modelTier,
+	"quick":      quickTier,
+	"short":      quickTier,
+	"essentials": essentialsTier,
+	"all":        fullTier,
+	"setups":     setupsTier,
+	"long":       longTier,
+	"bounds":     boundsTier,
+	"infra":      infraTier,
+	"model":      modelTier,
 }
 
 // quickTier needs only Go. Its build configuration is that of `make build`, so Go compiles little more than
@@ -57,6 +58,28 @@ func quickTier(c *checkout) tier {
 		leftOut: `Left out: RabbitMQ, PostgreSQL and Redis; the Python and TypeScript SDKs; browsers; the HTTP APIs and most commands;
 earlier releases; the simulation; and the race detector.
 Run those with "make test-all". It installs the Debian packages that it needs.`,
+	}
+}
+
+// essentialsTier has the tests that `make check-quick` adds to the quick tier.
+func essentialsTier(c *checkout) tier {
+	build, gateway := c.buildGateway()
+	return tier{
+		target:       "test-essentials",
+		env:          []string{gateway, roomy},
+		inMemory:     true,
+		preparations: []stage{build},
+		phases: []phase{inOrder(
+			namedTests("links of the manual", "./docs",
+				"TestLinksResolve", "TestSourcesCiteExistingPages", "TestIndexListsEveryPage", "TestIndexListsEveryExample", "TestNamedTestsExist"),
+			namedTests("released interfaces", "./test/compat",
+				"TestGoAPIIsCompatible", "TestProtocolIsCompatible", "TestReleasedNamesRemain", "TestReleasedConfigurationFileIsAccepted"),
+			namedTests("messages on two gateways", "./test/e2e", "TestTwoGateways", "TestServeWorkersOfTwoGateways"),
+			namedTests("launches on two gateways", "./internal/gateway", "TestLaunchOnRealServices"),
+			namedTests("tasks and calls on two gateways", "./test/work",
+				"TestBoundLaunchEndsWithItsTaskAndItsWorker", "TestPoolWorkerKeepsItsAddressAndTaskAcrossRestarts", "TestCallsWaitForServeAndDoNotBlockOtherTasks"),
+		)},
+		leftOut: `Left out: most tests on real servers, the SDKs' tests, browsers, the simulation and the race detector. "make check" runs them.`,
 	}
 }
 
@@ -94,7 +117,7 @@ func fullTier(c *checkout) tier {
 		target:       "test-all",
 		env:          []string{gateway},
 		inMemory:     true,
-		preparations: []stage{build, installPython},
+		preparations: []stage{build},
 		phases: []phase{
 			// No compiler and no other stage runs beside the slow suites: on a slow machine, their brokers
 			// would miss timeouts.
@@ -141,7 +164,7 @@ func setupsTier(c *checkout) tier {
 		target:       "test-setups",
 		env:          []string{gateway, "AETHER_TEST_SETUPS=1"},
 		inMemory:     true, // a Sentinel that waits two seconds for the disk gives up its failover
-		preparations: []stage{build, installPython},
+		preparations: []stage{build},
 		phases: []phase{{
 			{goTest{flags: "-count=1 -p 2 -parallel 3 -run " + setupTests}.stage("production setups", setupPackages...)},
 			installed,
@@ -211,7 +234,7 @@ func modelTier(c *checkout) tier {
 		target:       "test-model",
 		env:          []string{gateway},
 		inMemory:     true,
-		preparations: []stage{build, installPython, installModel},
+		preparations: []stage{build, installModel},
 		phases: []phase{{
 			{pytest("adapters", "test", "--timeout=600", "tests/model/test_adapters.py")},
 			{pytest("starter", "test", "--timeout=900", "tests/model/test_starter.py")},

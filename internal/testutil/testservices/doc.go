@@ -23,8 +23,8 @@
 // Gateway and Program return programs of this module for a test to start. These, Child
 // and FreePort work on Linux and macOS, and need only go and git. The servers need Linux.
 //
-// A missing server fails the test. It is never a reason to skip. Under -short,
-// a test that asks for RabbitMQ, PostgreSQL or a program is skipped.
+// A missing server or tool skips the test under plain go test, and fails it in every tier; see [Need].
+// Under -short, a test that asks for RabbitMQ, PostgreSQL or a program is skipped.
 //
 // Only tests import this package; it imports nothing of the gateway.
 package testservices

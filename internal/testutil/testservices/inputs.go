@@ -36,13 +36,22 @@ var declareSources = sync.OnceValue(func() error {
 // packageDir stays in the checkout if a test changes the working directory.
 var packageDir, _ = os.Getwd()
 
-func dependOn(pathspecs ...string) error {
+// checkoutDir returns the top of the checkout.
+var checkoutDir = sync.OnceValues(func() (string, error) {
 	top, err := exec.Command("git", "-C", packageDir, "rev-parse", "--show-toplevel").Output()
 	if err != nil {
-		return fmt.Errorf("find the checkout with git: %w", err)
+		return "", fmt.Errorf("find the checkout with git: %w", err)
+	}
+	return strings.TrimSpace(string(top)), nil
+})
+
+func dependOn(pathspecs ...string) error {
+	top, err := checkoutDir()
+	if err != nil {
+		return err
 	}
 	list := exec.Command("git", append([]string{"ls-files", "-z", "--cached", "--others", "--exclude-standard", "--error-unmatch", "--"}, pathspecs...)...)
-	list.Dir = strings.TrimSpace(string(top))
+	list.Dir = top
 	names, err := list.Output()
 	if err != nil {
 		return fmt.Errorf("list the files of %q with git: %w", pathspecs, err)

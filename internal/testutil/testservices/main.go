@@ -76,10 +76,5 @@ func stopShared() {
 	sharedStops = nil
 }
 
-// missing returns the error for a program that is not installed.
-func missing(program string) error {
-	return fmt.Errorf("%s is not installed on this machine: run scripts/deps.sh", program)
-}
-
 // attempts is the maximum number of tries to start a service. Each try uses new ports.
 const attempts = 4

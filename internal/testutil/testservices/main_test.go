@@ -45,20 +45,6 @@ func failing(t *testing.T, do func(testing.TB)) string {
 	return f.message
 }
 
-// On a machine without the servers, the tests fail and explain how to install them.
-func TestMissingPrograms(t *testing.T) {
-	testtier.SkipShort(t)
-	t.Setenv("PATH", t.TempDir())
-	for name, start := range map[string]func(testing.TB){
-		"RabbitMQ": func(tb testing.TB) { NewBroker(tb) }, // epmd is looked up there
-		"Redis":    func(tb testing.TB) { Redis(tb) },
-	} {
-		if got := failing(t, start); !strings.Contains(got, "run scripts/deps.sh") {
-			t.Errorf("%s: failed with %q; want a hint at scripts/deps.sh", name, got)
-		}
-	}
-}
-
 func TestSharedServersArePreserved(t *testing.T) {
 	t.Parallel()
 	broker, database := RabbitMQ(t), Postgres(t)

@@ -86,6 +86,7 @@ func sharedServer(tb testing.TB) *cluster {
 	tb.Helper()
 	testtier.SkipShort(tb)
 	needMain(tb)
+	needPostgres(tb)
 	sharedCluster.once.Do(func() {
 		sharedCluster.cluster, sharedCluster.err = newCluster()
 		if sharedCluster.err == nil {
@@ -114,6 +115,7 @@ func sharedDatabase(tb testing.TB, c *cluster, template string) *Database {
 func NewPostgres(tb testing.TB) *Database {
 	tb.Helper()
 	testtier.SkipShort(tb)
+	needPostgres(tb)
 	c, err := newCluster()
 	if err != nil {
 		tb.Fatalf("testservices: PostgreSQL: %v", err)

@@ -20,6 +20,7 @@ import (
 func TestCrash(t *testing.T) {
 	t.Parallel()
 	testtier.SkipShort(t)
+	NeedServers(t)
 	const role = "TESTSERVICES_CRASH"
 	if os.Getenv(role) != "" {
 		NewBroker(t)

@@ -35,6 +35,7 @@ type RabbitCluster struct {
 func NewRabbitCluster(tb testing.TB, advertise func(port int) int) *RabbitCluster {
 	tb.Helper()
 	testtier.SkipShort(tb)
+	needRabbitMQ(tb)
 	c, err := newRabbitCluster(tb, advertise)
 	if err != nil {
 		tb.Fatalf("testservices: RabbitMQ cluster: %v", err)

@@ -54,6 +54,7 @@ func RabbitMQ(tb testing.TB) *Broker {
 	tb.Helper()
 	testtier.SkipShort(tb)
 	needMain(tb)
+	needRabbitMQ(tb)
 	sharedBroker.once.Do(func() {
 		sharedBroker.broker, sharedBroker.err = newBroker()
 		if sharedBroker.err == nil {
@@ -71,6 +72,7 @@ func RabbitMQ(tb testing.TB) *Broker {
 func NewBroker(tb testing.TB, settings ...string) *Broker {
 	tb.Helper()
 	testtier.SkipShort(tb)
+	needRabbitMQ(tb)
 	b, err := newBroker(settings...)
 	if err != nil {
 		tb.Fatalf("testservices: RabbitMQ: %v", err)

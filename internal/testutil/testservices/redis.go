@@ -39,7 +39,7 @@ func Redis(tb testing.TB) *RedisServer {
 	testtier.SkipShort(tb)
 	binary, err := exec.LookPath("redis-server")
 	if err != nil {
-		tb.Fatalf("testservices: %v", missing("redis-server"))
+		testtier.Missing(tb, missing("redis-server"))
 	}
 	for try := 1; ; try++ {
 		r := &RedisServer{tb: tb, binary: binary}

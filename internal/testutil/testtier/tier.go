@@ -3,6 +3,7 @@ package testtier
 import (
 	"flag"
 	"os"
+	"slices"
 	"strconv"
 	"testing"
 	"time"
@@ -14,6 +15,7 @@ const (
 	infraVariable  = "AETHER_TEST_INFRA"
 	setupsVariable = "AETHER_TEST_SETUPS"
 	chaosVariable  = "AETHER_TEST_CHAOS"
+	strictVariable = "AETHER_TEST_STRICT"
 )
 
 // HangGuard is how long a test waits for an event that must happen. Only a
@@ -28,6 +30,18 @@ func SkipShort(tb testing.TB) {
 	if testing.Testing() && testing.Short() {
 		tb.Skip("too slow for -short")
 	}
+}
+
+// Missing ends a test whose server or tool is not installed. Plain go test skips the test. Every tier
+// fails it, because test/runner sets AETHER_TEST_STRICT=1; the variable of a tier has the same effect.
+func Missing(tb testing.TB, cause error) {
+	tb.Helper()
+	isSet := func(variable string) bool { return os.Getenv(variable) != "" }
+	tiers := []string{strictVariable, longVariable, boundsVariable, infraVariable, setupsVariable, chaosVariable}
+	if slices.ContainsFunc(tiers, isSet) || !testing.Testing() { // the benchmark program cannot skip
+		tb.Fatalf("%v; make test-all installs what its tests need, and make test-infra the rest", cause)
+	}
+	tb.Skipf("%v; make test-all runs this test", cause)
 }
 
 // Parallel lets n tests of this package run at once, unless -parallel says

@@ -18,6 +18,7 @@ import (
 func TestDemonstration(t *testing.T) {
 	t.Parallel()
 	testtier.SkipShort(t)
+	testservices.Need(t, "curl")
 	page, err := os.ReadFile("../../../docs/integrate/join.md")
 	must(t, err)
 	blocks := regexp.MustCompile("(?s)```sh\nmake build && scripts/go.sh build -o bin/ ./examples/a2a-poet\n(.*?)```.*?```text\n(.*?)```").FindStringSubmatch(string(page))

@@ -12,6 +12,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/descriptorpb"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 func execute(t *testing.T, dir, program string, args ...string) {
@@ -56,6 +58,7 @@ func eachField(messages []*descriptorpb.DescriptorProto, visit func(message stri
 // The copy differs only in its options and in the names of fields, which are not on the wire.
 // TestJava compiles it; this test needs no JDK.
 func TestJVMCopyIsTheSameProtocol(t *testing.T) {
+	testservices.Need(t, "python3", "protoc", "tar")
 	dir := t.TempDir()
 	execute(t, dir, "tar", "-xf", writeJVMCopy(t, dir))
 	originals, copies := compile(t, root+"/proto"), compile(t, dir+"/proto")

@@ -14,7 +14,7 @@ try {
     entryPoints: tests.map((name) => join(here, name)), outdir: out, outExtension: { ".js": ".mjs" },
     bundle: true, platform: "node", format: "esm", target: "node20", conditions: ["source"], jsx: "automatic", jsxImportSource: "preact", logLevel: "warning",
   });
-  process.exitCode = spawnSync(process.execPath, ["--test", out], { stdio: "inherit" }).status ?? 1;
+  process.exitCode = spawnSync(process.execPath, ["--test-reporter=spec", "--test", out], { stdio: "inherit" }).status ?? 1;
 } finally {
   await rm(out, { recursive: true });
 }
