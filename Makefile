@@ -112,6 +112,15 @@ test-rabbitmq4:
 check: ## Run all checks that a change must pass, as CI does
 	@.ci/run
 
+.PHONY: check-quick
+check-quick: ## Run the linters, make test and the essential tests on real servers (about 15 minutes)
+	@.ci/run quick
+
+# Test the manual's links, the released interfaces, and the main job on two gateways: ONLY=stages
+.PHONY: test-essentials
+test-essentials:
+	@scripts/test.sh essentials '$(ONLY)'
+
 .PHONY: fmt
 fmt: ## Format the Go files
 	$(LINT) fmt

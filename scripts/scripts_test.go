@@ -103,7 +103,7 @@ func TestAskingForPackagesInstallsNone(t *testing.T) {
 	}
 }
 
-// The tests of this file run the installers only with fake programs, or without a package manager in PATH.
+// The tests of this file and ci_test.go run the installers only with fake programs, or without a package manager in PATH.
 // The exempt suites test third-party software and the installation itself, behind testtier.Setup or testtier.Infra.
 func TestNoTestNamesAnInstaller(t *testing.T) {
 	t.Parallel()
@@ -112,7 +112,7 @@ func TestNoTestNamesAnInstaller(t *testing.T) {
 		`"(sudo|apt-get|apt)[" ]|/(deps|test)\.sh"`:                                        nil,
 		`"(npm|pip|micromamba)",|npm\.sh"\)|python\.sh", "install"|testservices\.Python\(`: {":!../test/infra", ":!../test/packages", ":!../test/protocols"},
 	} {
-		grep := exec.Command("git", append([]string{"grep", "-nE", pattern, "--", "../*_test.go", ":!scripts_test.go"}, exempt...)...)
+		grep := exec.Command("git", append([]string{"grep", "-nE", pattern, "--", "../*_test.go", ":!scripts_test.go", ":!ci_test.go"}, exempt...)...)
 		out, err := grep.CombinedOutput()
 		if grep.ProcessState.ExitCode() != 1 {
 			t.Errorf("a test must ask for its tools with testservices.Need, and not install them (git grep: %v):\n%s", err, out)

@@ -36,7 +36,7 @@ jobs:
   # .ci/run has the list of the checks. The other jobs need another machine than its own, or concern only GitHub.
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 75
+    timeout-minutes: 85 # 70 for .ci/run, and the rest for the container and the setup
     # The tests take their servers, Chromium and protoc from the packages of Debian 12.
     container:
       image: buildpack-deps:bookworm
