@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"fmt"
 	"log/slog"
 	"strings"
 	"testing"
@@ -36,13 +35,5 @@ func TestRepeatFilter(t *testing.T) {
 	text := out.String()
 	if strings.Count(text, "\n") != 9 || strings.Count(text, `"left_out":9`) != 2 || strings.Count(text, "hello") != 2 || !strings.Contains(text, `"pause":"1.6s"`) {
 		t.Errorf("logged:\n%s", text)
-	}
-
-	// The number of remembered warnings is bounded.
-	for n := range 3 * maxRecentWarnings {
-		log(h, 0, slog.LevelWarn, fmt.Sprint(n))
-	}
-	if n := len(h.(*repeatFilter).recent.texts); n > maxRecentWarnings {
-		t.Errorf("%d texts are remembered", n)
 	}
 }

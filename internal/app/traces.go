@@ -6,6 +6,7 @@ import (
 	"os"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/base/version"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
@@ -41,14 +42,11 @@ func TraceDestination(cfg *config.Config, getenv func(string) string) (tracing.D
 
 // tracingFailed logs that spans cannot be sent, at most once a minute.
 func tracingFailed(log *slog.Logger) func(error) {
-	last := make(chan time.Time, 1)
-	last <- time.Time{}
+	var warnings loglimit.Limiter
 	return func(err error) {
-		at := <-last
-		if now := time.Now(); now.Sub(at) > time.Minute {
-			at = now
+		_, due := warnings.Allow(loglimit.Rate{Every: time.Minute}, time.Now())
+		if due {
 			log.Warn("dropping spans: cannot export to the collector", "error", err)
 		}
-		last <- at
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
@@ -46,11 +47,12 @@ type waits struct {
 	mu    sync.Mutex
 	state map[dependency]error // nil: available
 	since map[dependency]time.Time
-	told  map[dependency]time.Time
+
+	warnings loglimit.Limiter
 }
 
 func newWaits(cfg *config.Config, log *slog.Logger) *waits {
-	w := &waits{log: log, partitions: onFile, state: map[dependency]error{}, since: map[dependency]time.Time{}, told: map[dependency]time.Time{}}
+	w := &waits{log: log, partitions: onFile, state: map[dependency]error{}, since: map[dependency]time.Time{}}
 	if !cfg.EmbeddedStore() {
 		w.state[OnPostgres] = errNotTried
 	}
@@ -107,11 +109,8 @@ func (w *waits) report(d dependency, reason error) {
 		began = now
 		w.since[d] = now
 	}
-	due := now.Sub(w.told[d]) >= waitingLogInterval
-	if due {
-		w.told[d] = now
-	}
 	w.mu.Unlock()
+	_, due := w.warnings.Allow(loglimit.Rate{Every: waitingLogInterval}, now, d.Key)
 	if due {
 		// The elapsed time makes each line unique, so that none is suppressed.
 		w.log.Warn("waiting for "+d.title, "key", d.Key, "waited", now.Sub(began).Round(time.Second), "reason", reason)
@@ -124,7 +123,7 @@ func (w *waits) have(d dependency) {
 	w.state[d] = nil
 	began, waited := w.since[d]
 	delete(w.since, d)
-	delete(w.told, d)
+	w.warnings.Forget(d.Key)
 	w.mu.Unlock()
 	if waited {
 		w.log.Info(d.title+" is available", "waited", time.Since(began).Round(time.Second))

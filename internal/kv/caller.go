@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/base/bucket"
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -251,10 +251,8 @@ func (s *Service) warnOfLapsedRule(c *Caller, action acl.Action, name string) {
 	if s.o.Rules.EffectOn(c.Identity, action, strings.Join(slices.Concat(former, key), "::")) != acl.Deny {
 		return
 	}
-	s.mu.Lock()
-	warn := s.warnings.Take(bucket.Rate{PerSecond: 1, Burst: 10}, time.Now())
-	s.mu.Unlock()
-	if warn {
+	_, due := s.warnings.Allow(loglimit.ForRequests, time.Now(), c.Identity)
+	if due {
 		s.o.Logger.Warn("a deny rule has no effect, because kv.shared_scopes renames its keys; add a rule with the new prefix",
 			"identity", c.Identity, "action", action.String(), "old_prefix", strings.Join(former, "::"), "new_prefix", strings.Join(scope, "::"))
 	}

@@ -4,11 +4,10 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"sync"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/base/bucket"
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -55,8 +54,7 @@ type Service struct {
 	o     Options
 	stats Stats
 
-	mu       sync.Mutex
-	warnings bucket.Bucket // limits warnOfLapsedRule
+	warnings loglimit.Limiter // limits warnOfLapsedRule
 }
 
 // New returns a service. It starts nothing.

@@ -52,6 +52,24 @@ func TestUserThatTheScopeIgnoresIsLogged(t *testing.T) {
 	}
 }
 
+func TestOneClientHidesNoOtherWarningOfALapsedRule(t *testing.T) {
+	t.Parallel()
+	var log strings.Builder
+	b := newFixture(t, func(o *Options) {
+		o.SharedScopes, o.Logger = true, slog.New(slog.NewTextHandler(&log, nil))
+		o.Rules = rules{"kv:write global::noisy::k": acl.Deny, "kv:write global::quiet::k": acl.Deny}
+	})
+	op := put("k", "v")
+	op.Scope = aetherv1.KVOperation_SCOPE_GLOBAL
+	for range 30 {
+		b.do(agent("w", "noisy", "1"), op)
+	}
+	b.do(agent("w", "quiet", "1"), op)
+	if strings.Count(log.String(), "global::noisy") == 30 || !strings.Contains(log.String(), "global::quiet") {
+		t.Errorf("want some warnings about noisy, and one about quiet:\n%s", &log)
+	}
+}
+
 func TestRuleThatSharedScopesDisableIsLogged(t *testing.T) {
 	t.Parallel()
 	var log strings.Builder

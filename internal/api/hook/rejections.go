@@ -10,16 +10,13 @@ import (
 	"sync"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/base/bucket"
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // maxUnverified bounds a rejected body that is parsed for its id, because anyone can send one.
 const maxUnverified = 64 << 10
-
-// warningRate limits the warnings of each hook and cause.
-var warningRate = bucket.Rate{PerSecond: 1.0 / 60, Burst: 10}
 
 var causes = map[int]string{
 	http.StatusBadRequest: "invalid", http.StatusRequestTimeout: "invalid", http.StatusUnauthorized: "signature", http.StatusForbidden: "denied",
@@ -30,15 +27,16 @@ var causes = map[int]string{
 type Rejections struct {
 	log *slog.Logger
 
-	mu       sync.Mutex
-	counts   map[metrics.HookCause]uint64
-	warnings map[metrics.HookCause]*bucket.Bucket
+	mu     sync.Mutex
+	counts map[metrics.HookCause]uint64
+
+	warnings loglimit.Limiter
 }
 
 // NewRejections begins each count at 0, so that a monitor sees the first rejection as an increase.
 func NewRejections(hooks []Hook, log *slog.Logger) *Rejections {
 	log = cmp.Or(log, slog.New(slog.DiscardHandler))
-	r := &Rejections{log: log, counts: map[metrics.HookCause]uint64{}, warnings: map[metrics.HookCause]*bucket.Bucket{}}
+	r := &Rejections{log: log, counts: map[metrics.HookCause]uint64{}}
 	for i := range hooks {
 		for _, cause := range metrics.HookCauses {
 			r.counts[metrics.HookCause{Hook: hooks[i].Name, Cause: cause}] = 0
@@ -55,10 +53,10 @@ func (r *Rejections) Add(name, id string, status int, err *wireerr.Error) {
 	}
 	r.mu.Lock()
 	r.counts[key]++
-	r.warnings[key] = cmp.Or(r.warnings[key], &bucket.Bucket{})
-	total, warn := r.counts[key], r.warnings[key].Take(warningRate, time.Now())
+	total := r.counts[key]
 	r.mu.Unlock()
-	if warn {
+	_, due := r.warnings.Allow(loglimit.ForRequests, time.Now(), key.Hook, key.Cause)
+	if due {
 		r.log.Warn("a hook rejected a request", "hook", name, "cause", key.Cause, "id", id, "status", status, "reason", err.Message, "total", total)
 	}
 }

@@ -23,6 +23,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/base/socket"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
@@ -36,7 +37,7 @@ const (
 	proofHeader = "X-Aether-Proof"
 	// offerLifetime bounds a handshake, and is the least time between two offers to one peer.
 	offerLifetime = 10 * time.Second
-	// warnInterval is the least time between two warnings about unreachable peers.
+	// warnInterval is the least time between two warnings about one unreachable peer.
 	warnInterval = 10 * time.Minute
 )
 
@@ -76,7 +77,8 @@ type Port struct {
 	notices   presence.Notices // nil unless the port runs
 	connected func(gateway string, c Conn)
 	offers    map[string]pending // by gateway
-	warnedAt  time.Time
+
+	warnings loglimit.Limiter
 }
 
 // New returns a port that rejects every request until it is started.
@@ -124,10 +126,8 @@ func (p *Port) Start(notices presence.Notices, connected func(gateway string, c 
 }
 
 func (p *Port) warn(gateway, address string, err error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if time.Since(p.warnedAt) >= warnInterval {
-		p.warnedAt = time.Now()
+	_, due := p.warnings.Allow(loglimit.Rate{Every: warnInterval}, time.Now(), gateway)
+	if due {
 		p.o.Logger.Warn("another gateway's HTTP port is unreachable; HTTP proxy calls pass through Redis, which is slower",
 			"gateway", gateway, "address", address, "error", err)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/topology"
@@ -200,27 +201,12 @@ type rejectionLog struct {
 	log     *slog.Logger
 	message string
 
-	mu     sync.Mutex
-	counts map[[2]string]rejections
-}
-
-type rejections struct {
-	loggedAt time.Time
-	since    uint64
+	warnings loglimit.Limiter
 }
 
 func (l *rejectionLog) add(route string, err *wireerr.Error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.counts == nil {
-		l.counts = map[[2]string]rejections{}
+	leftOut, due := l.warnings.Allow(loglimit.Rate{Every: time.Minute}, time.Now(), route, string(err.Code))
+	if due {
+		l.log.Warn(l.message, "route", route, "code", string(err.Code), "reason", err.Message, "messages", leftOut+1)
 	}
-	key := [2]string{route, string(err.Code)}
-	c := l.counts[key]
-	c.since++
-	if now := time.Now(); now.Sub(c.loggedAt) >= time.Minute {
-		l.log.Warn(l.message, "route", route, "code", key[1], "reason", err.Message, "messages", c.since)
-		c = rejections{loggedAt: now}
-	}
-	l.counts[key] = c
 }

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -49,14 +50,14 @@ type Pool struct {
 	bids   bids
 
 	// The pool's goroutine owns the remaining fields.
-	workers []*Worker
-	dying   map[uint64]*job // claimed jobs on their way to the dead-letter log
-	reader  Reader          // nil without workers
-	turn    uint64
-	changes changes
-	known   known
-	warned  time.Time // of the last warning about the store
-	aged    time.Time // of the last report of jobs beyond the topic's max_age
+	workers  []*Worker
+	dying    map[uint64]*job // claimed jobs on their way to the dead-letter log
+	reader   Reader          // nil without workers
+	turn     uint64
+	changes  changes
+	known    known
+	warnings loglimit.Limiter // about the store
+	aged     time.Time        // of the last report of jobs beyond the topic's max_age
 }
 
 // event is an ack, or a function that the pool's goroutine runs.

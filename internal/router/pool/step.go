@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -81,8 +82,8 @@ func (p *Pool) failed(ctx context.Context, err error) {
 		delay.Sleep(ctx, storeRetry)
 		return
 	}
-	if time.Since(p.warned) > pollInterval {
-		p.warned = time.Now()
+	_, due := p.warnings.Allow(loglimit.Rate{Every: pollInterval}, time.Now())
+	if due {
 		p.m.o.Logger.Warn("a pool cannot update its state; retrying", "pool", p.address, "error", err)
 	}
 	p.changes.urgent = true

@@ -4,6 +4,8 @@ import (
 	"log/slog"
 	"sync"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 )
 
 // An operation is logged when the database has rejected it failuresToLog times, each within failureMemory
@@ -22,11 +24,12 @@ type FailureLog struct {
 
 	mu          sync.Mutex
 	byOperation map[string]failures // bounded, because the code names the operations
+	warnings    loglimit.Limiter
 }
 
 type failures struct {
-	count        int
-	last, logged time.Time
+	count int
+	last  time.Time
 }
 
 // Rejected records that the database has rejected a statement of an operation. A success does not
@@ -43,12 +46,15 @@ func (l *FailureLog) Rejected(operation string, err error) {
 	}
 	f.count++
 	f.last = now
-	if f.count >= failuresToLog && now.Sub(f.logged) >= failureLogInterval {
-		f.logged = now
-		l.Log.Error("a database statement keeps failing", "operation", operation, "failures", f.count, "error", err)
-	}
 	if l.byOperation == nil {
 		l.byOperation = map[string]failures{}
 	}
 	l.byOperation[operation] = f
+	if f.count < failuresToLog {
+		return
+	}
+	_, due := l.warnings.Allow(loglimit.Rate{Every: failureLogInterval}, now, operation)
+	if due {
+		l.Log.Error("a database statement keeps failing", "operation", operation, "failures", f.count, "error", err)
+	}
 }

@@ -87,7 +87,7 @@ func (s *Service) warnOfReusedKey(ctx context.Context, first, t *store.Task) {
 			return
 		}
 	}
-	if s.mayWarn() {
+	if s.mayWarn(t.Workspace, t.Creator) {
 		s.o.Logger.Warn("a task is not created, because its idempotency key was used with another type, target or payload; give each task its own key",
 			"creator", t.Creator, "workspace", t.Workspace, "first_task", first.ID)
 	}

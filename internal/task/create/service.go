@@ -3,13 +3,12 @@ package create
 import (
 	"context"
 	"log/slog"
-	"sync"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
-	"github.com/aether-gateway/gateway/internal/base/bucket"
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
@@ -81,8 +80,7 @@ type Service struct {
 	growing     growingTrees
 	triggering  *permit.Pool // all triggers together use the store as much as one session
 
-	mu       sync.Mutex
-	warnings bucket.Bucket // see mayWarn
+	warnings loglimit.Limiter // see mayWarn
 }
 
 // New returns a service.
@@ -92,9 +90,8 @@ func New(o Options) *Service {
 	return s
 }
 
-// mayWarn limits the warnings about reused ids and keys.
-func (s *Service) mayWarn() bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.warnings.Take(bucket.Rate{PerSecond: 1, Burst: 10}, s.o.Now())
+// mayWarn limits the warnings about one client's reused ids and keys.
+func (s *Service) mayWarn(workspace, client string) bool {
+	_, due := s.warnings.Allow(loglimit.ForRequests, s.o.Now(), workspace, client)
+	return due
 }

@@ -84,7 +84,7 @@ func (s *Service) checkUser(t *Triggered) *wireerr.Error {
 // warnOfReusedID logs an event that has the id of an earlier one, but another subject.
 func (s *Service) warnOfReusedID(call *store.Task, event *machine.Trigger) {
 	first := machine.SpecOf(call).Trigger
-	if first != nil && first.Subject != event.Subject && s.mayWarn() {
+	if first != nil && first.Subject != event.Subject && s.mayWarn(call.Workspace, event.Source) {
 		s.o.Logger.Warn("an event starts no call, because its sender has used its id for another subject; give each event its own id",
 			"trigger", event.Name, "id", event.EventID, "source", event.Source, "subject", event.Subject, "first_subject", first.Subject, "first_call", call.ID)
 	}

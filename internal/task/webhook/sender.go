@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -44,7 +45,7 @@ type sender struct {
 	s *Service
 	// oldestMS is when its oldest delivery was stored, as of the last poll, or 0.
 	oldestMS atomic.Int64
-	warnedAt time.Time // only sendDue uses it
+	warnings loglimit.Limiter
 }
 
 // sendDue sends batches until nothing is due, or the endpoint accepts none of a batch.
@@ -143,8 +144,8 @@ func (x *sender) settle(d *store.WebhookDelivery, failure error) {
 	}
 	now := x.s.o.Now()
 	d.DueMS = now.Add(min(max(backoff[d.Tries-1], asked.Sub(now)), slices.Max(backoff))).UnixMilli()
-	if now.Sub(x.warnedAt) >= warnEvery {
-		x.warnedAt = now
+	_, due := x.warnings.Allow(loglimit.Rate{Every: warnEvery}, now)
+	if due {
 		x.s.o.Logger.Warn("a webhook failed; retrying", "endpoint", x.Name, "call", dataOf(d).CallID, "error", failure)
 	}
 }
