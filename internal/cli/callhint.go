@@ -7,6 +7,8 @@ import (
 	"io"
 	"sync"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 // queuedHintInterval is the time between two checks of why a call is queued.
@@ -18,12 +20,8 @@ func hintWhileQueued(ctx context.Context, w io.Writer, reason func(context.Conte
 	ctx, cancel := context.WithCancel(ctx)
 	var hints sync.WaitGroup
 	hints.Go(func() {
-		for printed := ""; ; {
-			select {
-			case <-ctx.Done():
-				return
-			case <-time.After(queuedHintInterval):
-			}
+		printed := ""
+		for delay.Sleep(ctx, queuedHintInterval) {
 			why := cmp.Or(reason(ctx), printed, "the agent is offline, starting or busy, or does not serve calls")
 			if why != printed && ctx.Err() == nil {
 				printed = why

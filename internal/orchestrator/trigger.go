@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -207,7 +208,7 @@ func (s *Service) runCheck(k check, found backlogs) time.Duration {
 }
 
 func backoff(tries int) time.Duration {
-	return min(firstRetry<<min(tries, 10), maxRetry)
+	return delay.Exponential{First: firstRetry, Max: maxRetry}.Delay(tries)
 }
 
 func isPool(target string) bool {

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/chore"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
@@ -76,10 +77,7 @@ func (s *Service) findAwaited(ctx context.Context) {
 		}
 	}
 	if n > 1 && n < maxEnded {
-		select {
-		case <-time.After(endedEvery):
-		case <-ctx.Done():
-		}
+		delay.Sleep(ctx, endedEvery)
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/acl/limits"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/card"
@@ -278,9 +279,7 @@ func (c *Caller) watch(parent context.Context, closing <-chan struct{}, w *write
 		}
 		close(c.ended)
 		w.limit(lastWords, true)
-		select {
-		case <-ctx.Done():
-		case <-time.After(lastWords):
+		if delay.Sleep(ctx, lastWords) {
 			cancel(c.why)
 		}
 	})

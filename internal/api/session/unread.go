@@ -3,8 +3,8 @@ package session
 import (
 	"context"
 	"sync"
-	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 )
@@ -38,10 +38,7 @@ func (u *unread) crowded() bool { return u.mailbox.Responses.Crowded() }
 // awaitShare waits until the caller's unread responses leave room, or ctx ends.
 func (u *unread) awaitShare(ctx context.Context) {
 	for ctx.Err() == nil && u.crowded() {
-		select {
-		case <-time.After(jobRetry):
-		case <-ctx.Done():
-		}
+		delay.Sleep(ctx, jobRetry)
 	}
 }
 
@@ -62,9 +59,7 @@ func (s *Session) sendLarge(out outgoing) error {
 			st.AfterSent(free)
 			return err
 		}
-		select {
-		case <-time.After(jobRetry):
-		case <-st.Context().Done():
+		if !delay.Sleep(st.Context(), jobRetry) {
 			return st.Context().Err()
 		}
 	}

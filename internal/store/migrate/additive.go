@@ -51,12 +51,13 @@ func (r runner) applyBesideGateways(ctx context.Context, m Migration) error {
 
 // retryWhileBlocked repeats try for as long as the server ends it in favour of other sessions.
 func retryWhileBlocked(ctx context.Context, try func() error) error {
-	for backoff := minBackoff; ; backoff = min(2*backoff, maxBackoff) {
+	backoff := delay.Exponential{First: minBackoff, Max: maxBackoff}
+	for n := 0; ; n++ {
 		err := try()
 		if !isBlocked(err) {
 			return err
 		}
-		if !delay.Sleep(ctx, backoff) {
+		if !delay.Sleep(ctx, backoff.Delay(n)) {
 			return ctx.Err()
 		}
 	}

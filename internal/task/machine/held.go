@@ -10,6 +10,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -185,7 +186,7 @@ func (c *Change) countHold(othersHeld int) *Wait {
 	c.endPolling()
 	holds, marks := splitHolds(c.Task.Missed)
 	c.Task.Missed = joinHolds(holds+1, marks)
-	backoff := max(min(firstHoldBackoff<<min(holds, 10), lastHoldBackoff), c.spacing(othersHeld))
+	backoff := max(delay.Exponential{First: firstHoldBackoff, Max: lastHoldBackoff}.Delay(holds), c.spacing(othersHeld))
 	return &Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION), Key: heldKey, Ordered: true, WakeMS: c.now.Add(backoff).UnixMilli()}
 }
 

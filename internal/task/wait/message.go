@@ -8,6 +8,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/file"
@@ -83,10 +84,7 @@ func (s *Service) checkReadsMessages(ctx context.Context, t *store.Task) error {
 	}
 	declared, err := s.o.Store.ReadsMessages(ctx, t)
 	if left := declarationDelay - s.o.Now().Sub(t.ChangedAt); err == nil && !declared && left > 0 {
-		select {
-		case <-time.After(min(left, declarationDelay)):
-		case <-ctx.Done():
-		}
+		delay.Sleep(ctx, min(left, declarationDelay))
 		declared, err = s.o.Store.ReadsMessages(ctx, t)
 	}
 	if err == nil && !declared {
