@@ -10,3 +10,5 @@ config:
     stream_url: rabbitmq-stream://aether@rabbitmq:5552/%2f
   redis:
     url: redis://redis:6379
+  workspaces:
+    isolate: true

@@ -2,7 +2,7 @@
 
 # Runs a gateway and the agent until Ctrl-C.
 run: build
-	@bin/gateway dev & gateway=$$!; trap 'kill $$gateway' EXIT; \
+	@AETHER_WORKSPACES_ISOLATE=true bin/gateway dev & gateway=$$!; trap 'kill $$gateway' EXIT; \
 	until bin/gateway status >/dev/null 2>&1; do kill -0 $$gateway || exit; sleep 0.2; done; \
 	bin/gateway run --as tb::demo::refund -- node build/main.js
 

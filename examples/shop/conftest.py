@@ -66,7 +66,7 @@ def copy_project(directory: Path) -> None:
         address = f"127.0.0.1:{free.getsockname()[1]}"
     # The copy takes no key that could lead to the real app's data.
     real = yaml.safe_load(Path("gateway.yaml").read_bytes())
-    config = {key: real[key] for key in ("auth", "hooks", "triggers") if key in real}
+    config = {key: real[key] for key in ("auth", "workspaces", "hooks", "triggers") if key in real}
     config |= {"data_dir": "data", "jwt": {"key_file": "secrets/signing.hs256"}}
     config |= {"grpc_addr": "127.0.0.1:0", "http_addr": address, "ops_addr": "off"}
     config |= {"http": {"public_url": f"http://{address}"}}

@@ -19,6 +19,9 @@ auth:
   # Users are denied all other agents, such as the tool servers.
   user_agents: [app::assistant]
 
+workspaces:
+  # Clients cannot use the key scopes that all workspaces share, and a bridge stays in its workspaces.
+  isolate: true
 tasks:
   # Users do not see the text of a handler's exception, which can quote a secret.
   hide_errors: true

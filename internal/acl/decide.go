@@ -22,6 +22,24 @@ type Principal struct {
 	EndUser string
 	// Represented marks the subject of a grant, for whom another principal makes the request.
 	Represented bool
+	// Isolated reports that the gateway has the setting workspaces.isolate.
+	Isolated bool
+}
+
+// Confined reports whether workspaces.isolate keeps the principal from what lies outside its workspaces.
+// It spares a credential for all workspaces, and a bridge or metrics bridge whose credential names none.
+func (p *Principal) Confined() bool {
+	unnamedBridge := p.Kind.IsBridge() && p.Workspaces.IsEmpty()
+	return p.Isolated && !p.Workspaces.IsAll() && !unnamedBridge
+}
+
+// Exempt reports whether the principal is a bridge to which the workspace rule does not apply.
+func (p *Principal) Exempt() bool { return p.Kind == Bridge && !p.Confined() }
+
+// HasNamesakes reports whether the tasks and sends of the principal's identity in other workspaces count as
+// those of another client.
+func (p *Principal) HasNamesakes() bool {
+	return p.Kind == WorkflowEngine || p.Confined() && !p.Kind.WorkspaceScoped()
 }
 
 // Name returns the identity string that rules match, or "" if none is assigned yet.
@@ -84,14 +102,14 @@ func decide(p *Principal, a address.Address, m Members) Decision {
 	if !inMatrix(p.Kind, a.Prefix()) {
 		return deny(ReasonKind)
 	}
-	if p.Kind == Bridge {
-		return allow() // exempt from the workspace rule
+	if p.Exempt() {
+		return allow()
 	}
 	// The stored form of the metrics address names no workspace, so the workspace rule could
 	// not apply. Clients send to metric::* or metric::{workspace}, and the gateway rewrites
-	// that.
+	// that. A bridge may use it, and the caller checks the workspace that its message names.
 	if a.IsMetricReceiver() {
-		return deny(ReasonStoredForm)
+		return allowIf(p.Kind == Bridge, ReasonStoredForm)
 	}
 	if p.Kind.WorkspaceScoped() {
 		return inOwnWorkspace(p, a, m)
@@ -114,8 +132,8 @@ func inOwnWorkspace(p *Principal, a address.Address, m Members) Decision {
 	return allowIf(a.Workspace() == p.Workspace, ReasonWorkspace)
 }
 
-// inCoveredWorkspaces is the workspace rule for services, orchestrators and workflow engines,
-// which reach the workspaces that their credential covers.
+// inCoveredWorkspaces is the workspace rule for services, orchestrators, workflow engines and
+// confined bridges, which reach the workspaces that their credential covers.
 func inCoveredWorkspaces(p *Principal, a address.Address, m Members) Decision {
 	switch {
 	case p.Workspaces.IsEmpty():
@@ -130,7 +148,7 @@ func inCoveredWorkspaces(p *Principal, a address.Address, m Members) Decision {
 }
 
 // CoversWorkspace reports whether p may act in a workspace. Agents, tasks and users may act in
-// their current one, bridges in any, and the other kinds in those that their credential
+// their current one, exempt bridges in any, and the others in those that their credential
 // covers. An invalid name is never covered.
 func CoversWorkspace(p *Principal, ws string) bool {
 	switch {
@@ -138,7 +156,7 @@ func CoversWorkspace(p *Principal, ws string) bool {
 		return false
 	case p.Kind.WorkspaceScoped():
 		return ws == p.Workspace
-	case p.Kind == Bridge || p.Workspaces.IsAll():
+	case p.Exempt() || p.Workspaces.IsAll():
 		return address.ValidWorkspace(ws) == nil
 	}
 	return p.Workspaces.Covers(ws)

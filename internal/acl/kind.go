@@ -76,6 +76,9 @@ func (k Kind) WorkspaceScoped() bool {
 	return false
 }
 
+// IsBridge reports whether the kind is a bridge or a metrics bridge.
+func (k Kind) IsBridge() bool { return k == Bridge || k == MetricsBridge }
+
 func (k Kind) plural() string {
 	if k >= kindEnd {
 		k = KindUnknown

@@ -96,6 +96,9 @@ func (d Decision) Message(p *Principal, a address.Address) string {
 		if p.Kind.WorkspaceScoped() {
 			return fmt.Sprintf("the address is in workspace %q, the sender in %q", a.Workspace(), p.Workspace)
 		}
+		if a.Workspace() == "" {
+			return fmt.Sprintf("%s is in no workspace, so with workspaces.isolate the sender needs an access rule that allows it", a)
+		}
 		return fmt.Sprintf("the address is in workspace %q, which the sender's credential does not cover", a.Workspace())
 	case ReasonNotMember:
 		if p.Kind.WorkspaceScoped() {

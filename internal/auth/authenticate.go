@@ -60,7 +60,7 @@ func (v *Verifier) VerifyRequest(ctx context.Context, request Request) (*Credent
 	case err == nil:
 		return v.Verify(ctx, presented.Token())
 	case errors.Is(err, ErrNoCredential) && len(request.Transport.Certificates) > 0:
-		return v.certificates.credential(request.Transport.Certificates, v.clock())
+		return v.certificates.credential(v, request.Transport.Certificates)
 	}
 	return nil, err
 }
@@ -95,5 +95,5 @@ func (v *Verifier) anonymousCredential(id Identity) *Credential {
 	if id.Workspace != "" {
 		c.Workspaces = []string{id.Workspace}
 	}
-	return c.credential(TypeAnonymous)
+	return v.credential(&c, TypeAnonymous)
 }

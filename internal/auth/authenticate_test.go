@@ -129,7 +129,7 @@ func TestCertificateEntries(t *testing.T) {
 	first, second := good, good
 	first.Impl, second.Impl = "first", "second"
 	table := must[*Certificates](t)(NewCertificates(nil, CertificateEntry{Email: "coder@example", Claims: first}, CertificateEntry{Subject: "CN=coder,O=Acme", Claims: second}))
-	if c, err := table.credential(certificate(t), now); err != nil || c.Impl != "first" {
+	if c, err := table.credential(&Verifier{clock: func() time.Time { return now }, isolated: true}, certificate(t)); err != nil || c.Impl != "first" || !c.isolated {
 		t.Errorf("%v, %v", c, err)
 	}
 }

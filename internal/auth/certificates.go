@@ -5,7 +5,6 @@ import (
 	"crypto/x509"
 	"encoding/hex"
 	"fmt"
-	"time"
 )
 
 // maxCertificates is the maximum number of entries in the table.
@@ -85,7 +84,7 @@ func (e *CertificateEntry) name() (certificateName, error) {
 
 // credential returns the credential of a verified chain. If several entries match, the first
 // one applies.
-func (t *Certificates) credential(chain []*x509.Certificate, now time.Time) (*Credential, error) {
+func (t *Certificates) credential(v *Verifier, chain []*x509.Certificate) (*Credential, error) {
 	cert := chain[0]
 	found := -1
 	try := func(field, value string) {
@@ -109,7 +108,7 @@ func (t *Certificates) credential(chain []*x509.Certificate, now time.Time) (*Cr
 		return nil, ErrCertificate
 	}
 	// The connection may be much older than this call, so repeat the handshake's checks.
-	switch {
+	switch now := v.clock(); {
 	case !now.Before(cert.NotAfter):
 		return nil, fmt.Errorf("%w: it has expired", ErrCertificate)
 	case now.Before(cert.NotBefore):
@@ -120,7 +119,7 @@ func (t *Certificates) credential(chain []*x509.Certificate, now time.Time) (*Cr
 	claims := t.claims[found]
 	claims.Subject, claims.ID = cert.Subject.String(), cert.SerialNumber.Text(16)
 	claims.IssuedAt, claims.NotBefore, claims.ExpiresAt = cert.NotBefore, cert.NotBefore, cert.NotAfter
-	c := claims.credential(TypeCertificate)
+	c := v.credential(&claims, TypeCertificate)
 	sum := sha256.Sum256(cert.Raw)
 	c.Fingerprint = hex.EncodeToString(sum[:])
 	if t.verify != nil {

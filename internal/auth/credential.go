@@ -39,6 +39,8 @@ type Credential struct {
 	Fingerprint string
 
 	scope acl.WorkspaceSet
+	// isolated is [acl.Principal.Isolated].
+	isolated bool
 	// mapped reports that a [Provider] has derived the claims.
 	mapped bool
 	// trusted reports whether the signing key or CA is still accepted. Nil means yes.
@@ -50,8 +52,8 @@ type Credential struct {
 func (c *Credential) Withdrawn() bool { return c.trusted != nil && !c.trusted() }
 
 // credential returns a credential of type t with these claims.
-func (c *Claims) credential(t Type) *Credential {
-	return &Credential{Claims: *c, Type: t, scope: c.scope()}
+func (v *Verifier) credential(c *Claims, t Type) *Credential {
+	return &Credential{Claims: *c, Type: t, scope: c.scope(), isolated: v.isolated}
 }
 
 // fingerprint hashes a well-formed token without its signature.
@@ -95,7 +97,7 @@ func (c *Credential) Bind(id Identity) (acl.Principal, error) {
 		}
 		return acl.Principal{}, fmt.Errorf("%w: %s", ErrNotCovered, part)
 	}
-	p := acl.Principal{Kind: id.Kind, Address: a, Workspaces: c.scope}
+	p := acl.Principal{Kind: id.Kind, Address: a, Workspaces: c.scope, Isolated: c.isolated}
 	if a.IsZero() && id.Kind != acl.Task {
 		p.Identity = id.String()
 	}

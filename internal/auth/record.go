@@ -30,6 +30,8 @@ func (c *Credential) Record(workspace string) (json.RawMessage, error) {
 	}
 	if c.scope.Covers(workspace) {
 		r.Workspaces = []string{workspace}
+	} else if c.Kind == KindBridge && len(c.Workspaces) > 0 {
+		r.Workspaces = c.Workspaces[:1] // a bridge that names none would escape workspaces.isolate
 	}
 	if c.Type == TypeAPIKey {
 		r.ExpiresAt = c.ExpiresAt
@@ -39,7 +41,7 @@ func (c *Credential) Record(workspace string) (json.RawMessage, error) {
 
 // FromRecord returns the credential of a [Credential.Record]. It verifies nothing, so the record must come
 // from the gateway's own store. The result is never withdrawn, because providers rotate their keys.
-func FromRecord(encoded json.RawMessage) (*Credential, error) {
+func (v *Verifier) FromRecord(encoded json.RawMessage) (*Credential, error) {
 	var r record
 	if err := json.Unmarshal(encoded, &r); err != nil {
 		return nil, err
@@ -48,7 +50,7 @@ func FromRecord(encoded json.RawMessage) (*Credential, error) {
 		ID: r.ID, Subject: r.Subject, Kind: r.Kind, Workspaces: r.Workspaces, Impl: r.Impl, Spec: r.Spec, User: r.User,
 		IssuedAt: r.IssuedAt, ExpiresAt: r.ExpiresAt,
 	}
-	c := claims.credential(r.Type)
+	c := v.credential(&claims, r.Type)
 	c.KeyID, c.Fingerprint = r.KeyID, r.Fingerprint
 	return c, nil
 }

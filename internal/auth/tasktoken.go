@@ -84,7 +84,7 @@ func (v *Verifier) verifyTaskToken(ctx context.Context, text string) (*Credentia
 	if err := claims.check(); err != nil {
 		return nil, err
 	}
-	c := claims.credential(TypeTaskToken)
+	c := v.credential(&claims, TypeTaskToken)
 	c.KeyID, c.Run = run.Task, run
 	return c, nil
 }

@@ -53,7 +53,7 @@ type Verifier struct {
 	apiKeys                      APIKeys
 	taskTokens                   TaskTokens // nil rejects them all
 	certificates                 *Certificates
-	anonymous                    bool
+	anonymous, isolated          bool
 	issuer, audience             string
 	formerIssuer, formerAudience string
 	providers                    map[string]*Provider // by issuer
@@ -95,6 +95,13 @@ func NewVerifier(o Options) (*Verifier, error) {
 	return v, nil
 }
 
+// WithIsolation returns a copy of the verifier whose credentials set [acl.Principal.Isolated] to the given value.
+func (v *Verifier) WithIsolation(isolated bool) *Verifier {
+	clone := *v
+	clone.isolated = isolated
+	return &clone
+}
+
 // Verify checks an API key, a task token or a JWT, which it distinguishes by prefix. For a JWT
 // it checks the size and form, then the algorithm, key and signature, and then the claims.
 // Before the signature is verified, it reads only the issuer claim, to choose a provider's
@@ -124,7 +131,7 @@ func (v *Verifier) Verify(ctx context.Context, token string) (*Credential, error
 	if err != nil {
 		return nil, err
 	}
-	c := claims.credential(TypeToken)
+	c := v.credential(&claims, TypeToken)
 	c.KeyID, c.Fingerprint, c.mapped = t.key.id, fingerprint(token), t.provider != nil
 	key, source := t.key, t.source // the credential must not keep the payload
 	c.trusted = func() bool { return source.Holds(key) }

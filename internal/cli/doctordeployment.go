@@ -74,6 +74,7 @@ func examineStore(ctx context.Context, r *report, cfg *config.Config, s store.St
 		}
 	}
 	r.failed(app.CheckUserAgents(ctx, cfg, s))
+	examineIsolation(ctx, r, cfg, s)
 	examineBudgets(ctx, r, s)
 	if x.retention {
 		examineRetention(ctx, r, cfg, s)
@@ -84,6 +85,23 @@ func examineStore(ctx context.Context, r *report, cfg *config.Config, s store.St
 	if x.files {
 		examineStoredFiles(ctx, r, s, x.blobs)
 	}
+}
+
+// examineIsolation names what several workspaces share without workspaces.isolate.
+func examineIsolation(ctx context.Context, r *report, cfg *config.Config, s store.Store) {
+	if cfg.Workspaces.Isolate {
+		return
+	}
+	workspaces, err := s.Workspaces(ctx)
+	if r.failed(err) || len(workspaces) < 2 {
+		return
+	}
+	bridges := "bridge or metrics bridge"
+	if cfg.Auth.ScopeMetrics {
+		bridges = "bridge"
+	}
+	r.add(levelWarning, fmt.Sprintf("the %d workspaces share the key scopes user and global, and a %s reaches them all, whichever its credential names", len(workspaces), bridges),
+		"set workspaces.isolate to true, once your agents use the scopes user_workspace and workspace instead")
 }
 
 // examineTriggers compares the triggers of the configuration and of the running gateways, which have the given process ids.

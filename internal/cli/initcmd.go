@@ -65,6 +65,8 @@ limits:
 workspaces:
   # The first credential that names a workspace creates it.
   auto_create: true
+  # Clients cannot use the key scopes that all workspaces share, and a bridge stays in its workspaces.
+  isolate: true
 
 # To grow: stop the gateway, set this URL, and run "gateway move --config FILE".
 # postgres:

@@ -203,6 +203,7 @@ type Config struct {
 	}
 	Workspaces struct {
 		AutoCreate bool
+		Isolate    bool
 	}
 	Rules struct {
 		Max int64

@@ -18,6 +18,7 @@ var openWhenEmpty = map[string]string{
 	"tls.cert_file":      "the ports serve without TLS",
 	"tasks.hide_errors":  "users read the errors of handlers",
 	"auth.scope_metrics": "a metrics bridge gets the metrics of all workspaces",
+	"workspaces.isolate": "all workspaces share the key scopes user and global, and every bridge reaches them all",
 }
 
 // openOptions says the same of the options in the entries of a list, by the list's key.

@@ -110,6 +110,12 @@ var accessKeys = []Key{
 			"connections and sends to the workspace.",
 		field: func(c *Config) any { return &c.Workspaces.AutoCreate },
 	},
+	{
+		Name: "workspaces.isolate", Type: TypeBool, Default: "false",
+		Doc: "Deny the key scopes `user` and `global`, which all workspaces share, to clients that are limited to some workspaces. " +
+			"Limit a bridge or metrics bridge to the workspaces that its credential names, if it names any. Set it on all gateways.",
+		field: func(c *Config) any { return &c.Workspaces.Isolate },
+	},
 
 	{
 		Name: "rules.max", Type: TypeInt, Default: "10000", Min: 1, Max: 100_000,

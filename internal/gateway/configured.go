@@ -21,7 +21,7 @@ import (
 func Configured(cfg *config.Config) Options {
 	return Options{
 		Placement: Placement(cfg), MaxRules: int(cfg.Rules.Max), Failures: failures(cfg), AutoCreate: cfg.Workspaces.AutoCreate,
-		UserAgents: cfg.Auth.UserAgents, ScopeMetrics: cfg.Auth.ScopeMetrics,
+		UserAgents: cfg.Auth.UserAgents, ScopeMetrics: cfg.Auth.ScopeMetrics, Isolate: cfg.Workspaces.Isolate,
 		GrantLimits: GrantLimits{
 			PerSubject: int(cfg.Grants.MaxPerSubject), Lifetime: min(cfg.Grants.Lifetime, cfg.Grants.MaxLifetime), MaxLifetime: cfg.Grants.MaxLifetime,
 		},

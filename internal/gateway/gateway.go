@@ -74,6 +74,8 @@ type Options struct {
 	UserAgents []string
 	// ScopeMetrics is [session.Options.ScopeMetrics].
 	ScopeMetrics bool
+	// Isolate is the setting workspaces.isolate; see [acl.Principal.Confined].
+	Isolate bool
 	// StartAttempts bounds the attempts of one launch, and StartBudgets the launches per minute.
 	StartAttempts int32
 	StartBudgets  orchestrator.Budgets
@@ -254,7 +256,7 @@ func New(o Options) *Gateway {
 	o.Store = g.Quota.Guard(o.Store) // every part writes through it
 	g.Audit = audit.New(audit.Options{Store: o.Store, Gateway: o.Name, Origin: o.Boot.String(), Keep: retentionSource(o), Logger: o.Logger})
 	g.Trust = trust.Keep(trust.Options{Store: o.Store, Feed: o.Store, Logger: o.Logger, Now: o.Now})
-	o.Verifier = o.Verifier.WithAPIKeys(g.Trust)
+	o.Verifier = o.Verifier.WithAPIKeys(g.Trust).WithIsolation(o.Isolate)
 	operators := trust.Operators{Verifier: o.Verifier, Trust: g.Trust} // before task tokens are added
 	o.Pools.Grace = cmp.Or(o.Pools.Grace, o.TaskGrace)
 	g.Router = router.New(router.Options{
@@ -312,7 +314,7 @@ func New(o Options) *Gateway {
 		Sessions: g.Sessions, Router: g.Router, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),
 		State: o.State, Console: o.Console, Schedules: g.Schedules, Store: o.Store, Files: g.Files, LogRetention: o.Retention, LogSegments: o.LogSegments, Keep: retentionSource(o),
-		DatabaseCopies: o.DatabaseCopies, Triggers: g.Triggers,
+		DatabaseCopies: o.DatabaseCopies, Triggers: g.Triggers, Isolate: o.Isolate,
 	})
 	g.Grants.OnRevoked(g.Sessions.GrantsRevoked)
 	g.Trust.OnChange(func() {

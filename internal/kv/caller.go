@@ -124,6 +124,10 @@ func (s *Service) place(c *Caller, scope aetherv1.KVOperation_Scope, workspace, 
 	}
 	sp := &pl.space
 	sp.Scope = uint8(scope)
+	if (sp.Scope == scopeGlobal || sp.Scope == scopeUser) && c.Principal.Confined() {
+		return place{}, wireerr.New(wireerr.PermissionDenied,
+			"workspaces.isolate denies the scope %s, which all workspaces share; use the scope user_workspace or workspace", scopeName)
+	}
 	switch sp.Scope {
 	case scopeWorkspace, scopeUserWorkspace, scopeWorkspaceExclusive, scopeUserWorkspaceShared, scopeWorkspaceShared:
 		sp.Workspace, err = s.workspace(c, workspace)

@@ -22,11 +22,12 @@ const (
 // store fails, the snapshot is empty and marked as truncated, so the client reads the keys
 // with LIST.
 func (s *Service) Snapshot(ctx context.Context, c *Caller) *aetherv1.ConfigSnapshot {
-	local, localErr := s.place(c, aetherv1.KVOperation_SCOPE_WORKSPACE, "", "")
-	shared, sharedErr := s.place(c, aetherv1.KVOperation_SCOPE_GLOBAL, "", "")
-	if localErr != nil || sharedErr != nil {
+	local, denied := s.place(c, aetherv1.KVOperation_SCOPE_WORKSPACE, "", "")
+	if denied != nil {
 		return &aetherv1.ConfigSnapshot{}
 	}
+	// If the caller may not use this scope, it gets the zero place, which has no keys.
+	shared, _ := s.place(c, aetherv1.KVOperation_SCOPE_GLOBAL, "", "")
 	rows, truncated, err := s.o.Store.SnapshotKV(ctx, local.space, shared.space, formValue, maxSnapshotKeys, maxSnapshot)
 	if err != nil {
 		s.o.Logger.Warn("loading an agent's key snapshot failed; continuing without it", "identity", c.Identity, "error", err)

@@ -27,7 +27,7 @@ func (w *world) reader(kind acl.Kind, name string, set acl.WorkspaceSet, shared 
 	if kind.WorkspaceScoped() {
 		p.Workspace = "w"
 	}
-	return w.join(p, name, delivery.Options{}, Reads{Exclusive: []string{name}, Shared: shared, Anywhere: !kind.WorkspaceScoped()})
+	return w.join(p, name, delivery.Options{}, Reads{Exclusive: []string{name}, Shared: shared, Covers: func(string) bool { return !kind.WorkspaceScoped() }})
 }
 
 // progress returns the updates that have arrived once the tail has caught up.

@@ -43,10 +43,10 @@ type Reads struct {
 	// Identity is the session's identity. It recognises the session's own broadcasts.
 	Identity string
 	// Workspace is the session's workspace. Its quota counts the session's rows, and only its
-	// progress updates reach the session. Anywhere lets the updates of every workspace name the
-	// session as their recipient.
+	// progress updates reach the session. For a session without one, Covers reports whether the updates
+	// of a workspace may name it as their recipient. Covers may be nil, and must not block.
 	Workspace string
-	Anywhere  bool
+	Covers    func(workspace string) bool
 	// Echo asks for the session's own broadcasts.
 	Echo bool
 	// Filters are the first filters; [Subscription.Filter] changes them.

@@ -77,7 +77,7 @@ func (s *Subscription) joinShared() {
 	for _, l := range s.listens {
 		l.p.locked(l.join)
 	}
-	s.recipient = s.r.hub.AddRecipient(s.box, s.reads.Identity, s.reads.Workspace, s.reads.Anywhere)
+	s.recipient = s.r.hub.AddRecipient(s.box, s.reads.Identity, s.reads.Workspace, s.reads.Covers)
 	s.watch(s.reads.Filters)
 }
 
@@ -154,6 +154,6 @@ func (s *Subscription) Move(workspace string, shared []string, frame []byte) (qu
 		l.join()
 	}
 	s.listens = joins
-	s.recipient = s.r.hub.AddRecipient(s.box, s.reads.Identity, workspace, s.reads.Anywhere)
+	s.recipient = s.r.hub.AddRecipient(s.box, s.reads.Identity, workspace, s.reads.Covers)
 	return queued
 }

@@ -21,7 +21,7 @@ func TestMoveSeparatesTheWorkspaces(t *testing.T) {
 	w.member("u", "w")
 	user := w.reader(acl.User, "us::u::1", acl.WorkspaceSet{}, "gu::w", "uw::u::w", "pg::w")
 	old := w.reader(acl.Agent, "ag::w::i::a", acl.WorkspaceSet{})
-	fresh := w.join(&acl.Principal{Kind: acl.Bridge}, "br::i::1", delivery.Options{}, Reads{Anywhere: true})
+	fresh := w.join(&acl.Principal{Kind: acl.Bridge}, "br::i::1", delivery.Options{}, Reads{Covers: func(string) bool { return true }})
 	everywhere := func(text string) {
 		t.Helper()
 		for _, ws := range []string{"w", "v"} {

@@ -134,16 +134,7 @@ func (s *Service) changes(ctx context.Context, after store.Cursor) (all []store.
 func (s *Service) apply(changes []store.Grant, reload bool) (revoked []*entry) {
 	compiled := make([]*entry, 0, len(changes))
 	for _, g := range changes {
-		e, err := compile(g)
-		if err != nil {
-			// Fail closed: an older version of the grant must not stay valid.
-			s.o.Logger.Error("unreadable grant in the database; denying its use", "grant", g.ID, "error", err)
-			e = &entry{Grant: g, unreadable: true}
-			e.void.Store(true)
-		} else {
-			e.void.Store(s.isVoid(e))
-		}
-		compiled = append(compiled, e)
+		compiled = append(compiled, s.entryOf(g))
 	}
 	s.cache.mu.Lock()
 	defer s.cache.mu.Unlock()
@@ -159,6 +150,19 @@ func (s *Service) apply(changes []store.Grant, reload bool) (revoked []*entry) {
 	}
 	s.cache.prune(s.o.Now())
 	return revoked
+}
+
+// entryOf compiles a stored grant. The entry is void if the grant is unreadable, or its credential is revoked.
+func (s *Service) entryOf(g store.Grant) *entry {
+	e, err := compile(g)
+	if err != nil {
+		// Fail closed: an older version of the grant must not stay valid.
+		s.o.Logger.Error("unreadable grant in the database; denying its use", "grant", g.ID, "error", err)
+		e = &entry{Grant: g, unreadable: true}
+	}
+	e.subject.Isolated = s.o.Isolate
+	e.void.Store(e.unreadable || s.isVoid(e))
+	return e
 }
 
 // isVoid reports whether the credential that issued the grant has been revoked.

@@ -36,6 +36,7 @@ func (s *Service) ExplainSend(ctx context.Context, r *adminv1.ExplainSendRequest
 	if err != nil {
 		return nil, status.Error(codes.InvalidArgument, err.Error())
 	}
+	p.Isolated = s.o.Isolate
 	set := s.o.Rules.Set()
 	if set == nil {
 		return nil, status.Error(codes.Unavailable, "the rules are not loaded yet; try again in a moment")

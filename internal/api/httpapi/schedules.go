@@ -14,7 +14,7 @@ import (
 
 // Readmit implements [schedule.Options.Admit], with the checks of a request.
 func (s *Services) Readmit(x *schedule.Schedule) (*access.Caller, *wireerr.Error) {
-	credential, err := auth.FromRecord(x.Credential)
+	credential, err := s.Verifier.FromRecord(x.Credential)
 	if err != nil {
 		return nil, wireerr.From(err)
 	}

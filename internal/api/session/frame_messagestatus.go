@@ -96,8 +96,8 @@ func (s *Session) mayReadStatus(source, topic string) bool {
 	if err != nil {
 		return base.Allowed // a send that was rejected for its invalid address
 	}
-	if p.Kind == acl.WorkflowEngine && to.Workspace() != "" && !s.m.o.Router.Decide(&p, to).Allowed && !p.Workspaces.Covers(to.Workspace()) {
-		base.Allowed = false // an engine of the same name in that workspace has sent it
+	if p.HasNamesakes() && to.Workspace() != "" && !s.m.o.Router.Decide(&p, to).Allowed && !p.Workspaces.Covers(to.Workspace()) {
+		base.Allowed = false // a client of the same name in that workspace has sent it
 	}
 	return acl.Permit(&p, acl.ActionStatusRead, to, base, s.m.o.Router.Rules()).Allowed
 }

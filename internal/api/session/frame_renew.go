@@ -115,6 +115,10 @@ func (s *frameHandler) renewWith(presented auth.Presented) error {
 		// Its leases are on the event addresses of these workspaces.
 		return wireerr.New(wireerr.PermissionDenied, "the credential is for other workspaces; a workflow engine must reconnect to change them")
 	}
+	if s.kind.IsBridge() && (s.principal.Confined() || principal.Confined()) && !sameScope(s.principal.Workspaces, principal.Workspaces) {
+		// Its subscriptions to metrics and tasks were checked against these workspaces.
+		return wireerr.New(wireerr.PermissionDenied, "the credential is for other workspaces; with workspaces.isolate, a bridge must reconnect to change them")
+	}
 	s.handling.Lock()
 	err = s.checkCovers(&principal)
 	s.handling.Unlock()

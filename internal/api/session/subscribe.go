@@ -30,16 +30,18 @@ func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.I
 		s.addresses = append(s.addresses, reads.Workers)
 	}
 	s.events = reads.Events
-	if s.kind == acl.MetricsBridge && m.o.ScopeMetrics {
+	if s.kind == acl.MetricsBridge && (m.o.ScopeMetrics || s.principal.Confined()) {
 		reads.Metrics = s.principal.Workspaces
 	} else if named := s.principal.Workspaces.Names(); s.kind == acl.MetricsBridge && len(named) > 0 {
-		m.o.Logger.Warn("a metrics bridge gets the metrics of all workspaces, although its credential names only some; set auth.scope_metrics to limit it",
+		m.o.Logger.Warn("a metrics bridge gets the metrics of all workspaces, although its credential names only some; set workspaces.isolate or auth.scope_metrics to limit it",
 			"identity", s.identity, "workspaces", named)
 	}
 	reads.Identity, reads.Lease, reads.Echo = address.LeaseName(s.identity, s.home), s.lease, init.GetDelivery().GetEcho()
 	reads.Filters, reads.Observer = filters, s.principal
 	reads.Workspace = s.principal.Workspace
-	reads.Anywhere = !s.kind.WorkspaceScoped()
+	if !s.kind.WorkspaceScoped() {
+		reads.Covers = s.receivesProgressOf
+	}
 	reads.Watermark, reads.Exact = lease.Watermark, lease.Exact
 	reads.Resumed, reads.Durable = s.resumed, init.GetDelivery().GetDurable()
 	if reads.Durable && reads.Workers == "" {
@@ -59,6 +61,12 @@ func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.I
 	}
 	m.o.Logger.Error("a session could not be subscribed", "identity", s.identity, "error", err)
 	return unavailable(time.Second, "the subscriptions could not be created; reconnect")
+}
+
+// receivesProgressOf implements [router.Reads.Covers]. It follows the renewals of the credential.
+func (s *Session) receivesProgressOf(workspace string) bool {
+	p := acl.Principal{Kind: s.kind, Isolated: s.principal.Isolated, Workspaces: s.lifetime.held.Load().credential.Scope()}
+	return !p.Confined() || p.Workspaces.Covers(workspace)
 }
 
 // retryEnd classifies the end of the session for its unacknowledged messages. Only a client

@@ -30,7 +30,7 @@ type Recipient struct {
 	box       *delivery.Mailbox
 	identity  string
 	workspace string
-	anywhere  bool // it receives the updates of every workspace
+	covers    func(workspace string) bool // selects further workspaces; may be nil
 
 	mu     sync.Mutex
 	cursor *delivery.Cursor // for a workspace whose progress it does not listen to; may be nil
@@ -39,8 +39,8 @@ type Recipient struct {
 
 // AddRecipient makes a session the recipient of the updates that name its identity. It replaces
 // an earlier recipient with that identity.
-func (h *Hub) AddRecipient(box *delivery.Mailbox, identity, workspace string, anywhere bool) *Recipient {
-	r := &Recipient{hub: h, box: box, identity: identity, workspace: workspace, anywhere: anywhere}
+func (h *Hub) AddRecipient(box *delivery.Mailbox, identity, workspace string, covers func(workspace string) bool) *Recipient {
+	r := &Recipient{hub: h, box: box, identity: identity, workspace: workspace, covers: covers}
 	if identity != "" {
 		h.mu.Lock()
 		defer h.mu.Unlock()
@@ -91,10 +91,10 @@ func (h *Hub) Recipient(identity, workspace []byte) *Recipient {
 	h.mu.RLock()
 	defer h.mu.RUnlock()
 	r := h.recipients[string(identity)]
-	if r == nil || !r.anywhere && (r.workspace == "" || r.workspace != string(workspace)) {
-		return nil
+	if r == nil || r.workspace != "" && r.workspace == string(workspace) || r.covers != nil && r.covers(string(workspace)) {
+		return r
 	}
-	return r
+	return nil
 }
 
 // DeliverProgress delivers an update to its recipient, whatever that one's filters are. An update

@@ -88,9 +88,9 @@ func (d *Dispatcher) adoptAll(ctx context.Context, list []*Worker) bool {
 }
 
 // inherits reports whether a task is assigned to the worker's identity, and not to a workflow engine
-// of the same name in another workspace.
+// or confined principal of the same name in another workspace.
 func (w *Worker) inherits(t *store.Task) bool {
-	return w.Identity == t.AssignedTo && (w.Principal.Kind != acl.WorkflowEngine || w.Principal.Workspaces.Covers(t.Workspace))
+	return w.Identity == t.AssignedTo && (!w.Principal.HasNamesakes() || w.Principal.Workspaces.Covers(t.Workspace))
 }
 
 // adoptLaunches gives an orchestrator the launches of its earlier sessions.

@@ -54,8 +54,8 @@ func (s *Service) list(ctx context.Context, c *access.Caller, p *aetherv1.TaskFi
 		return err
 	}
 	s.o.Access.Actor(c).Restrict(&f)
-	switch kind := c.Principal.Kind; {
-	case kind.WorkspaceScoped():
+	switch {
+	case c.Principal.Kind.WorkspaceScoped():
 		if c.Principal.Workspace == "" || len(f.Workspaces) > 0 && f.Workspaces[0] != c.Principal.Workspace {
 			return nil // the caller sees no tasks in other workspaces
 		}
@@ -64,7 +64,7 @@ func (s *Service) list(ctx context.Context, c *access.Caller, p *aetherv1.TaskFi
 		if !acl.CoversWorkspace(&c.Principal, f.Workspaces[0]) {
 			return nil
 		}
-	case kind != acl.Bridge && !c.Principal.Workspaces.IsAll():
+	case !c.Principal.Exempt() && !c.Principal.Workspaces.IsAll():
 		f.Workspaces = c.Principal.Workspaces.Names()
 		if len(f.Workspaces) == 0 {
 			return nil
