@@ -15,7 +15,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
-	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // DeadLetters returns the dead-letter queue.
@@ -77,15 +76,11 @@ func (p *partition) reportDeadLetter(topic string, v *envelope.View, f *deadlett
 		"attempts", f.Attempts, "source", string(v.Source), "message_id", string(v.MessageID))
 }
 
-// replay implements [deadletter.Republisher]. A replay is a new message, so its sender needs a valid
-// grant to act for the subject.
+// replay implements [deadletter.Republisher]. It also checks that the sender may still act for the message's subject.
 func (r *Router) replay(ctx context.Context, p *acl.Principal, to address.Address, e *envelope.Envelope) (duplicate bool, err error) {
-	if len(e.OnBehalf) > 0 && r.authorities != nil && !r.authorities.Covers(p, e.OnBehalf, to, e.Workspace) {
-		if err := r.authorities.Lookup(ctx); err != nil { // the cache may lack a new grant
-			return false, err
-		}
-		if !r.authorities.Covers(p, e.OnBehalf, to, e.Workspace) {
-			return false, wireerr.New(wireerr.PermissionDenied, "no grant lets it act for the subject; `gateway grant issue` issues one")
+	if len(e.OnBehalf) > 0 && r.authorities != nil {
+		if denied := r.authorities.CheckReplay(ctx, p, e.OnBehalf, to, e.Workspace, time.UnixMilli(e.TimestampMS)); denied != nil {
+			return false, denied
 		}
 	}
 	return r.Publish(ctx, p, to, e)

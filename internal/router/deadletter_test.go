@@ -364,19 +364,21 @@ func TestLargestMessageWithALongErrorBecomesADeadLetter(t *testing.T) {
 	})
 }
 
-// oneGrant authorises every send for the user u. At a replay, the grant is valid once a lookup has cached it.
-type oneGrant struct{ stored, cached bool }
+// oneGrant authorises every send for the user u. It permits a replay once it is stored.
+type oneGrant struct{ stored bool }
 
 func (*oneGrant) Authorize(*acl.Principal, string, *aetherv1.AuthorizationContext, address.Address, string) (onBehalf []byte, unknown bool, err *wireerr.Error) {
 	return []byte("\x0a\x04user\x12\x01u"), false, nil
 }
 
-func (g *oneGrant) Covers(*acl.Principal, []byte, address.Address, string) bool { return g.cached }
-
-func (g *oneGrant) Lookup(context.Context) error {
-	g.cached = g.stored
+func (g *oneGrant) CheckReplay(context.Context, *acl.Principal, []byte, address.Address, string, time.Time) *wireerr.Error {
+	if !g.stored {
+		return wireerr.New(wireerr.PermissionDenied, "no grant")
+	}
 	return nil
 }
+
+func (*oneGrant) Lookup(context.Context) error { return nil }
 
 func TestReplayNeedsAValidGrant(t *testing.T) {
 	t.Parallel()

@@ -3,6 +3,7 @@ package router
 import (
 	"context"
 	"sync"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -19,8 +20,8 @@ type Authorities interface {
 	// been checked. onBehalf is the subject as an encoded, immutable PrincipalRef, or nil if the
 	// sender acts for itself. unknown reports that an outdated cache may be the cause of err.
 	Authorize(p *acl.Principal, session string, a *aetherv1.AuthorizationContext, to address.Address, workspace string) (onBehalf []byte, unknown bool, err *wireerr.Error)
-	// Covers reports whether any cached grant permits such a send now.
-	Covers(p *acl.Principal, onBehalf []byte, to address.Address, workspace string) bool
+	// CheckReplay decides whether p may repeat such a send, which it made at the time sent. It may block.
+	CheckReplay(ctx context.Context, p *acl.Principal, onBehalf []byte, to address.Address, workspace string, sent time.Time) *wireerr.Error
 	// Lookup refreshes the cache. It fails if the store is unavailable.
 	Lookup(ctx context.Context) error
 }

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // The parties to a grant can renew it, up to its renewal limit.
@@ -182,28 +181,4 @@ func TestSweepEndsOrphanedGrants(t *testing.T) {
 			t.Errorf("%s: %q when it has ended", name, code)
 		}
 	}
-}
-
-func TestCoversNeedsAValidGrantAndAPermittedSubject(t *testing.T) {
-	t.Parallel()
-	w := newWorld()
-	s, u, a, b := w.service(t, nil), w.caller(t, userU, "w"), w.caller(t, agentA), w.caller(t, agentB)
-	id := s.mustGrant(t, u, exchangeOp(nil)).GetGrantId()
-	subject := s.find(id).onBehalf
-	check := func(name string, c *Caller, onBehalf []byte, target string, want bool) {
-		t.Helper()
-		to, err := address.Parse(target)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := s.Covers(c.Principal, onBehalf, to, "w"); got != want {
-			t.Errorf("%s: got %t", name, got)
-		}
-	}
-	check("valid", a, subject, agentB, true)
-	check("another delegate", b, subject, agentB, false)
-	check("another subject", a, []byte("other"), agentB, false)
-	check("denied to the subject", a, subject, "event::w", false)
-	s.mustOperate(t, u, &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_REVOKE, GrantId: id})
-	check("revoked", a, subject, agentB, false)
 }

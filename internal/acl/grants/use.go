@@ -1,9 +1,7 @@
 package grants
 
 import (
-	"bytes"
 	"context"
-	"slices"
 	"unicode/utf8"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -26,6 +24,9 @@ type Use struct {
 	// Workspace and To are the operation's workspace and target. Either may be zero.
 	Workspace string
 	To        address.Address
+
+	// replay marks the send of a dead letter, whose subject's membership may have lapsed.
+	replay bool
 }
 
 const (
@@ -82,23 +83,6 @@ func (s *Service) Authorize(p *acl.Principal, session string, a *aetherv1.Author
 		return nil, cacheMiss, err
 	}
 	return e.onBehalf, false, nil
-}
-
-// Covers reports whether any valid grant lets p send to an address on behalf of a subject. It is
-// for a stored message, which names neither its grant nor its session. It scans the whole cache.
-func (s *Service) Covers(p *acl.Principal, onBehalf []byte, to address.Address, workspace string) bool {
-	var held []*entry
-	s.cache.mu.RLock()
-	for _, e := range s.cache.grants {
-		if bytes.Equal(e.onBehalf, onBehalf) && refersTo(e.DelegateType, e.DelegateID, p) {
-			held = append(held, e)
-		}
-	}
-	s.cache.mu.RUnlock()
-	u := Use{Actor: p, Operation: acl.ActionSend.String(), Level: LevelWrite, Workspace: workspace, To: to}
-	return slices.ContainsFunc(held, func(e *entry) bool {
-		return s.checkChain(e, &u) == nil && s.checkSubjectPermission(e, &u) == nil
-	})
 }
 
 // checkUse finds the grant that u names and checks that it covers u, from memory. If the actor holds
@@ -212,7 +196,11 @@ func (e *entry) checkCovers(u *Use) *wireerr.Error {
 // is a send, the subject must also be allowed to send to the address.
 func (s *Service) checkSubjectPermission(e *entry, u *Use) *wireerr.Error {
 	p := e.subjectIn(u.Workspace)
-	if err := s.checkSubjectWorkspace(p, u.Workspace); err != nil {
+	if u.replay && p.Kind == acl.User && p.Workspace != "" {
+		if s.o.Members.Barred(p.Address.UserID(), p.Workspace) {
+			return errGrantInvalid("an operator has removed the grant's subject from workspace %.128q", p.Workspace)
+		}
+	} else if err := s.checkSubjectWorkspace(p, u.Workspace); err != nil {
 		return err
 	}
 	if u.Operation != acl.ActionSend.String() {

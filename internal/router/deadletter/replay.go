@@ -18,7 +18,7 @@ import (
 )
 
 // Republisher makes the send checks for a principal, publishes an envelope and waits until it is
-// stored. duplicate reports that its message id was already stored.
+// stored. duplicate reports that its message id was already stored. The envelope has the time of the earlier send.
 type Republisher func(ctx context.Context, p *acl.Principal, to address.Address, e *envelope.Envelope) (duplicate bool, err error)
 
 // Triggers has the trigger with a name make the call of an event, and returns the call's id.
@@ -93,7 +93,7 @@ func (q *Queue) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id stri
 	}
 	e := envelope.Envelope{
 		Source: m.GetSource(), Payload: m.GetPayload(), Type: int32(m.GetMessageType()), Metadata: m.GetMetadata(), MessageID: id,
-		Workspace: m.GetWorkspace(), Subject: m.GetSubject(), AgentScoped: m.GetAgentScopedId(), Hops: m.GetHops(),
+		Workspace: m.GetWorkspace(), Subject: m.GetSubject(), AgentScoped: m.GetAgentScopedId(), Hops: m.GetHops(), TimestampMS: m.GetTimestampMs(),
 	}
 	if m.GetOnBehalfSubject() != nil {
 		e.OnBehalf, err = proto.Marshal(m.GetOnBehalfSubject())
@@ -109,9 +109,18 @@ func (q *Queue) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id stri
 	}
 	duplicate, err = q.o.Republish(ctx, sender, to, &e)
 	if denied, ok := errors.AsType[*wireerr.Error](err); ok && denied.Code == wireerr.PermissionDenied {
-		return false, wireerr.New(wireerr.PermissionDenied, "its sender is no longer allowed to send it: %s", denied.Message)
+		return false, wireerr.New(wireerr.PermissionDenied, "its sender is no longer allowed to send it%s: %s", forSubject(m), denied.Message)
 	}
 	return duplicate, err
+}
+
+// forSubject returns the words by which a denial names the subject of a message's grant, if it has one.
+func forSubject(m *aetherv1.MessageEnvelope) string {
+	subject := m.GetOnBehalfSubject()
+	if subject == nil {
+		return ""
+	}
+	return fmt.Sprintf(" on behalf of %s %q", subject.GetPrincipalType(), subject.GetPrincipalId())
 }
 
 // senderOf rebuilds the principal that sent a message. It makes the checks that a connect would make.
@@ -126,7 +135,7 @@ func (q *Queue) senderOf(m *aetherv1.MessageEnvelope, to address.Address) (*acl.
 		return nil, wireerr.New(wireerr.InvalidPrincipal, "its sender: %v", err)
 	}
 	if p.Kind == acl.User && p.Workspace != "" && q.o.Workspaces.Members().Barred(p.Address.UserID(), p.Workspace) {
-		return nil, wireerr.New(wireerr.PermissionDenied, "its sender is no longer a member of workspace %q: an operator removed them", p.Workspace)
+		return nil, wireerr.New(wireerr.PermissionDenied, "its sender%s is no longer a member of workspace %q: an operator removed them", forSubject(m), p.Workspace)
 	}
 	return p, nil
 }
