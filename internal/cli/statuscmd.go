@@ -64,6 +64,12 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 		fmt.Fprintf(o.p.stdout, "    fix: roll the agent back, or deploy a fix; %s shows the cause, and which calls then need %s\n",
 			o.p.suggest(operatorFlags, "calls list --held"), o.p.suggest(operatorFlags, "calls retry"))
 	}
+	for _, w := range t.GetWebhooks() {
+		if w.GetUnconfigured() {
+			fmt.Fprintf(o.p.stdout, "\nwarning: the gateway does not send the webhooks for %q, because no such endpoint is configured\n", w.GetEndpoint())
+			fmt.Fprintln(o.p.stdout, "    fix: restore that name in the setting webhooks, or they expire after seven days")
+		}
+	}
 	warnOfCleanups(ctx, o)
 	if overview, err := once(ctx, o, o.Overview, &adminv1.OverviewRequest{}); err != nil {
 		fmt.Fprintf(o.p.stdout, "\nthe health of the gateways is unknown: %s\n", lines(err.Error()))

@@ -76,6 +76,8 @@ type Options struct {
 	Schedules   *schedule.Service
 	// Triggers are those of the configuration.
 	Triggers []*forward.Trigger
+	// HasEndpoint reports whether the configuration has a webhook endpoint.
+	HasEndpoint func(name string) bool
 	// Isolate is the setting workspaces.isolate.
 	Isolate bool
 	// Store and Files hold the data of users.

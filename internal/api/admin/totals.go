@@ -64,7 +64,9 @@ func (s *Service) Totals(ctx context.Context, request *adminv1.TotalsRequest) (*
 		r.NearLimits = append(r.NearLimits, &adminv1.NearLimit{Workspace: n.Workspace, Key: n.Key, Used: n.Used, Limit: n.Limit})
 	}
 	for _, e := range endpoints {
-		r.Webhooks = append(r.Webhooks, &adminv1.WebhookBacklog{Endpoint: e.Endpoint, Events: e.Deliveries, OldestMs: e.OldestMS})
+		r.Webhooks = append(r.Webhooks, &adminv1.WebhookBacklog{
+			Endpoint: e.Endpoint, Events: e.Deliveries, OldestMs: e.OldestMS, Unconfigured: !s.o.HasEndpoint(e.Endpoint),
+		})
 	}
 	return r, nil
 }

@@ -80,7 +80,11 @@ func New(o Options) *Service {
 
 // Jobs returns the periodic work. Each endpoint has its own, so that a dead one delays no other.
 func (s *Service) Jobs() []maintenance.Job {
-	jobs := []maintenance.Job{{Name: "expire webhooks", Every: expireEvery, Elected: true, Run: s.expire}}
+	jobs := []maintenance.Job{
+		{Name: "expire webhooks", Every: expireEvery, Elected: true, Run: s.expire},
+		// Each gateway checks its own configuration, because the elected one may be the last to get a new one.
+		{Name: "check the endpoints of webhooks", Every: expireEvery, AtStart: true, Run: s.warnOfUnconfigured},
+	}
 	for _, to := range s.senders {
 		jobs = append(jobs,
 			maintenance.Job{Name: "send the webhooks of " + to.Name, Every: pollEvery, Jitter: pollEvery / 10, Run: to.sendDue},
@@ -89,19 +93,26 @@ func (s *Service) Jobs() []maintenance.Job {
 	return jobs
 }
 
-// expire removes old deliveries, and warns of those that wait for an endpoint that is no longer configured.
+// expire removes old deliveries.
 func (s *Service) expire(ctx context.Context) error {
 	expired, err := s.o.Store.ExpireWebhooks(ctx, s.o.Now().Add(-retention))
 	if expired > 0 {
 		s.Dropped.Add(uint64(expired))
 		s.o.Logger.Warn("dropped the webhooks that have waited for seven days", "count", expired)
 	}
-	if err != nil {
-		return err
-	}
+	return err
+}
+
+// HasEndpoint reports whether an endpoint is configured.
+func (s *Service) HasEndpoint(name string) bool {
+	return slices.ContainsFunc(s.o.Endpoints, func(e Endpoint) bool { return e.Name == name })
+}
+
+// warnOfUnconfigured logs the backlogs of endpoints that are no longer configured.
+func (s *Service) warnOfUnconfigured(ctx context.Context) error {
 	backlogs, err := s.o.Store.CountWebhooks(ctx)
 	for _, b := range backlogs {
-		if !slices.ContainsFunc(s.o.Endpoints, func(e Endpoint) bool { return e.Name == b.Endpoint }) {
+		if !s.HasEndpoint(b.Endpoint) {
 			s.o.Logger.Warn("webhooks wait for an endpoint that is not configured; restore its name, or they expire after seven days",
 				"endpoint", b.Endpoint, "count", b.Deliveries)
 		}

@@ -2,6 +2,7 @@ package webhook
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"strings"
 	"testing"
@@ -24,7 +25,7 @@ func TestTheBacklogOfAFormerEndpointAndItsExpiryAreLogged(t *testing.T) {
 	var log strings.Builder
 	s := New(Options{Store: &renamedOutbox{}, Logger: slog.New(slog.NewTextHandler(&log, nil)), Endpoints: []Endpoint{{Name: "current"}}})
 	defer s.Close()
-	if err := s.expire(t.Context()); err != nil {
+	if err := errors.Join(s.expire(t.Context()), s.warnOfUnconfigured(t.Context())); err != nil {
 		t.Fatal(err)
 	}
 	if out := log.String(); !strings.Contains(out, "endpoint=former count=2") || !strings.Contains(out, "count=3") || strings.Contains(out, "current") {

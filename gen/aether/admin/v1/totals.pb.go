@@ -286,7 +286,9 @@ type WebhookBacklog struct {
 	Endpoint string `protobuf:"bytes,1,opt,name=endpoint,proto3" json:"endpoint,omitempty"`
 	Events   int64  `protobuf:"varint,2,opt,name=events,proto3" json:"events,omitempty"`
 	// When the oldest of them occurred.
-	OldestMs      int64 `protobuf:"varint,3,opt,name=oldest_ms,json=oldestMs,proto3" json:"oldest_ms,omitempty"`
+	OldestMs int64 `protobuf:"varint,3,opt,name=oldest_ms,json=oldestMs,proto3" json:"oldest_ms,omitempty"`
+	// The responding gateway has no endpoint of this name, so it does not send these events.
+	Unconfigured  bool `protobuf:"varint,4,opt,name=unconfigured,proto3" json:"unconfigured,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -340,6 +342,13 @@ func (x *WebhookBacklog) GetOldestMs() int64 {
 		return x.OldestMs
 	}
 	return 0
+}
+
+func (x *WebhookBacklog) GetUnconfigured() bool {
+	if x != nil {
+		return x.Unconfigured
+	}
+	return false
 }
 
 // Backlog is an address or a pool that has pending messages.
@@ -840,11 +849,12 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\tR\x03key\x12\x12\n" +
 	"\x04used\x18\x03 \x01(\x03R\x04used\x12\x14\n" +
-	"\x05limit\x18\x04 \x01(\x03R\x05limit\"a\n" +
+	"\x05limit\x18\x04 \x01(\x03R\x05limit\"\x85\x01\n" +
 	"\x0eWebhookBacklog\x12\x1a\n" +
 	"\bendpoint\x18\x01 \x01(\tR\bendpoint\x12\x16\n" +
 	"\x06events\x18\x02 \x01(\x03R\x06events\x12\x1b\n" +
-	"\toldest_ms\x18\x03 \x01(\x03R\boldestMs\"\x96\x01\n" +
+	"\toldest_ms\x18\x03 \x01(\x03R\boldestMs\x12\"\n" +
+	"\funconfigured\x18\x04 \x01(\bR\funconfigured\"\x96\x01\n" +
 	"\aBacklog\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x1a\n" +
 	"\bmessages\x18\x02 \x01(\x03R\bmessages\x12\x1a\n" +
