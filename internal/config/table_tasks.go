@@ -32,7 +32,7 @@ var taskKeys = []Key{
 	{
 		Name: "tasks.max_open", Type: TypeInt, Default: "100000", Min: 1, Max: 100_000_000,
 		Doc: "Open tasks of one workspace. Beyond it, a caller can call while it has fewer queued or waiting calls than a hundredth of " +
-			"this number, until the workspace has twice the number. A trigger without when_busy: join waits from half of it on.",
+			"this number, until the workspace has twice the number. A trigger without when_busy: join waits from half of it on, not counting the calls that wait for a timer or a person.",
 		field: func(c *Config) any { return &c.Tasks.MaxOpen },
 	},
 	{

@@ -9,6 +9,12 @@ import (
 // HeldPrefix begins the [Task.Missed] of a held call. Package machine defines the rest.
 const HeldPrefix = "held:"
 
+// HeldKey is the key of a held call's hibernation, and HeldMark its form in [Task.Wait].
+const (
+	HeldKey  = "held"
+	HeldMark = `"key":"` + HeldKey + `"`
+)
+
 // HoldAttempt is the [CallFailure.Attempt] of the report on a call's last hold. As a failure, the report is
 // also counted, expired and erased by release 0.4.0.
 const HoldAttempt = 0
@@ -16,7 +22,7 @@ const HoldAttempt = 0
 // Held reports whether a call waits for a handler that fits its journal, or such a handler is trying it.
 // Release 0.4.0 leaves the prefix in place when the call gets further, so another wait also ends the hold.
 func (t *Task) Held() bool {
-	return strings.HasPrefix(t.Missed, HeldPrefix) && (t.Wait == "" || strings.Contains(t.Wait, `"key":"held"`))
+	return strings.HasPrefix(t.Missed, HeldPrefix) && (t.Wait == "" || strings.Contains(t.Wait, HeldMark))
 }
 
 // ShowsHold reports whether the caller of a call sees a hold: its own, or that of a descendant. A question goes first.

@@ -268,6 +268,8 @@ type TaskFilter struct {
 	// Roots matches the tasks without a checked link, and RootIDs those below these roots.
 	Roots   bool     `json:",omitempty"`
 	RootIDs []string `json:",omitempty"`
+	// OfTriggers matches the calls that a trigger has made, and their descendants. It has no index.
+	OfTriggers bool `json:",omitempty"`
 	// Held matches the calls that are [Task.Held].
 	Held bool `json:",omitempty"`
 	// ShowsHold matches, among open calls, those for which [Task.ShowsHold] is true.
@@ -347,6 +349,7 @@ type Tasks interface {
 	Demand
 	Conversations
 	Schedules
+	Cards
 
 	// Task returns a task; ok is false if there is none. Only TaskPayload reads the payload;
 	// all other reads omit it.

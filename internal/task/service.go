@@ -221,7 +221,7 @@ func New(o Options) *Service {
 	s.dispatcher = dispatch.New(s.ctx, dispatchedTasks{s}, dispatch.Options{
 		Store: o.Store, Machine: &s.machine, Peers: o.Peers, Presence: o.Presence, Chores: s.chores, Launches: &s.stats.Launches,
 		Accepting: s.o.Accepting, NewToken: o.NewToken, Logger: s.o.Logger, LogFailure: s.errors.LogFailure, Now: s.o.Now,
-		ClaimWait: s.o.ClaimWait, MaxAssigned: create.OpenCeiling(s.o.MaxOpen), Controls: s.controls,
+		ClaimWait: s.o.ClaimWait, MaxAssigned: create.MostOpen(s.o.MaxOpen), Controls: s.controls,
 	})
 	// The parts do not exist yet, so their callbacks are closures. None runs before a worker or a reader has joined.
 	s.events = taskevent.New(taskevent.Options{

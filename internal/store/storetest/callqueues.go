@@ -8,7 +8,13 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-var callQueueTests = []test{{"NextCalls", nextCalls}, {"NextCallsOfManyCallers", nextCallsOfManyCallers}, {"IdleCalls", idleCalls}, {"KnownWorker", knownWorker}}
+var callQueueTests = []test{
+	{"NextCalls", nextCalls},
+	{"NextCallsOfManyCallers", nextCallsOfManyCallers},
+	{"IdleCalls", idleCalls},
+	{"CallsOfTriggers", callsOfTriggers},
+	{"KnownWorker", knownWorker},
+}
 
 var workerPool = store.CallQueue{Pool: store.Pool{Workspace: "w", Implementation: "worker"}}
 
@@ -69,6 +75,16 @@ func idleCalls(t *testing.T, b *fixture) {
 		if n, err := b.s.IdleCalls(t.Context(), "w", "a", most); n != want || err != nil {
 			t.Errorf("%d calls of at most %d, %v", n, most, err)
 		}
+	}
+}
+
+func callsOfTriggers(t *testing.T, b *fixture) {
+	root, child := queuedCall(0, "root", "a"), queuedCall(1, "child", "a")
+	root.Spec, root.TreeID, child.TreeID = "{"+store.TriggerMark+"}}", root.ID, root.ID
+	b.createTask(root, child, queuedCall(2, "other", "a"))
+	f := store.TaskFilter{Workspaces: []string{"w"}, States: []store.TaskState{store.TaskQueued, store.TaskRunning}, OfTriggers: true}
+	if n, err := b.s.CountTasks(t.Context(), f, 10); n != 2 || err != nil {
+		t.Errorf("%d calls, %v", n, err)
 	}
 }
 

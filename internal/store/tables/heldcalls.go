@@ -9,7 +9,7 @@ import (
 
 const (
 	// isOnHold is [store.Task.Held], and selects the index tasks_on_hold.
-	isOnHold   = `substr(missed, 1, 5) = 'held:' and (wait = '' or wait like '%"key":"held"%')`
+	isOnHold   = `substr(missed, 1, 5) = '` + store.HeldPrefix + `' and (wait = '' or wait like '%` + store.HeldMark + `%')`
 	heldInPool = ` from tasks where ` + isOnHold + ` and workspace = $1 and implementation = $2`
 
 	selectHeldCalls = `select id, target, missed, changed_at, version` + heldInPool + ` and state = 'hibernated' and (changed_at, id) > ($3, $4)

@@ -212,6 +212,9 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	if f.ShowsHold {
 		q.where = append(q.where, "("+isOnHold+" or held_below = 1 and state not in ('waiting_input', 'waiting_authority'))")
 	}
+	if f.OfTriggers {
+		q.where = append(q.where, "(select origin.spec from tasks origin where origin.id = tasks.tree_id) like '%"+store.TriggerMark+"%'")
+	}
 	if f.Held {
 		q.where = append(q.where, isOnHold)
 	}

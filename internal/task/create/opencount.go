@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -31,6 +32,24 @@ func (s *Service) countOpen(ctx context.Context, workspace string) (int, *wireer
 	}
 	s.open.set(workspace, openCount{n: n, at: s.o.Now(), changesAtRead: cached.changes})
 	return n, nil
+}
+
+// countSome returns the number of a workspace's open tasks that match a filter, which name identifies. That count reads
+// each of them, so all requests share it for countEvery.
+func (s *Service) countSome(ctx context.Context, workspace, name string, f store.TaskFilter) (int, *wireerr.Error) {
+	key := workspace + " " + name
+	_, err, _ := s.counting.Do(key, func() (any, error) {
+		if s.someOpen.get(key).isRecent(s.o.Now()) {
+			return nil, nil
+		}
+		f.Workspaces = []string{workspace}
+		n, err := s.o.Store.CountTasks(ctx, f, MostOpen(s.o.MaxOpen))
+		if err == nil {
+			s.someOpen.set(key, openCount{n: n, at: s.o.Now()})
+		}
+		return nil, err
+	})
+	return s.someOpen.get(key).n, s.o.Errors.Rejection(err)
 }
 
 // openTasks caches each workspace's number of open tasks, and adjusts it for local changes.

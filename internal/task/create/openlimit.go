@@ -13,8 +13,8 @@ func (s *Service) MaxOpen() int { return s.o.MaxOpen }
 // fewCalls is how many queued or waiting calls a root caller may have in a full workspace.
 func (s *Service) fewCalls() int { return max(s.o.MaxOpen/100, 1) }
 
-// OpenCeiling bounds the open tasks of a workspace, including the calls of callers with few.
-func OpenCeiling(maxOpen int) int { return 2 * maxOpen }
+// MostOpen bounds the open tasks of a workspace, including the children of triggers' calls and the calls of callers with few.
+func MostOpen(maxOpen int) int { return overflowFactor*maxOpen + maxOpen/2 }
 
 // CountEnded takes a task that has ended out of its workspace's count of open tasks.
 func (s *Service) CountEnded(t *store.Task) { s.open.drop(t.Workspace) }
@@ -33,7 +33,7 @@ func (s *Service) admitOpen(ctx context.Context, t *store.Task) *wireerr.Error {
 	return rejected
 }
 
-// checkOpenLimit rejects a new task if its workspace has MaxOpen open tasks. Up to the ceiling, it
+// checkOpenLimit rejects a new task if its workspace has MaxOpen open tasks. Up to twice as many, it
 // admits the call of a root caller with few, so that one caller cannot lock out the others.
 func (s *Service) checkOpenLimit(ctx context.Context, t *store.Task) *wireerr.Error {
 	n, rejected := s.countOpen(ctx, t.Workspace)
@@ -45,7 +45,15 @@ func (s *Service) checkOpenLimit(ctx context.Context, t *store.Task) *wireerr.Er
 			return rejected
 		}
 	}
-	if !t.IsCall() || n >= OpenCeiling(s.o.MaxOpen) {
+	ceiling := 2 * s.o.MaxOpen
+	if t.IsCall() && n >= ceiling {
+		excess, rejected := s.excessOfTriggers(ctx, t.Workspace)
+		if rejected != nil {
+			return rejected
+		}
+		ceiling = min(ceiling+excess, MostOpen(s.o.MaxOpen))
+	}
+	if !t.IsCall() || n >= ceiling {
 		return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks", s.o.MaxOpen)
 	}
 	// Only a count that rejects is cached, so a caller that keeps trying costs no further count.

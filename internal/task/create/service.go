@@ -5,6 +5,8 @@ import (
 	"log/slog"
 	"time"
 
+	"golang.org/x/sync/singleflight"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
@@ -77,6 +79,8 @@ type Service struct {
 
 	open        openTasks
 	fullCallers openTasks // by workspace and root caller; see checkOpenLimit
+	someOpen    openTasks // see countSome
+	counting    singleflight.Group
 	growing     growingTrees
 	triggering  *permit.Pool // all triggers together use the store as much as one session
 

@@ -11,14 +11,29 @@ import (
 // An event can wait in the log, but a rejected child fails its parent. So a trigger stops before its workspace is
 // full, and the children of its calls may go beyond that.
 
+// overflowFactor times MaxOpen is where those children stop. If waiting calls fill the workspace and wake together,
+// each has room for three.
+const overflowFactor = 4
+
+var (
+	// waitingStates are those of a task that waits for a timer, a person or another system, which may take days.
+	waitingStates = []store.TaskState{store.TaskHibernated, store.TaskWaitingInput, store.TaskWaitingAuthority}
+	openStates    = append([]store.TaskState{store.TaskQueued, store.TaskAssigned, store.TaskStarting, store.TaskRunning, store.TaskWaitingDependency}, waitingStates...)
+)
+
 // admitTriggered checks that a trigger's call leaves room. The caller calls done when it has stored the call or given up.
 func (s *Service) admitTriggered(ctx context.Context, t *store.Task) (done func(), rejected *wireerr.Error) {
 	return s.admit(ctx, "triggers of "+t.Workspace, func() (int, *wireerr.Error) {
-		limit, why := max(s.o.MaxOpen/2, 1), "a trigger stops at half of that, to leave room for the children of its calls"
+		limit, why := max(s.o.MaxOpen/2, 1), "a trigger stops at half of that, to leave room for the children of its calls; calls that wait for a timer or a person count only against the whole limit"
 		if machine.Joins(t) {
 			limit, why = s.o.MaxOpen, "a trigger with when_busy: join needs room for all its open keys and their next events"
 		}
 		open, rejected := s.countOpen(ctx, t.Workspace)
+		if rejected == nil && open >= limit && open < s.o.MaxOpen {
+			var waiting int
+			waiting, rejected = s.countSome(ctx, t.Workspace, "waiting", store.TaskFilter{States: waitingStates})
+			limit = min(limit+waiting, s.o.MaxOpen)
+		}
 		room := limit - open
 		if rejected == nil && room <= 0 {
 			room, rejected = s.ownRoom(ctx, t)
@@ -46,5 +61,12 @@ func (s *Service) ownRoom(ctx context.Context, t *store.Task) (int, *wireerr.Err
 // so the retried calls alone can exceed any, and only their trees' limits bound their children.
 func (s *Service) mayOverflow(ctx context.Context, child *store.Task, open int) (bool, *wireerr.Error) {
 	root, _, err := s.o.Store.Task(ctx, child.TreeID)
-	return machine.Triggered(&root) && (open < s.o.MaxOpen+s.o.MaxOpen/2 || root.Attempt > 1), s.o.Errors.Rejection(err)
+	return machine.Triggered(&root) && (open < overflowFactor*s.o.MaxOpen || root.Attempt > 1), s.o.Errors.Rejection(err)
+}
+
+// excessOfTriggers returns how far the open calls of triggers and their descendants exceed one and a half times MaxOpen.
+// That excess must not lock out the callers with few calls.
+func (s *Service) excessOfTriggers(ctx context.Context, workspace string) (int, *wireerr.Error) {
+	n, rejected := s.countSome(ctx, workspace, "triggered", store.TaskFilter{States: openStates, OfTriggers: true})
+	return max(n-s.o.MaxOpen-s.o.MaxOpen/2, 0), rejected
 }

@@ -44,6 +44,61 @@ func TestBacklogLeavesRoomForChildren(t *testing.T) {
 	}
 }
 
+func TestWaitingCallsDoNotCountAgainstTheHalf(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		limit, events, children int
+		asks                    bool
+	}{"timers": {100, 80, 2, false}, "questions in a full workspace": {6, 8, 3, true}} {
+		t.Run(name, func(t *testing.T) {
+			inShop(t, settings{"triggers": trigger("filter: order"), "tasks.max_open": fmt.Sprint(c.limit)}, func(s *shop) {
+				wake, started := time.Now().Add(90*time.Second), min(c.events, c.limit)
+				s.serve(func(ctx context.Context, call *client.Call) error {
+					wait, err := client.RunStep(ctx, call, "plan", func(context.Context, *client.Call) (time.Duration, error) {
+						return max(time.Until(wake), time.Second), nil
+					})
+					if err != nil {
+						return err
+					}
+					if c.asks {
+						_, err = call.Ask(ctx, "sure?", client.AskApprovers("maria"), client.AskTimeout(wait))
+					} else {
+						err = call.Sleep(ctx, wait)
+					}
+					if client.CodeOf(err) == client.CodeQuestionExpired {
+						err = nil
+					}
+					children := make([]*client.Answer, c.children)
+					for i := 0; i < c.children && err == nil; i++ {
+						children[i], err = call.Call(ctx, "tb::w::child", "")
+					}
+					for i := 0; i < c.children && err == nil; i++ {
+						_, err = children[i].Text(ctx)
+					}
+					if err != nil {
+						return err
+					}
+					return s.note("done")
+				}, client.ServeAttempts(1), client.ServeConcurrency(100))
+				s.sendAll(slices.Repeat([]string{"!"}, c.events)...)
+				time.Sleep(time.Minute)
+				if n := len(s.calls()); n != started {
+					s.t.Fatalf("%d calls have started, want %d", n, started)
+				}
+				time.Sleep(time.Until(wake) + 15*time.Second)
+				if n, want := len(s.calls()), started*(1+c.children); n < want {
+					s.t.Errorf("there are %d calls with the children, want %d", n, want)
+				}
+				_, err := s.sender.Call(s.ctx, "tb::w::child", "the children lock no other caller out")
+				s.check(err)
+				go s.connect(client.Task("w", "child")).Serve(s.ctx, func(context.Context, *client.Call) error { return nil })
+				time.Sleep(15 * time.Second)
+				s.expect(slices.Repeat([]string{"done"}, c.events)...)
+			})
+		})
+	}
+}
+
 func TestJoinUsesTheWholeLimit(t *testing.T) {
 	t.Parallel()
 	inShop(t, settings{"triggers": joining["triggers"], "tasks.max_open": "4"}, func(s *shop) {
