@@ -3,18 +3,16 @@ package mcpjoin
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"strings"
 	"time"
 	"unicode"
-	"unicode/utf8"
 
 	"golang.org/x/sync/semaphore"
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/base/keyorder"
+	"github.com/aether-gateway/gateway/internal/wire/catalog"
 )
 
 const (
@@ -23,37 +21,6 @@ const (
 	// markTimeout is how long a stopping connector waits for the calls that are about to start their tool.
 	markTimeout = 5 * time.Second
 )
-
-// toolRequest is the content of a call to the connector. It either asks for the list of tools, or names one to
-// run. Released SDKs send it, so its form must not change.
-type toolRequest struct {
-	List      bool            `json:"list"`
-	Name      string          `json:"name"`
-	Arguments json.RawMessage `json:"arguments"`
-}
-
-// parseToolRequest validates a request. Missing arguments become an empty object. The caller of the tool reads the error.
-func parseToolRequest(data []byte) (r toolRequest, err error) {
-	decoder := json.NewDecoder(bytes.NewReader(data))
-	decoder.DisallowUnknownFields()
-	err = decoder.Decode(&r)
-	if r.Arguments == nil || string(r.Arguments) == "null" {
-		r.Arguments = encode(object{})
-	}
-	// The decoder alone would accept invalid UTF-8, and further data after the object.
-	wellFormed := err == nil && json.Valid(data) && utf8.Valid(data)
-	namesTool := r.Name != ""
-	asksOneThing := r.List != namesTool
-	switch {
-	case !wellFormed, !asksOneThing:
-		return r, errors.New(`this is an MCP server: use call.tool, or send {"name": TOOL, "arguments": {...}} or {"list": true}`)
-	case len(r.Name) > maxName || strings.ContainsFunc(r.Name, unicode.IsControl):
-		return r, fmt.Errorf("a tool's name has at most %d bytes, and no control characters", maxName)
-	case r.Arguments[0] != '{':
-		return r, errors.New("a tool's arguments must be a JSON object")
-	}
-	return r, nil
-}
 
 // serve answers calls until ctx ends. The running tools continue until the client is closed.
 func (t *toolbox) serve(ctx context.Context, c *client.Client, ready func()) error {
@@ -83,13 +50,13 @@ func (t *toolbox) serve(ctx context.Context, c *client.Client, ready func()) err
 func (t *toolbox) answer(ctx context.Context, call *client.Call, marking *semaphore.Weighted) error {
 	release := t.server.Hold() // the server must not stop as idle meanwhile
 	defer release()
-	request, invalid := parseToolRequest(call.Data)
+	request, invalid := catalog.ParseToolRequest(call.Data)
 	h, unknown := hostOf(call)
 	if err := errors.Join(invalid, unknown); err != nil {
 		return call.Reject(err.Error())
 	}
 	request.Arguments = keyorder.Apply(request.Arguments, call.Metadata[keyorder.MetadataKey])
-	u := &toolUse{toolbox: t, toolRequest: request, call: call, host: h, client: t.clientFor(h, call.Traceparent), marking: marking}
+	u := &toolUse{toolbox: t, ToolRequest: request, call: call, host: h, client: t.clientFor(h, call.Traceparent), marking: marking}
 	perform := u.perform
 	if request.List {
 		perform = u.listTools

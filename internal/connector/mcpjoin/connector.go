@@ -122,7 +122,7 @@ func cardOf(stored *catalog.Catalog) *client.Card {
 	}
 	listed := map[string]bool{}
 	for _, tool := range stored.Tools() {
-		if len(card.Skills) < maxSkills && len(tool.Name) <= maxName && !listed[tool.Name] {
+		if len(card.Skills) < maxSkills && len(tool.Name) <= catalog.MaxToolName && !listed[tool.Name] {
 			listed[tool.Name] = true
 			card.Skills = append(card.Skills, &aetherv1.AgentSkill{Id: tool.Name, Description: diagnostic.Clean(tool.Description, maxDescription)})
 		}

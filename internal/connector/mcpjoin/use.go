@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/wire/catalog"
 	"github.com/aether-gateway/gateway/internal/wire/httpcall"
+	"github.com/aether-gateway/gateway/internal/wire/journalid"
 )
 
 // The outcomes of a call whose result is the connector's own, and their member in its _meta.
@@ -38,7 +39,7 @@ func unknownOutcome(reason any) object {
 // toolUse is one run of a call's handler. Open calls depend on the names and the results of its steps.
 type toolUse struct {
 	*toolbox
-	toolRequest
+	catalog.ToolRequest
 	call     *client.Call
 	host     host
 	client   *catalog.Client
@@ -63,7 +64,7 @@ func (u *toolUse) listTools(ctx context.Context) (object, error) {
 func (u *toolUse) perform(ctx context.Context) (result object, err error) {
 	for u.round = 1; result == nil && err == nil; u.round++ {
 		var v verdict
-		v, err = client.RunStep(ctx, u.call, u.step("check"), func(context.Context, *client.Call) (verdict, error) { return u.check(), nil })
+		v, err = client.RunStep(ctx, u.call, u.step(journalid.ToolCheck), func(context.Context, *client.Call) (verdict, error) { return u.check(), nil })
 		if v.Refusal != "" {
 			result = outcome(outcomeRefused, "%s", v.Refusal)
 		} else if v.Approvers != nil {
@@ -77,12 +78,7 @@ func (u *toolUse) perform(ctx context.Context) (result object, err error) {
 }
 
 // step returns the name of a step in this round.
-func (u *toolUse) step(name string) string {
-	if u.round == 1 {
-		return name
-	}
-	return fmt.Sprintf("%d %s", u.round, name)
-}
+func (u *toolUse) step(kind journalid.ToolStep) string { return kind.Name(u.round, u.Name) }
 
 // check returns the zero verdict if the tool may run.
 func (u *toolUse) check() verdict {
@@ -122,7 +118,7 @@ func (u *toolUse) runOnce(ctx context.Context) (refusal object, err error) {
 	begun := sync.OnceFunc(func() { u.marking.Release(1) })
 	defer begun()
 	isFirst := false
-	marked, err := client.RunStep(ctx, u.call, u.step("mark"), func(context.Context, *client.Call) (bool, error) {
+	marked, err := client.RunStep(ctx, u.call, u.step(journalid.ToolMark), func(context.Context, *client.Call) (bool, error) {
 		if client.CodeOf(obstacle) == client.CodePermissionDenied {
 			refusal = outcome(outcomeRefused, "The tool did not run: its user may no longer call it.")
 		} else if obstacle != nil {
@@ -134,7 +130,7 @@ func (u *toolUse) runOnce(ctx context.Context) (refusal object, err error) {
 	if !marked {
 		return refusal, err
 	}
-	result, err := client.RunStep(ctx, u.call, u.step("tool "+u.Name), func(ctx context.Context, _ *client.Call) (object, error) {
+	result, err := client.RunStep(ctx, u.call, u.step(journalid.ToolResult), func(ctx context.Context, _ *client.Call) (object, error) {
 		begun()
 		if !isFirst && (!permitted || obstacle != nil || !u.mayRepeat(ctx)) {
 			return unknownOutcome("the call was interrupted"), ctx.Err()

@@ -9,11 +9,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
-	"github.com/aether-gateway/gateway/internal/wire/catalog"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -121,14 +121,11 @@ func describe(t *store.Task, response *aetherv1.CreateTaskResponse) {
 
 // recordStart records a new task in the audit. Calls are as frequent as messages, and a record for
 // each would use up the audit's rate for tasks. A caller's calls to an address thus share one a second.
-func (s *Service) recordStart(c *access.Caller, t *store.Task, to address.Address, payload []byte) {
+func (s *Service) recordStart(ctx context.Context, c *access.Caller, t *store.Task, to address.Address, payload []byte) {
 	e := audit.Event{Kind: audit.Task, Actor: c.Identity, Outcome: audit.OK}
 	if t.IsCall() {
 		e.Action, e.Target, e.Detail = "call", to.String(), t.ID
-		if bytes.Contains(payload, []byte(`"arguments"`)) { // other calls need no decoding
-			tool, _ := catalog.ToolRequest(payload)
-			e.Tool = audit.ToolFor(tool, machine.RootCallerOf(t))
-		}
+		e.Tool = audit.ToolFor(card.RequestedTool(ctx, s.o.Store, t.Queue(), payload), machine.RootCallerOf(t))
 	} else {
 		e.Action, e.Target, e.Detail = "create task", t.ID, string(t.Mode)+" "+cmp.Or(t.Target, t.Implementation)
 	}
@@ -137,7 +134,8 @@ func (s *Service) recordStart(c *access.Caller, t *store.Task, to address.Addres
 
 // rejectedTool returns the [audit.Event.Tool] of a request that has not become a call.
 func (s *Service) rejectedTool(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest) string {
-	tool, _ := catalog.ToolRequest(r.GetPayload())
+	pool := store.Pool{Workspace: cmp.Or(r.GetWorkspace(), c.Principal.Workspace), Implementation: r.GetTargetImplementation()}
+	tool := card.RequestedTool(ctx, s.o.Store, store.CallQueue{Target: r.GetTargetAgentId(), Pool: pool}, r.GetPayload())
 	if id := r.GetCall().GetParent().GetTaskId(); tool != "" && id != "" {
 		if parent, err := s.o.Access.Visible(ctx, c, id); err == nil {
 			return audit.ToolFor(tool, machine.RootCallerOf(parent))

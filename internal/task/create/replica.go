@@ -31,6 +31,6 @@ func (s *Service) StartReplica(ctx context.Context, c *access.Caller, a address.
 	if err != nil || !created {
 		return t, "", err
 	}
-	s.recordStart(c, &t, a, nil)
+	s.recordStart(ctx, c, &t, a, nil)
 	return t, token, nil
 }

@@ -149,7 +149,7 @@ func (s *Service) checkRetry(ctx context.Context, n *creation) *wireerr.Error {
 func (s *Service) announce(ctx context.Context, n *creation, response *aetherv1.CreateTaskResponse) {
 	t := &n.stored
 	if n.created || t.ID == n.firstID { // the response to a delegation may be lost
-		s.recordStart(n.caller, t, n.to, n.request.GetPayload())
+		s.recordStart(ctx, n.caller, t, n.to, n.request.GetPayload())
 		s.o.Index.Observe(t)
 	}
 	switch {

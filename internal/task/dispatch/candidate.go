@@ -10,7 +10,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/wire/catalog"
 )
 
 // candidate is a gateway's best worker for a pool task. Identity is empty if the gateway has
@@ -249,18 +248,6 @@ func (d *Dispatcher) candidates(ctx context.Context, q candidateRequest) (all []
 		_ = d.o.Presence.Send("", kindWanted, encode(wantedNotice{Pool: q.Pool, Full: v.full})) // servePools replaces a lost notice
 	}
 	return v.found, !v.present
-}
-
-// candidatesByPayload is [Dispatcher.candidates] for a pool with an MCP server's connector. It narrows q to the
-// connectors if the call asks for a tool, and otherwise to the other workers.
-func (d *Dispatcher) candidatesByPayload(ctx context.Context, t *store.Task, q *candidateRequest) (all []candidate, absent bool) {
-	payload, err := d.o.Store.TaskPayload(ctx, t.ID)
-	if d.o.LogFailure("reading the input of a task failed", err); err != nil {
-		return nil, false
-	}
-	_, isTool := catalog.ToolRequest(payload)
-	q.OnlyTools = &isTool
-	return d.candidates(ctx, *q)
 }
 
 // placeInPool returns the gateway that should store a new call of a pool, or "" if the call must be queued.

@@ -73,6 +73,7 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 	if len(q.Skip) > 0 {
 		known = nil
 	}
+	listed := listedTools{}
 	for ; len(tasks) > 0; known = nil {
 		t, alike := &tasks[0], countAlike(tasks)
 		need := candidateRequest{Pool: q.Pool, Missed: strings.Fields(t.Missed), Silent: strings.Fields(t.SilentWorkers), Calls: t.IsCall(), needs: needsOf(t)}
@@ -94,7 +95,7 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 		if t.IsCall() && slices.ContainsFunc(all, func(c candidate) bool { return c.HasTools }) {
 			var absent bool
 			alike, need.Seats = 1, 0
-			if all, absent = d.candidatesByPayload(ctx, t, &need); absent {
+			if all, absent = d.candidatesByPayload(ctx, t, &need, listed); absent {
 				q.Skip, tasks = append(q.Skip, t.ID), tasks[1:]
 				continue
 			}

@@ -7,10 +7,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
-	"github.com/aether-gateway/gateway/internal/wire/catalog"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -33,7 +33,7 @@ func (s *Service) checkPermitted(ctx context.Context, c *access.Caller, id strin
 	denied := s.o.Machine.CheckOpenCall(t)
 	if denied != nil {
 		payload, _ := s.o.Store.TaskPayload(ctx, id) // without it, the record names only the call
-		tool, _ := catalog.ToolRequest(payload)
+		tool := card.RequestedTool(ctx, s.o.Store, t.Queue(), payload)
 		s.o.Errors.RecordToolRejection(t.Creator, "continue call", id, audit.ToolFor(tool, machine.RootCallerOf(t)), denied)
 	}
 	return denied

@@ -2,13 +2,13 @@ package turn
 
 import (
 	"context"
-	"regexp"
 	"slices"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/wire/journalid"
 )
 
 // The limits of a query about a stopped tool: the children that it searches, and the bytes of the result.
@@ -16,9 +16,6 @@ const (
 	maxToolChildren = 1000
 	maxToolResult   = 1 << 20
 )
-
-// toolStep matches the step that an MCP connector stores before it starts a tool, and the step with the result.
-var toolStep = regexp.MustCompile(`^(?:\d+ )?(mark$|tool )`)
 
 // stoppedTool returns what became of a tool call of another call in t's thread, or nil if that is unknown.
 func (s *Service) stoppedTool(ctx context.Context, t *store.Task, q *aetherv1.StoppedToolQuery) (*aetherv1.StoppedTool, error) {
@@ -47,9 +44,9 @@ func (s *Service) toolOutcome(ctx context.Context, child *store.Task) (*aetherv1
 	outcome, unanswered := &aetherv1.StoppedTool{}, 0
 	for _, step := range steps {
 		// A mark of false and a result of null mean that the tool has not started in that round.
-		switch match, value := toolStep.FindStringSubmatch(step.Name), string(step.Data); {
-		case match == nil || step.Failed || value == "false":
-		case match[1] == "mark":
+		switch kind, value := journalid.ToolStepOf(step.Name), string(step.Data); {
+		case kind == "", kind == journalid.ToolCheck, step.Failed, value == "false":
+		case kind == journalid.ToolMark:
 			unanswered++
 		case value == "null":
 			unanswered--

@@ -259,6 +259,28 @@ func TestPoolSharesItsNameWithAServer(t *testing.T) {
 	wantPrefix(t, ann.read(ann.send(pool, tool)), "refund")
 }
 
+func TestToolRequestWithoutArguments(t *testing.T) {
+	t.Parallel()
+	const pool = "tb::shop::crm"
+	s := openRemote(t, "--approve", "refund=maria")
+	ann := s.customer("ann")
+	wantPrefix(t, ann.read(ann.send(crm, `{"name":"person"}`)), "ann")
+	s.wantAudit(`the tool "person" for "ann"`)
+	wantPrefix(t, ann.read(ann.send(pool, `{"name":"purge"}`)), "purge{}")
+	s.wantAudit(`the tool "purge" for "ann"`)
+
+	// A call that the connector has begun returns to it, although the pool has got a worker.
+	refund := ann.send(pool, `{"name":"refund"}`)
+	ann.asked(refund)
+	token := s.Token(t, auth.Claims{Kind: auth.KindAgent, Workspaces: []string{"shop"}, Impl: "crm", Spec: "2"})
+	s.connect(client.Options{Identity: client.Agent("shop", "crm", "2"), Token: token})
+	s.customer("maria").decide("approve")
+	testwait.Eventually(t, "the refund", func() bool {
+		ledger, _ := os.ReadFile(s.ledger)
+		return strings.Contains(string(ledger), "refund{}")
+	})
+}
+
 func TestApprovedCallStopsWaiting(t *testing.T) {
 	t.Parallel()
 	testtier.OnlyLong(t, "TestUnavailableServerLeavesNoMark")

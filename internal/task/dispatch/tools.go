@@ -1,0 +1,62 @@
+package dispatch
+
+import (
+	"context"
+	"slices"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/card"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/catalog"
+	"github.com/aether-gateway/gateway/internal/wire/journalid"
+)
+
+// listedTools caches the names of the tools by connector, for one pass over a queue.
+type listedTools map[string][]string
+
+// candidatesByPayload is [Dispatcher.candidates] for a pool with an MCP server's connector. It narrows q to the
+// connectors if the call asks for a tool, and otherwise to the other workers.
+//
+// A request such as {"name": "two"} suits both. A connector that lists the tool gets it if the pool has no other
+// worker and cannot launch one. Once the call has steps, it stays with the kind of worker that has stored them.
+func (d *Dispatcher) candidatesByPayload(ctx context.Context, t *store.Task, q *candidateRequest, listed listedTools) (all []candidate, absent bool) {
+	payload, err := d.o.Store.TaskPayload(ctx, t.ID)
+	if d.o.LogFailure("reading the input of a task failed", err); err != nil {
+		return nil, false
+	}
+	request, invalid := catalog.ParseToolRequest(payload)
+	q.OnlyTools = &request.Explicit
+	all, absent = d.candidates(ctx, *q)
+	if request.Explicit || invalid != nil {
+		return all, absent
+	}
+	forConnector := absent && !d.CanLaunchFor(t)
+	if !machine.NeverRan(t) {
+		steps, err := d.o.Store.CallSteps(ctx, store.StepQuery{TaskID: t.ID})
+		if d.o.LogFailure("reading the steps of a call failed", err); err != nil {
+			return nil, false
+		}
+		if len(steps) > 0 {
+			forConnector = slices.ContainsFunc(steps, func(s store.CallStep) bool { return journalid.ToolStepOf(s.Name) == journalid.ToolCheck })
+		}
+	}
+	if forConnector {
+		if connectors := d.connectorsFor(ctx, request, *q, listed); len(connectors) > 0 {
+			q.OnlyTools = new(true)
+			return connectors, false
+		}
+	}
+	return all, absent
+}
+
+// connectorsFor returns the candidates among a pool's connectors that can answer a request.
+func (d *Dispatcher) connectorsFor(ctx context.Context, request catalog.ToolRequest, q candidateRequest, listed listedTools) []candidate {
+	q.OnlyTools = new(true)
+	connectors, _ := d.candidates(ctx, q)
+	return slices.DeleteFunc(connectors, func(c candidate) bool {
+		if _, known := listed[c.Identity]; !known {
+			listed[c.Identity], _ = card.Tools(ctx, d.o.Store, c.Identity)
+		}
+		return !request.List && !slices.Contains(listed[c.Identity], request.Name)
+	})
+}
