@@ -83,6 +83,50 @@ func TestNewMessageCancelsOnlyAQuestionThatItsSenderCouldAnswer(t *testing.T) {
 	})
 }
 
+// fired gives a call the idempotency key of a schedule's firing.
+var fired = keyed("schedule:01a22a5c-9c41-7b07-8f3e-52d6c1e07a94:1")
+
+func TestFiringWaitsForAnOpenQuestion(t *testing.T) {
+	inKeepingChat(t, func(c *chat) {
+		asking := c.writes("asking")
+		c.ask(asking, "sure?")
+		c.sayFails(wireerr.ConversationBusy, fired, whenBusy(aetherv1.WhenBusy_WHEN_BUSY_REJECT))
+		firing := c.say("firing", fired)
+		c.starts()
+		c.wantState(store.TaskWaitingInput, asking)
+		c.say("never mind")
+		c.wantState(store.TaskCancelled, asking)
+		c.starts("firing")
+		c.complete(firing)
+		c.starts("never mind")
+	})
+}
+
+func TestFiringSparesTheQuestionOfAnAgentThatInterrupts(t *testing.T) {
+	tasktest.Virtual(t, func(t *testing.T) {
+		c, serve := newChat(t), keepingState(true)
+		serve.WhenBusy = aetherv1.WhenBusy_WHEN_BUSY_INTERRUPT
+		c.serve(serve)
+		asking := c.writes("asking")
+		c.ask(asking, "sure?")
+		c.say("firing", fired)
+		c.starts()
+		c.reply(asking)
+		c.starts("asking")
+		c.complete(asking)
+		c.starts("firing")
+	})
+}
+
+func TestFiringRunsBesideAQuestionForAnotherPerson(t *testing.T) {
+	inKeepingChat(t, func(c *chat) {
+		asking := c.writes("asking")
+		c.askOnly(asking, "maria")
+		c.begin("firing", fired)
+		c.wantState(store.TaskWaitingInput, asking)
+	})
+}
+
 func TestKeptStateWaitsForAWorkerThatCanReadIt(t *testing.T) {
 	inKeepingChat(t, func(c *chat) {
 		c.complete(c.writes("first"))

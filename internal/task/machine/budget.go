@@ -1,7 +1,6 @@
 package machine
 
 import (
-	"regexp"
 	"strings"
 	"time"
 
@@ -9,10 +8,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
+// budgetReason begins the stored reason by which [AwaitsBudget] recognises a call, so it must not change.
 const budgetReason = "it waits for its budget: "
-
-// scheduleKey matches the idempotency keys of package schedule, which begin with the schedule's id.
-var scheduleKey = regexp.MustCompile(`^schedule:[0-9a-f-]{36}:`)
 
 // NeverRan reports whether no handler has begun a call. An assignment that was not claimed does not count.
 func NeverRan(t *store.Task) bool { return t.Turn == 0 || t.Attempt == 1 && t.StartedAt.IsZero() }
@@ -36,7 +33,7 @@ func (in BudgetSpent) apply(c *Change) error {
 	}
 	c.Rejection = ErrInvalidTransition
 	c.extra |= Dispatch // the next call of its queue gets the slot
-	if !Triggered(t) && !scheduleKey.MatchString(t.IdempotencyKey) {
+	if !Triggered(t) && !Scheduled(t) {
 		return c.move(Fail, in.Cause.Error())
 	}
 	t.Reason, t.DueAt, t.ChangedAt = budgetReason+in.Cause.Message, in.RecheckAt, c.now

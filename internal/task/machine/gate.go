@@ -158,7 +158,7 @@ func (m *Machine) Arrange(view *store.ThreadView, now time.Time) ([]*Change, err
 		calls = append(calls, verdictOf(view.New, ""))
 		calls.supersede(view.New)
 	}
-	calls.interrupt(view.Partial)
+	calls.interrupt(view)
 	calls.admit()
 	if t := view.New; t != nil {
 		own := calls[len(calls)-1]
@@ -238,18 +238,19 @@ func replacedBelow(view *store.ThreadView) (verdicts []*verdict) {
 
 // interrupt cancels the calls before each interrupting one, which then waits like any other. If the
 // view is partial, the call keeps its gate until a view has no more calls to cancel.
-func (calls thread) interrupt(partial bool) {
+// A target's default does not let a schedule cancel its owner's question.
+func (calls thread) interrupt(view *store.ThreadView) {
 	for i, v := range slices.Backward(calls) {
 		if v.gate != store.GateInterrupt || v.end != 0 {
 			continue
 		}
 		v.gate = store.GateQueue
 		for _, earlier := range calls[:i] {
-			if earlier.end != 0 || v.descendsFrom(earlier) {
+			if earlier.end != 0 || v.descendsFrom(earlier) || view.Default == store.GateInterrupt && v.awaitsReplyTo(earlier) {
 				continue
 			}
 			earlier.end, earlier.why = Cancel, "a later call interrupted it"
-			if partial {
+			if view.Partial {
 				v.gate = store.GateInterrupt
 			}
 		}
@@ -270,11 +271,14 @@ func (calls thread) admit() {
 }
 
 // holdUp reports whether call i must wait: for a call that occupies the thread, or for an earlier one
-// that is queued. Ancestors and descendants do not wait for each other.
+// that is queued. Ancestors and descendants do not wait for each other. A schedule's new call also waits
+// for the question that its owner's own message would cancel.
 func (calls thread) holdUp(i int) bool {
 	v := calls[i]
 	for k, other := range calls {
 		switch {
+		case k < i && v.awaitsReplyTo(other):
+			return true
 		case k == i, !other.contends(), v.descendsFrom(other), other.descendsFrom(v):
 		case other.occupies(), k < i && !calls.waitsForAncestor(other, v):
 			return true

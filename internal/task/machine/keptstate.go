@@ -24,17 +24,26 @@ func (in UnreadableState) apply(c *Change) error {
 	return c.move(Interrupt, UnreadableStateReason)
 }
 
-// supersede cancels the calls whose question the sender of a new root call has left unanswered. It spares
-// exclusive calls, and those that do not keep their state, because the conversation would forget what they have done.
+// supersede cancels the calls whose question the sender of a new root call has left unanswered. A schedule's owner
+// has not chosen the moment of its call, so that one finds the conversation busy instead; see [thread.holdUp].
 func (calls thread) supersede(next *store.Task) {
-	if next.IsChild() {
-		return
-	}
 	for _, v := range calls {
-		if t := v.call; t.Replay.KeepsState && !t.Exclusive && !t.IsChild() && t.Phase() == store.PhaseAsking && senderMayAnswer(next, QuestionOf(t.Wait)) {
+		if asksSenderOf(v.call, next) && !Scheduled(next) {
 			v.end, v.why = Cancel, "its caller sent another message in place of a reply"
 		}
 	}
+}
+
+// awaitsReplyTo reports whether v is a schedule's new call, and an earlier call has a question for the schedule's owner.
+func (v *verdict) awaitsReplyTo(earlier *verdict) bool {
+	return earlier.end == 0 && asksSenderOf(earlier.call, v.call) && Scheduled(v.call) && NeverRan(v.call)
+}
+
+// asksSenderOf reports whether the root call next arrives in place of a reply to t. That excludes exclusive calls,
+// and those that do not keep their state, because the conversation would forget what they have done.
+func asksSenderOf(t, next *store.Task) bool {
+	return t.Replay.KeepsState && !t.Exclusive && !t.IsChild() && !next.IsChild() &&
+		t.Phase() == store.PhaseAsking && senderMayAnswer(next, QuestionOf(t.Wait))
 }
 
 // senderMayAnswer reports whether the sender of a call may answer a question of the same conversation.

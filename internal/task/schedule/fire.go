@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -139,7 +140,7 @@ func (s *Service) Run(ctx context.Context, c *access.Caller, workspace, name, ke
 
 // fire returns a schedule's call for an occasion. It makes that call unless an earlier try has.
 func (s *Service) fire(ctx context.Context, x *Schedule, caller *access.Caller, occasion string) (callID string, rejected *wireerr.Error) {
-	key := fmt.Sprintf("schedule:%s:%s", x.ID, occasion)
+	key := machine.ScheduleKey(x.ID, occasion)
 	earlier, rejected := s.o.Queries.FindCall(ctx, caller, x.Workspace, query.CallQuery{Key: key})
 	if rejected != nil {
 		return "", rejected
