@@ -5,6 +5,8 @@ import (
 	"crypto/x509"
 	"encoding/hex"
 	"fmt"
+
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // maxCertificates is the maximum number of entries in the table.
@@ -110,7 +112,7 @@ func (t *Certificates) credential(v *Verifier, chain []*x509.Certificate) (*Cred
 	// The connection may be much older than this call, so repeat the handshake's checks.
 	switch now := v.clock(); {
 	case !now.Before(cert.NotAfter):
-		return nil, fmt.Errorf("%w: it has expired", ErrCertificate)
+		return nil, fmt.Errorf("%w: it has "+wireerr.PhraseExpired, ErrCertificate)
 	case now.Before(cert.NotBefore):
 		return nil, fmt.Errorf("%w: it is not valid yet", ErrCertificate)
 	case t.verify != nil && t.verify(chain) != nil:

@@ -7,6 +7,8 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/types/known/durationpb"
+
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // codedError is a sentinel error with a gRPC status code.
@@ -29,14 +31,14 @@ var (
 	ErrUnknownKey     error = &codedError{codes.Unauthenticated, "the token is signed with a key that the gateway does not have"}
 	ErrSignature      error = &codedError{codes.Unauthenticated, "the token's signature does not match any key"}
 	ErrNoExpiry       error = &codedError{codes.Unauthenticated, "the token has no expiry"}
-	ErrExpired        error = &codedError{codes.Unauthenticated, "the token has expired"}
+	ErrExpired        error = &codedError{codes.Unauthenticated, "the token has " + wireerr.PhraseExpired}
 	ErrNotYetValid    error = &codedError{codes.Unauthenticated, "the token is not valid yet"}
 	ErrIssuer         error = &codedError{codes.Unauthenticated, "the token is from another issuer"}
-	ErrAudience       error = &codedError{codes.Unauthenticated, "the token is for another audience"}
+	ErrAudience       error = &codedError{codes.Unauthenticated, "the token is for " + wireerr.PhraseOtherAudience}
 	ErrClaims         error = &codedError{codes.Unauthenticated, "the token's claims do not form a valid identity"}
 
 	// ErrRevoked means that the credential is genuine but was revoked.
-	ErrRevoked error = &codedError{codes.Unauthenticated, "the credential was revoked"}
+	ErrRevoked error = &codedError{codes.Unauthenticated, "the credential was " + wireerr.PhraseRevoked}
 	// ErrAPIKey does not reveal whether the key is unknown, revoked or expired.
 	ErrAPIKey error = &codedError{codes.Unauthenticated, "the API key is not accepted"}
 	// ErrTaskToken does not reveal whether the token is unknown or its attempt has ended.

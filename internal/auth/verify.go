@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/golang-jwt/jwt/v5"
+
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 const (
@@ -171,7 +173,7 @@ func (v *Verifier) open(ctx context.Context, token string) (*signedToken, error)
 	}
 	keys, err := candidates(ctx, opened.source, t)
 	if errors.Is(err, ErrUnknownKey) && opened.provider == nil && len(v.providers) > 0 {
-		err = fmt.Errorf("%w, and its iss claim matches no identity provider", err)
+		err = fmt.Errorf("%w, and its iss claim matches no "+wireerr.PhraseNoProvider, err)
 	}
 	if err != nil {
 		return nil, err

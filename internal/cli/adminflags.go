@@ -23,6 +23,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/base/version"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // adminFlags select the gateway and the operator's credential.
@@ -179,7 +180,7 @@ func (o *operator) explain(err error) error {
 	case codes.Unauthenticated:
 		todo = "the credential from " + o.to.token + " was rejected by the gateway at " + o.to.place() + ": " + create + " with the gateway's key creates a new one" + o.unset()
 	case codes.PermissionDenied:
-		if strings.Contains(st.Message(), "kind operator") {
+		if strings.Contains(st.Message(), wireerr.PhraseNeedsOperator) {
 			todo = "the credential from " + o.to.token + " is not an operator credential: " + create + " with the gateway's key creates one" + o.unset()
 		}
 	case codes.Unavailable:
@@ -192,7 +193,7 @@ func (o *operator) explain(err error) error {
 			todo = o.to.wrongPort()
 		} else if closedInHandshake(st.Message()) {
 			todo = "if the gateway at " + o.to.place() + " uses TLS, pass its CA certificate with --ca or AETHER_CA"
-		} else if strings.Contains(st.Message(), "connection error:") || strings.Contains(st.Message(), "name resolver error") {
+		} else if dialFailed(st.Message()) {
 			todo = "is a gateway running at " + o.to.place() + "? " + o.to.howToStart() + ", or set another address with --addr or AETHER_ADDR"
 		}
 	case codes.DeadlineExceeded:

@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 const (
@@ -208,7 +209,7 @@ func (t *target) explainClaim(err error) error {
 	switch {
 	case !client.IsPermission(err):
 		return err
-	case strings.Contains(err.Error(), "no member"):
+	case strings.Contains(err.Error(), wireerr.PhraseNoMembership):
 		return fmt.Errorf("%w\nan operator removed the user, which overrides the credential: `%s workspace members WORKSPACE` shows the override, and --clear-override USER clears it", err, t.name)
 	}
 	return fmt.Errorf("%w\nthe credential must cover %s; %s", err, t.who, t.otherCredential())
@@ -220,18 +221,18 @@ func (t *target) credentialRefused(why string) string {
 	case t.apiKey:
 		return "the API key from " + t.token + " is revoked, expired or unknown: `" + t.name + " key list` shows an operator the valid keys, and `" +
 			t.name + " key create` creates a new one" + t.unset()
-	case strings.Contains(why, "revoked") && t.token == "":
+	case strings.Contains(why, wireerr.PhraseRevoked) && t.token == "":
 		return "an operator just revoked the tokens signed with " + t.keyFrom + " for " + t.who + "; retry in a second to use a new token"
-	case strings.Contains(why, "revoked"):
+	case strings.Contains(why, wireerr.PhraseRevoked):
 		return "an operator revoked the credential from " + t.token + ": `" + t.name + " token create` creates a new one" + t.unset()
-	case t.token != "" && (strings.Contains(why, "identity provider") || strings.Contains(why, "another audience")):
+	case t.token != "" && (strings.Contains(why, wireerr.PhraseNoProvider) || strings.Contains(why, wireerr.PhraseOtherAudience)):
 		return "`" + t.name + " token inspect --config FILE` shows why the gateway's configuration rejects the credential from " + t.token
 	case t.token == certificateFlag:
 		return "the certificate from " + certificateFlag + " is accepted as a credential only if auth.certificates of the gateway at " + t.place() + " has an entry for it"
 	case t.token == "":
 		return "the credential was signed with " + t.keyFrom + ", which is not a key of the gateway at " + t.place() +
 			": specify the gateway's key with --key-file or --data-dir, or pass a credential with --token or AETHER_TOKEN"
-	case strings.Contains(why, "expired"):
+	case strings.Contains(why, wireerr.PhraseExpired):
 		return "the credential from " + t.token + " has expired: create a new one with `" + t.name + " token create`" + t.unset()
 	}
 	return "the credential from " + t.token + " must be signed with a key of the gateway at " + t.place() + ": `" + t.name +
@@ -267,6 +268,10 @@ func unreachable(err error, code client.Code) bool {
 	if code == client.CodeConnection {
 		return true
 	}
-	text := err.Error()
-	return code == client.CodeUnavailable && (strings.Contains(text, "connection error:") || strings.Contains(text, "name resolver error"))
+	return code == client.CodeUnavailable && dialFailed(err.Error())
+}
+
+// dialFailed reports whether a gRPC error says that no connection was made. The library keeps only the cause's text.
+func dialFailed(text string) bool {
+	return strings.Contains(text, "connection error:") || strings.Contains(text, "name resolver error")
 }

@@ -85,7 +85,7 @@ func (s *Service) triggerOutcome(ctx context.Context, t *forward.Trigger, e *ins
 // callOutcome describes an event's call. That of a joined event is completed once it is read, so its reader counts.
 func (s *Service) callOutcome(ctx context.Context, call *store.Task) (*adminv1.TriggerOutcome, error) {
 	reason := call.Reason
-	if id, read := strings.CutPrefix(reason, machine.ReadBy(&store.Task{})); read && call.Gate == store.GateReplaced {
+	if id := machine.ReaderOf(call); id != "" {
 		reader, found, err := s.o.Store.Task(ctx, id)
 		if !found {
 			return &adminv1.TriggerOutcome{State: "unknown", Reason: "the call " + id + " has read the event, and is no longer kept"}, err

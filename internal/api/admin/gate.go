@@ -12,6 +12,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Verifier checks credentials.
@@ -98,7 +99,7 @@ func (g *Gate) open(ctx context.Context, request auth.Request) (context.Context,
 		return nil, nil, status.Error(auth.Code(err), err.Error())
 	}
 	if !credential.IsStaff() {
-		return nil, nil, status.Errorf(codes.PermissionDenied, "the credential is of kind %s; operator commands need one of kind operator", credential.Kind)
+		return nil, nil, status.Errorf(codes.PermissionDenied, "the credential is of kind %s; operator commands need one of "+wireerr.PhraseNeedsOperator, credential.Kind)
 	}
 	// The leeway applies only to connecting. A call must end with its credential, so an expired one
 	// is rejected here.

@@ -11,6 +11,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // lifetime tracks how long a session's credential is valid. A renewal replaces held as a whole, so
@@ -73,7 +74,7 @@ func (s *Session) endIfExpired(now time.Time) bool {
 	s.lifetime.evicted.Store(true)
 	s.endOnce.Do(func() {
 		s.m.stats.CredentialsExpired.Add(1)
-		s.setCause(cause{err: status.Error(codes.Unauthenticated, "the credential has expired"), flush: true, timeout: evictTimeout})
+		s.setCause(cause{err: status.Error(codes.Unauthenticated, "the credential has "+wireerr.PhraseExpired), flush: true, timeout: evictTimeout})
 	})
 	return true
 }

@@ -115,7 +115,7 @@ func errSwitchFailed(format string, args ...any) *wireerr.Error {
 
 // errNoMembership returns the same error for a missing workspace and for one that excludes the user.
 func errNoMembership(workspace string) *wireerr.Error {
-	return wireerr.New(wireerr.PermissionDenied, "the user has no membership in workspace %q, or it does not exist", workspace)
+	return wireerr.New(wireerr.PermissionDenied, "the user has "+wireerr.PhraseNoMembership+" in workspace %q, or it does not exist", workspace)
 }
 
 // mayEnter reports whether the session's user may be in a workspace.

@@ -331,7 +331,7 @@ func (m *Manager) checkMembership(ctx context.Context, p *acl.Principal, id auth
 		return status.Error(codes.Unavailable, "the membership could not be stored; reconnect")
 	}
 	if id.Kind == acl.User && p.Workspace != "" && !m.o.Router.Members().InWorkspace(id.UserID, p.Workspace) {
-		return status.Errorf(codes.PermissionDenied, "the user has no membership in workspace %q", p.Workspace)
+		return status.Errorf(codes.PermissionDenied, "the user has "+wireerr.PhraseNoMembership+" in workspace %q", p.Workspace)
 	}
 	return nil
 }

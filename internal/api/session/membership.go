@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // ensureWorkspace creates a principal's workspace if auto-creation is on, and otherwise rejects the
@@ -54,7 +55,7 @@ func (s *Session) endIfWorkspaceLost() bool {
 	case !exists || generation != at.generation:
 		s.evict(codes.PermissionDenied, signalWorkspace, fmt.Sprintf("workspace %q was deleted", ws))
 	case s.kind == acl.User && !r.Members().MayEnter(s.claimedID.UserID, ws, s.lifetime.held.Load().credential.Scope()):
-		s.evict(codes.PermissionDenied, signalMembership, fmt.Sprintf("the user has no membership in workspace %q", ws))
+		s.evict(codes.PermissionDenied, signalMembership, fmt.Sprintf("the user has "+wireerr.PhraseNoMembership+" in workspace %q", ws))
 	default:
 		return false
 	}

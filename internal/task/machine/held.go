@@ -24,7 +24,7 @@ import (
 const HeldReason = "The call waits for a fix of the agent, and will then continue."
 
 const (
-	heldKey = "held"
+	heldKey = store.HeldKey
 	// These marks stand for HoldReport.until_retry and has_failure. Each [HandlerMark] is longer.
 	markUntilRetry, markFailure = "retry", "failure"
 	// maxMarks bounds the handlers that a call remembers. It forgets the oldest.

@@ -80,11 +80,19 @@ func (in EventRead) apply(c *Change) error {
 	if t.State.Over() { // it was cancelled too late
 		return nil
 	}
-	return c.move(Join, ReadBy(reader))
+	return c.move(Join, readByReason+reader.ID)
 }
 
-// ReadBy returns the reason of a call whose event another one has read.
-func ReadBy(reader *store.Task) string { return "its event was read by the call " + reader.ID }
+// readByReason and an id are the stored reason from which [ReaderOf] takes that id, so the text must not change.
+const readByReason = "its event was read by the call "
+
+// ReaderOf returns the id of the call that has read the event of t, or "".
+func ReaderOf(t *store.Task) string {
+	if id, read := strings.CutPrefix(t.Reason, readByReason); read && t.Gate == store.GateReplaced {
+		return id
+	}
+	return ""
+}
 
 // ErrNotBehind rejects the record of a read that the gateway has not offered.
 func ErrNotBehind() *wireerr.Error {

@@ -99,7 +99,7 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 // withQuotaWarning extends the warning about a call that has failed at the storage quota.
 // The rejected write has left no record, so only the text of the cause shows it.
 func withQuotaWarning(warning, cause string) string {
-	if !strings.Contains(cause, "bytes in its storage quota") {
+	if !strings.Contains(cause, wireerr.PhraseStorageQuota) {
 		return warning
 	}
 	return strings.TrimPrefix(warning+"; if the storage quota has rejected a step's result, that step runs again with the same step key, unless the result needed a file", "; ")

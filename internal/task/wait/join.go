@@ -142,7 +142,7 @@ func (s *Service) JoinedBy(ctx context.Context, reader *store.Task, record *aeth
 	joined, changes, events := &store.Joined{}, make([]*machine.Change, len(ids)), make([]store.QueuedEvent, len(ids))
 	for i, id := range ids {
 		call := calls[id]
-		if call.Reason == machine.ReadBy(reader) {
+		if machine.ReaderOf(call) == reader.ID {
 			return nil, writer.ErrBusy // an earlier try of this write has just been stored
 		}
 		changes[i], _, err = s.o.Writer.Decide(ctx, call, writer.Update{Input: writer.Always(machine.EventRead{Reader: reader})})

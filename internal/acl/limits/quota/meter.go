@@ -218,7 +218,7 @@ func (m *Meter) decide(ctx context.Context, a *account, w write, began uint64) (
 		case fits && (unseen <= burst || fresh && a.covered >= earlier):
 			return m.admit(a, w.bytes), nil
 		case fresh && a.stored+w.bytes > room:
-			return nil, wireerr.New(wireerr.QuotaExceeded, "the workspace %s has no room for %d bytes in its storage quota of %d bytes; nothing is stored", w.workspace, w.bytes, m.o.Limit).
+			return nil, wireerr.New(wireerr.QuotaExceeded, "the workspace %s has no room for %d "+wireerr.PhraseStorageQuota+" of %d bytes; nothing is stored", w.workspace, w.bytes, m.o.Limit).
 				With("limit", strconv.FormatInt(m.o.Limit, 10)).With("unit", "bytes")
 		case a.settled < a.admitted && (fits || fresh):
 			err = m.awaitWrites(ctx, a)
