@@ -23,7 +23,7 @@ func (c *Config) triggerNotes() (notes Problems) {
 				describe(t.Filter.String()), mark)
 		}
 		for _, source := range t.Sources {
-			name, isHook := strings.CutPrefix(source, "br::hook::")
+			name, isHook := strings.CutPrefix(source, topology.HookSource)
 			if !isHook {
 				continue
 			}

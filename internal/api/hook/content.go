@@ -19,7 +19,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-const githubID = "X-GitHub-Delivery"
+const (
+	githubID = "X-GitHub-Delivery"
+	notJSON  = "it cannot be read, because the body is not valid JSON"
+)
 
 // escapeIDPart keeps two different lists from giving the same id.
 var escapeIDPart = strings.NewReplacer("%", "%25", ":", "%3A")
@@ -45,6 +48,9 @@ func (f *Format) contentOf(header http.Header, body []byte) content {
 }
 
 func isPointer(place string) bool { return strings.HasPrefix(place, "/") }
+
+// isUnreadable reports whether a place is in a body that is not valid JSON.
+func (c content) isUnreadable(place string) bool { return isPointer(place) && !json.Valid(c.payload) }
 
 // at returns the value of a header, or the text or number at a JSON pointer, or "".
 func (c content) at(place string) string {
@@ -95,9 +101,23 @@ func (f *Format) idOf(c content) (id, place string) {
 	return cmp.Or(id, digest(c.payload)), ""
 }
 
+// missingID explains why idOf has found nothing at a place.
+func (f *Format) missingID(c content, place string) *wireerr.Error {
+	pointer := place
+	if f.Scheme == "stripe" && len(f.ID) == 0 {
+		pointer = "/" + place
+	}
+	if c.isUnreadable(pointer) {
+		return wireerr.InvalidField(place, notJSON)
+	}
+	return wireerr.InvalidField(place, "the request has no id, by which the gateway would recognise a repeat")
+}
+
 // typeOf returns the segments that follow the hook's name in a subject. Those that the request lacks are empty.
 func (f *Format) typeOf(c content) (parts []string, _ *wireerr.Error) {
-	needsJSON := slices.ContainsFunc(f.Type, isPointer)
+	if slices.ContainsFunc(f.Type, c.isUnreadable) {
+		return nil, wireerr.InvalidField("type", notJSON)
+	}
 	switch {
 	case len(f.Type) > 0:
 		for _, place := range f.Type {
@@ -107,13 +127,8 @@ func (f *Format) typeOf(c content) (parts []string, _ *wireerr.Error) {
 		parts = []string{c.at("X-GitHub-Event")}
 	case f.Scheme == "slack":
 		parts = []string{cmp.Or(c.at("/event/type"), c.at("/type"))}
-	default: // the body need not be JSON, unless it seems to have a type
+	default: // the body need not be JSON
 		parts = []string{c.member("type")}
-		text := bytes.TrimSpace(input.Decode(c.payload))
-		needsJSON = bytes.HasPrefix(text, []byte("{")) && bytes.Contains(text, []byte(`"type"`))
-	}
-	if needsJSON && !json.Valid(c.payload) {
-		return nil, wireerr.InvalidField("type", "it cannot be read, because the body is not valid JSON")
 	}
 	return parts, nil
 }

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 )
 
 func TestIDAndSubject(t *testing.T) {
@@ -22,7 +23,13 @@ func TestIDAndSubject(t *testing.T) {
 		{standard, `{"TYPE":"card","type":"paid","Type":"card"}`, "w in.paid "},
 		{standard, `{"Type":"paid"}`, "w in.paid "},
 		{standard, `{"type":5,"Type":"card"}`, "w in "},
-		{standard, `{"type":"paid","sum":NaN}`, "not valid JSON"},
+		{standard, `{"type":"paid","sum":NaN}`, "w in {"},
+		{standard, `{"sensor":{"type":"scale"},"kg":NaN}`, "w in {"},
+		{standard, `{"type":"a"}` + "\n" + `{"type":"b"}`, "w in {"},
+		{stripe, `{"id":"e1",`, "not valid JSON"},
+		{stripe, `{}`, "no id"},
+		{pair, `{"a":"x","b":NaN}`, "not valid JSON"},
+		{Format{Scheme: "hmac", ID: []string{"id"}}, "plain", "no id"},
 		{stripe, `{"id":"e1","ID":"e2"}`, "e1 in "},
 		{action, `{"action":"opened"}`, "g in.issues.opened "},
 		{action, `payload=%7B%22action%22%3A%22opened%22%7D`, "g in.issues.opened "},
@@ -40,5 +47,14 @@ func TestIDAndSubject(t *testing.T) {
 		if !strings.Contains(got, c.want) {
 			t.Errorf("%+v with %q: got %q, want %q", c.format, c.body, got, c.want)
 		}
+	}
+}
+
+func TestSignedTimeInInvalidJSON(t *testing.T) {
+	t.Parallel()
+	body, s := []byte(`{"at":1,`), plainHMAC{Format{Header: "Signature", Time: "/at"}, "secret"}
+	err := s.verify(http.Header{"Signature": {hexHMAC(s.secret, "", body)}}, body, time.Unix(1, 0))
+	if err == nil || !strings.Contains(err.Message, "not valid JSON") {
+		t.Errorf("got %v, want an error that names the invalid JSON", err)
 	}
 }

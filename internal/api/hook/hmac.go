@@ -40,9 +40,14 @@ func (s plainHMAC) verify(header http.Header, body []byte, now time.Time) *wiree
 	}
 	prefix := placeholder.ReplaceAllStringFunc(s.Prefix, func(name string) string { return header.Get(strings.Trim(name, "{}")) })
 	err := checkSignatures(header, s.Header, signatures, hexHMAC(s.secret, prefix, body))
-	if err == nil && s.Time != "" {
-		_, err = signedTime(s.Time, inSeconds(s.contentOf(header, body).at(s.Time)), now)
+	if err != nil || s.Time == "" {
+		return err
 	}
+	c := s.contentOf(header, body)
+	if c.isUnreadable(s.Time) {
+		return wireerr.New(wireerr.Unauthenticated, "the signed time at %s: %s", s.Time, notJSON)
+	}
+	_, err = signedTime(s.Time, inSeconds(c.at(s.Time)), now)
 	return err
 }
 

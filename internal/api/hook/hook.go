@@ -12,6 +12,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/router/validate"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -50,7 +51,7 @@ type Hook struct {
 
 // New returns a hook that accepts no request until it has a secret.
 func New(name string, format Format, to address.Address) (Hook, error) {
-	source, err := address.Parse("br::hook::" + name)
+	source, err := address.Parse(topology.HookSource + name)
 	return Hook{Name: name, Sender: acl.Principal{Kind: acl.Bridge, Address: source}, To: to, format: format}, err
 }
 
@@ -87,7 +88,7 @@ func (h *Hook) Event(header http.Header, body []byte) (*envelope.Envelope, *wire
 	c := h.format.contentOf(header, body)
 	id, place := h.format.idOf(c)
 	if id == "" {
-		return nil, wireerr.InvalidField(place, "the request has no id, by which the gateway would recognise a repeat")
+		return nil, h.format.missingID(c, place)
 	}
 	parts, rejected := h.format.typeOf(c)
 	if rejected != nil {

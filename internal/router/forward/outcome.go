@@ -55,6 +55,9 @@ func (t *Trigger) whyNoCall(record *Record, e *inspect.Found, passed int64) (sta
 	then := slices.IndexFunc(record.Definitions, func(d *Definition) bool { return d.At.UnixMilli() <= e.TimestampMS })
 	switch whyNot := t.WhyNot(topic, source, subject); {
 	case whyNot != "" && !slices.ContainsFunc(record.Live(), matches):
+		if e.UnreadableType && t.Mismatch(topic, source, subject) == "filter" {
+			whyNot += "; the hook has found no type, and the body is not valid JSON"
+		}
 		return Skipped, whyNot
 	case e.Obsolete:
 		return Expired, "its workspace was deleted"

@@ -3,6 +3,7 @@ package inspect
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"math"
 	"sync"
@@ -11,6 +12,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
@@ -37,6 +39,8 @@ type Found struct {
 	Obsolete bool
 	// NoConsumers reports that its pool did not keep it.
 	NoConsumers bool
+	// UnreadableType reports a hook's event that has no type, and whose body is not valid JSON.
+	UnreadableType bool `json:",omitempty"`
 }
 
 // FindRecent searches the cached entries of every partition for a message id. Searches run one at a
@@ -145,6 +149,7 @@ func (x *Inspector) appendMatch(list []Found, id string, p *Partition, v *envelo
 		MessageID: id, Source: string(v.Source), Topic: string(v.Topic), Workspace: string(v.Workspace), Position: uint64(position),
 		Subject: string(v.Subject), Key: v.Key(), NoConsumers: v.NoConsumers,
 		TimestampMS: v.TimestampMS, ExpiresAtMS: v.ExpiresAtMS, Origin: v.Origin, Seq: v.Seq, Obsolete: obsolete != nil && obsolete(v),
+		UnreadableType: string(v.Source) == topology.HookSource+string(v.Subject) && !json.Valid(v.Payload),
 	})
 }
 

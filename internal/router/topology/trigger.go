@@ -45,6 +45,9 @@ type Trigger struct {
 // ID returns the stored identity, which names the lease, position, idempotency keys, default principal and dead letters.
 func (t *Trigger) ID() string { return cmp.Or(t.RenamedFrom, t.Name) }
 
+// HookSource begins the sender of a hook's events. The hook's name follows, which is also the subject of an event without a type.
+const HookSource = "br::hook::"
+
 // Accepts reports whether Sources allows a sender.
 func (t *Trigger) Accepts(source []byte) bool {
 	return len(t.Sources) == 0 || slices.ContainsFunc(t.Sources, func(prefix string) bool { return strings.HasPrefix(string(source)+"::", prefix+"::") })
