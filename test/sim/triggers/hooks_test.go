@@ -8,9 +8,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"log/slog"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -110,44 +112,88 @@ func (s *hooked) post(d delivery, status int) string {
 	return w.Body.String()
 }
 
-// The requests were signed for the beginning of virtual time. Each one's origin names the library that has signed or verified it.
-func TestSendersReachACallWithTheManualsLines(t *testing.T) {
-	t.Parallel()
-	var senders map[string]struct {
-		delivery
-		Secret, ID, Subject string
-		Timed               bool
-	}
+// recordedSender has a request that was signed for the beginning of virtual time. Its origin names the library that has signed or verified it.
+type recordedSender struct {
+	delivery
+	Secret, Subject string
+	// ID is empty if the digest of the body is the id.
+	ID    string
+	Timed bool
+	// Retry has the headers that differ in a retry after an hour.
+	Retry map[string]string
+}
+
+func (r recordedSender) idOf(body string) string {
+	return cmp.Or(r.ID, fmt.Sprintf("%x", sha256.Sum256([]byte(body))))
+}
+
+// withManualsHooks configures each hook for which the manual has a line. The handler notes each call's subject and text.
+func withManualsHooks(t *testing.T, run func(*hooked, map[string]recordedSender)) {
+	t.Helper()
+	var senders map[string]recordedSender
 	page, pageErr := os.ReadFile("../../../docs/integrate/hooks.md")
 	recorded, err := os.ReadFile("testdata/senders.json")
 	if err := cmp.Or(pageErr, err, json.Unmarshal(recorded, &senders)); err != nil {
 		t.Fatal(err)
 	}
-	_, lines, _ := strings.Cut(string(page), "`senders.yaml`:\n\n```yaml\nhooks:\n  - ")
-	lines, table, _ := strings.Cut(lines, "\n```")
-	entries, secrets := strings.Split(lines, "\n  - "), map[string]string{}
+	entries, secrets := regexp.MustCompile(`\{name: \w+, scheme: .*\}`).FindAllString(string(page), -1), map[string]string{}
 	if len(entries) != len(senders) {
 		t.Fatalf("the manual has %d senders, and %d are recorded", len(entries), len(senders))
 	}
 	for name, sender := range senders {
-		secrets[name] = sender.Secret
+		sender.hook = name
+		senders[name], secrets[name] = sender, sender.Secret
+		if !strings.Contains(string(page), "`"+sender.Subject+"`") {
+			t.Errorf("the manual lacks the subject %s", sender.Subject)
+		}
 	}
 	withHooks(t, settings{"hooks": "[" + strings.Join(entries, ",") + "]", "triggers": trigger("source: br::hook")}, secrets, func(s *hooked) {
 		s.serve(func(_ context.Context, call *client.Call) error {
 			return s.note("%s %s", call.Trigger.Subject, call.Text)
 		})
+		run(s, senders)
+	})
+}
+
+func TestSendersRetryMakesNoSecondCall(t *testing.T) {
+	t.Parallel()
+	withManualsHooks(t, func(s *hooked, senders map[string]recordedSender) {
+		retryAt, calls := time.Now().Add(time.Hour), map[string]string{}
+		callOf := func(d delivery) string {
+			var receipt struct{ ID string }
+			s.check(json.Unmarshal([]byte(s.post(d, http.StatusOK)), &receipt))
+			time.Sleep(2 * time.Second)
+			return s.expectFate(receipt.ID, "completed", "").GetCallId()
+		}
+		for name, sender := range senders {
+			calls[name] = callOf(sender.delivery)
+			s.expect(sender.Subject + " " + sender.Body)
+		}
+		s.closeFor(time.Until(retryAt))
+		for name, sender := range senders {
+			retry := sender.delivery
+			maps.Copy(retry.Headers, sender.Retry)
+			if id := callOf(retry); id != calls[name] {
+				s.t.Errorf("the retry of %s has the call %s, want %s", name, id, calls[name])
+			}
+		}
+		s.expect()
+	})
+}
+
+func TestSendersReachACallWithTheManualsLines(t *testing.T) {
+	t.Parallel()
+	withManualsHooks(t, func(s *hooked, senders map[string]recordedSender) {
 		for name, sender := range senders {
 			s.post(delivery{hook: name, Headers: sender.Headers, Body: sender.Body + " "}, http.StatusUnauthorized)
-			s.expectFate(sender.ID, "refused", "the same secret")
-			sender.hook = name
+			s.expectFate(sender.idOf(sender.Body+" "), "refused", "the same secret")
 			s.post(sender.delivery, http.StatusOK)
 			s.expect(sender.Subject + " " + sender.Body)
-			s.expectFate(sender.ID, "completed", "")
-			s.expectText(table, "`"+sender.Subject+"`")
+			s.expectFate(sender.idOf(sender.Body), "completed", "")
 		}
 		s.closeFor(5 * time.Minute)
 		for name, sender := range senders {
-			if sender.hook = name; sender.Timed {
+			if sender.Timed {
 				s.post(sender.delivery, http.StatusUnauthorized)
 				if s.timesLogged("hook="+name+" cause=time id="+sender.ID) != 1 {
 					s.t.Errorf("the log lacks the stale request of %s", name)
