@@ -224,7 +224,14 @@ async def test_send_command_tracks_and_pause_names_its_limits(world):
     assert "jobs and messages go on" in (await run("agents", "pause", world.pool)).stderr
 
 
-async def test_a_metric_without_a_quantity_is_rejected(world):
+async def test_an_entry_without_a_quantity_is_left_out(world, caplog):
+    token = world.gateway.token(kind="metrics_bridge", spec="main")
+    bridge, received = await world.connect(metrics_bridge="main", token=token), asyncio.Queue()
+    bridge.on_message(received.put)
     agent = await world.agent("scale")
-    with pytest.raises(aether.InvalidArgument, match="kg"):
-        await agent.send_metric({"kg": None})
+    assert (await agent.send_metric({"kg": None})).message_id == ""
+    await agent.send_metric({"kg": None, "parcels": 0})
+    assert (await received.get()).metric().entries == [aether.MetricEntry("parcels", 0)]
+    assert caplog.text.count("'kg'") == 1
+    with pytest.raises(aether.InvalidArgument):
+        await agent.send_metric({"kg": "heavy"})

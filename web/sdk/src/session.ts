@@ -305,9 +305,14 @@ export class Session {
     return this.#outbox.send(this.prepare(topic, payload, options), options.signal);
   }
 
-  /** Sends a metric of this workspace to the connected metrics bridges. */
+  /**
+   * Sends a metric of this workspace to the connected metrics bridges. An entry without a `qty` is left out, with one warning
+   * per name. If that leaves no entry, nothing is sent, and the receipt has an empty `messageId`.
+   */
   async sendMetric(metric: Metric, options: SendOptions = {}): Promise<Receipt> {
-    return this.send("metric::*", encodeMetric(metric), options);
+    const payload: Uint8Array | undefined = encodeMetric(metric);
+    if (!payload) return { messageId: "", status: "stored", reason: "", duplicate: false, acked: 0, eligible: 0 };
+    return this.send("metric::*", payload, options);
   }
 
   /** Returns the configuration that an agent or a worker has received at its last connect. */

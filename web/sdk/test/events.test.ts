@@ -19,10 +19,18 @@ describe("events", { timeout: 120_000 }, () => {
     assert.equal((await agent.send("event::demo", "weighed")).status, "stored");
     assert.equal((await agent.sendMetric(metric)).status, "stored");
     await assert.rejects(agent.sendMetric({ entries: [] }), { code: "ERR_METRIC_EMPTY" });
-    for (const entry of ['{"name": "kg"}', '{"name": "kg", "qty": null}']) {
-      await assert.rejects(agent.sendMetric({ entries: [JSON.parse(entry)] }), { code: "ERR_INVALID_ARGUMENT" });
-    }
-    assert.deepEqual(decodeMetric(encodeMetric(metric)), metric);
+    assert.deepEqual(decodeMetric(encodeMetric(metric) ?? assert.fail()), metric);
+  });
+
+  test("an entry of a metric without a quantity is left out", async (t) => {
+    const agent = await site.agent("balance");
+    const [warn, send] = [t.mock.method(console, "warn", () => undefined), t.mock.method(agent, "send")];
+    const missing = JSON.parse('[{"name": "kg"}, {"name": "kg", "qty": null}]');
+    const parcels = { name: "parcels", qty: 0, kind: "" };
+    assert.equal((await agent.sendMetric({ entries: missing })).messageId, "");
+    await agent.sendMetric({ entries: [...missing, parcels] });
+    assert.deepEqual(send.mock.calls.map((call) => decodeMetric(call.arguments[1] as Uint8Array).entries), [[parcels]]);
+    assert.equal(warn.mock.calls.filter((call) => /"kg"/.test(call.arguments[0])).length, 1);
   });
 
   test("an agent gets its configuration, and a user has none", async () => {

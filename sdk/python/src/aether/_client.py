@@ -353,10 +353,26 @@ class Client:
         return await self._requests.request(to, payload, options)
 
     async def send_metric(
-        self, metric: Metric | Mapping[str, float], **options: Unpack[SendOptions]
+        self, metric: Metric | Mapping[str, float | None], **options: Unpack[SendOptions]
     ) -> Receipt:
-        """Sends a `Metric`, or quantities by their names, to the connected metrics bridges."""
-        return await self._sender.send("metric::*", encode_metric(metric), options)
+        """Sends a `Metric`, or quantities by their names, to the connected metrics bridges.
+
+        An entry whose quantity is None is left out, with one warning per name. If that leaves no
+        entry, nothing is sent, and the receipt has an empty `message_id`.
+        """
+        to, payload = "metric::*", encode_metric(metric)
+        if payload is None:
+            return Receipt(
+                "",
+                to,
+                duplicate=False,
+                outcome="stored",
+                reason="",
+                acked=0,
+                eligible=0,
+                no_consumers=False,
+            )
+        return await self._sender.send(to, payload, options)
 
     async def report(self, **report: Unpack[Report]) -> None:
         """Sends a progress report. It is not retried, and raises between two sessions.

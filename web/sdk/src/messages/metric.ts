@@ -1,4 +1,5 @@
 import { fromBinary, toBinary } from "@bufbuild/protobuf";
+import { BoundedCache } from "../base/boundedcache.js";
 import { encodable } from "../frame.js";
 import { MetricSchema } from "../gen/aether/v1/messaging_pb.js";
 import { invalid } from "../options.js";
@@ -19,11 +20,23 @@ export interface Metric {
   traceId?: string;
 }
 
-export function encodeMetric(metric: Metric): Uint8Array {
+/** The names of the entries that have recently had a warning. */
+const warnedOf = new BoundedCache<true>(256);
+
+function hasQuantity({ name, qty }: MetricEntry): boolean {
+  if (qty !== undefined && qty !== null) return true;
+  const hasWarned: boolean = warnedOf.take(name) ?? false;
+  warnedOf.put(name, true, 1);
+  if (!hasWarned) console.warn(`aether: the metric entry ${JSON.stringify(name)} has no qty and is left out`);
+  return false;
+}
+
+/** Leaves out each entry without a quantity, which Protobuf would send as 0. Returns undefined if that leaves no entry. */
+export function encodeMetric(metric: Metric): Uint8Array | undefined {
   const { message } = encodable(MetricSchema, metric);
-  const missing = metric.entries?.find(({ qty }) => qty === undefined || qty === null); // Protobuf would send it as 0.
-  if (missing) throw invalid(`the entry ${missing.name} has no qty`);
-  return toBinary(MetricSchema, message);
+  const measured: boolean[] = metric.entries?.map(hasQuantity) ?? [];
+  const entries = message.entries.filter((_, index) => measured[index]);
+  return measured.length > 0 && entries.length === 0 ? undefined : toBinary(MetricSchema, { ...message, entries });
 }
 
 export function decodeMetric(payload: Uint8Array): Required<Metric> {

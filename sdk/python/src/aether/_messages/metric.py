@@ -1,5 +1,7 @@
 """The payload of a message to the metrics bridges."""
 
+import functools
+import logging
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
@@ -27,18 +29,29 @@ class Metric:
     trace_id: str = ""
 
 
-def encode_metric(metric: Metric | Mapping[str, float]) -> bytes:
-    if isinstance(metric, Mapping):
-        metric = Metric([MetricEntry(name, qty) for name, qty in metric.items()])
+@functools.lru_cache(maxsize=256)
+def _warn_once(name: str) -> None:
+    logging.getLogger("aether").warning("the metric entry %r has no quantity and is left out", name)
+
+
+def encode_metric(metric: Metric | Mapping[str, float | None]) -> bytes | None:
+    """Leaves out each entry without a quantity, and returns None if that leaves no entry."""
     try:
-        for entry in metric.entries:
-            if entry.qty is None:  # Protobuf would send it as 0.
-                raise TypeError(f"the quantity of {entry.name!r} is None")
-        entries = [pb.MetricEntry(name=e.name, qty=e.qty, kind=e.kind) for e in metric.entries]
+        if isinstance(metric, Mapping):
+            given = [(name, qty, "") for name, qty in metric.items()]
+            metric = Metric([])
+        else:
+            given = [(entry.name, entry.qty, entry.kind) for entry in metric.entries]
+        entries = []
+        for name, qty, kind in given:
+            if qty is None:  # Protobuf would send it as 0.
+                _warn_once(name)
+            else:
+                entries.append(pb.MetricEntry(name=name, qty=qty, kind=kind))
         encoded = pb.Metric(entries=entries, metadata=metric.metadata, trace_id=metric.trace_id)
     except (AttributeError, OverflowError, TypeError, ValueError) as error:
         raise InvalidArgument(f"expected a Metric, or a dict of numbers: {error}") from None
-    return encoded.SerializeToString()
+    return None if given and not entries else encoded.SerializeToString()
 
 
 def decode_metric(frame: pb.IncomingMessage) -> Metric:
