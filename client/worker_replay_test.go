@@ -218,6 +218,8 @@ func TestTextFollowsItsCharsetUnlessItIsUTF8(t *testing.T) {
 	for _, c := range []struct{ charset, data, want string }{
 		{"iso-8859-1", "M\xfcller", "Müller"},
 		{"iso-8859-1", "Müller", "Müller"},
+		{"ISO-8859-1", "20 \x80", "20 €"},
+		{"Shift_JIS", "\xfb\xfc\x8b\xb4\x87\x40", "髙橋①"},
 		{"UTF-16LE", "n\x00o\x00", "no"},
 		{"utf-16", "\xfe\xff\x00\xfc", "ü"},
 		{"utf-8", "\xfc", ""},

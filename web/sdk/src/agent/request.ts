@@ -20,7 +20,9 @@ const textPart = (text: string): TextPart => ({ type: "text", text });
 function decodeText(mediaType: string, data: Uint8Array): string | undefined {
   const marks: Record<string, string> = { "255,254": "utf-16le", "254,255": "utf-16be" };
   const declared: string | undefined = /charset="?([\w-]+)/i.exec(mediaType)?.[1];
-  for (const encoding of [marks[data.subarray(0, 2).join()], "utf-8", declared, "windows-1252"].filter(Boolean)) {
+  // ISO 2022 is also valid UTF-8, so it goes first.
+  const escaped: string | undefined = declared?.includes("2022") ? declared : undefined;
+  for (const encoding of [marks[data.subarray(0, 2).join()], escaped, "utf-8", declared, "windows-1252"].filter(Boolean)) {
     try {
       // Without streaming, some releases of Node read Windows-1252 as Latin-1.
       const decoder = new TextDecoder(encoding, { fatal: true });

@@ -1,6 +1,5 @@
 """Decides by a file's bytes how a model gets it. Names and media types are often wrong."""
 
-import codecs
 import contextlib
 import dataclasses
 import email.message
@@ -10,21 +9,17 @@ import re
 import charset_normalizer
 import filetype
 
+from .._base import webcharsets
+
 _VISUAL = ("application/pdf", "image/png", "image/jpeg", "image/gif", "image/webp")
 """The binary types that models accept, beside audio and video."""
 _ALIASES = {"audio/x-wav": "audio/wav", "audio/x-flac": "audio/flac", "image/apng": "image/png"}
 
 _CONTROL = re.compile(r"[\x00-\x06\x0e-\x19]")
 """Characters that text does not have. Logs have bells, backspaces and escapes."""
+_MISREAD = re.compile(r"[\x81\x8d\x8f\x90\x9d\ufffd]")
+"""What becomes of the bytes that a charset does not assign."""
 
-# The mark of UTF-32 begins with that of UTF-16.
-_MARKS = (
-    (codecs.BOM_UTF32_LE, "utf-32"),
-    (codecs.BOM_UTF32_BE, "utf-32"),
-    (codecs.BOM_UTF16_LE, "utf-16"),
-    (codecs.BOM_UTF16_BE, "utf-16"),
-    (codecs.BOM_UTF8, "utf-8-sig"),
-)
 _WESTERN = "cp1252"
 _DETECTED = (
     *(_WESTERN, "cp1250", "cp1251", "cp1253", "cp1254", "cp1255", "cp1256", "cp1257", "cp874"),
@@ -87,18 +82,19 @@ def _signed_type(data: bytes) -> str:
 
 
 def _decode(data: bytes, declared: str) -> str | None:
-    for mark, encoding in _MARKS:
-        if data.startswith(mark):
-            return data.decode(encoding, errors="replace")
-    if declared in ("iso-8859-1", "latin1", "latin-1"):
-        declared = _WESTERN  # As in browsers, because such files have euro signs.
-    for encoding in filter(None, ("utf-8", declared)):
-        try:
-            text = data.decode(encoding)
-        except (ValueError, LookupError):
-            continue
-        if _is_text(text):
-            return text
+    if codec := webcharsets.marked_codec(data):
+        return data.decode(codec, errors="replace")
+    # ISO 2022 is also valid UTF-8, and only its escapes show it.
+    if not ("2022" in declared and data.isascii() and b"\x1b" in data):
+        with contextlib.suppress(ValueError):
+            if _is_text(text := data.decode()):
+                return text
+    # Many programs declare ASCII by default, so detection does better with such a file.
+    if declared not in ("", "ascii", "us-ascii"):
+        with contextlib.suppress(ValueError, LookupError):
+            text = webcharsets.decode(declared, data)
+            if not _MISREAD.search(text) and _is_text(text):
+                return text
     return _damaged_utf8(data) or _detect(data)
 
 

@@ -164,7 +164,7 @@ def decode_value(media_type: str, data: bytes) -> Any:
     return (text_of(media_type, data) or data) if media_type else None
 
 
-def text_of(media_type: str, data: bytes) -> str:
+def text_of(media_type: str, data: bytes, *, resumable: bool = False) -> str:
     """Returns content as text, or "" if its media type is not a text type."""
     if not media_type.lower().startswith("text/"):
         return "" if media_type else data.decode(errors="replace")
@@ -172,7 +172,7 @@ def text_of(media_type: str, data: bytes) -> str:
     if not re.search(rb"[\x00-\x08\x1b]", data):
         with contextlib.suppress(UnicodeDecodeError):
             return data.decode()
-    return charsets.decode(media_type, data)
+    return charsets.decode(media_type, data, resumable=resumable)
 
 
 def is_json(media_type: str) -> bool:

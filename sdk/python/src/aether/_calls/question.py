@@ -62,7 +62,7 @@ class Reply:
     @classmethod
     def _decode(cls, event: pb.StoredEvent, files: Files) -> Self:
         return cls(
-            text_of(event.media_type, event.data),
+            text_of(event.media_type, event.data, resumable=True),
             event.data,
             event.media_type,
             event.by,

@@ -37,7 +37,7 @@ class CallbackBody:
     @property
     def text(self) -> str:
         """`data` in the charset of its media type, or else as UTF-8."""
-        return charsets.decode(self.media_type, self.data)
+        return charsets.decode(self.media_type, self.data, resumable=True)
 
     def json(self) -> Any:
         """Parses `text` as JSON."""

@@ -75,7 +75,7 @@ class CallFields:
         self.resumed: bool = call.HasField("input")
         self.data: bytes = call.input.data if self.resumed else assignment.payload
         self.media_type: str = call.input.media_type if self.resumed else call.media_type
-        self.text: str = text_of(self.media_type, self.data)
+        self.text: str = text_of(self.media_type, self.data, resumable=call.resumable)
         self.user: str = call.user
         self.end_user: str = call.end_user
         self.parent_id: str = call.parent_id
@@ -438,7 +438,7 @@ class Call(CallFields):
             content = pb.StoredEvent(media_type=self.media_type, data=self.data, files=refs)
             await self._turn.files.fetch(content)
             self.media_type, self.data = content.media_type, content.data
-            self.text = text_of(self.media_type, self.data)
+            self.text = text_of(self.media_type, self.data, resumable=call.resumable)
             self.files = list(self._turn.files.wrap(content.files))
 
     async def _step(self, name: str | StepOptions, function: Function) -> Any:

@@ -1,0 +1,61 @@
+"""Text in other charsets than UTF-8."""
+
+import pytest
+
+import aether
+from aether._calls.event import text_of
+
+LATIN = "text/plain; charset=ISO-8859-1"
+
+
+@pytest.mark.parametrize(
+    ("label", "data", "text"),
+    [
+        ("ISO-8859-1", b"20 \x80", "20 €"),
+        ("ISO-8859-1", "20 €".encode(), "20 €"),
+        ("latin1", b"\x80\x81", "€\x81"),
+        ("us-ascii", b"\x93\xfc\x94", "“ü”"),
+        ("iso88599", b"\x80\xf0", "€ğ"),
+        ("x-cp1251", b"\xc4\xe0", "Да"),
+        ("TIS-620", b"\xe4\x85", "ไ…"),
+        ("Shift_JIS", b"\xfb\xfc\x8b\xb4\x87\x40", "髙橋①"),
+        ("Shift_JIS", b"\x87\x40\x8b", "①\ufffd"),
+        ("EUC-JP", b"\xfc\xe2\xb6\xb6\xad\xa1\xa1\xc1", "髙橋①\uff5e"),
+        ("ISO-2022-JP", b"\x1b$B|b66-!\x1b(I1\x1b(B", "髙橋①ｱ"),
+        ("GB2312", b"\xe9\x46\x80", "镕€"),
+        ("EUC-KR", b"\x8c\x63", "똠"),
+        ("Big5", b"\xa3\xe1\x9d\xef\xa1\xe3", "€嘅\uff5e"),
+        ("UTF-16BE", b"\xff\xfe\xfc\x00", "ü"),
+    ],
+)
+def test_text_is_read_as_in_a_browser(label, data, text):
+    assert text_of(f"text/plain; charset={label}", data) == text
+
+
+@pytest.mark.parametrize("label", ["cp850", "utf-32"])
+def test_charset_that_only_python_knows(label):
+    assert text_of(f"text/plain; charset={label}", "Müller".encode(label)) == "Müller"
+
+
+@pytest.mark.parametrize(("resumable", "text"), [(False, "20 €"), (True, "20 \x80")])
+async def test_only_a_resumable_call_keeps_pythons_codec(world, resumable, text):
+    async def handle(call):
+        history = await call.history()
+        return history[0].text if history else call.text
+
+    agent, user = await world.serving(handle, resumable=resumable), await world.user()
+    for content in (b"20 \x80", b"What did I say?"):
+        answer = await user.call(agent.address, content, media_type=LATIN, context_id="chat")
+        assert await answer.text() == text
+
+
+async def test_reply_and_callback_keep_pythons_codec(world):
+    async def handle(call):
+        return (await call.ask("How much?")).text
+
+    agent, user = await world.serving(handle), await world.user()
+    answer = await user.call(agent.address, "Pay.")
+    with pytest.raises(aether.InputRequired):
+        await answer.text()
+    await answer.reply(b"20 \x80", media_type=LATIN)
+    assert await answer.text() == aether.CallbackBody(b"20 \x80", LATIN, None).text == "20 \x80"
