@@ -6,6 +6,7 @@ import { promisify } from "node:util";
 import type { LanguageModelMiddleware } from "ai";
 import { tool, wrapLanguageModel } from "ai";
 import { z } from "zod";
+import { Cooldowns } from "../src/agent/cooldowns.js";
 import type { AgentOptions } from "../src/agent/index.js";
 import { serveAgent, tools } from "../src/agent/index.js";
 import type { Answer, Session } from "../src/index.js";
@@ -41,6 +42,7 @@ const pays = (amount: number): Reply => calls([["a", "pay", JSON.stringify({ amo
 const refused = { code: "CLIENT_CALL_FAILED", message: /the model refused the request$/ };
 const resets: Reply = (response) => response.write(chunk({ content: "1,2" }), () => response.destroy());
 const sendsError = (code: number): Reply => (response) => response.end(chunk({ content: "1,2" }) + event({ error: { message: "no memory", code } }));
+const unended = (content: string): Reply => (response) => response.end(chunk({ content }));
 const ignoresStream: Reply = (response, request) => says("Done.")(response, { ...request, stream: false });
 
 test("a release of the AI SDK that lacks exports gets the message about versions", async () => {
@@ -145,7 +147,6 @@ describe("when the model fails", { timeout: 300_000 }, () => {
   });
 
   test("an aborted or unended text is repeated, and a server that marks no end still answers", async () => {
-    const unended = (content: string): Reply => (response) => response.end(chunk({ content }));
     const { say } = await start([says("1,2", "abort"), says("1,250"), unended("1,2"), unended("1,250")], { provider: "openai" });
     assert.deepEqual([await say(), await say()], ["1,250", "1,250"]);
   });
@@ -169,6 +170,49 @@ describe("when the model fails", { timeout: 300_000 }, () => {
       assert.deepEqual([await say(), await say()], [await alone(), "Done."]);
       assert.deepEqual(server.requests.map((request) => "stream_options" in request), [true, false, true, false, false, false]);
       assert.equal(warn.mock.calls.filter((call) => /stream_options/.test(call.arguments[0])).length, 1);
+    });
+  }
+
+  test("token counts are asked for again after a minute, with backoff", async (t) => {
+    const { server, say } = await start([]);
+    let skippedMs: number = 0;
+    t.mock.method(Cooldowns.prototype, "nowMs", () => skippedMs);
+    const asksAfter = async (seconds: number, ...script: Reply[]): Promise<boolean[]> => {
+      skippedMs += seconds * 1000;
+      server.script = script;
+      await say();
+      return server.requests.splice(0).map((request) => "stream_options" in request);
+    };
+    assert.deepEqual(await asksAfter(0, fails(400)), [true, false]);
+    assert.deepEqual(await asksAfter(59), [false]);
+    assert.deepEqual(await asksAfter(1, fails(400)), [true, false]);
+    assert.deepEqual(await asksAfter(60), [false]);
+    assert.deepEqual(await asksAfter(60), [true]);
+    assert.deepEqual(await asksAfter(0, fails(400)), [true, false]);
+    assert.deepEqual(await asksAfter(60), [true]);
+  });
+
+  test("after two unended streams in a row, a text is not repeated until a stream has an end", async () => {
+    const { say } = await start([resets, unended("a"), says("b"), unended("cut"), unended("c"), unended("d"), says("e"), unended("cut"), says("f")], { provider: "openai" });
+    for (const text of "abcdef") assert.equal(await say(), text);
+  });
+
+  for (const provider of ["openai", "openai-compatible"] as const) {
+    test(`${provider}: a budget counts an unended stream and its repeat`, async () => {
+      const { say } = await start([unended("cut")], { provider });
+      await site.gateway.command("agents", "limit", `tb::demo::agent${servers.length}`, "--tokens-per-caller-day", "20");
+      assert.equal(await say(), "Done.");
+      await assert.rejects(say(), { code: "ERR_BUDGET_EXCEEDED" });
+    });
+  }
+
+  for (const strict of [true, false]) {
+    test(`a refusal uses the attempts, with strict: ${strict}`, async () => {
+      const { server, say } = await start([fails(400), says("Hello."), fails(400), fails(422)], { provider: "openai", attempts: 2, strict });
+      assert.equal(await say("Hi."), "Hello.");
+      await assert.rejects(say("Unreadable."), refused);
+      await say("Thanks.");
+      assert.deepEqual(server.requests[4]?.messages.map(({ content }) => content), ["Hi.", "Hello.", "Thanks."]);
     });
   }
 
@@ -252,14 +296,14 @@ describe("when the model fails", { timeout: 300_000 }, () => {
   });
 
   test("a chat goes on after a result that exceeds the window, also across an approval", async () => {
-    const { server, bank, say, alone } = await start([], { provider: "openai", attempts: 3 });
+    const { server, bank, say, alone } = await start([], { provider: "openai", attempts: 2 });
     const fits = (request: object): boolean => JSON.stringify(request).length < 4000;
     const wishes: Record<string, Reply> = { "Go.": pays(5), "More.": pays(500) };
     server.otherwise = (response, request) => (fits(request) ? (wishes[request.messages.at(-1)?.content ?? ""] ?? says("Done.")) : fails(400))(response, request);
     bank.receipt = (amount) => (amount === 5 ? "😀".repeat(5000) : "ok");
     await assert.rejects(alone(), /400/);
     await assert.rejects(say(), refused);
-    assert.equal(server.requests.splice(0).length, 4);
+    assert.equal(server.requests.splice(0).length, 5);
     assert.deepEqual([await say("More."), server.requests.map(fits)], ["Done.", [false, true, true]]);
     assert.match(server.requests[2]?.messages[2]?.content ?? "", /^\{"paid":5,"receipt":"😀+\n\[The rest/u);
     await assert.rejects(say("book".repeat(1000)), refused);

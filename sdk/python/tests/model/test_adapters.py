@@ -94,10 +94,16 @@ async def test_tool_runs_once(players: Players, relay: Relay) -> None:
     prompts, [order] = relay.take_prompts(), players.refunds()
 
     async with players.worker():
-        assert await players.say(REFUND) == control
+        served = await players.say(REFUND)
+    assert (served.text, served.approvals) == (control.text, control.approvals)
     assert players.refunds() == [order, order]
     # The server's streams lack some fields, so an adapter may repeat a request without streaming.
-    assert list(dict.fromkeys(relay.take_prompts())) == prompts
+    sent = relay.take_prompts()
+    assert list(dict.fromkeys(sent)) == prompts
+    if sent == prompts:
+        assert served.tokens == control.tokens
+    else:  # A discarded stream counts too, with the tokens that it has reported.
+        assert control.tokens <= served.tokens <= 2 * control.tokens
 
 
 async def test_approval_outlives_its_worker(players: Players, relay: Relay) -> None:

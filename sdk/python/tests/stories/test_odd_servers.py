@@ -14,6 +14,7 @@ from stage import Played, Stage
 from test_memory import every
 
 import aether
+from aether._adapter import streams
 
 SCRIPT = [Response(tools=[("pay", {"amount": 1250}), ("pay", {"amount": 7})]), Response("1 250")]
 
@@ -69,7 +70,8 @@ async def test_faulty_stream(stage: Stage, framework: str, fault: str) -> None:
     text, paid = await stage.play_alone(agent, respond, "Pay.")
     played = await stage.serve_and_play(agent, respond, "Pay.")
     assert (played.text, sorted(stage.paid)) == (text, sorted(paid)) == ("1 250", [7, 1250])
-    assert input_tokens(played) == 20
+    # A discarded stream counts too, if it has come as far as its usage.
+    assert input_tokens(played) == (10 * len(streamed(stage)) if "edit" in FAULTS[fault] else 20)
     assert fault != "repeats_usage" or streamed(stage) == [True, True]
 
 
@@ -94,7 +96,8 @@ async def test_stream_lacks_members(stage: Stage, framework: str, api: str) -> N
     agent = bank(stage, framework)
     control = await stage.play_alone(agent, respond, "Pay.")
     played = await stage.serve_and_play(agent, respond, "Pay.")
-    assert (played.text, stage.paid, input_tokens(played)) == (*control, 20)
+    tokens = 30 if api == "responses" else 20  # The discarded stream of the tool call counts.
+    assert (played.text, stage.paid, input_tokens(played)) == (*control, tokens)
 
 
 @every
@@ -110,7 +113,45 @@ async def test_refusal_of_streams_is_remembered(
     played = await stage.serve_and_play(agent, respond, "One.", "Two.")
     assert (played.text, input_tokens(played)) == (text, 10)
     assert streamed(stage) == [True, False, False]
-    assert caplog.text.count("no longer streams") == 1
+    assert caplog.text.count("gets no request for a stream") == 1
+
+
+@every
+async def test_streams_resume_with_backoff(
+    stage: Stage, framework: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    address, user = await stage.serve(bank(stage, framework)), await stage.world.user()
+
+    async def requests_at(seconds: int, status: int) -> list[bool]:
+        monkeypatch.setattr(streams, "monotonic", lambda: seconds)
+        stage.model.play(lambda r: Response("Yes.", status=status if r.get("stream") else 200))
+        assert await (await user.call(address, "Hi.")).text() == "Yes."
+        return streamed(stage)
+
+    assert await requests_at(0, 400) == [True, False]
+    assert await requests_at(59, 200) == [False]
+    assert await requests_at(60, 400) == [True, False]
+    assert await requests_at(179, 200) == [False]
+    assert await requests_at(180, 200) == [True]
+    assert await requests_at(180, 400) == [True, False]
+    assert await requests_at(240, 200) == [True]
+
+
+def lacks_finish_reason(_: Json, events: list[Json]) -> None:
+    events[-1]["choices"][0]["finish_reason"] = None
+
+
+@every
+async def test_streams_without_a_finish_reason(stage: Stage, framework: str) -> None:
+    def respond(request: Json) -> Response | str:
+        is_whole = request["messages"][-1]["content"] == "Whole."
+        return "Yes." if is_whole else Response("Yes.", edit=lacks_finish_reason)
+
+    agent, repeated = bank(stage, framework), [True, False]
+    played = await stage.serve_and_play(agent, respond, "One.")
+    assert (played.text, input_tokens(played)) == ("Yes.", 20)
+    await stage.serve_and_play(agent, respond, "One.", "Whole.", "One.", "Two.", "Three.")
+    assert streamed(stage) == [*repeated, True, *repeated, *repeated, False]
 
 
 @every

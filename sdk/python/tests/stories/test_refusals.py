@@ -16,7 +16,7 @@ from pydantic_ai import IncompleteToolCall
 from scripted_model import Json, Response, use
 from stage import Stage
 from test_deploys import held
-from test_memory import PAY, WIRE, every
+from test_memory import PAY, WIRE, every, last_prompt
 
 import aether
 
@@ -119,7 +119,7 @@ async def test_the_caller_learns_of_a_refusal(stage: Stage, framework: str) -> N
     with pytest.raises(aether.CallFailed) as failure:
         await chat.say("More.", *[REFUSAL] * 8)
     assert failure.value.message == REFUSED
-    assert list(map(is_too_long, stage.model.requests[2:])) == [True, False]
+    assert list(map(is_too_long, stage.model.requests[2:])) == [True, False] * 2
     assert "overloaded" in await stage.world.command("calls", "errors", chat.answer.id)
 
     await chat.say("Wire.", WIRE)
@@ -132,6 +132,28 @@ async def test_the_caller_learns_of_a_refusal(stage: Stage, framework: str) -> N
     with pytest.raises(aether.CallFailed) as failure:
         await chat.say("Order.", use("order"))
     assert REFUSED not in failure.value.message
+
+
+@every
+@pytest.mark.parametrize("strict", [False, True])
+async def test_a_refusal_uses_the_attempts(stage: Stage, framework: str, strict: bool) -> None:
+    chat = await Served(stage, bank(stage, framework)).start(attempts=3, strict=strict)
+    await chat.say("Pay.", REFUSAL, REFUSAL, PAY, REFUSAL, REFUSAL, "Paid.")
+    assert (await chat.answer.text(), stage.paid) == ("Paid.", [500])
+    await chat.say("Thanks.", "Bye.")
+    assert last_prompt(stage) == ["Pay.", "paid 500", "Paid.", "Thanks."]
+
+
+@every
+async def test_a_message_that_each_attempt_fails_at_is_forgotten(
+    stage: Stage, framework: str
+) -> None:
+    chat = await Served(stage, bank(stage, framework)).start(attempts=2)
+    with pytest.raises(aether.CallFailed, match=REFUSED):
+        await chat.say("Unreadable.", *[REFUSAL] * 4)
+    await chat.say("Hi.", REFUSAL, REFUSAL, "Hello.")
+    await chat.say("Thanks.", "Bye.")
+    assert last_prompt(stage) == ["Hi.", "Hello.", "Thanks."]
 
 
 def cut_at_the_limit(whole: Json, events: list[Json]) -> None:

@@ -28,11 +28,14 @@ FAULTS = ("end", "drop", "error")
         *itertools.product(["openai_agents"], ["responses", "chat"]),
     ],
 )
-async def test_stream_is_cut_at_each_event(stage: Stage, framework: str, api: str) -> None:
+async def test_stream_is_cut_at_each_event(
+    stage: Stage, framework: str, api: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     def settle(amount: int = 0) -> str:
         """Pays an amount."""
         return stage.pay(amount)
 
+    monkeypatch.setattr("aether._adapter.streams._MIN_COOLDOWN", 0)  # Each cut needs a stream.
     stage.api = api
     agent, script = bank(stage, framework, settle), [use("settle", amount=1250), OWED]
     control = await stage.play(agent, script, "Pay.")

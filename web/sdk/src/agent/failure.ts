@@ -13,12 +13,13 @@ const notice: string = "The model is unavailable. The call waits, and will then 
 export async function failOrWait(engine: Engine, request: number, error: unknown): Promise<never> {
   const { run: { mode, assignment }, state, waits } = engine;
   const holds: boolean = Boolean(mode.holdsErrors) && (waits.anyEnded || state.followsApproval);
-  if (isRefusal(error) && !holds) {
+  const attemptsRemain: boolean = assignment.attempt < (assignment.call?.maxAttempts ?? 0);
+  // Some providers refuse at random, so a refusal uses the call's attempts.
+  if (isRefusal(error) && !attemptsRemain && !holds) {
     console.warn(`aether: the model refused a request of call ${assignment.taskId}: ${reasonOf(error)}`);
     throw drop(new Error("the model refused the request", { cause: error }));
   }
   if (!isOutage(error)) throw error;
-  const attemptsRemain: boolean = assignment.attempt < (assignment.call?.maxAttempts ?? 0);
   if (attemptsRemain) throw retryAfter(error, retryAfterOf(error));
   if (holds) await backOff(engine, `model:${assignment.attempt}.${request}:`, error);
   throw error;

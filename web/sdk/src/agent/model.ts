@@ -5,6 +5,7 @@ import type { Step } from "../journal/steps.js";
 import { drop, retryAfter } from "../messages/retry.js";
 import type { Call } from "../worker/call.js";
 import { decode, encode } from "./codec.js";
+import type { Cooldowns } from "./cooldowns.js";
 import type { Memory } from "./memory.js";
 import { closeToolCalls, outcomeUnknown } from "./messages.js";
 import { isRefusal, statusOf } from "./modelerrors.js";
@@ -36,7 +37,9 @@ export interface ModelOptions {
   strict: boolean;
   stream: boolean;
   /** The models whose server rejects `stream_options`. */
-  withoutUsage: Set<string>;
+  withoutUsage: Cooldowns;
+  /** The models whose streams have no finish reason. */
+  withoutEnd: Cooldowns;
 }
 
 /** Stands between the texts of two model responses in the main output. */
@@ -53,6 +56,7 @@ export class ModelSteps {
   /** The last request, unless it has a response. */
   unanswered: Params | undefined;
   #hasText: boolean = false;
+  #lastWasUnended: boolean = false;
 
   constructor(
     private readonly call: Call,
@@ -94,7 +98,7 @@ export class ModelSteps {
       try {
         opened = await this.#open(model, params);
         parts = withPrefix(await recorder.read(opened), this.memory.historyDigest);
-        requireWhole(parts, { streamed: this.options.stream, textNeedsEnd: mayRepeat || /\.(messages|responses)$/.test(provider) });
+        this.#requireWhole(model, parts, mayRepeat);
       } catch (error) {
         step.signal.throwIfAborted();
         failure = { error, broken: opened !== undefined || statusOf(error) === 200 };
@@ -119,18 +123,39 @@ export class ModelSteps {
   async #open(model: Exclude<LanguageModel, string>, params: Params): Promise<StreamResult> {
     const { stream, withoutUsage } = this.options;
     const send = (to: typeof model) => ai.wrapLanguageModel({ model: to, middleware: stream ? [] : ai.simulateStreamingMiddleware() }).doStream(params);
-    const name: string = `${model.modelId} of ${model.provider}`;
-    const counting: typeof model = stream && !withoutUsage.has(name) ? withUsage(model) : model;
+    const name: string = nameOf(model);
+    const counting: typeof model = stream && !withoutUsage.isActive(name) ? withUsage(model) : model;
     try {
-      return await send(counting);
+      const counted: StreamResult = await send(counting);
+      if (counting !== model) withoutUsage.reset(name);
+      return counted;
     } catch (error) {
       if (counting === model || !isRefusal(error)) throw error;
     }
     // Only a success shows that the cause was the option, and not one user's message.
     const opened: StreamResult = await send(model);
-    withoutUsage.add(name);
-    console.warn(`aether: the model ${name} rejects stream_options, so further requests omit them; for token counts, set stream: false`);
+    withoutUsage.begin(name, "has rejected stream_options, so requests ask for no token counts");
     return opened;
+  }
+
+  /**
+   * A stream must mark its end. Some servers of Chat Completions never do, so the text of a repeat may pass without one.
+   * After two such streams in a row, so may a first text. A plain request would bypass a guard that sees only streams.
+   */
+  #requireWhole(model: Exclude<LanguageModel, string>, parts: readonly StreamPart[], mayRepeat: boolean): void {
+    const { stream, withoutEnd } = this.options;
+    const { unified = "other", raw } = parts.findLast((part) => part.type === "finish")?.finishReason ?? {};
+    if (unified === "error" || failedEnds.includes(raw ?? "")) throw new Error("the model's response has ended with an error");
+    const followsUnended: boolean = this.#lastWasUnended;
+    this.#lastWasUnended = stream && !raw && ["other", "interrupted"].includes(unified);
+    if (!this.#lastWasUnended) {
+      withoutEnd.reset(nameOf(model));
+      return;
+    }
+    const isText: boolean = parts.some((part) => part.type === "text-delta" && part.delta !== "") && !parts.some(({ type }) => type.startsWith("tool-"));
+    const needsEnd: boolean = /\.(messages|responses)$/.test(model.provider) || (mayRepeat && !withoutEnd.isActive(nameOf(model)));
+    if (!isText || needsEnd) throw new Error("the model's stream has stopped before its end event");
+    if (followsUnended) withoutEnd.begin(nameOf(model), "sends no finish reason, so its texts pass without one");
   }
 
   /** Throws if a deploy has changed a tool that a stored response calls. */
@@ -159,14 +184,20 @@ class Recorder {
   ) {}
 
   async read({ stream }: StreamResult): Promise<StreamPart[]> {
+    let invalidData: unknown;
     const write = async (part: StreamPart): Promise<void> => {
-      if (part.type === "error") throw part.error;
+      if (part.type === "error") {
+        // A provider reports a missing finish reason with this error, and the token counts after it.
+        if (!ai.InvalidResponseDataError.isInstance(part.error)) throw part.error;
+        invalidData = part.error;
+      }
       if (part.type === "tool-call") part.toolCallId ||= ai.generateId();
       if (part.type === "finish" && part.finishReason.unified === "length") this.#invalidateCut();
       this.#keep(part);
       await this.#write(part);
     };
     await stream.pipeTo(new WritableStream({ write }), { signal: this.step.signal });
+    if (invalidData) throw invalidData;
     return this.#parts;
   }
 
@@ -221,13 +252,8 @@ function warnIfUncounted(parts: readonly StreamPart[], provider: string, modelId
   console.warn(`aether: the model ${modelId} gives no token counts, so no budget counts it; check its server, and its provider's includeUsage`);
 }
 
-/** A stream must mark its end. Some servers of Chat Completions never do, so the text of a repeat may pass without one. */
-function requireWhole(parts: readonly StreamPart[], { streamed, textNeedsEnd }: { streamed: boolean; textNeedsEnd: boolean }): void {
-  const { unified = "other", raw } = parts.findLast((part) => part.type === "finish")?.finishReason ?? {};
-  if (unified === "error" || failedEnds.includes(raw ?? "")) throw new Error("the model's response has ended with an error");
-  if (!streamed || raw || !["other", "interrupted"].includes(unified)) return;
-  const isText: boolean = parts.some((part) => part.type === "text-delta" && part.delta !== "") && !parts.some(({ type }) => type.startsWith("tool-"));
-  if (!isText || textNeedsEnd) throw new Error("the model's stream has stopped before its end event");
+function nameOf({ modelId, provider }: Exclude<LanguageModel, string>): string {
+  return `${modelId} of ${provider}`;
 }
 
 function faultsIn(parts: readonly StreamPart[], offered: Tools): string[] {

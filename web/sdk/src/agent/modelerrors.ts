@@ -19,7 +19,7 @@ export function statusOf(error: unknown): number {
   return chainOf(error).find(({ statusCode }) => statusCode)?.statusCode ?? 0;
 }
 
-/** Whether the provider would reject the same request again. */
+/** Whether the provider is likely to reject the same request again. */
 export function isRefusal(error: unknown): boolean {
   return [400, 413, 415, 422].includes(statusOf(error));
 }

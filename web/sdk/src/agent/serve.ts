@@ -13,6 +13,7 @@ import type { Session } from "../session.js";
 import { Call } from "../worker/call.js";
 import type { CallServer, ServeOptions } from "../worker/serve.js";
 import { decode, encode } from "./codec.js";
+import { Cooldowns } from "./cooldowns.js";
 import { failOrWait } from "./failure.js";
 import type { MemoryCache } from "./memory.js";
 import { Memory } from "./memory.js";
@@ -77,7 +78,7 @@ export async function serveAgent(session: Session, agent: { readonly settings: o
   if (approvalText !== undefined && typeof approvalText !== "function") throw invalid("approvalText must be a function of the call and a tool call");
   if (questionTimeoutMs !== undefined) milliseconds("questionTimeoutMs", questionTimeoutMs);
   const cache: MemoryCache = new BoundedCache(maxCacheBytes);
-  const models: ModelOptions = { strict: options.strict ?? false, stream, withoutUsage: new Set() };
+  const models: ModelOptions = { strict: options.strict ?? false, stream, withoutUsage: new Cooldowns(), withoutEnd: new Cooldowns() };
   const handler = async (call: Call): Promise<void> => {
     const memory: Memory = await Memory.load(call, cache, session.maxPayloadBytes);
     await new AgentRun(call, memory, settings, options, models).answer(await input(call), { mapsInput, history });

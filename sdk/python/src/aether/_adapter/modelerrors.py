@@ -14,7 +14,7 @@ _NO_CONNECTION = {"ConnectionError", "TransportError", "ClientConnectionError", 
 
 
 def is_refusal(error: BaseException) -> bool:
-    """Whether a provider would also reject each later request that has the same message."""
+    """Whether a provider is likely to reject each later request that has the same message."""
     return any(error_status(leaf) in _REFUSALS for leaf in leaves(error))
 
 

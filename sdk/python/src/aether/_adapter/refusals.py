@@ -20,7 +20,7 @@ from .._messages.failure import leaves
 from .._messages.message import Drop, RetryAfter
 from .._worker.call import Call
 from .._worker.turn import CallHandler
-from . import host
+from . import host, outages
 from .memory import Memory
 from .modelerrors import causes, is_refusal
 
@@ -39,7 +39,8 @@ async def report_refusal(handler: CallHandler, call: Call) -> object:
     except Exception as error:
         is_refused = all(any(hasattr(c, _OF_MODEL) for c in causes(e)) for e in leaves(error))
         is_chosen = any(isinstance(cause, Drop | RetryAfter) for cause in causes(error))
-        if not is_refused or is_chosen or (host.holds_errors(call) and host.has_waited(call)):
+        # Some providers refuse at random, so a refusal uses the call's attempts.
+        if not is_refused or is_chosen or host.attempts_remain(call) or outages.would_hold(call):
             raise
         log.warning("the model refused a request of call %s: %s", call.id, check.describe(error))
         raise Drop("the model refused the request") from error

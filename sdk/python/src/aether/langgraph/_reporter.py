@@ -195,6 +195,12 @@ class Reporter(BaseCallbackHandler):
             _end_speech(own, None)
             own.speech = None
 
+    @_in_loop
+    def count_discarded(self, run_id: UUID, model: str, tokens: tuple[int, int]) -> None:
+        """Reports the tokens of a stream whose request is repeated."""
+        if any(tokens) and (own := self._runs.get(run_id)):
+            self._nodes.write(own.node, functools.partial(own.node.writer.usage, model, *tokens))
+
     def has_fallback(self, run_id: UUID) -> bool:
         return bool((own := self._runs.get(run_id)) and own.has_fallback)
 

@@ -106,6 +106,7 @@ class _Request:
     @contextlib.contextmanager
     def plain_try(self) -> Iterator[Any]:
         self.reporter.withdraw_preview(self._run_id)
+        self.reporter.count_discarded(self._run_id, self._stream.model_name, self._stream.tokens)
         yield with_streams(self._model, self._read, self._aread, for_callbacks=False)
         self._stream.note_plain_success()
 
@@ -123,7 +124,7 @@ class _Request:
     def _read(self, stream: Any, /, *args: Any, **kwargs: Any) -> Iterator[ChatGenerationChunk]:
         self._has_streamed, pieces = True, []
         for chunk in stream(*args, **kwargs):
-            self._stream.has_begun = True
+            self._note(chunk.message)
             yield chunk
             pieces.append(chunk.message)
         self._finish(pieces)
@@ -133,10 +134,18 @@ class _Request:
     ) -> AsyncIterator[ChatGenerationChunk]:
         self._has_streamed, pieces = True, []
         async for chunk in stream(*args, **kwargs):
-            self._stream.has_begun = True
+            self._note(chunk.message)
             yield chunk
             pieces.append(chunk.message)
         self._finish(pieces)
+
+    def _note(self, piece: BaseMessage) -> None:
+        stream = self._stream
+        stream.has_begun = True
+        if usage := getattr(piece, "usage_metadata", None):
+            # Counts with input tokens are the totals so far, and others add to them.
+            inputs, outputs = (0, 0) if usage["input_tokens"] else stream.tokens
+            stream.tokens = inputs + usage["input_tokens"], outputs + usage["output_tokens"]
 
     def _finish(self, pieces: list[Any]) -> None:
         """Checks and corrects the pieces, which LangChain adds up next."""
@@ -157,6 +166,7 @@ class _Request:
             raise UnfitStream("the stream does not count the tokens of the input")
         for piece in totals[:-1]:  # Some servers repeat the usage so far in each chunk.
             piece.usage_metadata = None
+        stream.note_whole()
 
     def _must_end(self, pieces: list[Any]) -> bool:
         if not pieces or getattr(self._model, "require_finish_signal", None) is False:

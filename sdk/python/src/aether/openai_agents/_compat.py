@@ -58,6 +58,8 @@ class _Chunks(Proxy):
         async for chunk in self._original:
             for choice in chunk.choices or ():
                 self.watch.finish_reason = choice.finish_reason or self.watch.finish_reason
+            if usage := getattr(chunk, "usage", None):
+                self.watch.tokens = usage.prompt_tokens or 0, usage.completion_tokens or 0
             yield chunk
         self.watch.require_whole((), must_end=True)
 

@@ -12,7 +12,7 @@ from .._adapter import outages
 from .._adapter.hints import hint_if_uncounted
 from .._adapter.proxy import Proxy
 from .._adapter.serving import jsonable
-from .._adapter.streams import BrokenStream, Stream
+from .._adapter.streams import Stream, UnendedStream
 from .._adapter.toolfit import require_fit
 from ._approvals import tool_key
 from ._compat import decisions_of, url_of, watched_stream_response
@@ -165,6 +165,8 @@ class _Request:
         self.events, reporter = [], self._run.reporter
         if reporter:
             await reporter.previews.withdraw()
+        if any(stream.tokens):
+            await self._run.journal.call.usage(stream.model_name, *stream.tokens)
         response = await self._model.get_response(*self._args, **self._kwargs)
         stream.note_plain_success()
         if reporter:
@@ -191,7 +193,9 @@ class _Request:
             if isinstance(events, AsyncGenerator):
                 await events.aclose()
         if end is None:
-            raise BrokenStream("the stream has stopped before its end event")
+            raise UnendedStream("the stream has stopped before its end event")
+        if usage := end.response.usage:
+            stream.tokens = usage.input_tokens or 0, usage.output_tokens or 0
         done = [event.item for event in self.events if event.type == "response.output_item.done"]
         end.response.output = end.response.output or done
         uses = [use for use in end.response.output if use.type == "function_call"]

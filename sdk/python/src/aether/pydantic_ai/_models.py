@@ -21,6 +21,7 @@ from pydantic_ai.settings import ModelSettings
 from .._adapter.streams import Stream
 from ._compat import count_usage_once
 from ._history import History
+from ._previews import Previews
 
 _STREAMS_WITH_END = (
     "AnthropicStreamedResponse",
@@ -33,14 +34,16 @@ Reader: TypeAlias = Callable[[StreamedResponse], Awaitable[None]]
 
 
 class WholeResponses(WrapperModel):
-    """Gives each stream to `read`, and only a complete response to the agent.
+    """Gives each stream to `previews`, and only a complete response to the agent.
 
     Pydantic AI neither retries nor falls back once it has seen a part of a stream.
     """
 
-    def __init__(self, wrapped: Model, read: Reader, history: History, *, streams: bool) -> None:
+    def __init__(
+        self, wrapped: Model, previews: Previews, history: History, *, streams: bool
+    ) -> None:
         super().__init__(wrapped)
-        self._read, self._history, self._streams = read, history, streams
+        self._previews, self._history, self._streams = previews, history, streams
 
     @contextlib.asynccontextmanager
     async def request_stream(
@@ -55,11 +58,12 @@ class WholeResponses(WrapperModel):
         async def read(stream: StreamedResponse) -> None:
             nonlocal prepared
             prepared = stream.model_request_parameters
-            await self._read(stream)
+            await self._previews.write(stream)
 
         async def send(sent: list[ModelMessage]) -> ModelResponse:
             model = _wrap_candidates(
-                self.wrapped, lambda m: _Streamed(m, read, run_context, self._stream_of(m))
+                self.wrapped,
+                lambda m: _Streamed(m, read, self._discard, run_context, self._stream_of(m)),
             )
             return await model.request(sent, model_settings, model_request_parameters)
 
@@ -67,6 +71,11 @@ class WholeResponses(WrapperModel):
         yield CompletedStreamedResponse(
             response, model_request_parameters=prepared, replay_events=True
         )
+
+    async def _discard(self, stream: Stream) -> None:
+        await self._previews.withdraw()  # First, because it would withdraw the usage too.
+        if any(stream.tokens):
+            await self._history.records.call.usage(stream.model_name, *stream.tokens)
 
     def _stream_of(self, model: Model) -> Stream:
         stream = Stream(self._history.records.call, model.model_name, model.base_url)
@@ -78,10 +87,16 @@ class _Streamed(WrapperModel):
     """Answers a plain request from a stream, or without one if the stream breaks."""
 
     def __init__(
-        self, wrapped: Model, read: Reader, context: RunContext[Any] | None, stream: Stream
+        self,
+        wrapped: Model,
+        read: Reader,
+        discard: Callable[[Stream], Awaitable[None]],
+        context: RunContext[Any] | None,
+        stream: Stream,
     ) -> None:
         super().__init__(wrapped)
         self._read = read
+        self._discard = discard
         self._context = context
         self._stream = stream
 
@@ -97,8 +112,12 @@ class _Streamed(WrapperModel):
                 async with self.wrapped.request_stream(*request, self._context) as events:
                     self._stream.has_begun = True
                     count_usage_once(events)
-                    await self._read(events)
+                    try:
+                        await self._read(events)
+                    finally:
+                        self._stream.tokens = events.usage.input_tokens, events.usage.output_tokens
                 return _whole_response(self._stream, events)
+            await self._discard(self._stream)
         response = await self.wrapped.request(*request)
         self._stream.note_plain_success()
         _, prepared = self.wrapped.prepare_request(model_settings, model_request_parameters)

@@ -30,7 +30,7 @@ class Reporter(AbstractCapability[Any]):
 
     def get_wrapper_model(self, model: Model) -> Model:
         history = self._journal.history
-        return WholeResponses(model, self._previews.write, history, streams=self._streams)
+        return WholeResponses(model, self._previews, history, streams=self._streams)
 
     async def after_node_run(self, ctx: RunContext[Any], *, node: Any, result: Any) -> Any:
         if self._results:
