@@ -1,4 +1,6 @@
 # The keys, fields and forms of values that release 0.7.0 added.
+auth:
+  scope_metrics: true
 streams:
   max_message_ids: 65536
 http:
