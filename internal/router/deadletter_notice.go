@@ -36,12 +36,21 @@ func (r *Router) notifySender(f *deadletter.Failure, v *envelope.View) {
 		return
 	}
 	if e, held := r.presence.Lookup(sender); held {
-		_ = r.presence.Send(e.Instance, kindDeadLetter, append(protowire.AppendString(nil, sender), frame...)) // notices are best effort
+		_ = r.presence.Send(e.Instance, kindDeadLetter, encodeDeadLetterNotice(sender, frame)) // notices are best effort
 	}
 }
 
 func (r *Router) onDeadLetterNotice(n presence.Notice) {
-	if sender, size := protowire.ConsumeString(n.Payload); size > 0 {
-		r.subs.notify(sender, n.Payload[size:])
+	if sender, frame, ok := decodeDeadLetterNotice(n.Payload); ok {
+		r.subs.notify(sender, frame)
 	}
+}
+
+func encodeDeadLetterNotice(sender string, frame []byte) []byte {
+	return append(protowire.AppendString(nil, sender), frame...)
+}
+
+func decodeDeadLetterNotice(payload []byte) (sender string, frame []byte, ok bool) {
+	sender, size := protowire.ConsumeString(payload)
+	return sender, payload[max(size, 0):], size > 0
 }

@@ -50,7 +50,7 @@ func (p *Presence) requestYield(ctx context.Context, boot, session, resume strin
 		defer p.mu.Unlock()
 		delete(p.yieldReplies, id)
 	}()
-	message := frame(p.self.ID, controlPrefix+kindYield, appendField(appendField(appendField(nil, id), session), resume))
+	message := yieldFrame(p.self.ID, id, session, resume)
 	if n, err := p.client.Publish(ctx, p.channel(boot), message).Result(); err != nil || n == 0 {
 		return yielded{} // the gateway is not subscribed
 	}
@@ -141,8 +141,7 @@ func (p *Presence) serveYield(from, id, session, resume string) {
 	if y.exact {
 		p.storeFinalWatermark(ctx, session, y.watermark)
 	}
-	payload := appendField(appendField(appendField(nil, id), strconv.FormatBool(y.exact)), string(y.watermark))
-	if err := p.client.Publish(ctx, p.channel(from), frame(p.self.ID, controlPrefix+kindYielded, payload)).Err(); err != nil {
+	if err := p.client.Publish(ctx, p.channel(from), yieldedFrame(p.self.ID, id, y)).Err(); err != nil {
 		p.log.Warn("presence: sending the watermark for a takeover failed", "error", p.wrapError(err))
 	}
 }
@@ -159,4 +158,13 @@ func (p *Presence) storeFinalWatermark(ctx context.Context, session string, wate
 	if _, err := p.run(ctx, yieldScript, incarnation, session, decimal(h.lease.Epoch), watermark); err != nil {
 		p.log.Warn("presence: storing the watermark for a takeover failed", "error", p.wrapError(err))
 	}
+}
+
+func yieldFrame(from, id, session, resume string) []byte {
+	return frame(from, controlPrefix+kindYield, appendField(appendField(appendField(nil, id), session), resume))
+}
+
+func yieldedFrame(from, id string, y yielded) []byte {
+	payload := appendField(appendField(appendField(nil, id), strconv.FormatBool(y.exact)), string(y.watermark))
+	return frame(from, controlPrefix+kindYielded, payload)
 }

@@ -1,0 +1,13 @@
+package direct
+
+import (
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testpeer"
+)
+
+func TestPeerMessages(t *testing.T) {
+	testpeer.Check(t,
+		testpeer.JSON[offer](offerKind, "notice"),
+	)
+}

@@ -1,0 +1,13 @@
+package control
+
+import (
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testpeer"
+)
+
+func TestPeerMessages(t *testing.T) {
+	testpeer.Check(t,
+		testpeer.Empty(kindReload),
+	)
+}
