@@ -90,10 +90,13 @@ type ProgressReport struct {
 	Summary string        `protobuf:"bytes,4,opt,name=summary,proto3" json:"summary,omitempty"`
 	Step    *ProgressStep `protobuf:"bytes,5,opt,name=step,proto3" json:"step,omitempty"`
 	// If set, only this identity receives it (for us::<user>, all windows of the user).
-	Recipient     string            `protobuf:"bytes,6,opt,name=recipient,proto3" json:"recipient,omitempty"`
-	RequestId     string            `protobuf:"bytes,7,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
-	Metadata      map[string]string `protobuf:"bytes,8,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	Kind          ProgressKind      `protobuf:"varint,9,opt,name=kind,proto3,enum=aether.v1.ProgressKind" json:"kind,omitempty"`
+	Recipient string            `protobuf:"bytes,6,opt,name=recipient,proto3" json:"recipient,omitempty"`
+	RequestId string            `protobuf:"bytes,7,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	Metadata  map[string]string `protobuf:"bytes,8,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Kind      ProgressKind      `protobuf:"varint,9,opt,name=kind,proto3,enum=aether.v1.ProgressKind" json:"kind,omitempty"`
+	// The attempt of the task that the report is for; 0 means the current one. A gateway with the extension
+	// urn:aether:viewers rejects a report for an attempt that has ended with ERR_NOT_FOUND.
+	Attempt       int32 `protobuf:"varint,360,opt,name=attempt,proto3" json:"attempt,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -189,6 +192,13 @@ func (x *ProgressReport) GetKind() ProgressKind {
 		return x.Kind
 	}
 	return ProgressKind_PROGRESS_KIND_UNSPECIFIED
+}
+
+func (x *ProgressReport) GetAttempt() int32 {
+	if x != nil {
+		return x.Attempt
+	}
+	return 0
 }
 
 // ProgressStep is the current step of the work.
@@ -414,7 +424,7 @@ var File_aether_v1_progress_proto protoreflect.FileDescriptor
 
 const file_aether_v1_progress_proto_rawDesc = "" +
 	"\n" +
-	"\x18aether/v1/progress.proto\x12\taether.v1\"\x92\x03\n" +
+	"\x18aether/v1/progress.proto\x12\taether.v1\"\xad\x03\n" +
 	"\x0eProgressReport\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x14\n" +
 	"\x05state\x18\x02 \x01(\tR\x05state\x12\x1e\n" +
@@ -427,7 +437,8 @@ const file_aether_v1_progress_proto_rawDesc = "" +
 	"\n" +
 	"request_id\x18\a \x01(\tR\trequestId\x12C\n" +
 	"\bmetadata\x18\b \x03(\v2'.aether.v1.ProgressReport.MetadataEntryR\bmetadata\x12+\n" +
-	"\x04kind\x18\t \x01(\x0e2\x17.aether.v1.ProgressKindR\x04kind\x1a;\n" +
+	"\x04kind\x18\t \x01(\x0e2\x17.aether.v1.ProgressKindR\x04kind\x12\x19\n" +
+	"\aattempt\x18\xe8\x02 \x01(\x05R\aattempt\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x94\x01\n" +

@@ -789,8 +789,16 @@ type CreateTaskRequest struct {
 	// task for this long. It is 1,000 to 604,800,000 (7 days), or 0 for no limit. A call cannot have it.
 	// It is ERR_NOT_IMPLEMENTED until `gateway migrate finalize` has run for release 0.7.0.
 	ReportTimeoutMs int64 `protobuf:"varint,320,opt,name=report_timeout_ms,json=reportTimeoutMs,proto3" json:"report_timeout_ms,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// The id of a user whose windows in the task's workspace may get, follow and cancel the task. She cannot
+	// read its payload or metadata. She gets the notices of its states, and a report without a recipient goes
+	// only to her and the creator. The creator must be allowed to send to her, and a user may name only herself.
+	Viewer string `protobuf:"bytes,360,opt,name=viewer,proto3" json:"viewer,omitempty"`
+	// Sends each end of the task to its creator as a stored message, at least once. The subject is
+	// task.completed, task.failed, task.cancelled or task.rejected. The payload is a JSON object with the members
+	// task_id, task_type, status and reason. The gateway rejects a creator whose address ends with its process.
+	Notify        bool `protobuf:"varint,361,opt,name=notify,proto3" json:"notify,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CreateTaskRequest) Reset() {
@@ -975,6 +983,20 @@ func (x *CreateTaskRequest) GetReportTimeoutMs() int64 {
 		return x.ReportTimeoutMs
 	}
 	return 0
+}
+
+func (x *CreateTaskRequest) GetViewer() string {
+	if x != nil {
+		return x.Viewer
+	}
+	return ""
+}
+
+func (x *CreateTaskRequest) GetNotify() bool {
+	if x != nil {
+		return x.Notify
+	}
+	return false
 }
 
 // CallRequest describes the payload of a call.
@@ -2472,7 +2494,9 @@ type TaskFilter struct {
 	RootTaskId         string       `protobuf:"bytes,24,opt,name=root_task_id,json=rootTaskId,proto3" json:"root_task_id,omitempty"`
 	// Only these tasks; at most 500. The answer omits a task that the caller may not see,
 	// for example one that is now assigned to another worker.
-	TaskIds       []string `protobuf:"bytes,100,rep,name=task_ids,json=taskIds,proto3" json:"task_ids,omitempty"`
+	TaskIds []string `protobuf:"bytes,100,rep,name=task_ids,json=taskIds,proto3" json:"task_ids,omitempty"`
+	// Extension urn:aether:viewers. The list also has the tasks that name the calling user as their viewer.
+	IncludeViewed bool `protobuf:"varint,360,opt,name=include_viewed,json=includeViewed,proto3" json:"include_viewed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2682,6 +2706,13 @@ func (x *TaskFilter) GetTaskIds() []string {
 	return nil
 }
 
+func (x *TaskFilter) GetIncludeViewed() bool {
+	if x != nil {
+		return x.IncludeViewed
+	}
+	return false
+}
+
 // TaskQueryResponse answers a TaskQuery.
 type TaskQueryResponse struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -2827,7 +2858,8 @@ type TaskOperation struct {
 	QuestionToken string `protobuf:"bytes,200,opt,name=question_token,json=questionToken,proto3" json:"question_token,omitempty"`
 	// As CallRequest.end_user. If set, a call of another end user is ERR_NOT_FOUND.
 	EndUser string `protobuf:"bytes,140,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
-	// With FAIL of a call. Without it, the reason of a final failure counts as chosen.
+	// With FAIL, if a handler has ended with an error. Without it, the reason counts as chosen if the task is
+	// no call or the failure is final.
 	Failure       *HandlerFailure `protobuf:"bytes,220,opt,name=failure,proto3" json:"failure,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2989,7 +3021,7 @@ func (x *TaskOperation) GetFailure() *HandlerFailure {
 	return nil
 }
 
-// HandlerFailure describes the error with which the handler of a call has ended.
+// HandlerFailure describes the error with which the handler of a call or a task has ended.
 type HandlerFailure struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Where the error arose. Only operators read it. The gateway keeps both ends of one above 16 KiB.
@@ -3178,8 +3210,13 @@ type TaskInfo struct {
 	Trigger *CallTrigger `protobuf:"bytes,260,opt,name=trigger,proto3" json:"trigger,omitempty"`
 	// As in CreateTaskRequest.
 	ReportTimeoutMs int64 `protobuf:"varint,320,opt,name=report_timeout_ms,json=reportTimeoutMs,proto3" json:"report_timeout_ms,omitempty"`
-	// The last report without a recipient, of any attempt. The gateway stores it within about a second.
-	LastReport    *TaskProgressEvent `protobuf:"bytes,321,opt,name=last_report,json=lastReport,proto3" json:"last_report,omitempty"`
+	// The last report without a recipient, of any attempt. If there is none, the last report with a recipient
+	// appears here for that recipient, the task's worker and operators. The gateway stores a report within about
+	// a second. Only the response to a TaskQuery has it.
+	LastReport *TaskProgressEvent `protobuf:"bytes,321,opt,name=last_report,json=lastReport,proto3" json:"last_report,omitempty"`
+	// As in CreateTaskRequest.
+	Viewer        string `protobuf:"bytes,360,opt,name=viewer,proto3" json:"viewer,omitempty"`
+	Notify        bool   `protobuf:"varint,361,opt,name=notify,proto3" json:"notify,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3527,6 +3564,20 @@ func (x *TaskInfo) GetLastReport() *TaskProgressEvent {
 		return x.LastReport
 	}
 	return nil
+}
+
+func (x *TaskInfo) GetViewer() string {
+	if x != nil {
+		return x.Viewer
+	}
+	return ""
+}
+
+func (x *TaskInfo) GetNotify() bool {
+	if x != nil {
+		return x.Notify
+	}
+	return false
 }
 
 // WaitSpec is what a task waits for, and for how long.
@@ -4789,7 +4840,8 @@ var File_aether_v1_task_proto protoreflect.FileDescriptor
 
 const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/file.proto\x1a\x14aether/v1/live.proto\x1a\x18aether/v1/progress.proto\"\xdb\t\n" +
+	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/file.proto\x1a\x14aether/v1/live.proto\x1a\x18aether/v1/progress.proto\"\x8d\n" +
+	"\n" +
 	"\x11CreateTaskRequest\x12\x1b\n" +
 	"\ttask_type\x18\x01 \x01(\tR\btaskType\x12\x1c\n" +
 	"\tworkspace\x18\x02 \x01(\tR\tworkspace\x12F\n" +
@@ -4817,7 +4869,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x10completion_event\x18\x13 \x01(\v2\x1e.aether.v1.TaskCompletionEventR\x0fcompletionEvent\x12'\n" +
 	"\x0fseparate_launch\x18d \x01(\bR\x0eseparateLaunch\x12*\n" +
 	"\x04call\x18n \x01(\v2\x16.aether.v1.CallRequestR\x04call\x12+\n" +
-	"\x11report_timeout_ms\x18\xc0\x02 \x01(\x03R\x0freportTimeoutMs\x1aG\n" +
+	"\x11report_timeout_ms\x18\xc0\x02 \x01(\x03R\x0freportTimeoutMs\x12\x17\n" +
+	"\x06viewer\x18\xe8\x02 \x01(\tR\x06viewer\x12\x17\n" +
+	"\x06notify\x18\xe9\x02 \x01(\bR\x06notify\x1aG\n" +
 	"\x19LaunchParamOverridesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
@@ -5004,7 +5058,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"request_id\x18\x04 \x01(\tR\trequestId\"+\n" +
 	"\x06OpType\x12\x10\n" +
 	"\fOP_TYPE_LIST\x10\x00\x12\x0f\n" +
-	"\vOP_TYPE_GET\x10\x01\"\xd0\b\n" +
+	"\vOP_TYPE_GET\x10\x01\"\xf8\b\n" +
 	"\n" +
 	"TaskFilter\x12-\n" +
 	"\x06status\x18\x01 \x01(\x0e2\x15.aether.v1.TaskStatusR\x06status\x12\x1c\n" +
@@ -5037,7 +5091,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x0ecorrelation_id\x18\x17 \x01(\tR\rcorrelationId\x12 \n" +
 	"\froot_task_id\x18\x18 \x01(\tR\n" +
 	"rootTaskId\x12\x19\n" +
-	"\btask_ids\x18d \x03(\tR\ataskIds\"\xff\x01\n" +
+	"\btask_ids\x18d \x03(\tR\ataskIds\x12&\n" +
+	"\x0einclude_viewed\x18\xe8\x02 \x01(\bR\rincludeViewed\"\xff\x01\n" +
 	"\x11TaskQueryResponse\x12\x18\n" +
 	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x14\n" +
 	"\x05error\x18\x02 \x01(\tR\x05error\x12'\n" +
@@ -5087,7 +5142,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05error\x18\x03 \x01(\tR\x05error\x12'\n" +
 	"\x04task\x18\x04 \x01(\v2\x13.aether.v1.TaskInfoR\x04task\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x05 \x01(\tR\trequestId\"\x93\x0e\n" +
+	"request_id\x18\x05 \x01(\tR\trequestId\"\xc5\x0e\n" +
 	"\bTaskInfo\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12-\n" +
@@ -5143,7 +5198,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\atrigger\x18\x84\x02 \x01(\v2\x16.aether.v1.CallTriggerR\atrigger\x12+\n" +
 	"\x11report_timeout_ms\x18\xc0\x02 \x01(\x03R\x0freportTimeoutMs\x12>\n" +
 	"\vlast_report\x18\xc1\x02 \x01(\v2\x1c.aether.v1.TaskProgressEventR\n" +
-	"lastReport\x1a;\n" +
+	"lastReport\x12\x17\n" +
+	"\x06viewer\x18\xe8\x02 \x01(\tR\x06viewer\x12\x17\n" +
+	"\x06notify\x18\xe9\x02 \x01(\bR\x06notify\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x87\a\n" +

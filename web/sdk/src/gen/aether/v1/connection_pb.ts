@@ -489,6 +489,7 @@ export const BuildInfoSchema: GenMessage<BuildInfo> = /*@__PURE__*/
  *   urn:aether:journal  the order in which a resumable handler did and saw things
  *   urn:aether:deploys  versions of a handler, and the details of a held call
  *   urn:aether:reports  the report timeout of a task
+ *   urn:aether:viewers  a task's viewer, the message about its end, and the attempt of a report
  *   urn:aether:http   flow control and cancellation of HTTP calls
  *   urn:aether:http:server  the client serves HTTP calls
  *   urn:aether:launcher  an orchestrator runs the replicas of one address or pattern
