@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -33,28 +34,45 @@ func (s *Service) admitOpen(ctx context.Context, t *store.Task) *wireerr.Error {
 	return rejected
 }
 
-// checkOpenLimit rejects a new task if its workspace has MaxOpen open tasks. Up to twice as many, it
-// admits the call of a root caller with few, so that one caller cannot lock out the others.
+// checkOpenLimit rejects a new task for which its workspace has no room.
 func (s *Service) checkOpenLimit(ctx context.Context, t *store.Task) *wireerr.Error {
-	n, rejected := s.countOpen(ctx, t.Workspace)
-	if rejected != nil || n < s.o.MaxOpen {
+	open, rejected := s.countOpen(ctx, t.Workspace)
+	if rejected != nil || open < s.o.MaxOpen {
 		return rejected
 	}
 	if t.IsChild() {
-		if admitted, rejected := s.mayOverflow(ctx, t, n); admitted || rejected != nil {
-			return rejected
+		root, _, err := s.o.Store.Task(ctx, t.TreeID)
+		if err != nil {
+			return s.o.Errors.Rejection(err)
+		}
+		if machine.Triggered(&root) {
+			return s.checkOverflow(&root, open)
 		}
 	}
-	ceiling := 2 * s.o.MaxOpen
-	if t.IsCall() && n >= ceiling {
-		excess, rejected := s.excessOfTriggers(ctx, t.Workspace)
-		if rejected != nil {
-			return rejected
-		}
-		ceiling = min(ceiling+excess, MostOpen(s.o.MaxOpen))
+	rejected = s.checkRoom(ctx, t, open)
+	if rejected == nil || rejected.Code != wireerr.QuotaExceeded || open >= MostOpen(s.o.MaxOpen) {
+		return rejected
 	}
-	if !t.IsCall() || n >= ceiling {
-		return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks", s.o.MaxOpen)
+	// This count is the most expensive one, so it comes last.
+	excess, rejected := s.excessOfTriggers(ctx, t.Workspace)
+	if rejected != nil {
+		return rejected
+	}
+	return s.checkRoom(ctx, t, open-excess)
+}
+
+func (s *Service) errFull() *wireerr.Error {
+	return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks", s.o.MaxOpen)
+}
+
+// checkRoom rejects a new task if MaxOpen tasks are open. Up to twice as many, it admits the call of a
+// root caller with few, so that one caller cannot lock out the others.
+func (s *Service) checkRoom(ctx context.Context, t *store.Task, open int) *wireerr.Error {
+	if open < s.o.MaxOpen {
+		return nil
+	}
+	if !t.IsCall() || open >= 2*s.o.MaxOpen {
+		return s.errFull()
 	}
 	// Only a count that rejects is cached, so a caller that keeps trying costs no further count.
 	key := t.Workspace + " " + t.RootCaller

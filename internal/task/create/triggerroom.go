@@ -57,16 +57,18 @@ func (s *Service) ownRoom(ctx context.Context, t *store.Task) (int, *wireerr.Err
 	return s.fewCalls() - idle - running, s.o.Errors.Rejection(err)
 }
 
-// mayOverflow reports whether a child of a trigger's call is admitted to a full workspace. A retry knows no limit,
+// checkOverflow decides whether a descendant of a trigger's call is admitted to a full workspace. A retry knows no limit,
 // so the retried calls alone can exceed any, and only their trees' limits bound their children.
-func (s *Service) mayOverflow(ctx context.Context, child *store.Task, open int) (bool, *wireerr.Error) {
-	root, _, err := s.o.Store.Task(ctx, child.TreeID)
-	return machine.Triggered(&root) && (open < overflowFactor*s.o.MaxOpen || root.Attempt > 1), s.o.Errors.Rejection(err)
+func (s *Service) checkOverflow(root *store.Task, open int) *wireerr.Error {
+	if open < overflowFactor*s.o.MaxOpen || root.Attempt > 1 {
+		return nil
+	}
+	return s.errFull()
 }
 
-// excessOfTriggers returns how far the open calls of triggers and their descendants exceed one and a half times MaxOpen.
-// That excess must not lock out the callers with few calls.
+// excessOfTriggers returns how far the open calls of triggers and their descendants exceed half of MaxOpen.
+// That excess does not count against other clients, so they keep the other half.
 func (s *Service) excessOfTriggers(ctx context.Context, workspace string) (int, *wireerr.Error) {
 	n, rejected := s.countSome(ctx, workspace, "triggered", store.TaskFilter{States: openStates, OfTriggers: true})
-	return max(n-s.o.MaxOpen-s.o.MaxOpen/2, 0), rejected
+	return max(n-s.o.MaxOpen/2, 0), rejected
 }

@@ -85,6 +85,7 @@ func TestWaitingCallsDoNotCountAgainstTheHalf(t *testing.T) {
 				if n := len(s.calls()); n != started {
 					s.t.Fatalf("%d calls have started, want %d", n, started)
 				}
+				s.expectRoomForTasks(c.limit / 2)
 				time.Sleep(time.Until(wake) + 15*time.Second)
 				if n, want := len(s.calls()), started*(1+c.children); n < want {
 					s.t.Errorf("there are %d calls with the children, want %d", n, want)
@@ -96,6 +97,25 @@ func TestWaitingCallsDoNotCountAgainstTheHalf(t *testing.T) {
 				s.expect(slices.Repeat([]string{"done"}, c.events)...)
 			})
 		})
+	}
+}
+
+// expectRoomForTasks checks that another client can create exactly n tasks, and then cancels them.
+func (s *shop) expectRoomForTasks(n int) {
+	s.t.Helper()
+	var ids []string
+	for range n {
+		id, err := s.sender.CreateTask(s.ctx, client.TaskSpec{Pool: "render", Workspace: "w"})
+		s.check(err)
+		ids = append(ids, id)
+	}
+	_, err := s.sender.CreateTask(s.ctx, client.TaskSpec{Pool: "render", Workspace: "w"})
+	if client.CodeOf(err) != client.CodeQuotaExceeded {
+		s.t.Errorf("task %d got %v, want a full quota", n+1, err)
+	}
+	for _, id := range ids {
+		_, err := s.sender.CancelTask(s.ctx, id, "")
+		s.check(err)
 	}
 }
 
