@@ -26,6 +26,8 @@ type Client struct {
 	feeds    feeds
 	serving  *serving
 	tasks    *taskTracker
+	served   *taskServer
+	reports  *keptReports
 	notices  *notices
 	filters  *filterList
 
@@ -105,6 +107,8 @@ func newClient(opts Options) (*Client, error) {
 	c.requests = newRequests(c.notices, c.Address)
 	c.calls = newCalls()
 	c.tasks = newTaskTracker()
+	c.served = newTaskServer(c)
+	c.reports = newKeptReports(c)
 	c.serving = newServing()
 	c.recv = newReceiver(c)
 	return c, nil
@@ -234,14 +238,22 @@ func (c *Client) SendFrame(ctx context.Context, frame *aetherv1.UpstreamMessage)
 // without a connection, Close waits for the reconnect until ctx ends, and at most 30 s. If
 // those acknowledgements remain unsent, it logs a warning and still returns nil.
 //
+// Close claims no further task for [Options.TaskHandler], and waits until the gateway has the results of the
+// running ones. It never completes a task whose handler has not succeeded, and does not wait for tasks that
+// the program has claimed itself.
+//
 // If ctx ends first, the error has CodeGaveUp, pending sends fail, and Close cancels
 // the handlers' contexts without waiting for them. Message handlers then cost no
-// attempt, and running calls fail unless they are resumable; reporting that to the gateway takes up to one more
-// second. Close may be called repeatedly and concurrently. It waits for handlers, so a
+// attempt, task handlers fail their attempts, and running calls fail unless they are resumable;
+// reporting that to the gateway takes up to one more second.
+// Close may be called repeatedly and concurrently. It waits for handlers, so a
 // handler must call it in a new goroutine.
-func (c *Client) Close(ctx context.Context) error {
+func (c *Client) Close(ctx context.Context) error { return c.shutDown(ctx, func() {}) }
+
+// shutDown is Close with a further wait, which follows that for the handlers.
+func (c *Client) shutDown(ctx context.Context, awaitMore func()) error {
 	if c.closing.CompareAndSwap(false, true) {
-		err := c.finishWork(ctx)
+		err := c.finishWork(ctx, awaitMore)
 		timedOut := err != nil
 		if !c.recv.awaitUnsentAcks(ctx) {
 			c.opts.failureLog().Warn("closing with unsent acks; their messages may be redelivered", "identity", c.opts.Identity.String())
@@ -267,15 +279,17 @@ func (c *Client) Close(ctx context.Context) error {
 }
 
 // finishWork waits for handlers and for the answers to sends.
-func (c *Client) finishWork(ctx context.Context) error {
+func (c *Client) finishWork(ctx context.Context, awaitMore func()) error {
+	c.served.stopClaiming()
 	c.recv.stop(closedError())
 	answered, served := c.drainCalls(), c.drainHTTP()
-	handled := make(chan struct{})
-	go func() { c.handlers.Wait(); close(handled) }()
+	handled := inBackground(c.handlers.Wait)
 	for _, step := range []func() <-chan struct{}{
 		func() <-chan struct{} { return handled },
 		func() <-chan struct{} { return answered },
 		func() <-chan struct{} { return served },
+		func() <-chan struct{} { return inBackground(awaitMore) },
+		func() <-chan struct{} { return inBackground(c.served.drain) },
 		func() <-chan struct{} { return c.sends.close(closedError()) },
 	} {
 		select {
@@ -287,4 +301,14 @@ func (c *Client) finishWork(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// inBackground runs a function in a goroutine, and closes the channel when it has returned.
+func inBackground(run func()) <-chan struct{} {
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		run()
+	}()
+	return done
 }

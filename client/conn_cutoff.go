@@ -21,9 +21,10 @@ func (c *Client) cutOff() {
 	if c.leaving() {
 		return
 	}
-	var calls sync.WaitGroup
-	defer calls.Wait()
-	calls.Go(c.abandonCalls)
+	var abandoning sync.WaitGroup
+	defer abandoning.Wait()
+	abandoning.Go(c.abandonCalls)
+	abandoning.Go(c.served.abandon)
 	if l == nil {
 		return
 	}

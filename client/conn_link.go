@@ -154,7 +154,8 @@ func (l *link) failure(err error) *Error {
 func (l *link) run(leave <-chan struct{}) error {
 	l.c.sends.attach(l)
 	l.c.recv.attach(l)
-	l.tasks.Go(func() { l.write(leave) })
+	reports := l.c.reports.repeat()
+	l.tasks.Go(func() { l.write(reports, leave) })
 	if l.session.Extended && l.session.Heartbeat > 0 {
 		l.tasks.Go(l.watch)
 		if l.accepted.GetPulseTicket() != "" {
@@ -166,6 +167,9 @@ func (l *link) run(leave <-chan struct{}) error {
 	}
 	if l.supports(extensionTasks) && l.c.opts.OnNotice != nil {
 		l.tasks.Go(l.reconcileTasks)
+	}
+	if l.c.opts.TaskHandler != nil {
+		l.tasks.Go(func() { l.c.served.keepPolling(l.ctx) })
 	}
 	l.resumeServing()
 	err := l.read()
@@ -239,6 +243,7 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 	case *aetherv1.DownstreamMessage_Signal:
 		return l.signal(f.Signal)
 	case *aetherv1.DownstreamMessage_Heartbeat:
+		c.reports.confirm()
 		// Do not reply: the gateway would reply in turn.
 		select {
 		case l.heartbeats <- struct{}{}:

@@ -29,6 +29,8 @@ type query struct {
 	trying func(*link)
 	// extension is one that the gateway must support; it may be empty.
 	extension string
+	// option names what needs the extension, for the error; it may be empty.
+	option string
 }
 
 func always(*link) bool { return true }
@@ -55,7 +57,11 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 			return nil, abandoned(last, e)
 		}
 		if q.extension != "" && !l.supports(q.extension) {
-			return nil, unsupported(q.extension)
+			e = unsupported(q.extension)
+			if q.option != "" {
+				e.Message += ", which is needed for " + q.option
+			}
+			return nil, e
 		}
 		if q.trying != nil {
 			q.trying(l)

@@ -46,11 +46,14 @@ func (l *link) kick() {
 	}
 }
 
-// write is the stream's only writer. Acknowledgements go before sends. After leave it writes the
-// last acks and half-closes.
-func (l *link) write(leave <-chan struct{}) {
+// write is the stream's only writer. It begins with the kept reports. Acknowledgements go before sends.
+// After leave it writes the last acks and half-closes.
+func (l *link) write(reports []*aetherv1.UpstreamMessage, leave <-chan struct{}) {
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
+	for _, report := range reports {
+		_ = l.stream.Send(report) // the receive loop learns the reason of a failure
+	}
 	p := newPacket(&l.session)
 	for {
 		wait, err := l.writeAll(p, false)
@@ -163,6 +166,11 @@ func (l *link) leave(p *packet) {
 		// Without acknowledgements, a clean end would mark these messages as received (delivery rule
 		// A).
 		l.cancel(broken("closed with messages unread"))
+		return
+	}
+	// The end of the client makes it forget its tasks, so the context is checked last.
+	if l.c.served.hasOpenLaunch() || l.c.ctx.Err() != nil {
+		l.cancel(broken("closed with unfinished work"))
 		return
 	}
 	if err := l.stream.CloseSend(); err != nil {

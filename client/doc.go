@@ -39,6 +39,11 @@
 // lost connection, by its source, address and id, and acknowledges it without calling
 // the handler; see [Options.DedupeWindow].
 //
+// # Tasks
+//
+// [Client.CreateTask] stores background work, which [Options.TaskHandler] runs. The handler shows its
+// progress with [TaskRun.Report]. At SIGTERM, [Run] lets the running handlers finish.
+//
 // # Calls
 //
 // [Client.Call] asks an agent, which answers in the handler of [Client.Serve]. The gateway
@@ -69,5 +74,5 @@ package client
 //	message_  sending, receiving and acknowledging messages
 //	call_     making calls, and what callers and handlers share: answers, files and questions
 //	worker_   serving calls: turns, output, steps, children and waits
-//	task_     tasks that a program creates, claims and follows by itself
+//	task_     creating, following and running tasks, and their progress
 //	service_  keys, checkpoints, grants and HTTP calls

@@ -114,6 +114,16 @@ type Options struct {
 
 	// Handler processes the messages. If it is nil, use Receive or Messages.
 	Handler Handler
+	// TaskHandler runs the tasks that are assigned to this client, including those that it creates for itself.
+	// The client claims each task, runs up to MaxTasks handlers at once, and gives no [TaskAssigned] or
+	// [TaskInherited] notice. Returning nil completes the task. An error or a panic fails the attempt;
+	// [RetryAfter] sets the delay before the next one, and [Drop] prevents it. The client keeps a result across
+	// reconnects.
+	//
+	// The context ends if the task is cancelled, paused, timed out or lost, and the result is then ignored. A
+	// resumed task runs again once its former run has returned. A task that was running in an earlier process of
+	// this identity fails its attempt.
+	TaskHandler func(ctx context.Context, task *TaskRun) error
 	// HTTPHandler serves the HTTP calls to this service, agent or unique task, each in a
 	// goroutine of its own. [HTTPCallerHeader] names the caller. A request's context ends
 	// when the caller cancels or the connection breaks. Nil refuses all HTTP calls.
@@ -260,6 +270,9 @@ func (o *Options) fill() error {
 	}
 	if o.Durable && o.Identity.kind != kindTask && o.Identity.kind != kindNone {
 		bad("Durable is for pool workers (client.Task), not for %s", o.Identity)
+	}
+	if o.TaskHandler != nil && o.Identity.kind == kindOrchestrator {
+		bad("TaskHandler is for workers; an orchestrator gets its launches as Assigned notices")
 	}
 	if o.ExplicitAcks && o.Handler == nil {
 		bad("ExplicitAcks needs a Handler; without one acks are always explicit")

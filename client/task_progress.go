@@ -42,7 +42,7 @@ type Progress struct {
 	Step       Step
 	// Recipient restricts the report to one agent, task or user window in the workspace,
 	// or to all windows of a user (us::user). Empty means all agents and users of the
-	// workspace.
+	// workspace or, if the task has a [TaskSpec.Viewer], the viewer and the creator.
 	Recipient string
 	// RequestID is passed on to the receivers.
 	RequestID string
@@ -67,11 +67,31 @@ type Progressed struct{ Progress Progress }
 func (Progressed) notice() {}
 
 // Report sends a progress report. It waits until the report is written; the gateway
-// responds only with rejections, as [Refused] notices. The client does not retry
-// reports after a lost connection, and rejects them while it reconnects. Only agents,
+// responds only with rejections, as [Refused] notices. Only agents,
 // tasks and services report. Summary and Step.Detail are never rejected: they are
 // repaired to valid UTF-8 and truncated to 16 KiB.
-func (c *Client) Report(ctx context.Context, p Progress) error {
+//
+// The client keeps the newest report of each task across a lost connection, and sends it after the reconnect unless
+// its attempt has ended. A receiver may then get it twice. A report without a task fails while the client reconnects.
+func (c *Client) Report(ctx context.Context, p Progress) error { return c.report(ctx, 0, p) }
+
+// ReportAttempt is [Client.Report] for one attempt of the task p.TaskID. If that attempt has ended, the report is
+// rejected with CodeNotFound: at once if this client has a later attempt, and otherwise in a [Refused] notice.
+func (c *Client) ReportAttempt(ctx context.Context, attempt int, p Progress) error {
+	if e := checkAttempt(attempt); e != nil {
+		return e
+	}
+	switch {
+	case p.TaskID == "":
+		return refused(CodeInvalidArgument, "a report for an attempt needs a TaskID")
+	case int32(attempt) < c.tasks.attemptOf(p.TaskID):
+		return refused(CodeNotFound, "attempt %d of the task has ended", attempt)
+	}
+	return c.report(ctx, int32(attempt), p)
+}
+
+// report sends a report for an attempt; 0 means the current one.
+func (c *Client) report(ctx context.Context, attempt int32, p Progress) error {
 	if p.Completion < 0 || p.Completion > 1 || math.IsNaN(p.Completion) {
 		return refused(CodeInvalidArgument, "the completion is %v; expected 0 to 1", p.Completion)
 	}
@@ -88,7 +108,7 @@ func (c *Client) Report(ctx context.Context, p Progress) error {
 	p.Summary, p.Step.Detail = diagnostic.Clean(p.Summary, diagnostic.Limit(limit)), diagnostic.Clean(p.Step.Detail, diagnostic.Limit(limit))
 	r := &aetherv1.ProgressReport{
 		TaskId: p.TaskID, State: p.State, Completion: p.Completion, Summary: p.Summary, Recipient: p.Recipient,
-		RequestId: p.RequestID, Metadata: maps.Clone(p.Metadata), Kind: aetherv1.ProgressKind(p.Kind),
+		RequestId: p.RequestID, Metadata: maps.Clone(p.Metadata), Kind: aetherv1.ProgressKind(p.Kind), Attempt: attempt,
 	}
 	if p.Step != (Step{}) {
 		r.Step = &aetherv1.ProgressStep{
@@ -98,11 +118,22 @@ func (c *Client) Report(ctx context.Context, p Progress) error {
 	if e := checkSize("the progress", proto.Size(r), limit); e != nil {
 		return e
 	}
-	l, err := c.connected()
-	if err != nil {
-		return err
+	frame := reportFrame(r)
+	if e := checkFrame(frame); e != nil {
+		return e
 	}
-	return l.sendFrame(ctx, &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Progress{Progress: r}})
+	kept := p.TaskID != "" && !c.serving.has(p.TaskID) // the end of a call has no notice that would drop its report
+	if kept {
+		c.reports.keep(r, cmp.Or(attempt, c.tasks.attemptOf(p.TaskID)))
+	}
+	l, err := c.connected()
+	if err == nil {
+		err = l.sendFrame(ctx, frame)
+	}
+	if kept && ctx.Err() == nil && !c.leaving() {
+		return nil // the next session repeats a report that this one could not write
+	}
+	return err
 }
 
 func newProgress(u *aetherv1.ProgressUpdate) Progress {

@@ -2,6 +2,7 @@ package client
 
 import (
 	"cmp"
+	"context"
 	"maps"
 	"slices"
 	"strconv"
@@ -21,6 +22,8 @@ func (l *link) taskAssignment(a *aetherv1.TaskAssignment) {
 		c.notices.put(Assigned{Assignment: newAssignment(a)})
 	case a.GetCall() != nil:
 		c.callAssigned(a)
+	case c.opts.TaskHandler != nil:
+		c.served.assigned(a)
 	case !c.tasks.recordAssignment(a):
 	case a.GetInherited():
 		c.notices.put(TaskInherited{Task: newTaskAssigned(a), Status: statusOf(a.GetStatus())})
@@ -31,7 +34,12 @@ func (l *link) taskAssignment(a *aetherv1.TaskAssignment) {
 
 // progressUpdate gives the program the notice of progress or of a task's state.
 func (l *link) progressUpdate(u *aetherv1.ProgressUpdate) {
-	if l.c.tasks.heard(u) {
+	state, isNotice := noticedState(u)
+	if isNotice {
+		l.c.served.heard(u, state)
+		l.c.reports.forget(u.GetTaskId(), state.lastEnded())
+	}
+	if !isNotice || l.c.tasks.heard(u, state) {
 		l.c.notices.put(Progressed{Progress: newProgress(u)})
 	}
 }
@@ -40,7 +48,9 @@ func (l *link) progressUpdate(u *aetherv1.ProgressUpdate) {
 // not have. The gateway lists a task again if the operation is lost.
 func (l *link) failUnknown(running *aetherv1.RunningTasks) {
 	c, unknown := l.c, running.GetTurns()
-	maps.DeleteFunc(unknown, func(id string, _ uint64) bool { return c.serving.has(id) || c.tasks.mayBeAssigned(id) })
+	maps.DeleteFunc(unknown, func(id string, _ uint64) bool {
+		return c.serving.has(id) || c.served.has(id) || c.tasks.mayBeAssigned(id)
+	})
 	l.tasks.Go(func() {
 		for id, turn := range unknown {
 			_ = c.operateCall(l.ctx, false, &aetherv1.TaskOperation{
@@ -85,19 +95,9 @@ func (c *Client) recheckTasks(session string) {
 func (l *link) reconcile(ids []string) bool {
 	c := l.c
 	asOf := c.tasks.now()
-	found := map[string]*aetherv1.TaskInfo{}
-	for page := ""; ; {
-		filter := &aetherv1.TaskFilter{TaskIds: ids, Limit: reconcilePage, PageToken: page}
-		answer, err := c.queryTasks(l.ctx, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_LIST, Filter: filter})
-		if err != nil {
-			return false
-		}
-		for _, info := range answer.GetTasks() {
-			found[info.GetTaskId()] = info
-		}
-		if page = answer.GetNextPageToken(); page == "" {
-			break
-		}
+	found, err := c.tasksByID(l.ctx, ids)
+	if err != nil {
+		return false
 	}
 	for _, id := range ids {
 		if p, missed := c.tasks.compare(id, found[id], l.session.Address, asOf); missed {
@@ -105,6 +105,24 @@ func (l *link) reconcile(ids []string) bool {
 		}
 	}
 	return true
+}
+
+// tasksByID reads those of up to reconcilePage tasks that the client may see.
+func (c *Client) tasksByID(ctx context.Context, ids []string) (map[string]*aetherv1.TaskInfo, error) {
+	found := map[string]*aetherv1.TaskInfo{}
+	for page := ""; ; {
+		filter := &aetherv1.TaskFilter{TaskIds: ids, Limit: reconcilePage, PageToken: page}
+		answer, err := c.queryTasks(ctx, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_LIST, Filter: filter})
+		if err != nil {
+			return nil, err
+		}
+		for _, info := range answer.GetTasks() {
+			found[info.GetTaskId()] = info
+		}
+		if page = answer.GetNextPageToken(); page == "" {
+			return found, nil
+		}
+	}
 }
 
 // open returns the ids of the tasks that are assigned to the program, then of those that it created.

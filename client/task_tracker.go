@@ -37,6 +37,22 @@ type trackedTask struct {
 	workspace string
 	version   uint64 // the tracker's clock at the last update
 	ending    int    // the program's operations in flight that end the attempt
+	claimed   bool   // the program has claimed the attempt
+	launch    bool   // the task has launched this process
+}
+
+// taskState is a task's status in one of its attempts.
+type taskState struct {
+	status  TaskStatus
+	attempt int32
+}
+
+// lastEnded returns the last attempt that has ended, or 0.
+func (s taskState) lastEnded() int32 {
+	if s.status.Over() {
+		return s.attempt
+	}
+	return s.attempt - 1
 }
 
 type outcomeOfTask struct {
@@ -112,6 +128,9 @@ func (tr *taskTracker) recordAssignment(a *aetherv1.TaskAssignment) bool {
 		return false
 	}
 	tr.put(tr.assigned, a.GetTaskId(), a.GetWorkspace(), a.GetAttempt(), status)
+	if t := tr.assigned[a.GetTaskId()]; t != nil {
+		t.launch = status != TaskQueued && !a.GetInherited()
+	}
 	return true
 }
 
@@ -125,10 +144,36 @@ func (tr *taskTracker) create(id string, attempt int32) {
 }
 
 // recordOperation records the answer to an operation on a task that the program works on.
-func (tr *taskTracker) recordOperation(info *aetherv1.TaskInfo) {
+func (tr *taskTracker) recordOperation(op aetherv1.TaskOperation_OpType, info *aetherv1.TaskInfo) {
 	tr.mu.Lock()
 	defer tr.mu.Unlock()
 	tr.put(tr.assigned, info.GetTaskId(), info.GetWorkspace(), info.GetAttempt(), statusOf(info.GetStatus()))
+	if t := tr.assigned[info.GetTaskId()]; t != nil && op == aetherv1.TaskOperation_OP_TYPE_CLAIM {
+		t.claimed = true
+	}
+}
+
+// runsClaimed reports whether a task that the program has claimed is running. The launch of this process does not
+// count; its id is empty unless the process has a task token.
+func (tr *taskTracker) runsClaimed(launch string) bool {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	for id, t := range tr.assigned {
+		if t.claimed && t.status == TaskRunning && !t.launch && id != launch {
+			return true
+		}
+	}
+	return false
+}
+
+// attemptOf returns the attempt of a task that is assigned to the program, or 0.
+func (tr *taskTracker) attemptOf(id string) int32 {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	if t := tr.assigned[id]; t != nil {
+		return t.attempt
+	}
+	return 0
 }
 
 // mayBeAssigned reports whether the program may be working on a task.
@@ -145,14 +190,14 @@ func (tr *taskTracker) bypassed() {
 	tr.incomplete = true
 }
 
-// ending is called before an operation that ends the program's attempt. It
+// ending is called before an operation that ends the named attempt or, for 0, the program's. It
 // returns that attempt, or 0, and a function to call after the operation.
-func (tr *taskTracker) ending(id string) (attempt int32, done func(ended bool)) {
+func (tr *taskTracker) ending(id string, named int32) (attempt int32, done func(ended bool)) {
 	tr.mu.Lock()
 	defer tr.mu.Unlock()
 	t := tr.assigned[id]
-	if t == nil {
-		return 0, func(bool) {}
+	if t == nil || named != 0 && named != t.attempt {
+		return named, func(bool) {}
 	}
 	t.ending++
 	return t.attempt, func(ended bool) {
@@ -165,14 +210,17 @@ func (tr *taskTracker) ending(id string) (attempt int32, done func(ended bool)) 
 	}
 }
 
+// noticedState returns the state in the gateway's notice about a task. ok is false for a worker's report.
+func noticedState(u *aetherv1.ProgressUpdate) (state taskState, ok bool) {
+	attempt, err := strconv.ParseInt(u.GetMetadata()["attempt"], 10, 32)
+	ok = u.GetKind() == aetherv1.ProgressKind_PROGRESS_KIND_TASK && u.GetRecipient() != "" && err == nil
+	return taskState{TaskStatus(u.GetState()), int32(attempt)}, ok
+}
+
 // heard records the gateway's notice about a task, and reports whether it is new
 // to the program.
-func (tr *taskTracker) heard(u *aetherv1.ProgressUpdate) bool {
-	n, err := strconv.ParseInt(u.GetMetadata()["attempt"], 10, 32)
-	if u.GetKind() != aetherv1.ProgressKind_PROGRESS_KIND_TASK || u.GetRecipient() == "" || err != nil {
-		return true
-	}
-	id, attempt, status := u.GetTaskId(), int32(n), TaskStatus(u.GetState())
+func (tr *taskTracker) heard(u *aetherv1.ProgressUpdate, state taskState) bool {
+	id, attempt, status := u.GetTaskId(), state.attempt, state.status
 	tr.mu.Lock()
 	defer tr.mu.Unlock()
 	if end, ok := tr.ended[id]; ok && end.reconciled && attempt <= end.attempt {

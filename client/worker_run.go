@@ -11,11 +11,18 @@ import (
 	"time"
 )
 
-// runCloseTimeout is how long [Run] waits for the running steps.
-const runCloseTimeout = 30 * time.Second
+const (
+	// runCloseTimeout is how long [Run] waits for the running steps and handlers.
+	runCloseTimeout = 30 * time.Second
+	// runClaimedTimeout is how long it waits for the tasks of [Client.ClaimTask]. It leaves time for a clean close.
+	runClaimedTimeout = runCloseTimeout - 2*time.Second
+)
 
 // Run connects, and serves a handler with [ServeStrict] and [HoldOnError] unless opts say otherwise. At SIGTERM, at
-// SIGINT or when ctx ends, it waits up to 30 s for the running steps, and returns nil. A second signal ends the program.
+// SIGINT or when ctx ends, it waits up to 30 s for the running steps and handlers, and returns nil. It also waits for
+// the running tasks of [Client.ClaimTask], except the one that launched the process. A second signal ends the program.
+//
+// The handler may be nil if [Options.TaskHandler] or [Options.Handler] is set. The client then serves no calls.
 //
 // With the zero Options, it uses the environment that `gateway run` sets. Without a Logger, it logs to [slog.Default].
 func Run(ctx context.Context, o Options, handler CallHandler, opts ...ServeOption) error {
@@ -33,13 +40,33 @@ func Run(ctx context.Context, o Options, handler CallHandler, opts ...ServeOptio
 	}
 	opts = slices.Concat([]ServeOption{ServeStrict()}, opts, []ServeOption{holdByDefault})
 	served := make(chan error, 1)
-	go func() { served <- c.Serve(context.WithoutCancel(ctx), handler, opts...) }()
+	go func() {
+		if handler == nil && (o.TaskHandler != nil || o.Handler != nil) {
+			<-c.Done()
+			served <- c.Err()
+			return
+		}
+		served <- c.Serve(context.WithoutCancel(ctx), handler, opts...)
+	}()
 	select {
 	case err = <-served:
 	case <-ctx.Done():
 	}
 	stop()
-	closing, cancel := context.WithTimeout(context.WithoutCancel(ctx), runCloseTimeout)
+	closeErr := c.closeAtSignal(context.WithoutCancel(ctx))
+	return cmp.Or(err, closeErr)
+}
+
+// closeAtSignal closes the client, and also waits for the running tasks that the program has claimed itself.
+func (c *Client) closeAtSignal(ctx context.Context) error {
+	closing, cancel := context.WithTimeout(ctx, runCloseTimeout)
 	defer cancel()
-	return cmp.Or(err, c.Close(closing))
+	waiting, stopWaiting := context.WithTimeout(ctx, runClaimedTimeout)
+	defer stopWaiting()
+	c.mu.Lock()
+	launch := c.config.Task["task_id"]
+	c.mu.Unlock()
+	return c.shutDown(closing, func() {
+		awaitCondition(waiting, func() bool { return !c.tasks.runsClaimed(launch) })
+	})
 }
