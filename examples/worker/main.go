@@ -14,12 +14,13 @@ package main
 import (
 	"bytes"
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"log"
 	"os"
 	"os/signal"
-	"strconv"
+	"syscall"
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
@@ -28,7 +29,7 @@ import (
 func main() {
 	text := flag.String("ask", "", "the text whose words to count; without it, run as a worker")
 	flag.Parse()
-	ctx, cancel := signal.NotifyContext(context.Background(), os.Interrupt)
+	ctx, cancel := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer cancel()
 	run := work
 	if *text != "" {
@@ -43,65 +44,42 @@ func main() {
 	}
 }
 
-// work runs the assigned tasks one after the other, until it is interrupted.
+// work runs the assigned tasks one after the other. At SIGTERM it finishes the running one first.
 func work(ctx context.Context, o client.Options) error {
-	tasks := make(chan client.TaskAssigned, 1)
-	o.MaxTasks = 1 // further tasks stay queued for the first worker that is free
 	o.Identity = client.Task("demo", "counter")
-	o.OnNotice = func(n client.Notice) {
-		if t, ok := n.(client.TaskAssigned); ok {
-			tasks <- t
-		}
-	}
-	c, err := client.Connect(ctx, o)
-	if err != nil {
-		return err
-	}
-	defer c.Close(context.WithoutCancel(ctx)) //nolint:errcheck // the program ends
-	log.Printf("connected as %s", c.Address())
-	for {
-		select {
-		case t := <-tasks:
-			if err := count(ctx, c, t); err != nil {
-				log.Printf("task %s: %v", t.ID, err)
-			}
-		case <-c.Done():
-			return c.Err()
-		case <-ctx.Done():
-			return nil
-		}
-	}
+	o.MaxTasks = 1 // further tasks stay queued for the first worker that is free
+	o.TaskHandler = count
+	return client.Run(ctx, o, nil)
 }
 
 // pace is how long a word takes.
 const pace = 300 * time.Millisecond
 
-// count runs one task. If this program exits first, the gateway waits for it to reconnect. After
-// the grace window the task goes to another worker, or fails if it has no attempts left.
-func count(ctx context.Context, c *client.Client, t client.TaskAssigned) error {
-	if _, err := c.ClaimTask(ctx, t.ID); err != nil {
-		return err // it was reassigned
-	}
-	words := bytes.Fields(t.Payload)
+// count runs one task. After a pause or a failed attempt, it continues from the last report.
+func count(ctx context.Context, task *client.TaskRun) error {
+	words := bytes.Fields(task.Payload)
 	if len(words) == 0 {
-		_, err := c.FailTask(ctx, t.ID, "there are no words")
-		return err
+		return client.Drop(errors.New("there are no words")) // another attempt would not help
 	}
-	for i, word := range words {
+	counted := 0
+	if task.LastReport != nil {
+		counted = task.LastReport.Step.Number
+	}
+	for n := counted + 1; n <= len(words); n++ {
 		select {
 		case <-time.After(pace):
 		case <-ctx.Done():
 			return ctx.Err()
 		}
-		if err := c.Report(ctx, client.Progress{
-			TaskID: t.ID, State: "counting", Completion: float64(i+1) / float64(len(words)), Summary: fmt.Sprintf("%d: %s", i+1, word),
-			Metadata: map[string]string{"words": strconv.Itoa(i + 1)},
-		}); err != nil {
-			log.Printf("task %s: progress not reported: %v", t.ID, err) // the work continues during a reconnect
+		err := task.Report(ctx, client.Progress{
+			State: "counting", Completion: float64(n) / float64(len(words)), Summary: fmt.Sprintf("%d: %s", n, words[n-1]),
+			Step: client.Step{Number: n, Of: len(words)},
+		})
+		if err != nil {
+			return err
 		}
 	}
-	_, err := c.CompleteTask(ctx, t.ID)
-	return err
+	return nil
 }
 
 // ask creates a task that counts the words of a text. The task stays queued until a worker is free.
@@ -123,7 +101,7 @@ func ask(ctx context.Context, o client.Options, text string) error {
 		return err
 	}
 	fmt.Printf("task %s\n", id)
-	words := "0"
+	words := 0
 	for {
 		select {
 		case p := <-progress:
@@ -131,13 +109,13 @@ func ask(ctx context.Context, o client.Options, text string) error {
 				continue // progress of another task in the workspace
 			}
 			if p.Kind != client.TaskProgress {
-				words = p.Metadata["words"]
+				words = p.Step.Number
 				fmt.Printf("%3.0f %%  %s\n", 100*p.Completion, p.Summary)
 				continue
 			}
 			fmt.Println(p.State, p.Summary) // the gateway's notice about the task
 			if client.TaskStatus(p.State).Over() {
-				fmt.Printf("%s words\n", words)
+				fmt.Printf("%d words\n", words)
 				return nil
 			}
 		case <-c.Done():
