@@ -59,6 +59,10 @@ type Members interface {
 	InAny(userID string, set WorkspaceSet) bool
 	// Barred reports whether an operator has removed the user from the workspace.
 	Barred(userID, workspace string) bool
+	// Lapse describes the former membership of a user who is not in the workspace.
+	Lapse(userID, workspace string) Lapse
+	// LapseInAny returns the user's greatest lapse among the workspaces in the set.
+	LapseInAny(userID string, set WorkspaceSet) Lapse
 }
 
 // Decision is the result of a permission check. The zero value is a denial.
@@ -124,7 +128,7 @@ func inOwnWorkspace(p *Principal, a address.Address, m Members) Decision {
 	case p.Workspace == "":
 		return deny(ReasonNoWorkspace)
 	case a.Prefix() == address.PrefixUser:
-		return allowIf(m != nil && m.InWorkspace(a.UserID(), p.Workspace), ReasonNotMember)
+		return reachUser(a.UserID(), p.Workspace, m)
 	case a.IsMetricAny():
 		return allow() // the metrics of the sender's own workspace
 	}
@@ -139,7 +143,7 @@ func inCoveredWorkspaces(p *Principal, a address.Address, m Members) Decision {
 	case p.Workspaces.IsEmpty():
 		return deny(ReasonNoWorkspace)
 	case a.Prefix() == address.PrefixUser:
-		return allowIf(m != nil && m.InAny(a.UserID(), p.Workspaces), ReasonNotMember)
+		return reachUserInAny(a.UserID(), p.Workspaces, m)
 	case a.IsMetricAny():
 		// The message names the workspace, and the caller checks it with CoversWorkspace.
 		return allow()

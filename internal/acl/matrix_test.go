@@ -20,6 +20,10 @@ func (m members) InWorkspace(user, ws string) bool {
 	return false
 }
 
+func (m members) Lapse(_, _ string) Lapse { return NoLapse }
+
+func (m members) LapseInAny(string, WorkspaceSet) Lapse { return NoLapse }
+
 func (m members) InAny(user string, set WorkspaceSet) bool {
 	for _, w := range m[user] {
 		if set.Covers(w) {

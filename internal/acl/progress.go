@@ -32,16 +32,18 @@ func DecideProgress(p *Principal, a address.Address, rules Rules) Decision {
 
 // DecideRecipient checks whether p may address a progress report to one recipient, or with
 // uw::{user}::{workspace} to all windows of a user. The recipient must be in the workspace,
-// and no rule may deny p sending to it.
+// and no rule may deny p sending to it. [ReasonExpired] means that no rule does.
 func DecideRecipient(p *Principal, to address.Address, workspace string, m Members, rules Rules) Decision {
+	d := allow()
 	switch to.Prefix() {
 	case address.PrefixAgent, address.PrefixUniqueTask, address.PrefixTask:
 		if to.Workspace() != workspace {
 			return deny(ReasonWorkspace)
 		}
 	case address.PrefixUser, address.PrefixUserWorkspace:
-		if m == nil || !m.InWorkspace(to.UserID(), workspace) {
-			return deny(ReasonNotMember)
+		d = reachUser(to.UserID(), workspace, m)
+		if d.Reason == ReasonNotMember {
+			return d
 		}
 	default:
 		return deny(ReasonKind)
@@ -49,5 +51,5 @@ func DecideRecipient(p *Principal, to address.Address, workspace string, m Membe
 	if rules != nil && rules.Effect(p, ActionSend, to) == Deny {
 		return deny(ReasonRule)
 	}
-	return allow()
+	return d
 }

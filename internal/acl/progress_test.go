@@ -23,8 +23,12 @@ func (d denying) Effect(_ *Principal, action Action, a address.Address) Effect {
 type inW struct{}
 
 func (inW) InWorkspace(user, workspace string) bool { return user == "u" && workspace == "w" }
-func (inW) InAny(string, WorkspaceSet) bool         { return false }
-func (inW) Barred(string, string) bool              { return false }
+func (inW) Lapse(_, _ string) Lapse                 { return NoLapse }
+
+func (inW) LapseInAny(string, WorkspaceSet) Lapse { return NoLapse }
+
+func (inW) InAny(string, WorkspaceSet) bool { return false }
+func (inW) Barred(string, string) bool      { return false }
 
 func TestDecideProgress(t *testing.T) {
 	t.Parallel()

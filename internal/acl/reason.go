@@ -23,6 +23,7 @@ const (
 	ReasonUnlisted             // auth.user_agents does not list the agent
 	ReasonCallRule             // a deny rule with the action call matches
 	ReasonReserved             // the agent has allow rules with the action call, and none matches
+	ReasonExpired              // the target user's membership has expired
 
 	reasonEnd
 )
@@ -40,6 +41,7 @@ var reasonTexts = [reasonEnd]string{
 	ReasonUnlisted:      "users may reach only the agents in auth.user_agents",
 	ReasonCallRule:      "a call rule denies this user the agent",
 	ReasonReserved:      "call rules allow the agent only to other users",
+	ReasonExpired:       "the target user's membership has expired",
 }
 
 // String returns a generic description for logs.
@@ -100,6 +102,9 @@ func (d Decision) Message(p *Principal, a address.Address) string {
 			return fmt.Sprintf("%s is in no workspace, so with workspaces.isolate the sender needs an access rule that allows it", a)
 		}
 		return fmt.Sprintf("the address is in workspace %q, which the sender's credential does not cover", a.Workspace())
+	case ReasonExpired:
+		return fmt.Sprintf("the membership of user %q has expired with the user's last token; "+
+			"workspaces.member_grace sets how much longer the gateway stores messages to a user", a.UserID())
 	case ReasonNotMember:
 		if p.Kind.WorkspaceScoped() {
 			return fmt.Sprintf("user %q is not a member of workspace %q", a.UserID(), p.Workspace)

@@ -46,14 +46,14 @@ func openable(p *Principal, a address.Address, r Reason, m Members) bool {
 			return false
 		}
 		return a.Prefix() != address.PrefixUser || memberSomewhere(a.UserID(), m)
-	case ReasonNotMember:
+	case ReasonNotMember, ReasonExpired:
 		// A user who is barred from the sender's workspace stays unreachable from it.
 		return memberSomewhere(a.UserID(), m) && (p.Workspace == "" || !m.Barred(a.UserID(), p.Workspace))
 	}
 	return false
 }
 
-func memberSomewhere(user string, m Members) bool { return m != nil && m.InAny(user, All()) }
+func memberSomewhere(user string, m Members) bool { return reachUserInAny(user, All(), m).Allowed }
 
 // Openable reports whether an allow rule can open addresses with this prefix.
 func Openable(p address.Prefix) bool {

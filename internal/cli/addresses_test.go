@@ -12,7 +12,11 @@ import (
 // allMembers makes every user a member of every workspace.
 type allMembers struct{}
 
-func (allMembers) InWorkspace(string, string) bool     { return true }
+func (allMembers) InWorkspace(string, string) bool { return true }
+func (allMembers) Lapse(_, _ string) acl.Lapse     { return acl.NoLapse }
+
+func (allMembers) LapseInAny(string, acl.WorkspaceSet) acl.Lapse { return acl.NoLapse }
+
 func (allMembers) InAny(string, acl.WorkspaceSet) bool { return true }
 func (allMembers) Barred(string, string) bool          { return false }
 

@@ -202,8 +202,9 @@ type Config struct {
 		MaxSize Size
 	}
 	Workspaces struct {
-		AutoCreate bool
-		Isolate    bool
+		AutoCreate  bool
+		Isolate     bool
+		MemberGrace time.Duration
 	}
 	Rules struct {
 		Max int64

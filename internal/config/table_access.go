@@ -116,6 +116,13 @@ var accessKeys = []Key{
 			"Limit a bridge or metrics bridge to the workspaces that its credential names, if it names any. Set it on all gateways.",
 		field: func(c *Config) any { return &c.Workspaces.Isolate },
 	},
+	{
+		Name: "workspaces.member_grace", Type: TypeDuration, Default: "0s", Min: 0, Max: int64(30 * day),
+		Doc: "How long the gateway still stores messages to a user after the user's last token for the workspace has expired. " +
+			"It permits the user nothing, and removing or revoking the user ends it. " +
+			"A former member who still has a token for another workspace can read these messages.",
+		field: func(c *Config) any { return &c.Workspaces.MemberGrace },
+	},
 
 	{
 		Name: "rules.max", Type: TypeInt, Default: "10000", Min: 1, Max: 100_000,

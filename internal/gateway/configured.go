@@ -20,7 +20,7 @@ import (
 // verifier and the other parts that need I/O to open.
 func Configured(cfg *config.Config) Options {
 	return Options{
-		Placement: Placement(cfg), MaxRules: int(cfg.Rules.Max), Failures: failures(cfg), AutoCreate: cfg.Workspaces.AutoCreate,
+		Placement: Placement(cfg), MaxRules: int(cfg.Rules.Max), Failures: failures(cfg), AutoCreate: cfg.Workspaces.AutoCreate, MemberGrace: cfg.Workspaces.MemberGrace,
 		UserAgents: cfg.Auth.UserAgents, ScopeMetrics: cfg.Auth.ScopeMetrics, Isolate: cfg.Workspaces.Isolate,
 		GrantLimits: GrantLimits{
 			PerSubject: int(cfg.Grants.MaxPerSubject), Lifetime: min(cfg.Grants.Lifetime, cfg.Grants.MaxLifetime), MaxLifetime: cfg.Grants.MaxLifetime,

@@ -20,6 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/grants"
 	"github.com/aether-gateway/gateway/internal/acl/limits"
 	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
+	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/api/admin"
 	"github.com/aether-gateway/gateway/internal/api/admin/census"
 	"github.com/aether-gateway/gateway/internal/api/hook"
@@ -68,6 +69,8 @@ type Options struct {
 	Verifier  *auth.Verifier
 	// AutoCreate creates a workspace on first use.
 	AutoCreate bool
+	// MemberGrace is how long messages to a user are stored after the user's last token has expired.
+	MemberGrace time.Duration
 	// MaxRules bounds the access rules.
 	MaxRules int
 	// UserAgents lists the agents that users may reach, as auth.user_agents does; nil means all.
@@ -255,13 +258,13 @@ func New(o Options) *Gateway {
 	g.Quota = quota.New(quota.Options{Limit: o.ByteQuota, Store: o.Store, Gateways: gateways(o.Presence)})
 	o.Store = g.Quota.Guard(o.Store) // every part writes through it
 	g.Audit = audit.New(audit.Options{Store: o.Store, Gateway: o.Name, Origin: o.Boot.String(), Keep: retentionSource(o), Logger: o.Logger})
-	g.Trust = trust.Keep(trust.Options{Store: o.Store, Feed: o.Store, Logger: o.Logger, Now: o.Now})
+	g.Trust = trust.Keep(trust.Options{Store: o.Store, Feed: o.Store, MemberGrace: o.MemberGrace, Logger: o.Logger, Now: o.Now})
 	o.Verifier = o.Verifier.WithAPIKeys(g.Trust).WithIsolation(o.Isolate)
 	operators := trust.Operators{Verifier: o.Verifier, Trust: g.Trust} // before task tokens are added
 	o.Pools.Grace = cmp.Or(o.Pools.Grace, o.TaskGrace)
 	g.Router = router.New(router.Options{
 		Driver: o.Driver, Placement: o.Placement, Store: o.Store, Members: o.Store, Feed: o.Store, Rules: o.Store, MaxRules: o.MaxRules, Logger: o.Logger,
-		Workspaces: o.Store, AutoCreate: o.AutoCreate, UserAgents: o.UserAgents,
+		Workspaces: o.Store, AutoCreate: o.AutoCreate, UserAgents: o.UserAgents, MemberGrace: workspace.Grace{Period: o.MemberGrace, Revoked: g.Trust.UserRevoked},
 		Presence: o.Presence, Boot: o.Boot, Refusals: g.refusals, CheckAgentScoped: g.watchAgentScoped(o),
 		MaxPayload: o.MaxPayload, CacheBytes: o.CacheBytes, Shared: o.Shared, Pools: o.Pools, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
 		MaxMessageIDs: o.MaxMessageIDs,

@@ -44,6 +44,10 @@ type memberList []string
 
 func (p memberList) InWorkspace(user, ws string) bool { return ws == "w" && slices.Contains(p, user) }
 
+func (p memberList) Lapse(_, _ string) acl.Lapse { return acl.NoLapse }
+
+func (p memberList) LapseInAny(string, acl.WorkspaceSet) acl.Lapse { return acl.NoLapse }
+
 func (p memberList) InAny(user string, set acl.WorkspaceSet) bool {
 	return set.Covers("w") && slices.Contains(p, user)
 }

@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
@@ -36,7 +37,8 @@ type Options struct {
 	// Boot identifies this process; default [NewBoot].
 	Boot Boot
 	// Members stores the memberships. If it is nil, they are kept in memory only.
-	Members store.Members
+	Members     store.Members
+	MemberGrace workspace.Grace
 	// Workspaces stores the workspaces. If it is nil, every workspace exists.
 	Workspaces store.Workspaces
 	// AutoCreate creates a workspace on first use.

@@ -74,7 +74,7 @@ func New(o Options) *Router {
 	}
 	r.rules = policy.NewBook(o.Rules, o.MaxRules, o.UserAgents)
 	r.workspaces = workspace.New(workspace.Options{
-		Workspaces: o.Workspaces, Members: o.Members, AutoCreate: o.AutoCreate, Spawn: r.spawn, Now: r.now, Logger: r.log,
+		Workspaces: o.Workspaces, Members: o.Members, Grace: o.MemberGrace, AutoCreate: o.AutoCreate, Spawn: r.spawn, Now: r.now, Logger: r.log,
 	})
 	r.outcomes = outcome.New(outcome.Options{
 		Origin: r.origin, Gateways: o.Presence, InstanceOf: func(origin uint64) string { return Boot(origin).String() },

@@ -1,6 +1,7 @@
 package router
 
 import (
+	"errors"
 	"fmt"
 	"strconv"
 
@@ -45,8 +46,9 @@ func (s *Sender) report(p *aetherv1.ProgressReport, workspace, caller string) *w
 	if d := acl.DecideProgress(s.principal, to, s.r.rules); !d.Allowed {
 		return wireerr.New(wireerr.PermissionDenied, "%s", d.Message(s.principal, to))
 	}
-	if err := s.decideRecipient(recipient, workspace); err != nil {
-		return err
+	denied := s.decideRecipient(recipient, workspace)
+	if denied != nil && !errors.Is(denied, acl.ErrMembershipExpired) {
+		return denied
 	}
 	e, err := s.r.progressEnvelope(to, &aetherv1.ProgressUpdate{
 		Source: s.source, TaskId: p.GetTaskId(), State: p.GetState(), Completion: p.GetCompletion(), Summary: p.GetSummary(),
@@ -58,6 +60,9 @@ func (s *Sender) report(p *aetherv1.ProgressReport, workspace, caller string) *w
 	}
 	if err := s.r.checkQuota(workspace, len(e.Payload)); err != nil {
 		return err
+	}
+	if denied != nil { // only now, because the session still stores such a report with its task
+		return denied
 	}
 	if err := s.checkRates(e); err != nil {
 		return err
@@ -128,10 +133,15 @@ func (s *Sender) decideRecipient(r recipient, workspace string) *wireerr.Error {
 	if to.IsZero() {
 		return nil
 	}
-	if d := acl.DecideRecipient(s.principal, to, workspace, s.r.workspaces.Members(), s.r.rules); !d.Allowed {
-		return wireerr.New(wireerr.PermissionDenied, "recipient: %s", d.Message(s.principal, to))
+	d := acl.DecideRecipient(s.principal, to, workspace, s.r.workspaces.Members(), s.r.rules)
+	if d.Allowed {
+		return nil
 	}
-	return nil
+	denied := wireerr.New(wireerr.PermissionDenied, "recipient: %s", d.Message(s.principal, to))
+	if d.Reason == acl.ReasonExpired {
+		return denied.Because(acl.ErrMembershipExpired)
+	}
+	return denied
 }
 
 // Notify publishes a progress update of the gateway itself. It fills in a missing time and message

@@ -2,6 +2,7 @@ package router
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -197,6 +198,23 @@ func TestInvalidProgressIsRejected(t *testing.T) {
 	}
 	if got := a.progress() + user.progress(); got != "" {
 		t.Errorf("something was published: %q", got)
+	}
+}
+
+func TestReportNamesAnExpiredMembershipOnlyAsItsSoleFault(t *testing.T) {
+	t.Parallel()
+	w := setup(t)
+	if err := w.r.Members().Learn(t.Context(), "u", []string{"w"}, w.r.now().Add(-time.Minute)); err != nil {
+		t.Fatal(err)
+	}
+	a := w.reader(acl.Agent, "ag::w::i::a", acl.WorkspaceSet{}, "pg::w")
+	for report, want := range map[*aetherv1.ProgressReport]bool{
+		{Recipient: "us::u"}: true, {Recipient: "us::u::1"}: true, {Recipient: "us::stranger"}: false,
+		{Recipient: "us::u", Summary: strings.Repeat("x", 1_000_000)}: false,
+	} {
+		if err := a.sender.Report(report, "", ""); err == nil || errors.Is(err, acl.ErrMembershipExpired) != want {
+			t.Errorf("a report to %s: %v", report.GetRecipient(), err)
+		}
 	}
 }
 

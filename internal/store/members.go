@@ -36,6 +36,8 @@ type Membership struct {
 	// there was none.
 	Until    time.Time
 	Override Override
+	// ChangedAt is when Until or Override last changed.
+	ChangedAt time.Time
 }
 
 // Member reports whether the user is a member at a time. An override takes precedence. A token

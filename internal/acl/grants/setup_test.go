@@ -38,6 +38,10 @@ func (w *world) InWorkspace(user, ws string) bool {
 	defer w.mu.Unlock()
 	return !w.out[[2]string{user, ws}]
 }
+func (w *world) Lapse(_, _ string) acl.Lapse { return acl.NoLapse }
+
+func (w *world) LapseInAny(string, acl.WorkspaceSet) acl.Lapse { return acl.NoLapse }
+
 func (w *world) InAny(string, acl.WorkspaceSet) bool { return true }
 func (w *world) Barred(string, string) bool          { return false }
 

@@ -27,6 +27,10 @@ func (w world) InWorkspace(user, ws string) bool {
 	return slices.Contains(w.w.Members[user], ws) && !w.Barred(user, ws)
 }
 
+func (w world) Lapse(_, _ string) acl.Lapse { return acl.NoLapse }
+
+func (w world) LapseInAny(string, acl.WorkspaceSet) acl.Lapse { return acl.NoLapse }
+
 func (w world) InAny(user string, set acl.WorkspaceSet) bool {
 	return slices.ContainsFunc(w.w.Members[user], func(ws string) bool { return set.Covers(ws) && w.InWorkspace(user, ws) })
 }

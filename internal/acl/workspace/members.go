@@ -21,6 +21,7 @@ type Members struct {
 	store    store.Members // may be nil
 	registry *Registry
 	announce func(context.Context) // may be nil
+	grace    Grace
 
 	refreshing chan struct{} // holds a value during a refresh
 
@@ -68,7 +69,7 @@ func (m *Members) Learn(ctx context.Context, user string, workspaces []string, u
 	for _, ws := range workspaces {
 		known := m.users[user][ws]
 		if known.Until.Before(until) {
-			known.User, known.Workspace, known.Until = user, ws, until
+			known.User, known.Workspace, known.Until, known.ChangedAt = user, ws, until, m.now()
 			m.users.set(known)
 		}
 	}
@@ -232,14 +233,14 @@ func (m *Members) MayEnter(user, workspace string, covered acl.WorkspaceSet) boo
 	return !m.Barred(user, workspace) && (covered.Covers(workspace) || m.Added(user, workspace)) && m.registry.Exists(workspace)
 }
 
-// DropExpired removes the expired memberships without an override from the cache.
+// DropExpired removes the memberships without an override from the cache, rememberLapses after the end of their grace.
 func (m *Members) DropExpired() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	now := m.now()
+	oldest := m.now().Add(-m.grace.Period - rememberLapses)
 	for user, in := range m.users {
 		for ws, known := range in {
-			if known.Override == store.NoOverride && !known.Member(now) {
+			if known.Override == store.NoOverride && !known.Member(oldest) {
 				delete(in, ws)
 			}
 		}

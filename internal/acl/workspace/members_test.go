@@ -65,6 +65,7 @@ func TestMembers(t *testing.T) {
 	if here.InWorkspace("u", "v") {
 		t.Fatal("a membership outlives its token")
 	}
+	now = now.Add(rememberLapses)
 	here.DropExpired()
 	there.DropExpired()
 	if len(here.users) != 0 || len(there.users["u"]) != 1 {

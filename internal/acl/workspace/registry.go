@@ -34,6 +34,7 @@ type Options struct {
 	Workspaces store.Workspaces
 	// Members stores the memberships. If it is nil, they are kept in memory only.
 	Members store.Members
+	Grace   Grace
 	// AutoCreate creates a workspace on first use.
 	AutoCreate bool
 	// Spawn runs a function in the background. Only [Registry.Delete] needs it.
@@ -75,7 +76,7 @@ func New(o Options) *Registry {
 	}
 	r.members = &Members{
 		now: o.Now, store: o.Members, registry: r, users: memberships{}, joining: map[string]int{}, removals: map[Loss]time.Time{},
-		refreshing: make(chan struct{}, 1),
+		refreshing: make(chan struct{}, 1), grace: o.Grace,
 	}
 	if o.Now == nil {
 		r.members.now = time.Now

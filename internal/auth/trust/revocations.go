@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"github.com/aether-gateway/gateway/internal/auth"
@@ -49,6 +50,27 @@ func (c *Credentials) Revoked(cr *auth.Credential, identity string) error {
 		}
 	}
 	return nil
+}
+
+// UserRevoked reports whether an operator has revoked a user, or an API key of the user, at or after a time.
+// It also reports true before the first load. The revocation of a single token names no user, and does not count.
+func (c *Credentials) UserRevoked(user string, since time.Time) bool {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	since = since.Truncate(time.Millisecond) // as the stored times are
+	for _, m := range [...]revocationKey{
+		{store.RevokedUser, user},
+		{store.RevokedErased, user},
+		{store.RevokedIdentity, "us::" + user},
+		{store.RevokedSubject, user},
+		{store.RevokedSubject, auth.KindUser + "/" + user}, // the default subject
+	} {
+		if r, ok := c.revoked[m]; ok && !r.Before.Before(since) {
+			return true
+		}
+	}
+	at, ok := c.keyRevokedAt[user]
+	return !c.known || ok && !at.Before(since)
 }
 
 // Erased reports whether a user was erased at or after a time in Unix milliseconds.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"maps"
 	"sync"
 	"time"
 
@@ -25,6 +26,8 @@ type Options struct {
 	// Feed triggers refreshes of the cache. If it is nil, the cache refreshes once a second.
 	Feed   store.Feed
 	Logger *slog.Logger
+	// MemberGrace is how much longer than its credentials a revocation is kept, for [Credentials.UserRevoked].
+	MemberGrace time.Duration
 	// Now is the clock; default [time.Now].
 	Now func() time.Time
 }
@@ -42,6 +45,8 @@ type Credentials struct {
 	revoked  map[revocationKey]store.Revocation
 	cursors  cursors
 	onChange func()
+	// keyRevokedAt has, by user, the latest revocation of an API key.
+	keyRevokedAt map[string]time.Time
 
 	lookups *cache.Lookups
 	uses    uses
@@ -66,7 +71,7 @@ func Keep(o Options) *Credentials {
 	if o.Now == nil {
 		o.Now = time.Now
 	}
-	c := &Credentials{o: o, keys: map[string]*key{}, revoked: map[revocationKey]store.Revocation{}}
+	c := &Credentials{o: o, keys: map[string]*key{}, revoked: map[revocationKey]store.Revocation{}, keyRevokedAt: map[string]time.Time{}}
 	c.lookups = cache.NewLookups(lookupInterval, c.refresh)
 	c.refresher = cache.Start(cache.Options{
 		Name: "API keys and revocations", Feed: o.Feed, Subjects: []store.Subject{store.SubjectKeys}, Refresh: c.refresh, Logger: o.Logger,
@@ -163,6 +168,7 @@ func (c *Credentials) reload(ctx context.Context) (changed bool, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.keys, c.revoked = map[string]*key{}, map[revocationKey]store.Revocation{}
+	clear(c.keyRevokedAt)
 	c.apply(keys, revocations)
 	c.cursors = at
 	return true, nil
@@ -179,6 +185,9 @@ func (c *Credentials) apply(keys []store.APIKey, revocations []store.Revocation)
 			continue
 		}
 		c.keys[k.stored.ID] = k
+		if user := k.claims.User; user != "" && k.stored.RevokedAt.After(c.keyRevokedAt[user]) {
+			c.keyRevokedAt[user] = k.stored.RevokedAt
+		}
 	}
 	for _, r := range revocations {
 		c.revoked[revocationKey{r.What, r.ID}] = r
@@ -189,7 +198,7 @@ func (c *Credentials) apply(keys []store.APIKey, revocations []store.Revocation)
 func (c *Credentials) prune() {
 	now := c.o.Now()
 	for m, r := range c.revoked {
-		if !r.Until.IsZero() && now.Sub(r.Until) > keepRevocations {
+		if !r.Until.IsZero() && now.Sub(r.Until) > keepRevocations+c.o.MemberGrace {
 			delete(c.revoked, m)
 		}
 	}
@@ -198,6 +207,7 @@ func (c *Credentials) prune() {
 			delete(c.keys, id)
 		}
 	}
+	maps.DeleteFunc(c.keyRevokedAt, func(_ string, at time.Time) bool { return now.Sub(at) > KeepKeys })
 }
 
 const (
@@ -221,7 +231,7 @@ func (c *Credentials) expire(ctx context.Context) error {
 	now := c.o.Now()
 	_, err := c.o.Store.ExpireAPIKeys(ctx, now.Add(-KeepKeys))
 	if err == nil {
-		_, err = c.o.Store.ExpireRevocations(ctx, now.Add(-keepRevocations))
+		_, err = c.o.Store.ExpireRevocations(ctx, now.Add(-keepRevocations-c.o.MemberGrace))
 	}
 	return err
 }

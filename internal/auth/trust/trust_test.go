@@ -399,3 +399,17 @@ func FuzzParseKey(f *testing.F) {
 		}
 	})
 }
+
+func TestRevokedKeyCountsAsARevocationOfItsUser(t *testing.T) {
+	t.Parallel()
+	s, before, request := newStore(t), time.Now(), agentKey("laptop")
+	c := keep(t, s)
+	request.Claims = auth.Claims{Kind: auth.KindUser, User: "ann", Workspaces: []string{"w"}}
+	_, made, err := c.CreateKey(t.Context(), request)
+	check(t, err)
+	check(t, s.RevokeAPIKey(t.Context(), made.ID, "op"))
+	check(t, c.refresh(t.Context()))
+	if !c.UserRevoked("ann", before) || c.UserRevoked("bob", before) || c.UserRevoked("ann", time.Now().Add(time.Second)) {
+		t.Error("the revocation must cover only the earlier memberships of its user")
+	}
+}

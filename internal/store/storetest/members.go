@@ -36,6 +36,8 @@ var memberTests = []test{
 // sec returns a time far in the future, because the store uses the real clock.
 func sec(s int64) time.Time { return time.Unix(4_000_000_000+s, 0) }
 
+var anyChangeTime = cmpopts.IgnoreFields(store.Membership{}, "ChangedAt")
+
 func in(user, workspace string, until time.Time) store.Membership {
 	return store.Membership{User: user, Workspace: workspace, Until: until}
 }
@@ -62,7 +64,7 @@ func (b *fixture) override(user, workspace string, r store.Override) {
 func (b *fixture) wantMemberships(user string, want ...store.Membership) {
 	b.t.Helper()
 	got, err := b.s.MembershipsOf(context.Background(), user)
-	if diff := cmp.Diff(want, got, cmpopts.EquateEmpty()); err != nil || diff != "" {
+	if diff := cmp.Diff(want, got, cmpopts.EquateEmpty(), anyChangeTime); err != nil || diff != "" {
 		b.t.Errorf("MembershipsOf(%q): %v %s", user, err, diff)
 	}
 }
@@ -154,7 +156,7 @@ func overrideLists(t *testing.T, b *fixture) {
 		store.OverrideIn: {overridden(in("z", "w", time.Time{}), store.OverrideIn)},
 	} {
 		got, err := b.s.Overrides(context.Background(), r)
-		if diff := cmp.Diff(want, got); err != nil || diff != "" {
+		if diff := cmp.Diff(want, got, anyChangeTime); err != nil || diff != "" {
 			t.Errorf("Overrides(%v): %v %s", r, err, diff)
 		}
 	}
@@ -234,7 +236,7 @@ func changes(t *testing.T, b *fixture) {
 	b.learn("u", sec(5), "w")
 	b.learn("v", sec(6), "w")
 	list, first := b.changed(0, 10)
-	if diff := cmp.Diff([]store.Membership{in("u", "w", sec(5)), in("v", "w", sec(6))}, list); diff != "" {
+	if diff := cmp.Diff([]store.Membership{in("u", "w", sec(5)), in("v", "w", sec(6))}, list, anyChangeTime); diff != "" {
 		t.Error(diff)
 	}
 	// A write without new information is no change.
@@ -250,7 +252,7 @@ func changes(t *testing.T, b *fixture) {
 	b.override("u", "w", store.OverrideIn)
 	list, second := b.changed(first, 10)
 	want := []store.Membership{in("v", "w", sec(9)), overridden(in("u", "w", sec(5)), store.OverrideIn)}
-	if diff := cmp.Diff(want, list); diff != "" {
+	if diff := cmp.Diff(want, list, anyChangeTime); diff != "" {
 		t.Error(diff)
 	}
 	if list, _ := b.changed(second, 10); len(list) != 0 {
@@ -258,7 +260,7 @@ func changes(t *testing.T, b *fixture) {
 	}
 	// Clearing an override is a change.
 	b.override("u", "w", store.NoOverride)
-	if list, _ := b.changed(second, 10); !cmp.Equal(list, []store.Membership{in("u", "w", sec(5))}) {
+	if list, _ := b.changed(second, 10); !cmp.Equal(list, []store.Membership{in("u", "w", sec(5))}, anyChangeTime) {
 		t.Errorf("changes %v", list)
 	}
 }
@@ -349,7 +351,7 @@ func membersSurviveReopen(t *testing.T, b *fixture) {
 	b.s = b.open()
 	b.wantMemberships("u", overridden(in("u", "v", time.Time{}), store.OverrideOut), in("u", "w", sec(1)))
 	b.learn("x", sec(1), "w")
-	if list, _ := b.changed(next, 10); !cmp.Equal(list, []store.Membership{in("x", "w", sec(1))}) {
+	if list, _ := b.changed(next, 10); !cmp.Equal(list, []store.Membership{in("x", "w", sec(1))}, anyChangeTime) {
 		t.Errorf("changes %v", list)
 	}
 }

@@ -19,7 +19,7 @@ const (
 		on conflict (name) do update set value = counters.value + excluded.value returning value`
 	selectCounter = `select value from counters where name = $1`
 
-	selectMembers   = `select user_id, workspace, until, ruling, change from members `
+	selectMembers   = `select user_id, workspace, until, ruling, change, changed_at from members `
 	selectMembersOf = selectMembers + `where user_id = $1 order by workspace`
 	selectOverrides = selectMembers + `where ruling = $1 order by workspace, user_id`
 	selectDeleted   = `select 1 from workspaces where name = $1 and deleted_at is not null`
@@ -178,9 +178,9 @@ func (t *Tables) members(ctx context.Context, what, query string, args ...any) (
 func readMembers(r Reader, query string, args ...any) (all []member, err error) {
 	err = r.Query(query, args, func(scan Scan) error {
 		var m member
-		var override int64
-		err := scan(&m.User, &m.Workspace, &m.until, &override, &m.change)
-		m.Override = store.Override(override)
+		var override, changedAt int64
+		err := scan(&m.User, &m.Workspace, &m.until, &override, &m.change, &changedAt)
+		m.Override, m.ChangedAt = store.Override(override), time.UnixMilli(changedAt)
 		if m.until > 0 {
 			m.Until = time.UnixMilli(m.until)
 		}
