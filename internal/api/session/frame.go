@@ -18,6 +18,9 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 		s.reject("", wireerr.New(wireerr.InvalidArgument, "a batch is not allowed here"))
 		return
 	}
+	if fromProgram(frame) {
+		s.worker.HeardProgram()
+	}
 	switch p := frame.GetPayload().(type) {
 	case *aetherv1.UpstreamMessage_Send:
 		if err := s.send(p.Send); err != nil {
@@ -118,6 +121,17 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 	default:
 		s.unsupported(frame)
 	}
+}
+
+// fromProgram is false for the frames that an SDK sends by itself, also while its handlers hang.
+func fromProgram(frame *aetherv1.UpstreamMessage) bool {
+	switch p := frame.GetPayload().(type) {
+	case *aetherv1.UpstreamMessage_Heartbeat, *aetherv1.UpstreamMessage_Reauthenticate:
+		return false
+	case *aetherv1.UpstreamMessage_Ack:
+		return p.Ack.GetUpTo() > 0 || len(p.Ack.GetIds())+len(p.Ack.GetNack()) > 0
+	}
+	return true
 }
 
 func errNoPayload() *wireerr.Error {

@@ -1,6 +1,7 @@
 package dispatch
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"sync"
@@ -110,37 +111,54 @@ func (d *Dispatcher) handleActivity(_ context.Context, request []byte) []byte {
 	}
 	all := map[string]Activity{}
 	for _, session := range sessions {
-		if w, a := d.workers.activity(session); w != nil {
-			if w.Traffic != nil {
-				other := w.Traffic()
-				a.Load, a.Total = a.Load+other.Load, a.Total+other.Total
-				a.Hung = a.Hung && other.Load == 0
-			}
-			all[session] = a
+		if w := d.workers.live(session); w != nil {
+			all[session] = w.activity()
 		}
 	}
 	return encode(all)
 }
 
-// activity returns the worker of a live session with its tasks and calls, or nil.
-func (ws *workers) activity(session string) (*Worker, Activity) {
+// live returns the worker of a session that has joined and not left, or nil.
+func (ws *workers) live(session string) *Worker {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	w := ws.sessions[session]
-	if w == nil || ws.byIdentity[w.Identity] != w {
-		return nil, Activity{}
+	if w := ws.sessions[session]; w != nil && ws.byIdentity[w.Identity] == w {
+		return w
 	}
+	return nil
+}
+
+// activity describes the worker's tasks, calls and traffic.
+func (w *Worker) activity() Activity {
+	var traffic Activity
+	if w.Traffic != nil {
+		traffic = w.Traffic()
+	}
+	w.d.workers.mu.Lock()
+	defer w.d.workers.mu.Unlock()
 	calls := &w.lanes[laneCalls]
-	load := w.lanes[laneTasks].used + calls.used + calls.lingering
-	running := load - calls.lingering
+	running := w.lanes[laneTasks].used + calls.used + w.countSlots(func(x *slot) bool { return x.own && x.running })
+	load := running + calls.lingering
 	if w.doubted {
-		running -= len(w.unclaimedTasks())
+		running -= w.countSlots((*slot).unclaimed)
 	}
-	hung := w.silent && running == 0 && time.Since(w.silentSince) >= w.d.o.Machine.Grace
 	if w.silent { // it counts as full, so that its launcher starts another replica for the queue
 		load = max(load, calls.limit, 1)
 	}
-	return w, Activity{Load: load, Total: w.taken, Hung: hung}
+	unresponsive := w.checkResponse(traffic.Load)
+	return Activity{Load: load + traffic.Load, Total: w.taken + traffic.Total, Hung: unresponsive && running == 0}
+}
+
+// checkResponse reports whether the worker has owed a response for the grace window. Its open messages and HTTP calls
+// have no claim, so they count as running unless it has sent nothing since a report timeout. The caller holds workers.mu.
+func (w *Worker) checkResponse(open int) (unresponsive bool) {
+	grace := w.d.o.Machine.Grace
+	if open > 0 && w.mute.Load() {
+		w.stalledSince = cmp.Or(w.stalledSince, time.Now())
+		return time.Since(w.stalledSince) >= claimTimeout+grace
+	}
+	w.stalledSince = time.Time{}
+	return open == 0 && w.silent && time.Since(w.silentSince) >= grace
 }
 
 // ServesCalls reports whether a worker of a pool serves calls on this gateway. It does not block.

@@ -48,6 +48,8 @@ func (d *Dispatcher) handleDoubt(_ context.Context, session []byte) []byte {
 	d.workers.mu.Lock()
 	defer d.workers.mu.Unlock()
 	if w := d.workers.sessions[string(session)]; w != nil {
+		w.mute.Store(true)
+		w.stalledSince = time.Time{}
 		d.workers.doubt(w)
 	}
 	return nil

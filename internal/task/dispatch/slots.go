@@ -147,6 +147,8 @@ func (d *Dispatcher) ObserveRemote(c *taskevent.Transition) {
 		ws.vacate(c.ID, c.Rev)
 	} else if w := ws.holders[c.ID]; w != nil && c.To == store.TaskRunning && w.slots[c.ID].lane == laneLaunches {
 		ws.vacate(c.ID, c.Rev) // the launched worker has connected to that gateway
+	} else if w != nil && w.slots[c.ID].rev < c.Rev {
+		w.slots[c.ID].running = c.To == store.TaskRunning
 	}
 }
 
@@ -181,6 +183,7 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 	w.setSuspect(x, t.Suspect())
 	ws.clock++
 	x.workspace, x.rev, x.stamp, ws.holders[t.ID] = t.Workspace, t.Rev, ws.clock, w
+	x.own, x.running = t.Mode == store.TaskSelf, t.State == store.TaskRunning
 	if t.IsCall() || counts && l == laneTasks && t.Launch == "" {
 		x.row = new(*t)
 		x.row.Payload = nil

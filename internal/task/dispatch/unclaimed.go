@@ -22,7 +22,7 @@ import (
 //
 // A worker may claim its other tasks when it likes, for example one after the other. It owes an answer to
 // their assignments only while it is doubted: from the report timeout of an attempt until its next request
-// or report.
+// or report. The same holds for the calls to its identity.
 
 const (
 	// claimTimeout is how long a worker may take to answer. It doubles with each miss in a row, up to
@@ -44,6 +44,8 @@ type responsiveness struct {
 	silent      bool
 	silentSince time.Time
 	misses      int // since its last answer within claimTimeout
+	// stalledSince is when a launcher's poll first found the worker mute with open messages or HTTP calls, or zero.
+	stalledSince time.Time
 }
 
 func (r *responsiveness) patience() time.Duration { return claimTimeout << min(r.misses, maxDoublings) }
@@ -70,16 +72,24 @@ func (ws *workers) markSent(w *Worker, t *store.Task) {
 		w.askedAt = cmp.Or(w.askedAt, x.sent)
 		ws.asked[w] = struct{}{}
 	}
+	if w.doubted {
+		ws.doubt(w)
+	}
 }
 
-// doubt makes a worker owe an answer for each task that it has not begun. The caller holds ws.mu.
+// doubt makes a worker owe an answer for each task and call that it has not begun. The caller holds ws.mu.
 func (ws *workers) doubt(w *Worker) {
+	if !w.doubted {
+		w.mute.Store(true)
+	}
 	w.doubted = true
 	now := time.Now()
 	for _, x := range w.unclaimedTasks() {
 		if x.row.Mode == store.TaskPool && x.claimBy.IsZero() {
 			x.claimBy, x.unanswered = now.Add(w.patience()), true
 		}
+	}
+	if w.countSlots((*slot).unclaimed) > 0 {
 		w.askedAt = cmp.Or(w.askedAt, now)
 		ws.asked[w] = struct{}{}
 	}
@@ -100,11 +110,26 @@ func (w *Worker) endDoubt() {
 // holds workers.mu.
 func (w *Worker) unclaimedTasks() (unclaimed []*slot) {
 	for _, x := range w.slots {
-		if x.lane == laneTasks && x.counts && x.row != nil && x.row.State == store.TaskAssigned {
+		if x.lane == laneTasks && x.unclaimed() {
 			unclaimed = append(unclaimed, x)
 		}
 	}
 	return unclaimed
+}
+
+// unclaimed reports whether the worker has not begun an assigned task or call.
+func (x *slot) unclaimed() bool {
+	return x.counts && x.row != nil && x.row.State == store.TaskAssigned
+}
+
+// countSlots counts the worker's slots that match. The caller holds workers.mu.
+func (w *Worker) countSlots(match func(*slot) bool) (n int) {
+	for _, x := range w.slots {
+		if match(x) {
+			n++
+		}
+	}
+	return n
 }
 
 // markUnsent undoes markSent after a failed delivery, to which the worker owes no answer.
@@ -138,6 +163,13 @@ func (w *Worker) Heard(op *aetherv1.TaskOperation) {
 		w.silent = false
 		w.serveQueues(w.Principal.Workspace, laneCalls)
 		w.serveQueues(w.Principal.Workspace, laneTasks)
+	}
+}
+
+// HeardProgram records any frame that shows that the program of the worker, which may be nil, still runs. It takes no lock.
+func (w *Worker) HeardProgram() {
+	if w != nil && w.mute.Load() {
+		w.mute.Store(false)
 	}
 }
 

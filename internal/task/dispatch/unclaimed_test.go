@@ -159,3 +159,24 @@ func TestHungReplicaIsReplacedOnceItHoldsNoCall(t *testing.T) {
 		tasktest.Patience.Await(t, "the replica counts as hung", hung)
 	})
 }
+
+func TestUnclaimedCallDoesNotKeepAReplicaAfterItsReportTimeout(t *testing.T) {
+	for _, callAfter := range []time.Duration{0, 20 * time.Second} {
+		t.Run(callAfter.String(), func(t *testing.T) {
+			withDispatching(t, nil, func(t *testing.T, d *dispatching) {
+				w := d.server(d.a, echo, oneAtATime())
+				id := tasktest.CreateTask(t, w.Session, &aetherv1.CreateTaskRequest{TaskType: "export", ReportTimeoutMs: 2000})
+				if err := tasktest.Operate(t, w.Session, aetherv1.TaskOperation_OP_TYPE_CLAIM, id); err != nil {
+					t.Fatal(err)
+				}
+				time.Sleep(callAfter)
+				d.caller(d.b, "ann").call(echo, "")
+				time.Sleep(time.Minute)
+				replicas := []store.Task{{State: store.TaskRunning, HolderGateway: "a", HolderSession: w.Worker.Session}}
+				if got := d.b.Tasks.Dispatcher().Activities(t.Context(), replicas)[w.Worker.Session]; !got.Hung {
+					t.Errorf("the activity is %+v", got)
+				}
+			})
+		})
+	}
+}

@@ -69,6 +69,7 @@ type Worker struct {
 	versions       atomic.Pointer[machine.Versions]
 	whenBusy       callDefault
 	claimsPromptly atomic.Bool // its last claim of a call arrived within ClaimWait
+	mute           atomic.Bool // its program has sent nothing since its last report timeout
 	// workers.mu guards the remaining fields.
 	slots            map[string]*slot // by task id; bounded by the open tasks of workspaces
 	lanes            [laneCount]capacity
@@ -132,6 +133,8 @@ type slot struct {
 	endingTurn    bool // the worker is ending its turn, so the response replaces TurnEnded
 	knowsAudience bool // see [Worker.WatchAudience]
 	counts        bool // the slot counts against the limit of its lane
+	own           bool // the worker has created the task for itself, so the slot does not count
+	running       bool // the last state seen is running
 	busy          bool // a goroutine is assigning or adopting the task
 	announced     bool // the session got the assignment, or needs none
 	wasAnnounced  bool // like announced, but a restore of the database does not reset it
