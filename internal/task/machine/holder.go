@@ -138,7 +138,7 @@ func (in Reconnected) apply(c *Change) error {
 //
 // A task that has not begun returns to the queue, at once if no reconnect is expected. A running
 // task gets the grace window, and a waiting task keeps waiting. A launched worker completes its
-// task by a clean close. The attempt of a launch fails with its orchestrator.
+// task by a clean close; see [Change.closeLaunch]. The attempt of a launch fails with its orchestrator.
 type SessionEnded struct {
 	Session string
 	// Clean means that the client closed the session itself.
@@ -164,7 +164,7 @@ func (in SessionEnded) apply(c *Change) error {
 	case Launching(t):
 		return c.loseOrchestrator(in)
 	case in.Clean && (t.Launch != "" || t.Mode == store.TaskStart || in.HadToken) && !Suspended(t.State):
-		return c.move(Complete, "")
+		return c.closeLaunch()
 	case t.HolderGateway == "":
 		return ErrUnchanged
 	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf && (in.Clean || t.HolderInstance == ""):

@@ -116,7 +116,7 @@ func (in Arrived) apply(c *Change) error {
 	switch byToken := in.TokenAttempt != 0; {
 	case byToken && (t.Attempt != in.TokenAttempt || t.TokenHash == "" || LaunchedIdentity(t) != in.Worker.Identity):
 		return ErrToken // an ended or queued task has no token
-	case !byToken && (t.Launch != in.Worker.Identity || t.State.Over()):
+	case !byToken && (t.Launch != in.Worker.Identity || t.State.Over() || awaitsExit(t)):
 		return ErrUnchanged
 	case t.State == store.TaskQueued: // the worker connected without an orchestrator
 		if err := c.move(Assign, ""); err != nil {
@@ -163,6 +163,8 @@ const minPoll = 250 * time.Millisecond
 func (c *Change) expireLaunch(worker Presence) error {
 	t := &c.Task
 	switch {
+	case awaitsExit(t):
+		return c.expireExitWait()
 	case worker == Unknown:
 		return ErrUnchanged // a later sweep decides
 	case worker == Online:

@@ -2,6 +2,7 @@ package machine
 
 import (
 	"strings"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -48,6 +49,32 @@ func (in StartReplica) apply(c *Change) error {
 	return c.beginLaunch(in.Launcher, in.TokenHash)
 }
 
+// maxExitWait bounds the wait for a launcher that stays online, but never reports the exit of a replica.
+const maxExitWait = time.Hour
+
+// closeLaunch completes the task of a launched worker that has closed its session. The replica of an ag or tu identity
+// only loses its token. Its process may still be saving its state, so it keeps the identity until [ReplicaExited].
+func (c *Change) closeLaunch() error {
+	t := &c.Task
+	if !IsReplica(t) || t.Launch != t.Target {
+		return c.move(Complete, "")
+	}
+	t.TokenHash, t.HolderSession, t.HolderGateway = "", "", ""
+	return nil
+}
+
+// awaitsExit reports whether a replica has closed its session, and its launcher has yet to report its exit.
+func awaitsExit(t *store.Task) bool { return IsReplica(t) && untracked(t) && t.TokenHash == "" }
+
+// expireExitWait handles the deadline of such a replica. The dispatcher ends it earlier if its launcher is offline.
+func (c *Change) expireExitWait() error {
+	if end := c.Task.DisconnectedAt.Add(maxExitWait); end.After(c.now) {
+		c.Task.DueAt = end
+		return nil
+	}
+	return c.move(Complete, "")
+}
+
 // ReplicaExited ends a replica. One that has ended already only gets the failure as its reason.
 // The transition has only the [Cause], because clients can read its status event.
 type ReplicaExited struct{ Failure string }
@@ -59,7 +86,7 @@ func (in ReplicaExited) apply(c *Change) error {
 	case t.State.Over():
 		t.Reason = in.Failure
 		return nil
-	case in.Failure != "":
+	case in.Failure != "" && !awaitsExit(t):
 		return c.move(Fail, Cause(in.Failure))
 	case t.State == store.TaskRunning:
 		return c.move(Complete, "")
