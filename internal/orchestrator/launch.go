@@ -47,9 +47,8 @@ var errBudget = errors.New("orchestrator: launch rate limit reached")
 const budgetWindow = time.Minute
 
 // checkBudgets returns errBudget if another launch would exceed a budget. It counts in the
-// store, so the budgets cover all gateways.
+// store, so the budgets cover all gateways. An empty creator has no budget.
 func (s *Service) checkBudgets(ctx context.Context, a address.Address, creator string) error {
-	since := s.o.Now().Add(-budgetWindow)
 	for _, b := range []struct {
 		limit int
 		f     store.TaskFilter
@@ -58,19 +57,33 @@ func (s *Service) checkBudgets(ctx context.Context, a address.Address, creator s
 		{s.o.Budgets.Workspace, store.TaskFilter{Workspaces: []string{a.Workspace()}}},
 		{s.o.Budgets.Implementation, store.TaskFilter{Workspaces: []string{a.Workspace()}, Implementation: a.Implementation()}},
 	} {
-		if b.limit <= 0 || b.f.Creator == "" && len(b.f.Workspaces) == 0 {
+		if b.f.Creator == "" && len(b.f.Workspaces) == 0 {
 			continue
 		}
-		b.f.Modes, b.f.CreatedAfter = []store.TaskMode{store.TaskStart}, since
-		n, err := s.o.Store.CountTasks(ctx, b.f, b.limit)
-		if err != nil {
+		if err := s.checkBudget(ctx, b.f, b.limit); err != nil {
 			return err
-		}
-		if n >= b.limit {
-			return errBudget
 		}
 	}
 	return nil
+}
+
+// checkSenderBudget checks the budget of a waiter's sender. The creator of a pattern's replica is its launcher,
+// so the count needs the index of the workspace.
+func (s *Service) checkSenderBudget(ctx context.Context, workspace string, w waiter) error {
+	return s.checkBudget(ctx, store.TaskFilter{Workspaces: []string{workspace}, CorrelationID: w.correlationID()}, s.o.Budgets.Sender)
+}
+
+// checkBudget returns errBudget if limit recent launches match a filter. A limit of 0 is none.
+func (s *Service) checkBudget(ctx context.Context, f store.TaskFilter, limit int) error {
+	if limit <= 0 {
+		return nil
+	}
+	f.Modes, f.CreatedAfter = []store.TaskMode{store.TaskStart}, s.o.Now().Add(-budgetWindow)
+	n, err := s.o.Store.CountTasks(ctx, f, limit)
+	if err == nil && n >= limit {
+		return errBudget
+	}
+	return err
 }
 
 // LaunchFor creates a separate launch for the target of a queued task. It implements

@@ -110,10 +110,15 @@ func (s *Service) findWaiter(ctx context.Context, identity string) (w *waiter, w
 	if err != nil || n.work == "" {
 		return nil, 0, err
 	}
+	return new(s.firstWaiter(ctx, n)), n.wait, nil
+}
+
+// firstWaiter returns the waiter for the oldest work of a vacant identity.
+func (s *Service) firstWaiter(ctx context.Context, n need) waiter {
 	if n.sender == "" && n.wait <= 0 {
 		n.sender, _ = s.o.Messages.FirstSender(ctx, n.address) // unknown senders share a turn
 	}
-	return new(waiterOf(identity, n.sender)), n.wait, nil
+	return waiterOf(n.address.String(), n.sender)
 }
 
 // checkPattern is [Service.runCheck] for an identity of a pattern.
@@ -164,10 +169,9 @@ func (s *Service) WhyOffline(ctx context.Context, identity string) (string, erro
 	if crowded := s.Crowded(identity); crowded != "" {
 		return crowded, nil
 	}
-	for _, l := range s.Launchers(patternOf(identity)) {
-		if err := s.checkBudgets(ctx, n.address, l.Identity); !errors.Is(err, errBudget) {
-			return identity + " waits for its turn at the launchers of " + patternOf(identity), err
-		}
+	err = errors.Join(s.checkSenderBudget(ctx, n.address.Workspace(), s.firstWaiter(ctx, n)), s.checkBudgets(ctx, n.address, ""))
+	if !errors.Is(err, errBudget) {
+		return identity + " waits for its turn at the launchers of " + patternOf(identity), err
 	}
 	return identity + " waits for its turn: a tasks.starts_per_* setting limits the rate of launches", nil
 }

@@ -95,7 +95,7 @@ func (s *Service) report(ctx context.Context, c *access.Caller, scope Scope, r *
 	// An announcement is due every few seconds, and a restarted launcher's first report makes one.
 	review := s.announce(l)
 	if scope.IsPattern() {
-		err = s.reportPattern(ctx, c, scope, r, status, review)
+		err = s.reportPattern(ctx, c, scope, r, status, own, review)
 		if status.GetStart() != nil { // the reasons of the waiting identities depend on the room
 			l.Replicas++
 			s.announce(l)
@@ -127,10 +127,10 @@ func (s *Service) reportAddress(ctx context.Context, c *access.Caller, scope Sco
 	if err != nil || !r.GetStart() || active >= maxAllReplicas || scope.IsIdentity() && d.Workers+active > 0 {
 		return err
 	}
-	if err := s.checkBudgets(ctx, a, c.Identity); err != nil {
+	if err := s.checkBudgets(ctx, a, ""); err != nil { // the replica serves all senders
 		return s.deferStart(err)
 	}
-	status.Start, err = s.startReplica(ctx, c, a, machine.Spec{})
+	status.Start, err = s.startReplica(ctx, c, a, machine.Spec{}, "")
 	return err
 }
 
@@ -212,8 +212,8 @@ func (s *Service) deferStart(err error) error {
 }
 
 // startReplica returns nil if the identity has another launch.
-func (s *Service) startReplica(ctx context.Context, c *access.Caller, a address.Address, spec machine.Spec) (start *aetherv1.LauncherStatus_Start, err error) {
-	t, token, err := s.o.Creation.StartReplica(ctx, c, a, spec)
+func (s *Service) startReplica(ctx context.Context, c *access.Caller, a address.Address, spec machine.Spec, correlationID string) (start *aetherv1.LauncherStatus_Start, err error) {
+	t, token, err := s.o.Creation.StartReplica(ctx, c, a, spec, correlationID)
 	if token != "" {
 		s.stats.Started.Add(1)
 		start = &aetherv1.LauncherStatus_Start{Id: t.ID, Identity: t.Launch, Token: token, Url: s.o.PublicURL()}

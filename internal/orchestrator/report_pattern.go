@@ -2,8 +2,11 @@ package orchestrator
 
 import (
 	"context"
+	"errors"
+	"slices"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
@@ -17,7 +20,8 @@ const (
 )
 
 // reportPattern completes the status for the launcher of a pattern. Its queue is the number of waiting identities.
-func (s *Service) reportPattern(ctx context.Context, c *access.Caller, scope Scope, r *aetherv1.LauncherReport, status *aetherv1.LauncherStatus, review bool) error {
+// own has the replicas whose processes have not exited.
+func (s *Service) reportPattern(ctx context.Context, c *access.Caller, scope Scope, r *aetherv1.LauncherReport, status *aetherv1.LauncherStatus, own []store.Task, review bool) error {
 	q := s.patterns.reported(scope.String(), s.o.Now())
 	if review || r.GetStart() {
 		active, err := s.reviewLaunches(ctx, c, scope, r, status)
@@ -31,6 +35,10 @@ func (s *Service) reportPattern(ctx context.Context, c *access.Caller, scope Sco
 		if !ok {
 			break
 		}
+		if slices.ContainsFunc(own, func(t store.Task) bool { return t.Target == w.Identity && t.State.Over() }) {
+			q.take(w) // the report of that process's exit brings the identity back
+			continue
+		}
 		n, err := s.needOf(ctx, w.Identity)
 		if err != nil {
 			return err
@@ -40,11 +48,20 @@ func (s *Service) reportPattern(ctx context.Context, c *access.Caller, scope Sco
 			s.CheckBacklog(w.Identity) // its message may not have reached this gateway's tail yet
 			continue
 		}
+		err = s.checkSenderBudget(ctx, n.address.Workspace(), w)
+		if errors.Is(err, errBudget) {
+			s.stats.OverBudget.Add(1)
+			q.dropSender(w.Sender) // a later scan finds its identities again
+			continue
+		}
+		if err != nil {
+			return err
+		}
 		if !r.GetStart() {
 			status.QueuedTasks = uint32(min(q.identities(), maxReported))
 			return nil
 		}
-		err = s.checkBudgets(ctx, n.address, c.Identity)
+		err = s.checkBudgets(ctx, n.address, "")
 		if err != nil {
 			return s.deferStart(err)
 		}
@@ -52,7 +69,7 @@ func (s *Service) reportPattern(ctx context.Context, c *access.Caller, scope Sco
 			continue // another launcher was faster
 		}
 		s.notify(kindTaken, w)
-		status.Start, err = s.startReplica(ctx, c, n.address, machine.Spec{For: n.work})
+		status.Start, err = s.startReplica(ctx, c, n.address, machine.Spec{For: n.work}, w.correlationID())
 		if err != nil || status.GetStart() != nil {
 			return err
 		}

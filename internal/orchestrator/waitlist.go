@@ -2,6 +2,7 @@ package orchestrator
 
 import (
 	"container/list"
+	"fmt"
 	"hash/fnv"
 	"slices"
 	"strings"
@@ -32,6 +33,9 @@ func waiterOf(identity, sender string) waiter {
 	h.Write([]byte(strings.TrimSuffix(address.Owner(sender), "::")))
 	return waiter{Identity: identity, Sender: h.Sum64()}
 }
+
+// correlationID marks the launches of the waiter's sender in the store.
+func (w waiter) correlationID() string { return fmt.Sprintf("sender-%016x", w.Sender) }
 
 // waitlist orders waiters round-robin by sender, and those of one sender by their arrival. An identity has a place
 // with each of its senders. The zero value is empty, and it is safe for concurrent use.
@@ -95,6 +99,24 @@ func (l *waitlist) take(w waiter) bool {
 	delete(l.senders, w.Identity)
 	l.size -= len(senders)
 	return len(senders) > 0
+}
+
+// dropSender removes the places of a sender. Its identities keep their places with other senders.
+func (l *waitlist) dropSender(sender uint64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	line := l.lines[sender]
+	if line == nil {
+		return
+	}
+	delete(l.lines, sender)
+	for _, w := range l.turns.Remove(line).([]waiter) {
+		l.size--
+		l.senders[w.Identity] = slices.DeleteFunc(l.senders[w.Identity], func(other uint64) bool { return other == sender })
+		if len(l.senders[w.Identity]) == 0 {
+			delete(l.senders, w.Identity)
+		}
+	}
 }
 
 func (l *waitlist) has(identity string) bool {
