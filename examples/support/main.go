@@ -3,15 +3,17 @@
 //
 //	go build -o support ./examples/support
 //	bin/gateway run --as 'ag::demo::support::*' --idle 5m -- ./support &
-//	bin/gateway send --as us::alice::cli --to ag::demo::support::acme --text 'order 7' --wait
+//	bin/gateway send --as us::alice::cli --to ag::demo::support::alice --text 'order 7' --wait
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log"
 	"os"
 	"os/signal"
+	"strings"
 	"syscall"
 
 	"github.com/aether-gateway/gateway/client"
@@ -26,18 +28,36 @@ func main() {
 func run() error {
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
-	customer := os.Getenv("AETHER_SPECIFIER")
-	c, err := client.Connect(ctx, client.Options{Handler: func(ctx context.Context, m *client.Message) error {
-		_, err := m.Reply(ctx, fmt.Appendf(nil, "The agent of %s is looking for %s.", customer, m.Payload))
-		return err
-	}})
+	c, err := client.Connect(ctx, client.Options{})
 	if err != nil {
 		return err
 	}
-	select {
-	case <-ctx.Done(): // the launcher stops this process
-		return c.Close(context.Background())
-	case <-c.Done(): // the gateway has revoked its token
-		return c.Err()
+	customer := os.Getenv("AETHER_SPECIFIER")
+	for m := range c.Messages(ctx) { // until the launcher stops this process, or its token is revoked
+		if !strings.HasPrefix(m.Source, "us::"+customer+"::") {
+			m.Drop("this agent serves another customer")
+			continue
+		}
+		err := answer(context.Background(), c, m)
+		if err != nil {
+			m.Nack(err.Error())
+			continue
+		}
+		m.Ack()
 	}
+	return cmp.Or(c.Err(), c.Close(context.Background()))
+}
+
+func answer(ctx context.Context, c *client.Client, m *client.Message) error {
+	own := c.Keys(client.KeySpace{Scope: client.ScopeWorkspaceExclusive})
+	err := own.Put(ctx, "last-request", m.Payload, 0)
+	if err != nil {
+		return err
+	}
+	err = c.Report(ctx, client.Progress{Recipient: m.Source, Summary: "Searching"})
+	if err != nil {
+		return err
+	}
+	_, err = m.Reply(ctx, fmt.Appendf(nil, "Your agent is looking for %s.", m.Payload))
+	return err
 }
