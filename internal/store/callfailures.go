@@ -2,7 +2,7 @@ package store
 
 import "context"
 
-// CallFailure is the error with which a handler ended an attempt of a call. Only operators read it.
+// CallFailure is the error with which a handler ended an attempt of a call or a task. Only operators read it.
 type CallFailure struct {
 	Attempt int32
 	AtMS    int64

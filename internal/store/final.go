@@ -17,6 +17,11 @@ const ReportsSchema = 49
 // SuccessorsSchema is the schema version for which reassignments wait. Release 0.6.0 would ask the former approver again.
 const SuccessorsSchema = 51
 
+// ViewersSchema is the schema version for which a task's viewer, its option notify and the storage of private reports
+// wait. Release 0.7.0 would publish the reports of a viewed task, end a task without its message, and leave
+// a private report out of an erasure.
+const ViewersSchema = 54
+
 // FinalSchema remembers which schema version is known to be final. The zero value knows none. It is safe for
 // concurrent use.
 type FinalSchema struct{ version atomic.Int64 }

@@ -198,6 +198,8 @@ type Task struct {
 	// StatusWait becomes [EventDetail.Wait] of the status event that the next write adds. It has no
 	// column.
 	StatusWait string
+	// AnnounceEnd makes the next update add a [TaskEnd]. It has no column.
+	AnnounceEnd bool
 
 	// BeatTasks changes these two, and Rev does not cover them. HeartbeatAt is the time of the last report of any
 	// kind. LastReport is the last one that readers may see, in the encoding of package taskevent, or nil.
@@ -228,6 +230,8 @@ type TaskFilter struct {
 	// It adds no children, which only the holder of their parent may read.
 	SharedBy    []string `json:",omitempty"`
 	SharedOwner string   `json:",omitempty"`
+	// OrViewer adds the tasks whose viewer has this user id to those of SeenBy. Viewer matches only such tasks.
+	OrViewer, Viewer string `json:",omitempty"`
 	// Around matches the tasks whose creator, worker or target is this identity. Like Creator,
 	// it may end in "::".
 	Around string
@@ -328,6 +332,9 @@ type TaskBeat struct {
 	At time.Time
 	// Report replaces [Task.LastReport], unless it is empty.
 	Report []byte
+	// Private and Recipient replace the task's [PrivateReport], unless Private is empty.
+	Private   []byte
+	Recipient string
 }
 
 // Tasks stores tasks. Its methods are safe to retry.
@@ -336,6 +343,8 @@ type Tasks interface {
 	TaskEvents
 	CallSteps
 	CallFailures
+	PrivateReports
+	TaskEnds
 	HeldCalls
 	SearchIndex
 	AgentControls

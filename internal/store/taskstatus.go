@@ -52,6 +52,7 @@ func (t *Task) TransitionEvents() []TaskEvent {
 // MarkStored records that the task's history includes its status and its attempt.
 func (t *Task) MarkStored() {
 	t.StoredStatus, t.StoredAttempt, t.StatusWait = t.Status(), t.Attempt, ""
+	t.AnnounceEnd = false
 }
 
 // RepeatStatus makes the next write add a status event, even if the status is unchanged.

@@ -31,6 +31,8 @@ type TaskWrite struct {
 	Create bool
 	// Join adds a new call to its conversation, if that needs no decision about other calls.
 	Join *Join
+	// Viewer is the user id by which [TaskFilter.Viewer] finds a new task, or empty.
+	Viewer string
 
 	// Only an update can have the next six parts.
 

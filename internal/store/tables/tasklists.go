@@ -82,7 +82,7 @@ func (q *taskQuery) identity(column, who string) string {
 	return column + " = " + q.arg(who)
 }
 
-// seen adds the conditions of SeenBy, SharedBy and Subjects.
+// seen adds the conditions of SeenBy, SharedBy, Subjects and OrViewer.
 func (q *taskQuery) seen(f *store.TaskFilter) {
 	var any, held []string
 	for _, who := range f.SeenBy {
@@ -105,8 +105,12 @@ func (q *taskQuery) seen(f *store.TaskFilter) {
 	for _, s := range f.Subjects {
 		any = append(any, "subject_type = "+q.arg(s[0])+" and subject_id = "+q.arg(s[1])+" and subject_id <> ''")
 	}
-	if len(any) > 0 {
-		q.where = append(q.where, "("+strings.Join(any, " or ")+")")
+	switch seen := "(" + strings.Join(any, " or ") + ")"; {
+	case len(any) == 0:
+	case f.OrViewer == "":
+		q.where = append(q.where, seen)
+	default: // a subquery among the alternatives would keep the engines from using their indexes
+		q.where, q.split = q.conditions(), []string{seen, q.viewedBy(f.OrViewer) + " and not " + seen}
 	}
 }
 
@@ -124,10 +128,13 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	} else if f.ParentID != "" {
 		q.where = append(q.where, "parent_id = "+q.arg(f.ParentID), "parent_id <> ''")
 	}
+	q.split = q.ranges(f)
 	q.seen(f)
 	q.children(f)
 	q.callers(f)
-	q.split = q.ranges(f)
+	if f.Viewer != "" {
+		q.where = append(q.where, q.viewedBy(f.Viewer))
+	}
 	if f.Awaits != "" {
 		q.where = append(q.where, q.awaits(f))
 	}

@@ -260,7 +260,10 @@ func (t *Tables) BeatTasks(ctx context.Context, beats []store.TaskBeat) error {
 		if err := checkTexts(ids...); err != nil {
 			return err
 		}
-		if _, err := t.bulk(ctx, "record task heartbeats", beatTasks, len(batch), ids, times, reports); err != nil {
+		err := t.db.Write(ctx, "record task heartbeats", func(w Writer) error {
+			return w.Pipeline(Step{beatTasks, len(batch), nil, []any{ids, times, reports}}, savePrivateReports(batch))
+		})
+		if err != nil {
 			return err
 		}
 	}

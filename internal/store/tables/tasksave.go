@@ -113,7 +113,7 @@ func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step 
 			{updateLaunches, len(launches), ws.markDone, []any{launches}},
 		},
 		t.outputSteps(withOutput, writeID, ws.markDone),
-		[]Step{ws.saveSteps(ids, writeID)},
+		[]Step{ws.saveSteps(ids, writeID), ws.saveViewers(ids, writeID), ws.saveEnds(ids, writeID)},
 		ws.saveFailures(ids, writeID),
 		[]Step{t.webhookStep(ws, ids, writeID), writtenEvents(first, writeID)},
 		ws.saveRecords(ids, writeID),

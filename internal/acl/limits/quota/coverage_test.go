@@ -43,6 +43,7 @@ var exemptTables = map[string]string{
 	"audit": byAudit, "task_waits": byWaits, "file_links": byFileRefs, "task_event_trash": byTasks,
 	"conversations": byTasks, "call_state_bases": byTasks, "call_defaults": byDefaults,
 	"call_tokens": byTasks, "daily_usage": "a small row per day, root caller and implementation, for 400 days",
+	"task_viewers": byTasks, "task_ends": "a row per unconfirmed end, whose reason counts in the task's events",
 	"model_tokens": byReports, "budget_charges": byReports, "budget_roots": byTasks,
 	"daily_models":       "a small row per day and model that a workspace's agents report, for 400 days",
 	"budget_days":        "a small row per day, root caller and address with a budget, for 400 days",
@@ -54,7 +55,7 @@ var exemptTables = map[string]string{
 }
 
 // countedTables are those whose counts the usage tests of the store check.
-var countedTables = []string{"tasks", "task_events", "call_steps", "call_failures", "call_journal", "call_inputs", "call_state", "call_histories", "kv", "cards", "grants", "files", "call_words"}
+var countedTables = []string{"tasks", "task_events", "call_steps", "call_failures", "call_journal", "call_inputs", "call_state", "call_histories", "kv", "cards", "grants", "files", "call_words", "private_reports"}
 
 // unguardedWrites has the bound of each write of the store that [guarded] does not override.
 var unguardedWrites = map[string]string{
@@ -75,10 +76,10 @@ var unguardedWrites = map[string]string{
 	"WaitTask":      byWaits,
 	"LinkFile":      byFileRefs, "AdvanceFile": noGrowth, "TombstoneFile": noGrowth,
 	"SaveStored": byCounts, "ResetStored": byCounts,
-	"BeatTasks":    "a report of at most 8 KiB per task, which counts; the router checks the quota for each report",
+	"BeatTasks":    "two reports of at most 8 KiB per task, which count; the router checks the quota for each report",
 	"MarkNotified": noGrowth, "MarkInputsRead": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
 	"DelegateGrants": noGrowth, "PackOutput": noGrowth, "ClaimWebhooks": noGrowth, "SettleWebhooks": noGrowth,
-	"RevokeGrants": byGrants, "RevokeGrantsOf": byGrants,
+	"RevokeGrants": byGrants, "RevokeGrantsOf": byGrants, "ClaimTaskEnds": noGrowth,
 }
 
 // removal matches the writes that only remove data.

@@ -1,0 +1,81 @@
+package storetest
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+func taskViewers(t *testing.T, b *fixture) {
+	for i, x := range [][3]string{{"own", "us::ann::1", ""}, {"viewed", "a", "ann"}, {"both", "us::ann::1", "ann"}, {"other", "a", "bob"}, {"other", "a", "ann"}} {
+		w := &store.TaskWrite{Task: task(i, x[0]), Create: true, Viewer: x[2]}
+		w.Task.Creator = x[1]
+		succeeds(t, store.SaveAlone(t.Context(), b.s, w))
+	}
+	f := store.TaskFilter{SeenBy: []string{"us::ann::"}, OrViewer: "ann", Workspaces: []string{"w"}}
+	n, err := b.s.CountTasks(t.Context(), f, 10)
+	if got := b.listed(f); !slices.Equal(got, []string{"both", "viewed", "own"}) || n != 3 || err != nil {
+		t.Errorf("her list is %q, with the count %d, %v", got, n, err)
+	}
+	succeeds(t, b.s.DeleteTasks(t.Context(), []string{"both"}))
+	_, err = b.s.PurgeTaskEvents(t.Context(), 100)
+	succeeds(t, err)
+	b.createTask(task(0, "both"))
+	if got := b.listed(store.TaskFilter{Viewer: "ann"}); !slices.Equal(got, []string{"viewed"}) {
+		t.Errorf("she views %q", got)
+	}
+}
+
+func privateReports(t *testing.T, b *fixture) {
+	b.createTask(task(0, "a"), task(1, "b"))
+	ctx, before := t.Context(), b.usage("w")[store.UsageTasks]
+	for _, beat := range []store.TaskBeat{
+		{ID: "a", At: sec(1), Private: []byte("replaced"), Recipient: "bob"},
+		{ID: "a", At: sec(3), Private: []byte("kept"), Recipient: "ann"},
+		{ID: "a", At: sec(2), Private: []byte("overtaken"), Recipient: "ann"},
+		{ID: "a", At: sec(4)},
+		{ID: "b", At: sec(1), Private: []byte("his"), Recipient: "bob"},
+		{ID: "missing", At: sec(1), Private: []byte("none"), Recipient: "ann"},
+	} {
+		succeeds(t, b.s.BeatTasks(ctx, []store.TaskBeat{beat}))
+	}
+	hers, err := b.s.PrivateReportsTo(ctx, "ann", "", 10)
+	if len(hers) != 1 || string(hers[0].Report) != "kept" || err != nil {
+		t.Errorf("her reports are %q, %v", hers, err)
+	}
+	b.wantUsage("w", store.UsageTasks, before+int64(len("kept"+"his")))
+	succeeds(t, b.s.DeletePrivateReports(ctx, "ann"))
+	left, err := b.s.PrivateReports(ctx, []string{"a", "b"})
+	if len(left) != 1 || left["b"].Recipient != "bob" || err != nil {
+		t.Errorf("the reports %q remain, %v", left, err)
+	}
+	succeeds(t, b.s.DeleteTasks(ctx, []string{"a", "b"}))
+	b.wantUsage("w", store.UsageTasks, 0)
+}
+
+func taskEnds(t *testing.T, b *fixture) {
+	other := task(0, "other")
+	other.Workspace = "v"
+	b.createTask(task(0, "full"), other)
+	for i, id := range []string{"full", "full", "full", "other"} {
+		b.change(id, func(x *store.Task) {
+			x.State, x.Attempt, x.Reason, x.EndedAt, x.AnnounceEnd = store.TaskFailed, int32(i+1), fmt.Sprint(id, i+1), sec(int64(i)), true
+		})
+	}
+	claim := func(at int64, limit int, want ...string) []store.TaskEnd {
+		t.Helper()
+		ends, err := b.s.ClaimTaskEnds(t.Context(), sec(at), 10*time.Second, limit)
+		if !slices.EqualFunc(ends, want, func(e store.TaskEnd, reason string) bool { return e.Reason == reason }) || err != nil {
+			t.Errorf("at %d s: got %v, %v; want %q", at, ends, err, want)
+		}
+		return ends
+	}
+	claim(9, 10)
+	claim(20, 2, "full1", "other4") // the backlog of one workspace does not delay the other
+	succeeds(t, b.s.DeleteTaskEnds(t.Context(), claim(21, 10, "full2", "full3")))
+	succeeds(t, b.s.DeleteTasks(t.Context(), []string{"other"}))
+	claim(40, 10, "full1")
+}
