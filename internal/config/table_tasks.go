@@ -63,7 +63,7 @@ var taskKeys = []Key{
 	},
 	{
 		Name: "tasks.hide_errors", Type: TypeBool, Default: "false",
-		Doc: "When a handler fails the call of a user or an end user, store a generic text with the call's id as its reason, unless the handler chose " +
+		Doc: "When a handler fails the call of a user or an end user, or a task that a user created or views, store a generic text with its id as the reason, unless the handler chose " +
 			"the text, as with `Drop`. Operators still read the cause. Turn it on in production, because an exception can quote a secret.",
 		field: func(c *Config) any { return &c.Tasks.HideErrors },
 	},

@@ -53,10 +53,15 @@ func (s *Sender) admit(to address.Address, e *envelope.Envelope, msg *aetherv1.S
 			return nil, err
 		}
 	}
-	if age := s.r.opts.Topics.MaxAge(to).Milliseconds(); age > 0 && (e.ExpiresAtMS == 0 || e.TimestampMS+age < e.ExpiresAtMS) {
+	return grant, s.r.stamp(to, e)
+}
+
+// stamp gives an envelope its age limit and the generation of its workspace.
+func (r *Router) stamp(to address.Address, e *envelope.Envelope) *wireerr.Error {
+	if age := r.opts.Topics.MaxAge(to).Milliseconds(); age > 0 && (e.ExpiresAtMS == 0 || e.TimestampMS+age < e.ExpiresAtMS) {
 		e.ExpiresAtMS, e.ByRetention = e.TimestampMS+age, true
 	}
-	return grant, s.r.stampGeneration(to, e)
+	return r.stampGeneration(to, e)
 }
 
 // checkFrame checks the workspace, the grant and the sizes in a client's frame.

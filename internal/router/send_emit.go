@@ -1,21 +1,45 @@
 package router
 
 import (
-	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// Emit publishes an event that the gateway makes for source, which need not be connected. The caller
-// has checked the default permissions; rules and quotas apply. Emit does not block. It logs a
-// failure and does not retry.
-func (r *Router) Emit(to address.Address, source string, payload []byte) {
-	x := r.NewRepublisher(RepublisherOptions{Source: source, OnResult: func(_ uint64, result Result) {
-		if result.Err != nil {
-			r.log.Warn("storing an event failed", "address", to.String(), "source", source, "error", result.Err)
-		}
-	}})
-	exempt := &acl.Principal{Kind: acl.Bridge, Identity: source}
-	x.Republish(0, exempt, to, &envelope.Envelope{Workspace: to.Workspace(), Type: int32(aetherv1.MessageType_MESSAGE_TYPE_EVENT), Payload: payload})
+// Emit publishes a message that the gateway makes in the name of e.Source, which need not be connected. The caller
+// has checked the default permissions; rules and quotas apply. Emit does not block or retry. done gets nil once
+// the message is stored, or the error. It must not block or call the router.
+func (r *Router) Emit(to address.Address, e *envelope.Envelope, done func(*wireerr.Error)) {
+	const requestID = "emit" // only a send with a request id gets a result
+	s := r.NewSender(nil, e.Source, presence.Lease{}, nil, nil)
+	s.principal = &acl.Principal{Kind: acl.Bridge, Identity: e.Source}
+	s.onResult = func(_ receiptRef, result Result) { done(result.Err) }
+	e.Topic, e.Origin, e.TimestampMS = to.String(), r.origin, r.nowMS()
+	err := s.admitEmitted(to, e)
+	if err == nil {
+		err = s.publish(requestID, e, nil, nil)
+	}
+	if err != nil {
+		done(err)
+	}
+}
+
+// admitEmitted is [Sender.admit] for [Router.Emit]. No rule applies to a message to its own source, because a rule
+// that keeps the agents of an implementation from each other would match it too.
+func (s *Sender) admitEmitted(to address.Address, e *envelope.Envelope) *wireerr.Error {
+	select {
+	case <-s.r.Ready():
+	default:
+		return wireerr.New(wireerr.Unavailable, "the gateway is starting; the message is not stored")
+	}
+	switch {
+	case e.Topic != e.Source:
+		_, err := s.admit(to, e, nil)
+		return err
+	case to.Prefix() == address.PrefixUser && s.r.Members().Barred(to.UserID(), e.Workspace):
+		return wireerr.New(wireerr.PermissionDenied, "user %q is no longer a member of workspace %q", to.UserID(), e.Workspace)
+	}
+	return s.r.stamp(to, e)
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+	"strings"
 
 	"google.golang.org/protobuf/proto"
 
@@ -15,20 +16,41 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
+// Audience limits who gets a report that names no recipient. The zero value means all listeners.
+type Audience struct {
+	// Caller is set for a report on a call; see [broadcast.CallerKey].
+	Caller string
+	// Viewer is the user id of a task's viewer. If it is set, only her windows and the identity Creator get the report.
+	Viewer, Creator string
+}
+
+// metadata returns the audience as the metadata of an envelope.
+func (a Audience) metadata() map[string]string {
+	switch viewer := "us::" + a.Viewer; {
+	case a.Caller != "":
+		return map[string]string{broadcast.CallerKey: a.Caller}
+	case a.Viewer == "":
+		return nil
+	case strings.HasPrefix(a.Creator, viewer+"::"):
+		return map[string]string{broadcast.ViewerKey: viewer}
+	default:
+		return map[string]string{broadcast.ViewerKey: viewer, broadcast.CreatorKey: a.Creator}
+	}
+}
+
 // Report publishes a progress report that has passed [validate.Report]. An empty workspace means
 // the one that the sender or the recipient implies. Report returns before the update is stored, and
 // only a failure is answered. If it returns an error, the report had no effect.
-// caller is set for a report on a call; see [broadcast.CallerKey].
-func (s *Sender) Report(p *aetherv1.ProgressReport, workspace, caller string) *wireerr.Error {
+func (s *Sender) Report(p *aetherv1.ProgressReport, workspace string, audience Audience) *wireerr.Error {
 	s.r.stats.Reports.Add(1)
-	err := s.report(p, workspace, caller)
+	err := s.report(p, workspace, audience)
 	if err != nil {
 		s.r.stats.Rejected.Add(1)
 	}
 	return err
 }
 
-func (s *Sender) report(p *aetherv1.ProgressReport, workspace, caller string) *wireerr.Error {
+func (s *Sender) report(p *aetherv1.ProgressReport, workspace string, audience Audience) *wireerr.Error {
 	if !s.principal.Kind.Reports() {
 		return wireerr.New(wireerr.PermissionDenied, "only agents, tasks and services report progress")
 	}
@@ -46,6 +68,9 @@ func (s *Sender) report(p *aetherv1.ProgressReport, workspace, caller string) *w
 	if d := acl.DecideProgress(s.principal, to, s.r.rules); !d.Allowed {
 		return wireerr.New(wireerr.PermissionDenied, "%s", d.Message(s.principal, to))
 	}
+	if p.GetRecipient() == "" {
+		recipient.user = audience.Viewer
+	}
 	denied := s.decideRecipient(recipient, workspace)
 	if denied != nil && !errors.Is(denied, acl.ErrMembershipExpired) {
 		return denied
@@ -61,16 +86,15 @@ func (s *Sender) report(p *aetherv1.ProgressReport, workspace, caller string) *w
 	if err := s.r.checkQuota(workspace, len(e.Payload)); err != nil {
 		return err
 	}
-	if denied != nil { // only now, because the session still stores such a report with its task
+	// This follows the quota, because the session still stores such a report with its task. A report that names
+	// no recipient goes on to the task's creator.
+	if denied != nil && p.GetRecipient() != "" {
 		return denied
 	}
 	if err := s.checkRates(e); err != nil {
 		return err
 	}
-	e.Source = s.source
-	if caller != "" {
-		e.Metadata = map[string]string{broadcast.CallerKey: caller}
-	}
+	e.Source, e.Metadata = s.source, audience.metadata()
 	d := draft{envelope: *e, requestID: p.GetRequestId(), silent: true}
 	part := s.r.partitionOf(e.Topic)
 	part.mu.Lock()

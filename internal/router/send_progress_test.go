@@ -52,7 +52,7 @@ func (s *session) report(r *aetherv1.ProgressReport) {
 	if err := validate.Report(r); err != nil {
 		s.w.t.Fatal(err)
 	}
-	if err := s.sender.Report(r, "", ""); err != nil {
+	if err := s.sender.Report(r, "", Audience{}); err != nil {
 		s.w.t.Fatal(err)
 	}
 }
@@ -192,7 +192,7 @@ func TestInvalidProgressIsRejected(t *testing.T) {
 		{"a service elsewhere", service, &aetherv1.ProgressReport{}, "x", wireerr.PermissionDenied},
 		{"too large", a, &aetherv1.ProgressReport{Summary: strings.Repeat("x", 1_000_000)}, "", wireerr.PayloadTooLarge},
 	} {
-		if err := c.from.sender.Report(c.report, c.in, ""); err == nil || err.Code != c.want {
+		if err := c.from.sender.Report(c.report, c.in, Audience{}); err == nil || err.Code != c.want {
 			t.Errorf("%s: %v, want %s", c.name, err, c.want)
 		}
 	}
@@ -212,7 +212,7 @@ func TestReportNamesAnExpiredMembershipOnlyAsItsSoleFault(t *testing.T) {
 		{Recipient: "us::u"}: true, {Recipient: "us::u::1"}: true, {Recipient: "us::stranger"}: false,
 		{Recipient: "us::u", Summary: strings.Repeat("x", 1_000_000)}: false,
 	} {
-		if err := a.sender.Report(report, "", ""); err == nil || errors.Is(err, acl.ErrMembershipExpired) != want {
+		if err := a.sender.Report(report, "", Audience{}); err == nil || errors.Is(err, acl.ErrMembershipExpired) != want {
 			t.Errorf("a report to %s: %v", report.GetRecipient(), err)
 		}
 	}

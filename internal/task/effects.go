@@ -55,8 +55,8 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 		s.index.Observe(after)
 	}
 	if effects.Has(machine.Ended) {
-		s.recordEnd(before, after)
-		s.Notices.EmitCompletion(after)
+		s.recordEnd(c, after)
+		s.Notices.AnnounceEnd(after)
 		s.Creation.CountEnded(after)
 		s.noteEnded(after)
 	}
@@ -71,7 +71,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 }
 
 // recordEnd records a task's end in the audit log.
-func (s *Service) recordEnd(before, after *store.Task) {
+func (s *Service) recordEnd(c *machine.Change, after *store.Task) {
 	if machine.IsCleanup(after) {
 		s.Cascades.ReportCleanup(after)
 	}
@@ -81,9 +81,13 @@ func (s *Service) recordEnd(before, after *store.Task) {
 	if after.IsCall() && after.State == store.TaskCompleted {
 		return // see recordStart
 	}
+	reason := machine.LoggedReason(after)
+	if c.Failure != nil {
+		reason = "" // a handler's error may quote a user
+	}
 	s.o.Audit.Record(audit.Event{
-		Kind: audit.Task, Actor: cmp.Or(before.AssignedTo, after.Creator), Action: "task " + string(after.State), Target: after.ID,
-		Outcome: audit.OK, Detail: machine.LoggedReason(after),
+		Kind: audit.Task, Actor: cmp.Or(c.Before.AssignedTo, after.Creator), Action: "task " + string(after.State), Target: after.ID,
+		Outcome: audit.OK, Detail: reason,
 	})
 }
 

@@ -98,9 +98,8 @@ type Options struct {
 	Maintenance *maintenance.Runner
 	// Grants checks authority; nil: requests that name a grant are rejected.
 	Grants Grants
-	// Emit sends an event to a workspace's workflow engine, in the name of source. It does not
-	// block. nil: tasks cannot ask for a completion event.
-	Emit func(to address.Address, source string, payload []byte)
+	// Emit publishes the messages about the end of a task; nil: tasks cannot ask for them.
+	Emit notify.Emit
 	// NewToken generates a task token and its hash; nil: task tokens and launches are not supported.
 	NewToken func() (token, hash string)
 	Audit    *audit.Recorder // nil records nothing
@@ -269,6 +268,7 @@ func (s *Service) Close() {
 	defer cancel()
 	s.Turns.WriteHeartbeats(ctx)
 	s.Notices.WriteNotified(ctx)
+	s.Notices.DeleteSettledEnds(ctx)
 }
 
 // Search returns the search index, which is nil if search is off.

@@ -47,6 +47,7 @@ func (s *Service) flush(ctx context.Context) error {
 	s.Notices.PublishReports()
 	s.Turns.WriteHeartbeats(ctx)
 	s.Notices.WriteNotified(ctx)
+	s.Notices.DeleteSettledEnds(ctx)
 	return nil
 }
 

@@ -101,7 +101,13 @@ func (s *Service) EraseUser(ctx context.Context, r *adminv1.EraseUserRequest) (*
 // erase keeps no progress: each step finds its data in the store, so a repetition finishes the erasure.
 func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData) error {
 	if !p.endUser {
-		if err := s.revokeUser(ctx, p.name); err != nil {
+		err := s.revokeUser(ctx, p.name)
+		if err != nil {
+			return err
+		}
+		// Without a membership, the user becomes neither the viewer of a new task nor the recipient of a report.
+		erased.Memberships, err = s.o.Store.RemoveMemberships(ctx, p.name)
+		if err != nil {
 			return err
 		}
 	}
@@ -128,11 +134,12 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 	if err := s.o.Store.ForgetCaller(ctx, p.caller); err != nil || p.endUser {
 		return err
 	}
-	if erased.Memberships, err = s.o.Store.RemoveMemberships(ctx, p.name); err != nil {
+	// The second removal and revocation cover the sessions and messages from the time in which the first ones spread.
+	_, err = s.o.Store.RemoveMemberships(ctx, p.name)
+	if err != nil {
 		return err
 	}
-	// The second revocation covers the messages that were sent while the first one spread.
-	return errors.Join(s.revokeUser(ctx, p.name),
+	return errors.Join(s.revokeUser(ctx, p.name), s.o.Store.DeletePrivateReports(ctx, p.caller),
 		s.purgeDeadLetters(ctx, deadletter.Filter{Source: p.caller}), s.purgeDeadLetters(ctx, deadletter.Filter{Prefix: p.caller}))
 }
 
@@ -157,9 +164,13 @@ func (s *Service) countFiles(ctx context.Context, p person) (int64, error) {
 
 // eraseTasks repeats the erasure of a person's tasks until a later pass finds none.
 func (s *Service) eraseTasks(ctx context.Context, p person, erased *adminv1.UserData) error {
+	filters := p.tasks()
+	if !p.endUser {
+		filters = append(filters, store.TaskFilter{Viewer: p.name})
+	}
 	for pass := range maxErasures {
 		before := erased.GetCalls()
-		for _, f := range p.tasks() {
+		for _, f := range filters {
 			n, err := s.o.Tasks.Operator.Erase(ctx, f)
 			if erased.Calls += n; err != nil {
 				return err

@@ -15,7 +15,6 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/taskevent"
 )
 
 const (
@@ -64,7 +63,7 @@ func (s *Service) ExportUser(r *adminv1.ExportUserRequest, stream grpc.ServerStr
 	x := &export{Service: s, person: p, stream: stream, internal: r.GetInternal(), seenFiles: map[string]bool{}}
 	parts := []func(context.Context) error{x.writeCalls, x.writeConversations, x.writeFiles, x.writeKeys, x.writeSchedules}
 	if !p.endUser {
-		parts = append(parts, x.writeAccess)
+		parts = append(parts, x.writeViewed, x.writePrivateReports, x.writeAccess)
 	}
 	x.counts, err = s.userData(ctx, p)
 	for i := 0; i < len(parts) && err == nil; i++ {
@@ -133,12 +132,7 @@ func (x *export) writeCall(ctx context.Context, t *store.Task) error {
 		"kind": "call", "id": t.ID, "workspace": t.Workspace, "to": info.GetTargetTopic(), "context_id": t.ContextID, "parent_id": t.ParentID,
 		"status": statusName(info.GetStatus()), "reason": t.Reason, "metadata": info.GetMetadata(), "at": t.CreatedAt.UTC(),
 	})
-	if p := taskevent.DecodeProgress(t.LastReport, x.o.Now()); p != nil {
-		x.line(record{
-			"kind": "report", "state": p.GetState(), "completion": p.GetProgress(), "summary": p.GetMessage(), "step": p.GetStep(),
-			"metadata": p.GetMetadata(), "at": time.UnixMilli(p.GetAtMs()).UTC(),
-		})
-	}
+	x.writeReport(t.ID, t.Workspace, t.LastReport)
 	kinds := map[string]string{"KIND_INPUT": "input", "KIND_TEXT": "output", "KIND_DATA": "output", "KIND_STATUS": "question"}
 	for _, e := range events {
 		r := record{"kind": kinds[e.GetKind().String()], "name": e.GetName(), "media_type": e.GetMediaType(), "at": time.UnixMilli(e.GetAtMs()).UTC()}

@@ -41,7 +41,7 @@ func taskMessage(i *aetherv1.TaskInfo) *adminv1.Task {
 		SubjectType: i.GetSubjectType(), SubjectId: i.GetSubjectId(), AuthorityGrantId: i.GetAuthorityGrantId(), CreatorActorId: i.GetCreatorActorId(),
 		ParentTaskId: i.GetParentTaskId(), RootTaskId: i.GetRootTaskId(), DisconnectedAt: i.GetDisconnectedAt(), PausedAt: i.GetPausedAt(),
 		ContextId: i.GetContextId(), CorrelationId: i.GetCorrelationId(), QueueReason: cmp.Or(i.GetQueueReason(), waitReason(i)),
-		ReportTimeoutMs: i.GetReportTimeoutMs(), LastReport: reportMessage(i.GetLastReport()),
+		ReportTimeoutMs: i.GetReportTimeoutMs(), LastReport: reportMessage(i.GetLastReport()), Viewer: i.GetViewer(), Notify: i.GetNotify(),
 	}
 }
 

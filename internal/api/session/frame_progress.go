@@ -2,12 +2,14 @@ package session
 
 import (
 	"context"
+	"errors"
 	"sync/atomic"
 	"time"
 
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/validate"
@@ -18,8 +20,8 @@ import (
 // Workers checks which worker holds a task. It is safe for concurrent use.
 type Workers interface {
 	// Owned describes a task that an identity holds. ok is false if the task does not exist, has
-	// ended, or has another worker. Owned may query the store.
-	Owned(ctx context.Context, task, identity string) (o turn.Ownership, ok bool, err error)
+	// ended, has another worker, or has left the attempt, unless that is 0. Owned may query the store.
+	Owned(ctx context.Context, task, identity string, attempt int32) (o turn.Ownership, ok bool, err error)
 	// Beat records that the worker of a task is alive, and Report also keeps what it has reported. They do not
 	// block, and write at most once a second for each task.
 	Beat(task string)
@@ -36,6 +38,26 @@ type reports struct {
 	task  string
 	owned turn.Ownership
 	at    time.Time
+	mark  ownerMark
+	// operations counts the session's finished task operations.
+	operations atomic.Uint64
+}
+
+// ownerMark changes when an attempt may have ended or begun, which outdates a cached lookup.
+type ownerMark struct {
+	operations uint64
+	hasSlot    bool
+}
+
+func (s *frameHandler) markOf(task string) ownerMark {
+	return ownerMark{s.reports.operations.Load(), s.worker.Holds(task)}
+}
+
+// ownerCached reports whether the last lookup is still valid for a report. The caller holds handling.
+func (s *frameHandler) ownerCached(p *aetherv1.ProgressReport) bool {
+	r := &s.reports
+	sameAttempt := p.GetAttempt() == 0 || p.GetAttempt() == r.owned.Attempt
+	return p.GetTaskId() == r.task && sameAttempt && s.m.o.Now().Sub(r.at) < ownerCacheTTL && r.mark == s.markOf(r.task)
 }
 
 // ownerCacheTTL is how long an ownership lookup is cached.
@@ -56,7 +78,7 @@ func (s *frameHandler) progress(p *aetherv1.ProgressReport) {
 		s.worker.HeardReport()
 	}
 	r := &s.reports
-	known := p.GetTaskId() == "" || p.GetTaskId() == r.task && s.m.o.Now().Sub(r.at) < ownerCacheTTL
+	known := p.GetTaskId() == "" || s.ownerCached(p)
 	switch {
 	case !s.kind.Reports(), known && r.queued.Load() == 0:
 		s.report(p)
@@ -79,9 +101,10 @@ func (s *frameHandler) progress(p *aetherv1.ProgressReport) {
 // reportLater publishes a queued report if the session holds its task.
 func (s *frameHandler) reportLater(ctx context.Context, p *aetherv1.ProgressReport) {
 	owned, ok := turn.Ownership{}, true
+	mark := s.markOf(p.GetTaskId())
 	if p.GetTaskId() != "" {
 		var err error
-		owned, ok, err = s.m.o.Workers.Owned(ctx, p.GetTaskId(), s.identity)
+		owned, ok, err = s.m.o.Workers.Owned(ctx, p.GetTaskId(), s.identity, p.GetAttempt())
 		if err != nil {
 			s.m.o.Logger.Warn("task ownership lookup failed; rejecting the progress report", "error", err)
 			s.rejectUnchecked(p, wireerr.New(wireerr.Unavailable, "task ownership lookup is temporarily unavailable; the progress is not published"))
@@ -98,7 +121,7 @@ func (s *frameHandler) reportLater(ctx context.Context, p *aetherv1.ProgressRepo
 		return
 	}
 	if p.GetTaskId() != "" {
-		s.reports.task, s.reports.owned, s.reports.at = p.GetTaskId(), owned, s.m.o.Now()
+		s.reports.task, s.reports.owned, s.reports.at, s.reports.mark = p.GetTaskId(), owned, s.m.o.Now(), mark
 	}
 	s.report(p)
 }
@@ -110,12 +133,13 @@ func (s *frameHandler) report(p *aetherv1.ProgressReport) {
 	if p.GetTaskId() != "" {
 		owned = s.reports.owned
 	}
-	err := s.sender.Report(p, owned.Workspace, owned.Caller)
+	err := s.sender.Report(p, owned.Workspace, router.Audience{Caller: owned.Caller, Viewer: owned.Viewer, Creator: owned.Creator})
 	switch {
-	case p.GetTaskId() == "":
-	case err == nil, err.Code == wireerr.RateLimited, err.Code == wireerr.WorkspaceRateLimited: // the rates are checked last
+	case p.GetTaskId() == "", !s.kind.Reports(): // no task was looked up
+	case err == nil, err.Code == wireerr.RateLimited, err.Code == wireerr.WorkspaceRateLimited, errors.Is(err, acl.ErrMembershipExpired):
+		// The router checks these last, so the report has passed the rules and the quota.
 		s.m.o.Workers.Report(p, owned)
-	case err.Code == wireerr.QuotaExceeded, err.Code == wireerr.Unavailable:
+	case err.Code != wireerr.InvalidArgument:
 		s.m.o.Workers.Beat(p.GetTaskId())
 	}
 	if err != nil {

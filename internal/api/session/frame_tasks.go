@@ -173,6 +173,7 @@ func (s *frameHandler) doTask(ctx context.Context, c *access.Caller, m proto.Mes
 	case *aetherv1.TaskQuery:
 		return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskQuery{TaskQuery: tasks.Queries.Query(ctx, c, r)}}
 	case *aetherv1.TaskOperation:
+		defer s.reports.operations.Add(1)
 		return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskOp{TaskOp: tasks.Turns.Operate(ctx, c, r)}}
 	case *aetherv1.TaskSubscriptionOperation:
 		return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskSubscriptionResponse{

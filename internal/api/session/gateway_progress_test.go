@@ -105,7 +105,7 @@ type owners struct {
 	beats map[string]int
 }
 
-func (o *owners) Owned(ctx context.Context, task, identity string) (turn.Ownership, bool, error) {
+func (o *owners) Owned(ctx context.Context, task, identity string, _ int32) (turn.Ownership, bool, error) {
 	o.mu.Lock()
 	hold := o.hold
 	o.mu.Unlock()

@@ -22,6 +22,13 @@ const (
 // Unless the report names a recipient, no other user gets it.
 const CallerKey = "aether-caller"
 
+// ViewerKey and CreatorKey are in the metadata of the envelope of a report on a task with a viewer. Unless the report
+// names a recipient, only these two get it. Each value has the form of a recipient.
+const (
+	ViewerKey  = "aether-viewer"
+	CreatorKey = "aether-creator"
+)
+
 var userPrefix = []byte(address.PrefixUser.String() + "::")
 
 // Recipient is a session that progress updates can name. It is safe for concurrent use.
@@ -109,12 +116,21 @@ func (h *Hub) DeliverProgress(v *envelope.View, t *Topic) {
 		h.o.Damaged.Add(1)
 		return
 	}
-	if len(name) == 0 {
-		if t != nil {
-			t.publishProgress(v)
+	switch viewer, viewed := v.Meta(ViewerKey); {
+	case len(name) > 0:
+		h.deliverTo(name, v, t)
+	case viewed:
+		h.deliverTo(viewer, v, t)
+		if creator, ok := v.Meta(CreatorKey); ok {
+			h.deliverTo(creator, v, t)
 		}
-		return
+	case t != nil:
+		t.publishProgress(v)
 	}
+}
+
+// deliverTo delivers an update to an identity, or to all windows of us::{user}.
+func (h *Hub) deliverTo(name []byte, v *envelope.View, t *Topic) {
 	if r := h.Recipient(name, v.Workspace); r != nil {
 		switch {
 		case bytes.Equal(v.Source, name):

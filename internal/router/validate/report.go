@@ -24,6 +24,9 @@ func Report(p *aetherv1.ProgressReport) *wireerr.Error {
 	if n := len(p.GetState()); n > maxState {
 		return wireerr.New(wireerr.InvalidArgument, "state has %d bytes; the limit is %d", n, maxState)
 	}
+	if p.GetAttempt() < 0 {
+		return wireerr.New(wireerr.InvalidArgument, "attempt is negative")
+	}
 	if c := p.GetCompletion(); math.IsNaN(c) || c < 0 || c > 1 {
 		return wireerr.New(wireerr.InvalidArgument, "completion must be 0 to 1")
 	}

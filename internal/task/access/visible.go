@@ -52,11 +52,26 @@ func (s *Service) ReadableBy(c *Caller) func(*store.Task) bool {
 	return func(t *store.Task) bool { return s.Roles(c, t) != 0 }
 }
 
-// Readable reads a task in which the caller has a role. Between two turns, it also shows a call to the workers that
+// Follows reports whether the caller has a role in a task, or is its viewer.
+func (s *Service) Follows(c *Caller, t *store.Task) bool {
+	return s.o.Machine.RolesOrViewer(s.Actor(c), t) != 0
+}
+
+// Followable reads a task that the caller [Service.Follows].
+func (s *Service) Followable(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
+	return s.readIf(ctx, id, func(t *store.Task) bool { return s.Follows(c, t) })
+}
+
+// OnlyViews reports whether the caller is a task's viewer, and has no other role in it.
+func (s *Service) OnlyViews(c *Caller, t *store.Task) bool {
+	return s.Actor(c).IsViewer(t) && s.Roles(c, t) == 0
+}
+
+// Readable reads a task that the caller [Service.Follows]. Between two turns, it also shows a call to the workers that
 // may run the next one. They learn in this way that a call has ended while it waited for input.
 func (s *Service) Readable(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
 	return s.readIf(ctx, id, func(t *store.Task) bool {
 		betweenTurns := t.IsCall() && t.Turn > 0 && t.AssignedTo == ""
-		return s.Roles(c, t) != 0 || betweenTurns && machine.Claimable(s.Actor(c), t)
+		return s.Follows(c, t) || betweenTurns && machine.Claimable(s.Actor(c), t)
 	})
 }

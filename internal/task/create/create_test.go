@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -128,7 +129,7 @@ func TestTaskTokenOutlivesItsCreatorsSession(t *testing.T) {
 func TestCompletionEventIsSentOnlyForItsStatuses(t *testing.T) {
 	events := make(chan []byte, 2)
 	emit := func(o *task.Options) {
-		o.Emit = func(_ address.Address, _ string, payload []byte) { events <- payload }
+		o.Emit = func(_ address.Address, e *envelope.Envelope, _ func(*wireerr.Error)) { events <- e.Payload }
 	}
 	tasktest.WithBoss(t, emit, func(t *testing.T, _ *tasktest.Cluster, boss *tasktest.Session) {
 		r := &request{CompletionEvent: &aetherv1.TaskCompletionEvent{Enabled: true, OnStatuses: []aetherv1.TaskStatus{aetherv1.TaskStatus_TASK_STATUS_COMPLETED}}}

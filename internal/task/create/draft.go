@@ -94,7 +94,7 @@ func (s *Service) draft(c *access.Caller, r *aetherv1.CreateTaskRequest) (*store
 	spec := &machine.Spec{
 		Metadata: r.GetMetadata(), Overrides: r.GetLaunchParamOverrides(), Retry: policy, TokenFor: tokenIdentity(r), Done: done,
 		SeparateLaunch: r.GetSeparateLaunch(), MediaType: r.GetCall().GetMediaType(), Replaces: r.GetCall().GetReplaces(),
-		ReportTimeoutMS: r.GetReportTimeoutMs(),
+		ReportTimeoutMS: r.GetReportTimeoutMs(), Viewer: r.GetViewer(), Notify: r.GetNotify(),
 	}
 	if t.IsCall() {
 		s.stampRoot(c, r, t, spec)

@@ -84,6 +84,6 @@ func (s *Service) save(ctx context.Context, t store.Task) (*store.TaskWrite, err
 	if t.InConversation() {
 		return s.o.Conversations.Create(ctx, t)
 	}
-	w := &store.TaskWrite{Task: t, Create: true}
+	w := &store.TaskWrite{Task: t, Create: true, Viewer: machine.ViewerOf(&t)}
 	return w, s.o.Writer.Commit(ctx, w)
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/notify"
 	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskstats"
@@ -66,7 +67,7 @@ type Options struct {
 	Now          func() time.Time
 	Decide       func(p *acl.Principal, to address.Address) acl.Decision
 	MaxPayload   func() int
-	Emit         func(to address.Address, source string, payload []byte)
+	Emit         notify.Emit
 	NewToken     func() (token, hash string)
 	MaxOpen      int
 	MaxDepth     int

@@ -58,6 +58,12 @@ func (s *Service) prepare(ctx context.Context, c *access.Caller, r *aetherv1.Cre
 			return nil, err
 		}
 	}
+	if err := s.checkViewer(ctx, c, r, t.Workspace); err != nil {
+		return nil, err
+	}
+	if err := s.checkNotify(ctx, c, r); err != nil {
+		return nil, err
+	}
 	parent, err := s.setParent(ctx, c, r, t)
 	if err != nil {
 		return nil, err

@@ -38,6 +38,9 @@ const (
 	Subject
 	// Manager is a principal that an access rule allows task:manage.
 	Manager
+	// Viewer is the user whom the creator has named. Only [Machine.RolesOrViewer] returns it, so that a request is
+	// closed to her unless it asks for this role.
+	Viewer
 )
 
 // is reports whether an identity is the actor, or another window of the same user.
@@ -81,7 +84,10 @@ func (a Actor) Subjects() [][2]string {
 // that denies task:manage removes all roles, and one that allows it adds Manager. An actor that
 // names an end user has roles only in that end user's calls. A service over HTTP that names none has no role
 // in the call of any end user.
-func (m *Machine) Roles(a Actor, t *store.Task) Role {
+func (m *Machine) Roles(a Actor, t *store.Task) Role { return m.RolesOrViewer(a, t) &^ Viewer }
+
+// RolesOrViewer is [Machine.Roles] for the requests that a task's viewer may make too.
+func (m *Machine) RolesOrViewer(a Actor, t *store.Task) Role {
 	if (a.EndUser != "" || a.HTTPService) && a.EndUser != EndUserOf(t) {
 		return 0
 	}
@@ -95,6 +101,9 @@ func (m *Machine) Roles(a Actor, t *store.Task) Role {
 		}
 		if t.Grant.SubjectID != "" && slices.Contains(a.Subjects(), [2]string{t.Grant.SubjectType, t.Grant.SubjectID}) {
 			r |= Subject
+		}
+		if a.IsViewer(t) {
+			r |= Viewer
 		}
 	}
 	at, ok := WorkerAddress(t)

@@ -64,11 +64,21 @@ func Claimable(a Actor, t *store.Task) bool {
 }
 
 // Progress is a progress report of a worker. It begins an assigned task, as a claim would.
-type Progress struct{ Identity string }
+type Progress struct {
+	Identity string
+	// Attempt is the one that the report names, or 0.
+	Attempt int32
+}
 
 func (in Progress) apply(c *Change) error {
-	if t := &c.Task; t.AssignedTo != in.Identity || t.State != store.TaskAssigned || t.Launch != "" {
+	if t := &c.Task; t.AssignedTo != in.Identity || t.State != store.TaskAssigned || t.Launch != "" || !InAttempt(t, in.Attempt) {
 		return ErrUnchanged
 	}
 	return c.move(Run, "")
+}
+
+// InAttempt reports whether a report that names an attempt, or 0, counts for a task. A running task also takes a later
+// attempt, because a restore of the database may have undone that attempt's start.
+func InAttempt(t *store.Task, attempt int32) bool {
+	return attempt == 0 || attempt == t.Attempt || attempt > t.Attempt && t.State == store.TaskRunning
 }

@@ -14,29 +14,33 @@ import (
 // HiddenReason returns the text that replaces the cause of a call's failure.
 func HiddenReason(id string) string { return "the agent could not complete the call " + id }
 
+// HiddenTaskReason is [HiddenReason] for a task that is no call.
+func HiddenTaskReason(id string) string { return "the agent could not complete the task " + id }
+
 // recordFailure keeps the error of a FAIL for operators, and returns the reason for the caller.
 func (c *Change) recordFailure(r *aetherv1.TaskOperation, cause string) (reason string) {
 	t, failure := &c.Task, r.GetFailure()
-	if !t.IsCall() {
-		return cause
-	}
-	chosen := failure.GetChosen() || failure == nil && r.GetFinal() // an earlier SDK sets final for Drop
+	chosen := failure.GetChosen() || failure == nil && (r.GetFinal() || !t.IsCall()) // an earlier SDK sets final for Drop
 	hides := c.m.HideErrors && !chosen && servesPerson(t)
-	if hides || failure.GetTraceback() != "" {
+	// The audit has the reason of a task unless its change has a Failure.
+	if hides || failure.GetTraceback() != "" || !chosen && !t.IsCall() {
 		c.Failure = &store.CallFailure{
 			Attempt: t.Attempt, AtMS: c.now.UnixMilli(), Cause: cause, Traceback: diagnostic.CleanEnds(failure.GetTraceback(), diagnostic.MaxReason),
 		}
 	}
-	if hides {
+	switch {
+	case !hides:
+		return cause
+	case t.IsCall():
 		return HiddenReason(t.ID)
 	}
-	return cause
+	return HiddenTaskReason(t.ID)
 }
 
-// servesPerson reports whether a call works for a user or an end user. That includes the calls below theirs,
+// servesPerson reports whether a task works for a user or an end user. That includes the calls below theirs,
 // because a parent commonly passes a child's error to a model, or shows it as the result of a tool.
 func servesPerson(t *store.Task) bool {
-	return t.Grant.SubjectType == "user" || isPerson(t.Owner) || isPerson(t.RootCaller)
+	return t.Grant.SubjectType == "user" || isPerson(t.Owner) || isPerson(t.RootCaller) || isPerson(t.Creator) || ViewerOf(t) != ""
 }
 
 func isPerson(owner string) bool {

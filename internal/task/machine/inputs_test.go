@@ -169,6 +169,7 @@ func (d *dice) anyInput(t *store.Task) Input {
 		Obsolete{},
 		Command{Event: oneOf(r, Retry, Retry, Resume, Cancel)},
 		Progress{Identity: worker},
+		Progress{Identity: worker, Attempt: 2},
 		Message{By: d.actor(t)},
 		AssignCreator{},
 		Undelivered{Session: t.HolderSession},

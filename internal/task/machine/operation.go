@@ -67,7 +67,7 @@ func (o *Operation) apply(c *Change) error {
 		return c.asCreator(c.move(Resume, ""))
 	}
 	before := c.Before
-	has := c.m.Roles(o.By, before)
+	has := c.m.RolesOrViewer(o.By, before)
 	if denied := has.Permits(op); denied != nil {
 		return denied
 	}

@@ -24,6 +24,10 @@ type Spec struct {
 	Retry     *Policy           `json:"retry,omitempty"`
 	// Done is the completion event that the creator has asked for, or nil.
 	Done *CompletionEvent `json:"done,omitempty"`
+	// Notify sends each end of the task to its creator as a stored message.
+	Notify bool `json:"notify,omitempty"`
+	// Viewer is the id of the user who may get, follow and cancel the task, or empty.
+	Viewer string `json:"viewer,omitempty"`
 	// TokenFor is the identity for which the creator got a token.
 	TokenFor string `json:"token_for,omitempty"`
 	// ReadAt is the target's consumption progress when the launch was created. It is nil if the
@@ -138,6 +142,16 @@ func FilesOf(t *store.Task) string {
 		return ""
 	}
 	return SpecOf(t).Files
+}
+
+// AnnouncesEnd reports whether a task's creator has asked for a message or an event at its end. It decodes no
+// spec without one.
+func AnnouncesEnd(t *store.Task) bool {
+	if !strings.Contains(t.Spec, `"done":`) && !strings.Contains(t.Spec, `"notify":`) {
+		return false
+	}
+	spec := SpecOf(t)
+	return spec.Done != nil || spec.Notify
 }
 
 // SplitPayload divides a task's payload at [Spec.HistoryBytes]. It decodes no spec without that field.

@@ -203,6 +203,7 @@ func move(t *store.Task, e Event, why string, now time.Time) error {
 		clearHolder(t)
 		t.EndedAt, t.ResumeTo, t.PausedAt, t.Wait, t.Missed = now, "", time.Time{}, "", ""
 	}
+	t.AnnounceEnd = to.Over() && AnnouncesEnd(t)
 	releaseGate(t)
 	return nil
 }

@@ -2,14 +2,16 @@ package notify
 
 import (
 	"cmp"
-	"encoding/json"
+	"fmt"
 	"slices"
-	"strings"
+	"strconv"
 
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
-	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // completion is the payload of a completion event.
@@ -29,32 +31,41 @@ type completionData struct {
 	Metadata      map[string]string `json:"metadata"`
 }
 
-// EmitCompletion sends the completion event of a task that has just ended, if its creator asked for one.
-// The event is lost if the gateway dies before the log has it.
-func (s *Service) EmitCompletion(t *store.Task) {
-	if s.o.Emit == nil || !strings.Contains(t.Spec, `"done":`) { // spares most tasks the decoding
-		return
+// endMessage is the payload of the message to a creator that has set notify.
+type endMessage struct {
+	TaskID   string `json:"task_id"`
+	TaskType string `json:"task_type"`
+	Status   string `json:"status"`
+	Reason   string `json:"reason"`
+}
+
+// messagesOf returns the messages that a task's creator has asked for at an end. They depend only on the end and on the
+// task's immutable fields, so the router recognises a retry. Their sender is the creator, as which no other client can send.
+func (s *Service) messagesOf(t *store.Task, end store.TaskEnd) (messages []*envelope.Envelope) {
+	spec, status := machine.SpecOf(t), string(end.State)
+	// The time tells two ends of one attempt apart, if a failover of the database has undone the first.
+	common := envelope.Envelope{Source: t.Creator, Workspace: t.Workspace, MessageID: fmt.Sprintf("%s-%d-%d", t.ID, end.Attempt, end.AtMS)}
+	if spec.Notify {
+		e := common
+		e.Topic, e.Subject, e.Metadata = t.Creator, "task."+status, map[string]string{"attempt": strconv.Itoa(int(end.Attempt))}
+		e.Payload = encode(endMessage{
+			TaskID: t.ID, TaskType: t.Type, Status: status, Reason: diagnostic.Clean(end.Reason, diagnostic.Limit(s.o.MaxPayload())),
+		})
+		messages = append(messages, &e)
 	}
-	spec := machine.SpecOf(t)
-	if spec.Done == nil || len(spec.Done.On) > 0 && !slices.Contains(spec.Done.On, int32(taskwire.Status(t.State))) {
-		return
-	}
-	if spec.Metadata == nil {
-		spec.Metadata = map[string]string{}
-	}
-	to, err := address.Event(t.Workspace)
-	var payload []byte
-	if err == nil {
-		payload, err = json.Marshal(completion{
-			SourceAgent: "orchestrator", Workspace: t.Workspace, EventNames: []string{cmp.Or(spec.Done.Name, "task."+string(t.State))},
+	if done := spec.Done; done != nil && (len(done.On) == 0 || slices.Contains(done.On, int32(taskwire.Status(end.State)))) {
+		if spec.Metadata == nil {
+			spec.Metadata = map[string]string{}
+		}
+		e := common
+		e.Topic, e.Type = "event::"+t.Workspace, int32(aetherv1.MessageType_MESSAGE_TYPE_EVENT)
+		e.Payload = encode(completion{
+			SourceAgent: "orchestrator", Workspace: t.Workspace, EventNames: []string{cmp.Or(done.Name, "task."+status)},
 			Data: completionData{
-				TaskID: t.ID, Status: string(t.State), TaskType: t.Type, CorrelationID: t.CorrelationID, RootTaskID: t.RootID, Metadata: spec.Metadata,
+				TaskID: t.ID, Status: status, TaskType: t.Type, CorrelationID: t.CorrelationID, RootTaskID: t.RootID, Metadata: spec.Metadata,
 			},
 		})
+		messages = append(messages, &e)
 	}
-	if err != nil {
-		s.o.Errors.LogFailure("encoding a completion event failed", err)
-		return
-	}
-	s.o.Emit(to, t.Creator, payload)
+	return messages
 }

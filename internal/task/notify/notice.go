@@ -3,8 +3,11 @@ package notify
 import (
 	"cmp"
 	"context"
+	"errors"
 	"strconv"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -33,19 +36,44 @@ func (s *Service) noticeOf(t *store.Task, recipient string) *aetherv1.ProgressUp
 	return u
 }
 
-// NotifyCreator sends a task's state to its creator. before may be nil. A sweep repeats a
+// NotifyCreator sends a task's state to its creator and its viewer. before may be nil. A sweep repeats a
 // notice that the log does not confirm.
 func (s *Service) NotifyCreator(before, after *store.Task) {
-	u := s.noticeOf(after, after.Creator)
-	if after.AssignedTo == "" && before != nil {
-		u.Source = cmp.Or(before.AssignedTo, u.Source)
+	id, rev, recipients := after.ID, after.Rev, recipientsOf(after)
+	stored := afterAll(len(recipients), func() { s.notified.add(id, rev) })
+	for _, recipient := range recipients {
+		u := s.noticeOf(after, recipient)
+		if after.AssignedTo == "" && before != nil {
+			u.Source = cmp.Or(before.AssignedTo, u.Source)
+		}
+		if len(u.MessageId) > maxMessageID {
+			u.MessageId = ""
+		}
+		err := s.o.Notify(u, stored)
+		s.o.Errors.LogFailure("notifying a task's creator failed", err)
 	}
-	if len(u.MessageId) > maxMessageID {
-		u.MessageId = ""
+}
+
+// recipientsOf returns who gets the notices of a task's states. It names no window twice.
+func recipientsOf(t *store.Task) []string {
+	switch viewer := machine.ViewerOf(t); {
+	case viewer == "":
+		return []string{t.Creator}
+	case strings.HasPrefix(t.Creator, machine.OwnerOfUser(viewer)):
+		return []string{"us::" + viewer}
+	default:
+		return []string{t.Creator, "us::" + viewer}
 	}
-	id, rev := after.ID, after.Rev
-	err := s.o.Notify(u, func() { s.notified.add(id, rev) })
-	s.o.Errors.LogFailure("notifying a task's creator failed", err)
+}
+
+// afterAll returns a function whose nth call runs then. It is safe for concurrent use.
+func afterAll(n int, then func()) func() {
+	var calls atomic.Int64
+	return func() {
+		if calls.Add(1) == int64(n) {
+			then()
+		}
+	}
 }
 
 // renotify repeats a notice that may have been lost. If the task's current state has no notice,
@@ -134,11 +162,11 @@ const (
 	renotifyPage = 200
 )
 
-// RenotifyAll repeats the notices to creators that the log has not confirmed.
+// RenotifyAll repeats the notices to creators, and the messages about ends, that the log has not confirmed.
 func (s *Service) RenotifyAll(ctx context.Context) error {
 	unnotified, err := s.o.Store.UnnotifiedTasks(ctx, s.o.Now().Add(-renotifyAfter), renotifyPage)
 	for i := range unnotified {
 		s.renotify(&unnotified[i])
 	}
-	return err
+	return errors.Join(err, s.repeatEnds(ctx))
 }

@@ -78,8 +78,8 @@ func (s *Service) sendReport(r *report) {
 // Close stops receiving the progress reports of other gateways.
 func (s *Service) Close() { s.stopListening() }
 
-// encode returns a report as the payload of its notice.
-func encode(r report) []byte {
-	payload, _ := json.Marshal(r) // a report has only strings, numbers and bytes
+// encode returns the payload of a notice or a message.
+func encode[T report | completion | endMessage](v T) []byte {
+	payload, _ := json.Marshal(v) // these types have only strings, integers and bytes
 	return payload
 }

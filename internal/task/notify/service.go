@@ -8,7 +8,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // Options configure a [Service].
@@ -22,7 +21,7 @@ type Options struct {
 	Now        func() time.Time
 	Notify     func(u *aetherv1.ProgressUpdate, stored func()) error
 	MaxPayload func() int
-	Emit       func(to address.Address, source string, payload []byte)
+	Emit       Emit
 }
 
 // Service publishes notices, progress reports and completion events. It is safe for concurrent use, and must be closed.
@@ -31,6 +30,7 @@ type Service struct {
 
 	reports       reports
 	notified      notifiedRevs
+	settled       settledEnds
 	stops         stops
 	stopListening func()
 }

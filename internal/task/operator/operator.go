@@ -27,7 +27,7 @@ func (s *Service) Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wir
 		return nil, rejected
 	}
 	found := []store.Task{*t}
-	if err := s.o.Queries.RevealCauses(ctx, found); err != nil {
+	if err := s.o.Queries.Reveal(ctx, found); err != nil {
 		return nil, s.o.Errors.Rejection(err)
 	}
 	return s.o.Queries.ExplainWith(ctx, s.o.Dispatcher.Explainer(true), &found[0]), nil

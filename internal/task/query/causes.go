@@ -12,8 +12,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
-// hiddenReason matches a [machine.HiddenReason], with its id as the group.
-var hiddenReason = regexp.MustCompile(machine.HiddenReason(`([0-9a-f-]{36})`))
+// hiddenReason matches a [machine.HiddenReason] or a [machine.HiddenTaskReason], with its id as the group.
+var hiddenReason = regexp.MustCompile(`(?:` + machine.HiddenReason("") + `|` + machine.HiddenTaskReason("") + `)([0-9a-f-]{36})`)
 
 // RevealCauses replaces the hidden reasons of some calls with their causes, for an operator. A cause may in turn
 // quote the hidden reason of a child. The calls must not be written afterwards.
@@ -31,7 +31,7 @@ func (s *Service) RevealCauses(ctx context.Context, calls []store.Task) error {
 		}
 		for id, cause := range causes {
 			for _, t := range quoting[id] {
-				t.Reason = diagnostic.Clean(strings.Replace(t.Reason, machine.HiddenReason(id), cause, 1), diagnostic.MaxReason)
+				t.Reason = diagnostic.Clean(strings.Replace(t.Reason, hiddenReason.FindString(t.Reason), cause, 1), diagnostic.MaxReason)
 			}
 		}
 	}

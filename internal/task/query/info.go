@@ -32,6 +32,7 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 	if spec, err := machine.DecodeSpec(t.Spec); err == nil {
 		info.Metadata, info.User, info.EndUser = spec.Metadata, spec.User, spec.EndUser
 		info.Trigger, info.ReportTimeoutMs = spec.Trigger.Wire(), spec.ReportTimeoutMS
+		info.Viewer, info.Notify = spec.Viewer, spec.Notify
 		if spec.Done != nil {
 			info.CompletionEvent = spec.Done.Wire()
 		}

@@ -85,10 +85,10 @@ func TestProgressBeginsATaskAndReachesItsSubscribers(t *testing.T) {
 				summaries <- p.GetMessage()
 			}
 		})
-		if _, ok, _ := remote.Turns.Owned(t.Context(), id, boss.Identity); ok {
+		if _, ok, _ := remote.Turns.Owned(t.Context(), id, boss.Identity, 0); ok {
 			t.Error("the creator owns the task")
 		}
-		owned, _, _ := remote.Turns.Owned(t.Context(), id, echo)
+		owned, _, _ := remote.Turns.Owned(t.Context(), id, echo, 0)
 		remote.Turns.Report(&aetherv1.ProgressReport{TaskId: id, Summary: "replaced"}, owned)
 		remote.Turns.Report(&aetherv1.ProgressReport{TaskId: id, Summary: "half"}, owned)
 		remote.Turns.Report(&aetherv1.ProgressReport{TaskId: id, Summary: "private", Recipient: "us::u::1"}, owned)

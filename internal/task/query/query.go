@@ -32,10 +32,7 @@ func (s *Service) Query(ctx context.Context, c *access.Caller, q *aetherv1.TaskQ
 	var err *wireerr.Error
 	switch q.GetOp() {
 	case aetherv1.TaskQuery_OP_TYPE_GET:
-		var t *store.Task
-		if t, err = s.o.Access.Readable(ctx, c, q.GetTaskId()); err == nil {
-			response.Task = s.Explain(ctx, t)
-		}
+		response.Task, err = s.get(ctx, c, q.GetTaskId())
 	case aetherv1.TaskQuery_OP_TYPE_LIST:
 		err = s.list(ctx, c, q.GetFilter(), response)
 	default:
@@ -48,12 +45,28 @@ func (s *Service) Query(ctx context.Context, c *access.Caller, q *aetherv1.TaskQ
 	return response
 }
 
+func (s *Service) get(ctx context.Context, c *access.Caller, id string) (*aetherv1.TaskInfo, *wireerr.Error) {
+	t, rejected := s.o.Access.Readable(ctx, c, id)
+	if rejected != nil {
+		return nil, rejected
+	}
+	found := []store.Task{*t}
+	err := s.revealTo(ctx, c, found)
+	if err != nil {
+		return nil, s.o.Errors.StoreError(err)
+	}
+	return s.Redact(c, t, s.Explain(ctx, &found[0])), nil
+}
+
 func (s *Service) list(ctx context.Context, c *access.Caller, p *aetherv1.TaskFilter, response *aetherv1.TaskQueryResponse) *wireerr.Error {
 	f, err := filterOf(p)
 	if err != nil {
 		return err
 	}
 	s.o.Access.Actor(c).Restrict(&f)
+	if p.GetIncludeViewed() && c.Principal.Kind == acl.User {
+		f.OrViewer = c.Principal.Address.UserID()
+	}
 	switch {
 	case c.Principal.Kind.WorkspaceScoped():
 		if c.Principal.Workspace == "" || len(f.Workspaces) > 0 && f.Workspaces[0] != c.Principal.Workspace {
@@ -70,11 +83,17 @@ func (s *Service) list(ctx context.Context, c *access.Caller, p *aetherv1.TaskFi
 			return nil
 		}
 	}
-	page, err := s.page(ctx, s.o.Dispatcher.Explainer(false), f, p.GetPageToken(), int(p.GetOffset()), int(p.GetLimit()))
+	page, err := s.page(ctx, c, s.o.Dispatcher.Explainer(false), f, p.GetPageToken(), int(p.GetOffset()), int(p.GetLimit()))
 	if err != nil {
 		return err
 	}
-	response.Tasks, response.NextPageToken, response.TotalCount = page.Tasks, page.Next, page.Total
+	for i := range page.Rows {
+		// The filter knows no rules, and one may deny a viewer her task.
+		if t := &page.Rows[i]; !s.o.Access.OnlyViews(c, t) || s.o.Access.Follows(c, t) {
+			response.Tasks = append(response.Tasks, s.Redact(c, t, page.Tasks[i]))
+		}
+	}
+	response.NextPageToken, response.TotalCount = page.Next, page.Total
 	return nil
 }
 
@@ -91,15 +110,16 @@ type Page struct {
 
 // Page reads a page of the tasks that match a filter, for an operator. A limit of 0 means [taskwire.DefaultPage].
 func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
-	return s.page(ctx, s.o.Dispatcher.Explainer(true), f, token, offset, limit)
+	return s.page(ctx, nil, s.o.Dispatcher.Explainer(true), f, token, offset, limit)
 }
 
 // PublicPage reads a page of the tasks that match a filter, with only the reasons and errors that their callers see.
 func (s *Service) PublicPage(ctx context.Context, f store.TaskFilter, token string, limit int) (*Page, *wireerr.Error) {
-	return s.page(ctx, s.o.Dispatcher.Explainer(false), f, token, 0, limit)
+	return s.page(ctx, nil, s.o.Dispatcher.Explainer(false), f, token, 0, limit)
 }
 
-func (s *Service) page(ctx context.Context, explainer *dispatch.Explainer, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
+// page reads a page of tasks. c is nil unless the reader is a client.
+func (s *Service) page(ctx context.Context, c *access.Caller, explainer *dispatch.Explainer, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
 	switch {
 	case limit < 0 || offset < 0:
 		return nil, wireerr.New(wireerr.InvalidArgument, "limit and offset must not be negative")
@@ -121,9 +141,12 @@ func (s *Service) page(ctx context.Context, explainer *dispatch.Explainer, f sto
 	}
 	all = all[min(offset, len(all)):]
 	if explainer.Operator {
-		if err := s.RevealCauses(ctx, all); err != nil {
-			return nil, s.o.Errors.StoreError(err)
-		}
+		failed = s.Reveal(ctx, all)
+	} else if c != nil {
+		failed = s.revealTo(ctx, c, all)
+	}
+	if failed != nil {
+		return nil, s.o.Errors.StoreError(failed)
 	}
 	page := &Page{Total: int32(total)}
 	size := 0

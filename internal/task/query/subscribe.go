@@ -57,7 +57,7 @@ func (s *Service) subscribe(ctx context.Context, c *access.Caller, op *aetherv1.
 		defer cancel()
 		s.o.Peers.CallAll(ctx, kindFollow, []byte(s.o.Presence.Self().ID))
 	})
-	t, err := s.o.Access.Visible(ctx, c, op.GetTaskId())
+	t, err := s.o.Access.Followable(ctx, c, op.GetTaskId())
 	if err != nil {
 		return "", err
 	}
@@ -65,22 +65,27 @@ func (s *Service) subscribe(ctx context.Context, c *access.Caller, op *aetherv1.
 		return "", wireerr.New(wireerr.InvalidArgument, "subscription_id has %d bytes; the limit is %d", len(id), taskwire.MaxID)
 	}
 	tasks := []store.Task{*t}
+	failed := s.revealTo(ctx, c, tasks)
+	if failed != nil {
+		return "", s.o.Errors.StoreError(failed)
+	}
+	sight := taskevent.Sight{Allowed: func(t *store.Task) bool { return s.o.Access.Follows(c, t) }, OnlyGuarded: s.o.Access.OnlyViews(c, t)}
 	if op.GetRecursive() {
 		below, err := s.o.Store.Tasks(ctx, store.TaskFilter{ParentID: t.ID, Descendants: true}, store.TaskPage{}, taskevent.MaxFollowed)
 		if err != nil {
 			return "", s.o.Errors.StoreError(err)
 		}
-		tasks = append(tasks, s.withoutHidden(c, below)...)
+		tasks = append(tasks, withoutHidden(sight, below)...)
 	}
-	return s.o.Events.Follow(c.Session, op, tasks, s.o.Access.ReadableBy(c), send)
+	return s.o.Events.Follow(c.Session, op, tasks, sight, send)
 }
 
-// withoutHidden removes the linked calls that the caller may not read, and their descendants.
-func (s *Service) withoutHidden(c *access.Caller, tasks []store.Task) []store.Task {
+// withoutHidden removes the tasks that a follower may not see, and their descendants.
+func withoutHidden(sight taskevent.Sight, tasks []store.Task) []store.Task {
 	parents, hidden := make(map[string]string, len(tasks)), map[string]bool{}
 	for i := range tasks {
 		t := &tasks[i]
-		parents[t.ID], hidden[t.ID] = t.ParentID, t.Link != "" && s.o.Access.Roles(c, t) == 0
+		parents[t.ID], hidden[t.ID] = t.ParentID, !sight.Shows(t)
 	}
 	return slices.DeleteFunc(tasks, func(t store.Task) bool {
 		id := t.ID

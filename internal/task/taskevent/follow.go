@@ -26,9 +26,25 @@ type follower struct {
 	session, id, task string
 	recursive         bool
 	send              func(*aetherv1.TaskEvent)
-	allowed           func(*store.Task) bool
+	sight             Sight
 	known             map[string]revision     // by task id: its task and, if it is recursive, the descendants
 	reported          map[string]progressMark // by task id: the last report that it got
+}
+
+// Sight decides which descendants of its task a follower sees.
+type Sight struct {
+	// Allowed reports whether it sees a guarded task, which is one with a checked link or a viewer. It must not block.
+	Allowed func(*store.Task) bool
+	// OnlyGuarded hides all other tasks. It is set for a viewer.
+	OnlyGuarded bool
+}
+
+// Shows reports whether the follower sees a descendant.
+func (s Sight) Shows(t *store.Task) bool {
+	if guarded(t) {
+		return s.Allowed(t)
+	}
+	return !s.OnlyGuarded
 }
 
 // revision is the latest revision of a task that a follower knows.
@@ -47,9 +63,8 @@ type followers struct {
 // Follow sends the later transitions of a task, and returns the subscription's id. tasks are that
 // task and the descendants to follow. The follower gets the task's last report at once, and then its state
 // if that has changed at or after op's start time.
-// allowed reports whether the session may read a call with a checked
-// link. Neither allowed nor send may block.
-func (s *Service) Follow(session string, op *aetherv1.TaskSubscriptionOperation, tasks []store.Task, allowed func(*store.Task) bool, send func(*aetherv1.TaskEvent)) (string, *wireerr.Error) {
+// send must not block.
+func (s *Service) Follow(session string, op *aetherv1.TaskSubscriptionOperation, tasks []store.Task, sight Sight, send func(*aetherv1.TaskEvent)) (string, *wireerr.Error) {
 	fs, id := &s.followers, cmp.Or(op.GetSubscriptionId(), uuid.NewString())
 	fs.mu.Lock()
 	defer fs.mu.Unlock()
@@ -60,7 +75,7 @@ func (s *Service) Follow(session string, op *aetherv1.TaskSubscriptionOperation,
 		return "", wireerr.New(wireerr.RateLimited, "a session may have %d subscriptions", maxFollowers)
 	}
 	f := &follower{
-		session: session, id: id, task: tasks[0].ID, recursive: op.GetRecursive(), send: send, allowed: allowed,
+		session: session, id: id, task: tasks[0].ID, recursive: op.GetRecursive(), send: send, sight: sight,
 		known: map[string]revision{}, reported: map[string]progressMark{},
 	}
 	fs.sessions.put(session, id, f)
@@ -158,7 +173,15 @@ func (f *follower) advance(c *Transition) {
 }
 
 // sees reports whether the follower may learn of a transition.
-func (f *follower) sees(c *Transition) bool { return c.Access == nil || f.allowed(c.task()) }
+func (f *follower) sees(c *Transition) bool {
+	switch {
+	case c.Access == nil:
+		return !f.sight.OnlyGuarded
+	case c.ID == f.task && c.Access.Link == "": // a worker must learn that it has lost the task
+		return true
+	}
+	return f.sight.Allowed(c.task())
+}
 
 func (f *follower) sendStatus(c *Transition, from store.TaskState) {
 	f.send(&aetherv1.TaskEvent{

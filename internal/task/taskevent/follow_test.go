@@ -19,7 +19,7 @@ type followOp = aetherv1.TaskSubscriptionOperation
 func (c *cluster) follow(s *Service, op *followOp, id string, descendants ...store.Task) *list {
 	c.t.Helper()
 	l := &list{}
-	_, err := s.Follow("reader", op, append([]store.Task{c.task(id)}, descendants...), nil, func(e *aetherv1.TaskEvent) {
+	_, err := s.Follow("reader", op, append([]store.Task{c.task(id)}, descendants...), Sight{}, func(e *aetherv1.TaskEvent) {
 		line := e.GetProgress().GetMessage()
 		if x := e.GetStatusChanged(); x != nil {
 			line = statusName(x.GetFromStatus()) + ">" + statusName(x.GetToStatus()) + " " + x.GetReason()
@@ -67,7 +67,7 @@ func TestFollowerGetsAChangeSinceItsStartTime(t *testing.T) {
 		now := time.Now().UnixMilli()
 		c.follow(c.here, &followOp{StartTimestampUnixMs: now + 1}, "b").want(t)
 		var got *aetherv1.TaskEvent
-		id, err := c.here.Follow("reader", &followOp{StartTimestampUnixMs: now}, []store.Task{c.task("b")}, nil, func(e *aetherv1.TaskEvent) { got = e })
+		id, err := c.here.Follow("reader", &followOp{StartTimestampUnixMs: now}, []store.Task{c.task("b")}, Sight{}, func(e *aetherv1.TaskEvent) { got = e })
 		want := &aetherv1.TaskEvent{
 			TaskId: "b", EmittedAtUnixMs: now, Workspace: "w", ParentTaskId: "a", SubscriptionId: id,
 			Event: &aetherv1.TaskEvent_StatusChanged{StatusChanged: &aetherv1.TaskStatusChangedEvent{ToStatus: aetherv1.TaskStatus_TASK_STATUS_QUEUED, Reason: "busy"}},
@@ -107,7 +107,7 @@ func TestFollowersAreBoundedAndCanEnd(t *testing.T) {
 		tasks, events := []store.Task{c.task("a")}, &list{}
 		try := func(session, id string, code wireerr.Code) {
 			t.Helper()
-			_, err := c.here.Follow(session, &followOp{SubscriptionId: id}, tasks, nil, func(*aetherv1.TaskEvent) { events.add(session) })
+			_, err := c.here.Follow(session, &followOp{SubscriptionId: id}, tasks, Sight{}, func(*aetherv1.TaskEvent) { events.add(session) })
 			wantCode(t, err, code)
 		}
 		for i := range maxFollowers {

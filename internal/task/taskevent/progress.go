@@ -14,12 +14,8 @@ import (
 // MaxProgress bounds an encoded progress report, in bytes. A larger one loses its metadata, and its texts are cut.
 const MaxProgress = 8 << 10
 
-// EncodeProgress returns a valid report as followers get it and as [store.Task.LastReport] keeps it. It returns
-// nil for a report with a recipient, which is private.
+// EncodeProgress returns a valid report as followers get it and as [store.Task.LastReport] keeps it.
 func EncodeProgress(p *aetherv1.ProgressReport, source string, attempt int32, at time.Time) []byte {
-	if p.GetRecipient() != "" {
-		return nil
-	}
 	e := &aetherv1.TaskProgressEvent{
 		State: p.GetState(), Progress: p.GetCompletion(), Message: diagnostic.Clean(p.GetSummary(), MaxProgress/2), Metadata: p.GetMetadata(),
 		AtMs: at.UnixMilli(), Attempt: attempt, Source: source,

@@ -15,7 +15,7 @@ type Transition struct {
 	Rev       int64           `json:"rev"`
 	AtMS      int64           `json:"at"`
 	Reason    string          `json:"reason,omitempty"`
-	// Access is set for a call with a checked link, which only some followers of its parent may see.
+	// Access is set for a guarded task, which only some followers of its parent may see.
 	Access *Access `json:"access,omitempty"`
 }
 
@@ -26,7 +26,11 @@ type Access struct {
 	Creator, Owner, ParentWorker, AssignedTo string
 	Target, Implementation                   string
 	SubjectType, SubjectID                   string
+	Viewer                                   string `json:",omitempty"`
 }
+
+// guarded reports whether the followers of a task's ancestors need a role in the task itself.
+func guarded(t *store.Task) bool { return t.Link != "" || machine.ViewerOf(t) != "" }
 
 // task returns the task as far as the transition's Access describes it.
 func (c *Transition) task() *store.Task {
@@ -34,16 +38,17 @@ func (c *Transition) task() *store.Task {
 	return &store.Task{
 		ID: c.ID, Workspace: c.Workspace, State: c.To, Link: a.Link, Mode: a.Mode, Creator: a.Creator, Owner: a.Owner, AssignedTo: a.AssignedTo,
 		Target: a.Target, Implementation: a.Implementation, Parent: store.TaskParent{Worker: a.ParentWorker},
-		Grant: store.TaskGrant{SubjectType: a.SubjectType, SubjectID: a.SubjectID},
+		Grant: store.TaskGrant{SubjectType: a.SubjectType, SubjectID: a.SubjectID}, Spec: (&machine.Spec{Viewer: a.Viewer}).Encode(),
 	}
 }
 
 func transitionTo(t *store.Task) *Transition {
 	c := &Transition{ID: t.ID, Workspace: t.Workspace, Parent: t.ParentID, To: t.State, Rev: t.Rev, AtMS: t.ChangedAt.UnixMilli(), Reason: machine.PublicReason(t)}
-	if t.Link != "" {
+	if guarded(t) {
 		c.Access = &Access{
 			Link: t.Link, Mode: t.Mode, Creator: t.Creator, Owner: t.Owner, ParentWorker: t.Parent.Worker, AssignedTo: t.AssignedTo,
 			Target: t.Target, Implementation: t.Implementation, SubjectType: t.Grant.SubjectType, SubjectID: t.Grant.SubjectID,
+			Viewer: machine.ViewerOf(t),
 		}
 	}
 	return c

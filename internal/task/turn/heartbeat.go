@@ -14,9 +14,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// heartbeats buffers the last sign of life and the last report of each task until the store has them.
+// heartbeats buffers the last sign of life and the last reports of each task until the store has them.
 type heartbeats struct {
 	mu    sync.Mutex
 	by    map[string]store.TaskBeat // at most maxHeartbeats; further ones are dropped, because they repeat
@@ -40,11 +41,14 @@ func (h *heartbeats) add(b store.TaskBeat) {
 	if b.Report == nil || h.bytes+len(b.Report)-len(earlier.Report) > maxReportBytes {
 		b.Report = earlier.Report
 	}
+	if b.Private == nil || h.bytes+len(b.Private)-len(earlier.Private) > maxReportBytes {
+		b.Private, b.Recipient = earlier.Private, earlier.Recipient
+	}
 	if h.by == nil {
 		h.by = map[string]store.TaskBeat{}
 	}
 	h.by[b.ID] = b
-	h.bytes += len(b.Report) - len(earlier.Report)
+	h.bytes += len(b.Report) + len(b.Private) - len(earlier.Report) - len(earlier.Private)
 }
 
 func (h *heartbeats) all() []store.TaskBeat {
@@ -58,9 +62,9 @@ func (h *heartbeats) remove(stored []store.TaskBeat) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, b := range stored {
-		if current := h.by[b.ID]; current.At.Equal(b.At) && bytes.Equal(current.Report, b.Report) {
+		if current := h.by[b.ID]; current.At.Equal(b.At) && bytes.Equal(current.Report, b.Report) && bytes.Equal(current.Private, b.Private) {
 			delete(h.by, b.ID)
-			h.bytes -= len(b.Report)
+			h.bytes -= len(b.Report) + len(b.Private)
 		}
 	}
 }
@@ -69,11 +73,15 @@ func (h *heartbeats) remove(stored []store.TaskBeat) {
 // heartbeat per task.
 func (s *Service) Beat(task string) { s.heartbeats.add(store.TaskBeat{ID: task, At: s.o.Now()}) }
 
-// Report is [Service.Beat] for a valid report on an owned task. Unless the report is private, it also becomes
-// the task's last report, and reaches the task's followers.
+// Report is [Service.Beat] for a valid report on an owned task. A report with a recipient also becomes the task's
+// private report. Any other becomes its last report, and reaches the task's followers.
 func (s *Service) Report(p *aetherv1.ProgressReport, o Ownership) {
 	now := s.o.Now()
 	encoded := taskevent.EncodeProgress(p, o.Worker, o.Attempt, now)
+	if to := p.GetRecipient(); to != "" {
+		s.heartbeats.add(store.TaskBeat{ID: p.GetTaskId(), At: now, Private: encoded, Recipient: machine.StoredRecipient(to)})
+		return
+	}
 	s.heartbeats.add(store.TaskBeat{ID: p.GetTaskId(), At: now, Report: encoded})
 	if encoded != nil {
 		s.o.Notices.Reported(p.GetTaskId(), o.Workspace, encoded)
@@ -91,7 +99,8 @@ func (s *Service) BufferedBeat(task string) time.Time {
 // worker that hangs sends no other.
 func (s *Service) WriteHeartbeats(ctx context.Context) {
 	for beats := range slices.Chunk(s.heartbeats.all(), beatsPerWrite) {
-		if err := s.o.Store.BeatTasks(ctx, beats); err != nil {
+		err := s.storeBeats(ctx, beats)
+		if err != nil {
 			s.o.Errors.LogFailure("writing task heartbeats failed", err)
 			return
 		}
@@ -99,29 +108,49 @@ func (s *Service) WriteHeartbeats(ctx context.Context) {
 	}
 }
 
+// storeBeats writes heartbeats. It omits their private reports until the schema is finalised.
+func (s *Service) storeBeats(ctx context.Context, beats []store.TaskBeat) error {
+	if slices.ContainsFunc(beats, func(b store.TaskBeat) bool { return b.Private != nil }) {
+		rejected := s.o.Access.RequireSchema(ctx, store.ViewersSchema, "a private report")
+		if rejected != nil && rejected.Code != wireerr.NotImplemented {
+			return rejected
+		}
+		if rejected != nil {
+			beats = slices.Clone(beats)
+			for i := range beats {
+				beats[i].Private = nil
+			}
+		}
+	}
+	return s.o.Store.BeatTasks(ctx, beats)
+}
+
 // Ownership describes a task to the session of its worker.
 type Ownership struct {
-	Worker, Workspace string
+	Worker, Workspace, Creator string
+	// Viewer is a user id, or empty.
+	Viewer string
 	// Caller is the root caller of a call, and "" for any other task.
 	Caller  string
 	Attempt int32
 }
 
-// Owned describes a task that is assigned to an identity. ok is false if the task does not exist, has ended
-// or has another worker. It is called for progress reports, so it also marks an assigned task as running.
-func (s *Service) Owned(ctx context.Context, task, identity string) (o Ownership, ok bool, err error) {
+// Owned describes a task that is assigned to an identity. ok is false if the task does not exist, has ended,
+// has another worker, or has left the attempt, unless that is 0. It is called for progress reports, so it
+// also marks an assigned task as running.
+func (s *Service) Owned(ctx context.Context, task, identity string, attempt int32) (o Ownership, ok bool, err error) {
 	if task == "" || len(task) > taskwire.MaxID {
 		return o, false, nil
 	}
 	t, found, err := s.o.Store.Task(ctx, task)
-	if err != nil || !found || !machine.AssignedTo(&t, identity) {
+	if err != nil || !found || !machine.AssignedTo(&t, identity) || !machine.InAttempt(&t, attempt) {
 		return o, false, err
 	}
 	if t.State == store.TaskAssigned && t.Launch == "" {
-		_, err := s.o.Writer.Change(ctx, task, machine.Progress{Identity: identity})
+		_, err := s.o.Writer.Change(ctx, task, machine.Progress{Identity: identity, Attempt: attempt})
 		s.o.Errors.LogFailure("marking a task as running failed", err)
 	}
-	o = Ownership{Worker: identity, Workspace: t.Workspace, Attempt: t.Attempt}
+	o = Ownership{Worker: identity, Workspace: t.Workspace, Creator: t.Creator, Viewer: machine.ViewerOf(&t), Attempt: t.Attempt}
 	if t.IsCall() {
 		o.Caller = cmp.Or(t.RootCaller, t.Creator)
 	}

@@ -62,7 +62,7 @@ func TestLargestReportIsCutChargedAndErased(t *testing.T) {
 			return usage[store.UsageTasks]
 		}
 		id, tasks, long := tasktest.CreateTask(t, boss, &aetherv1.CreateTaskRequest{}), boss.Node.Tasks, strings.Repeat("ü", 8<<10)
-		owned, _, _ := tasks.Turns.Owned(t.Context(), id, boss.Identity)
+		owned, _, _ := tasks.Turns.Owned(t.Context(), id, boss.Identity, 0)
 		before := used()
 		tasks.Turns.Report(&aetherv1.ProgressReport{
 			TaskId: id, State: long[:256], Summary: long, Metadata: map[string]string{"k": long[:8<<10]},

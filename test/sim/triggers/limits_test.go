@@ -10,6 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 func TestBacklogLeavesRoomForChildren(t *testing.T) {
@@ -146,7 +148,7 @@ func TestCompletionEventOfAUserReachesOnlyTheUsersAgents(t *testing.T) {
 		inShop(t, settings{"triggers": trigger("when_busy: queue"), "auth.user_agents": listed}, func(s *shop) {
 			s.noteRequests()
 			to, _ := address.Event("w")
-			s.Gateways[0].Core().Router.Emit(to, "us::ann::tab", []byte("of a user"))
+			s.Gateways[0].Core().Router.Emit(to, &envelope.Envelope{Source: "us::ann::tab", Workspace: "w", Payload: []byte("of a user")}, func(*wireerr.Error) {})
 			time.Sleep(2 * time.Second)
 			s.sendAll("next")
 			s.expect(want...)

@@ -4699,8 +4699,12 @@ type Task struct {
 	QueueReason string `protobuf:"bytes,24,opt,name=queue_reason,json=queueReason,proto3" json:"queue_reason,omitempty"`
 	// A running attempt fails if it reports nothing for this long; 0 means never.
 	ReportTimeoutMs int64 `protobuf:"varint,25,opt,name=report_timeout_ms,json=reportTimeoutMs,proto3" json:"report_timeout_ms,omitempty"`
-	// The last report without a recipient, of any attempt.
-	LastReport    *TaskProgress `protobuf:"bytes,26,opt,name=last_report,json=lastReport,proto3" json:"last_report,omitempty"`
+	// The last report without a recipient, of any attempt. If there is none, an operator gets the last one with a recipient.
+	LastReport *TaskProgress `protobuf:"bytes,26,opt,name=last_report,json=lastReport,proto3" json:"last_report,omitempty"`
+	// The id of the user who may get, follow and cancel the task, or empty.
+	Viewer string `protobuf:"bytes,27,opt,name=viewer,proto3" json:"viewer,omitempty"`
+	// The creator gets a stored message at each end of the task.
+	Notify        bool `protobuf:"varint,28,opt,name=notify,proto3" json:"notify,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4915,6 +4919,20 @@ func (x *Task) GetLastReport() *TaskProgress {
 		return x.LastReport
 	}
 	return nil
+}
+
+func (x *Task) GetViewer() string {
+	if x != nil {
+		return x.Viewer
+	}
+	return ""
+}
+
+func (x *Task) GetNotify() bool {
+	if x != nil {
+		return x.Notify
+	}
+	return false
 }
 
 // ListTasksRequest selects tasks; empty fields match all.
@@ -6137,7 +6155,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x06reason\x18\b \x01(\tR\x06reason\x12\x16\n" +
 	"\x06detail\x18\t \x01(\tR\x06detail\x12\x14\n" +
 	"\x05count\x18\n" +
-	" \x01(\x03R\x05count\"\xe5\a\n" +
+	" \x01(\x03R\x05count\"\x95\b\n" +
 	"\x04Task\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12\x16\n" +
@@ -6172,7 +6190,9 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\fqueue_reason\x18\x18 \x01(\tR\vqueueReason\x12*\n" +
 	"\x11report_timeout_ms\x18\x19 \x01(\x03R\x0freportTimeoutMs\x12>\n" +
 	"\vlast_report\x18\x1a \x01(\v2\x1d.aether.admin.v1.TaskProgressR\n" +
-	"lastReport\x1a;\n" +
+	"lastReport\x12\x16\n" +
+	"\x06viewer\x18\x1b \x01(\tR\x06viewer\x12\x16\n" +
+	"\x06notify\x18\x1c \x01(\bR\x06notify\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xae\x02\n" +

@@ -1,0 +1,91 @@
+package create_test
+
+import (
+	"context"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/tasktest"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// noMembers is a router in which no user is a member of a workspace.
+type noMembers struct{ task.Router }
+
+func (noMembers) Decide(p *acl.Principal, to address.Address) acl.Decision {
+	return acl.Decide(p, to, nil)
+}
+
+func TestRejectedViewerOrNotifyCreatesNothing(t *testing.T) {
+	configure := func(o *task.Options) { o.Router = noMembers{o.Router} }
+	tasktest.WithBoss(t, configure, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
+		replica := boss.Caller
+		replica.Replica = true
+		for text, bad := range map[string]struct {
+			by   *access.Caller
+			r    *request
+			code wireerr.Code
+		}{
+			`viewer is "us::ann"`:        {&boss.Caller, &request{Viewer: "us::ann"}, wireerr.InvalidArgument},
+			`viewer is "*"`:              {&boss.Caller, &request{Viewer: "*"}, wireerr.InvalidArgument},
+			"viewer is only for tasks":   {&boss.Caller, &request{Viewer: "ann", Call: &aetherv1.CallRequest{}}, wireerr.InvalidArgument},
+			`viewer: user "ann" is not`:  {&boss.Caller, &request{Viewer: "ann"}, wireerr.PermissionDenied},
+			"viewer: a user may name":    {tasktest.Person("bob"), &request{Viewer: "ann"}, wireerr.PermissionDenied},
+			"notify is only for tasks":   {&boss.Caller, &request{Notify: true, Call: &aetherv1.CallRequest{}}, wireerr.InvalidArgument},
+			"notify: the address ta::":   {&boss.Node.NewSession("ta::w::i::1").Caller, &request{Notify: true}, wireerr.InvalidArgument},
+			"notify: the address":        {&replica, &request{Notify: true}, wireerr.InvalidArgument},
+			"notify: orc::i::1 has no a": {&boss.Node.NewSession("orc::i::1").Caller, &request{Notify: true}, wireerr.InvalidArgument},
+		} {
+			bad.r.AssignmentMode, bad.r.TargetAgentId = targeted, echo
+			_, err := boss.Node.Tasks.Creation.CreateFor(t.Context(), bad.by, bad.r)
+			if err == nil || err.Code != bad.code || !strings.HasPrefix(err.Message, text) {
+				t.Errorf("got %v, want %s", err, text)
+			}
+		}
+		if n, err := c.Store.CountTasks(t.Context(), store.TaskFilter{}, 10); n != 0 || err != nil {
+			t.Errorf("%d tasks, %v", n, err)
+		}
+	})
+}
+
+func TestViewerNotifyAndPrivateReportsWaitForTheFinalSchema(t *testing.T) {
+	var final atomic.Bool
+	configure := func(o *task.Options) {
+		o.Emit = func(address.Address, *envelope.Envelope, func(*wireerr.Error)) {}
+		o.RequireFinal = func(_ context.Context, version int64, feature string) error {
+			if version < store.ViewersSchema || final.Load() {
+				return nil
+			}
+			return &store.NotFinalError{Feature: feature}
+		}
+	}
+	tasktest.WithBoss(t, configure, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
+		tasks := boss.Node.Tasks
+		for _, works := range []bool{false, true} {
+			final.Store(works)
+			for name, r := range map[string]*request{"viewer": {Viewer: "ann"}, "notify": {Notify: true}} {
+				_, err := tasks.Creation.CreateFor(t.Context(), &boss.Caller, r)
+				if (err == nil) != works || err != nil && !strings.HasPrefix(err.Message, name+" needs a finalised") {
+					t.Errorf("%s, final %v: %v", name, works, err)
+				}
+			}
+			id := tasktest.CreateTask(t, boss, &request{CompletionEvent: &aetherv1.TaskCompletionEvent{Enabled: true}})
+			owned, _, _ := tasks.Turns.Owned(t.Context(), id, boss.Identity, 0)
+			tasks.Turns.Report(&aetherv1.ProgressReport{TaskId: id, Recipient: "us::ann"}, owned)
+			time.Sleep(2 * time.Second)
+			reports, err := c.Store.PrivateReports(t.Context(), []string{id})
+			if beat := tasktest.Stored(t, c, id).HeartbeatAt; err != nil || (len(reports) == 1) != works || beat.IsZero() {
+				t.Errorf("final %v: %d reports and the heartbeat %v, %v", works, len(reports), beat, err)
+			}
+		}
+	})
+}

@@ -1,0 +1,42 @@
+package machine
+
+import (
+	"strings"
+
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+// ViewerOf returns the user id of a task's viewer, or "". It decodes no spec without one.
+func ViewerOf(t *store.Task) string {
+	if !strings.Contains(t.Spec, `"viewer":`) {
+		return ""
+	}
+	return SpecOf(t).Viewer
+}
+
+// IsViewer reports whether a task names the actor as its viewer. It checks neither the workspace nor the rules.
+func (a Actor) IsViewer(t *store.Task) bool {
+	if a.Principal.Kind != acl.User {
+		return false
+	}
+	viewer := ViewerOf(t)
+	return viewer != "" && viewer == a.Principal.Address.UserID()
+}
+
+// StoredRecipient returns the valid recipient of a report as a [store.PrivateReport] has it.
+func StoredRecipient(recipient string) string {
+	if user, ok := address.ParseUser(recipient); ok {
+		return OwnerOfUser(user)
+	}
+	if a, err := address.Parse(recipient); err == nil && a.Prefix() == address.PrefixUser {
+		return OwnerOfUser(a.UserID())
+	}
+	return recipient
+}
+
+// ReadsPrivate reports whether the actor is the recipient of a private report, or the worker of its task.
+func (a Actor) ReadsPrivate(t *store.Task, recipient string) bool {
+	return a.is(recipient) || a.is(t.AssignedTo)
+}
