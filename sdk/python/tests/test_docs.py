@@ -13,7 +13,7 @@ import pytest
 import aether
 from gateway import ROOT
 from page import DEFAULT_HTTP, parse
-from world import asked, task_state, texts
+from world import asked, texts
 
 PAGE = (ROOT / "docs/build/python.md").read_text()
 SNIPPETS = {
@@ -72,6 +72,7 @@ def test_every_snippet_has_a_test():
         "Example": 2,
         "Calls": 2,
         "Messages": 1,
+        "Tasks": 1,
         "Notices": 1,
         "Errors and timeouts": 1,
         "Threads and scripts": 1,
@@ -154,21 +155,24 @@ async def test_message_handler(world):
     assert (await (await world.user()).request(agent.address, "hello")).text == "HELLO"
 
 
-async def test_notices(world):
-    agent, creator, jobs = await world.agent(), await world.agent("boss"), []
+async def test_tasks_and_notices(world):
+    agent, creator, frames = await world.agent(), await world.agent("boss"), []
 
-    async def render(job):
-        jobs.append(job)
-        # The creator's notice can overtake the response to `complete`. This job follows both.
-        if job == b"last":
+    async def draw(film, frame):
+        frames.append((film, frame))
+
+    def show(summary, completion):
+        if (summary, completion) == ("Rendering", 0.1):
             raise EOFError
 
-    working = asyncio.create_task(run(SNIPPETS["Notices"][0], {"client": agent, "render": render}))
-    await task_state(creator, await creator.tasks.create("job", target=agent.address), "completed")
-    await creator.tasks.create("last", target=agent.address)
+    working = asyncio.create_task(run(SNIPPETS["Tasks"][0], {"client": agent, "draw": draw}))
+    task_id = await creator.tasks.create("intro", target=agent.address)
     with pytest.raises(EOFError):
-        await working
-    assert jobs == [b"job", b"last"]
+        await run(SNIPPETS["Notices"][0], {"client": creator, "show": show})
+    await agent.close()
+    await working
+    assert (await creator.tasks.get(task_id)).status == "completed"
+    assert frames == [(b"intro", frame) for frame in range(10)]
 
 
 async def test_retry_of_a_send_stores_it_once(world):

@@ -31,7 +31,7 @@ RUN_ELSEWHERE = {
     "build/langgraph.md": (2, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/launch.md": (1, "docs/launch_test.go"),
     "build/openai-agents.md": (1, "sdk/python/tests/stories/test_guide_excerpts.py"),
-    "build/python.md": (8, "sdk/python/tests/test_docs.py"),
+    "build/python.md": (9, "sdk/python/tests/test_docs.py"),
     "build/recipes.md": (9, "sdk/python/tests/test_recipes.py"),
     "build/replay.md": (1, "sdk/python/tests/test_docs.py"),
     "build/resumable.md": (3, "sdk/python/tests/stories/test_guide_excerpts.py"),

@@ -14,7 +14,7 @@ import aether
 # The fields that the recorded release lacks, with the values that its pickles must get.
 ADDED_FIELDS: dict[str, dict[str, object]] = {
     "aether.Progress": {"age": 0, "attempt": 0},
-    "aether.TaskInfo": {"report_timeout": None, "last_report": None},
+    "aether.TaskInfo": {"report_timeout": None, "last_report": None, "viewer": "", "notify": False},
     "aether.Trigger": {"id": "", "time_ms": 0},
 }
 

@@ -42,6 +42,7 @@ from ._services.grants import Grant, Grants, GrantTerms
 from ._services.http import HTTPBody, HTTPOptions, HTTPResponse
 from ._services.keys import Keys, KeyScope
 from ._tasks.progress import Progress, Report, Step
+from ._tasks.run import TaskRun
 from ._tasks.tasks import Tasks
 from ._version import __version__
 from ._worker.call import Call, NeedsInput
@@ -156,6 +157,7 @@ __all__ = [
     "StepOptions",
     "StoredFile",
     "TaskInfo",
+    "TaskRun",
     "TaskStatus",
     "Tasks",
     "Throttled",

@@ -49,6 +49,7 @@ from ._services.keys import Keys, KeyScope
 from ._shutdown import Shutdown, on_sigterm
 from ._tasks.follows import Follows
 from ._tasks.progress import Report, build_report
+from ._tasks.run import TaskRun
 from ._tasks.tasknotices import TaskNotices
 from ._tasks.tasks import Tasks
 from ._worker.call import Call
@@ -62,9 +63,13 @@ _MessageHandler: TypeAlias = (
     Callable[[Message], Awaitable[object]] | Callable[[_views.Message], object]
 )
 _CallHandler: TypeAlias = Callable[[Call], Awaitable[object]] | Callable[[_views.Call], object]
+_TaskHandler: TypeAlias = (
+    Callable[[TaskRun], Awaitable[object]] | Callable[[_views.TaskRun], object]
+)
 
 M = TypeVar("M", bound=_MessageHandler)
 C = TypeVar("C", bound=_CallHandler)
+T = TypeVar("T", bound=_TaskHandler)
 N = TypeVar("N", bound=Callable[[Notice], object])
 
 _MAX_VERSION = (1 << 31) - 1
@@ -90,10 +95,12 @@ class Client:
         self._feeds = Feeds(connection)
         self._server = Server(connection, self._feeds, self._sender)
         self._http = HTTPCalls(connection)
-        task_notices = TaskNotices(connection, self._server)
+        self._task_notices = task_notices = TaskNotices(connection, self._server)
         self._tracker = task_notices.tracker
         follows = Follows(connection)
-        self._shutdown = Shutdown(connection, self._sender, receiver, self._consumer, self._server)
+        self._shutdown = Shutdown(
+            connection, self._sender, receiver, self._consumer, self._server, task_notices
+        )
         self._config: Config | None = None
         self._configured = asyncio.Event()
         self._listener: asyncio.Task[None] | None = None
@@ -105,7 +112,7 @@ class Client:
         # The first three write in this order: acks, reply registrations, sends.
         connection.parts += [receiver, self._requests, self._sender, self._consumer, self._scope]
         connection.parts += [self._server, self._feeds, task_notices, follows, Renewal(connection)]
-        connection.parts.append(self._http)
+        connection.parts += [self._http, task_notices.reports, task_notices.served]
         connection.routes["kv"] = _keys.route_response
         connection.routes["config"] = self._on_config
 
@@ -324,6 +331,23 @@ class Client:
         """
         return await self._http.request(to, method, path, options)
 
+    # Tasks
+
+    def serve_tasks(self, handler: T, /) -> T:
+        """Registers the handler that runs this client's tasks, also those that it gives itself.
+
+        The client claims each task, and runs up to `max_tasks` handlers at once. Returning
+        completes the task. Any exception fails the attempt: `RetryAfter` names the delay before
+        the next one, and `Drop` prevents it. The client keeps a result across reconnects. A plain
+        function runs in a thread and gets an `aether.blocking.TaskRun`.
+
+        If the task is cancelled, paused, timed out or lost, the client cancels the handler and
+        ignores its result. A resumed task runs again once its former run has returned. A task that
+        was running in an earlier process of this identity fails its attempt.
+        """
+        self._task_notices.serve(self._adapt(handler, _views.TaskRun))
+        return handler
+
     # Sending
 
     async def send(self, to: str, payload: Content, **options: Unpack[SendOptions]) -> Receipt:
@@ -375,14 +399,20 @@ class Client:
         return await self._sender.send(to, payload, options)
 
     async def report(self, **report: Unpack[Report]) -> None:
-        """Sends a progress report. It is not retried, and raises between two sessions.
+        """Sends a progress report. The gateway's rejection arrives as a `Rejected` notice.
 
-        A `recipient` gets it regardless of filters, and the gateway then keeps only its time, for
-        operators. A service reports in the workspace of the task, or else of the recipient, or else
-        in the only one of its credential.
+        The client keeps the newest report of each task across a lost connection, and sends it after
+        the reconnect unless its attempt has ended. A receiver may then get it twice. A report
+        without a task raises between two sessions.
+
+        A `recipient` gets it regardless of filters. A service reports in the workspace of the task,
+        or else of the recipient, or else in the only one of its credential.
         """
         frame = build_report(report, self.session.max_payload)
-        await self._connection.connected().write(frame)
+        if frame.progress.task_id and not self._server.has(frame.progress.task_id):
+            await self.tasks._report(frame)
+        else:
+            await self._connection.connected().write(frame)
 
     async def send_frame(self, frame: pb.UpstreamMessage) -> None:
         """Writes a raw frame once. Responses arrive as `Frame` or `Rejected` notices."""
@@ -522,7 +552,9 @@ class Client:
     async def run(self) -> None:
         """Waits until the client is closed, or raises the permanent failure that ended it.
 
-        In the main thread, SIGTERM closes the client unless the program handles that signal.
+        In the main thread, SIGTERM closes the client unless the program handles that signal. Unlike
+        `close`, it also waits for the running tasks of `Tasks.claim`, except the one that launched
+        the process.
         """
         fork.check()
         with on_sigterm(self._close_soon):
@@ -534,8 +566,9 @@ class Client:
         """Waits for running handlers, pending sends and unsent acks, then disconnects cleanly.
 
         After `timeout`, by default `close_timeout`, or when it is cancelled, it cancels the
-        handlers. Their messages and resumable calls lose no attempt, and other calls fail. It
-        returns whether all work finished. In a handler it only begins to close, and returns False.
+        handlers. Their messages and resumable calls lose no attempt, whereas other calls and tasks
+        fail theirs. It returns whether all work finished. In a handler it only begins to close, and
+        returns False.
         """
         if timeout is not None:
             check.number("timeout", timeout, check.MAX_SECONDS)
@@ -563,7 +596,7 @@ class Client:
 
     def _close_soon(self) -> None:
         self._loop.call_soon_threadsafe(
-            self._shutdown.begin, self._connection.options.close_timeout
+            self._shutdown.terminate, self._connection.options.close_timeout
         )
 
     def _adapt(
@@ -594,6 +627,7 @@ class Client:
 
     def _on_config(self, link: Link, snapshot: pb.ConfigSnapshot) -> None:
         self._config = Config._decode(snapshot)
+        self._tracker.launch_id = self._config.task.get("task_id", "")
         self._configured.set()
 
 

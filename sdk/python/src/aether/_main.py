@@ -16,24 +16,42 @@ _GC_DEFAULTS, _GC_THRESHOLD = (700, 2000), 10_000
 
 
 def run(
-    handler: Callable[[Any], Any], /, *, card: Card | None = None, **options: Unpack[ServeOptions]
+    handler: Callable[[Any], Any] | None = None,
+    /,
+    *,
+    task_handler: Callable[[Any], Any] | None = None,
+    card: Card | None = None,
+    **options: Unpack[ServeOptions],
 ) -> None:
     """Connects, serves a handler, and returns after SIGTERM, when its running steps have ended.
 
     The address, the identity and the credential come from the environment, which `gateway run`
     sets. The options are those of `Client.serve`, with the defaults `strict=True` and
-    `on_error="hold"`. `card` describes the agent to its callers.
+    `on_error="hold"`. `card` describes the agent to its callers. `task_handler` goes to
+    `Client.serve_tasks`; a worker that has one needs no handler of calls.
 
     Because it owns the process, `run` calls `gc.freeze()` and raises the garbage collector's first
     threshold to 10,000, unless the program has changed that threshold.
     """
     if unknown := options.keys() - ServeOptions.__optional_keys__:
         raise InvalidArgument(f"unknown option {min(unknown)!r}")
-    if not callable(handler):
+    if task_handler is not None and not callable(task_handler):
+        raise InvalidArgument(f"task_handler must be a function, not {type(task_handler).__name__}")
+    if handler is None and task_handler is not None:
+        if options:
+            raise InvalidArgument(f"the option {min(options)!r} needs a handler of calls")
+    elif not callable(handler):
         raise InvalidArgument(f"the handler must be a function, not {type(handler).__name__}")
     options.setdefault("strict", options.get("resumable", True))
     options.setdefault("on_error", "hold" if options["strict"] else "fail")
-    run_until_stopped(lambda client: client.serve(handler, **options), card)
+
+    def serve(client: Client) -> None:
+        if handler is not None:
+            client.serve(handler, **options)
+        if task_handler is not None:
+            client.serve_tasks(task_handler)
+
+    run_until_stopped(serve, card)
 
 
 def run_until_stopped(

@@ -12,6 +12,7 @@ from ._connection.connection import Connection
 from ._messages.consumer import Consumer
 from ._messages.receiver import Receiver
 from ._messages.sender import Sender
+from ._tasks.tasknotices import TaskNotices
 from ._worker.server import Server
 from .errors import AetherError, Closed
 
@@ -19,6 +20,8 @@ _HANDOVER_TIMEOUT = 1.0
 """Bounds the round trip in which the client reports interrupted handlers."""
 _LEAVE_TIMEOUT = 10.0
 """Bounds the wait for the gateway's end of the stream after the client's."""
+_CLAIMED_SHARE = 0.95
+"""The part of the timeout for tasks that were claimed by hand. The rest allows a clean close."""
 
 _on_sigterm: list[Callable[[], None]] = []
 _forking = threading.local()
@@ -34,15 +37,24 @@ class Shutdown:
         receiver: Receiver,
         consumer: Consumer,
         server: Server,
+        tasks: TaskNotices,
     ) -> None:
         self._connection = connection
         self._sender = sender
         self._receiver = receiver
         self._consumer = consumer
         self._server = server
+        self._tasks = tasks
+        self._claimed: asyncio.Task[None] | None = None
         self._task: asyncio.Task[bool] | None = None
         self._grace: asyncio.Timeout | None = None
         self._forced = False
+
+    def terminate(self, timeout: float) -> None:
+        """Is `begin` for SIGTERM, which also waits for the tasks that were claimed by hand."""
+        if self._task is None:
+            self.begin(timeout)
+            self._claimed = asyncio.create_task(self._tasks.await_claimed())
 
     def begin(self, timeout: float, *, clean: bool = True) -> asyncio.Task[bool]:
         """Starts closing, unless that has begun. The result says whether all work finished.
@@ -50,9 +62,12 @@ class Shutdown:
         Args:
             clean: Report a clean disconnect, which completes a launch.
         """
+        if self._claimed is not None:
+            self._claimed.cancel()
         if self._task is None:
             self._consumer.stop(Closed("the client is closed"))
             self._server.stop()
+            self._tasks.served.stop()
             self._task = asyncio.create_task(self._run(timeout, clean))
         return self._task
 
@@ -69,12 +84,16 @@ class Shutdown:
         try:
             # The acks of an earlier outage cause a warning, but do not fail this close.
             recent = self._receiver.has_unsent_acks()
-            finished = await self._within(timeout, self._finish_work)
+            if self._claimed is not None:
+                await asyncio.wait([self._claimed], timeout=timeout * _CLAIMED_SHARE)
+                self._claimed.cancel()
+            finished = await self._within(deadline - loop.time(), self._finish_work)
+            self._tasks.served.cut_off()
             if self._receiver.has_unsent_acks():
                 recent = True
                 await self._within(deadline - loop.time(), self._receiver.await_unsent_acks)
             acks_lost = self._receiver.report_unsent_acks() and recent
-            if finished and clean:
+            if finished and clean and not self._tasks.served.has_open_launch():
                 connection.leave()
                 remaining = min(max(deadline - loop.time(), _HANDOVER_TIMEOUT), _LEAVE_TIMEOUT)
                 await self._within(remaining, connection.done.wait)
@@ -103,6 +122,7 @@ class Shutdown:
                 await asyncio.wait([*work, ended], return_when=asyncio.FIRST_COMPLETED)
         finally:
             ended.cancel()
+        await self._tasks.served.drain()
         if sends := self._sender.close(Closed("the client is closed")):
             await asyncio.wait(sends)
 
@@ -115,6 +135,7 @@ class Shutdown:
             link = self._connection.connected()
             async with asyncio.timeout(_HANDOVER_TIMEOUT):
                 await self._server.interrupt()
+                await self._tasks.served.await_idle()
                 # Cancelling a stream discards its buffered frames. The gateway answers a heartbeat
                 # after it has read the frames before it.
                 await link.exchange("heartbeat", pb.UpstreamMessage(heartbeat=pb.Heartbeat()))

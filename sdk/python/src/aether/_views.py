@@ -24,6 +24,7 @@ from ._journal import state as _state
 from ._journal.run import Run
 from ._journal.steps import StepOptions, passes_keywords
 from ._messages import message as _message
+from ._tasks import run as _run
 from ._worker import call as _call
 
 T = TypeVar("T")
@@ -149,6 +150,25 @@ class Answer(View[_answer.Answer]):
     text = waits(_answer.Answer.text)
     json = waits(_answer.Answer.json)
     info = waits(_answer.Answer.info)
+
+
+class TaskRun(_run.TaskRunFields, View[_run.TaskRun]):
+    """The blocking form of `aether.TaskRun`.
+
+    Python cannot interrupt a thread. After a cancellation, each method raises `TurnEnded`.
+    """
+
+    def __init__(self, run: _run.TaskRun, bridge: Bridge) -> None:
+        _run.TaskRunFields.__init__(self, run._info, run.payload)
+        View.__init__(self, run, bridge)
+
+    report = waits(_run.TaskRun.report)
+    fail = waits(_run.TaskRun.fail)
+
+    @property
+    def cancelled(self) -> bool:
+        """As `aether.TaskRun.cancelled`."""
+        return self._target.cancelled
 
 
 class CallState(View[_state.CallState]):

@@ -36,7 +36,16 @@ from ._services import http as _http
 from ._services import keys as _keys
 from ._shutdown import on_sigterm
 from ._tasks import tasks as _tasks
-from ._views import Answer, Call, Callback, CallState, Message, StoredFile, with_blocking_files
+from ._views import (
+    Answer,
+    Call,
+    Callback,
+    CallState,
+    Message,
+    StoredFile,
+    TaskRun,
+    with_blocking_files,
+)
 from ._worker.server import ServeOptions
 from .errors import Closed, Forked
 from .notices import Notice
@@ -54,12 +63,14 @@ __all__ = [
     "Message",
     "Question",
     "StoredFile",
+    "TaskRun",
     "Tasks",
     "connect",
 ]
 
 M = TypeVar("M", bound=Callable[[Message], object])
 C = TypeVar("C", bound=Callable[[Call], object])
+T = TypeVar("T", bound=Callable[[TaskRun], object])
 N = TypeVar("N", bound=Callable[[Notice], object])
 
 
@@ -299,6 +310,10 @@ class Client(View[_client.Client]):
             return self._bridge.call(lambda: self._target.on_message(handler, **options))
 
         return register if handler is None else register(handler)
+
+    def serve_tasks(self, handler: T, /) -> T:
+        """Registers the task handler, as `aether.Client.serve_tasks` does."""
+        return self._bridge.call(lambda: self._target.serve_tasks(handler))
 
     def on_notice(self, handler: N) -> N:
         return self._bridge.call(lambda: self._target.on_notice(handler))

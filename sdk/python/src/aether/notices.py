@@ -110,7 +110,10 @@ class Progressed(Notice):
 
 @dataclass(frozen=True, slots=True)
 class TaskAssigned(Notice):
-    """The gateway assigned a task. It may repeat the notice until the client claims the task."""
+    """The gateway assigned a task. It may repeat the notice until the client claims the task.
+
+    A client with a task handler gets no such notice, and neither does one that SIGTERM is closing.
+    """
 
     id: str
     type: str

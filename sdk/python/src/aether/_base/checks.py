@@ -119,6 +119,12 @@ def mapping(name: str, value: Mapping[str, str] | None) -> dict[str, str]:
     return dict(value)
 
 
+def flag(name: str, value: bool) -> bool:
+    if not isinstance(value, bool):
+        raise InvalidArgument(f"{name} must be True or False, not {type(value).__name__}")
+    return value
+
+
 def integer(name: str, value: int, least: int, most: int) -> int:
     """Checks an integer and its range."""
     if not isinstance(value, int) or isinstance(value, bool) or not least <= value <= most:

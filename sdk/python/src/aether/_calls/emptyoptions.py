@@ -7,7 +7,11 @@ from .enduser import OMITTED
 
 log = logging.getLogger("aether")
 
-_EFFECTS = {"key": "a repeat can run again", "context_id": "the call waits for no earlier call"}
+_EFFECTS = {
+    "key": "a repeat can run again",
+    "context_id": "the call waits for no earlier call",
+    "viewer": "the reports reach the whole workspace",
+}
 
 
 def warn_if_empty(connection: Connection, method: str, **options: object) -> None:

@@ -61,8 +61,11 @@ class TaskInfo:
         deadline: When a call fails unless it has ended.
         held: The call waits for a fix of its agent. Its status changes while a handler tries it.
         report_timeout: As in `Tasks.create`.
-        last_report: The last report without a recipient, of any attempt. `Tasks.get` and
+        last_report: The last report without a recipient, of any attempt. If there is none, the
+            worker and the recipient get the last report with a recipient. `Tasks.get` and
             `Tasks.list` return it. The gateway stores a report within about a second.
+        viewer: As in `Tasks.create`.
+        notify: As in `Tasks.create`.
     """
 
     id: str
@@ -86,6 +89,8 @@ class TaskInfo:
     held: bool = False
     report_timeout: float | None = None
     last_report: Progress | None = None
+    viewer: str = ""
+    notify: bool = False
 
     @property
     def terminal(self) -> bool:
@@ -119,4 +124,6 @@ class TaskInfo:
             held=info.held,
             report_timeout=info.report_timeout_ms / 1000 or None,
             last_report=last_report,
+            viewer=info.viewer,
+            notify=info.notify,
         )

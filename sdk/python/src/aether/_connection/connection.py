@@ -24,12 +24,10 @@ from .link import Link
 from .liveness import ProofOfLife
 from .notifier import Notifier
 from .retry import ReconnectPolicy
-from .session import APPS, CALLS, DEPLOYS, FILES, FLOW, JOBS, JOURNAL, LIVE, REPORTS, TASKS, Session
+from .session import APPS, EXTENSIONS, Session
 from .transport import Endpoint
 
 log = logging.getLogger("aether")
-
-_EXTENSIONS = (JOBS, FLOW, TASKS, CALLS, APPS, FILES, LIVE, JOURNAL, DEPLOYS, REPORTS)
 
 _QUIET_RENEWAL_AFTER = 1.0
 """How long a session must have lasted for the client to replace its expired token at once."""
@@ -218,7 +216,7 @@ class Connection:
                 runtime=f"python{platform.python_version()}", os=sys.platform
             ),
             client_instance=self._instance,
-            extensions=[pb.ExtensionDeclaration(uri=uri) for uri in _EXTENSIONS],
+            extensions=[pb.ExtensionDeclaration(uri=uri) for uri in EXTENSIONS],
             max_tasks=options.max_tasks,
             running_tasks=True,
             liveness=pb.LIVENESS_ENFORCED if options.proof_of_life else pb.LIVENESS_MONITORED,

@@ -23,6 +23,7 @@ class Credentials:
         if not given:
             task_token = os.environ.get("AETHER_TASK_TOKEN")
             token = os.environ.get("AETHER_TOKEN")
+        self.is_task_token = bool(task_token)
         self._timeout = options.connect_timeout
         self._source: TokenSource | None = None
         self._fixed: dict[str, str] = {}

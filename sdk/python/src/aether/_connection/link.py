@@ -66,6 +66,8 @@ class Link:
         self.marks_errors = ack.marks_errors
         self.agent_scoped_ids = ack.agent_scoped_ids
         self.began = time.monotonic()
+        self.heard_at = self.began
+        """When the last frame arrived."""
         self.draining = False
         """The gateway is shutting down, so new requests wait for the next session."""
         self.loop = asyncio.get_running_loop()
@@ -278,7 +280,7 @@ class Link:
     async def _read(self, owner: Owner) -> None:
         try:
             async for message in self._frames:
-                self._heard = True
+                self._heard, self.heard_at = True, time.monotonic()
                 for frame in message.batch[:] or (message,):
                     owner.dispatch(self, frame)
         except grpc.aio.AioRpcError as failure:

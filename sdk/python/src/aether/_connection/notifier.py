@@ -57,6 +57,11 @@ class Notifier:
             return notices.Missed(missed)
         return self._queue.popleft()
 
+    def withdraw(self, *kinds: type[Notice]) -> None:
+        """Drops the unread notices of some kinds."""
+        others = (notice for notice in self._queue if not isinstance(notice, kinds))
+        self._queue = collections.deque(others, maxlen=CAPACITY)
+
     def finish(self) -> None:
         self._finished = True
         self._ready.set()

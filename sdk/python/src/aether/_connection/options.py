@@ -119,7 +119,8 @@ class Options:
     max_unacked: int = 256
     """The number of unacknowledged messages at which delivery pauses."""
     max_tasks: int = 16
-    """The number of tasks, other than calls, that the gateway assigns at once."""
+    """The number of tasks, other than calls, that the gateway assigns at once. It also bounds the
+    running handlers of `Client.serve_tasks`."""
     shared_buffer: int = 1024
     """The number of buffered broadcasts. A full buffer drops the oldest and reports a `Gap`."""
     dedupe_window: int | None = None

@@ -20,6 +20,7 @@ async def query(
     *,
     idempotent: bool | str,
     requires: str = "",
+    option: str = "",
     patient: bool = False,
 ) -> Any:
     """Waits for a session, sends a request, and returns the payload of its response.
@@ -30,6 +31,7 @@ async def query(
     Args:
         idempotent: Whether the request is safe to retry, or the extension that makes it so.
         requires: An extension that the gateway must support.
+        option: The caller's option that needs this extension. The error names it.
         patient: Wait out throttling even if the client has `fail_fast`.
     """
     backoff: Backoff | None = None
@@ -41,7 +43,7 @@ async def query(
             if unknown is not None:  # It says more about the outcome.
                 raise unknown from reason
             raise
-        require(link, requires)
+        require(link, requires, option)
         try:
             return await ask(link, frame)
         except AetherError as error:
@@ -107,6 +109,7 @@ def query_backoff() -> Backoff:
     return Backoff(0.1, 2)
 
 
-def require(link: Link, extension: str) -> None:
+def require(link: Link, extension: str, option: str = "") -> None:
     if extension and not link.supports(extension):
-        raise Unsupported(f"the gateway does not support {extension}")
+        needed_by = f", which {option} needs" if option else ""
+        raise Unsupported(f"the gateway does not support {extension}{needed_by}")

@@ -21,6 +21,8 @@ JOURNAL = "urn:aether:journal"
 DEPLOYS = "urn:aether:deploys"
 REPORTS = "urn:aether:reports"
 LIVE = "urn:aether:live"
+VIEWERS = "urn:aether:viewers"
+EXTENSIONS = (JOBS, FLOW, TASKS, CALLS, APPS, FILES, LIVE, JOURNAL, DEPLOYS, REPORTS, VIEWERS)
 
 _FRAME_OVERHEAD = 64 << 10
 

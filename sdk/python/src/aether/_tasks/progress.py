@@ -6,6 +6,7 @@ from typing import Literal, TypedDict
 from .. import proto as pb
 from .._base import checks as check
 from .._calls.progress import Progress, ProgressKind, Step
+from ..errors import InvalidArgument
 
 # The pickles of earlier releases look for these classes here.
 __all__ = ["Progress", "ProgressKind", "Report", "Step", "build_report"]
@@ -17,22 +18,35 @@ _KINDS = {
 }
 
 
-class Report(TypedDict, total=False):
-    """The keyword arguments of `Client.report`."""
+class ReportContent(TypedDict, total=False):
+    """The keyword arguments of `TaskRun.report`."""
 
-    task_id: str
-    """A task that this principal works on."""
     state: str
     summary: str
     completion: float
     """From 0 to 1."""
     step: Step | None
     recipient: str
-    """One agent, task or window, or `us::USER`. The default is the whole workspace."""
+    """One agent, task or window, or `us::USER`. The default is the whole workspace, or the viewer
+    and the creator of a task that has a viewer."""
     request_id: str
     """Passed on to the receivers."""
     metadata: Mapping[str, str] | None
     kind: Literal["", "chat", "app"]
+
+
+class Report(ReportContent, total=False):
+    """The keyword arguments of `Client.report`."""
+
+    task_id: str
+    """A task that this principal works on."""
+    attempt: int | None
+    """The attempt of that task. The gateway rejects the report if this attempt has ended."""
+
+
+def checked_attempt(attempt: int | None) -> int:
+    """Returns the attempt that the program has named, or 0."""
+    return 0 if attempt is None else check.integer("attempt", attempt, 1, check.MAX_INT32)
 
 
 def build_report(report: Report, max_payload: int) -> pb.UpstreamMessage:
@@ -49,7 +63,10 @@ def build_report(report: Report, max_payload: int) -> pb.UpstreamMessage:
         request_id=check.text("request_id", report.get("request_id", ""), check.MAX_ID),
         metadata=check.mapping("metadata", report.get("metadata")),
         kind=check.choice("kind", report.get("kind", ""), _KINDS),
+        attempt=checked_attempt(report.get("attempt")),
     )
+    if frame.attempt and not frame.task_id:
+        raise InvalidArgument("attempt needs a task_id")
     if (step := report.get("step")) is not None:
         frame.step.name = check.text("the step's name", step.name, max_payload)
         frame.step.detail = check.diagnostic(step.detail, limit)

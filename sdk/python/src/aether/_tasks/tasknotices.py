@@ -12,10 +12,13 @@ from .._connection.query import ask
 from .._connection.session import TASKS
 from .._worker.server import Server
 from ..errors import AetherError
+from .keptreports import KeptReports
 from .progress import Progress
+from .run import TaskHandler
+from .server import DRAIN_INTERVAL, TaskServer
+from .state import PAGE, State, read_tasks
 from .tracker import TaskTracker
 
-_PAGE = 200
 _RETRY_DELAY = 1.0
 _TOKEN_PARAM = "auth_token"
 
@@ -25,6 +28,9 @@ class TaskNotices(Part):
 
     def __init__(self, connection: Connection, server: Server) -> None:
         self.tracker = TaskTracker()
+        self.reports = KeptReports(connection)
+        self.served = TaskServer(connection, self.reports)
+        self._offers_tasks = True
         self._connection = connection
         self._server = server
         self._stale = asyncio.Event()
@@ -41,13 +47,39 @@ class TaskNotices(Part):
         if self._connection.session.id != session_id:
             self._stale.set()
 
+    def serve(self, handler: TaskHandler) -> None:
+        """Gives a handler all tasks that the program has not taken up by hand."""
+        self.served.serve(handler)
+        self._stop_offering()
+        for task_id in self.served.tasks:
+            self.tracker.release(task_id)
+
+    async def await_claimed(self) -> None:
+        """Offers no further task, and waits for the running ones that the program has claimed."""
+        self._stop_offering()
+        tracker = self.tracker
+        if waiting := tracker.claimed(waiting=True):  # A resume has no notice.
+            with contextlib.suppress(AetherError):
+                await self._compare(self._connection.connected(), waiting[:PAGE])
+        while tracker.claiming or tracker.claimed(waiting=False):
+            if self._connection.done.is_set():
+                return
+            await asyncio.sleep(DRAIN_INTERVAL)
+
+    def _stop_offering(self) -> None:
+        self._offers_tasks = False
+        self._connection.notifier.withdraw(notices.TaskAssigned, notices.TaskInherited)
+
     def _on_assignment(self, link: Link, assignment: pb.TaskAssignment) -> None:
         put = self._connection.notifier.put
         if self._connection.identity.kind == "orc":
             put(_launch(assignment))
         elif assignment.HasField("call"):
             self._server.on_assignment(link, assignment)
-        elif self.tracker.assigned(assignment):
+        elif self.served.handler is not None:
+            self.served.assigned(assignment)
+        elif self.tracker.assigned(assignment) and self._offers_tasks:
+            self.served.assigned(assignment)
             task = notices.TaskAssigned(
                 id=assignment.task_id,
                 type=assignment.task_type,
@@ -60,7 +92,11 @@ class TaskNotices(Part):
             put(notices.TaskInherited(task, status) if assignment.inherited else task)
 
     def _on_progress(self, link: Link, update: pb.ProgressUpdate) -> None:
-        if self.tracker.heard(update):
+        state = State.noticed(update)
+        if state is not None:
+            self.reports.forget(update.task_id, state.last_ended)
+            self.served.heard(update.task_id, state, update.source)
+        if state is None or self.tracker.heard(update, state):
             self._connection.notifier.put(notices.Progressed(Progress._decode(update)))
 
     def _on_running(self, link: Link, running: pb.RunningTasks) -> None:
@@ -68,6 +104,7 @@ class TaskNotices(Part):
             task_id: turn
             for task_id, turn in running.turns.items()
             if not (self._server.has(task_id) or self.tracker.may_be_assigned(task_id))
+            and task_id not in self.served.tasks
         }
         link.spawn(_fail_unknown(link, unknown))
 
@@ -77,26 +114,21 @@ class TaskNotices(Part):
             ids = self.tracker.open_ids()
             while ids:
                 try:
-                    await self._compare(link, ids[:_PAGE])
-                    del ids[:_PAGE]
+                    await self._compare(link, ids[:PAGE])
+                    del ids[:PAGE]
                 except AetherError:
                     await asyncio.sleep(_RETRY_DELAY)
             await self._stale.wait()
 
     async def _compare(self, link: Link, ids: list[str]) -> None:
         as_of = self.tracker.clock
-        found: dict[str, pb.TaskInfo] = {}
-        listing = pb.TaskQuery(
-            op=pb.TaskQuery.OP_TYPE_LIST, filter=pb.TaskFilter(task_ids=ids, limit=_PAGE)
-        )
-        while True:
-            page: pb.TaskQueryResponse = await ask(link, pb.UpstreamMessage(task_query=listing))
-            found.update((info.task_id, info) for info in page.tasks)
-            if not page.next_page_token:
-                break
-            listing.filter.page_token = page.next_page_token
+        found = await read_tasks(link, ids)
         for task_id in ids:
+            attempt = self.tracker.attempt_of(task_id)
             missed = self.tracker.compare(task_id, found.get(task_id), link.session.address, as_of)
+            if attempt and not self.tracker.attempt_of(task_id):
+                self.reports.forget(task_id, attempt)
+                self.served.early.pop(task_id, None)
             if missed is not None:
                 self._connection.notifier.put(notices.Progressed(missed))
 

@@ -10,9 +10,11 @@ from .._calls.enduser import OMITTED
 from .._calls.taskinfo import MAX_ATTEMPTS, STATUSES, TERMINAL, TaskInfo, TaskStatus
 from .._connection.connection import Connection
 from .._connection.query import query
-from .._connection.session import REPORTS, TASKS
-from ..errors import InvalidArgument
+from .._connection.session import REPORTS, TASKS, VIEWERS
+from ..errors import InvalidArgument, NotFound
 from .follows import Follows
+from .progress import checked_attempt
+from .state import State
 from .tasknotices import TaskNotices
 
 _Operation = pb.TaskOperation
@@ -30,6 +32,7 @@ class Tasks:
         self._connection = connection
         self._notices = notices
         self._tracker = notices.tracker
+        self._served = notices.served
         self._follows = follows
 
     async def create(
@@ -47,6 +50,8 @@ class Tasks:
         launch_params: Mapping[str, str] | None = None,
         separate_launch: bool = False,
         report_timeout: float | None = None,
+        viewer: str = OMITTED,
+        notify: bool = False,
     ) -> str:
         """Creates a task and returns its id. The creator gets `Progressed` notices about it.
 
@@ -63,8 +68,15 @@ class Tasks:
                 this many seconds. The range is one second to seven days. The worker gets a
                 `Progressed` notice, and the next attempt prefers another worker. It needs
                 `gateway migrate finalize`.
+            viewer: The id of a user who may get, follow and cancel the task, but cannot read its
+                payload or metadata. She gets its states and its reports. The creator must be
+                allowed to send to her. It needs `gateway migrate finalize`.
+            notify: Send the task's end to the creator as a stored message, at least once. Its
+                subject is `task.completed`, `task.failed`, `task.cancelled` or `task.rejected`, and
+                its JSON has `task_id`, `task_type`, `status` and `reason`. The creator's address
+                must outlast its process. It needs `gateway migrate finalize`.
         """
-        warn_if_empty(self._connection, "tasks.create", key=key)
+        warn_if_empty(self._connection, "tasks.create", key=key, viewer=viewer)
         if target and pool:
             raise InvalidArgument("a task has a target or a pool, not both")
         request = pb.CreateTaskRequest(
@@ -78,6 +90,8 @@ class Tasks:
             launch_param_overrides=check.mapping("launch_params", launch_params),
             separate_launch=bool(separate_launch),
             report_timeout_ms=_report_timeout_ms(report_timeout),
+            viewer=check.text("viewer", viewer, check.MAX_NAME),
+            notify=check.flag("notify", notify),
         )
         if target:
             request.assignment_mode = pb.TASK_ASSIGNMENT_MODE_TARGETED
@@ -87,28 +101,39 @@ class Tasks:
         if check.integer("attempts", attempts, 1, MAX_ATTEMPTS) > 1:
             request.retry_policy.max_attempts = attempts
             request.retry_policy.initial_delay_ms = delay
-        requires = TASKS if separate_launch else ""
+        option, extension = _newest_option(request)
         session_id = self._connection.session.id
         response: pb.CreateTaskResponse = await query(
             self._connection,
             pb.UpstreamMessage(create_task=request),
             idempotent=TASKS,
-            requires=REPORTS if request.report_timeout_ms else requires,
+            requires=extension,
+            option=option,
         )
         if not key or response.status not in TERMINAL:
             self._tracker.created(response.task_id, 1)
             self._notices.recheck(session_id)
+            if not target and not pool:
+                self._assign_own(request, response)
         return response.task_id
 
     async def get(self, task_id: str) -> TaskInfo:
-        """Returns a task that this client created or works on, or raises `NotFound`."""
+        """Returns a task that this client created, works on or views, or raises `NotFound`."""
         request = pb.TaskQuery(op=pb.TaskQuery.OP_TYPE_GET, task_id=_checked(task_id))
         return TaskInfo._decode((await self._read(request)).task)
 
     async def list(
-        self, *, workspace: str = "", type: str = "", statuses: Iterable[TaskStatus] = ()
+        self,
+        *,
+        workspace: str = "",
+        type: str = "",
+        statuses: Iterable[TaskStatus] = (),
+        include_viewed: bool = False,
     ) -> AsyncIterator[TaskInfo]:
-        """Iterates over the tasks that this client created or works on, newest first."""
+        """Iterates over the tasks that this client created or works on, newest first.
+
+        With `include_viewed`, a user also gets the tasks that name her as their viewer.
+        """
         names = check.texts("statuses", statuses, check.MAX_NAME)
         request = pb.TaskQuery(
             op=pb.TaskQuery.OP_TYPE_LIST,
@@ -116,6 +141,7 @@ class Tasks:
                 workspace=check.text("workspace", workspace, check.MAX_ADDRESS),
                 task_type=check.text("type", type, check.MAX_NAME),
                 statuses=[check.choice("a status", name, STATUSES) for name in names],
+                include_viewed=check.flag("include_viewed", include_viewed),
             ),
         )
         while True:
@@ -128,15 +154,26 @@ class Tasks:
 
     async def claim(self, task_id: str) -> TaskInfo:
         """Begins an assigned or queued task. Only one of several concurrent claims succeeds."""
-        return await self._move(_Operation.OP_TYPE_CLAIM, task_id)
+        self._served.early.pop(_checked(task_id), None)
+        self._tracker.claiming += 1
+        try:
+            return await self._move(_Operation.OP_TYPE_CLAIM, task_id)
+        finally:
+            self._tracker.claiming -= 1
 
-    async def complete(self, task_id: str) -> TaskInfo:
-        """Completes a task."""
-        return await self._end_attempt(_Operation.OP_TYPE_COMPLETE, task_id, "")
+    async def complete(self, task_id: str, *, attempt: int | None = None) -> TaskInfo:
+        """Completes a task.
 
-    async def fail(self, task_id: str, reason: object = "") -> TaskInfo:
-        """Fails the attempt. A task with attempts left is queued again."""
-        return await self._end_attempt(_Operation.OP_TYPE_FAIL, task_id, reason)
+        Pass the `attempt` of the assignment, so that a late result raises an error and does not end
+        the next attempt. The default is the newest attempt that was assigned to this client.
+        """
+        return await self._end_attempt(_Operation.OP_TYPE_COMPLETE, task_id, "", attempt)
+
+    async def fail(
+        self, task_id: str, reason: object = "", *, attempt: int | None = None
+    ) -> TaskInfo:
+        """Fails the attempt, and queues a task with attempts left. See `complete` for `attempt`."""
+        return await self._end_attempt(_Operation.OP_TYPE_FAIL, task_id, reason, attempt)
 
     async def reject(self, task_id: str, reason: object = "") -> TaskInfo:
         """Declines an assigned task or launch. That of a pool goes to another worker."""
@@ -167,14 +204,44 @@ class Tasks:
         """Ends a subscription of `follow`."""
         await self._follows.unfollow(subscription)
 
+    def _assign_own(self, request: pb.CreateTaskRequest, response: pb.CreateTaskResponse) -> None:
+        """Passes the creator's own task to its handler, because the gateway sends no assignment."""
+        if response.status == "running" or response.assigned_to != self._served.worker.name:
+            return  # A key has named an older task that has begun, or that has another worker.
+        if response.task_id not in self._served.early:
+            self._served.assigned(
+                pb.TaskAssignment(
+                    task_id=response.task_id,
+                    attempt=1,
+                    status=pb.TASK_STATUS_QUEUED,
+                    payload=request.payload,
+                    metadata=request.metadata,
+                )
+            )
+
+    async def _report(self, frame: pb.UpstreamMessage) -> None:
+        task_id, named = frame.progress.task_id, frame.progress.attempt
+        current = self._tracker.attempt_of(task_id) or self._served.attempt_of(task_id)
+        if 0 < named < current:
+            raise NotFound(f"attempt {named} of the task has ended")
+        self._served.early.pop(task_id, None)  # A report begins a task, as a claim does.
+        await self._notices.reports.send(frame, named or current)
+
     async def _read(self, request: pb.TaskQuery) -> pb.TaskQueryResponse:
         frame = pb.UpstreamMessage(task_query=request)
-        response: pb.TaskQueryResponse = await query(self._connection, frame, idempotent=True)
+        extension = VIEWERS if request.filter.include_viewed else ""
+        response: pb.TaskQueryResponse = await query(
+            self._connection, frame, idempotent=True, requires=extension, option="include_viewed"
+        )
         return response
 
-    async def _end_attempt(self, op: _Operation.OpType, task_id: str, reason: object) -> TaskInfo:
+    async def _end_attempt(
+        self, op: _Operation.OpType, task_id: str, reason: object, named: int | None = None
+    ) -> TaskInfo:
         """Names the client's assigned attempt, so that a late operation cannot end the next."""
-        with self._tracker.ending(_checked(task_id)) as attempt:
+        with self._tracker.ending(_checked(task_id), checked_attempt(named)) as attempt:
+            if task_id in self._served.early and self._served.early[task_id].attempt == attempt:
+                del self._served.early[task_id]
             return await self._move(op, task_id, reason, attempt)
 
     async def _move(
@@ -195,11 +262,12 @@ class Tasks:
         finally:
             self._notices.recheck(session.id)
         task = response.task
+        self._notices.reports.forget(task_id, State.of(task).last_ended)
         is_assigned = session.address and task.assigned_to == session.address and not task.call
         if op == _Operation.OP_TYPE_RETRY and not task.call:
             self._tracker.created(task_id, task.attempt)
-        elif is_assigned and op in _KEEP_ASSIGNMENT:
-            self._tracker.note_assigned(task)
+        elif is_assigned and op in _KEEP_ASSIGNMENT and task_id not in self._served.tasks:
+            self._tracker.note_assigned(task, claimed=op == _Operation.OP_TYPE_CLAIM)
         return TaskInfo._decode(task)
 
 
@@ -208,6 +276,17 @@ _KEEP_ASSIGNMENT = (_Operation.OP_TYPE_CLAIM, _Operation.OP_TYPE_PAUSE, _Operati
 
 def _checked(task_id: str) -> str:
     return check.text("the task id", task_id, check.MAX_ID)
+
+
+def _newest_option(request: pb.CreateTaskRequest) -> tuple[str, str]:
+    """Returns the option that needs the newest extension, and that extension."""
+    if request.viewer or request.notify:
+        return "viewer" if request.viewer else "notify", VIEWERS
+    if request.report_timeout_ms:
+        return "report_timeout", REPORTS
+    if request.separate_launch:
+        return "separate_launch", TASKS
+    return "", ""
 
 
 def _report_timeout_ms(seconds: float | None) -> int:

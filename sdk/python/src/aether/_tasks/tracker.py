@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 from .. import proto as pb
 from .._calls.taskinfo import TERMINAL, WAITING, status_of
 from .progress import Progress
+from .state import State, is_launch
 
 _MAX_TRACKED = 1 << 16
 """Bounds the assigned tasks and the created tasks. Beyond it, the tracker forgets the oldest."""
@@ -26,6 +27,8 @@ class _Task:
     version: int = 0
     ending: int = 0
     """The program's operations in flight that end the attempt."""
+    claimed: bool = False
+    is_launch: bool = False
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -42,6 +45,10 @@ class TaskTracker:
         """Rises with each update."""
         self.incomplete = False
         """The program may have assigned tasks that are not tracked."""
+        self.claiming = 0
+        """The program's claims in flight."""
+        self.launch_id = ""
+        """The task for which this process was launched, according to its configuration."""
         self._assigned: dict[str, _Task] = {}
         self._created: dict[str, _Task] = {}
         self._ended: collections.OrderedDict[str, _Outcome] = collections.OrderedDict()
@@ -51,6 +58,23 @@ class TaskTracker:
 
     def may_be_assigned(self, task_id: str) -> bool:
         return self.incomplete or task_id in self._assigned
+
+    def attempt_of(self, task_id: str) -> int:
+        """Returns the attempt that is assigned to the program, or 0."""
+        return self._assigned[task_id].attempt if task_id in self._assigned else 0
+
+    def claimed(self, *, waiting: bool) -> list[str]:
+        """Returns the running or the waiting tasks that the program has claimed, but no launch."""
+        return [
+            task_id
+            for task_id, task in self._assigned.items()
+            if task.claimed and not task.is_launch and task_id != self.launch_id
+            if (task.status in WAITING) == waiting
+        ]
+
+    def release(self, task_id: str) -> None:
+        """Forgets an assignment that the task handler has taken over."""
+        self._assigned.pop(task_id, None)
 
     def assigned(self, assignment: pb.TaskAssignment) -> bool:
         """Records an assignment, and returns whether it is new to the program."""
@@ -63,6 +87,8 @@ class TaskTracker:
         self._put(
             self._assigned, assignment.task_id, assignment.workspace, assignment.attempt, status
         )
+        if task := self._assigned.get(assignment.task_id):
+            task.claimed, task.is_launch = False, is_launch(assignment)
         return True
 
     def created(self, task_id: str, attempt: int) -> None:
@@ -71,16 +97,20 @@ class TaskTracker:
         if known is None or known.attempt < attempt:
             self._put(self._created, task_id, "", attempt, "queued")
 
-    def note_assigned(self, info: pb.TaskInfo) -> None:
+    def note_assigned(self, info: pb.TaskInfo, *, claimed: bool) -> None:
         """Records the response to an operation on a task that the program works on."""
         self._put(
             self._assigned, info.task_id, info.workspace, info.attempt, status_of(info.status)
         )
+        if claimed and self.attempt_of(info.task_id) == info.attempt > 0:
+            self._assigned[info.task_id].claimed = True
 
     @contextlib.contextmanager
-    def ending(self, task_id: str) -> Iterator[int]:
-        """Wraps an operation that ends the program's attempt. It yields that attempt, or 0."""
-        task = self._assigned.get(task_id) or _Task(attempt=0)
+    def ending(self, task_id: str, attempt: int = 0) -> Iterator[int]:
+        """Wraps an operation that ends an attempt, by default the program's. It yields it, or 0."""
+        task = self._assigned.get(task_id)
+        if task is None or attempt not in (0, task.attempt):
+            task = _Task(attempt)
         task.ending += 1
         try:
             yield task.attempt
@@ -89,12 +119,9 @@ class TaskTracker:
         if self._assigned.get(task_id) is task:
             del self._assigned[task_id]
 
-    def heard(self, update: pb.ProgressUpdate) -> bool:
-        """Records a progress update, and returns whether it is new to the program."""
-        number = update.metadata.get("attempt", "")
-        if update.kind != pb.PROGRESS_KIND_TASK or not update.recipient or not number.isdecimal():
-            return True
-        task_id, attempt, status = update.task_id, int(number), update.state
+    def heard(self, update: pb.ProgressUpdate, state: State) -> bool:
+        """Records a notice about a task, and returns whether it is new to the program."""
+        task_id, attempt, status = update.task_id, state.attempt, state.status
         outcome = self._ended.get(task_id)
         if outcome and outcome.reconciled and attempt <= outcome.attempt:
             return False
