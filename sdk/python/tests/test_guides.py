@@ -35,7 +35,7 @@ RUN_ELSEWHERE = {
     "build/recipes.md": (9, "sdk/python/tests/test_recipes.py"),
     "build/replay.md": (1, "sdk/python/tests/test_docs.py"),
     "build/resumable.md": (3, "sdk/python/tests/stories/test_guide_excerpts.py"),
-    "build/sdk-go.md": (8, "docs/sdkgo_test.go"),
+    "build/sdk-go.md": (9, "docs/sdkgo_test.go"),
     "build/typescript.md": (5, "web/sdk/test/snippets.test.ts"),  # The worker: readme.test.ts.
     "integrate/a2a.md": (1, "test/protocols/a2a/guide_test.go"),
     "integrate/grpc.md": (9, "test/protocols/grpc/examples_test.go"),
