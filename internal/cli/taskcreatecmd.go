@@ -22,6 +22,8 @@ type tasksCreateCmd struct {
 	Once          string            `placeholder:"KEY" help:"An idempotency key: a retry with the same key returns the original task."`
 	Attempts      int               `default:"1" placeholder:"N" help:"Maximum number of attempts."`
 	ReportTimeout *string           `placeholder:"DURATION" help:"Fail a running attempt that reports no progress for this long, from 1s to 7d."`
+	Viewer        string            `placeholder:"USER" help:"The id of a user who may get, follow and cancel the task, but cannot read its payload or metadata."`
+	Notify        bool              `help:"Send the task's end as a stored message to the identity that creates it."`
 	Output        string            `default:"text" enum:"text,json" help:"Output format: text (only the task id) or json."`
 	clientFlags
 }
@@ -63,7 +65,7 @@ func (c *tasksCreateCmd) Run(p *program) error {
 	}()
 	id, err := conn.CreateTask(ctx, client.TaskSpec{
 		For: c.For, Pool: c.Pool, Type: c.Type, Payload: []byte(c.Text), Metadata: c.Meta, LaunchParams: c.Param, Key: c.Once, Attempts: c.Attempts,
-		ReportTimeout: reportTimeout,
+		ReportTimeout: reportTimeout, Viewer: c.Viewer, Notify: c.Notify,
 	})
 	if err != nil {
 		return to.explain(err)

@@ -86,7 +86,7 @@ func reportCommands(t *testing.T, dir string, worker *client.Client) {
 	if rows := rowsOf(t, dir, "tasks", "list", "--type", "render"); len(rows) != 0 {
 		t.Errorf("a bad timeout has created %v", rows)
 	}
-	id := strings.TrimSpace(succeed(t, nil, append(create, "--report-timeout", "1h")...))
+	id := strings.TrimSpace(succeed(t, nil, append(create, "--report-timeout", "1h", "--viewer", "clerk", "--notify")...))
 	testwait.Eventually(t, "the claim", func() bool {
 		_, err := worker.ClaimTask(t.Context(), id)
 		return err == nil
@@ -99,7 +99,7 @@ func reportCommands(t *testing.T, dir string, worker *client.Client) {
 		shown = succeed(t, nil, "tasks", "show", id, "--data-dir", dir)
 		return strings.Contains(shown, "LAST REPORT")
 	})
-	if !regexp.MustCompile(`(?s)\ds ago +1 +40% .*encoding.*Report timeout: 1h0m0s`).MatchString(shown) || strings.Contains(shown, "\x1b") {
+	if !regexp.MustCompile(`(?s)Viewer: clerk.*Notifies: us::clerk::cli.*\ds ago +1 +40% .*encoding.*Report timeout: 1h0m0s`).MatchString(shown) || strings.Contains(shown, "\x1b") {
 		t.Errorf("shown:\n%s", shown)
 	}
 	watch := begin(t, nil, "tasks", "watch", id, "--data-dir", dir)

@@ -118,6 +118,12 @@ func (h *taskHistory) print(p *program, output string, r *adminv1.GetTaskRespons
 	if len(h.approvers) > 0 {
 		fmt.Fprintf(p.stdout, "\nApprovers: %s\n", printable(strings.Join(h.approvers, ", ")))
 	}
+	if viewer := task.GetViewer(); viewer != "" {
+		fmt.Fprintf(p.stdout, "\nViewer: %s\n", printable(viewer))
+	}
+	if task.GetNotify() {
+		fmt.Fprintf(p.stdout, "\nNotifies: %s\n", printable(task.GetCreatorActorId()))
+	}
 	if event != nil {
 		fmt.Fprintln(p.stdout)
 		row := []string{event.GetName(), event.GetEventId(), clock(event.GetAtMs()), event.GetSource(), event.GetSubject()}
