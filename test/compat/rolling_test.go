@@ -65,6 +65,7 @@ func TestTwoReleasesSideBySide(t *testing.T) {
 	}
 	for _, g := range r.gateways {
 		check(t, g.sendFromAHandler(t))
+		r.expectTaskOptionsRefused(g)
 	}
 	r.replace(1, r.next, "the second upgrade")
 	r.replace(0, r.previous, "the first rollback")
@@ -78,6 +79,7 @@ func TestTwoReleasesSideBySide(t *testing.T) {
 	}
 	r.goOn("the finalisation")
 	check(t, r.gateways[0].sendFromAHandler(t))
+	r.expectTaskOptionsWork()
 	r.traffic.finish()
 	finishApplications()
 }
