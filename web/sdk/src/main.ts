@@ -1,8 +1,10 @@
 // The main function of a program that serves one handler.
 import type { StateChange } from "./connection.js";
 import type { ConnectOptions } from "./options.js";
+import { invalid } from "./options.js";
 import type { Session } from "./session.js";
 import { connect } from "./session.js";
+import type { TaskHandler } from "./tasks/run.js";
 import type { CallHandler } from "./worker/call.js";
 import type { ServeOptions } from "./worker/serve.js";
 
@@ -10,14 +12,20 @@ import type { ServeOptions } from "./worker/serve.js";
 export interface RunOptions extends ServeOptions {
   /** By default, the session uses the environment that `gateway run` has set. */
   connect?: ConnectOptions;
+  /** Goes to `serveTasks`. A worker that has one needs no handler of calls. */
+  taskHandler?: TaskHandler;
 }
 
 /**
  * Connects, and serves a handler with the defaults `strict: true` and `onError: "hold"`. It resolves after SIGTERM, when
  * the running steps have ended. It rejects with the permanent failure that ends the session.
  */
-export async function run(handler: CallHandler, options: RunOptions = {}): Promise<void> {
-  const { connect: where, strict = options.resumable ?? true, onError = strict ? "hold" : "fail", ...others } = options;
+export async function run(handler: CallHandler | undefined, options: RunOptions = {}): Promise<void> {
+  const { connect: where, taskHandler, ...serving } = options;
+  const [serveOption] = Object.keys(serving);
+  if (!handler && serveOption) throw invalid(`the option ${serveOption} needs a handler of calls`);
+  if (!handler && !taskHandler) throw invalid("run needs a handler or a taskHandler");
+  const { strict = options.resumable ?? true, onError = strict ? "hold" : "fail", ...others } = serving;
   const session: Session = await (where ? connect(where) : connect());
   const closed = new Promise<StateChange>((resolve) => {
     session.on("state", (change: StateChange): void => {
@@ -25,7 +33,8 @@ export async function run(handler: CallHandler, options: RunOptions = {}): Promi
     });
   });
   try {
-    await session.serve(handler, { ...others, strict, onError });
+    if (taskHandler) session.serveTasks(taskHandler);
+    if (handler) await session.serve(handler, { ...others, strict, onError });
     const { error } = await closed;
     if (error && error.code !== "CLIENT_CLOSED") throw error;
   } finally {

@@ -86,7 +86,7 @@ export interface ConnectOptions {
    * gap.
    */
   sharedBuffer?: number;
-  /** How many tasks the gateway assigns to this agent at once; default 16, at most 1024. Further tasks stay queued. */
+  /** How many tasks the gateway assigns to this agent at once, and how many handlers of `serveTasks` run; default 16, at most 1024. Further tasks stay queued. */
   maxTasks?: number;
   /**
    * Lets the gateway end a worker's session when its event loop has not run for about 20 s, so that the calls of a

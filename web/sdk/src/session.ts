@@ -56,7 +56,7 @@ import { createCall, endUserOf } from "./calls/create.js";
 import type { ConversationPage } from "./calls/history.js";
 import { readConversation } from "./calls/history.js";
 import { Feeds } from "./calls/feeds.js";
-import { appsExtension, reportsExtension } from "./connection/extensions.js";
+import { appsExtension } from "./connection/extensions.js";
 import { Rpc, unsupported } from "./calls/rpc.js";
 import type { CallServer, ServeOptions } from "./worker/serve.js";
 import { JournalCache } from "./journal/cache.js";
@@ -70,8 +70,13 @@ import type { Report } from "./tasks/progress.js";
 import { reportFrame } from "./tasks/progress.js";
 import type { Execute } from "./connection/responses.js";
 import { rejection, responseOf } from "./connection/responses.js";
-import type { AssignedTask, TaskSpec } from "./tasks/taskops.js";
-import { assignedTaskOf, createTask, operateTask } from "./tasks/taskops.js";
+import type { AssignedTask, AttemptOptions, TaskSpec } from "./tasks/taskops.js";
+import { assignedTaskOf, createTask, operateTask, requireOptions } from "./tasks/taskops.js";
+import type { FollowOptions, TaskChange } from "./tasks/follows.js";
+import { Follows } from "./tasks/follows.js";
+import { KeptReports } from "./tasks/keptreports.js";
+import type { TaskHandler } from "./tasks/run.js";
+import { TaskServer } from "./tasks/server.js";
 
 /** The events of a session, other than messages. */
 export interface SessionEvents {
@@ -82,8 +87,10 @@ export interface SessionEvents {
   credential: CredentialChange;
   workspace: { workspace: string };
   deadLetter: DeadLetter;
-  /** The gateway assigned a task to this worker. Tasks that arrive before the first listener wait for it. */
+  /** The gateway assigned a task to this worker. Tasks that arrive before the first listener wait for it. There is no such event with `serveTasks`, or after SIGTERM. */
   task: AssignedTask;
+  /** A task of `followTask` has changed. */
+  taskChanged: TaskChange;
   /** A further or late reply to a request that has ended. It is acknowledged, and no handler gets it. */
   lateReply: Message;
   /** Any other frame from the gateway that no call was waiting for. */
@@ -92,6 +99,8 @@ export interface SessionEvents {
 
 /** How long `close` waits for the gateway to learn that the end is orderly. */
 const announceMs = 2000;
+/** How long SIGTERM waits for the tasks of `claimTask`. The rest of the timeout of `close` is for pending sends. */
+const claimedMs: number = 28_000;
 
 /** The options of `close`. */
 export interface CloseOptions {
@@ -144,6 +153,8 @@ export class Session {
   readonly #requests: Requests;
   readonly #calls: Calls;
   readonly #tasks: TaskTracker;
+  readonly #served: TaskServer;
+  readonly #follows: Follows;
   readonly #rpc: Rpc;
   readonly #feeds: Feeds;
   readonly #serving: Serving;
@@ -152,6 +163,7 @@ export class Session {
   readonly #failed: (reason: unknown) => void;
   #closing: Promise<void> | undefined;
   readonly #overdue = new AbortController(); // aborts when close stops waiting
+  #terminating: AbortController | undefined; // set by SIGTERM; aborts when it stops waiting for claimed tasks
   #ignoreSigterm: (() => void) | undefined;
   #config: Config | undefined;
   readonly #firstConfig: Deferred<Config> = deferred();
@@ -210,7 +222,9 @@ export class Session {
         this.#requests.begin(link);
         this.#outbox.begin(link);
         this.#calls.begin(link);
+        this.#served.begin(link);
         this.#tasks.begin(link);
+        this.#follows.begin(link);
         this.#rpc.begin(link);
         this.#serving.begin();
       },
@@ -230,6 +244,8 @@ export class Session {
         this.#requests.close(e);
         this.#calls.close(e);
         this.#serving.close(e);
+        this.#served.close();
+        this.#terminating?.abort();
         void this.#inbox.close();
         ends.forEach((end) => end());
         this.#ignoreSigterm?.();
@@ -242,12 +258,20 @@ export class Session {
     this.#rpc = new Rpc(env.clock, this.#calls);
     this.#feeds = new Feeds(this.#rpc, this.#calls);
     this.#serving = new Serving({ rpc: this.#rpc, feeds: this.#feeds, context, journals: new JournalCache(), send: this.send.bind(this) }, failed);
+    this.#follows = new Follows({
+      rpc: this.#rpc,
+      execute: (frame, o) => this.#calls.execute(frame, o),
+      changed: (change) => this.#emitter.emit("taskChanged", change),
+      failed,
+    });
     this.#tasks = new TaskTracker({
       clock: env.clock,
       self: () => this.address,
       list: (filter) => this.taskQuery({ op: TaskQuery_OpType.LIST, filter }),
       missed: (progress) => this.#emitter.emit("progress", progress),
     });
+    const reports = new KeptReports(env.clock, this.#calls);
+    this.#served = new TaskServer({ rpc: this.#rpc, reports, tracker: this.#tasks, context, maxTasks: s.maxTasks, self: () => this.address, failed });
   }
 
   /** @internal */
@@ -383,8 +407,9 @@ export class Session {
     throw new AetherError("ERR_INTERNAL", "the gateway returned no status");
   }
 
-  /** Lists the tasks that this principal can see. */
+  /** Lists the tasks that this principal can see. With `includeViewed`, a user also gets those that name her as their viewer. */
   async tasks(filter: MessageInitShape<typeof TaskFilterSchema> = {}): Promise<TaskInfo[]> {
+    if (typeof (filter?.includeViewed ?? false) !== "boolean") throw invalid("includeViewed must be true or false");
     return (await this.taskQuery({ op: TaskQuery_OpType.LIST, filter })).tasks;
   }
 
@@ -396,7 +421,7 @@ export class Session {
   }
 
   private async taskQuery(query: MessageInitShape<typeof TaskQuerySchema>, options: CallOptions = {}): Promise<TaskQueryResponse> {
-    const replies = await this.#calls.execute({ case: "taskQuery", value: { ...query, requestId: randomId() } }, { ...options, repeat: true });
+    const replies = await this.execute({ case: "taskQuery", value: { ...query, requestId: randomId() } }, options);
     const response = responseOf(replies, "taskQuery");
     if (!response.success) throw rejection(response.error);
     return response;
@@ -410,18 +435,32 @@ export class Session {
     return createTask(this.#execute, spec, this.#rpc.maxPayload, options);
   }
 
+  /**
+   * Registers the handler that runs this session's tasks, including those that it creates for itself. The SDK claims each task,
+   * and runs up to `maxTasks` handlers at once. Returning completes the task. An error fails the attempt, and also goes to
+   * `onListenerError`; `retryAfter` names the delay before the next attempt, and `drop` prevents it. The SDK keeps a result across reconnects.
+   *
+   * A resumed task runs again once its former run has returned. A task that was running in an earlier process of this identity
+   * fails its attempt. {@link close} claims no further task, and waits for the running handlers.
+   */
+  serveTasks(handler: TaskHandler): void {
+    if (this.#closing || this.state === "closed") throw closed();
+    this.#served.serve(handler);
+    this.drainOnSigterm();
+  }
+
   /** Reports that this worker has started an assigned task, or takes a task that is queued for it or its pool. */
   claimTask(id: string, options: CallOptions = {}): Promise<TaskInfo> {
     return operateTask(this.#execute, Op.CLAIM, id, "", options);
   }
 
   /** Marks a task as completed. */
-  completeTask(id: string, options: CallOptions = {}): Promise<TaskInfo> {
+  completeTask(id: string, options: AttemptOptions = {}): Promise<TaskInfo> {
     return operateTask(this.#execute, Op.COMPLETE, id, "", options);
   }
 
   /** Reports a failed attempt; a task with attempts left is queued again. Every reason is repaired and truncated to 16 KiB. */
-  failTask(id: string, reason: string, options: CallOptions = {}): Promise<TaskInfo> {
+  failTask(id: string, reason: string, options: AttemptOptions = {}): Promise<TaskInfo> {
     return operateTask(this.#execute, Op.FAIL, id, reason, options);
   }
 
@@ -450,8 +489,28 @@ export class Session {
     return operateTask(this.#execute, Op.RESUME, id, "", options);
   }
 
-  /** Sends a progress report. The gateway keeps a task's last one without a recipient as its `lastReport`. The SDK does not retry it. Users cannot report. */
+  /**
+   * Subscribes to the `taskChanged` events of a task, also across reconnects, and returns the subscription. The events begin
+   * with the task's last report, so add the listener first. If a later session cannot follow the task, `onListenerError` gets the error.
+   */
+  followTask(id: string, options: FollowOptions = {}): Promise<string> {
+    return this.#follows.follow(id, options);
+  }
+
+  /** Ends a subscription of {@link followTask}. */
+  unfollowTask(subscription: string, options: CallOptions = {}): Promise<void> {
+    return this.#follows.unfollow(subscription, options);
+  }
+
+  /**
+   * Sends a progress report. The gateway stores a task's last one as its `lastReport`. Users cannot report.
+   *
+   * The SDK keeps the newest report of each task across a lost connection, and sends it after the reconnect unless its attempt
+   * has ended. A receiver may then get it twice. The SDK does not retry a report without a task.
+   */
   async report(report: Report, options: CallOptions = {}): Promise<void> {
+    const { taskId } = report;
+    if (taskId && !this.#serving.has(taskId)) return this.#served.report({ ...report, taskId }, options);
     await this.execute(reportFrame(report), options);
   }
 
@@ -489,7 +548,14 @@ export class Session {
   }
 
   private drainOnSigterm(): void {
-    if (!("user" in this.s.identity) && this.state !== "closed") this.#ignoreSigterm ??= onSigterm(() => this.close());
+    if (!("user" in this.s.identity) && this.state !== "closed") this.#ignoreSigterm ??= onSigterm(() => this.terminate());
+  }
+
+  /** Is `close` for SIGTERM, which also waits for the tasks that were claimed by hand. */
+  private terminate(): Promise<void> {
+    this.#terminating = new AbortController();
+    const cancel = this.env.clock.after(claimedMs, () => this.#terminating?.abort());
+    return this.close().finally(cancel);
   }
 
   /**
@@ -564,10 +630,14 @@ export class Session {
     }
     if (typeof frame?.value !== "object" || frame.value === null) throw invalid("the frame has no content");
     const repeat = (link: Link): boolean => {
-      if (frame.case === "createTask" && frame.value.reportTimeoutMs && !link.supports(reportsExtension)) throw unsupported(reportsExtension);
+      requireOptions(frame, link);
       return idempotent(frame, link);
     };
-    return this.#tasks.call(prepare(frame, this.maxPayloadBytes), (f) => this.#calls.execute(f, { ...options, repeat }));
+    const executed = this.#tasks.call(prepare(frame, this.maxPayloadBytes), (f) => this.#calls.execute(f, { ...options, repeat }));
+    return executed.then((replies) => {
+      this.#served.executed(frame, replies);
+      return replies;
+    });
   }
 
   /**
@@ -575,37 +645,45 @@ export class Session {
    * for the running handlers and pending sends, and sends the acknowledgements, if necessary after a reconnect. Do not await it in a handler. An agent or
    * worker then takes up to 2 s to announce the close, so that its unfinished messages lose no attempt and its launch completes.
    *
-   * After the timeout, running calls fail, unless they are resumable. Their signals abort, and `onListenerError` gets the number of abandoned
+   * After the timeout, the attempts of running task handlers fail, as do running calls unless they are resumable. Their signals abort, and `onListenerError` gets the number of abandoned
    * handlers. In Node, SIGTERM closes an agent or worker that has a handler, unless the program listens to that signal.
+   * Unlike `close`, SIGTERM also waits for the running tasks of `claimTask`, except the one that launched the process.
    */
   async close(options: CloseOptions = {}): Promise<void> {
     if (this.state === "closed") return;
     const timeoutMs = options.timeoutMs ?? ("user" in this.s.identity ? 5000 : 30_000);
     const cancel = this.env.clock.after(timeoutMs, () => this.#overdue.abort());
+    if (this.#closing) this.#terminating?.abort();
     this.#closing ??= this.drain();
     await this.#closing.finally(cancel);
   }
 
   private async drain(): Promise<void> {
     const overdue = new Promise((resolve) => this.#overdue.signal.addEventListener("abort", resolve));
-    const handled = Promise.all([this.#inbox.close(), this.#serving.stop()]);
-    if (this.#inbox.running + this.#serving.running === 0) this.#outbox.refuse(closed());
+    this.#served.stop();
+    const claimed = this.#terminating && this.#tasks.awaitClaimed(this.#config?.task["task_id"], this.#terminating.signal);
+    const handled = Promise.all([this.#inbox.close(), this.#serving.stop(), claimed]);
+    if (this.#inbox.running + this.#serving.running === 0 && !claimed && !this.#served.serves) this.#outbox.refuse(closed());
     await Promise.race([handled, overdue]); // handlers may still send
+    if (this.#served.serves) await Promise.race([this.#served.drain(), overdue]);
+    const tasks = this.#served.running;
+    this.#served.cutOff();
     this.#outbox.refuse(closed());
     await Promise.race([this.#outbox.drained(), overdue]);
     if (this.#inbox.unsentAcks > 0) await this.awaitUnsentAcks();
     await Promise.race([this.#connection.link?.flush(), overdue]);
     const [calls, messages] = [this.#serving.running, this.#inbox.running];
-    if (calls + messages > 0 && this.state !== "closed") {
-      const details = { calls: String(calls), messages: String(messages) };
-      this.#failed(new AetherError("CLIENT_CLOSED", `close timed out, and abandoned running handlers (calls: ${calls}, messages: ${messages})`, { details }));
+    if (calls + messages + tasks > 0 && this.state !== "closed") {
+      const details = { calls: String(calls), messages: String(messages), ...(tasks > 0 && { tasks: String(tasks) }) };
+      this.#failed(new AetherError("CLIENT_CLOSED", `close timed out, and abandoned running handlers (calls: ${calls}, messages: ${messages}, tasks: ${tasks})`, { details }));
     }
-    if (!("user" in this.s.identity) && this.#connection.link) {
+    if ((!("user" in this.s.identity) || this.#served.serves) && this.#connection.link) {
       // Also when the time is over: an interrupted handler has not crashed. A user's window never counts as crashed.
       const announced = new AbortController();
       const limit = sleep(this.env.clock, announceMs, announced.signal);
       if (calls > 0) await Promise.race([this.#serving.abandon(announced.signal), limit]);
-      await Promise.race([this.#connection.link?.announceClose(), limit]);
+      await Promise.race([this.#served.idle(), limit]);
+      if (!this.#served.hasOpenLaunch) await Promise.race([this.#connection.link?.announceClose(), limit]);
       announced.abort();
     }
     this.#connection.close();
@@ -629,11 +707,14 @@ export class Session {
       case "heartbeat":
         return;
       case "progressUpdate":
+        this.#served.heard(payload.value);
         if (this.#tasks.heard(payload.value)) this.#emitter.emit("progress", progressOf(payload.value));
         return;
       case "taskAssignment":
         if (payload.value.call) return this.#serving.assigned(payload.value);
-        if (!this.#tasks.assigned(payload.value)) return;
+        if (this.#served.serves) return this.#served.assigned(payload.value);
+        if (!this.#tasks.assigned(payload.value) || this.#terminating) return;
+        this.#served.assigned(payload.value);
         this.offerTasks(assignedTaskOf(payload.value));
         return this.#emitter.emit("frame", frame);
       case "turnEnded":
@@ -643,7 +724,10 @@ export class Session {
       case "releaseCall":
         return this.#serving.releaseCall(payload.value);
       case "runningTasks":
-        return void this.#serving.failUnknown(payload.value, (id: string): boolean => this.#tasks.mayBeAssigned(id));
+        return void this.#serving.failUnknown(payload.value, (id: string): boolean => this.#tasks.mayBeAssigned(id) || this.#served.has(id));
+      case "taskEvent":
+        if (!this.#follows.deliver(payload.value)) this.#emitter.emit("frame", frame);
+        return;
       case "taskEventBatch":
         if (!this.#feeds.deliver(link, payload.value)) this.#emitter.emit("frame", frame);
         return;

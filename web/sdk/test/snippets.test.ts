@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { compileFunction } from "node:vm";
 import { AetherChatTransport } from "../src/ai/index.js";
 import type { Answer, Call, Session } from "../src/index.js";
-import { drop, retryAfter } from "../src/index.js";
+import { drop, retryAfter, TaskStatus } from "../src/index.js";
 import { root } from "./server.js";
 import { Log, Site } from "./sessions.js";
 
@@ -21,9 +21,9 @@ function snippetsOf(page: string, language: string = "ts"): string[] {
 }
 
 test("the snippets of the guides, for two users", { timeout: 120_000 }, async (t) => {
-  const [streaming, planning, booking, retrying, ...untested] = snippetsOf("docs/build/typescript.md");
-  const [chatting, ...untestedOfBrowsers] = snippetsOf("docs/build/browsers.md");
-  assert.ok(streaming && booking && retrying && planning && chatting);
+  const [streaming, planning, booking, retrying, rendering, ...untested] = snippetsOf("docs/build/typescript.md");
+  const [chatting, following, ...untestedOfBrowsers] = snippetsOf("docs/build/browsers.md");
+  assert.ok(streaming && booking && retrying && planning && chatting && rendering && following);
   assert.deepEqual([...untested, ...untestedOfBrowsers], []);
   const site: Site = await Site.start();
   t.after(() => site.close());
@@ -64,6 +64,19 @@ test("the snippets of the guides, for two users", { timeout: 120_000 }, async (t
     await run(retrying, { session, fetch, retryAfter, modelUrl: "" });
     for (const user of users) assert.equal((await user.request(session.address, "hello")).text(), "HELLO");
     assert.equal(requests, 4);
+  });
+
+  await t.test("each user follows a task to its end", async () => {
+    for (const [i, session] of users.entries()) {
+      const [summaries, ends] = [new Log<string>(), new Log<TaskStatus>()];
+      // A follower gets no further report once the task has ended.
+      const draw = (_: Uint8Array, frame: number): unknown => frame > 0 && summaries.first(1);
+      await run(rendering, { worker: await site.worker(`render${i}`), draw });
+      const taskId: string = await session.createTask({ pool: `render${i}` });
+      const showStatus = (status: TaskStatus): unknown => status !== TaskStatus.QUEUED && status !== TaskStatus.RUNNING && ends.add(status);
+      await run(following, { session, taskId, showProgress: summaries.add, showStatus });
+      assert.deepEqual([await summaries.first(1), await ends.first(1)], [["Rendering"], [TaskStatus.COMPLETED]]);
+    }
   });
 
   await t.test("the planner researches and mails for each user", async () => {

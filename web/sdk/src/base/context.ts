@@ -7,7 +7,7 @@ export interface Place {
 
 /** The part of AsyncLocalStorage that the SDK uses. */
 export interface AsyncStorage<P extends Place = Place> {
-  run<T>(place: P, f: () => T): T;
+  run<T>(place: P | undefined, f: () => T): T;
   getStore(): P | undefined;
 }
 
@@ -41,7 +41,7 @@ async function load(name: string): Promise<AsyncHooks> {
 export class SyncStorage implements AsyncStorage {
   #place: Place | undefined;
 
-  run<T>(place: Place, f: () => T): T {
+  run<T>(place: Place | undefined, f: () => T): T {
     const outer: Place | undefined = this.#place;
     this.#place = place;
     try {

@@ -1,4 +1,4 @@
-const effects = { key: "a repeat can run again", contextId: "the call waits for no earlier call" } as const;
+const effects = { key: "a repeat can run again", contextId: "the call waits for no earlier call", viewer: "the reports reach the whole workspace" } as const;
 const warned = new WeakMap<object, Set<string>>();
 
 /** Warns of an option whose empty value turns off a protection. It does so once for each `owner`, which lives as long as its session. */

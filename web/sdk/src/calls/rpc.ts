@@ -28,9 +28,9 @@ export interface RpcOptions extends CallOptions {
   extension?: Extension;
 }
 
-/** The error for a gateway that lacks an extension. */
-export function unsupported(extension: Extension): AetherError {
-  return new AetherError("ERR_NOT_IMPLEMENTED", `the gateway does not support ${extension}`);
+/** The error for a gateway that lacks an extension. `option` is the caller's option that needs it. */
+export function unsupported(extension: Extension, option?: string): AetherError {
+  return new AetherError("ERR_NOT_IMPLEMENTED", `the gateway does not support ${extension}${option ? `, which ${option} needs` : ""}`);
 }
 
 /** Sends the requests of the extensions urn:aether:calls and urn:aether:apps. All of them are idempotent. */

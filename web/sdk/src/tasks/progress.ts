@@ -1,22 +1,40 @@
 import { ProgressKind } from "../gen/aether/v1/progress_pb.js";
+import type { TaskProgressEvent } from "../gen/aether/v1/task_pb.js";
 import type { Progress } from "../notices.js";
 import { invalid } from "../options.js";
 import type { Frame } from "../uplink.js";
+import { checkedAttempt } from "./taskops.js";
 
 /** A progress report. An empty one reports that work has started. */
 export interface Report {
   /** A task that this principal works on. */
   taskId?: string;
+  /** The attempt of that task. The gateway rejects the report if this attempt has ended. */
+  attempt?: number;
   state?: string;
   /** It is repaired and truncated to 16 KiB, as is the step's `detail`. */
   summary?: string;
   /** 0 to 1. */
   completion?: number;
   step?: Partial<NonNullable<Progress["step"]>>;
-  /** One agent, task or window, or `us::USER` for all windows of a user. The default is the whole workspace. */
+  /** One agent, task or window, or `us::USER` for all windows of a user. The default is the whole workspace, or the viewer and the creator of a task that has a viewer. */
   recipient?: string;
   metadata?: Readonly<Record<string, string>>;
   kind?: "chat" | "app";
+}
+
+/** A report that the gateway has kept. */
+export interface StoredReport extends Progress {
+  /** The attempt that made the report. */
+  attempt: number;
+  /** How old the report was when the gateway sent it. */
+  ageMs: number;
+}
+
+export function storedReportOf(taskId: string, workspace: string, event: TaskProgressEvent): StoredReport {
+  const { source, state, progress: completion, message: summary, metadata, attempt, step: s } = event;
+  const step: Progress["step"] = s && { name: s.name, detail: s.detail, sequence: s.sequence, total: s.totalSteps, type: s.stepType };
+  return { taskId, workspace, source, state, completion, summary, step, kind: "", metadata, attempt, timestamp: new Date(Number(event.atMs)), ageMs: Number(event.ageMs) };
 }
 
 const kinds: ReadonlyMap<string | undefined, ProgressKind> = new Map([
@@ -33,6 +51,8 @@ export function reportFrame(report: Report): Frame {
   if (kind === undefined) throw invalid(`the kind is ${String(report.kind)}`);
   if (!(completion >= 0 && completion <= 1)) throw invalid(`the completion is ${completion}; expected 0 to 1`);
   if (sequence < 0 || total < 0) throw invalid("the step numbers are negative");
+  const attempt: number = checkedAttempt(report.attempt);
+  if (attempt && !taskId) throw invalid("attempt needs a taskId");
   const step = report.step && { step: { name, detail, sequence, totalSteps: total, stepType: type } };
-  return { case: "progress", value: { taskId, state, summary, completion, recipient, kind, metadata: { ...report.metadata }, ...step } };
+  return { case: "progress", value: { taskId, attempt, state, summary, completion, recipient, kind, metadata: { ...report.metadata }, ...step } };
 }

@@ -1,13 +1,19 @@
 import { warnIfEmpty } from "../base/emptyoptions.js";
 import type { CallOptions } from "../calls.js";
 import { bytesOf } from "../calls/content.js";
+import { unsupported } from "../calls/rpc.js";
+import type { Extension } from "../connection/extensions.js";
+import { reportsExtension, viewersExtension } from "../connection/extensions.js";
 import type { Execute } from "../connection/responses.js";
 import { rejection, responseOf } from "../connection/responses.js";
 import type { TaskAssignment, TaskInfo, TaskOperation_OpType, TaskStatus } from "../gen/aether/v1/task_pb.js";
 import { TaskAssignmentMode } from "../gen/aether/v1/task_pb.js";
+import type { Link } from "../link.js";
 import { invalid } from "../options.js";
+import type { Frame } from "../uplink.js";
 
 const maxReportTimeoutMs: number = 7 * 24 * 3_600_000;
+const maxInt32: number = 2 ** 31 - 1;
 
 /** A new task. Set at most one of `to` and `pool`; with neither, the creator runs the task itself. */
 export interface TaskSpec {
@@ -38,6 +44,44 @@ export interface TaskSpec {
    * `progress` event, and the next attempt prefers another worker. It needs `gateway migrate finalize`.
    */
   reportTimeoutMs?: number;
+  /**
+   * The id of a user who may get, follow and cancel the task, but cannot read its payload or metadata. She gets its states and
+   * its reports. The creator must be allowed to send to her. It needs `gateway migrate finalize`.
+   */
+  viewer?: string;
+  /**
+   * Sends the task's end to the creator as a stored message, at least once. Its subject is `task.completed`, `task.failed`,
+   * `task.cancelled` or `task.rejected`, and its JSON has `task_id`, `task_type`, `status` and `reason`. The creator's address
+   * must outlast its process. It needs `gateway migrate finalize`.
+   */
+  notify?: boolean;
+}
+
+/** The options of `completeTask` and `failTask`. */
+export interface AttemptOptions extends CallOptions {
+  /**
+   * The attempt of the assignment, so that a late result is rejected and does not end the next attempt. The default is the
+   * newest attempt that was assigned to this session.
+   */
+  attempt?: number;
+}
+
+/** Returns the attempt that the program has named, or 0. */
+export function checkedAttempt(attempt: number | undefined): number {
+  if (attempt !== undefined && !(Number.isInteger(attempt) && attempt >= 1 && attempt <= maxInt32)) throw invalid(`attempt must be a whole number from 1 to ${maxInt32}`);
+  return attempt ?? 0;
+}
+
+/** Throws if a frame has an option that the session's gateway would ignore. */
+export function requireOptions(frame: Frame, link: Link): void {
+  const check = (option: string, value: unknown, extension: Extension): void => {
+    if (value && !link.supports(extension)) throw unsupported(extension, option);
+  };
+  if (frame.case === "taskQuery") check("includeViewed", frame.value.filter?.includeViewed, viewersExtension);
+  if (frame.case !== "createTask") return;
+  check("viewer", frame.value.viewer, viewersExtension);
+  check("notify", frame.value.notify, viewersExtension);
+  check("reportTimeoutMs", frame.value.reportTimeoutMs, reportsExtension);
 }
 
 /** A task that the gateway assigned to this worker, which claims, rejects, completes or fails it by its id. */
@@ -62,13 +106,16 @@ export function assignedTaskOf(a: TaskAssignment): AssignedTask {
 
 /** Creates a task, and returns its id. */
 export async function createTask(execute: Execute, spec: TaskSpec, maxPayload: number, options: CallOptions): Promise<string> {
-  const { to, pool, attempts = 1, backoffMs = 0, reportTimeoutMs } = spec;
+  const { to, pool, attempts = 1, backoffMs = 0, reportTimeoutMs, viewer = "", notify = false } = spec;
   if (to !== undefined && pool !== undefined) throw invalid("a task targets an identity or a pool, not both");
   if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 100)) throw invalid("attempts must be 1 to 100");
   if (!(Number.isFinite(backoffMs) && backoffMs >= 0)) throw invalid(`backoffMs is ${backoffMs}`);
   if (reportTimeoutMs !== undefined && !(Number.isFinite(reportTimeoutMs) && reportTimeoutMs >= 1000 && reportTimeoutMs <= maxReportTimeoutMs)) {
     throw invalid(`reportTimeoutMs is ${reportTimeoutMs}; expected 1000 to ${maxReportTimeoutMs}`);
   }
+  if (typeof viewer !== "string") throw invalid("viewer must be the id of a user");
+  if (typeof notify !== "boolean") throw invalid("notify must be true or false");
+  warnIfEmpty(execute, "a task", "viewer", spec.viewer);
   warnIfEmpty(execute, "a task", "key", spec.key);
   const value = {
     ...(to !== undefined && { assignmentMode: TaskAssignmentMode.TARGETED, targetAgentId: to }),
@@ -82,6 +129,8 @@ export async function createTask(execute: Execute, spec: TaskSpec, maxPayload: n
     launchParamOverrides: { ...spec.launchParams },
     separateLaunch: spec.separateLaunch ?? false,
     reportTimeoutMs: BigInt(Math.ceil(reportTimeoutMs ?? 0)),
+    viewer,
+    notify,
   };
   const response = responseOf(await execute({ case: "createTask", value }, options), "createTask");
   if (!response.success) throw rejection(`${response.errorCode}: ${response.errorMessage}`);
@@ -89,8 +138,8 @@ export async function createTask(execute: Execute, spec: TaskSpec, maxPayload: n
 }
 
 /** Applies an operation to a task, and returns the task's new state. */
-export async function operateTask(execute: Execute, op: TaskOperation_OpType, taskId: string, reason: string, options: CallOptions): Promise<TaskInfo> {
-  const response = responseOf(await execute({ case: "taskOp", value: { op, taskId, reason } }, options), "taskOp");
+export async function operateTask(execute: Execute, op: TaskOperation_OpType, taskId: string, reason: string, options: AttemptOptions): Promise<TaskInfo> {
+  const response = responseOf(await execute({ case: "taskOp", value: { op, taskId, reason, attempt: checkedAttempt(options.attempt) } }, options), "taskOp");
   if (!response.success) throw rejection(response.error);
   return response.task as TaskInfo;
 }

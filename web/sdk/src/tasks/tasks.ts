@@ -4,23 +4,25 @@ import { tasksExtension } from "../connection/extensions.js";
 import { Remembered } from "../dedupe.js";
 import type { DownstreamMessage } from "../gen/aether/v1/gateway_pb.js";
 import type { ProgressUpdate } from "../gen/aether/v1/progress_pb.js";
-import { ProgressKind } from "../gen/aether/v1/progress_pb.js";
 import type { TaskAssignment, TaskInfo, TaskQueryResponse } from "../gen/aether/v1/task_pb.js";
 import { TaskOperation_OpType as Op, TaskStatus } from "../gen/aether/v1/task_pb.js";
 import type { Link } from "../link.js";
 import type { Progress } from "../notices.js";
 import type { Frame } from "../uplink.js";
+import type { TaskState } from "./state.js";
+import { finalStates, isLaunch, noticedState, stateOf } from "./state.js";
 
 /** Bounds the tracked tasks; the oldest is forgotten. */
 const maxTracked: number = 65_536;
 /** How many ended attempts are remembered, because a notice and an answer about one task can overtake each other. */
 const maxEnded: number = 1024;
 /** The number of tasks that one query covers. */
-const pageSize: number = 200;
+export const pageSize: number = 200;
 const retryMs: number = 1000;
 const pollMs: number = 2000;
+/** How often a closing session checks whether its tasks have ended. */
+export const drainCheckMs: number = 10;
 
-const finalStates: readonly string[] = ["completed", "failed", "cancelled", "rejected"];
 /** The operations that belong to one attempt, and end it. */
 const attemptEnds: readonly Op[] = [Op.COMPLETE, Op.FAIL, Op.REJECT];
 
@@ -31,6 +33,10 @@ interface Known {
   /** The program works on this attempt. */
   readonly assigned: boolean;
   readonly created: boolean;
+  /** The program has claimed this attempt. */
+  readonly claimed?: boolean;
+  /** This attempt has launched the process. */
+  readonly launch?: boolean;
 }
 
 /** What a task tracker needs of its session. */
@@ -51,7 +57,7 @@ export class TaskTracker {
   readonly #open = new Map<string, Known>(); // by task id, oldest first
   readonly #ended: Remembered = new Remembered(maxEnded);
   readonly #reported: Remembered = new Remembered(maxEnded); // the ended attempts that a reconciliation found
-  readonly #operating = new Set<{ taskId: string }>(); // operations in flight
+  readonly #operating = new Set<{ taskId: string; claims: boolean }>(); // operations in flight
   #link: Link | undefined;
   #polling: Link | undefined;
   #incomplete: boolean = false; // the tracker has forgotten an open task
@@ -70,7 +76,7 @@ export class TaskTracker {
     if (a.attempt === 0) return true; // the gateway does not have the extension
     const known: Known | undefined = this.#open.get(a.taskId);
     if (known?.assigned && known.attempt === a.attempt && (a.inherited || a.status !== TaskStatus.QUEUED)) return false;
-    this.record(a.taskId, a.attempt, stateOf(a.status), { assigned: true });
+    this.record(a.taskId, a.attempt, stateOf(a.status), { assigned: true, claimed: false, launch: isLaunch(a) });
     return true;
   }
 
@@ -80,6 +86,30 @@ export class TaskTracker {
     return known?.assigned === true && known.attempt === attempt;
   }
 
+  /** Returns the attempt of a task that is assigned to the program, or 0. */
+  attemptOf(id: string): number {
+    const known: Known | undefined = this.#open.get(id);
+    return known?.assigned ? known.attempt : 0;
+  }
+
+  /** Forgets an assignment that the task handler has taken over. */
+  release(id: string): void {
+    const known: Known | undefined = this.#open.get(id);
+    if (known?.assigned) this.record(id, known.attempt, known.state, { assigned: false });
+  }
+
+  /** Waits for the running tasks that the program has claimed, except the launch of this process, until `signal` aborts. */
+  async awaitClaimed(launchId: string | undefined, signal: AbortSignal): Promise<void> {
+    const claimed = (selected: (known: Known) => boolean): string[] =>
+      [...this.#open].filter(([id, known]) => known.assigned && known.claimed && !known.launch && id !== launchId && selected(known)).map(([id]) => id);
+    let reconciled: boolean = false; // a resume has no notice
+    void this.reconcile(claimed(waits)).then((): void => {
+      reconciled = true;
+    });
+    const isBusy = (): boolean => [...this.#operating].some((o): boolean => o.claims) || claimed((known: Known): boolean => !waits(known)).length > 0;
+    while (!signal.aborted && (!reconciled || isBusy())) await sleep(this.parts.clock, drainCheckMs);
+  }
+
   /** Whether the program may be working on a task. */
   mayBeAssigned(id: string): boolean {
     return this.#incomplete || this.#open.get(id)?.assigned === true;
@@ -87,8 +117,9 @@ export class TaskTracker {
 
   /** Records the gateway's notice about a task; false if a reconciliation has reported it. */
   heard(u: ProgressUpdate): boolean {
-    const attempt: number = Number(u.metadata["attempt"]);
-    if (u.kind !== ProgressKind.TASK || u.recipient === "" || !Number.isInteger(attempt)) return true;
+    const noticed: TaskState | undefined = noticedState(u);
+    if (!noticed) return true;
+    const { attempt } = noticed;
     if (this.#reported.has(`${u.taskId} ${attempt}`)) return false;
     this.record(u.taskId, attempt, u.state);
     return true;
@@ -98,7 +129,7 @@ export class TaskTracker {
   async call(frame: Frame, execute: (frame: Frame) => Promise<DownstreamMessage[]>): Promise<DownstreamMessage[]> {
     if (frame.case !== "taskOp" && frame.case !== "createTask") return execute(frame);
     const link: Link | undefined = this.#link;
-    const operation = { taskId: "" };
+    const operation = { taskId: "", claims: frame.case === "taskOp" && frame.value.op === Op.CLAIM };
     let attempt: number = 0;
     const op: Op = frame.case === "taskOp" ? (frame.value.op ?? Op.RETRY) : Op.RETRY;
     if (frame.case === "taskOp") {
@@ -129,6 +160,7 @@ export class TaskTracker {
   private operated(op: Op, ended: number, task: TaskInfo): void {
     const known: Known | undefined = this.#open.get(task.taskId);
     let role: Partial<Known> = { assigned: task.assignedTo === this.parts.self() };
+    if (op === Op.CLAIM) role = { ...role, claimed: true };
     if (op === Op.RETRY) role = { created: true };
     // The assignment of the next attempt may have overtaken this answer.
     if (attemptEnds.includes(op)) role = { assigned: known?.assigned === true && known.attempt > ended };
@@ -139,7 +171,7 @@ export class TaskTracker {
   private record(id: string, attempt: number, state: string, role: Partial<Known> = {}): void {
     const known: Known | undefined = this.#open.get(id);
     if (this.#ended.has(`${id} ${attempt}`) || (known && known.attempt > attempt)) return;
-    const next: Known = { attempt, state, assigned: known?.attempt === attempt && known.assigned, created: known?.created ?? false, ...role };
+    const next: Known = { assigned: false, ...(known?.attempt === attempt && known), attempt, state, created: known?.created ?? false, ...role };
     if (finalStates.includes(state)) this.#ended.add(`${id} ${attempt}`);
     if (finalStates.includes(state) || (!next.assigned && !next.created)) return void this.#open.delete(id);
     this.#open.set(id, next);
@@ -184,7 +216,8 @@ export class TaskTracker {
     }
   }
 
-  private async list(taskIds: string[]): Promise<Map<string, TaskInfo>> {
+  /** Returns those of at most {@link pageSize} tasks that this principal can see. */
+  async list(taskIds: string[]): Promise<Map<string, TaskInfo>> {
     const found = new Map<string, TaskInfo>();
     let pageToken: string = "";
     do {
@@ -215,10 +248,6 @@ export class TaskTracker {
 
 function waits({ assigned, state }: Known): boolean {
   return assigned && state.startsWith("waiting_");
-}
-
-function stateOf(status: TaskStatus): string {
-  return (TaskStatus[status] ?? "").toLowerCase();
 }
 
 /** A notice in the form of the gateway's notices about a task. */

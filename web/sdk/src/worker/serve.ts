@@ -209,6 +209,10 @@ export class Serving {
     }
   }
 
+  has(callId: string): boolean {
+    return this.#latest.has(callId);
+  }
+
   turnEnded({ taskId, turn }: TurnEnded): void {
     const owned: Turn | undefined = this.#latest.get(taskId);
     if (owned && owned.assignment.turn <= turn) owned.end(turnEnded());

@@ -1,0 +1,123 @@
+import { diagnostic } from "../base/text.js";
+import type { Operation, Rpc } from "../calls/rpc.js";
+import { describeFailure } from "../calls/traceback.js";
+import { tasksExtension } from "../connection/extensions.js";
+import { rejection } from "../connection/responses.js";
+import { AetherError } from "../errors.js";
+import type { TaskAssignment, TaskInfo } from "../gen/aether/v1/task_pb.js";
+import { TaskOperation_OpType as Op } from "../gen/aether/v1/task_pb.js";
+import { randomId } from "../ids.js";
+import type { NextAttempt } from "../messages/retry.js";
+import { chosen, nextAttemptOf } from "../messages/retry.js";
+import type { KeptReports } from "./keptreports.js";
+import type { Report, StoredReport } from "./progress.js";
+import { storedReportOf } from "./progress.js";
+
+/** Runs a task. Returning completes the task, and throwing fails the attempt. */
+export type TaskHandler = (task: TaskRun) => unknown;
+
+/** One run of a task handler. Its methods apply only to its own attempt, and throw ERR_TURN_ENDED once `signal` has aborted or the handler has returned. */
+export interface TaskRun {
+  readonly id: string;
+  readonly type: string;
+  readonly workspace: string;
+  readonly payload: Uint8Array;
+  readonly metadata: Readonly<Record<string, string>>;
+  /** The identity that created the task. */
+  readonly creator: string;
+  /** Counts from 1. A resumed task runs again in the same attempt. */
+  readonly attempt: number;
+  /**
+   * The last stored report of an earlier attempt, or of the run before a pause. The gateway stores a report within about a
+   * second, so the work may have come further.
+   */
+  readonly lastReport: StoredReport | undefined;
+  /** Aborts when the task is cancelled, paused, timed out or lost, or the session has closed. The handler's result is then ignored. */
+  readonly signal: AbortSignal;
+  /** Reports the task's progress. If the gateway rejects the report, the error goes to `onListenerError` and the task continues. */
+  report(report: Omit<Report, "taskId" | "attempt">): Promise<void>;
+  /** Fails the attempt with a reason that the setting `tasks.hide_errors` does not hide. The handler should then return, and its result is ignored. */
+  fail(reason: string): Promise<void>;
+}
+
+/** What a run needs of its session. */
+export interface RunParts {
+  readonly rpc: Rpc;
+  readonly reports: KeptReports;
+  /** Gets the unexpected errors. */
+  failed(error: unknown): void;
+}
+
+/** Calls a handler once, and finds the operation that reports its result. */
+export class Runner {
+  /** Is set when the handler has returned, unless it was cancelled before. */
+  result: Operation | undefined;
+  readonly #life: AbortController = new AbortController();
+  #chosen: Operation | undefined;
+
+  constructor(
+    private readonly parts: RunParts,
+    readonly info: TaskInfo,
+  ) {}
+
+  get running(): boolean {
+    return !this.result && !this.#life.signal.aborted;
+  }
+
+  cancel(): void {
+    if (this.running) this.#life.abort(runEnded());
+  }
+
+  /** Resolves when the handler has returned, and never rejects. */
+  async handle(handler: TaskHandler, assignment: TaskAssignment): Promise<void> {
+    let result: Operation = { op: Op.COMPLETE };
+    try {
+      await handler(this.#view(assignment));
+    } catch (error) {
+      const next: NextAttempt = nextAttemptOf(error);
+      if (this.running && !chosen(next)) this.parts.failed(error);
+      result = { op: Op.FAIL, final: next.dropped, retryAfterMs: BigInt(next.delayMs), ...describeFailure(error) };
+    }
+    // A reason from `fail` stays, because the handler may not have awaited it.
+    if (this.running) this.result = this.#chosen ?? result;
+  }
+
+  #view({ payload, metadata }: TaskAssignment): TaskRun {
+    const { taskId, taskType, workspace, creatorActorId, attempt, lastReport } = this.info;
+    return {
+      id: taskId,
+      type: taskType,
+      workspace,
+      payload: new Uint8Array(payload),
+      metadata: { ...metadata },
+      creator: creatorActorId,
+      attempt,
+      lastReport: lastReport && storedReportOf(taskId, workspace, lastReport),
+      signal: this.#life.signal,
+      report: async (report: Report): Promise<void> => {
+        if (!this.running) throw runEnded();
+        await this.parts.reports.send({ ...report, taskId, attempt }, attempt, {}).catch(this.parts.failed);
+      },
+      fail: async (reason: string): Promise<void> => {
+        if (!this.running) throw runEnded();
+        this.#chosen = { op: Op.FAIL, reason: String(reason ?? ""), operationId: randomId() };
+        await operate(this.parts.rpc, { ...this.#chosen, taskId, attempt });
+      },
+    };
+  }
+}
+
+/** Applies an operation once, across reconnects, outages and throttling. */
+export function operate(rpc: Rpc, operation: Operation): Promise<TaskInfo | undefined> {
+  const value: Operation = { operationId: randomId(), ...operation, reason: diagnostic(operation.reason ?? "") };
+  const send = async (): Promise<TaskInfo | undefined> => {
+    const { success, error, task } = await rpc.request({ case: "taskOp", value }, "taskOp", { extension: tasksExtension });
+    if (!success) throw rejection(error);
+    return task;
+  };
+  return rpc.persist(send, undefined);
+}
+
+function runEnded(): AetherError {
+  return new AetherError("ERR_TURN_ENDED", "this run of the task has ended");
+}
