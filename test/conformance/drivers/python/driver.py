@@ -23,6 +23,9 @@ class Frame(dict):
         """Returns keyword arguments for the fields that are set."""
         return {option: getattr(self, field) for option, field in names.items() if field in self}
 
+    def report_options(self):
+        return self.options(state="status", summary="text", completion="completion")
+
     def call_options(self):
         options = self.options(context_id="context", key="key", attempts="attempt")
         options |= self.options(when_busy="whenBusy", replaces="replaces", end_user="endUser")
@@ -37,7 +40,7 @@ def emit(**frame):
 class Run:
     """A run of a handler or token source."""
 
-    subject: aether.Message | aether.Call | None
+    subject: aether.Message | aether.Call | aether.TaskRun | None
     finish: asyncio.Future
 
     async def execute(self, f):
@@ -51,6 +54,10 @@ class Run:
                 units = [bytes([byte]) for byte in f.text.encode()[: f.units]] if f.units else []
                 for piece in f.texts or units or [f.text]:
                     await self.subject.write(piece, name=f.name)
+            case "report":
+                await self.subject.report(**f.report_options())
+            case "failTask":
+                await self.subject.fail(f.reason)
             case "writeJSON":
                 await self.subject.write_data(f.data, name=f.name, media_type="application/json")
             case "history":
@@ -101,6 +108,8 @@ class Peer:
         self.client.on_notice(self.on_notice)
         handling = f.options(concurrency="concurrency", unordered="unordered")
         self.client.on_message(self.on_message, **handling)
+        if f.taskHandler:
+            self.client.serve_tasks(self.on_task)
         return {"source": self.client.address}
 
     def emit(self, event, **fields):
@@ -121,6 +130,12 @@ class Peer:
 
     async def on_token(self):
         return (await self.wait(None, "token")).text
+
+    async def on_task(self, task):
+        fields = {"task": task.id, "kind": task.type, "workspace": task.workspace}
+        fields |= {"text": task.payload.decode(), "metadata": task.metadata, "source": task.creator}
+        fields |= {"attempt": task.attempt, "lastReport": summary_of(task.last_report)}
+        fail(await self.wait(task, "task", **fields))
 
     async def on_message(self, m):
         fields = {"source": m.source, "to": m.topic, "key": m.id, "text": m.text}
@@ -256,6 +271,8 @@ class Peer:
                 self.emit("assigned", attempt=n.attempt, **fields)
             case notices.TaskInherited(task, status):
                 self.emit("inherited", task=task.id, status=status)
+            case notices.TaskChanged():
+                self.emit("changed", task=n.id, status=n.status, text=summary_of(n.progress))
             case notices.LaunchAssigned():
                 self.emit("launch", identity=n.identity, taskToken=n.token)
 
@@ -267,7 +284,7 @@ class Peer:
         client = self.client
         match f.op:
             case "close":
-                await client.close(3600)  # The scenario bounds the wait.
+                await client.close(f.get("delayMs", 3_600_000) / 1000)
             case "abort":
                 await client.close(0)
 
@@ -284,25 +301,6 @@ class Peer:
                 return {"text": reply.text, "source": reply.source}
             case "setFilter":
                 await client.set_filters([aether.Filter(f.kind, f.texts)])
-
-            case "createTask":
-                options = f.options(
-                    target="to", pool="pool", metadata="metadata", key="key", attempts="attempt"
-                )
-                return {"task": await client.tasks.create(f.text, **options)}
-            case "getTask":
-                return task_result(await client.tasks.get(f.task))
-            case "claimTask":
-                return task_result(await client.tasks.claim(f.task))
-            case "completeTask":
-                return task_result(await client.tasks.complete(f.task))
-            case "failTask":
-                return task_result(await client.tasks.fail(f.task, f.reason))
-            case "cancelTask":
-                return task_result(await client.tasks.cancel(f.task, f.reason))
-            case "report":
-                options = f.options(state="status", summary="text", completion="completion")
-                await client.report(task_id=f.task, **options)
 
             case "serve":
                 options = f.options(
@@ -350,6 +348,42 @@ class Peer:
                     if f.text:
                         await q.reply(f.text)
                 return {"texts": texts}
+            case _:
+                return await self.execute_task(f)
+        return None
+
+    async def execute_task(self, f):
+        tasks, attempt = self.client.tasks, f.options(attempt="attempt")
+        match f.op:
+            case "createTask":
+                options = f.options(target="to", pool="pool", type="kind", metadata="metadata")
+                options |= f.options(key="key", attempts="attempt")
+                options |= f.options(viewer="viewer", notify="notify")
+                timeout = f.reportTimeoutMs / 1000 if f.reportTimeoutMs else None
+                return {"task": await tasks.create(f.text, report_timeout=timeout, **options)}
+            case "getTask":
+                return task_result(await tasks.get(f.task))
+            case "lastReport":
+                return {"lastReport": summary_of((await tasks.get(f.task)).last_report)}
+            case "listTasks":
+                listed = tasks.list(**f.options(include_viewed="includeViewed"))
+                return {"texts": [task.id async for task in listed]}
+            case "followTask":
+                await tasks.follow(f.task)
+            case "claimTask":
+                return task_result(await tasks.claim(f.task))
+            case "completeTask":
+                return task_result(await tasks.complete(f.task, **attempt))
+            case "failTask":
+                return task_result(await tasks.fail(f.task, f.reason, **attempt))
+            case "cancelTask":
+                return task_result(await tasks.cancel(f.task, f.reason))
+            case "pauseTask":
+                return task_result(await tasks.pause(f.task, f.reason))
+            case "resumeTask":
+                return task_result(await tasks.resume(f.task))
+            case "report":
+                await self.client.report(task_id=f.task, **attempt, **f.report_options())
             case _:
                 return await self.execute_state(f)
         return None
@@ -409,7 +443,12 @@ def fail(end):
 
 def task_result(info):
     result = {"status": info.status, "attempt": info.attempt, "reason": info.reason}
+    result |= {"viewer": info.viewer, "notify": info.notify}
     return result | {"queueReason": info.queue_reason, "held": info.held}
+
+
+def summary_of(report):
+    return report.summary if report else ""
 
 
 def summary(c):

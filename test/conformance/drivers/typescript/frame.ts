@@ -18,6 +18,7 @@ export interface Command {
   concurrency?: number;
   unordered?: boolean;
   maxTasks?: number;
+  taskHandler?: boolean;
 
   to: string;
   text: string;
@@ -33,6 +34,10 @@ export interface Command {
 
   task: string;
   pool?: string;
+  reportTimeoutMs?: number;
+  viewer?: string;
+  notify?: boolean;
+  includeViewed?: boolean;
   status: string;
   completion?: number;
   old: string;

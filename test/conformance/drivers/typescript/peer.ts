@@ -1,5 +1,5 @@
 import { connect, drop, retryAfter, TaskStatus } from "@aether-gateway/sdk";
-import type { Answer, Call, CallRecord, ChatMessage, ConnectOptions, Keys, Message, Receipt, Session, TaskInfo } from "@aether-gateway/sdk";
+import type { Answer, Call, CallRecord, ChatMessage, ConnectOptions, Keys, Message, Receipt, Report, Session, TaskInfo, TaskRun } from "@aether-gateway/sdk";
 import type { Command, Result } from "./frame.js";
 import { callOptions, decode, emit, given } from "./frame.js";
 import { runScript } from "./script.js";
@@ -11,6 +11,7 @@ const timeoutMs: number = 600_000;
 interface Run {
   message?: Message;
   call?: Call;
+  task?: TaskRun;
   finish?: (command: Command) => void;
 }
 
@@ -27,7 +28,11 @@ function statusName(status: TaskStatus): string {
 }
 
 function taskResult(info: TaskInfo): Result {
-  return { status: statusName(info.status), attempt: info.attempt, reason: info.error, queueReason: info.queueReason, held: info.held };
+  return { status: statusName(info.status), attempt: info.attempt, reason: info.error, queueReason: info.queueReason, held: info.held, viewer: info.viewer, notify: info.notify };
+}
+
+function reportOf(c: Command): Report {
+  return given({ state: c.status, summary: c.text, completion: c.completion });
 }
 
 function transcript(messages: ChatMessage[]): Result {
@@ -60,7 +65,7 @@ export class Peer {
       case "connect":
         return this.connect(c);
       case "close":
-        return session.close({ timeoutMs: 3_600_000 }); // the scenario bounds the wait
+        return session.close({ timeoutMs: c.delayMs ?? 3_600_000 }); // the scenario bounds the wait
       case "abort":
         return session.close({ timeoutMs: 0 });
 
@@ -78,21 +83,6 @@ export class Peer {
       }
       case "setFilter":
         return session.setFilters([{ prefix: c.kind as "ga", subjects: c.texts ?? [] }]);
-
-      case "createTask":
-        return { task: await session.createTask(given({ to: c.to, pool: c.pool, payload: c.text, metadata: c.metadata, key: c.key, attempts: c.attempt })) };
-      case "getTask":
-        return taskResult(await session.task(c.task));
-      case "claimTask":
-        return taskResult(await session.claimTask(c.task));
-      case "completeTask":
-        return taskResult(await session.completeTask(c.task));
-      case "failTask":
-        return taskResult(await session.failTask(c.task, c.reason));
-      case "cancelTask":
-        return taskResult(await session.cancelTask(c.task, c.reason));
-      case "report":
-        return session.report(given({ taskId: c.task, state: c.status, summary: c.text, completion: c.completion }));
 
       case "serve": {
         const handler = (call: Call): Promise<void> => (c.scripted ? this.onScript(call, c) : this.onCall(call));
@@ -137,6 +127,42 @@ export class Peer {
         }
         return { texts };
       default:
+        return this.executeTask(c);
+    }
+  }
+
+  private async executeTask(c: Command): Promise<unknown> {
+    const session: Session = this.#session;
+    const attempt = given({ attempt: c.attempt });
+    switch (c.op) {
+      case "createTask": {
+        const { to, pool, metadata, key, reportTimeoutMs, viewer, notify } = c;
+        return { task: await session.createTask(given({ to, pool, type: c.kind, payload: c.text, metadata, key, attempts: c.attempt, reportTimeoutMs, viewer, notify })) };
+      }
+      case "getTask":
+        return taskResult(await session.task(c.task));
+      case "lastReport":
+        return { lastReport: (await session.task(c.task)).lastReport?.message };
+      case "listTasks":
+        return { texts: (await session.tasks(given({ includeViewed: c.includeViewed }))).map((task: TaskInfo): string => task.taskId) };
+      case "followTask":
+        await session.followTask(c.task);
+        return;
+      case "claimTask":
+        return taskResult(await session.claimTask(c.task));
+      case "completeTask":
+        return taskResult(await session.completeTask(c.task, attempt));
+      case "failTask":
+        return taskResult(await session.failTask(c.task, c.reason, attempt));
+      case "cancelTask":
+        return taskResult(await session.cancelTask(c.task, c.reason));
+      case "pauseTask":
+        return taskResult(await session.pauseTask(c.task, c.reason));
+      case "resumeTask":
+        return taskResult(await session.resumeTask(c.task));
+      case "report":
+        return session.report({ taskId: c.task, ...attempt, ...reportOf(c) });
+      default:
         return this.executeState(c);
     }
   }
@@ -177,7 +203,7 @@ export class Peer {
     }
   }
 
-  private async executeInRun({ message, call, finish }: Required<Run>, c: Command): Promise<unknown> {
+  private async executeInRun({ message, call, task, finish }: Required<Run>, c: Command): Promise<unknown> {
     switch (c.op) {
       case "finish":
         return finish(c);
@@ -189,6 +215,10 @@ export class Peer {
         return;
       case "writeJSON":
         return call.writeData("application/json", c.data, { name: c.name });
+      case "report":
+        return task.report(reportOf(c));
+      case "failTask":
+        return task.fail(c.reason);
       case "history":
         return transcript(await call.history(given({ finished: c.finished })));
       default:
@@ -224,6 +254,10 @@ export class Peer {
       if (t.inherited) this.emit("inherited", { task: t.id, status: statusName(t.status) });
       else this.emit("assigned", { task: t.id, text: decode(t.payload), metadata: t.metadata, attempt: t.attempt });
     });
+    session.on("taskChanged", ({ taskId, status, progress }): void => {
+      this.emit("changed", { task: taskId, status: status && statusName(status), text: progress?.summary });
+    });
+    if (c.taskHandler) session.serveTasks((task: TaskRun): Promise<void> => this.onTask(task));
     return { source: session.address };
   }
 
@@ -234,7 +268,7 @@ export class Peer {
   /** Announces a run, and returns its "finish" command. */
   private wait(run: Run, event: string, fields: Result): Promise<Command> {
     const handle: number = this.#runs.push(run);
-    const signal: AbortSignal | undefined = run.call?.signal;
+    const signal: AbortSignal | undefined = (run.call ?? run.task)?.signal;
     return new Promise((resolve: (command: Command) => void, reject: (reason: unknown) => void): void => {
       const cancelled = (): void => {
         this.emit("cancelled", { handle });
@@ -253,6 +287,14 @@ export class Peer {
     const fields: Result = { source: m.source, to: m.topic, key: m.id, text: m.text(), subject: m.subject, metadata: m.metadata, attempt: m.attempt, ...(m.subject === "keyed" && { name: m.key }) };
     if (!m.text().startsWith("hold")) return this.emit("message", fields);
     const end: Command = await this.wait({ message: m }, "message", fields);
+    fail(end);
+  }
+
+  private async onTask(task: TaskRun): Promise<void> {
+    const { workspace, metadata, attempt } = task;
+    const fields: Result = { task: task.id, kind: task.type, workspace, text: decode(task.payload), metadata, source: task.creator, attempt, lastReport: task.lastReport?.summary };
+    const end: Command = await this.wait({ task }, "task", fields);
+    if (end.outcome === "panic") throw end.reason;
     fail(end);
   }
 
