@@ -56,6 +56,21 @@ type Frame struct {
 	Status     string  `json:"status,omitempty"`
 	Completion float64 `json:"completion,omitempty"`
 
+	// TaskHandler is an option of "connect". The handler emits "task" (Handle, Task, the type as Kind, Workspace, the
+	// payload as Text, Metadata, the creator as Source, Attempt, LastReport), and waits for "finish" as the handler
+	// of a call does. With its Handle, "report" and "failTask" are the run's methods. Without one, they and
+	// "completeTask" name Attempt, if it is set. "close" waits for at most DelayMs, if that is set.
+	TaskHandler bool `json:"taskHandler,omitempty"`
+	// LastReport is a report's summary. It is also the whole result of "lastReport", which gets a task.
+	LastReport string `json:"lastReport,omitempty"`
+	// The next three are options of "createTask", as is Kind, the type. Viewer and Notify are in a task's result too.
+	ReportTimeoutMs int    `json:"reportTimeoutMs,omitempty"`
+	Viewer          string `json:"viewer,omitempty"`
+	Notify          bool   `json:"notify,omitempty"`
+	// IncludeViewed is an option of "listTasks", which returns the ids as Texts. After "followTask", the client
+	// emits "changed" (Task, and either Status or a report's summary as Text).
+	IncludeViewed bool `json:"includeViewed,omitempty"`
+
 	// Old is the expected value of "swap". Applied reports that a conditional write took
 	// effect, or that a checkpoint exists.
 	Old     string `json:"old,omitempty"`

@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"encoding/json"
 	"strings"
 	"syscall"
 
@@ -131,4 +132,78 @@ func (w *world) orchestrator(d *driver) *peer {
 	w.Helper()
 	w.deployment.operate(w.T, "impl", "register", "--impl", "agent", "--workspace", w.ws, "--profile", w.ws)
 	return w.connectAt(d, 0, Frame{Identity: "orc::test::" + w.ws})
+}
+
+func namedAttempts(w *world) {
+	creator, worker := w.connect(w.agent("a")), w.connect(w.agent("b"))
+	task := creator.do("createTask", Frame{To: worker.address, Attempt: 2})
+	first := Frame{Task: task.Task, Attempt: worker.next("assigned").Attempt}
+	worker.do("failTask", first)
+	second := Frame{Task: task.Task, Attempt: worker.next("assigned").Attempt, Text: "frame 7"}
+	worker.do("claimTask", task)
+	worker.reject("completeTask", first, "ERR_INVALID_ARGUMENT")
+	worker.reject("failTask", first, "ERR_INVALID_ARGUMENT")
+	worker.reject("report", first, "ERR_NOT_FOUND")
+	worker.reject("completeTask", Frame{Task: task.Task, Attempt: -1}, "ERR_INVALID_ARGUMENT")
+	worker.do("report", second)
+	creator.awaitLastReport(task, "frame 7")
+	worker.want("completeTask", second, Frame{Status: "completed", Attempt: 2})
+}
+
+func keptReports(w *world) {
+	creator, worker := w.connect(w.agent("a")), w.connect(w.agent("b"))
+	task := startTask(creator, worker)
+	worker.offline()
+	worker.do("report", Frame{Task: task.Task, Status: "drawing", Text: "older"})
+	worker.do("report", Frame{Task: task.Task, Status: "drawing", Text: "newer"})
+	worker.online()
+	equal(w.T, "the report", creator.awaitProgress(task.Task, "drawing").Text, "newer")
+	creator.awaitLastReport(task, "newer")
+}
+
+func followedTask(w *world) {
+	creator, worker := w.connect(w.user("ann", "tab")), w.connect(w.agent("b"))
+	task := startTask(creator, worker)
+	awaitChange := func(want Frame) {
+		waits.Await(w.T, show(want), func() bool { return encode(creator.next("changed")) == encode(want) })
+	}
+	creator.do("followTask", task)
+	worker.do("report", Frame{Task: task.Task, Text: "frame 7"})
+	awaitChange(Frame{Task: task.Task, Text: "frame 7"})
+	creator.offline()
+	worker.do("completeTask", task)
+	creator.online()
+	awaitChange(Frame{Task: task.Task, Status: "completed"})
+}
+
+func viewedTask(w *world) {
+	creator, worker := w.connect(w.agent("a")), w.connect(withTaskHandler(w.agent("b")))
+	ann, eve, viewer := w.connect(w.user("ann", "tab")), w.connect(w.user("eve", "tab")), w.ws+"-ann"
+	task, run := runTask(creator, worker, Frame{Viewer: viewer})
+	worker.do("report", Frame{Handle: run.Handle, Status: "drawing"})
+	ann.awaitProgress(task.Task, "drawing")
+	ann.want("getTask", task, Frame{Status: "running", Attempt: 1, Viewer: viewer})
+	ann.want("listTasks", Frame{}, Frame{})
+	ann.want("listTasks", Frame{IncludeViewed: true}, Frame{Texts: []string{task.Task}})
+	ann.do("cancelTask", task)
+	worker.wantCancelledRun(run)
+	ann.awaitProgress(task.Task, "cancelled")
+
+	eve.reject("getTask", task, "ERR_NOT_FOUND")
+	eve.want("listTasks", Frame{IncludeViewed: true}, Frame{})
+	equal(w.T, "the reports to another user", len(eve.all("progress")), 0)
+}
+
+func notifiedCreator(w *world) {
+	creator, worker := w.connect(w.agent("a")), w.connect(withTaskHandler(w.agent("b")))
+	task, run := runTask(creator, worker, Frame{Kind: "render", Notify: true})
+	creator.want("getTask", task, Frame{Status: "running", Attempt: 1, Notify: true})
+	creator.do("close", Frame{})
+	worker.do("failTask", Frame{Handle: run.Handle, Reason: "no such film"})
+
+	message := w.connect(w.agent("a")).next("message")
+	var end map[string]string
+	must(w.T, json.Unmarshal([]byte(message.Text), &end))
+	equal(w.T, "the subject", message.Subject, "task.failed")
+	equal(w.T, "the end", end, map[string]string{"task_id": task.Task, "task_type": "render", "status": "failed", "reason": "no such film"})
 }

@@ -22,6 +22,11 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 	case "connect":
 		return p.connect(ctx, f)
 	case "close":
+		if f.DelayMs > 0 {
+			limited, cancel := context.WithTimeout(ctx, time.Duration(f.DelayMs)*time.Millisecond)
+			defer cancel()
+			return frame{}, p.Close(limited)
+		}
 		return frame{}, p.Close(ctx)
 	case "abort":
 		ended, cancel := context.WithCancel(ctx)
@@ -45,22 +50,6 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 		return frame{Text: string(reply.Payload), Source: reply.Source}, nil
 	case "setFilter":
 		return frame{}, p.SetFilters(ctx, client.Filter{Kind: f.Kind, Subjects: f.Texts})
-
-	case "createTask":
-		id, err := p.CreateTask(ctx, client.TaskSpec{For: f.To, Pool: f.Pool, Payload: []byte(f.Text), Metadata: f.Metadata, Key: f.Key, Attempts: f.Attempt})
-		return frame{Task: id}, err
-	case "getTask":
-		return taskResult(p.Task(ctx, f.Task))
-	case "claimTask":
-		return taskResult(p.ClaimTask(ctx, f.Task))
-	case "completeTask":
-		return taskResult(p.CompleteTask(ctx, f.Task))
-	case "failTask":
-		return taskResult(p.FailTask(ctx, f.Task, f.Reason))
-	case "cancelTask":
-		return taskResult(p.CancelTask(ctx, f.Task, f.Reason))
-	case "report":
-		return frame{}, p.Report(ctx, client.Progress{TaskID: f.Task, State: f.Status, Summary: f.Text, Completion: f.Completion})
 
 	case "serve":
 		handler, opts := p.onCall, []client.ServeOption{client.ServeConcurrency(f.Concurrency), client.ServeWhenBusy(client.WhenBusy(f.WhenBusy))}
@@ -113,7 +102,7 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 	case "questions":
 		return p.questions(ctx, f)
 	}
-	return p.executeState(ctx, f)
+	return p.executeTask(ctx, f)
 }
 
 func callOptions(f frame) []client.CallOption {
@@ -198,6 +187,10 @@ func (r *handlerRun) execute(ctx context.Context, f frame) (_ frame, err error) 
 	switch f.Op {
 	case "finish":
 		r.finish <- f
+	case "report":
+		err = r.task.Report(ctx, progressOf(f))
+	case "failTask":
+		err = r.task.Fail(ctx, f.Reason)
 	case "reply":
 		_, err = r.message.Reply(ctx, []byte(f.Text))
 	case "write":
@@ -258,13 +251,6 @@ func (p *peer) sendAll(ctx context.Context, f frame) error {
 		}
 	}
 	return nil
-}
-
-func taskResult(info *client.TaskInfo, err error) (frame, error) {
-	if err != nil {
-		return frame{}, err
-	}
-	return frame{Status: string(info.Status), Attempt: info.Attempt, Reason: info.Reason, QueueReason: info.QueueReason, Held: info.Held}, nil
 }
 
 func (p *peer) keep(a *client.Answer, err error) (frame, error) {

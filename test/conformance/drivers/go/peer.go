@@ -25,6 +25,7 @@ type peer struct {
 type handlerRun struct {
 	message *client.Message
 	call    *client.Call
+	task    *client.TaskRun
 	finish  chan frame
 }
 
@@ -47,6 +48,9 @@ func (p *peer) connect(ctx context.Context, f frame) (frame, error) {
 		opts.Identity = client.User(part[1], part[2])
 	case "orc":
 		opts.Identity = client.Orchestrator(part[1], part[2], part[2])
+	}
+	if f.TaskHandler {
+		opts.TaskHandler = p.onTask
 	}
 	if f.TokenSource {
 		opts.TokenSource = func(ctx context.Context) (string, error) {
@@ -136,6 +140,8 @@ func (p *peer) onNotice(notice client.Notice) {
 	case client.Progressed:
 		r := n.Progress
 		p.emit(frame{Event: "progress", Task: r.TaskID, Status: r.State, Text: r.Summary, Completion: r.Completion, Source: r.Source})
+	case client.TaskChanged:
+		p.emit(frame{Event: "changed", Task: n.ID, Status: string(n.Status), Text: summaryOf(n.Progress)})
 	case client.TaskAssigned:
 		p.emit(frame{Event: "assigned", Task: n.ID, Text: string(n.Payload), Metadata: n.Metadata, Attempt: n.Attempt})
 	case client.TaskInherited:

@@ -1,0 +1,89 @@
+package main
+
+import (
+	"context"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+)
+
+func (p *peer) executeTask(ctx context.Context, f frame) (frame, error) {
+	switch f.Op {
+	case "createTask":
+		id, err := p.CreateTask(ctx, client.TaskSpec{
+			For: f.To, Pool: f.Pool, Type: f.Kind, Payload: []byte(f.Text), Metadata: f.Metadata, Key: f.Key, Attempts: f.Attempt,
+			ReportTimeout: time.Duration(f.ReportTimeoutMs) * time.Millisecond, Viewer: f.Viewer, Notify: f.Notify,
+		})
+		return frame{Task: id}, err
+	case "getTask":
+		return taskResult(p.Task(ctx, f.Task))
+	case "lastReport":
+		info, err := p.Task(ctx, f.Task)
+		if err != nil {
+			return frame{}, err
+		}
+		return frame{LastReport: summaryOf(info.LastReport)}, nil
+	case "listTasks":
+		tasks, _, err := p.Tasks(ctx, client.TaskFilter{IncludeViewed: f.IncludeViewed})
+		var ids []string
+		for _, task := range tasks {
+			ids = append(ids, task.ID)
+		}
+		return frame{Texts: ids}, err
+	case "followTask":
+		_, err := p.FollowTask(ctx, f.Task, false)
+		return frame{}, err
+	case "claimTask":
+		return taskResult(p.ClaimTask(ctx, f.Task))
+	case "completeTask":
+		if f.Attempt != 0 {
+			return taskResult(p.CompleteAttempt(ctx, f.Task, f.Attempt))
+		}
+		return taskResult(p.CompleteTask(ctx, f.Task))
+	case "failTask":
+		if f.Attempt != 0 {
+			return taskResult(p.FailAttempt(ctx, f.Task, f.Attempt, f.Reason))
+		}
+		return taskResult(p.FailTask(ctx, f.Task, f.Reason))
+	case "cancelTask":
+		return taskResult(p.CancelTask(ctx, f.Task, f.Reason))
+	case "pauseTask":
+		return taskResult(p.PauseTask(ctx, f.Task, f.Reason))
+	case "resumeTask":
+		return taskResult(p.ResumeTask(ctx, f.Task))
+	case "report":
+		if f.Attempt != 0 {
+			return frame{}, p.ReportAttempt(ctx, f.Attempt, progressOf(f))
+		}
+		return frame{}, p.Report(ctx, progressOf(f))
+	}
+	return p.executeState(ctx, f)
+}
+
+func (p *peer) onTask(ctx context.Context, task *client.TaskRun) error {
+	return failure(p.await(ctx, &handlerRun{task: task}, frame{
+		Event: "task", Task: task.ID, Kind: task.Type, Workspace: task.Workspace, Text: string(task.Payload), Metadata: task.Metadata,
+		Source: task.Creator, Attempt: task.Attempt, LastReport: summaryOf(task.LastReport),
+	}))
+}
+
+func taskResult(info *client.TaskInfo, err error) (frame, error) {
+	if err != nil {
+		return frame{}, err
+	}
+	return frame{
+		Status: string(info.Status), Attempt: info.Attempt, Reason: info.Reason, QueueReason: info.QueueReason, Held: info.Held,
+		Viewer: info.Viewer, Notify: info.Notify,
+	}, nil
+}
+
+func progressOf(f frame) client.Progress {
+	return client.Progress{TaskID: f.Task, State: f.Status, Summary: f.Text, Completion: f.Completion}
+}
+
+func summaryOf(report *client.Progress) string {
+	if report == nil {
+		return ""
+	}
+	return report.Summary
+}
