@@ -22,7 +22,7 @@ GUIDES["companies"] = GUIDES["companies"].partition("\n## Choosing approvers wit
 
 # The code blocks that `Reader` does not run: their number, and the test that does.
 RUN_ELSEWHERE = {
-    "build/browsers.md": (1, "web/sdk/test/snippets.test.ts"),
+    "build/browsers.md": (2, "web/sdk/test/snippets.test.ts"),
     "build/changing-code.md": (1, "sdk/python/tests/test_docs.py"),
     "build/chat.md": (4, "test/packages/guides_test.go"),
     "build/companies.md": (5, "test/packages/guides_test.go"),
@@ -36,7 +36,7 @@ RUN_ELSEWHERE = {
     "build/replay.md": (1, "sdk/python/tests/test_docs.py"),
     "build/resumable.md": (3, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/sdk-go.md": (9, "docs/sdkgo_test.go"),
-    "build/typescript.md": (5, "web/sdk/test/snippets.test.ts"),  # The worker: readme.test.ts.
+    "build/typescript.md": (6, "web/sdk/test/snippets.test.ts"),  # The worker: readme.test.ts.
     "integrate/a2a.md": (1, "test/protocols/a2a/guide_test.go"),
     "integrate/grpc.md": (9, "test/protocols/grpc/examples_test.go"),
     "integrate/join.md": (1, "test/protocols/a2a/demonstration_test.go"),
