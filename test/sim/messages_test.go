@@ -105,7 +105,7 @@ func (l *messages) start() {
 			return o
 		}})
 	}
-	l.startLauncher()
+	l.launchOnDemand("lazy", func(p *process) client.Options { return l.receiving(p, lazyAgent) })
 	l.targets = append(l.targets, jobPool, jobPool, lazyAgent)
 	for i := range 3 {
 		name := fmt.Sprint("s", i)
@@ -161,7 +161,7 @@ func (l *messages) handle(ctx context.Context, p *process, address string, got *
 	m := l.byID[got.ID]
 	if m == nil || m.to != address || string(got.Payload) != "<"+m.id+">" || got.Source != "ag::w::sender::"+m.sender {
 		l.mu.Unlock()
-		if got.Source != "ag::w::sender::waker" {
+		if got.Source != "ag::w::sender::lazy-waker" {
 			l.violate("a receiver gets only its own messages, unchanged", "%s got %q with id %q from %s", p.Name, got.Payload, got.ID, got.Source)
 		}
 		return nil
