@@ -216,14 +216,16 @@ services:
     # The node's data belong to its name.
     hostname: rabbitmq
     user: rabbitmq
-    # As many open files as the engine allows, up to 65536.
-    command: ["bash", "-c", "ulimit -n 65536 2>/dev/null || ulimit -n hard; exec rabbitmq-server"]
+    command: ["bash", "/start.sh", "/var/lib/rabbitmq"]
     expose: ["5552"]
     environment:
+      # When messages reach the disk: always (before their confirmation), second or off.
+      AETHER_BROKER_SYNC: ${AETHER_BROKER_SYNC:-always}
       RABBITMQ_CONFIG_FILE: /run/secrets/rabbitmq_user.conf
       # After a restart or an election a stream is away until its last segment has been read, chunk by chunk.
       RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: -osiris max_segment_size_chunks 8192
     volumes:
+      - ./deploy/rabbitmq/start.sh:/start.sh:ro
       - ./deploy/rabbitmq/enabled_plugins:/etc/rabbitmq/enabled_plugins:ro
       - ./deploy/rabbitmq/rabbitmq.conf:/etc/rabbitmq/conf.d/20-aether.conf:ro
       - rabbitmq:/var/lib/rabbitmq

@@ -36,3 +36,5 @@ share postgres postgres_password
 share rabbitmq rabbitmq_user.conf
 share redis redis.conf redis_password
 share demo signing.hs256
+# This service does not run again after a reboot, and a power failure would leave the new files empty.
+sync -f "$secrets" "$volumes"/* || echo "warning: the secrets could not be synced to disk" >&2

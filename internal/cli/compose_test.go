@@ -117,7 +117,7 @@ func TestComposePassesOnTheSettings(t *testing.T) {
 	}
 
 	// The gateways accept the variables that .env has for Compose, for clients and for other programs.
-	others := map[string]string{"AETHER_VERSION": "1", "AETHER_PORT": "1", "AETHER_HTTP_PORT": "2", "AETHER_TOKEN": "t", "COMPOSE_PROJECT_NAME": "p"}
+	others := map[string]string{"AETHER_VERSION": "1", "AETHER_BROKER_SYNC": "off", "AETHER_PORT": "1", "AETHER_HTTP_PORT": "2", "AETHER_TOKEN": "t", "COMPOSE_PROJECT_NAME": "p"}
 	for name, s := range readComposeWith(t, others).serving() {
 		if !slices.Equal(s.Command, []string{"serve", "--config", configFile}) {
 			t.Errorf("%s reads no configuration file: %q", name, s.Command)

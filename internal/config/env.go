@@ -20,7 +20,7 @@ var clientEnv = []string{
 }
 
 // toolEnv matches the variables of docker-compose.yml and of the tests.
-var toolEnv = regexp.MustCompile(`^AETHER_(VERSION|VECTORS|TEST_.+)$`)
+var toolEnv = regexp.MustCompile(`^AETHER_(VERSION|BROKER_SYNC|VECTORS|TEST_.+)$`)
 
 // clusterEnv matches the variables that Kubernetes sets in every pod for a service named aether or
 // aether-*.

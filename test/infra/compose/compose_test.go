@@ -68,8 +68,36 @@ func TestCompose(t *testing.T) {
 		first.compose(t, "up", "--wait")
 		testCalls(t, first)
 	})
+	t.Run("the broker syncs as .env says", func(t *testing.T) { testBrokerSync(t, first) })
 	t.Run("all commands read the configuration file", func(t *testing.T) { testConfiguration(t, first) })
 	t.Run("the image runs dev", func(t *testing.T) { testDev(t, first) })
+}
+
+// testBrokerSync accepts the fallback only if the broker's user cannot give new files the attribute.
+func testBrokerSync(t *testing.T, c clone) {
+	succeeds := func(line string) bool {
+		_, err := c.try("docker", "compose", "exec", "-T", "--workdir", "/var/lib/rabbitmq", "rabbitmq", "sh", "-c", line)
+		return err == nil
+	}
+	expect := func(message string, attribute bool) {
+		if log := c.compose(t, "logs", "rabbitmq"); !strings.Contains(log, "start.sh: "+message) {
+			t.Errorf("the broker's log lacks %q:\n%s", message, log)
+		}
+		if has := succeeds("lsattr mnesia/*/stream/*/*.segment | grep '^[^ ]*S'"); has != attribute {
+			t.Errorf("%s: the segments have the attribute: %t", message, has)
+		}
+	}
+	message := "syncing once a second"
+	supported := succeeds("mkdir probe && chattr +S probe && touch probe/new && lsattr probe/new | grep S")
+	if supported {
+		message = "syncing each write"
+	}
+	t.Log("by default:", message)
+	expect(message, supported)
+
+	c.run(t, "sh", "-c", "echo AETHER_BROKER_SYNC=off >.env")
+	c.compose(t, "up", "--wait", "rabbitmq", "gateway-1", "gateway-2")
+	expect("not syncing", false)
 }
 
 type bearer string

@@ -1,0 +1,109 @@
+#!/bin/bash
+# Starts the broker of docker-compose.yml so that its streams survive a power failure:
+#   deploy/rabbitmq/start.sh DATA-DIRECTORY
+# AETHER_BROKER_SYNC is always (the default), second or off; see docs/operate/deployment.md.
+# The broker must start even if a step fails, so this script does not use `set -e`.
+data=${1:-/var/lib/rabbitmq}
+shopt -s nullglob
+
+log() { echo "start.sh: $*" >&2; }
+
+# set_aside NAME FILE... moves files to a new directory that the broker does not read.
+set_aside() {
+	local to file
+	mkdir -p "$data/set-aside" || return
+	to=$(mktemp -d "$data/set-aside/$1.XXXXXX") || return
+	shift
+	for file; do
+		[ -e "$file" ] || continue
+		mv "$file" "$to/" || return
+		log "moved $file, which a crash left incomplete, to $to"
+	done
+}
+
+# has_no_record INDEX is false for an index that it cannot read. A crash can leave zeros in place of records.
+has_no_record() {
+	local header_bytes=8 record_bytes=29 size records
+	size=$(wc -c <"$1") || return
+	[ "$size" -lt $((header_bytes + record_bytes)) ] && return
+	records=$(od -An -tx8 -j "$header_bytes" "$1") || return
+	[[ $records != *[1-9a-f]* ]]
+}
+
+# The broker writes to a new segment before its index. After a crash between the two, it would append
+# to that segment, and then fail to read it. It repairs a stream's only segment by itself.
+repair_streams() {
+	local stream indexes n
+	for stream in "$data"/mnesia/*/stream/*; do
+		indexes=("$stream"/*.index)
+		for ((n = ${#indexes[@]} - 1; n > 0; n--)); do
+			has_no_record "${indexes[n]}" || break
+			# The index goes last, so that the next start completes an interrupted move.
+			set_aside "${stream##*/}" "${indexes[n]%.index}.segment" "${indexes[n]}" || break
+		done
+	done
+}
+
+# Erlang creates its cookie, fills it, and then makes it private. It does not start with an unfinished one.
+repair_cookie() {
+	local cookie=$data/.erlang.cookie
+	if [ -s "$cookie" ]; then
+		chmod go= "$cookie"
+	elif [ -e "$cookie" ]; then
+		set_aside cookie "$cookie"
+	fi
+}
+
+# The broker never syncs a stream, but the kernel syncs each write to a file with the attribute S.
+sync_each_write() {
+	local probe listing
+	chattr -R +S "$data" || return
+	# btrfs accepts the attribute, but new files do not inherit it.
+	probe=$(mktemp "$data/.sync-probe.XXXXXX") || return
+	listing=$(lsattr "$probe")
+	rm -f "$probe"
+	[[ ${listing%% *} == *S* ]] || return
+	sync -f "$data" # for what an earlier run has written without the attribute
+	log "syncing each write"
+}
+
+sync_each_second() {
+	if sync -f "$data"; then
+		log "syncing once a second; a power failure can lose the messages since the last sync"
+	else
+		log "warning: cannot sync $data; a power failure can lose confirmed messages"
+	fi
+	# $$ becomes the broker, and the loop ends with it.
+	while sleep 1 && kill -0 $$ 2>/dev/null; do
+		sync -f "$data"
+	done &
+}
+
+# It fails wherever the attribute cannot be set either.
+remove_attribute() { chattr -R -S "$data" 2>/dev/null; }
+
+repair_streams
+repair_cookie
+
+mode=${AETHER_BROKER_SYNC:-always}
+case $mode in
+off)
+	remove_attribute
+	log "not syncing; a power failure can lose confirmed messages"
+	;;
+second)
+	remove_attribute
+	sync_each_second
+	;;
+*)
+	[ "$mode" = always ] || log "warning: AETHER_BROKER_SYNC must be always, second or off, not '$mode'; using always"
+	if ! sync_each_write; then
+		log "warning: cannot sync each write, which needs chattr, lsattr, and a file system such as ext4"
+		sync_each_second
+	fi
+	;;
+esac
+
+# As many open files as the engine allows, up to 65536.
+ulimit -n 65536 2>/dev/null || ulimit -n hard
+exec rabbitmq-server
