@@ -52,8 +52,8 @@ darwin-check:
 	scripts/go.sh run -ldflags=-w ./test/typecheck darwin/arm64 . bench
 
 .PHONY: test-release
-test-release: ## Run the tests that CI has no time for: full sizes, third-party software, a real model, chaos, recovery times (hours)
-	@$(MAKE) --no-print-directory --keep-going -j1 test-long test-infra test-model chaos bench-bounds
+test-release: ## Run the tests that CI has no time for: full sizes, third-party software, a real model, power failures, chaos, recovery times (hours)
+	@$(MAKE) --no-print-directory --keep-going -j1 test-long test-infra test-model test-power chaos bench-bounds
 
 # Run the slow suites and the tests with a long form at full size, with the race detector: ONLY=stages
 .PHONY: test-long
@@ -80,6 +80,11 @@ test-infra:
 .PHONY: test-model
 test-model:
 	@scripts/test.sh model '$(ONLY)'
+
+# Simulate power failures of one server and of the Compose stack (needs root and micromamba): CUTS=10 ONLY=regexp
+.PHONY: test-power
+test-power:
+	@scripts/power.sh -run '$(ONLY)' $(if $(CUTS),-cuts $(CUTS))
 
 # Test docker-compose.yml and the image in a copy of the checkout (needs a local Docker engine)
 .PHONY: test-compose
