@@ -59,10 +59,11 @@ func (s *taskServer) assigned(a *aetherv1.TaskAssignment) {
 		s.tasks[t.id] = t
 		go t.serve()
 	}
-	switch status := statusOf(a.GetStatus()); {
-	case !a.GetInherited():
+	status := statusOf(a.GetStatus())
+	if !a.GetInherited() {
 		t.launch = status == TaskRunning || status.waits()
-	case status == TaskRunning:
+	}
+	if status == TaskRunning && (a.GetInherited() || a.GetLaunchedEarlier()) {
 		t.inherited = a.GetAttempt()
 	}
 }

@@ -259,6 +259,15 @@ func handlerOfALaunch(w *world) {
 	worker.nextRun(task, 1)
 	worker.wait(worker.submit("close", Frame{DelayMs: 50}))
 	launch().nextRun(task, 2)
+
+	// A supervisor restarts a crashed process with the same task token.
+	task = creator.do("createTask", Frame{To: w.agent("restarted").Identity})
+	sameToken := withTaskHandler(orchestrator.next("launch"))
+	worker = w.connect(sameToken)
+	worker.nextRun(task, 1)
+	worker.crash()
+	w.connect(sameToken)
+	creator.wantTaskEnd(task, "failed", 1, "restarted")
 }
 
 func handlerAcrossABreak(w *world) {

@@ -2226,9 +2226,12 @@ type TaskAssignment struct {
 	// one turn. A new turn after an answer costs no attempt.
 	Turn uint64 `protobuf:"varint,110,opt,name=turn,proto3" json:"turn,omitempty"`
 	// Set if the task is a call.
-	Call          *CallAssignment `protobuf:"bytes,111,opt,name=call,proto3" json:"call,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Call *CallAssignment `protobuf:"bytes,111,opt,name=call,proto3" json:"call,omitempty"`
+	// The task launched an earlier process of this identity, which may have begun this attempt. The
+	// assignment of a launching task has this field in place of inherited, until this process claims it.
+	LaunchedEarlier bool `protobuf:"varint,360,opt,name=launched_earlier,json=launchedEarlier,proto3" json:"launched_earlier,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *TaskAssignment) Reset() {
@@ -2392,6 +2395,13 @@ func (x *TaskAssignment) GetCall() *CallAssignment {
 		return x.Call
 	}
 	return nil
+}
+
+func (x *TaskAssignment) GetLaunchedEarlier() bool {
+	if x != nil {
+		return x.LaunchedEarlier
+	}
+	return false
 }
 
 // TaskQuery reads one task or lists some.
@@ -5019,7 +5029,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
 	"event_name\x18\x02 \x01(\tR\teventName\x126\n" +
 	"\von_statuses\x18\x03 \x03(\x0e2\x15.aether.v1.TaskStatusR\n" +
-	"onStatuses\"\xf4\x06\n" +
+	"onStatuses\"\xa0\a\n" +
 	"\x0eTaskAssignment\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12\x1f\n" +
@@ -5043,7 +5053,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tinherited\x18e \x01(\bR\tinherited\x12-\n" +
 	"\x06status\x18f \x01(\x0e2\x15.aether.v1.TaskStatusR\x06status\x12\x12\n" +
 	"\x04turn\x18n \x01(\x04R\x04turn\x12-\n" +
-	"\x04call\x18o \x01(\v2\x19.aether.v1.CallAssignmentR\x04call\x1a;\n" +
+	"\x04call\x18o \x01(\v2\x19.aether.v1.CallAssignmentR\x04call\x12*\n" +
+	"\x10launched_earlier\x18\xe8\x02 \x01(\bR\x0flaunchedEarlier\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a?\n" +

@@ -147,15 +147,25 @@ func (d *Dispatcher) adopt(ctx context.Context, id string, w *Worker) bool {
 	case t.Mode == store.TaskStart, w.Deliver == nil, len(w.Profiles) > 0:
 		announced = true
 	case t.Launch != "": // the worker needs it only if arrive could not deliver it
-		announced = x.wasAnnounced || machine.Launching(&t) || d.deliver(ctx, &t, w, nil)
+		announced = x.wasAnnounced || machine.Launching(&t) || d.deliverLaunching(ctx, &t, w)
 	case t.State == store.TaskAssigned && (t.Mode != store.TaskSelf || d.wokeWithCheckpoint(ctx, &t)):
 		announced = d.deliver(ctx, &t, w, nil)
-	case w.Instance != "" && w.Instance != t.HolderInstance:
+	case w.succeedsHolderOf(&t):
 		announced = d.deliver(ctx, &t, w, func(a *aetherv1.TaskAssignment) { a.Inherited = true })
 	default:
 		announced = true
 	}
 	return true
+}
+
+// succeedsHolderOf reports whether the worker is another process than the one that has begun a task.
+func (w *Worker) succeedsHolderOf(t *store.Task) bool {
+	return w.Instance != "" && w.Instance != t.HolderInstance
+}
+
+// deliverLaunching sends a worker the task that has launched its identity.
+func (d *Dispatcher) deliverLaunching(ctx context.Context, t *store.Task, w *Worker) bool {
+	return d.deliver(ctx, t, w, func(a *aetherv1.TaskAssignment) { a.LaunchedEarlier = w.succeedsHolderOf(t) })
 }
 
 // takeOver applies an input that takes a task from an earlier session of a worker's identity. The store may be

@@ -50,7 +50,7 @@ func (d *Dispatcher) arrive(ctx context.Context, id string, w *Worker) (store.Ta
 	t, err := d.takeOver(ctx, id, w, machine.Arrived{Worker: w.holder(), TokenAttempt: w.Token.Attempt})
 	if err == nil && t.HolderSession == w.Session {
 		d.o.Launches.Arrived.Add(1)
-		announced = t.Mode == store.TaskStart || t.Launch != "" && d.deliver(ctx, &t, w, nil) // otherwise adopt decides
+		announced = t.Mode == store.TaskStart || t.Launch != "" && d.deliverLaunching(ctx, &t, w) // otherwise adopt decides
 	}
 	return t, err
 }

@@ -71,7 +71,7 @@ export class ServedTask {
 
   note(a: TaskAssignment): void {
     if (!a.inherited) this.isLaunch = isLaunch(a);
-    else if (a.status === TaskStatus.RUNNING) this.#inherited = a.attempt;
+    if ((a.inherited || a.launchedEarlier) && a.status === TaskStatus.RUNNING) this.#inherited = a.attempt;
   }
 
   /** Makes the loop read the task. */

@@ -87,7 +87,8 @@ class ServedTask:
     def note(self, assignment: pb.TaskAssignment) -> None:
         if not assignment.inherited:
             self.is_launch = is_launch(assignment)
-        elif assignment.status == pb.TASK_STATUS_RUNNING:
+        had_other_process = assignment.inherited or assignment.launched_earlier
+        if had_other_process and assignment.status == pb.TASK_STATUS_RUNNING:
             self._inherited = assignment.attempt
 
     def wake(self) -> None:

@@ -426,7 +426,7 @@ class StoredEvent(_message.Message):
     def __init__(self, seq: _Optional[int] = ..., attempt: _Optional[int] = ..., kind: _Optional[_Union[StoredEvent.Kind, str]] = ..., name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., at_ms: _Optional[int] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., paused: bool = ..., origin_seq: _Optional[int] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., question_token: _Optional[str] = ..., by: _Optional[str] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ..., child_seq: _Optional[int] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., position: _Optional[_Union[_live_pb2.LivePosition, _Mapping]] = ..., note: _Optional[str] = ..., decision: _Optional[str] = ..., interjected: bool = ..., unread: bool = ..., held: bool = ..., trigger: _Optional[_Union[CallTrigger, _Mapping]] = ..., call_id: _Optional[str] = ...) -> None: ...
 
 class TaskAssignment(_message.Message):
-    __slots__ = ["assigned_at", "assigned_to", "attempt", "call", "checkpoint_key", "inherited", "launch_params", "metadata", "payload", "profile", "resume_session_id", "specifier", "status", "target_implementation", "task_class", "task_id", "task_type", "turn", "workspace"]
+    __slots__ = ["assigned_at", "assigned_to", "attempt", "call", "checkpoint_key", "inherited", "launch_params", "launched_earlier", "metadata", "payload", "profile", "resume_session_id", "specifier", "status", "target_implementation", "task_class", "task_id", "task_type", "turn", "workspace"]
     class LaunchParamsEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -447,6 +447,7 @@ class TaskAssignment(_message.Message):
     CALL_FIELD_NUMBER: _ClassVar[int]
     CHECKPOINT_KEY_FIELD_NUMBER: _ClassVar[int]
     INHERITED_FIELD_NUMBER: _ClassVar[int]
+    LAUNCHED_EARLIER_FIELD_NUMBER: _ClassVar[int]
     LAUNCH_PARAMS_FIELD_NUMBER: _ClassVar[int]
     METADATA_FIELD_NUMBER: _ClassVar[int]
     PAYLOAD_FIELD_NUMBER: _ClassVar[int]
@@ -467,6 +468,7 @@ class TaskAssignment(_message.Message):
     checkpoint_key: str
     inherited: bool
     launch_params: _containers.ScalarMap[str, str]
+    launched_earlier: bool
     metadata: _containers.ScalarMap[str, str]
     payload: bytes
     profile: str
@@ -479,7 +481,7 @@ class TaskAssignment(_message.Message):
     task_type: str
     turn: int
     workspace: str
-    def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., assigned_to: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., assigned_at: _Optional[int] = ..., profile: _Optional[str] = ..., launch_params: _Optional[_Mapping[str, str]] = ..., target_implementation: _Optional[str] = ..., workspace: _Optional[str] = ..., specifier: _Optional[str] = ..., payload: _Optional[bytes] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., checkpoint_key: _Optional[str] = ..., resume_session_id: _Optional[str] = ..., attempt: _Optional[int] = ..., inherited: bool = ..., status: _Optional[_Union[TaskStatus, str]] = ..., turn: _Optional[int] = ..., call: _Optional[_Union[CallAssignment, _Mapping]] = ...) -> None: ...
+    def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., assigned_to: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., assigned_at: _Optional[int] = ..., profile: _Optional[str] = ..., launch_params: _Optional[_Mapping[str, str]] = ..., target_implementation: _Optional[str] = ..., workspace: _Optional[str] = ..., specifier: _Optional[str] = ..., payload: _Optional[bytes] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., checkpoint_key: _Optional[str] = ..., resume_session_id: _Optional[str] = ..., attempt: _Optional[int] = ..., inherited: bool = ..., status: _Optional[_Union[TaskStatus, str]] = ..., turn: _Optional[int] = ..., call: _Optional[_Union[CallAssignment, _Mapping]] = ..., launched_earlier: bool = ...) -> None: ...
 
 class TaskAuthorityRequestEventRelay(_message.Message):
     __slots__ = ["event"]
