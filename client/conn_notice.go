@@ -117,6 +117,10 @@ func newNotices(call func(Notice), log *slog.Logger) *notices {
 
 func (n *notices) put(x Notice) {
 	if n.call == nil {
+		// A slow receiver of broadcasts, which are not kept for it, would flood the log.
+		if gap, ok := x.(Gap); ok && gap.Reason != "lagged" && gap.Reason != "local" {
+			n.log.Warn("stored messages may have been lost; set OnNotice to handle each Gap", "topic", gap.Topic, "reason", gap.Reason)
+		}
 		return
 	}
 	n.mu.Lock()

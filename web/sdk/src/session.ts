@@ -736,7 +736,7 @@ export class Session {
         this.#firstConfig.resolve(this.#config);
         return this.#emitter.emit("frame", frame);
       case "gap":
-        return this.#emitter.emit("gap", gapOf(payload.value));
+        return this.reportGap(gapOf(payload.value));
       case "signal":
         this.#connection.signal(payload.value);
         return this.#emitter.emit("signal", signalOf(payload.value));
@@ -755,6 +755,14 @@ export class Session {
     const earlier = this.#unheard.filter((t) => this.#tasks.isAssigned(t.id, t.attempt) && t.id !== assigned[0]?.id);
     this.#unheard = [...earlier, ...assigned];
     if (this.#emitter.has("task")) for (const task of this.#unheard.splice(0)) this.#emitter.emit("task", task);
+  }
+
+  private reportGap(gap: Gap): void {
+    // A slow receiver of broadcasts, which are not kept for it, would flood the log.
+    if (!this.#emitter.has("gap") && gap.reason !== "lagged") {
+      console.warn(`aether: stored messages to ${gap.topic} may have been lost (${gap.reason || "unknown"}); listen to "gap" to handle that`);
+    }
+    this.#emitter.emit("gap", gap);
   }
 
   private lateReply(reply: Message): void {

@@ -287,3 +287,17 @@ test("a reply waits out an outage of the log, for up to a minute", async () => {
   await b.clock.advance(62_000);
   assert.deepEqual(outcomes, ["stored", "failed"]);
 });
+
+test("a gap in stored messages is logged unless it has a listener", async (t) => {
+  const warn = t.mock.method(console, "warn", () => undefined);
+  const b = bench();
+  const s = await b.connect();
+  for (const reason of [0, 1, 2, 3, 4]) b.gateway.stream.push({ case: "gap", value: { topic: "us::alice::w", reason } });
+  await settled();
+  s.on("gap", () => undefined);
+  b.gateway.stream.push({ case: "gap", value: { topic: "us::alice::w", reason: 1 } });
+  await settled();
+  await s.close();
+  const reasons = warn.mock.calls.map((call) => /us::alice::w may have been lost \((\w+)\)/.exec(String(call.arguments[0]))?.[1]);
+  assert.deepEqual(reasons, ["unknown", "retention", "recreated", "damaged"]);
+});

@@ -34,6 +34,14 @@ class Notifier:
             match notice:
                 case notices.Rejected(error):
                     log.warning("the gateway rejected a frame: %s", error)
+                # A slow receiver of broadcasts, which are not kept for it, would flood the log.
+                case notices.Gap(topic, reason) if reason not in ("lagged", "local"):
+                    log.warning(
+                        "stored messages to %s may have been lost (%s); "
+                        "read the client's notices to handle each Gap",
+                        topic,
+                        reason,
+                    )
                 case notices.LateReply(message):
                     self._warn_of_late_reply(message.source)
                     return
