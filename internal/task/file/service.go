@@ -100,7 +100,7 @@ func (s *Service) Find(ctx context.Context, q store.FileQuery) (*store.File, err
 }
 
 func (s *Service) find(ctx context.Context, q store.FileQuery) (*store.File, error) {
-	if !validID(q.ID) {
+	if !ValidID(q.ID) {
 		return nil, nil
 	}
 	files, err := s.o.Store.Files(ctx, q)

@@ -49,7 +49,8 @@ func newID() string {
 	return hex.EncodeToString(id)
 }
 
-func validID(id string) bool {
+// ValidID reports whether id has the form of a file's id.
+func ValidID(id string) bool {
 	return len(id) == 2*idBytes && strings.Trim(id, "0123456789abcdef") == ""
 }
 

@@ -9,13 +9,11 @@ import (
 	"errors"
 	"hash"
 	"io"
-	"net/http"
 	"sync"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/store/blob"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -204,75 +202,4 @@ func (in *incoming) close() error {
 		return nil
 	}
 	return err
-}
-
-// Send passes the bytes of a download from an offset on to write, which must not retain them. It returns
-// an error of write unchanged.
-func (t *Transfer) Send(offset uint64, write func([]byte) error) error {
-	if offset > uint64(t.File.Size) {
-		return wireerr.New(wireerr.OutOfRange, "the offset is %d, but the file has %d bytes", offset, t.File.Size)
-	}
-	r, err := t.s.open(t.ctx, t.File, int64(offset))
-	if err != nil {
-		return err
-	}
-	defer r.Close()
-	left := t.File.Size - int64(offset)
-	for chunk := make([]byte, min(left, chunkSize)); left > 0; left -= int64(len(chunk)) {
-		chunk = chunk[:min(left, chunkSize)]
-		if _, err := io.ReadFull(r, chunk); err != nil {
-			return t.s.failure(err)
-		}
-		if err := write(chunk); err != nil {
-			return err
-		}
-		t.idle.Reset(IdleTimeout)
-	}
-	return nil
-}
-
-// Open reads a stored file. It checks no permission.
-func (s *Service) Open(ctx context.Context, id string) (io.ReadCloser, error) {
-	f, err := s.Find(ctx, store.FileQuery{ID: id})
-	if f == nil {
-		return nil, cmp.Or(err, error(NotFound(id)))
-	}
-	return s.open(ctx, f, 0)
-}
-
-func (s *Service) open(ctx context.Context, f *store.File, offset int64) (io.ReadCloser, error) {
-	switch {
-	case s.o.Blobs == nil:
-		return nil, errNoStore()
-	case offset == f.Size:
-		return http.NoBody, nil
-	}
-	r, err := s.o.Blobs.Open(ctx, f.ID, offset)
-	if errors.Is(err, blob.ErrNotFound) {
-		s.o.Logger.Warn("a file is missing from the file store; all gateways must share files.url", "file", f.ID)
-		return nil, wireerr.New(wireerr.NotFound, "the bytes of the file %s are missing from this gateway's file store (files.url)", f.ID)
-	}
-	if err != nil {
-		return nil, s.failure(err)
-	}
-	return &outgoing{ReadCloser: r, s: s, file: f, offset: offset}, nil
-}
-
-// outgoing gives a final error for a blob that is shorter than its file, as after an interrupted copy of
-// the store. A broken connection to the store is no [io.EOF], and so stays retryable.
-type outgoing struct {
-	io.ReadCloser
-	s      *Service
-	file   *store.File
-	offset int64
-}
-
-func (out *outgoing) Read(p []byte) (int, error) {
-	n, err := out.ReadCloser.Read(p)
-	out.offset += int64(n)
-	if f := out.file; errors.Is(err, io.EOF) && out.offset < f.Size {
-		out.s.o.Logger.Warn("a file is truncated in the file store; restore it from a backup", "file", f.ID, "size", f.Size)
-		return n, wireerr.New(wireerr.NotFound, "the file %s is truncated in this gateway's file store (files.url); it should have %d bytes", f.ID, f.Size)
-	}
-	return n, err
 }
