@@ -64,6 +64,7 @@ func openBackend(ctx context.Context, cfg *config.Config, log *slog.Logger, w *w
 	if err != nil {
 		return nil, errors.Join(err, b.Close())
 	}
+	b.Files = awaitVolume(ctx, b.Files, b.Store, log)
 	return b, nil
 }
 

@@ -71,7 +71,7 @@ func examineBucket(ctx context.Context, r *report, bucket *s3.Bucket) {
 
 // examineStoredFiles looks for a sample of the database's files in the file store, which may be nil.
 func examineStoredFiles(ctx context.Context, r *report, rows store.Files, files blob.Store) {
-	const fix = "give all gateways the same files.url, and share its directory"
+	const fix = "mount or restore the volume that has the files; give all gateways the same files.url, and share its directory"
 	sample, err := rows.Files(ctx, store.FileQuery{State: store.FileStored, Limit: 16})
 	if r.failed(err) || len(sample) == 0 {
 		return

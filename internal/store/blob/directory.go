@@ -35,13 +35,24 @@ func OpenDirectory(path string) (*Directory, error) {
 	if err != nil && !isFull(err) { // a full store still serves downloads
 		return nil, err
 	}
-	inode, err := inodeOf(path)
+	d := &Directory{path: path}
+	err = d.Adopt()
 	if err != nil {
 		return nil, err
 	}
-	d := &Directory{path: path}
-	d.inode.Store(inode)
 	return d, nil
+}
+
+// Path returns the path that the directory was opened with.
+func (d *Directory) Path() string { return d.path }
+
+// Adopt makes the directory that is now at the path the store, even if it is empty.
+func (d *Directory) Adopt() error {
+	inode, err := inodeOf(d.path)
+	if err == nil {
+		d.inode.Store(inode)
+	}
+	return err
 }
 
 func inodeOf(path string) (uint64, error) {
@@ -65,7 +76,7 @@ func (d *Directory) away() error {
 	}
 	defer dir.Close()
 	if _, err := dir.Readdirnames(1); errors.Is(err, io.EOF) {
-		return fmt.Errorf("an empty directory has replaced %s; mount its volume again, or restart the gateway to use the empty one", d.path)
+		return fmt.Errorf("an empty directory has replaced %s; mount its volume again, or restart the gateway to use the empty one within ten minutes", d.path)
 	} else if err != nil {
 		return err
 	}
