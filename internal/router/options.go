@@ -97,8 +97,8 @@ type Options struct {
 	// asked for it, or empty for a declaration.
 	OnDurable func(pool, by string)
 
-	// Tests change these.
-	lookbackTime, readerLinger time.Duration
+	// Tests change this.
+	readerLinger time.Duration
 }
 
 // PoolOptions configure worker pools. Zero values select the defaults of package pool.
@@ -129,7 +129,6 @@ func (o Options) withDefaults() Options {
 	o.CacheBytes = cmp.Or(max(o.CacheBytes, 0), defaultCacheBytes)
 	o.MaxMessageIDs = cmp.Or(max(o.MaxMessageIDs, 0), dedup.DefaultLimit)
 	o.PublishTimeout = cmp.Or(max(o.PublishTimeout, 0), defaultPublishTimeout)
-	o.lookbackTime = cmp.Or(o.lookbackTime, lookbackTime)
 	o.readerLinger = cmp.Or(o.readerLinger, readerLinger)
 	return o
 }

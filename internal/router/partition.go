@@ -66,6 +66,7 @@ type partition struct {
 	ready          bool // the tail has read an opening barrier at least once
 	// lookbacks counts the lookbacks that timed out.
 	lookbacks         int
+	lookbackSince     time.Time // since when the log has been available to the present lookback
 	sawForeignBarrier bool
 	foreignPlacement  string // the last mismatching fingerprint that was logged
 	upSince           time.Time

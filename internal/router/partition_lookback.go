@@ -34,10 +34,20 @@ func (p *partition) lookback() streams.Start {
 }
 
 // lookbackTimedOut reports whether the tail must restart with a shorter lookback. The lock is held.
-func (p *partition) lookbackTimedOut(now time.Time) bool {
-	if p.ready || p.upSince.IsZero() || p.lookbacks == len(lookbacks)-1 || now.Sub(p.upSince) < p.r.opts.lookbackTime {
+//
+// An outage of the log restarts the timer. A reconnect of the tail alone does not, because a broker
+// drops each reader at a damaged place.
+func (p *partition) lookbackTimedOut(now time.Time, writable bool) bool {
+	if p.ready || p.lookbacks == len(lookbacks)-1 {
 		return false
 	}
+	if outage := !writable && p.upSince.IsZero(); outage || p.lookbackSince.IsZero() {
+		p.lookbackSince = now
+	}
+	if now.Sub(p.lookbackSince) < lookbackTime {
+		return false
+	}
+	p.lookbackSince = now
 	p.lookbacks++
 	since := now.Add(-lookbacks[p.lookbacks])
 	p.ids.MarkUnread(since.UnixMilli())

@@ -228,6 +228,7 @@ func (p *partition) reportDamage(offset uint64) {
 
 // tick replaces lost barrier records, expires message ids, and reopens a tail that has stalled.
 func (p *partition) tick(now time.Time) {
+	writable := p.writer.Health() == nil
 	p.mu.Lock()
 	reset := false
 	wanted := !p.liveAllowed && !p.upSince.IsZero() || p.tailWait.upTo != 0
@@ -248,7 +249,7 @@ func (p *partition) tick(now time.Time) {
 	}
 	p.lagAt = p.tailAt
 	var from *streams.Start
-	if p.lookbackTimedOut(now) {
+	if p.lookbackTimedOut(now, writable) {
 		start := p.lookback()
 		from = &start
 	}

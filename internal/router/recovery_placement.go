@@ -57,8 +57,19 @@ func (p *partition) checkPlacement(v *envelope.View) {
 // checkFirstBarrier checks the log's first barrier record. After a long downtime, the lookback
 // finds no other. Every placement has partition 0.
 func (r *Router) checkFirstBarrier(ctx context.Context) {
+	writableSince := time.Now()
 	for failures := 1; ; failures++ {
+		if r.parts[0].writer.Health() != nil {
+			writableSince = time.Now()
+		}
+		// If the partition works otherwise, its beginning is damaged, and further attempts would not help.
+		lastAttempt := time.Since(writableSince) > lookbackTime && r.CheckPartition(0) == nil
 		fingerprint, err := r.firstFingerprint(ctx)
+		if err != nil && lastAttempt {
+			r.log.Error("cannot read the oldest entries of the log; run `gateway doctor`", "partition", 0, "error", err)
+			r.readiness.done()
+			return
+		}
 		if err == nil {
 			if fingerprint == "" || fingerprint == r.readiness.fingerprint {
 				r.readiness.done()

@@ -54,7 +54,7 @@ func (t *Tail) continues(o *tailConn, e Entry) bool {
 	last := t.recent[len(t.recent)-1].offset
 	switch {
 	case e.Offset > last:
-		if o.skipped || t.overtaken(o, last) {
+		if o.skip != nil || t.overtaken(o, last) {
 			t.join(o)
 			t.recent = nil
 		}

@@ -51,7 +51,7 @@ type Tail struct {
 	recent   []handled // the last handled entries, oldest first; at most overlap
 	start    Start     // where to open while recent is empty
 	rewound  bool      // Rewind was called: handle nothing until the next connection
-	skip     *Start    // set by Restart: where the next connection starts
+	skip     *Start    // set by Restart: where connections start until one has handled an entry
 
 	anchored atomic.Bool // set by Anchor: Restart has no effect
 
@@ -69,8 +69,8 @@ type Tail struct {
 type tailConn struct {
 	up chan struct{} // closed after Up; entries wait for it
 	// over is closed when the tail drops the consumer. Later entries are discarded.
-	over    chan struct{}
-	skipped bool // it started at the place that Restart gave
+	over chan struct{}
+	skip *Start // the place that Restart gave, if it started there
 
 	// Tail.handling guards the remaining fields.
 	began  bool   // an entry has arrived
@@ -190,7 +190,7 @@ func (t *Tail) from(o *tailConn) Start {
 		t.skip = nil
 	}
 	if t.skip != nil {
-		o.skipped = true
+		o.skip = t.skip
 		return *t.skip
 	}
 	if len(t.recent) > 0 {
@@ -207,9 +207,7 @@ func (t *Tail) serve(o *tailConn, c Consumer) error {
 	default:
 	}
 	t.handling.Lock()
-	if o.skipped {
-		t.skip = nil
-	} else if t.skip != nil {
+	if t.skip != nil && t.skip != o.skip {
 		t.Reset() // Restart was called while this connection opened
 	}
 	t.o.Up()
@@ -259,6 +257,9 @@ func (t *Tail) handle(o *tailConn, e Entry) {
 	t.handling.Lock()
 	defer t.handling.Unlock()
 	if !o.isOver() && !t.rewound && t.continues(o, e) {
+		if t.skip == o.skip {
+			t.skip = nil
+		}
 		t.remember(e)
 		t.o.Handle(e)
 	}

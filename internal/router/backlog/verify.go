@@ -236,6 +236,15 @@ func (x *Index) hasEntry(ctx context.Context, position, checksum int64) (bool, e
 		return read == checksum, nil
 	}
 	e, err := x.firstEntry(ctx, streams.From(offset))
+	if err != nil {
+		// A consumer reads ahead, and so it also fails if the log is damaged shortly after the entry.
+		picking, cancel := context.WithTimeout(ctx, readIdle)
+		defer cancel()
+		err = x.o.Driver.Pick(picking, x.o.Partition, offset, func(picked streams.Entry) (next uint64, more bool) {
+			e = picked
+			return 0, false
+		})
+	}
 	if err != nil || e.Offset == offset {
 		return err == nil && e.Checksum() == checksum, err
 	}
