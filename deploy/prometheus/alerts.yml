@@ -50,6 +50,12 @@ groups:
         annotations:
           summary: The log has unreadable data.
           description: Check the broker's disk. The gateway's log names the partition.
+      - alert: AetherLogLostMessages
+        expr: max by (job, namespace) (aether_log_loss_timestamp_seconds > 0) > time() - 86400
+        labels: {severity: critical}
+        annotations:
+          summary: "A gateway found at {{ $value | humanizeTimestamp }} that the log has lost entries."
+          description: "`gateway status` names the partitions. Have the senders resend their recent messages."
       - alert: AetherSessionBuffersFull
         expr: aether_session_buffer_bytes / (aether_session_buffer_limit_bytes > 0) > 0.9
         for: 10m

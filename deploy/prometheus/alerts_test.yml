@@ -388,3 +388,17 @@ tests:
             exp_annotations:
               summary: A workspace's retries are recognised for only 1m 30s.
               description: Find "message ids" in the gateway's log. It names the workspace and the setting to raise.
+
+  - interval: 1m
+    input_series:
+      - {series: 'aether_log_loss_timestamp_seconds{job="a", instance="1"}', values: 0x4 300x1500}
+    alert_rule_test:
+      - {alertname: AetherLogLostMessages, eval_time: 4m}
+      - alertname: AetherLogLostMessages
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: a}
+            exp_annotations:
+              summary: A gateway found at 1970-01-01 00:05:00 +0000 UTC that the log has lost entries.
+              description: "`gateway status` names the partitions. Have the senders resend their recent messages."
+      - {alertname: AetherLogLostMessages, eval_time: 24h10m}

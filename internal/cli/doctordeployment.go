@@ -81,6 +81,7 @@ func examineStore(ctx context.Context, r *report, cfg *config.Config, s store.St
 	}
 	if x.placement {
 		examineLimits(ctx, r, cfg, s)
+		examineLosses(ctx, r, cfg, s)
 	}
 	if x.files {
 		examineStoredFiles(ctx, r, s, x.blobs)

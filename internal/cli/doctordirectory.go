@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 
 	"github.com/aether-gateway/gateway/internal/app"
@@ -27,6 +28,7 @@ func examineDirectory(ctx context.Context, r *report, cfg *config.Config, x exam
 		r.add(levelWarning, dir.Database()+" does not exist", "correct data_dir, unless this is a new deployment")
 		return
 	}
+	examinePages(ctx, r, dir)
 	err = sqlitefile.CheckSpace(dir.Path)
 	if !r.failed(err) {
 		r.ok("%s is writable; only one gateway can use it", dir.Path)
@@ -47,6 +49,25 @@ func examineDirectory(ctx context.Context, r *report, cfg *config.Config, x exam
 	}
 	if !r.failed(err) {
 		examineStore(ctx, r, cfg, s, dir.Record.Placement, x)
+	}
+}
+
+// examinePages checks the structure of the database file. SQLite has no checksums of values.
+func examinePages(ctx context.Context, r *report, dir *app.DataDirectory) {
+	ctx, cancel := context.WithTimeout(ctx, scanTimeout)
+	defer cancel()
+	var verdict string
+	err := dir.File.Read().QueryRowContext(ctx, "pragma quick_check(1)").Scan(&verdict)
+	if err != nil {
+		verdict = err.Error()
+	}
+	switch {
+	case verdict == "ok":
+		r.ok("%s passes SQLite's quick_check", dir.Database())
+	case ctx.Err() != nil:
+		r.add(levelWarning, fmt.Sprintf("SQLite's quick_check of %s did not finish in %s", dir.Database(), scanTimeout), "run `pragma quick_check` on it with `sqlite3 -readonly`")
+	default:
+		r.add(levelProblem, dir.Database()+" fails SQLite's quick_check: "+verdict, "check the disk, and restore a backup; see docs/operate/backup.md")
 	}
 }
 

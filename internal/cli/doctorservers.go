@@ -132,7 +132,9 @@ func examineRabbitMQ(ctx context.Context, r *report, cfg *config.Config) (empty 
 		return false
 	}
 	r.ok("logged in; %d of %d streams exist", len(o.Streams)-f.Missing, len(o.Streams))
-	r.failed(f.Unwritable)
+	if !r.failed(f.Unwritable) && f.Missing == 0 {
+		examineStreams(ctx, r, o)
+	}
 	if limit := streams.PayloadLimit(f.EntryLimit); limit < int(cfg.MaxPayload) {
 		r.add(levelWarning, fmt.Sprintf("stream.frame_max limits payloads to %d bytes, below max_payload", limit),
 			"set stream.frame_max = 1048576 in rabbitmq.conf, or lower max_payload")

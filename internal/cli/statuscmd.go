@@ -7,9 +7,11 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/api/admin/census"
+	"github.com/aether-gateway/gateway/internal/router/backlog"
 )
 
 // statusBacklogs is how many backlogs the status shows.
@@ -69,6 +71,10 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 			fmt.Fprintf(o.p.stdout, "\nwarning: the gateway does not send the webhooks for %q, because no such endpoint is configured\n", w.GetEndpoint())
 			fmt.Fprintln(o.p.stdout, "    fix: restore that name in the setting webhooks, or they expire after seven days")
 		}
+	}
+	for _, loss := range t.GetLogLosses() {
+		text, fix := describeLoss(backlog.Loss{Partition: int(loss.GetPartition()), FoundAt: time.UnixMilli(loss.GetFoundAtMs()), Damaged: loss.GetDamaged()})
+		fmt.Fprintf(o.p.stdout, "\nwarning: %s\n    fix: %s\n", text, fix)
 	}
 	warnOfCleanups(ctx, o)
 	if overview, err := once(ctx, o, o.Overview, &adminv1.OverviewRequest{}); err != nil {

@@ -47,6 +47,9 @@ func (g *Gateway) countMessages(c *metrics.Counts) {
 	c.PositionsCommitted, c.CommitFailures = r.Commits.Load(), r.CommitFailures.Load()+forwarded.CommitFailures.Load()
 	c.DamagedEntries, c.DamagedEnvelopes = r.DamagedEntries.Load(), r.DamagedEnvelopes.Load()
 	c.Segments, c.IndexFailures, c.IndexLag = r.Segments.Load(), r.IndexFailures.Load(), g.Router.Inspector().IndexLag()
+	for _, loss := range g.Router.Inspector().Losses() {
+		c.LastLogLoss = max(c.LastLogLoss, loss.FoundAt.Unix())
+	}
 	ids := g.Router.MessageIDs()
 	c.MessageIDs, c.OldestMessageID, c.DedupWindow = int64(ids.IDs), ids.Oldest, ids.Window
 	c.Forwarded, c.ForwardsRefused = forwarded.Forwarded.Load(), forwarded.Rejected.Load()

@@ -63,6 +63,9 @@ func (s *Service) Totals(ctx context.Context, request *adminv1.TotalsRequest) (*
 	for _, n := range near {
 		r.NearLimits = append(r.NearLimits, &adminv1.NearLimit{Workspace: n.Workspace, Key: n.Key, Used: n.Used, Limit: n.Limit})
 	}
+	for _, loss := range s.o.Inspector.Losses() {
+		r.LogLosses = append(r.LogLosses, &adminv1.LogLoss{Partition: int32(loss.Partition), FoundAtMs: loss.FoundAt.UnixMilli(), Damaged: loss.Damaged})
+	}
 	for _, e := range endpoints {
 		r.Webhooks = append(r.Webhooks, &adminv1.WebhookBacklog{
 			Endpoint: e.Endpoint, Events: e.Deliveries, OldestMs: e.OldestMS, Unconfigured: !s.o.HasEndpoint(e.Endpoint),

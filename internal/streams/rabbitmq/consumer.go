@@ -169,12 +169,7 @@ func startSpec(env *environment, part *partition, from streams.Start) (begin str
 	case offset <= math.MaxInt64 && part.reaches(offset):
 		return begin.Offset(int64(offset)), nil, nil
 	}
-	// end is the offset after the last entry, or less during concurrent appends. It is 0 for an
-	// empty log.
-	end, probe, err := peek(env, part, begin.Last(), emptyWait, func(cc stream.ConsumerContext, _ *amqp.Message) uint64 {
-		// The callback gets the first entry of the last chunk.
-		return uint64(cc.Consumer.GetOffset()) + uint64(cc.GetEntriesCount())
-	})
+	end, probe, err := peekEnd(env, part)
 	switch {
 	case err != nil:
 		return begin, nil, err
@@ -182,6 +177,15 @@ func startSpec(env *environment, part *partition, from streams.Start) (begin str
 		return begin.First(), probe, nil
 	}
 	return begin.Offset(int64(min(offset, end))), probe, nil
+}
+
+// peekEnd returns the offset after the last entry, or less during concurrent appends. It is 0 for an
+// empty log.
+func peekEnd(env *environment, part *partition) (end uint64, probe *stream.Consumer, err error) {
+	return peek(env, part, stream.OffsetSpecification{}.Last(), emptyWait, func(cc stream.ConsumerContext, _ *amqp.Message) uint64 {
+		// The callback gets the first entry of the last chunk.
+		return uint64(cc.Consumer.GetOffset()) + uint64(cc.GetEntriesCount())
+	})
 }
 
 // First implements [streams.Driver].

@@ -66,6 +66,7 @@ type Counts struct {
 	Forwarded, ForwardsRefused               uint64 // forwards, by outcome
 	Triggers                                 []Trigger
 	DamagedEntries, DamagedEnvelopes         uint64
+	LastLogLoss                              int64 // in Unix seconds; 0 for none
 
 	// MessageIDs counts the remembered message ids, and OldestMessageID is the age of the oldest.
 	// DedupWindow is the shortest time for which any workspace's ids are remembered.
@@ -419,6 +420,13 @@ var gatewayTable = []metric{
 			Label: "what", Values: []string{"entry", "envelope"},
 		},
 		numbers(func(c *Counts) uint64 { return c.DamagedEntries }, func(c *Counts) uint64 { return c.DamagedEnvelopes }),
+	},
+	{
+		Family{
+			Name: "aether_log_loss_timestamp_seconds", Type: "gauge",
+			Help: "When a gateway last found that the log had lost confirmed entries, in Unix time; 0 if none has in the last seven days.",
+		},
+		gauge(func(c *Counts) int64 { return c.LastLogLoss }),
 	},
 }
 

@@ -96,7 +96,9 @@ type TotalsResponse struct {
 	// The limits of which a workspace uses 80% or more: the 100 fullest, in that order.
 	NearLimits []*NearLimit `protobuf:"bytes,10,rep,name=near_limits,json=nearLimits,proto3" json:"near_limits,omitempty"`
 	// The endpoints that have undelivered webhooks, by name.
-	Webhooks      []*WebhookBacklog `protobuf:"bytes,11,rep,name=webhooks,proto3" json:"webhooks,omitempty"`
+	Webhooks []*WebhookBacklog `protobuf:"bytes,11,rep,name=webhooks,proto3" json:"webhooks,omitempty"`
+	// The latest loss of each partition of the log, if a gateway found it in the last seven days.
+	LogLosses     []*LogLoss `protobuf:"bytes,13,rep,name=log_losses,json=logLosses,proto3" json:"log_losses,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -208,6 +210,76 @@ func (x *TotalsResponse) GetWebhooks() []*WebhookBacklog {
 	return nil
 }
 
+func (x *TotalsResponse) GetLogLosses() []*LogLoss {
+	if x != nil {
+		return x.LogLosses
+	}
+	return nil
+}
+
+// LogLoss reports that a partition of the log has lost confirmed entries.
+type LogLoss struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Partition int32                  `protobuf:"varint,1,opt,name=partition,proto3" json:"partition,omitempty"`
+	// When a gateway found the loss.
+	FoundAtMs int64 `protobuf:"varint,2,opt,name=found_at_ms,json=foundAtMs,proto3" json:"found_at_ms,omitempty"`
+	// The entries are corrupt. Otherwise the log has lost its end, or was recreated.
+	Damaged       bool `protobuf:"varint,3,opt,name=damaged,proto3" json:"damaged,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LogLoss) Reset() {
+	*x = LogLoss{}
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LogLoss) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LogLoss) ProtoMessage() {}
+
+func (x *LogLoss) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LogLoss.ProtoReflect.Descriptor instead.
+func (*LogLoss) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *LogLoss) GetPartition() int32 {
+	if x != nil {
+		return x.Partition
+	}
+	return 0
+}
+
+func (x *LogLoss) GetFoundAtMs() int64 {
+	if x != nil {
+		return x.FoundAtMs
+	}
+	return 0
+}
+
+func (x *LogLoss) GetDamaged() bool {
+	if x != nil {
+		return x.Damaged
+	}
+	return false
+}
+
 // NearLimit is a limit that a workspace has nearly or fully used.
 type NearLimit struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -223,7 +295,7 @@ type NearLimit struct {
 
 func (x *NearLimit) Reset() {
 	*x = NearLimit{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -235,7 +307,7 @@ func (x *NearLimit) String() string {
 func (*NearLimit) ProtoMessage() {}
 
 func (x *NearLimit) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -248,7 +320,7 @@ func (x *NearLimit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NearLimit.ProtoReflect.Descriptor instead.
 func (*NearLimit) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{2}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *NearLimit) GetWorkspace() string {
@@ -295,7 +367,7 @@ type WebhookBacklog struct {
 
 func (x *WebhookBacklog) Reset() {
 	*x = WebhookBacklog{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -307,7 +379,7 @@ func (x *WebhookBacklog) String() string {
 func (*WebhookBacklog) ProtoMessage() {}
 
 func (x *WebhookBacklog) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -320,7 +392,7 @@ func (x *WebhookBacklog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WebhookBacklog.ProtoReflect.Descriptor instead.
 func (*WebhookBacklog) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{3}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *WebhookBacklog) GetEndpoint() string {
@@ -369,7 +441,7 @@ type Backlog struct {
 
 func (x *Backlog) Reset() {
 	*x = Backlog{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -381,7 +453,7 @@ func (x *Backlog) String() string {
 func (*Backlog) ProtoMessage() {}
 
 func (x *Backlog) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -394,7 +466,7 @@ func (x *Backlog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Backlog.ProtoReflect.Descriptor instead.
 func (*Backlog) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{4}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Backlog) GetAddress() string {
@@ -448,7 +520,7 @@ type ListBacklogsRequest struct {
 
 func (x *ListBacklogsRequest) Reset() {
 	*x = ListBacklogsRequest{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -460,7 +532,7 @@ func (x *ListBacklogsRequest) String() string {
 func (*ListBacklogsRequest) ProtoMessage() {}
 
 func (x *ListBacklogsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -473,7 +545,7 @@ func (x *ListBacklogsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBacklogsRequest.ProtoReflect.Descriptor instead.
 func (*ListBacklogsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{5}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *ListBacklogsRequest) GetPrefix() string {
@@ -526,7 +598,7 @@ type ListBacklogsResponse struct {
 
 func (x *ListBacklogsResponse) Reset() {
 	*x = ListBacklogsResponse{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -538,7 +610,7 @@ func (x *ListBacklogsResponse) String() string {
 func (*ListBacklogsResponse) ProtoMessage() {}
 
 func (x *ListBacklogsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -551,7 +623,7 @@ func (x *ListBacklogsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBacklogsResponse.ProtoReflect.Descriptor instead.
 func (*ListBacklogsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{6}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ListBacklogsResponse) GetBacklogs() []*Backlog {
@@ -614,7 +686,7 @@ type TaskQueue struct {
 
 func (x *TaskQueue) Reset() {
 	*x = TaskQueue{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -626,7 +698,7 @@ func (x *TaskQueue) String() string {
 func (*TaskQueue) ProtoMessage() {}
 
 func (x *TaskQueue) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -639,7 +711,7 @@ func (x *TaskQueue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQueue.ProtoReflect.Descriptor instead.
 func (*TaskQueue) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{7}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *TaskQueue) GetWorkspace() string {
@@ -697,7 +769,7 @@ type ListTaskQueuesRequest struct {
 
 func (x *ListTaskQueuesRequest) Reset() {
 	*x = ListTaskQueuesRequest{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -709,7 +781,7 @@ func (x *ListTaskQueuesRequest) String() string {
 func (*ListTaskQueuesRequest) ProtoMessage() {}
 
 func (x *ListTaskQueuesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -722,7 +794,7 @@ func (x *ListTaskQueuesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTaskQueuesRequest.ProtoReflect.Descriptor instead.
 func (*ListTaskQueuesRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{8}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ListTaskQueuesRequest) GetWorkspace() string {
@@ -761,7 +833,7 @@ type ListTaskQueuesResponse struct {
 
 func (x *ListTaskQueuesResponse) Reset() {
 	*x = ListTaskQueuesResponse{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -773,7 +845,7 @@ func (x *ListTaskQueuesResponse) String() string {
 func (*ListTaskQueuesResponse) ProtoMessage() {}
 
 func (x *ListTaskQueuesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -786,7 +858,7 @@ func (x *ListTaskQueuesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTaskQueuesResponse.ProtoReflect.Descriptor instead.
 func (*ListTaskQueuesResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{9}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ListTaskQueuesResponse) GetQueues() []*TaskQueue {
@@ -830,7 +902,7 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\n" +
 	"\x1caether/admin/v1/totals.proto\x12\x0faether.admin.v1\x1a\x1baether/admin/v1/calls.proto\"4\n" +
 	"\rTotalsRequest\x12#\n" +
-	"\rwith_warnings\x18\x01 \x01(\bR\fwithWarnings\"\x80\x04\n" +
+	"\rwith_warnings\x18\x01 \x01(\bR\fwithWarnings\"\xb9\x04\n" +
 	"\x0eTotalsResponse\x12)\n" +
 	"\x10backlog_messages\x18\x01 \x01(\x03R\x0fbacklogMessages\x12+\n" +
 	"\x11backlog_addresses\x18\x02 \x01(\x03R\x10backlogAddresses\x12*\n" +
@@ -844,7 +916,13 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\vnear_limits\x18\n" +
 	" \x03(\v2\x1a.aether.admin.v1.NearLimitR\n" +
 	"nearLimits\x12;\n" +
-	"\bwebhooks\x18\v \x03(\v2\x1f.aether.admin.v1.WebhookBacklogR\bwebhooks\"e\n" +
+	"\bwebhooks\x18\v \x03(\v2\x1f.aether.admin.v1.WebhookBacklogR\bwebhooks\x127\n" +
+	"\n" +
+	"log_losses\x18\r \x03(\v2\x18.aether.admin.v1.LogLossR\tlogLosses\"a\n" +
+	"\aLogLoss\x12\x1c\n" +
+	"\tpartition\x18\x01 \x01(\x05R\tpartition\x12\x1e\n" +
+	"\vfound_at_ms\x18\x02 \x01(\x03R\tfoundAtMs\x12\x18\n" +
+	"\adamaged\x18\x03 \x01(\bR\adamaged\"e\n" +
 	"\tNearLimit\x12\x1c\n" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\tR\x03key\x12\x12\n" +
@@ -908,31 +986,33 @@ func file_aether_admin_v1_totals_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_totals_proto_rawDescData
 }
 
-var file_aether_admin_v1_totals_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
+var file_aether_admin_v1_totals_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
 var file_aether_admin_v1_totals_proto_goTypes = []any{
 	(*TotalsRequest)(nil),          // 0: aether.admin.v1.TotalsRequest
 	(*TotalsResponse)(nil),         // 1: aether.admin.v1.TotalsResponse
-	(*NearLimit)(nil),              // 2: aether.admin.v1.NearLimit
-	(*WebhookBacklog)(nil),         // 3: aether.admin.v1.WebhookBacklog
-	(*Backlog)(nil),                // 4: aether.admin.v1.Backlog
-	(*ListBacklogsRequest)(nil),    // 5: aether.admin.v1.ListBacklogsRequest
-	(*ListBacklogsResponse)(nil),   // 6: aether.admin.v1.ListBacklogsResponse
-	(*TaskQueue)(nil),              // 7: aether.admin.v1.TaskQueue
-	(*ListTaskQueuesRequest)(nil),  // 8: aether.admin.v1.ListTaskQueuesRequest
-	(*ListTaskQueuesResponse)(nil), // 9: aether.admin.v1.ListTaskQueuesResponse
-	(*CallCounts)(nil),             // 10: aether.admin.v1.CallCounts
+	(*LogLoss)(nil),                // 2: aether.admin.v1.LogLoss
+	(*NearLimit)(nil),              // 3: aether.admin.v1.NearLimit
+	(*WebhookBacklog)(nil),         // 4: aether.admin.v1.WebhookBacklog
+	(*Backlog)(nil),                // 5: aether.admin.v1.Backlog
+	(*ListBacklogsRequest)(nil),    // 6: aether.admin.v1.ListBacklogsRequest
+	(*ListBacklogsResponse)(nil),   // 7: aether.admin.v1.ListBacklogsResponse
+	(*TaskQueue)(nil),              // 8: aether.admin.v1.TaskQueue
+	(*ListTaskQueuesRequest)(nil),  // 9: aether.admin.v1.ListTaskQueuesRequest
+	(*ListTaskQueuesResponse)(nil), // 10: aether.admin.v1.ListTaskQueuesResponse
+	(*CallCounts)(nil),             // 11: aether.admin.v1.CallCounts
 }
 var file_aether_admin_v1_totals_proto_depIdxs = []int32{
-	10, // 0: aether.admin.v1.TotalsResponse.calls:type_name -> aether.admin.v1.CallCounts
-	2,  // 1: aether.admin.v1.TotalsResponse.near_limits:type_name -> aether.admin.v1.NearLimit
-	3,  // 2: aether.admin.v1.TotalsResponse.webhooks:type_name -> aether.admin.v1.WebhookBacklog
-	4,  // 3: aether.admin.v1.ListBacklogsResponse.backlogs:type_name -> aether.admin.v1.Backlog
-	7,  // 4: aether.admin.v1.ListTaskQueuesResponse.queues:type_name -> aether.admin.v1.TaskQueue
-	5,  // [5:5] is the sub-list for method output_type
-	5,  // [5:5] is the sub-list for method input_type
-	5,  // [5:5] is the sub-list for extension type_name
-	5,  // [5:5] is the sub-list for extension extendee
-	0,  // [0:5] is the sub-list for field type_name
+	11, // 0: aether.admin.v1.TotalsResponse.calls:type_name -> aether.admin.v1.CallCounts
+	3,  // 1: aether.admin.v1.TotalsResponse.near_limits:type_name -> aether.admin.v1.NearLimit
+	4,  // 2: aether.admin.v1.TotalsResponse.webhooks:type_name -> aether.admin.v1.WebhookBacklog
+	2,  // 3: aether.admin.v1.TotalsResponse.log_losses:type_name -> aether.admin.v1.LogLoss
+	5,  // 4: aether.admin.v1.ListBacklogsResponse.backlogs:type_name -> aether.admin.v1.Backlog
+	8,  // 5: aether.admin.v1.ListTaskQueuesResponse.queues:type_name -> aether.admin.v1.TaskQueue
+	6,  // [6:6] is the sub-list for method output_type
+	6,  // [6:6] is the sub-list for method input_type
+	6,  // [6:6] is the sub-list for extension type_name
+	6,  // [6:6] is the sub-list for extension extendee
+	0,  // [0:6] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_totals_proto_init() }
@@ -947,7 +1027,7 @@ func file_aether_admin_v1_totals_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_totals_proto_rawDesc), len(file_aether_admin_v1_totals_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   10,
+			NumMessages:   11,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

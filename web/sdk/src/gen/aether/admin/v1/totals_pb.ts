@@ -17,7 +17,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/totals.proto.
  */
 export const file_aether_admin_v1_totals: GenFile = /*@__PURE__*/
-  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvdG90YWxzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEiJgoNVG90YWxzUmVxdWVzdBIVCg13aXRoX3dhcm5pbmdzGAEgASgIIucCCg5Ub3RhbHNSZXNwb25zZRIYChBiYWNrbG9nX21lc3NhZ2VzGAEgASgDEhkKEWJhY2tsb2dfYWRkcmVzc2VzGAIgASgDEhkKEW9sZGVzdF9tZXNzYWdlX21zGAMgASgDEhQKDHF1ZXVlZF90YXNrcxgEIAEoAxIdChVvbGRlc3RfcXVldWVkX3Rhc2tfbXMYBSABKAMSFAoMZGVhZF9sZXR0ZXJzGAYgASgDEhUKDWNvdW50ZWRfYXRfbXMYByABKAMSEwoLdW5hdmFpbGFibGUYCCADKAkSKgoFY2FsbHMYCSABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIvCgtuZWFyX2xpbWl0cxgKIAMoCzIaLmFldGhlci5hZG1pbi52MS5OZWFyTGltaXQSMQoId2ViaG9va3MYCyADKAsyHy5hZXRoZXIuYWRtaW4udjEuV2ViaG9va0JhY2tsb2ciSAoJTmVhckxpbWl0EhEKCXdvcmtzcGFjZRgBIAEoCRILCgNrZXkYAiABKAkSDAoEdXNlZBgDIAEoAxINCgVsaW1pdBgEIAEoAyJbCg5XZWJob29rQmFja2xvZxIQCghlbmRwb2ludBgBIAEoCRIOCgZldmVudHMYAiABKAMSEQoJb2xkZXN0X21zGAMgASgDEhQKDHVuY29uZmlndXJlZBgEIAEoCCJkCgdCYWNrbG9nEg8KB2FkZHJlc3MYASABKAkSEAoIbWVzc2FnZXMYAiABKAMSEAoIcmV0cnlpbmcYAyABKAMSEQoJb2xkZXN0X21zGAQgASgDEhEKCWNvbm5lY3RlZBgFIAEoCCJbChNMaXN0QmFja2xvZ3NSZXF1ZXN0Eg4KBnByZWZpeBgBIAEoCRINCgVvcmRlchgCIAEoCRIRCglwYWdlX3NpemUYAyABKAUSEgoKcGFnZV90b2tlbhgEIAEoCSK3AQoUTGlzdEJhY2tsb2dzUmVzcG9uc2USKgoIYmFja2xvZ3MYASADKAsyGC5hZXRoZXIuYWRtaW4udjEuQmFja2xvZxIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSFwoPdG90YWxfYWRkcmVzc2VzGAMgASgDEhYKDnRvdGFsX21lc3NhZ2VzGAQgASgDEhUKDWNvdW50ZWRfYXRfbXMYBSABKAMSEgoKaW5jb21wbGV0ZRgGIAEoCCJ2CglUYXNrUXVldWUSEQoJd29ya3NwYWNlGAEgASgJEgwKBG1vZGUYAiABKAkSDgoGdGFyZ2V0GAMgASgJEhYKDmltcGxlbWVudGF0aW9uGAQgASgJEg0KBXRhc2tzGAUgASgDEhEKCW9sZGVzdF9tcxgGIAEoAyJRChVMaXN0VGFza1F1ZXVlc1JlcXVlc3QSEQoJd29ya3NwYWNlGAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJIp8BChZMaXN0VGFza1F1ZXVlc1Jlc3BvbnNlEioKBnF1ZXVlcxgBIAMoCzIaLmFldGhlci5hZG1pbi52MS5UYXNrUXVldWUSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhQKDHRvdGFsX3F1ZXVlcxgDIAEoAxITCgt0b3RhbF90YXNrcxgEIAEoAxIVCg1jb3VudGVkX2F0X21zGAUgASgDQj9aPWdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL2FkbWluL3YxO2FkbWludjFiBnByb3RvMw", [file_aether_admin_v1_calls]);
+  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvdG90YWxzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEiJgoNVG90YWxzUmVxdWVzdBIVCg13aXRoX3dhcm5pbmdzGAEgASgIIpUDCg5Ub3RhbHNSZXNwb25zZRIYChBiYWNrbG9nX21lc3NhZ2VzGAEgASgDEhkKEWJhY2tsb2dfYWRkcmVzc2VzGAIgASgDEhkKEW9sZGVzdF9tZXNzYWdlX21zGAMgASgDEhQKDHF1ZXVlZF90YXNrcxgEIAEoAxIdChVvbGRlc3RfcXVldWVkX3Rhc2tfbXMYBSABKAMSFAoMZGVhZF9sZXR0ZXJzGAYgASgDEhUKDWNvdW50ZWRfYXRfbXMYByABKAMSEwoLdW5hdmFpbGFibGUYCCADKAkSKgoFY2FsbHMYCSABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIvCgtuZWFyX2xpbWl0cxgKIAMoCzIaLmFldGhlci5hZG1pbi52MS5OZWFyTGltaXQSMQoId2ViaG9va3MYCyADKAsyHy5hZXRoZXIuYWRtaW4udjEuV2ViaG9va0JhY2tsb2cSLAoKbG9nX2xvc3NlcxgNIAMoCzIYLmFldGhlci5hZG1pbi52MS5Mb2dMb3NzIkIKB0xvZ0xvc3MSEQoJcGFydGl0aW9uGAEgASgFEhMKC2ZvdW5kX2F0X21zGAIgASgDEg8KB2RhbWFnZWQYAyABKAgiSAoJTmVhckxpbWl0EhEKCXdvcmtzcGFjZRgBIAEoCRILCgNrZXkYAiABKAkSDAoEdXNlZBgDIAEoAxINCgVsaW1pdBgEIAEoAyJbCg5XZWJob29rQmFja2xvZxIQCghlbmRwb2ludBgBIAEoCRIOCgZldmVudHMYAiABKAMSEQoJb2xkZXN0X21zGAMgASgDEhQKDHVuY29uZmlndXJlZBgEIAEoCCJkCgdCYWNrbG9nEg8KB2FkZHJlc3MYASABKAkSEAoIbWVzc2FnZXMYAiABKAMSEAoIcmV0cnlpbmcYAyABKAMSEQoJb2xkZXN0X21zGAQgASgDEhEKCWNvbm5lY3RlZBgFIAEoCCJbChNMaXN0QmFja2xvZ3NSZXF1ZXN0Eg4KBnByZWZpeBgBIAEoCRINCgVvcmRlchgCIAEoCRIRCglwYWdlX3NpemUYAyABKAUSEgoKcGFnZV90b2tlbhgEIAEoCSK3AQoUTGlzdEJhY2tsb2dzUmVzcG9uc2USKgoIYmFja2xvZ3MYASADKAsyGC5hZXRoZXIuYWRtaW4udjEuQmFja2xvZxIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSFwoPdG90YWxfYWRkcmVzc2VzGAMgASgDEhYKDnRvdGFsX21lc3NhZ2VzGAQgASgDEhUKDWNvdW50ZWRfYXRfbXMYBSABKAMSEgoKaW5jb21wbGV0ZRgGIAEoCCJ2CglUYXNrUXVldWUSEQoJd29ya3NwYWNlGAEgASgJEgwKBG1vZGUYAiABKAkSDgoGdGFyZ2V0GAMgASgJEhYKDmltcGxlbWVudGF0aW9uGAQgASgJEg0KBXRhc2tzGAUgASgDEhEKCW9sZGVzdF9tcxgGIAEoAyJRChVMaXN0VGFza1F1ZXVlc1JlcXVlc3QSEQoJd29ya3NwYWNlGAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJIp8BChZMaXN0VGFza1F1ZXVlc1Jlc3BvbnNlEioKBnF1ZXVlcxgBIAMoCzIaLmFldGhlci5hZG1pbi52MS5UYXNrUXVldWUSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhQKDHRvdGFsX3F1ZXVlcxgDIAEoAxITCgt0b3RhbF90YXNrcxgEIAEoAxIVCg1jb3VudGVkX2F0X21zGAUgASgDQj9aPWdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL2FkbWluL3YxO2FkbWludjFiBnByb3RvMw", [file_aether_admin_v1_calls]);
 
 /**
  * TotalsRequest asks for a TotalsResponse.
@@ -122,6 +122,13 @@ export type TotalsResponse = Message<"aether.admin.v1.TotalsResponse"> & {
    * @generated from field: repeated aether.admin.v1.WebhookBacklog webhooks = 11;
    */
   webhooks: WebhookBacklog[];
+
+  /**
+   * The latest loss of each partition of the log, if a gateway found it in the last seven days.
+   *
+   * @generated from field: repeated aether.admin.v1.LogLoss log_losses = 13;
+   */
+  logLosses: LogLoss[];
 };
 
 /**
@@ -130,6 +137,39 @@ export type TotalsResponse = Message<"aether.admin.v1.TotalsResponse"> & {
  */
 export const TotalsResponseSchema: GenMessage<TotalsResponse> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_totals, 1);
+
+/**
+ * LogLoss reports that a partition of the log has lost confirmed entries.
+ *
+ * @generated from message aether.admin.v1.LogLoss
+ */
+export type LogLoss = Message<"aether.admin.v1.LogLoss"> & {
+  /**
+   * @generated from field: int32 partition = 1;
+   */
+  partition: number;
+
+  /**
+   * When a gateway found the loss.
+   *
+   * @generated from field: int64 found_at_ms = 2;
+   */
+  foundAtMs: bigint;
+
+  /**
+   * The entries are corrupt. Otherwise the log has lost its end, or was recreated.
+   *
+   * @generated from field: bool damaged = 3;
+   */
+  damaged: boolean;
+};
+
+/**
+ * Describes the message aether.admin.v1.LogLoss.
+ * Use `create(LogLossSchema)` to create a new message.
+ */
+export const LogLossSchema: GenMessage<LogLoss> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_totals, 2);
 
 /**
  * NearLimit is a limit that a workspace has nearly or fully used.
@@ -167,7 +207,7 @@ export type NearLimit = Message<"aether.admin.v1.NearLimit"> & {
  * Use `create(NearLimitSchema)` to create a new message.
  */
 export const NearLimitSchema: GenMessage<NearLimit> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 2);
+  messageDesc(file_aether_admin_v1_totals, 3);
 
 /**
  * WebhookBacklog describes the events that an endpoint has not accepted yet.
@@ -207,7 +247,7 @@ export type WebhookBacklog = Message<"aether.admin.v1.WebhookBacklog"> & {
  * Use `create(WebhookBacklogSchema)` to create a new message.
  */
 export const WebhookBacklogSchema: GenMessage<WebhookBacklog> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 3);
+  messageDesc(file_aether_admin_v1_totals, 4);
 
 /**
  * Backlog is an address or a pool that has pending messages.
@@ -254,7 +294,7 @@ export type Backlog = Message<"aether.admin.v1.Backlog"> & {
  * Use `create(BacklogSchema)` to create a new message.
  */
 export const BacklogSchema: GenMessage<Backlog> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 4);
+  messageDesc(file_aether_admin_v1_totals, 5);
 
 /**
  * ListBacklogsRequest selects and orders backlogs.
@@ -294,7 +334,7 @@ export type ListBacklogsRequest = Message<"aether.admin.v1.ListBacklogsRequest">
  * Use `create(ListBacklogsRequestSchema)` to create a new message.
  */
 export const ListBacklogsRequestSchema: GenMessage<ListBacklogsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 5);
+  messageDesc(file_aether_admin_v1_totals, 6);
 
 /**
  * ListBacklogsResponse is a page of backlogs. A backlog that changes between two pages may be
@@ -347,7 +387,7 @@ export type ListBacklogsResponse = Message<"aether.admin.v1.ListBacklogsResponse
  * Use `create(ListBacklogsResponseSchema)` to create a new message.
  */
 export const ListBacklogsResponseSchema: GenMessage<ListBacklogsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 6);
+  messageDesc(file_aether_admin_v1_totals, 7);
 
 /**
  * TaskQueue is the queued tasks and calls that wait for the same workers.
@@ -397,7 +437,7 @@ export type TaskQueue = Message<"aether.admin.v1.TaskQueue"> & {
  * Use `create(TaskQueueSchema)` to create a new message.
  */
 export const TaskQueueSchema: GenMessage<TaskQueue> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 7);
+  messageDesc(file_aether_admin_v1_totals, 8);
 
 /**
  * ListTaskQueuesRequest selects task queues; empty fields match all.
@@ -428,7 +468,7 @@ export type ListTaskQueuesRequest = Message<"aether.admin.v1.ListTaskQueuesReque
  * Use `create(ListTaskQueuesRequestSchema)` to create a new message.
  */
 export const ListTaskQueuesRequestSchema: GenMessage<ListTaskQueuesRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 8);
+  messageDesc(file_aether_admin_v1_totals, 9);
 
 /**
  * ListTaskQueuesResponse is a page of task queues, the longest first.
@@ -469,5 +509,5 @@ export type ListTaskQueuesResponse = Message<"aether.admin.v1.ListTaskQueuesResp
  * Use `create(ListTaskQueuesResponseSchema)` to create a new message.
  */
 export const ListTaskQueuesResponseSchema: GenMessage<ListTaskQueuesResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 9);
+  messageDesc(file_aether_admin_v1_totals, 10);
 
