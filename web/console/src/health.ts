@@ -1,7 +1,7 @@
 // Decides what in a deployment needs an operator's attention.
 import type { OverviewResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/console_pb";
 import type { TotalsResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/totals_pb";
-import { counted, span } from "./format.ts";
+import { counted, plain, span, time } from "./format.ts";
 import { href } from "./route.ts";
 
 /** Pending messages or queued tasks need attention from this number on, or from this age on. */
@@ -9,11 +9,15 @@ export const manyWaiting = 1000;
 export const longWaitMs = 15 * 60_000;
 /** A person may be waiting for a call, so it needs attention sooner. */
 const longCallWaitMs = 60_000;
+/** A loss in the log needs attention for as long as its alert lasts. */
+const recentLossMs = 24 * 60 * 60_000;
+/** The banner names this many of the fullest workspaces. */
+const shownLimits = 3;
 
 /** One reason why the deployment is not healthy. */
 export interface Finding {
-  /** The id of the tile that it colours. */
-  about: "gateways" | "waiting" | "queued" | "dead" | "calls-failed" | "calls-held" | "calls-queued";
+  /** The id of the tile that it colours, if any. */
+  about?: "gateways" | "waiting" | "queued" | "dead" | "calls-failed" | "calls-held" | "calls-queued";
   tone: "amber" | "red";
   text: string;
   /** The view that has the details. */
@@ -28,6 +32,13 @@ export function findings(overview: OverviewResponse, totals: TotalsResponse): Fi
   const broken = new Set(overview.gateways.flatMap((g) => g.dependencies.filter((d) => !d.ok).map((d) => d.name))).size;
   if (broken > 0) list.push({ about: "gateways", tone: "red", text: `${counted(broken, "dependency is", "dependencies are")} unhealthy` });
   if (totals.deadLetters > 0n) list.push({ about: "dead", tone: "red", text: counted(totals.deadLetters, "dead letter"), link: href(["dead-letters"]) });
+  const lostAt = Math.max(0, ...totals.logLosses.map((loss) => Number(loss.foundAtMs)));
+  if (lostAt > 0 && Number(overview.atMs) - lostAt < recentLossMs) list.push({ tone: "red", text: `the log has lost entries (found at ${time(lostAt)})` });
+
+  for (const { workspace, key, used, limit } of totals.nearLimits.slice(0, shownLimits)) {
+    const text = `workspace ${plain(workspace)} uses ${(100n * used) / limit}% of ${key}`;
+    list.push({ tone: used >= limit ? "red" : "amber", text, link: href(["workspaces", workspace]) });
+  }
 
   const { failed = 0n, held = 0n, oldestQueuedMs = 0n } = totals.calls ?? {};
   if (held > 0n) list.push({ about: "calls-held", tone: "amber", text: `${counted(held, "call")} held for a fix`, link: href(["calls"], { state: "held" }) });
@@ -35,7 +46,7 @@ export function findings(overview: OverviewResponse, totals: TotalsResponse): Fi
   const queuedFor = oldestQueuedMs > 0n ? Number(overview.atMs - oldestQueuedMs) : 0;
   if (queuedFor >= longCallWaitMs) list.push({ about: "calls-queued", tone: "amber", text: `a call has been queued for ${span(queuedFor)}`, link: href(["calls"], { state: "queued" }) });
 
-  const waiting = (about: Finding["about"], noun: string, n: bigint, oldestMs: bigint, largest: string, oldest: string): void => {
+  const waiting = (about: "waiting" | "queued", noun: string, n: bigint, oldestMs: bigint, largest: string, oldest: string): void => {
     const waited = oldestMs > 0n ? Number(overview.atMs - oldestMs) : 0;
     if (n >= manyWaiting) list.push({ about, tone: "amber", text: counted(n, noun), link: largest });
     else if (waited >= longWaitMs) list.push({ about, tone: "amber", text: `a ${noun} has waited for ${span(waited)}`, link: oldest });

@@ -33,7 +33,7 @@ export function Live({ admin }: ViewProps) {
     async (signal) => {
       const [overview, totals, sessions] = await Promise.all([
         admin.overview({}, { signal }),
-        admin.totals({}, { signal, timeoutMs: totalsTimeout }),
+        admin.totals({ withWarnings: true }, { signal, timeoutMs: totalsTimeout }),
         admin.listSessions({ pageSize: 100 }, { signal }),
       ]);
       return { overview, totals, sessions };

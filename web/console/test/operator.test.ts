@@ -87,3 +87,14 @@ test("emoji and Persian keep their joiners, but not an override", () => {
   for (const text of ["👩\u200d💻", "می\u200cروم", "山田\u3000太郎", "🏴\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}"]) assert.equal(plain(text), text);
   assert.equal(plain("س\u202eل a\u200db"), "س\u2423ل a\u2423b");
 });
+
+test("the banner names a near limit's setting, and a loss of the last day", () => {
+  const day = 86_400_000n;
+  const totals = create(TotalsResponseSchema, {
+    nearLimits: [{ workspace: "shop", key: "limits.stored_bytes_per_workspace", used: 80n, limit: 100n }],
+    logLosses: [{ foundAtMs: day }],
+  });
+  const at = (atMs: bigint) => findings(create(OverviewResponseSchema, { atMs }), totals).map((f) => `${f.tone}: ${f.text}`);
+  assert.deepEqual(at(2n * day), ["amber: workspace shop uses 80% of limits.stored_bytes_per_workspace"]);
+  assert.match(at(day + 1n)[0] ?? "", /^red: the log has lost entries/);
+});
