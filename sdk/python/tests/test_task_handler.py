@@ -163,15 +163,23 @@ async def test_any_exception_fails_the_attempt(world, error):
 
 async def test_own_task_outlives_the_call_that_created_it(world):
     user, agent, answered = await world.user(), await world.agent(), asyncio.Event()
+    asked = asyncio.Event()
 
     @agent.serve(strict=True)
     async def answer(call):
-        return await call.step("start", agent.tasks.create) if call.text == "start" else call.user
+        return await call.step("start", start) if call.text == "start" else call.user
+
+    async def start():
+        task_id = await agent.tasks.create()
+        await asked.wait()  # Only a running call could pass on its user.
+        return task_id
 
     @agent.serve_tasks
     async def render(task):
+        who = await agent.call(agent.address, "who")
+        asked.set()
         await answered.wait()
-        await task.fail(f"user: {await (await agent.call(agent.address, 'who')).text()!r}")
+        await task.fail(f"user: {await who.text()!r}")
 
     task_id = await (await user.call(agent.address, "start")).text()
     answered.set()
