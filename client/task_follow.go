@@ -6,6 +6,7 @@ import (
 	"maps"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/google/uuid"
@@ -14,6 +15,10 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/delay"
 )
+
+// sinceAnyTime is the start time with which a subscription always begins with the task's state. A later time could
+// hide a change, because changes can share a millisecond and the gateways' clocks differ.
+const sinceAnyTime = 1
 
 // TaskChanged is a notice about a followed task: a state change, a progress report or,
 // if Child is set, a change of a child task.
@@ -59,20 +64,26 @@ func (l *link) taskEvent(e *aetherv1.TaskEvent, frame *aetherv1.DownstreamMessag
 		l.c.notices.put(Frame{Frame: frame})
 		return
 	}
-	l.c.follows.heard(n)
-	l.c.notices.put(n)
+	isNew := l.c.follows.heard(n)
+	if isNew {
+		l.c.notices.put(n)
+	}
 }
 
 // FollowTask subscribes to [TaskChanged] notices for a task that this client created
 // or works on and, with descendants, for all its descendants. The subscription
 // survives reconnects until [Client.UnfollowTask]. After a reconnect the client gets
-// the task's latest change, possibly again, with Before empty. If the task can no
-// longer be followed, it gets [Refused]. CodeNotFound: the task does not exist or
-// belongs to another principal.
+// the task's latest change with Before empty, unless it has already received that change.
+// If the task can no longer be followed, it gets [Refused]. CodeNotFound: the task does not
+// exist or belongs to another principal.
+//
+// A session may have 64 subscriptions. A subscription outlasts its task's end, because the
+// task may be retried, so call UnfollowTask when the task has ended.
 func (c *Client) FollowTask(ctx context.Context, id string, descendants bool) (subscription string, err error) {
 	f := &followed{task: id, descendants: descendants}
 	subscription = uuid.NewString()
 	op := f.op(subscription)
+	c.follows.put(subscription, f) // a change can overtake the response
 	for again := false; ; again = true {
 		session := c.Session().ID
 		err := c.subscription(ctx, op)
@@ -80,10 +91,11 @@ func (c *Client) FollowTask(ctx context.Context, id string, descendants bool) (s
 			c.follows.drop(subscription, "")
 			return "", err
 		}
-		c.follows.put(subscription, f)
+		f.confirmed.Store(true)
 		if c.Session().ID == session { // else the next one has begun without it
 			return subscription, nil
 		}
+		op.StartTimestampUnixMs = sinceAnyTime
 	}
 }
 
@@ -97,18 +109,15 @@ type follows struct {
 type followed struct {
 	task        string
 	descendants bool
-	last        time.Time // the time of the last reported change; zero if there was none
+	confirmed   atomic.Bool // a gateway has accepted the subscription
+	last        TaskChanged // the last reported change of the task's own status
 }
 
-// op returns the subscribe request, which asks for the changes after the last reported one.
+// op returns the subscribe request.
 func (f *followed) op(subscription string) *aetherv1.TaskSubscriptionOperation {
-	op := &aetherv1.TaskSubscriptionOperation{
+	return &aetherv1.TaskSubscriptionOperation{
 		Op: aetherv1.TaskSubscriptionOperation_OP_TYPE_SUBSCRIBE, TaskId: f.task, Recursive: f.descendants, SubscriptionId: subscription,
 	}
-	if !f.last.IsZero() {
-		op.StartTimestampUnixMs = f.last.UnixMilli() + 1
-	}
-	return op
 }
 
 func (fs *follows) put(subscription string, f *followed) {
@@ -127,24 +136,30 @@ func (fs *follows) drop(subscription, task string) {
 	maps.DeleteFunc(fs.by, func(id string, f *followed) bool { return id == subscription || subscription == "" && f.task == task })
 }
 
-// heard records the time of a subscription's latest change.
-func (fs *follows) heard(n TaskChanged) {
+// heard records a subscription's latest change, and reports whether the notice is new to the program.
+func (fs *follows) heard(n TaskChanged) bool {
 	fs.mu.Lock()
 	defer fs.mu.Unlock()
-	if f := fs.by[n.Subscription]; f != nil && f.task == n.ID && n.Child == "" && n.Progress == nil && n.At.After(f.last) {
-		f.last = n.At
+	f := fs.by[n.Subscription]
+	if f == nil || f.task != n.ID || n.Child != "" || n.Progress != nil {
+		return true
 	}
+	isDuplicate := n.Before == "" && n.Status == f.last.Status && n.At.Equal(f.last.At)
+	f.last = n
+	return !isDuplicate
 }
 
-// asked returns the requests that renew all subscriptions in a new session. A subscription without
-// a reported change asks for the state, which may have changed between the sessions.
+// asked returns the requests that renew all subscriptions in a new session. Each asks for the
+// task's state, which may have changed between the sessions.
 func (fs *follows) asked() (all []*aetherv1.TaskSubscriptionOperation) {
 	fs.mu.Lock()
 	defer fs.mu.Unlock()
 	for id, f := range fs.by {
-		op := f.op(id)
-		op.StartTimestampUnixMs = max(op.StartTimestampUnixMs, 1)
-		all = append(all, op)
+		if f.confirmed.Load() {
+			op := f.op(id)
+			op.StartTimestampUnixMs = sinceAnyTime
+			all = append(all, op)
+		}
 	}
 	return all
 }

@@ -133,6 +133,36 @@ async def test_follow_continues_after_a_reconnect(world):
         await user.tasks.follow("no such task")
 
 
+async def test_follower_learns_the_present_state_once_after_a_reconnect(world):
+    proxy = await world.proxy()
+    agent, user = await world.agent(), await world.user(addr=proxy.addr)
+    routes, events = user._connection.routes, asyncio.Queue()
+    deliver = routes["task_event"]
+
+    def with_clock_skew(link, event):
+        if event.status_changed.to_status == pb.TASK_STATUS_RUNNING:
+            event.emitted_at_unix_ms += 3_600_000
+        deliver(link, event)
+        events.put_nowait(event)
+
+    routes["task_event"] = with_clock_skew
+    task_id = await user.tasks.create(target=agent.address)
+    await user.tasks.follow(task_id)
+    await agent.tasks.claim(task_id)
+    while (await events.get()).status_changed.to_status != pb.TASK_STATUS_RUNNING:
+        pass
+    proxy.go_offline()
+    await agent.tasks.complete(task_id)
+    proxy.online = True
+    while (await events.get()).status_changed.to_status != pb.TASK_STATUS_COMPLETED:
+        pass
+    proxy.cut()
+    await events.get()  # The gateway sends the same state again.
+    await user.close()
+    statuses = [n.status async for n in user.notices() if isinstance(n, notices.TaskChanged)]
+    assert [status for status in statuses if status != "queued"] == ["running", "completed"]
+
+
 async def test_progress_reaches_the_notice_handler(world):
     agent, user = await world.agent(), await world.user()
     reports = asyncio.Queue()

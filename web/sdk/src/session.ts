@@ -492,6 +492,9 @@ export class Session {
   /**
    * Subscribes to the `taskChanged` events of a task, also across reconnects, and returns the subscription. The events begin
    * with the task's last report, so add the listener first. If a later session cannot follow the task, `onListenerError` gets the error.
+   *
+   * A session may have 64 subscriptions. A subscription outlasts its task's end, because the task may be retried, so call
+   * {@link unfollowTask} when the task has ended.
    */
   followTask(id: string, options: FollowOptions = {}): Promise<string> {
     return this.#follows.follow(id, options);

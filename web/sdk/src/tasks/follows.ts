@@ -11,6 +11,12 @@ import type { Frame } from "../uplink.js";
 import type { StoredReport } from "./progress.js";
 import { storedReportOf } from "./progress.js";
 
+/**
+ * The start time with which a subscription always begins with the task's state. A later time could hide a change, because
+ * changes can share a millisecond and the gateways' clocks differ.
+ */
+const sinceAnyTime: bigint = 1n;
+
 /** The options of `followTask`. */
 export interface FollowOptions extends CallOptions {
   /** Also follows the tasks below this one. */
@@ -46,8 +52,8 @@ interface Subscription {
   readonly subscriptionId: string;
   readonly taskId: string;
   readonly recursive: boolean;
-  /** A later session asks for the task's state, if that has changed since this time. */
-  sinceMs: bigint;
+  /** The last reported change of the task's own status. */
+  last?: { status: TaskStatus; atMs: bigint };
   /** The session that has got the last request. */
   link?: Link;
   /** A request is in flight, and moves to the next session by itself. */
@@ -68,7 +74,7 @@ export class Follows {
   }
 
   async follow(taskId: string, options: FollowOptions): Promise<string> {
-    const s: Subscription = { subscriptionId: randomId(), taskId, recursive: options.descendants ?? false, sinceMs: 1n, subscribing: true };
+    const s: Subscription = { subscriptionId: randomId(), taskId, recursive: options.descendants ?? false, subscribing: true };
     this.#subscriptions.set(s.subscriptionId, s);
     await this.#subscribe(s, (): Promise<void> => this.#request(Op.SUBSCRIBE, s, 0n, options));
     return s.subscriptionId;
@@ -89,7 +95,11 @@ export class Follows {
     switch (event.case) {
       case "statusChanged": {
         const { fromStatus, toStatus, reason } = event.value;
-        if (taskId === s.taskId && emittedAtUnixMs >= s.sinceMs) s.sinceMs = emittedAtUnixMs + 1n;
+        if (taskId === s.taskId) {
+          const isDuplicate: boolean = !fromStatus && s.last?.status === toStatus && s.last.atMs === emittedAtUnixMs;
+          if (isDuplicate) return true;
+          s.last = { status: toStatus, atMs: emittedAtUnixMs };
+        }
         this.parts.changed({ ...change, status: toStatus, reason, ...(fromStatus ? { before: fromStatus } : {}) });
         return true;
       }
@@ -105,7 +115,7 @@ export class Follows {
   }
 
   async #resume(s: Subscription): Promise<void> {
-    const request = (options: CallOptions): Promise<void> => this.#request(Op.SUBSCRIBE, s, s.sinceMs, options);
+    const request = (options: CallOptions): Promise<void> => this.#request(Op.SUBSCRIBE, s, sinceAnyTime, options);
     try {
       await this.#subscribe(s, (): Promise<void> => this.parts.rpc.persist(request, undefined));
     } catch (error) {

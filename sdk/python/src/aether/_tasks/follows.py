@@ -1,5 +1,6 @@
 """Subscriptions to the changes of tasks, which continue after a reconnect."""
 
+import contextlib
 import dataclasses
 import uuid
 
@@ -15,6 +16,18 @@ from ..errors import AetherError, NotFound, UnknownOutcome
 from .progress import Progress
 
 _Operation = pb.TaskSubscriptionOperation
+_SINCE_ANY_TIME = 1
+"""The start time with which a subscription always begins with the task's state. A later time could
+hide a change, because changes can share a millisecond and the gateways' clocks differ."""
+
+
+@dataclasses.dataclass(slots=True)
+class _Followed:
+    request: pb.TaskSubscriptionOperation
+    confirmed: bool = False
+    """`follow` has returned, so each later session repeats the request."""
+    last_change: tuple[int, int] | None = None
+    """The status and the time of the task's last reported change."""
 
 
 class Follows(Part):
@@ -22,8 +35,7 @@ class Follows(Part):
 
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
-        self._requests: dict[str, pb.TaskSubscriptionOperation] = {}
-        """The request that continues each subscription in a later session."""
+        self._followed: dict[str, _Followed] = {}
         connection.routes["task_event"] = self._on_event
 
     async def follow(self, task_id: str, descendants: bool) -> str:
@@ -34,26 +46,31 @@ class Follows(Part):
             recursive=bool(descendants),
             subscription_id=subscription,
         )
-        while True:
-            link = await self._connection.usable_link()
-            try:
-                await ask(link, pb.UpstreamMessage(task_subscription_op=request))
-            except UnknownOutcome:
-                continue
-            # The task may change between two sessions, so the next one asks for its state.
-            request.start_timestamp_unix_ms = 1
-            if not link.ended.done():
-                self._requests[subscription] = request
-                return subscription
+        followed = _Followed(request)
+        self._followed[subscription] = followed  # A change can overtake the response.
+        try:
+            while not followed.confirmed:
+                link = await self._connection.usable_link()
+                with contextlib.suppress(UnknownOutcome):
+                    await ask(link, pb.UpstreamMessage(task_subscription_op=request))
+                    followed.confirmed = not link.ended.done()
+                # The task may change between two sessions, so the next one asks for its state.
+                request.start_timestamp_unix_ms = _SINCE_ANY_TIME
+        except BaseException:
+            self._followed.pop(subscription, None)
+            raise
+        return subscription
 
     async def unfollow(self, subscription: str) -> None:
-        request = self._requests.pop(subscription, None)
-        if request is None:
+        followed = self._followed.pop(subscription, None)
+        if followed is None:
             raise NotFound("the client has no such subscription")
         if (link := self._connection.link) is None:
             return
         stop = _Operation(
-            op=_Operation.OP_TYPE_UNSUBSCRIBE, task_id=request.task_id, subscription_id=subscription
+            op=_Operation.OP_TYPE_UNSUBSCRIBE,
+            task_id=followed.request.task_id,
+            subscription_id=subscription,
         )
         try:
             await insist(link, pb.UpstreamMessage(task_subscription_op=stop))
@@ -61,16 +78,16 @@ class Follows(Part):
             return  # The subscription ended with its session.
 
     def attach(self, link: Link) -> None:
-        if self._requests:
-            link.spawn(self._resume(link, list(self._requests)))
+        if confirmed := [key for key, followed in self._followed.items() if followed.confirmed]:
+            link.spawn(self._resume(link, confirmed))
 
     async def _resume(self, link: Link, subscriptions: list[str]) -> None:
         for subscription in subscriptions:
-            if request := self._requests.get(subscription):
+            if followed := self._followed.get(subscription):
                 try:
-                    await insist(link, pb.UpstreamMessage(task_subscription_op=request))
+                    await insist(link, pb.UpstreamMessage(task_subscription_op=followed.request))
                 except AetherError as error:
-                    self._requests.pop(subscription, None)
+                    self._followed.pop(subscription, None)
                     self._connection.notifier.put(notices.Rejected(error))
 
     def _on_event(self, link: Link, event: pb.TaskEvent) -> None:
@@ -86,9 +103,11 @@ class Follows(Part):
                     status=status_of(moved.to_status),
                     reason=moved.reason,
                 )
-                request = self._requests.get(event.subscription_id)
-                if request and request.task_id == event.task_id:
-                    request.start_timestamp_unix_ms = max(request.start_timestamp_unix_ms, at + 1)
+                followed = self._followed.get(event.subscription_id)
+                if followed and followed.request.task_id == event.task_id:
+                    if not moved.from_status and followed.last_change == (moved.to_status, at):
+                        return
+                    followed.last_change = (moved.to_status, at)
             case "child_lifecycle":
                 child = event.child_lifecycle
                 notice = dataclasses.replace(

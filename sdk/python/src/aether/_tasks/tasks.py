@@ -197,7 +197,11 @@ class Tasks:
         return await self._move(_Operation.OP_TYPE_RESUME, task_id)
 
     async def follow(self, task_id: str, *, descendants: bool = False) -> str:
-        """Subscribes to `TaskChanged` notices, also across reconnects. Returns the subscription."""
+        """Subscribes to `TaskChanged` notices, also across reconnects. Returns the subscription.
+
+        A session may have 64 subscriptions. A subscription outlasts its task's end, because the
+        task may be retried, so call `unfollow` when the task has ended.
+        """
         return await self._follows.follow(task_id, descendants)
 
     async def unfollow(self, subscription: str) -> None:
