@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -103,6 +104,8 @@ type notices struct {
 	wake chan struct{} // capacity 1
 	done chan struct{} // closed: run has delivered the last notice
 
+	withholdsTasks atomic.Bool // the program is stopping, and must not begin another task
+
 	mu     sync.Mutex
 	queue  []Notice
 	missed int
@@ -163,6 +166,12 @@ func (n *notices) drain() {
 	for len(n.taken) > 0 || n.take() {
 		x := n.taken[0]
 		n.taken = n.taken[1:]
+		switch x.(type) {
+		case TaskAssigned, TaskInherited:
+			if n.withholdsTasks.Load() {
+				continue
+			}
+		}
 		n.call(x)
 	}
 }

@@ -91,6 +91,9 @@ func (c *Client) moveAttempt(ctx context.Context, op aetherv1.TaskOperation_OpTy
 	}
 	done := func(bool) {}
 	switch op {
+	case aetherv1.TaskOperation_OP_TYPE_CLAIM:
+		c.tasks.claiming.Add(1)
+		defer c.tasks.claiming.Add(-1)
 	case aetherv1.TaskOperation_OP_TYPE_COMPLETE, aetherv1.TaskOperation_OP_TYPE_FAIL, aetherv1.TaskOperation_OP_TYPE_REJECT:
 		attempt, done = c.tasks.ending(id, attempt)
 	case aetherv1.TaskOperation_OP_TYPE_CANCEL:

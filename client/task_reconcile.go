@@ -66,7 +66,7 @@ func (l *link) reconcileTasks() {
 	tr := l.c.tasks
 	for {
 		for ids := range slices.Chunk(tr.open(), reconcilePage) {
-			for !l.reconcile(ids) {
+			for !l.reconcile(l.ctx, ids) {
 				if !delay.Sleep(l.ctx, time.Second) {
 					return
 				}
@@ -92,10 +92,10 @@ func (c *Client) recheckTasks(session string) {
 }
 
 // reconcile compares some tasks with the gateway. It reports false if it failed.
-func (l *link) reconcile(ids []string) bool {
+func (l *link) reconcile(ctx context.Context, ids []string) bool {
 	c := l.c
 	asOf := c.tasks.now()
-	found, err := c.tasksByID(l.ctx, ids)
+	found, err := c.tasksByID(ctx, ids)
 	if err != nil {
 		return false
 	}

@@ -3,6 +3,7 @@ package client
 import (
 	"strconv"
 	"sync"
+	"sync/atomic"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
@@ -19,7 +20,8 @@ const (
 // taskTracker holds the task state that a client keeps across its sessions. It is safe for
 // concurrent use. Its lock is a leaf.
 type taskTracker struct {
-	stale chan struct{} // capacity 1: a task was added after the session began
+	stale    chan struct{} // capacity 1: a task was added after the session began
+	claiming atomic.Int32  // the program's claims in flight
 
 	mu                sync.Mutex
 	secret            string // of the last ConnectionAck
@@ -151,19 +153,6 @@ func (tr *taskTracker) recordOperation(op aetherv1.TaskOperation_OpType, info *a
 	if t := tr.assigned[info.GetTaskId()]; t != nil && op == aetherv1.TaskOperation_OP_TYPE_CLAIM {
 		t.claimed = true
 	}
-}
-
-// runsClaimed reports whether a task that the program has claimed is running. The launch of this process does not
-// count; its id is empty unless the process has a task token.
-func (tr *taskTracker) runsClaimed(launch string) bool {
-	tr.mu.Lock()
-	defer tr.mu.Unlock()
-	for id, t := range tr.assigned {
-		if t.claimed && t.status == TaskRunning && !t.launch && id != launch {
-			return true
-		}
-	}
-	return false
 }
 
 // attemptOf returns the attempt of a task that is assigned to the program, or 0.

@@ -20,7 +20,8 @@ const (
 
 // Run connects, and serves a handler with [ServeStrict] and [HoldOnError] unless opts say otherwise. At SIGTERM, at
 // SIGINT or when ctx ends, it waits up to 30 s for the running steps and handlers, and returns nil. It also waits for
-// the running tasks of [Client.ClaimTask], except the one that launched the process. A second signal ends the program.
+// the running tasks of [Client.ClaimTask], except the one that launched the process, and meanwhile delivers no
+// [TaskAssigned] or [TaskInherited] notice. A second signal ends the program.
 //
 // The handler may be nil if [Options.TaskHandler] or [Options.Handler] is set. The client then serves no calls.
 //
@@ -66,7 +67,6 @@ func (c *Client) closeAtSignal(ctx context.Context) error {
 	c.mu.Lock()
 	launch := c.config.Task["task_id"]
 	c.mu.Unlock()
-	return c.shutDown(closing, func() {
-		awaitCondition(waiting, func() bool { return !c.tasks.runsClaimed(launch) })
-	})
+	c.notices.withholdsTasks.Store(true)
+	return c.shutDown(closing, func() { c.awaitClaimed(waiting, launch) })
 }

@@ -1,0 +1,95 @@
+package client
+
+import (
+	"testing"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+// signalClient begins the close of [Run]. The channel is closed when the client has closed.
+func (p *peer) signalClient(c *Client) <-chan struct{} {
+	go func() {
+		select {
+		case <-p.eof:
+		case <-p.stream.Context().Done():
+		}
+		p.finish(nil)
+	}()
+	return inBackground(func() { _ = c.closeAtSignal(p.t.Context()) })
+}
+
+// operateByHand makes an operation of the program, and accepts it.
+func (p *peer) operateByHand(c *Client, op aetherv1.TaskOperation_OpType) {
+	p.t.Helper()
+	done := inBackground(func() { _, _ = c.moveTask(p.t.Context(), op, "t", "") })
+	p.answerTaskOp(op, "")
+	expect(p.t, done)
+}
+
+// wantCloseAfterCompletion checks that the client stays open exactly until the program completes its task.
+func (p *peer) wantCloseAfterCompletion(c *Client, closed <-chan struct{}) {
+	p.t.Helper()
+	p.quiet()
+	if isClosed(closed) {
+		p.t.Fatal("the client has closed while its task was running")
+	}
+	p.operateByHand(c, completeOp)
+	p.quiet()
+	if !isClosed(closed) {
+		p.t.Fatal("the client still waits after its task has ended")
+	}
+}
+
+func TestTheDrainOfRunOffersNoFurtherTask(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		o, release := g.options(), make(chan struct{})
+		o.OnNotice = func(n Notice) {
+			<-release
+			if task, ok := n.(TaskAssigned); ok {
+				t.Errorf("the program got the task %q", task.ID)
+			}
+		}
+		c, p := g.connect(o, g.welcomeTaskWorker)
+		assign := func(id string) {
+			p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskAssignment{TaskAssignment: &aetherv1.TaskAssignment{
+				TaskId: id, Attempt: 1, Status: aetherv1.TaskStatus_TASK_STATUS_QUEUED,
+			}}})
+			p.quiet()
+		}
+		p.operateByHand(c, claimOp)
+		assign("queued before the signal")
+		closed := p.signalClient(c)
+		assign("assigned after the signal")
+		close(release)
+		p.wantCloseAfterCompletion(c, closed)
+	})
+}
+
+func TestTheDrainOfRunWaitsForAClaimInFlight(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		c, p := g.connect(g.options(), g.welcomeTaskWorker)
+		go func() { _, _ = c.ClaimTask(t.Context(), "t") }()
+		claim := p.next().GetTaskOp()
+		closed := p.signalClient(c)
+		p.quiet()
+		if isClosed(closed) {
+			t.Fatal("the client has closed during the claim")
+		}
+		p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskOp{TaskOp: &aetherv1.TaskOperationResponse{
+			RequestId: claim.GetRequestId(), Success: true, Task: runningTask(),
+		}}})
+		p.wantCloseAfterCompletion(c, closed)
+	})
+}
+
+func TestTheDrainOfRunWaitsForAResumedTask(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		c, p := g.connect(g.options(), g.welcomeTaskWorker)
+		p.operateByHand(c, claimOp)
+		p.noticeTask(taskCreator, TaskWaitingInput)
+		p.quiet()
+		closed := p.signalClient(c)
+		p.showTask(runningTask())
+		p.wantCloseAfterCompletion(c, closed)
+	})
+}
