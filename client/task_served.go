@@ -5,12 +5,13 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
-// One goroutine serves each task through all its attempts, so two runs of a task never overlap. Assignments and
+// One goroutine serves each task through all its attempts, so two runs of an attempt never overlap. Assignments and
 // notices can be late, repeated or lost, so they only wake that goroutine. It reads the task from the gateway,
 // acts on the state, and reads again:
 //
@@ -35,6 +36,9 @@ const (
 	reasonClosed    = "its worker closed before the handler had finished"
 )
 
+// handlerHungAfter exceeds the time in which a gateway with the default settings replaces a hung worker.
+const handlerHungAfter = time.Minute
+
 // servedTask is a task that is assigned to a client with a task handler.
 type servedTask struct {
 	s          *taskServer
@@ -46,6 +50,7 @@ type servedTask struct {
 
 	// s.mu guards the rest.
 	inherited int32     // the attempt that was running in an earlier process, or 0
+	latest    int32     // the highest attempt that an assignment or a notice has named
 	launch    bool      // the task has launched this process, so a clean close would complete it
 	parked    bool      // the goroutine only waits for a resume
 	watched   taskState // what a poll expects; zero if the task needs no poll
@@ -133,8 +138,7 @@ func (t *servedTask) start(allowed context.Context, attempt int32) (finished boo
 	return result != nil && t.deliver(result)
 }
 
-// runHandler returns the handler's result, or nil if it was cancelled. It waits for a cancelled handler too, until
-// the time of the drain runs out.
+// runHandler returns the handler's result, or nil if it was cancelled.
 func (t *servedTask) runHandler(info *aetherv1.TaskInfo) *aetherv1.TaskOperation {
 	s, state := t.s, t.stateOf(info)
 	run := &TaskRun{
@@ -163,13 +167,27 @@ func (t *servedTask) runHandler(info *aetherv1.TaskInfo) *aetherv1.TaskOperation
 	if s.running.Err() != nil && len(result) > 0 {
 		return <-result // the handler may have returned just in time
 	}
-	// The client makes no request for a handler that hangs, so that the gateway notices it and replaces the worker.
 	t.watch(taskState{}, nil)
-	select {
-	case <-result:
-	case <-s.running.Done():
-	}
+	t.awaitCancelled(state.attempt, result)
 	return nil
+}
+
+// awaitCancelled waits for a cancelled handler. It makes no request meanwhile, so that the gateway notices a hung
+// worker and replaces it. The gateway keeps a worker that has other work, so the task's next attempt finally takes the slot.
+func (t *servedTask) awaitCancelled(attempt int32, result <-chan *aetherv1.TaskOperation) {
+	for superseded := false; !superseded; {
+		select {
+		case <-result:
+			return
+		case <-t.s.running.Done():
+			return
+		case <-time.After(handlerHungAfter):
+		}
+		t.s.c.opts.failureLog().Warn("a cancelled task handler has not returned", "task", t.id, "attempt", attempt)
+		t.s.mu.Lock()
+		superseded = t.latest > attempt
+		t.s.mu.Unlock()
+	}
 }
 
 // deliver ends an attempt. It returns false if the attempt no longer runs here.

@@ -238,3 +238,29 @@ func TestAGatewayWithoutViewersRejectsTheirOptionsByName(t *testing.T) {
 		g.close(c, p)
 	})
 }
+
+func TestTheNextAttemptWaitsAtMostAMinuteForAHungHandler(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		h, p := g.holdTasks()
+		run := h.startRun(p)
+		p.noticeTask(taskCreator, TaskFailed)
+		expect(t, run.Done())
+		pass(90 * time.Second)
+		p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskAssignment{TaskAssignment: &aetherv1.TaskAssignment{TaskId: "t", Attempt: 2}}})
+		pass(25 * time.Second)
+		p.quiet()
+		next := runningTask()
+		next.Attempt, next.Status = 2, aetherv1.TaskStatus_TASK_STATUS_QUEUED
+		p.showTask(next)
+		p.answerTaskOp(claimOp, "")
+		next = runningTask()
+		next.Attempt = 2
+		p.showTask(next)
+		expect(t, h.runs)
+		close(h.release)
+		if op := p.answerTaskOp(completeOp, ""); op.GetAttempt() != 2 {
+			t.Errorf("the client completed attempt %d", op.GetAttempt())
+		}
+		g.close(h.Client, p)
+	})
+}

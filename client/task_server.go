@@ -59,6 +59,7 @@ func (s *taskServer) assigned(a *aetherv1.TaskAssignment) {
 		s.tasks[t.id] = t
 		go t.serve()
 	}
+	t.latest = max(t.latest, a.GetAttempt())
 	status := statusOf(a.GetStatus())
 	if !a.GetInherited() {
 		t.launch = status == TaskRunning || status.waits()
@@ -92,6 +93,7 @@ func (s *taskServer) heard(u *aetherv1.ProgressUpdate, state taskState) {
 	if t == nil || state.status == TaskRunning && !t.parked {
 		return
 	}
+	t.latest = max(t.latest, state.attempt)
 	if t.run != nil && t.run.attempt <= state.lastEnded() && u.GetSource() == t.creator {
 		t.run.cancel()
 	}

@@ -11,6 +11,7 @@ import pytest
 import aether
 from aether import notices
 from aether._connection import connection, session
+from aether._tasks import served
 from test_run import launcher
 from world import forever, notice, reconnected, task_state, until
 
@@ -236,3 +237,28 @@ async def test_without_the_extension_options_are_named_and_the_handler_works(wor
     assert [task async for task in agent.tasks.list()] == []
     agent.serve_tasks(lambda task: task.report(completion=1))
     assert (await ended(agent, await agent.tasks.create())).status == "completed"
+
+
+async def test_the_next_attempt_does_not_wait_for_ever_for_a_hung_handler(
+    world, monkeypatch, caplog
+):
+    monkeypatch.setattr(served, "_HUNG_AFTER", 0.05)
+    user, agent = await world.user(), await world.agent(max_tasks=1)
+    release = asyncio.Event()
+
+    async def hang(task):
+        if task.attempt == 1:
+            try:
+                await forever()
+            finally:
+                await release.wait()
+
+    agent.serve_tasks(hang)
+    task_id = await user.tasks.create(
+        target=agent.address, attempts=10, backoff=0.01, report_timeout=1
+    )
+    try:
+        assert (await ended(user, task_id)).status == "completed"
+    finally:
+        release.set()
+    assert "has not returned" in caplog.text

@@ -25,6 +25,28 @@ test("a reconnect repeats only a report that may have been lost", async () => {
   await s.close();
 });
 
+test("the next attempt waits at most a minute for a hung handler", async () => {
+  const b: Bench = extendedBench();
+  const s: Session = await b.connect();
+  const task = { taskId: "t", attempt: 1, status: TaskStatus.QUEUED, assignedTo: s.address };
+  b.gateway.answer = (f) => {
+    if (f.case === "taskOp") task.status = task.status === TaskStatus.QUEUED ? TaskStatus.RUNNING : TaskStatus.COMPLETED;
+    if (f.case === "taskOp") return [{ case: "taskOp", value: { success: true, task: { ...task } } }];
+    return f.case === "taskQuery" ? [{ case: "taskQuery", value: { success: true, task: { ...task }, tasks: [{ ...task }] } }] : undefined;
+  };
+  s.serveTasks(({ attempt }) => (attempt === 1 ? new Promise<void>(() => {}) : Promise.resolve()));
+  for (const attempt of [1, 2]) {
+    Object.assign(task, { attempt, status: TaskStatus.QUEUED });
+    b.gateway.stream.push({ case: "taskAssignment", value: { ...task } });
+    await b.clock.advance(1000);
+  }
+  await b.clock.advance(55_000);
+  assert.equal(task.status, TaskStatus.QUEUED);
+  await b.clock.advance(10_000);
+  assert.equal(task.status, TaskStatus.COMPLETED);
+  await s.close();
+});
+
 describe("tasks on a gateway", { concurrency: 3, timeout: 120_000 }, () => {
   let site: Site;
   before(async () => {

@@ -1,4 +1,4 @@
-// One loop serves each task through all its attempts, so two runs of a task never overlap. Assignments and notices can be
+// One loop serves each task through all its attempts, so two runs of an attempt never overlap. Assignments and notices can be
 // late, repeated or lost, so they only wake that loop. It reads the task from the gateway, acts on the state, and reads again:
 //
 //   ended, or not assigned here   Forget the task.
@@ -28,6 +28,8 @@ import type { TaskState } from "./state.js";
 import { isLaunch, lastEnded, sameState, taskStateOf } from "./state.js";
 
 const retryMs: number = 1000;
+/** Exceeds the time in which a gateway with the default settings replaces a hung worker. */
+const hungAfterMs: number = 60_000;
 const inheritedReason: string = "its worker restarted while the task was running";
 const closedReason: string = "its worker closed before the handler had finished";
 
@@ -59,6 +61,7 @@ export class ServedTask {
   #stale: boolean = false; // the task may have changed since it was read
   #inherited: number = 0; // the attempt that was running in an earlier process
   #adopted: number = 0; // the last attempt that this process has run or has seen paused
+  #latest: number = 0; // the highest attempt that an assignment or a notice has named
 
   constructor(
     private readonly worker: Worker,
@@ -70,6 +73,7 @@ export class ServedTask {
   }
 
   note(a: TaskAssignment): void {
+    this.#latest = Math.max(this.#latest, a.attempt);
     if (!a.inherited) this.isLaunch = isLaunch(a);
     if ((a.inherited || a.launchedEarlier) && a.status === TaskStatus.RUNNING) this.#inherited = a.attempt;
   }
@@ -90,6 +94,7 @@ export class ServedTask {
   /** Takes a notice. The gateway's own about the end of an attempt needs no read. */
   heard(state: TaskState, source: string): void {
     const { runner } = this;
+    this.#latest = Math.max(this.#latest, state.attempt);
     if (runner && runner.info.attempt <= lastEnded(state) && source === runner.info.creatorActorId) runner.cancel();
     if (state.status !== "running" || this.parked) this.wake();
   }
@@ -163,9 +168,26 @@ export class ServedTask {
       else if (!sameState(await this.#readState(), this.watched)) runner.cancel();
     }
     this.runner = undefined;
-    // The session makes no request for a handler that hangs, so that the gateway notices it and replaces the worker.
-    while (!returned && !this.worker.drained) await this.#waker.next();
+    await this.#awaitHandler(info.attempt, (): boolean => returned || this.worker.drained);
     return runner.result;
+  }
+
+  /**
+   * Makes no request meanwhile, so that the gateway notices a hung worker and replaces it. The gateway keeps a worker that
+   * has other work, so the task's next attempt finally takes the slot of a cancelled handler.
+   */
+  async #awaitHandler(attempt: number, hasEnded: () => boolean): Promise<void> {
+    do {
+      let hung: boolean = false;
+      const stopTimer: () => void = this.worker.rpc.clock.after(hungAfterMs, (): void => {
+        hung = true;
+        this.recheck();
+      });
+      while (!hung && !hasEnded()) await this.#waker.next();
+      stopTimer();
+      if (hasEnded()) return;
+      console.warn(`aether: the cancelled handler of the task ${this.id} has not returned`);
+    } while (this.#latest <= attempt);
   }
 
   /** Ends an attempt. It returns false if the attempt no longer runs here. */

@@ -1,4 +1,4 @@
-"""Serves one task through all its attempts, so that two runs of it never overlap.
+"""Serves one task through all its attempts, so that two runs of an attempt never overlap.
 
 Assignments and notices can be late, repeated or lost, so they only wake the task's loop. It reads
 the task from the gateway, acts on the state, and reads again:
@@ -34,6 +34,8 @@ from .state import State, is_launch
 log = logging.getLogger("aether")
 
 _RETRY_DELAY = 1.0
+_HUNG_AFTER = 60.0
+"""Exceeds the time in which a gateway with the default settings replaces a hung worker."""
 _INHERITED = "its worker restarted while the task was running"
 _CLOSED = "its worker closed before the handler had finished"
 
@@ -82,9 +84,12 @@ class ServedTask:
         """The attempt that was running in an earlier process."""
         self._adopted = 0
         """The last attempt that this process has run or has seen paused."""
+        self._latest = 0
+        """The highest attempt that an assignment or a notice has named."""
         self.note(assignment)
 
     def note(self, assignment: pb.TaskAssignment) -> None:
+        self._latest = max(self._latest, assignment.attempt)
         if not assignment.inherited:
             self.is_launch = is_launch(assignment)
         had_other_process = assignment.inherited or assignment.launched_earlier
@@ -99,6 +104,7 @@ class ServedTask:
 
     def heard(self, state: State, source: str) -> None:
         """Takes a notice. The gateway's own about the end of an attempt needs no read."""
+        self._latest = max(self._latest, state.attempt)
         if self.run and self.run.attempt <= state.last_ended and source == self.run.creator:
             self.run._cancel()
         if state.status != "running" or self.parked:
@@ -189,9 +195,22 @@ class ServedTask:
             self.run = self.watched = None
         if not run.cancelled:
             return run._result or failure(self.id, task.attempt, _CLOSED)
-        # The client makes no request for a handler that hangs, so that the gateway replaces it.
-        await _first(handling, worker.cut_off)
+        await self._await_cancelled(task.attempt, handling)
         return None
+
+    async def _await_cancelled(self, attempt: int, handling: asyncio.Task[None]) -> None:
+        """Makes no request meanwhile, so that the gateway notices a hung worker and replaces it.
+
+        The gateway keeps a worker that has other work, so the next attempt finally takes the slot.
+        """
+        while True:
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(_HUNG_AFTER):
+                    await _first(handling, self._worker.cut_off)
+                return
+            log.warning("the cancelled handler of the task %s has not returned", self.id)
+            if self._latest > attempt:
+                return
 
     async def _deliver(self, result: pb.TaskOperation) -> bool:
         """Ends an attempt. Returns False if the attempt no longer runs here."""
