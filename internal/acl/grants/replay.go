@@ -91,7 +91,8 @@ func (s *Service) storedGrants(ctx context.Context, delegate *acl.Principal, onB
 // chainIntact reports whether a grant and its stored ancestors are unrevoked and cover u. They may have expired.
 func (s *Service) chainIntact(ctx context.Context, e *entry, u *Use) (bool, error) {
 	for range MaxDepth + 1 {
-		if !e.RevokedAt.IsZero() || e.void.Load() || e.checkCovers(u) != nil {
+		covers := e.checkCovers(u) == nil
+		if !e.RevokedAt.IsZero() || e.void.Load() || !covers {
 			break
 		}
 		if e.ParentID == "" {
