@@ -7,6 +7,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/card"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
@@ -48,5 +49,23 @@ func TestConnectorGetsAnAmbiguousRequestOnlyWithoutOtherWorkers(t *testing.T) {
 		ann.call(pool, two) // the worker is busy
 		connector.WantNone(time.Second)
 		worker.wantRun(alice, two)
+	})
+}
+
+// supervisor is a launcher that runs the replicas of every address.
+type supervisor struct{ dispatch.Launcher }
+
+func (supervisor) Supervised(string) (failure string, ok bool) { return "", true }
+
+func TestAmbiguousRequestWaitsForALaunchedWorker(t *testing.T) {
+	const request = `{"name":"two"}`
+	withDispatching(t, nil, func(t *testing.T, d *dispatching) {
+		for _, dispatcher := range []*dispatch.Dispatcher{d.a.Tasks.Dispatcher(), d.b.Tasks.Dispatcher()} {
+			dispatcher.SetLauncher(supervisor{dispatcher.Launcher()})
+		}
+		connector := d.connector()
+		d.caller(d.b, "ann").call("tb::w::echo", request)
+		connector.WantNone(time.Second)
+		d.server(d.b, "ag::w::echo::2", oneAtATime()).wantRun(request)
 	})
 }
