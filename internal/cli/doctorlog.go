@@ -2,13 +2,16 @@ package cli
 
 import (
 	"context"
+	"database/sql"
 	"fmt"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/binding"
 	"github.com/aether-gateway/gateway/internal/streams/rabbitmq"
 )
 
@@ -42,12 +45,25 @@ func examineLosses(ctx context.Context, r *report, cfg *config.Config, s store.B
 			continue
 		}
 		level := levelWarning
-		if time.Since(loss.FoundAt) < lossProblemTime {
+		if time.Since(loss.FoundAt) < lossProblemTime && !wasMoved(ctx, r, cfg, mark) {
 			level = levelProblem
 		}
 		text, fix := describeLoss(loss)
 		r.add(level, text, fix)
 	}
+}
+
+// wasMoved reports whether `gateway move` has caused the loss that a mark records.
+func wasMoved(ctx context.Context, r *report, cfg *config.Config, mark store.IndexMark) bool {
+	if cfg.EmbeddedStore() || mark.Gap.Reason != store.GapRecreated || mark.Gap.First > 0 {
+		return false
+	}
+	var replacement binding.Replacement
+	err := app.WithPostgres(ctx, cfg, "read the replacement of the log", func(ctx context.Context, db *sql.DB) (err error) {
+		replacement, err = binding.ReadReplacement(ctx, db)
+		return err
+	})
+	return !r.failed(err) && replacement[mark.Partition] == mark.Generation
 }
 
 // examineStreams reads each stream of the broker.

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"database/sql"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -139,16 +140,28 @@ func (m *move) replaceLog(ctx context.Context) error {
 	if m.cfg.EmbeddedLog() && m.dir.Record.Used() {
 		return nil
 	}
+	replacement := binding.Replacement{}
 	for partition := range gateway.Placement(m.cfg).Count() {
 		err := m.opened.Store.ResetStored(ctx, partition)
 		if err != nil {
 			return err
 		}
+		mark, err := m.opened.Store.IndexMark(ctx, partition)
+		if err != nil {
+			return err
+		}
+		replacement[partition] = mark.Generation + 1
+	}
+	err := app.WithPostgres(ctx, m.cfg, "record the replacement of the log", func(ctx context.Context, db *sql.DB) error {
+		return binding.WriteReplacement(ctx, db, replacement)
+	})
+	if err != nil {
+		return err
 	}
 	if m.cfg.EmbeddedLog() {
 		return app.Pair(ctx, m.cfg, m.log, m.dir)
 	}
-	err := app.WriteRecord(ctx, m.cfg, binding.Record{Store: m.db.Store})
+	err = app.WriteRecord(ctx, m.cfg, binding.Record{Store: m.db.Store})
 	if err == nil && m.dir.Record.Used() {
 		fmt.Fprintf(m.p.stdout, "%s still has the old messages, which no longer expire; delete that file when the gateways work\n", m.dir.Database())
 	}

@@ -72,12 +72,16 @@ func Read(ctx context.Context, engine migrate.Engine, db DB) (Record, error) {
 
 // Write replaces the record. The caller keeps gateways off the database.
 func Write(ctx context.Context, db DB, r Record) error {
-	document, err := json.Marshal(r)
+	return writeSetting(ctx, db, "binding", r)
+}
+
+func writeSetting(ctx context.Context, db DB, name string, value any) error {
+	document, err := json.Marshal(value)
 	if err != nil {
 		return err
 	}
-	const statement = `insert into settings (name, value, changed_at) values ('binding', $1, $2)
+	const statement = `insert into settings (name, value, changed_at) values ($1, $2, $3)
 		on conflict (name) do update set value = excluded.value, changed_at = excluded.changed_at`
-	_, err = db.ExecContext(ctx, statement, string(document), time.Now().UnixMilli())
+	_, err = db.ExecContext(ctx, statement, name, string(document), time.Now().UnixMilli())
 	return err
 }
