@@ -8,7 +8,7 @@ import time
 from .. import proto as pb
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
-from ..errors import Unavailable, UnknownOutcome
+from ..errors import AetherError, Unavailable, UnknownOutcome
 
 _MAX_KEPT = 4096
 """Bounds the tasks with a kept report. Beyond it, the oldest report is dropped."""
@@ -69,6 +69,12 @@ class KeptReports(Part):
             else:
                 link.post(kept.frame)
                 kept.note_sent(link)
+
+    def finish(self, reason: AetherError) -> None:
+        """Releases the link, whose gRPC objects would keep a forked child from connecting."""
+        self._link = None
+        for task_id in list(self._kept):
+            self._drop(task_id)
 
     def _drop(self, task_id: str) -> None:
         kept = self._kept.pop(task_id, None)
