@@ -185,7 +185,7 @@ func (x Signal_SignalType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Signal_SignalType.Descriptor instead.
 func (Signal_SignalType) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{19, 0}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{20, 0}
 }
 
 // InitConnection is the first frame of a stream and claims an identity.
@@ -235,7 +235,10 @@ type InitConnection struct {
 	// keeps it when the session ends. Without a card, a stored one stays as it is.
 	Card *AgentCard `protobuf:"bytes,110,opt,name=card,proto3" json:"card,omitempty"`
 	// A worker's offer to show that it runs. ConnectionAck.pulse_ticket accepts it.
-	Liveness      Liveness `protobuf:"varint,160,opt,name=liveness,proto3,enum=aether.v1.Liveness" json:"liveness,omitempty"`
+	Liveness Liveness `protobuf:"varint,160,opt,name=liveness,proto3,enum=aether.v1.Liveness" json:"liveness,omitempty"`
+	// Extension urn:aether:recovery. Asks for the uw, gu and ga messages that the client has missed
+	// since an earlier session. It is absent at the first connect.
+	Recovery      *RecoveryCursor `protobuf:"bytes,370,opt,name=recovery,proto3" json:"recovery,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -447,6 +450,13 @@ func (x *InitConnection) GetLiveness() Liveness {
 	return Liveness_LIVENESS_UNSPECIFIED
 }
 
+func (x *InitConnection) GetRecovery() *RecoveryCursor {
+	if x != nil {
+		return x.Recovery
+	}
+	return nil
+}
+
 type isInitConnection_Identity interface {
 	isInitConnection_Identity()
 }
@@ -499,6 +509,63 @@ func (*InitConnection_Bridge) isInitConnection_Identity() {}
 
 func (*InitConnection_Service) isInitConnection_Identity() {}
 
+// RecoveryCursor says how far a client has received its shared addresses. For each address, the
+// gateway sends the later messages, or else a HistoryGap.
+type RecoveryCursor struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The newest recovery_ticket whose preceding messages the client's program has received. The
+	// gateway signs it, and the client does not interpret it.
+	Ticket []byte `protobuf:"bytes,1,opt,name=ticket,proto3" json:"ticket,omitempty"`
+	// By address, the position of the last message that the client's program has received.
+	Positions     map[string]uint64 `protobuf:"bytes,2,rep,name=positions,proto3" json:"positions,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RecoveryCursor) Reset() {
+	*x = RecoveryCursor{}
+	mi := &file_aether_v1_connection_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RecoveryCursor) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RecoveryCursor) ProtoMessage() {}
+
+func (x *RecoveryCursor) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_connection_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RecoveryCursor.ProtoReflect.Descriptor instead.
+func (*RecoveryCursor) Descriptor() ([]byte, []int) {
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *RecoveryCursor) GetTicket() []byte {
+	if x != nil {
+		return x.Ticket
+	}
+	return nil
+}
+
+func (x *RecoveryCursor) GetPositions() map[string]uint64 {
+	if x != nil {
+		return x.Positions
+	}
+	return nil
+}
+
 // PulseRequest is a proof of life for one session.
 type PulseRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -510,7 +577,7 @@ type PulseRequest struct {
 
 func (x *PulseRequest) Reset() {
 	*x = PulseRequest{}
-	mi := &file_aether_v1_connection_proto_msgTypes[1]
+	mi := &file_aether_v1_connection_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -522,7 +589,7 @@ func (x *PulseRequest) String() string {
 func (*PulseRequest) ProtoMessage() {}
 
 func (x *PulseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[1]
+	mi := &file_aether_v1_connection_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -535,7 +602,7 @@ func (x *PulseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PulseRequest.ProtoReflect.Descriptor instead.
 func (*PulseRequest) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{1}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *PulseRequest) GetTicket() string {
@@ -554,7 +621,7 @@ type PulseResponse struct {
 
 func (x *PulseResponse) Reset() {
 	*x = PulseResponse{}
-	mi := &file_aether_v1_connection_proto_msgTypes[2]
+	mi := &file_aether_v1_connection_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -566,7 +633,7 @@ func (x *PulseResponse) String() string {
 func (*PulseResponse) ProtoMessage() {}
 
 func (x *PulseResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[2]
+	mi := &file_aether_v1_connection_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -579,7 +646,7 @@ func (x *PulseResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PulseResponse.ProtoReflect.Descriptor instead.
 func (*PulseResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{2}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{3}
 }
 
 // AgentIdentity is an agent: a specifier of an implementation in a workspace.
@@ -594,7 +661,7 @@ type AgentIdentity struct {
 
 func (x *AgentIdentity) Reset() {
 	*x = AgentIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[3]
+	mi := &file_aether_v1_connection_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -606,7 +673,7 @@ func (x *AgentIdentity) String() string {
 func (*AgentIdentity) ProtoMessage() {}
 
 func (x *AgentIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[3]
+	mi := &file_aether_v1_connection_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -619,7 +686,7 @@ func (x *AgentIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentIdentity.ProtoReflect.Descriptor instead.
 func (*AgentIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{3}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *AgentIdentity) GetWorkspace() string {
@@ -658,7 +725,7 @@ type TaskIdentity struct {
 
 func (x *TaskIdentity) Reset() {
 	*x = TaskIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[4]
+	mi := &file_aether_v1_connection_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -670,7 +737,7 @@ func (x *TaskIdentity) String() string {
 func (*TaskIdentity) ProtoMessage() {}
 
 func (x *TaskIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[4]
+	mi := &file_aether_v1_connection_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -683,7 +750,7 @@ func (x *TaskIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskIdentity.ProtoReflect.Descriptor instead.
 func (*TaskIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{4}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *TaskIdentity) GetWorkspace() string {
@@ -718,7 +785,7 @@ type UserIdentity struct {
 
 func (x *UserIdentity) Reset() {
 	*x = UserIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[5]
+	mi := &file_aether_v1_connection_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -730,7 +797,7 @@ func (x *UserIdentity) String() string {
 func (*UserIdentity) ProtoMessage() {}
 
 func (x *UserIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[5]
+	mi := &file_aether_v1_connection_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -743,7 +810,7 @@ func (x *UserIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UserIdentity.ProtoReflect.Descriptor instead.
 func (*UserIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{5}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *UserIdentity) GetUserId() string {
@@ -773,7 +840,7 @@ type OrchestratorIdentity struct {
 
 func (x *OrchestratorIdentity) Reset() {
 	*x = OrchestratorIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[6]
+	mi := &file_aether_v1_connection_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -785,7 +852,7 @@ func (x *OrchestratorIdentity) String() string {
 func (*OrchestratorIdentity) ProtoMessage() {}
 
 func (x *OrchestratorIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[6]
+	mi := &file_aether_v1_connection_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -798,7 +865,7 @@ func (x *OrchestratorIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OrchestratorIdentity.ProtoReflect.Descriptor instead.
 func (*OrchestratorIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{6}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *OrchestratorIdentity) GetImplementation() string {
@@ -832,7 +899,7 @@ type WorkflowEngineIdentity struct {
 
 func (x *WorkflowEngineIdentity) Reset() {
 	*x = WorkflowEngineIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[7]
+	mi := &file_aether_v1_connection_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -844,7 +911,7 @@ func (x *WorkflowEngineIdentity) String() string {
 func (*WorkflowEngineIdentity) ProtoMessage() {}
 
 func (x *WorkflowEngineIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[7]
+	mi := &file_aether_v1_connection_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -857,7 +924,7 @@ func (x *WorkflowEngineIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkflowEngineIdentity.ProtoReflect.Descriptor instead.
 func (*WorkflowEngineIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{7}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *WorkflowEngineIdentity) GetInstanceId() string {
@@ -877,7 +944,7 @@ type MetricsBridgeIdentity struct {
 
 func (x *MetricsBridgeIdentity) Reset() {
 	*x = MetricsBridgeIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[8]
+	mi := &file_aether_v1_connection_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -889,7 +956,7 @@ func (x *MetricsBridgeIdentity) String() string {
 func (*MetricsBridgeIdentity) ProtoMessage() {}
 
 func (x *MetricsBridgeIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[8]
+	mi := &file_aether_v1_connection_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -902,7 +969,7 @@ func (x *MetricsBridgeIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MetricsBridgeIdentity.ProtoReflect.Descriptor instead.
 func (*MetricsBridgeIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{8}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *MetricsBridgeIdentity) GetInstanceId() string {
@@ -923,7 +990,7 @@ type BridgeIdentity struct {
 
 func (x *BridgeIdentity) Reset() {
 	*x = BridgeIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[9]
+	mi := &file_aether_v1_connection_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -935,7 +1002,7 @@ func (x *BridgeIdentity) String() string {
 func (*BridgeIdentity) ProtoMessage() {}
 
 func (x *BridgeIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[9]
+	mi := &file_aether_v1_connection_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -948,7 +1015,7 @@ func (x *BridgeIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BridgeIdentity.ProtoReflect.Descriptor instead.
 func (*BridgeIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{9}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *BridgeIdentity) GetImplementation() string {
@@ -981,7 +1048,7 @@ type ServiceIdentity struct {
 
 func (x *ServiceIdentity) Reset() {
 	*x = ServiceIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[10]
+	mi := &file_aether_v1_connection_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -993,7 +1060,7 @@ func (x *ServiceIdentity) String() string {
 func (*ServiceIdentity) ProtoMessage() {}
 
 func (x *ServiceIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[10]
+	mi := &file_aether_v1_connection_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1006,7 +1073,7 @@ func (x *ServiceIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ServiceIdentity.ProtoReflect.Descriptor instead.
 func (*ServiceIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{10}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ServiceIdentity) GetImplementation() string {
@@ -1050,7 +1117,7 @@ type BuildInfo struct {
 
 func (x *BuildInfo) Reset() {
 	*x = BuildInfo{}
-	mi := &file_aether_v1_connection_proto_msgTypes[11]
+	mi := &file_aether_v1_connection_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1062,7 +1129,7 @@ func (x *BuildInfo) String() string {
 func (*BuildInfo) ProtoMessage() {}
 
 func (x *BuildInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[11]
+	mi := &file_aether_v1_connection_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1075,7 +1142,7 @@ func (x *BuildInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BuildInfo.ProtoReflect.Descriptor instead.
 func (*BuildInfo) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{11}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *BuildInfo) GetCommit() string {
@@ -1120,6 +1187,8 @@ func (x *BuildInfo) GetOs() string {
 //	urn:aether:deploys  versions of a handler, and the details of a held call
 //	urn:aether:reports  the report timeout of a task
 //	urn:aether:viewers  a task's viewer, the message about its end, and the attempt of a report
+//	urn:aether:outages  ordered throttling while the log is unavailable
+//	urn:aether:recovery  the broadcasts that a client has missed during a reconnect
 //	urn:aether:http   flow control and cancellation of HTTP calls
 //	urn:aether:http:server  the client serves HTTP calls
 //	urn:aether:launcher  an orchestrator runs the replicas of one address or pattern
@@ -1136,7 +1205,7 @@ type ExtensionDeclaration struct {
 
 func (x *ExtensionDeclaration) Reset() {
 	*x = ExtensionDeclaration{}
-	mi := &file_aether_v1_connection_proto_msgTypes[12]
+	mi := &file_aether_v1_connection_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1148,7 +1217,7 @@ func (x *ExtensionDeclaration) String() string {
 func (*ExtensionDeclaration) ProtoMessage() {}
 
 func (x *ExtensionDeclaration) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[12]
+	mi := &file_aether_v1_connection_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1161,7 +1230,7 @@ func (x *ExtensionDeclaration) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExtensionDeclaration.ProtoReflect.Descriptor instead.
 func (*ExtensionDeclaration) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{12}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ExtensionDeclaration) GetUri() string {
@@ -1205,7 +1274,7 @@ type NegotiatedExtension struct {
 
 func (x *NegotiatedExtension) Reset() {
 	*x = NegotiatedExtension{}
-	mi := &file_aether_v1_connection_proto_msgTypes[13]
+	mi := &file_aether_v1_connection_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1217,7 +1286,7 @@ func (x *NegotiatedExtension) String() string {
 func (*NegotiatedExtension) ProtoMessage() {}
 
 func (x *NegotiatedExtension) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[13]
+	mi := &file_aether_v1_connection_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1230,7 +1299,7 @@ func (x *NegotiatedExtension) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NegotiatedExtension.ProtoReflect.Descriptor instead.
 func (*NegotiatedExtension) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{13}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *NegotiatedExtension) GetUri() string {
@@ -1285,7 +1354,7 @@ type DeliveryOptions struct {
 
 func (x *DeliveryOptions) Reset() {
 	*x = DeliveryOptions{}
-	mi := &file_aether_v1_connection_proto_msgTypes[14]
+	mi := &file_aether_v1_connection_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1297,7 +1366,7 @@ func (x *DeliveryOptions) String() string {
 func (*DeliveryOptions) ProtoMessage() {}
 
 func (x *DeliveryOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[14]
+	mi := &file_aether_v1_connection_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1310,7 +1379,7 @@ func (x *DeliveryOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeliveryOptions.ProtoReflect.Descriptor instead.
 func (*DeliveryOptions) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{14}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *DeliveryOptions) GetAckMode() AckMode {
@@ -1379,7 +1448,7 @@ type Prefetch struct {
 
 func (x *Prefetch) Reset() {
 	*x = Prefetch{}
-	mi := &file_aether_v1_connection_proto_msgTypes[15]
+	mi := &file_aether_v1_connection_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1391,7 +1460,7 @@ func (x *Prefetch) String() string {
 func (*Prefetch) ProtoMessage() {}
 
 func (x *Prefetch) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[15]
+	mi := &file_aether_v1_connection_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1404,7 +1473,7 @@ func (x *Prefetch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prefetch.ProtoReflect.Descriptor instead.
 func (*Prefetch) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{15}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Prefetch) GetJobs() uint32 {
@@ -1436,7 +1505,7 @@ type TopicFilter struct {
 
 func (x *TopicFilter) Reset() {
 	*x = TopicFilter{}
-	mi := &file_aether_v1_connection_proto_msgTypes[16]
+	mi := &file_aether_v1_connection_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1448,7 +1517,7 @@ func (x *TopicFilter) String() string {
 func (*TopicFilter) ProtoMessage() {}
 
 func (x *TopicFilter) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[16]
+	mi := &file_aether_v1_connection_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1461,7 +1530,7 @@ func (x *TopicFilter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TopicFilter.ProtoReflect.Descriptor instead.
 func (*TopicFilter) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{16}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *TopicFilter) GetTopicPrefix() string {
@@ -1524,13 +1593,17 @@ type ConnectionAck struct {
 	PulseTicket string `protobuf:"bytes,160,opt,name=pulse_ticket,json=pulseTicket,proto3" json:"pulse_ticket,omitempty"`
 	// The gateway understands SendMessage.agent_scoped_id and SendMessage.hops.
 	AgentScopedIds bool `protobuf:"varint,270,opt,name=agent_scoped_ids,json=agentScopedIds,proto3" json:"agent_scoped_ids,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Extension urn:aether:recovery. See RecoveryCursor.ticket.
+	RecoveryTicket []byte `protobuf:"bytes,370,opt,name=recovery_ticket,json=recoveryTicket,proto3" json:"recovery_ticket,omitempty"`
+	// The workspace in which a user's session starts, or empty if it starts in none.
+	Workspace     string `protobuf:"bytes,371,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ConnectionAck) Reset() {
 	*x = ConnectionAck{}
-	mi := &file_aether_v1_connection_proto_msgTypes[17]
+	mi := &file_aether_v1_connection_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1542,7 +1615,7 @@ func (x *ConnectionAck) String() string {
 func (*ConnectionAck) ProtoMessage() {}
 
 func (x *ConnectionAck) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[17]
+	mi := &file_aether_v1_connection_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1555,7 +1628,7 @@ func (x *ConnectionAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectionAck.ProtoReflect.Descriptor instead.
 func (*ConnectionAck) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{17}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ConnectionAck) GetSessionId() string {
@@ -1691,6 +1764,20 @@ func (x *ConnectionAck) GetAgentScopedIds() bool {
 	return false
 }
 
+func (x *ConnectionAck) GetRecoveryTicket() []byte {
+	if x != nil {
+		return x.RecoveryTicket
+	}
+	return nil
+}
+
+func (x *ConnectionAck) GetWorkspace() string {
+	if x != nil {
+		return x.Workspace
+	}
+	return ""
+}
+
 // ConfigSnapshot is the second frame for agents and tasks. Fields 1 and 4 hold the
 // same workspace keys, 2 and 5 the same global ones: clients read either pair.
 type ConfigSnapshot struct {
@@ -1712,7 +1799,7 @@ type ConfigSnapshot struct {
 
 func (x *ConfigSnapshot) Reset() {
 	*x = ConfigSnapshot{}
-	mi := &file_aether_v1_connection_proto_msgTypes[18]
+	mi := &file_aether_v1_connection_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1724,7 +1811,7 @@ func (x *ConfigSnapshot) String() string {
 func (*ConfigSnapshot) ProtoMessage() {}
 
 func (x *ConfigSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[18]
+	mi := &file_aether_v1_connection_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1737,7 +1824,7 @@ func (x *ConfigSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfigSnapshot.ProtoReflect.Descriptor instead.
 func (*ConfigSnapshot) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{18}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{19}
 }
 
 // Deprecated: Marked as deprecated in aether/v1/connection.proto.
@@ -1799,7 +1886,7 @@ type Signal struct {
 
 func (x *Signal) Reset() {
 	*x = Signal{}
-	mi := &file_aether_v1_connection_proto_msgTypes[19]
+	mi := &file_aether_v1_connection_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1811,7 +1898,7 @@ func (x *Signal) String() string {
 func (*Signal) ProtoMessage() {}
 
 func (x *Signal) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[19]
+	mi := &file_aether_v1_connection_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1824,7 +1911,7 @@ func (x *Signal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Signal.ProtoReflect.Descriptor instead.
 func (*Signal) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{19}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Signal) GetType() Signal_SignalType {
@@ -1873,7 +1960,7 @@ type ErrorResponse struct {
 
 func (x *ErrorResponse) Reset() {
 	*x = ErrorResponse{}
-	mi := &file_aether_v1_connection_proto_msgTypes[20]
+	mi := &file_aether_v1_connection_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1885,7 +1972,7 @@ func (x *ErrorResponse) String() string {
 func (*ErrorResponse) ProtoMessage() {}
 
 func (x *ErrorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[20]
+	mi := &file_aether_v1_connection_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1898,7 +1985,7 @@ func (x *ErrorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ErrorResponse.ProtoReflect.Descriptor instead.
 func (*ErrorResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{20}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *ErrorResponse) GetCode() string {
@@ -1953,7 +2040,7 @@ type SwitchWorkspace struct {
 
 func (x *SwitchWorkspace) Reset() {
 	*x = SwitchWorkspace{}
-	mi := &file_aether_v1_connection_proto_msgTypes[21]
+	mi := &file_aether_v1_connection_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1965,7 +2052,7 @@ func (x *SwitchWorkspace) String() string {
 func (*SwitchWorkspace) ProtoMessage() {}
 
 func (x *SwitchWorkspace) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[21]
+	mi := &file_aether_v1_connection_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1978,7 +2065,7 @@ func (x *SwitchWorkspace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SwitchWorkspace.ProtoReflect.Descriptor instead.
 func (*SwitchWorkspace) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{21}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *SwitchWorkspace) GetNewWorkspaceId() string {
@@ -1990,15 +2077,17 @@ func (x *SwitchWorkspace) GetNewWorkspaceId() string {
 
 // WorkspaceSwitched confirms a SwitchWorkspace.
 type WorkspaceSwitched struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Workspace     string                 `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Workspace string                 `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	// Extension urn:aether:recovery. See RecoveryCursor.ticket.
+	RecoveryTicket []byte `protobuf:"bytes,2,opt,name=recovery_ticket,json=recoveryTicket,proto3" json:"recovery_ticket,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *WorkspaceSwitched) Reset() {
 	*x = WorkspaceSwitched{}
-	mi := &file_aether_v1_connection_proto_msgTypes[22]
+	mi := &file_aether_v1_connection_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2010,7 +2099,7 @@ func (x *WorkspaceSwitched) String() string {
 func (*WorkspaceSwitched) ProtoMessage() {}
 
 func (x *WorkspaceSwitched) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[22]
+	mi := &file_aether_v1_connection_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2023,7 +2112,7 @@ func (x *WorkspaceSwitched) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkspaceSwitched.ProtoReflect.Descriptor instead.
 func (*WorkspaceSwitched) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{22}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *WorkspaceSwitched) GetWorkspace() string {
@@ -2033,18 +2122,27 @@ func (x *WorkspaceSwitched) GetWorkspace() string {
 	return ""
 }
 
+func (x *WorkspaceSwitched) GetRecoveryTicket() []byte {
+	if x != nil {
+		return x.RecoveryTicket
+	}
+	return nil
+}
+
 // Heartbeat shows that its sender is alive. Either side may send one, and the gateway responds to a
 // client's.
 type Heartbeat struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	SentAtMs      int64                  `protobuf:"varint,1,opt,name=sent_at_ms,json=sentAtMs,proto3" json:"sent_at_ms,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	SentAtMs int64                  `protobuf:"varint,1,opt,name=sent_at_ms,json=sentAtMs,proto3" json:"sent_at_ms,omitempty"`
+	// Extension urn:aether:recovery. Only the gateway sets it; see RecoveryCursor.ticket.
+	RecoveryTicket []byte `protobuf:"bytes,2,opt,name=recovery_ticket,json=recoveryTicket,proto3" json:"recovery_ticket,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Heartbeat) Reset() {
 	*x = Heartbeat{}
-	mi := &file_aether_v1_connection_proto_msgTypes[23]
+	mi := &file_aether_v1_connection_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2056,7 +2154,7 @@ func (x *Heartbeat) String() string {
 func (*Heartbeat) ProtoMessage() {}
 
 func (x *Heartbeat) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[23]
+	mi := &file_aether_v1_connection_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2069,7 +2167,7 @@ func (x *Heartbeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Heartbeat.ProtoReflect.Descriptor instead.
 func (*Heartbeat) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{23}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Heartbeat) GetSentAtMs() int64 {
@@ -2077,6 +2175,13 @@ func (x *Heartbeat) GetSentAtMs() int64 {
 		return x.SentAtMs
 	}
 	return 0
+}
+
+func (x *Heartbeat) GetRecoveryTicket() []byte {
+	if x != nil {
+		return x.RecoveryTicket
+	}
+	return nil
 }
 
 // Reauthenticate presents a new credential for the same identity.
@@ -2090,7 +2195,7 @@ type Reauthenticate struct {
 
 func (x *Reauthenticate) Reset() {
 	*x = Reauthenticate{}
-	mi := &file_aether_v1_connection_proto_msgTypes[24]
+	mi := &file_aether_v1_connection_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2102,7 +2207,7 @@ func (x *Reauthenticate) String() string {
 func (*Reauthenticate) ProtoMessage() {}
 
 func (x *Reauthenticate) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[24]
+	mi := &file_aether_v1_connection_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2115,7 +2220,7 @@ func (x *Reauthenticate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reauthenticate.ProtoReflect.Descriptor instead.
 func (*Reauthenticate) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{24}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Reauthenticate) GetCredentials() map[string]string {
@@ -2136,7 +2241,7 @@ type Reauthenticated struct {
 
 func (x *Reauthenticated) Reset() {
 	*x = Reauthenticated{}
-	mi := &file_aether_v1_connection_proto_msgTypes[25]
+	mi := &file_aether_v1_connection_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2148,7 +2253,7 @@ func (x *Reauthenticated) String() string {
 func (*Reauthenticated) ProtoMessage() {}
 
 func (x *Reauthenticated) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[25]
+	mi := &file_aether_v1_connection_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2161,7 +2266,7 @@ func (x *Reauthenticated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reauthenticated.ProtoReflect.Descriptor instead.
 func (*Reauthenticated) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{25}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Reauthenticated) GetExpiresAtMs() int64 {
@@ -2181,7 +2286,7 @@ type CredentialExpiring struct {
 
 func (x *CredentialExpiring) Reset() {
 	*x = CredentialExpiring{}
-	mi := &file_aether_v1_connection_proto_msgTypes[26]
+	mi := &file_aether_v1_connection_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2193,7 +2298,7 @@ func (x *CredentialExpiring) String() string {
 func (*CredentialExpiring) ProtoMessage() {}
 
 func (x *CredentialExpiring) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[26]
+	mi := &file_aether_v1_connection_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2206,7 +2311,7 @@ func (x *CredentialExpiring) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialExpiring.ProtoReflect.Descriptor instead.
 func (*CredentialExpiring) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{26}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *CredentialExpiring) GetExpiresAtMs() int64 {
@@ -2227,7 +2332,7 @@ type ConnectionStatusRequest struct {
 
 func (x *ConnectionStatusRequest) Reset() {
 	*x = ConnectionStatusRequest{}
-	mi := &file_aether_v1_connection_proto_msgTypes[27]
+	mi := &file_aether_v1_connection_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2239,7 +2344,7 @@ func (x *ConnectionStatusRequest) String() string {
 func (*ConnectionStatusRequest) ProtoMessage() {}
 
 func (x *ConnectionStatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[27]
+	mi := &file_aether_v1_connection_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2252,7 +2357,7 @@ func (x *ConnectionStatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectionStatusRequest.ProtoReflect.Descriptor instead.
 func (*ConnectionStatusRequest) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{27}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *ConnectionStatusRequest) GetRequestId() string {
@@ -2284,7 +2389,7 @@ type ConnectionStatusResponse struct {
 
 func (x *ConnectionStatusResponse) Reset() {
 	*x = ConnectionStatusResponse{}
-	mi := &file_aether_v1_connection_proto_msgTypes[28]
+	mi := &file_aether_v1_connection_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2296,7 +2401,7 @@ func (x *ConnectionStatusResponse) String() string {
 func (*ConnectionStatusResponse) ProtoMessage() {}
 
 func (x *ConnectionStatusResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[28]
+	mi := &file_aether_v1_connection_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2309,7 +2414,7 @@ func (x *ConnectionStatusResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectionStatusResponse.ProtoReflect.Descriptor instead.
 func (*ConnectionStatusResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{28}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ConnectionStatusResponse) GetRequestId() string {
@@ -2351,7 +2456,7 @@ var File_aether_v1_connection_proto protoreflect.FileDescriptor
 
 const file_aether_v1_connection_proto_rawDesc = "" +
 	"\n" +
-	"\x1aaether/v1/connection.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/card.proto\"\xbe\t\n" +
+	"\x1aaether/v1/connection.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/card.proto\"\xf6\t\n" +
 	"\x0eInitConnection\x120\n" +
 	"\x05agent\x18\x01 \x01(\v2\x18.aether.v1.AgentIdentityH\x00R\x05agent\x12-\n" +
 	"\x04task\x18\x02 \x01(\v2\x17.aether.v1.TaskIdentityH\x00R\x04task\x12-\n" +
@@ -2378,12 +2483,19 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\tmax_tasks\x18h \x01(\rR\bmaxTasks\x12#\n" +
 	"\rrunning_tasks\x18i \x01(\bR\frunningTasks\x12(\n" +
 	"\x04card\x18n \x01(\v2\x14.aether.v1.AgentCardR\x04card\x120\n" +
-	"\bliveness\x18\xa0\x01 \x01(\x0e2\x13.aether.v1.LivenessR\bliveness\x1a>\n" +
+	"\bliveness\x18\xa0\x01 \x01(\x0e2\x13.aether.v1.LivenessR\bliveness\x126\n" +
+	"\brecovery\x18\xf2\x02 \x01(\v2\x19.aether.v1.RecoveryCursorR\brecovery\x1a>\n" +
 	"\x10CredentialsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\n" +
 	"\n" +
-	"\bidentity\"&\n" +
+	"\bidentity\"\xae\x01\n" +
+	"\x0eRecoveryCursor\x12\x16\n" +
+	"\x06ticket\x18\x01 \x01(\fR\x06ticket\x12F\n" +
+	"\tpositions\x18\x02 \x03(\v2(.aether.v1.RecoveryCursor.PositionsEntryR\tpositions\x1a<\n" +
+	"\x0ePositionsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"&\n" +
 	"\fPulseRequest\x12\x16\n" +
 	"\x06ticket\x18\x01 \x01(\tR\x06ticket\"\x0f\n" +
 	"\rPulseResponse\"s\n" +
@@ -2447,7 +2559,7 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\vTopicFilter\x12!\n" +
 	"\ftopic_prefix\x18\x01 \x01(\tR\vtopicPrefix\x12\x1a\n" +
 	"\bsubjects\x18\x02 \x03(\tR\bsubjects\x12\x12\n" +
-	"\x04fair\x18\x03 \x01(\bR\x04fair\"\xd5\x06\n" +
+	"\x04fair\x18\x03 \x01(\bR\x04fair\"\x9e\a\n" +
 	"\rConnectionAck\x12\x1d\n" +
 	"\n" +
 	"session_id\x18\x01 \x01(\tR\tsessionId\x12\x18\n" +
@@ -2470,7 +2582,9 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"public_url\x18n \x01(\tR\tpublicUrl\x12\"\n" +
 	"\fmarks_errors\x18\x82\x01 \x01(\bR\vmarksErrors\x12\"\n" +
 	"\fpulse_ticket\x18\xa0\x01 \x01(\tR\vpulseTicket\x12)\n" +
-	"\x10agent_scoped_ids\x18\x8e\x02 \x01(\bR\x0eagentScopedIdsJ\x04\bh\x10i\"\x8e\x06\n" +
+	"\x10agent_scoped_ids\x18\x8e\x02 \x01(\bR\x0eagentScopedIds\x12(\n" +
+	"\x0frecovery_ticket\x18\xf2\x02 \x01(\fR\x0erecoveryTicket\x12\x1d\n" +
+	"\tworkspace\x18\xf3\x02 \x01(\tR\tworkspaceJ\x04\bh\x10i\"\x8e\x06\n" +
 	"\x0eConfigSnapshot\x125\n" +
 	"\x02kv\x18\x01 \x03(\v2!.aether.v1.ConfigSnapshot.KvEntryB\x02\x18\x01R\x02kv\x12H\n" +
 	"\tglobal_kv\x18\x02 \x03(\v2'.aether.v1.ConfigSnapshot.GlobalKvEntryB\x02\x18\x01R\bglobalKv\x12M\n" +
@@ -2514,12 +2628,14 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\";\n" +
 	"\x0fSwitchWorkspace\x12(\n" +
-	"\x10new_workspace_id\x18\x01 \x01(\tR\x0enewWorkspaceId\"1\n" +
+	"\x10new_workspace_id\x18\x01 \x01(\tR\x0enewWorkspaceId\"Z\n" +
 	"\x11WorkspaceSwitched\x12\x1c\n" +
-	"\tworkspace\x18\x01 \x01(\tR\tworkspace\")\n" +
+	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12'\n" +
+	"\x0frecovery_ticket\x18\x02 \x01(\fR\x0erecoveryTicket\"R\n" +
 	"\tHeartbeat\x12\x1c\n" +
 	"\n" +
-	"sent_at_ms\x18\x01 \x01(\x03R\bsentAtMs\"\x9e\x01\n" +
+	"sent_at_ms\x18\x01 \x01(\x03R\bsentAtMs\x12'\n" +
+	"\x0frecovery_ticket\x18\x02 \x01(\fR\x0erecoveryTicket\"\x9e\x01\n" +
 	"\x0eReauthenticate\x12L\n" +
 	"\vcredentials\x18\x01 \x03(\v2*.aether.v1.Reauthenticate.CredentialsEntryR\vcredentials\x1a>\n" +
 	"\x10CredentialsEntry\x12\x10\n" +
@@ -2565,87 +2681,91 @@ func file_aether_v1_connection_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_connection_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_aether_v1_connection_proto_msgTypes = make([]protoimpl.MessageInfo, 37)
+var file_aether_v1_connection_proto_msgTypes = make([]protoimpl.MessageInfo, 39)
 var file_aether_v1_connection_proto_goTypes = []any{
 	(Liveness)(0),                    // 0: aether.v1.Liveness
 	(AckMode)(0),                     // 1: aether.v1.AckMode
 	(Signal_SignalType)(0),           // 2: aether.v1.Signal.SignalType
 	(*InitConnection)(nil),           // 3: aether.v1.InitConnection
-	(*PulseRequest)(nil),             // 4: aether.v1.PulseRequest
-	(*PulseResponse)(nil),            // 5: aether.v1.PulseResponse
-	(*AgentIdentity)(nil),            // 6: aether.v1.AgentIdentity
-	(*TaskIdentity)(nil),             // 7: aether.v1.TaskIdentity
-	(*UserIdentity)(nil),             // 8: aether.v1.UserIdentity
-	(*OrchestratorIdentity)(nil),     // 9: aether.v1.OrchestratorIdentity
-	(*WorkflowEngineIdentity)(nil),   // 10: aether.v1.WorkflowEngineIdentity
-	(*MetricsBridgeIdentity)(nil),    // 11: aether.v1.MetricsBridgeIdentity
-	(*BridgeIdentity)(nil),           // 12: aether.v1.BridgeIdentity
-	(*ServiceIdentity)(nil),          // 13: aether.v1.ServiceIdentity
-	(*BuildInfo)(nil),                // 14: aether.v1.BuildInfo
-	(*ExtensionDeclaration)(nil),     // 15: aether.v1.ExtensionDeclaration
-	(*NegotiatedExtension)(nil),      // 16: aether.v1.NegotiatedExtension
-	(*DeliveryOptions)(nil),          // 17: aether.v1.DeliveryOptions
-	(*Prefetch)(nil),                 // 18: aether.v1.Prefetch
-	(*TopicFilter)(nil),              // 19: aether.v1.TopicFilter
-	(*ConnectionAck)(nil),            // 20: aether.v1.ConnectionAck
-	(*ConfigSnapshot)(nil),           // 21: aether.v1.ConfigSnapshot
-	(*Signal)(nil),                   // 22: aether.v1.Signal
-	(*ErrorResponse)(nil),            // 23: aether.v1.ErrorResponse
-	(*SwitchWorkspace)(nil),          // 24: aether.v1.SwitchWorkspace
-	(*WorkspaceSwitched)(nil),        // 25: aether.v1.WorkspaceSwitched
-	(*Heartbeat)(nil),                // 26: aether.v1.Heartbeat
-	(*Reauthenticate)(nil),           // 27: aether.v1.Reauthenticate
-	(*Reauthenticated)(nil),          // 28: aether.v1.Reauthenticated
-	(*CredentialExpiring)(nil),       // 29: aether.v1.CredentialExpiring
-	(*ConnectionStatusRequest)(nil),  // 30: aether.v1.ConnectionStatusRequest
-	(*ConnectionStatusResponse)(nil), // 31: aether.v1.ConnectionStatusResponse
-	nil,                              // 32: aether.v1.InitConnection.CredentialsEntry
-	nil,                              // 33: aether.v1.ConfigSnapshot.KvEntry
-	nil,                              // 34: aether.v1.ConfigSnapshot.GlobalKvEntry
-	nil,                              // 35: aether.v1.ConfigSnapshot.TaskContextEntry
-	nil,                              // 36: aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
-	nil,                              // 37: aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
-	nil,                              // 38: aether.v1.ErrorResponse.DetailsEntry
-	nil,                              // 39: aether.v1.Reauthenticate.CredentialsEntry
-	(*AgentCard)(nil),                // 40: aether.v1.AgentCard
-	(*PrincipalRef)(nil),             // 41: aether.v1.PrincipalRef
+	(*RecoveryCursor)(nil),           // 4: aether.v1.RecoveryCursor
+	(*PulseRequest)(nil),             // 5: aether.v1.PulseRequest
+	(*PulseResponse)(nil),            // 6: aether.v1.PulseResponse
+	(*AgentIdentity)(nil),            // 7: aether.v1.AgentIdentity
+	(*TaskIdentity)(nil),             // 8: aether.v1.TaskIdentity
+	(*UserIdentity)(nil),             // 9: aether.v1.UserIdentity
+	(*OrchestratorIdentity)(nil),     // 10: aether.v1.OrchestratorIdentity
+	(*WorkflowEngineIdentity)(nil),   // 11: aether.v1.WorkflowEngineIdentity
+	(*MetricsBridgeIdentity)(nil),    // 12: aether.v1.MetricsBridgeIdentity
+	(*BridgeIdentity)(nil),           // 13: aether.v1.BridgeIdentity
+	(*ServiceIdentity)(nil),          // 14: aether.v1.ServiceIdentity
+	(*BuildInfo)(nil),                // 15: aether.v1.BuildInfo
+	(*ExtensionDeclaration)(nil),     // 16: aether.v1.ExtensionDeclaration
+	(*NegotiatedExtension)(nil),      // 17: aether.v1.NegotiatedExtension
+	(*DeliveryOptions)(nil),          // 18: aether.v1.DeliveryOptions
+	(*Prefetch)(nil),                 // 19: aether.v1.Prefetch
+	(*TopicFilter)(nil),              // 20: aether.v1.TopicFilter
+	(*ConnectionAck)(nil),            // 21: aether.v1.ConnectionAck
+	(*ConfigSnapshot)(nil),           // 22: aether.v1.ConfigSnapshot
+	(*Signal)(nil),                   // 23: aether.v1.Signal
+	(*ErrorResponse)(nil),            // 24: aether.v1.ErrorResponse
+	(*SwitchWorkspace)(nil),          // 25: aether.v1.SwitchWorkspace
+	(*WorkspaceSwitched)(nil),        // 26: aether.v1.WorkspaceSwitched
+	(*Heartbeat)(nil),                // 27: aether.v1.Heartbeat
+	(*Reauthenticate)(nil),           // 28: aether.v1.Reauthenticate
+	(*Reauthenticated)(nil),          // 29: aether.v1.Reauthenticated
+	(*CredentialExpiring)(nil),       // 30: aether.v1.CredentialExpiring
+	(*ConnectionStatusRequest)(nil),  // 31: aether.v1.ConnectionStatusRequest
+	(*ConnectionStatusResponse)(nil), // 32: aether.v1.ConnectionStatusResponse
+	nil,                              // 33: aether.v1.InitConnection.CredentialsEntry
+	nil,                              // 34: aether.v1.RecoveryCursor.PositionsEntry
+	nil,                              // 35: aether.v1.ConfigSnapshot.KvEntry
+	nil,                              // 36: aether.v1.ConfigSnapshot.GlobalKvEntry
+	nil,                              // 37: aether.v1.ConfigSnapshot.TaskContextEntry
+	nil,                              // 38: aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
+	nil,                              // 39: aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
+	nil,                              // 40: aether.v1.ErrorResponse.DetailsEntry
+	nil,                              // 41: aether.v1.Reauthenticate.CredentialsEntry
+	(*AgentCard)(nil),                // 42: aether.v1.AgentCard
+	(*PrincipalRef)(nil),             // 43: aether.v1.PrincipalRef
 }
 var file_aether_v1_connection_proto_depIdxs = []int32{
-	6,  // 0: aether.v1.InitConnection.agent:type_name -> aether.v1.AgentIdentity
-	7,  // 1: aether.v1.InitConnection.task:type_name -> aether.v1.TaskIdentity
-	8,  // 2: aether.v1.InitConnection.user:type_name -> aether.v1.UserIdentity
-	9,  // 3: aether.v1.InitConnection.orchestrator:type_name -> aether.v1.OrchestratorIdentity
-	10, // 4: aether.v1.InitConnection.workflow_engine:type_name -> aether.v1.WorkflowEngineIdentity
-	11, // 5: aether.v1.InitConnection.metrics_bridge:type_name -> aether.v1.MetricsBridgeIdentity
-	12, // 6: aether.v1.InitConnection.bridge:type_name -> aether.v1.BridgeIdentity
-	13, // 7: aether.v1.InitConnection.service:type_name -> aether.v1.ServiceIdentity
-	32, // 8: aether.v1.InitConnection.credentials:type_name -> aether.v1.InitConnection.CredentialsEntry
-	15, // 9: aether.v1.InitConnection.extensions:type_name -> aether.v1.ExtensionDeclaration
-	14, // 10: aether.v1.InitConnection.client_build_info:type_name -> aether.v1.BuildInfo
-	17, // 11: aether.v1.InitConnection.delivery:type_name -> aether.v1.DeliveryOptions
-	40, // 12: aether.v1.InitConnection.card:type_name -> aether.v1.AgentCard
+	7,  // 0: aether.v1.InitConnection.agent:type_name -> aether.v1.AgentIdentity
+	8,  // 1: aether.v1.InitConnection.task:type_name -> aether.v1.TaskIdentity
+	9,  // 2: aether.v1.InitConnection.user:type_name -> aether.v1.UserIdentity
+	10, // 3: aether.v1.InitConnection.orchestrator:type_name -> aether.v1.OrchestratorIdentity
+	11, // 4: aether.v1.InitConnection.workflow_engine:type_name -> aether.v1.WorkflowEngineIdentity
+	12, // 5: aether.v1.InitConnection.metrics_bridge:type_name -> aether.v1.MetricsBridgeIdentity
+	13, // 6: aether.v1.InitConnection.bridge:type_name -> aether.v1.BridgeIdentity
+	14, // 7: aether.v1.InitConnection.service:type_name -> aether.v1.ServiceIdentity
+	33, // 8: aether.v1.InitConnection.credentials:type_name -> aether.v1.InitConnection.CredentialsEntry
+	16, // 9: aether.v1.InitConnection.extensions:type_name -> aether.v1.ExtensionDeclaration
+	15, // 10: aether.v1.InitConnection.client_build_info:type_name -> aether.v1.BuildInfo
+	18, // 11: aether.v1.InitConnection.delivery:type_name -> aether.v1.DeliveryOptions
+	42, // 12: aether.v1.InitConnection.card:type_name -> aether.v1.AgentCard
 	0,  // 13: aether.v1.InitConnection.liveness:type_name -> aether.v1.Liveness
-	1,  // 14: aether.v1.DeliveryOptions.ack_mode:type_name -> aether.v1.AckMode
-	19, // 15: aether.v1.DeliveryOptions.filters:type_name -> aether.v1.TopicFilter
-	18, // 16: aether.v1.DeliveryOptions.prefetch:type_name -> aether.v1.Prefetch
-	16, // 17: aether.v1.ConnectionAck.negotiated_extensions:type_name -> aether.v1.NegotiatedExtension
-	14, // 18: aether.v1.ConnectionAck.server_build_info:type_name -> aether.v1.BuildInfo
-	33, // 19: aether.v1.ConfigSnapshot.kv:type_name -> aether.v1.ConfigSnapshot.KvEntry
-	34, // 20: aether.v1.ConfigSnapshot.global_kv:type_name -> aether.v1.ConfigSnapshot.GlobalKvEntry
-	35, // 21: aether.v1.ConfigSnapshot.task_context:type_name -> aether.v1.ConfigSnapshot.TaskContextEntry
-	36, // 22: aether.v1.ConfigSnapshot.workspace_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
-	37, // 23: aether.v1.ConfigSnapshot.global_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
-	2,  // 24: aether.v1.Signal.type:type_name -> aether.v1.Signal.SignalType
-	38, // 25: aether.v1.ErrorResponse.details:type_name -> aether.v1.ErrorResponse.DetailsEntry
-	39, // 26: aether.v1.Reauthenticate.credentials:type_name -> aether.v1.Reauthenticate.CredentialsEntry
-	41, // 27: aether.v1.ConnectionStatusRequest.principal:type_name -> aether.v1.PrincipalRef
-	4,  // 28: aether.v1.AetherLiveness.Pulse:input_type -> aether.v1.PulseRequest
-	5,  // 29: aether.v1.AetherLiveness.Pulse:output_type -> aether.v1.PulseResponse
-	29, // [29:30] is the sub-list for method output_type
-	28, // [28:29] is the sub-list for method input_type
-	28, // [28:28] is the sub-list for extension type_name
-	28, // [28:28] is the sub-list for extension extendee
-	0,  // [0:28] is the sub-list for field type_name
+	4,  // 14: aether.v1.InitConnection.recovery:type_name -> aether.v1.RecoveryCursor
+	34, // 15: aether.v1.RecoveryCursor.positions:type_name -> aether.v1.RecoveryCursor.PositionsEntry
+	1,  // 16: aether.v1.DeliveryOptions.ack_mode:type_name -> aether.v1.AckMode
+	20, // 17: aether.v1.DeliveryOptions.filters:type_name -> aether.v1.TopicFilter
+	19, // 18: aether.v1.DeliveryOptions.prefetch:type_name -> aether.v1.Prefetch
+	17, // 19: aether.v1.ConnectionAck.negotiated_extensions:type_name -> aether.v1.NegotiatedExtension
+	15, // 20: aether.v1.ConnectionAck.server_build_info:type_name -> aether.v1.BuildInfo
+	35, // 21: aether.v1.ConfigSnapshot.kv:type_name -> aether.v1.ConfigSnapshot.KvEntry
+	36, // 22: aether.v1.ConfigSnapshot.global_kv:type_name -> aether.v1.ConfigSnapshot.GlobalKvEntry
+	37, // 23: aether.v1.ConfigSnapshot.task_context:type_name -> aether.v1.ConfigSnapshot.TaskContextEntry
+	38, // 24: aether.v1.ConfigSnapshot.workspace_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
+	39, // 25: aether.v1.ConfigSnapshot.global_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
+	2,  // 26: aether.v1.Signal.type:type_name -> aether.v1.Signal.SignalType
+	40, // 27: aether.v1.ErrorResponse.details:type_name -> aether.v1.ErrorResponse.DetailsEntry
+	41, // 28: aether.v1.Reauthenticate.credentials:type_name -> aether.v1.Reauthenticate.CredentialsEntry
+	43, // 29: aether.v1.ConnectionStatusRequest.principal:type_name -> aether.v1.PrincipalRef
+	5,  // 30: aether.v1.AetherLiveness.Pulse:input_type -> aether.v1.PulseRequest
+	6,  // 31: aether.v1.AetherLiveness.Pulse:output_type -> aether.v1.PulseResponse
+	31, // [31:32] is the sub-list for method output_type
+	30, // [30:31] is the sub-list for method input_type
+	30, // [30:30] is the sub-list for extension type_name
+	30, // [30:30] is the sub-list for extension extendee
+	0,  // [0:30] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_connection_proto_init() }
@@ -2671,7 +2791,7 @@ func file_aether_v1_connection_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_connection_proto_rawDesc), len(file_aether_v1_connection_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   37,
+			NumMessages:   39,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

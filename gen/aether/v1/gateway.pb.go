@@ -1256,6 +1256,7 @@ type DownstreamMessage struct {
 	//	*DownstreamMessage_InputPage
 	//	*DownstreamMessage_ReaderJoined
 	//	*DownstreamMessage_LauncherStatus
+	//	*DownstreamMessage_LauncherWake
 	//	*DownstreamMessage_File
 	//	*DownstreamMessage_ProxyHttpControl
 	Payload          isDownstreamMessage_Payload `protobuf_oneof:"payload"`
@@ -1879,6 +1880,15 @@ func (x *DownstreamMessage) GetLauncherStatus() *LauncherStatus {
 	return nil
 }
 
+func (x *DownstreamMessage) GetLauncherWake() *LauncherWake {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_LauncherWake); ok {
+			return x.LauncherWake
+		}
+	}
+	return nil
+}
+
 func (x *DownstreamMessage) GetFile() *FileResponse {
 	if x != nil {
 		if x, ok := x.Payload.(*DownstreamMessage_File); ok {
@@ -2181,6 +2191,10 @@ type DownstreamMessage_LauncherStatus struct {
 	LauncherStatus *LauncherStatus `protobuf:"bytes,180,opt,name=launcher_status,json=launcherStatus,proto3,oneof"`
 }
 
+type DownstreamMessage_LauncherWake struct {
+	LauncherWake *LauncherWake `protobuf:"bytes,181,opt,name=launcher_wake,json=launcherWake,proto3,oneof"`
+}
+
 type DownstreamMessage_File struct {
 	// Extension urn:aether:files.
 	File *FileResponse `protobuf:"bytes,161,opt,name=file,proto3,oneof"`
@@ -2318,6 +2332,8 @@ func (*DownstreamMessage_InputPage) isDownstreamMessage_Payload() {}
 func (*DownstreamMessage_ReaderJoined) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_LauncherStatus) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_LauncherWake) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_File) isDownstreamMessage_Payload() {}
 
@@ -3086,7 +3102,7 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x12proxy_http_control\x18\x8c\x01 \x01(\v2\x1b.aether.v1.ProxyHttpControlH\x00R\x10proxyHttpControl\x12+\n" +
 	"\x11active_extensions\x18  \x03(\tR\x10activeExtensions\x120\n" +
 	"\x05batch\x18n \x03(\v2\x1a.aether.v1.UpstreamMessageR\x05batchB\t\n" +
-	"\apayload\"\x83$\n" +
+	"\apayload\"\xc4$\n" +
 	"\x11DownstreamMessage\x12.\n" +
 	"\x03msg\x18\x01 \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x03msg\x123\n" +
 	"\x06config\x18\x02 \x01(\v2\x19.aether.v1.ConfigSnapshotH\x00R\x06config\x12+\n" +
@@ -3165,7 +3181,8 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\n" +
 	"input_page\x18\xe7\x01 \x01(\v2\x14.aether.v1.InputPageH\x00R\tinputPage\x12?\n" +
 	"\rreader_joined\x18\xaa\x01 \x01(\v2\x17.aether.v1.ReaderJoinedH\x00R\freaderJoined\x12E\n" +
-	"\x0flauncher_status\x18\xb4\x01 \x01(\v2\x19.aether.v1.LauncherStatusH\x00R\x0elauncherStatus\x12.\n" +
+	"\x0flauncher_status\x18\xb4\x01 \x01(\v2\x19.aether.v1.LauncherStatusH\x00R\x0elauncherStatus\x12?\n" +
+	"\rlauncher_wake\x18\xb5\x01 \x01(\v2\x17.aether.v1.LauncherWakeH\x00R\flauncherWake\x12.\n" +
 	"\x04file\x18\xa1\x01 \x01(\v2\x17.aether.v1.FileResponseH\x00R\x04file\x12L\n" +
 	"\x12proxy_http_control\x18\x8c\x01 \x01(\v2\x1b.aether.v1.ProxyHttpControlH\x00R\x10proxyHttpControl\x12+\n" +
 	"\x11active_extensions\x18& \x03(\tR\x10activeExtensions\x122\n" +
@@ -3388,8 +3405,9 @@ var file_aether_v1_gateway_proto_goTypes = []any{
 	(*InputPage)(nil),                         // 118: aether.v1.InputPage
 	(*ReaderJoined)(nil),                      // 119: aether.v1.ReaderJoined
 	(*LauncherStatus)(nil),                    // 120: aether.v1.LauncherStatus
-	(*FileResponse)(nil),                      // 121: aether.v1.FileResponse
-	(*AuthorizationContext)(nil),              // 122: aether.v1.AuthorizationContext
+	(*LauncherWake)(nil),                      // 121: aether.v1.LauncherWake
+	(*FileResponse)(nil),                      // 122: aether.v1.FileResponse
+	(*AuthorizationContext)(nil),              // 123: aether.v1.AuthorizationContext
 }
 var file_aether_v1_gateway_proto_depIdxs = []int32{
 	15,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
@@ -3517,22 +3535,23 @@ var file_aether_v1_gateway_proto_depIdxs = []int32{
 	118, // 122: aether.v1.DownstreamMessage.input_page:type_name -> aether.v1.InputPage
 	119, // 123: aether.v1.DownstreamMessage.reader_joined:type_name -> aether.v1.ReaderJoined
 	120, // 124: aether.v1.DownstreamMessage.launcher_status:type_name -> aether.v1.LauncherStatus
-	121, // 125: aether.v1.DownstreamMessage.file:type_name -> aether.v1.FileResponse
-	8,   // 126: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	3,   // 127: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
-	13,  // 128: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
-	122, // 129: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
-	14,  // 130: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
-	7,   // 131: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
-	0,   // 132: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
-	1,   // 133: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
-	2,   // 134: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
-	3,   // 135: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
-	135, // [135:136] is the sub-list for method output_type
-	134, // [134:135] is the sub-list for method input_type
-	134, // [134:134] is the sub-list for extension type_name
-	134, // [134:134] is the sub-list for extension extendee
-	0,   // [0:134] is the sub-list for field type_name
+	121, // 125: aether.v1.DownstreamMessage.launcher_wake:type_name -> aether.v1.LauncherWake
+	122, // 126: aether.v1.DownstreamMessage.file:type_name -> aether.v1.FileResponse
+	8,   // 127: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	3,   // 128: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
+	13,  // 129: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
+	123, // 130: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	14,  // 131: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
+	7,   // 132: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
+	0,   // 133: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
+	1,   // 134: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
+	2,   // 135: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
+	3,   // 136: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
+	136, // [136:137] is the sub-list for method output_type
+	135, // [135:136] is the sub-list for method input_type
+	135, // [135:135] is the sub-list for extension type_name
+	135, // [135:135] is the sub-list for extension extendee
+	0,   // [0:135] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_gateway_proto_init() }
@@ -3681,6 +3700,7 @@ func file_aether_v1_gateway_proto_init() {
 		(*DownstreamMessage_InputPage)(nil),
 		(*DownstreamMessage_ReaderJoined)(nil),
 		(*DownstreamMessage_LauncherStatus)(nil),
+		(*DownstreamMessage_LauncherWake)(nil),
 		(*DownstreamMessage_File)(nil),
 		(*DownstreamMessage_ProxyHttpControl)(nil),
 	}

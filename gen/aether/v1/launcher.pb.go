@@ -39,9 +39,11 @@ type LauncherReport struct {
 	// Asks for the token of one more replica.
 	Start bool `protobuf:"varint,5,opt,name=start,proto3" json:"start,omitempty"`
 	// The latest failure, until a replica works. Callers see only its first line.
-	Failure       string `protobuf:"bytes,6,opt,name=failure,proto3" json:"failure,omitempty"`
-	MinReplicas   uint32 `protobuf:"varint,7,opt,name=min_replicas,json=minReplicas,proto3" json:"min_replicas,omitempty"`
-	MaxReplicas   uint32 `protobuf:"varint,8,opt,name=max_replicas,json=maxReplicas,proto3" json:"max_replicas,omitempty"`
+	Failure     string `protobuf:"bytes,6,opt,name=failure,proto3" json:"failure,omitempty"`
+	MinReplicas uint32 `protobuf:"varint,7,opt,name=min_replicas,json=minReplicas,proto3" json:"min_replicas,omitempty"`
+	MaxReplicas uint32 `protobuf:"varint,8,opt,name=max_replicas,json=maxReplicas,proto3" json:"max_replicas,omitempty"`
+	// The launcher understands LauncherWake.
+	Wakeable      bool `protobuf:"varint,9,opt,name=wakeable,proto3" json:"wakeable,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -132,6 +134,51 @@ func (x *LauncherReport) GetMaxReplicas() uint32 {
 	return 0
 }
 
+func (x *LauncherReport) GetWakeable() bool {
+	if x != nil {
+		return x.Wakeable
+	}
+	return false
+}
+
+// LauncherWake asks a launcher to report now, because work has arrived. It can be lost, so the
+// launcher also reports periodically.
+type LauncherWake struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LauncherWake) Reset() {
+	*x = LauncherWake{}
+	mi := &file_aether_v1_launcher_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LauncherWake) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LauncherWake) ProtoMessage() {}
+
+func (x *LauncherWake) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_launcher_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LauncherWake.ProtoReflect.Descriptor instead.
+func (*LauncherWake) Descriptor() ([]byte, []int) {
+	return file_aether_v1_launcher_proto_rawDescGZIP(), []int{1}
+}
+
 // LauncherStatus answers a LauncherReport.
 type LauncherStatus struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -154,7 +201,7 @@ type LauncherStatus struct {
 
 func (x *LauncherStatus) Reset() {
 	*x = LauncherStatus{}
-	mi := &file_aether_v1_launcher_proto_msgTypes[1]
+	mi := &file_aether_v1_launcher_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -166,7 +213,7 @@ func (x *LauncherStatus) String() string {
 func (*LauncherStatus) ProtoMessage() {}
 
 func (x *LauncherStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_launcher_proto_msgTypes[1]
+	mi := &file_aether_v1_launcher_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -179,7 +226,7 @@ func (x *LauncherStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LauncherStatus.ProtoReflect.Descriptor instead.
 func (*LauncherStatus) Descriptor() ([]byte, []int) {
-	return file_aether_v1_launcher_proto_rawDescGZIP(), []int{1}
+	return file_aether_v1_launcher_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *LauncherStatus) GetRequestId() string {
@@ -243,7 +290,7 @@ type LauncherReport_Exit struct {
 
 func (x *LauncherReport_Exit) Reset() {
 	*x = LauncherReport_Exit{}
-	mi := &file_aether_v1_launcher_proto_msgTypes[2]
+	mi := &file_aether_v1_launcher_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -255,7 +302,7 @@ func (x *LauncherReport_Exit) String() string {
 func (*LauncherReport_Exit) ProtoMessage() {}
 
 func (x *LauncherReport_Exit) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_launcher_proto_msgTypes[2]
+	mi := &file_aether_v1_launcher_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -307,7 +354,7 @@ type LauncherStatus_Replica struct {
 
 func (x *LauncherStatus_Replica) Reset() {
 	*x = LauncherStatus_Replica{}
-	mi := &file_aether_v1_launcher_proto_msgTypes[3]
+	mi := &file_aether_v1_launcher_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -319,7 +366,7 @@ func (x *LauncherStatus_Replica) String() string {
 func (*LauncherStatus_Replica) ProtoMessage() {}
 
 func (x *LauncherStatus_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_launcher_proto_msgTypes[3]
+	mi := &file_aether_v1_launcher_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -332,7 +379,7 @@ func (x *LauncherStatus_Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LauncherStatus_Replica.ProtoReflect.Descriptor instead.
 func (*LauncherStatus_Replica) Descriptor() ([]byte, []int) {
-	return file_aether_v1_launcher_proto_rawDescGZIP(), []int{1, 0}
+	return file_aether_v1_launcher_proto_rawDescGZIP(), []int{2, 0}
 }
 
 func (x *LauncherStatus_Replica) GetId() string {
@@ -398,7 +445,7 @@ type LauncherStatus_Start struct {
 
 func (x *LauncherStatus_Start) Reset() {
 	*x = LauncherStatus_Start{}
-	mi := &file_aether_v1_launcher_proto_msgTypes[4]
+	mi := &file_aether_v1_launcher_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -410,7 +457,7 @@ func (x *LauncherStatus_Start) String() string {
 func (*LauncherStatus_Start) ProtoMessage() {}
 
 func (x *LauncherStatus_Start) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_launcher_proto_msgTypes[4]
+	mi := &file_aether_v1_launcher_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -423,7 +470,7 @@ func (x *LauncherStatus_Start) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LauncherStatus_Start.ProtoReflect.Descriptor instead.
 func (*LauncherStatus_Start) Descriptor() ([]byte, []int) {
-	return file_aether_v1_launcher_proto_rawDescGZIP(), []int{1, 1}
+	return file_aether_v1_launcher_proto_rawDescGZIP(), []int{2, 1}
 }
 
 func (x *LauncherStatus_Start) GetId() string {
@@ -458,7 +505,7 @@ var File_aether_v1_launcher_proto protoreflect.FileDescriptor
 
 const file_aether_v1_launcher_proto_rawDesc = "" +
 	"\n" +
-	"\x18aether/v1/launcher.proto\x12\taether.v1\"\xc1\x02\n" +
+	"\x18aether/v1/launcher.proto\x12\taether.v1\"\xdd\x02\n" +
 	"\x0eLauncherReport\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x18\n" +
@@ -468,10 +515,12 @@ const file_aether_v1_launcher_proto_rawDesc = "" +
 	"\x05start\x18\x05 \x01(\bR\x05start\x12\x18\n" +
 	"\afailure\x18\x06 \x01(\tR\afailure\x12!\n" +
 	"\fmin_replicas\x18\a \x01(\rR\vminReplicas\x12!\n" +
-	"\fmax_replicas\x18\b \x01(\rR\vmaxReplicas\x1a0\n" +
+	"\fmax_replicas\x18\b \x01(\rR\vmaxReplicas\x12\x1a\n" +
+	"\bwakeable\x18\t \x01(\bR\bwakeable\x1a0\n" +
 	"\x04Exit\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
-	"\afailure\x18\x02 \x01(\tR\afailure\"\xc5\x04\n" +
+	"\afailure\x18\x02 \x01(\tR\afailure\"\x0e\n" +
+	"\fLauncherWake\"\xc5\x04\n" +
 	"\x0eLauncherStatus\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12!\n" +
@@ -507,18 +556,19 @@ func file_aether_v1_launcher_proto_rawDescGZIP() []byte {
 	return file_aether_v1_launcher_proto_rawDescData
 }
 
-var file_aether_v1_launcher_proto_msgTypes = make([]protoimpl.MessageInfo, 5)
+var file_aether_v1_launcher_proto_msgTypes = make([]protoimpl.MessageInfo, 6)
 var file_aether_v1_launcher_proto_goTypes = []any{
 	(*LauncherReport)(nil),         // 0: aether.v1.LauncherReport
-	(*LauncherStatus)(nil),         // 1: aether.v1.LauncherStatus
-	(*LauncherReport_Exit)(nil),    // 2: aether.v1.LauncherReport.Exit
-	(*LauncherStatus_Replica)(nil), // 3: aether.v1.LauncherStatus.Replica
-	(*LauncherStatus_Start)(nil),   // 4: aether.v1.LauncherStatus.Start
+	(*LauncherWake)(nil),           // 1: aether.v1.LauncherWake
+	(*LauncherStatus)(nil),         // 2: aether.v1.LauncherStatus
+	(*LauncherReport_Exit)(nil),    // 3: aether.v1.LauncherReport.Exit
+	(*LauncherStatus_Replica)(nil), // 4: aether.v1.LauncherStatus.Replica
+	(*LauncherStatus_Start)(nil),   // 5: aether.v1.LauncherStatus.Start
 }
 var file_aether_v1_launcher_proto_depIdxs = []int32{
-	2, // 0: aether.v1.LauncherReport.exits:type_name -> aether.v1.LauncherReport.Exit
-	3, // 1: aether.v1.LauncherStatus.replicas:type_name -> aether.v1.LauncherStatus.Replica
-	4, // 2: aether.v1.LauncherStatus.start:type_name -> aether.v1.LauncherStatus.Start
+	3, // 0: aether.v1.LauncherReport.exits:type_name -> aether.v1.LauncherReport.Exit
+	4, // 1: aether.v1.LauncherStatus.replicas:type_name -> aether.v1.LauncherStatus.Replica
+	5, // 2: aether.v1.LauncherStatus.start:type_name -> aether.v1.LauncherStatus.Start
 	3, // [3:3] is the sub-list for method output_type
 	3, // [3:3] is the sub-list for method input_type
 	3, // [3:3] is the sub-list for extension type_name
@@ -537,7 +587,7 @@ func file_aether_v1_launcher_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_launcher_proto_rawDesc), len(file_aether_v1_launcher_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   5,
+			NumMessages:   6,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

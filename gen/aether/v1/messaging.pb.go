@@ -275,6 +275,9 @@ const (
 	HistoryGap_REASON_RECREATED HistoryGap_Reason = 3
 	// Part of the log cannot be read; messages may have been lost.
 	HistoryGap_REASON_DAMAGED HistoryGap_Reason = 4
+	// The session has reconnected, and the messages to a shared address in the meantime, if there
+	// were any, cannot be recovered.
+	HistoryGap_REASON_RECONNECTED HistoryGap_Reason = 5
 )
 
 // Enum value maps for HistoryGap_Reason.
@@ -285,6 +288,7 @@ var (
 		2: "REASON_LAGGED",
 		3: "REASON_RECREATED",
 		4: "REASON_DAMAGED",
+		5: "REASON_RECONNECTED",
 	}
 	HistoryGap_Reason_value = map[string]int32{
 		"REASON_UNSPECIFIED": 0,
@@ -292,6 +296,7 @@ var (
 		"REASON_LAGGED":      2,
 		"REASON_RECREATED":   3,
 		"REASON_DAMAGED":     4,
+		"REASON_RECONNECTED": 5,
 	}
 )
 
@@ -1466,7 +1471,10 @@ type Nack struct {
 	Requeue bool `protobuf:"varint,3,opt,name=requeue,proto3" json:"requeue,omitempty"`
 	// The delay before the next attempt, at most one hour; 0 means the backoff of the
 	// retry policy.
-	RetryAfterMs  int64 `protobuf:"varint,4,opt,name=retry_after_ms,json=retryAfterMs,proto3" json:"retry_after_ms,omitempty"`
+	RetryAfterMs int64 `protobuf:"varint,4,opt,name=retry_after_ms,json=retryAfterMs,proto3" json:"retry_after_ms,omitempty"`
+	// Only with requeue. No further attempt can succeed, so the message becomes a dead letter at once.
+	// A gateway that does not know this field retries the message.
+	DeadLetter    bool `protobuf:"varint,5,opt,name=dead_letter,json=deadLetter,proto3" json:"dead_letter,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1527,6 +1535,13 @@ func (x *Nack) GetRetryAfterMs() int64 {
 		return x.RetryAfterMs
 	}
 	return 0
+}
+
+func (x *Nack) GetDeadLetter() bool {
+	if x != nil {
+		return x.DeadLetter
+	}
+	return false
 }
 
 // DeadLetterNotice reports to a sender that the gateway dead-lettered its message. The
@@ -1985,13 +2000,15 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\x04nack\x18\x03 \x03(\v2\x0f.aether.v1.NackR\x04nack\x12\x1a\n" +
 	"\breleased\x18\x04 \x03(\x04R\breleased\x12/\n" +
 	"\bprefetch\x18\x05 \x01(\v2\x13.aether.v1.PrefetchR\bprefetch\x12\x18\n" +
-	"\aclosing\x18\x06 \x01(\bR\aclosing\"\x7f\n" +
+	"\aclosing\x18\x06 \x01(\bR\aclosing\"\xa0\x01\n" +
 	"\x04Nack\x12\x1f\n" +
 	"\vdelivery_id\x18\x01 \x01(\x04R\n" +
 	"deliveryId\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x18\n" +
 	"\arequeue\x18\x03 \x01(\bR\arequeue\x12$\n" +
-	"\x0eretry_after_ms\x18\x04 \x01(\x03R\fretryAfterMs\"\xae\x01\n" +
+	"\x0eretry_after_ms\x18\x04 \x01(\x03R\fretryAfterMs\x12\x1f\n" +
+	"\vdead_letter\x18\x05 \x01(\bR\n" +
+	"deadLetter\"\xae\x01\n" +
 	"\x10DeadLetterNotice\x12\x1d\n" +
 	"\n" +
 	"message_id\x18\x01 \x01(\tR\tmessageId\x12\x14\n" +
@@ -1999,7 +2016,7 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\x06reason\x18\x03 \x01(\tR\x06reason\x12\x1a\n" +
 	"\battempts\x18\x04 \x01(\rR\battempts\x12\x14\n" +
 	"\x05error\x18\x05 \x01(\tR\x05error\x12\x1b\n" +
-	"\tfailed_by\x18\x06 \x01(\tR\bfailedBy\"\x8a\x03\n" +
+	"\tfailed_by\x18\x06 \x01(\tR\bfailedBy\"\xa3\x03\n" +
 	"\n" +
 	"HistoryGap\x12\x14\n" +
 	"\x05topic\x18\x01 \x01(\tR\x05topic\x12(\n" +
@@ -2007,13 +2024,14 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\x0ffirst_available\x18\x03 \x01(\x04H\x01R\x0efirstAvailable\x88\x01\x01\x124\n" +
 	"\x06reason\x18\x04 \x01(\x0e2\x1c.aether.v1.HistoryGap.ReasonR\x06reason\x12\x18\n" +
 	"\adropped\x18\x05 \x01(\x04R\adropped\x12#\n" +
-	"\rdropped_bytes\x18\x06 \x01(\x04R\fdroppedBytes\"s\n" +
+	"\rdropped_bytes\x18\x06 \x01(\x04R\fdroppedBytes\"\x8b\x01\n" +
 	"\x06Reason\x12\x16\n" +
 	"\x12REASON_UNSPECIFIED\x10\x00\x12\x14\n" +
 	"\x10REASON_RETENTION\x10\x01\x12\x11\n" +
 	"\rREASON_LAGGED\x10\x02\x12\x14\n" +
 	"\x10REASON_RECREATED\x10\x03\x12\x12\n" +
-	"\x0eREASON_DAMAGED\x10\x04B\x10\n" +
+	"\x0eREASON_DAMAGED\x10\x04\x12\x16\n" +
+	"\x12REASON_RECONNECTED\x10\x05B\x10\n" +
 	"\x0e_first_missingB\x12\n" +
 	"\x10_first_available\"T\n" +
 	"\x14MessageStatusRequest\x12\x1d\n" +

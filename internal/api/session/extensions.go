@@ -24,9 +24,12 @@ const (
 	extensionDeploys = "urn:aether:deploys"
 	extensionReports = "urn:aether:reports"
 	extensionViewers = "urn:aether:viewers"
+
+	extensionOutages  = "urn:aether:outages"
+	extensionRecovery = "urn:aether:recovery"
 )
 
-var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionLive, extensionFiles, extensionJournal, extensionDeploys, extensionReports, extensionViewers, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
+var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionLive, extensionFiles, extensionJournal, extensionDeploys, extensionReports, extensionViewers, extensionOutages, extensionRecovery, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
 
 // negotiated reports whether the client declared a supported extension.
 func (s *Session) negotiated(uri string) bool {

@@ -96,7 +96,7 @@ class ConfigSnapshot(_message.Message):
     def __init__(self, kv: _Optional[_Mapping[str, bytes]] = ..., global_kv: _Optional[_Mapping[str, bytes]] = ..., task_context: _Optional[_Mapping[str, str]] = ..., workspace_exclusive_kv: _Optional[_Mapping[str, bytes]] = ..., global_exclusive_kv: _Optional[_Mapping[str, bytes]] = ..., truncated: bool = ...) -> None: ...
 
 class ConnectionAck(_message.Message):
-    __slots__ = ["agent_scoped_ids", "assigned_id", "batch", "credential_expires_at_ms", "epoch", "heartbeat_interval_ms", "initial_connection_unix_ms", "marks_errors", "max_payload_bytes", "negotiated_extensions", "public_url", "pulse_ticket", "reconnection_count", "resume_secret", "resumed", "server_build_info", "server_supported_extensions", "server_version", "session_id"]
+    __slots__ = ["agent_scoped_ids", "assigned_id", "batch", "credential_expires_at_ms", "epoch", "heartbeat_interval_ms", "initial_connection_unix_ms", "marks_errors", "max_payload_bytes", "negotiated_extensions", "public_url", "pulse_ticket", "reconnection_count", "recovery_ticket", "resume_secret", "resumed", "server_build_info", "server_supported_extensions", "server_version", "session_id", "workspace"]
     AGENT_SCOPED_IDS_FIELD_NUMBER: _ClassVar[int]
     ASSIGNED_ID_FIELD_NUMBER: _ClassVar[int]
     BATCH_FIELD_NUMBER: _ClassVar[int]
@@ -110,12 +110,14 @@ class ConnectionAck(_message.Message):
     PUBLIC_URL_FIELD_NUMBER: _ClassVar[int]
     PULSE_TICKET_FIELD_NUMBER: _ClassVar[int]
     RECONNECTION_COUNT_FIELD_NUMBER: _ClassVar[int]
+    RECOVERY_TICKET_FIELD_NUMBER: _ClassVar[int]
     RESUMED_FIELD_NUMBER: _ClassVar[int]
     RESUME_SECRET_FIELD_NUMBER: _ClassVar[int]
     SERVER_BUILD_INFO_FIELD_NUMBER: _ClassVar[int]
     SERVER_SUPPORTED_EXTENSIONS_FIELD_NUMBER: _ClassVar[int]
     SERVER_VERSION_FIELD_NUMBER: _ClassVar[int]
     SESSION_ID_FIELD_NUMBER: _ClassVar[int]
+    WORKSPACE_FIELD_NUMBER: _ClassVar[int]
     agent_scoped_ids: bool
     assigned_id: str
     batch: bool
@@ -129,13 +131,15 @@ class ConnectionAck(_message.Message):
     public_url: str
     pulse_ticket: str
     reconnection_count: int
+    recovery_ticket: bytes
     resume_secret: str
     resumed: bool
     server_build_info: BuildInfo
     server_supported_extensions: _containers.RepeatedScalarFieldContainer[str]
     server_version: str
     session_id: str
-    def __init__(self, session_id: _Optional[str] = ..., resumed: bool = ..., assigned_id: _Optional[str] = ..., negotiated_extensions: _Optional[_Iterable[_Union[NegotiatedExtension, _Mapping]]] = ..., server_supported_extensions: _Optional[_Iterable[str]] = ..., server_version: _Optional[str] = ..., server_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., initial_connection_unix_ms: _Optional[int] = ..., reconnection_count: _Optional[int] = ..., max_payload_bytes: _Optional[int] = ..., heartbeat_interval_ms: _Optional[int] = ..., credential_expires_at_ms: _Optional[int] = ..., epoch: _Optional[int] = ..., batch: bool = ..., resume_secret: _Optional[str] = ..., public_url: _Optional[str] = ..., marks_errors: bool = ..., pulse_ticket: _Optional[str] = ..., agent_scoped_ids: bool = ...) -> None: ...
+    workspace: str
+    def __init__(self, session_id: _Optional[str] = ..., resumed: bool = ..., assigned_id: _Optional[str] = ..., negotiated_extensions: _Optional[_Iterable[_Union[NegotiatedExtension, _Mapping]]] = ..., server_supported_extensions: _Optional[_Iterable[str]] = ..., server_version: _Optional[str] = ..., server_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., initial_connection_unix_ms: _Optional[int] = ..., reconnection_count: _Optional[int] = ..., max_payload_bytes: _Optional[int] = ..., heartbeat_interval_ms: _Optional[int] = ..., credential_expires_at_ms: _Optional[int] = ..., epoch: _Optional[int] = ..., batch: bool = ..., resume_secret: _Optional[str] = ..., public_url: _Optional[str] = ..., marks_errors: bool = ..., pulse_ticket: _Optional[str] = ..., agent_scoped_ids: bool = ..., recovery_ticket: _Optional[bytes] = ..., workspace: _Optional[str] = ...) -> None: ...
 
 class ConnectionStatusRequest(_message.Message):
     __slots__ = ["principal", "request_id"]
@@ -219,13 +223,15 @@ class ExtensionDeclaration(_message.Message):
     def __init__(self, uri: _Optional[str] = ..., version: _Optional[str] = ..., required: bool = ..., json_schema: _Optional[str] = ...) -> None: ...
 
 class Heartbeat(_message.Message):
-    __slots__ = ["sent_at_ms"]
+    __slots__ = ["recovery_ticket", "sent_at_ms"]
+    RECOVERY_TICKET_FIELD_NUMBER: _ClassVar[int]
     SENT_AT_MS_FIELD_NUMBER: _ClassVar[int]
+    recovery_ticket: bytes
     sent_at_ms: int
-    def __init__(self, sent_at_ms: _Optional[int] = ...) -> None: ...
+    def __init__(self, sent_at_ms: _Optional[int] = ..., recovery_ticket: _Optional[bytes] = ...) -> None: ...
 
 class InitConnection(_message.Message):
-    __slots__ = ["agent", "bridge", "card", "client_build_info", "client_instance", "client_sdk", "client_version", "credentials", "delivery", "extensions", "liveness", "max_tasks", "metrics_bridge", "orchestrator", "resume_secret", "resume_session_id", "running_tasks", "service", "task", "user", "workflow_engine", "workspace"]
+    __slots__ = ["agent", "bridge", "card", "client_build_info", "client_instance", "client_sdk", "client_version", "credentials", "delivery", "extensions", "liveness", "max_tasks", "metrics_bridge", "orchestrator", "recovery", "resume_secret", "resume_session_id", "running_tasks", "service", "task", "user", "workflow_engine", "workspace"]
     class CredentialsEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -247,6 +253,7 @@ class InitConnection(_message.Message):
     MAX_TASKS_FIELD_NUMBER: _ClassVar[int]
     METRICS_BRIDGE_FIELD_NUMBER: _ClassVar[int]
     ORCHESTRATOR_FIELD_NUMBER: _ClassVar[int]
+    RECOVERY_FIELD_NUMBER: _ClassVar[int]
     RESUME_SECRET_FIELD_NUMBER: _ClassVar[int]
     RESUME_SESSION_ID_FIELD_NUMBER: _ClassVar[int]
     RUNNING_TASKS_FIELD_NUMBER: _ClassVar[int]
@@ -269,6 +276,7 @@ class InitConnection(_message.Message):
     max_tasks: int
     metrics_bridge: MetricsBridgeIdentity
     orchestrator: OrchestratorIdentity
+    recovery: RecoveryCursor
     resume_secret: str
     resume_session_id: str
     running_tasks: bool
@@ -277,7 +285,7 @@ class InitConnection(_message.Message):
     user: UserIdentity
     workflow_engine: WorkflowEngineIdentity
     workspace: str
-    def __init__(self, agent: _Optional[_Union[AgentIdentity, _Mapping]] = ..., task: _Optional[_Union[TaskIdentity, _Mapping]] = ..., user: _Optional[_Union[UserIdentity, _Mapping]] = ..., orchestrator: _Optional[_Union[OrchestratorIdentity, _Mapping]] = ..., workflow_engine: _Optional[_Union[WorkflowEngineIdentity, _Mapping]] = ..., metrics_bridge: _Optional[_Union[MetricsBridgeIdentity, _Mapping]] = ..., bridge: _Optional[_Union[BridgeIdentity, _Mapping]] = ..., service: _Optional[_Union[ServiceIdentity, _Mapping]] = ..., credentials: _Optional[_Mapping[str, str]] = ..., resume_session_id: _Optional[str] = ..., extensions: _Optional[_Iterable[_Union[ExtensionDeclaration, _Mapping]]] = ..., client_version: _Optional[str] = ..., client_sdk: _Optional[str] = ..., client_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., delivery: _Optional[_Union[DeliveryOptions, _Mapping]] = ..., workspace: _Optional[str] = ..., client_instance: _Optional[str] = ..., resume_secret: _Optional[str] = ..., max_tasks: _Optional[int] = ..., running_tasks: bool = ..., card: _Optional[_Union[_card_pb2.AgentCard, _Mapping]] = ..., liveness: _Optional[_Union[Liveness, str]] = ...) -> None: ...
+    def __init__(self, agent: _Optional[_Union[AgentIdentity, _Mapping]] = ..., task: _Optional[_Union[TaskIdentity, _Mapping]] = ..., user: _Optional[_Union[UserIdentity, _Mapping]] = ..., orchestrator: _Optional[_Union[OrchestratorIdentity, _Mapping]] = ..., workflow_engine: _Optional[_Union[WorkflowEngineIdentity, _Mapping]] = ..., metrics_bridge: _Optional[_Union[MetricsBridgeIdentity, _Mapping]] = ..., bridge: _Optional[_Union[BridgeIdentity, _Mapping]] = ..., service: _Optional[_Union[ServiceIdentity, _Mapping]] = ..., credentials: _Optional[_Mapping[str, str]] = ..., resume_session_id: _Optional[str] = ..., extensions: _Optional[_Iterable[_Union[ExtensionDeclaration, _Mapping]]] = ..., client_version: _Optional[str] = ..., client_sdk: _Optional[str] = ..., client_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., delivery: _Optional[_Union[DeliveryOptions, _Mapping]] = ..., workspace: _Optional[str] = ..., client_instance: _Optional[str] = ..., resume_secret: _Optional[str] = ..., max_tasks: _Optional[int] = ..., running_tasks: bool = ..., card: _Optional[_Union[_card_pb2.AgentCard, _Mapping]] = ..., liveness: _Optional[_Union[Liveness, str]] = ..., recovery: _Optional[_Union[RecoveryCursor, _Mapping]] = ...) -> None: ...
 
 class MetricsBridgeIdentity(_message.Message):
     __slots__ = ["instance_id"]
@@ -343,6 +351,21 @@ class Reauthenticated(_message.Message):
     EXPIRES_AT_MS_FIELD_NUMBER: _ClassVar[int]
     expires_at_ms: int
     def __init__(self, expires_at_ms: _Optional[int] = ...) -> None: ...
+
+class RecoveryCursor(_message.Message):
+    __slots__ = ["positions", "ticket"]
+    class PositionsEntry(_message.Message):
+        __slots__ = ["key", "value"]
+        KEY_FIELD_NUMBER: _ClassVar[int]
+        VALUE_FIELD_NUMBER: _ClassVar[int]
+        key: str
+        value: int
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[int] = ...) -> None: ...
+    POSITIONS_FIELD_NUMBER: _ClassVar[int]
+    TICKET_FIELD_NUMBER: _ClassVar[int]
+    positions: _containers.ScalarMap[str, int]
+    ticket: bytes
+    def __init__(self, ticket: _Optional[bytes] = ..., positions: _Optional[_Mapping[str, int]] = ...) -> None: ...
 
 class ServiceIdentity(_message.Message):
     __slots__ = ["implementation", "no_pool_consumer", "replica", "specifier"]
@@ -413,10 +436,12 @@ class WorkflowEngineIdentity(_message.Message):
     def __init__(self, instance_id: _Optional[str] = ...) -> None: ...
 
 class WorkspaceSwitched(_message.Message):
-    __slots__ = ["workspace"]
+    __slots__ = ["recovery_ticket", "workspace"]
+    RECOVERY_TICKET_FIELD_NUMBER: _ClassVar[int]
     WORKSPACE_FIELD_NUMBER: _ClassVar[int]
+    recovery_ticket: bytes
     workspace: str
-    def __init__(self, workspace: _Optional[str] = ...) -> None: ...
+    def __init__(self, workspace: _Optional[str] = ..., recovery_ticket: _Optional[bytes] = ...) -> None: ...
 
 class Liveness(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
     __slots__ = []

@@ -6,7 +6,7 @@ from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Map
 DESCRIPTOR: _descriptor.FileDescriptor
 
 class LauncherReport(_message.Message):
-    __slots__ = ["address", "exits", "failure", "max_replicas", "min_replicas", "request_id", "running", "start"]
+    __slots__ = ["address", "exits", "failure", "max_replicas", "min_replicas", "request_id", "running", "start", "wakeable"]
     class Exit(_message.Message):
         __slots__ = ["failure", "id"]
         FAILURE_FIELD_NUMBER: _ClassVar[int]
@@ -22,6 +22,7 @@ class LauncherReport(_message.Message):
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     RUNNING_FIELD_NUMBER: _ClassVar[int]
     START_FIELD_NUMBER: _ClassVar[int]
+    WAKEABLE_FIELD_NUMBER: _ClassVar[int]
     address: str
     exits: _containers.RepeatedCompositeFieldContainer[LauncherReport.Exit]
     failure: str
@@ -30,7 +31,8 @@ class LauncherReport(_message.Message):
     request_id: str
     running: _containers.RepeatedScalarFieldContainer[str]
     start: bool
-    def __init__(self, request_id: _Optional[str] = ..., address: _Optional[str] = ..., running: _Optional[_Iterable[str]] = ..., exits: _Optional[_Iterable[_Union[LauncherReport.Exit, _Mapping]]] = ..., start: bool = ..., failure: _Optional[str] = ..., min_replicas: _Optional[int] = ..., max_replicas: _Optional[int] = ...) -> None: ...
+    wakeable: bool
+    def __init__(self, request_id: _Optional[str] = ..., address: _Optional[str] = ..., running: _Optional[_Iterable[str]] = ..., exits: _Optional[_Iterable[_Union[LauncherReport.Exit, _Mapping]]] = ..., start: bool = ..., failure: _Optional[str] = ..., min_replicas: _Optional[int] = ..., max_replicas: _Optional[int] = ..., wakeable: bool = ...) -> None: ...
 
 class LauncherStatus(_message.Message):
     __slots__ = ["queued_messages", "queued_tasks", "replicas", "request_id", "start", "starting_elsewhere", "workers"]
@@ -77,3 +79,7 @@ class LauncherStatus(_message.Message):
     starting_elsewhere: bool
     workers: int
     def __init__(self, request_id: _Optional[str] = ..., queued_tasks: _Optional[int] = ..., queued_messages: _Optional[int] = ..., workers: _Optional[int] = ..., starting_elsewhere: bool = ..., replicas: _Optional[_Iterable[_Union[LauncherStatus.Replica, _Mapping]]] = ..., start: _Optional[_Union[LauncherStatus.Start, _Mapping]] = ...) -> None: ...
+
+class LauncherWake(_message.Message):
+    __slots__ = []
+    def __init__(self) -> None: ...

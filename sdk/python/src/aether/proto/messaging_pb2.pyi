@@ -72,6 +72,7 @@ class HistoryGap(_message.Message):
     REASON_DAMAGED: HistoryGap.Reason
     REASON_FIELD_NUMBER: _ClassVar[int]
     REASON_LAGGED: HistoryGap.Reason
+    REASON_RECONNECTED: HistoryGap.Reason
     REASON_RECREATED: HistoryGap.Reason
     REASON_RETENTION: HistoryGap.Reason
     REASON_UNSPECIFIED: HistoryGap.Reason
@@ -252,16 +253,18 @@ class MetricEntry(_message.Message):
     def __init__(self, name: _Optional[str] = ..., kind: _Optional[str] = ..., qty: _Optional[float] = ...) -> None: ...
 
 class Nack(_message.Message):
-    __slots__ = ["delivery_id", "reason", "requeue", "retry_after_ms"]
+    __slots__ = ["dead_letter", "delivery_id", "reason", "requeue", "retry_after_ms"]
+    DEAD_LETTER_FIELD_NUMBER: _ClassVar[int]
     DELIVERY_ID_FIELD_NUMBER: _ClassVar[int]
     REASON_FIELD_NUMBER: _ClassVar[int]
     REQUEUE_FIELD_NUMBER: _ClassVar[int]
     RETRY_AFTER_MS_FIELD_NUMBER: _ClassVar[int]
+    dead_letter: bool
     delivery_id: int
     reason: str
     requeue: bool
     retry_after_ms: int
-    def __init__(self, delivery_id: _Optional[int] = ..., reason: _Optional[str] = ..., requeue: bool = ..., retry_after_ms: _Optional[int] = ...) -> None: ...
+    def __init__(self, delivery_id: _Optional[int] = ..., reason: _Optional[str] = ..., requeue: bool = ..., retry_after_ms: _Optional[int] = ..., dead_letter: bool = ...) -> None: ...
 
 class SendMessage(_message.Message):
     __slots__ = ["agent_scoped_id", "app_workspace", "authorization", "await_reply", "hops", "message_id", "message_type", "metadata", "payload", "request_id", "resumes_from", "sequence", "subject", "target_topic", "tracking", "ttl_ms"]

@@ -19,7 +19,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/connection.proto.
  */
 export const file_aether_v1_connection: GenFile = /*@__PURE__*/
-  fileDesc("ChphZXRoZXIvdjEvY29ubmVjdGlvbi5wcm90bxIJYWV0aGVyLnYxIrEHCg5Jbml0Q29ubmVjdGlvbhIpCgVhZ2VudBgBIAEoCzIYLmFldGhlci52MS5BZ2VudElkZW50aXR5SAASJwoEdGFzaxgCIAEoCzIXLmFldGhlci52MS5UYXNrSWRlbnRpdHlIABInCgR1c2VyGAMgASgLMhcuYWV0aGVyLnYxLlVzZXJJZGVudGl0eUgAEjcKDG9yY2hlc3RyYXRvchgEIAEoCzIfLmFldGhlci52MS5PcmNoZXN0cmF0b3JJZGVudGl0eUgAEjwKD3dvcmtmbG93X2VuZ2luZRgFIAEoCzIhLmFldGhlci52MS5Xb3JrZmxvd0VuZ2luZUlkZW50aXR5SAASOgoObWV0cmljc19icmlkZ2UYBiABKAsyIC5hZXRoZXIudjEuTWV0cmljc0JyaWRnZUlkZW50aXR5SAASKwoGYnJpZGdlGAcgASgLMhkuYWV0aGVyLnYxLkJyaWRnZUlkZW50aXR5SAASLQoHc2VydmljZRgIIAEoCzIaLmFldGhlci52MS5TZXJ2aWNlSWRlbnRpdHlIABI/CgtjcmVkZW50aWFscxgKIAMoCzIqLmFldGhlci52MS5Jbml0Q29ubmVjdGlvbi5DcmVkZW50aWFsc0VudHJ5EhkKEXJlc3VtZV9zZXNzaW9uX2lkGAsgASgJEjMKCmV4dGVuc2lvbnMYDCADKAsyHy5hZXRoZXIudjEuRXh0ZW5zaW9uRGVjbGFyYXRpb24SFgoOY2xpZW50X3ZlcnNpb24YMiABKAkSEgoKY2xpZW50X3NkaxgzIAEoCRIvChFjbGllbnRfYnVpbGRfaW5mbxg0IAEoCzIULmFldGhlci52MS5CdWlsZEluZm8SLAoIZGVsaXZlcnkYZCABKAsyGi5hZXRoZXIudjEuRGVsaXZlcnlPcHRpb25zEhEKCXdvcmtzcGFjZRhlIAEoCRIXCg9jbGllbnRfaW5zdGFuY2UYZiABKAkSFQoNcmVzdW1lX3NlY3JldBhnIAEoCRIRCgltYXhfdGFza3MYaCABKA0SFQoNcnVubmluZ190YXNrcxhpIAEoCBIiCgRjYXJkGG4gASgLMhQuYWV0aGVyLnYxLkFnZW50Q2FyZBImCghsaXZlbmVzcxigASABKA4yEy5hZXRoZXIudjEuTGl2ZW5lc3MaMgoQQ3JlZGVudGlhbHNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBQgoKCGlkZW50aXR5Ih4KDFB1bHNlUmVxdWVzdBIOCgZ0aWNrZXQYASABKAkiDwoNUHVsc2VSZXNwb25zZSJNCg1BZ2VudElkZW50aXR5EhEKCXdvcmtzcGFjZRgBIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgCIAEoCRIRCglzcGVjaWZpZXIYAyABKAkiUwoMVGFza0lkZW50aXR5EhEKCXdvcmtzcGFjZRgBIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgCIAEoCRIYChB1bmlxdWVfc3BlY2lmaWVyGAMgASgJIjIKDFVzZXJJZGVudGl0eRIPCgd1c2VyX2lkGAEgASgJEhEKCXdpbmRvd19pZBgCIAEoCSJdChRPcmNoZXN0cmF0b3JJZGVudGl0eRIWCg5pbXBsZW1lbnRhdGlvbhgBIAEoCRIRCglzcGVjaWZpZXIYAiABKAkSGgoSc3VwcG9ydGVkX3Byb2ZpbGVzGAMgAygJIi0KFldvcmtmbG93RW5naW5lSWRlbnRpdHkSEwoLaW5zdGFuY2VfaWQYASABKAkiLAoVTWV0cmljc0JyaWRnZUlkZW50aXR5EhMKC2luc3RhbmNlX2lkGAEgASgJIjsKDkJyaWRnZUlkZW50aXR5EhYKDmltcGxlbWVudGF0aW9uGAEgASgJEhEKCXNwZWNpZmllchgCIAEoCSJoCg9TZXJ2aWNlSWRlbnRpdHkSFgoOaW1wbGVtZW50YXRpb24YASABKAkSEQoJc3BlY2lmaWVyGAIgASgJEhgKEG5vX3Bvb2xfY29uc3VtZXIYAyABKAgSEAoHcmVwbGljYRiMASABKAgiSgoJQnVpbGRJbmZvEg4KBmNvbW1pdBgBIAEoCRIQCghidWlsdF9hdBgCIAEoCRIPCgdydW50aW1lGAMgASgJEgoKAm9zGAQgASgJIlsKFEV4dGVuc2lvbkRlY2xhcmF0aW9uEgsKA3VyaRgBIAEoCRIPCgd2ZXJzaW9uGAIgASgJEhAKCHJlcXVpcmVkGAMgASgIEhMKC2pzb25fc2NoZW1hGAQgASgJImAKE05lZ290aWF0ZWRFeHRlbnNpb24SCwoDdXJpGAEgASgJEg8KB3ZlcnNpb24YAiABKAkSEQoJc3VwcG9ydGVkGAMgASgIEhgKEHJlamVjdGlvbl9yZWFzb24YBCABKAkiygEKD0RlbGl2ZXJ5T3B0aW9ucxIkCghhY2tfbW9kZRgBIAEoDjISLmFldGhlci52MS5BY2tNb2RlEhMKC21heF91bmFja2VkGAIgASgNEicKB2ZpbHRlcnMYAyADKAsyFi5hZXRoZXIudjEuVG9waWNGaWx0ZXISDAoEZWNobxgEIAEoCBINCgViYXRjaBgFIAEoCBIlCghwcmVmZXRjaBgGIAEoCzITLmFldGhlci52MS5QcmVmZXRjaBIPCgdkdXJhYmxlGAcgASgIIjAKCFByZWZldGNoEgwKBGpvYnMYASABKA0SFgoOb25lX3Blcl9zZW5kZXIYAiABKAgiQwoLVG9waWNGaWx0ZXISFAoMdG9waWNfcHJlZml4GAEgASgJEhAKCHN1YmplY3RzGAIgAygJEgwKBGZhaXIYAyABKAgiqgQKDUNvbm5lY3Rpb25BY2sSEgoKc2Vzc2lvbl9pZBgBIAEoCRIPCgdyZXN1bWVkGAIgASgIEhMKC2Fzc2lnbmVkX2lkGAMgASgJEj0KFW5lZ290aWF0ZWRfZXh0ZW5zaW9ucxgEIAMoCzIeLmFldGhlci52MS5OZWdvdGlhdGVkRXh0ZW5zaW9uEiMKG3NlcnZlcl9zdXBwb3J0ZWRfZXh0ZW5zaW9ucxgFIAMoCRIWCg5zZXJ2ZXJfdmVyc2lvbhgyIAEoCRIvChFzZXJ2ZXJfYnVpbGRfaW5mbxgzIAEoCzIULmFldGhlci52MS5CdWlsZEluZm8SIgoaaW5pdGlhbF9jb25uZWN0aW9uX3VuaXhfbXMYPCABKAMSGgoScmVjb25uZWN0aW9uX2NvdW50GD0gASgFEhkKEW1heF9wYXlsb2FkX2J5dGVzGGQgASgEEh0KFWhlYXJ0YmVhdF9pbnRlcnZhbF9tcxhlIAEoAxIgChhjcmVkZW50aWFsX2V4cGlyZXNfYXRfbXMYZiABKAMSDQoFZXBvY2gYZyABKAQSDQoFYmF0Y2gYaSABKAgSFQoNcmVzdW1lX3NlY3JldBhqIAEoCRISCgpwdWJsaWNfdXJsGG4gASgJEhUKDG1hcmtzX2Vycm9ycxiCASABKAgSFQoMcHVsc2VfdGlja2V0GKABIAEoCRIZChBhZ2VudF9zY29wZWRfaWRzGI4CIAEoCEoECGgQaSKDBQoOQ29uZmlnU25hcHNob3QSMQoCa3YYASADKAsyIS5hZXRoZXIudjEuQ29uZmlnU25hcHNob3QuS3ZFbnRyeUICGAESPgoJZ2xvYmFsX2t2GAIgAygLMicuYWV0aGVyLnYxLkNvbmZpZ1NuYXBzaG90Lkdsb2JhbEt2RW50cnlCAhgBEkAKDHRhc2tfY29udGV4dBgDIAMoCzIqLmFldGhlci52MS5Db25maWdTbmFwc2hvdC5UYXNrQ29udGV4dEVudHJ5ElMKFndvcmtzcGFjZV9leGNsdXNpdmVfa3YYBCADKAsyMy5hZXRoZXIudjEuQ29uZmlnU25hcHNob3QuV29ya3NwYWNlRXhjbHVzaXZlS3ZFbnRyeRJNChNnbG9iYWxfZXhjbHVzaXZlX2t2GAUgAygLMjAuYWV0aGVyLnYxLkNvbmZpZ1NuYXBzaG90Lkdsb2JhbEV4Y2x1c2l2ZUt2RW50cnkSEQoJdHJ1bmNhdGVkGGQgASgIGikKB0t2RW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMOgI4ARovCg1HbG9iYWxLdkVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoDDoCOAEaMgoQVGFza0NvbnRleHRFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBGjsKGVdvcmtzcGFjZUV4Y2x1c2l2ZUt2RW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMOgI4ARo4ChZHbG9iYWxFeGNsdXNpdmVLdkVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoDDoCOAEiwwEKBlNpZ25hbBIqCgR0eXBlGAEgASgOMhwuYWV0aGVyLnYxLlNpZ25hbC5TaWduYWxUeXBlEg4KBnJlYXNvbhgCIAEoCRIaChJyZWNvbm5lY3RfYWZ0ZXJfbXMYZCABKAMSDAoEY29kZRhlIAEoCSJTCgpTaWduYWxUeXBlEiAKHFNJR05BTF9UWVBFX0ZPUkNFX0RJU0NPTk5FQ1QQABIjCh9TSUdOQUxfVFlQRV9HUkFDRUZVTF9ESVNDT05ORUNUEAEi1QEKDUVycm9yUmVzcG9uc2USDAoEY29kZRgBIAEoCRIPCgdtZXNzYWdlGAIgASgJEhEKCXJldHJ5YWJsZRgDIAEoCBIWCg5yZXRyeV9hZnRlcl9tcxgEIAEoAxISCgpyZXF1ZXN0X2lkGAUgASgJEjYKB2RldGFpbHMYZCADKAsyJS5hZXRoZXIudjEuRXJyb3JSZXNwb25zZS5EZXRhaWxzRW50cnkaLgoMRGV0YWlsc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiKwoPU3dpdGNoV29ya3NwYWNlEhgKEG5ld193b3Jrc3BhY2VfaWQYASABKAkiJgoRV29ya3NwYWNlU3dpdGNoZWQSEQoJd29ya3NwYWNlGAEgASgJIh8KCUhlYXJ0YmVhdBISCgpzZW50X2F0X21zGAEgASgDIoUBCg5SZWF1dGhlbnRpY2F0ZRI/CgtjcmVkZW50aWFscxgBIAMoCzIqLmFldGhlci52MS5SZWF1dGhlbnRpY2F0ZS5DcmVkZW50aWFsc0VudHJ5GjIKEENyZWRlbnRpYWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASIoCg9SZWF1dGhlbnRpY2F0ZWQSFQoNZXhwaXJlc19hdF9tcxgBIAEoAyIrChJDcmVkZW50aWFsRXhwaXJpbmcSFQoNZXhwaXJlc19hdF9tcxgBIAEoAyJZChdDb25uZWN0aW9uU3RhdHVzUmVxdWVzdBISCgpyZXF1ZXN0X2lkGAEgASgJEioKCXByaW5jaXBhbBgCIAEoCzIXLmFldGhlci52MS5QcmluY2lwYWxSZWYicgoYQ29ubmVjdGlvblN0YXR1c1Jlc3BvbnNlEhIKCnJlcXVlc3RfaWQYASABKAkSCgoCb2sYAiABKAgSDQoFZXJyb3IYAyABKAkSEQoJY29ubmVjdGVkGAQgASgIEhQKDGxhc3Rfc2Vlbl9hdBgFIAEoAypTCghMaXZlbmVzcxIYChRMSVZFTkVTU19VTlNQRUNJRklFRBAAEhYKEkxJVkVORVNTX01PTklUT1JFRBABEhUKEUxJVkVORVNTX0VORk9SQ0VEEAIqSwoHQWNrTW9kZRIYChRBQ0tfTU9ERV9VTlNQRUNJRklFRBAAEhEKDUFDS19NT0RFX0FVVE8QARITCg9BQ0tfTU9ERV9DTElFTlQQAjJMCg5BZXRoZXJMaXZlbmVzcxI6CgVQdWxzZRIXLmFldGhlci52MS5QdWxzZVJlcXVlc3QaGC5hZXRoZXIudjEuUHVsc2VSZXNwb25zZUI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_authority, file_aether_v1_card]);
+  fileDesc("ChphZXRoZXIvdjEvY29ubmVjdGlvbi5wcm90bxIJYWV0aGVyLnYxIt8HCg5Jbml0Q29ubmVjdGlvbhIpCgVhZ2VudBgBIAEoCzIYLmFldGhlci52MS5BZ2VudElkZW50aXR5SAASJwoEdGFzaxgCIAEoCzIXLmFldGhlci52MS5UYXNrSWRlbnRpdHlIABInCgR1c2VyGAMgASgLMhcuYWV0aGVyLnYxLlVzZXJJZGVudGl0eUgAEjcKDG9yY2hlc3RyYXRvchgEIAEoCzIfLmFldGhlci52MS5PcmNoZXN0cmF0b3JJZGVudGl0eUgAEjwKD3dvcmtmbG93X2VuZ2luZRgFIAEoCzIhLmFldGhlci52MS5Xb3JrZmxvd0VuZ2luZUlkZW50aXR5SAASOgoObWV0cmljc19icmlkZ2UYBiABKAsyIC5hZXRoZXIudjEuTWV0cmljc0JyaWRnZUlkZW50aXR5SAASKwoGYnJpZGdlGAcgASgLMhkuYWV0aGVyLnYxLkJyaWRnZUlkZW50aXR5SAASLQoHc2VydmljZRgIIAEoCzIaLmFldGhlci52MS5TZXJ2aWNlSWRlbnRpdHlIABI/CgtjcmVkZW50aWFscxgKIAMoCzIqLmFldGhlci52MS5Jbml0Q29ubmVjdGlvbi5DcmVkZW50aWFsc0VudHJ5EhkKEXJlc3VtZV9zZXNzaW9uX2lkGAsgASgJEjMKCmV4dGVuc2lvbnMYDCADKAsyHy5hZXRoZXIudjEuRXh0ZW5zaW9uRGVjbGFyYXRpb24SFgoOY2xpZW50X3ZlcnNpb24YMiABKAkSEgoKY2xpZW50X3NkaxgzIAEoCRIvChFjbGllbnRfYnVpbGRfaW5mbxg0IAEoCzIULmFldGhlci52MS5CdWlsZEluZm8SLAoIZGVsaXZlcnkYZCABKAsyGi5hZXRoZXIudjEuRGVsaXZlcnlPcHRpb25zEhEKCXdvcmtzcGFjZRhlIAEoCRIXCg9jbGllbnRfaW5zdGFuY2UYZiABKAkSFQoNcmVzdW1lX3NlY3JldBhnIAEoCRIRCgltYXhfdGFza3MYaCABKA0SFQoNcnVubmluZ190YXNrcxhpIAEoCBIiCgRjYXJkGG4gASgLMhQuYWV0aGVyLnYxLkFnZW50Q2FyZBImCghsaXZlbmVzcxigASABKA4yEy5hZXRoZXIudjEuTGl2ZW5lc3MSLAoIcmVjb3ZlcnkY8gIgASgLMhkuYWV0aGVyLnYxLlJlY292ZXJ5Q3Vyc29yGjIKEENyZWRlbnRpYWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4AUIKCghpZGVudGl0eSKPAQoOUmVjb3ZlcnlDdXJzb3ISDgoGdGlja2V0GAEgASgMEjsKCXBvc2l0aW9ucxgCIAMoCzIoLmFldGhlci52MS5SZWNvdmVyeUN1cnNvci5Qb3NpdGlvbnNFbnRyeRowCg5Qb3NpdGlvbnNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAQ6AjgBIh4KDFB1bHNlUmVxdWVzdBIOCgZ0aWNrZXQYASABKAkiDwoNUHVsc2VSZXNwb25zZSJNCg1BZ2VudElkZW50aXR5EhEKCXdvcmtzcGFjZRgBIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgCIAEoCRIRCglzcGVjaWZpZXIYAyABKAkiUwoMVGFza0lkZW50aXR5EhEKCXdvcmtzcGFjZRgBIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgCIAEoCRIYChB1bmlxdWVfc3BlY2lmaWVyGAMgASgJIjIKDFVzZXJJZGVudGl0eRIPCgd1c2VyX2lkGAEgASgJEhEKCXdpbmRvd19pZBgCIAEoCSJdChRPcmNoZXN0cmF0b3JJZGVudGl0eRIWCg5pbXBsZW1lbnRhdGlvbhgBIAEoCRIRCglzcGVjaWZpZXIYAiABKAkSGgoSc3VwcG9ydGVkX3Byb2ZpbGVzGAMgAygJIi0KFldvcmtmbG93RW5naW5lSWRlbnRpdHkSEwoLaW5zdGFuY2VfaWQYASABKAkiLAoVTWV0cmljc0JyaWRnZUlkZW50aXR5EhMKC2luc3RhbmNlX2lkGAEgASgJIjsKDkJyaWRnZUlkZW50aXR5EhYKDmltcGxlbWVudGF0aW9uGAEgASgJEhEKCXNwZWNpZmllchgCIAEoCSJoCg9TZXJ2aWNlSWRlbnRpdHkSFgoOaW1wbGVtZW50YXRpb24YASABKAkSEQoJc3BlY2lmaWVyGAIgASgJEhgKEG5vX3Bvb2xfY29uc3VtZXIYAyABKAgSEAoHcmVwbGljYRiMASABKAgiSgoJQnVpbGRJbmZvEg4KBmNvbW1pdBgBIAEoCRIQCghidWlsdF9hdBgCIAEoCRIPCgdydW50aW1lGAMgASgJEgoKAm9zGAQgASgJIlsKFEV4dGVuc2lvbkRlY2xhcmF0aW9uEgsKA3VyaRgBIAEoCRIPCgd2ZXJzaW9uGAIgASgJEhAKCHJlcXVpcmVkGAMgASgIEhMKC2pzb25fc2NoZW1hGAQgASgJImAKE05lZ290aWF0ZWRFeHRlbnNpb24SCwoDdXJpGAEgASgJEg8KB3ZlcnNpb24YAiABKAkSEQoJc3VwcG9ydGVkGAMgASgIEhgKEHJlamVjdGlvbl9yZWFzb24YBCABKAkiygEKD0RlbGl2ZXJ5T3B0aW9ucxIkCghhY2tfbW9kZRgBIAEoDjISLmFldGhlci52MS5BY2tNb2RlEhMKC21heF91bmFja2VkGAIgASgNEicKB2ZpbHRlcnMYAyADKAsyFi5hZXRoZXIudjEuVG9waWNGaWx0ZXISDAoEZWNobxgEIAEoCBINCgViYXRjaBgFIAEoCBIlCghwcmVmZXRjaBgGIAEoCzITLmFldGhlci52MS5QcmVmZXRjaBIPCgdkdXJhYmxlGAcgASgIIjAKCFByZWZldGNoEgwKBGpvYnMYASABKA0SFgoOb25lX3Blcl9zZW5kZXIYAiABKAgiQwoLVG9waWNGaWx0ZXISFAoMdG9waWNfcHJlZml4GAEgASgJEhAKCHN1YmplY3RzGAIgAygJEgwKBGZhaXIYAyABKAgi2AQKDUNvbm5lY3Rpb25BY2sSEgoKc2Vzc2lvbl9pZBgBIAEoCRIPCgdyZXN1bWVkGAIgASgIEhMKC2Fzc2lnbmVkX2lkGAMgASgJEj0KFW5lZ290aWF0ZWRfZXh0ZW5zaW9ucxgEIAMoCzIeLmFldGhlci52MS5OZWdvdGlhdGVkRXh0ZW5zaW9uEiMKG3NlcnZlcl9zdXBwb3J0ZWRfZXh0ZW5zaW9ucxgFIAMoCRIWCg5zZXJ2ZXJfdmVyc2lvbhgyIAEoCRIvChFzZXJ2ZXJfYnVpbGRfaW5mbxgzIAEoCzIULmFldGhlci52MS5CdWlsZEluZm8SIgoaaW5pdGlhbF9jb25uZWN0aW9uX3VuaXhfbXMYPCABKAMSGgoScmVjb25uZWN0aW9uX2NvdW50GD0gASgFEhkKEW1heF9wYXlsb2FkX2J5dGVzGGQgASgEEh0KFWhlYXJ0YmVhdF9pbnRlcnZhbF9tcxhlIAEoAxIgChhjcmVkZW50aWFsX2V4cGlyZXNfYXRfbXMYZiABKAMSDQoFZXBvY2gYZyABKAQSDQoFYmF0Y2gYaSABKAgSFQoNcmVzdW1lX3NlY3JldBhqIAEoCRISCgpwdWJsaWNfdXJsGG4gASgJEhUKDG1hcmtzX2Vycm9ycxiCASABKAgSFQoMcHVsc2VfdGlja2V0GKABIAEoCRIZChBhZ2VudF9zY29wZWRfaWRzGI4CIAEoCBIYCg9yZWNvdmVyeV90aWNrZXQY8gIgASgMEhIKCXdvcmtzcGFjZRjzAiABKAlKBAhoEGkigwUKDkNvbmZpZ1NuYXBzaG90EjEKAmt2GAEgAygLMiEuYWV0aGVyLnYxLkNvbmZpZ1NuYXBzaG90Lkt2RW50cnlCAhgBEj4KCWdsb2JhbF9rdhgCIAMoCzInLmFldGhlci52MS5Db25maWdTbmFwc2hvdC5HbG9iYWxLdkVudHJ5QgIYARJACgx0YXNrX2NvbnRleHQYAyADKAsyKi5hZXRoZXIudjEuQ29uZmlnU25hcHNob3QuVGFza0NvbnRleHRFbnRyeRJTChZ3b3Jrc3BhY2VfZXhjbHVzaXZlX2t2GAQgAygLMjMuYWV0aGVyLnYxLkNvbmZpZ1NuYXBzaG90LldvcmtzcGFjZUV4Y2x1c2l2ZUt2RW50cnkSTQoTZ2xvYmFsX2V4Y2x1c2l2ZV9rdhgFIAMoCzIwLmFldGhlci52MS5Db25maWdTbmFwc2hvdC5HbG9iYWxFeGNsdXNpdmVLdkVudHJ5EhEKCXRydW5jYXRlZBhkIAEoCBopCgdLdkVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoDDoCOAEaLwoNR2xvYmFsS3ZFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAw6AjgBGjIKEFRhc2tDb250ZXh0RW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ARo7ChlXb3Jrc3BhY2VFeGNsdXNpdmVLdkVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoDDoCOAEaOAoWR2xvYmFsRXhjbHVzaXZlS3ZFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAw6AjgBIsMBCgZTaWduYWwSKgoEdHlwZRgBIAEoDjIcLmFldGhlci52MS5TaWduYWwuU2lnbmFsVHlwZRIOCgZyZWFzb24YAiABKAkSGgoScmVjb25uZWN0X2FmdGVyX21zGGQgASgDEgwKBGNvZGUYZSABKAkiUwoKU2lnbmFsVHlwZRIgChxTSUdOQUxfVFlQRV9GT1JDRV9ESVNDT05ORUNUEAASIwofU0lHTkFMX1RZUEVfR1JBQ0VGVUxfRElTQ09OTkVDVBABItUBCg1FcnJvclJlc3BvbnNlEgwKBGNvZGUYASABKAkSDwoHbWVzc2FnZRgCIAEoCRIRCglyZXRyeWFibGUYAyABKAgSFgoOcmV0cnlfYWZ0ZXJfbXMYBCABKAMSEgoKcmVxdWVzdF9pZBgFIAEoCRI2CgdkZXRhaWxzGGQgAygLMiUuYWV0aGVyLnYxLkVycm9yUmVzcG9uc2UuRGV0YWlsc0VudHJ5Gi4KDERldGFpbHNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIisKD1N3aXRjaFdvcmtzcGFjZRIYChBuZXdfd29ya3NwYWNlX2lkGAEgASgJIj8KEVdvcmtzcGFjZVN3aXRjaGVkEhEKCXdvcmtzcGFjZRgBIAEoCRIXCg9yZWNvdmVyeV90aWNrZXQYAiABKAwiOAoJSGVhcnRiZWF0EhIKCnNlbnRfYXRfbXMYASABKAMSFwoPcmVjb3ZlcnlfdGlja2V0GAIgASgMIoUBCg5SZWF1dGhlbnRpY2F0ZRI/CgtjcmVkZW50aWFscxgBIAMoCzIqLmFldGhlci52MS5SZWF1dGhlbnRpY2F0ZS5DcmVkZW50aWFsc0VudHJ5GjIKEENyZWRlbnRpYWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASIoCg9SZWF1dGhlbnRpY2F0ZWQSFQoNZXhwaXJlc19hdF9tcxgBIAEoAyIrChJDcmVkZW50aWFsRXhwaXJpbmcSFQoNZXhwaXJlc19hdF9tcxgBIAEoAyJZChdDb25uZWN0aW9uU3RhdHVzUmVxdWVzdBISCgpyZXF1ZXN0X2lkGAEgASgJEioKCXByaW5jaXBhbBgCIAEoCzIXLmFldGhlci52MS5QcmluY2lwYWxSZWYicgoYQ29ubmVjdGlvblN0YXR1c1Jlc3BvbnNlEhIKCnJlcXVlc3RfaWQYASABKAkSCgoCb2sYAiABKAgSDQoFZXJyb3IYAyABKAkSEQoJY29ubmVjdGVkGAQgASgIEhQKDGxhc3Rfc2Vlbl9hdBgFIAEoAypTCghMaXZlbmVzcxIYChRMSVZFTkVTU19VTlNQRUNJRklFRBAAEhYKEkxJVkVORVNTX01PTklUT1JFRBABEhUKEUxJVkVORVNTX0VORk9SQ0VEEAIqSwoHQWNrTW9kZRIYChRBQ0tfTU9ERV9VTlNQRUNJRklFRBAAEhEKDUFDS19NT0RFX0FVVE8QARITCg9BQ0tfTU9ERV9DTElFTlQQAjJMCg5BZXRoZXJMaXZlbmVzcxI6CgVQdWxzZRIXLmFldGhlci52MS5QdWxzZVJlcXVlc3QaGC5hZXRoZXIudjEuUHVsc2VSZXNwb25zZUI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_authority, file_aether_v1_card]);
 
 /**
  * InitConnection is the first frame of a stream and claims an identity.
@@ -179,6 +179,14 @@ export type InitConnection = Message<"aether.v1.InitConnection"> & {
    * @generated from field: aether.v1.Liveness liveness = 160;
    */
   liveness: Liveness;
+
+  /**
+   * Extension urn:aether:recovery. Asks for the uw, gu and ga messages that the client has missed
+   * since an earlier session. It is absent at the first connect.
+   *
+   * @generated from field: aether.v1.RecoveryCursor recovery = 370;
+   */
+  recovery?: RecoveryCursor | undefined;
 };
 
 /**
@@ -187,6 +195,36 @@ export type InitConnection = Message<"aether.v1.InitConnection"> & {
  */
 export const InitConnectionSchema: GenMessage<InitConnection> = /*@__PURE__*/
   messageDesc(file_aether_v1_connection, 0);
+
+/**
+ * RecoveryCursor says how far a client has received its shared addresses. For each address, the
+ * gateway sends the later messages, or else a HistoryGap.
+ *
+ * @generated from message aether.v1.RecoveryCursor
+ */
+export type RecoveryCursor = Message<"aether.v1.RecoveryCursor"> & {
+  /**
+   * The newest recovery_ticket whose preceding messages the client's program has received. The
+   * gateway signs it, and the client does not interpret it.
+   *
+   * @generated from field: bytes ticket = 1;
+   */
+  ticket: Uint8Array;
+
+  /**
+   * By address, the position of the last message that the client's program has received.
+   *
+   * @generated from field: map<string, uint64> positions = 2;
+   */
+  positions: { [key: string]: bigint };
+};
+
+/**
+ * Describes the message aether.v1.RecoveryCursor.
+ * Use `create(RecoveryCursorSchema)` to create a new message.
+ */
+export const RecoveryCursorSchema: GenMessage<RecoveryCursor> = /*@__PURE__*/
+  messageDesc(file_aether_v1_connection, 1);
 
 /**
  * PulseRequest is a proof of life for one session.
@@ -207,7 +245,7 @@ export type PulseRequest = Message<"aether.v1.PulseRequest"> & {
  * Use `create(PulseRequestSchema)` to create a new message.
  */
 export const PulseRequestSchema: GenMessage<PulseRequest> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 1);
+  messageDesc(file_aether_v1_connection, 2);
 
 /**
  * PulseResponse confirms that the session's gateway has the proof.
@@ -222,7 +260,7 @@ export type PulseResponse = Message<"aether.v1.PulseResponse"> & {
  * Use `create(PulseResponseSchema)` to create a new message.
  */
 export const PulseResponseSchema: GenMessage<PulseResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 2);
+  messageDesc(file_aether_v1_connection, 3);
 
 /**
  * AgentIdentity is an agent: a specifier of an implementation in a workspace.
@@ -251,7 +289,7 @@ export type AgentIdentity = Message<"aether.v1.AgentIdentity"> & {
  * Use `create(AgentIdentitySchema)` to create a new message.
  */
 export const AgentIdentitySchema: GenMessage<AgentIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 3);
+  messageDesc(file_aether_v1_connection, 4);
 
 /**
  * TaskIdentity is a task.
@@ -284,7 +322,7 @@ export type TaskIdentity = Message<"aether.v1.TaskIdentity"> & {
  * Use `create(TaskIdentitySchema)` to create a new message.
  */
 export const TaskIdentitySchema: GenMessage<TaskIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 4);
+  messageDesc(file_aether_v1_connection, 5);
 
 /**
  * UserIdentity is one window of a user.
@@ -308,7 +346,7 @@ export type UserIdentity = Message<"aether.v1.UserIdentity"> & {
  * Use `create(UserIdentitySchema)` to create a new message.
  */
 export const UserIdentitySchema: GenMessage<UserIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 5);
+  messageDesc(file_aether_v1_connection, 6);
 
 /**
  * OrchestratorIdentity is a client that launches workers on demand.
@@ -339,7 +377,7 @@ export type OrchestratorIdentity = Message<"aether.v1.OrchestratorIdentity"> & {
  * Use `create(OrchestratorIdentitySchema)` to create a new message.
  */
 export const OrchestratorIdentitySchema: GenMessage<OrchestratorIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 6);
+  messageDesc(file_aether_v1_connection, 7);
 
 /**
  * WorkflowEngineIdentity is the subscriber of events.
@@ -358,7 +396,7 @@ export type WorkflowEngineIdentity = Message<"aether.v1.WorkflowEngineIdentity">
  * Use `create(WorkflowEngineIdentitySchema)` to create a new message.
  */
 export const WorkflowEngineIdentitySchema: GenMessage<WorkflowEngineIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 7);
+  messageDesc(file_aether_v1_connection, 8);
 
 /**
  * MetricsBridgeIdentity is the subscriber of metrics.
@@ -377,7 +415,7 @@ export type MetricsBridgeIdentity = Message<"aether.v1.MetricsBridgeIdentity"> &
  * Use `create(MetricsBridgeIdentitySchema)` to create a new message.
  */
 export const MetricsBridgeIdentitySchema: GenMessage<MetricsBridgeIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 8);
+  messageDesc(file_aether_v1_connection, 9);
 
 /**
  * BridgeIdentity is a link to another system; it belongs to no workspace.
@@ -401,7 +439,7 @@ export type BridgeIdentity = Message<"aether.v1.BridgeIdentity"> & {
  * Use `create(BridgeIdentitySchema)` to create a new message.
  */
 export const BridgeIdentitySchema: GenMessage<BridgeIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 9);
+  messageDesc(file_aether_v1_connection, 10);
 
 /**
  * ServiceIdentity is a service; it belongs to no workspace.
@@ -439,7 +477,7 @@ export type ServiceIdentity = Message<"aether.v1.ServiceIdentity"> & {
  * Use `create(ServiceIdentitySchema)` to create a new message.
  */
 export const ServiceIdentitySchema: GenMessage<ServiceIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 10);
+  messageDesc(file_aether_v1_connection, 11);
 
 /**
  * BuildInfo describes a binary, for display only.
@@ -473,7 +511,7 @@ export type BuildInfo = Message<"aether.v1.BuildInfo"> & {
  * Use `create(BuildInfoSchema)` to create a new message.
  */
 export const BuildInfoSchema: GenMessage<BuildInfo> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 11);
+  messageDesc(file_aether_v1_connection, 12);
 
 /**
  * ExtensionDeclaration offers a named extension. The gateway supports:
@@ -490,6 +528,8 @@ export const BuildInfoSchema: GenMessage<BuildInfo> = /*@__PURE__*/
  *   urn:aether:deploys  versions of a handler, and the details of a held call
  *   urn:aether:reports  the report timeout of a task
  *   urn:aether:viewers  a task's viewer, the message about its end, and the attempt of a report
+ *   urn:aether:outages  ordered throttling while the log is unavailable
+ *   urn:aether:recovery  the broadcasts that a client has missed during a reconnect
  *   urn:aether:http   flow control and cancellation of HTTP calls
  *   urn:aether:http:server  the client serves HTTP calls
  *   urn:aether:launcher  an orchestrator runs the replicas of one address or pattern
@@ -525,7 +565,7 @@ export type ExtensionDeclaration = Message<"aether.v1.ExtensionDeclaration"> & {
  * Use `create(ExtensionDeclarationSchema)` to create a new message.
  */
 export const ExtensionDeclarationSchema: GenMessage<ExtensionDeclaration> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 12);
+  messageDesc(file_aether_v1_connection, 13);
 
 /**
  * NegotiatedExtension is the answer to an ExtensionDeclaration.
@@ -559,7 +599,7 @@ export type NegotiatedExtension = Message<"aether.v1.NegotiatedExtension"> & {
  * Use `create(NegotiatedExtensionSchema)` to create a new message.
  */
 export const NegotiatedExtensionSchema: GenMessage<NegotiatedExtension> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 13);
+  messageDesc(file_aether_v1_connection, 14);
 
 /**
  * DeliveryOptions configures a session's deliveries. In update_filters the gateway reads only the
@@ -622,7 +662,7 @@ export type DeliveryOptions = Message<"aether.v1.DeliveryOptions"> & {
  * Use `create(DeliveryOptionsSchema)` to create a new message.
  */
 export const DeliveryOptionsSchema: GenMessage<DeliveryOptions> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 14);
+  messageDesc(file_aether_v1_connection, 15);
 
 /**
  * Prefetch limits the pool jobs that the gateway assigns to a worker. max_unacked
@@ -654,7 +694,7 @@ export type Prefetch = Message<"aether.v1.Prefetch"> & {
  * Use `create(PrefetchSchema)` to create a new message.
  */
 export const PrefetchSchema: GenMessage<Prefetch> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 15);
+  messageDesc(file_aether_v1_connection, 16);
 
 /**
  * TopicFilter narrows one of the session's shared subscriptions.
@@ -689,7 +729,7 @@ export type TopicFilter = Message<"aether.v1.TopicFilter"> & {
  * Use `create(TopicFilterSchema)` to create a new message.
  */
 export const TopicFilterSchema: GenMessage<TopicFilter> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 16);
+  messageDesc(file_aether_v1_connection, 17);
 
 /**
  * ConnectionAck is the first frame that the gateway sends.
@@ -820,6 +860,20 @@ export type ConnectionAck = Message<"aether.v1.ConnectionAck"> & {
    * @generated from field: bool agent_scoped_ids = 270;
    */
   agentScopedIds: boolean;
+
+  /**
+   * Extension urn:aether:recovery. See RecoveryCursor.ticket.
+   *
+   * @generated from field: bytes recovery_ticket = 370;
+   */
+  recoveryTicket: Uint8Array;
+
+  /**
+   * The workspace in which a user's session starts, or empty if it starts in none.
+   *
+   * @generated from field: string workspace = 371;
+   */
+  workspace: string;
 };
 
 /**
@@ -827,7 +881,7 @@ export type ConnectionAck = Message<"aether.v1.ConnectionAck"> & {
  * Use `create(ConnectionAckSchema)` to create a new message.
  */
 export const ConnectionAckSchema: GenMessage<ConnectionAck> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 17);
+  messageDesc(file_aether_v1_connection, 18);
 
 /**
  * ConfigSnapshot is the second frame for agents and tasks. Fields 1 and 4 hold the
@@ -879,7 +933,7 @@ export type ConfigSnapshot = Message<"aether.v1.ConfigSnapshot"> & {
  * Use `create(ConfigSnapshotSchema)` to create a new message.
  */
 export const ConfigSnapshotSchema: GenMessage<ConfigSnapshot> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 18);
+  messageDesc(file_aether_v1_connection, 19);
 
 /**
  * Signal tells a client what to do with its connection.
@@ -917,7 +971,7 @@ export type Signal = Message<"aether.v1.Signal"> & {
  * Use `create(SignalSchema)` to create a new message.
  */
 export const SignalSchema: GenMessage<Signal> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 19);
+  messageDesc(file_aether_v1_connection, 20);
 
 /**
  * SignalType is the requested action.
@@ -947,7 +1001,7 @@ export enum Signal_SignalType {
  * Describes the enum aether.v1.Signal.SignalType.
  */
 export const Signal_SignalTypeSchema: GenEnum<Signal_SignalType> = /*@__PURE__*/
-  enumDesc(file_aether_v1_connection, 19, 0);
+  enumDesc(file_aether_v1_connection, 20, 0);
 
 /**
  * ErrorResponse rejects one frame. The stream stays open.
@@ -997,7 +1051,7 @@ export type ErrorResponse = Message<"aether.v1.ErrorResponse"> & {
  * Use `create(ErrorResponseSchema)` to create a new message.
  */
 export const ErrorResponseSchema: GenMessage<ErrorResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 20);
+  messageDesc(file_aether_v1_connection, 21);
 
 /**
  * SwitchWorkspace moves a user to another workspace.
@@ -1016,7 +1070,7 @@ export type SwitchWorkspace = Message<"aether.v1.SwitchWorkspace"> & {
  * Use `create(SwitchWorkspaceSchema)` to create a new message.
  */
 export const SwitchWorkspaceSchema: GenMessage<SwitchWorkspace> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 21);
+  messageDesc(file_aether_v1_connection, 22);
 
 /**
  * WorkspaceSwitched confirms a SwitchWorkspace.
@@ -1028,6 +1082,13 @@ export type WorkspaceSwitched = Message<"aether.v1.WorkspaceSwitched"> & {
    * @generated from field: string workspace = 1;
    */
   workspace: string;
+
+  /**
+   * Extension urn:aether:recovery. See RecoveryCursor.ticket.
+   *
+   * @generated from field: bytes recovery_ticket = 2;
+   */
+  recoveryTicket: Uint8Array;
 };
 
 /**
@@ -1035,7 +1096,7 @@ export type WorkspaceSwitched = Message<"aether.v1.WorkspaceSwitched"> & {
  * Use `create(WorkspaceSwitchedSchema)` to create a new message.
  */
 export const WorkspaceSwitchedSchema: GenMessage<WorkspaceSwitched> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 22);
+  messageDesc(file_aether_v1_connection, 23);
 
 /**
  * Heartbeat shows that its sender is alive. Either side may send one, and the gateway responds to a
@@ -1048,6 +1109,13 @@ export type Heartbeat = Message<"aether.v1.Heartbeat"> & {
    * @generated from field: int64 sent_at_ms = 1;
    */
   sentAtMs: bigint;
+
+  /**
+   * Extension urn:aether:recovery. Only the gateway sets it; see RecoveryCursor.ticket.
+   *
+   * @generated from field: bytes recovery_ticket = 2;
+   */
+  recoveryTicket: Uint8Array;
 };
 
 /**
@@ -1055,7 +1123,7 @@ export type Heartbeat = Message<"aether.v1.Heartbeat"> & {
  * Use `create(HeartbeatSchema)` to create a new message.
  */
 export const HeartbeatSchema: GenMessage<Heartbeat> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 23);
+  messageDesc(file_aether_v1_connection, 24);
 
 /**
  * Reauthenticate presents a new credential for the same identity.
@@ -1076,7 +1144,7 @@ export type Reauthenticate = Message<"aether.v1.Reauthenticate"> & {
  * Use `create(ReauthenticateSchema)` to create a new message.
  */
 export const ReauthenticateSchema: GenMessage<Reauthenticate> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 24);
+  messageDesc(file_aether_v1_connection, 25);
 
 /**
  * Reauthenticated confirms a Reauthenticate.
@@ -1097,7 +1165,7 @@ export type Reauthenticated = Message<"aether.v1.Reauthenticated"> & {
  * Use `create(ReauthenticatedSchema)` to create a new message.
  */
 export const ReauthenticatedSchema: GenMessage<Reauthenticated> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 25);
+  messageDesc(file_aether_v1_connection, 26);
 
 /**
  * CredentialExpiring warns that the session will end when its credential expires.
@@ -1116,7 +1184,7 @@ export type CredentialExpiring = Message<"aether.v1.CredentialExpiring"> & {
  * Use `create(CredentialExpiringSchema)` to create a new message.
  */
 export const CredentialExpiringSchema: GenMessage<CredentialExpiring> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 26);
+  messageDesc(file_aether_v1_connection, 27);
 
 /**
  * ConnectionStatusRequest asks whether a principal is connected.
@@ -1140,7 +1208,7 @@ export type ConnectionStatusRequest = Message<"aether.v1.ConnectionStatusRequest
  * Use `create(ConnectionStatusRequestSchema)` to create a new message.
  */
 export const ConnectionStatusRequestSchema: GenMessage<ConnectionStatusRequest> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 27);
+  messageDesc(file_aether_v1_connection, 28);
 
 /**
  * ConnectionStatusResponse answers a ConnectionStatusRequest.
@@ -1181,7 +1249,7 @@ export type ConnectionStatusResponse = Message<"aether.v1.ConnectionStatusRespon
  * Use `create(ConnectionStatusResponseSchema)` to create a new message.
  */
 export const ConnectionStatusResponseSchema: GenMessage<ConnectionStatusResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 28);
+  messageDesc(file_aether_v1_connection, 29);
 
 /**
  * Liveness selects what the gateway concludes from a worker's silence. HTTP/2 pings cannot show that

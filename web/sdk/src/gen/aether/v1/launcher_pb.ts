@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/launcher.proto.
  */
 export const file_aether_v1_launcher: GenFile = /*@__PURE__*/
-  fileDesc("ChhhZXRoZXIvdjEvbGF1bmNoZXIucHJvdG8SCWFldGhlci52MSLmAQoOTGF1bmNoZXJSZXBvcnQSEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgdhZGRyZXNzGAIgASgJEg8KB3J1bm5pbmcYAyADKAkSLQoFZXhpdHMYBCADKAsyHi5hZXRoZXIudjEuTGF1bmNoZXJSZXBvcnQuRXhpdBINCgVzdGFydBgFIAEoCBIPCgdmYWlsdXJlGAYgASgJEhQKDG1pbl9yZXBsaWNhcxgHIAEoDRIUCgxtYXhfcmVwbGljYXMYCCABKA0aIwoERXhpdBIKCgJpZBgBIAEoCRIPCgdmYWlsdXJlGAIgASgJIqADCg5MYXVuY2hlclN0YXR1cxISCgpyZXF1ZXN0X2lkGAEgASgJEhQKDHF1ZXVlZF90YXNrcxgCIAEoDRIXCg9xdWV1ZWRfbWVzc2FnZXMYAyABKA0SDwoHd29ya2VycxgEIAEoDRIaChJzdGFydGluZ19lbHNld2hlcmUYBSABKAgSMwoIcmVwbGljYXMYBiADKAsyIS5hZXRoZXIudjEuTGF1bmNoZXJTdGF0dXMuUmVwbGljYRIuCgVzdGFydBgHIAEoCzIfLmFldGhlci52MS5MYXVuY2hlclN0YXR1cy5TdGFydBp2CgdSZXBsaWNhEgoKAmlkGAEgASgJEg8KB2Fycml2ZWQYAiABKAgSDgoGb25saW5lGAMgASgIEgwKBGxvYWQYBCABKA0SEAoIYWN0aXZpdHkYBSABKAQSDQoFZW5kZWQYBiABKAgSDwoHZmFpbHVyZRgHIAEoCRpBCgVTdGFydBIKCgJpZBgBIAEoCRIQCghpZGVudGl0eRgCIAEoCRINCgV0b2tlbhgDIAEoCRILCgN1cmwYBCABKAlCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw");
+  fileDesc("ChhhZXRoZXIvdjEvbGF1bmNoZXIucHJvdG8SCWFldGhlci52MSL4AQoOTGF1bmNoZXJSZXBvcnQSEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgdhZGRyZXNzGAIgASgJEg8KB3J1bm5pbmcYAyADKAkSLQoFZXhpdHMYBCADKAsyHi5hZXRoZXIudjEuTGF1bmNoZXJSZXBvcnQuRXhpdBINCgVzdGFydBgFIAEoCBIPCgdmYWlsdXJlGAYgASgJEhQKDG1pbl9yZXBsaWNhcxgHIAEoDRIUCgxtYXhfcmVwbGljYXMYCCABKA0SEAoId2FrZWFibGUYCSABKAgaIwoERXhpdBIKCgJpZBgBIAEoCRIPCgdmYWlsdXJlGAIgASgJIg4KDExhdW5jaGVyV2FrZSKgAwoOTGF1bmNoZXJTdGF0dXMSEgoKcmVxdWVzdF9pZBgBIAEoCRIUCgxxdWV1ZWRfdGFza3MYAiABKA0SFwoPcXVldWVkX21lc3NhZ2VzGAMgASgNEg8KB3dvcmtlcnMYBCABKA0SGgoSc3RhcnRpbmdfZWxzZXdoZXJlGAUgASgIEjMKCHJlcGxpY2FzGAYgAygLMiEuYWV0aGVyLnYxLkxhdW5jaGVyU3RhdHVzLlJlcGxpY2ESLgoFc3RhcnQYByABKAsyHy5hZXRoZXIudjEuTGF1bmNoZXJTdGF0dXMuU3RhcnQadgoHUmVwbGljYRIKCgJpZBgBIAEoCRIPCgdhcnJpdmVkGAIgASgIEg4KBm9ubGluZRgDIAEoCBIMCgRsb2FkGAQgASgNEhAKCGFjdGl2aXR5GAUgASgEEg0KBWVuZGVkGAYgASgIEg8KB2ZhaWx1cmUYByABKAkaQQoFU3RhcnQSCgoCaWQYASABKAkSEAoIaWRlbnRpdHkYAiABKAkSDQoFdG9rZW4YAyABKAkSCwoDdXJsGAQgASgJQjpaOGdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL3YxO2FldGhlcnYxYgZwcm90bzM");
 
 /**
  * LauncherReport describes a launcher's processes. The launcher sends one at least every two seconds,
@@ -72,6 +72,13 @@ export type LauncherReport = Message<"aether.v1.LauncherReport"> & {
    * @generated from field: uint32 max_replicas = 8;
    */
   maxReplicas: number;
+
+  /**
+   * The launcher understands LauncherWake.
+   *
+   * @generated from field: bool wakeable = 9;
+   */
+  wakeable: boolean;
 };
 
 /**
@@ -106,6 +113,22 @@ export type LauncherReport_Exit = Message<"aether.v1.LauncherReport.Exit"> & {
  */
 export const LauncherReport_ExitSchema: GenMessage<LauncherReport_Exit> = /*@__PURE__*/
   messageDesc(file_aether_v1_launcher, 0, 0);
+
+/**
+ * LauncherWake asks a launcher to report now, because work has arrived. It can be lost, so the
+ * launcher also reports periodically.
+ *
+ * @generated from message aether.v1.LauncherWake
+ */
+export type LauncherWake = Message<"aether.v1.LauncherWake"> & {
+};
+
+/**
+ * Describes the message aether.v1.LauncherWake.
+ * Use `create(LauncherWakeSchema)` to create a new message.
+ */
+export const LauncherWakeSchema: GenMessage<LauncherWake> = /*@__PURE__*/
+  messageDesc(file_aether_v1_launcher, 1);
 
 /**
  * LauncherStatus answers a LauncherReport.
@@ -165,7 +188,7 @@ export type LauncherStatus = Message<"aether.v1.LauncherStatus"> & {
  * Use `create(LauncherStatusSchema)` to create a new message.
  */
 export const LauncherStatusSchema: GenMessage<LauncherStatus> = /*@__PURE__*/
-  messageDesc(file_aether_v1_launcher, 1);
+  messageDesc(file_aether_v1_launcher, 2);
 
 /**
  * Replica is the gateway's view of a process.
@@ -225,7 +248,7 @@ export type LauncherStatus_Replica = Message<"aether.v1.LauncherStatus.Replica">
  * Use `create(LauncherStatus_ReplicaSchema)` to create a new message.
  */
 export const LauncherStatus_ReplicaSchema: GenMessage<LauncherStatus_Replica> = /*@__PURE__*/
-  messageDesc(file_aether_v1_launcher, 1, 0);
+  messageDesc(file_aether_v1_launcher, 2, 0);
 
 /**
  * Start has the values for a new process.
@@ -261,5 +284,5 @@ export type LauncherStatus_Start = Message<"aether.v1.LauncherStatus.Start"> & {
  * Use `create(LauncherStatus_StartSchema)` to create a new message.
  */
 export const LauncherStatus_StartSchema: GenMessage<LauncherStatus_Start> = /*@__PURE__*/
-  messageDesc(file_aether_v1_launcher, 1, 1);
+  messageDesc(file_aether_v1_launcher, 2, 1);
 
