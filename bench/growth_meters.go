@@ -19,12 +19,13 @@ import (
 type serverTraffic struct {
 	Statements, Commands, Scripted int64
 	ToBroker, FromBroker           int64 // bytes
+	Logins                         int64 // at the broker, one for each connection
 }
 
 func (t serverTraffic) since(before serverTraffic) serverTraffic {
 	return serverTraffic{
 		Statements: t.Statements - before.Statements, Commands: t.Commands - before.Commands, Scripted: t.Scripted - before.Scripted,
-		ToBroker: t.ToBroker - before.ToBroker, FromBroker: t.FromBroker - before.FromBroker,
+		ToBroker: t.ToBroker - before.ToBroker, FromBroker: t.FromBroker - before.FromBroker, Logins: t.Logins - before.Logins,
 	}
 }
 
@@ -39,6 +40,31 @@ type meters struct {
 	proxy                net.Listener
 	running              sync.WaitGroup
 	toBroker, fromBroker byteCount
+	logins               atomic.Int64
+}
+
+// meter restarts the gateway of a new `serve` deployment behind meters, which the deployment closes. A
+// gateway that starts later uses them too.
+func (d *deployment) meter(ctx context.Context) (*meters, error) {
+	d.end(d.gateways[nameRabbitMQ])
+	m, err := openMeters(ctx, d.services)
+	if err != nil {
+		return nil, err
+	}
+	d.cleanups = append(d.cleanups, func() {
+		for _, gateway := range d.gateways {
+			gateway.kill()
+		}
+		m.close()
+	})
+	how := d.commands[nameRabbitMQ]
+	how.environ = append(how.environ, "AETHER_RABBITMQ_STREAM_URL="+m.streamURL)
+	d.commands[nameRabbitMQ] = how
+	if err := d.gateway(ctx, nameRabbitMQ); err != nil {
+		return nil, err
+	}
+	d.sdk = aether{addr: d.gateways[nameRabbitMQ].addr, token: d.token}
+	return m, nil
 }
 
 // openMeters restarts PostgreSQL, so no gateway may run. The meters must be closed.
@@ -66,6 +92,7 @@ func openMeters(ctx context.Context, s *services) (*meters, error) {
 			if err != nil {
 				return
 			}
+			m.logins.Add(1)
 			m.running.Go(func() { m.forward(ctx, gateway, s.streams.Addr()) })
 		}
 	})
@@ -127,7 +154,10 @@ func (c *byteCount) Write(b []byte) (int, error) {
 
 // read returns the totals so far. Each read itself adds one statement.
 func (m *meters) read(ctx context.Context) (serverTraffic, error) {
-	t := serverTraffic{Commands: m.commands.Load(), Scripted: m.scripted.Load(), ToBroker: m.toBroker.Load(), FromBroker: m.fromBroker.Load()}
+	t := serverTraffic{
+		Commands: m.commands.Load(), Scripted: m.scripted.Load(),
+		ToBroker: m.toBroker.Load(), FromBroker: m.fromBroker.Load(), Logins: m.logins.Load(),
+	}
 	if err := m.monitorErr.Load(); err != nil {
 		return t, fmt.Errorf("count the commands of Redis: %w", *err)
 	}
