@@ -38,6 +38,9 @@ func playDemo(t *testing.T, g *process, dir string, tamper *tamperer) ([]demo.Ev
 		AgentToken: func(w, i, s string) (string, error) {
 			return mint(auth.Claims{Kind: auth.KindAgent, Workspaces: []string{w}, Impl: i, Spec: s})
 		},
+		LauncherToken: func(w, i string) (string, error) {
+			return mint(auth.Claims{Kind: auth.KindOrchestrator, Workspaces: []string{w}, Impl: i, Spec: "*"})
+		},
 		UserToken: func(u, w string) (string, error) {
 			return mint(auth.Claims{Kind: auth.KindUser, Workspaces: []string{w}, User: u})
 		},
@@ -52,10 +55,9 @@ func playDemo(t *testing.T, g *process, dir string, tamper *tamperer) ([]demo.Ev
 }
 
 type tamperer struct {
-	send func(*aetherv1.SendMessage)
-	keep func(*aetherv1.IncomingMessage) bool
-	// output changes the events that an agent appends to a call.
-	output func(*aetherv1.StoredEvent)
+	send   func(*aetherv1.SendMessage)
+	keep   func(*aetherv1.IncomingMessage) bool
+	report func(*aetherv1.ProgressReport)
 }
 
 func (tp *tamperer) intercept(
@@ -77,10 +79,8 @@ func (s *tampered) SendMsg(m any) error {
 			if frame.GetSend() != nil && s.tp.send != nil {
 				s.tp.send(frame.GetSend())
 			}
-			if s.tp.output != nil {
-				for _, e := range frame.GetAppendTaskEvents().GetEvents() {
-					s.tp.output(e)
-				}
+			if frame.GetProgress() != nil && s.tp.report != nil {
+				s.tp.report(frame.GetProgress())
 			}
 		}
 	}
@@ -133,42 +133,19 @@ func TestDemo(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []string{
-		"scene | Check for a backlog from an earlier run",
-		"connected | ag::demo::archivist::1",
-		"good | no backlog for ag::demo::archivist::1",
-		"left | ag::demo::archivist::1",
-		"scene | A user connects",
+		"scene | A user sends a message to an agent, and gets a reply",
 		"connected | us::alice::demo",
-		"scene | The user calls an agent, and reconnects in mid-answer",
-		"connected | ag::demo::narrator::1",
-		"called | us::alice::demo | ag::demo::narrator::1 | What is a call?",
-		"read | us::alice::demo | A call streams its answer. ",
-		"read | us::alice::demo | The gateway stores each piece, ",
-		"left | us::alice::demo",
-		"connected | us::alice::demo",
-		"read | us::alice::demo | A call streams its answer. The gateway stores each piece, so a reload loses nothing.",
-		"good | the stored answer is complete, although its reader disconnected",
-		"left | ag::demo::narrator::1",
-		"scene | A planner calls a sub-agent, which asks the user for approval",
-		"connected | ta::demo::mailer",
-		"connected | ta::demo::planner",
-		"called | us::alice::demo | tb::demo::planner | Announce the sale.",
-		`asked | us::alice::demo | tb::demo::planner | Mail all customers? {"text":"The spring sale starts today."} ["yes" "no"]`,
-		"left | ta::demo::planner",
-		"connected | ta::demo::planner",
-		"replied | us::alice::demo | yes",
-		"read | us::alice::demo | Drafted. Mailed, as approved by alice.",
-		"good | one draft and one mail, although the planner was replaced; `gateway calls tree` shows the calls and their steps",
-		"left | ta::demo::planner",
-		"left | ta::demo::mailer",
-		"scene | Another agent connects",
 		"connected | ag::demo::greeter::1",
-		"scene | The user sends it a message and gets a reply",
 		"stored | us::alice::demo | ag::demo::greeter::1 | Good morning!",
 		"received | ag::demo::greeter::1 | us::alice::demo | Good morning!",
 		"stored | ag::demo::greeter::1 | us::alice::demo | Good morning, us::alice::demo!",
 		"received | us::alice::demo | ag::demo::greeter::1 | Good morning, us::alice::demo!",
 		"good | replied",
+		"scene | A send without permission is denied",
+		"refused | us::alice::demo | event::demo | ERR_PERMISSION_DENIED: users may not send to event addresses (event)",
+		"stored | us::alice::demo | ag::demo::greeter::1 | Still here.",
+		"received | ag::demo::greeter::1 | us::alice::demo | Still here.",
+		"good | only that message was denied: us::alice::demo stays connected",
 		"scene | The agent goes offline, and its messages are queued",
 		"left | ag::demo::greeter::1",
 		"stored | us::alice::demo | ag::demo::greeter::1 | First, the news.",
@@ -181,12 +158,29 @@ func TestDemo(t *testing.T) {
 		"waited | ag::demo::greeter::1 | us::alice::demo | Second, the weather.",
 		"waited | ag::demo::greeter::1 | us::alice::demo | Third, goodbye.",
 		"good | all 3 arrived once, in the order in which they were sent",
-		"scene | A send without permission is denied",
-		"refused | us::alice::demo | event::demo | ERR_PERMISSION_DENIED: users may not send to event addresses (event)",
-		"stored | us::alice::demo | ag::demo::greeter::1 | Still here.",
-		"received | ag::demo::greeter::1 | us::alice::demo | Still here.",
-		"good | only that message was denied: us::alice::demo stays connected",
-		"scene | Messages stay queued for an offline agent",
+		"scene | A message launches an offline agent, whose task reports its progress",
+		"stored | us::alice::demo | ag::demo::printer::1 | Print the annual report.",
+		"launched | ag::demo::printer::1",
+		"progress | us::alice::demo | 33%, printed page 1 of 3",
+		"progress | us::alice::demo | 67%, printed page 2 of 3",
+		"progress | us::alice::demo | 100%, printed page 3 of 3",
+		"good | the task has completed; `gateway tasks list` shows it",
+		"scene | A call waits for the user's approval, while its agent is replaced",
+		"connected | ta::demo::mailer",
+		"connected | ta::demo::planner",
+		"called | us::alice::demo | tb::demo::planner | Announce the sale.",
+		`asked | us::alice::demo | tb::demo::planner | Mail all customers? {"text":"The spring sale starts today."} ["yes" "no"]`,
+		"left | ta::demo::planner",
+		"connected | ta::demo::planner",
+		"replied | us::alice::demo | yes",
+		"read | us::alice::demo | Drafted. Mailed, as approved by alice.",
+		"good | one draft and one mail, although the planner was replaced; `gateway calls tree` shows the calls and their steps",
+		"left | ta::demo::planner",
+		"left | ta::demo::mailer",
+		"scene | A backlog also survives a restart of the gateway",
+		"connected | ag::demo::archivist::1",
+		"good | no backlog from an earlier run for ag::demo::archivist::1",
+		"left | ag::demo::archivist::1",
 		"stored | us::alice::demo | ag::demo::archivist::1 | Please keep this.",
 		"stored | us::alice::demo | ag::demo::archivist::1 | And this.",
 		"good | 2 messages stored for ag::demo::archivist::1, which is offline; the next run on this data directory receives them",
@@ -301,10 +295,10 @@ func TestDemoReportsWhatItObserves(t *testing.T) {
 			not:    "good | all 3",
 		},
 		{
-			name:   "an answer is changed on the way",
-			tamper: tamperer{output: func(e *aetherv1.StoredEvent) { e.Data = []byte("something else") }},
-			want:   "bad | the stored answer differs from the agent's output",
-			not:    "good | the stored answer",
+			name:   "a report is changed on the way",
+			tamper: tamperer{report: func(r *aetherv1.ProgressReport) { r.Summary = "something else" }},
+			want:   "progress | us::alice::demo | 100%, something else",
+			not:    "progress | us::alice::demo | 100%, printed",
 		},
 		{
 			name: "messages change places",

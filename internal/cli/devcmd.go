@@ -120,7 +120,10 @@ func (d *devMode) serving(ctx context.Context, at app.Endpoints, withDemo bool) 
 
 // demoOptions returns the options of the demo.
 func (d *devMode) demoOptions(addr string) demo.Options {
-	return demo.Options{Addr: addr, Out: d.p.stderr, AgentToken: d.agentToken, UserToken: d.userToken, Tree: d.treeDrawer(addr), Hold: d.hold}
+	return demo.Options{
+		Addr: addr, Out: d.p.stderr, Tree: d.treeDrawer(addr), Hold: d.hold,
+		AgentToken: d.agentToken, UserToken: d.userToken, LauncherToken: d.launcherToken,
+	}
 }
 
 // demo runs the demo. The gateway continues whatever the result.
@@ -137,6 +140,10 @@ func (d *devMode) agentToken(workspace, impl, spec string) (string, error) {
 
 func (d *devMode) userToken(user, workspace string) (string, error) {
 	return d.mint(auth.Claims{Kind: auth.KindUser, Workspaces: []string{workspace}, User: user}, exampleLife)
+}
+
+func (d *devMode) launcherToken(workspace, impl string) (string, error) {
+	return d.mint(auth.Claims{Kind: auth.KindOrchestrator, Workspaces: []string{workspace}, Impl: impl, Spec: "*"}, exampleLife)
 }
 
 const exampleLife = 24 * time.Hour

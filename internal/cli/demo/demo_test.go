@@ -35,7 +35,7 @@ func TestExampleIsTheProgram(t *testing.T) {
 // A payload is untrusted text, and must not control the terminal.
 func TestLinesAreClean(t *testing.T) {
 	t.Parallel()
-	for _, k := range []Kind{Scene, Connected, Left, Stored, Received, Waited, Refused, Called, Read, Asked, Replied, Good, Bad, "other"} {
+	for _, k := range []Kind{Scene, Connected, Left, Stored, Received, Waited, Refused, Launched, Progress, Called, Read, Asked, Replied, Good, Bad, "other"} {
 		e := Event{Kind: k, Who: "a\x1b[2J", From: "b\a", To: "c\r", Text: "d\x1b]0;x\a\u202e", Took: "1 ms", Position: 3, RedeliveryFlag: true}
 		line := strings.TrimPrefix(e.Line(), "\n")
 		if strings.ContainsAny(line, "\x1b\a\r\n\u202e") {

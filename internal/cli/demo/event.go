@@ -18,6 +18,8 @@ const (
 	Received  Kind = "received"  // Who got Text from From
 	Waited    Kind = "waited"    // Received, from the backlog
 	Refused   Kind = "refused"   // Who's message to To was rejected; Text is the code and the reason
+	Launched  Kind = "launched"  // the launcher has started Who
+	Progress  Kind = "progress"  // Who got the progress report Text
 	Called    Kind = "called"    // Who's call Text to To was stored
 	Read      Kind = "read"      // Who read Text of an answer
 	Asked     Kind = "asked"     // Who got the question Text through From
@@ -59,6 +61,10 @@ func (e Event) Line() string {
 		return fmt.Sprintf("   %s disconnected", clean(e.Who))
 	case Stored:
 		return fmt.Sprintf("   %s → %s  %q  (stored%s)", clean(e.Who), clean(e.To), clean(e.Text), took)
+	case Launched:
+		return fmt.Sprintf("   %s is launched%s", clean(e.Who), mention(took))
+	case Progress:
+		return fmt.Sprintf("   %s sees %s", clean(e.Who), clean(e.Text))
 	case Called:
 		return fmt.Sprintf("   %s → %s  %q  (call stored%s)", clean(e.Who), clean(e.To), clean(e.Text), took)
 	case Read:

@@ -27,16 +27,13 @@ type scene struct {
 }
 
 var scenes = []scene{
-	{"Check for a backlog from an earlier run", mailFromLastTime},
-	{"A user connects", func(ctx context.Context, s *stage) error { return s.enterUser(ctx) }},
-	{"The user calls an agent, and reconnects in mid-answer", streamedCall},
-	{"A planner calls a sub-agent, which asks the user for approval", treeWithApproval},
-	{"Another agent connects", agentConnects},
-	{"The user sends it a message and gets a reply", conversation},
+	{"A user sends a message to an agent, and gets a reply", conversation},
+	{"A send without permission is denied", forbiddenSend},
 	{"The agent goes offline, and its messages are queued", agentGoesAway},
 	{"It reconnects and receives them in order", agentComesBack},
-	{"A send without permission is denied", forbiddenSend},
-	{"Messages stay queued for an offline agent", mailForNextTime},
+	{"A message launches an offline agent, whose task reports its progress", launchWithProgress},
+	{"A call waits for the user's approval, while its agent is replaced", treeWithApproval},
+	{"A backlog also survives a restart of the gateway", mailAcrossRuns},
 }
 
 // Run plays all scenes and returns the observed events. It has already printed the error that it
@@ -74,16 +71,11 @@ func mailFromLastTime(ctx context.Context, s *stage) error {
 		return err
 	}
 	if len(waiting) == 0 {
-		s.good("no backlog for %s", archivist.name)
+		s.good("no backlog from an earlier run for %s", archivist.name)
 	} else {
 		s.good("%s in the backlog of %s", count(len(waiting)), archivist.name)
 	}
 	return s.leave(ctx, archivist)
-}
-
-func agentConnects(ctx context.Context, s *stage) (err error) {
-	s.agent, _, err = s.enterAgent(ctx, "greeter")
-	return err
 }
 
 func (s *stage) enterUser(ctx context.Context) error {
@@ -95,7 +87,13 @@ func (s *stage) enterUser(ctx context.Context) error {
 	return err
 }
 
-func conversation(ctx context.Context, s *stage) error {
+func conversation(ctx context.Context, s *stage) (err error) {
+	if err := s.enterUser(ctx); err != nil {
+		return err
+	}
+	if s.agent, _, err = s.enterAgent(ctx, "greeter"); err != nil {
+		return err
+	}
 	begin := time.Now()
 	if err := s.mustSend(ctx, s.user, s.agent.name, "Good morning!"); err != nil {
 		return err
@@ -190,7 +188,10 @@ func forbiddenSend(ctx context.Context, s *stage) error {
 	return nil
 }
 
-func mailForNextTime(ctx context.Context, s *stage) error {
+func mailAcrossRuns(ctx context.Context, s *stage) error {
+	if err := mailFromLastTime(ctx, s); err != nil {
+		return err
+	}
 	texts := []string{"Please keep this.", "And this."}
 	for _, text := range texts {
 		if err := s.mustSend(ctx, s.user, Archivist, text); err != nil {

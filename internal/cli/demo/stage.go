@@ -17,9 +17,10 @@ import (
 type Options struct {
 	// Addr is the gateway's gRPC address.
 	Addr string
-	// AgentToken and UserToken return tokens.
-	AgentToken func(workspace, impl, spec string) (string, error)
-	UserToken  func(user, workspace string) (string, error)
+	// AgentToken, UserToken and LauncherToken return tokens.
+	AgentToken    func(workspace, impl, spec string) (string, error)
+	UserToken     func(user, workspace string) (string, error)
+	LauncherToken func(workspace, impl string) (string, error)
 	// Tree draws the tree of a call, as an operator sees it. It may be nil.
 	Tree func(ctx context.Context, call string) (string, error)
 	// Out receives the output, line by line.
@@ -35,6 +36,20 @@ type Options struct {
 	DialOptions []grpc.DialOption
 }
 
+// dial connects a client to the gateway.
+func (o Options) dial(ctx context.Context, options client.Options) (*client.Client, error) {
+	options.Addr, options.DialOptions, options.Name = o.Addr, o.DialOptions, "gateway-demo"
+	options.Logger = slog.New(slog.DiscardHandler) // the demo prints its own output
+	return client.Connect(ctx, options)
+}
+
+// closeSoon closes a client, even if ctx has ended.
+func closeSoon(ctx context.Context, c *client.Client) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Second)
+	defer cancel()
+	_ = c.Close(ctx)
+}
+
 // stage holds the clients of the scenes. One goroutine uses it.
 type stage struct {
 	o      Options
@@ -47,8 +62,9 @@ type stage struct {
 
 // actor is a connected client.
 type actor struct {
-	c    *client.Client
-	name string
+	c       *client.Client
+	name    string
+	reports chan client.Progress
 }
 
 func (s *stage) tell(e Event) {
@@ -68,14 +84,19 @@ func (s *stage) bad(format string, args ...any) {
 func (s *stage) connect(ctx context.Context, id client.Identity, workspace, token string) (*actor, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.o.Timeout)
 	defer cancel()
-	c, err := client.Connect(ctx, client.Options{
-		Logger: slog.New(slog.DiscardHandler), // the demo prints its own output
-		Addr:   s.o.Addr, Identity: id, Workspace: workspace, Token: token, DialOptions: s.o.DialOptions, Name: "gateway-demo",
-	})
+	reports := make(chan client.Progress, 64)
+	c, err := s.o.dial(ctx, client.Options{Identity: id, Workspace: workspace, Token: token, OnNotice: func(n client.Notice) {
+		if progressed, ok := n.(client.Progressed); ok {
+			select {
+			case reports <- progressed.Progress:
+			default: // no scene reads this client's reports
+			}
+		}
+	}})
 	if err != nil {
 		return nil, fmt.Errorf("%s could not connect: %w", id, err)
 	}
-	a := &actor{c: c, name: c.Address()}
+	a := &actor{c: c, name: c.Address(), reports: reports}
 	s.actors = append(s.actors, a)
 	s.tell(Event{Kind: Connected, Who: a.name})
 	return a, nil

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"strings"
 	"sync"
 	"time"
@@ -30,9 +29,8 @@ func Stay(ctx context.Context, o Options) error {
 	if o.Pace <= 0 {
 		o.Pace = workPace
 	}
-	c, err := client.Connect(ctx, client.Options{
-		Logger: slog.New(slog.DiscardHandler), // the demo prints its own output
-		Addr:   o.Addr, Identity: client.Agent(Workspace, "greeter", "1"), DialOptions: o.DialOptions, Name: "gateway-demo",
+	c, err := o.dial(ctx, client.Options{
+		Identity:    client.Agent(Workspace, "greeter", "1"),
 		TokenSource: func(context.Context) (string, error) { return o.AgentToken(Workspace, "greeter", "1") },
 		Card:        &client.Card{Name: "Greeter", Description: "Greets you. Write work, ask or fail to see more."},
 	})
