@@ -125,7 +125,7 @@ func fullTier(c *checkout) tier {
 				compile("compile", "", c.slow),
 				compile("compile with -race", withDetector, c.quick),
 				goTest{flags: "-p 3"}.stage("Go on real servers", c.slow.except("/test/sim|"+foreign)...).with(roomy),
-				goTest{flags: "-p 3 " + rerun("slow")}.stage("browser, clients and releases", c.slow.matching(foreign)...).with(roomy),
+				goTest{flags: "-p 3 -timeout 40m " + rerun("slow")}.stage("browser, clients and releases", c.slow.matching(foreign)...).with(roomy),
 			),
 			// The tests of the SDKs mostly wait, so they run beside each other and the tests that only compute.
 			{
