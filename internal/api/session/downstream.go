@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 )
 
@@ -75,6 +76,9 @@ func (s *Session) greet() error {
 		MaxPayloadBytes: uint64(s.m.o.Router.MaxPayload()), HeartbeatIntervalMs: s.heartbeat.Milliseconds(),
 		CredentialExpiresAtMs: s.lifetime.held.Load().expiresAtMs(), Epoch: s.lease.Epoch, Batch: s.batches != nil,
 		ResumeSecret: s.launch.resumeSecret, PublicUrl: s.publicURL, MarksErrors: true, PulseTicket: s.pulseTicket(), AgentScopedIds: true,
+	}
+	if s.kind == acl.User {
+		ack.Workspace = s.location.Load().workspace
 	}
 	if err := s.write(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: ack}})); err != nil {
 		return err
