@@ -7,7 +7,8 @@ import type { Environment } from "./environment.js";
 import { AetherError, clampMs, messageOf } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
-import { appsExtension, extensions } from "./connection/extensions.js";
+import { appsExtension, extensions, recoveryExtension } from "./connection/extensions.js";
+import type { Cursor } from "./connection/cursor.js";
 import { wireFilters } from "./filters.js";
 import type { ConnectionAck, InitConnectionSchema, Signal } from "./gen/aether/v1/connection_pb.js";
 import { AckMode, Liveness, Signal_SignalType } from "./gen/aether/v1/connection_pb.js";
@@ -57,6 +58,8 @@ export interface CredentialChange {
 export interface ConnectionEvents {
   /** Returns a pool worker's prefetch for the next handshake. */
   prefetch(): Prefetch;
+  /** Returns the cursor of the option `recover` for the next handshake. */
+  cursor(): Cursor | undefined;
   begun(link: Link): void;
   ended(link: Link): void;
   frame(link: Link, frame: DownstreamMessage): void;
@@ -70,6 +73,8 @@ export interface ConnectionEvents {
 export class Connection {
   state: State = "connecting";
   workspace: string;
+  /** The workspace in which the gateway has started the session. No handshake asks for it, because the next token may have another. */
+  startWorkspace: string = "";
   filters: Settings["filters"];
   link: Link | undefined;
   readonly credential: Credential;
@@ -302,6 +307,8 @@ export class Connection {
     this.#sessionId = link.ack.sessionId;
     this.#assignedId = link.ack.assignedId;
     this.#resumeSecret = link.ack.resumeSecret;
+    // A gateway without recovery does not name the workspace.
+    if (link.ack.workspace || link.ack.serverSupportedExtensions.includes(recoveryExtension)) this.startWorkspace = link.ack.workspace;
     this.tab?.remember(this.#sessionId);
     const next = this.#next;
     this.#next = deferred();
@@ -312,7 +319,9 @@ export class Connection {
 
   private init(): MessageInitShape<typeof InitConnectionSchema> {
     const id = this.s.identity;
+    const recovery: Cursor | undefined = this.events.cursor();
     return {
+      ...(recovery && { recovery }),
       identity:
         "agent" in id
           ? { case: "agent", value: id.agent }
@@ -325,7 +334,7 @@ export class Connection {
       resumeSessionId: this.#sessionId,
       workspace: this.workspace,
       clientInstance: this.#instance,
-      extensions: extensions.map((uri) => ({ uri, required: uri === appsExtension && "service" in id && id.service.replica })),
+      extensions: extensions.concat(this.s.recover ? [recoveryExtension] : []).map((uri) => ({ uri, required: uri === appsExtension && "service" in id && id.service.replica })),
       maxTasks: this.s.maxTasks,
       runningTasks: true,
       liveness: this.s.proofOfLife ? Liveness.ENFORCED : Liveness.MONITORED,
@@ -414,6 +423,7 @@ export class Connection {
     this.link?.close(why ?? closed());
     this.link = undefined;
     this.#listening.forEach((end) => end());
+    this.credential.close();
     this.tab?.release();
     this.events.finished(why);
     this.events.state(why ? { state: "closed", error: why } : { state: "closed" });

@@ -1,5 +1,5 @@
-import { AetherError, messageOf } from "./errors.js";
-import type { ConnectOptions, TokenReason } from "./options.js";
+import type { TokenRequests } from "./connection/tokens.js";
+import type { TokenReason } from "./options.js";
 
 /** How many tokens of a provider may be refused in a row. */
 export const maxRefused = 3;
@@ -7,12 +7,11 @@ export const maxRefused = 3;
 /** The token in use, and how to get another one. */
 export class Credential {
   #token: string;
-  readonly #provider: ConnectOptions["tokenProvider"];
-  #asking: Promise<string> | undefined;
+  readonly #provider: TokenRequests | undefined;
 
-  constructor(o: Pick<ConnectOptions, "token" | "tokenProvider">) {
-    this.#token = o.token ?? "";
-    this.#provider = o.tokenProvider;
+  constructor(token: string, provider: TokenRequests | undefined) {
+    this.#token = token;
+    this.#provider = provider;
   }
 
   get token(): string {
@@ -31,21 +30,10 @@ export class Credential {
 
   /** Asks for one; what is asked meanwhile gets the same answer. Does not use it yet. */
   fetch(reason: TokenReason): Promise<string> {
-    if (!this.#provider) return Promise.resolve(this.#token);
-    this.#asking ??= this.ask(this.#provider, reason).finally(() => (this.#asking = undefined));
-    return this.#asking;
+    return this.#provider?.fetch(reason) ?? Promise.resolve(this.#token);
   }
 
-  private async ask(provider: NonNullable<ConnectOptions["tokenProvider"]>, reason: TokenReason): Promise<string> {
-    let token: unknown;
-    try {
-      token = await provider({ reason });
-    } catch (cause) {
-      throw new AetherError("CLIENT_TOKEN_PROVIDER", `the token provider failed: ${messageOf(cause)}`, { cause, retryable: true });
-    }
-    if (typeof token !== "string" || token === "") {
-      throw new AetherError("CLIENT_TOKEN_PROVIDER", "the token provider returned no token", { retryable: true });
-    }
-    return token;
+  close(): void {
+    this.#provider?.close();
   }
 }

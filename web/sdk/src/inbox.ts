@@ -9,6 +9,7 @@ import { correlationId, Message, replyTo } from "./message.js";
 import { clampMs, messageOf } from "./errors.js";
 import type { Prefetch } from "./connection/prefetch.js";
 import { Prefetcher } from "./connection/prefetch.js";
+import type { Recovery } from "./messages/recovery.js";
 import { chosen, nextAttemptOf } from "./messages/retry.js";
 import { diagnostic } from "./base/text.js";
 import { Turns } from "./turns.js";
@@ -56,6 +57,7 @@ export interface InboxParts {
   unordered: boolean;
   /** This principal is a pool worker. */
   pooled: boolean;
+  recovery: Recovery | undefined;
   /** Whether senders take turns at an address. */
   fair(topic: string): boolean;
   /** Takes a message that answers a request. */
@@ -196,6 +198,7 @@ export class Inbox {
     if (job && this.#closed) return this.tell(link, id, "released", "");
     const entry: Entry = { message, key, deliveries: acked ? [{ link, id }] : [], settled: false, job };
     this.#entries.set(message, entry);
+    this.parts.recovery?.queued(message);
     if (acked) {
       this.#open.set(key, entry);
     } else {
@@ -279,6 +282,7 @@ export class Inbox {
     if (!oldest) return;
     this.#shared--;
     this.parts.dropped(oldest.message.topic, 1);
+    this.parts.recovery?.dequeued(oldest.message);
   }
 
   /** Takes an entry out of the queue, and lets its sender's next one in. */
@@ -312,6 +316,7 @@ export class Inbox {
   private async run(entry: Entry): Promise<void> {
     const { message } = entry;
     this.#handling++;
+    this.parts.recovery?.dequeued(message);
     if (this.#ordered) this.#busy.add(message.source);
     if (entry.deliveries.length === 0) this.#shared--;
     if (entry.job) this.#prefetcher.started(entry);

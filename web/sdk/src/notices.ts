@@ -26,8 +26,11 @@ export interface Progress {
 /** Messages were lost before the next one of this address. */
 export interface Gap {
   topic: string;
-  /** The cause: retention removed them, the receiver lagged, the log was recreated, or part of the log is damaged. */
-  reason: "" | "retention" | "lagged" | "recreated" | "damaged";
+  /**
+   * The cause: retention removed them, the receiver lagged, the log was recreated, or part of the log is damaged.
+   * "reconnected" occurs only with the option `recover`: broadcasts that the session may have missed cannot be recovered.
+   */
+  reason: "" | "retention" | "lagged" | "recreated" | "damaged" | "reconnected";
   /** The number of lost messages, if known. */
   dropped: number;
   firstMissing: bigint | undefined;
@@ -74,6 +77,7 @@ const gapReasons: Record<HistoryGap_Reason, Gap["reason"]> = {
   [HistoryGap_Reason.LAGGED]: "lagged",
   [HistoryGap_Reason.RECREATED]: "recreated",
   [HistoryGap_Reason.DAMAGED]: "damaged",
+  [HistoryGap_Reason.RECONNECTED]: "reconnected",
 };
 
 export function progressOf(p: ProgressUpdate): Progress {

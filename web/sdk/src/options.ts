@@ -16,10 +16,11 @@ export type TokenReason =
   | "refused";
 
 /**
- * Returns a token that will stay valid for some time. Calls are never concurrent. A provider that caches tokens must
- * return a new one if the reason is "refused".
+ * Returns a token that will stay valid for some time. A provider that caches tokens must return a new one if the reason
+ * is "refused". Calls are never concurrent, unless one exceeds `tokenTimeoutMs`. With that option, `signal` aborts at the
+ * timeout or the session's end; pass it to `fetch`.
  */
-export type TokenProvider = (why: { reason: TokenReason }) => string | Promise<string>;
+export type TokenProvider = (why: { reason: TokenReason; signal?: AbortSignal }) => string | Promise<string>;
 
 /** An agent: its workspace, implementation and specifier. */
 export interface AgentIdentity {
@@ -49,6 +50,11 @@ export interface ConnectOptions {
   token?: string;
   /** Fetches tokens, at connect and for renewals. */
   tokenProvider?: TokenProvider;
+  /**
+   * The timeout of one call of `tokenProvider`, after which the SDK aborts its signal and calls it again. The SDK still
+   * uses a late answer. By default there is no timeout, so a call that hangs keeps the session from reconnecting.
+   */
+  tokenTimeoutMs?: number;
   /** The user id; the token must belong to this user. */
   user?: string;
   /** Connect as an agent instead of a user, typically in Node. Without a specifier it is one replica: a worker of the pool. */
@@ -77,6 +83,12 @@ export interface ConnectOptions {
   filters?: readonly Filter[];
   /** Also deliver this session's own broadcasts. */
   echo?: boolean;
+  /**
+   * After a reconnect or a page's reload, delivers the `uw`, `gu` and `ga` messages that the session has missed, in order
+   * for each address, or else a `gap` event. Gaps that arrive before the first listener wait for it. If an older gateway
+   * does not name the user's workspace, the gap's topic has `*` in its place. Default false.
+   */
+  recover?: boolean;
   /** "auto": a message is acknowledged when its handlers have returned. "manual": by {@link Message.ack}. */
   ack?: "auto" | "manual";
   /** The maximum number of unacknowledged messages in flight; default 64, or `concurrency` if that is more. */
@@ -134,6 +146,8 @@ export interface Settings {
   workspace: string;
   filters: readonly Filter[];
   echo: boolean;
+  recover: boolean;
+  tokenTimeoutMs: number | undefined;
   manual: boolean;
   maxUnacked: number;
   maxTasks: number;
@@ -181,6 +195,7 @@ export function settle(o: ConnectOptions): Settings {
   if ((o.agent || o.worker || o.service) && (o.windowId !== undefined || o.workspace !== undefined)) wrong.push("windowId and workspace are for users");
   if (o.windowId === "") wrong.push("windowId is empty");
   if (o.ack !== undefined && o.ack !== "auto" && o.ack !== "manual") wrong.push(`ack is ${String(o.ack)}`);
+  if (typeof (o.recover ?? false) !== "boolean") wrong.push("recover must be true or false");
   wrong.push(...checkFilters(o.filters ?? []));
   const settings: Settings = {
     urls,
@@ -193,6 +208,8 @@ export function settle(o: ConnectOptions): Settings {
     workspace: o.workspace ?? "",
     filters: [...(o.filters ?? [])],
     echo: o.echo ?? false,
+    recover: o.recover ?? false,
+    tokenTimeoutMs: o.tokenTimeoutMs === undefined ? undefined : number("tokenTimeoutMs", 0, 3_600_000),
     manual: o.ack === "manual",
     maxUnacked: number("maxUnacked", Math.max(64, concurrency), 4096),
     maxTasks: number("maxTasks", 16, 1024),

@@ -21,6 +21,8 @@ import { TaskOperation_OpType as Op, TaskQuery_OpType } from "./gen/aether/v1/ta
 import { randomId } from "./ids.js";
 import type { Handler } from "./inbox.js";
 import { Inbox } from "./inbox.js";
+import { Recovery } from "./messages/recovery.js";
+import { TokenRequests } from "./connection/tokens.js";
 import { sendReply } from "./messages/reply.js";
 import { processOptions } from "./connection/launch.js";
 import type { Link } from "./link.js";
@@ -160,6 +162,7 @@ export class Session {
   readonly #serving: Serving;
   readonly #execute: Execute = (frame, options) => this.execute(frame, options);
   #unheard: AssignedTask[] = []; // assigned before the first listener; only held tasks stay
+  readonly #unheardGaps = new Map<string, Gap>(); // with recover, the last gap of each kind of address before the first listener
   readonly #failed: (reason: unknown) => void;
   #closing: Promise<void> | undefined;
   readonly #overdue = new AbortController(); // aborts when close stops waiting
@@ -194,6 +197,8 @@ export class Session {
     this.#emitter = new Emitter(failed);
     this.#outbox = new Outbox(env.clock, s.maxPending, s.pendingBytes);
     this.#requests = new Requests(env.clock, (reply) => this.lateReply(reply));
+    const recovery: Recovery | undefined = s.recover ? new Recovery(s.identity, tab) : undefined;
+    if (!recovery) tab?.keepCursor(""); // a later page would get this session's broadcasts again
     this.#inbox = new Inbox({
       clock: env.clock,
       home: { send: (topic, payload, o) => sendReply(env.clock, { ...o, failFast: o.failFast ?? s.failFast }, (next) => this.send(topic, payload, next)) },
@@ -205,9 +210,10 @@ export class Session {
       concurrency: s.concurrency,
       unordered: s.unordered,
       pooled: s.pooled,
+      recovery,
       answered: (correlation, m) => this.#requests.answered(correlation, m),
       self: () => this.address,
-      dropped: (topic, dropped) => this.#emitter.emit("gap", { topic, reason: "lagged", dropped, firstMissing: undefined, firstAvailable: undefined }),
+      dropped: (topic, dropped) => this.reportGap({ topic, reason: "lagged", dropped, firstMissing: undefined, firstAvailable: undefined }),
       failed,
     });
     // What is said while a page goes has to outlive it. Before the connection listens, which
@@ -215,9 +221,13 @@ export class Session {
     const ends = [env.onLeave(() => (this.#keepalive = true)), env.onWake(() => (this.#keepalive = false))];
     let over!: (why: AetherError | undefined) => void;
     this.ended = new Promise((resolve) => (over = resolve));
-    this.#connection = new Connection(s, env, new Credential(options), tab, options.transport ?? ((url) => this.transport(url)), {
+    const provider: TokenRequests | undefined = options.tokenProvider && new TokenRequests(env.clock, options.tokenProvider, s.tokenTimeoutMs);
+    this.#connection = new Connection(s, env, new Credential(options.token ?? "", provider), tab, options.transport ?? ((url) => this.transport(url)), {
       prefetch: () => this.#inbox.prefetch,
+      cursor: () => recovery?.cursor,
       begun: (link) => {
+        // The timer runs after connect has resolved, and before the link reads on.
+        for (const gap of recovery?.begin(link, this.workspace) ?? []) env.clock.after(0, () => this.reportGap(gap));
         this.#inbox.begin(link);
         this.#requests.begin(link);
         this.#outbox.begin(link);
@@ -234,7 +244,10 @@ export class Session {
         this.#calls.end();
         this.#feeds.end();
       },
-      frame: (link, frame) => this.frame(link, frame),
+      frame: (link, frame) => {
+        this.frame(link, frame);
+        recovery?.passed(frame);
+      },
       state: (change) => this.#emitter.emit("state", change),
       credential: (change) => this.#emitter.emit("credential", change),
       finished: (why) => {
@@ -293,9 +306,9 @@ export class Session {
     return this.#connection.sessionId;
   }
 
-  /** The user's workspace; "" if the user has none, or is in the token's only workspace by default. */
+  /** The user's workspace; "" if the user has none. */
   get workspace(): string {
-    return this.#connection.workspace;
+    return this.#connection.workspace || this.#connection.startWorkspace;
   }
 
   /** The largest payload that the gateway accepts; 0 if it did not report it. */
@@ -316,6 +329,7 @@ export class Session {
       return this.#inbox.handle(listener as Handler);
     }
     if (name === "task") queueMicrotask(() => this.offerTasks());
+    if (name === "gap") queueMicrotask(() => this.offerGaps());
     return this.#emitter.on(name as keyof SessionEvents, listener as (event: unknown) => void);
   }
 
@@ -760,7 +774,14 @@ export class Session {
     if (this.#emitter.has("task")) for (const task of this.#unheard.splice(0)) this.#emitter.emit("task", task);
   }
 
+  private offerGaps(): void {
+    if (!this.#emitter.has("gap")) return;
+    for (const gap of this.#unheardGaps.values()) this.#emitter.emit("gap", gap);
+    this.#unheardGaps.clear();
+  }
+
   private reportGap(gap: Gap): void {
+    if (this.s.recover && !this.#emitter.has("gap")) this.#unheardGaps.set(gap.topic.split("::")[0] ?? "", gap);
     // A slow receiver of broadcasts, which are not kept for it, would flood the log.
     if (!this.#emitter.has("gap") && gap.reason !== "lagged") {
       console.warn(`aether: stored messages to ${gap.topic} may have been lost (${gap.reason || "unknown"}); listen to "gap" to handle that`);

@@ -46,6 +46,8 @@ export interface TabState {
   windowId: string;
   /** The last session, which a reloaded page takes over at once. Useless without its user's token. */
   sessionId: string;
+  /** The encoded cursor of the option `recover`. */
+  cursor?: string;
   /** A page has it now. Only where pages cannot use locks. */
   live?: boolean;
 }
@@ -55,6 +57,8 @@ export class Tab {
   readonly windowId: string;
   /** The session of this window before a reload, or "". */
   readonly lastSession: string;
+  /** The encoded cursor of the option `recover`, or "". */
+  cursor: string;
   readonly #key: string;
   readonly #storage: Environment["storage"];
   readonly #free: (() => void)[];
@@ -64,6 +68,7 @@ export class Tab {
   private constructor(env: Environment, key: string, state: TabState, free: (() => void) | undefined) {
     this.windowId = state.windowId;
     this.lastSession = this.#sessionId = state.sessionId;
+    this.cursor = state.cursor ?? "";
     this.#key = key;
     this.#storage = env.storage;
     this.#free = free ? [free] : [];
@@ -95,8 +100,8 @@ export class Tab {
       const free = await take(id);
       const own = locks ? free !== undefined : kept?.live !== true;
       if (given || own) {
-        const last = own && kept?.windowId === id ? kept.sessionId : "";
-        return new Tab(env, key, { windowId: id, sessionId: last }, free);
+        const last = own && kept?.windowId === id ? kept : { windowId: id, sessionId: "" };
+        return new Tab(env, key, last, free);
       }
     }
     const made = randomId().slice(0, 16);
@@ -106,6 +111,12 @@ export class Tab {
   /** Keeps the session's id for the page after a reload. */
   remember(sessionId: string): void {
     this.#sessionId = sessionId;
+    this.store();
+  }
+
+  /** Keeps a cursor for the page after a reload. */
+  keepCursor(cursor: string): void {
+    this.cursor = cursor;
     this.store();
   }
 
@@ -121,6 +132,7 @@ export class Tab {
 
   private store(): void {
     const state: TabState = { windowId: this.windowId, sessionId: this.#sessionId };
+    if (this.cursor) state.cursor = this.cursor;
     if (this.#live !== undefined) state.live = this.#live;
     try {
       this.#storage?.setItem(this.#key, JSON.stringify(state));
@@ -134,7 +146,8 @@ function read(storage: Environment["storage"], key: string): TabState | undefine
   try {
     const s = JSON.parse(storage?.getItem(key) ?? "null") as Partial<TabState> | null;
     if (typeof s?.windowId !== "string" || s.windowId === "") return undefined;
-    return { windowId: s.windowId, sessionId: typeof s.sessionId === "string" ? s.sessionId : "", live: s.live === true };
+    const cursor: string = typeof s.cursor === "string" ? s.cursor : "";
+    return { windowId: s.windowId, sessionId: typeof s.sessionId === "string" ? s.sessionId : "", cursor, live: s.live === true };
   } catch {
     return undefined;
   }

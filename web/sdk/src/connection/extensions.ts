@@ -1,11 +1,13 @@
 /** The wire extensions that the SDK declares; aether.v1.ExtensionDeclaration describes them. */
-export type Extension = "urn:aether:jobs" | "urn:aether:flow" | "urn:aether:tasks" | "urn:aether:calls" | "urn:aether:apps" | "urn:aether:files" | "urn:aether:live" | "urn:aether:journal" | "urn:aether:deploys" | "urn:aether:reports" | "urn:aether:viewers";
+export type Extension = "urn:aether:jobs" | "urn:aether:flow" | "urn:aether:tasks" | "urn:aether:calls" | "urn:aether:apps" | "urn:aether:files" | "urn:aether:live" | "urn:aether:journal" | "urn:aether:deploys" | "urn:aether:reports" | "urn:aether:viewers" | "urn:aether:recovery";
 
 export const jobsExtension: Extension = "urn:aether:jobs";
 export const flowExtension: Extension = "urn:aether:flow";
 export const tasksExtension: Extension = "urn:aether:tasks";
 export const callsExtension: Extension = "urn:aether:calls";
 export const appsExtension: Extension = "urn:aether:apps";
+/** Declared only with the option `recover`. */
+export const recoveryExtension: Extension = "urn:aether:recovery";
 export const filesExtension: Extension = "urn:aether:files";
 export const liveExtension: Extension = "urn:aether:live";
 export const journalExtension: Extension = "urn:aether:journal";
