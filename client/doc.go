@@ -32,7 +32,7 @@
 // acknowledges a direct message after its handler returns nil. If the handler returns
 // an error or panics, the gateway redelivers the message with exponential backoff, by
 // default 20 times in about six minutes, and then dead-letters it. [RetryAfter] sets
-// the delay, and [Drop] prevents a retry. With Receive, Messages or
+// the delay, and [DeadLetter] or [Drop] prevents a retry. With Receive, Messages or
 // [Options.ExplicitAcks], call [Message.Ack] or [Message.Nack] yourself.
 //
 // Delivery is at least once. The client recognises a duplicate, for example after a

@@ -112,7 +112,7 @@ func (m *Message) Key() string {
 func (m *Message) shared() bool { return !m.tracked || m.voted }
 
 // Ack acknowledges the message, so that the gateway does not redeliver it. Only the
-// first call of Ack, Nack or Drop has an effect. None has an effect on a message that
+// first call of Ack, Nack, DeadLetter or Drop has an effect. None has an effect on a message that
 // needs no acknowledgement, such as an untracked broadcast. Ack does not block: the
 // client sends acknowledgements in batches within milliseconds.
 func (m *Message) Ack() { m.settle(settlement{verdict: acked}) }

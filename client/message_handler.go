@@ -43,7 +43,7 @@ func (c *Client) serve() {
 		var s settlement
 		running = m
 		if err = c.opts.Handler(c.handlerCtx, m); err != nil {
-			s = failureOf(err) // it calls the error's methods, which may panic too
+			s = messageFailureOf(err) // it calls the error's methods, which may panic too
 		} else if !c.opts.ExplicitAcks {
 			s.verdict = acked
 		}

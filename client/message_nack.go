@@ -35,18 +35,52 @@ func (m *Message) NackAfter(reason string, delay time.Duration) {
 	m.settle(failure(requeued, reason, delay))
 }
 
+// DeadLetter wraps a handler's error to say that no further attempt can succeed, as with a payload
+// that cannot be decoded. The gateway moves the message to the dead-letter queue at once, where an
+// operator can read the error and replay the message. For a broadcast, a task or a call it acts
+// like [Drop]. A gateway without this feature retries the message first. DeadLetter(nil) is nil.
+func DeadLetter(err error) error {
+	if err == nil {
+		return nil
+	}
+	return &deadLetterError{Drop(err)}
+}
+
+type deadLetterError struct{ error }
+
+func (d *deadLetterError) Unwrap() error { return d.error }
+
+// DeadLetter moves the message to the dead-letter queue without a further attempt; see [DeadLetter].
+func (m *Message) DeadLetter(reason string) { m.settle(deadLettered(reason)) }
+
 // settlement is how a delivery ended, with the details of a nack.
 type settlement struct {
 	verdict verdict
 	reason  string
 	delay   time.Duration // before the next attempt; 0 is the gateway's backoff
+	// deadLetter goes with the verdict requeued, and asks the gateway to skip the remaining attempts.
+	deadLetter bool
+}
+
+func deadLettered(reason string) settlement {
+	s := failure(requeued, reason, 0)
+	s.deadLetter = true
+	return s
 }
 
 func failure(v verdict, reason string, delay time.Duration) settlement {
 	return settlement{verdict: v, reason: diagnostic.Clean(reason, diagnostic.MaxReason), delay: min(max(delay, 0), maxRetryAfter)}
 }
 
-// failureOf translates a handler's error.
+// messageFailureOf translates the error of a message handler.
+func messageFailureOf(err error) settlement {
+	if _, ok := errors.AsType[*deadLetterError](err); ok {
+		return deadLettered(err.Error())
+	}
+	return failureOf(err)
+}
+
+// failureOf translates the errors that mean the same for messages, tasks and calls.
 func failureOf(err error) settlement {
 	if isDrop(err) {
 		return failure(dropped, err.Error(), 0)
@@ -62,7 +96,7 @@ func failureOf(err error) settlement {
 func (s settlement) delayMS() int64 { return (s.delay + time.Millisecond - 1).Milliseconds() }
 
 func (s settlement) nack(id uint64) *aetherv1.Nack {
-	return &aetherv1.Nack{DeliveryId: id, Reason: s.reason, Requeue: s.verdict == requeued, RetryAfterMs: s.delayMS()}
+	return &aetherv1.Nack{DeliveryId: id, Reason: s.reason, Requeue: s.verdict == requeued, RetryAfterMs: s.delayMS(), DeadLetter: s.deadLetter}
 }
 
 // nackLog remembers the latest nacks, because a broken connection may lose them.

@@ -123,3 +123,18 @@ func TestSenderIsNotifiedOfADeadLetter(t *testing.T) {
 		g.close(c, p)
 	})
 }
+
+func TestDeadLetterKeepsAMessageAndEndsATask(t *testing.T) {
+	cause := errors.New("not JSON")
+	for _, err := range []error{DeadLetter(cause), RetryAfter(DeadLetter(cause), time.Hour), errors.Join(Drop(cause), DeadLetter(cause))} {
+		if n := messageFailureOf(err).nack(1); !n.GetDeadLetter() || !n.GetRequeue() || n.GetReason() != err.Error() {
+			t.Errorf("%T: the nack is %v", err, n)
+		}
+		if failureOf(err).verdict != dropped || !errors.Is(err, cause) {
+			t.Errorf("%T: a task would get a further attempt, or the cause is lost", err)
+		}
+	}
+	if DeadLetter(nil) != nil {
+		t.Error("DeadLetter(nil) is an error")
+	}
+}

@@ -28,7 +28,7 @@ const CodeNoReply Code = "CLIENT_NO_REPLY"
 //
 // The error is that of Send if the message was rejected, or has CodeNoReply if ctx
 // ended first. A pool without consumers gives CodeNoReply at once, with the detail
-// "reason": "no_consumers". With [WithFirst], so does a receiver's Drop, with the reason
+// "reason": "no_consumers". With [WithFirst], so does a receiver's Drop or DeadLetter, with the reason
 // "dropped". Principals without an address cannot make requests.
 func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ...SendOption) (*Message, error) {
 	msg := &aetherv1.SendMessage{TargetTopic: to}

@@ -67,7 +67,7 @@ type TokenSource func(ctx context.Context) (string, error)
 
 // A Handler processes one message. Returning nil acknowledges it. An error or a panic
 // is a [Message.Nack]: the gateway retries the message with backoff and finally
-// dead-letters it. [RetryAfter] sets the delay, and [Drop] prevents a retry. A handler
+// dead-letters it. [RetryAfter] sets the delay, and [DeadLetter] or [Drop] prevents a retry. A handler
 // may run for hours. Its context ends when the client ends, not when the connection
 // breaks; a handler that [Client.Close] cuts off costs no attempt.
 type Handler func(ctx context.Context, m *Message) error

@@ -47,7 +47,7 @@ func handlerFailure(handler any, err error) *aetherv1.HandlerFailure {
 	}
 	failure := &aetherv1.HandlerFailure{Traceback: diagnostic.CleanEnds(text.String(), diagnostic.MaxReason)}
 	switch err.(type) { //nolint:errorlint // a wrapper can add text that was not meant for the caller
-	case *finalError, *dropError:
+	case *finalError, *dropError, *deadLetterError:
 		failure.Chosen = true
 	}
 	return failure

@@ -103,7 +103,7 @@ func (in *inbox) nacked(id uint64, nack retry.Nack) time.Duration {
 	row, _ := in.retries.Get(position)
 	policy := r.retryPolicy(in.topic)
 	policy.Fail(&row, nack, time.Now())
-	if policy.Exhausted(&row) {
+	if nack.DeadLetter || policy.Exhausted(&row) {
 		in.deadLetter(&row, nack.Error, func() { box.Finish(id) })
 		return 0
 	}

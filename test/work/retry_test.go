@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -52,6 +53,26 @@ func TestDelayedRetryHoldsNoWindowSlot(t *testing.T) {
 		log.await(t, jobNames("job", 20)...)
 		if n := throttled.Load(); n != 1 {
 			t.Errorf("the throttled job ran %d times", n)
+		}
+	})
+}
+
+func TestHandlerDeadLettersARequestAtOnce(t *testing.T) {
+	forConsumers(t, func(t *testing.T, d *deployment, id client.Identity, address string) {
+		d.connect(client.Options{Identity: id, Handler: func(_ context.Context, m *client.Message) error {
+			if m.Attempt > 1 {
+				return client.Drop(errors.New("the gateway has retried it"))
+			}
+			return fmt.Errorf("invoice 7: %w", client.DeadLetter(errors.New("not JSON")))
+		}})
+		producer := d.producer()
+		_, err := producer.Request(bounded(t), address, []byte("{"), client.WithFirst(time.Hour))
+		if client.CodeOf(err) != client.CodeNoReply || !strings.Contains(err.Error(), "invoice 7: not JSON") {
+			t.Fatalf("the requester got %v", err)
+		}
+		waits.Await(t, "the notice", func() bool { return len(noticesOf[client.DeadLettered](producer)) == 1 })
+		if n := noticesOf[client.DeadLettered](producer)[0]; n.Attempts != 1 || n.LastError != "invoice 7: not JSON" {
+			t.Errorf("the notice: %+v", n)
 		}
 	})
 }

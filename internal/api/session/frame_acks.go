@@ -47,7 +47,11 @@ func (s *Session) applyAcks(a *aetherv1.DeliveryAck) error {
 		s.sub.SetPrefetch(*p)
 	}
 	for _, n := range a.GetNack() {
-		nacked, err := s.box.Nack(n.GetDeliveryId(), n.GetRequeue(), diagnostic.Clean(n.GetReason(), maxOutcomeReason))
+		nack := s.box.Nack
+		if n.GetDeadLetter() {
+			nack = s.box.NackLast
+		}
+		nacked, err := nack(n.GetDeliveryId(), n.GetRequeue(), diagnostic.Clean(n.GetReason(), maxOutcomeReason))
 		keepFirst(err)
 		switch {
 		case err != nil || nacked.Inbox == nil:
@@ -55,7 +59,7 @@ func (s *Session) applyAcks(a *aetherv1.DeliveryAck) error {
 			s.m.o.Router.Dropped(nacked)
 		default:
 			s.m.o.Router.Nacked(nacked, retry.Nack{
-				Consumer: s.identity, Error: diagnostic.Clean(n.GetReason(), diagnostic.MaxReason),
+				Consumer: s.identity, Error: diagnostic.Clean(n.GetReason(), diagnostic.MaxReason), DeadLetter: n.GetDeadLetter(),
 				After: time.Duration(min(max(n.GetRetryAfterMs(), 0), retry.MaxDelay.Milliseconds())) * time.Millisecond,
 			})
 		}

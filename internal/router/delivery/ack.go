@@ -103,6 +103,16 @@ type Nacked struct {
 // [Inbox.Deliver]); otherwise it is done. The nack counts against a tracked send, except for a
 // requeued job or request, which a later attempt may still finish. A broadcast is never redelivered.
 func (m *Mailbox) Nack(id uint64, requeue bool, reason string) (Nacked, error) {
+	return m.nack(id, requeue, !requeue, reason)
+}
+
+// NackLast is [Mailbox.Nack] for an attempt that no other follows, so it always counts against a
+// tracked send. With requeue the delivery stays open until the inbox's owner has dead-lettered it.
+func (m *Mailbox) NackLast(id uint64, requeue bool, reason string) (Nacked, error) {
+	return m.nack(id, requeue, true, reason)
+}
+
+func (m *Mailbox) nack(id uint64, requeue, last bool, reason string) (Nacked, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	record, shared, err := m.resolve(id)
@@ -119,7 +129,7 @@ func (m *Mailbox) Nack(id uint64, requeue bool, reason string) (Nacked, error) {
 	r := m.ledger.at(record)
 	n := Nacked{Inbox: r.inbox, ID: record}
 	awaitsRetries := r.inbox != nil && r.inbox.Worker || m.votes.byRecord[record].AwaitsRetries
-	if !requeue || !awaitsRetries {
+	if last || !awaitsRetries {
 		m.vote(record, VoteNack, reason)
 	}
 	if requeue {

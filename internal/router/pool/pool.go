@@ -207,7 +207,7 @@ func (p *Pool) nacked(w *Worker, position uint64, n retry.Nack) {
 	}
 	w.failing = true
 	p.settings.Retry.Fail(&j.Retry, n, time.Now())
-	if p.settings.Retry.Exhausted(&j.Retry) && !j.evicted {
+	if (n.DeadLetter || p.settings.Retry.Exhausted(&j.Retry)) && !j.evicted {
 		p.deadLetter(j, n.Error)
 		return
 	}

@@ -46,6 +46,8 @@ type Nack struct {
 	Consumer, Error string
 	// After replaces the backoff if it is positive.
 	After time.Duration
+	// DeadLetter gives up the remaining attempts.
+	DeadLetter bool
 }
 
 // Fail records a nack in r and sets the time of the next attempt. A handler that
