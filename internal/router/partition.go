@@ -204,7 +204,7 @@ func (r *Router) newPartition(id int, name string, slots history.Slots, o Option
 	p.writer = streams.NewWriter(streams.WriterOptions[pending]{
 		Driver: o.Driver, Partition: id, Name: name, Logger: r.log, Timeout: o.PublishTimeout,
 		Linger: publishLinger, Lingers: func(i *pending) bool { return i.live },
-		Settled: p.onOutcome, Follows: follows, FollowsKey: followsKey, Voided: r.fencedSends,
+		Settled: p.onOutcome, Follows: follows, FollowsKey: followsKey, Ordered: retriedInOrder, Voided: r.fencedSends,
 	})
 	return p
 }

@@ -33,6 +33,14 @@ func (p *partition) onOutcome(items []pending, result streams.Outcome) {
 	if result == streams.Stored {
 		p.expectRead(items)
 	} else {
+		for i := range items {
+			if it := &items[i]; it.sender != nil {
+				it.sender.blockForOutage(it.order)
+			}
+		}
+		for _, w := range retries {
+			w.sender.blockForOutage(w.ref.order)
+		}
 		p.failFollowers(items)
 	}
 	var offline []offlineTarget
@@ -60,7 +68,7 @@ func (p *partition) onOutcome(items []pending, result streams.Outcome) {
 		if it.tracked {
 			p.r.outcomes.Confirm(outcome.Key{Partition: p.id, Seq: it.seq}, result)
 		}
-		a := receiptRef{it.requestID, it.messageID, it.key.address, it.to}
+		a := receiptRef{it.requestID, it.messageID, it.key.address, it.to, it.order}
 		if (it.noConsumers || it.callsOnly) && result == streams.Stored && !it.silent {
 			it.sender.storedWithoutConsumers(a, it)
 		} else {

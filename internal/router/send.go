@@ -32,6 +32,7 @@ type pending struct {
 	unattended  bool      // its pool is durable and has no worker
 	requestID   string
 	messageID   string
+	order       sendOrder
 	seq         uint64
 	dueMS       int64         // see [draft]
 	span        *tracing.Span // may be nil
@@ -163,7 +164,7 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 	err := p.writer.Append(p.scratch, pending{
 		live: to != nil, noConsumers: d.noConsumers, callsOnly: d.callsOnly, unattended: d.unattended,
 		sender: s, key: key, id: d.id, byClient: d.byClient, silent: d.silent || tracked, tracked: tracked,
-		requestID: d.requestID, messageID: e.MessageID, seq: e.Seq, dueMS: d.dueMS, span: d.span, to: d.to,
+		requestID: d.requestID, messageID: e.MessageID, seq: e.Seq, dueMS: d.dueMS, span: d.span, to: d.to, order: d.order,
 	})
 	if err != nil {
 		if tracked {

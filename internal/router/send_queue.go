@@ -224,7 +224,10 @@ func (p *partition) advance(q *sendQueue) {
 		}
 		d := p.pop(q)
 		p.queues.lastDueMS = max(p.queues.lastDueMS, d.dueMS)
-		err := p.accept(s, &d)
+		err := s.blockedBehind(d.order)
+		if err == nil {
+			err = p.accept(s, &d)
+		}
 		if err != nil {
 			s.failQueued(&d, err)
 		}
@@ -259,17 +262,13 @@ func (p *partition) failQueue(q *sendQueue, err *wireerr.Error) {
 
 func (s *Sender) failQueued(d *draft, err *wireerr.Error) {
 	if d.retries && err.Code == wireerr.Unavailable {
-		err = wireerr.New(wireerr.PublishFailed, "the log cannot be read now; retry with the same message_id")
+		err = errUnconfirmed("the log cannot be read now")
 	}
 	d.span.End(string(err.Code))
 	s.r.stats.Failed.Add(1)
 	s.tracking.Release(d.track)
 	a := d.receiptRef()
 	s.fail(a, a.annotate(s.throttle(d.order, err)))
-}
-
-func errNotStored() *wireerr.Error {
-	return wireerr.New(wireerr.Unavailable, "the log was unavailable; the message is not stored")
 }
 
 func errDropped() *wireerr.Error {
@@ -350,5 +349,5 @@ func (p *partition) checkTailWait() {
 }
 
 func (d *draft) receiptRef() receiptRef {
-	return receiptRef{d.requestID, d.envelope.MessageID, d.envelope.Topic, d.to}
+	return receiptRef{d.requestID, d.envelope.MessageID, d.envelope.Topic, d.to, d.order}
 }

@@ -13,6 +13,7 @@ import (
 type receiptRef struct {
 	requestID, messageID, topic string
 	to                          func(frame []byte) // nil: the mailbox
+	order                       sendOrder
 }
 
 func (a receiptRef) annotate(e *wireerr.Error) *wireerr.Error {
@@ -41,11 +42,10 @@ func (s *Sender) settle(a receiptRef, outcome streams.Outcome, duplicate, silent
 		}
 	case streams.NotStored:
 		s.r.stats.Failed.Add(1)
-		s.fail(a, a.annotate(wireerr.New(wireerr.Unavailable, "the log was unavailable; the message is not stored")))
+		s.fail(a, a.annotate(s.throttle(a.order, errNotStored())))
 	case streams.Unknown:
 		s.r.stats.Failed.Add(1)
-		s.fail(a, a.annotate(wireerr.New(wireerr.PublishFailed,
-			"the log did not confirm the message in time; retry with the same message_id")))
+		s.fail(a, a.annotate(s.throttle(a.order, errUnconfirmed("the log did not confirm the message in time"))))
 	}
 }
 

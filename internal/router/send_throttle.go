@@ -108,6 +108,17 @@ func (s *Sender) blocked(o sendOrder) *wireerr.Error {
 		After(at.retryAt.Sub(s.r.now())).With(throttledFrom, strconv.FormatUint(at.from, 10))
 }
 
+// blockedBehind is blocked for a queued send, which may be older than the throttled one.
+func (s *Sender) blockedBehind(o sendOrder) *wireerr.Error {
+	s.blocks.mu.Lock()
+	from := s.blocks.byAddress[o.address].from
+	s.blocks.mu.Unlock()
+	if o.sequence <= from {
+		return nil
+	}
+	return s.blocked(o)
+}
+
 // throttles reports whether an error asks the sender to slow down.
 func throttles(err *wireerr.Error) bool {
 	return err.Code == wireerr.RateLimited || err.Code == wireerr.WorkspaceRateLimited || errors.Is(err, streams.ErrFull)
@@ -116,16 +127,22 @@ func throttles(err *wireerr.Error) bool {
 // throttle blocks the address of a send if err throttles it, and returns the error to
 // report. It does not change err, which several sends may share.
 func (s *Sender) throttle(o sendOrder, err *wireerr.Error) *wireerr.Error {
-	if err == nil || o.sequence == 0 || !throttles(err) || err.Details[throttledFrom] != "" {
+	if err == nil || o.sequence == 0 || !throttles(err) && !s.isOutage(err) || err.Details[throttledFrom] != "" {
 		return err
 	}
-	now := s.r.now()
-	from, ok := s.blocks.add(o.address, block{o.sequence, err.Code, now.Add(err.RetryAfter)}, now)
+	now, code := s.r.now(), err.Code
+	if code == wireerr.PublishFailed {
+		code = wireerr.Unavailable // the sends behind it are certainly not stored
+	}
+	from, ok := s.blocks.add(o.address, block{o.sequence, code, now.Add(err.RetryAfter)}, now)
 	if !ok {
 		return err
 	}
 	annotated := *err
 	annotated.Details = maps.Clone(err.Details)
+	if s.isOutage(err) {
+		annotated = *annotated.With("reason", reasonLogUnavailable)
+	}
 	return annotated.With(throttledFrom, strconv.FormatUint(from, 10))
 }
 

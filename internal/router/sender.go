@@ -43,6 +43,8 @@ type Sender struct {
 	// order is that of the current send; blocks are the throttled addresses.
 	order  sendOrder
 	blocks blocks
+	// throttlesOutages is set by [Sender.ThrottleOutages].
+	throttlesOutages bool
 
 	tracking *outcome.Session
 

@@ -244,3 +244,32 @@ func TestPendingItemsTimeOutSeparately(t *testing.T) {
 		f.checkOutcomes("b1 not stored")
 	})
 }
+
+// An item that arrives between a failure and its report must not overtake the retry. Delivery rule P4.
+func TestOrderedItemCannotPassAFailureBeforeItsReport(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		var f *fixture
+		f = setup(t, func(o *streams.WriterOptions[send]) {
+			record := o.Settled
+			o.MaxUnconfirmed, o.Ordered = 1, func(*send) bool { return true }
+			o.Settled = func(items []send, outcome streams.Outcome) {
+				if outcome == streams.NotStored && items[0] == "a2" {
+					follower, other := f.Append([]byte("a3"), "a3"), f.Append([]byte("b1"), "b1")
+					if follower == nil || other != nil {
+						t.Errorf("the follower: %v; another sender's item: %v", follower, other)
+					}
+				}
+				record(items, outcome)
+			}
+		}).connected()
+		f.m.HoldConfirms(true)
+		f.entry(1, "a1")
+		f.append("a2")
+		f.clock.Advance(timeout)
+		f.checkOutcomes("a1 unknown, a2 not stored")
+		synctest.Wait()
+		f.append("a2 again")
+		f.m.HoldConfirms(false)
+	})
+}

@@ -149,6 +149,9 @@ func (w *Writer[T]) Expire(early func(*T) bool) {
 			return true
 		})
 	}
+	if len(notStored) > 0 && w.o.Ordered != nil {
+		w.failing = func(item T) bool { return w.o.Ordered(&item) && failed.followed(&item) }
+	}
 	w.arm(now)
 	w.reporting = true
 	w.mu.Unlock()
@@ -157,7 +160,7 @@ func (w *Writer[T]) Expire(early func(*T) bool) {
 	w.report(notStored, NotStored)
 
 	w.mu.Lock()
-	w.reporting = false
+	w.reporting, w.failing = false, nil
 	w.release()
 	w.mu.Unlock()
 }

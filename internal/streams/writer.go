@@ -16,7 +16,7 @@ var (
 	// MaxPendingBytes.
 	ErrFull = errors.New("streams: the publish queue is full")
 	// ErrUnavailable is returned by [Writer.Append] when the log has been unreachable for longer
-	// than Timeout.
+	// than Timeout, and as [WriterOptions.Ordered] describes.
 	ErrUnavailable = errors.New("streams: the log cannot be reached")
 	// ErrTooLarge is returned by [Writer.Append] for an envelope of more than
 	// MaxEnvelopeBytes, or above the limit of a [Limited] driver.
@@ -97,6 +97,10 @@ type WriterOptions[T any] struct {
 	// P4: same sender and address). It runs under the writer's lock and must not call the writer.
 	// If it is nil, items fail independently.
 	Follows func(failed, later *T) bool
+	// Ordered, if set, selects the items that Append rejects while Settled is being called for a failed
+	// item that they follow. From then on, the caller holds them back itself. Ordered runs under the
+	// writer's lock and must not call the writer.
+	Ordered func(*T) bool
 	// Voided, if set, is called before each send or resend of an entry. It returns nil, or a
 	// function that selects the items that must not be stored any more (delivery rules L2, P5). The
 	// writer empties their envelopes and reports them as Unknown. Voided runs under the writer's
@@ -130,11 +134,12 @@ type Writer[T any] struct {
 	storedID    uint64      // the last confirmed publishing id
 	conn        *writerConn // nil while disconnected
 	downSince   time.Time
-	downReason  error // why conn is nil
-	wantItem    bool  // the flusher waits for an Append
-	wantRoom    bool  // the flusher waits for a confirm
-	armed       bool  // the janitor's timer is running
-	reporting   bool  // Settled is running for items that are in neither list
+	downReason  error        // why conn is nil
+	wantItem    bool         // the flusher waits for an Append
+	wantRoom    bool         // the flusher waits for a confirm
+	armed       bool         // the janitor's timer is running
+	reporting   bool         // Settled is running for items that are in neither list
+	failing     func(T) bool // selects the followers of the items that Expire is reporting; may be nil
 	waiters     []waiter
 	closing     bool
 	fatal       error
@@ -213,6 +218,10 @@ func (w *Writer[T]) Append(envelope []byte, item T) error {
 	if err := w.appendError(); err != nil {
 		w.mu.Unlock()
 		return err
+	}
+	if w.failing != nil && w.failing(item) {
+		w.mu.Unlock()
+		return ErrUnavailable
 	}
 	if w.bytes+encodedSize(len(envelope))+itemOverhead > w.o.MaxPendingBytes {
 		w.mu.Unlock()

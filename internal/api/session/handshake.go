@@ -257,6 +257,9 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	s.box = delivery.NewMailbox(mailbox)
 	s.sender = m.o.Router.NewSender(&s.principal, s.identity, s.lease, s.box, s.endSlowReader)
 	s.sender.Limit(s.account)
+	if s.negotiated(extensionOutages) {
+		s.sender.ThrottleOutages()
+	}
 	s.sender.OnDenied(func(target string, err *wireerr.Error) { s.auditRejection("send", target, err) }) // the router counts it
 	if err := m.checkMembership(ctx, &principal, id, credential.ExpiresAt); err != nil {
 		m.release(s)
