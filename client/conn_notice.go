@@ -124,6 +124,9 @@ func (n *notices) put(x Notice) {
 		if gap, ok := x.(Gap); ok && gap.Reason != "lagged" && gap.Reason != "local" {
 			n.log.Warn("stored messages may have been lost; set OnNotice to handle each Gap", "topic", gap.Topic, "reason", gap.Reason)
 		}
+		if refused, ok := x.(Refused); ok && refused.Err.MessageID != "" {
+			n.log.Warn("a message has failed; set OnNotice to handle each Refused", "error", refused.Err)
+		}
 		return
 	}
 	n.mu.Lock()

@@ -55,26 +55,29 @@ func (p *Pending) Wait(ctx context.Context) (Receipt, error) {
 // frame, under sendQueue.mu.
 type outgoing struct {
 	sendMemory
-	frame      *aetherv1.UpstreamMessage
-	msg        *aetherv1.SendMessage
-	requestID  string
-	size       int
-	post       bool
-	failFast   bool      // throttling fails it
-	awaitReply bool      // it is a Request
-	deadline   time.Time // of the caller's context; zero if it has none
-	pending    *Pending
+	frame       *aetherv1.UpstreamMessage
+	msg         *aetherv1.SendMessage
+	requestID   string
+	size        int
+	post        bool
+	failFast    bool // throttling fails it
+	waitsForLog bool // it waits out an outage of the log
+	called      time.Time
+	awaitReply  bool      // it is a Request
+	deadline    time.Time // of the caller's context; zero if it has none
+	pending     *Pending
 
 	// Guarded by sendQueue.mu.
-	prev, next *outgoing
-	sequence   uint64
-	queued     bool
-	inFlight   bool // written in this session, and not answered
-	writes     int  // copies that the gateway may have stored
-	firstWrite time.Time
-	throttle   *throttle // holds it for a retry; nil if none does
-	heldSince  time.Time
-	watch      *contextWatch // nil if no context can end it
+	prev, next  *outgoing
+	sequence    uint64
+	queued      bool
+	inFlight    bool // written in this session, and not answered
+	writes      int  // copies that the gateway may have stored
+	firstWrite  time.Time
+	throttle    *throttle // holds it for a retry; nil if none does
+	heldSince   time.Time
+	outageSince time.Time     // when an outage first delayed it
+	watch       *contextWatch // nil if no context can end it
 }
 
 // sendQueue holds the sends without an outcome, in the order of the calls. The writer takes them
@@ -335,6 +338,9 @@ func (q *sendQueue) stored(r *aetherv1.SendReceipt) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if o := q.requests[r.GetRequestId()]; o != nil {
+		if t := q.throttles[o.msg.GetTargetTopic()]; t != nil {
+			t.outage = nil
+		}
 		if o.post && r.GetNoConsumers() { // the program never sees this receipt
 			e := refused(CodeNotFound, "the pool %s has no worker and is not durable", o.msg.GetTargetTopic())
 			e.Details = map[string]string{"reason": "no_consumers"}
@@ -359,6 +365,7 @@ func (q *sendQueue) refuse(id string, e *Error) bool {
 	}
 	if !q.throttled(o, e) {
 		e.idempotent = q.idempotent
+		e.notStored = e.notStored && o.writes <= 1 // an earlier copy may be stored
 		q.end(o, Receipt{}, e.of(o))
 	}
 	return true

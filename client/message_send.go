@@ -175,7 +175,8 @@ func WithFailFast() SendOption {
 // While there is no connection Send waits for the next one; ctx bounds that. When the
 // gateway throttles the send, the client waits and retries it, in order with the other
 // sends to that address. The send then fails only when ctx ends, or after 30 s if ctx
-// has no deadline; see [WithFailFast].
+// has no deadline; see [WithFailFast]. While the log is unavailable, it fails within 6 s
+// unless [Options.WaitForLog] is set.
 func (c *Client) Send(ctx context.Context, to string, payload []byte, opts ...SendOption) (Receipt, error) {
 	p, err := c.SendAsync(ctx, to, payload, opts...)
 	if err != nil {
@@ -196,7 +197,8 @@ func (c *Client) SendAsync(ctx context.Context, to string, payload []byte, opts 
 // Post sends a message without waiting for a receipt. It returns the message's id when
 // the message is in the client's queue. A rejection arrives as a [Refused] notice. A
 // Post waits out throttling like a [Client.Send], until ctx's deadline and for at
-// least 30 s; cancelling ctx does not end it. With fail-fast, or with an older
+// least 30 s. It waits for an unavailable log in the same way, for at least two minutes.
+// Cancelling ctx does not end it. With fail-fast, or with an older
 // gateway, a broken connection may lose the message. Safe for concurrent use.
 func (c *Client) Post(ctx context.Context, to string, payload []byte, opts ...SendOption) (messageID string, err error) {
 	p, err := c.enqueue(ctx, to, payload, true, opts)
@@ -239,6 +241,7 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 	o.copyPayload(payload)
 	o.size, o.post = size, post
 	o.failFast, o.awaitReply = c.opts.FailFast || msg.GetSequence() == 0, msg.GetAwaitReply()
+	o.waitsForLog, o.called = (post || c.opts.WaitForLog) && !o.failFast, time.Now()
 	o.requestID = string(strconv.AppendUint(append(make([]byte, 0, 16), 's'), c.requestSeq.Add(1), 36))
 	o.pending = &Pending{MessageID: msg.GetMessageId(), done: make(chan struct{})}
 	o.deadline, _ = ctx.Deadline()

@@ -32,6 +32,9 @@ type throttle struct {
 	held  []*outgoing // by sequence; part of the queue's bounds
 	cause *Error      // the last rejection
 
+	outage    *Error // the log's last failure; nil once a send has a receipt
+	awaitsLog bool   // a send waits for the end of that outage; valid during a tick
+
 	paused  bool
 	from    uint64 // sequence of the earliest throttled send
 	pause   time.Duration
@@ -67,7 +70,9 @@ func (q *sendQueue) throttled(o *outgoing, e *Error) bool {
 		return false
 	}
 	o.inFlight = false
-	o.writes-- // this copy is certainly not stored
+	if e.notStored || o.writes > 1 {
+		o.writes-- // all copies that the log has not confirmed count as one
+	}
 	t := q.throttles[o.msg.GetTargetTopic()]
 	if t == nil {
 		t = &throttle{}
@@ -87,6 +92,12 @@ func (q *sendQueue) throttled(o *outgoing, e *Error) bool {
 		t.retryAt = at
 	}
 	t.hold(o)
+	if isLogOutage(e) {
+		t.outage = e
+		if !o.waitsForLog {
+			q.end(o, Receipt{}, q.outageError(o, e, nil))
+		}
+	}
 	if q.ticker == nil {
 		q.ticker = time.AfterFunc(throttleTick, q.tick)
 	}
@@ -98,6 +109,7 @@ func (q *sendQueue) tick() {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	now := time.Now()
+	q.limitOutages(now)
 	for o := q.head; o != nil; {
 		next := o.next
 		if o.throttle != nil && o.overdue(now) {
@@ -114,7 +126,7 @@ func (q *sendQueue) tick() {
 		switch {
 		case t.paused && (pending || now.Before(t.retryAt)):
 			continue
-		case len(t.held) == 0:
+		case len(t.held) == 0 && !t.awaitsLog:
 			delete(q.throttles, address)
 			continue
 		case t.paused:
@@ -134,10 +146,15 @@ func (q *sendQueue) tick() {
 	}
 }
 
-// overdue reports whether a held send has used up its time. A send's context ends it at
-// its deadline; a Post outlives its context, and has throttleLimit at least.
+// overdue reports whether a held send has used up its time.
 func (o *outgoing) overdue(now time.Time) bool {
-	return now.Sub(o.heldSince) >= throttleLimit && (o.deadline.IsZero() || o.post && now.After(o.deadline))
+	return now.Sub(o.heldSince) >= throttleLimit && o.needsLimit(now)
+}
+
+// needsLimit reports whether the client's own limits apply. A send's context ends it at its
+// deadline; a Post outlives its context, and has those limits at least.
+func (o *outgoing) needsLimit(now time.Time) bool {
+	return o.deadline.IsZero() || o.post && now.After(o.deadline)
 }
 
 // nextRetry returns a held send that may be written now, or nil. resumes is its
@@ -173,6 +190,9 @@ func (q *sendQueue) forgetThrottles() {
 // throttleError is the error of a held send that cannot wait any longer. cause is the
 // error of its context, or nil.
 func (q *sendQueue) throttleError(o *outgoing, cause error) *Error {
+	if outage := o.throttle.outage; outage != nil {
+		return q.outageError(o, outage, cause)
+	}
 	e := o.throttle.cause.of(o)
 	e.Message = "still throttled after " + time.Since(o.heldSince).Round(time.Millisecond).String() + ": " + e.Message
 	e.cause, e.notStored, e.idempotent = cause, o.writes == 0, q.idempotent
