@@ -36,6 +36,9 @@ type Membership struct {
 	// there was none.
 	Until    time.Time
 	Override Override
+	// EndedOverrides counts the overrides that an operator has replaced or cleared. It thus shows a removal
+	// even after the user was admitted again.
+	EndedOverrides int64
 	// ChangedAt is when Until or Override last changed.
 	ChangedAt time.Time
 }

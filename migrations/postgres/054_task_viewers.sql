@@ -29,6 +29,9 @@ create table task_ends (
 	primary key (task_id, attempt)
 );
 
+-- See store.Membership.EndedOverrides.
+alter table members add column ended_overrides bigint not null default 0;
+
 -- A private report counts against the storage quota.
 -- +goose StatementBegin
 create function private_report_charged() returns trigger language plpgsql as $$
@@ -62,6 +65,7 @@ create trigger task_sides_removed after delete on tasks referencing old table as
 -- +goose Down
 delete from private_reports;
 drop function task_sides_removed, private_report_charged cascade;
+alter table members drop column ended_overrides;
 drop table task_ends;
 drop table private_reports;
 drop table task_viewers;

@@ -29,6 +29,9 @@ create table task_ends (
 	primary key (task_id, attempt)
 ) strict;
 
+-- See store.Membership.EndedOverrides.
+alter table members add column ended_overrides integer not null default 0;
+
 -- A private report counts against the storage quota.
 -- +goose StatementBegin
 create trigger private_report_inserted after insert on private_reports begin
@@ -61,6 +64,7 @@ end;
 -- +goose Down
 delete from private_reports;
 drop trigger task_sides_removed;
+alter table members drop column ended_overrides;
 drop table task_ends;
 drop table private_reports;
 drop table task_viewers;

@@ -36,7 +36,7 @@ var memberTests = []test{
 // sec returns a time far in the future, because the store uses the real clock.
 func sec(s int64) time.Time { return time.Unix(4_000_000_000+s, 0) }
 
-var anyChangeTime = cmpopts.IgnoreFields(store.Membership{}, "ChangedAt")
+var anyChangeTime = cmpopts.IgnoreFields(store.Membership{}, "ChangedAt", "EndedOverrides")
 
 func in(user, workspace string, until time.Time) store.Membership {
 	return store.Membership{User: user, Workspace: workspace, Until: until}
@@ -116,6 +116,9 @@ func overridesBeatTokens(t *testing.T, b *fixture) {
 	b.wantMemberships("u", overridden(in("u", "w", sec(90)), store.OverrideIn))
 	b.override("u", "w", store.NoOverride)
 	b.wantMemberships("u", in("u", "w", sec(90)))
+	if got, err := b.s.MembershipsOf(t.Context(), "u"); err != nil || got[0].EndedOverrides != 2 {
+		t.Errorf("got %v, %v, want two ended overrides", got, err)
+	}
 	// An override also works before the first token, and without any.
 	b.override("v", "w", store.OverrideOut)
 	b.override("v", "x", store.OverrideIn)

@@ -19,7 +19,7 @@ const (
 		on conflict (name) do update set value = counters.value + excluded.value returning value`
 	selectCounter = `select value from counters where name = $1`
 
-	selectMembers   = `select user_id, workspace, until, ruling, change, changed_at from members `
+	selectMembers   = `select user_id, workspace, until, ruling, change, changed_at, ended_overrides from members `
 	selectMembersOf = selectMembers + `where user_id = $1 order by workspace`
 	selectOverrides = selectMembers + `where ruling = $1 order by workspace, user_id`
 	selectDeleted   = `select 1 from workspaces where name = $1 and deleted_at is not null`
@@ -31,7 +31,8 @@ const (
 		where excluded.until > members.until`
 	overrideMember = insertMember + `values ($1, $2, 0, $3, $4, $5)
 		on conflict (user_id, workspace) do update set
-			ruling = excluded.ruling, change = excluded.change, changed_at = excluded.changed_at
+			ruling = excluded.ruling, change = excluded.change, changed_at = excluded.changed_at,
+			ended_overrides = members.ended_overrides + case when members.ruling = 0 then 0 else 1 end
 		where excluded.ruling <> members.ruling`
 
 	expireMembers = `delete from members where until < $1 and changed_at < $1 and ruling = 0 and (user_id, workspace) in
@@ -179,7 +180,7 @@ func readMembers(r Reader, query string, args ...any) (all []member, err error) 
 	err = r.Query(query, args, func(scan Scan) error {
 		var m member
 		var override, changedAt int64
-		err := scan(&m.User, &m.Workspace, &m.until, &override, &m.change, &changedAt)
+		err := scan(&m.User, &m.Workspace, &m.until, &override, &m.change, &changedAt, &m.EndedOverrides)
 		m.Override, m.ChangedAt = store.Override(override), time.UnixMilli(changedAt)
 		if m.until > 0 {
 			m.Until = time.UnixMilli(m.until)
