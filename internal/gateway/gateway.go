@@ -300,7 +300,7 @@ func New(o Options) *Gateway {
 		Limits: o.Proxy, Network: o.Presence, Peers: g.Peers, Direct: o.Direct, Rules: g.Router.Rules(), Grants: g.Grants, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
 	})
 	g.Sessions = session.NewManager(session.Options{
-		Grants: g.Grants, Tasks: g.Tasks, Shares: o.Store.Shares(), Workers: o.Workers, Launchers: g.Orchestration, Cards: g.Cards, Proxy: g.Proxy,
+		Grants: g.Grants, Tasks: g.Tasks, Shares: o.Store.Shares(), Workers: o.Workers, Launchers: g.Orchestration, Cards: g.Cards, Proxy: g.Proxy, SharedSecret: o.Store.CallbackKey,
 		Router: g.Router, Presence: o.Presence, Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Logger: o.Logger, Version: o.Version, Now: o.Now,
 		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval, ScopeMetrics: o.ScopeMetrics,
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow, TaskGrace: o.TaskGrace, Peers: g.Peers,

@@ -57,6 +57,8 @@
 //   - S6: The number of acks beyond an open message is bounded.
 //   - S7: An ending session commits before it releases its lease.
 //   - S8: A nacked message becomes a stored retry, and a dead letter after its last attempt.
+//   - S9: A session that recovers gets each broadcast after its bookmark, or a gap. A bookmark passes only the
+//     frames that the pump has written.
 //   - C1: Positions are in the store, only rise, and are fenced by the epoch.
 //   - C2: A log that was recreated or lost its end is reported as a gap, also to receivers that were offline.
 //   - C3: The stored index lists every unconsumed message up to its mark. Both change in one transaction.

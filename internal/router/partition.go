@@ -84,6 +84,11 @@ type partition struct {
 	// rewinds are the positions that the partition was moved back to, one per loss of the log.
 	rewinds []int64
 
+	// recent is nil unless sessions have recovered broadcasts lately. They cannot recover from a position
+	// before intactFrom.
+	recent     *recentBroadcasts
+	intactFrom int64
+
 	comparing atomic.Bool // checkForRewind is running
 	picking   atomic.Bool // pick is running
 

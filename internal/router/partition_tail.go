@@ -6,6 +6,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
@@ -15,8 +16,16 @@ func (p *partition) startTail(o Options) {
 	defer p.mu.Unlock()
 	p.tail = streams.NewTail(streams.TailOptions{
 		Driver: o.Driver, Partition: p.id, Start: p.lookback(), Handle: p.onEntry, Up: p.onTailUp, Down: p.onTailDown, Rewritten: p.onRewritten,
-		Overtaken: func() { p.locked(func() { p.unread = nil }) }, Logger: p.r.log,
+		Overtaken: p.onOvertaken, Logger: p.r.log,
 	})
+}
+
+// onOvertaken is called if retention may have removed entries that the tail has not read.
+func (p *partition) onOvertaken() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.unread = nil
+	p.interruptBroadcasts(store.GapRetention, p.tailAt+1)
 }
 
 // onTailUp is called when the tail opens. Live delivery waits until the tail has read a new barrier
@@ -81,6 +90,7 @@ func (p *partition) onEntry(e streams.Entry) {
 		p.offline.Clear() // only a read of the log reports the damage
 		p.unread = nil
 		p.reportDamage(e.Offset)
+		p.interruptBroadcasts(store.GapDamaged, p.tailAt)
 	}
 }
 
@@ -256,6 +266,9 @@ func (p *partition) tick(now time.Time) {
 	p.ids.Expire(now.UnixMilli())
 	workspace, window, shortened := p.ids.NextShortened(now.UnixMilli())
 	p.retrySuspects(now)
+	if p.recent != nil && now.Sub(p.recent.builtAt) > recentLife {
+		p.recent = nil
+	}
 	p.mu.Unlock()
 	if shortened {
 		p.r.log.Warn("a workspace's message ids are evicted before ten minutes, so a later retry is stored again; raise the setting",

@@ -18,6 +18,7 @@ func (p *partition) moveBack(to int64) {
 	p.r.redeliveries.lower(p.owns, to)
 	p.reader.clear()
 	p.holding = nil
+	p.interruptBroadcasts(store.GapRecreated, min(p.intactFrom, to))
 	moveInbox := func(in *inbox) {
 		in.rewind(to)
 		if in.begun && !in.suspected {

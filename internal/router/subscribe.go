@@ -24,6 +24,10 @@ type Reads struct {
 	Exclusive []string
 	// Shared addresses deliver the messages that arrive from now on.
 	Shared []string
+	// Recover keeps bookmarks for the shared addresses. With Received, which may be nil, those first deliver
+	// the messages that an earlier session has missed.
+	Recover  bool
+	Received *Received
 	// Workers is the pool in which the session is a worker. It may be empty.
 	Workers string
 	// Prefetch is the worker's first prefetch; nil means none. Durable makes its pool
@@ -104,7 +108,7 @@ func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Rea
 		s.detach()
 		return nil, err
 	}
-	s.joinShared()
+	s.joinShared(ctx)
 	r.subs.add(s)
 	for _, in := range s.inboxes {
 		in.p.mu.Lock()

@@ -2,6 +2,7 @@ package router
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -43,6 +44,7 @@ func (s *Subscription) newListeners(names []string) []listening {
 	for i, name := range names {
 		list[i] = listening{s.r.partitionOf(name), broadcast.NewListener(name, s.box, s.reads.Identity, s.reads.Echo, s.reads.Filters)}
 		list[i].Metrics = s.reads.Metrics
+		list[i].Recovers = s.reads.Recover && broadcast.Recoverable([]byte(name))
 	}
 	return list
 }
@@ -55,6 +57,9 @@ func (l listening) join() {
 		l.p.targets[l.Address()] = t
 	}
 	t.topic.Join(l.Listener)
+	if l.Recovers {
+		l.advance()
+	}
 }
 
 func (l listening) leave() {
@@ -71,12 +76,21 @@ func (p *partition) topicOf(name string) *broadcast.Topic {
 	return nil
 }
 
-// joinShared begins the deliveries that have no position.
-func (s *Subscription) joinShared() {
+// joinShared begins the deliveries that have no stored position.
+func (s *Subscription) joinShared(ctx context.Context) {
 	s.listens = s.newListeners(s.reads.Shared)
+	var recovering []listening
 	for _, l := range s.listens {
-		l.p.locked(l.join)
+		if l.Recovers {
+			recovering = append(recovering, l)
+		} else {
+			l.p.locked(l.join)
+		}
 	}
+	if len(recovering) > 0 {
+		s.joinRecovering(ctx, recovering)
+	}
+	s.reads.Received = nil // the client has chosen its size
 	s.recipient = s.r.hub.AddRecipient(s.box, s.reads.Identity, s.reads.Workspace, s.reads.Covers)
 	s.watch(s.reads.Filters)
 }
@@ -125,10 +139,11 @@ func (s *Subscription) watch(f *filter.Set) {
 }
 
 // Move switches a session to another workspace in one step. The session leaves its shared addresses
-// and loses their queued messages, receives frame unless that is nil, and joins the new addresses.
+// and loses their queued messages, and joins the new addresses. Before their messages it receives the
+// frame that confirm makes of their bookmarks, unless confirm is nil. confirm may take only leaf locks.
 // Its exclusive addresses do not change. Move reports whether the mailbox took the frame. It must
 // not run concurrently with [Subscription.Leave].
-func (s *Subscription) Move(workspace string, shared []string, frame []byte) (queued bool) {
+func (s *Subscription) Move(workspace string, shared []string, confirm func([]broadcast.Bookmark) []byte) (queued bool) {
 	s.reads.Observer.Workspace = workspace
 	for i, w := range s.watchers {
 		s.r.parts[i].locked(func() { w.Principal.Workspace = workspace })
@@ -149,10 +164,14 @@ func (s *Subscription) Move(workspace string, shared []string, frame []byte) (qu
 		l.leave()
 	}
 	s.recipient.Stop()
-	queued = frame == nil || s.box.Urgent(frame)
+	var bookmarks []broadcast.Bookmark
 	for _, l := range joins {
 		l.join()
+		if l.Recovers {
+			bookmarks = append(bookmarks, l.Bookmark)
+		}
 	}
+	queued = confirm == nil || s.box.Urgent(confirm(bookmarks))
 	s.listens = joins
 	s.recipient = s.r.hub.AddRecipient(s.box, s.reads.Identity, workspace, s.reads.Covers)
 	return queued

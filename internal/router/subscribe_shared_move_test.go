@@ -9,6 +9,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
@@ -61,7 +62,7 @@ func TestMoveSeparatesTheWorkspaces(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !user.sub.Move("v", []string{"gu::v", "uw::u::v", "pg::v"}, frame) {
+	if !user.sub.Move("v", []string{"gu::v", "uw::u::v", "pg::v"}, func([]broadcast.Bookmark) []byte { return frame }) {
 		t.Fatal("the frame was not queued")
 	}
 	everywhere("2")

@@ -202,6 +202,13 @@ func (m *Members) Barred(user, workspace string) bool {
 	return m.users[user][workspace].Override == store.OverrideOut
 }
 
+// EndedOverrides returns [store.Membership.EndedOverrides].
+func (m *Members) EndedOverrides(user, workspace string) int64 {
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+	return m.users[user][workspace].EndedOverrides
+}
+
 // Removal is a user whom an operator has removed from a workspace.
 type Removal struct {
 	User, Workspace string

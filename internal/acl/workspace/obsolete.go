@@ -2,6 +2,7 @@ package workspace
 
 import (
 	"bytes"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -20,6 +21,12 @@ func (r *Registry) Deleted(name []byte, generation uint32) bool {
 
 // SetErased sets the test whether a user was erased at or after a time. It may take only leaf locks.
 func (r *Registry) SetErased(erased func(user []byte, ms int64) bool) { r.erased.Store(&erased) }
+
+// ErasedSince reports whether a user was erased at or after a time.
+func (r *Registry) ErasedSince(user string, t time.Time) bool {
+	erased := r.erased.Load()
+	return erased != nil && (*erased)([]byte(user), t.UnixMilli())
+}
 
 // Erased reports whether the sender or the receiver of a message is a user who has since been erased.
 func (r *Registry) Erased(v *envelope.View) bool {

@@ -29,9 +29,9 @@ func frame(m *aetherv1.DownstreamMessage) []byte {
 	return b
 }
 
-func heartbeatFrame(now time.Time) []byte {
+func heartbeatFrame(now time.Time, ticket []byte) []byte {
 	return frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Heartbeat{
-		Heartbeat: &aetherv1.Heartbeat{SentAtMs: now.UnixMilli()},
+		Heartbeat: &aetherv1.Heartbeat{SentAtMs: now.UnixMilli(), RecoveryTicket: ticket},
 	}})
 }
 
@@ -53,9 +53,9 @@ func reauthenticatedFrame(atMs int64) []byte {
 	}})
 }
 
-func switchedFrame(workspace string) []byte {
+func switchedFrame(workspace string, ticket []byte) []byte {
 	return frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_WorkspaceSwitched{
-		WorkspaceSwitched: &aetherv1.WorkspaceSwitched{Workspace: workspace},
+		WorkspaceSwitched: &aetherv1.WorkspaceSwitched{Workspace: workspace, RecoveryTicket: ticket},
 	}})
 }
 
@@ -79,6 +79,9 @@ func (s *Session) greet() error {
 	}
 	if s.kind == acl.User {
 		ack.Workspace = s.location.Load().workspace
+	}
+	if s.recovery != nil {
+		ack.RecoveryTicket = s.recovery.first
 	}
 	if err := s.write(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: ack}})); err != nil {
 		return err

@@ -59,6 +59,7 @@ func (m *Manager) Drain(ctx context.Context) error {
 			after += max(time.Until(turn), 0)
 			turn = turn.Add(interval)
 		}
+		s.recovery.request() // the next gateway then needs less of its cache
 		s.urgent(signalFrame(aetherv1.Signal_SIGNAL_TYPE_GRACEFUL_DISCONNECT, "the gateway is shutting down", "DRAINING", after))
 		s.end(cause{err: errDraining(), flush: true, receipts: true})
 	}

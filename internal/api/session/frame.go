@@ -35,11 +35,12 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 		s.reauthenticate(p.Reauthenticate)
 	case *aetherv1.UpstreamMessage_UpdateFilters:
 		s.updateFilters(p.UpdateFilters)
+		s.recovery.request() // a ticket says whether its addresses are queued fairly
 	case *aetherv1.UpstreamMessage_Heartbeat:
 		// Queue at most one response at a time, so that a flood of heartbeats cannot fill the
 		// mailbox. An upload always gets its own.
 		if s.collector != nil || !s.heartbeatQueued.Swap(true) {
-			s.urgent(heartbeatFrame(s.m.o.Now()))
+			s.urgent(heartbeatFrame(s.m.o.Now(), nil))
 		}
 	case *aetherv1.UpstreamMessage_CreateTask:
 		s.taskOp(p.CreateTask, p.CreateTask.GetRequestId())

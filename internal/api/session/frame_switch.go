@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/base/bucket"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -135,9 +136,14 @@ func (s *Session) commitSwitch(to string, move *limits.PendingMove) *wireerr.Err
 		move.Cancel()
 		return errNoMembership(to)
 	}
+	if s.recovery != nil {
+		s.recovery.mu.Lock()
+		defer s.recovery.mu.Unlock()
+	}
 	if was := s.location.Load(); was.workspace == to && was.generation == generation {
 		if s.hasDeliveryOptions {
-			s.urgent(switchedFrame(to))
+			s.urgent(switchedFrame(to, s.recovery.current()))
+			s.recovery.request() // the client now forgets its positions
 		}
 		return nil
 	}
@@ -146,12 +152,14 @@ func (s *Session) commitSwitch(to string, move *limits.PendingMove) *wireerr.Err
 	s.principal.Workspace = to
 	reads := subscriptions(&s.principal, s.claimedID)
 	s.addresses = slices.Concat(reads.Exclusive, reads.Shared)
-	var frame []byte
+	var confirm func([]broadcast.Bookmark) []byte
 	if s.hasDeliveryOptions {
-		frame = switchedFrame(to)
+		confirm = func(bookmarks []broadcast.Bookmark) []byte {
+			return switchedFrame(to, s.recovery.ticket(location{to, generation}, bookmarks))
+		}
 	}
 	move.Commit()
-	if !s.sub.Move(to, reads.Shared, frame) {
+	if !s.sub.Move(to, reads.Shared, confirm) {
 		s.endSlowReader()
 	}
 	s.location.Store(&location{to, generation})

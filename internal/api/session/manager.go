@@ -66,12 +66,14 @@ type Sharing interface {
 	SendShared(frames [][]byte) error
 }
 
-// Options configure a [Manager]. Router, Presence, Verifier and Proxy are required.
+// Options configure a [Manager]. Router, Presence, Verifier, Proxy and SharedSecret are required.
 type Options struct {
 	Router   *router.Router
 	Presence presence.Gateway // the caller starts it with the manager as its handler
 	Verifier *auth.Verifier
 	Proxy    *proxy.Service
+	// SharedSecret returns a secret that all gateways share, and that never changes.
+	SharedSecret func(context.Context) (string, error)
 	// Failures throttles IP addresses whose logins fail; nil throttles none.
 	Failures *auth.Failures
 	// Revocations reports revoked credentials; nil revokes none.
@@ -174,7 +176,8 @@ type Manager struct {
 	jobPermits    *permit.Pool  // for the requests that use the store
 	spare         chan func()   // unbuffered; see spawn
 	largeFrames   largeFrames
-	pulsePermits  chan struct{} // a semaphore of maxRelayedPulses
+	pulsePermits  chan struct{}          // a semaphore of maxRelayedPulses
+	recoveryKey   atomic.Pointer[[]byte] // nil until [Manager.ticketKey] has read it
 
 	mu       sync.Mutex
 	sessions map[string]*Session

@@ -54,6 +54,8 @@ func (s *Session) pump() {
 	for {
 		if !flushing && (s.endIfExpired(s.m.o.Now()) || s.endIfLeaseLost()) {
 			<-s.flush
+		} else if !flushing {
+			s.recovery.renew()
 		}
 		select {
 		case <-s.flush:
@@ -92,6 +94,9 @@ func (s *Session) pump() {
 				s.end(cause{err: status.Error(codes.Unavailable, "the stream no longer accepts frames"), lost: true})
 				return
 			}
+			continue
+		}
+		if !flushing && s.recovery.renew() { // the last Take may have found the end of the broadcasts
 			continue
 		}
 		if flushing {

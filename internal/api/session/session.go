@@ -84,6 +84,7 @@ type Session struct {
 	concurrent concurrent // requests of the extension urn:aether:calls
 	claims     claims
 	liveness   liveness
+	recovery   *recovery // nil unless the client recovers its broadcasts
 
 	// Only one goroutine at a time uses each of these.
 	switches      bucket.Bucket // limits workspace switches; the handler of that frame uses it
@@ -433,8 +434,10 @@ func (s *Session) check() {
 		default:
 		}
 	}
-	if s.hasDeliveryOptions && silent >= (s.heartbeat-watchInterval).Milliseconds() {
-		s.urgent(heartbeatFrame(now))
+	if s.recovery.intervalPassed() {
+		s.recovery.request()
+	} else if s.hasDeliveryOptions && silent >= (s.heartbeat-watchInterval).Milliseconds() {
+		s.urgent(heartbeatFrame(now, nil))
 	}
 }
 

@@ -50,9 +50,13 @@ func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.I
 	if s.negotiated(extensionJobs) {
 		reads.Instance, reads.Prefetch, reads.DeadLetters = s.instance, prefetchOf(init.GetDelivery().GetPrefetch()), true
 	}
-	var err error
+	err := s.prepareRecovery(ctx, init.GetRecovery(), &reads)
+	if err != nil {
+		return err
+	}
 	switch s.sub, err = m.subscribe(ctx, s, reads); {
 	case err == nil:
+		s.recovery.begin()
 		return nil
 	case errors.Is(err, pool.ErrNotDurable):
 		return status.Errorf(codes.FailedPrecondition, "pool %s is declared with durable: false; connect without the durable option", reads.Workers)

@@ -1,5 +1,6 @@
 // Package broadcast delivers the messages of shared addresses, progress updates, and the jobs that
-// sessions watch. These deliveries have no position and reach only connected sessions.
+// sessions watch. These deliveries have no stored position. They reach the connected sessions, and those
+// that recover them from a [Bookmark] after a reconnect.
 //
 // A message is encoded once, into a ring that all listeners share. The package has no lock for its
 // topics and watchers: the caller holds the lock of their partition.

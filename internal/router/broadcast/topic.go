@@ -16,6 +16,9 @@ type Listener struct {
 	// Metrics limits a listener of the metrics to those of some workspaces, unless it is empty.
 	// It must not change after [Topic.Join].
 	Metrics acl.WorkspaceSet
+	// Recovers reports that the listener keeps a Bookmark, from which its client's next session continues.
+	Recovers bool
+	Bookmark Bookmark
 
 	name   string
 	box    *delivery.Mailbox
@@ -98,6 +101,7 @@ func (t *Topic) attach(l *Listener) {
 func (t *Topic) SetFilter(l *Listener, f *filter.Set) {
 	was := *l
 	l.setFilter(f)
+	l.Bookmark.Unordered = l.Bookmark.Unordered || l.fair
 	if l.fair == was.fair && filterKey(l.filter) == filterKey(was.filter) {
 		return
 	}

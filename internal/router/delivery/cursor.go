@@ -2,6 +2,7 @@ package delivery
 
 import (
 	"math"
+	"slices"
 	"sync"
 
 	"github.com/aether-gateway/gateway/internal/router/delivery/fairqueue"
@@ -42,8 +43,8 @@ type Cursor struct {
 	fair   *fairqueue.Queue[Shared]
 	// disconnect means that the fair queue's first eviction ends the session.
 	disconnect bool
-	// kept holds the frames that were unread when the source changed, within a ring's default
-	// limits. lost counts the frames dropped before them.
+	// kept holds the frames that were unread when the source changed, and recovered ones, within a ring's
+	// default limits. lost counts the frames dropped before them.
 	kept     queue[Shared]
 	keptSize int
 	lost     Gap
@@ -132,6 +133,45 @@ func (c *Cursor) keepUnread() {
 	c.lost.Bytes += gap.Bytes
 }
 
+// Prepend queues frames before all unread ones.
+func (c *Cursor) Prepend(frames ...Shared) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.kept = queue[Shared]{items: slices.Concat(frames, c.kept.items[c.kept.head:])}
+	for _, s := range frames {
+		c.keptSize += len(s.Frame)
+	}
+	c.wake()
+}
+
+// Append queues a frame after all unread ones.
+func (c *Cursor) Append(s Shared) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.keepUnread()
+	c.kept.push(s)
+	c.keptSize += len(s.Frame)
+	c.wake()
+}
+
+// Idle reports whether the pump has taken all frames and gaps of a cursor that is still in use. The result
+// is not valid during [Mailbox.Take].
+func (c *Cursor) Idle() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	m := c.box
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return !c.ready && !c.left && !m.closed && !m.draining
+}
+
+// HasBroadcasts reports whether any cursor may have unread frames.
+func (m *Mailbox) HasBroadcasts() bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.ready.len() > 0
+}
+
 // Reader returns the cursor's ring reader, or nil.
 func (c *Cursor) Reader() *ring.Reader[Shared] {
 	c.mu.Lock()
@@ -176,6 +216,9 @@ func (c *Cursor) read(dst []Shared, n, bytes int) (_ []Shared, gap Gap, more boo
 		c.keptSize -= len(s.Frame)
 		bytes -= len(s.Frame)
 		dst = append(dst, s)
+	}
+	if c.kept.len() == 0 {
+		c.kept.clear() // frees its memory
 	}
 	return dst, gap, true
 }

@@ -1,6 +1,7 @@
 package history
 
 import (
+	"slices"
 	"sort"
 	"time"
 
@@ -61,6 +62,11 @@ func (c *Cache) Truncate(n int) {
 
 // Entries returns the entries, oldest first. The slice is valid until the cache changes.
 func (c *Cache) Entries() []streams.Entry { return c.entries }
+
+// From returns a copy of the list of entries that end at or after a position.
+func (c *Cache) From(position int64) []streams.Entry {
+	return slices.Clone(c.entries[c.indexAfter(position-1):])
+}
 
 // Covers reports whether the cache has every entry after a position that the tail has read.
 func (c *Cache) Covers(at int64) bool { return len(c.entries) > 0 && at >= c.floor }
