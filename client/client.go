@@ -30,6 +30,7 @@ type Client struct {
 	reports  *keptReports
 	notices  *notices
 	filters  *filterList
+	recovery *recovery
 
 	handlerCtx     context.Context // ends with ctx, or earlier when Close cuts handlers off
 	cancelHandlers context.CancelFunc
@@ -111,6 +112,9 @@ func newClient(opts Options) (*Client, error) {
 	c.reports = newKeptReports(c)
 	c.serving = newServing()
 	c.recv = newReceiver(c)
+	if opts.Recover {
+		c.recovery = &recovery{positions: map[string]uint64{}}
+	}
 	return c, nil
 }
 

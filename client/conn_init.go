@@ -40,6 +40,7 @@ func (c *Client) init(credential map[string]string, resume string) *aetherv1.Ini
 	}
 	c.opts.Identity.claim(init)
 	c.announceTasks(init)
+	c.recovery.introduce(init)
 	return init
 }
 

@@ -226,6 +226,9 @@ func (l *link) read() error {
 
 func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 	c := l.c
+	if c.recovery != nil {
+		c.recovery.observe(frame)
+	}
 	switch f := frame.GetPayload().(type) {
 	case *aetherv1.DownstreamMessage_Msg:
 		return c.recv.put(l, f.Msg)
@@ -243,6 +246,9 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 	case *aetherv1.DownstreamMessage_Signal:
 		return l.signal(f.Signal)
 	case *aetherv1.DownstreamMessage_Heartbeat:
+		if len(f.Heartbeat.GetRecoveryTicket()) > 0 {
+			break // it is not the response to a heartbeat of the client
+		}
 		c.reports.confirm()
 		// Do not reply: the gateway would reply in turn.
 		select {
@@ -328,7 +334,7 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 		l.progressUpdate(f.ProgressUpdate)
 	case *aetherv1.DownstreamMessage_WorkspaceSwitched:
 		// Also one that was asked for by SendFrame: the gateway has moved it.
-		c.moved(f.WorkspaceSwitched.GetWorkspace())
+		l.moved(f.WorkspaceSwitched.GetWorkspace())
 		l.switches.switched(nil)
 	case *aetherv1.DownstreamMessage_CredentialExpiring:
 		at := time.UnixMilli(f.CredentialExpiring.GetExpiresAtMs())
@@ -365,6 +371,8 @@ func gapReason(r aetherv1.HistoryGap_Reason) string {
 		return "recreated"
 	case aetherv1.HistoryGap_REASON_DAMAGED:
 		return "damaged"
+	case aetherv1.HistoryGap_REASON_RECONNECTED:
+		return "reconnected"
 	}
 	return "unknown"
 }

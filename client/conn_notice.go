@@ -31,7 +31,7 @@ type (
 	// concurrently, so the handler may get the next message before this notice.
 	Gap struct {
 		Topic   string // "" if it affects several
-		Reason  string // "retention", "lagged", "recreated", "damaged"; "local" if this client was too slow
+		Reason  string // "retention", "lagged", "recreated", "damaged", "reconnected"; "local" if this client was too slow
 		Dropped uint64 // the number of lost messages; 0 if unknown
 	}
 

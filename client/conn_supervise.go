@@ -52,12 +52,14 @@ func (c *Client) begin(l *link) {
 	c.mu.Lock()
 	c.session, c.current = l.session, l
 	c.mu.Unlock()
+	reconnected := c.accepted != nil
 	c.accepted = l.accepted
 	c.tasks.setResumeSecret(l.accepted.GetResumeSecret())
 	c.calls.sessionBegan()
 	c.opts.Logger.Info("connected", "addr", c.addr(), "identity", c.opts.Identity.String(),
 		"session", l.session.ID, "resumed", l.session.Resumed)
 	c.notices.put(Connected{Session: l.session})
+	c.recovery.begin(l, reconnected)
 }
 
 // supervise runs one session after the other, until Close or a permanent failure.

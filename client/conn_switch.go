@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"unicode/utf8"
@@ -101,7 +102,7 @@ func (l *link) switchTo(ctx context.Context, workspace string) error {
 	}
 	if !l.session.Extended {
 		s.switched(nil)
-		l.c.moved(workspace)
+		l.moved(workspace)
 		return nil
 	}
 	select {
@@ -128,11 +129,15 @@ func (c *Client) startIn() string {
 }
 
 // moved records the new workspace, before any of its messages is delivered.
-func (c *Client) moved(workspace string) {
+func (l *link) moved(workspace string) {
+	c := l.c
 	c.mu.Lock()
+	stayed := workspace == cmp.Or(c.workspace, l.accepted.GetWorkspace())
 	c.workspace = workspace
 	c.mu.Unlock()
-	c.recv.forgetShared()
+	if !stayed || !c.opts.Recover {
+		c.recv.forgetShared()
+	}
 }
 
 // forgetShared drops the queued messages of shared addresses.

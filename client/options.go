@@ -164,6 +164,10 @@ type Options struct {
 	Filters []Filter
 	// Echo: also deliver this client's own broadcasts.
 	Echo bool
+	// Recover asks, after each reconnect, for the `uw`, `gu` and `ga` messages that the client
+	// has missed. They arrive once and in order for each address. If the gateway cannot supply
+	// them all, OnNotice gets a [Gap] with the reason "reconnected" instead.
+	Recover bool
 	// DedupeWindow is the number of processed messages that the client remembers for
 	// deduplication, at about 50 bytes each. Acknowledged and shared messages each have a
 	// window. After a gateway crash or a broken connection, the gateway may redeliver

@@ -52,6 +52,7 @@ type peer struct {
 	address  string
 	session  string
 	resumed  bool
+	ticket   []byte // the recovery ticket of the ConnectionAck
 	stream   grpc.BidiStreamingClient[up, down]
 	cancel   context.CancelFunc // of the stream only
 	requests int
@@ -110,6 +111,7 @@ func (p *peer) greet(w *world.World, id client.Identity, options ...option) erro
 	first, err := p.stream.Recv()
 	ack := first.GetConnectionAck()
 	p.address, p.session, p.resumed = id.Address(), ack.GetSessionId(), ack.GetResumed()
+	p.ticket = ack.GetRecoveryTicket()
 	return err
 }
 

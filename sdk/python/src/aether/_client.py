@@ -38,6 +38,7 @@ from ._messages.message import Message
 from ._messages.metric import Metric, encode_metric
 from ._messages.outgoing import Receipt, SendOptions
 from ._messages.receiver import Receiver
+from ._messages.recovery import Recovery
 from ._messages.requests import Requests
 from ._messages.scope import Scope
 from ._messages.sender import Sender
@@ -113,6 +114,8 @@ class Client:
         connection.parts += [receiver, self._requests, self._sender, self._consumer, self._scope]
         connection.parts += [self._server, self._feeds, task_notices, follows, Renewal(connection)]
         connection.parts += [self._http, task_notices.reports, task_notices.served]
+        if options.recover:
+            connection.parts.append(Recovery(connection))
         connection.routes["kv"] = _keys.route_response
         connection.routes["config"] = self._on_config
 

@@ -63,6 +63,8 @@ class Link:
         self.session = Session._decode(identity, ack)
         self.resume_secret = ack.resume_secret
         self.pulse_ticket = ack.pulse_ticket
+        self.recovery_ticket = ack.recovery_ticket
+        self.first_workspace = ack.workspace
         self.marks_errors = ack.marks_errors
         self.agent_scoped_ids = ack.agent_scoped_ids
         self.began = time.monotonic()

@@ -114,6 +114,11 @@ class Options:
     filters: Sequence[Filter] = ()
     echo: bool = False
     """Also deliver this client's own broadcasts."""
+    recover: bool = False
+    """After a reconnect, deliver the `uw`, `gu` and `ga` messages that the client has missed.
+
+    If the gateway cannot supply them all, the client reports a `Gap` with the reason `reconnected`.
+    """
     durable: bool = False
     """Makes a worker's pool keep its jobs while it has no worker."""
     max_unacked: int = 256

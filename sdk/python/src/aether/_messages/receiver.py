@@ -37,6 +37,7 @@ _GAP_REASONS = {
     pb.HistoryGap.REASON_LAGGED: "lagged",
     pb.HistoryGap.REASON_RECREATED: "recreated",
     pb.HistoryGap.REASON_DAMAGED: "damaged",
+    pb.HistoryGap.REASON_RECONNECTED: "reconnected",
 }
 
 

@@ -63,8 +63,10 @@ class Scope(Part):
         return True
 
     def _on_switched(self, link: Link, frame: pb.WorkspaceSwitched) -> None:
+        stayed = frame.workspace == (self._connection.workspace or link.first_workspace)
         self._connection.workspace = frame.workspace
-        self._receiver.forget_broadcasts()
+        if not (stayed and self._connection.options.recover):
+            self._receiver.forget_broadcasts()
         link.resolve("switch_workspace", frame)
 
 
