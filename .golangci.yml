@@ -334,7 +334,9 @@ linters:
             - github.com/aether-gateway/gateway/internal/base
             - github.com/aether-gateway/gateway/client
             - github.com/aether-gateway/gateway/gen
+            - github.com/aether-gateway/gateway/internal/wire/address
             - github.com/aether-gateway/gateway/internal/wire/httpcall
+            - github.com/aether-gateway/gateway/internal/wire/subject
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: the Go SDK must not link the gateway

@@ -98,6 +98,10 @@ const (
 	released // a job that returns to its pool at no cost
 )
 
+// Client returns the client that has received the message. A handler can use it even before
+// [Connect] has returned.
+func (m *Message) Client() *Client { return m.client }
+
 // Position returns the message's position in the gateway's log, if the gateway
 // reported it. The positions of one address increase but are not consecutive.
 func (m *Message) Position() (position uint64, known bool) { return m.position, m.placed }

@@ -22,10 +22,10 @@ cp -R web/sdk/src web/sdk/*.json web/sdk/README.md "$temp/web/sdk"
 ln -s "$PWD/node_modules" "$PWD/LICENSE" "$temp"
 (cd "$temp/web/sdk" && npm pkg delete private && npm pack --loglevel warn --pack-destination "$temp")
 
-# The Go SDK is the package client and what it imports from this module.
+# The Go SDK is the packages below client and what they import from this module.
 sources='{{if and .Module .Module.Main}}{{range .GoFiles}}{{$.ImportPath}}/{{.}}
 {{end}}{{end}}'
-for os in linux darwin windows; do GOOS=$os scripts/go.sh list -deps -f "$sources" ./client; done >"$temp/sources"
+for os in linux darwin windows; do GOOS=$os scripts/go.sh list -deps -f "$sources" ./client/...; done >"$temp/sources"
 cut -d/ -f4- "$temp/sources" | sort -u | tar -cf "$temp/aether-gateway-go-sdk.tar" -T - go.mod LICENSE
 
 "$python" scripts/jvm_protos.py "$temp/aether-gateway-jvm-protos.tar"
