@@ -106,7 +106,7 @@ chaos:
 .PHONY: screenshots
 screenshots: ## Retake the screenshots in docs/images
 	@BROWSER_PICTURES='$(CURDIR)/docs/images' scripts/test.sh -count=1 -run TestScenarios ./test/browser
-	@BROWSER_PICTURES='$(CURDIR)/docs/images' AETHER_TEST_SETUPS=1 scripts/test.sh -count=1 -run TestInstalledPackages/make_dist/shop ./test/packages
+	@BROWSER_PICTURES='$(CURDIR)/docs/images' AETHER_TEST_SETUPS=1 scripts/test.sh -count=1 -run TestInstalledPackages/make_dist/'(shop|app)' ./test/packages
 
 # Test the RabbitMQ driver against RabbitMQ 4, in a Debian 13 chroot (root)
 .PHONY: test-rabbitmq4
@@ -179,7 +179,7 @@ generate-check:
 	scripts/generate-check.sh
 
 .PHONY: console
-console: ## Build internal/api/console/assets from web/console and web/sdk (needs Node)
+console: ## Build the console and the browser SDK that the gateway embeds (needs Node)
 	scripts/console.sh
 
 # Check that the built console matches its sources (needs Node)

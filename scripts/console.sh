@@ -1,13 +1,17 @@
 #!/bin/sh
-# Builds the console's page into internal/api/console/assets, which is committed, so that the gateway
-# builds without Node. With "check": fails if the committed assets differ from a new build.
+# Builds the console's page into internal/api/console/assets, and the browser SDK that `gateway new`
+# writes. Both are committed, so that the gateway builds without Node.
+# With "check": fails if the committed files differ from a new build.
 set -eu
 cd "$(dirname "$0")/.."
 scripts/npm.sh
 
+sdk=examples/app/web/aether.js
+
 case "${1:-build}" in
 build)
 	node web/console/build.mjs
+	node web/sdk/bundle.mjs "$sdk"
 	;;
 check)
 	temp=$(mktemp -d)
@@ -17,6 +21,11 @@ check)
 	node web/console/build.mjs "$temp/assets"
 	diff -r internal/api/console/assets "$temp/assets" || {
 		echo "scripts/console.sh: internal/api/console/assets does not match web/console: run make console" >&2
+		exit 1
+	}
+	node web/sdk/bundle.mjs "$temp/aether.js"
+	cmp "$sdk" "$temp/aether.js" || {
+		echo "scripts/console.sh: $sdk does not match web/sdk: run make console" >&2
 		exit 1
 	}
 	;;

@@ -15,7 +15,7 @@ import (
 
 type newCmd struct {
 	Dir      string `arg:"" help:"The project's directory, which must be missing or empty."`
-	Template string `default:"python" enum:"python,go,typescript" help:"python is a shop with an assistant, a chat page and a manager's inbox. go and typescript are one agent with its test."`
+	Template string `default:"python" enum:"app,python,go,typescript" help:"app is an application in Go, with a page, an agent for each customer and tasks. python is a shop with an assistant, a chat page and a manager's inbox. go and typescript are one agent with its test."`
 	Packages string `placeholder:"DIR" help:"The directory with the files of make dist, from which the project gets its SDKs (default: dist, else the working directory)."`
 }
 
@@ -26,9 +26,12 @@ type projectTemplate struct {
 	packages []string
 	// needsProgram is set if none of the packages has the gateway itself.
 	needsProgram bool
+	// linksSDK is set if the project can do without its packages; see [linkGoSDK].
+	linksSDK bool
 }
 
 var projectTemplates = map[string]projectTemplate{
+	"app":        {source: "app", packages: []string{"aether-gateway-go-sdk.tar"}, needsProgram: true, linksSDK: true},
 	"python":     {source: "shop", packages: []string{"aether_gateway-*.whl", "aether_gateway_server-*.whl", "aether-gateway-sdk-*.tgz"}},
 	"go":         {source: "refund-go", packages: []string{"aether-gateway-go-sdk.tar"}, needsProgram: true},
 	"typescript": {source: "refund-typescript", packages: []string{"aether-gateway-sdk-*.tgz"}, needsProgram: true},
@@ -56,10 +59,15 @@ func (c *newCmd) Run(p *program) error {
 	if packages == nil && c.Packages != "" {
 		return fmt.Errorf("--packages: %s must have %s, which `make dist` builds", from, needed)
 	}
-	if err := template.write(dir, os.DirFS(from), packages); err != nil {
+	hasSDK := packages != nil
+	err = template.write(dir, os.DirFS(from), packages)
+	if err == nil && !hasSDK && template.linksSDK {
+		hasSDK, err = linkGoSDK(dir)
+	}
+	if err != nil {
 		return fmt.Errorf("the project in %s is incomplete: %w", dir, err)
 	}
-	if packages == nil {
+	if !hasSDK {
 		fmt.Fprintf(p.stderr, "gateway: warning: found no packages; copy %s from `make dist` into %s\n", needed, filepath.Join(dir, "packages"))
 	}
 	_, err = fmt.Fprintf(p.stdout, "wrote %s; in that directory, `make run` runs the project, and `make test` tests it\n", dir)

@@ -84,7 +84,7 @@ func launchAsInTheGuide(t *testing.T, p project) {
 	t.Helper()
 	file := filepath.Join(p.dir, "gateway.yaml")
 	must(t, os.WriteFile(file, []byte(read(t, file)+codeBlocks(t, launchGuide, "yaml")[0]), 0o600))
-	p.serve(t, "serve", shopIsReady)
+	p.serve(t, "serve", appIsReady)
 	script := ""
 	for _, block := range codeBlocks(t, launchGuide, "sh") {
 		if strings.HasPrefix(block, ".venv/") {

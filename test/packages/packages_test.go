@@ -164,6 +164,9 @@ func TestInstalledPackagesRunACall(t *testing.T) {
 			t.Errorf("the version is %q", version)
 		}
 		runCalls(t, gateway, agent)
+		app := newProject(t, gateway, bin, "app")
+		app.env = append(app.env, env...)
+		runApp(t, app)
 	})
 
 	t.Run("make dist", func(t *testing.T) {
@@ -188,6 +191,7 @@ func TestInstalledPackagesRunACall(t *testing.T) {
 			t.Errorf("the version is %q", version)
 		}
 		runCalls(t, gateway, agent)
+		t.Run("app", func(t *testing.T) { runApp(t, newProject(t, gateway, dist, "app")) })
 		t.Run("shop", func(t *testing.T) { runShop(t, newProject(t, gateway, dist, "python")) })
 		t.Run("go template", func(t *testing.T) { runRefund(t, newProject(t, gateway, dist, "go")) })
 		t.Run("typescript template", func(t *testing.T) { runRefund(t, newProject(t, gateway, dist, "typescript")) })
@@ -197,7 +201,7 @@ func TestInstalledPackagesRunACall(t *testing.T) {
 // `go mod tidy` in a user's module downloads what the tests of its dependencies import.
 func TestSDKAndItsTestsNeedNoServerModules(t *testing.T) {
 	t.Parallel()
-	own, _ := run(t, root, nil, "go", "list", "-deps", "-f", "{{with .Module}}{{if .Main}}{{$.ImportPath}}{{end}}{{end}}", "./client")
+	own, _ := run(t, root, nil, "go", "list", "-deps", "-f", "{{with .Module}}{{if .Main}}{{$.ImportPath}}{{end}}{{end}}", "./client/...")
 	modules, _ := run(t, root, nil, append([]string{"go", "list", "-deps", "-test", "-f", "{{with .Module}}{{.Path}}{{end}}"}, strings.Fields(own)...)...)
 	got := slices.Compact(slices.Sorted(strings.FieldsSeq(modules)))
 	want := []string{

@@ -37,7 +37,7 @@ func newProject(t *testing.T, gateway, dist, template string) project {
 	if template == "python" {
 		newVirtualEnvironment(t, p.dir)
 	}
-	if template != "go" {
+	if template == "python" || template == "typescript" {
 		modules, err := filepath.Abs(root + "/node_modules")
 		must(t, err)
 		shareModules(t, modules, filepath.Join(p.dir, "node_modules"), "@aether-gateway/sdk")
@@ -71,11 +71,11 @@ func (p project) serve(t *testing.T, target, ready string) string {
 	return ""
 }
 
-const shopIsReady = "The app is at "
+const appIsReady = "The app is at "
 
 func runShop(t *testing.T, p project) {
 	t.Run("make run", func(t *testing.T) {
-		env := []string{"SHOP=" + p.serve(t, "run", shopIsReady), "GATEWAY_URL=http://" + p.httpAddr, "SHOTS=" + t.ArtifactDir(), "PATIENCE=120000"}
+		env := []string{"SHOP=" + p.serve(t, "run", appIsReady), "GATEWAY_URL=http://" + p.httpAddr, "SHOTS=" + t.ArtifactDir(), "PATIENCE=120000"}
 		run(t, root+"/test/browser", env, "node", "scenarios/starter.mjs")
 	})
 	t.Run("make test", func(t *testing.T) { run(t, p.dir, p.env, "make", "test") })

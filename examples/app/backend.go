@@ -1,0 +1,79 @@
+package main
+
+import (
+	"cmp"
+	"embed"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log"
+	"net"
+	"net/http"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/aether-gateway/gateway/client/access"
+)
+
+//go:embed web
+var files embed.FS
+
+// customerOf returns the user who has made a request, or "" if she is not signed in.
+// This demo believes the URL. REPLACE IT with your own sign-in before others can reach the backend.
+func customerOf(r *http.Request) string {
+	return r.URL.Query().Get("customer")
+}
+
+type backend struct {
+	issuer     *access.Issuer
+	gatewayURL string
+	workspaces []string
+	tokenTTL   time.Duration
+}
+
+func runBackend() (err error) {
+	b := backend{gatewayURL: os.Getenv("AETHER_URL"), workspaces: strings.Fields(os.Getenv("WORKSPACES"))}
+	if b.gatewayURL == "" || len(b.workspaces) == 0 {
+		return errors.New("set AETHER_URL and WORKSPACES, as `make backend` does")
+	}
+	if b.issuer, err = access.FromEnvironment(); err != nil {
+		return err
+	}
+	if b.tokenTTL, err = time.ParseDuration(cmp.Or(os.Getenv("TOKEN_TTL"), "15m")); err != nil {
+		return err
+	}
+	page, _ := fs.Sub(files, "web") // the name is valid
+	routes := http.NewServeMux()
+	routes.Handle("GET /", http.FileServerFS(page))
+	routes.HandleFunc("POST /session", b.session)
+	listener, err := net.Listen("tcp", cmp.Or(os.Getenv("LISTEN"), "127.0.0.1:8000"))
+	if err != nil {
+		return err
+	}
+	fmt.Printf("The app is at http://%s\n", listener.Addr())
+	server := http.Server{Handler: routes, ReadHeaderTimeout: 10 * time.Second}
+	return server.Serve(listener)
+}
+
+// session opens the customer's own agents to her, and gives her page a token.
+func (b backend) session(w http.ResponseWriter, r *http.Request) {
+	customer := customerOf(r)
+	token, err := b.issuer.Sign(access.Claims{Kind: "user", User: customer, Workspaces: b.workspaces}, b.tokenTTL)
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusUnauthorized)
+		return
+	}
+	var agents []string
+	for _, workspace := range b.workspaces {
+		agents = append(agents, "ag::"+workspace+"::account::"+customer)
+	}
+	if err := b.issuer.Allow(r.Context(), customer, agents...); err != nil {
+		log.Print(err)
+		http.Error(w, "the gateway is unavailable", http.StatusServiceUnavailable)
+		return
+	}
+	w.Header().Set("Content-Type", "application/json")
+	_ = json.NewEncoder(w).Encode(map[string]any{"url": b.gatewayURL, "user": customer, "workspaces": b.workspaces, "token": token})
+}

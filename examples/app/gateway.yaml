@@ -1,0 +1,12 @@
+# The settings that this application needs on every gateway.
+
+# A user reaches no agent and no worker, until the backend adds a rule for her own agent.
+auth.user_agents: []
+# The origin of the page.
+http.cors.origins: ["http://127.0.0.1:8000"]
+# A user does not see the text of an unexpected error, which could quote a secret.
+tasks.hide_errors: true
+# Workspaces share no stored keys.
+workspaces.isolate: true
+# An accepted job still starts after the customer's token has expired.
+workspaces.member_grace: 1d

@@ -1,0 +1,126 @@
+// Connects to the gateway as the customer, and shows her jobs.
+
+import { connect } from "./aether.js";
+import { Jobs } from "./jobs.js";
+
+const $ = (selector, parent = document) => parent.querySelector(selector);
+const query = new URLSearchParams(location.search);
+
+// The demo's sign-in. Replace it together with customerOf in backend.go.
+const customer = query.get("customer") ?? "alice";
+fillSelect($("#customer"), new Set(["alice", "bob", customer]), customer);
+$("#customer").onchange = ({ target }) => {
+  query.set("customer", target.value);
+  location.search = query;
+};
+
+/** @param {AbortSignal} signal */
+async function fetchSession(signal) {
+  const response = await fetch(`session?${new URLSearchParams({ customer })}`, { method: "POST", signal });
+  if (!response.ok) throw new Error(await response.text());
+  return response.json();
+}
+
+async function open() {
+  const { url, user, workspaces } = await fetchSession(AbortSignal.timeout(10_000));
+  const workspace = workspaces.find((name) => name === query.get("workspace")) ?? workspaces[0];
+  const session = await connect({
+    url,
+    user,
+    workspace,
+    tokenProvider: async ({ signal }) => (await fetchSession(signal)).token,
+    tokenTimeoutMs: 10_000, // ask again if the backend hangs
+    waitForLog: true, // a send waits while the gateway's broker restarts
+    recover: true, // get the broadcasts that were sent during a reconnect
+  });
+  const jobs = new Jobs(session, user, () => showJobs(jobs));
+
+  showConnection(session.state);
+  session.on("state", () => showConnection(session.state));
+  session.ended.then((error) => error && showProblem(`${error.message}. Reload the page to connect again.`));
+
+  fillSelect($("#workspace"), workspaces, workspace);
+  $("#workspace").onchange = async ({ target }) => {
+    await act(target, () => jobs.switchTo(target.value));
+    target.value = session.workspace;
+    query.set("workspace", session.workspace);
+    history.replaceState(null, "", `?${query}`);
+  };
+  $("#order").onsubmit = (event) => {
+    event.preventDefault();
+    act($("#start"), () => jobs.start(valuesOf(event.target)));
+  };
+  $("#start").disabled = $("#workspace").disabled = false;
+}
+
+/** @param {Jobs} jobs */
+function showJobs(jobs) {
+  const list = $("#jobs");
+  const rows = jobs.list().map((job) => {
+    const row = document.getElementById(job.id) ?? $("#job").content.firstElementChild.cloneNode(true);
+    row.id = job.id;
+    row.dataset.status = $(".status", row).textContent = job.status;
+    $("h3", row).textContent = $("progress", row).ariaLabel = job.title;
+    $("progress", row).value = job.completion;
+    $(".detail", row).textContent = job.detail;
+    $("button", row).hidden = !job.cancellable;
+    $("button", row).ariaLabel = `Cancel ${job.title}`;
+    $("button", row).onclick = ({ target }) => act(target, () => jobs.cancel(job.id));
+    return row;
+  });
+  // Rows stay in place, so that a button keeps its focus.
+  for (const row of [...list.children]) if (!rows.includes(row)) row.remove();
+  for (const [i, row] of rows.entries()) if (list.children[i] !== row) list.insertBefore(row, list.children[i] ?? null);
+  $("#empty").hidden = !jobs.loaded || rows.length > 0;
+}
+
+/** @param {string} state */
+function showConnection(state) {
+  $("#connection").dataset.state = $("#connection").textContent = state;
+}
+
+/** @param {string} text */
+function showProblem(text) {
+  $("#problem").textContent = text;
+}
+
+/**
+ * Runs one action of a control at a time, and shows its error.
+ * @param {HTMLElement} control
+ * @param {() => Promise<void>} action
+ */
+async function act(control, action) {
+  if (control.ariaDisabled) return;
+  control.ariaDisabled = "true";
+  showProblem("");
+  await action().catch((error) => showProblem(error.message));
+  control.ariaDisabled = null;
+}
+
+/** @param {HTMLFormElement} form */
+function valuesOf(form) {
+  const read = (field) => ({ checkbox: field.checked, number: field.valueAsNumber })[field.type] ?? field.value;
+  return Object.fromEntries([...form.querySelectorAll("[name]")].map((field) => [field.name, read(field)]));
+}
+
+/**
+ * @param {HTMLSelectElement} select
+ * @param {Iterable<string>} names
+ * @param {string} chosen
+ */
+function fillSelect(select, names, chosen) {
+  select.replaceChildren(...[...names].map((name) => new Option(name, name, false, name === chosen)));
+}
+
+// The page may load during an outage. Once it is connected, the SDK reconnects by itself.
+async function keepTrying() {
+  try {
+    await open();
+    showProblem("");
+  } catch (error) {
+    showProblem(error.message);
+    setTimeout(keepTrying, 3000);
+  }
+}
+
+keepTrying();

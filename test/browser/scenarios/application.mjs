@@ -1,0 +1,68 @@
+// The page of `gateway new --template app`, as docs/build/application.md describes it. test/packages runs this scenario.
+
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import { usableEverywhere } from '../harness/looks.mjs';
+import { scenario } from '../harness/scenario.mjs';
+
+const { APP: app, GATEWAY_URL: gateway, BROWSER_PICTURES: pictures } = process.env;
+
+const row = (page, title) => page.getByRole('listitem').filter({ has: page.getByRole('heading', { name: title }) });
+const shows = (page, title, text) => row(page, title).getByText(text).waitFor();
+const isEmpty = (page) => page.getByText('There are no imports').waitFor();
+
+async function start(page, title, invoices, broken = false) {
+  await page.getByLabel('Name').fill(title);
+  await page.getByLabel('Number of invoices').fill(String(invoices));
+  await page.getByLabel('Include a broken invoice').setChecked(broken);
+  await page.getByRole('button', { name: 'Start import' }).click();
+  await row(page, title).first().waitFor();
+}
+
+const options = { gateways: [app, gateway].map((url) => ({ origin: () => url })), context: { viewport: { width: 1100, height: 560 } } };
+
+scenario('app: jobs survive a reload and a lost connection, and stay with their customer and workspace', options, async ({ context, page }) => {
+  await page.goto(app);
+  await start(page, 'January invoices', 8);
+  await start(page, 'February invoices', 6, true);
+  await start(page, 'March invoices', 1000);
+  await page.reload();
+  await shows(page, 'January', 'Imported 8 of 8 invoices');
+  await shows(page, 'January', 'completed');
+  await shows(page, 'February', 'invoice 4 has no amount');
+  await shows(page, 'March', /Imported \d+ of 1000/);
+  assert.equal(await page.getByRole('listitem').count(), 3);
+  await usableEverywhere(page, 'app');
+  if (pictures) {
+    await shows(page, 'March', /Imported \d{3} of/);
+    await page.screenshot({ path: path.join(pictures, 'app.png') });
+  }
+
+  const other = await context.newPage();
+  await other.goto(`${app}/?customer=bob`);
+  await isEmpty(other);
+  await other.getByLabel('Customer').selectOption('alice');
+  await shows(other, 'March', 'running');
+
+  await page.getByLabel('Workspace').selectOption('sandbox');
+  await isEmpty(page);
+  await start(page, '<b>Trial</b>', 1);
+  await shows(page, '<b>Trial</b>', 'completed');
+  await page.getByLabel('Workspace').selectOption('live');
+  await shows(page, 'March', 'running');
+  assert.equal(await page.getByRole('listitem').count(), 3);
+
+  await page.route(`${gateway}/**`, (route) => route.abort());
+  await page.evaluate(() => window.stop()); // ends the session's stream
+  await page.getByText('reconnecting').waitFor();
+  await other.getByRole('button', { name: 'Cancel March' }).click();
+  await shows(other, 'March', 'You cancelled this job');
+  await page.unrouteAll();
+  await shows(page, 'March', 'You cancelled this job');
+
+  // The agent cannot decode this job, so its message becomes a dead letter.
+  await page.getByLabel('Number of invoices').evaluate((field) => field.setAttribute('type', 'text'));
+  await start(page, 'April invoices', 'many');
+  await page.reload();
+  await shows(page, 'April', 'could not be started');
+});
