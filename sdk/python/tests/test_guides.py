@@ -22,6 +22,7 @@ GUIDES["companies"] = GUIDES["companies"].partition("\n## Choosing approvers wit
 
 # The code blocks that `Reader` does not run: their number, and the test that does.
 RUN_ELSEWHERE = {
+    "build/application.md": (6, "docs/application_test.go"),
     "build/browsers.md": (2, "web/sdk/test/snippets.test.ts"),
     "build/changing-code.md": (1, "sdk/python/tests/test_docs.py"),
     "build/chat.md": (4, "test/packages/guides_test.go"),
@@ -29,13 +30,14 @@ RUN_ELSEWHERE = {
     "build/files.md": (1, "sdk/python/tests/test_docs.py"),
     "build/frameworks.md": (6, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/langgraph.md": (2, "sdk/python/tests/stories/test_guide_excerpts.py"),
-    "build/launch.md": (1, "docs/launch_test.go"),
     "build/openai-agents.md": (1, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/python.md": (9, "sdk/python/tests/test_docs.py"),
     "build/recipes.md": (9, "sdk/python/tests/test_recipes.py"),
     "build/replay.md": (1, "sdk/python/tests/test_docs.py"),
     "build/resumable.md": (3, "sdk/python/tests/stories/test_guide_excerpts.py"),
-    "build/sdk-go.md": (9, "docs/sdkgo_test.go"),
+    "build/sdk-go.md": (10, "docs/sdkgo_test.go"),
+    "build/testing.md": (1, "docs/application_test.go"),
+    "build/tokens.md": (1, "docs/application_test.go"),
     "build/typescript.md": (6, "web/sdk/test/snippets.test.ts"),  # The worker: readme.test.ts.
     "integrate/a2a.md": (1, "test/protocols/a2a/guide_test.go"),
     "integrate/grpc.md": (9, "test/protocols/grpc/examples_test.go"),
