@@ -357,7 +357,8 @@ class Client:
         """Sends a message, and waits until the gateway has stored it.
 
         The client retries it across reconnects and waits out throttling, in order with the other
-        sends to that address. A dict or a list is sent as JSON.
+        sends to that address. While the log is unavailable, it fails within 6 s unless the client
+        has `wait_for_log`. A dict or a list is sent as JSON.
         """
         return await self._sender.send(to, payload, options)
 
@@ -368,7 +369,10 @@ class Client:
         return (await self._sender.submit(to, payload, options)).result
 
     async def post(self, to: str, payload: Content, **options: Unpack[SendOptions]) -> str:
-        """Queues a message, and returns its id. A failure arrives as a `Rejected` notice."""
+        """Queues a message, and returns its id. A failure arrives as a `Rejected` notice.
+
+        While the log is unavailable, the message waits until `timeout`, or else for two minutes.
+        """
         return await self._sender.post(to, payload, options)
 
     async def request(self, to: str, payload: Content, **options: Unpack[SendOptions]) -> Message:

@@ -21,6 +21,7 @@ def run(
     *,
     task_handler: Callable[[Any], Any] | None = None,
     card: Card | None = None,
+    wait_for_log: bool = False,
     **options: Unpack[ServeOptions],
 ) -> None:
     """Connects, serves a handler, and returns after SIGTERM, when its running steps have ended.
@@ -28,7 +29,8 @@ def run(
     The address, the identity and the credential come from the environment, which `gateway run`
     sets. The options are those of `Client.serve`, with the defaults `strict=True` and
     `on_error="hold"`. `card` describes the agent to its callers. `task_handler` goes to
-    `Client.serve_tasks`; a worker that has one needs no handler of calls.
+    `Client.serve_tasks`; a worker that has one needs no handler of calls. `wait_for_log` goes to
+    `connect`.
 
     Because it owns the process, `run` calls `gc.freeze()` and raises the garbage collector's first
     threshold to 10,000, unless the program has changed that threshold.
@@ -51,16 +53,18 @@ def run(
         if task_handler is not None:
             client.serve_tasks(task_handler)
 
-    run_until_stopped(serve, card)
+    run_until_stopped(serve, card, wait_for_log=wait_for_log)
 
 
 def run_until_stopped(
     serve: Callable[[Client], object],
     card: Card | None,
     resources: Callable[[], contextlib.AbstractAsyncContextManager[None]] = contextlib.nullcontext,
+    *,
+    wait_for_log: bool,
 ) -> None:
     async def main() -> None:
-        async with resources(), connect(card=card) as client:
+        async with resources(), connect(card=card, wait_for_log=wait_for_log) as client:
             serve(client)
             await client.run()
 

@@ -139,6 +139,14 @@ class Options:
     """The size of the sends in flight at which further sends wait."""
     fail_fast: bool = False
     """Raise `Throttled` at once instead of waiting and retrying."""
+    wait_for_log: bool = False
+    """Sends, requests and replies wait while the gateway's log is unavailable, as a `post` does.
+
+    They keep their order, and are stored once. The wait ends at a send's `timeout`, or after two
+    minutes without one. Set it in a program whose handlers send, because a handler that fails runs
+    again. Without it, with `fail_fast`, or with a gateway that lacks the extension
+    `urn:aether:outages`, a send fails within 6 s.
+    """
 
     connect_timeout: float = 10
     """Limits each connection attempt, and the first connection with all its attempts."""

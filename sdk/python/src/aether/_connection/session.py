@@ -22,7 +22,21 @@ DEPLOYS = "urn:aether:deploys"
 REPORTS = "urn:aether:reports"
 LIVE = "urn:aether:live"
 VIEWERS = "urn:aether:viewers"
-EXTENSIONS = (JOBS, FLOW, TASKS, CALLS, APPS, FILES, LIVE, JOURNAL, DEPLOYS, REPORTS, VIEWERS)
+OUTAGES = "urn:aether:outages"
+EXTENSIONS = (
+    JOBS,
+    FLOW,
+    TASKS,
+    CALLS,
+    APPS,
+    FILES,
+    LIVE,
+    JOURNAL,
+    DEPLOYS,
+    REPORTS,
+    VIEWERS,
+    OUTAGES,
+)
 
 _FRAME_OVERHEAD = 64 << 10
 

@@ -4,6 +4,7 @@ import asyncio
 import functools
 import logging
 import os
+import time
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Literal, TypeAlias, TypedDict
@@ -178,6 +179,9 @@ class Outgoing:
         self.size = frame.ByteSize()
         self.sequence = sequence
         self.fail_fast = fail_fast
+        self.waits_for_log = False
+        self.called = time.monotonic()
+        self.outage_since: float | None = None
         self.awaits_reply = False
         self.dropped = False
         """No receiver is left to answer this request."""

@@ -14,6 +14,7 @@ from .._connection.connection import Connection, Part
 from .._connection.link import Link
 from .._connection.session import FLOW
 from ..errors import AetherError, InvalidArgument, NotFound, Unsupported
+from . import outage
 from .outgoing import Outgoing, Receipt, SendOptions, build_send
 from .throttle import TICK, Throttle
 
@@ -71,7 +72,7 @@ class Sender(Part):
     async def post(self, to: str, payload: Content, options: SendOptions) -> str:
         if options.get("track") is not None:
             raise InvalidArgument("a post has no receipt, so it cannot track an outcome")
-        send = await self.submit(to, payload, options)
+        send = await self.submit(to, payload, options, is_post=True)
         send.result.add_done_callback(self._report_post)
         return send.message_id
 
@@ -82,6 +83,7 @@ class Sender(Part):
         options: SendOptions,
         *,
         awaits_reply: bool = False,
+        is_post: bool = False,
         hops: int = 0,
     ) -> Outgoing:
         """Queues a send, and waits for room if necessary. Cancelling its result abandons it."""
@@ -97,6 +99,7 @@ class Sender(Part):
         fail_fast = options.get("fail_fast", self._options.fail_fast)
         send = Outgoing(frame, next(self._sequences), fail_fast)
         send.awaits_reply = awaits_reply
+        send.waits_for_log = (is_post or self._options.wait_for_log) and not fail_fast
         if self._closed is not None:
             raise send.label(self._closed, not_stored=True)
         loop = self._connection.loop
@@ -128,7 +131,10 @@ class Sender(Part):
         for send in list(self._pending.values()):
             error = send.abandoned(str(reason))
             error.__cause__ = reason
+            is_post = send.result.remove_done_callback(self._report_post)
             self._fail(send, error)
+            if is_post:
+                self._report_post(send.result)  # The notices end before a callback would run.
 
     def attach(self, link: Link) -> None:
         self._agent_scoped_ids = link.agent_scoped_ids
@@ -158,12 +164,17 @@ class Sender(Part):
         send = self._pending.get(request_id)
         if send is None:
             return False
-        if error.not_stored and send.in_flight:
-            send.writes -= 1
+        if send.in_flight and (error.not_stored or send.writes > 1):
+            send.writes -= 1  # All copies that the log has not confirmed count as one.
         first = error.details.get("throttled_from", "")
         if send.in_flight and not send.fail_fast and first.isdecimal():
             send.in_flight = False
-            self._throttles.setdefault(send.to, Throttle(error)).rejected(send, int(first), error)
+            throttle = self._throttles.setdefault(send.to, Throttle(error))
+            throttle.rejected(send, int(first), error)
+            if outage.is_outage(error):
+                throttle.outage = True
+                if not send.waits_for_log:
+                    self._fail(send, outage.error_of(send))
             self._schedule_tick()
         else:
             # An earlier session may have stored a copy.
@@ -226,7 +237,10 @@ class Sender(Part):
         return throttle if throttle and not send.in_flight and send in throttle.delayed else None
 
     def _give_up(self, send: Outgoing, reason: str) -> None:
-        if throttle := self._delaying(send):
+        throttle = self._delaying(send)
+        if throttle and throttle.outage:
+            error = outage.error_of(send)
+        elif throttle:
             error = send.label(throttle.cause, not_stored=not send.writes)
             error.message = f"still throttled at the {reason}: {error.message}"
         else:
@@ -237,9 +251,25 @@ class Sender(Part):
         if self._ticker is None and self._throttles:
             self._ticker = asyncio.get_running_loop().call_later(TICK, self._tick)
 
+    def _limit_outages(self, now: float) -> set[str]:
+        """Fails the sends that an outage has delayed too long. Returns the addresses that wait."""
+        affected = {to for to, throttle in self._throttles.items() if throttle.outage}
+        if not affected:
+            return affected
+        delayed = [s for s in self._pending.values() if s.to in affected and outage.delays(s)]
+        for send in delayed:
+            send.delayed_since = now  # An outage does not count towards THROTTLE_TIMEOUT.
+            send.outage_since = send.outage_since or now
+        # The sends that wait for the log may fill the queue.
+        for send in [*self._waiting.values(), *delayed]:
+            if outage.is_overdue(send, now):
+                self._fail(send, outage.error_of(send))
+        return {send.to for send in delayed}
+
     def _tick(self) -> None:
         self._ticker = None
         now = time.monotonic()
+        awaiting_log = self._limit_outages(now)
         rejections_due = set()
         for send in list(self._pending.values()):
             throttle = self._throttles.get(send.to)
@@ -257,7 +287,7 @@ class Sender(Part):
         self._throttles = {
             to: throttle
             for to, throttle in self._throttles.items()
-            if throttle.tick(now, to in rejections_due)
+            if throttle.tick(now, to in rejections_due, to in awaiting_log)
         }
         self._wake()
         self._schedule_tick()
@@ -270,6 +300,8 @@ class Sender(Part):
         send = self._pending.get(frame.request_id)
         if send is not None and not send.result.done():
             send.result.set_result(send.receipt(frame))
+            if throttle := self._throttles.get(send.to):
+                throttle.outage = False
 
     def _on_dead_letter(self, link: Link, frame: pb.DeadLetterNotice) -> None:
         self._connection.notifier.put(

@@ -30,6 +30,8 @@ class Throttle:
         self.cause = cause
         self.first = 0
         """The sequence of the earliest throttled send."""
+        self.outage = False
+        """The log has failed a send, and no send has had a receipt since."""
         self._paused = False
         self._pause = 0.0
         self._retry_at = 0.0
@@ -68,11 +70,11 @@ class Throttle:
         self._resuming = False
         return self.delayed.pop(0), resumes_from
 
-    def tick(self, now: float, rejections_due: bool) -> bool:
+    def tick(self, now: float, rejections_due: bool, awaits_log: bool) -> bool:
         """Ends the pause and grants credit. Returns False when the throttle is over."""
         if self._paused and (rejections_due or now < self._retry_at):
             return True
-        if not self.delayed:
+        if not self.delayed and not awaits_log:
             return False
         if self._paused:
             self._paused, self._resuming, self._burst = False, True, 1

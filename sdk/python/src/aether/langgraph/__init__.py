@@ -40,10 +40,18 @@ from ._toolserver import tools
 __all__ = ["Options", "run", "serve", "tool", "tools"]
 
 
-def run(graph: GraphSource, *, card: Card | None = None, **options: Unpack[Options]) -> None:
+def run(
+    graph: GraphSource,
+    *,
+    card: Card | None = None,
+    wait_for_log: bool = False,
+    **options: Unpack[Options],
+) -> None:
     """Connects with the environment's address, identity and token, and serves until SIGTERM."""
     check_source(graph, options)
-    run_until_stopped(lambda client: serve(client, graph, **options), card or Card())
+    run_until_stopped(
+        lambda client: serve(client, graph, **options), card or Card(), wait_for_log=wait_for_log
+    )
 
 
 def serve(client: Client, graph: GraphSource, **options: Unpack[Options]) -> None:

@@ -34,7 +34,13 @@ from ._turn import answer
 __all__ = ["Options", "run", "serve", "tool", "tools"]
 
 
-def run(agent: Agent[Any], *, card: Card | None = None, **options: Unpack[Options]) -> None:
+def run(
+    agent: Agent[Any],
+    *,
+    card: Card | None = None,
+    wait_for_log: bool = False,
+    **options: Unpack[Options],
+) -> None:
     """Connects with the environment's address, identity and token, and serves until SIGTERM.
 
     It also connects the MCP servers of the agents, and reconnects one that has restarted.
@@ -42,7 +48,9 @@ def run(agent: Agent[Any], *, card: Card | None = None, **options: Unpack[Option
     check(agent, options)
     card = card or Card(description=agent.handoff_description or "")
     servers = functools.partial(connected_servers, agent)
-    run_until_stopped(lambda client: serve(client, agent, **options), card, servers)
+    run_until_stopped(
+        lambda client: serve(client, agent, **options), card, servers, wait_for_log=wait_for_log
+    )
 
 
 def serve(client: Client, agent: Agent[Any], **options: Unpack[Options]) -> None:

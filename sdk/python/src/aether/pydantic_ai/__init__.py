@@ -69,11 +69,19 @@ class Options(AdapterOptions, total=False):
     """The limits of one call."""
 
 
-def run(agent: Agent[Any, Any], *, card: Card | None = None, **options: Unpack[Options]) -> None:
+def run(
+    agent: Agent[Any, Any],
+    *,
+    card: Card | None = None,
+    wait_for_log: bool = False,
+    **options: Unpack[Options],
+) -> None:
     """Connects with the environment's address, identity and token, and serves until SIGTERM."""
     _check(agent, options)
     card = card or Card(description=agent.description or "")
-    run_until_stopped(lambda client: serve(client, agent, **options), card)
+    run_until_stopped(
+        lambda client: serve(client, agent, **options), card, wait_for_log=wait_for_log
+    )
 
 
 def serve(client: Client, agent: Agent[Any, Any], **options: Unpack[Options]) -> None:
