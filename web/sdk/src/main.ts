@@ -1,5 +1,6 @@
 // The main function of a program that serves one handler.
 import type { StateChange } from "./connection.js";
+import { processOptions } from "./connection/launch.js";
 import type { ConnectOptions } from "./options.js";
 import { invalid } from "./options.js";
 import type { Session } from "./session.js";
@@ -12,6 +13,8 @@ import type { ServeOptions } from "./worker/serve.js";
 export interface RunOptions extends ServeOptions {
   /** By default, the session uses the environment that `gateway run` has set. */
   connect?: ConnectOptions;
+  /** Sets {@link ConnectOptions.waitForLog}. */
+  waitForLog?: boolean;
   /** Goes to `serveTasks`. A worker that has one needs no handler of calls. */
   taskHandler?: TaskHandler;
 }
@@ -21,12 +24,12 @@ export interface RunOptions extends ServeOptions {
  * the running steps have ended. It rejects with the permanent failure that ends the session.
  */
 export async function run(handler: CallHandler | undefined, options: RunOptions = {}): Promise<void> {
-  const { connect: where, taskHandler, ...serving } = options;
+  const { connect: where, waitForLog = where?.waitForLog ?? false, taskHandler, ...serving } = options;
   const [serveOption] = Object.keys(serving);
   if (!handler && serveOption) throw invalid(`the option ${serveOption} needs a handler of calls`);
   if (!handler && !taskHandler) throw invalid("run needs a handler or a taskHandler");
   const { strict = options.resumable ?? true, onError = strict ? "hold" : "fail", ...others } = serving;
-  const session: Session = await (where ? connect(where) : connect());
+  const session: Session = await connect({ ...(where ?? processOptions()), waitForLog });
   const closed = new Promise<StateChange>((resolve) => {
     session.on("state", (change: StateChange): void => {
       if (change.state === "closed") resolve(change);

@@ -109,6 +109,13 @@ export interface ConnectOptions {
   card?: Card;
   /** The default of {@link SendOptions.failFast}. It also makes other throttled calls fail at once. */
   failFast?: boolean;
+  /**
+   * Sends, requests and replies wait while the gateway's log is unavailable, as a post does. They keep their order, and are
+   * stored once. The wait ends at a send's `timeoutMs`, or after two minutes without one. Set it in a program whose handlers
+   * send, because a handler that fails runs again. Without it, with `failFast`, or with a gateway that lacks the extension
+   * urn:aether:outages, a send fails within 6 s.
+   */
+  waitForLog?: boolean;
   /** The maximum number of sends in flight; default 1024. Further sends wait, or fail with `failFast`. */
   maxPending?: number;
   /** The maximum payload bytes in flight; default 16 MiB. Further sends wait, or fail with `failFast`. */
@@ -154,6 +161,7 @@ export interface Settings {
   proofOfLife: boolean;
   card: Card | undefined;
   failFast: boolean;
+  waitForLog: boolean;
   sharedBuffer: number;
   maxPending: number;
   pendingBytes: number;
@@ -216,6 +224,7 @@ export function settle(o: ConnectOptions): Settings {
     proofOfLife: o.proofOfLife ?? false,
     card: o.card,
     failFast: o.failFast ?? false,
+    waitForLog: o.waitForLog ?? false,
     sharedBuffer: number("sharedBuffer", 1024, 1 << 20),
     maxPending: number("maxPending", 1024, 4096),
     pendingBytes: number("pendingBytes", 16 << 20, 1 << 30),

@@ -7,15 +7,15 @@ import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import type { Link } from "./link.js";
 import type { Outgoing, Receipt } from "./send.js";
 import { receiptOf } from "./send.js";
+import type { Delayed } from "./messages/outage.js";
+import { isOutage, outageError, outageLimitMs, outageTickMs, outwaited } from "./messages/outage.js";
 import { Throttle, throttledFrom } from "./messages/throttle.js";
 import { broken } from "./uplink.js";
 
-interface Pending extends Outgoing {
+interface Pending extends Delayed {
   result: Deferred<Receipt>;
   /** Rises with each send; the gateway keeps throttled sends in this order. */
   sequence: bigint;
-  /** How many copies were handed to a gateway, which may have stored them. */
-  tried: number;
   /** The session to which it was handed, and has not ended. */
   link: Link | undefined;
   cancel: () => void;
@@ -23,6 +23,8 @@ interface Pending extends Outgoing {
   cancelWait: (() => void) | undefined;
   /** It has waited for `throttleMs`. */
   overdue: boolean;
+  /** An outage has delayed it during that wait, which therefore begins again. */
+  metOutage?: boolean;
 }
 
 /**
@@ -40,6 +42,7 @@ export class Outbox {
   #flying = 0;
   #link: Link | undefined;
   #closed: AetherError | undefined;
+  #cancelOutageTick: (() => void) | undefined;
   #idle: (() => void)[] = [];
 
   constructor(
@@ -60,6 +63,7 @@ export class Outbox {
       result: deferred(),
       sequence: ++this.#sequence,
       tried: 0,
+      calledAt: this.clock.now(),
       link: undefined,
       cancel: () => undefined,
       cancelWait: undefined,
@@ -67,10 +71,14 @@ export class Outbox {
     };
     const giveUp = (why: string) => {
       const code = p.tried ? "CLIENT_UNKNOWN_OUTCOME" : "CLIENT_NOT_SENT";
-      this.finish(p, (p.tried ? undefined : this.obstacle(p)) ?? new AetherError(code, why, { retryable: true }));
+      if (!p.link && this.throttleOf(p)?.outage) this.finish(p, outageError(p));
+      else this.finish(p, (p.tried ? undefined : this.obstacle(p)) ?? new AetherError(code, why, { retryable: true }));
       this.pump();
     };
-    const cancel = this.clock.after(o.timeoutMs, () => giveUp(`no response within ${o.timeoutMs} ms`));
+    let cancel = this.clock.after(o.timeoutMs, () => {
+      if (p.hasTimeout || !p.waitsForLog || p.outageSince === undefined) giveUp(`no response within ${o.timeoutMs} ms`);
+      else cancel = this.clock.after(outageLimitMs, () => giveUp(`no response within ${o.timeoutMs + outageLimitMs} ms`));
+    });
     const aborted = () => giveUp("aborted by the caller");
     signal?.addEventListener("abort", aborted);
     p.cancel = () => {
@@ -98,6 +106,8 @@ export class Outbox {
     this.#link = undefined;
     this.#throttles.forEach((t) => t.stop());
     this.#throttles.clear();
+    this.#cancelOutageTick?.();
+    this.#cancelOutageTick = undefined;
     // The time without a connection does not count as throttling.
     for (const p of this.#pending.values()) {
       p.cancelWait?.();
@@ -112,6 +122,8 @@ export class Outbox {
     if (payload.case !== "receipt" && payload.case !== "error") return false;
     const p = this.#pending.get(payload.value.requestId);
     if (!p) return false;
+    const throttle = this.#throttles.get(p.frame.targetTopic);
+    if (throttle && payload.case === "receipt") throttle.outage = false;
     if (payload.case === "receipt") this.finish(p, receiptOf(payload.value));
     else this.rejected(p, refusal(payload.value));
     this.pump();
@@ -164,11 +176,13 @@ export class Outbox {
   /** Fails a send that has been held back for too long, now or later. */
   private limitWait(p: Pending): void {
     p.cancelWait ??= this.clock.after(p.throttleMs, () => {
-      p.overdue = true;
+      if (p.metOutage) p.cancelWait = undefined;
+      else p.overdue = true;
+      p.metOutage = false;
       this.limitWait(p);
       this.pump();
     });
-    const obstacle = p.overdue && this.obstacle(p);
+    const obstacle = p.overdue && !this.awaitsLog(p) && this.obstacle(p);
     if (!obstacle) return;
     this.finish(p, p.tried ? new AetherError("CLIENT_UNKNOWN_OUTCOME", obstacle.message, { retryable: true, cause: obstacle }) : obstacle);
   }
@@ -181,8 +195,33 @@ export class Outbox {
     this.#throttles.set(p.frame.targetTopic, throttle);
     throttle.reject(from, error);
     p.link = undefined;
-    p.tried--;
-    this.limitWait(p);
+    // All copies that the log has not confirmed count as one.
+    if (error.code !== "ERR_PUBLISH_FAILED" || p.tried > 1) p.tried--;
+    if (!isOutage(error)) return this.limitWait(p);
+    throttle.outage = true;
+    this.#cancelOutageTick ??= this.clock.after(outageTickMs, () => this.limitOutages());
+    if (!p.waitsForLog) this.finish(p, outageError(p));
+  }
+
+  /** Whether an outage of the log delays a send. A tracked send that is under way may be waiting for its receivers. */
+  private awaitsLog(p: Pending): boolean {
+    return this.throttleOf(p)?.outage === true && !(p.link && p.frame.tracking);
+  }
+
+  /** Fails the sends that an outage has delayed for too long, and runs again while one lasts. */
+  private limitOutages(): void {
+    this.#cancelOutageTick = undefined;
+    if (![...this.#throttles.values()].some((t) => t.outage)) return;
+    const now = this.clock.now();
+    // The sends that wait for the log may fill the queue.
+    for (const p of [...this.#pending.values(), ...this.#queued]) {
+      if (!this.#queued.has(p) && !this.awaitsLog(p)) continue;
+      p.outageSince ??= now;
+      p.metOutage = true;
+      if (outwaited(p, now)) this.finish(p, outageError(p));
+    }
+    this.#cancelOutageTick = this.clock.after(outageTickMs, () => this.limitOutages());
+    this.pump();
   }
 
   private admit(): void {
@@ -191,6 +230,7 @@ export class Outbox {
       this.#queued.delete(p);
       this.#pending.set(p.frame.requestId, p);
       this.#bytes += p.bytes;
+      p.admitted?.();
     }
   }
 
@@ -202,7 +242,7 @@ export class Outbox {
     for (const p of this.#pending.values()) {
       const throttle = this.throttleOf(p);
       if (!throttle) continue;
-      if (!p.link) used.add(throttle);
+      if (!p.link || this.awaitsLog(p)) used.add(throttle);
       // A send at or behind the throttled one will be rejected, and has to be repeated first.
       if (throttle.paused || (p.link && throttle.from !== undefined && p.sequence >= throttle.from)) held.add(throttle);
     }

@@ -35,7 +35,7 @@ export interface SendOptions {
   waitMs?: number;
   /**
    * The timeout of the send, including time without a connection. The default is 60 s or, with `wait`, 30 s more than
-   * the wait for receivers.
+   * the wait for receivers. A send that waits for an unavailable log gets two minutes more than that default.
    */
   timeoutMs?: number;
   /**
@@ -90,6 +90,12 @@ export interface Outgoing {
   throttleMs: number;
   /** It is a request, whose correlation id the gateway registers. */
   awaitReply: boolean;
+  /** It waits out an outage of the log. */
+  waitsForLog: boolean;
+  /** `timeoutMs` also ends its wait for the log. */
+  hasTimeout: boolean;
+  /** Called when it has room in the queue. */
+  admitted?: () => void;
 }
 
 /** Checks a send. The grammar of addresses is the gateway's to judge. */
@@ -134,7 +140,7 @@ export function outgoing(topic: string, payload: Uint8Array | string, o: SendOpt
   const { message, size } = encodable(SendMessageSchema, frame);
   checkMetadata(message.metadata);
   const throttleMs = o.failFast ? 0 : (o.timeoutMs ?? defaultThrottleMs);
-  return { frame: message, bytes: size, timeoutMs, throttleMs, awaitReply: false };
+  return { frame: message, bytes: size, timeoutMs, throttleMs, awaitReply: false, waitsForLog: false, hasTimeout: o.timeoutMs !== undefined };
 }
 
 const maxAddress = 1024;

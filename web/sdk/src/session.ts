@@ -21,6 +21,7 @@ import { TaskOperation_OpType as Op, TaskQuery_OpType } from "./gen/aether/v1/ta
 import { randomId } from "./ids.js";
 import type { Handler } from "./inbox.js";
 import { Inbox } from "./inbox.js";
+import { post } from "./messages/post.js";
 import { Recovery } from "./messages/recovery.js";
 import { TokenRequests } from "./connection/tokens.js";
 import { sendReply } from "./messages/reply.js";
@@ -82,6 +83,8 @@ import { TaskServer } from "./tasks/server.js";
 
 /** The events of a session, other than messages. */
 export interface SessionEvents {
+  /** A post has failed. The error has its message id. */
+  postFailed: AetherError;
   progress: Progress;
   gap: Gap;
   state: StateChange;
@@ -337,10 +340,21 @@ export class Session {
    * Sends a message and resolves with its receipt. The SDK retries it across reconnects, with the same message id,
    * until `timeoutMs`. A rejection or a timeout throws an {@link AetherError}. With CLIENT_UNKNOWN_OUTCOME the message
    * may be stored, so retry with `error.messageId`. Sends to one address are stored in the order of the calls, also
-   * when the gateway throttles them.
+   * when the gateway throttles them. While the log is unavailable, it fails within 6 s unless the session has `waitForLog`.
    */
   async send(topic: string, payload: Uint8Array | string, options: SendOptions = {}): Promise<Receipt> {
     return this.#outbox.send(this.prepare(topic, payload, options), options.signal);
+  }
+
+  /**
+   * Queues a message, and resolves with its id as soon as the queue has room. While the log is unavailable, the message
+   * waits until `timeoutMs`, or else for two minutes. A failure arrives as the event "postFailed".
+   */
+  async post(topic: string, payload: Uint8Array | string, options: SendOptions = {}): Promise<string> {
+    return post(this.#outbox, { ...this.prepare(topic, payload, options), waitsForLog: true }, options.signal, (error: AetherError): void => {
+      if (this.#emitter.has("postFailed")) this.#emitter.emit("postFailed", error);
+      else console.warn(`aether: a post to ${topic} has failed (${error.code}: ${error.message}); listen to "postFailed" to handle that`);
+    });
   }
 
   /**
@@ -364,6 +378,7 @@ export class Session {
       throw new AetherError("ERR_NOT_IMPLEMENTED", 'call.send and agent-scoped ids need release 0.6.0: upgrade all gateways, and then run "gateway migrate finalize"');
     }
     const o = outgoing(topic, payload, { ...options, failFast: options.failFast ?? this.s.failFast }, randomId);
+    o.waitsForLog = this.s.waitForLog;
     const limit = this.maxPayloadBytes;
     if (limit > 0 && o.frame.payload.length > limit) {
       throw new AetherError("ERR_PAYLOAD_TOO_LARGE", `the payload has ${o.frame.payload.length} bytes, more than ${limit}`, {
@@ -384,7 +399,7 @@ export class Session {
     const correlation = this.#requests.newId();
     const metadata = { ...options.metadata, [correlationId]: correlation, [replyTo]: this.address };
     const timeoutMs = options.timeoutMs ?? 60_000;
-    const sent = this.#outbox.send({ ...this.prepare(topic, payload, { ...options, metadata }), timeoutMs, awaitReply: true }, options.signal);
+    const sent = this.#outbox.send({ ...this.prepare(topic, payload, { ...options, metadata }), timeoutMs, hasTimeout: true, awaitReply: true }, options.signal);
     const kept = sent.then((receipt: Receipt): void => {
       if (receipt.dropped) throw new AetherError("CLIENT_NO_REPLY", `the request was dropped: ${receipt.reason}`, { details: { reason: "dropped" } });
       if (!receipt.noConsumers) return;

@@ -23,6 +23,8 @@ export class Throttle {
   from: bigint | undefined;
   /** The rejection that began the last pause. */
   cause: AetherError | undefined;
+  /** The log has failed a send, and no send has had a receipt since. */
+  outage: boolean = false;
   #pauseMs: number = 0;
   #retryAt: number = 0;
   #cancel: (() => void) | undefined;
