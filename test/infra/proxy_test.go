@@ -121,7 +121,7 @@ func TestBrowsersOutlastADatabaseOutageBehindHAProxy(t *testing.T) {
 	for range 4 { // the frames reach both gateways
 		converse()
 	}
-	for path, want := range map[string]int{a.ops + "/readyz?exclude=postgres": 200, a.ops + "/readyz?exclude=redis": 503, a.HTTP + "/readyz?exclude=postgres": 503} {
+	for path, want := range map[string]int{a.ops + "/readyz?exclude=postgres": 200, a.ops + "/readyz?exclude=redis": 503, a.HTTP + "/readyz?exclude=postgres": 200} {
 		if got, body := get("http://" + path); got != want {
 			t.Errorf("%s: status %d, want %d\n%s", path, got, want, body)
 		}

@@ -16,12 +16,11 @@ func Live() http.Handler {
 }
 
 // Readyz returns the readiness handler, which responds with 200 or 503. With reasons, it adds a
-// line for each check, and each parameter exclude=NAME ignores the failures of one check or
-// dependency.
+// line for each check. Each parameter exclude=NAME ignores the failures of one check or dependency.
 func (h *Health) Readyz(reasons bool) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		ready, results := h.Ready(r.Context())
-		if excluded := r.URL.Query()["exclude"]; reasons && !ready && len(excluded) > 0 {
+		if excluded := r.URL.Query()["exclude"]; !ready && len(excluded) > 0 {
 			ready = !slices.ContainsFunc(results, func(x Result) bool {
 				return x.Err != nil && !slices.Contains(excluded, x.Name) && !slices.Contains(excluded, x.Dependency())
 			})
