@@ -60,4 +60,6 @@ agent = Agent(
 
 if __name__ == "__main__":
     # The attempts outlast a restart of the model. They repeat no finished tool.
-    aether.pydantic_ai.run(agent, deps=company_of_caller, strict=True, attempts=6)
+    aether.pydantic_ai.run(
+        agent, deps=company_of_caller, strict=True, attempts=6, wait_for_log=True
+    )
