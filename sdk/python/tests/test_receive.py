@@ -11,6 +11,21 @@ from aether import notices
 from world import forever, notice, reconnected, take, texts
 
 
+async def test_handler_dead_letters_its_message_at_once(world):
+    agent, user = await world.agent(), await world.user()
+
+    @agent.on_message
+    async def fail(message):
+        if message.text == "raise":
+            raise ExceptionGroup("", [aether.Drop("other"), aether.DeadLetter("raise")])
+        message.dead_letter(message.text)
+
+    for text in ("raise", "method"):
+        await user.send(agent.address, text)
+        dead = await notice(user, notices.DeadLettered)
+        assert (dead.attempts, dead.last_error) == (1, text)
+
+
 async def test_failed_message_is_retried_and_dead_lettered(world):
     agent, user = await world.agent(), await world.user()
     attempts = []

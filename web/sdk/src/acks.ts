@@ -7,7 +7,7 @@ import { diagnostic } from "./base/text.js";
 type Ack = MessageInitShape<typeof DeliveryAckSchema>;
 
 /** What becomes of a delivery. A released job returns to its pool and costs no attempt. */
-export type Verdict = "acked" | "requeued" | "dropped" | "released";
+export type Verdict = "acked" | "requeued" | "dead-lettered" | "dropped" | "released";
 
 const perFrame = 1000;
 /** Bounds the characters of the reasons in one frame; each takes up to three bytes. */
@@ -22,7 +22,7 @@ export class AckLog {
   #last = 0n;
   #told = 0n;
   #singles: bigint[] = [];
-  #nacks: { deliveryId: bigint; reason: string; requeue: boolean; retryAfterMs?: bigint }[] = [];
+  #nacks: { deliveryId: bigint; reason: string; requeue: boolean; retryAfterMs?: bigint; deadLetter?: boolean }[] = [];
   #released: bigint[] = [];
   #wanted: Prefetch | undefined;
   #sent: Prefetch | undefined;
@@ -42,9 +42,10 @@ export class AckLog {
       (verdict === "acked" ? this.#singles : this.#released).push(id);
       return true;
     }
-    const requeue = verdict === "requeued";
+    const deadLetter: boolean = verdict === "dead-lettered";
+    const requeue = verdict === "requeued" || deadLetter;
     const delay = requeue ? Math.ceil(clampMs(retryAfterMs)) : 0;
-    this.#nacks.push({ deliveryId: id, reason: diagnostic(reason), requeue, ...(delay > 0 && { retryAfterMs: BigInt(delay) }) });
+    this.#nacks.push({ deliveryId: id, reason: diagnostic(reason), requeue, ...(delay > 0 && { retryAfterMs: BigInt(delay) }), ...(deadLetter && { deadLetter }) });
     return true;
   }
 

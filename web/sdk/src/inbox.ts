@@ -10,7 +10,7 @@ import { clampMs, messageOf } from "./errors.js";
 import type { Prefetch } from "./connection/prefetch.js";
 import { Prefetcher } from "./connection/prefetch.js";
 import type { Recovery } from "./messages/recovery.js";
-import { chosen, nextAttemptOf } from "./messages/retry.js";
+import { chosen, nextAttemptOf, verdictOf } from "./messages/retry.js";
 import { diagnostic } from "./base/text.js";
 import { Turns } from "./turns.js";
 
@@ -41,6 +41,7 @@ interface SentNack {
   reason: string;
   /** When the handler wants the retry, by the clock; undefined leaves it to the gateway. */
   retryAt: number | undefined;
+  verdict: Verdict;
 }
 
 /** Order is kept for each sender and address. */
@@ -240,7 +241,7 @@ export class Inbox {
     if (entry.deliveries.length === 0) return;
     this.#open.delete(entry.key);
     // What failed is forgotten, because it is to be processed again.
-    if (verdict === "requeued") this.rememberNack(entry, reason, clampMs(retryAfterMs));
+    if (verdict === "requeued" || verdict === "dead-lettered") this.rememberNack(entry, verdict, reason, clampMs(retryAfterMs));
     else if (verdict !== "released") this.#done.add(entry.key);
     if (!entry.deliveries.at(-1)?.link.alive && verdict === "acked" && this.unsentAcks < this.parts.maxUnacked) this.#unsentAcks.add(entry.key);
     entry.deliveries.forEach(({ link, id }) => this.tell(link, id, verdict, reason, retryAfterMs));
@@ -248,10 +249,10 @@ export class Inbox {
     this.adapt();
   }
 
-  private rememberNack({ key, message, deliveries }: Entry, reason: string, retryAfterMs: number): void {
+  private rememberNack({ key, message, deliveries }: Entry, verdict: Verdict, reason: string, retryAfterMs: number): void {
     const retryAt = retryAfterMs > 0 ? this.parts.clock.now() + retryAfterMs : undefined;
     this.#nacks.delete(key);
-    this.#nacks.set(key, { link: deliveries.at(-1)?.link, attempt: message.attempt, reason: diagnostic(reason), retryAt });
+    this.#nacks.set(key, { link: deliveries.at(-1)?.link, attempt: message.attempt, reason: diagnostic(reason), retryAt, verdict });
     const [oldest] = this.#nacks.keys();
     if (oldest !== undefined && this.#nacks.size > this.parts.maxUnacked) this.#nacks.delete(oldest);
   }
@@ -261,7 +262,7 @@ export class Inbox {
     const nack = this.#nacks.get(key);
     if (!nack || nack.link === link || nack.attempt !== message.attempt || !link.supports(jobsExtension)) return false;
     nack.link = link;
-    this.tell(link, id, "requeued", nack.reason, nack.retryAt === undefined ? 0 : Math.max(nack.retryAt - this.parts.clock.now(), 1));
+    this.tell(link, id, nack.verdict, nack.reason, nack.retryAt === undefined ? 0 : Math.max(nack.retryAt - this.parts.clock.now(), 1));
     return true;
   }
 
@@ -330,10 +331,10 @@ export class Inbox {
     this.#busy.delete(message.source);
     this.schedule();
     const next = nextAttemptOf(failure?.reason);
-    if (failure) this.settle(message, next.dropped ? "dropped" : "requeued", messageOf(failure.reason), next.delayMs);
+    if (failure) this.settle(message, verdictOf(failure.reason), messageOf(failure.reason), next.delayMs);
     else if (!this.parts.manual) this.settle(message, "acked", "");
     if (this.#handling === 0) this.#idle.splice(0).forEach((f) => f());
-    if (next.dropped) console.warn(`aether: the handler dropped the message ${message.id} from ${message.source}: ${messageOf(failure?.reason)}`);
+    if (next.dropped) console.warn(`aether: the handler ${verdictOf(failure?.reason)} the message ${message.id} from ${message.source}: ${messageOf(failure?.reason)}`);
     if (failure && !chosen(next)) this.parts.failed(failure.reason);
   }
 }

@@ -94,6 +94,11 @@ export class Message {
     this.#home.settle(this, options.requeue === false ? "dropped" : "requeued", messageOf(options.reason ?? ""), options.retryAfterMs);
   }
 
+  /** Moves the message to the dead-letter queue without a further attempt. */
+  deadLetter(reason: string = ""): void {
+    this.#home.settle(this, "dead-lettered", messageOf(reason));
+  }
+
   /**
    * Sends a reply with the message's correlation id and type to the address in its `reply-to` metadata, or else to its
    * sender. The sender chooses `reply-to`; to reach only the verified sender, send to {@link source}. A request

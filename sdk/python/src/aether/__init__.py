@@ -33,7 +33,7 @@ from ._journal.inputs import Callback, CallbackBody
 from ._journal.state import CallState
 from ._journal.steps import StepOptions
 from ._main import run
-from ._messages.message import Drop, Message, Principal, RetryAfter
+from ._messages.message import DeadLetter, Drop, Message, Principal, RetryAfter
 from ._messages.messagetype import MessageType
 from ._messages.metric import Metric, MetricEntry
 from ._messages.outgoing import Outcome, Receipt, SendOptions
@@ -106,6 +106,7 @@ __all__ = [
     "Content",
     "Conversation",
     "ConversationBusy",
+    "DeadLetter",
     "Diverged",
     "Drop",
     "DuplicateIdentity",

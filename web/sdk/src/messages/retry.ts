@@ -24,6 +24,26 @@ export function drop(error: unknown): Error {
   return new DropError(error);
 }
 
+class DeadLetterError extends DropError {
+  override readonly name: string = "DeadLetterError";
+}
+
+/**
+ * Wraps a handler's error to say that no further attempt can succeed, as with a payload that cannot be decoded:
+ * `throw deadLetter(error)`. The gateway moves the message to the dead-letter queue at once, where an operator can read the
+ * error and replay the message. For a broadcast, a task or a call it acts like {@link drop}. A gateway without this feature
+ * retries the message first.
+ */
+export function deadLetter(error: unknown): Error {
+  return new DeadLetterError(error);
+}
+
+/** Returns what a value that a handler has thrown means for its message. */
+export function verdictOf(thrown: unknown): "dead-lettered" | "dropped" | "requeued" {
+  if (wrappersOf(thrown).some((w: Wrapper): boolean => w instanceof DeadLetterError)) return "dead-lettered";
+  return nextAttemptOf(thrown).dropped ? "dropped" : "requeued";
+}
+
 /** Whether a thrown value is itself from {@link drop}, so that the handler has chosen all of its text. */
 export function isDrop(thrown: unknown): boolean {
   return is(thrown, DropError);

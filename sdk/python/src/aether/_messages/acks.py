@@ -33,11 +33,17 @@ class Settlement:
     verdict: Verdict
     reason: str = ""
     delay: float = 0
+    is_dead_letter: bool = False
+    """With `REQUEUED`, it asks the gateway to skip the remaining attempts."""
 
     @classmethod
     def retry(cls, reason: object, delay: float = 0) -> Self:
         delay = min(delay, _MAX_DELAY) if delay > 0 else 0
         return cls(Verdict.REQUEUED, check.diagnostic(reason), delay)
+
+    @classmethod
+    def dead_letter(cls, reason: object) -> Self:
+        return cls(Verdict.REQUEUED, check.diagnostic(reason), is_dead_letter=True)
 
     @classmethod
     def drop(cls, reason: object) -> Self:
@@ -83,6 +89,7 @@ class AckLog:
                     reason=settlement.reason,
                     requeue=settlement.verdict is Verdict.REQUEUED,
                     retry_after_ms=math.ceil(settlement.delay * 1000),
+                    dead_letter=settlement.is_dead_letter,
                 )
             )
 

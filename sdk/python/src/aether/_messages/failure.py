@@ -4,7 +4,7 @@ import logging
 
 from .._base import checks as check
 from .acks import Settlement
-from .message import Drop, Message, RetryAfter
+from .message import DeadLetter, Drop, Message, RetryAfter
 
 log = logging.getLogger("aether")
 
@@ -19,14 +19,19 @@ def leaves(error: BaseException) -> list[BaseException]:
 def settlement_of(error: BaseException, attempt: int, subject: object) -> Settlement:
     """Translates a handler's exception, and logs one that is unexpected or drops a message.
 
-    In a group, a `Drop` counts first, and then the longest `RetryAfter`.
+    In a group, a `DeadLetter` counts first, then a `Drop`, and then the longest `RetryAfter`.
     """
     raised = leaves(error)
     if not all(isinstance(leaf, Drop | RetryAfter) for leaf in raised):
         log.warning("attempt %d at %r failed", attempt, subject, exc_info=error)
+    letters = [leaf for leaf in raised if isinstance(leaf, DeadLetter)]
+    if letters and isinstance(subject, Message):
+        letter = Settlement.dead_letter(letters[0])
+        log.warning("the handler dead-lettered %r: %s", subject, letter.reason)
+        return letter
     if drops := [leaf for leaf in raised if isinstance(leaf, Drop)]:
         dropped = Settlement.drop(drops[0])
-        if isinstance(subject, Message):  # The gateway keeps the reason only for a call.
+        if isinstance(subject, Message):  # The gateway stores the reason only for a call.
             log.warning("the handler dropped %r: %s", subject, dropped.reason)
         return dropped
     if retries := [leaf for leaf in raised if isinstance(leaf, RetryAfter)]:

@@ -46,6 +46,15 @@ class Drop(Exception):
         return super().__str__() or _cause(self)
 
 
+class DeadLetter(Drop):
+    """Raise it in a handler if no further attempt can succeed, as with an undecodable payload.
+
+    The gateway moves the message to the dead-letter queue at once, where an operator can read the
+    error and replay the message. For a broadcast, a task or a call it acts like `Drop`.
+    A gateway without this feature retries the message first.
+    """
+
+
 def _cause(error: Exception) -> str:
     """Describes the exception that an error was raised from; empty if there is none."""
     return "" if error.__cause__ is None else describe(error.__cause__)
@@ -156,7 +165,7 @@ class MessageFields:
 
 
 class Message(MessageFields):
-    """One delivery. Only the first call of `ack`, `nack` or `drop` has an effect."""
+    """One delivery. Only the first call of `ack`, `nack`, `dead_letter` or `drop` has an effect."""
 
     __slots__ = ("_origin",)
 
@@ -171,6 +180,10 @@ class Message(MessageFields):
     def nack(self, reason: object = "", *, retry_after: float = 0) -> None:
         """Fails the attempt. The gateway retries after `retry_after` seconds, or with backoff."""
         self._settle(Settlement.retry(reason, retry_after))
+
+    def dead_letter(self, reason: object = "") -> None:
+        """Moves the message to the dead-letter queue without a further attempt."""
+        self._settle(Settlement.dead_letter(reason))
 
     def drop(self, reason: object = "") -> None:
         """Rejects the message without a retry."""
