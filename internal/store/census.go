@@ -45,6 +45,12 @@ type WebhookCount struct {
 	OldestMS int64
 }
 
+// FailingLaunch is the last failed launch of a target.
+type FailingLaunch struct {
+	Pool
+	Target, TaskID string
+}
+
 // Census reads the data for a count of all pending work. Its cost grows with that work, so
 // callers cache the results.
 type Census interface {
@@ -65,4 +71,11 @@ type Census interface {
 	TaskQueues(ctx context.Context) ([]TaskQueue, error)
 	// CallCounts counts the open calls, and those that have failed since a time.
 	CallCounts(ctx context.Context, failedSince time.Time) ([]CallCount, error)
+	// TaskCounts is CallCounts for the tasks that are neither calls nor launches. It leaves OldestMS 0.
+	TaskCounts(ctx context.Context, failedSince time.Time) ([]CallCount, error)
+	// FailingLaunches returns the targets with a launch that has failed since a time, the latest first. It omits
+	// those with a later launch that began to run by startedBy, and has not failed.
+	FailingLaunches(ctx context.Context, since, startedBy time.Time) ([]FailingLaunch, error)
+	// CountFailedRetries counts the retries with a failed attempt, the address with the most first.
+	CountFailedRetries(ctx context.Context) ([]RetryCount, error)
 }

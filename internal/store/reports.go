@@ -119,6 +119,8 @@ type Reports interface {
 	ExpireCallTotals(ctx context.Context, before time.Time) (int64, error)
 	// ForgetCaller moves the totals of a root caller's deleted calls to [ErasedCaller], and deletes its sums in [Budgets].
 	ForgetCaller(ctx context.Context, caller string) error
+	// ForgetRetryErrors erases each [Retry.LastError], because any of them may quote a user.
+	ForgetRetryErrors(ctx context.Context) error
 	// CallDigests returns the digests of calls by id.
 	CallDigests(ctx context.Context, ids []string) (map[string]CallDigest, error)
 	// EndUsersNamed returns up to limit root callers that are a service's end user with this name.

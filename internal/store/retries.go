@@ -27,6 +27,9 @@ type Retry struct {
 	Holder string
 	// Consumer is the identity that failed the message last.
 	Consumer string
+	// LastError is the reason of the last nack. A stored retry changes it only together with Nacks, so a
+	// session that writes its copy again does not undo an erasure.
+	LastError string
 	// DoneAhead is 0 in a retry. Otherwise the row marks a message as done, and this is the distance
 	// from the committed position to Position.
 	DoneAhead uint64

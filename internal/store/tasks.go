@@ -288,6 +288,8 @@ type TaskFilter struct {
 	Attached   bool     `json:",omitempty"`
 	// Calls matches only calls, and NoCalls only other tasks.
 	Calls, NoCalls bool
+	// NotLaunchesOfType omits the tasks of the mode [TaskStart] that have this type.
+	NotLaunchesOfType string `json:",omitempty"`
 	// Launches matches the tasks that have Launch set, and LaunchOf those in which it is one of
 	// these identities.
 	Launches bool

@@ -62,7 +62,11 @@ end $$;
 
 create trigger task_sides_removed after delete on tasks referencing old table as old_tasks execute function task_sides_removed();
 
+-- It is described with store.Retry.
+alter table retries add column last_error text collate "C" not null default '';
+
 -- +goose Down
+alter table retries drop column last_error;
 delete from private_reports;
 drop function task_sides_removed, private_report_charged cascade;
 alter table members drop column ended_overrides;

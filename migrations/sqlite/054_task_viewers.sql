@@ -61,7 +61,11 @@ create trigger task_sides_removed after delete on tasks begin
 end;
 -- +goose StatementEnd
 
+-- It is described with store.Retry.
+alter table retries add column last_error text not null default '';
+
 -- +goose Down
+alter table retries drop column last_error;
 delete from private_reports;
 drop trigger task_sides_removed;
 alter table members drop column ended_overrides;

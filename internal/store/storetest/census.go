@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -14,6 +15,8 @@ var censusTests = []test{
 	{"PendingSegments", pendingSegments},
 	{"CountRetries", countRetries},
 	{"TaskQueues", taskQueues},
+	{"FailingWork", failingWork},
+	{"RetryErrors", retryErrors},
 	{"TasksByID", tasksByID},
 }
 
@@ -77,6 +80,53 @@ func taskQueues(t *testing.T, b *fixture) {
 	}
 	if diff := cmp.Diff(want, got); diff != "" || err != nil {
 		t.Errorf("%v %s", err, diff)
+	}
+}
+
+func failingWork(t *testing.T, b *fixture) {
+	failed := func(x store.Task) store.Task {
+		x.State, x.StartedAt, x.EndedAt = store.TaskFailed, x.CreatedAt, x.CreatedAt
+		return x
+	}
+	running := func(x store.Task) store.Task {
+		x.State, x.StartedAt = store.TaskRunning, x.CreatedAt
+		return x
+	}
+	b.createTask(failed(task(0, "old task")), failed(task(2, "task")), failed(launch(0, "old", "a")),
+		failed(launch(1, "first crash", "b")), failed(launch(2, "second crash", "b")), launch(3, "next try", "b"),
+		failed(launch(3, "replaced", "c")), running(launch(4, "works", "c")),
+		failed(launch(4, "just replaced", "d")), running(launch(6, "unproven", "d")))
+	since, pool := task(1, "").CreatedAt, store.Pool{Workspace: "w", Implementation: "worker"}
+	launches, err := b.s.FailingLaunches(t.Context(), since, since.Add(4*time.Second))
+	want := []store.FailingLaunch{{Pool: pool, Target: "d", TaskID: "just replaced"}, {Pool: pool, Target: "b", TaskID: "second crash"}}
+	if err != nil || !slices.Equal(launches, want) {
+		t.Errorf("the failing launches are %v, %v", launches, err)
+	}
+	counts, err := b.s.TaskCounts(t.Context(), since)
+	if err != nil || !slices.Equal(counts, []store.CallCount{{Pool: pool, State: store.TaskFailed, Calls: 1}}) {
+		t.Errorf("the counts are %v, %v", counts, err)
+	}
+	if got := b.listed(store.TaskFilter{NotLaunchesOfType: "review"}); !slices.Equal(got, []string{"task", "old task"}) {
+		t.Errorf("without launches: %q", got)
+	}
+}
+
+func retryErrors(t *testing.T, b *fixture) {
+	put := func(nacks int, lastError, want string) {
+		t.Helper()
+		b.noError(b.s.ChangeRetries(t.Context(), store.LogRef{}, "a", []store.Retry{{Position: 1, Nacks: nacks, LastError: lastError}, {Position: 2}}, nil))
+		rows, err := b.s.Retries(t.Context(), "a")
+		if err != nil || len(rows) != 2 || rows[0].LastError != want {
+			t.Errorf("the retries are %+v, %v; want the error %q", rows, err, want)
+		}
+	}
+	put(1, "first", "first")
+	b.noError(b.s.ForgetRetryErrors(t.Context()))
+	put(1, "first", "")
+	put(2, "second", "second")
+	counts, err := b.s.CountFailedRetries(t.Context())
+	if err != nil || len(counts) != 1 || counts[0].Retries != 1 {
+		t.Errorf("the counts are %+v, %v", counts, err)
 	}
 }
 

@@ -151,6 +151,8 @@ func (e *engine) scrape(s *tables.Tables) (calls int) {
 	ctx := e.t.Context()
 	e.succeeds(s.TaskQueues(ctx))
 	e.succeeds(s.AllUsage(ctx))
+	e.succeeds(s.TaskCounts(ctx, timeOfCall(15*60)))
+	e.succeeds(s.FailingLaunches(ctx, timeOfCall(15*60), timeOfCall(10)))
 	counts, err := s.CallCounts(ctx, timeOfCall(15*60))
 	e.must(err)
 	for _, n := range counts {

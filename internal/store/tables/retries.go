@@ -12,7 +12,7 @@ import (
 var _ store.Retries = (*Tables)(nil)
 
 const (
-	retryColumns  = `position, nacks, crashes, suspicion, loss, delivered, sender, due_at, done_ahead, holder, consumer`
+	retryColumns  = `position, nacks, crashes, suspicion, loss, delivered, sender, due_at, done_ahead, holder, consumer, last_error`
 	selectRetries = `select ` + retryColumns + ` from retries where address = $1 `
 
 	selectAllRetries  = selectRetries + `order by position`
@@ -31,14 +31,17 @@ const (
 	replaceRetry = ` on conflict (address, position) do update set written_at = excluded.written_at,
 		nacks = excluded.nacks, crashes = excluded.crashes, suspicion = excluded.suspicion, loss = excluded.loss,
 		delivered = excluded.delivered, sender = excluded.sender, due_at = excluded.due_at,
-		done_ahead = excluded.done_ahead, holder = excluded.holder, consumer = excluded.consumer`
+		done_ahead = excluded.done_ahead, holder = excluded.holder, consumer = excluded.consumer,
+		last_error = case when excluded.nacks = retries.nacks then retries.last_error else excluded.last_error end`
+
+	forgetRetryErrors = `update retries set last_error = '' where last_error <> ''`
 )
 
 var (
 	putRetries = &Bulk{
-		Row: insertRetry + `values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)` + replaceRetry,
+		Row: insertRetry + `values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)` + replaceRetry,
 		Rows: insertRetry + `select $1::text, $2::bigint, r.* from unnest($3::bigint[], $4::bigint[], $5::bigint[], $6::bigint[],
-			$7::bigint[], $8::bigint[], $9::bigint[], $10::bigint[], $11::bigint[], $12::text[], $13::text[]) as r` + replaceRetry,
+			$7::bigint[], $8::bigint[], $9::bigint[], $10::bigint[], $11::bigint[], $12::text[], $13::text[], $14::text[]) as r` + replaceRetry,
 	}
 	deleteRetries = &Bulk{
 		Row:  `delete from retries where address = $1 and position = $2`,
@@ -104,11 +107,19 @@ func (t *Tables) ExpireRetries(ctx context.Context, before time.Time) (int64, er
 	return t.expire(ctx, "expire retries", expireRetries, before)
 }
 
+// ForgetRetryErrors implements [store.Reports].
+func (t *Tables) ForgetRetryErrors(ctx context.Context) error {
+	return t.db.Transact(ctx, "erase the errors of retries", func(w Writer) error {
+		_, err := w.Exec(forgetRetryErrors)
+		return err
+	})
+}
+
 func readRetries(r Reader, query string, args ...any) (list []store.Retry, err error) {
 	err = r.Query(query, args, func(scan Scan) error {
 		var x store.Retry
 		var position, suspicion, loss, delivered, sender, doneAhead int64
-		err := scan(&position, &x.Nacks, &x.Crashes, &suspicion, &loss, &delivered, &sender, &x.DueMS, &doneAhead, &x.Holder, &x.Consumer)
+		err := scan(&position, &x.Nacks, &x.Crashes, &suspicion, &loss, &delivered, &sender, &x.DueMS, &doneAhead, &x.Holder, &x.Consumer, &x.LastError)
 		x.Position, x.Suspicion, x.Loss = uint64(position), uint8(suspicion), uint8(loss)
 		x.Delivered, x.Sender, x.DoneAhead = delivered != 0, uint32(sender), uint64(doneAhead)
 		list = append(list, x)
@@ -141,12 +152,12 @@ func changeRetries(w Writer, address string, now int64, put []store.Retry, remov
 // retryColumnsOf returns retries as [Bulk] arguments, in the order of retryColumns.
 func retryColumnsOf(list []store.Retry) ([]any, error) {
 	var numbers [9][]int64
-	var holders, consumers []string
+	var holders, consumers, lastErrors []string
 	for _, x := range list {
 		if x.Position > math.MaxInt64 {
 			return nil, store.ErrRange
 		}
-		if err := checkTexts(x.Holder, x.Consumer); err != nil {
+		if err := checkTexts(x.Holder, x.Consumer, x.LastError); err != nil {
 			return nil, err
 		}
 		for i, n := range [...]int64{
@@ -155,13 +166,13 @@ func retryColumnsOf(list []store.Retry) ([]any, error) {
 		} {
 			numbers[i] = append(numbers[i], n)
 		}
-		holders, consumers = append(holders, x.Holder), append(consumers, x.Consumer)
+		holders, consumers, lastErrors = append(holders, x.Holder), append(consumers, x.Consumer), append(lastErrors, x.LastError)
 	}
 	var columns []any
 	for _, column := range numbers {
 		columns = append(columns, column)
 	}
-	return append(columns, holders, consumers), nil
+	return append(columns, holders, consumers, lastErrors), nil
 }
 
 func zeroOrOne(b bool) int64 {

@@ -206,6 +206,9 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	if f.RootCaller != "" {
 		q.where = append(q.where, "created_at >= 0")
 	}
+	if f.NotLaunchesOfType != "" {
+		q.where = append(q.where, "(mode <> 'start' or task_type <> "+q.arg(f.NotLaunchesOfType)+")")
+	}
 	if f.NoCalls {
 		q.where = append(q.where, "owner = ''")
 	}
