@@ -20,7 +20,7 @@ func (r *Router) openInspector() {
 	}
 	r.inspector = inspect.New(inspect.Options{
 		Partitions: parts, Placement: r.opts.Placement, Store: r.store, Pools: r.pools, Workspaces: r.workspaces,
-		Deleted: r.deletedAt, Progress: r.stateOf, MaxPayload: r.opts.MaxPayload, Now: r.now,
+		Deleted: r.deletedAt, Progress: r.stateOf, Open: r.openOf, MaxPayload: r.opts.MaxPayload, Now: r.now,
 	})
 }
 
@@ -91,15 +91,15 @@ func (p *partition) expired(v *envelope.View) {
 }
 
 // Dropped records a nack without requeue, for status lookups.
-func (r *Router) Dropped(n delivery.Nacked) {
+func (r *Router) Dropped(n delivery.Nacked, reason string) {
 	p := r.partitionOf(n.Inbox.Address)
 	if in, ok := n.Inbox.Owner.(*inbox); ok {
 		p = in.p
 	}
 	if n.Position != none {
-		p.inspect.DisposeAt(uint64(n.Position), inspect.Dropped)
+		p.inspect.DropAt(uint64(n.Position), retry.ShortError(reason))
 	} else {
-		p.inspect.Dispose(&envelope.View{Origin: r.origin, Seq: n.Seq}, inspect.Dropped)
+		p.inspect.Drop(r.origin, n.Seq, retry.ShortError(reason))
 	}
 }
 

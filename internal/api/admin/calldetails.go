@@ -109,10 +109,10 @@ func (s *Service) lastLaunch(ctx context.Context, target string) (*adminv1.LastL
 	return &adminv1.LastLaunch{TaskId: found[0].ID, Status: statusName(taskwire.Status(found[0].State)), Reason: found[0].Reason}, nil
 }
 
-// requestOf returns the request of a call, or nil for any other task.
+// requestOf returns the request of a call or the payload of a task. It returns nil for a launch.
 func (s *Service) requestOf(ctx context.Context, id string) (*adminv1.StoredEvent, error) {
-	t, _, err := s.o.Store.Task(ctx, id)
-	if err != nil || !t.IsCall() {
+	t, found, err := s.o.Store.Task(ctx, id)
+	if err != nil || !found || t.Mode == store.TaskStart {
 		return nil, err
 	}
 	spec := machine.SpecOf(&t)

@@ -128,6 +128,9 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 	if err := s.o.Tasks.Operator.EraseReplicaOutput(ctx); err != nil {
 		return err
 	}
+	if err := s.o.Store.ForgetRetryErrors(ctx); err != nil {
+		return err
+	}
 	if erased.Keys, err = s.o.Store.PurgeKV(ctx, store.KeyOwner(p.caller)); err != nil {
 		return err
 	}

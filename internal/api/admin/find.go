@@ -52,7 +52,7 @@ func (s *Service) FindMessage(ctx context.Context, r *adminv1.FindMessageRequest
 			x.Reason = why
 		}
 		if x.Reason == "" && (x.State == inspect.StateDelivered || x.State == inspect.StateStored) && !address.IsEvent(x.Topic) && !address.IsPool(x.Topic) {
-			x.Reason = "its receiver has not acknowledged it; if that is `gateway join`, it reads no messages"
+			x.Reason = "its receiver has not acknowledged it"
 		}
 		place := &adminv1.MessagePlace{
 			MessageId: x.MessageID, Source: x.Source, Topic: x.Topic, State: state, Deliveries: x.Deliveries,

@@ -269,7 +269,7 @@ func TestUnreadMessageHasAReason(t *testing.T) {
 	agent.Message()
 	gatewaytest.AwaitStatus(t, m.user, "m", aetherv1.MessageStatus_STATE_DELIVERED)
 	found, err := m.op.FindMessage(gatewaytest.Within(t, waitLimit), &adminv1.FindMessageRequest{MessageId: "m"})
-	if err != nil || !strings.Contains(found.String(), "reads no messages") {
+	if err != nil || !strings.Contains(found.String(), "its receiver has had it for") {
 		t.Errorf("%v, %v", found, err)
 	}
 }

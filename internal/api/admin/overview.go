@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -29,6 +30,8 @@ const (
 	maxParts   = 100
 	// maxPartReason bounds a reason, in bytes.
 	maxPartReason = 200
+	// slowAfter is the age from which an overview names an open delivery.
+	slowAfter = 5 * time.Second
 )
 
 // Overview implements the service.
@@ -73,6 +76,9 @@ func (s *Service) serveState(context.Context, []byte) []byte {
 	}
 	if s.o.Tasks != nil {
 		g.FirstTokenMs = s.o.Tasks.Stats().FirstToken.Since(s.o.Now().Add(-census.Recent))
+	}
+	for _, d := range s.o.Router.SlowDeliveries(slowAfter, maxNamed) {
+		g.SlowDeliveries = append(g.SlowDeliveries, &adminv1.SlowDelivery{Address: d.Topic, OpenMs: d.ForMS})
 	}
 	if s.o.State != nil {
 		g.Ready, g.Dependencies = s.o.State()

@@ -39,8 +39,19 @@ func (s *Service) ListReplicas(ctx context.Context, r *adminv1.ListReplicasReque
 	for pool, counts := range calls {
 		rows.of(pool.Workspace, pool.Implementation).Calls = callCounts(counts)
 	}
+	failures, _, tasksErr := s.o.Census.Failures(ctx)
+	for pool, counts := range failures.Tasks {
+		if pool.Implementation != "" {
+			rows.of(pool.Workspace, pool.Implementation).Tasks = callCounts(counts)
+		}
+	}
+	failing := map[store.Pool]string{} // the target whose launch has failed last
+	for _, l := range slices.Backward(failures.Launches) {
+		rows.of(l.Workspace, l.Implementation)
+		failing[l.Pool] = l.Target
+	}
 	page := &adminv1.ListReplicasResponse{Incomplete: !s.addWorkers(ctx, rows, r.GetWorkspace())}
-	if err = cmp.Or(err, s.addRegistered(ctx, rows)); err != nil {
+	if err = cmp.Or(err, tasksErr, s.addRegistered(ctx, rows)); err != nil {
 		return nil, s.storeError("list the implementations", err)
 	}
 	var keys []*store.Pool
@@ -59,8 +70,8 @@ func (s *Service) ListReplicas(ctx context.Context, r *adminv1.ListReplicasReque
 	for _, key := range keys {
 		row := rows[*key]
 		row.Registered = row.GetRegistered() || rows[store.Pool{Implementation: key.Implementation}].GetRegistered()
-		if row.GetRegistered() && row.GetLaunch() == nil {
-			if row.Launch, err = s.lastLaunch(ctx, "tb::"+key.Workspace+"::"+key.Implementation); err != nil {
+		if (row.GetRegistered() || failing[*key] != "") && row.GetLaunch() == nil {
+			if row.Launch, err = s.lastLaunch(ctx, cmp.Or(failing[*key], "tb::"+key.Workspace+"::"+key.Implementation)); err != nil {
 				return nil, s.storeError("read a launch", err)
 			}
 		}

@@ -41,9 +41,10 @@ type Sessions interface {
 	Kick(target, reason string) []session.Info
 }
 
-// Router provides the message counters.
+// Router provides the message counters, and the deliveries that take long.
 type Router interface {
 	Stats() *router.Stats
+	SlowDeliveries(age time.Duration, n int) []inspect.Open
 }
 
 // Leases locks an address while an operator moves its position.

@@ -145,6 +145,9 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 	if r.GetWorkspace() != "" {
 		f.Workspaces = []string{r.GetWorkspace()}
 	}
+	if r.GetWithoutReplicas() {
+		f.NotLaunchesOfType = machine.TypeReplica
+	}
 	f.ByID = len(f.Workspaces) == 0
 	if f.States, err = statesOf(r.GetStatuses()); err != nil {
 		return nil, err

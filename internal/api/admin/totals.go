@@ -22,19 +22,24 @@ import (
 // totalsTimeout bounds the wait for the totals, so that one failed dependency does not hide the other counts.
 const totalsTimeout = 10 * time.Second
 
+// maxNamed bounds the addresses that a summary names for each kind of failure.
+const maxNamed = 5
+
 // Totals implements the service.
 func (s *Service) Totals(ctx context.Context, request *adminv1.TotalsRequest) (*adminv1.TotalsResponse, error) {
 	ctx, cancel := partialTime(ctx, totalsTimeout)
 	defer cancel()
 	var (
-		near             []census.NearLimit
-		endpoints        []store.WebhookCount
-		limits, webhooks census.Total
-		warnings         sync.WaitGroup
+		near                       []census.NearLimit
+		endpoints                  []store.WebhookCount
+		failing                    census.Failures
+		limits, webhooks, failures census.Total
+		warnings                   sync.WaitGroup
 	)
 	if request.GetWithWarnings() {
 		warnings.Go(func() { near, limits.At, limits.Err = s.o.Census.NearLimits(ctx) })
 		warnings.Go(func() { endpoints, webhooks.At, webhooks.Err = s.o.Census.Webhooks(ctx) })
+		warnings.Go(func() { failing, failures.At, failures.Err = s.o.Census.Failures(ctx) })
 	}
 	t := s.o.Census.Totals(ctx)
 	warnings.Wait()
@@ -59,6 +64,10 @@ func (s *Service) Totals(ctx context.Context, request *adminv1.TotalsRequest) (*
 	if request.GetWithWarnings() {
 		note("limits", limits)
 		note("webhooks", webhooks)
+		note("failures", failures)
+		if failures.Err == nil {
+			r.Failures = failureCounts(failing)
+		}
 	}
 	for _, n := range near {
 		r.NearLimits = append(r.NearLimits, &adminv1.NearLimit{Workspace: n.Workspace, Key: n.Key, Used: n.Used, Limit: n.Limit})
@@ -72,6 +81,23 @@ func (s *Service) Totals(ctx context.Context, request *adminv1.TotalsRequest) (*
 		})
 	}
 	return r, nil
+}
+
+func failureCounts(f census.Failures) *adminv1.FailureCounts {
+	counts := &adminv1.FailureCounts{FailingLaunches: int64(len(f.Launches))}
+	for _, tasks := range f.Tasks {
+		counts.FailedTasks += tasks.Failed
+	}
+	for _, l := range f.Launches[:min(len(f.Launches), maxNamed)] {
+		counts.Launches = append(counts.Launches, &adminv1.FailingLaunch{Address: l.Target, TaskId: l.TaskID})
+	}
+	for i, r := range f.Retried {
+		counts.RetriedMessages += r.Retries
+		if i < maxNamed {
+			counts.Retried = append(counts.Retried, &adminv1.RetriedAddress{Address: r.Address, Messages: r.Retries})
+		}
+	}
+	return counts
 }
 
 // ListBacklogs implements the service.

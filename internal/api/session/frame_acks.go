@@ -56,7 +56,7 @@ func (s *Session) applyAcks(a *aetherv1.DeliveryAck) error {
 		switch {
 		case err != nil || nacked.Inbox == nil:
 		case !n.GetRequeue():
-			s.m.o.Router.Dropped(nacked)
+			s.m.o.Router.Dropped(nacked, n.GetReason())
 		default:
 			s.m.o.Router.Nacked(nacked, retry.Nack{
 				Consumer: s.identity, Error: diagnostic.Clean(n.GetReason(), diagnostic.MaxReason), DeadLetter: n.GetDeadLetter(),

@@ -4,7 +4,7 @@ package delivery
 type record struct {
 	inbox    *Inbox
 	position int64  // none until the tail has read the message
-	sentAt   int64  // Auto mode: the gateway's uptime in ms at the write
+	sentAt   int64  // Auto mode: the gateway's uptime in ms at the write; Client mode: the Unix ms of the take
 	sentEnd  uint64 // Auto mode: the mailbox's written bytes after this frame; 0 before the write
 	ahead    uint32 // wire id minus ledger id, as encoded in the queued frame
 	attempts uint8

@@ -1,6 +1,10 @@
 package delivery
 
-import "github.com/aether-gateway/gateway/internal/store"
+import (
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
 
 // Batch holds the frames that the pump writes next, in order. The pump reuses it, and its
 // frames are valid until the next Take.
@@ -166,6 +170,10 @@ func (b *Batch) pop(l *lane) int {
 
 // takeTracked takes deliveries as far as the window allows.
 func (m *Mailbox) takeTracked(b *Batch, share int) {
+	var now int64
+	if m.opts.Mode == Client && m.tracked.frames > 0 {
+		now = time.Now().UnixMilli()
+	}
 	for frames, bytes := b.room(share); m.tracked.frames > 0 && frames > 0 && bytes > 0; frames-- {
 		m.dropExpired(b)
 		if m.tracked.frames == 0 || m.opts.Mode == Client && m.unacked >= m.opts.MaxUnacked || m.isolating() {
@@ -174,6 +182,7 @@ func (m *Mailbox) takeTracked(b *Batch, share int) {
 		m.highest++
 		r := m.ledger.at(m.highest)
 		r.flags |= recordSent
+		r.sentAt = now
 		m.alone = r.flags&recordAlone != 0
 		if r.inbox != nil {
 			r.inbox.sent, r.inbox.inGap = max(r.inbox.sent, r.position), false

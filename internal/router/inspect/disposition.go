@@ -39,22 +39,35 @@ const (
 // messageKey identifies a message by its origin and sequence number, or else by its position.
 type messageKey struct{ origin, seq, position uint64 }
 
+// disposal is a disposition with the reason of the handler that has dropped the message.
+type disposal struct {
+	Disposition
+	reason string
+}
+
 // Dispose records the disposition of a message. The caller may hold any lock.
 func (p *Partition) Dispose(v *envelope.View, d Disposition) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.dispositions.Put(messageKey{origin: v.Origin, seq: v.Seq}, d)
+	p.dispose(messageKey{origin: v.Origin, seq: v.Seq}, disposal{Disposition: d})
 }
 
-// DisposeAt is Dispose for a caller that knows only the message's position.
-func (p *Partition) DisposeAt(position uint64, d Disposition) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.dispositions.Put(messageKey{position: position}, d)
+// Drop records that a handler has dropped the message with a sequence number. The caller bounds the reason.
+func (p *Partition) Drop(origin, seq uint64, reason string) {
+	p.dispose(messageKey{origin: origin, seq: seq}, disposal{Dropped, reason})
 }
 
-// Disposition returns what this gateway has recorded for a message.
-func (x *Inspector) Disposition(topic string, origin, seq, position uint64) Disposition {
+// DropAt is Drop for a caller that knows only the message's position.
+func (p *Partition) DropAt(position uint64, reason string) {
+	p.dispose(messageKey{position: position}, disposal{Dropped, reason})
+}
+
+func (p *Partition) dispose(key messageKey, d disposal) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.dispositions.Put(key, d)
+}
+
+// Disposition returns what this gateway has recorded for a message, and the handler's reason for a drop.
+func (x *Inspector) Disposition(topic string, origin, seq, position uint64) (_ Disposition, reason string) {
 	p := x.partitionOf(topic)
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -62,7 +75,7 @@ func (x *Inspector) Disposition(topic string, origin, seq, position uint64) Disp
 	if !found {
 		d, _ = p.dispositions.Get(messageKey{position: position})
 	}
-	return d
+	return d.Disposition, d.reason
 }
 
 // Rejection is a recent send that the gateway did not accept.

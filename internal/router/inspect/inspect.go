@@ -48,7 +48,7 @@ type Partition struct {
 	observers map[string][]*Observer // by address
 
 	mu           sync.Mutex // a leaf
-	dispositions fifo.Map[messageKey, Disposition]
+	dispositions fifo.Map[messageKey, disposal]
 }
 
 // Options configure an [Inspector]. All are required.
@@ -61,7 +61,9 @@ type Options struct {
 	// Deleted returns a test for the indexed messages of an address whose workspace was deleted.
 	Deleted func(key string) func(backlog.Message) bool
 	// Progress implements [Inspector.Progress] from the router's sessions.
-	Progress   func(topic string, position uint64) (s State, deliveries uint32, worker string, held bool)
+	Progress func(topic string, position uint64) (s State, deliveries uint32, worker string, held bool)
+	// Open implements [Inspector.Open] from them.
+	Open       func(ctx context.Context, topic string) []Open
 	MaxPayload int
 	Now        func() time.Time
 }
@@ -80,7 +82,7 @@ type Inspector struct {
 // New returns an inspector. The partitions' tails must not have started.
 func New(o Options) *Inspector {
 	for _, p := range o.Partitions {
-		p.dispositions = fifo.New[messageKey, Disposition](maxDispositions)
+		p.dispositions = fifo.New[messageKey, disposal](maxDispositions)
 	}
 	return &Inspector{o: o, rejections: fifo.New[uint64, Rejection](maxRejections)}
 }

@@ -40,6 +40,8 @@ type Status struct {
 	Deliveries uint32
 	// worker has the job in flight. Only operators learn it.
 	worker string
+	// handlerError is the reason of its last nack. Only operators learn it.
+	handlerError string
 	// Reason explains the state to people.
 	Reason string
 	// Disposition says why the message is done without an ack, if a gateway remembers that.
@@ -61,7 +63,10 @@ type Router interface {
 	FindRecent(id string) []inspect.Found
 	FindStored(ctx context.Context, id string, since time.Time) (list []inspect.Found, whole bool, err error)
 	Progress(topic string, position uint64) (s inspect.State, deliveries uint32, worker string, held bool)
-	Disposition(topic string, origin, seq, position uint64) inspect.Disposition
+	Disposition(topic string, origin, seq, position uint64) (_ inspect.Disposition, reason string)
+	Open(ctx context.Context, topic string) []inspect.Open
+	Retries(ctx context.Context, topic string) ([]store.Retry, error)
+	FindAt(ctx context.Context, topic string, positions []uint64) ([]inspect.Found, error)
 	CommittedUpTo(ctx context.Context, a address.Address) (position uint64, ok bool, err error)
 	Retry(ctx context.Context, a address.Address, position uint64) (*store.Retry, error)
 	Queued(ctx context.Context, topic string, position uint64) (queued bool, workers int, err error)
@@ -98,6 +103,7 @@ func New(r Router, dir Directory, p *rpc.Peers, moves Moves, now func() time.Tim
 	f := &Finder{router: r, dir: dir, peers: p, moves: moves, now: now}
 	p.Handle(kindProgress, f.serveProgress)
 	p.Handle(kindRejections, f.serveRejections)
+	p.Handle(kindOpen, f.serveOpen)
 	return f
 }
 
@@ -130,9 +136,7 @@ func (f *Finder) Stored(ctx context.Context, id string, since time.Time) (list [
 	}
 	for i := range list {
 		s := &list[i]
-		if s.worker != "" {
-			s.addReason("the worker " + s.worker + " has it")
-		}
+		f.addDetails(s, f.deliveryOf(ctx, s))
 		for _, r := range rejections {
 			if c := r.Copy; c != nil && c.Topic == s.Topic && c.Position == s.Position {
 				s.addReason(fmt.Sprintf("the route %s has not forwarded it to %s (%s: %s)", c.Route, r.Topic, r.Code, r.Message))
@@ -262,7 +266,7 @@ func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
 	case row != nil && !passed && ok && retry.MarksDone(row, int64(position)):
 		s.State = inspect.StateAcked
 	case row != nil && (passed || row.Nacks > 0):
-		s.Reason = f.retryReason(row)
+		f.setRetry(s, row)
 	case passed:
 		s.State = inspect.StateAcked
 	case s.Reason == "":
@@ -276,7 +280,7 @@ func (f *Finder) describeRetry(ctx context.Context, a address.Address, s *Status
 	ctx, cancel := context.WithTimeout(ctx, retryTimeout)
 	defer cancel()
 	if row, _ := f.router.Retry(ctx, a, s.Position); row != nil && row.Nacks+row.Crashes > 0 {
-		s.Reason = f.retryReason(row)
+		f.setRetry(s, row)
 	}
 }
 
@@ -297,7 +301,7 @@ func (f *Finder) describeIdleJob(ctx context.Context, a address.Address, s *Stat
 	case expired:
 		s.State, s.Reason = inspect.StateExpired, reasonExpired
 	case row != nil && row.Nacks+row.Crashes > 0:
-		s.Reason = f.retryReason(row)
+		f.setRetry(s, row)
 	default:
 		s.Reason = fmt.Sprintf("it waits for a worker; the pool has %d", workers)
 		if workers > 0 {
@@ -307,12 +311,12 @@ func (f *Finder) describeIdleJob(ctx context.Context, a address.Address, s *Stat
 	}
 }
 
-func (f *Finder) retryReason(row *store.Retry) string {
+func (f *Finder) setRetry(s *Status, row *store.Retry) {
 	reason := fmt.Sprintf("it is being retried (nacks: %d, crashes: %d)", row.Nacks, row.Crashes)
 	if due := time.UnixMilli(row.DueMS); due.After(f.now()) {
 		reason += "; the next attempt is due at " + due.UTC().Format(time.RFC3339)
 	}
-	return reason
+	s.Reason, s.handlerError = reason, row.LastError
 }
 
 // workers asks all gateways about a job.
@@ -327,13 +331,13 @@ func (f *Finder) workers(ctx context.Context, s *Status) {
 
 // disposition asks all gateways why a message that looks acknowledged is done.
 func (f *Finder) disposition(ctx context.Context, s *Status) {
-	s.Disposition = f.router.Disposition(s.Topic, s.Origin, s.Seq, s.Position)
+	s.Disposition, s.handlerError = f.router.Disposition(s.Topic, s.Origin, s.Seq, s.Position)
 	if s.Disposition == inspect.NoDisposition {
 		responses, _ := f.peers.CallAll(ctx, kindProgress, encodeRequest(s))
 		for _, a := range responses {
 			var p progress
 			if a.Err == nil && json.Unmarshal(a.Payload, &p) == nil && p.Disposition != inspect.NoDisposition {
-				s.Disposition = p.Disposition
+				s.Disposition, s.handlerError = p.Disposition, p.DropReason
 			}
 		}
 	}
@@ -358,6 +362,7 @@ type progress struct {
 	Deliveries  uint32              `json:"deliveries"`
 	Worker      string              `json:"worker,omitempty"`
 	Disposition inspect.Disposition `json:"fate,omitempty"`
+	DropReason  string              `json:"drop_reason,omitempty"`
 }
 
 // progressRequest identifies a message in a request for its progress.
@@ -389,7 +394,7 @@ func (f *Finder) serveProgress(_ context.Context, b []byte) []byte {
 	var p progress
 	if json.Unmarshal(b, &at) == nil {
 		p.State, p.Deliveries, p.Worker, p.Held = f.router.Progress(at.Topic, at.Position)
-		p.Disposition = f.router.Disposition(at.Topic, at.Origin, at.Seq, at.Position)
+		p.Disposition, p.DropReason = f.router.Disposition(at.Topic, at.Origin, at.Seq, at.Position)
 	}
 	answer, _ := json.Marshal(p)
 	return answer

@@ -13,6 +13,8 @@ func TestPeerMessages(t *testing.T) {
 		testpeer.JSON[progress](kindProgress, "response"),
 		testpeer.Constants(kindProgress, "states", inspect.StateUnknown, inspect.StateStored, inspect.StateDelivered, inspect.StateAcked, inspect.StateExpired, inspect.StateRefused),
 		testpeer.Constants(kindProgress, "dispositions", inspect.NoDisposition, inspect.Expired, inspect.Filtered, inspect.DeadLettered, inspect.Dropped, inspect.QueueFull),
+		testpeer.JSON[openRequest](kindOpen, "request"),
+		testpeer.JSON[[]inspect.Open](kindOpen, "response"),
 		testpeer.Text(kindRejections, "message-1"),
 		testpeer.JSON[[]inspect.Rejection](kindRejections, "response"),
 	)

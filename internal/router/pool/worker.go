@@ -1,6 +1,7 @@
 package pool
 
 import (
+	"context"
 	"math"
 	"sync/atomic"
 	"time"
@@ -107,6 +108,29 @@ func (w *Worker) Leave(how retry.End) <-chan struct{} {
 	}
 	w.pool.post(event{do: func() { w.pool.removeWorker(w, how) }})
 	return w.left
+}
+
+// FailedJobsOfPool returns the jobs with a failed attempt that this gateway's workers of the pool have, by
+// position. The result is empty if ctx ends first.
+func (w *Worker) FailedJobsOfPool(ctx context.Context) map[uint64]store.Retry {
+	result := make(chan map[uint64]store.Retry, 1)
+	w.pool.post(event{do: func() {
+		failed := map[uint64]store.Retry{}
+		for _, member := range w.pool.workers {
+			for position, j := range member.jobs {
+				if retry.Failed(&j.Retry) > 0 {
+					failed[position] = j.Retry
+				}
+			}
+		}
+		result <- failed
+	}})
+	select {
+	case failed := <-result:
+		return failed
+	case <-ctx.Done():
+		return map[uint64]store.Retry{}
+	}
 }
 
 // take removes a job from the worker; nil if the worker does not hold it.

@@ -6,9 +6,11 @@ package retry
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -18,7 +20,12 @@ const (
 	MaxDelay = time.Hour
 	// MaxPending is the number of retries at which an address gets no new messages.
 	MaxPending = 10_000
+	// maxError bounds a handler's error in a message's status, in bytes. A dead letter has more of it.
+	maxError = 512
 )
+
+// ShortError returns the part of a handler's error that a message's status shows. It shares no memory with text.
+func ShortError(text string) string { return strings.Clone(diagnostic.Clean(text, maxError)) }
 
 // Policy limits and spaces the attempts of a message. A zero field is unset.
 type Policy struct {
@@ -55,7 +62,7 @@ type Nack struct {
 func (p Policy) Fail(r *store.Retry, n Nack, now time.Time) {
 	r.Nacks++
 	r.Suspicion, r.Loss, r.Holder = none, none, ""
-	r.Delivered, r.Consumer = true, n.Consumer
+	r.Delivered, r.Consumer, r.LastError = true, n.Consumer, ShortError(n.Error)
 	after := min(n.After, MaxDelay)
 	if after <= 0 {
 		after = p.backoff(r.Nacks)

@@ -1203,7 +1203,7 @@ type MessagePlace struct {
 	// The delivery count, while the message is in flight.
 	Deliveries uint32 `protobuf:"varint,5,opt,name=deliveries,proto3" json:"deliveries,omitempty"`
 	// The reason for the state, or why it is uncertain. For a message that is being retried, the
-	// number of its nacks and the time of its next attempt.
+	// number of its nacks, the time of its next attempt and its last error.
 	Reason string `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`
 	// When the gateway accepted or rejected it.
 	TimestampMs int64  `protobuf:"varint,7,opt,name=timestamp_ms,json=timestampMs,proto3" json:"timestamp_ms,omitempty"`
@@ -4951,8 +4951,10 @@ type ListTasksRequest struct {
 	// Only the tasks of this conversation.
 	ContextId      string `protobuf:"bytes,8,opt,name=context_id,json=contextId,proto3" json:"context_id,omitempty"`
 	Implementation string `protobuf:"bytes,9,opt,name=implementation,proto3" json:"implementation,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Omit the tasks that stand for launchers' replicas.
+	WithoutReplicas bool `protobuf:"varint,10,opt,name=without_replicas,json=withoutReplicas,proto3" json:"without_replicas,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *ListTasksRequest) Reset() {
@@ -5048,6 +5050,13 @@ func (x *ListTasksRequest) GetImplementation() string {
 	return ""
 }
 
+func (x *ListTasksRequest) GetWithoutReplicas() bool {
+	if x != nil {
+		return x.WithoutReplicas
+	}
+	return false
+}
+
 // ListTasksResponse is a page of tasks.
 type ListTasksResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -5125,7 +5134,7 @@ type GetTaskRequest struct {
 	// Also return a page of the task's stored events, those after after_seq.
 	IncludeEvents bool   `protobuf:"varint,2,opt,name=include_events,json=includeEvents,proto3" json:"include_events,omitempty"`
 	AfterSeq      uint64 `protobuf:"varint,3,opt,name=after_seq,json=afterSeq,proto3" json:"after_seq,omitempty"`
-	// Also return the request of a call. The audit log records each reader of a request or of events.
+	// Also return the request of a call, or the payload of a task. The audit log records each reader of a request or of events.
 	IncludeRequest bool `protobuf:"varint,4,opt,name=include_request,json=includeRequest,proto3" json:"include_request,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
@@ -6195,7 +6204,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x06notify\x18\x1c \x01(\bR\x06notify\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xae\x02\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xd9\x02\n" +
 	"\x10ListTasksRequest\x12\x1c\n" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x1a\n" +
 	"\bstatuses\x18\x02 \x03(\tR\bstatuses\x12\x1a\n" +
@@ -6207,7 +6216,9 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x0eparent_task_id\x18\a \x01(\tR\fparentTaskId\x12\x1d\n" +
 	"\n" +
 	"context_id\x18\b \x01(\tR\tcontextId\x12&\n" +
-	"\x0eimplementation\x18\t \x01(\tR\x0eimplementation\"\x9f\x01\n" +
+	"\x0eimplementation\x18\t \x01(\tR\x0eimplementation\x12)\n" +
+	"\x10without_replicas\x18\n" +
+	" \x01(\bR\x0fwithoutReplicas\"\x9f\x01\n" +
 	"\x11ListTasksResponse\x12+\n" +
 	"\x05tasks\x18\x01 \x03(\v2\x15.aether.admin.v1.TaskR\x05tasks\x12&\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x14\n" +
@@ -6274,7 +6285,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"stepNumber\x12\x1f\n" +
 	"\vtotal_steps\x18\n" +
 	" \x01(\x05R\n" +
-	"totalSteps2\xe8.\n" +
+	"totalSteps2\xcb/\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -6283,7 +6294,8 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x04Tail\x12\x1c.aether.admin.v1.TailRequest\x1a\x1d.aether.admin.v1.TailResponse0\x01\x12U\n" +
 	"\n" +
 	"ListTopics\x12\".aether.admin.v1.ListTopicsRequest\x1a#.aether.admin.v1.ListTopicsResponse\x12[\n" +
-	"\fListBacklogs\x12$.aether.admin.v1.ListBacklogsRequest\x1a%.aether.admin.v1.ListBacklogsResponse\x12I\n" +
+	"\fListBacklogs\x12$.aether.admin.v1.ListBacklogsRequest\x1a%.aether.admin.v1.ListBacklogsResponse\x12a\n" +
+	"\x0eExplainAddress\x12&.aether.admin.v1.ExplainAddressRequest\x1a'.aether.admin.v1.ExplainAddressResponse\x12I\n" +
 	"\x06Totals\x12\x1e.aether.admin.v1.TotalsRequest\x1a\x1f.aether.admin.v1.TotalsResponse\x12X\n" +
 	"\vFindMessage\x12#.aether.admin.v1.FindMessageRequest\x1a$.aether.admin.v1.FindMessageResponse\x12O\n" +
 	"\bPeekMail\x12 .aether.admin.v1.PeekMailRequest\x1a!.aether.admin.v1.PeekMailResponse\x12O\n" +
@@ -6453,75 +6465,77 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*v1.CallTrigger)(nil),                 // 81: aether.v1.CallTrigger
 	(*CallFile)(nil),                       // 82: aether.admin.v1.CallFile
 	(*ListBacklogsRequest)(nil),            // 83: aether.admin.v1.ListBacklogsRequest
-	(*TotalsRequest)(nil),                  // 84: aether.admin.v1.TotalsRequest
-	(*ListPoolsRequest)(nil),               // 85: aether.admin.v1.ListPoolsRequest
-	(*DeletePoolRequest)(nil),              // 86: aether.admin.v1.DeletePoolRequest
-	(*ListTriggersRequest)(nil),            // 87: aether.admin.v1.ListTriggersRequest
-	(*ReplayTriggerRequest)(nil),           // 88: aether.admin.v1.ReplayTriggerRequest
-	(*ListSchedulesRequest)(nil),           // 89: aether.admin.v1.ListSchedulesRequest
-	(*DeleteScheduleRequest)(nil),          // 90: aether.admin.v1.DeleteScheduleRequest
-	(*RegisterImplementationRequest)(nil),  // 91: aether.admin.v1.RegisterImplementationRequest
-	(*ListImplementationsRequest)(nil),     // 92: aether.admin.v1.ListImplementationsRequest
-	(*RemoveImplementationRequest)(nil),    // 93: aether.admin.v1.RemoveImplementationRequest
-	(*ListAgentsRequest)(nil),              // 94: aether.admin.v1.ListAgentsRequest
-	(*PutCardRequest)(nil),                 // 95: aether.admin.v1.PutCardRequest
-	(*RemoveCardRequest)(nil),              // 96: aether.admin.v1.RemoveCardRequest
-	(*ControlAgentRequest)(nil),            // 97: aether.admin.v1.ControlAgentRequest
-	(*ListAgentControlsRequest)(nil),       // 98: aether.admin.v1.ListAgentControlsRequest
-	(*ListGrantsRequest)(nil),              // 99: aether.admin.v1.ListGrantsRequest
-	(*RevokeGrantRequest)(nil),             // 100: aether.admin.v1.RevokeGrantRequest
-	(*IssueGrantRequest)(nil),              // 101: aether.admin.v1.IssueGrantRequest
-	(*ListTaskQueuesRequest)(nil),          // 102: aether.admin.v1.ListTaskQueuesRequest
-	(*ListCallsRequest)(nil),               // 103: aether.admin.v1.ListCallsRequest
-	(*CancelCallsRequest)(nil),             // 104: aether.admin.v1.CancelCallsRequest
-	(*ReassignCallsRequest)(nil),           // 105: aether.admin.v1.ReassignCallsRequest
-	(*RetryCallsRequest)(nil),              // 106: aether.admin.v1.RetryCallsRequest
-	(*GetTranscriptRequest)(nil),           // 107: aether.admin.v1.GetTranscriptRequest
-	(*ContinueCallRequest)(nil),            // 108: aether.admin.v1.ContinueCallRequest
-	(*ListCallFailuresRequest)(nil),        // 109: aether.admin.v1.ListCallFailuresRequest
-	(*ListCallStepsRequest)(nil),           // 110: aether.admin.v1.ListCallStepsRequest
-	(*LinkCallFileRequest)(nil),            // 111: aether.admin.v1.LinkCallFileRequest
-	(*ListReplicasRequest)(nil),            // 112: aether.admin.v1.ListReplicasRequest
-	(*ExportUserRequest)(nil),              // 113: aether.admin.v1.ExportUserRequest
-	(*EraseUserRequest)(nil),               // 114: aether.admin.v1.EraseUserRequest
-	(*ListUsageRequest)(nil),               // 115: aether.admin.v1.ListUsageRequest
-	(*OverviewRequest)(nil),                // 116: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 117: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 118: aether.admin.v1.ListBacklogsResponse
-	(*TotalsResponse)(nil),                 // 119: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 120: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 121: aether.admin.v1.DeletePoolResponse
-	(*ListTriggersResponse)(nil),           // 122: aether.admin.v1.ListTriggersResponse
-	(*ReplayTriggerResponse)(nil),          // 123: aether.admin.v1.ReplayTriggerResponse
-	(*ListSchedulesResponse)(nil),          // 124: aether.admin.v1.ListSchedulesResponse
-	(*DeleteScheduleResponse)(nil),         // 125: aether.admin.v1.DeleteScheduleResponse
-	(*RegisterImplementationResponse)(nil), // 126: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 127: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 128: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 129: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 130: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 131: aether.admin.v1.RemoveCardResponse
-	(*ControlAgentResponse)(nil),           // 132: aether.admin.v1.ControlAgentResponse
-	(*ListAgentControlsResponse)(nil),      // 133: aether.admin.v1.ListAgentControlsResponse
-	(*ListGrantsResponse)(nil),             // 134: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 135: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 136: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 137: aether.admin.v1.ListTaskQueuesResponse
-	(*ListCallsResponse)(nil),              // 138: aether.admin.v1.ListCallsResponse
-	(*CancelCallsResponse)(nil),            // 139: aether.admin.v1.CancelCallsResponse
-	(*ReassignCallsResponse)(nil),          // 140: aether.admin.v1.ReassignCallsResponse
-	(*RetryCallsResponse)(nil),             // 141: aether.admin.v1.RetryCallsResponse
-	(*GetTranscriptResponse)(nil),          // 142: aether.admin.v1.GetTranscriptResponse
-	(*ContinueCallResponse)(nil),           // 143: aether.admin.v1.ContinueCallResponse
-	(*ListCallFailuresResponse)(nil),       // 144: aether.admin.v1.ListCallFailuresResponse
-	(*ListCallStepsResponse)(nil),          // 145: aether.admin.v1.ListCallStepsResponse
-	(*LinkCallFileResponse)(nil),           // 146: aether.admin.v1.LinkCallFileResponse
-	(*ListReplicasResponse)(nil),           // 147: aether.admin.v1.ListReplicasResponse
-	(*ExportUserResponse)(nil),             // 148: aether.admin.v1.ExportUserResponse
-	(*EraseUserResponse)(nil),              // 149: aether.admin.v1.EraseUserResponse
-	(*ListUsageResponse)(nil),              // 150: aether.admin.v1.ListUsageResponse
-	(*OverviewResponse)(nil),               // 151: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 152: aether.admin.v1.OpenConsoleResponse
+	(*ExplainAddressRequest)(nil),          // 84: aether.admin.v1.ExplainAddressRequest
+	(*TotalsRequest)(nil),                  // 85: aether.admin.v1.TotalsRequest
+	(*ListPoolsRequest)(nil),               // 86: aether.admin.v1.ListPoolsRequest
+	(*DeletePoolRequest)(nil),              // 87: aether.admin.v1.DeletePoolRequest
+	(*ListTriggersRequest)(nil),            // 88: aether.admin.v1.ListTriggersRequest
+	(*ReplayTriggerRequest)(nil),           // 89: aether.admin.v1.ReplayTriggerRequest
+	(*ListSchedulesRequest)(nil),           // 90: aether.admin.v1.ListSchedulesRequest
+	(*DeleteScheduleRequest)(nil),          // 91: aether.admin.v1.DeleteScheduleRequest
+	(*RegisterImplementationRequest)(nil),  // 92: aether.admin.v1.RegisterImplementationRequest
+	(*ListImplementationsRequest)(nil),     // 93: aether.admin.v1.ListImplementationsRequest
+	(*RemoveImplementationRequest)(nil),    // 94: aether.admin.v1.RemoveImplementationRequest
+	(*ListAgentsRequest)(nil),              // 95: aether.admin.v1.ListAgentsRequest
+	(*PutCardRequest)(nil),                 // 96: aether.admin.v1.PutCardRequest
+	(*RemoveCardRequest)(nil),              // 97: aether.admin.v1.RemoveCardRequest
+	(*ControlAgentRequest)(nil),            // 98: aether.admin.v1.ControlAgentRequest
+	(*ListAgentControlsRequest)(nil),       // 99: aether.admin.v1.ListAgentControlsRequest
+	(*ListGrantsRequest)(nil),              // 100: aether.admin.v1.ListGrantsRequest
+	(*RevokeGrantRequest)(nil),             // 101: aether.admin.v1.RevokeGrantRequest
+	(*IssueGrantRequest)(nil),              // 102: aether.admin.v1.IssueGrantRequest
+	(*ListTaskQueuesRequest)(nil),          // 103: aether.admin.v1.ListTaskQueuesRequest
+	(*ListCallsRequest)(nil),               // 104: aether.admin.v1.ListCallsRequest
+	(*CancelCallsRequest)(nil),             // 105: aether.admin.v1.CancelCallsRequest
+	(*ReassignCallsRequest)(nil),           // 106: aether.admin.v1.ReassignCallsRequest
+	(*RetryCallsRequest)(nil),              // 107: aether.admin.v1.RetryCallsRequest
+	(*GetTranscriptRequest)(nil),           // 108: aether.admin.v1.GetTranscriptRequest
+	(*ContinueCallRequest)(nil),            // 109: aether.admin.v1.ContinueCallRequest
+	(*ListCallFailuresRequest)(nil),        // 110: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallStepsRequest)(nil),           // 111: aether.admin.v1.ListCallStepsRequest
+	(*LinkCallFileRequest)(nil),            // 112: aether.admin.v1.LinkCallFileRequest
+	(*ListReplicasRequest)(nil),            // 113: aether.admin.v1.ListReplicasRequest
+	(*ExportUserRequest)(nil),              // 114: aether.admin.v1.ExportUserRequest
+	(*EraseUserRequest)(nil),               // 115: aether.admin.v1.EraseUserRequest
+	(*ListUsageRequest)(nil),               // 116: aether.admin.v1.ListUsageRequest
+	(*OverviewRequest)(nil),                // 117: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 118: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 119: aether.admin.v1.ListBacklogsResponse
+	(*ExplainAddressResponse)(nil),         // 120: aether.admin.v1.ExplainAddressResponse
+	(*TotalsResponse)(nil),                 // 121: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 122: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 123: aether.admin.v1.DeletePoolResponse
+	(*ListTriggersResponse)(nil),           // 124: aether.admin.v1.ListTriggersResponse
+	(*ReplayTriggerResponse)(nil),          // 125: aether.admin.v1.ReplayTriggerResponse
+	(*ListSchedulesResponse)(nil),          // 126: aether.admin.v1.ListSchedulesResponse
+	(*DeleteScheduleResponse)(nil),         // 127: aether.admin.v1.DeleteScheduleResponse
+	(*RegisterImplementationResponse)(nil), // 128: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 129: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 130: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 131: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 132: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 133: aether.admin.v1.RemoveCardResponse
+	(*ControlAgentResponse)(nil),           // 134: aether.admin.v1.ControlAgentResponse
+	(*ListAgentControlsResponse)(nil),      // 135: aether.admin.v1.ListAgentControlsResponse
+	(*ListGrantsResponse)(nil),             // 136: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 137: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 138: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 139: aether.admin.v1.ListTaskQueuesResponse
+	(*ListCallsResponse)(nil),              // 140: aether.admin.v1.ListCallsResponse
+	(*CancelCallsResponse)(nil),            // 141: aether.admin.v1.CancelCallsResponse
+	(*ReassignCallsResponse)(nil),          // 142: aether.admin.v1.ReassignCallsResponse
+	(*RetryCallsResponse)(nil),             // 143: aether.admin.v1.RetryCallsResponse
+	(*GetTranscriptResponse)(nil),          // 144: aether.admin.v1.GetTranscriptResponse
+	(*ContinueCallResponse)(nil),           // 145: aether.admin.v1.ContinueCallResponse
+	(*ListCallFailuresResponse)(nil),       // 146: aether.admin.v1.ListCallFailuresResponse
+	(*ListCallStepsResponse)(nil),          // 147: aether.admin.v1.ListCallStepsResponse
+	(*LinkCallFileResponse)(nil),           // 148: aether.admin.v1.LinkCallFileResponse
+	(*ListReplicasResponse)(nil),           // 149: aether.admin.v1.ListReplicasResponse
+	(*ExportUserResponse)(nil),             // 150: aether.admin.v1.ExportUserResponse
+	(*EraseUserResponse)(nil),              // 151: aether.admin.v1.EraseUserResponse
+	(*ListUsageResponse)(nil),              // 152: aether.admin.v1.ListUsageResponse
+	(*OverviewResponse)(nil),               // 153: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 154: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -6569,134 +6583,136 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	7,   // 42: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
 	11,  // 43: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
 	83,  // 44: aether.admin.v1.Admin.ListBacklogs:input_type -> aether.admin.v1.ListBacklogsRequest
-	84,  // 45: aether.admin.v1.Admin.Totals:input_type -> aether.admin.v1.TotalsRequest
-	14,  // 46: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
-	17,  // 47: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
-	19,  // 48: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
-	21,  // 49: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
-	24,  // 50: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
-	26,  // 51: aether.admin.v1.Admin.GetDeadLetter:input_type -> aether.admin.v1.GetDeadLetterRequest
-	28,  // 52: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
-	30,  // 53: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
-	85,  // 54: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
-	86,  // 55: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
-	87,  // 56: aether.admin.v1.Admin.ListTriggers:input_type -> aether.admin.v1.ListTriggersRequest
-	88,  // 57: aether.admin.v1.Admin.ReplayTrigger:input_type -> aether.admin.v1.ReplayTriggerRequest
-	89,  // 58: aether.admin.v1.Admin.ListSchedules:input_type -> aether.admin.v1.ListSchedulesRequest
-	90,  // 59: aether.admin.v1.Admin.DeleteSchedule:input_type -> aether.admin.v1.DeleteScheduleRequest
-	33,  // 60: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
-	35,  // 61: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
-	37,  // 62: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
-	39,  // 63: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
-	43,  // 64: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
-	45,  // 65: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
-	47,  // 66: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
-	50,  // 67: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
-	52,  // 68: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
-	55,  // 69: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
-	58,  // 70: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
-	60,  // 71: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
-	62,  // 72: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
-	91,  // 73: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
-	92,  // 74: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
-	93,  // 75: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
-	94,  // 76: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
-	95,  // 77: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
-	96,  // 78: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
-	97,  // 79: aether.admin.v1.Admin.ControlAgent:input_type -> aether.admin.v1.ControlAgentRequest
-	98,  // 80: aether.admin.v1.Admin.ListAgentControls:input_type -> aether.admin.v1.ListAgentControlsRequest
-	64,  // 81: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
-	99,  // 82: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
-	100, // 83: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
-	101, // 84: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
-	68,  // 85: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
-	102, // 86: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
-	70,  // 87: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
-	73,  // 88: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	75,  // 89: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	103, // 90: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
-	104, // 91: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
-	105, // 92: aether.admin.v1.Admin.ReassignCalls:input_type -> aether.admin.v1.ReassignCallsRequest
-	106, // 93: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
-	107, // 94: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
-	108, // 95: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
-	109, // 96: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
-	110, // 97: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
-	111, // 98: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
-	112, // 99: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
-	113, // 100: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
-	114, // 101: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
-	115, // 102: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
-	116, // 103: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	117, // 104: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 105: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 106: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 107: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 108: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 109: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	118, // 110: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	119, // 111: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 112: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 113: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 114: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 115: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 116: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 117: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 118: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 119: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	120, // 120: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	121, // 121: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	122, // 122: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
-	123, // 123: aether.admin.v1.Admin.ReplayTrigger:output_type -> aether.admin.v1.ReplayTriggerResponse
-	124, // 124: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
-	125, // 125: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
-	34,  // 126: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 127: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 128: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 129: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	44,  // 130: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	46,  // 131: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	48,  // 132: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	51,  // 133: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	53,  // 134: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	56,  // 135: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	59,  // 136: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	61,  // 137: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	63,  // 138: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	126, // 139: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	127, // 140: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	128, // 141: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	129, // 142: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	130, // 143: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	131, // 144: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	132, // 145: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
-	133, // 146: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
-	65,  // 147: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	134, // 148: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	135, // 149: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	136, // 150: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	69,  // 151: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	137, // 152: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	71,  // 153: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 154: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	76,  // 155: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	138, // 156: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
-	139, // 157: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
-	140, // 158: aether.admin.v1.Admin.ReassignCalls:output_type -> aether.admin.v1.ReassignCallsResponse
-	141, // 159: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
-	142, // 160: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
-	143, // 161: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
-	144, // 162: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
-	145, // 163: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
-	146, // 164: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
-	147, // 165: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
-	148, // 166: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
-	149, // 167: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
-	150, // 168: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
-	151, // 169: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	152, // 170: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	105, // [105:171] is the sub-list for method output_type
-	39,  // [39:105] is the sub-list for method input_type
+	84,  // 45: aether.admin.v1.Admin.ExplainAddress:input_type -> aether.admin.v1.ExplainAddressRequest
+	85,  // 46: aether.admin.v1.Admin.Totals:input_type -> aether.admin.v1.TotalsRequest
+	14,  // 47: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
+	17,  // 48: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
+	19,  // 49: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
+	21,  // 50: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
+	24,  // 51: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
+	26,  // 52: aether.admin.v1.Admin.GetDeadLetter:input_type -> aether.admin.v1.GetDeadLetterRequest
+	28,  // 53: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
+	30,  // 54: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
+	86,  // 55: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
+	87,  // 56: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
+	88,  // 57: aether.admin.v1.Admin.ListTriggers:input_type -> aether.admin.v1.ListTriggersRequest
+	89,  // 58: aether.admin.v1.Admin.ReplayTrigger:input_type -> aether.admin.v1.ReplayTriggerRequest
+	90,  // 59: aether.admin.v1.Admin.ListSchedules:input_type -> aether.admin.v1.ListSchedulesRequest
+	91,  // 60: aether.admin.v1.Admin.DeleteSchedule:input_type -> aether.admin.v1.DeleteScheduleRequest
+	33,  // 61: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
+	35,  // 62: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
+	37,  // 63: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
+	39,  // 64: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
+	43,  // 65: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
+	45,  // 66: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
+	47,  // 67: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
+	50,  // 68: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
+	52,  // 69: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
+	55,  // 70: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
+	58,  // 71: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
+	60,  // 72: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
+	62,  // 73: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
+	92,  // 74: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
+	93,  // 75: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
+	94,  // 76: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
+	95,  // 77: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
+	96,  // 78: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
+	97,  // 79: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
+	98,  // 80: aether.admin.v1.Admin.ControlAgent:input_type -> aether.admin.v1.ControlAgentRequest
+	99,  // 81: aether.admin.v1.Admin.ListAgentControls:input_type -> aether.admin.v1.ListAgentControlsRequest
+	64,  // 82: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
+	100, // 83: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
+	101, // 84: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
+	102, // 85: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
+	68,  // 86: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
+	103, // 87: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
+	70,  // 88: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
+	73,  // 89: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
+	75,  // 90: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	104, // 91: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
+	105, // 92: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
+	106, // 93: aether.admin.v1.Admin.ReassignCalls:input_type -> aether.admin.v1.ReassignCallsRequest
+	107, // 94: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
+	108, // 95: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
+	109, // 96: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
+	110, // 97: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
+	111, // 98: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
+	112, // 99: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
+	113, // 100: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
+	114, // 101: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
+	115, // 102: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
+	116, // 103: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
+	117, // 104: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	118, // 105: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 106: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 107: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 108: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 109: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 110: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	119, // 111: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	120, // 112: aether.admin.v1.Admin.ExplainAddress:output_type -> aether.admin.v1.ExplainAddressResponse
+	121, // 113: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 114: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 115: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 116: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 117: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 118: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 119: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 120: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 121: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	122, // 122: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	123, // 123: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	124, // 124: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
+	125, // 125: aether.admin.v1.Admin.ReplayTrigger:output_type -> aether.admin.v1.ReplayTriggerResponse
+	126, // 126: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
+	127, // 127: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
+	34,  // 128: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 129: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 130: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 131: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 132: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 133: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 134: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 135: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 136: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 137: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 138: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 139: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 140: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	128, // 141: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	129, // 142: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	130, // 143: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	131, // 144: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	132, // 145: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	133, // 146: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	134, // 147: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
+	135, // 148: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
+	65,  // 149: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	136, // 150: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	137, // 151: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	138, // 152: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 153: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	139, // 154: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 155: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 156: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	76,  // 157: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	140, // 158: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	141, // 159: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	142, // 160: aether.admin.v1.Admin.ReassignCalls:output_type -> aether.admin.v1.ReassignCallsResponse
+	143, // 161: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
+	144, // 162: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
+	145, // 163: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
+	146, // 164: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
+	147, // 165: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	148, // 166: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
+	149, // 167: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
+	150, // 168: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
+	151, // 169: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
+	152, // 170: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
+	153, // 171: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	154, // 172: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	106, // [106:173] is the sub-list for method output_type
+	39,  // [39:106] is the sub-list for method input_type
 	39,  // [39:39] is the sub-list for extension type_name
 	39,  // [39:39] is the sub-list for extension extendee
 	0,   // [0:39] is the sub-list for field type_name

@@ -31,6 +31,7 @@ const (
 	Admin_Tail_FullMethodName                   = "/aether.admin.v1.Admin/Tail"
 	Admin_ListTopics_FullMethodName             = "/aether.admin.v1.Admin/ListTopics"
 	Admin_ListBacklogs_FullMethodName           = "/aether.admin.v1.Admin/ListBacklogs"
+	Admin_ExplainAddress_FullMethodName         = "/aether.admin.v1.Admin/ExplainAddress"
 	Admin_Totals_FullMethodName                 = "/aether.admin.v1.Admin/Totals"
 	Admin_FindMessage_FullMethodName            = "/aether.admin.v1.Admin/FindMessage"
 	Admin_PeekMail_FullMethodName               = "/aether.admin.v1.Admin/PeekMail"
@@ -116,6 +117,8 @@ type AdminClient interface {
 	ListTopics(ctx context.Context, in *ListTopicsRequest, opts ...grpc.CallOption) (*ListTopicsResponse, error)
 	// ListBacklogs ranks the addresses and pools that have pending messages, by size or by age.
 	ListBacklogs(ctx context.Context, in *ListBacklogsRequest, opts ...grpc.CallOption) (*ListBacklogsResponse, error)
+	// ExplainAddress says why the messages of an address or a pool are not done.
+	ExplainAddress(ctx context.Context, in *ExplainAddressRequest, opts ...grpc.CallOption) (*ExplainAddressResponse, error)
 	// Totals counts the pending messages, the queued tasks and the dead letters.
 	Totals(ctx context.Context, in *TotalsRequest, opts ...grpc.CallOption) (*TotalsResponse, error)
 	// FindMessage returns the status of a message; see MessagePlace.state.
@@ -325,6 +328,16 @@ func (c *adminClient) ListBacklogs(ctx context.Context, in *ListBacklogsRequest,
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(ListBacklogsResponse)
 	err := c.cc.Invoke(ctx, Admin_ListBacklogs_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) ExplainAddress(ctx context.Context, in *ExplainAddressRequest, opts ...grpc.CallOption) (*ExplainAddressResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ExplainAddressResponse)
+	err := c.cc.Invoke(ctx, Admin_ExplainAddress_FullMethodName, in, out, cOpts...)
 	if err != nil {
 		return nil, err
 	}
@@ -972,6 +985,8 @@ type AdminServer interface {
 	ListTopics(context.Context, *ListTopicsRequest) (*ListTopicsResponse, error)
 	// ListBacklogs ranks the addresses and pools that have pending messages, by size or by age.
 	ListBacklogs(context.Context, *ListBacklogsRequest) (*ListBacklogsResponse, error)
+	// ExplainAddress says why the messages of an address or a pool are not done.
+	ExplainAddress(context.Context, *ExplainAddressRequest) (*ExplainAddressResponse, error)
 	// Totals counts the pending messages, the queued tasks and the dead letters.
 	Totals(context.Context, *TotalsRequest) (*TotalsResponse, error)
 	// FindMessage returns the status of a message; see MessagePlace.state.
@@ -1135,6 +1150,9 @@ func (UnimplementedAdminServer) ListTopics(context.Context, *ListTopicsRequest) 
 }
 func (UnimplementedAdminServer) ListBacklogs(context.Context, *ListBacklogsRequest) (*ListBacklogsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListBacklogs not implemented")
+}
+func (UnimplementedAdminServer) ExplainAddress(context.Context, *ExplainAddressRequest) (*ExplainAddressResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ExplainAddress not implemented")
 }
 func (UnimplementedAdminServer) Totals(context.Context, *TotalsRequest) (*TotalsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method Totals not implemented")
@@ -1434,6 +1452,24 @@ func _Admin_ListBacklogs_Handler(srv interface{}, ctx context.Context, dec func(
 	}
 	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
 		return srv.(AdminServer).ListBacklogs(ctx, req.(*ListBacklogsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_ExplainAddress_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ExplainAddressRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ExplainAddress(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ExplainAddress_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ExplainAddress(ctx, req.(*ExplainAddressRequest))
 	}
 	return interceptor(ctx, in, info, handler)
 }
@@ -2530,6 +2566,10 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "ListBacklogs",
 			Handler:    _Admin_ListBacklogs_Handler,
+		},
+		{
+			MethodName: "ExplainAddress",
+			Handler:    _Admin_ExplainAddress_Handler,
 		},
 		{
 			MethodName: "Totals",

@@ -2512,8 +2512,10 @@ type Replicas struct {
 	Replicas int64       `protobuf:"varint,4,opt,name=replicas,proto3" json:"replicas,omitempty"`
 	Slots    int64       `protobuf:"varint,5,opt,name=slots,proto3" json:"slots,omitempty"`
 	Calls    *CallCounts `protobuf:"bytes,6,opt,name=calls,proto3" json:"calls,omitempty"`
-	// Of its pool.
-	Launch        *LastLaunch `protobuf:"bytes,7,opt,name=launch,proto3" json:"launch,omitempty"`
+	// Of its pool, or of one of its agents whose launches fail.
+	Launch *LastLaunch `protobuf:"bytes,7,opt,name=launch,proto3" json:"launch,omitempty"`
+	// Its tasks that are neither calls nor launches.
+	Tasks         *CallCounts `protobuf:"bytes,8,opt,name=tasks,proto3" json:"tasks,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2593,6 +2595,13 @@ func (x *Replicas) GetCalls() *CallCounts {
 func (x *Replicas) GetLaunch() *LastLaunch {
 	if x != nil {
 		return x.Launch
+	}
+	return nil
+}
+
+func (x *Replicas) GetTasks() *CallCounts {
+	if x != nil {
+		return x.Tasks
 	}
 	return nil
 }
@@ -2823,7 +2832,7 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x1e\n" +
 	"\n" +
 	"incomplete\x18\x03 \x01(\bR\n" +
-	"incomplete\"\x8a\x02\n" +
+	"incomplete\"\xbd\x02\n" +
 	"\bReplicas\x12\x1c\n" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12&\n" +
 	"\x0eimplementation\x18\x02 \x01(\tR\x0eimplementation\x12\x1e\n" +
@@ -2833,7 +2842,8 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\breplicas\x18\x04 \x01(\x03R\breplicas\x12\x14\n" +
 	"\x05slots\x18\x05 \x01(\x03R\x05slots\x121\n" +
 	"\x05calls\x18\x06 \x01(\v2\x1b.aether.admin.v1.CallCountsR\x05calls\x123\n" +
-	"\x06launch\x18\a \x01(\v2\x1b.aether.admin.v1.LastLaunchR\x06launchB?Z=github.com/aether-gateway/gateway/gen/aether/admin/v1;adminv1b\x06proto3"
+	"\x06launch\x18\a \x01(\v2\x1b.aether.admin.v1.LastLaunchR\x06launch\x121\n" +
+	"\x05tasks\x18\b \x01(\v2\x1b.aether.admin.v1.CallCountsR\x05tasksB?Z=github.com/aether-gateway/gateway/gen/aether/admin/v1;adminv1b\x06proto3"
 
 var (
 	file_aether_admin_v1_calls_proto_rawDescOnce sync.Once
@@ -2903,11 +2913,12 @@ var file_aether_admin_v1_calls_proto_depIdxs = []int32{
 	31, // 16: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
 	28, // 17: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
 	5,  // 18: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
-	19, // [19:19] is the sub-list for method output_type
-	19, // [19:19] is the sub-list for method input_type
-	19, // [19:19] is the sub-list for extension type_name
-	19, // [19:19] is the sub-list for extension extendee
-	0,  // [0:19] is the sub-list for field type_name
+	28, // 19: aether.admin.v1.Replicas.tasks:type_name -> aether.admin.v1.CallCounts
+	20, // [20:20] is the sub-list for method output_type
+	20, // [20:20] is the sub-list for method input_type
+	20, // [20:20] is the sub-list for extension type_name
+	20, // [20:20] is the sub-list for extension extendee
+	0,  // [0:20] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_calls_proto_init() }

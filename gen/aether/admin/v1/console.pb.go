@@ -217,9 +217,11 @@ type GatewayState struct {
 	Redelivered uint64 `protobuf:"varint,10,opt,name=redelivered,proto3" json:"redelivered,omitempty"`
 	// The times from the request to the first output of its latest root calls: at most 256, from the last
 	// 15 minutes.
-	FirstTokenMs  []int64 `protobuf:"varint,11,rep,packed,name=first_token_ms,json=firstTokenMs,proto3" json:"first_token_ms,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	FirstTokenMs []int64 `protobuf:"varint,11,rep,packed,name=first_token_ms,json=firstTokenMs,proto3" json:"first_token_ms,omitempty"`
+	// The five addresses whose consumers have had a message for longest, if that is at least five seconds.
+	SlowDeliveries []*SlowDelivery `protobuf:"bytes,12,rep,name=slow_deliveries,json=slowDeliveries,proto3" json:"slow_deliveries,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *GatewayState) Reset() {
@@ -329,6 +331,66 @@ func (x *GatewayState) GetFirstTokenMs() []int64 {
 	return nil
 }
 
+func (x *GatewayState) GetSlowDeliveries() []*SlowDelivery {
+	if x != nil {
+		return x.SlowDeliveries
+	}
+	return nil
+}
+
+// SlowDelivery is a delivery that has had neither an ack nor a nack for some time.
+type SlowDelivery struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Address       string                 `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
+	OpenMs        int64                  `protobuf:"varint,2,opt,name=open_ms,json=openMs,proto3" json:"open_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SlowDelivery) Reset() {
+	*x = SlowDelivery{}
+	mi := &file_aether_admin_v1_console_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SlowDelivery) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SlowDelivery) ProtoMessage() {}
+
+func (x *SlowDelivery) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_console_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SlowDelivery.ProtoReflect.Descriptor instead.
+func (*SlowDelivery) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_console_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *SlowDelivery) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *SlowDelivery) GetOpenMs() int64 {
+	if x != nil {
+		return x.OpenMs
+	}
+	return 0
+}
+
 // Dependency is a service that a gateway depends on.
 type Dependency struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -343,7 +405,7 @@ type Dependency struct {
 
 func (x *Dependency) Reset() {
 	*x = Dependency{}
-	mi := &file_aether_admin_v1_console_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_console_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -355,7 +417,7 @@ func (x *Dependency) String() string {
 func (*Dependency) ProtoMessage() {}
 
 func (x *Dependency) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_console_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_console_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -368,7 +430,7 @@ func (x *Dependency) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Dependency.ProtoReflect.Descriptor instead.
 func (*Dependency) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_console_proto_rawDescGZIP(), []int{4}
+	return file_aether_admin_v1_console_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Dependency) GetName() string {
@@ -405,7 +467,7 @@ type SessionCount struct {
 
 func (x *SessionCount) Reset() {
 	*x = SessionCount{}
-	mi := &file_aether_admin_v1_console_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_console_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -417,7 +479,7 @@ func (x *SessionCount) String() string {
 func (*SessionCount) ProtoMessage() {}
 
 func (x *SessionCount) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_console_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_console_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -430,7 +492,7 @@ func (x *SessionCount) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SessionCount.ProtoReflect.Descriptor instead.
 func (*SessionCount) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_console_proto_rawDescGZIP(), []int{5}
+	return file_aether_admin_v1_console_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *SessionCount) GetKind() string {
@@ -467,7 +529,7 @@ type OpenConsoleRequest struct {
 
 func (x *OpenConsoleRequest) Reset() {
 	*x = OpenConsoleRequest{}
-	mi := &file_aether_admin_v1_console_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_console_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -479,7 +541,7 @@ func (x *OpenConsoleRequest) String() string {
 func (*OpenConsoleRequest) ProtoMessage() {}
 
 func (x *OpenConsoleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_console_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_console_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -492,7 +554,7 @@ func (x *OpenConsoleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsoleRequest.ProtoReflect.Descriptor instead.
 func (*OpenConsoleRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_console_proto_rawDescGZIP(), []int{6}
+	return file_aether_admin_v1_console_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *OpenConsoleRequest) GetOperatorCredential() string {
@@ -526,7 +588,7 @@ type OpenConsoleResponse struct {
 
 func (x *OpenConsoleResponse) Reset() {
 	*x = OpenConsoleResponse{}
-	mi := &file_aether_admin_v1_console_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_console_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -538,7 +600,7 @@ func (x *OpenConsoleResponse) String() string {
 func (*OpenConsoleResponse) ProtoMessage() {}
 
 func (x *OpenConsoleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_console_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_console_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -551,7 +613,7 @@ func (x *OpenConsoleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsoleResponse.ProtoReflect.Descriptor instead.
 func (*OpenConsoleResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_console_proto_rawDescGZIP(), []int{7}
+	return file_aether_admin_v1_console_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *OpenConsoleResponse) GetCode() string {
@@ -605,7 +667,7 @@ const file_aether_admin_v1_console_proto_rawDesc = "" +
 	"\abusiest\x18\x05 \x03(\v2\x1a.aether.admin.v1.BusyTopicR\abusiest\"5\n" +
 	"\tBusyTopic\x12\x14\n" +
 	"\x05topic\x18\x01 \x01(\tR\x05topic\x12\x12\n" +
-	"\x04rate\x18\x02 \x01(\x01R\x04rate\"\x92\x03\n" +
+	"\x04rate\x18\x02 \x01(\x01R\x04rate\"\xda\x03\n" +
 	"\fGatewayState\x12\x1a\n" +
 	"\binstance\x18\x01 \x01(\tR\binstance\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\tR\aversion\x12\x1b\n" +
@@ -618,7 +680,11 @@ const file_aether_admin_v1_console_proto_rawDesc = "" +
 	"\arefused\x18\t \x01(\x04R\arefused\x12 \n" +
 	"\vredelivered\x18\n" +
 	" \x01(\x04R\vredelivered\x12$\n" +
-	"\x0efirst_token_ms\x18\v \x03(\x03R\ffirstTokenMs\"H\n" +
+	"\x0efirst_token_ms\x18\v \x03(\x03R\ffirstTokenMs\x12F\n" +
+	"\x0fslow_deliveries\x18\f \x03(\v2\x1d.aether.admin.v1.SlowDeliveryR\x0eslowDeliveries\"A\n" +
+	"\fSlowDelivery\x12\x18\n" +
+	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x17\n" +
+	"\aopen_ms\x18\x02 \x01(\x03R\x06openMs\"H\n" +
 	"\n" +
 	"Dependency\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x0e\n" +
@@ -652,27 +718,29 @@ func file_aether_admin_v1_console_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_console_proto_rawDescData
 }
 
-var file_aether_admin_v1_console_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
+var file_aether_admin_v1_console_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
 var file_aether_admin_v1_console_proto_goTypes = []any{
 	(*OverviewRequest)(nil),     // 0: aether.admin.v1.OverviewRequest
 	(*OverviewResponse)(nil),    // 1: aether.admin.v1.OverviewResponse
 	(*BusyTopic)(nil),           // 2: aether.admin.v1.BusyTopic
 	(*GatewayState)(nil),        // 3: aether.admin.v1.GatewayState
-	(*Dependency)(nil),          // 4: aether.admin.v1.Dependency
-	(*SessionCount)(nil),        // 5: aether.admin.v1.SessionCount
-	(*OpenConsoleRequest)(nil),  // 6: aether.admin.v1.OpenConsoleRequest
-	(*OpenConsoleResponse)(nil), // 7: aether.admin.v1.OpenConsoleResponse
+	(*SlowDelivery)(nil),        // 4: aether.admin.v1.SlowDelivery
+	(*Dependency)(nil),          // 5: aether.admin.v1.Dependency
+	(*SessionCount)(nil),        // 6: aether.admin.v1.SessionCount
+	(*OpenConsoleRequest)(nil),  // 7: aether.admin.v1.OpenConsoleRequest
+	(*OpenConsoleResponse)(nil), // 8: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_console_proto_depIdxs = []int32{
 	3, // 0: aether.admin.v1.OverviewResponse.gateways:type_name -> aether.admin.v1.GatewayState
 	2, // 1: aether.admin.v1.OverviewResponse.busiest:type_name -> aether.admin.v1.BusyTopic
-	4, // 2: aether.admin.v1.GatewayState.dependencies:type_name -> aether.admin.v1.Dependency
-	5, // 3: aether.admin.v1.GatewayState.sessions:type_name -> aether.admin.v1.SessionCount
-	4, // [4:4] is the sub-list for method output_type
-	4, // [4:4] is the sub-list for method input_type
-	4, // [4:4] is the sub-list for extension type_name
-	4, // [4:4] is the sub-list for extension extendee
-	0, // [0:4] is the sub-list for field type_name
+	5, // 2: aether.admin.v1.GatewayState.dependencies:type_name -> aether.admin.v1.Dependency
+	6, // 3: aether.admin.v1.GatewayState.sessions:type_name -> aether.admin.v1.SessionCount
+	4, // 4: aether.admin.v1.GatewayState.slow_deliveries:type_name -> aether.admin.v1.SlowDelivery
+	5, // [5:5] is the sub-list for method output_type
+	5, // [5:5] is the sub-list for method input_type
+	5, // [5:5] is the sub-list for extension type_name
+	5, // [5:5] is the sub-list for extension extendee
+	0, // [0:5] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_console_proto_init() }
@@ -686,7 +754,7 @@ func file_aether_admin_v1_console_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_console_proto_rawDesc), len(file_aether_admin_v1_console_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   8,
+			NumMessages:   9,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

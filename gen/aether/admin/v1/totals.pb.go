@@ -29,7 +29,7 @@ const (
 // TotalsRequest asks for a TotalsResponse.
 type TotalsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Also count near_limits and webhooks.
+	// Also count near_limits, webhooks and failures.
 	WithWarnings  bool `protobuf:"varint,1,opt,name=with_warnings,json=withWarnings,proto3" json:"with_warnings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -89,7 +89,7 @@ type TotalsResponse struct {
 	DeadLetters int64 `protobuf:"varint,6,opt,name=dead_letters,json=deadLetters,proto3" json:"dead_letters,omitempty"`
 	// The time of the oldest of the counts.
 	CountedAtMs int64 `protobuf:"varint,7,opt,name=counted_at_ms,json=countedAtMs,proto3" json:"counted_at_ms,omitempty"`
-	// The counts that failed: backlog, tasks, dead_letters, limits or webhooks. Their fields are 0.
+	// The counts that failed: backlog, tasks, dead_letters, limits, webhooks or failures. Their fields are 0.
 	Unavailable []string `protobuf:"bytes,8,rep,name=unavailable,proto3" json:"unavailable,omitempty"`
 	// Absent if the count failed.
 	Calls *CallCounts `protobuf:"bytes,9,opt,name=calls,proto3" json:"calls,omitempty"`
@@ -98,7 +98,9 @@ type TotalsResponse struct {
 	// The endpoints that have undelivered webhooks, by name.
 	Webhooks []*WebhookBacklog `protobuf:"bytes,11,rep,name=webhooks,proto3" json:"webhooks,omitempty"`
 	// The latest loss of each partition of the log, if a gateway found it in the last seven days.
-	LogLosses     []*LogLoss `protobuf:"bytes,13,rep,name=log_losses,json=logLosses,proto3" json:"log_losses,omitempty"`
+	LogLosses []*LogLoss `protobuf:"bytes,13,rep,name=log_losses,json=logLosses,proto3" json:"log_losses,omitempty"`
+	// Absent if it was not requested, or if the count failed.
+	Failures      *FailureCounts `protobuf:"bytes,14,opt,name=failures,proto3" json:"failures,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -217,6 +219,386 @@ func (x *TotalsResponse) GetLogLosses() []*LogLoss {
 	return nil
 }
 
+func (x *TotalsResponse) GetFailures() *FailureCounts {
+	if x != nil {
+		return x.Failures
+	}
+	return nil
+}
+
+// FailureCounts describes the work other than calls that fails now, or has just failed.
+type FailureCounts struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The tasks that failed in the last 15 minutes, without calls and launches.
+	FailedTasks int64 `protobuf:"varint,1,opt,name=failed_tasks,json=failedTasks,proto3" json:"failed_tasks,omitempty"`
+	// The addresses whose last launch failed in that time, and the five latest of them.
+	FailingLaunches int64            `protobuf:"varint,2,opt,name=failing_launches,json=failingLaunches,proto3" json:"failing_launches,omitempty"`
+	Launches        []*FailingLaunch `protobuf:"bytes,3,rep,name=launches,proto3" json:"launches,omitempty"`
+	// The messages that have failed an attempt and await another, and the five addresses with the most.
+	RetriedMessages int64             `protobuf:"varint,4,opt,name=retried_messages,json=retriedMessages,proto3" json:"retried_messages,omitempty"`
+	Retried         []*RetriedAddress `protobuf:"bytes,5,rep,name=retried,proto3" json:"retried,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
+}
+
+func (x *FailureCounts) Reset() {
+	*x = FailureCounts{}
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FailureCounts) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FailureCounts) ProtoMessage() {}
+
+func (x *FailureCounts) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FailureCounts.ProtoReflect.Descriptor instead.
+func (*FailureCounts) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *FailureCounts) GetFailedTasks() int64 {
+	if x != nil {
+		return x.FailedTasks
+	}
+	return 0
+}
+
+func (x *FailureCounts) GetFailingLaunches() int64 {
+	if x != nil {
+		return x.FailingLaunches
+	}
+	return 0
+}
+
+func (x *FailureCounts) GetLaunches() []*FailingLaunch {
+	if x != nil {
+		return x.Launches
+	}
+	return nil
+}
+
+func (x *FailureCounts) GetRetriedMessages() int64 {
+	if x != nil {
+		return x.RetriedMessages
+	}
+	return 0
+}
+
+func (x *FailureCounts) GetRetried() []*RetriedAddress {
+	if x != nil {
+		return x.Retried
+	}
+	return nil
+}
+
+// FailingLaunch is a launch that has failed, and that no working process has followed.
+type FailingLaunch struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Address       string                 `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
+	TaskId        string                 `protobuf:"bytes,2,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FailingLaunch) Reset() {
+	*x = FailingLaunch{}
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FailingLaunch) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FailingLaunch) ProtoMessage() {}
+
+func (x *FailingLaunch) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FailingLaunch.ProtoReflect.Descriptor instead.
+func (*FailingLaunch) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *FailingLaunch) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *FailingLaunch) GetTaskId() string {
+	if x != nil {
+		return x.TaskId
+	}
+	return ""
+}
+
+// RetriedAddress counts the retried messages of an address or a pool.
+type RetriedAddress struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Address       string                 `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
+	Messages      int64                  `protobuf:"varint,2,opt,name=messages,proto3" json:"messages,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RetriedAddress) Reset() {
+	*x = RetriedAddress{}
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RetriedAddress) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RetriedAddress) ProtoMessage() {}
+
+func (x *RetriedAddress) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RetriedAddress.ProtoReflect.Descriptor instead.
+func (*RetriedAddress) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *RetriedAddress) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *RetriedAddress) GetMessages() int64 {
+	if x != nil {
+		return x.Messages
+	}
+	return 0
+}
+
+// ExplainAddressRequest names an address with a single consumer, or a pool.
+type ExplainAddressRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Address       string                 `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ExplainAddressRequest) Reset() {
+	*x = ExplainAddressRequest{}
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ExplainAddressRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ExplainAddressRequest) ProtoMessage() {}
+
+func (x *ExplainAddressRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ExplainAddressRequest.ProtoReflect.Descriptor instead.
+func (*ExplainAddressRequest) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *ExplainAddressRequest) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+// ExplainAddressResponse has handlers' errors, so the audit log records its reader.
+type ExplainAddressResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Why the address has no consumer; empty if it has one.
+	OfflineReason string `protobuf:"bytes,1,opt,name=offline_reason,json=offlineReason,proto3" json:"offline_reason,omitempty"`
+	// The ten deliveries that have been open for longest, and then the ten oldest other retries.
+	Messages []*OpenMessage `protobuf:"bytes,2,rep,name=messages,proto3" json:"messages,omitempty"`
+	// A gateway did not report its deliveries.
+	Incomplete    bool `protobuf:"varint,3,opt,name=incomplete,proto3" json:"incomplete,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ExplainAddressResponse) Reset() {
+	*x = ExplainAddressResponse{}
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ExplainAddressResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ExplainAddressResponse) ProtoMessage() {}
+
+func (x *ExplainAddressResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ExplainAddressResponse.ProtoReflect.Descriptor instead.
+func (*ExplainAddressResponse) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *ExplainAddressResponse) GetOfflineReason() string {
+	if x != nil {
+		return x.OfflineReason
+	}
+	return ""
+}
+
+func (x *ExplainAddressResponse) GetMessages() []*OpenMessage {
+	if x != nil {
+		return x.Messages
+	}
+	return nil
+}
+
+func (x *ExplainAddressResponse) GetIncomplete() bool {
+	if x != nil {
+		return x.Incomplete
+	}
+	return false
+}
+
+// OpenMessage is a message that a consumer has now, or that waits for a retry.
+type OpenMessage struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	MessageId string                 `protobuf:"bytes,1,opt,name=message_id,json=messageId,proto3" json:"message_id,omitempty"`
+	Position  uint64                 `protobuf:"varint,2,opt,name=position,proto3" json:"position,omitempty"`
+	Source    string                 `protobuf:"bytes,3,opt,name=source,proto3" json:"source,omitempty"`
+	Subject   string                 `protobuf:"bytes,4,opt,name=subject,proto3" json:"subject,omitempty"`
+	// As MessagePlace.reason.
+	Reason        string `protobuf:"bytes,5,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OpenMessage) Reset() {
+	*x = OpenMessage{}
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OpenMessage) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OpenMessage) ProtoMessage() {}
+
+func (x *OpenMessage) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OpenMessage.ProtoReflect.Descriptor instead.
+func (*OpenMessage) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *OpenMessage) GetMessageId() string {
+	if x != nil {
+		return x.MessageId
+	}
+	return ""
+}
+
+func (x *OpenMessage) GetPosition() uint64 {
+	if x != nil {
+		return x.Position
+	}
+	return 0
+}
+
+func (x *OpenMessage) GetSource() string {
+	if x != nil {
+		return x.Source
+	}
+	return ""
+}
+
+func (x *OpenMessage) GetSubject() string {
+	if x != nil {
+		return x.Subject
+	}
+	return ""
+}
+
+func (x *OpenMessage) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 // LogLoss reports that a partition of the log has lost confirmed entries.
 type LogLoss struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -231,7 +613,7 @@ type LogLoss struct {
 
 func (x *LogLoss) Reset() {
 	*x = LogLoss{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -243,7 +625,7 @@ func (x *LogLoss) String() string {
 func (*LogLoss) ProtoMessage() {}
 
 func (x *LogLoss) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -256,7 +638,7 @@ func (x *LogLoss) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LogLoss.ProtoReflect.Descriptor instead.
 func (*LogLoss) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{2}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *LogLoss) GetPartition() int32 {
@@ -295,7 +677,7 @@ type NearLimit struct {
 
 func (x *NearLimit) Reset() {
 	*x = NearLimit{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -307,7 +689,7 @@ func (x *NearLimit) String() string {
 func (*NearLimit) ProtoMessage() {}
 
 func (x *NearLimit) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -320,7 +702,7 @@ func (x *NearLimit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NearLimit.ProtoReflect.Descriptor instead.
 func (*NearLimit) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{3}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *NearLimit) GetWorkspace() string {
@@ -367,7 +749,7 @@ type WebhookBacklog struct {
 
 func (x *WebhookBacklog) Reset() {
 	*x = WebhookBacklog{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -379,7 +761,7 @@ func (x *WebhookBacklog) String() string {
 func (*WebhookBacklog) ProtoMessage() {}
 
 func (x *WebhookBacklog) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -392,7 +774,7 @@ func (x *WebhookBacklog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WebhookBacklog.ProtoReflect.Descriptor instead.
 func (*WebhookBacklog) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{4}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *WebhookBacklog) GetEndpoint() string {
@@ -441,7 +823,7 @@ type Backlog struct {
 
 func (x *Backlog) Reset() {
 	*x = Backlog{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -453,7 +835,7 @@ func (x *Backlog) String() string {
 func (*Backlog) ProtoMessage() {}
 
 func (x *Backlog) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -466,7 +848,7 @@ func (x *Backlog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Backlog.ProtoReflect.Descriptor instead.
 func (*Backlog) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{5}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Backlog) GetAddress() string {
@@ -520,7 +902,7 @@ type ListBacklogsRequest struct {
 
 func (x *ListBacklogsRequest) Reset() {
 	*x = ListBacklogsRequest{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -532,7 +914,7 @@ func (x *ListBacklogsRequest) String() string {
 func (*ListBacklogsRequest) ProtoMessage() {}
 
 func (x *ListBacklogsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -545,7 +927,7 @@ func (x *ListBacklogsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBacklogsRequest.ProtoReflect.Descriptor instead.
 func (*ListBacklogsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{6}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ListBacklogsRequest) GetPrefix() string {
@@ -598,7 +980,7 @@ type ListBacklogsResponse struct {
 
 func (x *ListBacklogsResponse) Reset() {
 	*x = ListBacklogsResponse{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -610,7 +992,7 @@ func (x *ListBacklogsResponse) String() string {
 func (*ListBacklogsResponse) ProtoMessage() {}
 
 func (x *ListBacklogsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -623,7 +1005,7 @@ func (x *ListBacklogsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBacklogsResponse.ProtoReflect.Descriptor instead.
 func (*ListBacklogsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{7}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ListBacklogsResponse) GetBacklogs() []*Backlog {
@@ -686,7 +1068,7 @@ type TaskQueue struct {
 
 func (x *TaskQueue) Reset() {
 	*x = TaskQueue{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -698,7 +1080,7 @@ func (x *TaskQueue) String() string {
 func (*TaskQueue) ProtoMessage() {}
 
 func (x *TaskQueue) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -711,7 +1093,7 @@ func (x *TaskQueue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQueue.ProtoReflect.Descriptor instead.
 func (*TaskQueue) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{8}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *TaskQueue) GetWorkspace() string {
@@ -769,7 +1151,7 @@ type ListTaskQueuesRequest struct {
 
 func (x *ListTaskQueuesRequest) Reset() {
 	*x = ListTaskQueuesRequest{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -781,7 +1163,7 @@ func (x *ListTaskQueuesRequest) String() string {
 func (*ListTaskQueuesRequest) ProtoMessage() {}
 
 func (x *ListTaskQueuesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -794,7 +1176,7 @@ func (x *ListTaskQueuesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTaskQueuesRequest.ProtoReflect.Descriptor instead.
 func (*ListTaskQueuesRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{9}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ListTaskQueuesRequest) GetWorkspace() string {
@@ -833,7 +1215,7 @@ type ListTaskQueuesResponse struct {
 
 func (x *ListTaskQueuesResponse) Reset() {
 	*x = ListTaskQueuesResponse{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -845,7 +1227,7 @@ func (x *ListTaskQueuesResponse) String() string {
 func (*ListTaskQueuesResponse) ProtoMessage() {}
 
 func (x *ListTaskQueuesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -858,7 +1240,7 @@ func (x *ListTaskQueuesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTaskQueuesResponse.ProtoReflect.Descriptor instead.
 func (*ListTaskQueuesResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{10}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ListTaskQueuesResponse) GetQueues() []*TaskQueue {
@@ -902,7 +1284,7 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\n" +
 	"\x1caether/admin/v1/totals.proto\x12\x0faether.admin.v1\x1a\x1baether/admin/v1/calls.proto\"4\n" +
 	"\rTotalsRequest\x12#\n" +
-	"\rwith_warnings\x18\x01 \x01(\bR\fwithWarnings\"\xb9\x04\n" +
+	"\rwith_warnings\x18\x01 \x01(\bR\fwithWarnings\"\xf5\x04\n" +
 	"\x0eTotalsResponse\x12)\n" +
 	"\x10backlog_messages\x18\x01 \x01(\x03R\x0fbacklogMessages\x12+\n" +
 	"\x11backlog_addresses\x18\x02 \x01(\x03R\x10backlogAddresses\x12*\n" +
@@ -918,7 +1300,35 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"nearLimits\x12;\n" +
 	"\bwebhooks\x18\v \x03(\v2\x1f.aether.admin.v1.WebhookBacklogR\bwebhooks\x127\n" +
 	"\n" +
-	"log_losses\x18\r \x03(\v2\x18.aether.admin.v1.LogLossR\tlogLosses\"a\n" +
+	"log_losses\x18\r \x03(\v2\x18.aether.admin.v1.LogLossR\tlogLosses\x12:\n" +
+	"\bfailures\x18\x0e \x01(\v2\x1e.aether.admin.v1.FailureCountsR\bfailures\"\xff\x01\n" +
+	"\rFailureCounts\x12!\n" +
+	"\ffailed_tasks\x18\x01 \x01(\x03R\vfailedTasks\x12)\n" +
+	"\x10failing_launches\x18\x02 \x01(\x03R\x0ffailingLaunches\x12:\n" +
+	"\blaunches\x18\x03 \x03(\v2\x1e.aether.admin.v1.FailingLaunchR\blaunches\x12)\n" +
+	"\x10retried_messages\x18\x04 \x01(\x03R\x0fretriedMessages\x129\n" +
+	"\aretried\x18\x05 \x03(\v2\x1f.aether.admin.v1.RetriedAddressR\aretried\"B\n" +
+	"\rFailingLaunch\x12\x18\n" +
+	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x17\n" +
+	"\atask_id\x18\x02 \x01(\tR\x06taskId\"F\n" +
+	"\x0eRetriedAddress\x12\x18\n" +
+	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x1a\n" +
+	"\bmessages\x18\x02 \x01(\x03R\bmessages\"1\n" +
+	"\x15ExplainAddressRequest\x12\x18\n" +
+	"\aaddress\x18\x01 \x01(\tR\aaddress\"\x99\x01\n" +
+	"\x16ExplainAddressResponse\x12%\n" +
+	"\x0eoffline_reason\x18\x01 \x01(\tR\rofflineReason\x128\n" +
+	"\bmessages\x18\x02 \x03(\v2\x1c.aether.admin.v1.OpenMessageR\bmessages\x12\x1e\n" +
+	"\n" +
+	"incomplete\x18\x03 \x01(\bR\n" +
+	"incomplete\"\x92\x01\n" +
+	"\vOpenMessage\x12\x1d\n" +
+	"\n" +
+	"message_id\x18\x01 \x01(\tR\tmessageId\x12\x1a\n" +
+	"\bposition\x18\x02 \x01(\x04R\bposition\x12\x16\n" +
+	"\x06source\x18\x03 \x01(\tR\x06source\x12\x18\n" +
+	"\asubject\x18\x04 \x01(\tR\asubject\x12\x16\n" +
+	"\x06reason\x18\x05 \x01(\tR\x06reason\"a\n" +
 	"\aLogLoss\x12\x1c\n" +
 	"\tpartition\x18\x01 \x01(\x05R\tpartition\x12\x1e\n" +
 	"\vfound_at_ms\x18\x02 \x01(\x03R\tfoundAtMs\x12\x18\n" +
@@ -986,33 +1396,43 @@ func file_aether_admin_v1_totals_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_totals_proto_rawDescData
 }
 
-var file_aether_admin_v1_totals_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
+var file_aether_admin_v1_totals_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
 var file_aether_admin_v1_totals_proto_goTypes = []any{
 	(*TotalsRequest)(nil),          // 0: aether.admin.v1.TotalsRequest
 	(*TotalsResponse)(nil),         // 1: aether.admin.v1.TotalsResponse
-	(*LogLoss)(nil),                // 2: aether.admin.v1.LogLoss
-	(*NearLimit)(nil),              // 3: aether.admin.v1.NearLimit
-	(*WebhookBacklog)(nil),         // 4: aether.admin.v1.WebhookBacklog
-	(*Backlog)(nil),                // 5: aether.admin.v1.Backlog
-	(*ListBacklogsRequest)(nil),    // 6: aether.admin.v1.ListBacklogsRequest
-	(*ListBacklogsResponse)(nil),   // 7: aether.admin.v1.ListBacklogsResponse
-	(*TaskQueue)(nil),              // 8: aether.admin.v1.TaskQueue
-	(*ListTaskQueuesRequest)(nil),  // 9: aether.admin.v1.ListTaskQueuesRequest
-	(*ListTaskQueuesResponse)(nil), // 10: aether.admin.v1.ListTaskQueuesResponse
-	(*CallCounts)(nil),             // 11: aether.admin.v1.CallCounts
+	(*FailureCounts)(nil),          // 2: aether.admin.v1.FailureCounts
+	(*FailingLaunch)(nil),          // 3: aether.admin.v1.FailingLaunch
+	(*RetriedAddress)(nil),         // 4: aether.admin.v1.RetriedAddress
+	(*ExplainAddressRequest)(nil),  // 5: aether.admin.v1.ExplainAddressRequest
+	(*ExplainAddressResponse)(nil), // 6: aether.admin.v1.ExplainAddressResponse
+	(*OpenMessage)(nil),            // 7: aether.admin.v1.OpenMessage
+	(*LogLoss)(nil),                // 8: aether.admin.v1.LogLoss
+	(*NearLimit)(nil),              // 9: aether.admin.v1.NearLimit
+	(*WebhookBacklog)(nil),         // 10: aether.admin.v1.WebhookBacklog
+	(*Backlog)(nil),                // 11: aether.admin.v1.Backlog
+	(*ListBacklogsRequest)(nil),    // 12: aether.admin.v1.ListBacklogsRequest
+	(*ListBacklogsResponse)(nil),   // 13: aether.admin.v1.ListBacklogsResponse
+	(*TaskQueue)(nil),              // 14: aether.admin.v1.TaskQueue
+	(*ListTaskQueuesRequest)(nil),  // 15: aether.admin.v1.ListTaskQueuesRequest
+	(*ListTaskQueuesResponse)(nil), // 16: aether.admin.v1.ListTaskQueuesResponse
+	(*CallCounts)(nil),             // 17: aether.admin.v1.CallCounts
 }
 var file_aether_admin_v1_totals_proto_depIdxs = []int32{
-	11, // 0: aether.admin.v1.TotalsResponse.calls:type_name -> aether.admin.v1.CallCounts
-	3,  // 1: aether.admin.v1.TotalsResponse.near_limits:type_name -> aether.admin.v1.NearLimit
-	4,  // 2: aether.admin.v1.TotalsResponse.webhooks:type_name -> aether.admin.v1.WebhookBacklog
-	2,  // 3: aether.admin.v1.TotalsResponse.log_losses:type_name -> aether.admin.v1.LogLoss
-	5,  // 4: aether.admin.v1.ListBacklogsResponse.backlogs:type_name -> aether.admin.v1.Backlog
-	8,  // 5: aether.admin.v1.ListTaskQueuesResponse.queues:type_name -> aether.admin.v1.TaskQueue
-	6,  // [6:6] is the sub-list for method output_type
-	6,  // [6:6] is the sub-list for method input_type
-	6,  // [6:6] is the sub-list for extension type_name
-	6,  // [6:6] is the sub-list for extension extendee
-	0,  // [0:6] is the sub-list for field type_name
+	17, // 0: aether.admin.v1.TotalsResponse.calls:type_name -> aether.admin.v1.CallCounts
+	9,  // 1: aether.admin.v1.TotalsResponse.near_limits:type_name -> aether.admin.v1.NearLimit
+	10, // 2: aether.admin.v1.TotalsResponse.webhooks:type_name -> aether.admin.v1.WebhookBacklog
+	8,  // 3: aether.admin.v1.TotalsResponse.log_losses:type_name -> aether.admin.v1.LogLoss
+	2,  // 4: aether.admin.v1.TotalsResponse.failures:type_name -> aether.admin.v1.FailureCounts
+	3,  // 5: aether.admin.v1.FailureCounts.launches:type_name -> aether.admin.v1.FailingLaunch
+	4,  // 6: aether.admin.v1.FailureCounts.retried:type_name -> aether.admin.v1.RetriedAddress
+	7,  // 7: aether.admin.v1.ExplainAddressResponse.messages:type_name -> aether.admin.v1.OpenMessage
+	11, // 8: aether.admin.v1.ListBacklogsResponse.backlogs:type_name -> aether.admin.v1.Backlog
+	14, // 9: aether.admin.v1.ListTaskQueuesResponse.queues:type_name -> aether.admin.v1.TaskQueue
+	10, // [10:10] is the sub-list for method output_type
+	10, // [10:10] is the sub-list for method input_type
+	10, // [10:10] is the sub-list for extension type_name
+	10, // [10:10] is the sub-list for extension extendee
+	0,  // [0:10] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_totals_proto_init() }
@@ -1027,7 +1447,7 @@ func file_aether_admin_v1_totals_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_totals_proto_rawDesc), len(file_aether_admin_v1_totals_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   11,
+			NumMessages:   17,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

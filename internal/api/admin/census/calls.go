@@ -7,7 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Recent is how long a failed call counts.
+// Recent is how long a failed call, task or launch counts.
 const Recent = 15 * time.Minute
 
 // Calls counts the open calls by their state, and those that have failed recently.
@@ -41,11 +41,15 @@ func (c Calls) plus(n store.CallCount) Calls {
 // Calls returns the calls of each implementation.
 func (c *Census) Calls(ctx context.Context) (map[store.Pool]Calls, error) {
 	counts, _, err := c.calls.get(ctx)
-	byPool := map[store.Pool]Calls{}
+	return byPool(counts), err
+}
+
+func byPool(counts []store.CallCount) map[store.Pool]Calls {
+	sums := map[store.Pool]Calls{}
 	for _, n := range counts {
-		byPool[n.Pool] = byPool[n.Pool].plus(n)
+		sums[n.Pool] = sums[n.Pool].plus(n)
 	}
-	return byPool, err
+	return sums
 }
 
 // allCalls returns nil if the count fails.

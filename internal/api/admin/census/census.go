@@ -45,6 +45,7 @@ type Census struct {
 	storage     reused[map[string]store.WorkspaceUsage]
 	openTasks   reused[[]store.OpenTaskCount]
 	webhooks    reused[[]store.WebhookCount]
+	failures    reused[Failures]
 	limits      Limits
 
 	mu      sync.Mutex // orders start and Close
@@ -62,7 +63,8 @@ func New(o Options) *Census {
 	c.openTasks.owner, c.webhooks.owner = c, c
 	c.openTasks.count = func(ctx context.Context) ([]store.OpenTaskCount, error) { return o.Store.CountOpenTasks(ctx) }
 	c.webhooks.count = func(ctx context.Context) ([]store.WebhookCount, error) { return o.Store.CountWebhooks(ctx) }
-	c.calls.owner = c
+	c.calls.owner, c.failures.owner = c, c
+	c.failures.count = func(ctx context.Context) (Failures, error) { return countFailures(ctx, o.Store) }
 	c.calls.count = func(ctx context.Context) ([]store.CallCount, error) {
 		return o.Store.CallCounts(ctx, time.Now().Add(-Recent))
 	}

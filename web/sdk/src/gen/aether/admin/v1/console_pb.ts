@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/console.proto.
  */
 export const file_aether_admin_v1_console: GenFile = /*@__PURE__*/
-  fileDesc("Ch1hZXRoZXIvYWRtaW4vdjEvY29uc29sZS5wcm90bxIPYWV0aGVyLmFkbWluLnYxIhEKD092ZXJ2aWV3UmVxdWVzdCKhAQoQT3ZlcnZpZXdSZXNwb25zZRIvCghnYXRld2F5cxgBIAMoCzIdLmFldGhlci5hZG1pbi52MS5HYXRld2F5U3RhdGUSEgoKdW5hbnN3ZXJlZBgCIAMoCRINCgVhdF9tcxgDIAEoAxIMCgRyYXRlGAQgASgBEisKB2J1c2llc3QYBSADKAsyGi5hZXRoZXIuYWRtaW4udjEuQnVzeVRvcGljIigKCUJ1c3lUb3BpYxINCgV0b3BpYxgBIAEoCRIMCgRyYXRlGAIgASgBIpwCCgxHYXRld2F5U3RhdGUSEAoIaW5zdGFuY2UYASABKAkSDwoHdmVyc2lvbhgCIAEoCRIRCgl1cHRpbWVfbXMYAyABKAMSDQoFcmVhZHkYBCABKAgSMQoMZGVwZW5kZW5jaWVzGAUgAygLMhsuYWV0aGVyLmFkbWluLnYxLkRlcGVuZGVuY3kSLwoIc2Vzc2lvbnMYBiADKAsyHS5hZXRoZXIuYWRtaW4udjEuU2Vzc2lvbkNvdW50EhUKDXNlc3Npb25fY291bnQYByABKAMSDgoGc3RvcmVkGAggASgEEg8KB3JlZnVzZWQYCSABKAQSEwoLcmVkZWxpdmVyZWQYCiABKAQSFgoOZmlyc3RfdG9rZW5fbXMYCyADKAMiNgoKRGVwZW5kZW5jeRIMCgRuYW1lGAEgASgJEgoKAm9rGAIgASgIEg4KBnJlYXNvbhgDIAEoCSI+CgxTZXNzaW9uQ291bnQSDAoEa2luZBgBIAEoCRIRCgl3b3Jrc3BhY2UYAiABKAkSDQoFY291bnQYAyABKAMiSgoST3BlbkNvbnNvbGVSZXF1ZXN0EhsKE29wZXJhdG9yX2NyZWRlbnRpYWwYASABKAkSFwoPdXNlcl9jcmVkZW50aWFsGAIgASgJImsKE09wZW5Db25zb2xlUmVzcG9uc2USDAoEY29kZRgBIAEoCRISCgpleHBpcmVzX2F0GAIgASgDEhEKCWh0dHBfYWRkchgDIAEoCRILCgN0bHMYBCABKAgSEgoKcHVibGljX3VybBgFIAEoCUI/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM");
+  fileDesc("Ch1hZXRoZXIvYWRtaW4vdjEvY29uc29sZS5wcm90bxIPYWV0aGVyLmFkbWluLnYxIhEKD092ZXJ2aWV3UmVxdWVzdCKhAQoQT3ZlcnZpZXdSZXNwb25zZRIvCghnYXRld2F5cxgBIAMoCzIdLmFldGhlci5hZG1pbi52MS5HYXRld2F5U3RhdGUSEgoKdW5hbnN3ZXJlZBgCIAMoCRINCgVhdF9tcxgDIAEoAxIMCgRyYXRlGAQgASgBEisKB2J1c2llc3QYBSADKAsyGi5hZXRoZXIuYWRtaW4udjEuQnVzeVRvcGljIigKCUJ1c3lUb3BpYxINCgV0b3BpYxgBIAEoCRIMCgRyYXRlGAIgASgBItQCCgxHYXRld2F5U3RhdGUSEAoIaW5zdGFuY2UYASABKAkSDwoHdmVyc2lvbhgCIAEoCRIRCgl1cHRpbWVfbXMYAyABKAMSDQoFcmVhZHkYBCABKAgSMQoMZGVwZW5kZW5jaWVzGAUgAygLMhsuYWV0aGVyLmFkbWluLnYxLkRlcGVuZGVuY3kSLwoIc2Vzc2lvbnMYBiADKAsyHS5hZXRoZXIuYWRtaW4udjEuU2Vzc2lvbkNvdW50EhUKDXNlc3Npb25fY291bnQYByABKAMSDgoGc3RvcmVkGAggASgEEg8KB3JlZnVzZWQYCSABKAQSEwoLcmVkZWxpdmVyZWQYCiABKAQSFgoOZmlyc3RfdG9rZW5fbXMYCyADKAMSNgoPc2xvd19kZWxpdmVyaWVzGAwgAygLMh0uYWV0aGVyLmFkbWluLnYxLlNsb3dEZWxpdmVyeSIwCgxTbG93RGVsaXZlcnkSDwoHYWRkcmVzcxgBIAEoCRIPCgdvcGVuX21zGAIgASgDIjYKCkRlcGVuZGVuY3kSDAoEbmFtZRgBIAEoCRIKCgJvaxgCIAEoCBIOCgZyZWFzb24YAyABKAkiPgoMU2Vzc2lvbkNvdW50EgwKBGtpbmQYASABKAkSEQoJd29ya3NwYWNlGAIgASgJEg0KBWNvdW50GAMgASgDIkoKEk9wZW5Db25zb2xlUmVxdWVzdBIbChNvcGVyYXRvcl9jcmVkZW50aWFsGAEgASgJEhcKD3VzZXJfY3JlZGVudGlhbBgCIAEoCSJrChNPcGVuQ29uc29sZVJlc3BvbnNlEgwKBGNvZGUYASABKAkSEgoKZXhwaXJlc19hdBgCIAEoAxIRCglodHRwX2FkZHIYAyABKAkSCwoDdGxzGAQgASgIEhIKCnB1YmxpY191cmwYBSABKAlCP1o9Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvYWRtaW4vdjE7YWRtaW52MWIGcHJvdG8z");
 
 /**
  * OverviewRequest asks for an OverviewResponse.
@@ -179,6 +179,13 @@ export type GatewayState = Message<"aether.admin.v1.GatewayState"> & {
    * @generated from field: repeated int64 first_token_ms = 11;
    */
   firstTokenMs: bigint[];
+
+  /**
+   * The five addresses whose consumers have had a message for longest, if that is at least five seconds.
+   *
+   * @generated from field: repeated aether.admin.v1.SlowDelivery slow_deliveries = 12;
+   */
+  slowDeliveries: SlowDelivery[];
 };
 
 /**
@@ -187,6 +194,30 @@ export type GatewayState = Message<"aether.admin.v1.GatewayState"> & {
  */
 export const GatewayStateSchema: GenMessage<GatewayState> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_console, 3);
+
+/**
+ * SlowDelivery is a delivery that has had neither an ack nor a nack for some time.
+ *
+ * @generated from message aether.admin.v1.SlowDelivery
+ */
+export type SlowDelivery = Message<"aether.admin.v1.SlowDelivery"> & {
+  /**
+   * @generated from field: string address = 1;
+   */
+  address: string;
+
+  /**
+   * @generated from field: int64 open_ms = 2;
+   */
+  openMs: bigint;
+};
+
+/**
+ * Describes the message aether.admin.v1.SlowDelivery.
+ * Use `create(SlowDeliverySchema)` to create a new message.
+ */
+export const SlowDeliverySchema: GenMessage<SlowDelivery> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_console, 4);
 
 /**
  * Dependency is a service that a gateway depends on.
@@ -219,7 +250,7 @@ export type Dependency = Message<"aether.admin.v1.Dependency"> & {
  * Use `create(DependencySchema)` to create a new message.
  */
 export const DependencySchema: GenMessage<Dependency> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_console, 4);
+  messageDesc(file_aether_admin_v1_console, 5);
 
 /**
  * SessionCount is the number of sessions of one kind in a workspace.
@@ -250,7 +281,7 @@ export type SessionCount = Message<"aether.admin.v1.SessionCount"> & {
  * Use `create(SessionCountSchema)` to create a new message.
  */
 export const SessionCountSchema: GenMessage<SessionCount> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_console, 5);
+  messageDesc(file_aether_admin_v1_console, 6);
 
 /**
  * OpenConsoleRequest has the credentials for the page that redeems the code.
@@ -277,7 +308,7 @@ export type OpenConsoleRequest = Message<"aether.admin.v1.OpenConsoleRequest"> &
  * Use `create(OpenConsoleRequestSchema)` to create a new message.
  */
 export const OpenConsoleRequestSchema: GenMessage<OpenConsoleRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_console, 6);
+  messageDesc(file_aether_admin_v1_console, 7);
 
 /**
  * OpenConsoleResponse is a code. It must not be logged.
@@ -322,5 +353,5 @@ export type OpenConsoleResponse = Message<"aether.admin.v1.OpenConsoleResponse">
  * Use `create(OpenConsoleResponseSchema)` to create a new message.
  */
 export const OpenConsoleResponseSchema: GenMessage<OpenConsoleResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_console, 7);
+  messageDesc(file_aether_admin_v1_console, 8);
 

@@ -17,7 +17,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/totals.proto.
  */
 export const file_aether_admin_v1_totals: GenFile = /*@__PURE__*/
-  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvdG90YWxzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEiJgoNVG90YWxzUmVxdWVzdBIVCg13aXRoX3dhcm5pbmdzGAEgASgIIpUDCg5Ub3RhbHNSZXNwb25zZRIYChBiYWNrbG9nX21lc3NhZ2VzGAEgASgDEhkKEWJhY2tsb2dfYWRkcmVzc2VzGAIgASgDEhkKEW9sZGVzdF9tZXNzYWdlX21zGAMgASgDEhQKDHF1ZXVlZF90YXNrcxgEIAEoAxIdChVvbGRlc3RfcXVldWVkX3Rhc2tfbXMYBSABKAMSFAoMZGVhZF9sZXR0ZXJzGAYgASgDEhUKDWNvdW50ZWRfYXRfbXMYByABKAMSEwoLdW5hdmFpbGFibGUYCCADKAkSKgoFY2FsbHMYCSABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIvCgtuZWFyX2xpbWl0cxgKIAMoCzIaLmFldGhlci5hZG1pbi52MS5OZWFyTGltaXQSMQoId2ViaG9va3MYCyADKAsyHy5hZXRoZXIuYWRtaW4udjEuV2ViaG9va0JhY2tsb2cSLAoKbG9nX2xvc3NlcxgNIAMoCzIYLmFldGhlci5hZG1pbi52MS5Mb2dMb3NzIkIKB0xvZ0xvc3MSEQoJcGFydGl0aW9uGAEgASgFEhMKC2ZvdW5kX2F0X21zGAIgASgDEg8KB2RhbWFnZWQYAyABKAgiSAoJTmVhckxpbWl0EhEKCXdvcmtzcGFjZRgBIAEoCRILCgNrZXkYAiABKAkSDAoEdXNlZBgDIAEoAxINCgVsaW1pdBgEIAEoAyJbCg5XZWJob29rQmFja2xvZxIQCghlbmRwb2ludBgBIAEoCRIOCgZldmVudHMYAiABKAMSEQoJb2xkZXN0X21zGAMgASgDEhQKDHVuY29uZmlndXJlZBgEIAEoCCJkCgdCYWNrbG9nEg8KB2FkZHJlc3MYASABKAkSEAoIbWVzc2FnZXMYAiABKAMSEAoIcmV0cnlpbmcYAyABKAMSEQoJb2xkZXN0X21zGAQgASgDEhEKCWNvbm5lY3RlZBgFIAEoCCJbChNMaXN0QmFja2xvZ3NSZXF1ZXN0Eg4KBnByZWZpeBgBIAEoCRINCgVvcmRlchgCIAEoCRIRCglwYWdlX3NpemUYAyABKAUSEgoKcGFnZV90b2tlbhgEIAEoCSK3AQoUTGlzdEJhY2tsb2dzUmVzcG9uc2USKgoIYmFja2xvZ3MYASADKAsyGC5hZXRoZXIuYWRtaW4udjEuQmFja2xvZxIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSFwoPdG90YWxfYWRkcmVzc2VzGAMgASgDEhYKDnRvdGFsX21lc3NhZ2VzGAQgASgDEhUKDWNvdW50ZWRfYXRfbXMYBSABKAMSEgoKaW5jb21wbGV0ZRgGIAEoCCJ2CglUYXNrUXVldWUSEQoJd29ya3NwYWNlGAEgASgJEgwKBG1vZGUYAiABKAkSDgoGdGFyZ2V0GAMgASgJEhYKDmltcGxlbWVudGF0aW9uGAQgASgJEg0KBXRhc2tzGAUgASgDEhEKCW9sZGVzdF9tcxgGIAEoAyJRChVMaXN0VGFza1F1ZXVlc1JlcXVlc3QSEQoJd29ya3NwYWNlGAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJIp8BChZMaXN0VGFza1F1ZXVlc1Jlc3BvbnNlEioKBnF1ZXVlcxgBIAMoCzIaLmFldGhlci5hZG1pbi52MS5UYXNrUXVldWUSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhQKDHRvdGFsX3F1ZXVlcxgDIAEoAxITCgt0b3RhbF90YXNrcxgEIAEoAxIVCg1jb3VudGVkX2F0X21zGAUgASgDQj9aPWdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL2FkbWluL3YxO2FkbWludjFiBnByb3RvMw", [file_aether_admin_v1_calls]);
+  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvdG90YWxzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEiJgoNVG90YWxzUmVxdWVzdBIVCg13aXRoX3dhcm5pbmdzGAEgASgIIscDCg5Ub3RhbHNSZXNwb25zZRIYChBiYWNrbG9nX21lc3NhZ2VzGAEgASgDEhkKEWJhY2tsb2dfYWRkcmVzc2VzGAIgASgDEhkKEW9sZGVzdF9tZXNzYWdlX21zGAMgASgDEhQKDHF1ZXVlZF90YXNrcxgEIAEoAxIdChVvbGRlc3RfcXVldWVkX3Rhc2tfbXMYBSABKAMSFAoMZGVhZF9sZXR0ZXJzGAYgASgDEhUKDWNvdW50ZWRfYXRfbXMYByABKAMSEwoLdW5hdmFpbGFibGUYCCADKAkSKgoFY2FsbHMYCSABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIvCgtuZWFyX2xpbWl0cxgKIAMoCzIaLmFldGhlci5hZG1pbi52MS5OZWFyTGltaXQSMQoId2ViaG9va3MYCyADKAsyHy5hZXRoZXIuYWRtaW4udjEuV2ViaG9va0JhY2tsb2cSLAoKbG9nX2xvc3NlcxgNIAMoCzIYLmFldGhlci5hZG1pbi52MS5Mb2dMb3NzEjAKCGZhaWx1cmVzGA4gASgLMh4uYWV0aGVyLmFkbWluLnYxLkZhaWx1cmVDb3VudHMivQEKDUZhaWx1cmVDb3VudHMSFAoMZmFpbGVkX3Rhc2tzGAEgASgDEhgKEGZhaWxpbmdfbGF1bmNoZXMYAiABKAMSMAoIbGF1bmNoZXMYAyADKAsyHi5hZXRoZXIuYWRtaW4udjEuRmFpbGluZ0xhdW5jaBIYChByZXRyaWVkX21lc3NhZ2VzGAQgASgDEjAKB3JldHJpZWQYBSADKAsyHy5hZXRoZXIuYWRtaW4udjEuUmV0cmllZEFkZHJlc3MiMQoNRmFpbGluZ0xhdW5jaBIPCgdhZGRyZXNzGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkiMwoOUmV0cmllZEFkZHJlc3MSDwoHYWRkcmVzcxgBIAEoCRIQCghtZXNzYWdlcxgCIAEoAyIoChVFeHBsYWluQWRkcmVzc1JlcXVlc3QSDwoHYWRkcmVzcxgBIAEoCSJ0ChZFeHBsYWluQWRkcmVzc1Jlc3BvbnNlEhYKDm9mZmxpbmVfcmVhc29uGAEgASgJEi4KCG1lc3NhZ2VzGAIgAygLMhwuYWV0aGVyLmFkbWluLnYxLk9wZW5NZXNzYWdlEhIKCmluY29tcGxldGUYAyABKAgiZAoLT3Blbk1lc3NhZ2USEgoKbWVzc2FnZV9pZBgBIAEoCRIQCghwb3NpdGlvbhgCIAEoBBIOCgZzb3VyY2UYAyABKAkSDwoHc3ViamVjdBgEIAEoCRIOCgZyZWFzb24YBSABKAkiQgoHTG9nTG9zcxIRCglwYXJ0aXRpb24YASABKAUSEwoLZm91bmRfYXRfbXMYAiABKAMSDwoHZGFtYWdlZBgDIAEoCCJICglOZWFyTGltaXQSEQoJd29ya3NwYWNlGAEgASgJEgsKA2tleRgCIAEoCRIMCgR1c2VkGAMgASgDEg0KBWxpbWl0GAQgASgDIlsKDldlYmhvb2tCYWNrbG9nEhAKCGVuZHBvaW50GAEgASgJEg4KBmV2ZW50cxgCIAEoAxIRCglvbGRlc3RfbXMYAyABKAMSFAoMdW5jb25maWd1cmVkGAQgASgIImQKB0JhY2tsb2cSDwoHYWRkcmVzcxgBIAEoCRIQCghtZXNzYWdlcxgCIAEoAxIQCghyZXRyeWluZxgDIAEoAxIRCglvbGRlc3RfbXMYBCABKAMSEQoJY29ubmVjdGVkGAUgASgIIlsKE0xpc3RCYWNrbG9nc1JlcXVlc3QSDgoGcHJlZml4GAEgASgJEg0KBW9yZGVyGAIgASgJEhEKCXBhZ2Vfc2l6ZRgDIAEoBRISCgpwYWdlX3Rva2VuGAQgASgJIrcBChRMaXN0QmFja2xvZ3NSZXNwb25zZRIqCghiYWNrbG9ncxgBIAMoCzIYLmFldGhlci5hZG1pbi52MS5CYWNrbG9nEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRIXCg90b3RhbF9hZGRyZXNzZXMYAyABKAMSFgoOdG90YWxfbWVzc2FnZXMYBCABKAMSFQoNY291bnRlZF9hdF9tcxgFIAEoAxISCgppbmNvbXBsZXRlGAYgASgIInYKCVRhc2tRdWV1ZRIRCgl3b3Jrc3BhY2UYASABKAkSDAoEbW9kZRgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSFgoOaW1wbGVtZW50YXRpb24YBCABKAkSDQoFdGFza3MYBSABKAMSEQoJb2xkZXN0X21zGAYgASgDIlEKFUxpc3RUYXNrUXVldWVzUmVxdWVzdBIRCgl3b3Jrc3BhY2UYASABKAkSEQoJcGFnZV9zaXplGAIgASgFEhIKCnBhZ2VfdG9rZW4YAyABKAkinwEKFkxpc3RUYXNrUXVldWVzUmVzcG9uc2USKgoGcXVldWVzGAEgAygLMhouYWV0aGVyLmFkbWluLnYxLlRhc2tRdWV1ZRIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSFAoMdG90YWxfcXVldWVzGAMgASgDEhMKC3RvdGFsX3Rhc2tzGAQgASgDEhUKDWNvdW50ZWRfYXRfbXMYBSABKANCP1o9Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvYWRtaW4vdjE7YWRtaW52MWIGcHJvdG8z", [file_aether_admin_v1_calls]);
 
 /**
  * TotalsRequest asks for a TotalsResponse.
@@ -26,7 +26,7 @@ export const file_aether_admin_v1_totals: GenFile = /*@__PURE__*/
  */
 export type TotalsRequest = Message<"aether.admin.v1.TotalsRequest"> & {
   /**
-   * Also count near_limits and webhooks.
+   * Also count near_limits, webhooks and failures.
    *
    * @generated from field: bool with_warnings = 1;
    */
@@ -96,7 +96,7 @@ export type TotalsResponse = Message<"aether.admin.v1.TotalsResponse"> & {
   countedAtMs: bigint;
 
   /**
-   * The counts that failed: backlog, tasks, dead_letters, limits or webhooks. Their fields are 0.
+   * The counts that failed: backlog, tasks, dead_letters, limits, webhooks or failures. Their fields are 0.
    *
    * @generated from field: repeated string unavailable = 8;
    */
@@ -129,6 +129,13 @@ export type TotalsResponse = Message<"aether.admin.v1.TotalsResponse"> & {
    * @generated from field: repeated aether.admin.v1.LogLoss log_losses = 13;
    */
   logLosses: LogLoss[];
+
+  /**
+   * Absent if it was not requested, or if the count failed.
+   *
+   * @generated from field: aether.admin.v1.FailureCounts failures = 14;
+   */
+  failures?: FailureCounts | undefined;
 };
 
 /**
@@ -137,6 +144,194 @@ export type TotalsResponse = Message<"aether.admin.v1.TotalsResponse"> & {
  */
 export const TotalsResponseSchema: GenMessage<TotalsResponse> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_totals, 1);
+
+/**
+ * FailureCounts describes the work other than calls that fails now, or has just failed.
+ *
+ * @generated from message aether.admin.v1.FailureCounts
+ */
+export type FailureCounts = Message<"aether.admin.v1.FailureCounts"> & {
+  /**
+   * The tasks that failed in the last 15 minutes, without calls and launches.
+   *
+   * @generated from field: int64 failed_tasks = 1;
+   */
+  failedTasks: bigint;
+
+  /**
+   * The addresses whose last launch failed in that time, and the five latest of them.
+   *
+   * @generated from field: int64 failing_launches = 2;
+   */
+  failingLaunches: bigint;
+
+  /**
+   * @generated from field: repeated aether.admin.v1.FailingLaunch launches = 3;
+   */
+  launches: FailingLaunch[];
+
+  /**
+   * The messages that have failed an attempt and await another, and the five addresses with the most.
+   *
+   * @generated from field: int64 retried_messages = 4;
+   */
+  retriedMessages: bigint;
+
+  /**
+   * @generated from field: repeated aether.admin.v1.RetriedAddress retried = 5;
+   */
+  retried: RetriedAddress[];
+};
+
+/**
+ * Describes the message aether.admin.v1.FailureCounts.
+ * Use `create(FailureCountsSchema)` to create a new message.
+ */
+export const FailureCountsSchema: GenMessage<FailureCounts> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_totals, 2);
+
+/**
+ * FailingLaunch is a launch that has failed, and that no working process has followed.
+ *
+ * @generated from message aether.admin.v1.FailingLaunch
+ */
+export type FailingLaunch = Message<"aether.admin.v1.FailingLaunch"> & {
+  /**
+   * @generated from field: string address = 1;
+   */
+  address: string;
+
+  /**
+   * @generated from field: string task_id = 2;
+   */
+  taskId: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.FailingLaunch.
+ * Use `create(FailingLaunchSchema)` to create a new message.
+ */
+export const FailingLaunchSchema: GenMessage<FailingLaunch> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_totals, 3);
+
+/**
+ * RetriedAddress counts the retried messages of an address or a pool.
+ *
+ * @generated from message aether.admin.v1.RetriedAddress
+ */
+export type RetriedAddress = Message<"aether.admin.v1.RetriedAddress"> & {
+  /**
+   * @generated from field: string address = 1;
+   */
+  address: string;
+
+  /**
+   * @generated from field: int64 messages = 2;
+   */
+  messages: bigint;
+};
+
+/**
+ * Describes the message aether.admin.v1.RetriedAddress.
+ * Use `create(RetriedAddressSchema)` to create a new message.
+ */
+export const RetriedAddressSchema: GenMessage<RetriedAddress> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_totals, 4);
+
+/**
+ * ExplainAddressRequest names an address with a single consumer, or a pool.
+ *
+ * @generated from message aether.admin.v1.ExplainAddressRequest
+ */
+export type ExplainAddressRequest = Message<"aether.admin.v1.ExplainAddressRequest"> & {
+  /**
+   * @generated from field: string address = 1;
+   */
+  address: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.ExplainAddressRequest.
+ * Use `create(ExplainAddressRequestSchema)` to create a new message.
+ */
+export const ExplainAddressRequestSchema: GenMessage<ExplainAddressRequest> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_totals, 5);
+
+/**
+ * ExplainAddressResponse has handlers' errors, so the audit log records its reader.
+ *
+ * @generated from message aether.admin.v1.ExplainAddressResponse
+ */
+export type ExplainAddressResponse = Message<"aether.admin.v1.ExplainAddressResponse"> & {
+  /**
+   * Why the address has no consumer; empty if it has one.
+   *
+   * @generated from field: string offline_reason = 1;
+   */
+  offlineReason: string;
+
+  /**
+   * The ten deliveries that have been open for longest, and then the ten oldest other retries.
+   *
+   * @generated from field: repeated aether.admin.v1.OpenMessage messages = 2;
+   */
+  messages: OpenMessage[];
+
+  /**
+   * A gateway did not report its deliveries.
+   *
+   * @generated from field: bool incomplete = 3;
+   */
+  incomplete: boolean;
+};
+
+/**
+ * Describes the message aether.admin.v1.ExplainAddressResponse.
+ * Use `create(ExplainAddressResponseSchema)` to create a new message.
+ */
+export const ExplainAddressResponseSchema: GenMessage<ExplainAddressResponse> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_totals, 6);
+
+/**
+ * OpenMessage is a message that a consumer has now, or that waits for a retry.
+ *
+ * @generated from message aether.admin.v1.OpenMessage
+ */
+export type OpenMessage = Message<"aether.admin.v1.OpenMessage"> & {
+  /**
+   * @generated from field: string message_id = 1;
+   */
+  messageId: string;
+
+  /**
+   * @generated from field: uint64 position = 2;
+   */
+  position: bigint;
+
+  /**
+   * @generated from field: string source = 3;
+   */
+  source: string;
+
+  /**
+   * @generated from field: string subject = 4;
+   */
+  subject: string;
+
+  /**
+   * As MessagePlace.reason.
+   *
+   * @generated from field: string reason = 5;
+   */
+  reason: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.OpenMessage.
+ * Use `create(OpenMessageSchema)` to create a new message.
+ */
+export const OpenMessageSchema: GenMessage<OpenMessage> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_totals, 7);
 
 /**
  * LogLoss reports that a partition of the log has lost confirmed entries.
@@ -169,7 +364,7 @@ export type LogLoss = Message<"aether.admin.v1.LogLoss"> & {
  * Use `create(LogLossSchema)` to create a new message.
  */
 export const LogLossSchema: GenMessage<LogLoss> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 2);
+  messageDesc(file_aether_admin_v1_totals, 8);
 
 /**
  * NearLimit is a limit that a workspace has nearly or fully used.
@@ -207,7 +402,7 @@ export type NearLimit = Message<"aether.admin.v1.NearLimit"> & {
  * Use `create(NearLimitSchema)` to create a new message.
  */
 export const NearLimitSchema: GenMessage<NearLimit> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 3);
+  messageDesc(file_aether_admin_v1_totals, 9);
 
 /**
  * WebhookBacklog describes the events that an endpoint has not accepted yet.
@@ -247,7 +442,7 @@ export type WebhookBacklog = Message<"aether.admin.v1.WebhookBacklog"> & {
  * Use `create(WebhookBacklogSchema)` to create a new message.
  */
 export const WebhookBacklogSchema: GenMessage<WebhookBacklog> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 4);
+  messageDesc(file_aether_admin_v1_totals, 10);
 
 /**
  * Backlog is an address or a pool that has pending messages.
@@ -294,7 +489,7 @@ export type Backlog = Message<"aether.admin.v1.Backlog"> & {
  * Use `create(BacklogSchema)` to create a new message.
  */
 export const BacklogSchema: GenMessage<Backlog> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 5);
+  messageDesc(file_aether_admin_v1_totals, 11);
 
 /**
  * ListBacklogsRequest selects and orders backlogs.
@@ -334,7 +529,7 @@ export type ListBacklogsRequest = Message<"aether.admin.v1.ListBacklogsRequest">
  * Use `create(ListBacklogsRequestSchema)` to create a new message.
  */
 export const ListBacklogsRequestSchema: GenMessage<ListBacklogsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 6);
+  messageDesc(file_aether_admin_v1_totals, 12);
 
 /**
  * ListBacklogsResponse is a page of backlogs. A backlog that changes between two pages may be
@@ -387,7 +582,7 @@ export type ListBacklogsResponse = Message<"aether.admin.v1.ListBacklogsResponse
  * Use `create(ListBacklogsResponseSchema)` to create a new message.
  */
 export const ListBacklogsResponseSchema: GenMessage<ListBacklogsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 7);
+  messageDesc(file_aether_admin_v1_totals, 13);
 
 /**
  * TaskQueue is the queued tasks and calls that wait for the same workers.
@@ -437,7 +632,7 @@ export type TaskQueue = Message<"aether.admin.v1.TaskQueue"> & {
  * Use `create(TaskQueueSchema)` to create a new message.
  */
 export const TaskQueueSchema: GenMessage<TaskQueue> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 8);
+  messageDesc(file_aether_admin_v1_totals, 14);
 
 /**
  * ListTaskQueuesRequest selects task queues; empty fields match all.
@@ -468,7 +663,7 @@ export type ListTaskQueuesRequest = Message<"aether.admin.v1.ListTaskQueuesReque
  * Use `create(ListTaskQueuesRequestSchema)` to create a new message.
  */
 export const ListTaskQueuesRequestSchema: GenMessage<ListTaskQueuesRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 9);
+  messageDesc(file_aether_admin_v1_totals, 15);
 
 /**
  * ListTaskQueuesResponse is a page of task queues, the longest first.
@@ -509,5 +704,5 @@ export type ListTaskQueuesResponse = Message<"aether.admin.v1.ListTaskQueuesResp
  * Use `create(ListTaskQueuesResponseSchema)` to create a new message.
  */
 export const ListTaskQueuesResponseSchema: GenMessage<ListTaskQueuesResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 10);
+  messageDesc(file_aether_admin_v1_totals, 16);
 

@@ -1,0 +1,55 @@
+package inspect
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// Open is a delivery that has had neither an ack nor a nack. Gateways exchange it.
+type Open struct {
+	Topic    string `json:"topic"`
+	Position uint64 `json:"position"`
+	Consumer string `json:"consumer"`
+	// ForMS is how long the consumer has had it.
+	ForMS int64 `json:"for_ms"`
+	// These describe the failed attempts of a job, because the store has no retry while a worker has the job.
+	Nacks     int    `json:"nacks,omitempty"`
+	Crashes   int    `json:"crashes,omitempty"`
+	LastError string `json:"last_error,omitempty"`
+}
+
+// Longest sorts deliveries, and returns the n that have been open for longest.
+func Longest(list []Open, n int) []Open {
+	slices.SortFunc(list, func(a, b Open) int { return cmp.Or(cmp.Compare(b.ForMS, a.ForMS), cmp.Compare(a.Position, b.Position)) })
+	return list[:min(len(list), n)]
+}
+
+// Open returns the open deliveries of an address in this gateway's sessions.
+func (x *Inspector) Open(ctx context.Context, topic string) []Open { return x.o.Open(ctx, topic) }
+
+// Retries returns the stored retries of an address or a pool, by position.
+func (x *Inspector) Retries(ctx context.Context, topic string) ([]store.Retry, error) {
+	return x.o.Store.Retries(ctx, topic)
+}
+
+// FindAt returns the messages of an address at some positions. It omits those that the log no longer has.
+func (x *Inspector) FindAt(ctx context.Context, topic string, positions []uint64) (list []Found, _ error) {
+	p := x.partitionOf(topic)
+	fetcher := p.Log.NewFetcher()
+	for _, position := range positions {
+		v, err := fetcher.Fetch(topic, position)
+		if errors.Is(err, history.ErrGone) {
+			continue
+		}
+		if err = cmp.Or(err, ctx.Err()); err != nil {
+			return nil, err
+		}
+		list = x.appendMatch(list, string(v.MessageID), p, &v, int64(position))
+	}
+	return list, nil
+}
