@@ -207,6 +207,9 @@ func (o *operator) explain(err error) error {
 	if st.Code() == codes.InvalidArgument {
 		return usageError{text}
 	}
+	if st.Code() == codes.NotFound {
+		return notFoundError(text)
+	}
 	return errors.New(text)
 }
 

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"strings"
 
 	"google.golang.org/protobuf/proto"
@@ -34,6 +35,9 @@ func (c *agentsListCmd) Run(p *program) error {
 		all, err := gather(ctx, o, o.ListAgents, &adminv1.ListAgentsRequest{Workspace: c.Workspace}, c.Limit, (*adminv1.ListAgentsResponse).GetAgents)
 		if err != nil {
 			return err
+		}
+		if len(all) == 0 {
+			fmt.Fprintf(p.stderr, "no agent has a card; %s shows the connected agents\n", p.suggest(operatorFlags, "sessions list"))
 		}
 		return printAgents(p, c.Output, all)
 	})

@@ -10,11 +10,12 @@ import (
 )
 
 type backlogCmd struct {
-	List   backlogListCmd   `cmd:"" help:"List the addresses and pools that have pending messages, the largest first."`
-	Peek   backlogPeekCmd   `cmd:"" help:"Show an identity's pending messages, oldest first, without consuming them."`
-	Skip   backlogSkipCmd   `cmd:"" help:"Skip the oldest pending messages of an offline identity. They will not be delivered."`
-	Purge  backlogPurgeCmd  `cmd:"" help:"Skip the whole backlog of an offline identity."`
-	Replay backlogReplayCmd `cmd:"" help:"Rewind an offline identity, so that its messages are redelivered."`
+	List    backlogListCmd    `cmd:"" help:"List the addresses and pools that have pending messages, the largest first."`
+	Peek    backlogPeekCmd    `cmd:"" help:"Show an identity's pending messages, oldest first, without consuming them."`
+	Explain backlogExplainCmd `cmd:"" help:"Show why an address or a pool has no consumer, its ten longest open deliveries, and ten retries with their last errors."`
+	Skip    backlogSkipCmd    `cmd:"" help:"Skip the oldest pending messages of an offline identity. They will not be delivered."`
+	Purge   backlogPurgeCmd   `cmd:"" help:"Skip the whole backlog of an offline identity."`
+	Replay  backlogReplayCmd  `cmd:"" help:"Rewind an offline identity, so that its messages are redelivered."`
 }
 
 // backlogAddress selects the address of a backlog.

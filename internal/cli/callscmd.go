@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -67,7 +66,7 @@ func listCalls(ctx context.Context, o *operator, f *adminv1.CallFilter, limit in
 	return gather(ctx, o, o.ListCalls, &adminv1.ListCallsRequest{Filter: f}, limit, (*adminv1.ListCallsResponse).GetCalls)
 }
 
-var errNoCall = errors.New("there is no such call")
+var errNoCall error = notFoundError("there is no such call")
 
 func findCall(ctx context.Context, o *operator, id string) (*adminv1.Call, error) {
 	calls, err := listCalls(ctx, o, &adminv1.CallFilter{CallId: id}, 1)
@@ -174,7 +173,7 @@ func (c *callsCancelCmd) Run(p *program) error {
 		return err
 	}
 	f.Open = true
-	return c.with(p, func(ctx context.Context, o *operator) error {
+	return c.withID(p, "call", c.Call, func(ctx context.Context, o *operator) error {
 		if c.Call != nil {
 			if _, err := findCall(ctx, o, *c.Call); err != nil {
 				return err

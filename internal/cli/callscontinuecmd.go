@@ -31,7 +31,7 @@ func (c *callsContinueCmd) Run(p *program) error {
 		return err
 	}
 	f.Held = c.Call == nil
-	return c.with(p, func(ctx context.Context, o *operator) error {
+	return c.withID(p, "call", c.Call, func(ctx context.Context, o *operator) error {
 		calls, err := listCalls(ctx, o, f, everything)
 		switch {
 		case err != nil:

@@ -17,7 +17,7 @@ type callsErrorsCmd struct {
 
 // Run prints the failures of a call, newest first.
 func (c *callsErrorsCmd) Run(p *program) error {
-	return c.with(p, func(ctx context.Context, o *operator) error {
+	return c.withID(p, "call", &c.Call, func(ctx context.Context, o *operator) error {
 		list, err := once(ctx, o, o.ListCallFailures, &adminv1.ListCallFailuresRequest{CallId: c.Call})
 		switch {
 		case err != nil:
@@ -82,7 +82,7 @@ func (c *callsRetryCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
-	return c.with(p, func(ctx context.Context, o *operator) error {
+	return c.withID(p, "call", c.Call, func(ctx context.Context, o *operator) error {
 		calls, retried, err := retryCalls(ctx, o, r)
 		switch skipped := int64(len(calls)) - retried; {
 		case err != nil && retried > 0 && !r.GetDryRun():

@@ -42,7 +42,7 @@ func (c *callsTreeCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
-	return c.with(p, func(ctx context.Context, o *operator) error {
+	return c.withID(p, "call", c.Call, func(ctx context.Context, o *operator) error {
 		calls, err := listCalls(ctx, o, f, c.Limit)
 		if err != nil {
 			return err
@@ -241,7 +241,7 @@ const maxStepText = 200
 
 // Run prints steps. Only the JSON output has their whole results.
 func (c *callsStepsCmd) Run(p *program) error {
-	return c.with(p, func(ctx context.Context, o *operator) error {
+	return c.withID(p, "call", &c.Call, func(ctx context.Context, o *operator) error {
 		steps, err := listSteps(ctx, o, c.Call, true)
 		if err != nil {
 			return err

@@ -9,6 +9,8 @@ import (
 // overview is the program's own help. It names every command, and fits a terminal of 80 by 24.
 const overview = `Usage: gateway <command> [flags]
 
+Aether Gateway carries messages, tasks and calls between agents and users.
+
 Everyday commands:
   new         Write a project that is ready to run.
   dev         Run a gateway for development, without any configuration.
@@ -17,7 +19,7 @@ Everyday commands:
   call        Call an agent and stream its answer.
   send        Send one message.
   console     Print a link that signs in to the web console.
-  status      Show backlogs, queued tasks and dead letters.
+  status      Show backlogs, queued tasks, dead letters and failures.
 
 More commands:
   Work        calls, tasks, agents, triggers, schedules, pools, impl, usage

@@ -19,7 +19,8 @@ type messageStatusCmd struct {
 // Help explains the columns.
 func (*messageStatusCmd) Help() string {
 	return "DELIVERIES is the delivery count of a message that is in flight. It is - for other messages, because the gateway does not keep their count. " +
-		"For a message that was nacked and will be retried, REASON counts the nacks and gives the time of the next attempt. " +
+		"For a message that was nacked and will be retried, REASON counts the nacks, and gives the time of the next attempt and the last error. " +
+		"It also has a handler's reason for a drop, and says how long a receiver has had an open message. " +
 		"For an event, a second table has the call of each trigger and its state, or why there is none."
 }
 
@@ -29,7 +30,7 @@ func (c *messageStatusCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
-	return c.with(p, func(ctx context.Context, o *operator) error {
+	return c.withID(p, "message", &c.MessageID, func(ctx context.Context, o *operator) error {
 		o.timeout = max(o.timeout, logTimeout)
 		found, err := once(ctx, o, o.FindMessage, &adminv1.FindMessageRequest{MessageId: c.MessageID, SinceMs: since})
 		if err != nil {
@@ -55,11 +56,11 @@ func (c *messageStatusCmd) Run(p *program) error {
 		case err != nil || len(list) > 0:
 			return err
 		case found.GetIncomplete():
-			return fmt.Errorf("no message with this id was found, but the search was incomplete; pass --since, such as --since 24h, to scan that part of the log")
+			return notFoundError("no message with this id was found, but the search was incomplete; pass --since, such as --since 24h, to scan that part of the log")
 		case since != 0:
-			return fmt.Errorf("no message with this id was found; omit --since to search the whole log")
+			return notFoundError("no message with this id was found; omit --since to search the whole log")
 		}
-		return fmt.Errorf("the log has no message with this id; if a hook has rejected it before a restart, search that gateway's output for the id")
+		return notFoundError("the log has no message with this id; if a hook has rejected it before a restart, search that gateway's output for the id")
 	})
 }
 

@@ -69,7 +69,7 @@ type commands struct {
 	Join    joinCmd    `cmd:"" help:"Give an existing server an address, and optionally start it on demand."`
 
 	Console   consoleCmd       `cmd:"" help:"Print a single-use link that signs in to the web console as the operator, valid for five minutes."`
-	Status    statusCmd        `cmd:"" help:"Show the totals of backlogs, queued tasks and dead letters, and the largest backlogs."`
+	Status    statusCmd        `cmd:"" help:"Show the totals of backlogs, queued tasks and dead letters, the work that fails, and the largest backlogs."`
 	Sessions  sessionsCmd      `cmd:"" help:"List and disconnect sessions."`
 	Tail      tailCmd          `cmd:"" help:"Watch the messages sent to an address, without consuming them."`
 	Where     messageStatusCmd `cmd:"" name:"message-status" aliases:"where" help:"Show the status of a message: stored, delivered, acked, dropped (nacked without requeue), expired, refused, given up (dead-lettered) or skipped."`

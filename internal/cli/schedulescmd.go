@@ -50,7 +50,7 @@ type schedulesDeleteCmd struct {
 }
 
 func (c *schedulesDeleteCmd) Run(p *program) error {
-	return c.with(p, func(ctx context.Context, o *operator) error {
+	return c.withID(p, "schedule", &c.ID, func(ctx context.Context, o *operator) error {
 		deleted, err := once(ctx, o, o.DeleteSchedule, &adminv1.DeleteScheduleRequest{Id: c.ID})
 		if err != nil {
 			return err

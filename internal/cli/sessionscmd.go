@@ -75,7 +75,7 @@ type sessionsKickCmd struct {
 }
 
 func (c *sessionsKickCmd) Run(p *program) error {
-	return c.with(p, func(ctx context.Context, o *operator) error {
+	return c.withID(p, "session", &c.Target, func(ctx context.Context, o *operator) error {
 		done, err := once(ctx, o, o.KickSession, &adminv1.KickSessionRequest{Target: c.Target, Reason: c.Reason})
 		if err != nil {
 			return err

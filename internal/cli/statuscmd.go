@@ -76,6 +76,7 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 		text, fix := describeLoss(backlog.Loss{Partition: int(loss.GetPartition()), FoundAt: time.UnixMilli(loss.GetFoundAtMs()), Damaged: loss.GetDamaged()})
 		fmt.Fprintf(o.p.stdout, "\nwarning: %s\n    fix: %s\n", text, fix)
 	}
+	warnOfFailures(o.p, t)
 	warnOfCleanups(ctx, o)
 	if overview, err := once(ctx, o, o.Overview, &adminv1.OverviewRequest{}); err != nil {
 		fmt.Fprintf(o.p.stdout, "\nthe health of the gateways is unknown: %s\n", lines(err.Error()))

@@ -94,7 +94,7 @@ type moveTask struct {
 }
 
 func (c *moveTask) move(p *program, action string) error {
-	return c.with(p, func(ctx context.Context, o *operator) error {
+	return c.withID(p, "task", &c.Task, func(ctx context.Context, o *operator) error {
 		r, err := once(ctx, o, o.MoveTask, &adminv1.MoveTaskRequest{TaskId: c.Task, Action: action, Reason: c.Reason})
 		if err != nil {
 			return err
@@ -121,7 +121,7 @@ type tasksWatchCmd struct {
 
 // Run follows a task until it has ended.
 func (c *tasksWatchCmd) Run(p *program) error {
-	return c.with(p, func(ctx context.Context, o *operator) error {
+	return c.withID(p, "task", &c.Task, func(ctx context.Context, o *operator) error {
 		stream, err := o.AdminClient.WatchTask(ctx, &adminv1.WatchTaskRequest{TaskId: c.Task})
 		if err != nil {
 			return o.explain(err)

@@ -73,6 +73,21 @@ func taskCommands(t *testing.T, dir, addr string) {
 	}
 	failing(t, 2, "--limit must not be negative", "tasks", "list", "--limit=-1", "--data-dir", dir)
 	failing(t, 2, fmt.Sprintf("%q", "lost"), "tasks", "list", "--status", "lost", "--data-dir", dir)
+	if shown := succeed(t, nil, "tasks", "show", made, "--data-dir", dir); !strings.Contains(shown, "\nREQUEST\ngo\n") {
+		t.Errorf("the task lacks its payload:\n%s", shown)
+	}
+	sent, err := boss.Send(t.Context(), "ga::demo", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	failing(t, 1, "tasks show ID", "message-status", id, "--data-dir", dir)
+	failing(t, 1, "tasks show ID", "calls", "tree", id, "--data-dir", dir)
+	failing(t, 1, "message-status ID", "tasks", "show", sent.MessageID, "--data-dir", dir)
+	failing(t, 1, "sessions list", "tasks", "watch", boss.Session().ID, "--data-dir", dir)
+	code, out, stderr := command(nil, "", "agents", "list", "--workspace", "empty", "--output", "json", "--data-dir", dir)
+	if code != 0 || out != "[]\n" || !strings.Contains(stderr, "sessions list") {
+		t.Errorf("an empty list of agents: exit %d, %q, %q", code, out, stderr)
+	}
 	reportCommands(t, dir, boss)
 }
 

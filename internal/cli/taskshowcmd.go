@@ -20,14 +20,17 @@ type tasksShowCmd struct {
 	adminFlags
 }
 
-// Run prints a task with its last report, its metadata, its attempts and its valid output.
+// Run prints a task with its last report, its metadata, its attempts, its request and its valid output.
 func (c *tasksShowCmd) Run(p *program) error {
-	return c.with(p, func(ctx context.Context, o *operator) error {
+	return c.withID(p, "task", &c.Task, func(ctx context.Context, o *operator) error {
 		var h taskHistory
-		for request := (&adminv1.GetTaskRequest{TaskId: c.Task, IncludeEvents: true}); ; {
+		for request := (&adminv1.GetTaskRequest{TaskId: c.Task, IncludeEvents: true, IncludeRequest: true}); ; {
 			r, err := once(ctx, o, o.GetTask, request)
 			if err != nil {
 				return err
+			}
+			if request.GetIncludeRequest() {
+				h.request, request.IncludeRequest = r.GetRequest(), false
 			}
 			for _, e := range r.GetEvents() {
 				h.add(e)
@@ -51,6 +54,7 @@ type taskAttempt struct {
 
 // taskHistory folds the events of a task.
 type taskHistory struct {
+	request   *adminv1.StoredEvent // of a call, or the payload of a task
 	attempts  []taskAttempt
 	parts     []*adminv1.StoredEvent // inputs and valid output, with adjacent text joined
 	approvers []string               // of the question in the last status
@@ -104,6 +108,9 @@ func (h *taskHistory) print(p *program, output string, r *adminv1.GetTaskRespons
 			}
 		}
 		o["attempts"], o["output"], o["parts"] = h.attempts, text, parts
+		if h.request != nil {
+			o["request"] = object(h.request)
+		}
 		if unkept != nil {
 			o["unkept_report"] = object(unkept)
 		}
@@ -143,18 +150,26 @@ func (h *taskHistory) print(p *program, output string, r *adminv1.GetTaskRespons
 		rows = append(rows, []string{strconv.Itoa(int(a.Attempt)), a.Status, clock(a.StartedMS), clock(a.ChangedMS), a.Reason})
 	}
 	err := printRows(p, []string{"ATTEMPT", "STATUS", "STARTED", "CHANGED", "REASON"}, rows)
+	if len(h.request.GetData()) > 0 {
+		printTaskPart(p, "REQUEST", h.request)
+	}
 	for _, e := range h.parts {
-		title, content := "OUTPUT", fmt.Sprintf("(%d bytes)", len(e.GetData()))
+		title := "OUTPUT"
 		if e.GetKind() == "input" {
 			title = "INPUT"
 		}
-		if utf8.Valid(e.GetData()) {
-			content = strings.TrimSuffix(withoutControls(string(e.GetData())), "\n")
-		}
-		title = strings.Join(strings.Fields(title+" "+e.GetName()+" "+e.GetMediaType()), " ")
-		fmt.Fprintf(p.stdout, "\n%s\n%s\n", printable(title), content)
+		printTaskPart(p, title, e)
 	}
 	return err
+}
+
+func printTaskPart(p *program, title string, e *adminv1.StoredEvent) {
+	content := fmt.Sprintf("(%d bytes)", len(e.GetData()))
+	if utf8.Valid(e.GetData()) {
+		content = strings.TrimSuffix(withoutControls(string(e.GetData())), "\n")
+	}
+	title = strings.Join(strings.Fields(title+" "+e.GetName()+" "+e.GetMediaType()), " ")
+	fmt.Fprintf(p.stdout, "\n%s\n%s\n", printable(title), content)
 }
 
 // printReport prints a task's last report, the age of a later one that was not kept, and the report timeout.

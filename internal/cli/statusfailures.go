@@ -1,0 +1,33 @@
+package cli
+
+import (
+	"fmt"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+)
+
+// warnOfFailures prints the counts of failing work, each with the command that shows its cause.
+func warnOfFailures(p *program, t *adminv1.TotalsResponse) {
+	f := t.GetFailures()
+	if n := t.GetCalls().GetFailed(); n > 0 {
+		fmt.Fprintf(p.stdout, "\nwarning: failed calls in the last 15 minutes: %d\n", n)
+		fmt.Fprintf(p.stdout, "    fix: %s shows their errors\n", p.suggest(operatorFlags, "calls list --state failed"))
+	}
+	if n := f.GetFailedTasks(); n > 0 {
+		fmt.Fprintf(p.stdout, "\nwarning: failed tasks in the last 15 minutes: %d\n", n)
+		fmt.Fprintf(p.stdout, "    fix: %s shows their errors\n", p.suggest(operatorFlags, "tasks list --status failed"))
+	}
+	if n := f.GetFailingLaunches(); n > 0 {
+		fmt.Fprintf(p.stdout, "\nwarning: addresses whose launches fail: %d\n", n)
+		for _, l := range f.GetLaunches() {
+			fmt.Fprintf(p.stdout, "    %s: %s shows the cause\n", printable(l.GetAddress()), p.suggest(operatorFlags, "tasks show "+l.GetTaskId()))
+		}
+	}
+	if n := f.GetRetriedMessages(); n > 0 {
+		fmt.Fprintf(p.stdout, "\nwarning: messages that are being retried: %d\n", n)
+		for _, r := range f.GetRetried() {
+			fmt.Fprintf(p.stdout, "    %s: %d\n", printable(r.GetAddress()), r.GetMessages())
+		}
+		fmt.Fprintf(p.stdout, "    fix: %s shows their errors\n", p.suggest(operatorFlags, "backlog explain ADDRESS"))
+	}
+}
