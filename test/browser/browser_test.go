@@ -38,11 +38,13 @@ type outcome struct {
 	Error    string  `json:"error"`
 }
 
+func chromium() string { return cmp.Or(os.Getenv("CHROMIUM"), "/usr/bin/chromium-headless-shell") }
+
 // TestScenarios runs all scenarios in one browser, one after the other.
 func TestScenarios(t *testing.T) {
 	testservices.NeedServers(t)
 	testservices.NeedNode(t)
-	testservices.Need(t, cmp.Or(os.Getenv("CHROMIUM"), "/usr/bin/chromium-headless-shell"))
+	testservices.Need(t, chromium())
 	authority := tlstest.New(t, "browser")
 	c := &control{ca: &tls.Config{RootCAs: authority.Pool()}, gateways: map[string]*gateway{}, wanted: make(chan struct{})}
 	serve := func(h http.Handler) string {

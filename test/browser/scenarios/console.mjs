@@ -28,7 +28,7 @@ scenario('console: the first link signs in, once', async ({ context, page }) => 
   const link = await alone.startWithLink();
   await page.goto(link);
   const c = new Console(page);
-  await c.view('calls');
+  await c.view('live');
   assert.doesNotMatch(page.url(), /code/);
   await c.go('Chat');
   await c.chatSays(/^connected/);

@@ -8,8 +8,8 @@ import { scenario } from '../harness/scenario.mjs';
 scenario('console: the link that the demo prints leads to a chat with its agent', { gateways: [demo] }, async ({ page }) => {
   await page.goto(await demo.startWithLink());
   const c = new Console(page, demo);
-  await c.view('calls');
-  await c.go('Live');
+  await c.view('live');
+  await c.go('Calls');
   await c.go('Chat');
   await c.chatSays(/^connected/);
   const greeter = 'ag::demo::greeter::1';

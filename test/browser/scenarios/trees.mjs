@@ -25,14 +25,15 @@ scenario('operator: a name leads to the cause of a stuck answer', { gateways: [o
     }
     const c = await new Console(page, operated).open('');
     await c.signIn(await operatorToken());
+    await c.go('Calls'); // the first click
     await c.says('calls', `bob-${name}`);
     await c.says('calls', cause);
     await usableEverywhere(page, 'calls');
 
-    await page.getByLabel('User').click(); // the first click
+    await page.getByLabel('User').click(); // the second
     await page.keyboard.type(`alice-${name}`);
     await eventually('one call', async () => (await c.rows('calls').count()) === 1);
-    await page.getByRole('link', { name: request }).click(); // the second
+    await page.getByRole('link', { name: request }).click(); // the third
     await c.says('cause', cause);
 
     await c.says('tree', 'waits for researcher');

@@ -17,7 +17,10 @@ export interface Parts {
 }
 
 /** The view of an address, or else the one that there is a credential for. */
-export const shownView = (chosen: string | undefined, operates: boolean): string => chosen ?? (operates ? "calls" : "chat");
+export function shownView(chosen: string | undefined, operates: boolean, isViewer: boolean = false): string {
+  const staffView: string = isViewer ? "calls" : "live";
+  return chosen ?? (operates ? staffView : "chat");
+}
 
 const isUsersView = (view: string): boolean => view === "chat" || view === "inbox";
 
@@ -28,7 +31,7 @@ export function App({ link, signingIn, parts = { operator } }: { link: SignInLin
   const [exchanging, setExchanging] = useState(signingIn !== undefined || (link?.code ?? "") !== "");
   const [error, setError] = useState(link?.error ?? "");
   const route = useRoute();
-  const view = shownView(route.path[0], ops !== undefined);
+  const view = shownView(route.path[0], ops !== undefined, ops?.viewer);
   const offered = ops?.viewer ? sections.filter((s) => s.forViewers || (isUsersView(s.name) && user)) : sections;
   const section = offered.find((s) => s.name === view);
   const View = section?.views[Math.max(0, route.path.length - 1)];
@@ -84,8 +87,8 @@ export function App({ link, signingIn, parts = { operator } }: { link: SignInLin
   const needed = isUsersView(view) ? !talk : !admin;
   return (
     <div class={ops ? "shell" : "shell no-menu"}>
-      <a class="skip" href={`#/${view}`} onClick={(e) => { e.preventDefault(); main.current?.focus(); }}>Skip to content</a>
       <header class="top">
+        <a class="skip" href={`#/${view}`} onClick={(e) => { e.preventDefault(); main.current?.focus(); }}>Skip to content</a>
         <p class="brand">
           <svg class="logo" viewBox="0 0 32 32" aria-hidden="true"><rect width="32" height="32" rx="8" /><path d="M7 22.5 16 7l9 15.5" /><circle cx="16" cy="21.5" r="2.6" /></svg>
           <span>Aether<span class="brand-more"> Gateway</span></span>

@@ -1,5 +1,5 @@
 // Decides what in a deployment needs an operator's attention.
-import type { OverviewResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/console_pb";
+import type { OverviewResponse, SlowDelivery } from "@aether-gateway/sdk/gen/aether/admin/v1/console_pb";
 import type { TotalsResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/totals_pb";
 import { counted, plain, span, time } from "./format.ts";
 import { href } from "./route.ts";
@@ -24,6 +24,14 @@ export interface Finding {
   link?: string;
 }
 
+const shownSlow: number = 5;
+
+/** Returns the slowest delivery of each of the addresses that take longest, in that order. */
+export function slowDeliveries(overview: OverviewResponse): SlowDelivery[] {
+  const all: SlowDelivery[] = overview.gateways.flatMap((g) => g.slowDeliveries).sort((a, b) => Number(b.openMs - a.openMs));
+  return all.filter((d) => all.find((other) => other.address === d.address) === d).slice(0, shownSlow);
+}
+
 /** Returns the findings, the most severe first. A count that failed is a finding, too. */
 export function findings(overview: OverviewResponse, totals: TotalsResponse): Finding[] {
   const list: Finding[] = [];
@@ -32,12 +40,21 @@ export function findings(overview: OverviewResponse, totals: TotalsResponse): Fi
   const broken = new Set(overview.gateways.flatMap((g) => g.dependencies.filter((d) => !d.ok).map((d) => d.name))).size;
   if (broken > 0) list.push({ about: "gateways", tone: "red", text: `${counted(broken, "dependency is", "dependencies are")} unhealthy` });
   if (totals.deadLetters > 0n) list.push({ about: "dead", tone: "red", text: counted(totals.deadLetters, "dead letter"), link: href(["dead-letters"]) });
+  const { failedTasks = 0n, failingLaunches = 0n, retriedMessages = 0n, launches = [], retried = [] } = totals.failures ?? {};
+  if (launches[0]) list.push({ tone: "red", text: `${counted(failingLaunches, "launch is", "launches are")} failing`, link: href(["tasks", launches[0].taskId]) });
   const lostAt = Math.max(0, ...totals.logLosses.map((loss) => Number(loss.foundAtMs)));
   if (lostAt > 0 && Number(overview.atMs) - lostAt < recentLossMs) list.push({ tone: "red", text: `the log has lost entries (found at ${time(lostAt)})` });
 
   for (const { workspace, key, used, limit } of totals.nearLimits.slice(0, shownLimits)) {
     const text = `workspace ${plain(workspace)} uses ${(100n * used) / limit}% of ${key}`;
     list.push({ tone: used >= limit ? "red" : "amber", text, link: href(["workspaces", workspace]) });
+  }
+
+  if (failedTasks > 0n) list.push({ tone: "amber", text: `${counted(failedTasks, "task")} failed in 15 min`, link: href(["tasks"], { state: "failed" }) });
+  if (retried[0]) list.push({ tone: "amber", text: `${counted(retriedMessages, "message is", "messages are")} being retried`, link: href(["addresses", retried[0].address]) });
+  const [slowest] = slowDeliveries(overview);
+  if (slowest && slowest.openMs >= longWaitMs) {
+    list.push({ tone: "amber", text: `a message has been open for ${span(Number(slowest.openMs))}`, link: href(["addresses", slowest.address]) });
   }
 
   const { failed = 0n, held = 0n, oldestQueuedMs = 0n } = totals.calls ?? {};
@@ -58,5 +75,6 @@ export function findings(overview: OverviewResponse, totals: TotalsResponse): Fi
   for (const [name, about, what] of [["backlog", "waiting", "backlog"], ["tasks", "queued", "queued tasks"], ["dead_letters", "dead", "dead letters"]] as const) {
     if (totals.unavailable.includes(name)) list.push({ about, tone: "amber", text: `the ${what} could not be counted` });
   }
+  if (totals.unavailable.includes("failures")) list.push({ tone: "amber", text: "the failures could not be counted" });
   return list;
 }

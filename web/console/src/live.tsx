@@ -3,6 +3,7 @@ import type { ListSessionsResponse } from "@aether-gateway/sdk/gen/aether/admin/
 import type { TotalsResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/totals_pb";
 import { useRef } from "preact/hooks";
 import { Bar, Spark, useTrail, type Part } from "./chart.tsx";
+import { Failing } from "./failing.tsx";
 import { count, counted, elapsed, exact, plain, rate, span } from "./format.ts";
 import { findings, type Finding } from "./health.ts";
 import { live, useLoad } from "./load.ts";
@@ -51,6 +52,7 @@ export function Live({ admin }: ViewProps) {
       {value && error === "" ? <Health found={found} /> : null}
       {value ? (
         <>
+          <Failing {...value} />
           <CallTiles {...value} found={found} />
           <Tiles {...value} found={found} />
           <div class="columns rankings">
@@ -76,7 +78,7 @@ function Health({ found }: { found: readonly Finding[] }) {
   return (
     <p class={`banner tone-${tone}`} data-testid="health" data-tone={tone}>
       <strong role="status">{found.length > 0 ? "Needs attention" : "Healthy"}</strong>
-      {found.length === 0 ? <span>All gateways are ready. There is no failed call, large backlog or dead letter.</span> : null}
+      {found.length === 0 ? <span>All gateways are ready. There is no failing work, large backlog or dead letter.</span> : null}
       {found.map((f) => (f.link ? <a key={f.text} href={f.link}>{f.text}</a> : <span key={f.text}>{f.text}</span>))}
     </p>
   );

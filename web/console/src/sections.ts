@@ -37,9 +37,9 @@ export interface Section {
 
 /** The sections, in the order of the navigation. Chat and Inbox are a user's views, which the app shows itself. */
 export const sections: readonly Section[] = [
+  { name: "live", title: "Live", icon: "M3 13h4l3-8 4 14 3-6h4", views: [Live] },
   { name: "calls", title: "Calls", icon: "M4 5h16M7 5v14h4M7 12h4M14 12h6M14 19h4", views: [Calls, CallPage, CallTranscript], forViewers: true },
   { name: "usage", title: "Usage", icon: "M5 20v-7M12 20V4M19 20V9", views: [UsagePage], forViewers: true },
-  { name: "live", title: "Live", icon: "M3 13h4l3-8 4 14 3-6h4", views: [Live] },
   { name: "tasks", title: "Tasks", icon: "M4 6h10M4 12h16M4 18h7M17 17l2 2 3-4", views: [Tasks, TaskPage] },
   { name: "schedules", title: "Schedules", icon: "M20 12a8 8 0 1 1-16 0 8 8 0 0 1 16 0zM12 8v4l3 2", views: [Schedules, SchedulePage] },
   { name: "agents", title: "Agents", icon: "M5 8h14v11H5zM12 8V4M9 13v1M15 13v1", views: [Agents, AgentPage] },

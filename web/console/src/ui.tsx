@@ -18,7 +18,7 @@ export function Address({ text }: { text: string }) {
     <bdi class="name address" title={shown}>
       <span class={`prefix prefix-${/^[a-z]{2,6}$/.test(shown.slice(0, cut)) ? shown.slice(0, cut) : "other"}`}>{shown.slice(0, cut)}</span>
       <span class="colons">::</span>
-      {shown.slice(cut + 2)}
+      {shown.slice(cut + 2).split(/(?<=::)/).map((part: string, i: number) => <span key={i} class="segment">{part}</span>)}
     </bdi>
   );
 }

@@ -93,7 +93,8 @@ test("a token of the other kind changes nothing, and is told of", async () => {
 });
 
 test("who signs in sees what their credential is for, unless the address says another view", () => {
-  assert.equal(shownView(undefined, true), "calls");
+  assert.equal(shownView(undefined, true), "live");
+  assert.equal(shownView(undefined, true, true), "calls");
   assert.equal(shownView(undefined, false), "chat");
   assert.equal(shownView("tail", false), "tail");
 });

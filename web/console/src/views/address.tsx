@@ -11,6 +11,7 @@ import { href, positionOf } from "../route.ts";
 import type { Layout } from "../table.tsx";
 import { preview } from "../tail.tsx";
 import { Address, Empty, Panel, Time } from "../ui.tsx";
+import { AddressCauses } from "./addresscauses.tsx";
 import { consumerBadge } from "./addresses.tsx";
 
 /** Matches the addresses that have a single consumer, and so a backlog of their own. */
@@ -64,6 +65,7 @@ export function AddressPage({ admin, route }: ViewProps): JSX.Element {
           ]} />
         </section>
       ) : null}
+      {pool || exclusive.test(address) ? <AddressCauses admin={admin} address={address} hasBacklog={Boolean(topic?.backlog || pool?.backlog)} /> : null}
       {exclusive.test(address) ? <Pending key={purges} admin={admin} route={route} topic={topic} /> : null}
     </Page>
   );

@@ -39,7 +39,7 @@ export function Agents(props: ViewProps): JSX.Element {
   const cards = show === "cards";
   const tabs = <Tabs label="Lists of agents" current={cards ? "Cards" : "Replicas"} links={[["Replicas", href(["agents"], { workspace })], ["Cards", href(["agents"], { show: "cards", workspace })]]} />;
   return (
-    <Page id="agents" title="Agents" actions={tabs} about={cards ? "Agents with a card. A2A and MCP clients reach them at their URLs." : "Implementations with their replicas and calls."}>
+    <Page id="agents" title="Agents" actions={tabs} about={cards ? "Agents with a card. A2A and MCP clients reach them at their URLs." : "Implementations with their replicas, calls and tasks."}>
       {cards ? <CardList {...props} /> : <ReplicaList {...props} />}
     </Page>
   );

@@ -2,7 +2,7 @@ import type { AgentControl } from "@aether-gateway/sdk/gen/aether/admin/v1/agent
 import type { Replicas } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
 import type { JSX } from "preact";
 import { gist } from "../calltree.ts";
-import { exact } from "../format.ts";
+import { counted, exact } from "../format.ts";
 import { List, Search, useRows } from "../list.tsx";
 import { live } from "../load.ts";
 import { none, type ViewProps } from "../page.tsx";
@@ -34,19 +34,31 @@ function State({ of: r }: { of: Replicas }): JSX.Element {
 
 const count = (title: string, of: (r: Replicas) => bigint | undefined): Column<Replicas> => ({ title, class: "number", cell: (r) => (of(r) ? exact(of(r) ?? 0) : none()) });
 
+const tasksLink = (r: Replicas, state: string = ""): string => href(["tasks"], { workspace: r.workspace, implementation: r.implementation, state });
+
+/** A column with the number of calls in a state, and a link to the tasks in it. */
+function work(title: string, state: "running" | "queued" | "waiting" | "failed"): Column<Replicas> {
+  const cell = (r: Replicas): JSX.Element => {
+    const [calls, tasks] = [r.calls?.[state], r.tasks?.[state]];
+    if (!calls && !tasks) return none();
+    return <span class="stacked">{calls ? <span>{counted(calls, "call")}</span> : null}{tasks ? <a href={tasksLink(r, state)}>{counted(tasks, "task")}</a> : null}</span>;
+  };
+  return { title, class: "number", cell };
+}
+
 const layout: Layout<Row> = {
   id: "replicas", label: "Implementations", keyOf: (r) => `${r.workspace}::${r.implementation}`,
-  linkOf: (r) => href(["calls"], { workspace: r.workspace, agent: r.implementation }),
+  linkOf: (r) => (r.calls || r.slots > 0n ? href(["calls"], { workspace: r.workspace, agent: r.implementation }) : tasksLink(r)),
   columns: [
     { title: "Implementation", cell: (r) => <span class="stacked"><Name text={r.implementation} /><Name class="note" text={r.workspace || "all workspaces"} /></span> },
     { title: "State", class: "wide", cell: (r) => <><State of={r} />{r.controls.map((c) => <Control key={c.address} of={c} />)}</> },
     { title: "Replicas", class: "number", cell: (r) => exact(r.replicas) },
-    count("Slots", (r) => r.slots), count("Running", (r) => r.calls?.running), count("Queued", (r) => r.calls?.queued),
-    count("Waiting", (r) => r.calls?.waiting), count("Held", (r) => r.calls?.held), count("Failed in 15 min", (r) => r.calls?.failed),
+    count("Slots", (r) => r.slots), work("Running", "running"), work("Queued", "queued"),
+    work("Waiting", "waiting"), count("Held", (r) => r.calls?.held), work("Failed in 15 min", "failed"),
   ],
 };
 
-/** The implementations that are registered, connected or called. A row opens their calls. */
+/** The implementations that are registered, connected or called. A row opens their calls, or else their tasks. */
 export function ReplicaList({ admin, route }: ViewProps): JSX.Element {
   const page = useRows(route, live, async (paging, signal) => {
     const { workspace } = route.query;

@@ -9,7 +9,7 @@ import { addressLink, Facts, itemLink, type Link, none, Page, Related, Status, t
 import { Reported, reportAge, reportText } from "../reports.tsx";
 import { href } from "../route.ts";
 import { type Layout, Table } from "../table.tsx";
-import { Badge, Empty, Name, Panel, Time } from "../ui.tsx";
+import { Badge, Empty, Name, Panel, Time, Trouble } from "../ui.tsx";
 import { duration, statusBadge, TaskAction, toneOf } from "./tasks.tsx";
 
 /** A task with its attempts, its timeline and its output. */
@@ -25,6 +25,8 @@ export function TaskPage({ admin, route }: ViewProps): JSX.Element {
     if (loaded.value?.moreEvents) loaded.again();
   });
   const asCall = useLoad((signal) => admin.listCalls({ filter: { callId: taskId } }, { signal }), once);
+  const input = useLoad((signal) => admin.getTask({ taskId, includeRequest: true }, { signal }), once);
+  const request: Uint8Array | undefined = input.value?.request?.data;
   const task = loaded.value?.task;
   const attempt = history.attempts.find((a) => String(a.number) === route.query["attempt"]) ?? history.attempts.at(-1);
   return (
@@ -38,6 +40,9 @@ export function TaskPage({ admin, route }: ViewProps): JSX.Element {
           {task.status === "running" && task.lastReport?.attempt === task.attempt ? <p class="reported"><Reported task={task} /></p> : null}
           <div class="split">
             <div class="stack">
+              {task.status === "failed" && task.error ? <Panel title="Error"><Block label="Error of the task" text={task.error} /></Panel> : null}
+              <Trouble text={input.error} />
+              {request?.length ? <Panel title="Request"><Payload label="Payload" bytes={request} /></Panel> : null}
               <Panel title="Attempts">{attempt ? <Table layout={attemptLayout(taskId, history.attempts)} rows={history.attempts} /> : <Empty title="This task has no stored events." />}</Panel>
               {attempt ? <Output attempt={attempt} superseded={attempt !== history.attempts.at(-1)} loading={loaded.value?.moreEvents === true} /> : null}
               {attempt ? <Timeline history={history} /> : null}
@@ -63,7 +68,7 @@ function Summary({ task: t, unkept, isCall }: { task: Task; unkept: TaskProgress
     <div class="stack">
       <Panel title="Summary">
         <Facts facts={[
-          ["Reason", t.error], ["Queue reason", t.queueReason], ["Workspace", itemLink("workspaces", t.workspace)], ["Creator", addressLink(t.creatorActorId)], ["Target", addressLink(t.targetTopic)],
+          ["Reason", t.status !== "failed" && t.error], ["Queue reason", t.queueReason], ["Workspace", itemLink("workspaces", t.workspace)], ["Creator", addressLink(t.creatorActorId)], ["Target", addressLink(t.targetTopic)],
           ["Worker", addressLink(t.assignedTo)], ["Attempt", `${t.attempt} of ${Math.max(t.attempt, t.maxAttempts)}`], ["Created", when(t.createdAt)], ["Started", when(t.startedAt)],
           ["Paused", when(t.pausedAt)], ["Worker lost", when(t.disconnectedAt)], ["Ended", when(t.completedAt)], ["Duration", duration(t)],
           ["Last report", lastReportOf(t)], ["Later report", unkept ? `${reportAge(unkept)}; private, or not stored` : ""],

@@ -3,6 +3,7 @@ import type { TaskQueue } from "@aether-gateway/sdk/gen/aether/admin/v1/totals_p
 import type { JSX } from "preact";
 import { Action } from "../action.tsx";
 import type { Operator } from "../admin.ts";
+import { gist } from "../calltree.ts";
 import { exact, line, span } from "../format.ts";
 import { ended } from "../history.ts";
 import { anyOf, Choice, List, Search, useRows } from "../list.tsx";
@@ -53,6 +54,7 @@ export function TaskAction({ admin, task, small, done }: { admin: Operator; task
 
 function Outcome({ task }: { task: Task }): JSX.Element {
   if (task.status === "running") return <span class="reported"><Reported task={task} /></span>;
+  if (task.queueReason) return <Name class="note why" text={[task.queueReason, task.error].filter(Boolean).map(gist).join(" · ")} />;
   return <span class={toneOf(task.status) === "red" ? "bad-text" : ""}>{text(line(task.error))}</span>;
 }
 
@@ -60,7 +62,8 @@ function TaskList({ admin, route }: ViewProps): JSX.Element {
   const { workspace, state = "", identity, type: taskType, parent: parentTaskId, context: contextId, implementation } = route.query;
   const page = useRows(route, live, async (paging, signal) => {
     const statuses = state === "active" ? active : [state].filter(Boolean);
-    const r = await admin.listTasks({ ...paging, workspace, statuses, identity, taskType, parentTaskId, contextId, implementation }, { signal });
+    const withoutReplicas: boolean = !route.query["replicas"] && taskType !== "replica";
+    const r = await admin.listTasks({ ...paging, withoutReplicas, workspace, statuses, identity, taskType, parentTaskId, contextId, implementation }, { signal });
     return { rows: r.tasks, next: r.nextPageToken, total: r.total, atLeast: !r.totalExact };
   });
   const layout: Layout<Task> = {
@@ -77,10 +80,11 @@ function TaskList({ admin, route }: ViewProps): JSX.Element {
   };
   return (
     <List route={route} page={page} layout={layout} empty={Object.keys(route.query).length > 0 ? "No task matches." : "There are no tasks."}>
-      <Choice route={route} name="state" label="State" options={anyOf(["active", ...Object.keys(tones)])} />
+      <Choice route={route} name="state" label="State" options={anyOf(["active", "waiting", ...Object.keys(tones)])} />
       <Search route={route} name="workspace" label="Workspace" placeholder="all" />
       <Search route={route} name="type" label="Type" placeholder="all" />
       <Search route={route} name="identity" label="Creator, worker or target" placeholder="all" />
+      <Choice route={route} name="replicas" label="Launchers' replicas" options={[["", "hidden"], ["shown", "shown"]]} />
       {implementation ? <Search route={route} name="implementation" label="Implementation" /> : null}
       {parentTaskId ? <Search route={route} name="parent" label="Parent task" /> : null}
       {contextId ? <Search route={route} name="context" label="Conversation" /> : null}
@@ -91,7 +95,7 @@ function TaskList({ admin, route }: ViewProps): JSX.Element {
 /** The table of task queues. A row opens the queue's tasks. */
 export const queueLayout: Layout<TaskQueue> = {
   id: "queues", label: "Task queues", keyOf: (q) => [q.workspace, q.mode, q.target, q.implementation].join(" "),
-  linkOf: (q) => href(["tasks"], { state: "queued", workspace: q.workspace, identity: q.target, implementation: q.target ? "" : q.implementation }),
+  linkOf: (q) => href(["tasks"], { state: "queued", replicas: q.mode === "start" ? "shown" : "", workspace: q.workspace, identity: q.target, implementation: q.target ? "" : q.implementation }),
   columns: [
     { title: "Waiting for", class: "wide", cell: (q) => <Address text={q.target || `tb::${q.workspace}::${q.implementation}`} /> },
     { title: "Mode", cell: (q) => (q.mode === "start" ? "launch" : q.mode) },
@@ -117,7 +121,7 @@ export function Tasks(props: ViewProps): JSX.Element {
   const queues = props.route.query["show"] === "queues";
   return (
     <Page id="tasks" title="Tasks" actions={<Tabs label="Show" current={queues ? "Queues" : "Newest"} links={[["Newest", href(["tasks"])], ["Queues", href(["tasks"], { show: "queues" })]]} />}>
-      {queues ? <QueueList {...props} /> : <TaskList {...props} />}
+      {queues ? <QueueList {...props} /> : <div class="card-list"><TaskList {...props} /></div>}
     </Page>
   );
 }

@@ -1,0 +1,37 @@
+import type { OverviewResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/console_pb";
+import type { TotalsResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/totals_pb";
+import type { JSX } from "preact";
+import { counted, span } from "./format.ts";
+import { slowDeliveries } from "./health.ts";
+import { href } from "./route.ts";
+import { type Layout, Table } from "./table.tsx";
+import { Address, Badge, Panel } from "./ui.tsx";
+
+interface Row {
+  kind: "launch" | "retry" | "slow";
+  address: string;
+  problem: string;
+  /** The page that has the cause. */
+  link: string;
+}
+
+const tones: Readonly<Record<Row["kind"], string>> = { launch: "red", retry: "amber", slow: "blue" };
+
+const layout: Layout<Row> = {
+  id: "failing", label: "Failing or slow addresses", keyOf: (r: Row): string => `${r.kind} ${r.address}`, linkOf: (r: Row): string => r.link,
+  columns: [
+    { title: "Address", class: "wide", cell: (r: Row): JSX.Element => <Address text={r.address} /> },
+    { title: "Problem", cell: (r: Row): JSX.Element => <Badge tone={tones[r.kind]}>{r.problem}</Badge> },
+  ],
+};
+
+/** The addresses whose launches fail, whose messages are retried, or whose handlers take long. */
+export function Failing({ overview, totals: { failures } }: { overview: OverviewResponse; totals: TotalsResponse }): JSX.Element | null {
+  const row = (kind: Row["kind"], address: string, problem: string, link: string = href(["addresses", address])): Row => ({ kind, address, problem, link });
+  const rows: Row[] = [
+    ...(failures?.launches ?? []).map((l): Row => row("launch", l.address, "launch failed", href(["tasks", l.taskId]))),
+    ...(failures?.retried ?? []).map((r): Row => row("retry", r.address, `${counted(r.messages, "message")} being retried`)),
+    ...slowDeliveries(overview).map((d): Row => row("slow", d.address, `a message open for ${span(Number(d.openMs))}`)),
+  ];
+  return rows.length > 0 ? <Panel title="Failing or slow" class="card-list"><Table layout={layout} rows={rows} /></Panel> : null;
+}
