@@ -210,7 +210,7 @@ var accessKeys = []Key{
 	{
 		Name: "limits.stored_bytes_per_workspace", Type: TypeSize, Default: "8GiB", DevDefault: "0", Min: 0, Max: 1024 * tib,
 		Doc: "The [storage quota](../guarantees.md#storage-quota) of each workspace: its messages, dead letters, tasks, calls, task events, files, keys, cards and grants together. " +
-			"The gateway rejects a write that does not fit. " +
+			"The gateway rejects new work that does not fit; running calls and routes wait for room. " +
 			"Keep it well below `streams.retention.max_bytes`, so that one workspace cannot evict another's backlog. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.StoredBytesPerWorkspace },
 	},

@@ -40,7 +40,7 @@ const (
 	scopeUserShared          = uint8(aetherv1.KVOperation_SCOPE_USER_SHARED)
 	scopeUserWorkspaceShared = uint8(aetherv1.KVOperation_SCOPE_USER_WORKSPACE_SHARED)
 	scopeWorkspaceShared     = uint8(aetherv1.KVOperation_SCOPE_WORKSPACE_SHARED)
-	scopeCheckpoint          = uint8(100)
+	scopeCheckpoint          = store.KVCheckpointScope
 	scopeEngineNames         = uint8(110)
 )
 

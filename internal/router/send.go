@@ -143,7 +143,7 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 	}
 	// A queued send may find its workspace full by now, and the retry of a stored one needs no room.
 	if e.Kind == envelope.Message {
-		if err := p.r.checkQuota(e.Workspace, d.size()); err != nil {
+		if err := s.checkMessageQuota(d); err != nil {
 			return err
 		}
 	}

@@ -11,10 +11,13 @@ import (
 // Emit publishes a message that the gateway makes in the name of e.Source, which need not be connected. The caller
 // has checked the default permissions; rules and quotas apply. Emit does not block or retry. done gets nil once
 // the message is stored, or the error. It must not block or call the router.
+//
+// The message reports the end of accepted work, so it may use a part of the storage quota's headroom.
 func (r *Router) Emit(to address.Address, e *envelope.Envelope, done func(*wireerr.Error)) {
 	const requestID = "emit" // only a send with a request id gets a result
 	s := r.NewSender(nil, e.Source, presence.Lease{}, nil, nil)
 	s.principal = &acl.Principal{Kind: acl.Bridge, Identity: e.Source}
+	s.emits = true
 	s.onResult = func(_ receiptRef, result Result) { done(result.Err) }
 	e.Topic, e.Origin, e.TimestampMS = to.String(), r.origin, r.nowMS()
 	err := s.admitEmitted(to, e)

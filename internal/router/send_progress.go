@@ -83,7 +83,7 @@ func (s *Sender) report(p *aetherv1.ProgressReport, workspace string, audience A
 	if err != nil {
 		return err
 	}
-	if err := s.r.checkQuota(workspace, len(e.Payload)); err != nil {
+	if err := s.r.checkReportQuota(workspace, p.GetTaskId(), len(e.Payload)); err != nil {
 		return err
 	}
 	// This follows the quota, because the session still stores such a report with its task. A report that names

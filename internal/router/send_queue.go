@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -232,12 +233,20 @@ func (p *partition) advance(q *sendQueue) {
 			s.failQueued(&d, err)
 		}
 		s.finishSend() // accept counts it again if it is still unanswered
-		if err != nil && (err.Code == wireerr.Unavailable || d.order.sequence != 0 && throttles(err)) {
+		if err != nil && s.failsQueue(&d, err) {
 			p.failQueue(q, err) // no later send may overtake it (delivery rule P4)
 			return
 		}
 	}
 	delete(p.queues.byKey, q.key)
+}
+
+// failsQueue reports whether the sends that are queued behind a rejected one must fail with it.
+func (s *Sender) failsQueue(d *draft, err *wireerr.Error) bool {
+	if quota.ShortageOf(err) != nil {
+		return s.onResult != nil // a route keeps its order, but each send of a session gets its own answer
+	}
+	return err.Code == wireerr.Unavailable || d.order.sequence != 0 && throttles(err)
 }
 
 // failWaiting fails the queues that wait for a precondition. The lock is held.

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
 	"github.com/aether-gateway/gateway/internal/acl/limits/usage"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -49,21 +50,68 @@ func (r *Router) openQuotas(o Options) {
 	}
 }
 
-// checkQuota rejects a send of a size for which its workspace's storage quota has no room.
-func (r *Router) checkQuota(workspace string, size int) *wireerr.Error {
+// The parts of the quota's headroom that the messages of accepted work may use, as divisors.
+const (
+	// Any client can claim to reply, so messages leave half of the headroom to the results of calls.
+	messageHeadroomShare = 2
+	// A task can report without limit, so its reports leave room for the message about its end.
+	reportHeadroomShare = 4
+)
+
+// OnShortage sets the function that gets the id of each message of a call that must wait for room. The function
+// runs with a partition's lock held, and must not block. Call OnShortage before the first send.
+func (s *Sender) OnShortage(f func(messageID string, shortage *quota.Shortage)) { s.onShortage = f }
+
+// checkMessageQuota applies the storage quota to a message. A call's message that does not fit gets the error of an
+// outage, so that the call waits.
+func (s *Sender) checkMessageQuota(d *draft) *wireerr.Error {
+	e, ofSession := &d.envelope, s.onResult == nil
+	ofCall := ofSession && e.AgentScoped && e.Hops > 0 // only call.send counts hops
+	isReply := ofSession && e.Metadata[correlationKey] != "" && e.Metadata[replyToKey] == ""
+	var headroom int64
+	if ofCall || isReply || s.emits {
+		headroom = quota.Headroom(s.r.opts.ByteQuota) / messageHeadroomShare
+	}
+	err := s.r.checkQuota(e.Workspace, int64(d.size()), headroom)
+	shortage := quota.ShortageOf(err)
+	if shortage == nil || !ofCall {
+		return err
+	}
+	if s.onShortage != nil {
+		s.onShortage(e.MessageID, shortage)
+	}
+	return shortage.AsOutage()
+}
+
+// checkReportQuota applies the storage quota to a progress report. taskID is empty, or names a task of the sender.
+func (r *Router) checkReportQuota(workspace, taskID string, size int) *wireerr.Error {
+	var headroom int64
+	if taskID != "" {
+		headroom = quota.Headroom(r.opts.ByteQuota) / reportHeadroomShare
+	}
+	return r.checkQuota(workspace, int64(size), headroom)
+}
+
+// checkQuota rejects a send of a size that would exceed its workspace's storage quota by more than headroom.
+func (r *Router) checkQuota(workspace string, size, headroom int64) *wireerr.Error {
 	limit := r.opts.ByteQuota
-	if limit <= 0 || workspace == "" {
+	if limit <= 0 || workspace == "" || r.hasRoom(workspace, size-headroom) {
 		return nil
 	}
-	bytes := r.MessageBytes(workspace) + int64(size)
+	err := wireerr.New(wireerr.QuotaExceeded, "the workspace %s has no room for the message in its storage quota of %d bytes; the message is not stored", workspace, limit).
+		With("limit", strconv.FormatInt(limit, 10)).With("unit", "bytes")
+	if size > limit {
+		return err
+	}
+	return err.Because(&quota.Shortage{Workspace: workspace, Over: func() bool { return r.hasRoom(workspace, size-headroom) }})
+}
+
+func (r *Router) hasRoom(workspace string, size int64) bool {
+	bytes := r.MessageBytes(workspace) + size
 	if r.opts.BesideMessages != nil {
 		bytes += r.opts.BesideMessages(workspace)
 	}
-	if bytes <= limit {
-		return nil
-	}
-	return wireerr.New(wireerr.QuotaExceeded, "the workspace %s has no room for the message in its storage quota of %d bytes; the message is not stored", workspace, limit).
-		With("limit", strconv.FormatInt(limit, 10)).With("unit", "bytes")
+	return bytes <= r.opts.ByteQuota
 }
 
 // MessageBytes returns the size of a workspace's messages in the log. The router counts them if it

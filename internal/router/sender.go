@@ -6,6 +6,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/limits"
+	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
@@ -34,6 +35,10 @@ type Sender struct {
 	// onResult, if set, receives the results in place of the mailbox. It must not take the
 	// router's locks.
 	onResult func(receiptRef, Result)
+	// onShortage may be nil; see [Sender.OnShortage].
+	onShortage func(messageID string, shortage *quota.Shortage)
+	// emits marks a sender of [Router.Emit].
+	emits bool
 	// lastTarget saves parsing the address of a run of sends.
 	lastTarget address.Address
 	// to is the destination of the current send's receipt; see SendTo.

@@ -16,6 +16,9 @@ type KVSpace struct {
 	Implementation, Owner string
 }
 
+// KVCheckpointScope is the scope of checkpoints, which get more room in the storage quota than other keys.
+const KVCheckpointScope uint8 = 100
+
 // KVRow is a key with its value.
 type KVRow struct {
 	Key   string

@@ -28,7 +28,7 @@ func (s *Service) newParts() {
 	})
 	s.Access = access.New(access.Options{
 		Errors: s.errors, Writer: s.Writer,
-		Machine: &s.machine, Conversations: s.conversations,
+		Machine: &s.machine, Conversations: s.conversations, RoomWaits: s.RoomWaits,
 		Store: o.Store, Presence: o.Presence, Files: o.Files, Exists: o.Exists, RequireFinal: o.RequireFinal, MaxSteps: o.MaxSteps,
 	})
 	s.Cascades = cascade.New(cascade.Options{
@@ -58,7 +58,7 @@ func (s *Service) newParts() {
 	})
 	s.Turns = turn.New(s.ctx, turn.Options{
 		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Waits: s.Waits, Creation: s.Creation,
-		Queries: s.Queries, Notices: s.Notices,
+		Queries: s.Queries, Notices: s.Notices, RoomWaits: s.RoomWaits,
 		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Journals: s.journals, Conversations: s.conversations, Inputs: s.inputs,
 		Traces: s.traces, Stats: &s.stats,
 		Store: o.Store, Now: o.Now, MaxPayload: o.Router.MaxPayload, OnServe: o.OnServe,

@@ -27,6 +27,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/notify"
 	"github.com/aether-gateway/gateway/internal/task/operator"
 	"github.com/aether-gateway/gateway/internal/task/query"
+	"github.com/aether-gateway/gateway/internal/task/roomwait"
 	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskstats"
@@ -169,6 +170,8 @@ type Service struct {
 	Turns    *turn.Service
 	Operator *operator.Service
 
+	RoomWaits *roomwait.Waits
+
 	o      Options
 	stats  taskstats.Stats
 	ctx    context.Context
@@ -217,15 +220,16 @@ func New(o Options) *Service {
 	s.inputs.Store = o.Store
 	s.traces = calltrace.New(o.Tracer, o.Store, s.chores)
 	s.controls = control.New(control.Options{Store: o.Store, Feed: o.Feed, Peers: o.Peers, Logger: s.o.Logger, Now: s.o.Now})
+	s.RoomWaits = roomwait.New(o.Presence, s.o.Now)
 	s.dispatcher = dispatch.New(s.ctx, dispatchedTasks{s}, dispatch.Options{
 		Store: o.Store, Machine: &s.machine, Peers: o.Peers, Presence: o.Presence, Chores: s.chores, Launches: &s.stats.Launches,
 		Accepting: s.o.Accepting, NewToken: o.NewToken, Logger: s.o.Logger, LogFailure: s.errors.LogFailure, Now: s.o.Now,
-		ClaimWait: s.o.ClaimWait, MaxAssigned: create.MostOpen(s.o.MaxOpen), Controls: s.controls,
+		ClaimWait: s.o.ClaimWait, MaxAssigned: create.MostOpen(s.o.MaxOpen), Controls: s.controls, RoomWaits: s.RoomWaits,
 	})
 	// The parts do not exist yet, so their callbacks are closures. None runs before a worker or a reader has joined.
 	s.events = taskevent.New(taskevent.Options{
 		Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, HasRoom: o.HasRoom, Logger: s.o.Logger, Now: s.o.Now,
-		OnRemote: s.dispatcher.ObserveRemote, OnReader: s.dispatcher.ReaderJoined,
+		OnRemote: s.dispatcher.ObserveRemote, OnReader: s.dispatcher.ReaderJoined, RoomReason: s.RoomWaits.Reason,
 		OnOutput:  s.stats.Agents.CountTokens,
 		Supersede: func(ctx context.Context, id string, seq int64) error { return s.Writer.Supersede(ctx, id, seq) },
 		OnMissing: func(ctx context.Context, id string) error { return s.Writer.NoteMissing(ctx, id) },
@@ -257,6 +261,7 @@ func New(o Options) *Service {
 // Close stops the service and waits for its goroutines. All sessions must have ended.
 func (s *Service) Close() {
 	s.Notices.Close()
+	s.RoomWaits.Close()
 	s.cancel()
 	s.dispatcher.Close()
 	s.chores.Close()

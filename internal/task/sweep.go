@@ -7,6 +7,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/task/cascade"
+	"github.com/aether-gateway/gateway/internal/task/roomwait"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
@@ -17,6 +18,7 @@ const repairEvery = 3 * time.Second
 func (s *Service) jobs() []maintenance.Job {
 	jobs := []maintenance.Job{
 		{Name: "store task heartbeats", Every: time.Second, Run: s.flush},
+		{Name: "announce the calls that wait for room", Every: roomwait.AnnounceEvery, Run: s.RoomWaits.Announce},
 		{Name: "check whether the schema is final", Every: time.Second, AtStart: true, Run: s.Access.WatchFinal},
 		{Name: "fail overdue calls", Every: time.Second, Elected: true, Run: s.Cascades.SweepDeadlines},
 		{Name: "cancel the children of ended calls", Every: time.Second, Elected: true, Run: s.Cascades.SweepParents},

@@ -1,5 +1,7 @@
 package conformance
 
+import "strings"
+
 const quotaExceeded = "ERR_QUOTA_EXCEEDED"
 
 // fullWorkspace needs a storage quota of 1 MB.
@@ -30,13 +32,85 @@ func fullWorkspace(w *world) {
 
 	agent.answer(Frame{Handle: shortRun}, "done")
 	caller.want("read", short, Frame{Text: "done"})
-	// The write may return before the gateway has rejected it.
-	agent.wait(agent.submit("write", Frame{Handle: longRun, Text: "x", Repeat: large}))
+	written := agent.submit("write", Frame{Handle: longRun, Text: "x", Repeat: large})
+	caller.wantWaitForRoom(long)
+	caller.do("cancelCall", long)
+	agent.wait(written)
 	agent.wait(agent.submit("finish", Frame{Handle: longRun}))
-	caller.wantFailure(long, "CLIENT_CALL_FAILED", quotaExceeded)
 
 	agent.do("delete", Frame{Key: "a"})
 	agent.do("put", Frame{Key: "c", Text: "x", Repeat: 100_000})
 	agent.wantUnbrokenSession()
 	caller.wantUnbrokenSession()
+}
+
+func (p *peer) wantWaitForRoom(call Frame) {
+	p.t.Helper()
+	waits.Await(p.t, "the wait for room", func() bool {
+		task := p.do("getTask", call)
+		if task.Status == "failed" || task.Status == "completed" {
+			p.t.Fatalf("the call has not waited: %s", show(task))
+		}
+		return strings.HasPrefix(task.QueueReason, "it waits for room")
+	})
+}
+
+// callsWaitForRoom needs a storage quota of 2 MB.
+func callsWaitForRoom(w *world) {
+	caller, receiver := w.connect(w.user("ann", "tab")), w.connect(w.agent("receiver"))
+	helper, large := w.scripted(w.agent("helper")), strings.Repeat("x", 30_000)
+	mail := Frame{Op: "send", To: receiver.address, Key: "mail", Text: "paid"}
+	bill := Frame{Op: "step", Name: "bill", Text: large}
+	cases := []struct {
+		action Frame
+		answer string // empty: the caller cancels the call
+	}{
+		{mail, "pay "},
+		{bill, "pay " + large},
+		{write(large), "pay " + large},
+		{Frame{Op: "remember", Key: "k", Text: large}, "pay " + large},
+		{subcall(child, helper.address, write(large)), "pay " + large},
+		{subcall(detached, helper.address), "pay "},
+		{mail, ""},
+		{bill, ""},
+	}
+	workers := []*peer{w.connect(w.agent("strict")), w.connect(w.agent("lenient"))}
+	var calls []Frame
+	for _, worker := range workers {
+		for _, c := range cases {
+			calls = append(calls, caller.start(worker.address, step("pay"), c.action))
+		}
+	}
+	// Checkpoints fill the reserve too, except for 28 kB.
+	keys := numbered("k", 40)
+	receiver.do("saveCheckpoint", Frame{Key: "spare", Text: "x", Repeat: 27_000})
+	filled := 0
+	for size := 512_000; size >= 1000; size /= 2 {
+		for receiver.wait(receiver.submit("saveCheckpoint", Frame{Key: keys[filled], Text: "x", Repeat: size})).Code == "" {
+			filled++
+		}
+	}
+	receiver.do("saveCheckpoint", Frame{Key: "spare", Text: "x"})
+	workers[0].do("serve", Frame{Concurrency: len(cases), Scripted: true, Resumable: true, Strict: true, Number: 1})
+	workers[1].serveScripts()
+	for i, call := range calls {
+		caller.wantWaitForRoom(call)
+		if cases[i%len(cases)].answer == "" {
+			caller.do("cancelCall", call)
+		}
+	}
+	for _, key := range keys[:filled] {
+		receiver.do("saveCheckpoint", Frame{Key: key, Text: "x"})
+	}
+	for i, call := range calls {
+		if answer := cases[i%len(cases)].answer; answer != "" {
+			caller.want("read", call, Frame{Text: answer})
+		} else {
+			equal(w.T, "the status", caller.do("getTask", call).Status, "cancelled")
+		}
+	}
+	equal(w.T, "the payments", strings.Count(effects(workers...), "pay"), len(calls))
+	equal(w.T, "the bills", strings.Count(effects(workers...), "bill"), 2*len(workers))
+	w.produce(receiver.address, "last")
+	receiver.wantMessages("paid", "paid", "last")
 }

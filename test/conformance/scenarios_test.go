@@ -203,6 +203,7 @@ var scenarios = []scenario{
 	{run: badOutput, shows: "Split characters are joined; invalid or oversized output gets typed errors"},
 	{run: lateOutput, shows: "Output for a call that the worker has lost gets a typed error"},
 	{run: fullWorkspace, shows: "A full workspace gets typed errors, and its calls end", own: true, settings: []string{"AETHER_LIMITS_STORED_BYTES_PER_WORKSPACE=1MB"}},
+	{run: callsWaitForRoom, shows: "A call waits for room in a full workspace, and repeats no step", own: true, settings: []string{"AETHER_LIMITS_STORED_BYTES_PER_WORKSPACE=2MB"}},
 }
 
 func (s scenario) name() string {

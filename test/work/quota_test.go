@@ -162,7 +162,7 @@ func keysUntilDeleted(t *testing.T, d *deployment) {
 		t.Errorf("%d keys were stored; the usage is %v", n, d.storage())
 	}
 	wantCode(t, "a global key", global.Put(ctx, "more", value, 0), client.CodeQuotaExceeded)
-	wantCode(t, "a checkpoint", first.SaveCheckpoint(ctx, "more", value, 0), client.CodeQuotaExceeded)
+	wantCode(t, "a checkpoint beyond the reserve", first.SaveCheckpoint(ctx, "more", []byte(megabyte[:950_000]), 0), client.CodeQuotaExceeded)
 	_, err = first.CreateTask(ctx, client.TaskSpec{Pool: "worker", Payload: value})
 	wantCode(t, "a task", err, client.CodeQuotaExceeded)
 
@@ -179,7 +179,12 @@ func everyEntryPoint(t *testing.T, d *deployment) {
 		wantAnswer(t, call(t, caller, agent.Address(), megabyte), megabyte, "", "")
 	}
 	// The call fits, but its output exceeds the headroom.
-	wantAnswer(t, call(t, caller, agent.Address(), megabyte[:900_000]), "", client.CodeCallFailed, string(client.CodeQuotaExceeded))
+	waiting := call(t, caller, agent.Address(), megabyte[:900_000])
+	waits.Await(t, "the reason over A2A", func() bool {
+		_, _, body := d.http(token, "/a2a/ag/"+d.ws+"/agent/a/tasks/"+waiting.ID+"?historyLength=0", "")
+		return strings.Contains(body, "it waits for room")
+	})
+	must(t, waiting.Cancel(bounded(t)))
 	text := megabyte[:600_000]
 	for range 3 {
 		_, err := caller.Call(bounded(t), agent.Address(), text)

@@ -72,6 +72,8 @@ func (v *view) task(historyLength *int) *a2a.Task {
 		reason = "The agent is starting."
 	case v.call.Offline:
 		reason = "The agent is offline. The task waits for it."
+	case v.call.QueueReason != "" && v.call.Task.State == store.TaskRunning:
+		reason = "The task is delayed: " + v.call.QueueReason + "."
 	case reason == "" && v.call.QueueReason != "":
 		reason = "The task is queued: " + v.call.QueueReason + "."
 	}

@@ -8,6 +8,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -34,7 +35,13 @@ func (s *frameHandler) callOp(r callRequest) {
 			s.urgent(frame(answer))
 		}
 	}
-	do := func(ctx context.Context) { respond(s.doCall(ctx, c, r)) }
+	do := func(ctx context.Context) {
+		answer, err := s.doCall(ctx, c, r)
+		if inTurn, ok := r.(writer.TurnRequest); ok {
+			err = s.m.o.Tasks.Access.WaitIfFull(ctx, c, inTurn, err)
+		}
+		respond(answer, err)
+	}
 	var err *wireerr.Error
 	switch r := r.(type) {
 	case *aetherv1.SubscribeTaskEvents:

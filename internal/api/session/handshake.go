@@ -13,6 +13,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -261,6 +262,11 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		s.sender.ThrottleOutages()
 	}
 	s.sender.OnDenied(func(target string, err *wireerr.Error) { s.auditRejection("send", target, err) }) // the router counts it
+	if tasks := m.o.Tasks; tasks != nil {
+		s.sender.OnShortage(func(messageID string, shortage *quota.Shortage) {
+			tasks.RoomWaits.NoteMessage(s.id, messageID, shortage)
+		})
+	}
 	if err := m.checkMembership(ctx, &principal, id, credential.ExpiresAt); err != nil {
 		m.release(s)
 		return nil, err

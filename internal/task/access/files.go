@@ -8,6 +8,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
@@ -82,7 +83,11 @@ func (s *Service) announceFile(ctx context.Context, c *Caller, r *aetherv1.FileR
 	if err != nil {
 		return nil, err
 	}
-	return s.o.Files.Announce(ctx, workspace, uploader(s.Actor(c)), ref)
+	ticket, failure := s.o.Files.Announce(ctx, workspace, uploader(s.Actor(c)), ref)
+	if shortage := quota.ShortageOf(wireerr.From(failure)); shortage != nil && ref.GetTaskId() != "" {
+		return nil, s.waitFor(shortage, c, ref.GetTaskId())
+	}
+	return ticket, failure
 }
 
 // runs reports whether the caller owns the current turn of a task.

@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/roomwait"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
@@ -18,6 +19,7 @@ type Options struct {
 	Writer        *writer.Service
 	Machine       *machine.Machine
 	Conversations *conversation.Service
+	RoomWaits     *roomwait.Waits
 
 	// The options of package task describe these fields.
 	Store        store.Tasks

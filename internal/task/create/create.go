@@ -37,6 +37,9 @@ func (s *Service) CreateFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 func (s *Service) CreateWithHistory(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, history []conversation.Exchange) (*aetherv1.CreateTaskResponse, *wireerr.Error) {
 	response := &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId()}
 	if err := s.createFor(ctx, c, r, history, response); err != nil {
+		if parent := r.GetCall().GetParent(); links[parent.GetLink()] != store.LinkPlain {
+			err = s.o.Access.WaitIfFull(ctx, c, parent, err)
+		}
 		s.o.Errors.RecordToolRejection(c.Identity, "create task", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), s.rejectedTool(ctx, c, r), err)
 		return &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId(), ErrorCode: string(err.Code), ErrorMessage: err.Message}, err
 	}

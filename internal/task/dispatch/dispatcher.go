@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/chore"
 	"github.com/aether-gateway/gateway/internal/task/control"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/roomwait"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -81,6 +82,8 @@ type Options struct {
 	Chores   *chore.Queue
 	Controls *control.Controls
 	Launches *LaunchStats
+	// RoomWaits has the reasons of running calls.
+	RoomWaits *roomwait.Waits
 	// Accepting reports whether the gateway can accept connections. It does not block.
 	Accepting func() bool
 	// NewToken generates a task token and its hash. Launches need it.

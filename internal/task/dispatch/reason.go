@@ -43,8 +43,8 @@ func hasReason(t *store.Task) bool {
 // paused reports whether an operator has paused a call's queue. A pause does not apply to other tasks.
 func (d *Dispatcher) paused(t *store.Task) bool { return t.IsCall() && d.o.Controls.Paused(t.Queue()) }
 
-// Reason returns why a call or a task has not started or a task does not continue, or "" if it does not
-// wait for a worker. It does not block.
+// Reason returns why a call or a task has not started or does not continue, or "" if it does not
+// wait for a worker or for room in the storage quota. It does not block.
 func (d *Dispatcher) Reason(t *store.Task) string {
 	switch {
 	case !hasReason(t):
@@ -67,10 +67,12 @@ func (d *Dispatcher) Reason(t *store.Task) string {
 	return cmp.Or(d.describeWorkers(t, d.localOccupancy(demandOf(t), false)), "it waits for a worker of "+machine.QueueAddress(t))
 }
 
-// reasonWithoutQueue returns the reason of a task that waits for a worker, but not in a worker's queue.
+// reasonWithoutQueue returns the reason of a task that waits, but not in a worker's queue.
 func (d *Dispatcher) reasonWithoutQueue(t *store.Task) string {
 	switch {
-	case t.IsCall(), machine.IsReplica(t):
+	case t.IsCall():
+		return d.o.RoomWaits.Reason(t)
+	case machine.IsReplica(t):
 	case t.State == store.TaskRunning && !t.DisconnectedAt.IsZero():
 		return "its worker is offline, and the attempt fails unless it returns"
 	case t.State == store.TaskAssigned && t.Mode == store.TaskSelf:

@@ -30,6 +30,8 @@ type Turn interface {
 	// Progress returns the update of the call's row that a write needs, which is usually nil. The caller
 	// runs stored once that update is done.
 	Progress(ctx context.Context, w *store.JournalWrite) (update *store.TaskWrite, stored func(), err error)
+	// AwaitSends fails while a record postpones a step whose message waits for room in the storage quota.
+	AwaitSends(ctx context.Context, record *aetherv1.JournalRecord) error
 	// GoesOn precedes a write. onlyTries reports that its record only postpones steps.
 	GoesOn(ctx context.Context, onlyTries bool) error
 	// UsedState reports whether this gateway has seen the turn use its state, so that a further write can share a commit.

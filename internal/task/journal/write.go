@@ -55,6 +55,11 @@ func (s *Service) Write(ctx context.Context, turn Turn, r *aetherv1.WriteJournal
 		change.Showing = last.Showing
 		return len(change.GetState()) > 0, s.applyLate(ctx, turn, r, change)
 	}
+	if !slices.ContainsFunc(change.GetSteps(), func(step *aetherv1.CallStep) bool { return !step.GetFailed() }) { // a result is never delayed
+		if err := turn.AwaitSends(ctx, change.GetRecord()); err != nil {
+			return false, err
+		}
+	}
 	isProgress := func(e *aetherv1.JournalEntry) bool { return e.GetKind() != aetherv1.JournalEntry_KIND_TRY }
 	err = turn.GoesOn(ctx, !slices.ContainsFunc(change.GetRecord().GetEntries(), isProgress))
 	if err != nil {

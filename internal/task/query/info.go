@@ -75,7 +75,11 @@ func (s *Service) ExplainQueues(ctx context.Context, calls []*store.Task) map[st
 	explainer, reasons := s.o.Dispatcher.Explainer(false), make(map[string]taskevent.QueueReason, len(calls))
 	for _, t := range calls {
 		text := explainer.Reason(ctx, t)
-		reasons[t.ID] = taskevent.QueueReason{Text: text, Unknown: dispatch.TargetUnknown(t, text)}
+		reason := taskevent.QueueReason{Text: text, Unknown: dispatch.TargetUnknown(t, text)}
+		if t.State == store.TaskRunning {
+			reason.Turn = t.Turn
+		}
+		reasons[t.ID] = reason
 	}
 	return reasons
 }

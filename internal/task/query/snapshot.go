@@ -29,7 +29,7 @@ type Snapshot struct {
 	// Offline reports that the one agent for which the call is queued is not connected. Launchable
 	// reports that the gateway launches it.
 	Offline, Launchable bool
-	// QueueReason says why a call has been queued for some seconds. Only [Service.Outline] sets it.
+	// QueueReason says why a call has been queued for some seconds, or that it waits for room. Only [Service.Outline] sets it.
 	QueueReason string
 
 	// Request and Events are as in a ConversationEntry. The events are folded up to LastSeq.
@@ -80,7 +80,7 @@ func (s *Service) Outline(ctx context.Context, c *access.Caller, id string) (*Sn
 		return nil, machine.NoTask()
 	}
 	x := s.outline(t)
-	if taskevent.LongQueued(t, s.o.Now()) {
+	if taskevent.LongQueued(t, s.o.Now()) || t.State == store.TaskRunning {
 		x.QueueReason = s.o.Dispatcher.Explainer(false).Reason(ctx, t)
 	}
 	return x, nil

@@ -80,6 +80,9 @@ func (s *Service) pollTasks(ids []string, all map[string][]*subscription) (queue
 				s.hub.wake(x)
 			}
 			x.idle = true
+			if x.reason.Turn != 0 && !slices.ContainsFunc(queued, func(t *store.Task) bool { return t.ID == id }) {
+				x.reason, x.newReason = QueueReason{}, false // so that the reader learns of the next wait for room
+			}
 		}
 	}
 	return queued, nil

@@ -13,11 +13,13 @@ import (
 // together with its caller has that time to connect.
 const explainAfter = 2 * time.Second
 
-// QueueReason says why a call is queued.
+// QueueReason says why a call is queued, or that it waits for room.
 type QueueReason struct {
 	Text string
 	// Unknown reports that the call's target is not registered and has never connected.
 	Unknown bool
+	// Turn is that of a running call, and otherwise 0. A reader drops its reason when the call's status changes.
+	Turn int64
 }
 
 // LongQueued reports whether a call has been queued for so long that its readers get the reason.
@@ -28,7 +30,8 @@ func LongQueued(t *store.Task, now time.Time) bool {
 func (x *subscription) wantsReason() bool { return x.request.GetExplainQueue() }
 
 func (s *Service) needsReason(t *store.Task, readers []*subscription) bool {
-	return LongQueued(t, s.o.Now()) && slices.ContainsFunc(readers, (*subscription).wantsReason)
+	waits := LongQueued(t, s.o.Now()) || s.o.RoomReason != nil && s.o.RoomReason(t) != ""
+	return waits && slices.ContainsFunc(readers, (*subscription).wantsReason)
 }
 
 // explainQueues queues the reasons of calls for the readers that do not have them.
@@ -61,10 +64,10 @@ func (x *subscription) takeReason() *QueueReason {
 	return new(x.reason)
 }
 
-// sendReason sends a reason, unless the sink is full or the subscriber has seen the call start since.
+// sendReason sends a reason, unless the sink is full or the subscriber has seen a queued call start since.
 func (s *Service) sendReason(x *subscription, reason *QueueReason) {
 	started := x.last.Kind == store.EventStatus && x.last.Name != string(store.TaskQueued)
-	if x.sink.Ready() && !started {
+	if x.sink.Ready() && (reason.Turn != 0 || !started) {
 		x.send(&aetherv1.TaskEventBatch{QueueReason: reason.Text, TargetUnknown: reason.Unknown})
 		return
 	}

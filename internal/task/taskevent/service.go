@@ -61,8 +61,10 @@ type Options struct {
 	OnOutput func(*store.Task, []store.TaskEvent)
 	// ExplainQueues returns why some calls are queued, by id. It may omit any of them.
 	ExplainQueues func(ctx context.Context, calls []*store.Task) map[string]QueueReason
-	Logger        *slog.Logger
-	Now           func() time.Time
+	// RoomReason is not empty for a running call that waits for room. It must not block, and may be nil.
+	RoomReason func(*store.Task) string
+	Logger     *slog.Logger
+	Now        func() time.Time
 }
 
 // Service writes and streams task events on one gateway. It is safe for concurrent use, and

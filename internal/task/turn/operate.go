@@ -90,7 +90,7 @@ func (s *Service) operateWith(ctx context.Context, c *access.Caller, op *aetherv
 			return nil, s.o.Errors.Rejection(err)
 		}
 	}
-	return s.Request(ctx, op.GetTaskId(), writer.Update{
+	t, rejected := s.Request(ctx, op.GetTaskId(), writer.Update{
 		Record:  record,
 		Written: s.o.Writer.WrittenBeforeEnd(op),
 		Cached:  s.cachedTask(op),
@@ -99,6 +99,7 @@ func (s *Service) operateWith(ctx context.Context, c *access.Caller, op *aetherv
 		},
 		Events: func(t *store.Task) ([]store.TaskEvent, error) { return s.o.Waits.EventsOf(ctx, in, t) },
 	})
+	return t, s.o.Access.WaitIfFull(ctx, c, op, rejected)
 }
 
 // readWroteState tells the state machine whether a call has changed its conversation's state. The machine needs that

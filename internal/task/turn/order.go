@@ -1,6 +1,7 @@
 package turn
 
 import (
+	"cmp"
 	"context"
 	"math"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/task/writer"
+	"github.com/aether-gateway/gateway/internal/wire/journalid"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -93,6 +95,27 @@ func (h ownedTurn) GoesOn(ctx context.Context, onlyTries bool) error {
 		return nil
 	}
 	return h.s.endHold(ctx, h.caller, h.request)
+}
+
+// AwaitSends makes a call wait in place for room for its message. The SDK would otherwise store a try and a sleep
+// every five seconds, which would use up the quota's headroom and the limits of the call's journal.
+func (h ownedTurn) AwaitSends(ctx context.Context, record *aetherv1.JournalRecord) error {
+	waits, session := h.s.o.RoomWaits, h.caller.Session
+	for _, e := range record.GetEntries() {
+		failed := e.GetKind() == aetherv1.JournalEntry_KIND_TRY || e.GetResult().GetFailed()
+		if !failed || !journalid.IsStep(e.GetId()) || !waits.Affects(session) {
+			continue
+		}
+		call, err := h.Call(ctx, false)
+		if err != nil {
+			return nil //nolint:nilerr // the write reports the error, unless it is the retry of a stored one
+		}
+		messageID := journalid.StepKey(cmp.Or(machine.SpecOf(call).KeySeed, call.ID), e.GetId())
+		if shortage := waits.ClaimMessage(session, messageID, call.ID); shortage != nil {
+			return shortage.AsOutage()
+		}
+	}
+	return nil
 }
 
 func (h ownedTurn) UsedState() bool { return h.s.o.Writer.UsedState(h.request) }

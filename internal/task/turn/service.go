@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/notify"
 	"github.com/aether-gateway/gateway/internal/task/query"
+	"github.com/aether-gateway/gateway/internal/task/roomwait"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskstats"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
@@ -39,6 +40,7 @@ type Options struct {
 	Events        *taskevent.Service
 	Journals      *journal.Service
 	Conversations *conversation.Service
+	RoomWaits     *roomwait.Waits
 	Inputs        input.Lists
 	Traces        *calltrace.Recorder
 	Stats         *taskstats.Stats

@@ -9,6 +9,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/google/uuid"
 )
 
 // EndlessWait is the key of a hibernation that has no timer, so that only input ends it.
@@ -19,6 +21,14 @@ func IsStep(id string) bool { return strings.HasPrefix(id, "step:") }
 
 // StepName returns the name that the handler has given a step.
 func StepName(id string) string { return nameOf(id, "step:") }
+
+var keyNamespace = uuid.MustParse("5e7c1b0a-8f0d-4c57-9a43-6b1de2a7c934")
+
+// StepKey returns the idempotency key of a step in a call with a key seed. The step of a call.send uses it as the id
+// of its message.
+func StepKey(seed, id string) string {
+	return uuid.NewSHA1(keyNamespace, []byte(seed+"/"+StepName(id))).String()
+}
 
 func nameOf(id, prefix string) string {
 	if number := strings.LastIndex(id, "#"); number >= 0 {

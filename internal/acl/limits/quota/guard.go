@@ -40,7 +40,7 @@ func (m *Meter) ReserveEvents(ctx context.Context, workspace string, bytes, tota
 	if total <= store.TaskOverhead {
 		bytes = 0
 	}
-	return m.reserve(ctx, write{workspace, bytes, acceptedWork})
+	return m.reservePart(ctx, write{workspace, bytes, acceptedWork}, total)
 }
 
 // HasRoom reports whether bytes of events fit by the last count. It reserves nothing, and does not block.
@@ -61,7 +61,7 @@ func (m *Meter) fits(w write) bool {
 
 // CreateCall admits the retry of a stored request. The store looks for that before it asks for a decision.
 func (g guarded) CreateCall(ctx context.Context, c store.NewCall, decide store.ThreadDecision) ([]*store.TaskWrite, error) {
-	done, rejected := g.m.reserve(ctx, write{c.Task.Workspace, c.Task.Size(), newWork})
+	done, rejected := g.m.reserve(ctx, needOfNew(&c.Task))
 	switch {
 	case rejected == nil:
 		defer done()
@@ -128,7 +128,7 @@ func (g guarded) WriteJournals(ctx context.Context, writes []*store.JournalWrite
 }
 
 func (g guarded) StageJournalPart(ctx context.Context, call *store.Task, part store.JournalRecord) (bool, error) {
-	done, err := g.m.reserve(ctx, write{call.Workspace, part.Size(), acceptedWork})
+	done, err := g.m.reservePart(ctx, write{call.Workspace, part.Size(), acceptedWork}, (part.Seq+1)*part.Size())
 	if err != nil {
 		return false, err
 	}
@@ -177,13 +177,22 @@ func (g guarded) unlessStored(ctx context.Context, w *store.TaskWrite, rejected 
 	return rejected
 }
 
+// needOfNew returns the room that a new task needs. An attached child is a part of its parent's accepted work. A
+// detached child outlives its parent, so it gets no headroom.
+func needOfNew(t *store.Task) write {
+	if t.Link == store.LinkChild {
+		return write{t.Workspace, t.Size(), acceptedWork}
+	}
+	return write{t.Workspace, t.Size(), newWork}
+}
+
 // needOf returns the room that a write of a task needs. The launch of an agent for its backlog needs none.
 func needOf(w *store.TaskWrite) write {
 	switch {
 	case w.Create && w.Task.Mode == store.TaskStart:
 		return write{}
 	case w.Create:
-		return write{w.Task.Workspace, w.Task.Size(), newWork}
+		return needOfNew(&w.Task)
 	}
 	bytes := historyGrowth(w)
 	if w.Step != nil {
@@ -236,13 +245,16 @@ func (g guarded) fitted(workspace, reason string) string {
 // errNeedsRoom undoes a change of a key, because a transaction must not wait for the meter.
 var errNeedsRoom = errors.New("quota: the change needs a reservation")
 
-// ChangeKV admits any change that does not make the key larger.
+// ChangeKV admits any change that does not make the key larger. A checkpoint is accepted work.
 func (g guarded) ChangeKV(ctx context.Context, space store.KVSpace, key string, account store.KVAccount,
 	change func(time.Time, *store.KVRow) (store.KVChange, error),
 ) error {
 	w := write{workspace: account.Writer}
 	if workspace, ok := strings.CutPrefix(account.Name, store.KVWorkspaceAccount); ok {
 		w.workspace = workspace
+	}
+	if space.Scope == store.KVCheckpointScope {
+		w.purpose = acceptedWork
 	}
 	reserved, done := int64(0), func() {}
 	release := func() {

@@ -126,7 +126,7 @@ func (m *Meter) exempt(w write) bool { return m.o.Limit <= 0 || w.workspace == "
 func (m *Meter) room(w write) int64 {
 	room := m.o.Limit - m.log.MessageBytes(w.workspace) - m.deadLetters[w.workspace]
 	if w.purpose == acceptedWork {
-		room += m.o.Limit / headroomShare
+		room += Headroom(m.o.Limit)
 	}
 	return room
 }
@@ -218,8 +218,7 @@ func (m *Meter) decide(ctx context.Context, a *account, w write, began uint64) (
 		case fits && (unseen <= burst || fresh && a.covered >= earlier):
 			return m.admit(a, w.bytes), nil
 		case fresh && a.stored+w.bytes > room:
-			return nil, wireerr.New(wireerr.QuotaExceeded, "the workspace %s has no room for %d "+wireerr.PhraseStorageQuota+" of %d bytes; nothing is stored", w.workspace, w.bytes, m.o.Limit).
-				With("limit", strconv.FormatInt(m.o.Limit, 10)).With("unit", "bytes")
+			return nil, m.rejection(w)
 		case a.settled < a.admitted && (fits || fresh):
 			err = m.awaitWrites(ctx, a)
 		default:
@@ -227,6 +226,27 @@ func (m *Meter) decide(ctx context.Context, a *account, w write, began uint64) (
 		}
 	}
 	return nil, err
+}
+
+// rejection returns the error for a write that does not fit.
+func (m *Meter) rejection(w write) *wireerr.Error {
+	err := wireerr.New(wireerr.QuotaExceeded, "the workspace %s has no room for %d "+wireerr.PhraseStorageQuota+" of %d bytes; nothing is stored", w.workspace, w.bytes, m.o.Limit).
+		With("limit", strconv.FormatInt(m.o.Limit, 10)).With("unit", "bytes")
+	if w.bytes > m.o.Limit {
+		return err
+	}
+	return err.Because(&Shortage{Workspace: w.workspace, Over: func() bool { return m.fits(w) }})
+}
+
+// reservePart is [Meter.reserve] for a part of something that an SDK writes in pieces, and that has reached a total
+// size. If that total exceeds the whole quota, waiting cannot cure the rejection.
+func (m *Meter) reservePart(ctx context.Context, w write, total int64) (done func(), err error) {
+	done, err = m.reserve(ctx, w)
+	if total > m.o.Limit && ShortageOf(wireerr.From(err)) != nil {
+		w.bytes = total
+		return nil, m.rejection(w)
+	}
+	return done, err
 }
 
 // awaitWrites waits for the account's writes in flight. It releases the lock meanwhile.

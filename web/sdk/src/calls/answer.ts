@@ -202,7 +202,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     return event.files.length > 0 ? this.#files.fetch(event, { ...options, patient: true }) : event;
   }
 
-  /** Returns why the call has not started, for example because its target is offline or busy; "" unless it is queued. */
+  /** Returns why the call has not started, for example because its target is offline or busy; "" unless it is queued or waits for room in the storage quota. */
   async queueReason(options: CallOptions = {}): Promise<string> {
     const { success, error, task } = await this.rpc.request({ case: "taskQuery", value: { op: Query.GET, taskId: this.id } }, "taskQuery", { ...options, ...needsApps(true) });
     if (!success) throw rejection(error);

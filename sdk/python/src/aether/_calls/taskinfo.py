@@ -56,7 +56,7 @@ class TaskInfo:
     Attributes:
         worker: The identity that works on it, or "".
         reason: Why it failed or was cancelled.
-        queue_reason: Why a queued call or task has not started.
+        queue_reason: Why a queued call or task has not started, or that a call waits for room.
         user: The user at the root of a call's tree, or "".
         deadline: When a call fails unless it has ended.
         held: The call waits for a fix of its agent. Its status changes while a handler tries it.
