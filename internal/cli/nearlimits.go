@@ -3,7 +3,9 @@ package cli
 import (
 	"context"
 	"fmt"
+	"time"
 
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
 	"github.com/aether-gateway/gateway/internal/api/admin/census"
 	"github.com/aether-gateway/gateway/internal/config"
@@ -24,6 +26,13 @@ func describeLimit(n census.NearLimit) (text, fix string) {
 		fix += ", or end some; `gateway tasks queues` shows which workers are missing"
 	}
 	return fmt.Sprintf("workspace %s uses %s (%d%%); at the limit, the gateway refuses new calls", n.Workspace, use, n.Percent()), fix
+}
+
+// describeRouteWait words the warning of status about a route that waits for room.
+func describeRouteWait(w *adminv1.RouteWait) (text, fix string) {
+	text = fmt.Sprintf("route %s waits for room in the storage quota of workspace %s; its oldest message was sent at %s",
+		w.GetRoute(), w.GetWorkspace(), time.UnixMilli(w.GetOldestMs()).UTC().Format(time.RFC3339))
+	return text, "raise " + census.StoredBytesKey + ", or make room, before retention removes the waiting messages"
 }
 
 // examineLimits warns of the configured limits that are near. It reads only the database, which has

@@ -83,6 +83,10 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 	} else {
 		warnOfDependencies(o.p.stdout, overview)
 	}
+	for _, w := range t.GetRouteWaits() {
+		text, fix := describeRouteWait(w)
+		fmt.Fprintf(o.p.stdout, "\nwarning: %s\n    fix: %s\n", lines(text), fix)
+	}
 	for _, n := range t.GetNearLimits() {
 		text, fix := describeLimit(census.NearLimit{Workspace: n.GetWorkspace(), Key: n.GetKey(), Used: n.GetUsed(), Limit: n.GetLimit()})
 		fmt.Fprintf(o.p.stdout, "\nwarning: %s\n    fix: %s\n", lines(text), lines(fix))

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -17,6 +18,12 @@ type Result struct {
 	Err *wireerr.Error
 	// Duplicate reports that its message id was already stored.
 	Duplicate bool
+}
+
+// Temporary reports whether a republished message that has failed with err can succeed after an outage has ended,
+// or once its workspace has room. err may be nil.
+func Temporary(err *wireerr.Error) bool {
+	return err != nil && err.Retryable || quota.ShortageOf(err) != nil
 }
 
 // RepublisherOptions configure a [Republisher].
@@ -35,7 +42,7 @@ type RepublisherOptions struct {
 // Republisher sends messages that the gateway derives from stored ones: forwarded messages and
 // replayed dead letters. It is not safe for concurrent use.
 //
-// After a retryable failure it fails every message to the same address until [Republisher.Resume],
+// After a [Temporary] failure it fails every message to the same address until [Republisher.Resume],
 // so that none overtakes the retry.
 type Republisher struct {
 	s    *Sender
@@ -46,7 +53,7 @@ type Republisher struct {
 func (r *Router) NewRepublisher(o RepublisherOptions) *Republisher {
 	s := r.NewSender(nil, o.Source, o.Lease, nil, nil)
 	s.onResult = func(a receiptRef, res Result) {
-		if res.Err != nil && res.Err.Retryable {
+		if Temporary(res.Err) {
 			s.blocks.add(republishOrder(a.topic).address, block{from: 1, code: wireerr.Unavailable}, r.now())
 		}
 		id, _ := strconv.ParseUint(a.requestID, 10, 64)

@@ -17,6 +17,8 @@ func TestPeerMessages(t *testing.T) {
 		testpeer.Proto(kindSessions, "response", &adminv1.ListSessionsResponse{}),
 		testpeer.Proto(kindKick, "request", &adminv1.KickSessionRequest{}),
 		testpeer.Proto(kindKick, "response", &adminv1.KickSessionResponse{}),
+		testpeer.Empty(kindRouteWaits),
+		testpeer.Proto(kindRouteWaits, "response", &adminv1.TotalsResponse{}),
 		testpeer.Text(kindTrigger, "trigger-1"),
 		testpeer.Proto(kindTrigger, "response", &adminv1.Trigger{}),
 	)

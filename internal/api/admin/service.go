@@ -77,6 +77,8 @@ type Options struct {
 	Schedules   *schedule.Service
 	// Triggers are those of the configuration.
 	Triggers []*forward.Trigger
+	// Forwarder runs the routes; it may be nil.
+	Forwarder *forward.Forwarder
 	// HasEndpoint reports whether the configuration has a webhook endpoint.
 	HasEndpoint func(name string) bool
 	// Isolate is the setting workspaces.isolate.
@@ -161,6 +163,7 @@ func New(o Options) *Service {
 	o.Peers.Handle(kindState, s.serveState)
 	s.reads.at = fifo.New[[3]string, time.Time](maxReads)
 	o.Peers.Handle(kindReplicas, s.serveReplicas)
+	o.Peers.Handle(kindRouteWaits, s.serveRouteWaits)
 	o.Peers.Handle(kindTrigger, s.serveTrigger)
 	o.Peers.Handle(kindKick, s.serveKick)
 	return s

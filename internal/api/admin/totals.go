@@ -33,10 +33,12 @@ func (s *Service) Totals(ctx context.Context, request *adminv1.TotalsRequest) (*
 		near                       []census.NearLimit
 		endpoints                  []store.WebhookCount
 		failing                    census.Failures
+		routes                     []*adminv1.RouteWait
 		limits, webhooks, failures census.Total
 		warnings                   sync.WaitGroup
 	)
 	if request.GetWithWarnings() {
+		warnings.Go(func() { routes = s.routeWaits(ctx) })
 		warnings.Go(func() { near, limits.At, limits.Err = s.o.Census.NearLimits(ctx) })
 		warnings.Go(func() { endpoints, webhooks.At, webhooks.Err = s.o.Census.Webhooks(ctx) })
 		warnings.Go(func() { failing, failures.At, failures.Err = s.o.Census.Failures(ctx) })
@@ -45,7 +47,7 @@ func (s *Service) Totals(ctx context.Context, request *adminv1.TotalsRequest) (*
 	warnings.Wait()
 	r := &adminv1.TotalsResponse{
 		BacklogMessages: t.Backlog.Items, BacklogAddresses: t.Backlog.Queues, OldestMessageMs: t.Backlog.OldestMS,
-		QueuedTasks: t.Tasks.Items, OldestQueuedTaskMs: t.Tasks.OldestMS, DeadLetters: t.DeadLetters.Items,
+		QueuedTasks: t.Tasks.Items, OldestQueuedTaskMs: t.Tasks.OldestMS, DeadLetters: t.DeadLetters.Items, RouteWaits: routes,
 	}
 	note := func(name string, total census.Total) {
 		if total.Err != nil {

@@ -102,6 +102,7 @@ type Forwarder struct {
 	principals []acl.Principal // by route
 	stats      Stats
 	rejections rejectionLog
+	waits      roomWaits
 	cancel     context.CancelFunc
 	done       chan struct{}
 }
@@ -190,11 +191,15 @@ func (f *Forwarder) hold(ctx context.Context, lease presence.Lease) error {
 	if err != nil {
 		return err
 	}
-	f.o.Logger.Info("forwarding started on this gateway", "routes", len(f.o.Routes), "partitions", len(readers))
+	partitions := map[int]bool{}
+	for _, r := range readers {
+		partitions[r.partition] = true
+	}
+	f.o.Logger.Info("forwarding started on this gateway", "routes", len(f.o.Routes), "partitions", len(partitions))
 	commitDue := make(chan struct{}, 1)
 	var running sync.WaitGroup
 	for _, r := range readers {
-		share := window / len(readers)
+		share := window / len(partitions) // the readers of one partition have no target in common
 		r.batchSize = min(max(share/2, 1), maxBatch)
 		r.window, r.commitDue = max(share-r.batchSize, 0), commitDue
 		tail := r.openTail(ctx, cancel)
@@ -214,7 +219,7 @@ func (f *Forwarder) hold(ctx context.Context, lease presence.Lease) error {
 	return nil
 }
 
-// commitWhileHeld commits periodically, and whenever a reader's window is full. It fails if the
+// commitWhileHeld commits periodically, and whenever a reader's window is full or it must wait. It fails if the
 // log has changed.
 func (f *Forwarder) commitWhileHeld(ctx context.Context, lease presence.Lease, readers []*reader, due <-chan struct{}) error {
 	tick := time.NewTicker(commitInterval)
@@ -271,9 +276,10 @@ func (f *Forwarder) commit(ctx context.Context, readers []*reader) (err error) {
 			return err
 		}
 		var moved []store.Commit
+		stalled := r.stalled.Swap(false)
 		for _, route := range r.routes {
-			if done[i].position > committed.position && done[i].position >= r.after[route] {
-				moved = r.appendCommits(moved, route, done[i].position, log)
+			if position := done[i].of(route); stalled || position > committed.of(route) && position >= r.after[route] {
+				moved = r.appendCommits(moved, route, max(position, r.after[route]), log)
 			}
 		}
 		list = append(list, moved...)
@@ -290,21 +296,19 @@ func (f *Forwarder) commit(ctx context.Context, readers []*reader) (err error) {
 	return nil
 }
 
-// openReaders returns a reader for each partition that holds a route's source. A route without a
+// openReaders returns the readers of each partition that holds a route's source. A route without a
 // valid position begins at the end of the log.
 func (f *Forwarder) openReaders(ctx context.Context, lease presence.Lease) ([]*reader, error) {
 	var readers []*reader
 	for partition := range f.o.Placement.Count() {
-		r := f.newReader(partition, lease)
-		if len(r.routes) == 0 {
-			continue
+		for _, r := range f.newReaders(partition, lease) {
+			var err error
+			r.opened, err = f.o.Router.Log(ctx, partition)
+			if err != nil { // first: it may lower the positions
+				return nil, err
+			}
+			readers = append(readers, r)
 		}
-		var err error
-		r.opened, err = f.o.Router.Log(ctx, partition)
-		if err != nil { // first: it may lower the positions
-			return nil, err
-		}
-		readers = append(readers, r)
 	}
 	reading, cancel := context.WithTimeout(ctx, storeTimeout)
 	rows, err := f.o.Positions.PositionsOf(reading, f.identity)
@@ -324,6 +328,9 @@ func (f *Forwarder) openReaders(ctx context.Context, lease presence.Lease) ([]*r
 		}
 		initial = append(initial, commits...)
 	}
+	// All readers of a partition empty the same spans.
+	slices.SortStableFunc(initial, func(a, b store.Commit) int { return cmp.Compare(a.Address, b.Address) })
+	initial = slices.CompactFunc(initial, func(a, b store.Commit) bool { return a.Address == b.Address })
 	if len(initial) > 0 {
 		writing, cancel := context.WithTimeout(ctx, storeTimeout)
 		defer cancel()

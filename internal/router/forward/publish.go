@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"log/slog"
+	"maps"
 	"strconv"
 	"sync"
 	"time"
@@ -28,7 +29,7 @@ const (
 	metaRoute  = "aether-route"
 )
 
-// backoff follows a retryable failure.
+// backoff follows a temporary failure.
 var backoff = delay.Exponential{First: 50 * time.Millisecond, Max: 5 * time.Second}
 
 // batch collects the results of the messages in flight.
@@ -57,10 +58,11 @@ func (b *batch) settle(id uint64, err *wireerr.Error) {
 	}
 }
 
-// forward publishes messages, and retries in order those that fail with a retryable error. It
+// forward publishes messages, and retries in order those that meet an outage or a full workspace. It
 // reports false if ctx ends or the lease is lost first.
 func (r *reader) forward(ctx context.Context, list []match) bool {
-	all, rejected := list, map[copyKey]bool{}
+	defer r.f.waits.note(r, nil, nil)
+	unfinished, rejected := list, map[copyKey]bool{}
 	for n := 0; !r.lease.Lost(); n++ {
 		b := r.publish(list)
 		select {
@@ -73,22 +75,50 @@ func (r *reader) forward(ctx context.Context, list []match) bool {
 			switch {
 			case err == nil:
 				r.f.stats.Forwarded.Add(1)
-			case err.Retryable:
+			case router.Temporary(err):
 				failed = append(failed, list[i])
 			default:
 				rejected[copyKey{list[i].route, list[i].position}] = true
 				r.f.reportSkipped(&list[i], err)
 			}
 		}
-		if list = failed; len(list) == 0 {
-			r.splitSpans(all, rejected)
+		unfinished = r.finish(unfinished, failed, rejected)
+		if len(failed) == 0 {
 			return true
 		}
+		r.stalled.Store(true)
+		notify(r.commitDue)
+		r.f.waits.note(r, list, b.errs)
+		list = failed
 		if !delay.Sleep(ctx, backoff.Delay(n)) {
 			break
 		}
 	}
 	return false
+}
+
+// finish moves each route's position up to its first failed copy, and returns the copies from there on. A wait can
+// outlast the router's memory of message ids, so the next holder of the lease must not repeat a stored copy.
+func (r *reader) finish(list, failed []match, rejected map[copyKey]bool) (unfinished []match) {
+	firstFailed := map[int]int64{}
+	for i := len(failed) - 1; i >= 0; i-- {
+		firstFailed[failed[i].route] = failed[i].position
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	positions := map[int]int64{}
+	maps.Copy(positions, r.done.byRoute)
+	for i := range list {
+		route, position := list[i].route, list[i].position
+		if first, waits := firstFailed[route]; waits && position >= first {
+			unfinished = append(unfinished, list[i])
+			continue
+		}
+		r.splitSpan(route, position, !rejected[copyKey{route, position}])
+		positions[route] = position
+	}
+	r.done.byRoute = positions
+	return unfinished
 }
 
 // reportSkipped records a rejected copy under the id of its original, which is the one that people know.

@@ -27,12 +27,12 @@ const (
 
 var errRewritten = errors.New("forward: the log has changed since routes last read it")
 
-// reader forwards the messages of one partition.
+// reader forwards the messages of one partition to one workspace, so that a full workspace delays no other.
 type reader struct {
 	f         *Forwarder
 	partition int
 	lease     presence.Lease
-	routes    []int         // indexes of the routes with a source in the partition
+	routes    []int         // indexes of the routes from the partition to the workspace
 	after     map[int]int64 // by route: the position at which it resumed
 	opened    store.LogRef  // the router's, before these positions were read
 
@@ -53,6 +53,9 @@ type reader struct {
 	nextID       uint64
 
 	batch atomic.Pointer[batch] // in flight
+	// stalled makes the next commit include the positions that have not moved. The store deletes those after the
+	// log's retention, and a route without a position would restart at the end of the log.
+	stalled atomic.Bool
 
 	mu              sync.Mutex
 	queue           []match
@@ -75,20 +78,41 @@ type match struct {
 type progress struct {
 	position int64
 	count    uint64
+	// byRoute has the position of each route's last finished copy. It is never changed, only replaced.
+	byRoute map[int]int64
+}
+
+// of returns the position up to which a route has forwarded every message.
+func (p progress) of(route int) int64 {
+	if finished, ok := p.byRoute[route]; ok {
+		return max(p.position, finished)
+	}
+	return p.position
 }
 
 func (f *Forwarder) newReader(partition int, lease presence.Lease) *reader {
-	r := &reader{
+	return &reader{
 		f: f, partition: partition, lease: lease, last: store.Witness{Reader: backlog.NewReader()}, after: map[int]int64{}, republishers: map[string]*router.Republisher{},
 		skipped: map[int][]span{}, spans: map[int][]ownSpan{}, spanCount: map[int]int{},
 		queued: make(chan struct{}, 1), dequeued: make(chan struct{}, 1), windowMoved: make(chan struct{}, 1),
 	}
+}
+
+// newReaders returns a reader for each workspace to which routes lead from a partition.
+func (f *Forwarder) newReaders(partition int, lease presence.Lease) (readers []*reader) {
+	byTarget := map[string]*reader{}
 	for i := range f.o.Routes {
-		if f.selector.reads(i, partition) {
-			r.routes = append(r.routes, i)
+		if !f.selector.reads(i, partition) {
+			continue
 		}
+		target := f.o.Routes[i].To.Workspace()
+		if byTarget[target] == nil {
+			byTarget[target] = f.newReader(partition, lease)
+			readers = append(readers, byTarget[target])
+		}
+		byTarget[target].routes = append(byTarget[target].routes, i)
 	}
-	return r
+	return readers
 }
 
 // keys returns the names under which the store keeps a route's position. The highest position counts.
@@ -224,7 +248,7 @@ func (r *reader) run(ctx context.Context, deliver func(context.Context, []match)
 			return
 		}
 		r.mu.Lock()
-		r.done = progress{max(r.done.position, upTo), r.done.count + uint64(len(list))}
+		r.done = progress{max(r.done.position, upTo), r.done.count + uint64(len(list)), r.done.byRoute}
 		r.mu.Unlock()
 		if len(list) > 0 {
 			continue
@@ -275,7 +299,7 @@ func (r *reader) log(ctx context.Context) (store.LogRef, error) {
 func (r *reader) setCommitted(p progress) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.committed = progress{max(r.committed.position, p.position), max(r.committed.count, p.count)}
+	r.committed = progress{max(r.committed.position, p.position), max(r.committed.count, p.count), p.byRoute}
 	notify(r.windowMoved)
 }
 

@@ -113,22 +113,17 @@ type copyKey struct {
 	position int64
 }
 
-// splitSpans keeps the rejected messages of a finished batch out of their routes' spans.
-func (r *reader) splitSpans(list []match, rejected map[copyKey]bool) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	for i := range list {
-		route, position := list[i].route, list[i].position
-		spans, sent := r.spans[route], !rejected[copyKey{route, position}]
-		open, full := len(spans) > 0 && spans[len(spans)-1].upTo == unended, r.spanCount[route] >= maxSpans
-		switch {
-		case open && !sent:
-			spans[len(spans)-1].upTo = position - 1
-			if full {
-				r.f.o.Logger.Warn("a route has too many rejections to record; a rollback to the routes that it replaced may repeat its further copies", "route", r.f.o.Routes[route].Name)
-			}
-		case !open && sent && !full:
-			r.beginSpan(route, position-1)
+// splitSpan keeps a rejected copy out of its route's spans. It gets each finished copy in order. The lock is held.
+func (r *reader) splitSpan(route int, position int64, sent bool) {
+	spans := r.spans[route]
+	open, full := len(spans) > 0 && spans[len(spans)-1].upTo == unended, r.spanCount[route] >= maxSpans
+	switch {
+	case open && !sent:
+		spans[len(spans)-1].upTo = position - 1
+		if full {
+			r.f.o.Logger.Warn("a route has too many rejections to record; a rollback to the routes that it replaced may repeat its further copies", "route", r.f.o.Routes[route].Name)
 		}
+	case !open && sent && !full:
+		r.beginSpan(route, position-1)
 	}
 }

@@ -104,7 +104,7 @@ func TestRejectionsSplitABatchIntoBoundedSpans(t *testing.T) {
 	for position := int64(1); position < 4*maxSpans; position++ {
 		list, rejected[copyKey{0, position}] = append(list, match{position: position}), position%3 != 1
 	}
-	r.splitSpans(list, rejected)
+	r.finish(list, nil, rejected)
 	commits := r.appendCommits(nil, 0, 4*maxSpans, store.LogRef{})[len(r.keys(0)):]
 	for i, c := range commits {
 		if s, _ := parseSpan(strings.TrimPrefix(c.Address, "route::0::"), int64(c.Position)); s.after != int64(3*i) || s.upTo != s.after+1 {

@@ -29,7 +29,7 @@ const (
 // TotalsRequest asks for a TotalsResponse.
 type TotalsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Also count near_limits, webhooks and failures.
+	// Also count near_limits, webhooks, failures and route_waits.
 	WithWarnings  bool `protobuf:"varint,1,opt,name=with_warnings,json=withWarnings,proto3" json:"with_warnings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -100,7 +100,9 @@ type TotalsResponse struct {
 	// The latest loss of each partition of the log, if a gateway found it in the last seven days.
 	LogLosses []*LogLoss `protobuf:"bytes,13,rep,name=log_losses,json=logLosses,proto3" json:"log_losses,omitempty"`
 	// Absent if it was not requested, or if the count failed.
-	Failures      *FailureCounts `protobuf:"bytes,14,opt,name=failures,proto3" json:"failures,omitempty"`
+	Failures *FailureCounts `protobuf:"bytes,14,opt,name=failures,proto3" json:"failures,omitempty"`
+	// The routes that wait for room, by name: at most 100.
+	RouteWaits    []*RouteWait `protobuf:"bytes,20,rep,name=route_waits,json=routeWaits,proto3" json:"route_waits,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -226,6 +228,75 @@ func (x *TotalsResponse) GetFailures() *FailureCounts {
 	return nil
 }
 
+func (x *TotalsResponse) GetRouteWaits() []*RouteWait {
+	if x != nil {
+		return x.RouteWaits
+	}
+	return nil
+}
+
+// RouteWait describes a route that waits for room in the storage quota of its target's workspace.
+type RouteWait struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Route     string                 `protobuf:"bytes,1,opt,name=route,proto3" json:"route,omitempty"`
+	Workspace string                 `protobuf:"bytes,2,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	// When its oldest waiting message was sent.
+	OldestMs      int64 `protobuf:"varint,3,opt,name=oldest_ms,json=oldestMs,proto3" json:"oldest_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RouteWait) Reset() {
+	*x = RouteWait{}
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RouteWait) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RouteWait) ProtoMessage() {}
+
+func (x *RouteWait) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RouteWait.ProtoReflect.Descriptor instead.
+func (*RouteWait) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *RouteWait) GetRoute() string {
+	if x != nil {
+		return x.Route
+	}
+	return ""
+}
+
+func (x *RouteWait) GetWorkspace() string {
+	if x != nil {
+		return x.Workspace
+	}
+	return ""
+}
+
+func (x *RouteWait) GetOldestMs() int64 {
+	if x != nil {
+		return x.OldestMs
+	}
+	return 0
+}
+
 // FailureCounts describes the work other than calls that fails now, or has just failed.
 type FailureCounts struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -243,7 +314,7 @@ type FailureCounts struct {
 
 func (x *FailureCounts) Reset() {
 	*x = FailureCounts{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -255,7 +326,7 @@ func (x *FailureCounts) String() string {
 func (*FailureCounts) ProtoMessage() {}
 
 func (x *FailureCounts) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -268,7 +339,7 @@ func (x *FailureCounts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailureCounts.ProtoReflect.Descriptor instead.
 func (*FailureCounts) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{2}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *FailureCounts) GetFailedTasks() int64 {
@@ -317,7 +388,7 @@ type FailingLaunch struct {
 
 func (x *FailingLaunch) Reset() {
 	*x = FailingLaunch{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -329,7 +400,7 @@ func (x *FailingLaunch) String() string {
 func (*FailingLaunch) ProtoMessage() {}
 
 func (x *FailingLaunch) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -342,7 +413,7 @@ func (x *FailingLaunch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailingLaunch.ProtoReflect.Descriptor instead.
 func (*FailingLaunch) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{3}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *FailingLaunch) GetAddress() string {
@@ -370,7 +441,7 @@ type RetriedAddress struct {
 
 func (x *RetriedAddress) Reset() {
 	*x = RetriedAddress{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -382,7 +453,7 @@ func (x *RetriedAddress) String() string {
 func (*RetriedAddress) ProtoMessage() {}
 
 func (x *RetriedAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -395,7 +466,7 @@ func (x *RetriedAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetriedAddress.ProtoReflect.Descriptor instead.
 func (*RetriedAddress) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{4}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *RetriedAddress) GetAddress() string {
@@ -422,7 +493,7 @@ type ExplainAddressRequest struct {
 
 func (x *ExplainAddressRequest) Reset() {
 	*x = ExplainAddressRequest{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -434,7 +505,7 @@ func (x *ExplainAddressRequest) String() string {
 func (*ExplainAddressRequest) ProtoMessage() {}
 
 func (x *ExplainAddressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -447,7 +518,7 @@ func (x *ExplainAddressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainAddressRequest.ProtoReflect.Descriptor instead.
 func (*ExplainAddressRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{5}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *ExplainAddressRequest) GetAddress() string {
@@ -472,7 +543,7 @@ type ExplainAddressResponse struct {
 
 func (x *ExplainAddressResponse) Reset() {
 	*x = ExplainAddressResponse{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -484,7 +555,7 @@ func (x *ExplainAddressResponse) String() string {
 func (*ExplainAddressResponse) ProtoMessage() {}
 
 func (x *ExplainAddressResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -497,7 +568,7 @@ func (x *ExplainAddressResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainAddressResponse.ProtoReflect.Descriptor instead.
 func (*ExplainAddressResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{6}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ExplainAddressResponse) GetOfflineReason() string {
@@ -536,7 +607,7 @@ type OpenMessage struct {
 
 func (x *OpenMessage) Reset() {
 	*x = OpenMessage{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -548,7 +619,7 @@ func (x *OpenMessage) String() string {
 func (*OpenMessage) ProtoMessage() {}
 
 func (x *OpenMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -561,7 +632,7 @@ func (x *OpenMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenMessage.ProtoReflect.Descriptor instead.
 func (*OpenMessage) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{7}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *OpenMessage) GetMessageId() string {
@@ -613,7 +684,7 @@ type LogLoss struct {
 
 func (x *LogLoss) Reset() {
 	*x = LogLoss{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -625,7 +696,7 @@ func (x *LogLoss) String() string {
 func (*LogLoss) ProtoMessage() {}
 
 func (x *LogLoss) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -638,7 +709,7 @@ func (x *LogLoss) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LogLoss.ProtoReflect.Descriptor instead.
 func (*LogLoss) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{8}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *LogLoss) GetPartition() int32 {
@@ -677,7 +748,7 @@ type NearLimit struct {
 
 func (x *NearLimit) Reset() {
 	*x = NearLimit{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -689,7 +760,7 @@ func (x *NearLimit) String() string {
 func (*NearLimit) ProtoMessage() {}
 
 func (x *NearLimit) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -702,7 +773,7 @@ func (x *NearLimit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NearLimit.ProtoReflect.Descriptor instead.
 func (*NearLimit) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{9}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *NearLimit) GetWorkspace() string {
@@ -749,7 +820,7 @@ type WebhookBacklog struct {
 
 func (x *WebhookBacklog) Reset() {
 	*x = WebhookBacklog{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -761,7 +832,7 @@ func (x *WebhookBacklog) String() string {
 func (*WebhookBacklog) ProtoMessage() {}
 
 func (x *WebhookBacklog) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -774,7 +845,7 @@ func (x *WebhookBacklog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WebhookBacklog.ProtoReflect.Descriptor instead.
 func (*WebhookBacklog) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{10}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *WebhookBacklog) GetEndpoint() string {
@@ -823,7 +894,7 @@ type Backlog struct {
 
 func (x *Backlog) Reset() {
 	*x = Backlog{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[11]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -835,7 +906,7 @@ func (x *Backlog) String() string {
 func (*Backlog) ProtoMessage() {}
 
 func (x *Backlog) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[11]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -848,7 +919,7 @@ func (x *Backlog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Backlog.ProtoReflect.Descriptor instead.
 func (*Backlog) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{11}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Backlog) GetAddress() string {
@@ -902,7 +973,7 @@ type ListBacklogsRequest struct {
 
 func (x *ListBacklogsRequest) Reset() {
 	*x = ListBacklogsRequest{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -914,7 +985,7 @@ func (x *ListBacklogsRequest) String() string {
 func (*ListBacklogsRequest) ProtoMessage() {}
 
 func (x *ListBacklogsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -927,7 +998,7 @@ func (x *ListBacklogsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBacklogsRequest.ProtoReflect.Descriptor instead.
 func (*ListBacklogsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{12}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ListBacklogsRequest) GetPrefix() string {
@@ -980,7 +1051,7 @@ type ListBacklogsResponse struct {
 
 func (x *ListBacklogsResponse) Reset() {
 	*x = ListBacklogsResponse{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -992,7 +1063,7 @@ func (x *ListBacklogsResponse) String() string {
 func (*ListBacklogsResponse) ProtoMessage() {}
 
 func (x *ListBacklogsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1005,7 +1076,7 @@ func (x *ListBacklogsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBacklogsResponse.ProtoReflect.Descriptor instead.
 func (*ListBacklogsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{13}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *ListBacklogsResponse) GetBacklogs() []*Backlog {
@@ -1068,7 +1139,7 @@ type TaskQueue struct {
 
 func (x *TaskQueue) Reset() {
 	*x = TaskQueue{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1080,7 +1151,7 @@ func (x *TaskQueue) String() string {
 func (*TaskQueue) ProtoMessage() {}
 
 func (x *TaskQueue) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1093,7 +1164,7 @@ func (x *TaskQueue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQueue.ProtoReflect.Descriptor instead.
 func (*TaskQueue) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{14}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *TaskQueue) GetWorkspace() string {
@@ -1151,7 +1222,7 @@ type ListTaskQueuesRequest struct {
 
 func (x *ListTaskQueuesRequest) Reset() {
 	*x = ListTaskQueuesRequest{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1163,7 +1234,7 @@ func (x *ListTaskQueuesRequest) String() string {
 func (*ListTaskQueuesRequest) ProtoMessage() {}
 
 func (x *ListTaskQueuesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1176,7 +1247,7 @@ func (x *ListTaskQueuesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTaskQueuesRequest.ProtoReflect.Descriptor instead.
 func (*ListTaskQueuesRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{15}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ListTaskQueuesRequest) GetWorkspace() string {
@@ -1215,7 +1286,7 @@ type ListTaskQueuesResponse struct {
 
 func (x *ListTaskQueuesResponse) Reset() {
 	*x = ListTaskQueuesResponse{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1227,7 +1298,7 @@ func (x *ListTaskQueuesResponse) String() string {
 func (*ListTaskQueuesResponse) ProtoMessage() {}
 
 func (x *ListTaskQueuesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1240,7 +1311,7 @@ func (x *ListTaskQueuesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTaskQueuesResponse.ProtoReflect.Descriptor instead.
 func (*ListTaskQueuesResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{16}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ListTaskQueuesResponse) GetQueues() []*TaskQueue {
@@ -1284,7 +1355,7 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\n" +
 	"\x1caether/admin/v1/totals.proto\x12\x0faether.admin.v1\x1a\x1baether/admin/v1/calls.proto\"4\n" +
 	"\rTotalsRequest\x12#\n" +
-	"\rwith_warnings\x18\x01 \x01(\bR\fwithWarnings\"\xf5\x04\n" +
+	"\rwith_warnings\x18\x01 \x01(\bR\fwithWarnings\"\xb2\x05\n" +
 	"\x0eTotalsResponse\x12)\n" +
 	"\x10backlog_messages\x18\x01 \x01(\x03R\x0fbacklogMessages\x12+\n" +
 	"\x11backlog_addresses\x18\x02 \x01(\x03R\x10backlogAddresses\x12*\n" +
@@ -1301,7 +1372,13 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\bwebhooks\x18\v \x03(\v2\x1f.aether.admin.v1.WebhookBacklogR\bwebhooks\x127\n" +
 	"\n" +
 	"log_losses\x18\r \x03(\v2\x18.aether.admin.v1.LogLossR\tlogLosses\x12:\n" +
-	"\bfailures\x18\x0e \x01(\v2\x1e.aether.admin.v1.FailureCountsR\bfailures\"\xff\x01\n" +
+	"\bfailures\x18\x0e \x01(\v2\x1e.aether.admin.v1.FailureCountsR\bfailures\x12;\n" +
+	"\vroute_waits\x18\x14 \x03(\v2\x1a.aether.admin.v1.RouteWaitR\n" +
+	"routeWaits\"\\\n" +
+	"\tRouteWait\x12\x14\n" +
+	"\x05route\x18\x01 \x01(\tR\x05route\x12\x1c\n" +
+	"\tworkspace\x18\x02 \x01(\tR\tworkspace\x12\x1b\n" +
+	"\toldest_ms\x18\x03 \x01(\x03R\boldestMs\"\xff\x01\n" +
 	"\rFailureCounts\x12!\n" +
 	"\ffailed_tasks\x18\x01 \x01(\x03R\vfailedTasks\x12)\n" +
 	"\x10failing_launches\x18\x02 \x01(\x03R\x0ffailingLaunches\x12:\n" +
@@ -1396,43 +1473,45 @@ func file_aether_admin_v1_totals_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_totals_proto_rawDescData
 }
 
-var file_aether_admin_v1_totals_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
+var file_aether_admin_v1_totals_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
 var file_aether_admin_v1_totals_proto_goTypes = []any{
 	(*TotalsRequest)(nil),          // 0: aether.admin.v1.TotalsRequest
 	(*TotalsResponse)(nil),         // 1: aether.admin.v1.TotalsResponse
-	(*FailureCounts)(nil),          // 2: aether.admin.v1.FailureCounts
-	(*FailingLaunch)(nil),          // 3: aether.admin.v1.FailingLaunch
-	(*RetriedAddress)(nil),         // 4: aether.admin.v1.RetriedAddress
-	(*ExplainAddressRequest)(nil),  // 5: aether.admin.v1.ExplainAddressRequest
-	(*ExplainAddressResponse)(nil), // 6: aether.admin.v1.ExplainAddressResponse
-	(*OpenMessage)(nil),            // 7: aether.admin.v1.OpenMessage
-	(*LogLoss)(nil),                // 8: aether.admin.v1.LogLoss
-	(*NearLimit)(nil),              // 9: aether.admin.v1.NearLimit
-	(*WebhookBacklog)(nil),         // 10: aether.admin.v1.WebhookBacklog
-	(*Backlog)(nil),                // 11: aether.admin.v1.Backlog
-	(*ListBacklogsRequest)(nil),    // 12: aether.admin.v1.ListBacklogsRequest
-	(*ListBacklogsResponse)(nil),   // 13: aether.admin.v1.ListBacklogsResponse
-	(*TaskQueue)(nil),              // 14: aether.admin.v1.TaskQueue
-	(*ListTaskQueuesRequest)(nil),  // 15: aether.admin.v1.ListTaskQueuesRequest
-	(*ListTaskQueuesResponse)(nil), // 16: aether.admin.v1.ListTaskQueuesResponse
-	(*CallCounts)(nil),             // 17: aether.admin.v1.CallCounts
+	(*RouteWait)(nil),              // 2: aether.admin.v1.RouteWait
+	(*FailureCounts)(nil),          // 3: aether.admin.v1.FailureCounts
+	(*FailingLaunch)(nil),          // 4: aether.admin.v1.FailingLaunch
+	(*RetriedAddress)(nil),         // 5: aether.admin.v1.RetriedAddress
+	(*ExplainAddressRequest)(nil),  // 6: aether.admin.v1.ExplainAddressRequest
+	(*ExplainAddressResponse)(nil), // 7: aether.admin.v1.ExplainAddressResponse
+	(*OpenMessage)(nil),            // 8: aether.admin.v1.OpenMessage
+	(*LogLoss)(nil),                // 9: aether.admin.v1.LogLoss
+	(*NearLimit)(nil),              // 10: aether.admin.v1.NearLimit
+	(*WebhookBacklog)(nil),         // 11: aether.admin.v1.WebhookBacklog
+	(*Backlog)(nil),                // 12: aether.admin.v1.Backlog
+	(*ListBacklogsRequest)(nil),    // 13: aether.admin.v1.ListBacklogsRequest
+	(*ListBacklogsResponse)(nil),   // 14: aether.admin.v1.ListBacklogsResponse
+	(*TaskQueue)(nil),              // 15: aether.admin.v1.TaskQueue
+	(*ListTaskQueuesRequest)(nil),  // 16: aether.admin.v1.ListTaskQueuesRequest
+	(*ListTaskQueuesResponse)(nil), // 17: aether.admin.v1.ListTaskQueuesResponse
+	(*CallCounts)(nil),             // 18: aether.admin.v1.CallCounts
 }
 var file_aether_admin_v1_totals_proto_depIdxs = []int32{
-	17, // 0: aether.admin.v1.TotalsResponse.calls:type_name -> aether.admin.v1.CallCounts
-	9,  // 1: aether.admin.v1.TotalsResponse.near_limits:type_name -> aether.admin.v1.NearLimit
-	10, // 2: aether.admin.v1.TotalsResponse.webhooks:type_name -> aether.admin.v1.WebhookBacklog
-	8,  // 3: aether.admin.v1.TotalsResponse.log_losses:type_name -> aether.admin.v1.LogLoss
-	2,  // 4: aether.admin.v1.TotalsResponse.failures:type_name -> aether.admin.v1.FailureCounts
-	3,  // 5: aether.admin.v1.FailureCounts.launches:type_name -> aether.admin.v1.FailingLaunch
-	4,  // 6: aether.admin.v1.FailureCounts.retried:type_name -> aether.admin.v1.RetriedAddress
-	7,  // 7: aether.admin.v1.ExplainAddressResponse.messages:type_name -> aether.admin.v1.OpenMessage
-	11, // 8: aether.admin.v1.ListBacklogsResponse.backlogs:type_name -> aether.admin.v1.Backlog
-	14, // 9: aether.admin.v1.ListTaskQueuesResponse.queues:type_name -> aether.admin.v1.TaskQueue
-	10, // [10:10] is the sub-list for method output_type
-	10, // [10:10] is the sub-list for method input_type
-	10, // [10:10] is the sub-list for extension type_name
-	10, // [10:10] is the sub-list for extension extendee
-	0,  // [0:10] is the sub-list for field type_name
+	18, // 0: aether.admin.v1.TotalsResponse.calls:type_name -> aether.admin.v1.CallCounts
+	10, // 1: aether.admin.v1.TotalsResponse.near_limits:type_name -> aether.admin.v1.NearLimit
+	11, // 2: aether.admin.v1.TotalsResponse.webhooks:type_name -> aether.admin.v1.WebhookBacklog
+	9,  // 3: aether.admin.v1.TotalsResponse.log_losses:type_name -> aether.admin.v1.LogLoss
+	3,  // 4: aether.admin.v1.TotalsResponse.failures:type_name -> aether.admin.v1.FailureCounts
+	2,  // 5: aether.admin.v1.TotalsResponse.route_waits:type_name -> aether.admin.v1.RouteWait
+	4,  // 6: aether.admin.v1.FailureCounts.launches:type_name -> aether.admin.v1.FailingLaunch
+	5,  // 7: aether.admin.v1.FailureCounts.retried:type_name -> aether.admin.v1.RetriedAddress
+	8,  // 8: aether.admin.v1.ExplainAddressResponse.messages:type_name -> aether.admin.v1.OpenMessage
+	12, // 9: aether.admin.v1.ListBacklogsResponse.backlogs:type_name -> aether.admin.v1.Backlog
+	15, // 10: aether.admin.v1.ListTaskQueuesResponse.queues:type_name -> aether.admin.v1.TaskQueue
+	11, // [11:11] is the sub-list for method output_type
+	11, // [11:11] is the sub-list for method input_type
+	11, // [11:11] is the sub-list for extension type_name
+	11, // [11:11] is the sub-list for extension extendee
+	0,  // [0:11] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_totals_proto_init() }
@@ -1447,7 +1526,7 @@ func file_aether_admin_v1_totals_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_totals_proto_rawDesc), len(file_aether_admin_v1_totals_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   17,
+			NumMessages:   18,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -17,7 +17,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/totals.proto.
  */
 export const file_aether_admin_v1_totals: GenFile = /*@__PURE__*/
-  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvdG90YWxzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEiJgoNVG90YWxzUmVxdWVzdBIVCg13aXRoX3dhcm5pbmdzGAEgASgIIscDCg5Ub3RhbHNSZXNwb25zZRIYChBiYWNrbG9nX21lc3NhZ2VzGAEgASgDEhkKEWJhY2tsb2dfYWRkcmVzc2VzGAIgASgDEhkKEW9sZGVzdF9tZXNzYWdlX21zGAMgASgDEhQKDHF1ZXVlZF90YXNrcxgEIAEoAxIdChVvbGRlc3RfcXVldWVkX3Rhc2tfbXMYBSABKAMSFAoMZGVhZF9sZXR0ZXJzGAYgASgDEhUKDWNvdW50ZWRfYXRfbXMYByABKAMSEwoLdW5hdmFpbGFibGUYCCADKAkSKgoFY2FsbHMYCSABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIvCgtuZWFyX2xpbWl0cxgKIAMoCzIaLmFldGhlci5hZG1pbi52MS5OZWFyTGltaXQSMQoId2ViaG9va3MYCyADKAsyHy5hZXRoZXIuYWRtaW4udjEuV2ViaG9va0JhY2tsb2cSLAoKbG9nX2xvc3NlcxgNIAMoCzIYLmFldGhlci5hZG1pbi52MS5Mb2dMb3NzEjAKCGZhaWx1cmVzGA4gASgLMh4uYWV0aGVyLmFkbWluLnYxLkZhaWx1cmVDb3VudHMivQEKDUZhaWx1cmVDb3VudHMSFAoMZmFpbGVkX3Rhc2tzGAEgASgDEhgKEGZhaWxpbmdfbGF1bmNoZXMYAiABKAMSMAoIbGF1bmNoZXMYAyADKAsyHi5hZXRoZXIuYWRtaW4udjEuRmFpbGluZ0xhdW5jaBIYChByZXRyaWVkX21lc3NhZ2VzGAQgASgDEjAKB3JldHJpZWQYBSADKAsyHy5hZXRoZXIuYWRtaW4udjEuUmV0cmllZEFkZHJlc3MiMQoNRmFpbGluZ0xhdW5jaBIPCgdhZGRyZXNzGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkiMwoOUmV0cmllZEFkZHJlc3MSDwoHYWRkcmVzcxgBIAEoCRIQCghtZXNzYWdlcxgCIAEoAyIoChVFeHBsYWluQWRkcmVzc1JlcXVlc3QSDwoHYWRkcmVzcxgBIAEoCSJ0ChZFeHBsYWluQWRkcmVzc1Jlc3BvbnNlEhYKDm9mZmxpbmVfcmVhc29uGAEgASgJEi4KCG1lc3NhZ2VzGAIgAygLMhwuYWV0aGVyLmFkbWluLnYxLk9wZW5NZXNzYWdlEhIKCmluY29tcGxldGUYAyABKAgiZAoLT3Blbk1lc3NhZ2USEgoKbWVzc2FnZV9pZBgBIAEoCRIQCghwb3NpdGlvbhgCIAEoBBIOCgZzb3VyY2UYAyABKAkSDwoHc3ViamVjdBgEIAEoCRIOCgZyZWFzb24YBSABKAkiQgoHTG9nTG9zcxIRCglwYXJ0aXRpb24YASABKAUSEwoLZm91bmRfYXRfbXMYAiABKAMSDwoHZGFtYWdlZBgDIAEoCCJICglOZWFyTGltaXQSEQoJd29ya3NwYWNlGAEgASgJEgsKA2tleRgCIAEoCRIMCgR1c2VkGAMgASgDEg0KBWxpbWl0GAQgASgDIlsKDldlYmhvb2tCYWNrbG9nEhAKCGVuZHBvaW50GAEgASgJEg4KBmV2ZW50cxgCIAEoAxIRCglvbGRlc3RfbXMYAyABKAMSFAoMdW5jb25maWd1cmVkGAQgASgIImQKB0JhY2tsb2cSDwoHYWRkcmVzcxgBIAEoCRIQCghtZXNzYWdlcxgCIAEoAxIQCghyZXRyeWluZxgDIAEoAxIRCglvbGRlc3RfbXMYBCABKAMSEQoJY29ubmVjdGVkGAUgASgIIlsKE0xpc3RCYWNrbG9nc1JlcXVlc3QSDgoGcHJlZml4GAEgASgJEg0KBW9yZGVyGAIgASgJEhEKCXBhZ2Vfc2l6ZRgDIAEoBRISCgpwYWdlX3Rva2VuGAQgASgJIrcBChRMaXN0QmFja2xvZ3NSZXNwb25zZRIqCghiYWNrbG9ncxgBIAMoCzIYLmFldGhlci5hZG1pbi52MS5CYWNrbG9nEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRIXCg90b3RhbF9hZGRyZXNzZXMYAyABKAMSFgoOdG90YWxfbWVzc2FnZXMYBCABKAMSFQoNY291bnRlZF9hdF9tcxgFIAEoAxISCgppbmNvbXBsZXRlGAYgASgIInYKCVRhc2tRdWV1ZRIRCgl3b3Jrc3BhY2UYASABKAkSDAoEbW9kZRgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSFgoOaW1wbGVtZW50YXRpb24YBCABKAkSDQoFdGFza3MYBSABKAMSEQoJb2xkZXN0X21zGAYgASgDIlEKFUxpc3RUYXNrUXVldWVzUmVxdWVzdBIRCgl3b3Jrc3BhY2UYASABKAkSEQoJcGFnZV9zaXplGAIgASgFEhIKCnBhZ2VfdG9rZW4YAyABKAkinwEKFkxpc3RUYXNrUXVldWVzUmVzcG9uc2USKgoGcXVldWVzGAEgAygLMhouYWV0aGVyLmFkbWluLnYxLlRhc2tRdWV1ZRIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSFAoMdG90YWxfcXVldWVzGAMgASgDEhMKC3RvdGFsX3Rhc2tzGAQgASgDEhUKDWNvdW50ZWRfYXRfbXMYBSABKANCP1o9Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvYWRtaW4vdjE7YWRtaW52MWIGcHJvdG8z", [file_aether_admin_v1_calls]);
+  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvdG90YWxzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEiJgoNVG90YWxzUmVxdWVzdBIVCg13aXRoX3dhcm5pbmdzGAEgASgIIvgDCg5Ub3RhbHNSZXNwb25zZRIYChBiYWNrbG9nX21lc3NhZ2VzGAEgASgDEhkKEWJhY2tsb2dfYWRkcmVzc2VzGAIgASgDEhkKEW9sZGVzdF9tZXNzYWdlX21zGAMgASgDEhQKDHF1ZXVlZF90YXNrcxgEIAEoAxIdChVvbGRlc3RfcXVldWVkX3Rhc2tfbXMYBSABKAMSFAoMZGVhZF9sZXR0ZXJzGAYgASgDEhUKDWNvdW50ZWRfYXRfbXMYByABKAMSEwoLdW5hdmFpbGFibGUYCCADKAkSKgoFY2FsbHMYCSABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIvCgtuZWFyX2xpbWl0cxgKIAMoCzIaLmFldGhlci5hZG1pbi52MS5OZWFyTGltaXQSMQoId2ViaG9va3MYCyADKAsyHy5hZXRoZXIuYWRtaW4udjEuV2ViaG9va0JhY2tsb2cSLAoKbG9nX2xvc3NlcxgNIAMoCzIYLmFldGhlci5hZG1pbi52MS5Mb2dMb3NzEjAKCGZhaWx1cmVzGA4gASgLMh4uYWV0aGVyLmFkbWluLnYxLkZhaWx1cmVDb3VudHMSLwoLcm91dGVfd2FpdHMYFCADKAsyGi5hZXRoZXIuYWRtaW4udjEuUm91dGVXYWl0IkAKCVJvdXRlV2FpdBINCgVyb3V0ZRgBIAEoCRIRCgl3b3Jrc3BhY2UYAiABKAkSEQoJb2xkZXN0X21zGAMgASgDIr0BCg1GYWlsdXJlQ291bnRzEhQKDGZhaWxlZF90YXNrcxgBIAEoAxIYChBmYWlsaW5nX2xhdW5jaGVzGAIgASgDEjAKCGxhdW5jaGVzGAMgAygLMh4uYWV0aGVyLmFkbWluLnYxLkZhaWxpbmdMYXVuY2gSGAoQcmV0cmllZF9tZXNzYWdlcxgEIAEoAxIwCgdyZXRyaWVkGAUgAygLMh8uYWV0aGVyLmFkbWluLnYxLlJldHJpZWRBZGRyZXNzIjEKDUZhaWxpbmdMYXVuY2gSDwoHYWRkcmVzcxgBIAEoCRIPCgd0YXNrX2lkGAIgASgJIjMKDlJldHJpZWRBZGRyZXNzEg8KB2FkZHJlc3MYASABKAkSEAoIbWVzc2FnZXMYAiABKAMiKAoVRXhwbGFpbkFkZHJlc3NSZXF1ZXN0Eg8KB2FkZHJlc3MYASABKAkidAoWRXhwbGFpbkFkZHJlc3NSZXNwb25zZRIWCg5vZmZsaW5lX3JlYXNvbhgBIAEoCRIuCghtZXNzYWdlcxgCIAMoCzIcLmFldGhlci5hZG1pbi52MS5PcGVuTWVzc2FnZRISCgppbmNvbXBsZXRlGAMgASgIImQKC09wZW5NZXNzYWdlEhIKCm1lc3NhZ2VfaWQYASABKAkSEAoIcG9zaXRpb24YAiABKAQSDgoGc291cmNlGAMgASgJEg8KB3N1YmplY3QYBCABKAkSDgoGcmVhc29uGAUgASgJIkIKB0xvZ0xvc3MSEQoJcGFydGl0aW9uGAEgASgFEhMKC2ZvdW5kX2F0X21zGAIgASgDEg8KB2RhbWFnZWQYAyABKAgiSAoJTmVhckxpbWl0EhEKCXdvcmtzcGFjZRgBIAEoCRILCgNrZXkYAiABKAkSDAoEdXNlZBgDIAEoAxINCgVsaW1pdBgEIAEoAyJbCg5XZWJob29rQmFja2xvZxIQCghlbmRwb2ludBgBIAEoCRIOCgZldmVudHMYAiABKAMSEQoJb2xkZXN0X21zGAMgASgDEhQKDHVuY29uZmlndXJlZBgEIAEoCCJkCgdCYWNrbG9nEg8KB2FkZHJlc3MYASABKAkSEAoIbWVzc2FnZXMYAiABKAMSEAoIcmV0cnlpbmcYAyABKAMSEQoJb2xkZXN0X21zGAQgASgDEhEKCWNvbm5lY3RlZBgFIAEoCCJbChNMaXN0QmFja2xvZ3NSZXF1ZXN0Eg4KBnByZWZpeBgBIAEoCRINCgVvcmRlchgCIAEoCRIRCglwYWdlX3NpemUYAyABKAUSEgoKcGFnZV90b2tlbhgEIAEoCSK3AQoUTGlzdEJhY2tsb2dzUmVzcG9uc2USKgoIYmFja2xvZ3MYASADKAsyGC5hZXRoZXIuYWRtaW4udjEuQmFja2xvZxIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSFwoPdG90YWxfYWRkcmVzc2VzGAMgASgDEhYKDnRvdGFsX21lc3NhZ2VzGAQgASgDEhUKDWNvdW50ZWRfYXRfbXMYBSABKAMSEgoKaW5jb21wbGV0ZRgGIAEoCCJ2CglUYXNrUXVldWUSEQoJd29ya3NwYWNlGAEgASgJEgwKBG1vZGUYAiABKAkSDgoGdGFyZ2V0GAMgASgJEhYKDmltcGxlbWVudGF0aW9uGAQgASgJEg0KBXRhc2tzGAUgASgDEhEKCW9sZGVzdF9tcxgGIAEoAyJRChVMaXN0VGFza1F1ZXVlc1JlcXVlc3QSEQoJd29ya3NwYWNlGAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJIp8BChZMaXN0VGFza1F1ZXVlc1Jlc3BvbnNlEioKBnF1ZXVlcxgBIAMoCzIaLmFldGhlci5hZG1pbi52MS5UYXNrUXVldWUSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhQKDHRvdGFsX3F1ZXVlcxgDIAEoAxITCgt0b3RhbF90YXNrcxgEIAEoAxIVCg1jb3VudGVkX2F0X21zGAUgASgDQj9aPWdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL2FkbWluL3YxO2FkbWludjFiBnByb3RvMw", [file_aether_admin_v1_calls]);
 
 /**
  * TotalsRequest asks for a TotalsResponse.
@@ -26,7 +26,7 @@ export const file_aether_admin_v1_totals: GenFile = /*@__PURE__*/
  */
 export type TotalsRequest = Message<"aether.admin.v1.TotalsRequest"> & {
   /**
-   * Also count near_limits, webhooks and failures.
+   * Also count near_limits, webhooks, failures and route_waits.
    *
    * @generated from field: bool with_warnings = 1;
    */
@@ -136,6 +136,13 @@ export type TotalsResponse = Message<"aether.admin.v1.TotalsResponse"> & {
    * @generated from field: aether.admin.v1.FailureCounts failures = 14;
    */
   failures?: FailureCounts | undefined;
+
+  /**
+   * The routes that wait for room, by name: at most 100.
+   *
+   * @generated from field: repeated aether.admin.v1.RouteWait route_waits = 20;
+   */
+  routeWaits: RouteWait[];
 };
 
 /**
@@ -144,6 +151,37 @@ export type TotalsResponse = Message<"aether.admin.v1.TotalsResponse"> & {
  */
 export const TotalsResponseSchema: GenMessage<TotalsResponse> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_totals, 1);
+
+/**
+ * RouteWait describes a route that waits for room in the storage quota of its target's workspace.
+ *
+ * @generated from message aether.admin.v1.RouteWait
+ */
+export type RouteWait = Message<"aether.admin.v1.RouteWait"> & {
+  /**
+   * @generated from field: string route = 1;
+   */
+  route: string;
+
+  /**
+   * @generated from field: string workspace = 2;
+   */
+  workspace: string;
+
+  /**
+   * When its oldest waiting message was sent.
+   *
+   * @generated from field: int64 oldest_ms = 3;
+   */
+  oldestMs: bigint;
+};
+
+/**
+ * Describes the message aether.admin.v1.RouteWait.
+ * Use `create(RouteWaitSchema)` to create a new message.
+ */
+export const RouteWaitSchema: GenMessage<RouteWait> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_totals, 2);
 
 /**
  * FailureCounts describes the work other than calls that fails now, or has just failed.
@@ -188,7 +226,7 @@ export type FailureCounts = Message<"aether.admin.v1.FailureCounts"> & {
  * Use `create(FailureCountsSchema)` to create a new message.
  */
 export const FailureCountsSchema: GenMessage<FailureCounts> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 2);
+  messageDesc(file_aether_admin_v1_totals, 3);
 
 /**
  * FailingLaunch is a launch that has failed, and that no working process has followed.
@@ -212,7 +250,7 @@ export type FailingLaunch = Message<"aether.admin.v1.FailingLaunch"> & {
  * Use `create(FailingLaunchSchema)` to create a new message.
  */
 export const FailingLaunchSchema: GenMessage<FailingLaunch> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 3);
+  messageDesc(file_aether_admin_v1_totals, 4);
 
 /**
  * RetriedAddress counts the retried messages of an address or a pool.
@@ -236,7 +274,7 @@ export type RetriedAddress = Message<"aether.admin.v1.RetriedAddress"> & {
  * Use `create(RetriedAddressSchema)` to create a new message.
  */
 export const RetriedAddressSchema: GenMessage<RetriedAddress> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 4);
+  messageDesc(file_aether_admin_v1_totals, 5);
 
 /**
  * ExplainAddressRequest names an address with a single consumer, or a pool.
@@ -255,7 +293,7 @@ export type ExplainAddressRequest = Message<"aether.admin.v1.ExplainAddressReque
  * Use `create(ExplainAddressRequestSchema)` to create a new message.
  */
 export const ExplainAddressRequestSchema: GenMessage<ExplainAddressRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 5);
+  messageDesc(file_aether_admin_v1_totals, 6);
 
 /**
  * ExplainAddressResponse has handlers' errors, so the audit log records its reader.
@@ -290,7 +328,7 @@ export type ExplainAddressResponse = Message<"aether.admin.v1.ExplainAddressResp
  * Use `create(ExplainAddressResponseSchema)` to create a new message.
  */
 export const ExplainAddressResponseSchema: GenMessage<ExplainAddressResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 6);
+  messageDesc(file_aether_admin_v1_totals, 7);
 
 /**
  * OpenMessage is a message that a consumer has now, or that waits for a retry.
@@ -331,7 +369,7 @@ export type OpenMessage = Message<"aether.admin.v1.OpenMessage"> & {
  * Use `create(OpenMessageSchema)` to create a new message.
  */
 export const OpenMessageSchema: GenMessage<OpenMessage> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 7);
+  messageDesc(file_aether_admin_v1_totals, 8);
 
 /**
  * LogLoss reports that a partition of the log has lost confirmed entries.
@@ -364,7 +402,7 @@ export type LogLoss = Message<"aether.admin.v1.LogLoss"> & {
  * Use `create(LogLossSchema)` to create a new message.
  */
 export const LogLossSchema: GenMessage<LogLoss> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 8);
+  messageDesc(file_aether_admin_v1_totals, 9);
 
 /**
  * NearLimit is a limit that a workspace has nearly or fully used.
@@ -402,7 +440,7 @@ export type NearLimit = Message<"aether.admin.v1.NearLimit"> & {
  * Use `create(NearLimitSchema)` to create a new message.
  */
 export const NearLimitSchema: GenMessage<NearLimit> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 9);
+  messageDesc(file_aether_admin_v1_totals, 10);
 
 /**
  * WebhookBacklog describes the events that an endpoint has not accepted yet.
@@ -442,7 +480,7 @@ export type WebhookBacklog = Message<"aether.admin.v1.WebhookBacklog"> & {
  * Use `create(WebhookBacklogSchema)` to create a new message.
  */
 export const WebhookBacklogSchema: GenMessage<WebhookBacklog> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 10);
+  messageDesc(file_aether_admin_v1_totals, 11);
 
 /**
  * Backlog is an address or a pool that has pending messages.
@@ -489,7 +527,7 @@ export type Backlog = Message<"aether.admin.v1.Backlog"> & {
  * Use `create(BacklogSchema)` to create a new message.
  */
 export const BacklogSchema: GenMessage<Backlog> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 11);
+  messageDesc(file_aether_admin_v1_totals, 12);
 
 /**
  * ListBacklogsRequest selects and orders backlogs.
@@ -529,7 +567,7 @@ export type ListBacklogsRequest = Message<"aether.admin.v1.ListBacklogsRequest">
  * Use `create(ListBacklogsRequestSchema)` to create a new message.
  */
 export const ListBacklogsRequestSchema: GenMessage<ListBacklogsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 12);
+  messageDesc(file_aether_admin_v1_totals, 13);
 
 /**
  * ListBacklogsResponse is a page of backlogs. A backlog that changes between two pages may be
@@ -582,7 +620,7 @@ export type ListBacklogsResponse = Message<"aether.admin.v1.ListBacklogsResponse
  * Use `create(ListBacklogsResponseSchema)` to create a new message.
  */
 export const ListBacklogsResponseSchema: GenMessage<ListBacklogsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 13);
+  messageDesc(file_aether_admin_v1_totals, 14);
 
 /**
  * TaskQueue is the queued tasks and calls that wait for the same workers.
@@ -632,7 +670,7 @@ export type TaskQueue = Message<"aether.admin.v1.TaskQueue"> & {
  * Use `create(TaskQueueSchema)` to create a new message.
  */
 export const TaskQueueSchema: GenMessage<TaskQueue> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 14);
+  messageDesc(file_aether_admin_v1_totals, 15);
 
 /**
  * ListTaskQueuesRequest selects task queues; empty fields match all.
@@ -663,7 +701,7 @@ export type ListTaskQueuesRequest = Message<"aether.admin.v1.ListTaskQueuesReque
  * Use `create(ListTaskQueuesRequestSchema)` to create a new message.
  */
 export const ListTaskQueuesRequestSchema: GenMessage<ListTaskQueuesRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 15);
+  messageDesc(file_aether_admin_v1_totals, 16);
 
 /**
  * ListTaskQueuesResponse is a page of task queues, the longest first.
@@ -704,5 +742,5 @@ export type ListTaskQueuesResponse = Message<"aether.admin.v1.ListTaskQueuesResp
  * Use `create(ListTaskQueuesResponseSchema)` to create a new message.
  */
 export const ListTaskQueuesResponseSchema: GenMessage<ListTaskQueuesResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 16);
+  messageDesc(file_aether_admin_v1_totals, 17);
 
