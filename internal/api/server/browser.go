@@ -209,6 +209,13 @@ func (d *downlink) Unpack(b []byte) (frames [][]byte, bad *session.MalformedErro
 	return frames, nil
 }
 
+func (d *downlink) Written() int64 {
+	if call := webCallOf(d.Context()); call != nil {
+		return call.written.Load()
+	}
+	return 0
+}
+
 func (d *downlink) FrameSize() int { return d.size }
 
 // ChargeTo ignores the claim, because each upload is a separate call.

@@ -37,7 +37,8 @@ type WebOptions struct {
 	LocalOrigins bool
 	// WriteTimeout bounds a write to a client that does not read; default 60 s.
 	WriteTimeout time.Duration
-	// ReadTimeout bounds the reading of a request's body; default 10 s.
+	// ReadTimeout bounds a silence within a request's body, and how far the body may fall behind 4 KiB/s;
+	// default 10 s.
 	ReadTimeout time.Duration
 }
 
@@ -92,6 +93,7 @@ func (w *Web) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	}
 	out := &webWriter{rw: rw, control: http.NewResponseController(rw), text: text, timeout: w.o.WriteTimeout, header: http.Header{}}
 	s, call := w.server.Load(), toGRPCRequest(r)
+	webCallOf(call.Context()).written = &out.written
 	if s == nil {
 		out.end(codes.Unavailable, "the gateway is starting; retry in a moment")
 		return
@@ -143,8 +145,10 @@ func (w *Web) read(rw http.ResponseWriter, r *http.Request, out *webWriter, text
 	if r.ContentLength > limit {
 		return nil, codes.ResourceExhausted, tooLarge
 	}
-	_ = out.control.SetReadDeadline(time.Now().Add(w.o.ReadTimeout))
-	body, err := claim.ReadAll(http.MaxBytesReader(rw, r.Body, limit))
+	// A slow body and a stream may outlive the HTTP server's deadlines for other requests.
+	_ = out.control.SetWriteDeadline(time.Time{})
+	paced := &pacedBody{body: http.MaxBytesReader(rw, r.Body, limit), control: out.control, timeout: w.o.ReadTimeout, due: time.Now()}
+	body, err := claim.ReadAll(paced)
 	full, isFull := errors.AsType[*wireerr.Error](err)
 	large := new(http.MaxBytesError)
 	switch {
@@ -153,14 +157,15 @@ func (w *Web) read(rw http.ResponseWriter, r *http.Request, out *webWriter, text
 	case isFull:
 		return nil, codes.ResourceExhausted, full.Message
 	case err != nil:
-		// The client is slow or gone, so the connection cannot be reused.
-		rw.Header().Set("Connection", "close")
+		// The client is slow or gone, so an HTTP/1.1 connection cannot be reused.
+		if r.ProtoMajor < 2 {
+			rw.Header().Set("Connection", "close")
+		}
+		_ = out.control.SetWriteDeadline(time.Now().Add(w.o.WriteTimeout))
 		rw.WriteHeader(http.StatusRequestTimeout)
 		return nil, codes.Canceled, ""
 	}
-	// A stream may outlive the HTTP server's deadlines for other requests.
 	_ = out.control.SetReadDeadline(time.Time{})
-	_ = out.control.SetWriteDeadline(time.Time{})
 	if text {
 		if body, err = decodeText(body); err != nil {
 			return nil, codes.InvalidArgument, "the request is not valid base64"

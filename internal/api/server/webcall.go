@@ -5,6 +5,7 @@ import (
 	"net"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"github.com/aether-gateway/gateway/internal/auth"
 )
@@ -15,6 +16,8 @@ type webCall struct {
 	proxied bool // the request has a forwarding header
 	// localHost reports that the Host header is a name that only this machine can have.
 	localHost bool
+	// written counts the bytes of the response that the connection has taken.
+	written *atomic.Int64
 }
 
 type webCallKey struct{}

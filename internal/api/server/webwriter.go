@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/grpc/codes"
@@ -30,6 +31,7 @@ type webWriter struct {
 	began    bool
 	rejected bool // the gRPC server answered with an HTTP error, whose body is discarded
 	pending  []byte
+	written  atomic.Int64 // in bytes; other goroutines may read it
 }
 
 func (w *webWriter) Header() http.Header { return w.header }
@@ -77,6 +79,9 @@ func (w *webWriter) Write(b []byte) (int, error) {
 // maxKept bounds the buffer that a stream keeps for its next message.
 const maxKept = 4 << 10
 
+// writePiece is how many bytes of a large message a client must read within the write timeout.
+const writePiece = 64 << 10
+
 // Flush implements [http.Flusher].
 func (w *webWriter) Flush() {
 	w.begin()
@@ -88,7 +93,16 @@ func (w *webWriter) Flush() {
 		if w.text {
 			out = base64.StdEncoding.AppendEncode(nil, out)
 		}
-		_, _ = w.rw.Write(out) // a broken connection cancels the request's context
+		for piece := range slices.Chunk(out, writePiece) {
+			n, err := w.rw.Write(piece)
+			if err != nil {
+				break // a broken connection cancels the request's context
+			}
+			w.written.Add(int64(n))
+			if n == writePiece {
+				_ = w.control.SetWriteDeadline(time.Now().Add(w.timeout))
+			}
+		}
 		w.pending = w.pending[:0]
 		if cap(w.pending) > maxKept {
 			w.pending = nil

@@ -91,6 +91,7 @@ type Session struct {
 	nextStatusAt  time.Time     // the earliest next message status request; the goroutine that set statusBusy uses it
 	greeted       bool          // the ConnectionAck was sent; the pump uses it
 	checkedAccess accessInputs  // check uses it
+	written       writeProgress // check uses it
 	idleSince     int64         // lastSent when check last signalled idle; check uses it
 
 	// Any goroutine may use these.
@@ -409,7 +410,8 @@ func (s *Session) blocked() bool {
 // idle pump park, and queues a heartbeat if one is due.
 func (s *Session) check() {
 	now := s.m.o.Now()
-	if since := s.writingSince.Load(); since != 0 && now.Sub(time.UnixMilli(since)) > s.m.o.WriteTimeout {
+	stalled := s.stalledFor(now)
+	if stalled > s.m.o.WriteTimeout {
 		s.m.stats.SlowReaders.Add(1)
 		s.end(cause{err: status.Errorf(codes.Unavailable, "the client has read nothing for %s", s.m.o.WriteTimeout)})
 		return

@@ -27,6 +27,8 @@ type Downlink interface {
 	// Enter counts an authenticated stream against its user's limit until the stream ends. An error
 	// is the status of the stream.
 	Enter(identity auth.Identity) error
+	// Written returns how many bytes the connection has taken, or 0 if that is unknown.
+	Written() int64
 }
 
 // Upload is a frame for a session that arrives in its own request.
