@@ -25,19 +25,19 @@ export function post(path: string, body: object = {}): Promise<unknown> {
   return request(path, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
 }
 
-export function loadSession(): Promise<{ account?: Account; demoPeople?: Profile[] }> {
-  return request("session");
+export function loadSession(signal: AbortSignal | null = null): Promise<{ account?: Account; demoPeople?: Profile[] }> {
+  return request("session", { signal });
 }
 
 export function connectToGateway({ url, user }: Account): Promise<Session> {
   // The SDK asks for a new token before the old one expires.
-  async function tokenProvider(): Promise<string> {
-    const { account } = await loadSession();
+  async function tokenProvider({ signal }: { signal?: AbortSignal }): Promise<string> {
+    const { account } = await loadSession(signal);
     if (account?.user === user) return account.token;
     location.reload();
     throw new Error("You are signed out.");
   }
-  return connect({ url, user, tokenProvider });
+  return connect({ url, user, tokenProvider, tokenTimeoutMs: 10_000 });
 }
 
 /** Returns "Ann" for "acme/ann". */

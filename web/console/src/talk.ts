@@ -88,7 +88,7 @@ export class Talk {
       const session = await this.dial({
         url: baseUrl,
         ...(this.credential.provider?.refresh
-          ? { tokenProvider: ({ reason }) => (reason === "connect" ? this.credential.token : this.#refresh()) }
+          ? { tokenProvider: ({ reason }) => (reason === "connect" ? this.credential.token : this.#refresh()), tokenTimeoutMs: 30_000 } // an abort could lose a rotated refresh token
           : { token: this.credential.token }),
         user: this.credential.user,
         ...(workspace && workspace !== "*" ? { workspace } : {}),
