@@ -23,7 +23,7 @@ GUIDES["companies"] = GUIDES["companies"].partition("\n## Choosing approvers wit
 # The code blocks that `Reader` does not run: their number, and the test that does.
 RUN_ELSEWHERE = {
     "build/application.md": (6, "docs/application_test.go"),
-    "build/browsers.md": (2, "web/sdk/test/snippets.test.ts"),
+    "build/browsers.md": (3, "web/sdk/test/snippets.test.ts"),
     "build/changing-code.md": (1, "sdk/python/tests/test_docs.py"),
     "build/chat.md": (4, "test/packages/guides_test.go"),
     "build/companies.md": (5, "test/packages/guides_test.go"),

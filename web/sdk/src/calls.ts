@@ -6,6 +6,8 @@ import { AetherError, refusal } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
 import { flowExtension } from "./connection/extensions.js";
+import type { Operation, SwitchOrder } from "./connection/switchorder.js";
+import { largeBytes } from "./connection/upload.js";
 import { encodable } from "./frame.js";
 import { UpstreamMessageSchema } from "./gen/aether/v1/gateway_pb.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
@@ -36,6 +38,11 @@ const maxAdded: number = 64;
 /** Begins the ids of the SDK's requests about calls, which travel in batches. */
 export const requestPrefix: string = "sdk-call-";
 
+interface Request extends Operation {
+  /** The session that has got the frame last. */
+  link?: Link;
+}
+
 /** Frames that have an answer of their own, other than sends. */
 export class Calls {
   #running = 0;
@@ -49,6 +56,7 @@ export class Calls {
     private readonly clock: Clock,
     private readonly connection: Connection,
     private readonly failFast: boolean,
+    private readonly order: SwitchOrder,
   ) {}
 
   /** Whether the client has ended. */
@@ -89,14 +97,17 @@ export class Calls {
     if (queued) this.#queued.add(turn.resolve);
     else this.#running++;
     this.#ends.add(late.reject);
+    const request: Request = { isSwitch: frame.case === "switchWorkspace", mayBeFollowed: () => request.link?.alive === true };
+    if (frame.case !== "reauthenticate") this.order.enter(request);
     try {
       if (queued) await Promise.race([turn.promise, late.promise]);
-      return await Promise.race([this.run(copy, size + maxAdded, o.repeat, timeoutMs, over.signal), late.promise]);
+      return await Promise.race([this.run(request, copy, size + maxAdded, o.repeat, timeoutMs, over.signal), late.promise]);
     } finally {
       over.abort(null); // the default reason captures a stack trace
       o.signal?.removeEventListener("abort", aborted);
       cancel();
       this.#ends.delete(late.reject);
+      this.order.leave(request);
       if (!this.#queued.delete(turn.resolve)) this.passTurn();
     }
   }
@@ -126,11 +137,17 @@ export class Calls {
   }
 
   /** Tries until it has an answer, or until `over` aborts; the caller has its error by then. */
-  private async run(frame: Frame, size: number, repeat: Repeat, timeoutMs: number, over: AbortSignal): Promise<DownstreamMessage[]> {
+  private async run(request: Request, frame: Frame, size: number, repeat: Repeat, timeoutMs: number, over: AbortSignal): Promise<DownstreamMessage[]> {
     const pauses = new Backoff(this.clock, 100, 2000);
     while (!over.aborted) {
       const link = await this.connection.connected(timeoutMs);
       if (over.aborted) break;
+      if (!this.order.allows(request)) {
+        await this.order.changed();
+        continue;
+      }
+      request.link = link;
+      this.order.notify();
       const again = typeof repeat === "boolean" ? repeat : repeat(link, frame);
       let hintMs = 0;
       try {
@@ -151,13 +168,18 @@ export class Calls {
 
   private async once(link: Link, frame: Frame, size: number, over: AbortSignal): Promise<DownstreamMessage[]> {
     const id = requestIdOf(frame);
-    if (!id) return frame.case === "unsubscribeTaskEvents" ? link.post(frame, size) : link.send(frame);
+    const batched: boolean = frame.case === "unsubscribeTaskEvents" || id.startsWith(requestPrefix);
+    const send = (): Promise<DownstreamMessage[]> => {
+      if (size > largeBytes) return link.send(frame, size, over);
+      return batched ? link.post(frame, size) : link.send(frame, size);
+    };
+    if (!id) return send();
     const streamed = deferred<DownstreamMessage[]>();
     const stop = () => streamed.resolve([]);
     over.addEventListener("abort", stop);
     this.#waiting.set(id, streamed);
     try {
-      const replies = await (id.startsWith(requestPrefix) ? link.post(frame, size) : link.send(frame));
+      const replies = await send();
       // What takes long is answered on the stream.
       return replies.length === 0 ? await streamed.promise : replies;
     } finally {

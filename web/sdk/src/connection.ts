@@ -2,7 +2,8 @@ import type { MessageInitShape } from "@bufbuild/protobuf";
 import type { Transport } from "@connectrpc/connect";
 import { encodeCard } from "./connection/card.js";
 import { Backoff, sleep } from "./clock.js";
-import { Credential, maxRefused } from "./credential.js";
+import { Credential } from "./credential.js";
+import { Refusals } from "./connection/refusals.js";
 import type { Environment } from "./environment.js";
 import { AetherError, clampMs, messageOf } from "./errors.js";
 import type { Deferred } from "./events.js";
@@ -28,6 +29,8 @@ const lastedMs = 5_000;
 /** The token of a session that lasted this long is replaced at once when it has expired. */
 const renewAfterMs = 1_000;
 
+/** How long a reconnect asks a provider whose tokens are rejected. After a sleep, its cache may need time to refresh. */
+const refusedForMs: number = 30_000;
 /** The pause after a token was refused and no other can be had. */
 const refusedPauseMs = 1_000;
 
@@ -108,6 +111,7 @@ export class Connection {
     this.#sessionId = tab?.lastSession ?? "";
     this.#listening = [
       env.onWake(() => {
+        if (tab?.successor) this.link?.close(usedMeanwhile());
         this.link?.wake();
         this.#hurry.abort();
       }),
@@ -205,7 +209,7 @@ export class Connection {
 
   private async first(over: AbortSignal): Promise<Link> {
     const pauses = new Backoff(this.env.clock, this.s.minBackoffMs, this.s.maxBackoffMs);
-    const refused = { count: 0 };
+    const refused = new Refusals(0);
     // That the time is over says less than what was before.
     let said: AetherError | undefined;
     for (let reason: TokenReason = "connect"; ; ) {
@@ -241,9 +245,13 @@ export class Connection {
 
   /** Makes the next session; undefined after it has finished, because there will be none. */
   private async reconnect(why: AetherError, lasted: number, pauses: Backoff): Promise<Link | undefined> {
-    const refused = { count: 0 };
+    const refused = new Refusals(refusedForMs);
     let heldSince: number | undefined;
     for (let e = why; ; ) {
+      if (this.tab?.successor && e === why && (this.#forced?.details["code"] ?? "SUPERSEDED") === "SUPERSEDED") {
+        this.#forced = undefined;
+        e = usedMeanwhile();
+      }
       if (this.#forced) return this.finish(this.#forced);
       const reason = this.again(e, refused);
       const duplicate = e.code === "CLIENT_DUPLICATE_IDENTITY";
@@ -254,7 +262,7 @@ export class Connection {
       const renewed = e === why && reason === "refused" && lasted >= renewAfterMs;
       const comeBack = this.#comeBack - this.env.clock.now();
       this.#comeBack = 0;
-      const pause = renewed ? 0 : pauses.next(Math.max(e.retryAfterMs, comeBack));
+      const pause = renewed ? 0 : refused.pause(e, pauses.next(Math.max(e.retryAfterMs, comeBack)));
       this.change({ state: "reconnecting", error: e, retryInMs: pause });
       this.#hurry = new AbortController();
       await sleep(this.env.clock, pause, this.#hurry.signal);
@@ -270,15 +278,35 @@ export class Connection {
   }
 
   /** Why a token is asked for if it is worth trying again after e; else undefined. */
-  private again(e: AetherError, refused: { count: number }): TokenReason | undefined {
+  private again(e: AetherError, refused: Refusals): TokenReason | undefined {
+    if (e.code === "ERR_UNAUTHENTICATED" && this.credential.offered !== undefined) return "refused";
     if (e.code === "ERR_UNAUTHENTICATED" && this.credential.renewable) {
-      return ++refused.count < maxRefused ? "refused" : undefined;
+      return refused.add() ? "refused" : undefined;
     }
     return e.terminal ? undefined : "connect";
   }
 
   private async open(reason: TokenReason, signal: AbortSignal): Promise<Link> {
-    this.credential.use(await unless(signal, this.credential.fetch(reason)));
+    const token: string = await unless(signal, this.credential.newest(reason));
+    const former: string = this.credential.token;
+    const isOffer: boolean = token === this.credential.offered;
+    this.credential.use(token);
+    try {
+      const link: Link = await this.subscribe(signal);
+      this.credential.withdraw(token);
+      return link;
+    } catch (thrown) {
+      if (!isOffer) throw thrown;
+      // A bad token of reauthenticate must not end a session whose former token is valid.
+      this.credential.use(former);
+      const e = thrown as AetherError;
+      if (!e.terminal || signal.aborted) throw e;
+      this.credential.withdraw(token);
+      return this.open(reason, signal);
+    }
+  }
+
+  private subscribe(signal: AbortSignal): Promise<Link> {
     const url = this.s.urls[this.#place % this.s.urls.length] as string;
     return Link.open(
       this.init(),
@@ -294,6 +322,7 @@ export class Connection {
         events: {
           accepted: (link) => this.begin(link),
           frame: (link, frame) => this.events.frame(link, frame),
+          switched: (workspace) => (this.workspace = workspace),
           refused: (link, token) => this.refused(link, token),
         },
       },
@@ -331,7 +360,7 @@ export class Connection {
               ? { case: "service", value: id.service }
               : { case: "user", value: { userId: id.user, windowId: this.tab?.windowId ?? this.s.windowId } },
       resumeSecret: this.#resumeSecret,
-      resumeSessionId: this.#sessionId,
+      resumeSessionId: this.tab?.successor || this.#sessionId,
       workspace: this.workspace,
       clientInstance: this.#instance,
       extensions: extensions.concat(this.s.recover ? [recoveryExtension] : []).map((uri) => ({ uri, required: uri === appsExtension && "service" in id && id.service.replica })),
@@ -439,6 +468,10 @@ export function reauthentication(token: string): Frame {
 /** What calls get that come too late. */
 export function closed(): AetherError {
   return new AetherError("CLIENT_CLOSED", "the session is closed", { terminal: true });
+}
+
+function usedMeanwhile(): AetherError {
+  return new AetherError("CLIENT_CONNECTION", "another page of this tab has used the window", { retryable: true });
 }
 
 function sameToken(): AetherError {

@@ -2,6 +2,9 @@ import type { Clock } from "./clock.js";
 import { systemClock } from "./clock.js";
 import type { AsyncStorage } from "./base/context.js";
 import { asyncStorage } from "./base/context.js";
+import type { Slot } from "./connection/slots.js";
+
+const slotsOfPage = new Map<string, Slot>();
 
 /** What of a page the SDK uses; each is absent where the platform has none. */
 export interface Environment {
@@ -10,6 +13,8 @@ export interface Environment {
   page: boolean;
   /** Kept over a reload, and one for each tab: sessionStorage. */
   storage: Pick<Storage, "getItem" | "setItem"> | undefined;
+  /** The keys of `storage` that the sessions of this page hold. */
+  slots?: Map<string, Slot>;
   /** Seen by all pages of the origin in this browser. */
   locks: Pick<LockManager, "request"> | undefined;
   /** Loads the AsyncLocalStorage by which code finds its handler. */
@@ -29,6 +34,7 @@ export function platform(): Environment {
     page,
     storage: page ? storageOf(window) : undefined,
     locks: page ? navigator?.locks : undefined,
+    slots: slotsOfPage,
     asyncStorage,
     onWake(f) {
       if (!page) return () => undefined;

@@ -11,6 +11,8 @@ import { deferred } from "./events.js";
 import type { Extension } from "./connection/extensions.js";
 import { jobsExtension } from "./connection/extensions.js";
 import { foreignError } from "./connection/foreign.js";
+import { onBytes } from "./connection/transport.js";
+import { largeBytes } from "./connection/upload.js";
 import type { BrowserReply } from "./gen/aether/v1/browser_pb.js";
 import { AetherBrowser } from "./gen/aether/v1/browser_pb.js";
 import type { ConnectionAck, InitConnectionSchema } from "./gen/aether/v1/connection_pb.js";
@@ -19,8 +21,8 @@ import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import type { Frame } from "./uplink.js";
 import { Uplink } from "./uplink.js";
 
-/** How long one call of Send may take; the gateway answers within 10 s. */
-const callTimeoutMs = 20_000;
+/** How long a page that wakes up may take to read what has arrived. */
+const catchUpMs: number = 1000;
 /** How long acknowledgements wait for others to travel with. */
 const ackDelayMs = 20;
 /** So many go at once. */
@@ -35,6 +37,8 @@ export interface LinkEvents {
   /** The gateway has accepted; no other frame was handed on before. */
   accepted(link: Link): void;
   frame(link: Link, frame: DownstreamMessage): void;
+  /** The session is in this workspace now. */
+  switched(workspace: string): void;
   /** This token of a call was refused. Resolves when it is worth trying again. */
   refused(link: Link, token: string): Promise<void>;
 }
@@ -73,6 +77,9 @@ export class Link {
   #heard: number;
   #asked = false;
   #cancelWatch: () => void = () => undefined;
+  #cancelCatchUp: (() => void) | undefined;
+  /** A reply and the stream both confirm each switch, and either may lag behind the other. */
+  readonly #switches: Record<"replied" | "streamed", number> = { replied: 0, streamed: 0 };
   #flushing: Promise<void> | undefined;
   #cancelFlush: (() => void) | undefined;
   #ackingNext = false;
@@ -89,7 +96,7 @@ export class Link {
     this.began = this.#heard = parts.clock.now();
     this.#uplink = new Uplink(
       parts.clock,
-      (sequence, frame, signal) => this.call(sequence, frame, signal),
+      (sequence, frame, signal, received) => this.call(sequence, frame, signal, received),
       this.#abort.signal,
       (e) => this.close(new AetherError("CLIENT_CONNECTION", `the session has ended: ${e.message}`, { retryable: true })),
     );
@@ -137,14 +144,22 @@ export class Link {
   }
 
   /** Executes one frame; see {@link Uplink.send}. */
-  send(frame: Frame): Promise<DownstreamMessage[]> {
+  send(frame: Frame, size: number = 0, abandoned?: AbortSignal): Promise<DownstreamMessage[]> {
     this.#batcher.flush(); // frames keep their order
-    return this.#uplink.send(frame);
+    const sent: Promise<DownstreamMessage[]> = this.#uplink.send(frame, size, abandoned);
+    if (frame.case === "switchWorkspace") sent.then(() => this.switched("replied", frame.value.newWorkspaceId ?? ""), () => undefined);
+    return sent;
+  }
+
+  private switched(source: "replied" | "streamed", workspace: string): void {
+    const known: number = Math.max(this.#switches.replied, this.#switches.streamed);
+    this.#switches[source]++;
+    if (this.#switches[source] >= known) this.parts.events.switched(workspace);
   }
 
   /** Executes a frame in a batch, if the gateway accepts batches; see {@link Batcher.post}. */
   post(frame: Frame, size: number): Promise<DownstreamMessage[]> {
-    return this.ack.batch ? this.#batcher.post(frame, size) : this.send(frame);
+    return this.ack.batch ? this.#batcher.post(frame, size) : this.send(frame, size);
   }
 
   /** Ends it, for this reason unless there is one already. */
@@ -152,6 +167,7 @@ export class Link {
     if (this.#why) return;
     this.#why = why;
     this.#cancelWatch();
+    this.#cancelCatchUp?.();
     this.#cancelFlush?.();
     this.#abort.abort();
     this.#end.resolve(why);
@@ -220,7 +236,16 @@ export class Link {
 
   /** After a sleep: what should have come meanwhile has, or the stream is dead. */
   wake(): void {
+    this.#cancelCatchUp?.();
     if (!this.alive) return;
+    const wokeAt: number = this.parts.clock.now();
+    this.#cancelCatchUp = this.parts.clock.after(catchUpMs, () => {
+      // If the page has slept again, it has not read yet.
+      if (this.parts.clock.now() - wokeAt < graceMs) this.checkAfterSleep();
+    });
+  }
+
+  private checkAfterSleep(): void {
     const silent = this.parts.clock.now() - this.#heard;
     const allowed = Number(this.ack.heartbeatIntervalMs) || 15_000;
     if (silent > allowed + graceMs) {
@@ -232,8 +257,8 @@ export class Link {
     const allowed = Number(this.ack.heartbeatIntervalMs) || 15_000;
     const setAt: number = this.parts.clock.now();
     this.#cancelWatch = this.parts.clock.after(allowed / 2, () => {
-      // After a worker's event loop was blocked, timers run before the frames that have arrived are read.
-      const excused: boolean = mayExcuse && this.ack.pulseTicket !== "" && this.parts.clock.now() - setAt > allowed;
+      // After a browser was suspended or an event loop was blocked, timers run before the frames that have arrived are read.
+      const excused: boolean = mayExcuse && this.parts.clock.now() - setAt > allowed;
       if (!excused) this.check();
       if (this.alive) this.watch(!excused || this.#heard >= setAt);
     });
@@ -253,12 +278,19 @@ export class Link {
     }
   }
 
-  private async call(sequence: bigint, frame: Frame | Frame[], signal: AbortSignal): Promise<BrowserReply> {
+  private async call(sequence: bigint, frame: Frame | Frame[], signal: AbortSignal, received: () => void): Promise<BrowserReply> {
+    let replyBytes: number = 0;
+    const contextValues = onBytes((bytes: number): void => {
+      received();
+      replyBytes += bytes;
+      // Over HTTP/2, the stream's heartbeats wait behind a large reply.
+      if (replyBytes > largeBytes) this.hear();
+    });
     const token = this.parts.token();
     try {
       return await this.#client.send(
         { sessionId: this.ack.sessionId, sequence, frame: Array.isArray(frame) ? { batch: frame.map((payload: Frame) => ({ payload })) } : { payload: frame } },
-        { signal, timeoutMs: callTimeoutMs, headers: bearer(token) },
+        { signal, contextValues, headers: bearer(token) },
       );
     } catch (e) {
       if (!signal.aborted && ConnectError.from(e).code === Code.Unauthenticated) await this.parts.events.refused(this, token);
@@ -271,18 +303,23 @@ export class Link {
     }
   }
 
+  private hear(): void {
+    this.#heard = this.parts.clock.now();
+    this.#asked = false;
+  }
+
   private async read(init: MessageInitShape<typeof InitConnectionSchema>, accepted: () => void): Promise<void> {
     let why: AetherError;
     try {
       const stream = this.#client.subscribe(
         { init: create(initSchema, init) },
-        { signal: this.#abort.signal, headers: bearer(this.parts.token()) },
+        { signal: this.#abort.signal, contextValues: onBytes(() => this.hear()), headers: bearer(this.parts.token()) },
       );
       for await (const message of stream) {
         for (const frame of message.batch.length > 0 ? message.batch : [message]) {
           if (!this.alive) return;
-          this.#heard = this.parts.clock.now();
-          this.#asked = false;
+          this.hear();
+          if (frame.payload.case === "workspaceSwitched") this.switched("streamed", frame.payload.value.workspace);
           if (this.ack) {
             this.parts.events.frame(this, frame);
           } else if (frame.payload.case === "connectionAck") {

@@ -134,7 +134,7 @@ export interface ConnectOptions {
   signal?: AbortSignal;
   /** Shown to operators, for example `shop-chat/1.4`. */
   name?: string;
-  /** Creates the transport for a URL; the default is gRPC-Web over fetch. For tests and interceptors. */
+  /** Creates the transport for a URL; the default is gRPC-Web over fetch. For tests and interceptors. With your own, only whole messages show that a slow link is alive. */
   transport?: (url: string) => Transport;
   /** Receives errors thrown by listeners and handlers; by default they go to the console. */
   onListenerError?: (reason: unknown) => void;
@@ -239,10 +239,14 @@ export function settle(o: ConnectOptions): Settings {
     if (!wellFormed(settings[name])) wrong.push(`${name} has a lone surrogate`);
     else if (JSON.stringify(settings[name]).length > maxOptionText) wrong.push(`${name} is too long`);
   }
-  if (typeof o.token === "string" && /[^ -~]/.test(o.token.trim())) wrong.push("token has characters that a header cannot carry");
+  if (typeof o.token === "string" && !fitsHeader(o.token)) wrong.push("token has characters that a header cannot carry");
   if (settings.minBackoffMs > settings.maxBackoffMs) wrong.push("minBackoffMs is above maxBackoffMs");
   if (wrong.length > 0) throw invalid(wrong.join("; "));
   return settings;
+}
+
+export function fitsHeader(token: string): boolean {
+  return !/[^ -~]/.test(token.trim());
 }
 
 function identityOf({ user = "", agent, worker, service }: ConnectOptions): Settings["identity"] {

@@ -3,6 +3,7 @@ import { AetherError, refusal } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
 import { flowExtension } from "./connection/extensions.js";
+import type { Operation, SwitchOrder } from "./connection/switchorder.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import type { Link } from "./link.js";
 import type { Outgoing, Receipt } from "./send.js";
@@ -14,6 +15,9 @@ import { broken } from "./uplink.js";
 
 interface Pending extends Delayed {
   result: Deferred<Receipt>;
+  operation: Operation;
+  /** Aborts when the send gives up. */
+  abandoned: AbortController;
   /** Rises with each send; the gateway keeps throttled sends in this order. */
   sequence: bigint;
   /** The session to which it was handed, and has not ended. */
@@ -49,6 +53,7 @@ export class Outbox {
     private readonly clock: Clock,
     private readonly maxPending: number,
     private readonly maxBytes: number,
+    private readonly order: SwitchOrder,
   ) {}
 
   /** Sends, now or when there is a session. */
@@ -61,6 +66,9 @@ export class Outbox {
     const p: Pending = {
       ...o,
       result: deferred(),
+      // A tracked send may wait for its receivers for an hour.
+      operation: { isSwitch: false, mayBeFollowed: () => o.frame.tracking !== undefined && p.link?.alive === true },
+      abandoned: new AbortController(),
       sequence: ++this.#sequence,
       tried: 0,
       calledAt: this.clock.now(),
@@ -70,6 +78,7 @@ export class Outbox {
       overdue: false,
     };
     const giveUp = (why: string) => {
+      p.abandoned.abort();
       const code = p.tried ? "CLIENT_UNKNOWN_OUTCOME" : "CLIENT_NOT_SENT";
       if (!p.link && this.throttleOf(p)?.outage) this.finish(p, outageError(p));
       else this.finish(p, (p.tried ? undefined : this.obstacle(p)) ?? new AetherError(code, why, { retryable: true }));
@@ -85,6 +94,7 @@ export class Outbox {
       cancel();
       signal?.removeEventListener("abort", aborted);
     };
+    this.order.enter(p.operation);
     this.#queued.add(p);
     this.pump();
     if (this.#queued.has(p)) this.limitWait(p);
@@ -252,7 +262,8 @@ export class Outbox {
     return held;
   }
 
-  private pump(): void {
+  /** Hands the session all sends that may go now. */
+  pump(): void {
     this.admit();
     const link = this.#link;
     if (!link?.alive) return;
@@ -262,6 +273,7 @@ export class Outbox {
       if (p.link === link) continue;
       const throttle = this.throttleOf(p);
       if (throttle && held.has(throttle)) this.limitWait(p);
+      else if (!this.order.allows(p.operation)) return;
       else void this.fly(p, link, throttle?.resume() ?? 0n);
     }
   }
@@ -270,9 +282,10 @@ export class Outbox {
     p.link = link;
     p.tried++;
     this.#flying++;
+    this.order.notify();
     try {
       const flow = { sequence: this.waits(p) ? p.sequence : 0n, resumesFrom, awaitReply: this.#flow && p.awaitReply };
-      const replies = await link.send({ case: "send", value: { ...p.frame, ...flow } });
+      const replies = await link.send({ case: "send", value: { ...p.frame, ...flow } }, p.bytes, p.abandoned.signal);
       // Without an answer the outcome comes later, on the stream.
       for (const r of replies) this.answer(r);
     } catch (reason) {
@@ -295,6 +308,7 @@ export class Outbox {
   private finish(p: Pending, outcome: Receipt | AetherError): void {
     if (this.#pending.delete(p.frame.requestId)) this.#bytes -= p.bytes;
     else if (!this.#queued.delete(p)) return;
+    this.order.leave(p.operation);
     p.cancel();
     p.cancelWait?.();
     p.link = undefined;

@@ -1,5 +1,3 @@
-import type { Transport } from "@connectrpc/connect";
-import { createGrpcWebTransport } from "@connectrpc/connect-web";
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import type { CredentialChange, State, StateChange } from "./connection.js";
 import { closed, Connection, reauthentication } from "./connection.js";
@@ -24,6 +22,8 @@ import { Inbox } from "./inbox.js";
 import { post } from "./messages/post.js";
 import { Recovery } from "./messages/recovery.js";
 import { TokenRequests } from "./connection/tokens.js";
+import { SwitchOrder } from "./connection/switchorder.js";
+import { webTransport } from "./connection/transport.js";
 import { sendReply } from "./messages/reply.js";
 import { processOptions } from "./connection/launch.js";
 import type { Link } from "./link.js";
@@ -36,7 +36,7 @@ import { encodeMetric } from "./messages/metric.js";
 import type { DeadLetter, Gap, Progress, SignalNotice } from "./notices.js";
 import { deadLetterOf, gapOf, progressOf, signalOf } from "./notices.js";
 import type { ConnectOptions, Settings } from "./options.js";
-import { invalid, settle } from "./options.js";
+import { fitsHeader, invalid, settle } from "./options.js";
 import { Outbox } from "./outbox.js";
 import { Requests } from "./requests.js";
 import type { Outgoing, Receipt, SendOptions } from "./send.js";
@@ -131,7 +131,7 @@ export async function connectIn(env: Environment, options: ConnectOptions): Prom
   const place = await claimPlace(env, url);
   let tab: Tab | undefined;
   try {
-    if ("user" in s.identity) tab = await Tab.claim(env, new URL(url).origin, s.identity.user, s.windowId);
+    if ("user" in s.identity) tab = await Tab.claim(env, new URL(url).origin, s.identity.user, s.windowId, s.connectTimeoutMs, options.signal);
     const context = env.asyncStorage && (await env.asyncStorage());
     const session = new Session(s, options, env, tab, place, context ?? new SyncStorage());
     await session.start(options.signal);
@@ -181,7 +181,7 @@ export class Session {
     private readonly s: Settings,
     options: ConnectOptions,
     private readonly env: Environment,
-    tab: Tab | undefined,
+    private readonly tab: Tab | undefined,
     place: () => void,
     context: AsyncStorage,
   ) {
@@ -198,7 +198,8 @@ export class Session {
     };
     this.#failed = failed;
     this.#emitter = new Emitter(failed);
-    this.#outbox = new Outbox(env.clock, s.maxPending, s.pendingBytes);
+    const order: SwitchOrder = new SwitchOrder(() => this.#outbox.pump());
+    this.#outbox = new Outbox(env.clock, s.maxPending, s.pendingBytes, order);
     this.#requests = new Requests(env.clock, (reply) => this.lateReply(reply));
     const recovery: Recovery | undefined = s.recover ? new Recovery(s.identity, tab) : undefined;
     if (!recovery) tab?.keepCursor(""); // a later page would get this session's broadcasts again
@@ -225,7 +226,7 @@ export class Session {
     let over!: (why: AetherError | undefined) => void;
     this.ended = new Promise((resolve) => (over = resolve));
     const provider: TokenRequests | undefined = options.tokenProvider && new TokenRequests(env.clock, options.tokenProvider, s.tokenTimeoutMs);
-    this.#connection = new Connection(s, env, new Credential(options.token ?? "", provider), tab, options.transport ?? ((url) => this.transport(url)), {
+    this.#connection = new Connection(s, env, new Credential(options.token ?? "", provider), tab, options.transport ?? ((url) => webTransport(url, () => this.#keepalive)), {
       prefetch: () => this.#inbox.prefetch,
       cursor: () => recovery?.cursor,
       begun: (link) => {
@@ -270,7 +271,7 @@ export class Session {
         over(why);
       },
     });
-    this.#calls = new Calls(env.clock, this.#connection, s.failFast);
+    this.#calls = new Calls(env.clock, this.#connection, s.failFast, order);
     this.#rpc = new Rpc(env.clock, this.#calls);
     this.#feeds = new Feeds(this.#rpc, this.#calls);
     this.#serving = new Serving({ rpc: this.#rpc, feeds: this.#feeds, context, journals: new JournalCache(), send: this.send.bind(this) }, failed);
@@ -408,11 +409,13 @@ export class Session {
     return this.#requests.ask(correlation, timeoutMs, kept, options.signal);
   }
 
-  /** Moves a user to another workspace. If the gateway rejects the switch, nothing changes. */
+  /**
+   * Moves a user to another workspace. If the gateway rejects the switch, nothing changes. The switch waits for earlier
+   * sends, and later sends and calls wait for it, also across a reconnect.
+   */
   async switchWorkspace(workspace: string): Promise<void> {
     if (!workspace) throw invalid("the workspace is empty");
     await this.#calls.execute({ case: "switchWorkspace", value: { newWorkspaceId: workspace } }, { repeat: true });
-    this.#connection.workspace = workspace;
   }
 
   /** Replaces the filters atomically. */
@@ -423,10 +426,19 @@ export class Session {
     this.#connection.filters = [...filters];
   }
 
-  /** Renews the credential with a new token for the same identity. Call it before the current token expires. */
+  /** Renews the credential with a new token for the same identity. Call it before the current token expires. While the session is offline, its next connect uses the new token. */
   async reauthenticate(token: string): Promise<void> {
     if (typeof token !== "string" || token === "") throw invalid("the token is empty");
-    this.#connection.renewed(token, await this.#calls.execute(reauthentication(token), { repeat: true }));
+    const { credential } = this.#connection;
+    // Fetch would fail each handshake with a token that a header cannot carry.
+    if (fitsHeader(token)) credential.offer(token);
+    try {
+      this.#connection.renewed(token, await this.#calls.execute(reauthentication(token), { repeat: true }));
+      credential.withdraw(token);
+    } catch (e) {
+      if (!(e as AetherError).retryable) credential.withdraw(token);
+      throw e;
+    }
   }
 
   /** Returns the status of a message that this principal sent or received. */
@@ -686,6 +698,7 @@ export class Session {
     const timeoutMs = options.timeoutMs ?? ("user" in this.s.identity ? 5000 : 30_000);
     const cancel = this.env.clock.after(timeoutMs, () => this.#overdue.abort());
     if (this.#closing) this.#terminating?.abort();
+    this.tab?.closing();
     this.#closing ??= this.drain();
     await this.#closing.finally(cancel);
   }
@@ -775,7 +788,6 @@ export class Session {
       case "credentialExpiring":
         return this.#connection.expiring(link, payload.value.expiresAtMs);
       case "workspaceSwitched":
-        this.#connection.workspace = payload.value.workspace;
         return this.#emitter.emit("workspace", { workspace: payload.value.workspace });
       default:
         if (!this.#outbox.answer(frame) && !this.#calls.answer(frame)) this.#emitter.emit("frame", frame);
@@ -811,19 +823,5 @@ export class Session {
     console.warn(
       `aether: dropped a reply from ${reply.source} to a request that has ended; a request takes one reply, so stream with call, or listen to "lateReply"`,
     );
-  }
-
-  private transport(url: string): Transport {
-    return createGrpcWebTransport({
-      baseUrl: url,
-      // No cookies: the token is all that counts.
-      fetch: async (input, init) => {
-        const unary: boolean = String(input).endsWith("/Send");
-        const response: Response = await globalThis.fetch(input, { ...init, credentials: "omit", keepalive: this.#keepalive && unary });
-        if (unary || !response.body || !init?.signal) return response;
-        // After a garbage collection, Node 20 no longer passes an abort on to the body. The stream would keep the identity.
-        return new Response(response.body.pipeThrough(new TransformStream(), { signal: init.signal }), response);
-      },
-    });
   }
 }

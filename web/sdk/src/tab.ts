@@ -1,5 +1,7 @@
 import type { Clock } from "./clock.js";
 import type { Environment } from "./environment.js";
+import type { Slot } from "./connection/slots.js";
+import { claimSlot } from "./connection/slots.js";
 import { AetherError } from "./errors.js";
 import { randomId } from "./ids.js";
 
@@ -13,6 +15,9 @@ export const maxTabs = 5;
 const lockPatienceMs = 1000;
 
 type Locks = NonNullable<Environment["locks"]>;
+
+/** Stands for a lock that the page may not use, as when its site data is blocked. */
+const denied = (): void => undefined;
 
 /** Holds a lock until it is called; undefined if somebody else holds it. */
 async function hold(locks: Locks, clock: Clock, name: string, patienceMs: number): Promise<(() => void) | undefined> {
@@ -36,7 +41,7 @@ async function request(locks: Locks, clock: Clock, name: string, patienceMs: num
         return held;
       })
       // Given up, or the page may not use locks.
-      .catch(() => resolve(undefined))
+      .catch(() => resolve(patienceMs > 0 ? undefined : denied))
       .finally(cancel);
   });
 }
@@ -59,26 +64,23 @@ export class Tab {
   readonly lastSession: string;
   /** The encoded cursor of the option `recover`, or "". */
   cursor: string;
-  readonly #key: string;
+  readonly #slot: Slot;
   readonly #storage: Environment["storage"];
   readonly #free: (() => void)[];
   #live: boolean | undefined;
   #sessionId: string;
+  /** The page has been hidden or frozen, so the storage may belong to the next page of the tab. */
+  #away: boolean = false;
+  #successor: string = "";
 
-  private constructor(env: Environment, key: string, state: TabState, free: (() => void) | undefined) {
+  private constructor(env: Environment, slot: Slot, state: TabState, free: (() => void) | undefined) {
     this.windowId = state.windowId;
     this.lastSession = this.#sessionId = state.sessionId;
     this.cursor = state.cursor ?? "";
-    this.#key = key;
+    this.#slot = slot;
     this.#storage = env.storage;
-    this.#free = free ? [free] : [];
-    if (!env.locks && env.storage) {
-      this.#live = true;
-      this.#free.push(
-        env.onLeave(() => this.mark(false)),
-        env.onWake(() => this.mark(true)),
-      );
-    }
+    this.#free = [() => slot.release(), env.onLeave(() => this.leave()), env.onWake(() => this.comeBack()), ...(free ? [free] : [])];
+    if (!env.locks || free === denied) this.#live = true;
     this.store();
   }
 
@@ -88,29 +90,34 @@ export class Tab {
    * cannot use locks (http: to other machines) it finds the mark that a page has it, which a
    * page takes away when it goes.
    */
-  static async claim(env: Environment, origin: string, user: string, given: string): Promise<Tab> {
-    const key = `aether:${origin}:${user}`;
+  static async claim(env: Environment, origin: string, user: string, given: string, timeoutMs: number = lockPatienceMs, signal?: AbortSignal): Promise<Tab> {
+    const userKey: string = `aether:${origin}:${user}`;
+    const slot: Slot = await claimSlot((env.storage && env.slots) ?? new Map(), given ? `${userKey}::${given}` : userKey, env.clock, timeoutMs, signal);
     const locks = env.locks;
     const take = async (id: string): Promise<(() => void) | undefined> =>
       locks && hold(locks, env.clock, `aether:window:${origin}:${user}:${id}`, lockPatienceMs);
-    const kept = read(env.storage, key);
+    // A page may name the window that an earlier one has made.
+    const kept = read(env.storage, slot.key) ?? (given ? read(env.storage, userKey) : undefined);
     // The caller may say which window this is; that it is one only is the caller's matter.
     const id = given || kept?.windowId;
     if (id !== undefined) {
       const free = await take(id);
-      const own = locks ? free !== undefined : kept?.live !== true;
+      const own = locks && free !== denied ? free !== undefined : kept?.live !== true;
       if (given || own) {
         const last = own && kept?.windowId === id ? kept : { windowId: id, sessionId: "" };
-        return new Tab(env, key, last, free);
+        return new Tab(env, slot, last, free);
       }
     }
     const made = randomId().slice(0, 16);
-    return new Tab(env, key, { windowId: made, sessionId: "" }, await take(made));
+    return new Tab(env, slot, { windowId: made, sessionId: "" }, await take(made));
   }
 
   /** Keeps the session's id for the page after a reload. */
   remember(sessionId: string): void {
     this.#sessionId = sessionId;
+    this.#successor = "";
+    this.#away = false;
+    this.#slot.connected();
     this.store();
   }
 
@@ -118,6 +125,28 @@ export class Tab {
   keepCursor(cursor: string): void {
     this.cursor = cursor;
     this.store();
+  }
+
+  /** The session that a later page of the tab has opened in this window while this page was in the back/forward cache, or "". */
+  get successor(): string {
+    const stored: TabState | undefined = this.#away ? read(this.#storage, this.#slot.key) : undefined;
+    return stored?.windowId === this.windowId && stored.sessionId !== this.#sessionId ? stored.sessionId : this.#successor;
+  }
+
+  /** Lets the page's next session wait for this window. */
+  closing(): void {
+    this.#slot.closing = true;
+  }
+
+  private leave(): void {
+    if (this.#live) this.mark(false);
+    this.#away = true;
+  }
+
+  private comeBack(): void {
+    this.#successor = this.successor;
+    this.#away = false;
+    if (this.#live === false) this.mark(true);
   }
 
   release(): void {
@@ -131,11 +160,11 @@ export class Tab {
   }
 
   private store(): void {
-    const state: TabState = { windowId: this.windowId, sessionId: this.#sessionId };
+    const state: TabState = { windowId: this.windowId, sessionId: this.successor || this.#sessionId };
     if (this.cursor) state.cursor = this.cursor;
     if (this.#live !== undefined) state.live = this.#live;
     try {
-      this.#storage?.setItem(this.#key, JSON.stringify(state));
+      this.#storage?.setItem(this.#slot.key, JSON.stringify(state));
     } catch {
       // Full or forbidden: a reload then begins anew, as it does where there is no storage.
     }

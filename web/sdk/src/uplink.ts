@@ -1,7 +1,8 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import { Code, ConnectError } from "@connectrpc/connect";
-import { Backoff, sleep } from "./clock.js";
+import { Backoff } from "./clock.js";
 import type { Clock } from "./clock.js";
+import { Upload } from "./connection/upload.js";
 import { AetherError, refusal, statusError } from "./errors.js";
 import type { BrowserReply } from "./gen/aether/v1/browser_pb.js";
 import type { DownstreamMessage, UpstreamMessageSchema } from "./gen/aether/v1/gateway_pb.js";
@@ -10,7 +11,7 @@ import type { DownstreamMessage, UpstreamMessageSchema } from "./gen/aether/v1/g
 export type Frame = NonNullable<MessageInitShape<typeof UpstreamMessageSchema>["payload"]>;
 
 /** One call of Send. */
-export type Call = (sequence: bigint, frame: Frame | Frame[], signal: AbortSignal) => Promise<BrowserReply>;
+export type Call = (sequence: bigint, frame: Frame | Frame[], signal: AbortSignal, received: () => void) => Promise<BrowserReply>;
 
 /**
  * The way up of one session: numbers the frames, which the gateway executes in that order
@@ -21,7 +22,7 @@ export type Call = (sequence: bigint, frame: Frame | Frame[], signal: AbortSigna
  */
 export class Uplink {
   #sequence = 0n;
-  readonly #own = new Set<AbortController>(); // one for each call, all of which end with the session
+  readonly #own = new Set<Upload>(); // one for each frame, oldest first, all of which end with the session
 
   constructor(
     private readonly clock: Clock,
@@ -37,28 +38,40 @@ export class Uplink {
   /**
    * Executes one frame or batch. The first error frame among the answers is thrown, as an AetherError
    * without `terminal`; so is what ended the session before an answer came: `broken` is then
-   * the error's code.
+   * the error's code. After `abandoned` has aborted, the frame no longer delays later ones.
    */
-  async send(frame: Frame | Frame[]): Promise<DownstreamMessage[]> {
-    const own = new AbortController();
+  async send(frame: Frame | Frame[], bytes: number = 0, abandoned?: AbortSignal): Promise<DownstreamMessage[]> {
+    return this.upload(++this.#sequence, frame, bytes, abandoned);
+  }
+
+  private async upload(sequence: bigint, frame: Frame | Frame[], bytes: number, abandoned?: AbortSignal): Promise<DownstreamMessage[]> {
+    const own: Upload = new Upload(this.clock, bytes);
+    const abandon = (): void => own.abandon();
     if (this.signal.aborted) own.abort();
+    abandoned?.addEventListener("abort", abandon);
     this.#own.add(own);
     try {
-      return await this.execute(++this.#sequence, frame, own.signal);
+      return await this.execute(sequence, frame, own);
     } finally {
       this.#own.delete(own);
+      abandoned?.removeEventListener("abort", abandon);
     }
   }
 
-  private async execute(sequence: bigint, frame: Frame | Frame[], signal: AbortSignal): Promise<DownstreamMessage[]> {
+  private async execute(sequence: bigint, frame: Frame | Frame[], upload: Upload): Promise<DownstreamMessage[]> {
     const pauses = new Backoff(this.clock, 100, 2000);
     for (;;) {
-      if (signal.aborted) throw ended();
+      while (upload.mustWait(this.#own) && !upload.stopped.aborted) await upload.pause();
+      if (this.signal.aborted) throw ended();
+      if (upload.stopped.aborted) {
+        await this.giveUp(sequence);
+        throw new AetherError("CLIENT_UNKNOWN_OUTCOME", "the sender has given up", { retryable: true });
+      }
       let replies: DownstreamMessage[];
       try {
-        replies = (await this.call(sequence, frame, signal)).replies;
+        replies = (await upload.request((signal, received) => this.call(sequence, frame, signal, received))).replies;
       } catch (reason) {
-        if (signal.aborted) throw ended();
+        if (this.signal.aborted) throw ended();
         const e = statusError(reason);
         const code = ConnectError.from(reason).code;
         if (code === Code.NotFound) {
@@ -66,10 +79,11 @@ export class Uplink {
           throw ended();
         }
         if (e.terminal && code !== Code.Unauthenticated) {
-          this.giveUp(sequence);
+          if (frame !== filler) void this.giveUp(sequence);
           throw e;
         }
-        await sleep(this.clock, pauses.next(e.retryAfterMs), signal);
+        upload.retried = true;
+        await upload.pause(pauses.next(e.retryAfterMs));
         continue;
       }
       const early = replies.find((r) => r.payload.case === "error" && r.payload.value.details["frame"] === "sequence");
@@ -78,7 +92,8 @@ export class Uplink {
         // been forgotten.
         const expected = Number(early.payload.value.details["expected"]);
         if (!(expected < Number(sequence))) throw forgotten();
-        await sleep(this.clock, pauses.next(), signal);
+        upload.retried = true;
+        await upload.pause(pauses.next());
         continue;
       }
       for (const r of replies) {
@@ -89,11 +104,13 @@ export class Uplink {
   }
 
   /** Fills the place of a frame that will never arrive, so that those behind it do not wait. */
-  private giveUp(sequence: bigint): void {
-    const heartbeat: Frame = { case: "heartbeat", value: {} };
-    void this.call(sequence, heartbeat, this.signal).catch(() => undefined);
+  private async giveUp(sequence: bigint): Promise<void> {
+    // The gateway rejects the filler if the frame has arrived after all.
+    await this.upload(sequence, filler, 0).catch(() => undefined);
   }
 }
+
+const filler: Frame = { case: "heartbeat", value: {} };
 
 /** The code of what {@link Uplink.send} throws when the session ended first. */
 export const broken = "CLIENT_CONNECTION";

@@ -186,11 +186,11 @@ test("silence is noticed, and a slept-through time at once", async () => {
   // A frozen page: no timer has run when it wakes.
   b.clock.freeze(3_600_000);
   b.env.wake();
-  await b.clock.advance(300);
+  await b.clock.advance(1300); // it reads for a second first
   assert.equal(b.gateway.streams.length, 3);
   // Awake all the time: nothing to do.
   b.env.wake();
-  await b.clock.advance(300);
+  await b.clock.advance(1300);
   assert.equal(b.gateway.streams.length, 3);
   // Heartbeats keep it.
   for (let i = 0; i < 10; i++) {
@@ -313,7 +313,7 @@ test("a token that has expired meanwhile is replaced: at connect, in a call, at 
   await b.clock.advance(1000);
   assert.equal(s.state, "connected");
   assert.equal(b.gateway.stream.token, "token-4");
-  // Three that are refused in a row are enough.
+  // It does not ask for ever.
   good = "never";
   b.gateway.stream.fail(Code.Unauthenticated, "expired");
   await b.clock.advance(60_000);

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { compileFunction } from "node:vm";
 import { AetherChatTransport } from "../src/ai/index.js";
 import type { Answer, Call, Session } from "../src/index.js";
-import { drop, retryAfter, TaskStatus } from "../src/index.js";
+import { connect, drop, retryAfter, TaskStatus } from "../src/index.js";
 import { root } from "./server.js";
 import { Log, Site } from "./sessions.js";
 
@@ -22,8 +22,8 @@ function snippetsOf(page: string, language: string = "ts"): string[] {
 
 test("the snippets of the guides, for two users", { timeout: 120_000 }, async (t) => {
   const [streaming, planning, booking, retrying, rendering, ...untested] = snippetsOf("docs/build/typescript.md");
-  const [chatting, following, ...untestedOfBrowsers] = snippetsOf("docs/build/browsers.md");
-  assert.ok(streaming && booking && retrying && planning && chatting && rendering && following);
+  const [messaging, following, chatting, ...untestedOfBrowsers] = snippetsOf("docs/build/browsers.md");
+  assert.ok(streaming && booking && retrying && planning && chatting && rendering && following && messaging);
   assert.deepEqual([...untested, ...untestedOfBrowsers], []);
   const site: Site = await Site.start();
   t.after(() => site.close());
@@ -64,6 +64,17 @@ test("the snippets of the guides, for two users", { timeout: 120_000 }, async (t
     await run(retrying, { session, fetch, retryAfter, modelUrl: "" });
     for (const user of users) assert.equal((await user.request(session.address, "hello")).text(), "HELLO");
     assert.equal(requests, 4);
+  });
+
+  await t.test("each page shows the reply to its message", async () => {
+    (await site.agent("support")).on("message", async (message) => void (await message.reply("On its way.")));
+    for (const user of ["alice", "bob"]) {
+      const shown = new Log<string>();
+      const fetch = async (): Promise<Response> => new Response(site.gateway.user(user));
+      const session: Session = await run(`${messaging}return session;`, { connect, fetch, url: site.gateway.url, user, showMessage: shown.add });
+      assert.deepEqual(await shown.first(1), ["On its way."]);
+      await session.close();
+    }
   });
 
   await t.test("each user follows a task to its end", async () => {

@@ -2,9 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Environment } from "../src/environment.js";
 import { AetherError } from "../src/index.js";
+import { connectIn } from "../src/session.js";
 import { claimPlace, maxTabs, Tab } from "../src/tab.js";
 import { FakeClock, settled } from "./clock.js";
-import { fakePage } from "./gateway.js";
+import { bench, fakePage } from "./gateway.js";
 
 /** Locks as all pages of an origin share them. */
 class FakeLocks {
@@ -171,3 +172,39 @@ test("a reload finds its window in a browser that is slow to grant locks", async
   await clock.advance(20_000);
   assert.equal((await reloaded).windowId, first.windowId);
 });
+
+for (const withLocks of [true, false]) {
+  test(`each session of a page keeps its window, however long a token takes (locks: ${withLocks})`, async () => {
+    const { clock, gateway } = bench();
+    const storage = new FakeStorage();
+    const load = async (tokenMs: number) => {
+      const page = { ...fakePage(clock), storage, slots: new Map(), locks: withLocks ? new FakeLocks() : undefined };
+      const tokenProvider = () => new Promise<string>((resolve) => clock.after(tokenMs, () => resolve("token")));
+      const mount = () => connectIn(page, { url: "https://gateway.test", user: "alice", tokenProvider, transport: () => gateway.transport });
+      void mount().then((discarded) => discarded.close());
+      const sessions = Promise.all([mount(), mount()]);
+      await clock.advance(10_000);
+      page.leave();
+      return (await sessions).map((session) => session.windowId);
+    };
+    const windows = await load(1500);
+    assert.notEqual(windows[0], windows[1]);
+    assert.deepEqual([await load(1500), await load(0)], [windows, windows]);
+  });
+}
+
+for (const [code, wakesFirst, state] of [["SUPERSEDED", true, "connected"], ["SUPERSEDED", false, "connected"], ["KICKED", false, "closed"]] as const) {
+  test(`a page from the back/forward cache is ${state} after ${code} (wakes first: ${wakesFirst})`, async () => {
+    const { clock, gateway, env, connect } = bench();
+    env.storage = new FakeStorage();
+    const session = await connect();
+    env.leave();
+    const next = await claim({ ...fakePage(clock), storage: env.storage }, clock, "w");
+    next.remember("of the next page");
+    if (wakesFirst) env.wake();
+    gateway.stream.push({ case: "signal", value: { code } });
+    gateway.stream.cut();
+    await clock.advance(1000);
+    assert.deepEqual([session.state, gateway.stream.init.resumeSessionId], [state, state === "closed" ? "" : "of the next page"]);
+  });
+}

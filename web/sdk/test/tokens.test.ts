@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { Code, ConnectError } from "@connectrpc/connect";
 import type { ConnectOptions } from "../src/index.js";
 import { bench } from "./gateway.js";
 
@@ -51,3 +52,57 @@ test("a wrong tokenTimeoutMs or recover is rejected", async () => {
   await assert.rejects(bench().connect({ tokenTimeoutMs: 0 }), /tokenTimeoutMs is 0/);
   await assert.rejects(bench().connect({ recover: "no" as never }), /recover must be/);
 });
+
+function offline(): never {
+  throw new ConnectError("offline", Code.Unavailable);
+}
+
+function accepting(valid: string) {
+  return (_: unknown, token: string): void => {
+    if (token !== valid) throw new ConnectError("expired", Code.Unauthenticated);
+  };
+}
+
+for (const [offered, valid, offlineMs] of [["new", "new", 1000], ["new", "new", 60_000], ["wrong", "token", 60_000], ["a\nb", "token", 60_000]] as const) {
+  test(`after reauthenticate(${JSON.stringify(offered)}) and ${offlineMs} ms offline, the session connects with the valid token`, async () => {
+    const { clock, gateway, connect } = bench();
+    const session = await connect();
+    gateway.refuse = offline;
+    gateway.stream.cut();
+    session.reauthenticate(offered).catch(() => undefined);
+    await clock.advance(offlineMs);
+    gateway.refuse = accepting(valid);
+    await clock.advance(10_000);
+    assert.deepEqual([session.state, gateway.stream.token], ["connected", valid]);
+  });
+}
+
+test("reauthenticate counts during a handshake with the old token, and while the provider hangs", async () => {
+  const { clock, gateway, connect } = bench();
+  const session = await connect();
+  gateway.refuse = (init, token) => {
+    if (token === "token") session.reauthenticate("new").catch(() => undefined);
+    accepting("new")(init, token);
+  };
+  gateway.stream.cut();
+  await clock.advance(1000);
+  assert.equal(gateway.stream.token, "new");
+
+  const hung = await reconnecting({});
+  await hung.clock.advance(1000);
+  await hung.session.reauthenticate("new");
+  assert.equal(hung.gateway.stream.token, "new");
+});
+
+for (const [staleMs, state] of [[29_000, "connected"], [40_000, "closed"]] as const) {
+  test(`a provider that returns an expired token for ${staleMs} ms after an outage leaves the session ${state}`, async () => {
+    const { clock, gateway, connect } = bench();
+    const session = await connect({ tokenProvider: () => (clock.now() < 60_000 + staleMs ? "old" : "new") });
+    gateway.refuse = offline;
+    gateway.stream.fail(Code.Unauthenticated, "expired");
+    await clock.advance(60_000);
+    gateway.refuse = accepting("new");
+    await clock.advance(50_000);
+    assert.equal(session.state, state);
+  });
+}

@@ -34,10 +34,11 @@ export class Batcher {
   flush(): void {
     const frames: Frame[] = this.#frames;
     if (!frames[0]) return;
+    const bytes: number = this.#bytes;
     const { resolve, reject } = this.#sent;
     this.#frames = [];
     this.#bytes = 0;
     this.#sent = deferred();
-    this.uplink.send(frames.length === 1 ? frames[0] : frames).then(resolve, reject);
+    this.uplink.send(frames.length === 1 ? frames[0] : frames, bytes).then(resolve, reject);
   }
 }
