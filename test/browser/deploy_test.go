@@ -12,9 +12,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 )
 
-// prepareTwo prepares two gateways of one deployment, "a" and "b", with TLS and so
-// with HTTP/2.
-func prepareTwo(tb testing.TB, authority *tlstest.Authority, env ...string) []*gateway {
+// certify issues a certificate for gateways. It returns the file of the authority, and their settings.
+func certify(tb testing.TB, authority *tlstest.Authority) (ca string, env []string) {
 	tb.Helper()
 	dir := tb.TempDir()
 	cert, key := authority.Issue("gateway", x509.ExtKeyUsageServerAuth)
@@ -23,8 +22,15 @@ func prepareTwo(tb testing.TB, authority *tlstest.Authority, env ...string) []*g
 		check(tb, os.WriteFile(name, []byte(text), 0o600))
 		return name
 	}
-	ca := file("ca.pem", authority.PEM())
-	env = append(env, "AETHER_TLS_CERT_FILE="+file("cert.pem", cert), "AETHER_TLS_KEY_FILE="+file("key.pem", key))
+	return file("ca.pem", authority.PEM()), []string{"AETHER_TLS_CERT_FILE=" + file("cert.pem", cert), "AETHER_TLS_KEY_FILE=" + file("key.pem", key)}
+}
+
+// prepareTwo prepares two gateways of one deployment, "a" and "b", with TLS and so
+// with HTTP/2.
+func prepareTwo(tb testing.TB, authority *tlstest.Authority, env ...string) []*gateway {
+	tb.Helper()
+	ca, withTLS := certify(tb, authority)
+	env = append(env, withTLS...)
 	var list []*gateway
 	for _, name := range []string{"a", "b"} {
 		g := newGateway(tb, name, append(slices.Clone(env), "AETHER_INSTANCE_ID="+name, "AETHER_SESSION_HEARTBEAT_INTERVAL=1s"), "serve")

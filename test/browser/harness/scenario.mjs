@@ -21,12 +21,20 @@ export const long = { test: { skip: process.env.AETHER_TEST_LONG !== '1' } };
 
 let browser;
 let number = 0;
+let backForwardCache = false;
+
+/** Turns on the back/forward cache, which Playwright turns off. Call it before the first scenario. */
+export function keepPagesInHistory() {
+  backForwardCache = true;
+}
 
 async function launch() {
   browser ??= await chromium.launch({
     executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell',
     chromiumSandbox: false,
+    ignoreDefaultArgs: backForwardCache ? ['--disable-back-forward-cache'] : [],
     args: [
+      ...(backForwardCache ? ['--enable-bfcache'] : []),
       '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
       '--disable-component-update', '--disable-sync', '--ignore-certificate-errors',
       // Each page lives for seconds, too short to repay an optimising compiler or further processes.
