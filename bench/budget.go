@@ -14,6 +14,8 @@ func (c *cell) shorten() {
 		c.minor = nil
 	case cellEarlyTurn, cellLateTurn: // each round has other turns
 		c.minor = nil
+	case cellSynced: // its targets refer to the synced JetStream
+		c.minor = nil
 	case cellSmall, cellFleet:
 		c.minor = append(c.minor, nameJetStream, nameRelayStream)
 	case cellLarge, cellDialogue: // their targets refer to the limit

@@ -67,9 +67,13 @@ func (f *facts) String() string {
 
 // commit names the commit of the working tree.
 func commit() string {
-	name, err := goOutput(exec.Command("git", "describe", "--always", "--exclude=*", "--dirty= with uncommitted changes"))
+	name, err := goOutput(exec.Command("git", "rev-parse", "--short", "HEAD"))
 	if err != nil {
 		return "unknown"
+	}
+	// An earlier run may have changed the report.
+	if exec.Command("git", "diff", "--quiet", "HEAD", "--", ":/", ":(top,exclude)bench/report.md").Run() != nil {
+		name += " with uncommitted changes"
 	}
 	return name
 }

@@ -45,8 +45,8 @@ func parseFlags(args []string) (options, error) {
 	set := flag.NewFlagSet("bench", flag.ContinueOnError)
 	set.BoolVar(&o.full, "full", false, "run all cells, with enough samples for a p99: about 90 minutes")
 	set.BoolVar(&o.quick, "quick", false, "run all cells, with few samples: about 6 minutes")
-	set.StringVar(&o.report, "report", "", "run all cells, and write the report to this file")
-	set.IntVar(&o.rounds, "rounds", 0, "rounds per system (default 6, with -full 10, with -quick 1; at full size, the shortest cells have at least 20, and slow ones fewer unless -cells names them)")
+	set.StringVar(&o.report, "report", "", "run all cells, and write the report to this file; with -cells or -systems, replace only their figures in it")
+	set.IntVar(&o.rounds, "rounds", 0, "rounds per system (default 6, with -full 10, with -quick 1; at full size, the shortest cells have at least 20 and slow ones fewer, unless -cells names them)")
 	set.DurationVar(&o.throughput, "throughput", 0, "duration of a saturated run (default 500ms, with -quick 1s)")
 	set.DurationVar(&o.latency, "latency", 0, "duration of a fixed-rate run, per round (default 1.5s, with -full 2.55s, with -quick 2s)")
 	set.DurationVar(&o.warmup, "warmup", 200*time.Millisecond, "warm-up time before each measurement")
@@ -197,6 +197,15 @@ func bench(ctx context.Context, o options) (err error) {
 		return errors.New("nothing to measure: no cell has one of these systems")
 	}
 	r := report{Facts: gather(os.Args[1:]), Quick: o.quick, Unfinished: true}
+	if o.report != "" && len(o.cells)+len(o.systems) > 0 {
+		r.earlier, err = readDocument(o.report)
+		if err != nil {
+			return err
+		}
+	}
+	if r.earlier != nil && (o.quick || o.shrink > 1) {
+		return fmt.Errorf("only a run at full size can replace figures in %s", o.report)
+	}
 
 	fmt.Fprintf(os.Stderr, "building the servers; then measuring for about %s\n", duration(cells, o.rounds).Round(5*time.Second))
 	s, err := openSite(ctx, o)

@@ -118,8 +118,11 @@ var usual = []string{cellOne, cellMany, cellPaced}
 // versusNames are the cells that compare the gateway with JetStream.
 var versusNames = []string{cellSmall, cellLarge, cellDialogue, cellLargeReplicated, cellDialogueReplicated, cellFleet, cellReturn, cellReturn10x}
 
+// launchNames are the cells of launchers and progress reports.
+var launchNames = []string{cellLaunch, cellReports, cellMailing, cellMailing10x}
+
 // every lists all cells.
-var every = slices.Concat(durableNames, featureNames, []string{cellTool, cellToolLists}, namesOf(pythonWorks), versusNames, []string{cellOffline, cellOffline10x, cellExpiry, cellSleepers, cellIdle, cellVisits, cellGrowth}, crowdNames, usual, []string{
+var every = slices.Concat(durableNames, featureNames, []string{cellTool, cellToolLists}, namesOf(pythonWorks), versusNames, []string{cellOffline, cellOffline10x, cellExpiry, cellSleepers, cellIdle, cellVisits, cellGrowth}, launchNames, []string{cellSynced}, crowdNames, usual, []string{
 	cellFast, cellFanout, cellHTTP, cellTwo, cellForeign, cellReconnect, cellConnects, cellStrangers, cellGrants, cellTasks, cellCalls, cellAnswers, cellStarts, cellKeys,
 }, memoryNames)
 
@@ -152,7 +155,8 @@ func plan(o options) []cell {
 	}
 	// The timed isolated cells run first, while no shared server competes with them.
 	cells = slices.Concat(durableCells(o), featureCells(o), []cell{toolCell(o), toolListsCell(o)}, pythonCells(o, pythonWorks, nameRabbitMQ, nameEmbedded),
-		versusCells(o), offlineCells(o), []cell{expiryCell(o), sleepersCell(o), idleCell(o), visitsCell(o), growthCell(o)}, crowdCells(o), cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
+		versusCells(o), offlineCells(o), []cell{expiryCell(o), sleepersCell(o), idleCell(o), visitsCell(o), growthCell(o)},
+		[]cell{launchCell(o), reportsCell(o)}, mailingCells(o), []cell{syncedCell(o)}, crowdCells(o), cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
 	names := o.cells
 	all := o.everything() && len(names) == 0
 	if len(names) == 0 && !all {
@@ -173,6 +177,7 @@ func plan(o options) []cell {
 		if all {
 			c.shorten()
 		} else if o.roundsGiven && !slices.Contains(memoryNames, c.Name) {
+			c.leastRounds = min(c.leastRounds, fewRounds)
 			c.rounds = 0 // except for memory, where an earlier round would distort the next
 		}
 		withRelease := slices.Contains(o.systems, nameRelease) || o.full && len(o.systems) == 0

@@ -42,7 +42,7 @@ const profileUntil = 30 * time.Minute
 // explain measures the cells of missed figures once more, under a profile. The site must
 // have no servers: the keys and the long log of other cells would dominate a profile.
 func (s *site) explain(ctx context.Context, r *report, save func() error) error {
-	if s.options.report == "" || s.options.profile != "" {
+	if s.options.report == "" || s.options.profile != "" || r.earlier != nil {
 		return nil
 	}
 	s.options.profile = s.dir

@@ -8,6 +8,8 @@ import (
 	"time"
 )
 
+const titleRelease = "Against the previous release"
+
 const aboutRelease = "The previous release runs the same workloads with its own gateway and SDKs, in the same rounds as the working tree. " +
 	"Above 1 the working tree is better: it is faster, or needs less CPU time or memory. Only the rounds that both have run count. " +
 	"A figure below the target is unclear, unless its whole interval is below it."
@@ -48,7 +50,9 @@ func headlines(cell string) []headline {
 		return []headline{roundTrip, {"Go SDK, p50", "µs", func(o *outcome) float64 { return p50Micros(o.BySDK) }}}
 	case cellHTTP:
 		return []headline{roundTrip, {"download", "MB/s", func(o *outcome) float64 { return o.Streamed / 1e6 }}}
-	case cellStrangers:
+	case cellReports:
+		return []headline{{"statements for a report", "", statementsPerReport(phaseTenTasks)}}
+	case cellStrangers, cellLaunch:
 		return []headline{{"first message, p50", "ms", firstAfter(0.5)}}
 	case cellTasks, cellCalls:
 		return []headline{{"rate", "/s", func(o *outcome) float64 { return o.Tasks }}}
@@ -86,17 +90,20 @@ func (r *report) againstRelease() (rows []row) {
 
 // losses lists the figures that are worse than the previous release's, beyond their noise. It is empty if no other
 // version has run at a size that has targets.
-func (r *report) losses() string {
+func (r *report) losses() string { return lossesIn(r.linesOf(r.againstRelease())) }
+
+func lossesIn(lines []tableLine) string {
 	var judged int
 	var lost, single string
-	for _, w := range r.againstRelease() {
-		item := fmt.Sprintf("- %s: %s of %s\n", w.name(), w.ratioText(), w.Against)
-		switch verdict := w.verdict(); {
-		case verdict == "":
+	for _, l := range lines {
+		version, _, _ := strings.Cut(l.baseline, " ")
+		item := fmt.Sprintf("- %s: %s of %s\n", l.measure, l.ratio, version)
+		switch hasInterval := strings.Contains(l.ratio, " to "); {
+		case l.verdict == "":
 			continue
-		case verdict == missed:
+		case l.verdict == missed:
 			lost += item
-		case verdict == unclear && !w.hasInterval():
+		case l.verdict == unclear && !hasInterval:
 			single += item
 		}
 		judged++

@@ -18,26 +18,30 @@ const (
 )
 
 // replicated makes an isolated cell deploy the gateway on a RabbitMQ cluster, and JetStream as a cluster.
-// The RabbitMQ cluster ends with the cell, so that it does not compete with later ones.
 func replicated(c cell) cell {
-	open := c.open
 	c.setup += clusterTime
+	return onOwnBroker(c, &broker{replicated: true})
+}
+
+// onOwnBroker gives an isolated cell a broker that ends with the cell, so that it does not compete with later ones.
+func onOwnBroker(c cell, b *broker) cell {
+	open := c.open
 	c.open = func(ctx context.Context, s *site, c cell, rounds int) (stage, error) {
 		own := *s
-		own.broker = &broker{replicated: true}
+		own.broker = b
 		st, err := open(ctx, &own, c, rounds)
-		return replicatedStage{st, own.broker}, err
+		return ownBrokerStage{st, own.broker}, err
 	}
 	return c
 }
 
-type replicatedStage struct {
+type ownBrokerStage struct {
 	stage
-	cluster *broker
+	broker *broker
 }
 
-func (st replicatedStage) close() error {
-	defer st.cluster.close()
+func (st ownBrokerStage) close() error {
+	defer st.broker.close()
 	return st.stage.close()
 }
 

@@ -19,6 +19,8 @@ type report struct {
 	Failed []string
 	// Profiles are the CPU profiles of the missed targets.
 	Profiles []profile
+	// earlier is the file that a run of selected cells or systems updates, or nil.
+	earlier *document
 }
 
 func throughput(o *outcome) float64 { return o.perSecond() }
@@ -43,7 +45,7 @@ func bounds(relay, raw []float64) []float64 {
 // sections are all figures, in the order of the report.
 func (r *report) sections() []section {
 	all := []section{
-		{"Against the previous release", aboutRelease, r.againstRelease()},
+		{titleRelease, aboutRelease, r.againstRelease()},
 		{"Default calls and chat turns", aboutDurable, r.python(durableWorks)},
 		{"Chat turns at scale", aboutChatScale, r.chatScale()},
 		{"Long chats, paced tokens, arguments and sleeps", aboutRealistic, r.realistic()},
@@ -61,6 +63,8 @@ func (r *report) sections() []section {
 		{"Fan-out", "One agent sends to all agents of its workspace. `prepared` is a relay that encodes each message once, as a gRPC PreparedMsg, and sends it to every receiver in a loop.", r.fanouts()},
 		{"Reconnecting", "An offline agent reconnects and receives its backlog. First-time clients connect to a log full of unrelated messages.", append(r.returns(), r.arrivals()...)},
 		{"Sessions", "", slices.Concat(r.memories(), r.idleCosts(), r.stalledMemory(), r.connected(), r.visited(), r.moved(), r.churnRows())},
+		{"Synced messages", aboutSynced, r.syncedTimes()},
+		{"Launchers and progress reports", aboutLaunches, slices.Concat(r.launchTimes(), r.mailings(), r.progressCosts())},
 		{"HTTP proxy", "", r.proxied()},
 		{"Keys, grants, tasks, calls from Go, launches", "", slices.Concat(r.snapshots(), r.onBehalf(), r.tasked(), r.called(), r.wakeUps(), r.expired(), r.begun())},
 	}

@@ -14,15 +14,20 @@ import (
 // virtual host of its own on it, because a node needs seconds to start.
 type broker struct {
 	host
-	// replicated makes it a cluster.
-	replicated bool
-	nodes      []*testservices.Broker
+	// replicated makes it a cluster. synced makes a single node sync each write.
+	replicated, synced bool
+	nodes              []*testservices.Broker
 }
 
 // start starts the nodes. It must run under [caught].
 func (b *broker) start() {
 	if !b.replicated {
 		b.nodes = append(b.nodes, testservices.NewBroker(&b.host))
+		if b.synced {
+			if err := syncEachWrite(b.nodes[0].DataDir()); err != nil {
+				b.Fatalf("the broker cannot sync each write, which needs chattr, lsattr, and a file system such as ext4: %v", err)
+			}
+		}
 		return
 	}
 	cluster := testservices.NewRabbitCluster(&b.host, nil)
