@@ -3,6 +3,7 @@ package session
 import (
 	"context"
 	"errors"
+	"maps"
 	"sync/atomic"
 	"time"
 
@@ -33,14 +34,19 @@ type reports struct {
 	// queued counts the reports in the job queue. While it is not 0, later reports are queued too,
 	// which keeps their order.
 	queued atomic.Int32
-	// These cache the last ownership lookup: this task was assigned to the session at this time. handling
-	// guards them.
-	task  string
+	// owners caches the ownership lookups by task. Its expired entries were last removed at sweptAt. handling
+	// guards both.
+	owners  map[string]ownerLookup
+	sweptAt time.Time
+	// operations counts the session's finished task operations.
+	operations atomic.Uint64
+}
+
+// ownerLookup says that a task was assigned to the session at a time.
+type ownerLookup struct {
 	owned turn.Ownership
 	at    time.Time
 	mark  ownerMark
-	// operations counts the session's finished task operations.
-	operations atomic.Uint64
 }
 
 // ownerMark changes when an attempt may have ended or begun, which outdates a cached lookup.
@@ -53,15 +59,34 @@ func (s *frameHandler) markOf(task string) ownerMark {
 	return ownerMark{s.reports.operations.Load(), s.worker.Holds(task)}
 }
 
-// ownerCached reports whether the last lookup is still valid for a report. The caller holds handling.
-func (s *frameHandler) ownerCached(p *aetherv1.ProgressReport) bool {
-	r := &s.reports
-	sameAttempt := p.GetAttempt() == 0 || p.GetAttempt() == r.owned.Attempt
-	return p.GetTaskId() == r.task && sameAttempt && s.m.o.Now().Sub(r.at) < ownerCacheTTL && r.mark == s.markOf(r.task)
+// knownOwner returns the ownership for a report that needs no lookup: it has no task, or an earlier lookup is
+// still valid. The caller holds handling.
+func (s *frameHandler) knownOwner(p *aetherv1.ProgressReport) (owned turn.Ownership, known bool) {
+	l, cached := s.reports.owners[p.GetTaskId()]
+	if !cached {
+		return owned, p.GetTaskId() == ""
+	}
+	sameAttempt := p.GetAttempt() == 0 || p.GetAttempt() == l.owned.Attempt
+	return l.owned, sameAttempt && s.m.o.Now().Sub(l.at) < ownerCacheTTL && l.mark == s.markOf(p.GetTaskId())
 }
 
-// ownerCacheTTL is how long an ownership lookup is cached.
-const ownerCacheTTL = time.Second
+// cacheOwner keeps a lookup if there is room. The caller holds handling.
+func (r *reports) cacheOwner(task string, l ownerLookup) {
+	if r.owners == nil {
+		r.owners = map[string]ownerLookup{}
+	}
+	if l.at.Sub(r.sweptAt) >= ownerCacheTTL {
+		maps.DeleteFunc(r.owners, func(_ string, old ownerLookup) bool { return l.at.Sub(old.at) >= ownerCacheTTL })
+		r.sweptAt = l.at
+	}
+	delete(r.owners, task)
+	if len(r.owners) < maxCachedOwners {
+		r.owners[task] = l
+	}
+}
+
+// A session caches up to maxCachedOwners ownership lookups, each for ownerCacheTTL.
+const maxCachedOwners, ownerCacheTTL = 1024, time.Second
 
 // progress publishes a progress report, at once or after a lookup of its task's owner.
 func (s *frameHandler) progress(p *aetherv1.ProgressReport) {
@@ -78,10 +103,10 @@ func (s *frameHandler) progress(p *aetherv1.ProgressReport) {
 		s.worker.HeardReport()
 	}
 	r := &s.reports
-	known := p.GetTaskId() == "" || s.ownerCached(p)
+	owned, known := s.knownOwner(p)
 	switch {
 	case !s.kind.Reports(), known && r.queued.Load() == 0:
-		s.report(p)
+		s.report(p, owned)
 		return
 	case p.GetTaskId() != "" && s.m.o.Workers == nil:
 		s.rejectReport(p, errNoTask())
@@ -100,9 +125,11 @@ func (s *frameHandler) progress(p *aetherv1.ProgressReport) {
 
 // reportLater publishes a queued report if the session holds its task.
 func (s *frameHandler) reportLater(ctx context.Context, p *aetherv1.ProgressReport) {
-	owned, ok := turn.Ownership{}, true
-	mark := s.markOf(p.GetTaskId())
-	if p.GetTaskId() != "" {
+	s.handling.Lock()
+	owned, known := s.knownOwner(p)
+	s.handling.Unlock()
+	ok, mark := true, s.markOf(p.GetTaskId())
+	if !known {
 		var err error
 		owned, ok, err = s.m.o.Workers.Owned(ctx, p.GetTaskId(), s.identity, p.GetAttempt())
 		if err != nil {
@@ -120,19 +147,15 @@ func (s *frameHandler) reportLater(ctx context.Context, p *aetherv1.ProgressRepo
 	if s.hasEnded() || s.endIfExpired(s.m.o.Now()) {
 		return
 	}
-	if p.GetTaskId() != "" {
-		s.reports.task, s.reports.owned, s.reports.at, s.reports.mark = p.GetTaskId(), owned, s.m.o.Now(), mark
+	if !known {
+		s.reports.cacheOwner(p.GetTaskId(), ownerLookup{owned, s.m.o.Now(), mark})
 	}
-	s.report(p)
+	s.report(p, owned)
 }
 
 // report publishes a report that has no task, or whose task the session holds. The caller holds
 // handling.
-func (s *frameHandler) report(p *aetherv1.ProgressReport) {
-	var owned turn.Ownership
-	if p.GetTaskId() != "" {
-		owned = s.reports.owned
-	}
+func (s *frameHandler) report(p *aetherv1.ProgressReport, owned turn.Ownership) {
 	err := s.sender.Report(p, owned.Workspace, router.Audience{Caller: owned.Caller, Viewer: owned.Viewer, Creator: owned.Creator})
 	switch {
 	case p.GetTaskId() == "", !s.kind.Reports(): // no task was looked up

@@ -208,3 +208,29 @@ func TestReportsOnTasks(t *testing.T) {
 		t.Errorf("got %v", e)
 	}
 }
+
+func TestTasksThatReportInTurnAreLookedUpOnceASecond(t *testing.T) {
+	t.Parallel()
+	const tasks, reports = 10, 40
+	o := &owners{of: map[string]string{}}
+	for i := range tasks {
+		o.of[fmt.Sprint(i)] = "ag::w::echo::1"
+	}
+	g := gatewaytest.Start(t, func(g *gateway.Options) { g.Workers = o })
+	worker := gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", "echo"), gatewaytest.AgentInit("w", "echo", "1"))
+	watcher := gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", "echo"), gatewaytest.AgentInit("w", "echo", "2"))
+	began := time.Now()
+	for i := range reports {
+		gatewaytest.Report(worker, &aetherv1.ProgressReport{TaskId: fmt.Sprint(i % tasks), Summary: fmt.Sprint(i)})
+	}
+	for i := range reports {
+		if u := update(watcher); u.GetSummary() != fmt.Sprint(i) {
+			t.Fatalf("got %q, want %d", u.GetSummary(), i)
+		}
+	}
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if most := tasks * (1 + int(time.Since(began).Seconds())); o.asked > most {
+		t.Errorf("%d lookups, want at most %d", o.asked, most)
+	}
+}
