@@ -8,10 +8,8 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/orchestrator"
 	"github.com/aether-gateway/gateway/internal/router"
-	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
-	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // poolMessages implements [orchestrator.Messages].
@@ -37,13 +35,7 @@ func (m poolMessages) Count(ctx context.Context, a address.Address, most int) (d
 }
 
 func (m poolMessages) FirstSender(ctx context.Context, a address.Address) (string, error) {
-	first, _, _, err := m.router.Inspector().Peek(ctx, a, backlog.None, 1)
-	if err != nil || len(first) == 0 {
-		return "", err
-	}
-	var v envelope.View
-	err = v.Parse(first[0].Envelope)
-	return string(v.Source), err
+	return m.router.Inspector().FirstSender(ctx, a)
 }
 
 func (m poolMessages) Addresses(ctx context.Context, prefix string, limit int) ([]string, error) {

@@ -91,6 +91,19 @@ func (x *Inspector) Peek(ctx context.Context, a address.Address, after int64, li
 	return list, more, complete, err
 }
 
+// FirstSender returns the sender of an address's oldest pending message, or "".
+func (x *Inspector) FirstSender(ctx context.Context, a address.Address) (sender string, err error) {
+	c, err := x.consumed(ctx, a)
+	if err != nil {
+		return "", err
+	}
+	_, err = x.scanPending(ctx, a.String(), c, func(v *envelope.View, _ int64) bool {
+		sender = string(v.Source)
+		return false
+	})
+	return sender, err
+}
+
 // scanPending visits the pending messages of an address, oldest first.
 func (x *Inspector) scanPending(ctx context.Context, key string, c consumed, visit history.Visitor) (complete bool, err error) {
 	p := x.partitionOf(key)
@@ -125,7 +138,7 @@ func (x *Inspector) scanPending(ctx context.Context, key string, c consumed, vis
 				break
 			}
 			seek := false
-			complete, err = p.Log.Scan(ctx, at+1, func(v *envelope.View, position int64) bool {
+			complete, err = p.Log.ScanShort(ctx, at+1, func(v *envelope.View, position int64) bool {
 				next, read := plan.Skip(position)
 				at, seek = position, !read || !p.Log.Seek.Near(position, next)
 				return (plan.Duplicate(position) || visitPending(v, position)) && !seek
