@@ -46,6 +46,8 @@ type Client struct {
 	leave      chan struct{} // closed: end the session cleanly
 	done       chan struct{} // closed: it has ended
 
+	launcherWakes chan struct{} // see [Client.LauncherWakes]
+
 	ignoredUserWarning sync.Once // see [Client.Keys]
 
 	mu         sync.Mutex // a leaf: nothing else is locked while it is held
@@ -107,6 +109,7 @@ func newClient(opts Options) (*Client, error) {
 	c.sends = newSendQueue(c)
 	c.requests = newRequests(c.notices, c.Address)
 	c.calls = newCalls()
+	c.launcherWakes = make(chan struct{}, 1)
 	c.tasks = newTaskTracker()
 	c.served = newTaskServer(c)
 	c.reports = newKeptReports(c)

@@ -306,6 +306,8 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 		l.answer(f.ConversationList.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_LauncherStatus:
 		l.answer(f.LauncherStatus.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_LauncherWake:
+		c.wakeLauncher()
 	case *aetherv1.DownstreamMessage_File:
 		l.answer(f.File.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_CallState:

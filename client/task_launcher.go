@@ -22,3 +22,14 @@ func (c *Client) ReportReplicas(ctx context.Context, report *aetherv1.LauncherRe
 	}})
 	return frame.GetLauncherStatus(), err
 }
+
+// LauncherWakes returns a channel that gets a value when work has arrived after a report with Wakeable. The
+// launcher should then report at once. It must also report periodically, because a wake-up can be lost.
+func (c *Client) LauncherWakes() <-chan struct{} { return c.launcherWakes }
+
+func (c *Client) wakeLauncher() {
+	select {
+	case c.launcherWakes <- struct{}{}:
+	default:
+	}
+}

@@ -13,7 +13,8 @@
 // A launcher, such as `gateway run`, instead reads the demand of one address and asks for each launch
 // itself (report.go). Its address gets no other launches. The launcher of a pattern gets the next
 // identity from a waitlist, in which senders take turns (patterns.go, waitlist.go). A waitlist only
-// proposes: the store decides whether the identity needs a process (need.go).
+// proposes: the store decides whether the identity needs a process (need.go). Launchers poll, and new
+// work wakes one of them earlier (wake.go).
 //
 // A cooldown begins if an identity consumes nothing in one failed launch, or in three launches in a
 // row. The old backlog does not launch the identity during the cooldown, but a new message does.

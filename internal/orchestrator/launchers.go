@@ -40,15 +40,19 @@ type Launcher struct {
 type sighting struct {
 	Launcher
 	at, wantedAt time.Time
+	// wake is set while a launcher of this gateway can be asked to report.
+	wake func()
 }
 
 // launchers holds the launchers of all gateways, by identity. Nothing is stored, because they repeat their reports.
 type launchers struct {
 	mu sync.Mutex
 	by map[string]sighting
-	// seenAt has the latest sighting for each address or pattern. anyPattern reports whether it has a pattern.
-	seenAt     map[string]time.Time
-	anyPattern atomic.Bool
+	// seenAt has the latest sighting for each address or pattern. anyScope reports whether it has an entry, and
+	// anyPattern whether it has a pattern.
+	seenAt               map[string]time.Time
+	anyScope, anyPattern atomic.Bool
+	wokenAt              map[string]time.Time // by address
 }
 
 // forgetSilent removes the launchers that have stopped reporting.
@@ -57,6 +61,8 @@ func (ls *launchers) forgetSilent(now time.Time) {
 	defer ls.mu.Unlock()
 	maps.DeleteFunc(ls.by, func(_ string, x sighting) bool { return now.Sub(x.at) > launcherTTL })
 	maps.DeleteFunc(ls.seenAt, func(_ string, at time.Time) bool { return now.Sub(at) > launcherTTL })
+	maps.DeleteFunc(ls.wokenAt, func(_ string, at time.Time) bool { return now.Sub(at) >= wakeEvery })
+	ls.anyScope.Store(len(ls.seenAt) > 0)
 	ls.anyPattern.Store(slices.ContainsFunc(slices.Collect(maps.Keys(ls.seenAt)), isPattern))
 }
 
@@ -83,8 +89,9 @@ func (ls *launchers) put(l Launcher, now time.Time) bool {
 	if was.Launcher == l && now.Sub(was.at) < announceEvery || !known && len(ls.by) >= maxLaunchers {
 		return false
 	}
-	ls.by[l.Identity] = sighting{l, now, was.wantedAt}
+	ls.by[l.Identity] = sighting{Launcher: l, at: now, wantedAt: was.wantedAt}
 	ls.seenAt[l.Address] = now
+	ls.anyScope.Store(true)
 	if isPattern(l.Address) {
 		ls.anyPattern.Store(true)
 	}

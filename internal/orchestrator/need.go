@@ -39,9 +39,15 @@ type need struct {
 	failure string
 }
 
+// awaitsPattern reports whether an identity is certainly offline, and the launcher of a pattern serves it.
+func (s *Service) awaitsPattern(identity string) bool {
+	held, certain := s.o.Presence.Held(identity)
+	return !held && certain && s.servedByPattern(identity)
+}
+
 // needOf looks up an identity in the directory and the store.
 func (s *Service) needOf(ctx context.Context, identity string) (n need, err error) {
-	if held, certain := s.o.Presence.Held(identity); held || !certain || !s.servedByPattern(identity) {
+	if !s.awaitsPattern(identity) {
 		return n, nil
 	}
 	n.address, err = address.Parse(identity)
@@ -130,7 +136,7 @@ func (s *Service) checkPattern(k check) time.Duration {
 		return 0 // after an error, the scan finds it
 	}
 	if wait <= 0 {
-		s.patterns.offer(*w)
+		s.offer(*w)
 	}
 	return max(wait, 0)
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/base/delay"
@@ -46,12 +47,16 @@ type patternQueue struct {
 	reportedAt time.Time // [patterns.mu] guards it
 	// Only scanPatterns uses the cursors.
 	messages, tasks cursor
+	// proposed is the need that the last report has found without starting a process.
+	proposed atomic.Pointer[proposal]
 }
 
 // cursor is the progress of a scan.
 type cursor struct {
 	after     string
 	notBefore time.Time
+	// passed means that the scan has reached its end since the waitlist last aged its dropped identities.
+	passed bool
 }
 
 func (p *patterns) init() {
@@ -89,23 +94,28 @@ func (p *patterns) live(now time.Time) []*patternQueue {
 }
 
 // offer puts a waiter on the waitlists of all gateways. It does not block.
-func (p *patterns) offer(w waiter) {
-	p.outbox.add(w)
-	signal(p.sendWake)
+func (s *Service) offer(w waiter) {
+	s.enlist(s.patterns.queueOf(w.Identity), w)
+	s.patterns.outbox.add(w)
+	signal(s.patterns.sendWake)
 }
 
-func (p *patterns) enlist(waiters []waiter) {
-	for _, w := range waiters {
-		if q := p.queueOf(w.Identity); q != nil {
-			q.add(w)
-		}
+// enlist adds a waiter to a queue, which may be nil. The first waiter wakes a launcher, and each launch does
+// so for the next.
+func (s *Service) enlist(q *patternQueue, w waiter) {
+	if q != nil && q.add(w) {
+		launcher, _ := s.nextLauncher(patternOf(w.Identity))
+		s.launchers.wake(launcher)
 	}
 }
 
-func (p *patterns) onWaiting(n presence.Notice) {
+func (s *Service) onWaiting(n presence.Notice) {
 	var waiters []waiter
-	if json.Unmarshal(n.Payload, &waiters) == nil {
-		p.enlist(waiters)
+	if json.Unmarshal(n.Payload, &waiters) != nil {
+		return
+	}
+	for _, w := range waiters {
+		s.enlist(s.patterns.queueOf(w.Identity), w)
 	}
 }
 
@@ -128,15 +138,15 @@ func (s *Service) notify(kind string, content any) {
 
 // sendWaiters empties the outbox until the service closes.
 func (s *Service) sendWaiters() {
-	for p := &s.patterns; delay.Sleep(s.ctx, noticeEvery); {
+	for p := &s.patterns; s.ctx.Err() == nil; {
 		var batch []waiter
 		for w, ok := p.outbox.first(); ok && len(batch) < noticeWaiters; w, ok = p.outbox.first() {
 			p.outbox.take(w)
 			batch = append(batch, w)
 		}
 		if len(batch) > 0 {
-			p.enlist(batch)
 			s.notify(kindWaiting, batch)
+			delay.Sleep(s.ctx, noticeEvery)
 			continue
 		}
 		select {
@@ -147,21 +157,28 @@ func (s *Service) sendWaiters() {
 }
 
 // Request implements [dispatch.Launcher].
-func (s *Service) Request(identity, sender string) {
-	if s.servedByPattern(identity) {
-		s.patterns.offer(waiterOf(identity, sender))
+func (s *Service) Request(address, sender string) {
+	if s.servedByPattern(address) {
+		s.offer(waiterOf(address, sender))
+	} else {
+		s.wakeFor(address)
 	}
 }
 
 // scanPatterns is the periodic job that finds the work which is on no waitlist.
 func (s *Service) scanPatterns(ctx context.Context) (err error) {
 	s.launchers.forgetSilent(s.o.Now())
+	s.patterns.outbox.ageDropped() // no scan recalls them
 	for _, q := range s.patterns.live(s.o.Now()) {
 		// The first cursor is empty, which makes Waiting cover the newest messages too.
 		withMessages := func(ctx context.Context, after string, limit int) ([]string, error) {
 			return s.o.Backlog.Waiting(ctx, q.prefix, after, limit)
 		}
 		err = errors.Join(err, s.scan(ctx, q, &q.tasks, s.o.Store.QueuedTargets), s.scan(ctx, q, &q.messages, withMessages))
+		if q.tasks.passed && q.messages.passed {
+			q.tasks.passed, q.messages.passed = false, false
+			q.ageDropped()
+		}
 	}
 	return err
 }
@@ -188,16 +205,20 @@ func (s *Service) scan(ctx context.Context, q *patternQueue, c *cursor, source f
 		if q.has(identity) {
 			continue
 		}
+		if w, known := q.recall(identity); known {
+			s.enlist(q, w)
+			continue
+		}
 		w, wait, err := s.findWaiter(ctx, identity)
 		if err != nil {
 			return err
 		}
 		if w != nil && wait <= 0 {
-			q.add(*w)
+			s.enlist(q, *w)
 		}
 	}
 	if len(page) < scanPage {
-		*c = cursor{after: q.prefix, notBefore: s.o.Now().Add(scanRest)}
+		*c = cursor{after: q.prefix, notBefore: s.o.Now().Add(scanRest), passed: true}
 	}
 	return nil
 }

@@ -12,5 +12,6 @@ func TestPeerMessages(t *testing.T) {
 		testpeer.Text(kindWanted, "tb::acme::render"),
 		testpeer.JSON[[]waiter](kindWaiting, "notice"),
 		testpeer.JSON[waiter](kindTaken, "notice"),
+		testpeer.Text(kindWake, "orc::render::1"),
 	)
 }

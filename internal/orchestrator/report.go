@@ -30,13 +30,14 @@ const (
 	headStart = 10 * time.Second
 )
 
-// Report applies a launcher's report, and returns the demand of its scope. It can be repeated.
-func (s *Service) Report(ctx context.Context, c *access.Caller, r *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, *wireerr.Error) {
+// Report applies a launcher's report, and returns the demand of its scope. It can be repeated. Unless wake is nil, the
+// service calls it when work arrives. wake must not block.
+func (s *Service) Report(ctx context.Context, c *access.Caller, r *aetherv1.LauncherReport, wake func()) (*aetherv1.LauncherStatus, *wireerr.Error) {
 	scope, rejected := s.checkReport(c, r)
 	if rejected != nil {
 		return nil, rejected
 	}
-	status, err := s.report(ctx, c, scope, r)
+	status, err := s.report(ctx, c, scope, r, wake)
 	if rejected, ok := errors.AsType[*wireerr.Error](err); ok || err == nil {
 		return status, rejected
 	}
@@ -71,7 +72,7 @@ func reportedIDs(r *aetherv1.LauncherReport) []string {
 	return ids
 }
 
-func (s *Service) report(ctx context.Context, c *access.Caller, scope Scope, r *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, error) {
+func (s *Service) report(ctx context.Context, c *access.Caller, scope Scope, r *aetherv1.LauncherReport, wake func()) (*aetherv1.LauncherStatus, error) {
 	if scope.IsPattern() {
 		err := s.final.Require(ctx, s.o.RequireFinal, patternSchema, "the pattern "+scope.String())
 		if err != nil {
@@ -94,11 +95,16 @@ func (s *Service) report(ctx context.Context, c *access.Caller, scope Scope, r *
 	}
 	// An announcement is due every few seconds, and a restarted launcher's first report makes one.
 	review := s.announce(l)
+	s.launchers.setWake(c.Identity, wake) // before the demand is read, so that no work falls between the two
 	if scope.IsPattern() {
 		err = s.reportPattern(ctx, c, scope, r, status, own, review)
 		if status.GetStart() != nil { // the reasons of the waiting identities depend on the room
 			l.Replicas++
 			s.announce(l)
+			s.launchers.setWake(c.Identity, wake)
+			if s.patterns.reported(l.Address, s.o.Now()).identities() > 0 {
+				s.launchers.wake(c.Identity)
+			}
 		}
 		return status, err
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -17,7 +18,24 @@ const (
 	patternSchema = 48
 	// maxSkipped bounds the waiters that one report finds to need no process.
 	maxSkipped = 32
+	// proposalTTL covers a launcher's round trip between a status and its request for a process.
+	proposalTTL = 100 * time.Millisecond
 )
+
+// proposal is the need of a waiter at a time.
+type proposal struct {
+	waiter waiter
+	need   need
+	at     time.Time
+}
+
+// needOfFirst is [Service.needOf] for the first waiter. The request for a process reuses the lookup that has prompted it.
+func (s *Service) needOfFirst(ctx context.Context, q *patternQueue, w waiter, start bool) (need, error) {
+	if p := q.proposed.Swap(nil); start && p != nil && p.waiter == w && s.o.Now().Sub(p.at) < proposalTTL && s.awaitsPattern(w.Identity) {
+		return p.need, nil
+	}
+	return s.needOf(ctx, w.Identity)
+}
 
 // reportPattern completes the status for the launcher of a pattern. Its queue is the number of waiting identities.
 // own has the replicas whose processes have not exited.
@@ -39,7 +57,7 @@ func (s *Service) reportPattern(ctx context.Context, c *access.Caller, scope Sco
 			q.take(w) // the report of that process's exit brings the identity back
 			continue
 		}
-		n, err := s.needOf(ctx, w.Identity)
+		n, err := s.needOfFirst(ctx, q, w, r.GetStart())
 		if err != nil {
 			return err
 		}
@@ -58,6 +76,7 @@ func (s *Service) reportPattern(ctx context.Context, c *access.Caller, scope Sco
 			return err
 		}
 		if !r.GetStart() {
+			q.proposed.Store(&proposal{w, n, s.o.Now()})
 			status.QueuedTasks = uint32(min(q.identities(), maxReported))
 			return nil
 		}

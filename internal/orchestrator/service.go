@@ -130,10 +130,10 @@ func New(o Options) *Service {
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.checks.init()
 	s.patterns.init()
-	s.launchers.by, s.launchers.seenAt = map[string]sighting{}, map[string]time.Time{}
+	s.launchers.by, s.launchers.seenAt, s.launchers.wokenAt = map[string]sighting{}, map[string]time.Time{}, map[string]time.Time{}
 	s.stops = []func(){
-		o.Presence.Listen(kindLauncher, s.onLauncher), o.Presence.Listen(kindWanted, s.onWanted),
-		o.Presence.Listen(kindWaiting, s.patterns.onWaiting), o.Presence.Listen(kindTaken, s.patterns.onTaken),
+		o.Presence.Listen(kindLauncher, s.onLauncher), o.Presence.Listen(kindWanted, s.onWanted), o.Presence.Listen(kindWake, s.onWake),
+		o.Presence.Listen(kindWaiting, s.onWaiting), o.Presence.Listen(kindTaken, s.patterns.onTaken),
 	}
 	s.sweeps.wake = make(chan struct{}, 1)
 	o.Registry.OnChange(s.Sweep)

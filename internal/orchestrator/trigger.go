@@ -29,20 +29,21 @@ const (
 	settleDelay = presence.MaxStaleness + 6*time.Second
 )
 
-// Enabled reports whether any implementation is registered, or any pattern has a launcher. It takes no lock.
-func (s *Service) Enabled() bool { return !s.o.Registry.Empty() || s.launchers.anyPattern.Load() }
+// Enabled reports whether any implementation is registered, or any launcher reports. It takes no lock.
+func (s *Service) Enabled() bool { return !s.o.Registry.Empty() || s.launchers.anyScope.Load() }
 
 // Trigger reports that a message was stored for an address that has no receiver on this
-// gateway. For a durable pool it reports that the pool has no worker and may have a backlog. An
+// gateway. For a pool it reports that the pool has no worker and may have a backlog. An
 // empty sender means that there is no new message. It does not block.
 func (s *Service) Trigger(to, sender string) {
+	s.wakeFor(to)
 	byPattern := s.servedByPattern(to)
 	if _, _, ok := s.launchable(to); !ok && !byPattern {
 		return
 	}
 	s.stats.Triggered.Add(1)
 	if byPattern && sender != "" {
-		s.patterns.offer(waiterOf(to, sender))
+		s.offer(waiterOf(to, sender))
 		return
 	}
 	s.checks.add(to, sender, s.o.Now(), time.Time{})

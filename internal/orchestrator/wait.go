@@ -50,12 +50,13 @@ func (s *Service) LaunchAndWait(ctx context.Context, a address.Address, caller s
 		if s.servedByPattern(a.String()) {
 			w := waiterOf(a.String(), caller)
 			w.HTTP = true
-			s.patterns.offer(w)
+			s.offer(w)
 			continue
 		}
 		if supervised {
 			s.launchers.want(a.String(), s.o.Now())
 			_ = s.o.Presence.Send("", kindWanted, []byte(a.String())) // the next poll repeats it
+			s.wakeFor(a.String())
 			continue
 		}
 		var err error

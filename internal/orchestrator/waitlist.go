@@ -45,9 +45,11 @@ type waitlist struct {
 	lines   map[uint64]*list.Element // by sender
 	senders map[string][]uint64      // by identity
 	size    int
+	dropped overflow
 }
 
-func (l *waitlist) add(w waiter) {
+// add gives a waiter its place, if there is one. It reports whether the list was empty.
+func (l *waitlist) add(w waiter) (first bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.lines == nil {
@@ -55,17 +57,34 @@ func (l *waitlist) add(w waiter) {
 	}
 	line := l.lines[w.Sender]
 	switch {
-	case line == nil && len(l.lines) >= maxWaiting:
-		return
+	case line != nil && slices.Contains(l.senders[w.Identity], w.Sender):
+		return false
+	case line == nil && len(l.lines) >= maxWaiting, line != nil && (l.size >= maxWaiting || len(line.Value.([]waiter)) >= maxPerSender):
+		l.dropped.remember(w)
+		return false
 	case line == nil:
 		l.lines[w.Sender] = l.turns.PushBack([]waiter{w})
-	case l.size >= maxWaiting || len(line.Value.([]waiter)) >= maxPerSender || slices.Contains(l.senders[w.Identity], w.Sender):
-		return
 	default:
 		line.Value = append(line.Value.([]waiter), w)
 	}
 	l.senders[w.Identity] = append(l.senders[w.Identity], w.Sender)
 	l.size++
+	return l.size == 1
+}
+
+// recall returns the waiter of an identity that the list has dropped, and forgets it.
+func (l *waitlist) recall(identity string) (w waiter, known bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	sender, known := l.dropped.remove(identity)
+	return waiter{Identity: identity, Sender: sender}, known
+}
+
+// ageDropped is [overflow.age].
+func (l *waitlist) ageDropped() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.dropped.age()
 }
 
 // first returns the waiter whose turn it is.
@@ -97,6 +116,7 @@ func (l *waitlist) take(w waiter) bool {
 		}
 	}
 	delete(l.senders, w.Identity)
+	l.dropped.remove(w.Identity)
 	l.size -= len(senders)
 	return len(senders) > 0
 }
@@ -112,6 +132,7 @@ func (l *waitlist) dropSender(sender uint64) {
 	delete(l.lines, sender)
 	for _, w := range l.turns.Remove(line).([]waiter) {
 		l.size--
+		l.dropped.remember(w)
 		l.senders[w.Identity] = slices.DeleteFunc(l.senders[w.Identity], func(other uint64) bool { return other == sender })
 		if len(l.senders[w.Identity]) == 0 {
 			delete(l.senders, w.Identity)

@@ -50,3 +50,21 @@ func TestWaitersFitIntoANotice(t *testing.T) {
 		t.Errorf("%d bytes, %v", len(payload), err)
 	}
 }
+
+func TestWaitlistRemembersBoundedSendersForTwoScans(t *testing.T) {
+	var l waitlist
+	for i := range 2 * maxOverflow {
+		l.add(waiter{Identity: fmt.Sprint(i), Sender: 7})
+	}
+	if n := len(l.dropped.current); n != maxOverflow {
+		t.Errorf("it remembers %d identities", n)
+	}
+	l.ageDropped()
+	if w, known := l.recall("30000"); !known || w.Sender != 7 {
+		t.Errorf("after one scan: %v, %t", w, known)
+	}
+	l.ageDropped()
+	if _, known := l.recall("30001"); known {
+		t.Error("it remembers an identity that two scans have not found")
+	}
+}

@@ -30,7 +30,7 @@ type launchState struct {
 // Launcher hears of the messages that are stored for offline addresses, so that it can launch their
 // consumers. It is safe for concurrent use, and does not block.
 type Launcher interface {
-	// Enabled reports whether any implementation is registered. It is called for every confirmed
+	// Enabled reports whether anything can be launched. It is called for every confirmed
 	// batch.
 	Enabled() bool
 	// Trigger reports a stored message for an address that has no session here. For a durable pool

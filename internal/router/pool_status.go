@@ -67,7 +67,7 @@ func (p *partition) poolPrecondition(d *draft) *precondition {
 	if cached && now.Sub(s.at) > poolStatusFresh {
 		p.lookUpPool(s)
 	}
-	d.noConsumers, d.unattended, d.callsOnly = !s.Keeps, s.Durable && s.Workers == 0, s.callsOnly
+	d.noConsumers, d.unattended, d.callsOnly = !s.Keeps, s.Keeps && s.Workers == 0, s.callsOnly
 	return nil
 }
 

@@ -29,7 +29,7 @@ type pending struct {
 	live        bool      // its receiver gets it live
 	noConsumers bool      // its pool does not keep it
 	callsOnly   bool      // its pool's members take only calls
-	unattended  bool      // its pool is durable and has no worker
+	unattended  bool      // its pool keeps it, and has no worker
 	requestID   string
 	messageID   string
 	order       sendOrder

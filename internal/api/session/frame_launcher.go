@@ -16,7 +16,8 @@ const extensionLauncher = "urn:aether:launcher"
 
 // Launchers serves the reports of launchers. It is safe for concurrent use.
 type Launchers interface {
-	Report(ctx context.Context, c *access.Caller, r *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, *wireerr.Error)
+	// Report calls wake, which may be nil, when the launcher should report again.
+	Report(ctx context.Context, c *access.Caller, r *aetherv1.LauncherReport, wake func()) (*aetherv1.LauncherStatus, *wireerr.Error)
 }
 
 // launcherReport queues a launcher's report, so that reports apply in their order.
@@ -30,8 +31,12 @@ func (s *frameHandler) launcherReport(r *aetherv1.LauncherReport) {
 		return
 	}
 	c := s.taskCaller(r)
+	var wake func()
+	if r.GetWakeable() {
+		wake = s.wakeLauncher
+	}
 	if err := s.enqueue(size, func(ctx context.Context) {
-		status, err := s.m.o.Launchers.Report(ctx, c, r)
+		status, err := s.m.o.Launchers.Report(ctx, c, r, wake)
 		if err != nil {
 			s.recordRejection("launcher report", "", err)
 			s.urgent(router.ErrorFrame(r.GetRequestId(), err))
@@ -41,6 +46,11 @@ func (s *frameHandler) launcherReport(r *aetherv1.LauncherReport) {
 	}); err != nil {
 		s.reject(r.GetRequestId(), err)
 	}
+}
+
+// wakeLauncher asks the client for a report. A slow reader loses the frame, and reports at its usual time.
+func (s *Session) wakeLauncher() {
+	s.box.Urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_LauncherWake{LauncherWake: &aetherv1.LauncherWake{}}}))
 }
 
 // traffic implements [dispatch.Worker.Traffic].

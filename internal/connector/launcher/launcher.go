@@ -1,5 +1,5 @@
 // Package launcher runs the replicas of one address or pattern for `gateway run`. It reports its processes to the gateway
-// twice a second, and starts and drains them as the queue in the response requires.
+// twice a second and when the gateway wakes it, and starts and drains them as the queue in the response requires.
 package launcher
 
 import (
@@ -18,6 +18,8 @@ import (
 
 const (
 	reportEvery = 500 * time.Millisecond
+	// maxFruitless bounds the wake-ups between two periodic reports that start no replica.
+	maxFruitless = 4
 	// reportTimeout bounds a report with its retries.
 	reportTimeout = 6 * time.Second
 )
@@ -25,6 +27,7 @@ const (
 // Gateway takes the launcher's reports. It is a [client.Client].
 type Gateway interface {
 	ReportReplicas(ctx context.Context, report *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, error)
+	LauncherWakes() <-chan struct{}
 	// Err returns the permanent failure of the connection, or nil.
 	Err() error
 }
@@ -78,6 +81,9 @@ type launcher struct {
 	exited    chan exitOf // has room for every replica
 	exits     []*aetherv1.LauncherReport_Exit
 	processes sync.WaitGroup
+	// pollAt is the time of the next periodic report. fruitless counts the wake-ups since the last one, or the last start.
+	pollAt    time.Time
+	fruitless int
 }
 
 // Run keeps the replicas until ctx ends or the gateway rejects the launcher. It then drains them and waits for
@@ -86,8 +92,8 @@ func Run(ctx context.Context, o Options) error {
 	l := &launcher{Options: o, exited: make(chan exitOf, o.Max)}
 	defer l.shutDown(context.WithoutCancel(ctx))
 	ready, failing := sync.OnceFunc(o.Ready), false
-	for {
-		err := l.step(ctx, ready)
+	for woken := false; ; woken = l.wait(ctx) {
+		err := l.step(ctx, ready, woken)
 		select {
 		case <-ctx.Done():
 			return nil
@@ -100,13 +106,28 @@ func Run(ctx context.Context, o Options) error {
 			l.Logger.Warn("the report to the gateway failed; retrying", "error", err)
 		}
 		failing = err != nil
-		select {
-		case <-ctx.Done():
-		case <-time.After(reportEvery):
-		case e := <-l.exited:
-			l.noteExit(ctx, e)
+		if !woken {
+			l.pollAt, l.fruitless = time.Now().Add(reportEvery), 0
 		}
 	}
+}
+
+// wait returns when the next report is due. A launcher that is full, or whose command keeps failing, ignores wake-ups.
+func (l *launcher) wait(ctx context.Context) (woken bool) {
+	var wakes <-chan struct{}
+	if len(l.replicas) < l.Max && l.failures < 2 && l.fruitless < maxFruitless {
+		wakes = l.Gateway.LauncherWakes()
+	}
+	select {
+	case <-ctx.Done():
+	case <-time.After(time.Until(l.pollAt)):
+	case e := <-l.exited:
+		l.noteExit(ctx, e)
+	case <-wakes:
+		l.fruitless++
+		return true
+	}
+	return false
 }
 
 func rejected(err error) bool {
@@ -115,7 +136,7 @@ func rejected(err error) bool {
 }
 
 // step reports, and acts on the response.
-func (l *launcher) step(ctx context.Context, ready func()) error {
+func (l *launcher) step(ctx context.Context, ready func(), woken bool) error {
 	status, err := l.report(ctx, false)
 	if err != nil {
 		return err
@@ -124,7 +145,9 @@ func (l *launcher) step(ctx context.Context, ready func()) error {
 	now := time.Now()
 	l.observe(status, now)
 	l.drainUnneeded(status, now)
-	l.restartIfChanged()
+	if !woken { // a change must have time to settle between two scans
+		l.restartIfChanged()
+	}
 	wanted := l.wanted
 	if l.Pattern {
 		l.observePattern(status, now)
@@ -166,6 +189,7 @@ func (l *launcher) report(ctx context.Context, start bool) (*aetherv1.LauncherSt
 
 func (l *launcher) send(ctx context.Context, start bool) (*aetherv1.LauncherStatus, error) {
 	report := &aetherv1.LauncherReport{Address: l.Address, Exits: l.exits, Start: start, Failure: l.failure, MinReplicas: uint32(l.Min), MaxReplicas: uint32(l.Max)}
+	report.Wakeable = true
 	for _, r := range l.replicas {
 		report.Running = append(report.Running, r.id)
 	}
@@ -181,7 +205,7 @@ func (l *launcher) send(ctx context.Context, start bool) (*aetherv1.LauncherStat
 func (l *launcher) start(ctx context.Context, start *aetherv1.LauncherStatus_Start) {
 	r := &replica{id: start.GetId(), identity: start.GetIdentity()}
 	ctx, r.drain = context.WithCancel(context.WithoutCancel(ctx))
-	l.replicas = append(l.replicas, r)
+	l.replicas, l.fruitless = append(l.replicas, r), 0
 	l.Logger.Info("starting a replica", "identity", r.identity, "replicas", len(l.replicas))
 	l.processes.Go(func() {
 		defer r.drain()

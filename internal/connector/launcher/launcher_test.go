@@ -31,14 +31,19 @@ type pool struct {
 	exits            []*aetherv1.LauncherReport_Exit
 	failure, changed string
 	kill             chan struct{}
+	wakes            chan struct{}
+	reports, scans   int
 	result           chan error
 }
+
+func (p *pool) LauncherWakes() <-chan struct{} { return p.wakes }
 
 func (*pool) Err() error { return nil }
 
 func (p *pool) ReportReplicas(_ context.Context, r *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	p.reports++
 	if p.err != nil {
 		return nil, p.err
 	}
@@ -105,10 +110,10 @@ func (p *pool) expect(t *testing.T, after time.Duration, alive, starts int) {
 func withLauncher(t *testing.T, least, most int, test func(*testing.T, *pool)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
-		p := &pool{started: map[string]time.Time{}, kill: make(chan struct{}), result: make(chan error, 1)}
+		p := &pool{started: map[string]time.Time{}, wakes: make(chan struct{}), kill: make(chan struct{}), result: make(chan error, 1)}
 		o := Options{Gateway: p, Min: least, Max: most, Idle: idle, Process: p.process, Ready: func() {}, Logger: slog.New(slog.DiscardHandler)}
 		o.Changed = func() (file string) {
-			p.with(func() { file, p.changed = p.changed, "" })
+			p.with(func() { file, p.changed, p.scans = p.changed, "", p.scans+1 })
 			return file
 		}
 		go func() { p.result <- Run(t.Context(), o) }()
@@ -233,4 +238,25 @@ func TestRequestsThatCrashReplicasCauseNoLongBackoff(t *testing.T) {
 			p.kill <- struct{}{}
 		}
 	})
+}
+
+func TestEndlessWakeUpsCauseFewReportsAndNoScanOfFiles(t *testing.T) {
+	t.Parallel()
+	for replicas, want := range []int{10, 2} { // the second launcher is full
+		withLauncher(t, replicas, 1, func(t *testing.T, p *pool) {
+			p.with(func() { p.reports, p.scans = 0, 0 })
+			for range 100 {
+				select {
+				case p.wakes <- struct{}{}:
+				default:
+				}
+				p.expect(t, 10*time.Millisecond, replicas, replicas)
+			}
+			p.with(func() {
+				if p.reports != want || p.scans != 2 {
+					t.Errorf("%d reports and %d scans in a second, want %d and 2", p.reports, p.scans, want)
+				}
+			})
+		})
+	}
 }

@@ -51,9 +51,12 @@ func (d *Dispatcher) launchTarget(ctx context.Context, t *store.Task) {
 	d.o.LogFailure("launching the target of a task failed; retrying", err)
 }
 
-// launchPool launches a worker for a pool that has none, if it has queued calls.
-func (d *Dispatcher) launchPool(ctx context.Context, pool store.Pool) {
-	if !d.launchable(pool.Workspace, pool.Implementation) {
+// launchPool asks the launcher of a pool without workers for one. It launches a registered one only for queued calls.
+func (d *Dispatcher) launchPool(ctx context.Context, pool store.Pool, forCalls bool) {
+	if a, err := address.TaskBroadcast(pool.Workspace, pool.Implementation); err == nil {
+		d.Launcher().Request(a.String(), "")
+	}
+	if !forCalls || !d.launchable(pool.Workspace, pool.Implementation) {
 		return
 	}
 	calls, _, err := d.readQueue(ctx, store.CallSelection{CallQueue: store.CallQueue{Pool: pool}}, true)

@@ -26,8 +26,8 @@ type Launcher interface {
 	// Supervised reports whether a launcher runs the replicas of an address, which then gets no other
 	// launches. failure is the launcher's latest one, or empty.
 	Supervised(address string) (failure string, ok bool)
-	// Request asks for a process for an offline identity, if the launcher of a pattern serves it.
-	Request(identity, sender string)
+	// Request asks for a process for an offline identity or a pool without workers, if a launcher serves it.
+	Request(address, sender string)
 	// WhyOffline returns why a supervised address has no worker yet, or "" if it is not supervised.
 	WhyOffline(ctx context.Context, address string) (string, error)
 	// Crowded returns the reason of an identity whose pattern's launchers have no room, or else "".

@@ -29,15 +29,15 @@ func (d *Dispatcher) readQueue(ctx context.Context, q store.CallSelection, calls
 	return tasks, len(tasks) > q.Wanted, err
 }
 
-// servePool assigns a pool's queued tasks while its workers have room. For queued calls it
-// launches a worker if the pool has none.
+// servePool assigns a pool's queued tasks while its workers have room. It asks for a
+// worker if the pool has none.
 func (d *Dispatcher) servePool(ctx context.Context, pool store.Pool, calls bool) {
 	if calls {
 		defer d.reportRoom(pool)
 	}
 	all, absent := d.candidates(ctx, candidateRequest{Pool: pool, Calls: calls, Watcher: d.o.Presence.Self().ID})
-	if absent && calls {
-		d.launchPool(ctx, pool)
+	if absent {
+		d.launchPool(ctx, pool, calls)
 	}
 	if len(all) == 0 {
 		return // no worker has room, so the queue is not read
