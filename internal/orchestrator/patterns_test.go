@@ -85,3 +85,17 @@ func TestLaunchLooksUpItsIdentityOnceUnlessTheLauncherIsLate(t *testing.T) {
 		}
 	})
 }
+
+func TestFullLauncherLooksUpAWaiterOnlyIfAReplicaIsIdle(t *testing.T) {
+	withPattern(t, func(t *testing.T, s gateway, m *mailing) {
+		scope, _ := ParseScope(everyEcho)
+		s.patterns.reported(everyEcho, time.Now()).add(waiterOf(echo, mailer))
+		for load, want := range []int32{1, 0} {
+			status := &aetherv1.LauncherStatus{Replicas: []*aetherv1.LauncherStatus_Replica{{Load: uint32(load)}}}
+			err := s.reportPattern(t.Context(), nil, scope, &aetherv1.LauncherReport{MaxReplicas: 1}, status, nil, false)
+			if got := m.counts.Swap(0); got != want || status.GetQueuedTasks() != 1 || err != nil {
+				t.Errorf("%d lookups for the status %v: %v", got, status, err)
+			}
+		}
+	})
+}

@@ -37,6 +37,12 @@ func (s *Service) needOfFirst(ctx context.Context, q *patternQueue, w waiter, st
 	return s.needOf(ctx, w.Identity)
 }
 
+// fullyBusy reports whether a launcher has no room, and no idle replica that could give way.
+func fullyBusy(r *aetherv1.LauncherReport, status *aetherv1.LauncherStatus) bool {
+	idle := func(replica *aetherv1.LauncherStatus_Replica) bool { return replica.GetLoad() == 0 }
+	return r.GetMaxReplicas() > 0 && len(status.GetReplicas()) >= int(r.GetMaxReplicas()) && !slices.ContainsFunc(status.GetReplicas(), idle)
+}
+
 // reportPattern completes the status for the launcher of a pattern. Its queue is the number of waiting identities.
 // own has the replicas whose processes have not exited.
 func (s *Service) reportPattern(ctx context.Context, c *access.Caller, scope Scope, r *aetherv1.LauncherReport, status *aetherv1.LauncherStatus, own []store.Task, review bool) error {
@@ -47,6 +53,9 @@ func (s *Service) reportPattern(ctx context.Context, c *access.Caller, scope Sco
 		if err != nil || active >= maxAllReplicas {
 			return err
 		}
+	} else if fullyBusy(r, status) { // it cannot act on the first waiter, whose lookup can wait for the next review
+		status.QueuedTasks = uint32(min(q.identities(), maxReported))
+		return nil
 	}
 	for range maxSkipped {
 		w, ok := q.first()
