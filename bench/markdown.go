@@ -26,7 +26,7 @@ type tableLine struct{ measure, baseline, value, ratio, target, verdict, commit 
 
 const (
 	tableHead   = "| measure | baseline | value | ratio | target | | commit |\n| --- | ---: | ---: | ---: | ---: | --- | --- |\n"
-	runsHeading = "\n## Runs\n\n"
+	runsHeading = "\nThe figures come from these runs:\n\n"
 	// indent marks a line that belongs to the one above it, and fewMark a p99 with too few samples.
 	indent, fewMark = "&nbsp;&nbsp;", "\\*"
 )
