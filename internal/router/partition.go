@@ -201,7 +201,7 @@ func (r *Router) newPartition(id int, name string, slots history.Slots, o Option
 	p.ids = dedup.NewTable[waitingRetry](o.MaxMessageIDs, o.Placement.Count())
 	p.verdicts, p.deliveredUnstored = p.ids.Verdicts(), fifo.New[dedup.Key, struct{}](maxUnstored)
 	p.reader.p = p
-	p.history = history.New(r.ctx, history.Options{Driver: o.Driver, Partition: id, Slots: slots, Lock: &p.mu, Cache: &p.cache, TailAt: &p.tailAt})
+	p.history = history.New(r.ctx, history.Options{Driver: o.Driver, Partition: id, Slots: slots, Spawn: r.spawn, Lock: &p.mu, Cache: &p.cache, TailAt: &p.tailAt})
 	p.openIndex()
 	if r.quotas.usage != nil {
 		p.usage = r.quotas.usage.Partition(id)

@@ -41,6 +41,8 @@ type Options struct {
 	Lock   sync.Locker
 	Cache  *Cache
 	TailAt *int64
+	// Spawn runs a goroutine that ends with its context. Only [Log.ScanShort] needs it.
+	Spawn func(func(context.Context)) bool
 }
 
 // Log reads one partition. It is safe for concurrent use. Its callers do not hold the partition's lock.
@@ -52,10 +54,16 @@ type Log struct {
 	ctx     context.Context
 	first   atomic.Int64
 	rewinds atomic.Int64
+
+	// picking is full while the picker runs, which receives from picks.
+	picking chan struct{}
+	picks   chan pickRequest
 }
 
 // New returns the log of a partition. Its fetches fail when ctx ends.
-func New(ctx context.Context, o Options) *Log { return &Log{o: o, ctx: ctx} }
+func New(ctx context.Context, o Options) *Log {
+	return &Log{o: o, ctx: ctx, picking: make(chan struct{}, 1), picks: make(chan pickRequest)}
+}
 
 // Tail returns the position that the tail has reached.
 func (l *Log) Tail() int64 {

@@ -15,8 +15,6 @@ const (
 	maxScanBytes = 256 << 20
 	// scanIdle is how long a scan waits for its next entry.
 	scanIdle = 3 * time.Second
-	// shortPickTime bounds the pick of [Log.ScanShort].
-	shortPickTime = time.Second
 )
 
 // ErrIdle ends a scan that receives no entry in time.
@@ -52,32 +50,6 @@ func (l *Log) Scan(ctx context.Context, from int64, visit Visitor) (complete boo
 		}
 	}
 	return true, nil
-}
-
-// ScanShort is Scan for a visitor that usually stops within the first entry. It picks that entry, which spares
-// the broker a consumer.
-func (l *Log) ScanShort(ctx context.Context, from int64, visit Visitor) (complete bool, err error) {
-	if l.Cached(from-1) || from < l.First() || from > l.Tail() {
-		return l.Scan(ctx, from, visit)
-	}
-	select {
-	case l.o.Slots.fetches <- struct{}{}:
-	case <-ctx.Done():
-		return false, nil
-	}
-	picking, cancel := context.WithTimeout(ctx, shortPickTime)
-	defer cancel()
-	// After an error, the scan reads the entry or finds that retention has removed it.
-	_ = l.o.Driver.Pick(picking, l.o.Partition, streams.Position(max(from, 0)).Offset(), func(e streams.Entry) (next uint64, more bool) {
-		complete = !ScanEntry(e, from, visit)
-		from = EndOf(e.Offset) + 1
-		return 0, false
-	})
-	<-l.o.Slots.fetches
-	if complete {
-		return true, nil
-	}
-	return l.Scan(ctx, from, visit)
 }
 
 // ScanSince is Scan from the entries that were stored at a time, or slightly earlier.

@@ -27,6 +27,8 @@ type registry struct {
 	checks  atomic.Int32 // of the backlog of echo
 }
 
+func (*registry) Request(_, _ string) {}
+
 func (r *registry) set(entries ...store.Implementation)         { r.entries.Store(&entries) }
 func (r *registry) Implementations() []store.Implementation     { return *r.entries.Load() }
 func (r *registry) LaunchFor(context.Context, store.Task) error { return nil }
