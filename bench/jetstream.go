@@ -15,6 +15,8 @@ import (
 const (
 	jetStreamName   = "agents"
 	jetStreamPrefix = "agents." // of an agent's subject
+	// jetStreamConsumers replaces the server's default limit, which is too low for the largest cell.
+	jetStreamConsumers = 2000
 )
 
 // jetStream is NATS JetStream, used through its Go SDK: one file stream, and a
@@ -37,6 +39,7 @@ func newJetStream(ctx context.Context, addr string, copies int) (*jetStream, err
 	defer js.Conn().Close()
 	_, err = js.CreateStream(ctx, jetstream.StreamConfig{
 		Name: jetStreamName, Subjects: []string{jetStreamPrefix + "*"}, Storage: jetstream.FileStorage, Replicas: copies,
+		MaxConsumers: jetStreamConsumers,
 	})
 	return j, err
 }

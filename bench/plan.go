@@ -122,7 +122,7 @@ var versusNames = []string{cellSmall, cellLarge, cellDialogue, cellLargeReplicat
 var launchNames = []string{cellLaunch, cellReports, cellMailing, cellMailing10x}
 
 // every lists all cells.
-var every = slices.Concat(durableNames, featureNames, []string{cellTool, cellToolLists}, namesOf(pythonWorks), versusNames, []string{cellOffline, cellOffline10x, cellExpiry, cellSleepers, cellIdle, cellVisits, cellGrowth}, launchNames, []string{cellSynced}, crowdNames, usual, []string{
+var every = slices.Concat(durableNames, featureNames, []string{cellTool, cellToolLists}, namesOf(pythonWorks), versusNames, []string{cellOffline, cellOffline10x, cellExpiry, cellSleepers, cellIdle, cellVisits, cellGrowth}, coldReturnNames, jobsNames, launchNames, []string{cellSynced}, crowdNames, usual, []string{
 	cellFast, cellFanout, cellHTTP, cellTwo, cellForeign, cellReconnect, cellConnects, cellStrangers, cellGrants, cellTasks, cellCalls, cellAnswers, cellStarts, cellKeys,
 }, memoryNames)
 
@@ -155,7 +155,7 @@ func plan(o options) []cell {
 	}
 	// The timed isolated cells run first, while no shared server competes with them.
 	cells = slices.Concat(durableCells(o), featureCells(o), []cell{toolCell(o), toolListsCell(o)}, pythonCells(o, pythonWorks, nameRabbitMQ, nameEmbedded),
-		versusCells(o), offlineCells(o), []cell{expiryCell(o), sleepersCell(o), idleCell(o), visitsCell(o), growthCell(o)},
+		versusCells(o), offlineCells(o), []cell{expiryCell(o), sleepersCell(o), idleCell(o), visitsCell(o), growthCell(o)}, coldReturnCells(o), jobsCells(o),
 		[]cell{launchCell(o), reportsCell(o)}, mailingCells(o), []cell{syncedCell(o)}, crowdCells(o), cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
 	names := o.cells
 	all := o.everything() && len(names) == 0

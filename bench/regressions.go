@@ -50,6 +50,10 @@ func headlines(cell string) []headline {
 		return []headline{roundTrip, {"Go SDK, p50", "µs", func(o *outcome) float64 { return p50Micros(o.BySDK) }}}
 	case cellHTTP:
 		return []headline{roundTrip, {"download", "MB/s", func(o *outcome) float64 { return o.Streamed / 1e6 }}}
+	case cellColdReturn, cellColdReturn1000, cellColdReturn10x:
+		return []headline{coldTime, coldBytes}
+	case cellJobs, cellJobs100:
+		return []headline{jobStatements, jobCPU}
 	case cellReports:
 		return []headline{{"statements for a report", "", statementsPerReport(phaseTenTasks)}}
 	case cellStrangers, cellLaunch:
