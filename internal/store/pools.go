@@ -73,8 +73,14 @@ type Pools interface {
 	// ChangePool runs change in a transaction that excludes all others on the pool, and
 	// stores the changed pool. An absent pool starts as initial; with a nil initial the
 	// result is [ErrNotFound]. change may run again after a lost connection. After an
-	// error the transaction may or may not have been committed.
+	// error the transaction may or may not have been committed. After a success, the state that
+	// change last received is the stored one.
 	ChangePool(ctx context.Context, address string, initial *PoolState, change func(*PoolState, PoolRetries) error) error
+	// SwapPool replaces a pool if its stored state equals from and log is still its log, and then sets
+	// to.WrittenMS. It stores the witness as [PoolRetries.Vouch] does. It costs less than ChangePool, and only a read
+	// if there is nothing to store. After an error, the swap may have happened, or may still happen while the
+	// state equals from. If a connection was lost, false can also mean that the first attempt has swapped.
+	SwapPool(ctx context.Context, from, to *PoolState, log LogRef) (swapped bool, err error)
 	// ExpirePools deletes the pools that are not durable, have no member and were
 	// written before a time. It returns their number.
 	ExpirePools(ctx context.Context, before time.Time) (int64, error)

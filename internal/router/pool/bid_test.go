@@ -72,7 +72,7 @@ func (s *spread) work(jobs int) (late int, shares map[*worker]int) {
 	return late, shares
 }
 
-// A round is five statements, or three if it changes nothing.
+// A round with a transaction is five statements, or three if it changes nothing.
 func TestJobCostsTwoRoundsOnAnyNumberOfGateways(t *testing.T) {
 	for _, gateways := range []int{1, 2, 8} {
 		t.Run(fmt.Sprint(gateways), func(t *testing.T) {

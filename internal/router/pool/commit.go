@@ -13,6 +13,7 @@ func (p *Pool) committed(ctx context.Context, r *round) error {
 	polled, moved := !r.now.Before(p.known.pollAt), state.Floor != p.known.floor
 	p.known.floor, p.known.highest = state.Floor, max(p.known.highest, state.Floor)
 	p.known.claims, p.known.version, p.known.retries = r.claims, state.Version, r.retries
+	p.known.state = state
 	if r.shared || state.Floor != r.before.Floor || state.Version != r.before.Version {
 		p.woken.Store(true) // there may be more to claim
 	}

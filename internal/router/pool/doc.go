@@ -6,7 +6,7 @@
 // the floor into a bounded queue. In a round, which is one store transaction, it
 // records the outcomes of its claims and claims as many jobs as its workers have room
 // for. It delivers a job only after the claim is committed. Gateways agree by notices
-// which of them tries first (bid.go).
+// which of them tries first (bid.go). A round that knows the stored state is one statement (swap.go).
 //
 // One goroutine runs each pool that has workers or claims on this gateway. The package
 // reads the log and writes dead letters through [Log]; it does not know sessions.

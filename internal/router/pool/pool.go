@@ -58,6 +58,7 @@ type Pool struct {
 	known    known
 	warnings loglimit.Limiter // about the store
 	aged     time.Time        // of the last report of jobs beyond the topic's max_age
+	swapAt   time.Time        // the end of the swapCooldown
 }
 
 // event is an ack, or a function that the pool's goroutine runs.
@@ -87,6 +88,7 @@ type known struct {
 	retries store.RetrySummary
 	healthy int // workers on other gateways whose last job did not fail
 	pollAt  time.Time
+	state   *store.PoolState // all of it; nil if a later round has failed
 }
 
 // Offer adds a job from the log to the queue, and reports false if the queue is full.

@@ -18,7 +18,7 @@ import (
 var errRewound = errors.New("pool: the log has changed")
 
 // Lower lowers the floor of a stored pool, and drops its claims after the position to. The caller
-// drops its retries there.
+// drops its retries there. It always changes the state, so that a concurrent swap fails.
 func Lower(state *store.PoolState, to int64) error {
 	state.Floor, state.RewoundMS = min(state.Floor, to), time.Now().UnixMilli()
 	state.SkipFrom, state.SkipTo = 0, 0

@@ -23,7 +23,7 @@ const (
 	floorAge = time.Minute
 )
 
-// round is one transaction on a pool. Its fields take effect in [Pool.committed].
+// round is one atomic change of a pool. Its fields take effect in [Pool.committed].
 type round struct {
 	p     *Pool
 	now   time.Time
@@ -48,17 +48,28 @@ func (p *Pool) round(ctx context.Context) error {
 	if _, err := p.log.AwaitRef(ctx); err != nil {
 		return err
 	}
-	p.stale.Store(false)
+	last := p.known.state
+	p.known.state = nil // a round that fails leaves it unknown
+	stale := p.stale.Swap(false)
+	if stale {
+		last = nil
+	}
 	p.woken.Store(false)
 	p.applyEvents() // after the flag is cleared, so that no event is missed
-	var r *round
+	r, err := p.swap(ctx, last)
+	if err != nil {
+		return err
+	}
+	if r != nil {
+		return p.committed(ctx, r)
+	}
 	creates := false
 	run := func(state *store.PoolState, rows store.PoolRetries) error {
-		r = &round{p: p, now: time.Now(), state: state, rows: rows, before: *state, retries: p.known.retries, creates: creates}
-		r.before.Members = slices.Clone(state.Members)
+		r = p.newRound(state, rows)
+		r.creates = creates
 		return r.run()
 	}
-	err := p.m.o.Store.ChangePool(ctx, p.address, nil, run)
+	err = p.m.o.Store.ChangePool(ctx, p.address, nil, run)
 	if errors.Is(err, store.ErrNotFound) && len(p.workers) > 0 {
 		initial := store.PoolState{Workspace: p.settings.Workspace}
 		initial.Floor, err = p.log.FirstFloor(ctx)
@@ -76,6 +87,12 @@ func (p *Pool) round(ctx context.Context) error {
 		return err
 	}
 	return p.committed(ctx, r)
+}
+
+func (p *Pool) newRound(state *store.PoolState, rows store.PoolRetries) *round {
+	r := &round{p: p, now: time.Now(), state: state, rows: rows, before: *state, retries: p.known.retries}
+	r.before.Members = slices.Clone(state.Members)
+	return r
 }
 
 func (r *round) run() error {

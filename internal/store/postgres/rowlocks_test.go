@@ -334,3 +334,27 @@ func TestJoinNoticesAnAdmissionAfterItsRead(t *testing.T) {
 		t.Errorf("the join returned %v", err)
 	}
 }
+
+// The swap has read the mark before the reset began, so only the changed row can stop it (delivery rule C11).
+func TestWaitingSwapRechecksThePool(t *testing.T) {
+	t.Parallel()
+	url := withTables(t).URL()
+	s := open(t, url, postgres.Options{})
+	var from store.PoolState
+	err := s.ChangePool(t.Context(), "tb::w::i", &store.PoolState{}, func(p *store.PoolState, _ store.PoolRetries) error {
+		from = *p
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	to := from
+	to.Floor = 9
+	interleave(t, url, "update pools set version = version + 1", func() error {
+		swapped, err := s.SwapPool(t.Context(), &from, &to, store.LogRef{Generation: 1})
+		if swapped {
+			t.Error("the swap has overwritten the reset")
+		}
+		return err
+	})
+}

@@ -163,6 +163,21 @@ func (m *Memory) ChangePool(ctx context.Context, address string, initial *store.
 	return m.call(ctx, "ChangePool", func() error { return m.changePool(address, initial, change) }, address)
 }
 
+// SwapPool implements [store.Pools]. A fault sees it as "ChangePool", so that one name covers every round of a pool.
+func (m *Memory) SwapPool(ctx context.Context, from, to *store.PoolState, log store.LogRef) (bool, error) {
+	return query(ctx, m, "ChangePool", func() bool {
+		if !reflect.DeepEqual(m.pools[from.Address], clonePool(*from)) {
+			return false
+		}
+		err := m.changePool(from.Address, nil, func(p *store.PoolState, rows store.PoolRetries) error {
+			*p = *to
+			return rows.Vouch(log)
+		})
+		to.WrittenMS = m.pools[from.Address].WrittenMS
+		return err == nil
+	}, from.Address)
+}
+
 func (m *Memory) changePool(address string, initial *store.PoolState, change func(*store.PoolState, store.PoolRetries) error) error {
 	before, found := m.pools[address]
 	if !found {
@@ -180,6 +195,7 @@ func (m *Memory) changePool(address string, initial *store.PoolState, change fun
 	after := clonePool(tx.pool)
 	if !reflect.DeepEqual(after, before) {
 		after.WrittenMS = m.now().UnixMilli()
+		tx.pool.WrittenMS = after.WrittenMS
 	}
 	if after.Floor > before.Floor {
 		m.prune(address, after.Floor)

@@ -14,6 +14,7 @@ import (
 var poolTests = []test{
 	{"a pool keeps every field", poolKeepsEveryField},
 	{"changes of a pool exclude each other", poolChangesAreSerial},
+	{"a pool is swapped only from its stored state, and in its own log", poolIsSwapped},
 	{"a failed change of a pool is undone", failedPoolChangeIsUndone},
 	{"retries of a pool are selected by due time and holder", poolRetriesAreSelected},
 	{"retries are replaced, removed and expired", retriesAreKept},
@@ -84,6 +85,54 @@ func poolChangesAreSerial(t *testing.T, b *fixture) {
 	p, _, err := b.s.Pool(t.Context(), poolAddress)
 	succeeds(t, err)
 	equals(t, p.Floor, int64(108))
+}
+
+func poolIsSwapped(t *testing.T, b *fixture) {
+	ctx := t.Context()
+	_, err := b.s.AdvanceIndex(ctx, store.IndexMark{}, store.IndexMark{Generation: 2, Position: 5}, nil, nil, 0)
+	succeeds(t, err)
+	var stored *store.PoolState
+	succeeds(t, b.s.ChangePool(ctx, poolAddress, &store.PoolState{Workspace: "w"}, func(p *store.PoolState, _ store.PoolRetries) error {
+		stored, p.Members, p.WrittenMS = p, []store.PoolMember{{Gateway: "a", Workers: 1}}, 1
+		return nil
+	}))
+	swap := func(from store.PoolState, raise int64, log store.LogRef, want bool) {
+		t.Helper()
+		to := from
+		to.Floor += raise
+		swapped, err := b.s.SwapPool(ctx, &from, &to, log)
+		succeeds(t, err)
+		equals(t, swapped, want)
+		if want {
+			stored = &to
+		}
+		got, _, err := b.s.Pool(ctx, poolAddress)
+		succeeds(t, err)
+		equals(t, got, *stored)
+	}
+	const far = 1 << 40
+	for _, differ := range []func(*store.PoolState){
+		func(p *store.PoolState) { p.Address += "2" },
+		func(p *store.PoolState) { p.Durable = true },
+		func(p *store.PoolState) { p.Floor++ },
+		func(p *store.PoolState) { p.GraceUntilMS++ },
+		func(p *store.PoolState) { p.RewoundMS++ },
+		func(p *store.PoolState) { p.Version++ },
+		func(p *store.PoolState) { p.WrittenMS++ },
+		func(p *store.PoolState) {
+			p.Members = []store.PoolMember{{Gateway: "a", Workers: 1, Claims: []byte{1}}}
+		},
+	} {
+		other := *stored
+		differ(&other)
+		swap(other, far, logOf(2, 1, 10), false)
+		swap(other, 0, store.LogRef{}, false)
+	}
+	swap(*stored, far, logOf(1, 1, 10), false)
+	swap(*stored, 0, store.LogRef{}, true)
+	swap(*stored, far, store.LogRef{}, true)
+	swap(*stored, far, logOf(2, far, 20), true)
+	b.wantWitnesses(logOf(2, far, 20))
 }
 
 func failedPoolChangeIsUndone(t *testing.T, b *fixture) {

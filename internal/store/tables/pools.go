@@ -169,7 +169,7 @@ func (t *Tables) changePool(w Writer, address string, initial *store.PoolState, 
 	if err != nil || after == before {
 		return true, err
 	}
-	after.writtenAt = retries.now
+	after.writtenAt, p.WrittenMS = retries.now, retries.now
 	_, err = w.Exec(updatePool, after.values()...)
 	return true, err
 }

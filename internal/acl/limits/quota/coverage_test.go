@@ -65,7 +65,7 @@ var unguardedWrites = map[string]string{
 	"RevokeAPIKey": byOperator, "OverrideMembership": byOperator, "ReplayPosition": byOperator, "ChangeAgentControl": byOperator,
 	"ReplacePlacement": byDeployment, "SettlePlacement": byDeployment, "RememberRetention": byDeployment, "ReplaceTriggerRecord": byOperator,
 	"BeginSession": byAddresses, "ResumeSession": byAddresses, "TouchSessions": byAddresses, "Commit": byAddresses,
-	"CommitPast": byAddresses, "RewindPositions": byAddresses, "ChangePool": byAddresses,
+	"CommitPast": byAddresses, "RewindPositions": byAddresses, "ChangePool": byAddresses, "SwapPool": byAddresses,
 	"AdvanceIndex": byMessages, "ResetIndex": byMessages, "ChangeRetries": byMessages,
 	"CreateWorkspace": byTokens, "LearnMembership": byTokens,
 	"RecordAudit":    byAudit,
