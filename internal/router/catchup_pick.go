@@ -2,6 +2,7 @@ package router
 
 import (
 	"context"
+	"math"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/router/dedup"
@@ -13,30 +14,32 @@ import (
 const (
 	// pickLookahead is how many planned entries decide whether a backlog is sparse.
 	pickLookahead = 16
-	// pickTime bounds one call of [streams.Driver.Pick].
-	pickTime = 5 * time.Second
+	// pickCrowd is how many followers, each at another entry, can make a dense crowd.
+	pickCrowd = 32
+	// pickLinger is how long the picker keeps its connection for a further follower.
+	pickLinger = 5 * time.Second
 )
 
-// readLog feeds a follower from the log, at a position that its plan needs. One follower at a time
-// picks the entries of a sparse backlog. All others share the reader's passes, which read each
-// entry once for all of them (delivery rule C8).
+// readLog feeds a follower from the log, at a position that its plan needs. Sparse backlogs share the
+// picker, and the others share the reader's passes (delivery rule C8).
 func (p *partition) readLog(f follower) {
-	if ahead, sparse := p.lookAhead(f); ahead == 0 || !sparse || !p.picking.CompareAndSwap(false, true) {
+	if p.crowded.Load() && p.reader.size() < pickCrowd/2 {
+		p.crowded.Store(false)
+	}
+	if p.crowded.Load() || !p.isSparse(f) {
 		p.reader.add(f)
 		return
 	}
-	p.r.spawn(func(ctx context.Context) {
-		then := p.pick(ctx, f)
-		p.picking.Store(false)
-		then()
-	})
+	start := p.picks.add(f, streams.Position(f.at()+1).Offset())
+	if start {
+		p.r.spawn(p.runPicker)
+	}
 }
 
-// lookAhead counts the planned entries that follow a follower's next one, and reports whether
-// picking them is cheaper than reading through them.
-func (p *partition) lookAhead(f follower) (ahead int, sparse bool) {
+// isSparse reports whether picking a follower's next planned entries is cheaper than reading through them.
+func (p *partition) isSparse(f follower) bool {
 	plan, first := f.indexed().plan.Load(), f.at()
-	last := first
+	last, ahead := first, int64(0)
 	for ; ahead < pickLookahead; ahead++ {
 		next, read := plan.Skip(history.EndOf(streams.Position(last + 1).Offset()))
 		if !read {
@@ -44,35 +47,113 @@ func (p *partition) lookAhead(f follower) (ahead int, sparse bool) {
 		}
 		last = next
 	}
-	return ahead, ahead == 0 || p.history.WorthPicking((last-first)/int64(ahead))
+	return ahead == 0 || p.history.WorthPicking((last-first)/ahead)
 }
 
-// pick offers a follower its planned entries while they are sparse. It returns the step that
-// passes the follower to its next feeder.
-func (p *partition) pick(ctx context.Context, f follower) (then func()) {
-	ctx, cancel := context.WithTimeout(ctx, pickTime)
-	defer cancel()
-	then = func() { p.catchUp(f) }
-	plan := f.indexed().plan.Load()
-	var seen dedup.Scanner
-	err := p.r.opts.Driver.Pick(ctx, p.id, streams.Position(f.at()+1).Offset(), func(e streams.Entry) (next uint64, more bool) {
-		if _, valid := plan.Skip(f.at()); !valid || !f.setFeeder(delivery.FedByReader) {
-			return 0, false // the log was rewound, or the session has ended
+// runPicker is the goroutine that reads the entries for which followers wait in [partition.picks].
+func (p *partition) runPicker(ctx context.Context) {
+	for ctx.Err() == nil {
+		offset, ok := p.picks.lowestOrStop()
+		if !ok {
+			return
 		}
-		if upTo, ok := p.offerEntry(f, e, &seen); !ok {
-			then = func() { f.fallBehind(upTo) }
+		err := p.pickFrom(ctx, offset)
+		if err != nil { // the reader reports the entries that retention has removed, and retries a failing log
+			p.leaveToReader(p.picks.take(0, math.MaxUint64))
+		}
+	}
+}
+
+func (p *partition) leaveToReader(picks []pick) {
+	for _, w := range picks {
+		if !w.indexed().ended.Load() {
+			p.reader.add(w.follower)
+		}
+	}
+}
+
+// pickFrom serves the followers on one connection, until none has come for [pickLinger].
+func (p *partition) pickFrom(ctx context.Context, offset uint64) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	hung := time.AfterFunc(readerIdle, cancel)
+	defer hung.Stop()
+	rewound := p.watch(math.MaxInt64)
+	p.r.stats.CatchUps.Add(1)
+	var seen dedup.Scanner
+	return p.r.opts.Driver.Pick(ctx, p.id, offset, func(e streams.Entry) (next uint64, more bool) {
+		hung.Stop()
+		defer hung.Reset(readerIdle)
+		picks := p.picks.take(e.Offset, e.Offset+1)
+		// The entry may belong to another log than their positions (delivery rule C11). A later rewind ends them.
+		if !p.tailJoined() || rewound() {
+			p.leaveToReader(append(picks, p.picks.take(0, math.MaxUint64)...))
 			return 0, false
 		}
-		p.mu.Lock()
-		at, planned := p.skipAhead(f)
-		covered := p.cache.Covers(at)
-		p.mu.Unlock()
-		_, sparse := p.lookAhead(f)
-		return streams.Position(at + 1).Offset(), planned && !covered && sparse
+		for _, w := range picks {
+			p.offerPicked(w.follower, e, &seen)
+		}
+		if p.crowdFollows(e.Offset) {
+			p.leaveToReader(p.picks.take(0, math.MaxUint64))
+			p.crowded.Store(true)
+		}
+		return p.awaitPick(ctx, e.Offset+1)
 	})
-	if err != nil {
-		// The reader reports the entries that retention has removed, and retries a failing log.
-		return func() { p.reader.add(f) }
+}
+
+func (p *partition) tailJoined() bool {
+	select {
+	case <-p.tail.Joined():
+		return true
+	default:
+		return false
 	}
-	return then
+}
+
+// crowdFollows reports whether the followers together need so many of the entries after an offset that
+// reading through them is cheaper.
+func (p *partition) crowdFollows(offset uint64) bool {
+	last, many := p.picks.nthAfter(offset, pickCrowd)
+	return many && !p.history.WorthPicking(int64(streams.At(last-offset, 0))/pickCrowd)
+}
+
+// awaitPick returns the offset to read next. It reports false if no follower has come in time.
+func (p *partition) awaitPick(ctx context.Context, from uint64) (offset uint64, ok bool) {
+	for {
+		offset, empty := p.picks.next(from, time.Now())
+		if empty == nil {
+			return offset, true
+		}
+		select {
+		case <-empty:
+		case <-time.After(pickLinger):
+			return 0, false
+		case <-ctx.Done():
+			return 0, false
+		}
+	}
+}
+
+// offerPicked offers a follower its entry, and passes the follower to its next feeder.
+func (p *partition) offerPicked(f follower, e streams.Entry, seen *dedup.Scanner) {
+	canBeFed := f.setFeeder(delivery.FedByReader)
+	if !canBeFed {
+		return
+	}
+	if _, valid := f.indexed().plan.Load().Skip(f.at()); valid {
+		upTo, tookAll := p.offerEntry(f, e, seen)
+		if !tookAll {
+			f.fallBehind(upTo)
+			return
+		}
+	}
+	p.mu.Lock()
+	at, planned := p.skipAhead(f)
+	covered := p.cache.Covers(at)
+	p.mu.Unlock()
+	if planned && !covered {
+		p.readLog(f)
+		return
+	}
+	p.r.spawn(func(context.Context) { p.catchUp(f) })
 }

@@ -113,6 +113,12 @@ func (r *catchUpReader) remove(f follower) {
 	r.mu.Unlock()
 }
 
+func (r *catchUpReader) size() int {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return len(r.followers)
+}
+
 // clear drops the followers and ends the passes, which may be reading another log.
 func (r *catchUpReader) clear() {
 	r.mu.Lock()

@@ -67,8 +67,8 @@
 //   - C6: A segment of the index is deleted when its messages are done. One that retention has passed is reported
 //     as a gap.
 //   - C7: A presence directory of unknown age counts every remote identity as offline.
-//   - C8: All sessions that catch up in a partition share two readers. One more picks the entries of a sparse
-//     backlog.
+//   - C8: All sessions that catch up in a partition share two readers. One more picks the entries of all sparse
+//     backlogs.
 //   - C9: A gateway with a different address placement does not start.
 //   - C10: A position passes a retry only in a transaction that also stores the retry.
 //   - C11: A position counts only in the log that it was read from. The store keeps a witness of that log, and a

@@ -90,7 +90,8 @@ type partition struct {
 	intactFrom int64
 
 	comparing atomic.Bool // checkForRewind is running
-	picking   atomic.Bool // pick is running
+	crowded   atomic.Bool // the picker has left a dense crowd to the reader
+	picks     pickQueue
 
 	entryRead chan struct{} // closed at the next entry; nil without a waiter
 

@@ -69,6 +69,7 @@ func (rd *poolReader) Close() {
 	}
 	rd.stop()
 	rd.p.mu.Unlock()
+	rd.p.picks.remove(rd)
 	rd.p.reader.remove(rd)
 }
 

@@ -20,7 +20,7 @@ type Stats struct {
 	StoredDuplicates atomic.Uint64
 	// DeadLetters counts the messages stored in the dead-letter queue.
 	DeadLetters atomic.Uint64
-	// CatchUps counts the passes of the catch-up readers.
+	// CatchUps counts the passes of the catch-up readers, and the connections of the pickers.
 	CatchUps atomic.Uint64
 	// Commits counts committed positions, and CommitFailures failed statements.
 	Commits, CommitFailures atomic.Uint64

@@ -204,6 +204,7 @@ func (p *partition) detach(in *inbox) {
 		}
 	}
 	p.mu.Unlock()
+	p.picks.remove(in.feed.Load())
 	p.reader.remove(in.feed.Load())
 }
 

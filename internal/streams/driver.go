@@ -90,7 +90,8 @@ type Driver interface {
 
 	// Pick reads single entries, which is cheaper than a consumer for each. It passes the entry at
 	// offset to visit, on the caller's goroutine, and continues at the offset that visit returns. It
-	// returns [ErrNoEntry] if the partition has no entry at one of these offsets.
+	// returns [ErrNoEntry] if the partition has no entry at one of these offsets. The offsets may come in any
+	// order, and visit may wait for the next one.
 	Pick(ctx context.Context, partition int, offset uint64, visit Picker) error
 
 	// First returns the oldest entry that the partition still has. For an empty partition, Data is

@@ -69,7 +69,7 @@ func picksEntries(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 1))
 	fill(t, d, 0, 60)
 	all := readAll(t, d, 0)
-	want := []streams.Entry{all[0], all[1], all[17], all[30], all[59]}
+	want := []streams.Entry{all[0], all[1], all[17], all[17], all[59], all[2], all[58], all[30], all[31]}
 	var got []streams.Entry
 	err := d.Pick(t.Context(), 0, want[0].Offset, func(e streams.Entry) (uint64, bool) {
 		if e.Offset != want[len(got)].Offset {
@@ -81,7 +81,9 @@ func picksEntries(t *testing.T, h Harness) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	checkTexts(t, "picked", got, texts(want))
+	if !slices.Equal(texts(got), texts(want)) {
+		t.Errorf("picked %q, want %q", texts(got), texts(want))
+	}
 
 	// A driver may wait for an entry beyond the end, but not longer than the context lasts.
 	ctx, cancel := context.WithCancel(t.Context())
