@@ -168,7 +168,7 @@ export function linkOf(hash: string): SignInLink | undefined {
 /** Reads the fragment of the page's address; a code is taken out of it at once. */
 export function takeLink(): SignInLink | undefined {
   const link = linkOf(location.hash);
-  if (link) history.replaceState(null, "", `${location.pathname}#/calls`);
+  if (link) history.replaceState(null, "", `${location.pathname}#/`);
   return link;
 }
 

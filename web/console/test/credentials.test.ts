@@ -47,7 +47,7 @@ test("a link that is opened where the page is already is taken out of the addres
   try {
     assert.deepEqual(takeLink(), { code: "abc", error: "" });
     assert.equal(takeLink(), undefined);
-    assert.deepEqual(g["location"], { hash: "#/calls", pathname: "/" });
+    assert.deepEqual(g["location"], { hash: "#/", pathname: "/" });
   } finally {
     delete g["location"];
     delete g["history"];
