@@ -40,7 +40,7 @@ func testDemo(t *testing.T, c clone) {
 		return nil
 	})
 	testwait.Eventually(t, "the launch in the log", func() bool {
-		return strings.Contains(c.compose(t, "logs", "demo-launcher"), "connected as ag::demo::reporter::acme")
+		return strings.Contains(c.compose(t, "logs", "demo-launcher"), "connected addr=balancer:50051 identity=ag::demo::reporter::acme")
 	})
 
 	link := c.run(t, "sh", "-c", commands[2])
