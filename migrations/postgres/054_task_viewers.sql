@@ -29,9 +29,6 @@ create table task_ends (
 	primary key (task_id, attempt)
 );
 
--- See store.Membership.EndedOverrides.
-alter table members add column ended_overrides bigint not null default 0;
-
 -- A private report counts against the storage quota.
 -- +goose StatementBegin
 create function private_report_charged() returns trigger language plpgsql as $$
@@ -62,14 +59,9 @@ end $$;
 
 create trigger task_sides_removed after delete on tasks referencing old table as old_tasks execute function task_sides_removed();
 
--- It is described with store.Retry.
-alter table retries add column last_error text collate "C" not null default '';
-
 -- +goose Down
-alter table retries drop column last_error;
 delete from private_reports;
 drop function task_sides_removed, private_report_charged cascade;
-alter table members drop column ended_overrides;
 drop table task_ends;
 drop table private_reports;
 drop table task_viewers;

@@ -29,9 +29,6 @@ create table task_ends (
 	primary key (task_id, attempt)
 ) strict;
 
--- See store.Membership.EndedOverrides.
-alter table members add column ended_overrides integer not null default 0;
-
 -- A private report counts against the storage quota.
 -- +goose StatementBegin
 create trigger private_report_inserted after insert on private_reports begin
@@ -61,14 +58,9 @@ create trigger task_sides_removed after delete on tasks begin
 end;
 -- +goose StatementEnd
 
--- It is described with store.Retry.
-alter table retries add column last_error text not null default '';
-
 -- +goose Down
-alter table retries drop column last_error;
 delete from private_reports;
 drop trigger task_sides_removed;
-alter table members drop column ended_overrides;
 drop table task_ends;
 drop table private_reports;
 drop table task_viewers;
