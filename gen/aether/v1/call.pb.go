@@ -493,7 +493,7 @@ func (x *TurnEnded) GetTurn() uint64 {
 //	ERR_INVALID_ARGUMENT   an event is malformed, or offset leaves a hole
 //	ERR_PAYLOAD_TOO_LARGE  the data of one event exceeds ConnectionAck.max_payload_bytes
 //	ERR_OUTPUT_TOO_LARGE   the task's events would exceed 16 MiB; each counts 64 bytes extra
-//	ERR_QUOTA_EXCEEDED     the workspace has reached its storage quota
+//	ERR_QUOTA_EXCEEDED     the workspace has reached its storage quota; a call that can wait gets ERR_UNAVAILABLE
 //	ERR_RATE_LIMITED, ERR_WORKSPACE_RATE_LIMITED, ERR_UNAVAILABLE  retry the same request
 type AppendTaskEvents struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -938,8 +938,9 @@ type TaskEventBatch struct {
 	// and no RESET can replace it.
 	ErrorCode    string `protobuf:"bytes,6,opt,name=error_code,json=errorCode,proto3" json:"error_code,omitempty"`
 	ErrorMessage string `protobuf:"bytes,7,opt,name=error_message,json=errorMessage,proto3" json:"error_message,omitempty"`
-	// With explain_queue: TaskInfo.queue_reason, when a call has been queued for a few seconds and whenever the
-	// reason changes. target_unknown means that the target is not registered and has never connected.
+	// With explain_queue: TaskInfo.queue_reason, when a call has been queued for a few seconds or waits for room,
+	// and whenever the reason changes.
+	// target_unknown means that the target is not registered and has never connected.
 	QueueReason   string `protobuf:"bytes,8,opt,name=queue_reason,json=queueReason,proto3" json:"queue_reason,omitempty"`
 	TargetUnknown bool   `protobuf:"varint,9,opt,name=target_unknown,json=targetUnknown,proto3" json:"target_unknown,omitempty"`
 	unknownFields protoimpl.UnknownFields

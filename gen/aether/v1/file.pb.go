@@ -41,7 +41,8 @@ const (
 	FileRequest_OP_TYPE_UNSPECIFIED FileRequest_OpType = 0
 	// Announces a file with name, media_type and size. A handler also sets task_id, so that the upload
 	// is erased with its call. The errors are ERR_PAYLOAD_TOO_LARGE, ERR_QUOTA_EXCEEDED, and
-	// ERR_NOT_IMPLEMENTED for a small file if the gateway has no file store.
+	// ERR_NOT_IMPLEMENTED for a small file if the gateway has no file store. A handler gets
+	// ERR_UNAVAILABLE while its call waits for room in the storage quota.
 	FileRequest_OP_TYPE_UPLOAD FileRequest_OpType = 1
 	// Takes id and task_id. ERR_NOT_FOUND if the file does not exist, or the sender may not read it.
 	FileRequest_OP_TYPE_DOWNLOAD FileRequest_OpType = 2

@@ -426,6 +426,9 @@ type SendMessage struct {
 	// target_topic that follow. Each of these errors has the detail "throttled_from", the sequence of
 	// the earliest throttled send. The client waits for the errors and for retry_after_ms, then
 	// retries the sends in order.
+	//
+	// With urn:aether:outages, the gateway also throttles a send while the log is unavailable, with the
+	// detail "reason": "log_unavailable". If the code is ERR_PUBLISH_FAILED, that send may be stored.
 	Sequence uint64 `protobuf:"varint,107,opt,name=sequence,proto3" json:"sequence,omitempty"`
 	// Extension urn:aether:flow. The "throttled_from" that this send resumes. The client
 	// sets it on the first send after a pause, so that it can abandon the throttled one.

@@ -3207,7 +3207,7 @@ type TaskInfo struct {
 	// The task is a call.
 	Call bool `protobuf:"varint,111,opt,name=call,proto3" json:"call,omitempty"`
 	// Why a queued call has not started: its target is unknown, offline, launching or busy, or its
-	// conversation is busy.
+	// conversation is busy. It is also set while a running call waits for room in the storage quota.
 	QueueReason string `protobuf:"bytes,140,opt,name=queue_reason,json=queueReason,proto3" json:"queue_reason,omitempty"`
 	// As in CallAssignment.
 	User              string `protobuf:"bytes,141,opt,name=user,proto3" json:"user,omitempty"`

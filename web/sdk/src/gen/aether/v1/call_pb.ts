@@ -243,7 +243,7 @@ export const TurnEndedSchema: GenMessage<TurnEnded> = /*@__PURE__*/
  *   ERR_INVALID_ARGUMENT   an event is malformed, or offset leaves a hole
  *   ERR_PAYLOAD_TOO_LARGE  the data of one event exceeds ConnectionAck.max_payload_bytes
  *   ERR_OUTPUT_TOO_LARGE   the task's events would exceed 16 MiB; each counts 64 bytes extra
- *   ERR_QUOTA_EXCEEDED     the workspace has reached its storage quota
+ *   ERR_QUOTA_EXCEEDED     the workspace has reached its storage quota; a call that can wait gets ERR_UNAVAILABLE
  *   ERR_RATE_LIMITED, ERR_WORKSPACE_RATE_LIMITED, ERR_UNAVAILABLE  retry the same request
  *
  * @generated from message aether.v1.AppendTaskEvents
@@ -581,8 +581,9 @@ export type TaskEventBatch = Message<"aether.v1.TaskEventBatch"> & {
   errorMessage: string;
 
   /**
-   * With explain_queue: TaskInfo.queue_reason, when a call has been queued for a few seconds and whenever the
-   * reason changes. target_unknown means that the target is not registered and has never connected.
+   * With explain_queue: TaskInfo.queue_reason, when a call has been queued for a few seconds or waits for room,
+   * and whenever the reason changes.
+   * target_unknown means that the target is not registered and has never connected.
    *
    * @generated from field: string queue_reason = 8;
    */

@@ -220,7 +220,8 @@ export enum FileRequest_OpType {
   /**
    * Announces a file with name, media_type and size. A handler also sets task_id, so that the upload
    * is erased with its call. The errors are ERR_PAYLOAD_TOO_LARGE, ERR_QUOTA_EXCEEDED, and
-   * ERR_NOT_IMPLEMENTED for a small file if the gateway has no file store.
+   * ERR_NOT_IMPLEMENTED for a small file if the gateway has no file store. A handler gets
+   * ERR_UNAVAILABLE while its call waits for room in the storage quota.
    *
    * @generated from enum value: OP_TYPE_UPLOAD = 1;
    */

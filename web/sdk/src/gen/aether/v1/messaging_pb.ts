@@ -121,6 +121,9 @@ export type SendMessage = Message<"aether.v1.SendMessage"> & {
    * the earliest throttled send. The client waits for the errors and for retry_after_ms, then
    * retries the sends in order.
    *
+   * With urn:aether:outages, the gateway also throttles a send while the log is unavailable, with the
+   * detail "reason": "log_unavailable". If the code is ERR_PUBLISH_FAILED, that send may be stored.
+   *
    * @generated from field: uint64 sequence = 107;
    */
   sequence: bigint;

@@ -1936,7 +1936,7 @@ export type TaskInfo = Message<"aether.v1.TaskInfo"> & {
 
   /**
    * Why a queued call has not started: its target is unknown, offline, launching or busy, or its
-   * conversation is busy.
+   * conversation is busy. It is also set while a running call waits for room in the storage quota.
    *
    * @generated from field: string queue_reason = 140;
    */
