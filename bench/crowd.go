@@ -20,6 +20,9 @@ import (
 const (
 	cellCrowd     = "crowd"
 	cellCrowdKill = "crowd-kill"
+	// cellCrowdRecover is cellCrowd with users who recover the broadcasts that are sent during the move.
+	cellCrowdRecover = "crowd-recover"
+	crowdBroadcasts  = 10
 
 	crowdWorkers = 20
 	crowdCalls   = 100
@@ -30,7 +33,7 @@ const (
 // defaultLimits undo noRateLimits.
 var defaultLimits = []string{"AETHER_ADMISSION_RATE=500", "AETHER_RATE_MESSAGES=10000", "AETHER_RATE_BYTES=16MiB"}
 
-var crowdNames = []string{cellCrowd, cellCrowdKill}
+var crowdNames = []string{cellCrowd, cellCrowdKill, cellCrowdRecover}
 
 // crowdCells measure the time in which the users of a gateway that ends move to a second one. A cell
 // fails if a running call fails or runs twice, or if a user lacks the message that was sent to them meanwhile.
@@ -44,7 +47,10 @@ func crowdCells(o options) []cell {
 			return (&crowdMove{deployment: d, cell: name, size: users}).measure(ctx, end)
 		}, defaultLimits...)
 	}
-	return []cell{newCell(cellCrowd, "SIGTERM", syscall.SIGTERM), newCell(cellCrowdKill, "kill -9", syscall.SIGKILL)}
+	return []cell{
+		newCell(cellCrowd, "SIGTERM", syscall.SIGTERM), newCell(cellCrowdKill, "kill -9", syscall.SIGKILL),
+		newCell(cellCrowdRecover, "SIGTERM, with recover", syscall.SIGTERM),
+	}
 }
 
 // crowdMove has its users and workers on the first gateway, and the caller on the second.
@@ -81,8 +87,9 @@ func (c *crowdMove) measure(ctx context.Context, end syscall.Signal) (o outcome,
 	}
 	cpu := append(c.databaseProcesses(), process{roleSecond, func() int { return c.second.pid }}, process{roleCrowd, func() int { return c.users.pid }})
 	used, since := usageOf(cpu), time.Now()
-	sent := make(chan error, 1)
+	sent := make(chan error, 2)
 	go func() { sent <- c.sendToEach(ctx) }()
+	go func() { sent <- c.broadcast(ctx) }()
 	o.Took, err = c.stopwatch(ctx, roleSecond, c.cell)(func() error {
 		if err := syscall.Kill(c.first.pid, end); err != nil {
 			return err
@@ -91,7 +98,7 @@ func (c *crowdMove) measure(ctx context.Context, end syscall.Signal) (o outcome,
 	})
 	o.Messages, o.CPU = uint64(c.size), used.since(cpu)
 	if err == nil {
-		err = <-sent
+		err = errors.Join(<-sent, <-sent)
 	}
 	if err == nil {
 		err = errors.Join(c.await(ctx, "receive their messages"), finishCalls())
@@ -101,7 +108,7 @@ func (c *crowdMove) measure(ctx context.Context, end syscall.Signal) (o outcome,
 }
 
 func (c *crowdMove) connectUsers(ctx context.Context, secondAddr string) error {
-	plan, err := json.Marshal(crowdPlan{Users: c.size, KeyFile: c.key, First: c.first.addr, Second: secondAddr})
+	plan, err := json.Marshal(crowdPlan{Users: c.size, KeyFile: c.key, First: c.first.addr, Second: secondAddr, Broadcasts: c.broadcasts()})
 	if err != nil {
 		return err
 	}
@@ -189,6 +196,25 @@ func (c *crowdMove) sendToEach(ctx context.Context) error {
 	})
 }
 
+// broadcasts returns the number of broadcasts that each user must get.
+func (c *crowdMove) broadcasts() int {
+	if c.cell == cellCrowdRecover {
+		return crowdBroadcasts
+	}
+	return 0
+}
+
+// broadcast spreads the broadcasts over the shortest time that the move can take.
+func (c *crowdMove) broadcast(ctx context.Context) error {
+	for i := range c.broadcasts() {
+		time.Sleep(time.Duration(c.size) * arrivalInterval / crowdBroadcasts)
+		if _, err := c.caller.Send(ctx, "gu::"+workspace, []byte(strconv.Itoa(i))); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // readLogs counts the gateways' warnings since a time, and the sessions that the second has lost. It
 // prints each kind of warning.
 func (c *crowdMove) readLogs(since time.Time, o *outcome) error {
@@ -219,7 +245,7 @@ func (c *crowdMove) readLogs(since time.Time, o *outcome) error {
 	return nil
 }
 
-// moved are the figures of both cells.
+// moved are the figures of these cells.
 func (r *report) moved() (rows []row) {
 	for _, name := range crowdNames {
 		add := func(measure, unit string, of func(*outcome) float64, target goal) {
@@ -230,7 +256,12 @@ func (r *report) moved() (rows []row) {
 		}
 		add("until all are back", "ms", tookMillis, goal{})
 		add("new sessions that ended again", "", func(o *outcome) float64 { return o.Dropped }, noMore(0))
-		if name == cellCrowd {
+		if name == cellCrowdRecover {
+			w := compare(r.cell(name).Title+", against the move without it", "ms", r.rounds(name, nameRabbitMQ, tookMillis), "without recover", r.rounds(cellCrowd, nameRabbitMQ, tookMillis))
+			w.Target = atMost(1.2)
+			rows = append(rows, w)
+		}
+		if name != cellCrowdKill {
 			add("failed writes and other warnings", "", func(o *outcome) float64 { return o.Warnings }, noMore(0))
 		}
 		add("the second gateway's CPU time for each", "µs", perMessage(roleSecond), goal{})

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -26,10 +27,12 @@ const (
 type crowdPlan struct {
 	Users                  int
 	KeyFile, First, Second string
+	// Broadcasts is the number that each user must get, in order. Unless it is 0, the users recover.
+	Broadcasts int
 }
 
 // runCrowd is the main function of roleCrowd. It prints a line when all users have connected, when all
-// have connected again, and when each has received a message. A signal ends it.
+// have connected again, and when each has received its messages. A signal ends it.
 func runCrowd() error {
 	var p crowdPlan
 	if err := json.Unmarshal([]byte(os.Getenv(crowdVariable)), &p); err != nil {
@@ -41,7 +44,7 @@ func runCrowd() error {
 	}
 	var returned, received sync.WaitGroup
 	returned.Add(p.Users)
-	received.Add(p.Users)
+	received.Add(p.Users * (1 + p.Broadcasts))
 	arrivals := time.NewTicker(arrivalInterval)
 	err = inLines(context.Background(), 2*visitLines, p.Users, func(ctx context.Context, i int) error {
 		o, err := userOptions(keys.First(), i, tokenLife)
@@ -56,8 +59,15 @@ func runCrowd() error {
 				returned.Done()
 			}
 		}
-		o.Handler = func(context.Context, *client.Message) error {
-			first.Do(received.Done)
+		o.Recover = p.Broadcasts > 0
+		next := 0
+		o.Handler = func(_ context.Context, m *client.Message) error {
+			if m.Topic != "gu::"+workspace {
+				first.Do(received.Done)
+			} else if string(m.Payload) == strconv.Itoa(next) {
+				next++
+				received.Done()
+			}
 			return nil
 		}
 		<-arrivals.C
