@@ -39,7 +39,7 @@ type workload interface {
 var workloads = map[string]func(*run) workload{
 	"messages": newMessages, "probes": newProbes, "tasks": newTasks, "calls": newCalls, "applications": newApplications, "bursts": newBursts,
 	"orders": newOrders, "wide": newWideTrees, eventload.Queue: newTriggered(eventload.Queue), eventload.Join: newTriggered(eventload.Join),
-	eventload.Changes: newChanges, renderPool: newRenders,
+	eventload.Changes: newChanges, renderPool: newRenders, broadcastWorkload: newBroadcasts,
 }
 
 // plan is what a seed has chosen for a run.
@@ -88,9 +88,9 @@ var soleFaults = []string{"restore", "blocked", clientFreezes}
 func newRun(seed uint64, all *tally) *run {
 	r := &run{seed: seed, tally: all, violations: map[string][]string{}}
 	d := r.dice("plan")
-	// The workloads of triggers and renders are not drawn. They run beside the others with certain seeds.
+	// The workloads of triggers, renders and broadcasts are not drawn. They run beside the others with certain seeds.
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(workloads)), func(name string) bool {
-		return *workloadsFlag == "" && (slices.Contains(eventWorkloads, name) || name == eventload.Changes || name == renderPool)
+		return *workloadsFlag == "" && (slices.Contains(eventWorkloads, name) || name == eventload.Changes || name == renderPool || name == broadcastWorkload)
 	})
 	r.plan = plan{
 		gateways: oneOf(d, 1, 2, 2, 3), partitions: oneOf(d, 1, 2, 4), cacheBytes: oneOf(d, 500, 5000, 16<<20),
@@ -110,6 +110,9 @@ func newRun(seed uint64, all *tally) *run {
 	}
 	if seed%4 == 2 && *workloadsFlag == "" {
 		r.plan.workloads = append(r.plan.workloads, renderPool)
+	}
+	if seed%4 == 0 && *workloadsFlag == "" {
+		r.plan.workloads = append(r.plan.workloads, broadcastWorkload)
 	}
 	if seed%8 == 0 && seed > usualRuns {
 		r.plan.gateways = 6 // a gateway then compares only some others for a pool's call

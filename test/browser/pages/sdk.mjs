@@ -14,7 +14,10 @@ function show(text) {
 }
 
 function keep(m) {
-  if (kept.some((k) => k.id === m.id && k.source === m.source)) return; // came before a reload, and was not acknowledged
+  if (kept.some((k) => k.id === m.id && k.source === m.source)) {
+    told.repeats = (told.repeats ?? 0) + 1; // came before a reload, and was not acknowledged
+    return;
+  }
   const { source, topic, id, subject, metadata, workspace, redelivered } = m;
   kept.push({ source, topic, id, subject, metadata, workspace, redelivered, text: m.text(), at: performance.now() });
   sessionStorage.setItem('kept', JSON.stringify(kept));

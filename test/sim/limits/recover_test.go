@@ -296,6 +296,15 @@ func TestARecoveryTicketPassesOnlyWhatWasSent(t *testing.T) {
 			a.leave(received + 1)
 			a.returnTo(slices.Repeat([]string{"large"}, 5-received)...)
 		},
+		"a gateway whose tail is behind": func(a *absence) {
+			a.w.Gateways[1].SetLatency(2 * time.Second)
+			a.sender.store(allUsers, "ahead")
+			a.want("received", "ahead")
+			a.w.Gateways[1].SetLatency(world.Latency)
+			a.leave(math.MaxInt)
+			a.sender.store(allUsers, "missed")
+			a.returnTo("missed")
+		},
 		"a workspace switch": func(a *absence) {
 			for _, to := range []string{"other", world.Workspace} {
 				a.sender.store(allUsers, "before the switch to "+to)
