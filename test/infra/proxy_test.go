@@ -1,7 +1,6 @@
 package infra
 
 import (
-	"net"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -12,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
@@ -35,18 +35,8 @@ func (p *proxy) doctor() []string {
 
 // haproxy starts HAProxy with the shipped configuration.
 func haproxy(t *testing.T, a, b *gateway) *proxy {
-	p, port := newProxy(t)
-	env := []string{"BALANCER_GRPC=" + p.grpc, "BALANCER_HTTP=" + p.http}
-	for prefix, g := range map[string]*gateway{"GATEWAY_1_": a, "GATEWAY_2_": b} {
-		_, grpcPort, _ := net.SplitHostPort(g.GRPC)
-		_, httpPort, _ := net.SplitHostPort(g.HTTP)
-		env = append(env, prefix+"HOST=127.0.0.1", prefix+"GRPC_PORT="+grpcPort, prefix+"HTTP_PORT="+httpPort)
-	}
-	p.Daemon = testservices.StartDaemon(t, testservices.DaemonOptions{
-		Program: "haproxy", Args: []string{"-db", "-f", "haproxy.cfg"}, Env: env, Port: port,
-		Files: map[string]string{"haproxy.cfg": shipped(t, "deploy/haproxy.cfg")},
-	})
-	return p
+	balancer := testgateway.StartHAProxy(t, shipped(t, "deploy/haproxy.cfg"), a.Gateway, b.Gateway)
+	return &proxy{Daemon: balancer.Daemon, grpc: balancer.GRPC, http: balancer.HTTP}
 }
 
 // nginx starts nginx with a configuration that has the addresses of the shipped one.

@@ -3,7 +3,8 @@
 
 const address = process.env.CONTROL;
 
-async function ask(verb, body) {
+/** Asks the Go test for one action, and returns its result. */
+export async function ask(verb, body) {
   const reply = await fetch(`${address}/${verb}`, { method: 'POST', body: JSON.stringify({ gateway: 'alone', ...body }) });
   const text = await reply.text();
   if (!reply.ok) throw new Error(text.trim());
