@@ -43,3 +43,8 @@ func errNotStored() *wireerr.Error {
 func errUnconfirmed(why string) *wireerr.Error {
 	return wireerr.New(wireerr.PublishFailed, "%s; retry with the same message_id", why).Because(streams.ErrUnavailable)
 }
+
+// FailedAtLog reports whether a send or report has failed because the log is unavailable or its publish queue is full.
+func FailedAtLog(err *wireerr.Error) bool {
+	return errors.Is(err, streams.ErrUnavailable) || errors.Is(err, streams.ErrFull)
+}

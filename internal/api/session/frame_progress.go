@@ -159,7 +159,8 @@ func (s *frameHandler) report(p *aetherv1.ProgressReport, owned turn.Ownership) 
 	err := s.sender.Report(p, owned.Workspace, router.Audience{Caller: owned.Caller, Viewer: owned.Viewer, Creator: owned.Creator})
 	switch {
 	case p.GetTaskId() == "", !s.kind.Reports(): // no task was looked up
-	case err == nil, err.Code == wireerr.RateLimited, err.Code == wireerr.WorkspaceRateLimited, errors.Is(err, acl.ErrMembershipExpired):
+	case err == nil, err.Code == wireerr.RateLimited, err.Code == wireerr.WorkspaceRateLimited, errors.Is(err, acl.ErrMembershipExpired),
+		router.FailedAtLog(err):
 		// The router checks these last, so the report has passed the rules and the quota.
 		s.m.o.Workers.Report(p, owned)
 	case err.Code != wireerr.InvalidArgument:
