@@ -280,7 +280,7 @@ func New(o Options) *Gateway {
 	g.Peers = rpc.NewPeers(o.Presence, o.Logger)
 	g.Router.Outcomes().Connect(g.Peers)
 	g.announceMembers()
-	finder := locate.New(g.Router.Inspector(), o.Presence, g.Peers, audit.Moves{Store: o.Store}, nil)
+	finder := locate.New(g.Router.Inspector(), o.Presence, g.Peers, audit.Moves{Store: o.Store}, g.Router.DeadLetters(), nil)
 	g.startGrants(o)
 	o.Keys.Store, o.Keys.Grants, o.Keys.Logger = o.Store, g.Grants, o.Logger
 	o.Keys.Rules, o.Keys.Members, o.Keys.Spaces = g.Router.Rules(), g.Router.Members(), g.Router.Workspaces()

@@ -22,7 +22,7 @@ func (w *world) wantsStatus(id string, state inspect.State, reason string) {
 	leases := local.New(nil)
 	peers := rpc.NewPeers(leases, nil)
 	defer peers.Close()
-	finder := locate.New(w.r.inspector, leases, peers, nil, nil)
+	finder := locate.New(w.r.inspector, leases, peers, nil, nil, nil)
 	if told := finder.Recent(w.t.Context(), id, nil); len(told) != 1 || strings.Contains(told[0].Reason, "ta::") {
 		w.t.Errorf("%s: the sender gets %+v, want one status that names no worker", id, told)
 	}

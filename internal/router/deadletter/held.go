@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
-// maxHeld bounds the dead letters that a gateway indexes, at 32 bytes each. Beyond it the oldest
+// maxHeld bounds the dead letters that a gateway indexes, at 40 bytes each. Beyond it the oldest
 // are still listed from the oldest on, but are not counted.
 const maxHeld = 1 << 20
 
@@ -30,6 +30,7 @@ const (
 // held is what the index knows of a dead letter that has no tombstone.
 type held struct {
 	position, original uint64
+	idHash             uint64
 	workspace          unique.Handle[string]
 	generation, size   uint32
 }
@@ -47,6 +48,7 @@ func (x *index) hold(position uint64, e *aetherv1.MessageEnvelope) {
 		x.heldFrom = x.held[0].position
 	}
 	h := held{position: position, workspace: unique.Make(workspaceOf(e)), generation: e.GetWorkspaceEra(), size: uint32(proto.Size(e))}
+	h.idHash = hashOfID(e.GetMessageId())
 	h.original = recordOf(position, e).Original
 	x.held = append(x.held, h)
 }

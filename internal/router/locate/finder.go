@@ -85,6 +85,7 @@ type Finder struct {
 	dir    Directory
 	peers  *rpc.Peers
 	moves  Moves
+	dead   DeadLetters
 	now    func() time.Time
 }
 
@@ -95,29 +96,30 @@ const (
 )
 
 // New returns a finder and registers its RPC handlers. Without moves, a skipped message looks
-// acknowledged.
-func New(r Router, dir Directory, p *rpc.Peers, moves Moves, now func() time.Time) *Finder {
+// acknowledged. Without dead, so does a dead letter that the gateways have forgotten.
+func New(r Router, dir Directory, p *rpc.Peers, moves Moves, dead DeadLetters, now func() time.Time) *Finder {
 	if now == nil {
 		now = time.Now
 	}
-	f := &Finder{router: r, dir: dir, peers: p, moves: moves, now: now}
+	f := &Finder{router: r, dir: dir, peers: p, moves: moves, dead: dead, now: now}
 	p.Handle(kindProgress, f.serveProgress)
 	p.Handle(kindRejections, f.serveRejections)
 	p.Handle(kindOpen, f.serveOpen)
 	return f
 }
 
-// Recent searches this gateway's cache of the log for a message, and all gateways for its
+// Recent searches this gateway's cache of the log and the dead letters for a message, and all gateways for its
 // rejections. wanted, if set, selects the messages.
 func (f *Finder) Recent(ctx context.Context, id string, wanted func(source, topic string) bool) []Status {
 	if id == "" || len(id) > MaxMessageID {
 		return nil
 	}
-	return f.describe(ctx, id, f.router.FindRecent(id), wanted)
+	list := f.describe(ctx, id, f.router.FindRecent(id), wanted)
+	return f.withDeadLetters(ctx, id, list, wanted)
 }
 
-// Stored is Recent that also searches the log, from a time on if that is not zero. whole is false if
-// the search was partial.
+// Stored is Recent that searches the log instead of the dead letters, from a time on if that is not zero.
+// whole is false if the search was partial.
 func (f *Finder) Stored(ctx context.Context, id string, since time.Time) (list []Status, whole bool, err error) {
 	if id == "" || len(id) > MaxMessageID {
 		return nil, true, nil
