@@ -32,7 +32,7 @@ func TestRunKeepsTheOtherFiguresWhenACellFails(t *testing.T) {
 	if err != nil || saved != 3 || len(r.Results[0].Rounds["b"]) != 2 || len(r.Results[2].Rounds["a"]) != 2 {
 		t.Fatalf("error %v, saved %d times, results %+v", err, saved, r.Results)
 	}
-	if want := "NOT MEASURED: fails: no answer\nNOT MEASURED: panics: panic: defect\n"; !strings.Contains(r.markdown(), want) {
+	if want := "NOT MEASURED: fails: no answer  \nNOT MEASURED: panics: panic: defect\n"; !strings.Contains(r.markdown(), want) {
 		t.Errorf("the report lacks %q:\n%s", want, r.markdown())
 	}
 }
