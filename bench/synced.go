@@ -13,15 +13,14 @@ import (
 const cellSynced = "synced"
 
 const aboutSynced = "Both systems sync a message before they confirm it: RabbitMQ as in the Compose file, and JetStream with `sync_interval: always`. " +
-	"The workloads are smaller forms of `small` and `fleet`. The ratio is JetStream's time divided by the gateway's, and depends on the disk."
+	"The workloads are `fleet` and a shorter form of `small`. The ratio is JetStream's time divided by the gateway's, and depends on the disk."
 
-// syncedWorkloads are smaller than those of comparisons, because JetStream syncs each message alone.
+// syncedWorkloads are `small` and `fleet`. The first has fewer messages, because JetStream syncs each one alone.
 func syncedWorkloads(shrink int) []versus {
-	messages, pairs := shrunk(10_000, shrink), shrunk(100, shrink)
-	const turns = 40
+	messages, pairs := shrunk(10_000, shrink), shrunk(fleetPairs, shrink)
 	return []versus{
 		{name: "synced-small", title: fmt.Sprintf("one pair, %d × 256 B, %d in flight", messages, inFlight), payload: 256, workload: onePair(messages)},
-		{name: "synced-fleet", title: fmt.Sprintf("fleet, %d pairs, %d turns of 1 KiB each", pairs, turns), payload: 1 << 10, workload: dialogues(pairs, turns)},
+		{name: "synced-fleet", title: fmt.Sprintf("fleet, %d pairs, %d turns of 1 KiB each", pairs, fleetTurns), payload: 1 << 10, workload: dialogues(pairs, fleetTurns)},
 	}
 }
 
@@ -29,7 +28,7 @@ func syncedWorkloads(shrink int) []versus {
 func syncedCell(o options) cell {
 	return onOwnBroker(cell{
 		Name: cellSynced, Title: "messages that are synced to disk", Systems: []string{nameJetStreamSync, nameRabbitMQ},
-		Isolated: true, Shrunk: o.shrink > 1, rounds: fewRounds, setup: 5 * time.Second, takes: 2*deployTime + 5*time.Second/time.Duration(o.shrink),
+		Isolated: true, Shrunk: o.shrink > 1, rounds: fewRounds, setup: 5 * time.Second, takes: 2*deployTime + 10*time.Second/time.Duration(o.shrink),
 		open: func(_ context.Context, s *site, _ cell, _ int) (stage, error) { return stageFunc(s.measureSynced), nil },
 	}, &broker{synced: true})
 }

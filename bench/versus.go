@@ -10,6 +10,8 @@ import (
 // versusJetStream is the name of the cells below in the flag -cells.
 const versusJetStream = "jetstream"
 
+const fleetPairs, fleetTurns = 250, 40
+
 // versus is a workload that the gateway and JetStream both run.
 type versus struct {
 	name, title string
@@ -29,8 +31,7 @@ func (v versus) hasLimit() bool { return v.workload != nil && !v.replicated }
 // comparisons returns the workloads, with their sizes divided by shrink.
 func comparisons(shrink int) []versus {
 	small, large := shrunk(200_000, shrink), shrunk(6000, shrink)
-	turns, pairs := 2*shrunk(500, shrink), shrunk(250, shrink)
-	const fleetTurns = 40
+	turns, pairs := 2*shrunk(500, shrink), shrunk(fleetPairs, shrink)
 	back := func(name string, foreign int, takes time.Duration) versus {
 		return versus{
 			name: name, title: fmt.Sprintf("an agent returns to its %d messages among %d of 1 KiB", backlogMessages, foreign),
