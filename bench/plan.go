@@ -181,7 +181,7 @@ func plan(o options) []cell {
 			c.rounds = 0 // except for memory, where an earlier round would distort the next
 		}
 		withRelease := slices.Contains(o.systems, nameRelease) || o.full && len(o.systems) == 0
-		if i := slices.Index(systems, c.subject()); i >= 0 && withRelease {
+		if i := slices.Index(systems, c.subject()); i >= 0 && withRelease && c.Name != cellCrowdRecover {
 			c.Systems = slices.Insert(systems, i+1, nameRelease)
 		}
 		for _, commit := range o.commits {
