@@ -83,7 +83,8 @@ func TestIsolatedCellsDeliverEveryMessage(t *testing.T) {
 				}
 			}
 			r := report{Results: []result{measured}}
-			if c.Name != cellOffline && len(r.rows()) == 0 { // offline is only a baseline
+			// offline is only a baseline, and of these systems only JetStream runs the replicated cells.
+			if c.Name != cellOffline && c.subject() != "" && len(r.rows()) == 0 {
 				t.Error("the report has no figure")
 			}
 			for _, w := range r.rows() {
