@@ -96,6 +96,10 @@ func (s *Session) mayReadStatus(source, topic string) bool {
 	if err != nil {
 		return base.Allowed // a send that was rejected for its invalid address
 	}
+	// A user's token covers all her windows, and the one that sent the message may be closed by now.
+	if s.kind == acl.User && strings.HasPrefix(source, "us::"+s.claimedID.UserID+"::") && to.Workspace() != "" && to.Workspace() == s.location.Load().workspace {
+		base.Allowed = true
+	}
 	if p.HasNamesakes() && to.Workspace() != "" && !s.m.o.Router.Decide(&p, to).Allowed && !p.Workspaces.Covers(to.Workspace()) {
 		base.Allowed = false // a client of the same name in that workspace has sent it
 	}

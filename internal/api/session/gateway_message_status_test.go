@@ -49,6 +49,17 @@ func TestMessageStatus(t *testing.T) {
 		t.Errorf("stored: %v", s)
 	}
 	operator("m1", "stored")
+	for _, other := range []struct {
+		user, workspace string
+		want            aetherv1.MessageStatus_State
+	}{
+		{"u", "w", aetherv1.MessageStatus_STATE_STORED},
+		{"u", "elsewhere", aetherv1.MessageStatus_STATE_UNKNOWN},
+		{"u2", "w", aetherv1.MessageStatus_STATE_UNKNOWN},
+	} {
+		window := gatewaytest.MustDial(t, c.A.Addr, c.A.UserToken(other.user, other.workspace), gatewaytest.UserInit(other.user, "tab-"+other.workspace))
+		gatewaytest.AwaitStatus(t, window, "m1", other.want)
+	}
 
 	agent := c.Agent(t, c.B, nil)
 	got := agent.Message()
