@@ -5,6 +5,7 @@ import { TaskStatus } from "./aether.js";
 
 const ended = [TaskStatus.COMPLETED, TaskStatus.FAILED, TaskStatus.CANCELLED, TaskStatus.REJECTED];
 const undeliverable = [4, 5]; // the states EXPIRED and REFUSED of a MessageStatus
+const orderLifeMs = 7 * 24 * 3600 * 1000; // the gateway's default retention of messages and tasks
 
 export class Jobs {
   /** Whether the tasks of the present workspace have been read. */
@@ -12,7 +13,6 @@ export class Jobs {
   #tasks = [];
   #reports = new Map(); // by task id; a live report is up to a second ahead of the stored one
   #labels = new Map(); // by task id; null while the page asks for it
-  #orders; // messages that the gateway has accepted, and whose tasks the page has not seen yet
   #refreshing = false;
   #stale = false;
 
@@ -23,7 +23,6 @@ export class Jobs {
    */
   constructor(session, user, changed) {
     Object.assign(this, { session, user, changed });
-    this.#orders = JSON.parse(sessionStorage.getItem(`orders ${user}`)) ?? [];
 
     session.on("message", (message) => {
       // Other users can write to this window too, so check the sender.
@@ -40,8 +39,14 @@ export class Jobs {
     session.on("deadLetter", ({ messageId }) => this.#failOrder(messageId));
     session.on("state", () => this.refresh());
     session.on("gap", () => this.refresh());
+    addEventListener("storage", () => this.refresh()); // another tab has changed the orders
     setInterval(() => this.#poll().catch(console.warn), 5000);
     this.refresh();
+  }
+
+  /** The messages that the gateway has accepted, and whose tasks no tab has seen yet. They outlast a closed tab. */
+  get #orders() {
+    return JSON.parse(localStorage.getItem(`orders ${this.user}`)) ?? [];
   }
 
   get #agent() {
@@ -55,7 +60,7 @@ export class Jobs {
   async start(job) {
     const agent = this.#agent;
     const { messageId } = await this.session.send(agent, JSON.stringify(job), { subject: "job.start" });
-    this.#keepOrders([{ id: messageId, agent, title: job.title }, ...this.#orders]);
+    this.#keepOrders([{ id: messageId, agent, title: job.title, sentAt: Date.now() }, ...this.#orders]);
   }
 
   /** @param {string} id */
@@ -132,8 +137,8 @@ export class Jobs {
   /** Stores the orders that have no task yet. */
   #keepOrders(orders) {
     const started = new Set(this.#tasks.map((task) => this.#labels.get(task.taskId)?.messageId));
-    this.#orders = orders.filter((order) => !started.has(order.id));
-    sessionStorage.setItem(`orders ${this.user}`, JSON.stringify(this.#orders));
+    const kept = orders.filter((order) => !started.has(order.id) && Date.now() - order.sentAt < orderLifeMs);
+    localStorage.setItem(`orders ${this.user}`, JSON.stringify(kept));
     this.changed();
   }
 

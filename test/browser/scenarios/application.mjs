@@ -65,4 +65,7 @@ scenario('app: jobs survive a reload and a lost connection, and stay with their 
   await start(page, 'April invoices', 'many');
   await page.reload();
   await shows(page, 'April', 'could not be started');
+  const later = await context.newPage();
+  await later.goto(app);
+  await shows(later, 'April', 'could not be started');
 });
