@@ -16,16 +16,18 @@ import (
 // describeLimit words the warning of status and doctor about a limit that is near.
 func describeLimit(n census.NearLimit) (text, fix string) {
 	use := fmt.Sprintf("%d of %d", n.Used, n.Limit)
+	effect := "at the limit, the gateway refuses new calls"
 	fix = "raise " + n.Key
 	switch n.Key {
 	case census.StoredBytesKey:
 		use = fmt.Sprintf("%s of its storage quota of %s", byteSize(n.Used), byteSize(n.Limit))
+		effect += " and messages, and running calls wait for room, which `gateway calls list` shows"
 		fix += ", or make room; `gateway workspace usage` shows what it stores"
 	case census.OpenTasksKey:
 		use += " open tasks"
 		fix += ", or end some; `gateway tasks queues` shows which workers are missing"
 	}
-	return fmt.Sprintf("workspace %s uses %s (%d%%); at the limit, the gateway refuses new calls", n.Workspace, use, n.Percent()), fix
+	return fmt.Sprintf("workspace %s uses %s (%d%%); %s", n.Workspace, use, n.Percent(), effect), fix
 }
 
 // describeRouteWait words the warning of status about a route that waits for room.
