@@ -148,9 +148,9 @@ func CodeOf(err error) Code {
 	return ""
 }
 
-// NotStored reports whether err comes from a send that was definitely not stored, so
-// that a retry with any message id creates no duplicate. It is false for errors of
-// other calls, such as Connect.
+// NotStored reports whether err comes from a send that was definitely not stored. If the log has
+// failed, a connected receiver may still have got the message, so retry with the same message id.
+// It is false for errors of other calls, such as Connect.
 func NotStored(err error) bool {
 	e, ok := errors.AsType[*Error](err)
 	return ok && e.notStored
