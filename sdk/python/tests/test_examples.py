@@ -65,7 +65,7 @@ async def test_readme_agent_survives_a_crash_during_its_approval(program, tmp_pa
     assert printed.split() == (EXAMPLES / "refund.py").read_text().split()
     install(program, tmp_path)
     (tmp_path / "examples").symlink_to(ROOT / "examples")
-    example = re.search(r"\n## A call that survives a crash\n(.*?)\n## Limits\n", README, re.DOTALL)[1]
+    example = re.search(r"\n## A call that survives a crash\n(.*?)\n## ", README, re.DOTALL)[1]
     async with reader_in(tmp_path) as reader:
         await reader.run("bin/gateway dev &\n")
         await reader.follow(example)
