@@ -86,6 +86,8 @@ type Rejection struct {
 	At                       time.Time
 	// Copy is set if the send was a route's. MessageID is then that of the original.
 	Copy *Copy `json:",omitempty"`
+	// Throttled means that the gateway has asked the sender to retry the send in order.
+	Throttled bool `json:",omitempty"`
 }
 
 // Copy names a route, and the place of the message that it has copied.
@@ -103,7 +105,10 @@ func (x *Inspector) Reject(source string, msg *aetherv1.SendMessage, err *wireer
 	if len(topic) > 4*address.MaxRunes {
 		topic = ""
 	}
-	x.Record(Rejection{MessageID: id, Source: source, Topic: strings.Clone(topic), Code: err.Code, Message: err.Message, At: time.Now()})
+	x.Record(Rejection{
+		MessageID: id, Source: source, Topic: strings.Clone(topic), Code: err.Code, Message: err.Message, At: time.Now(),
+		Throttled: err.Details["throttled_from"] != "",
+	})
 }
 
 // Record keeps a rejection until newer ones displace it.

@@ -166,7 +166,8 @@ func (f *Finder) describe(ctx context.Context, id string, found []inspect.Found,
 		return list // earlier rejections no longer matter
 	}
 	for _, r := range f.rejections(ctx, id) {
-		if wanted == nil || r.Copy == nil && wanted(r.Source, "") {
+		// A client's search covers only the cache, so it can miss the stored retry of a throttled send.
+		if wanted == nil || r.Copy == nil && !r.Throttled && wanted(r.Source, "") {
 			list = append(list, Status{
 				Found: inspect.Found{MessageID: id, Source: r.Source, Topic: r.Topic, TimestampMS: r.At.UnixMilli()},
 				State: inspect.StateRefused, Reason: string(r.Code) + ": " + r.Message,

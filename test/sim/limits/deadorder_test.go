@@ -81,3 +81,22 @@ func TestSenderLearnsOfAnOrderThatAFullQuotaHasDeadLettered(t *testing.T) {
 		wantEqual(t, "the order after its replay", alice.stateOf("order"), refused)
 	})
 }
+
+// The SDK retries a throttled send, and a gateway may not have read the stored copy yet. A page that took the
+// rejection for the message's end would show an accepted order as failed.
+func TestThrottledSendDoesNotLookRefused(t *testing.T) {
+	inWorld(t, 1, func(t *testing.T, w *world.World) {
+		p := connect(t, w, w.Gateways[0], window(0), func(i *aetherv1.InitConnection) {
+			i.Extensions = append(i.Extensions, &aetherv1.ExtensionDeclaration{Uri: "urn:aether:flow"}, &aetherv1.ExtensionDeclaration{Uri: "urn:aether:outages"})
+		})
+		brokerFaults["killed"](w, true)
+		for i, id := range []string{"first", "behind"} {
+			m := message(agent("1").Address(), id)
+			m.MessageId, m.Sequence = id, uint64(i+1)
+			answer := p.post(m)
+			now(t).within(answerLimit, "the answer", func() bool { return answer() != nil })
+			wantEqual(t, "the throttled send", answer().GetError().GetDetails()["throttled_from"], "1")
+			wantEqual(t, id, p.stateOf(id), aetherv1.MessageStatus_STATE_UNKNOWN)
+		}
+	})
+}
