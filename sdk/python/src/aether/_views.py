@@ -71,6 +71,7 @@ class Message(_message.MessageFields, View[_message.Message]):
 
     ack = calls(_message.Message.ack)
     nack = calls(_message.Message.nack)
+    dead_letter = calls(_message.Message.dead_letter)
     drop = calls(_message.Message.drop)
     reply = waits(_message.Message.reply)
 
