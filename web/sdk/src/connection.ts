@@ -29,6 +29,8 @@ const lastedMs = 5_000;
 /** The token of a session that lasted this long is replaced at once when it has expired. */
 const renewAfterMs = 1_000;
 
+/** How long the event of a page's return may follow the end of its old stream. */
+const returnEventMs: number = 500;
 /** How long a reconnect asks a provider whose tokens are rejected. After a sleep, its cache may need time to refresh. */
 const refusedForMs: number = 30_000;
 /** The pause after a token was refused and no other can be had. */
@@ -247,8 +249,13 @@ export class Connection {
   private async reconnect(why: AetherError, lasted: number, pauses: Backoff): Promise<Link | undefined> {
     const refused = new Refusals(refusedForMs);
     let heldSince: number | undefined;
+    // A page that has left must not take the window from its successor, but the event of its return may still be queued.
+    if (this.tab?.successor && this.tab.away) {
+      await sleep(this.env.clock, returnEventMs, this.#stop.signal);
+      if (this.#stop.signal.aborted) return undefined;
+    }
     for (let e = why; ; ) {
-      if (this.tab?.successor && e === why && (this.#forced?.details["code"] ?? "SUPERSEDED") === "SUPERSEDED") {
+      if (this.tab?.successor && !this.tab.away && e === why && (this.#forced?.details["code"] ?? "SUPERSEDED") === "SUPERSEDED") {
         this.#forced = undefined;
         e = usedMeanwhile();
       }

@@ -133,6 +133,11 @@ export class Tab {
     return stored?.windowId === this.windowId && stored.sessionId !== this.#sessionId ? stored.sessionId : this.#successor;
   }
 
+  /** Whether the page has left, and has not come back. */
+  get away(): boolean {
+    return this.#away;
+  }
+
   /** Lets the page's next session wait for this window. */
   closing(): void {
     this.#slot.closing = true;

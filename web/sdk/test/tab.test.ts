@@ -204,6 +204,8 @@ for (const [code, wakesFirst, state] of [["SUPERSEDED", true, "connected"], ["SU
     if (wakesFirst) env.wake();
     gateway.stream.push({ case: "signal", value: { code } });
     gateway.stream.cut();
+    await clock.advance(100);
+    if (!wakesFirst) env.wake();
     await clock.advance(1000);
     assert.deepEqual([session.state, gateway.stream.init.resumeSessionId], [state, state === "closed" ? "" : "of the next page"]);
   });
