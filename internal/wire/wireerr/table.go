@@ -117,7 +117,7 @@ var table = []Entry{
 	},
 	{
 		Unavailable, true, false, Server, codes.Unavailable,
-		"A dependency of the gateway is unavailable, or a running call must wait for room in the storage quota. The request had no effect, and a send was not stored. The detail `throttled_from` means that the publish queue was full or the log unavailable; the SDKs can then retry the send in order.",
+		"A dependency of the gateway is unavailable, or a running call must wait for room in the storage quota. A send was not stored, but a connected receiver may have got it, so keep its id in a retry. Any other request had no effect. The detail `throttled_from` means that the publish queue was full or the log unavailable; the SDKs can then retry the send in order.",
 	},
 	{
 		InvalidPrincipal, false, false, Client, codes.FailedPrecondition,
