@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // MaxMessageID bounds a searched id, in bytes.
@@ -166,8 +167,9 @@ func (f *Finder) describe(ctx context.Context, id string, found []inspect.Found,
 		return list // earlier rejections no longer matter
 	}
 	for _, r := range f.rejections(ctx, id) {
-		// A client's search covers only the cache, so it can miss the stored retry of a throttled send.
-		if wanted == nil || r.Copy == nil && !r.Throttled && wanted(r.Source, "") {
+		// A client's search covers only the cache. After an outage of the log, that may still lack the stored retry.
+		mayBeStored := r.Throttled && (r.Code == wireerr.Unavailable || r.Code == wireerr.PublishFailed)
+		if wanted == nil || r.Copy == nil && !mayBeStored && wanted(r.Source, "") {
 			list = append(list, Status{
 				Found: inspect.Found{MessageID: id, Source: r.Source, Topic: r.Topic, TimestampMS: r.At.UnixMilli()},
 				State: inspect.StateRefused, Reason: string(r.Code) + ": " + r.Message,

@@ -2,6 +2,7 @@ package limits
 
 import (
 	"context"
+	"fmt"
 	"testing"
 	"time"
 
@@ -98,5 +99,22 @@ func TestThrottledSendDoesNotLookRefused(t *testing.T) {
 			wantEqual(t, "the throttled send", answer().GetError().GetDetails()["throttled_from"], "1")
 			wantEqual(t, id, p.stateOf(id), aetherv1.MessageStatus_STATE_UNKNOWN)
 		}
+	})
+}
+
+func TestSendOverTheRateLimitLooksRefused(t *testing.T) {
+	inWorldWith(t, world.Options{Gateways: 1, Settings: map[string]string{"rate.messages": "1"}}, func(t *testing.T, w *world.World) {
+		p := connect(t, w, w.Gateways[0], window(0), func(i *aetherv1.InitConnection) {
+			i.Extensions = append(i.Extensions, &aetherv1.ExtensionDeclaration{Uri: "urn:aether:flow"})
+		})
+		var answer func() *down
+		for i := range 10 {
+			m := message(agent("1").Address(), "hello")
+			m.MessageId, m.Sequence = fmt.Sprint("message-", i), uint64(i+1)
+			answer = p.post(m)
+		}
+		now(t).within(answerLimit, "the answer", func() bool { return answer() != nil })
+		wantEqual(t, "the last send is throttled", answer().GetError().GetDetails()["throttled_from"] != "", true)
+		wantEqual(t, "its status", p.stateOf("message-9"), aetherv1.MessageStatus_STATE_REFUSED)
 	})
 }
