@@ -41,7 +41,7 @@ func coldReturnCells(o options) (cells []cell) {
 	}
 	add(cellColdReturn, 100, 200_000, fewRounds, 10*time.Second, nameJetStream, nameRabbitMQ)
 	add(cellColdReturn1000, 1000, 200_000, 1, 20*time.Second, nameJetStream, nameRabbitMQ)
-	add(cellColdReturn10x, 100, 2_000_000, 1, 50*time.Second, nameRabbitMQ)
+	add(cellColdReturn10x, 100, 2_000_000, 1, 200*time.Second, nameRabbitMQ)
 	return cells
 }
 
