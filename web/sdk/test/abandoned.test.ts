@@ -2,9 +2,36 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Interceptor } from "@connectrpc/connect";
-import { createGrpcWebTransport } from "@connectrpc/connect-web";
+import { systemClock } from "../src/clock.js";
+import { platform } from "../src/environment.js";
 import { deferred } from "../src/events.js";
-import { Site } from "./sessions.js";
+import { intercepted, Site } from "./sessions.js";
+
+const limitMs: number = 300;
+
+/** Stalls a worker's requests for longer than the limit. The worker's clock moves only then, so all earlier work is in time. */
+class Outage {
+  #now: number = 0;
+  #ended: Promise<void> | undefined;
+  readonly env = { ...platform(), clock: { ...systemClock(), now: () => this.#now } };
+
+  readonly stall: Interceptor = (next) => async (request) => {
+    await this.#ended;
+    return next(request);
+  };
+
+  get hasBegun(): boolean {
+    return this.#ended !== undefined;
+  }
+
+  /** The step that calls this returns before the clock moves. The limit's own timer fires before the outage ends. */
+  begin(): void {
+    this.#ended = delay(1).then(() => {
+      this.#now += limitMs + 100;
+      return delay(limitMs + 100);
+    });
+  }
+}
 
 describe("a step that is stored after its time limit", { concurrency: 4, timeout: 120_000 }, () => {
   let site: Site;
@@ -16,18 +43,13 @@ describe("a step that is stored after its time limit", { concurrency: 4, timeout
   for (const further of [false, true]) {
     test(`counts if it has ended in time${further ? ", and the next one does not start" : ""}`, async () => {
       const name: string = `in-time-${further}`;
-      const limitMs: number = 2000;
-      let outage: Promise<void> | undefined;
-      const stall: Interceptor = (next) => async (request) => {
-        await outage;
-        return next(request);
-      };
-      const agent = await site.replica(name, { transport: (baseUrl) => createGrpcWebTransport({ baseUrl, interceptors: [stall] }) });
+      const outage = new Outage();
+      const agent = await site.replica(name, intercepted(outage.stall), outage.env);
       await agent.serve(
         async (call) => {
           const seen: string[] = [];
           const pay = (): string => {
-            outage = delay(limitMs + 100);
+            outage.begin();
             return "paid";
           };
           const order = async (): Promise<void> => {
@@ -46,22 +68,17 @@ describe("a step that is stored after its time limit", { concurrency: 4, timeout
 
   for (const [other, size] of [["nothing", 2_000_000], ["hangs", 1], ["begins", 2_000_000], ["retries", 2_000_000]] as const) {
     test(`counts if it has ended in time with ${size} bytes; another branch: ${other}`, async () => {
-      const limitMs: number = 3000;
       const [seen, paid] = [[] as string[], deferred<void>()];
-      let outage: Promise<void> | undefined;
-      const stall: Interceptor = (next) => async (request) => {
-        await outage;
-        return next(request);
-      };
-      const agent = await site.replica(other, { transport: (baseUrl) => createGrpcWebTransport({ baseUrl, interceptors: [stall] }) });
+      const outage = new Outage();
+      const agent = await site.replica(other, intercepted(outage.stall), outage.env);
       const pay = async (): Promise<Uint8Array> => {
         await delay(50);
-        outage = delay(limitMs + 100);
+        outage.begin();
         paid.resolve();
         return new Uint8Array(size);
       };
       const ship = async ({ signal }: { signal: AbortSignal }): Promise<void> => {
-        if (outage) seen.push("too late");
+        if (outage.hasBegun) seen.push("too late");
         await (other === "retries" ? paid.promise : delay(100_000, undefined, { signal }));
         throw new Error("no truck");
       };
