@@ -86,7 +86,8 @@ export interface ConnectOptions {
   /**
    * After a reconnect or a page's reload, delivers the `uw`, `gu` and `ga` messages that the session has missed, in order
    * for each address, or else a `gap` event. Gaps that arrive before the first listener wait for it. If an older gateway
-   * does not name the user's workspace, the gap's topic has `*` in its place. Default false.
+   * does not name the user's workspace, the gap's topic has `*` in its place. With `concurrency` or a fair filter, a reload
+   * repeats the broadcasts that had overtaken a queued one. Default false.
    */
   recover?: boolean;
   /** "auto": a message is acknowledged when its handlers have returned. "manual": by {@link Message.ack}. */

@@ -71,6 +71,19 @@ test("a reload continues after what the program has received", async () => {
   assert.deepEqual(p.sent(), [2, { [all]: 1n }]);
 });
 
+test("a reload does not skip a broadcast that another sender's has overtaken", async () => {
+  const p = page();
+  const started: (bigint | undefined)[] = [];
+  (await p.connect({ recover: true, concurrency: 2 })).on("message", ({ position }) => new Promise<void>(() => started.push(position)));
+  p.broadcast(all, 1n);
+  p.broadcast(all, 2n);
+  p.gateway.stream.push({ case: "msg", value: { ...from("m3"), sourceTopic: "ag::demo::other::1", topic: all, position: 3n } });
+  await settled();
+  p.env.leave();
+  await p.connect({ recover: true });
+  assert.deepEqual([started, p.sent()], [[1n, 3n], [1, { [all]: 1n }]]);
+});
+
 test("the SDK reports the gaps on the way to a gateway without recovery, and back", async () => {
   const p = page();
   const gaps = gapsOf(await p.connect({ recover: true }));
