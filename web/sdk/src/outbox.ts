@@ -66,8 +66,12 @@ export class Outbox {
     const p: Pending = {
       ...o,
       result: deferred(),
-      // A tracked send may wait for its receivers for an hour.
-      operation: { isSwitch: false, mayBeFollowed: () => o.frame.tracking !== undefined && p.link?.alive === true },
+      operation: {
+        isSwitch: false,
+        // A tracked send may wait for its receivers for an hour.
+        mayBeFollowed: () => o.frame.tracking !== undefined && p.link?.alive === true,
+        fail: (error: AetherError): void => this.finish(p, error),
+      },
       abandoned: new AbortController(),
       sequence: ++this.#sequence,
       tried: 0,

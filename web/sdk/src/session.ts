@@ -411,7 +411,8 @@ export class Session {
 
   /**
    * Moves a user to another workspace. If the gateway rejects the switch, nothing changes. The switch waits for earlier
-   * sends, and later sends and calls wait for it, also across a reconnect.
+   * sends, and later sends and calls wait for it, also across a reconnect. If it is rejected, or times out after 30 s, the
+   * sends, uploads, new calls, new tasks and changes of conversations that wait for it fail with CLIENT_NOT_SENT.
    */
   async switchWorkspace(workspace: string): Promise<void> {
     if (!workspace) throw invalid("the workspace is empty");
