@@ -8,17 +8,15 @@ package access
 import (
 	"bytes"
 	"cmp"
-	"crypto/hmac"
 	"crypto/rand"
-	"crypto/sha256"
 	"crypto/tls"
-	"encoding/base64"
-	"encoding/json"
 	"fmt"
 	"os"
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/golang-jwt/jwt/v5"
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/base/input"
@@ -43,8 +41,8 @@ type Options struct {
 
 // Issuer signs tokens and adds access rules. It is safe for concurrent use.
 type Issuer struct {
-	o   Options
-	mac func(text string) []byte // a closure, so that printing an Issuer cannot show the secret
+	o      Options
+	secret func() []byte // a closure, so that printing an Issuer cannot show the secret
 
 	mu      sync.Mutex
 	applies map[rule]time.Time // when every gateway has the rule; the gateway's rules.max bounds the entries
@@ -63,12 +61,7 @@ func New(o Options) (*Issuer, error) {
 	if len(secret) < minSecret || bytes.Contains(secret, []byte("-----BEGIN")) {
 		return nil, invalid("the signing key must be an HS256 secret of at least %d bytes; for a key pair, use a JWT library", minSecret)
 	}
-	mac := func(text string) []byte {
-		h := hmac.New(sha256.New, secret)
-		h.Write([]byte(text))
-		return h.Sum(nil)
-	}
-	return &Issuer{o: o, mac: mac, applies: map[rule]time.Time{}}, nil
+	return &Issuer{o: o, secret: func() []byte { return secret }, applies: map[rule]time.Time{}}, nil
 }
 
 // FromEnvironment is [New] with the options of the variables AETHER_JWT_KEY_FILE, whose first file
@@ -93,13 +86,13 @@ func FromEnvironment() (*Issuer, error) {
 // Claims say which identities a token covers. docs/build/tokens.md describes them.
 type Claims struct {
 	// Kind is "user", "agent", "service" or another kind of `gateway token create`.
-	Kind           string   `json:"kind"`
-	Workspaces     []string `json:"workspaces,omitempty"`
-	User           string   `json:"user,omitempty"`
-	Implementation string   `json:"impl,omitempty"`
-	Specifier      string   `json:"spec,omitempty"`
+	Kind           string
+	Workspaces     []string
+	User           string
+	Implementation string
+	Specifier      string
 	// Subject names the holder in the audit log. The default is the user, the implementation or the kind.
-	Subject string `json:"sub"`
+	Subject string
 }
 
 // Sign returns a JWT that is valid for ttl. It rejects a user id that is empty or cannot be part of
@@ -113,22 +106,20 @@ func (i *Issuer) Sign(c Claims, ttl time.Duration) (string, error) {
 			return "", err
 		}
 	}
-	c.Subject = cmp.Or(c.Subject, c.User, c.Implementation, c.Kind)
 	now := time.Now()
-	payload, err := json.Marshal(struct {
-		Claims
-		Issuer   string `json:"iss"`
-		Audience string `json:"aud"`
-		ID       string `json:"jti"`
-		IssuedAt int64  `json:"iat"`
-		Expires  int64  `json:"exp"`
-	}{c, i.o.Issuer, i.o.Audience, rand.Text(), now.Unix(), now.Add(ttl).Unix()})
-	if err != nil {
-		return "", err
+	claims := jwt.MapClaims{
+		"iss": i.o.Issuer, "aud": i.o.Audience, "jti": rand.Text(), "iat": now.Unix(), "exp": now.Add(ttl).Unix(),
+		"kind": c.Kind, "sub": cmp.Or(c.Subject, c.User, c.Implementation, c.Kind),
 	}
-	encode := base64.RawURLEncoding.EncodeToString
-	signed := encode([]byte(`{"alg":"HS256","typ":"JWT"}`)) + "." + encode(payload)
-	return signed + "." + encode(i.mac(signed)), nil
+	for name, value := range map[string]string{"user": c.User, "impl": c.Implementation, "spec": c.Specifier} {
+		if value != "" {
+			claims[name] = value
+		}
+	}
+	if len(c.Workspaces) > 0 {
+		claims["workspaces"] = c.Workspaces
+	}
+	return jwt.NewWithClaims(jwt.SigningMethodHS256, claims).SignedString(i.secret())
 }
 
 func checkUser(user string) error {

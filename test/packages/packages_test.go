@@ -205,7 +205,7 @@ func TestSDKAndItsTestsNeedNoServerModules(t *testing.T) {
 	modules, _ := run(t, root, nil, append([]string{"go", "list", "-deps", "-test", "-f", "{{with .Module}}{{.Path}}{{end}}"}, strings.Fields(own)...)...)
 	got := slices.Compact(slices.Sorted(strings.FieldsSeq(modules)))
 	want := []string{
-		module, "github.com/google/uuid", "go.uber.org/goleak", "golang.org/x/net", "golang.org/x/sys", "golang.org/x/text",
+		module, "github.com/golang-jwt/jwt/v5", "github.com/google/uuid", "go.uber.org/goleak", "golang.org/x/net", "golang.org/x/sys", "golang.org/x/text",
 		"google.golang.org/genproto/googleapis/rpc", "google.golang.org/grpc", "google.golang.org/protobuf", "pgregory.net/rapid",
 	}
 	if !slices.Equal(got, want) {
