@@ -11,7 +11,7 @@ run: build
 ifdef AETHER_ADDR
 	@$(MAKE) parts
 else
-	@set -m; AETHER_LOG_LEVEL=$${AETHER_LOG_LEVEL:-warn} bin/gateway dev --config gateway.yaml & gateway=$$!; set +m; \
+	@set -m; AETHER_LOG_LEVEL=$${AETHER_LOG_LEVEL:-warn} bin/gateway dev --quiet --config gateway.yaml & gateway=$$!; set +m; \
 	trap 'kill $$gateway; wait' EXIT; \
 	until bin/gateway status >/dev/null 2>&1; do kill -0 $$gateway || exit; sleep 0.2; done; \
 	$(MAKE) parts

@@ -19,6 +19,7 @@ type devCmd struct {
 	listenFlags
 	Config string `placeholder:"FILE" help:"An optional YAML configuration file."`
 	Demo   bool   `help:"Run a short demo in this terminal, then keep serving."`
+	Quiet  bool   `help:"Do not print the example tokens, the commands to try and the console's link."`
 	// DemoHold is for tests; see [demo.Options.Hold].
 	DemoHold bool `hidden:""`
 }
@@ -36,7 +37,7 @@ func (c *devCmd) Run(p *program) error {
 		cfg.Log.Level = "warn" // the demo prints its own output
 	}
 	log := app.NewLogger(p.stderr, cfg.Log.Level, cfg.Log.Format)
-	d := &devMode{p: p, cfg: cfg, log: log, hold: c.DemoHold}
+	d := &devMode{p: p, cfg: cfg, log: log, hold: c.DemoHold, quiet: c.Quiet}
 	err = app.Serve(app.Options{
 		Config: cfg, Logger: log, Stdout: p.stdout, Signals: p.signals, OnDevKey: d.useKey, Begin: d.begin,
 		Serving: func(ctx context.Context, at app.Endpoints) { d.serving(ctx, at, c.Demo) },
@@ -55,6 +56,7 @@ type devMode struct {
 	key      auth.Key
 	operator string // the file with the operator's token
 	hold     bool   // see [demo.Options.Hold]
+	quiet    bool   // print no welcome
 }
 
 // useKey keeps the data directory's signing key, and provides the operator's token.
@@ -150,6 +152,9 @@ const exampleLife = 24 * time.Hour
 
 // welcome prints the gateway's addresses and the first things to try.
 func (d *devMode) welcome(at app.Endpoints, withGo bool) error {
+	if d.quiet {
+		return nil
+	}
 	agent, err := d.agentToken(demo.Workspace, "echo", "*")
 	if err != nil {
 		return err

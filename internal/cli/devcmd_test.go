@@ -115,3 +115,14 @@ func TestTakenPorts(t *testing.T) {
 		t.Errorf("exit %d\n%s", code, stderr)
 	}
 }
+
+func TestQuietDevPrintsNoTokens(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	g := launchDev(t, dir, "--quiet")
+	succeed(t, nil, "send", "--data-dir", dir, "--as", "us::alice::cli", "--to", "ag::demo::echo::1", "--text", "hello")
+	g.stop(t)
+	if printed := g.stderr.String(); strings.Contains(printed, "eyJ") || strings.Contains(printed, "Try these") {
+		t.Errorf("the gateway printed:\n%s", printed)
+	}
+}
