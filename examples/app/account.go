@@ -48,16 +48,19 @@ func startJob(ctx context.Context, m *client.Message, job Job) error {
 		return err
 	}
 	label := Label{TaskID: id, MessageID: m.ID, Title: job.Title}
-	if err := agent.Put(ctx, c.Keys(private), id, label, 30*24*time.Hour); err != nil {
-		return err
+	for _, key := range []string{id, m.ID} { // a page may know only one of the two
+		if err := agent.Put(ctx, c.Keys(private), key, label, 30*24*time.Hour); err != nil {
+			return err
+		}
 	}
 	windows := "uw::" + customer + "::" + agent.ParseAddress(c.Address()).Workspace
 	_, err = agent.Send(ctx, c, windows, "job.started", label)
 	return err
 }
 
-func findLabel(ctx context.Context, m *client.Message, taskID string) (Label, error) {
-	label, err := agent.Get[Label](ctx, m.Client().Keys(private), taskID)
+// findLabel takes the id of a job's task or message.
+func findLabel(ctx context.Context, m *client.Message, id string) (Label, error) {
+	label, err := agent.Get[Label](ctx, m.Client().Keys(private), id)
 	if client.CodeOf(err) == client.CodeNotFound {
 		return label, client.Drop(errors.New("there is no such job"))
 	}

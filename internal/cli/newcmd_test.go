@@ -20,8 +20,10 @@ func TestNewWritesEveryFileOfItsExample(t *testing.T) {
 		tracked, err := exec.Command("git", "-C", "../../examples/"+template.source, "ls-files").Output()
 		noError(t, err)
 		for file := range strings.FieldsSeq(string(tracked)) {
-			if !input.Exists(filepath.Join(dir, strings.TrimSuffix(file, ".tmpl"))) {
-				t.Errorf("%s lacks %s", name, file)
+			// The app needs no Node, so its type check stays in this repository.
+			onlyForLint := name == "app" && (file == "tsconfig.json" || file == "web/aether.d.ts")
+			if has := input.Exists(filepath.Join(dir, strings.TrimSuffix(file, ".tmpl"))); has == onlyForLint {
+				t.Errorf("%s has %s: %t", name, file, has)
 			}
 		}
 	}

@@ -1,38 +1,52 @@
 // A customer's jobs. The gateway's list of tasks is the truth, and events only say when to read it
 // again. So the jobs are right after a reload, a reconnect or a long sleep.
 
-import { TaskStatus } from "./aether.js";
+import { AetherError, TaskStatus } from "./aether.js";
+
+/** @import { Session, TaskInfo } from "./aether.js" */
+/** @typedef {{taskId: string, messageId: string, title: string}} Label As in account.go. */
+/** @typedef {{id: string, agent: string, title: string, sentAt: number, failed?: boolean}} Order The message of a job. */
+/** @typedef {{id: string, title: string, status: string, completion: number, detail: string, open: boolean, cancellable: boolean}} Row */
 
 const ended = [TaskStatus.COMPLETED, TaskStatus.FAILED, TaskStatus.CANCELLED, TaskStatus.REJECTED];
-const undeliverable = [4, 5]; // the states EXPIRED and REFUSED of a MessageStatus
+const messageStates = ["unknown", "stored", "delivered", "acked", "expired", "refused"]; // by their number in a MessageStatus
 const orderLifeMs = 7 * 24 * 3600 * 1000; // the gateway's default retention of messages and tasks
 
 export class Jobs {
   /** Whether the tasks of the present workspace have been read. */
   loaded = false;
+  /** @type {TaskInfo[]} */
   #tasks = [];
+  /** @type {Map<string, {progress: number, message: string}>} */
   #reports = new Map(); // by task id; a live report is up to a second ahead of the stored one
+  /** @type {Map<string, Label | null>} */
   #labels = new Map(); // by task id; null while the page asks for it
+  /** @type {Set<string>} */
+  #checking = new Set(); // the ids of the orders that the page is asking about
+  /** @type {Order[]} */
+  #unstoredOrders = []; // for a browser that blocks site data
   #refreshing = false;
   #stale = false;
 
   /**
-   * @param {import("./aether.js").Session} session
+   * @param {Session} session
    * @param {string} user
    * @param {() => void} changed
    */
   constructor(session, user, changed) {
-    Object.assign(this, { session, user, changed });
+    this.session = session;
+    this.user = user;
+    this.changed = changed;
 
     session.on("message", (message) => {
       // Other users can write to this window too, so check the sender.
       if (message.source !== this.#agent || message.subject !== "job.started") return;
-      const label = message.json();
+      const label = /** @type {Label} */ (message.json());
       this.#labels.set(label.taskId, label);
-      this.refresh();
+      void this.refresh();
     });
     session.on("progress", (report) => {
-      if (report.kind === "task") return this.refresh(); // the task's state has changed
+      if (report.kind === "task") return void this.refresh(); // the task's state has changed
       this.#reports.set(report.taskId, { progress: report.completion, message: report.summary });
       this.changed();
     });
@@ -41,12 +55,19 @@ export class Jobs {
     session.on("gap", () => this.refresh());
     addEventListener("storage", () => this.refresh()); // another tab has changed the orders
     setInterval(() => this.#poll().catch(console.warn), 5000);
-    this.refresh();
+    void this.refresh();
   }
 
-  /** The messages that the gateway has accepted, and whose tasks no tab has seen yet. They outlast a closed tab. */
+  /**
+   * The messages that the gateway has accepted, and whose tasks no tab has seen yet. They outlast a closed tab.
+   * @returns {Order[]}
+   */
   get #orders() {
-    return JSON.parse(localStorage.getItem(`orders ${this.user}`)) ?? [];
+    try {
+      return JSON.parse(localStorage.getItem(`orders ${this.user}`) ?? "[]");
+    } catch {
+      return this.#unstoredOrders;
+    }
   }
 
   get #agent() {
@@ -55,12 +76,12 @@ export class Jobs {
 
   /**
    * Resolves when the gateway has stored the job. The message launches the agent if it is offline.
-   * @param {{title: string}} job
+   * @param {Record<string, unknown>} job the fields of the form
    */
   async start(job) {
     const agent = this.#agent;
     const { messageId } = await this.session.send(agent, JSON.stringify(job), { subject: "job.start" });
-    this.#keepOrders([{ id: messageId, agent, title: job.title, sentAt: Date.now() }, ...this.#orders]);
+    this.#keepOrders([{ id: messageId, agent, title: String(job.title ?? ""), sentAt: Date.now() }, ...this.#orders]);
   }
 
   /** @param {string} id */
@@ -97,7 +118,7 @@ export class Jobs {
         if (workspace !== this.session.workspace) continue;
         this.#tasks = tasks;
         this.loaded = true;
-        for (const { taskId } of tasks) if (!this.#labels.has(taskId)) this.#fetchLabel(taskId);
+        for (const { taskId } of tasks) if (!this.#labels.has(taskId)) void this.#fetchLabel(taskId);
         this.#keepOrders(this.#orders);
       }
     } catch (error) {
@@ -112,48 +133,98 @@ export class Jobs {
   async #poll() {
     if (this.session.state !== "connected") return;
     if (this.#stale || this.list().some((job) => job.open)) await this.refresh();
-    for (const { id, failed } of this.#orders) {
-      if (!failed && undeliverable.includes((await this.session.whereIs(id)).state)) this.#failOrder(id);
+    for (const order of this.#orders) {
+      if (order.failed || this.#checking.has(order.id)) continue;
+      this.#checking.add(order.id);
+      void this.#checkOrder(order).catch(console.warn).finally(() => this.#checking.delete(order.id));
     }
   }
 
+  /**
+   * Ends an order that has failed, or whose task is too old to be listed.
+   * @param {Order} order
+   */
+  async #checkOrder({ id, agent }) {
+    const state = messageStates[(await this.session.whereIs(id)).state];
+    if (state === "expired" || state === "refused") return this.#failOrder(id);
+    if (state === "stored" || state === "delivered" || agent !== this.#agent) return;
+    const label = await this.#askLabel(id);
+    if (label) {
+      await this.refresh(); // the task may also be too new
+      this.#keepOrders(this.#orders.filter((order) => order.id !== id));
+    } else if (state === "acked") {
+      this.#failOrder(id); // the agent has dropped it
+    }
+  }
+
+  /** @param {string} id */
   #failOrder(id) {
     this.#keepOrders(this.#orders.map((order) => (order.id === id ? { ...order, failed: true } : order)));
   }
 
-  async #fetchLabel(taskId) {
-    this.#labels.set(taskId, null);
+  /**
+   * @param {string} id the id of a job's task or message
+   * @returns {Promise<Label | undefined>} undefined if the agent knows no such job
+   */
+  async #askLabel(id) {
     try {
-      const reply = await this.session.request(this.#agent, JSON.stringify(taskId), { subject: "job.label", wait: "first", ttlMs: 60_000 });
-      this.#labels.set(taskId, reply.json());
-      this.#keepOrders(this.#orders);
+      const reply = await this.session.request(this.#agent, JSON.stringify(id), { subject: "job.label", wait: "first", ttlMs: 60_000 });
+      return /** @type {Label} */ (reply.json());
     } catch (error) {
-      console.warn(error);
-      if (!this.#labels.get(taskId)) this.#labels.delete(taskId); // the next read asks again
-      this.#stale ||= error.details?.reason !== "dropped";
+      if (error instanceof AetherError && error.details.reason === "dropped") return undefined;
+      throw error;
     }
   }
 
-  /** Stores the orders that have no task yet. */
+  /** @param {string} taskId */
+  async #fetchLabel(taskId) {
+    this.#labels.set(taskId, null);
+    try {
+      const label = await this.#askLabel(taskId);
+      if (label) this.#labels.set(taskId, label);
+      this.#keepOrders(this.#orders);
+    } catch (error) {
+      console.warn(error);
+      this.#stale = true;
+    }
+    if (!this.#labels.get(taskId)) this.#labels.delete(taskId); // the next read asks again
+  }
+
+  /**
+   * Stores the orders that have no task yet.
+   * @param {Order[]} orders
+   */
   #keepOrders(orders) {
     const started = new Set(this.#tasks.map((task) => this.#labels.get(task.taskId)?.messageId));
     const kept = orders.filter((order) => !started.has(order.id) && Date.now() - order.sentAt < orderLifeMs);
-    localStorage.setItem(`orders ${this.user}`, JSON.stringify(kept));
+    try {
+      localStorage.setItem(`orders ${this.user}`, JSON.stringify(kept));
+    } catch {
+      this.#unstoredOrders = kept;
+    }
     this.changed();
   }
 
+  /**
+   * @param {Order} order
+   * @returns {Row}
+   */
   #describeOrder({ id, title, failed }) {
     const detail = failed ? "The job could not be started" : "Waiting for your agent";
     return { id, title, status: failed ? "failed" : "accepted", completion: 0, detail, open: !failed, cancellable: false };
   }
 
+  /**
+   * @param {TaskInfo} task
+   * @returns {Row}
+   */
   #describeTask({ taskId: id, status, error, lastReport }) {
     const live = this.#reports.get(id);
-    const report = live?.progress >= (lastReport?.progress ?? 0) ? live : lastReport;
+    const report = live && live.progress >= (lastReport?.progress ?? 0) ? live : lastReport;
     const open = !ended.includes(status);
     const title = this.#labels.get(id)?.title || `Job ${id.slice(-6)}`;
     const job = { id, title, status: TaskStatus[status].toLowerCase(), completion: report?.progress ?? 0, open, cancellable: open };
-    if (status === TaskStatus.COMPLETED) return { ...job, completion: 1, detail: job.completion === 1 ? report.message : "Done" };
+    if (status === TaskStatus.COMPLETED) return { ...job, completion: 1, detail: report?.progress === 1 ? report.message : "Done" };
     if (status === TaskStatus.QUEUED) return { ...job, detail: "Waiting for a worker" };
     return { ...job, detail: open ? (report?.message ?? "Starting") : error };
   }

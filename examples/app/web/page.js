@@ -3,19 +3,23 @@
 import { connect } from "./aether.js";
 import { Jobs } from "./jobs.js";
 
+/** @type {(selector: string, parent?: ParentNode) => any} */
 const $ = (selector, parent = document) => parent.querySelector(selector);
 const query = new URLSearchParams(location.search);
 
 // The demo's sign-in. Replace it together with customerOf in backend.go.
 const customer = query.get("customer") ?? "alice";
 fillSelect($("#customer"), new Set(["alice", "bob", customer]), customer);
-$("#customer").onchange = ({ target }) => {
-  query.set("customer", target.value);
-  location.search = query;
+$("#customer").onchange = () => {
+  query.set("customer", $("#customer").value);
+  location.search = query.toString();
 };
 
-/** @param {AbortSignal} signal */
-async function fetchSession(signal) {
+/**
+ * @param {AbortSignal | null} signal
+ * @returns {Promise<{url: string, user: string, workspaces: [string, ...string[]], token: string}>}
+ */
+async function fetchSession(signal = null) {
   const response = await fetch(`session?${new URLSearchParams({ customer })}`, { method: "POST", signal });
   if (!response.ok) throw new Error(await response.text());
   return response.json();
@@ -37,20 +41,24 @@ async function open() {
 
   showConnection(session.state);
   session.on("state", () => showConnection(session.state));
-  session.ended.then((error) => error && showProblem(`${error.message}. Reload the page to connect again.`));
+  void session.ended.then((error) => error && showProblem(`${error.message}. Reload the page to connect again.`));
 
-  fillSelect($("#workspace"), workspaces, workspace);
-  $("#workspace").onchange = async ({ target }) => {
-    await act(target, () => jobs.switchTo(target.value));
-    target.value = session.workspace;
+  /** @type {HTMLSelectElement} */
+  const menu = $("#workspace");
+  fillSelect(menu, workspaces, workspace);
+  menu.onchange = async () => {
+    await act(menu, () => jobs.switchTo(menu.value));
+    menu.value = session.workspace;
     query.set("workspace", session.workspace);
     history.replaceState(null, "", `?${query}`);
   };
-  $("#order").onsubmit = (event) => {
+  /** @type {HTMLFormElement} */
+  const form = $("#order");
+  form.onsubmit = (event) => {
     event.preventDefault();
-    act($("#start"), () => jobs.start(valuesOf(event.target)));
+    void act($("#start"), () => jobs.start(valuesOf(form)));
   };
-  $("#start").disabled = $("#workspace").disabled = false;
+  $("#start").disabled = menu.disabled = false;
 }
 
 /** @param {Jobs} jobs */
@@ -65,7 +73,7 @@ function showJobs(jobs) {
     $(".detail", row).textContent = job.detail;
     $("button", row).hidden = !job.cancellable;
     $("button", row).ariaLabel = `Cancel ${job.title}`;
-    $("button", row).onclick = ({ target }) => act(target, () => jobs.cancel(job.id));
+    $("button", row).onclick = () => act($("button", row), () => jobs.cancel(job.id));
     return row;
   });
   // Rows stay in place, so that a button keeps its focus.
@@ -99,8 +107,11 @@ async function act(control, action) {
 
 /** @param {HTMLFormElement} form */
 function valuesOf(form) {
+  /** @type {NodeListOf<HTMLInputElement>} */
+  const fields = form.querySelectorAll("[name]");
+  /** @param {HTMLInputElement} field */
   const read = (field) => ({ checkbox: field.checked, number: field.valueAsNumber })[field.type] ?? field.value;
-  return Object.fromEntries([...form.querySelectorAll("[name]")].map((field) => [field.name, read(field)]));
+  return Object.fromEntries([...fields].map((field) => [field.name, read(field)]));
 }
 
 /**
@@ -118,9 +129,9 @@ async function keepTrying() {
     await open();
     showProblem("");
   } catch (error) {
-    showProblem(error.message);
+    showProblem(/** @type {Error} */ (error).message);
     setTimeout(keepTrying, 3000);
   }
 }
 
-keepTrying();
+void keepTrying();

@@ -11,17 +11,47 @@ const row = (page, title) => page.getByRole('listitem').filter({ has: page.getBy
 const shows = (page, title, text) => row(page, title).getByText(text).waitFor();
 const isEmpty = (page) => page.getByText('There are no imports').waitFor();
 
-async function start(page, title, invoices, broken = false) {
+async function submit(page, title, invoices, broken = false) {
   await page.getByLabel('Name').fill(title);
   await page.getByLabel('Number of invoices').fill(String(invoices));
   await page.getByLabel('Include a broken invoice').setChecked(broken);
   await page.getByRole('button', { name: 'Start import' }).click();
+}
+
+async function start(page, title, invoices, broken) {
+  await submit(page, title, invoices, broken);
   await row(page, title).first().waitFor();
+}
+
+/** Runs in the page. Its list lacks all tasks, as if they were too old, and its agent drops the job "Unwanted". */
+async function loseTasks() {
+  const { prototype } = (await import('/aether.js')).Session;
+  const { send } = prototype;
+  prototype.tasks = async () => [];
+  prototype.send = function (to, payload, options) {
+    return payload.includes('Unwanted') ? send.call(this, to, '"none"', { subject: 'job.label' }) : send.call(this, to, payload, options);
+  };
+}
+
+function blockStorage() {
+  Object.defineProperty(window, 'localStorage', {
+    get() {
+      throw new DOMException('Access is denied', 'SecurityError');
+    },
+  });
 }
 
 const options = { gateways: [app, gateway].map((url) => ({ origin: () => url })), context: { viewport: { width: 1100, height: 560 } } };
 
 scenario('app: jobs survive a reload and a lost connection, and stay with their customer and workspace', options, async ({ context, page }) => {
+  const carol = await context.newPage();
+  await carol.addInitScript(blockStorage);
+  await carol.goto(`${app}/?customer=carol`);
+  await carol.evaluate(loseTasks);
+  await start(carol, 'Unwanted', 1);
+  await submit(carol, 'Unlisted', 1);
+
+  await page.bringToFront();
   await page.goto(app);
   await start(page, 'January invoices', 8);
   await start(page, 'February invoices', 6, true);
@@ -68,4 +98,7 @@ scenario('app: jobs survive a reload and a lost connection, and stay with their 
   const later = await context.newPage();
   await later.goto(app);
   await shows(later, 'April', 'could not be started');
+
+  await row(carol, 'Unlisted').waitFor({ state: 'detached' });
+  await shows(carol, 'Unwanted', 'could not be started');
 });
