@@ -153,12 +153,13 @@ lint-go:
 	$(LINT) run
 	$(LINT_BENCH) run
 
-# Run only the TypeScript linter and type checks
+# Run only the linter and type checks of TypeScript and JavaScript
 .PHONY: lint-ts
 lint-ts:
 	scripts/npm.sh
 	node_modules/.bin/biome lint --error-on-warnings
 	node_modules/.bin/tsc -p web/sdk --noEmit
+	node_modules/.bin/tsc -p examples/app
 	node_modules/.bin/tsc -p examples/browser-chat
 	node_modules/.bin/tsc -p examples/shop --customConditions source --allowImportingTsExtensions
 	node_modules/.bin/tsc -p examples/refund-typescript --customConditions source --noEmit

@@ -59,7 +59,8 @@ export class Assistant {
     };
     const child = spawn(command, args, { cwd: path.join(root, 'examples/python'), env });
     this.#children.push(child);
-    const lines = (this.output[name] = []);
+    const lines = [];
+    this.output[name] = lines;
     for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', (line) => lines.push(line));
     await eventually(`the start of the ${name}`, () => lines.some((line) => ready.test(line)));
   }

@@ -1,7 +1,7 @@
 // Operators and users at the console.
 
 import assert from 'node:assert/strict';
-import { alone, createTask, leave, operatorToken, received, report, say, says, userToken } from '../harness/control.mjs';
+import { alone, createTask, leave, operatorToken, received, report, say, says } from '../harness/control.mjs';
 import { Console } from '../harness/console.mjs';
 import { scenario } from '../harness/scenario.mjs';
 import { numbered } from '../harness/visit.mjs';

@@ -10,6 +10,7 @@ const texts = [
   '<script>hacked(2)</script>',
   '"><svg onload=hacked(3)>',
   '<a href="javascript:hacked(4)">press</a>',
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: the page must show it as text
   "'-hacked(5)-'${hacked(6)}{{hacked(7)}}",
   'javascript:hacked(8)',
 ];
