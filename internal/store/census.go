@@ -20,6 +20,8 @@ type RetryCount struct {
 	Retries int64
 	// OldestMS is the earliest time at which one of them was written.
 	OldestMS int64
+	// First is the lowest of their positions.
+	First int64
 }
 
 // TaskQueue describes the queued tasks of one target or pool.

@@ -49,6 +49,7 @@ type Partition struct {
 
 	mu           sync.Mutex // a leaf
 	dispositions fifo.Map[messageKey, disposal]
+	sendTimes    fifo.Map[logPlace, int64] // of retried messages, in Unix milliseconds
 }
 
 // Options configure an [Inspector]. All are required.
@@ -83,6 +84,7 @@ type Inspector struct {
 func New(o Options) *Inspector {
 	for _, p := range o.Partitions {
 		p.dispositions = fifo.New[messageKey, disposal](maxDispositions)
+		p.sendTimes = fifo.New[logPlace, int64](maxSendTimes)
 	}
 	return &Inspector{o: o, rejections: fifo.New[uint64, Rejection](maxRejections)}
 }

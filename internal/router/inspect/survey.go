@@ -190,6 +190,7 @@ func (s *survey) prepare(ctx context.Context) error {
 		s.allEvents[p.Address] = p.Position
 	}
 	retries, err := s.from.CountRetries(ctx, s.first, s.last)
+	s.dateRetries(ctx, retries)
 	for _, c := range retries {
 		s.retries[c.Address] = c
 	}
@@ -272,8 +273,8 @@ func (s *survey) finish(counted Backlog) {
 	if r, ok := s.retries[b.Address]; ok {
 		delete(s.retries, b.Address)
 		b.Count, b.Retrying = b.Count+uint64(r.Retries), uint64(r.Retries)
-		if failed := time.UnixMilli(r.OldestMS); b.Oldest.IsZero() || failed.Before(b.Oldest) {
-			b.Oldest = failed
+		if sent := time.UnixMilli(r.OldestMS); b.Oldest.IsZero() || sent.Before(b.Oldest) {
+			b.Oldest = sent
 		}
 	}
 	if state := s.pools[b.Address]; state != nil {

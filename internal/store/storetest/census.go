@@ -59,8 +59,8 @@ func countRetries(t *testing.T, b *fixture) {
 	got := map[string]int64{}
 	for _, c := range counts {
 		got[c.Address] = c.Retries
-		if c.OldestMS <= 0 {
-			t.Errorf("%+v has no time", c)
+		if c.OldestMS <= 0 || c.First != 3 {
+			t.Errorf("%+v has no time, or the wrong first position", c)
 		}
 	}
 	if diff := cmp.Diff(map[string]int64{"a": 2, "tb::w::i": 3}, got); diff != "" || err != nil {

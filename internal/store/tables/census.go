@@ -15,7 +15,7 @@ const (
 		left join positions p on p.identity = s.address and p.address = s.address and p.identity >= $1
 		order by s.address, s.last_position`
 	selectRangeAddresses = `select address from notes where last_position is not null and address >= $1 order by address limit $2`
-	countRetries         = `select address, count(*), min(written_at) from retries r
+	countRetries         = `select address, count(*), min(written_at), min(position) from retries r
 		where address >= $1 and address <= $2 and (address like 'tb::%' or exists (select 1 from positions p
 			where p.identity = r.address and p.address = r.address and p.position >= r.position))
 		group by address`
@@ -66,7 +66,7 @@ func (t *Tables) CountRetries(ctx context.Context, first, last string) ([]store.
 		return nil, err
 	}
 	return readRows(ctx, t, "count retries", countRetries, []any{first, last},
-		func(c *store.RetryCount) []any { return []any{&c.Address, &c.Retries, &c.OldestMS} })
+		func(c *store.RetryCount) []any { return []any{&c.Address, &c.Retries, &c.OldestMS, &c.First} })
 }
 
 // CountOpenTasks implements [store.Census].

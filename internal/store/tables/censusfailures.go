@@ -24,7 +24,7 @@ const (
 				and (later.state = 'failed' and later.ended_at >= $1 or later.state <> 'failed' and later.started_at between 1 and $2))
 		order by f.ended_at desc`
 
-	countFailedRetries = `select address, count(*), min(written_at) from retries where nacks + crashes > 0 group by address order by 2 desc, 1`
+	countFailedRetries = `select address, count(*), min(written_at), min(position) from retries where nacks + crashes > 0 group by address order by 2 desc, 1`
 )
 
 // TaskCounts implements [store.Census].
@@ -44,6 +44,6 @@ func (t *Tables) FailingLaunches(ctx context.Context, since, startedBy time.Time
 // CountFailedRetries implements [store.Census].
 func (t *Tables) CountFailedRetries(ctx context.Context) ([]store.RetryCount, error) {
 	return readRows(ctx, t, "count failed messages", countFailedRetries, nil, func(c *store.RetryCount) []any {
-		return []any{&c.Address, &c.Retries, &c.OldestMS}
+		return []any{&c.Address, &c.Retries, &c.OldestMS, &c.First}
 	})
 }

@@ -884,7 +884,7 @@ type Backlog struct {
 	Messages int64 `protobuf:"varint,2,opt,name=messages,proto3" json:"messages,omitempty"`
 	// The messages that wait for a retry.
 	Retrying int64 `protobuf:"varint,3,opt,name=retrying,proto3" json:"retrying,omitempty"`
-	// When the oldest message was sent. For a retry, the time of its last failure counts.
+	// When the oldest message was sent. If the log cannot be read, a retry counts from its last failure.
 	OldestMs int64 `protobuf:"varint,4,opt,name=oldest_ms,json=oldestMs,proto3" json:"oldest_ms,omitempty"`
 	// Whether its consumer is connected. For a pool, whether it has a worker.
 	Connected     bool `protobuf:"varint,5,opt,name=connected,proto3" json:"connected,omitempty"`

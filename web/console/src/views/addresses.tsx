@@ -17,7 +17,7 @@ export const backlogLayout: Layout<Backlog> = {
   id: "backlogs", label: "Backlogs", keyOf: (b) => b.address, linkOf: (b) => href(["addresses", b.address]),
   columns: [
     { title: "Address", class: "wide", cell: (b) => <Address text={b.address} /> },
-    { title: "Pending", class: "number", cell: (b) => <>{b.retrying > 0n ? <span class="note">{exact(b.retrying)} retrying · </span> : null}{exact(b.messages)}</> },
+    { title: "Pending", class: "number", cell: (b) => <>{exact(b.messages)}{b.retrying > 0n ? <span class="note"> ({exact(b.retrying)} retrying)</span> : null}</> },
     { title: "Oldest", class: "number", cell: (b) => age(b.oldestMs) },
     { title: "Consumer", cell: (b) => consumerBadge(b.connected) },
   ],

@@ -508,7 +508,7 @@ export type Backlog = Message<"aether.admin.v1.Backlog"> & {
   retrying: bigint;
 
   /**
-   * When the oldest message was sent. For a retry, the time of its last failure counts.
+   * When the oldest message was sent. If the log cannot be read, a retry counts from its last failure.
    *
    * @generated from field: int64 oldest_ms = 4;
    */
