@@ -220,7 +220,7 @@ func New(o Options) *Service {
 	s.inputs.Store = o.Store
 	s.traces = calltrace.New(o.Tracer, o.Store, s.chores)
 	s.controls = control.New(control.Options{Store: o.Store, Feed: o.Feed, Peers: o.Peers, Logger: s.o.Logger, Now: s.o.Now})
-	s.RoomWaits = roomwait.New(o.Presence, s.o.Now)
+	s.RoomWaits = roomwait.New(o.Presence, s.o.Logger, s.o.Now)
 	s.dispatcher = dispatch.New(s.ctx, dispatchedTasks{s}, dispatch.Options{
 		Store: o.Store, Machine: &s.machine, Peers: o.Peers, Presence: o.Presence, Chores: s.chores, Launches: &s.stats.Launches,
 		Accepting: s.o.Accepting, NewToken: o.NewToken, Logger: s.o.Logger, LogFailure: s.errors.LogFailure, Now: s.o.Now,

@@ -8,12 +8,14 @@ package roomwait
 import (
 	"context"
 	"encoding/json"
+	"log/slog"
 	"maps"
 	"slices"
 	"sync"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -58,6 +60,8 @@ type Waits struct {
 	notices       presence.Notices
 	now           func() time.Time
 	stopListening func()
+	log           *slog.Logger
+	warnings      loglimit.Limiter // by workspace
 
 	mu        sync.RWMutex
 	bySession map[string]map[write]rejection // on this gateway
@@ -65,8 +69,8 @@ type Waits struct {
 }
 
 // New returns an empty view.
-func New(notices presence.Notices, now func() time.Time) *Waits {
-	w := &Waits{notices: notices, now: now, bySession: map[string]map[write]rejection{}, announced: map[waiter]time.Time{}}
+func New(notices presence.Notices, log *slog.Logger, now func() time.Time) *Waits {
+	w := &Waits{notices: notices, log: log, now: now, bySession: map[string]map[write]rejection{}, announced: map[waiter]time.Time{}}
 	w.stopListening = notices.Listen(kindWaiting, func(n presence.Notice) {
 		var decoded notice
 		if json.Unmarshal(n.Payload, &decoded) == nil {
@@ -110,6 +114,10 @@ func (w *Waits) Affects(session string) bool {
 }
 
 func (w *Waits) note(session string, key write, who waiter, shortage *quota.Shortage) {
+	_, due := w.warnings.Allow(loglimit.Rate{Every: time.Minute}, w.now(), shortage.Workspace)
+	if due {
+		w.log.Warn("calls wait for room in the storage quota; raise limits.stored_bytes_per_workspace, or make room", "workspace", shortage.Workspace)
+	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	rejections := w.bySession[session]
