@@ -38,6 +38,7 @@ type Backend struct {
 	Files    blob.Store       // nil: no files
 	presence presence.Gateway // nil: no peers
 	boot     router.Boot
+	replaced store.LogReplacement
 	checks   map[string]ops.Check
 	jobs     []maintenance.Job
 	lost     <-chan error   // receives why the gateway lost its lock on the database; may be nil
@@ -156,8 +157,12 @@ func (b *Backend) openPostgres(ctx context.Context, cfg *config.Config, log *slo
 		return err
 	}
 	lock := func() error { return b.Lock(ctx, log, s, cfg.Redis.URL != "") }
+	readReplacement := func() (err error) {
+		b.replaced, err = ReadReplacement(ctx, cfg)
+		return err
+	}
 	// The second check finds a move that has run meanwhile. Only a gateway that has the lock changes the settings of the others.
-	steps := []func() error{check, open, lock, check}
+	steps := []func() error{check, open, lock, check, readReplacement}
 	if cfg.EmbeddedLog() && !dir.Record.Used() {
 		steps = append(steps, func() error { return Pair(ctx, cfg, log, dir) })
 	}

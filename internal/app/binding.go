@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/binding"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
@@ -116,6 +117,20 @@ func ReadRecord(ctx context.Context, cfg *config.Config) (record binding.Record,
 		return err
 	})
 	return record, err
+}
+
+// ReadReplacement returns the latest replacement of the log by `gateway move`. A store in SQLite has none.
+func ReadReplacement(ctx context.Context, cfg *config.Config) (replacement store.LogReplacement, err error) {
+	if cfg.EmbeddedStore() {
+		return nil, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, RecordTimeout)
+	defer cancel()
+	err = WithPostgres(ctx, cfg, "read the replacement of the log", func(ctx context.Context, db *sql.DB) (err error) {
+		replacement, err = binding.ReadReplacement(ctx, db)
+		return err
+	})
+	return replacement, err
 }
 
 // WriteRecord stores in PostgreSQL which log and data directory the database belongs to.

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"database/sql"
 	"fmt"
 	"time"
 
@@ -11,7 +10,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/store/binding"
 	"github.com/aether-gateway/gateway/internal/streams/rabbitmq"
 )
 
@@ -35,35 +33,26 @@ func describeLoss(loss backlog.Loss) (text, fix string) {
 
 // examineLosses reports the losses that the gateways have recorded.
 func examineLosses(ctx context.Context, r *report, cfg *config.Config, s store.Backlogs) {
+	replacement, err := app.ReadReplacement(ctx, cfg)
+	if r.failed(err) {
+		return
+	}
 	for partition := range gateway.Placement(cfg).Count() {
 		mark, err := s.IndexMark(ctx, partition)
 		if r.failed(err) {
 			return
 		}
-		loss, found := backlog.RecentLoss(mark, time.Now())
+		loss, found := backlog.RecentLoss(mark, replacement, time.Now())
 		if !found {
 			continue
 		}
 		level := levelWarning
-		if time.Since(loss.FoundAt) < lossProblemTime && !wasMoved(ctx, r, cfg, mark) {
+		if time.Since(loss.FoundAt) < lossProblemTime {
 			level = levelProblem
 		}
 		text, fix := describeLoss(loss)
 		r.add(level, text, fix)
 	}
-}
-
-// wasMoved reports whether `gateway move` has caused the loss that a mark records.
-func wasMoved(ctx context.Context, r *report, cfg *config.Config, mark store.IndexMark) bool {
-	if cfg.EmbeddedStore() || mark.Gap.Reason != store.GapRecreated || mark.Gap.First > 0 {
-		return false
-	}
-	var replacement binding.Replacement
-	err := app.WithPostgres(ctx, cfg, "read the replacement of the log", func(ctx context.Context, db *sql.DB) (err error) {
-		replacement, err = binding.ReadReplacement(ctx, db)
-		return err
-	})
-	return !r.failed(err) && replacement[mark.Partition] == mark.Generation
 }
 
 // examineStreams reads each stream of the broker.

@@ -140,7 +140,7 @@ func (m *move) replaceLog(ctx context.Context) error {
 	if m.cfg.EmbeddedLog() && m.dir.Record.Used() {
 		return nil
 	}
-	replacement := binding.Replacement{}
+	replacement := store.LogReplacement{}
 	for partition := range gateway.Placement(m.cfg).Count() {
 		err := m.opened.Store.ResetStored(ctx, partition)
 		if err != nil {
@@ -150,7 +150,9 @@ func (m *move) replaceLog(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		replacement[partition] = mark.Generation + 1
+		if mark.Generation > 0 && mark.Position >= 0 { // an empty index fits the new log, so its next reset is a real loss
+			replacement[partition] = mark.Generation + 1
+		}
 	}
 	err := app.WithPostgres(ctx, m.cfg, "record the replacement of the log", func(ctx context.Context, db *sql.DB) error {
 		return binding.WriteReplacement(ctx, db, replacement)

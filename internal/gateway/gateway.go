@@ -140,6 +140,8 @@ type Options struct {
 	RetentionBytes int64
 	// LogSegments is [admin.Options.LogSegments].
 	LogSegments bool
+	// LogReplacement is [router.Options.LogReplacement].
+	LogReplacement store.LogReplacement
 	// DatabaseCopies is [admin.Options.DatabaseCopies].
 	DatabaseCopies func() []string
 	// ByteQuota and AddressQuota bound each workspace; 0 means no limit.
@@ -267,8 +269,8 @@ func New(o Options) *Gateway {
 		Workspaces: o.Store, AutoCreate: o.AutoCreate, UserAgents: o.UserAgents, MemberGrace: workspace.Grace{Period: o.MemberGrace, Revoked: g.Trust.UserRevoked},
 		Presence: o.Presence, Boot: o.Boot, Refusals: g.refusals, CheckAgentScoped: g.watchAgentScoped(o),
 		MaxPayload: o.MaxPayload, CacheBytes: o.CacheBytes, Shared: o.Shared, Pools: o.Pools, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
-		MaxMessageIDs: o.MaxMessageIDs,
-		Retention:     o.Retention, RetentionBytes: o.RetentionBytes, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,
+		MaxMessageIDs: o.MaxMessageIDs, LogReplacement: o.LogReplacement,
+		Retention: o.Retention, RetentionBytes: o.RetentionBytes, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,
 		Tracer: o.Tracer, Topics: topology.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable, BesideMessages: g.Quota.BesideMessages,
 	})
 	g.Router.Workspaces().SetErased(g.Trust.Erased)

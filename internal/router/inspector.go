@@ -20,7 +20,7 @@ func (r *Router) openInspector() {
 	}
 	r.inspector = inspect.New(inspect.Options{
 		Partitions: parts, Placement: r.opts.Placement, Store: r.store, Pools: r.pools, Workspaces: r.workspaces,
-		Deleted: r.deletedAt, Progress: r.stateOf, Open: r.openOf, MaxPayload: r.opts.MaxPayload, Now: r.now,
+		Deleted: r.deletedAt, Progress: r.stateOf, Open: r.openOf, MaxPayload: r.opts.MaxPayload, Now: r.now, LogReplacement: r.opts.LogReplacement,
 	})
 }
 

@@ -36,6 +36,8 @@ type Options struct {
 	Presence presence.Gateway
 	// Boot identifies this process; default [NewBoot].
 	Boot Boot
+	// LogReplacement names the resets of the log that are not reported to operators as losses. It may be nil.
+	LogReplacement store.LogReplacement
 	// Members stores the memberships. If it is nil, they are kept in memory only.
 	Members     store.Members
 	MemberGrace workspace.Grace

@@ -30,6 +30,10 @@ type IndexMark struct {
 	Gap IndexGap
 }
 
+// LogReplacement records that an operator has replaced the log on purpose. For each partition, it has the generation
+// that the backlog index gets when a gateway finds the new log.
+type LogReplacement map[int]int64
+
 // GapReason says why a consumer may have missed messages. The values are stored, and are those of
 // aether.v1.HistoryGap.
 type GapReason uint8

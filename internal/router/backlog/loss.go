@@ -18,9 +18,11 @@ type Loss struct {
 	Damaged bool
 }
 
-// RecentLoss returns the loss that a mark has recorded in the last seven days. Retention is no loss.
-func RecentLoss(mark store.IndexMark, now time.Time) (loss Loss, found bool) {
+// RecentLoss returns the loss that a mark has recorded in the last seven days. Retention is no loss, and neither
+// is the empty log that an operator has put in place.
+func RecentLoss(mark store.IndexMark, replacement store.LogReplacement, now time.Time) (loss Loss, found bool) {
 	loss = Loss{Partition: mark.Partition, FoundAt: time.UnixMilli(mark.Gap.AtMS), Damaged: mark.Gap.Reason == store.GapDamaged}
-	lost := loss.Damaged || mark.Gap.Reason == store.GapRecreated
+	replaced := mark.Gap.First == 0 && mark.Generation == replacement[mark.Partition]
+	lost := loss.Damaged || mark.Gap.Reason == store.GapRecreated && !replaced
 	return loss, lost && now.Sub(loss.FoundAt) < lossReportTime
 }

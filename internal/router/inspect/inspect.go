@@ -67,6 +67,8 @@ type Options struct {
 	Open       func(ctx context.Context, topic string) []Open
 	MaxPayload int
 	Now        func() time.Time
+	// LogReplacement is empty unless an operator has replaced the log.
+	LogReplacement store.LogReplacement
 }
 
 // Inspector answers queries about one gateway's log. It is safe for concurrent use.

@@ -10,7 +10,7 @@ import (
 func (x *Inspector) Losses() (losses []backlog.Loss) {
 	for _, p := range x.o.Partitions {
 		mark, _ := p.Index.Mark() // the loss of an outdated mark has still happened
-		if loss, found := backlog.RecentLoss(mark, time.Now()); found {
+		if loss, found := backlog.RecentLoss(mark, x.o.LogReplacement, time.Now()); found {
 			losses = append(losses, loss)
 		}
 	}
