@@ -17,13 +17,14 @@ const failedJobsTimeout = 500 * time.Millisecond
 func (r *Router) openOf(ctx context.Context, topic string) (list []inspect.Open) {
 	ctx, cancel := context.WithTimeout(ctx, failedJobsTimeout)
 	defer cancel()
+	engineKey := r.inspector.EngineKeyOf(topic)
 	var failed map[uint64]store.Retry
 	for _, sub := range r.subs.list() {
 		if failed == nil && sub.reads.Workers == topic && sub.worker != nil {
 			failed = sub.worker.FailedJobsOfPool(ctx)
 		}
 		for d := range sub.box.Unanswered {
-			if d.Address == topic {
+			if d.Address == topic || engineKey != "" && d.Address == engineKey {
 				job := failed[d.Position]
 				list = append(list, inspect.Open{
 					Topic: topic, Position: d.Position, Consumer: sub.reads.Identity, ForMS: d.ForMS,

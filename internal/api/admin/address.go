@@ -14,36 +14,41 @@ import (
 
 // ExplainAddress implements the service.
 func (s *Service) ExplainAddress(ctx context.Context, r *adminv1.ExplainAddressRequest) (*adminv1.ExplainAddressResponse, error) {
-	a, err := address.Parse(r.GetAddress())
-	if err != nil {
+	name := r.GetAddress()
+	a, err := address.Parse(name)
+	switch {
+	case s.o.Inspector.IsEngineKey(name): // the totals and the overview name the engine for all workspaces like this
+	case err != nil:
 		return nil, status.Errorf(codes.InvalidArgument, "the address: %v", err)
-	}
-	if a.Mode() != address.Exclusive && a.Mode() != address.Workers {
+	case a.Mode() != address.Exclusive && a.Mode() != address.Workers:
 		return nil, status.Errorf(codes.InvalidArgument, "%s is a shared address, whose deliveries the gateway does not record", a)
+	default:
+		name = a.String()
 	}
-	list, complete, err := s.o.Finder.Unfinished(ctx, a.String())
+	list, complete, err := s.o.Finder.Unfinished(ctx, name)
 	if err != nil {
 		return nil, s.storeError("read the open messages", err)
 	}
 	response := &adminv1.ExplainAddressResponse{Incomplete: !complete}
-	response.OfflineReason, err = s.whyNoConsumer(ctx, a)
-	if err != nil {
-		return nil, s.storeError("look for a consumer", err)
+	if !address.IsEvent(name) { // triggers and an engine for all workspaces read events without holding their address
+		response.OfflineReason, err = s.whyNoConsumer(ctx, a)
+		if err != nil {
+			return nil, s.storeError("look for a consumer", err)
+		}
 	}
 	for _, m := range list {
 		response.Messages = append(response.Messages, &adminv1.OpenMessage{
 			MessageId: m.MessageID, Position: m.Position, Source: m.Source, Subject: m.Subject, Reason: m.Reason,
 		})
 	}
-	s.recordRead(ctx, "address explain", a.String(), "")
+	s.recordRead(ctx, "address explain", name, "")
 	return response, nil
 }
 
-// whyNoConsumer returns "" if an address has a consumer. So it does for events, which triggers and an engine for
-// all workspaces read without holding the address.
+// whyNoConsumer returns "" if an address has a consumer.
 func (s *Service) whyNoConsumer(ctx context.Context, a address.Address) (string, error) {
 	name := a.String()
-	if _, connected := s.o.Leases.Holder(name); connected || address.IsEvent(name) {
+	if _, connected := s.o.Leases.Holder(name); connected {
 		return "", nil
 	}
 	if a.Mode() == address.Workers {

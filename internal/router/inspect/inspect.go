@@ -77,6 +77,8 @@ type Inspector struct {
 	observers atomic.Int32
 	finding   sync.Mutex // admits one FindRecent
 
+	byEngineKey map[string]*Partition // see [Inspector.IsEngineKey]
+
 	mu         sync.Mutex // a leaf
 	rejections fifo.Map[uint64, Rejection]
 	rejected   uint64 // the key of the last rejection
@@ -84,11 +86,13 @@ type Inspector struct {
 
 // New returns an inspector. The partitions' tails must not have started.
 func New(o Options) *Inspector {
-	for _, p := range o.Partitions {
+	byEngineKey := map[string]*Partition{}
+	for i, p := range o.Partitions {
+		byEngineKey[backlog.AllEventsKey(i)] = p
 		p.dispositions = fifo.New[messageKey, disposal](maxDispositions)
 		p.sendTimes = fifo.New[logPlace, int64](maxSendTimes)
 	}
-	return &Inspector{o: o, rejections: fifo.New[uint64, Rejection](maxRejections)}
+	return &Inspector{o: o, byEngineKey: byEngineKey, rejections: fifo.New[uint64, Rejection](maxRejections)}
 }
 
 func (x *Inspector) partitionOf(topic string) *Partition {

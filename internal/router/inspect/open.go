@@ -6,8 +6,11 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // Open is a delivery that has had neither an ack nor a nack. Gateways exchange it.
@@ -32,14 +35,38 @@ func Longest(list []Open, n int) []Open {
 // Open returns the open deliveries of an address in this gateway's sessions.
 func (x *Inspector) Open(ctx context.Context, topic string) []Open { return x.o.Open(ctx, topic) }
 
-// Retries returns the stored retries of an address or a pool, by position.
+// Retries returns the stored retries of an address or a pool, by position. Those of an event address are followed
+// by the failed ones of the engine for all workspaces, which may concern other addresses of the partition.
 func (x *Inspector) Retries(ctx context.Context, topic string) ([]store.Retry, error) {
-	return x.o.Store.Retries(ctx, topic)
+	rows, err := x.o.Store.Retries(ctx, topic)
+	key := x.EngineKeyOf(topic)
+	if err != nil || key == "" {
+		return rows, err
+	}
+	ofEngine, err := x.o.Store.Retries(ctx, key)
+	ofEngine = slices.DeleteFunc(ofEngine, func(row store.Retry) bool { return retry.Failed(&row) == 0 })
+	return append(rows, ofEngine...), err
 }
+
+// EngineKeyOf returns the [backlog.AllEventsKey] under which the engine for all workspaces reads an event address.
+// It returns "" for anything else.
+func (x *Inspector) EngineKeyOf(topic string) string {
+	if !address.IsEvent(topic) || x.IsEngineKey(topic) {
+		return ""
+	}
+	return backlog.AllEventsKey(x.o.Placement.Of(topic))
+}
+
+// IsEngineKey reports whether a name is the [backlog.AllEventsKey] of a partition. Open, Retries and FindAt
+// accept such a key in place of an address.
+func (x *Inspector) IsEngineKey(name string) bool { return x.byEngineKey[name] != nil }
 
 // FindAt returns the messages of an address at some positions. It omits those that the log no longer has.
 func (x *Inspector) FindAt(ctx context.Context, topic string, positions []uint64) (list []Found, _ error) {
 	p := x.partitionOf(topic)
+	if x.IsEngineKey(topic) {
+		p, topic = x.byEngineKey[topic], address.AllEvents
+	}
 	fetcher := p.Log.NewFetcher()
 	for _, position := range positions {
 		v, err := fetcher.Fetch(topic, position)

@@ -47,7 +47,7 @@ func (x *Inspector) CommittedUpTo(ctx context.Context, a address.Address) (posit
 
 // Retry returns the stored retry of the message at a position, or nil.
 func (x *Inspector) Retry(ctx context.Context, a address.Address, position uint64) (*store.Retry, error) {
-	rows, err := x.o.Store.Retries(ctx, a.String())
+	rows, err := x.Retries(ctx, a.String())
 	if i := slices.IndexFunc(rows, func(row store.Retry) bool { return row.Position == position }); i >= 0 {
 		return &rows[i], err
 	}

@@ -37,6 +37,8 @@ export function AddressPage({ admin, route }: ViewProps): JSX.Element {
   } else if (topic && exclusive.test(address)) {
     facts.unshift(["Pending", `${exact(topic.backlog)}${topic.backlogExact ? "" : "+"}`], ["Oldest", age(topic.oldestUnreadMs)], ["Consumer", consumerBadge(topic.connected)]);
   }
+  const isEngine: boolean = address.startsWith("event::*/");
+  const note: string = isEngine ? "These are the events that the workflow engine for all workspaces reads from one partition." : "This address has no backlog and no recent messages.";
   const purged = (): void => {
     setPurges(purges + 1);
     loaded.again();
@@ -58,7 +60,7 @@ export function AddressPage({ admin, route }: ViewProps): JSX.Element {
       <Status of={loaded} />
       {loaded.value ? (
         <section class="panel figures" aria-label="Summary" data-testid="summary">
-          {topic || pool ? <Facts facts={facts} /> : <p class="note">This address has no backlog and no recent messages.</p>}
+          {topic || pool ? <Facts facts={facts} /> : <p class="note">{note}</p>}
           <Related links={[
             ["Dead letters", href(["dead-letters"], { prefix: address })], ["Tasks", href(["tasks"], tasksOf(address))],
             ["Sessions", href(["sessions"], { prefix: address.replace(/^tb::(.*)/s, "ta::$1::") })], ["Watch new messages", href(["tail"], { target: address })],
@@ -66,7 +68,7 @@ export function AddressPage({ admin, route }: ViewProps): JSX.Element {
         </section>
       ) : null}
       {pool || exclusive.test(address) ? <AddressCauses admin={admin} address={address} hasBacklog={Boolean(topic?.backlog || pool?.backlog)} /> : null}
-      {exclusive.test(address) ? <Pending key={purges} admin={admin} route={route} topic={topic} /> : null}
+      {exclusive.test(address) && !isEngine ? <Pending key={purges} admin={admin} route={route} topic={topic} /> : null}
     </Page>
   );
 }
