@@ -52,6 +52,9 @@ func (s site) expectData(texts ...string) {
 			s.t.Errorf("%q is missing:\n%s", text, out)
 		}
 	}
+	if status := s.operate(g, "status"); strings.Contains(status, "lost its end") {
+		s.t.Errorf("status reports the move as a loss:\n%s", status)
+	}
 }
 
 // copyOnly leaves the state of a move that was killed just after its hand-over.

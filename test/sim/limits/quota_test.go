@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"strings"
 	"testing"
 	"time"
@@ -78,7 +79,10 @@ func TestAcceptedWorkUsesTheReserve(t *testing.T) {
 
 // Each call waits at another kind of write. The workspace has room for their journals, which must not grow meanwhile.
 func TestCallsWaitForRoomInPlace(t *testing.T) {
-	inWorldWith(t, withSmallQuota(), func(t *testing.T, w *world.World) {
+	var log logLines
+	o := withSmallQuota()
+	o.Logger = slog.New(slog.NewTextHandler(&log, nil))
+	inWorldWith(t, o, func(t *testing.T, w *world.World) {
 		large, sink := strings.Repeat("x", smallQuota/10), agent("sink").String()
 		var effects inbox[string]
 		step := func(ctx context.Context, call *client.Call, name, result string, also func(context.Context, *client.Call) error) error {
@@ -129,7 +133,10 @@ func TestCallsWaitForRoomInPlace(t *testing.T) {
 			check(t, err)
 			return usage.Total()
 		}
-		time.Sleep(time.Minute)
+		time.Sleep(50 * time.Second)
+		const warning = `msg="calls wait for room in the storage quota`
+		wantEqual(t, "the warnings", strings.Count(strings.Join(log.all(), ""), warning), 1)
+		time.Sleep(10 * time.Second)
 		before := stored()
 		time.Sleep(testtier.Size(2*time.Minute, time.Hour))
 		wantEqual(t, "the stored bytes", stored(), before)
