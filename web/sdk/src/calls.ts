@@ -9,7 +9,6 @@ import { flowExtension } from "./connection/extensions.js";
 import type { Operation, SwitchOrder } from "./connection/switchorder.js";
 import { largeBytes } from "./connection/upload.js";
 import { encodable } from "./frame.js";
-import { FileRequest_OpType } from "./gen/aether/v1/file_pb.js";
 import { UpstreamMessageSchema } from "./gen/aether/v1/gateway_pb.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import type { Link } from "./link.js";
@@ -99,19 +98,10 @@ export class Calls {
     else this.#running++;
     this.#ends.add(late.reject);
     const request: Request = { isSwitch: frame.case === "switchWorkspace", mayBeFollowed: () => request.link?.alive === true };
-    if (writesToWorkspace(frame)) {
-      request.fail = (error: AetherError): void => {
-        late.reject(error);
-        over.abort(null);
-      };
-    }
     if (frame.case !== "reauthenticate") this.order.enter(request);
     try {
       if (queued) await Promise.race([turn.promise, late.promise]);
       return await Promise.race([this.run(request, copy, size + maxAdded, o.repeat, timeoutMs, over.signal), late.promise]);
-    } catch (error) {
-      if (request.isSwitch) this.order.switchFailed(request, error);
-      throw error;
     } finally {
       over.abort(null); // the default reason captures a stack trace
       o.signal?.removeEventListener("abort", aborted);
@@ -202,12 +192,6 @@ export class Calls {
   private transient(code: string): boolean {
     return code === "ERR_UNAVAILABLE" || (!this.failFast && (code === "ERR_RATE_LIMITED" || code === "ERR_WORKSPACE_RATE_LIMITED"));
   }
-}
-
-/** Whether a frame changes something in the session's current workspace. */
-function writesToWorkspace(frame: Frame): boolean {
-  if (frame.case === "fileRequest") return frame.value.op === FileRequest_OpType.UPLOAD;
-  return frame.case === "createTask" || frame.case === "conversationOp";
 }
 
 /** The error code in a typed answer, or "". */

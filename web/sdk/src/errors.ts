@@ -14,7 +14,7 @@ export type ClientCode =
   | "CLIENT_DUPLICATE_IDENTITY"
   /** The token provider failed; its error is the cause. */
   | "CLIENT_TOKEN_PROVIDER"
-  /** The call ended before the message was handed to the gateway. */
+  /** The call timed out before the message was handed to the gateway. */
   | "CLIENT_NOT_SENT"
   /** The call timed out before the gateway responded; retry with the same message id. */
   | "CLIENT_UNKNOWN_OUTCOME"

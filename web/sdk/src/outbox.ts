@@ -66,12 +66,8 @@ export class Outbox {
     const p: Pending = {
       ...o,
       result: deferred(),
-      operation: {
-        isSwitch: false,
-        // A tracked send may wait for its receivers for an hour.
-        mayBeFollowed: () => o.frame.tracking !== undefined && p.link?.alive === true,
-        fail: (error: AetherError): void => this.finish(p, error),
-      },
+      // A tracked send may wait for its receivers for an hour.
+      operation: { isSwitch: false, mayBeFollowed: () => o.frame.tracking !== undefined && p.link?.alive === true },
       abandoned: new AbortController(),
       sequence: ++this.#sequence,
       tried: 0,

@@ -411,8 +411,7 @@ export class Session {
 
   /**
    * Moves a user to another workspace. If the gateway rejects the switch, nothing changes. The switch waits for earlier
-   * sends, and later sends and calls wait for it, also across a reconnect. If it is rejected, or times out after 30 s, the
-   * sends, uploads, new calls, new tasks and changes of conversations that wait for it fail with CLIENT_NOT_SENT.
+   * sends, and later sends and calls wait for it, also across a reconnect.
    */
   async switchWorkspace(workspace: string): Promise<void> {
     if (!workspace) throw invalid("the workspace is empty");

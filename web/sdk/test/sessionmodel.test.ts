@@ -12,8 +12,6 @@ interface Step {
   kind: "send" | "switch";
   /** "ok" or an error's code; undefined until it settles. */
   outcome?: string;
-  /** The last switch before it, if that had not settled. */
-  awaited: number | undefined;
 }
 
 async function play(seed: number): Promise<void> {
@@ -68,8 +66,7 @@ async function play(seed: number): Promise<void> {
   beat();
 
   const begin = (kind: Step["kind"], run: (id: string) => Promise<unknown>): void => {
-    const lastSwitch = steps.findLastIndex((earlier) => earlier.kind === "switch");
-    const step: Step = { kind, awaited: lastSwitch < 0 || steps[lastSwitch]?.outcome ? undefined : lastSwitch };
+    const step: Step = { kind };
     const outcome = run(String(steps.length)).then(() => "ok", (e: AetherError) => e.code);
     steps.push(step);
     void outcome.then((outcome) => Object.assign(step, { outcome }));
@@ -96,11 +93,10 @@ async function play(seed: number): Promise<void> {
   else assert.deepEqual([session.state, steps.at(-1)?.outcome], ["connected", "ok"]);
   assert.deepEqual([...effects.keys()], [...effects.keys()].sort((a, b) => a - b), "the order of the effects");
   let confirmed = -1;
-  for (const [i, { kind, outcome, awaited }] of steps.entries()) {
+  for (const [i, { kind, outcome }] of steps.entries()) {
     const workspace = effects.get(i);
     assert.ok(outcome, `step ${i} has not settled`);
     if (outcome !== "CLIENT_UNKNOWN_OUTCOME" && kind === "send") assert.equal(workspace !== undefined, outcome === "ok", `send ${i}: ${outcome}`);
-    if (kind === "send" && workspace !== undefined && awaited !== undefined) assert.equal(workspace, awaited, `the workspace of send ${i}`);
     if (kind === "switch" && outcome === "ok") confirmed = i;
     // A later switch with an unknown outcome may have taken effect.
     if (workspace !== undefined) assert.ok(confirmed <= workspace && workspace <= i, `step ${i} ran in workspace ${workspace}, after switch ${confirmed}`);

@@ -1,4 +1,3 @@
-import { AetherError, messageOf } from "../errors.js";
 import type { Deferred } from "../events.js";
 import { deferred } from "../events.js";
 
@@ -7,8 +6,6 @@ export interface Operation {
   isSwitch: boolean;
   /** Whether a later switch may follow it without waiting for its end. */
   mayBeFollowed(): boolean;
-  /** Ends it unsent. Only an operation whose effect depends on the workspace has this function. */
-  fail?: (error: AetherError) => void;
 }
 
 /**
@@ -33,17 +30,6 @@ export class SwitchOrder {
     if (!operation.isSwitch) return;
     this.#switches--;
     this.switchEnded();
-  }
-
-  /** Fails the operations that were meant for the workspace of a failed switch. Call it before that switch leaves. */
-  switchFailed(failed: Operation, cause: unknown): void {
-    const message: string = `not sent, because the preceding workspace switch has failed: ${messageOf(cause)}`;
-    const open: Operation[] = [...this.#open];
-    for (const later of open.slice(open.indexOf(failed) + 1)) {
-      if (later.isSwitch) return;
-      // It is not retryable, because a retry would use the old workspace.
-      later.fail?.(new AetherError("CLIENT_NOT_SENT", message, { cause, details: { reason: "switch_failed" } }));
-    }
   }
 
   /** Whether an operation may go to the gateway now. One that has not entered always may. */
