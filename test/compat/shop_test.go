@@ -30,7 +30,7 @@ var frameworkPython = sync.OnceValues(func() (string, error) {
 		return "", err
 	}
 	python := strings.TrimSpace(path)
-	_, err = run(testservices.Command(os.TempDir(), nil, python, "-c", "import agents, langgraph.prebuilt, pydantic_ai"))
+	_, err = run(testservices.Command(os.TempDir(), nil, python, "-P", "-c", "import agents, langgraph.prebuilt, pydantic_ai"))
 	return python, err
 })
 
