@@ -33,8 +33,8 @@ type TaskChanged struct {
 	Before, Status TaskStatus
 	// Reason is why it failed, was cancelled, or is waiting.
 	Reason string
-	// Progress is the worker's latest report, at most one per second; nil for a state
-	// change. A subscription begins with the stored report, also after a reconnect.
+	// Progress is the worker's latest report, at most one per second and one before the end; nil for
+	// a state change. A subscription begins with the stored report, also after a reconnect.
 	Progress *Progress
 	// At is the time of the change by the gateway's clock, to the millisecond.
 	At time.Time

@@ -44,6 +44,9 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	if effects.Has(machine.StopWorker) {
 		s.Notices.NotifyStop(after, before.AssignedTo)
 	}
+	if effects.Has(machine.Ended) {
+		s.Notices.PublishReport(after.ID) // followers get no report after the end
+	}
 	s.events.Publish(before, w)
 	if before.State.Over() {
 		s.Cascades.WatchDeadline(after.DeadlineAt) // a retry restarts the time

@@ -3,6 +3,8 @@ package notify
 import (
 	"cmp"
 	"encoding/json"
+	"maps"
+	"slices"
 	"sync"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
@@ -20,7 +22,7 @@ type report struct {
 	Event     []byte `json:"event"` // a TaskProgressEvent
 }
 
-// reports buffers the newest report of each task until the next tick.
+// reports buffers the newest report of each task until the next tick, or the task's end.
 type reports struct {
 	mu sync.Mutex
 	by map[string]report // at most maxReports; further ones are dropped, and followers get them from the store
@@ -45,18 +47,26 @@ func (s *Service) Reported(id, workspace string, encoded []byte) {
 // PublishReports sends the buffered reports to the followers on all gateways.
 func (s *Service) PublishReports() {
 	s.reports.mu.Lock()
-	by := s.reports.by
-	s.reports.by = nil
+	ids := slices.Collect(maps.Keys(s.reports.by))
 	s.reports.mu.Unlock()
-	if len(by) == 0 {
+	for _, id := range ids {
+		s.PublishReport(id)
+	}
+}
+
+// PublishReport sends a task's buffered report, if there is one. It holds the lock meanwhile, so that the task's
+// end cannot overtake a report that a tick is sending. It does not block.
+func (s *Service) PublishReport(id string) {
+	s.reports.mu.Lock()
+	defer s.reports.mu.Unlock()
+	r, buffered := s.reports.by[id]
+	if !buffered {
 		return
 	}
-	gateways := s.o.Events.Following()
-	for _, r := range by {
-		s.sendReport(&r)
-		for _, gateway := range gateways {
-			_ = s.o.Presence.Send(gateway, kindReported, encode(r)) // the next report replaces a lost one
-		}
+	delete(s.reports.by, id)
+	s.sendReport(&r)
+	for _, gateway := range s.o.Events.Following() {
+		_ = s.o.Presence.Send(gateway, kindReported, encode(r)) // the next report replaces a lost one
 	}
 }
 

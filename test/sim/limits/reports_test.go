@@ -344,3 +344,33 @@ func TestLastReportSurvivesAnOutageOfTheStore(t *testing.T) {
 		now(t).within(tick+trip, "the report is stored", func() bool { return r.stored().LastReport != nil })
 	})
 }
+
+func TestFollowerGetsTheLastReportBeforeTheEnd(t *testing.T) {
+	for name, gateways := range map[string]int{"on the worker's gateway": 1, "on another gateway": 2} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, gateways, func(t *testing.T, w *world.World) {
+				r := startRender(t, w, 0, 1)
+				var changes inbox[client.TaskChanged]
+				page := w.Host("page").MustConnect(client.Options{Identity: client.User("alice", "page"), OnNotice: notices(&changes)}, w.Gateways[0])
+				_, err := page.FollowTask(t.Context(), r.id, false)
+				check(t, err)
+				time.Sleep(3 * time.Second)
+
+				r.worker.report(client.Progress{TaskID: r.id, Summary: "all frames", Completion: 1})
+				_, err = r.worker.CompleteTask(t.Context(), r.id)
+				check(t, err)
+				time.Sleep(3 * time.Second)
+
+				var got []string
+				for _, c := range changes.all() {
+					if c.Progress != nil {
+						got = append(got, c.Progress.Summary)
+					} else {
+						got = append(got, string(c.Status))
+					}
+				}
+				wantEqual(t, "the follower's notices", strings.Join(got, ", "), "encoding, all frames, completed")
+			})
+		})
+	}
+}
