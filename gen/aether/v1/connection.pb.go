@@ -185,7 +185,7 @@ func (x Signal_SignalType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Signal_SignalType.Descriptor instead.
 func (Signal_SignalType) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{20, 0}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{21, 0}
 }
 
 // InitConnection is the first frame of a stream and claims an identity.
@@ -231,12 +231,14 @@ type InitConnection struct {
 	MaxTasks uint32 `protobuf:"varint,104,opt,name=max_tasks,json=maxTasks,proto3" json:"max_tasks,omitempty"`
 	// Extension urn:aether:tasks. The client asks for RunningTasks frames.
 	RunningTasks bool `protobuf:"varint,105,opt,name=running_tasks,json=runningTasks,proto3" json:"running_tasks,omitempty"`
+	// Extension urn:aether:drain. A client that reconnects while it closes begins its session as after this frame.
+	DrainTasks *DrainTasks `protobuf:"bytes,400,opt,name=drain_tasks,json=drainTasks,proto3" json:"drain_tasks,omitempty"`
 	// The card of an agent or a task. The gateway stores it before it confirms the connection, and
 	// keeps it when the session ends. Without a card, a stored one stays as it is.
 	Card *AgentCard `protobuf:"bytes,110,opt,name=card,proto3" json:"card,omitempty"`
 	// A worker's offer to show that it runs. ConnectionAck.pulse_ticket accepts it.
 	Liveness Liveness `protobuf:"varint,160,opt,name=liveness,proto3,enum=aether.v1.Liveness" json:"liveness,omitempty"`
-	// Extension urn:aether:recovery. Asks for the uw, gu and ga messages that the client has missed
+	// Extension urn:aether:recovery. Asks for the uw, gu, ga and metric messages that the client has missed
 	// since an earlier session. It is absent at the first connect.
 	Recovery      *RecoveryCursor `protobuf:"bytes,370,opt,name=recovery,proto3" json:"recovery,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -434,6 +436,13 @@ func (x *InitConnection) GetRunningTasks() bool {
 		return x.RunningTasks
 	}
 	return false
+}
+
+func (x *InitConnection) GetDrainTasks() *DrainTasks {
+	if x != nil {
+		return x.DrainTasks
+	}
+	return nil
 }
 
 func (x *InitConnection) GetCard() *AgentCard {
@@ -1104,6 +1113,54 @@ func (x *ServiceIdentity) GetReplica() bool {
 	return false
 }
 
+// DrainTasks announces that the client is closing. The gateway assigns no further task to the session, and does not
+// respond. Running tasks continue. ServeCalls does the same for calls.
+type DrainTasks struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The client will claim no further task. The gateway returns the pool and targeted tasks that it has not begun to
+	// their queues, without using an attempt.
+	ReturnUnclaimed bool `protobuf:"varint,1,opt,name=return_unclaimed,json=returnUnclaimed,proto3" json:"return_unclaimed,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
+}
+
+func (x *DrainTasks) Reset() {
+	*x = DrainTasks{}
+	mi := &file_aether_v1_connection_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DrainTasks) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DrainTasks) ProtoMessage() {}
+
+func (x *DrainTasks) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_connection_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DrainTasks.ProtoReflect.Descriptor instead.
+func (*DrainTasks) Descriptor() ([]byte, []int) {
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *DrainTasks) GetReturnUnclaimed() bool {
+	if x != nil {
+		return x.ReturnUnclaimed
+	}
+	return false
+}
+
 // BuildInfo describes a binary, for display only.
 type BuildInfo struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1117,7 +1174,7 @@ type BuildInfo struct {
 
 func (x *BuildInfo) Reset() {
 	*x = BuildInfo{}
-	mi := &file_aether_v1_connection_proto_msgTypes[12]
+	mi := &file_aether_v1_connection_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1129,7 +1186,7 @@ func (x *BuildInfo) String() string {
 func (*BuildInfo) ProtoMessage() {}
 
 func (x *BuildInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[12]
+	mi := &file_aether_v1_connection_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1142,7 +1199,7 @@ func (x *BuildInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BuildInfo.ProtoReflect.Descriptor instead.
 func (*BuildInfo) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{12}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *BuildInfo) GetCommit() string {
@@ -1187,6 +1244,8 @@ func (x *BuildInfo) GetOs() string {
 //	urn:aether:deploys  versions of a handler, and the details of a held call
 //	urn:aether:reports  the report timeout of a task
 //	urn:aether:viewers  a task's viewer, the message about its end, and the attempt of a report
+//	urn:aether:drain  a closing client gets no further tasks
+//	urn:aether:delays  tasks that start later
 //	urn:aether:outages  ordered throttling while the log is unavailable
 //	urn:aether:recovery  the broadcasts that a client has missed during a reconnect
 //	urn:aether:http   flow control and cancellation of HTTP calls
@@ -1205,7 +1264,7 @@ type ExtensionDeclaration struct {
 
 func (x *ExtensionDeclaration) Reset() {
 	*x = ExtensionDeclaration{}
-	mi := &file_aether_v1_connection_proto_msgTypes[13]
+	mi := &file_aether_v1_connection_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1217,7 +1276,7 @@ func (x *ExtensionDeclaration) String() string {
 func (*ExtensionDeclaration) ProtoMessage() {}
 
 func (x *ExtensionDeclaration) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[13]
+	mi := &file_aether_v1_connection_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1230,7 +1289,7 @@ func (x *ExtensionDeclaration) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExtensionDeclaration.ProtoReflect.Descriptor instead.
 func (*ExtensionDeclaration) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{13}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *ExtensionDeclaration) GetUri() string {
@@ -1274,7 +1333,7 @@ type NegotiatedExtension struct {
 
 func (x *NegotiatedExtension) Reset() {
 	*x = NegotiatedExtension{}
-	mi := &file_aether_v1_connection_proto_msgTypes[14]
+	mi := &file_aether_v1_connection_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1286,7 +1345,7 @@ func (x *NegotiatedExtension) String() string {
 func (*NegotiatedExtension) ProtoMessage() {}
 
 func (x *NegotiatedExtension) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[14]
+	mi := &file_aether_v1_connection_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1299,7 +1358,7 @@ func (x *NegotiatedExtension) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NegotiatedExtension.ProtoReflect.Descriptor instead.
 func (*NegotiatedExtension) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{14}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *NegotiatedExtension) GetUri() string {
@@ -1354,7 +1413,7 @@ type DeliveryOptions struct {
 
 func (x *DeliveryOptions) Reset() {
 	*x = DeliveryOptions{}
-	mi := &file_aether_v1_connection_proto_msgTypes[15]
+	mi := &file_aether_v1_connection_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1366,7 +1425,7 @@ func (x *DeliveryOptions) String() string {
 func (*DeliveryOptions) ProtoMessage() {}
 
 func (x *DeliveryOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[15]
+	mi := &file_aether_v1_connection_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1379,7 +1438,7 @@ func (x *DeliveryOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeliveryOptions.ProtoReflect.Descriptor instead.
 func (*DeliveryOptions) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{15}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *DeliveryOptions) GetAckMode() AckMode {
@@ -1448,7 +1507,7 @@ type Prefetch struct {
 
 func (x *Prefetch) Reset() {
 	*x = Prefetch{}
-	mi := &file_aether_v1_connection_proto_msgTypes[16]
+	mi := &file_aether_v1_connection_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1460,7 +1519,7 @@ func (x *Prefetch) String() string {
 func (*Prefetch) ProtoMessage() {}
 
 func (x *Prefetch) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[16]
+	mi := &file_aether_v1_connection_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1473,7 +1532,7 @@ func (x *Prefetch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prefetch.ProtoReflect.Descriptor instead.
 func (*Prefetch) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{16}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Prefetch) GetJobs() uint32 {
@@ -1505,7 +1564,7 @@ type TopicFilter struct {
 
 func (x *TopicFilter) Reset() {
 	*x = TopicFilter{}
-	mi := &file_aether_v1_connection_proto_msgTypes[17]
+	mi := &file_aether_v1_connection_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1517,7 +1576,7 @@ func (x *TopicFilter) String() string {
 func (*TopicFilter) ProtoMessage() {}
 
 func (x *TopicFilter) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[17]
+	mi := &file_aether_v1_connection_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1530,7 +1589,7 @@ func (x *TopicFilter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TopicFilter.ProtoReflect.Descriptor instead.
 func (*TopicFilter) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{17}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *TopicFilter) GetTopicPrefix() string {
@@ -1603,7 +1662,7 @@ type ConnectionAck struct {
 
 func (x *ConnectionAck) Reset() {
 	*x = ConnectionAck{}
-	mi := &file_aether_v1_connection_proto_msgTypes[18]
+	mi := &file_aether_v1_connection_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1615,7 +1674,7 @@ func (x *ConnectionAck) String() string {
 func (*ConnectionAck) ProtoMessage() {}
 
 func (x *ConnectionAck) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[18]
+	mi := &file_aether_v1_connection_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1628,7 +1687,7 @@ func (x *ConnectionAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectionAck.ProtoReflect.Descriptor instead.
 func (*ConnectionAck) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{18}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ConnectionAck) GetSessionId() string {
@@ -1799,7 +1858,7 @@ type ConfigSnapshot struct {
 
 func (x *ConfigSnapshot) Reset() {
 	*x = ConfigSnapshot{}
-	mi := &file_aether_v1_connection_proto_msgTypes[19]
+	mi := &file_aether_v1_connection_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1811,7 +1870,7 @@ func (x *ConfigSnapshot) String() string {
 func (*ConfigSnapshot) ProtoMessage() {}
 
 func (x *ConfigSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[19]
+	mi := &file_aether_v1_connection_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1824,7 +1883,7 @@ func (x *ConfigSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfigSnapshot.ProtoReflect.Descriptor instead.
 func (*ConfigSnapshot) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{19}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{20}
 }
 
 // Deprecated: Marked as deprecated in aether/v1/connection.proto.
@@ -1886,7 +1945,7 @@ type Signal struct {
 
 func (x *Signal) Reset() {
 	*x = Signal{}
-	mi := &file_aether_v1_connection_proto_msgTypes[20]
+	mi := &file_aether_v1_connection_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1898,7 +1957,7 @@ func (x *Signal) String() string {
 func (*Signal) ProtoMessage() {}
 
 func (x *Signal) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[20]
+	mi := &file_aether_v1_connection_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1911,7 +1970,7 @@ func (x *Signal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Signal.ProtoReflect.Descriptor instead.
 func (*Signal) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{20}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Signal) GetType() Signal_SignalType {
@@ -1960,7 +2019,7 @@ type ErrorResponse struct {
 
 func (x *ErrorResponse) Reset() {
 	*x = ErrorResponse{}
-	mi := &file_aether_v1_connection_proto_msgTypes[21]
+	mi := &file_aether_v1_connection_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1972,7 +2031,7 @@ func (x *ErrorResponse) String() string {
 func (*ErrorResponse) ProtoMessage() {}
 
 func (x *ErrorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[21]
+	mi := &file_aether_v1_connection_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1985,7 +2044,7 @@ func (x *ErrorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ErrorResponse.ProtoReflect.Descriptor instead.
 func (*ErrorResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{21}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ErrorResponse) GetCode() string {
@@ -2040,7 +2099,7 @@ type SwitchWorkspace struct {
 
 func (x *SwitchWorkspace) Reset() {
 	*x = SwitchWorkspace{}
-	mi := &file_aether_v1_connection_proto_msgTypes[22]
+	mi := &file_aether_v1_connection_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2052,7 +2111,7 @@ func (x *SwitchWorkspace) String() string {
 func (*SwitchWorkspace) ProtoMessage() {}
 
 func (x *SwitchWorkspace) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[22]
+	mi := &file_aether_v1_connection_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2065,7 +2124,7 @@ func (x *SwitchWorkspace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SwitchWorkspace.ProtoReflect.Descriptor instead.
 func (*SwitchWorkspace) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{22}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *SwitchWorkspace) GetNewWorkspaceId() string {
@@ -2087,7 +2146,7 @@ type WorkspaceSwitched struct {
 
 func (x *WorkspaceSwitched) Reset() {
 	*x = WorkspaceSwitched{}
-	mi := &file_aether_v1_connection_proto_msgTypes[23]
+	mi := &file_aether_v1_connection_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2099,7 +2158,7 @@ func (x *WorkspaceSwitched) String() string {
 func (*WorkspaceSwitched) ProtoMessage() {}
 
 func (x *WorkspaceSwitched) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[23]
+	mi := &file_aether_v1_connection_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2112,7 +2171,7 @@ func (x *WorkspaceSwitched) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkspaceSwitched.ProtoReflect.Descriptor instead.
 func (*WorkspaceSwitched) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{23}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *WorkspaceSwitched) GetWorkspace() string {
@@ -2142,7 +2201,7 @@ type Heartbeat struct {
 
 func (x *Heartbeat) Reset() {
 	*x = Heartbeat{}
-	mi := &file_aether_v1_connection_proto_msgTypes[24]
+	mi := &file_aether_v1_connection_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2154,7 +2213,7 @@ func (x *Heartbeat) String() string {
 func (*Heartbeat) ProtoMessage() {}
 
 func (x *Heartbeat) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[24]
+	mi := &file_aether_v1_connection_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2167,7 +2226,7 @@ func (x *Heartbeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Heartbeat.ProtoReflect.Descriptor instead.
 func (*Heartbeat) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{24}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Heartbeat) GetSentAtMs() int64 {
@@ -2195,7 +2254,7 @@ type Reauthenticate struct {
 
 func (x *Reauthenticate) Reset() {
 	*x = Reauthenticate{}
-	mi := &file_aether_v1_connection_proto_msgTypes[25]
+	mi := &file_aether_v1_connection_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2207,7 +2266,7 @@ func (x *Reauthenticate) String() string {
 func (*Reauthenticate) ProtoMessage() {}
 
 func (x *Reauthenticate) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[25]
+	mi := &file_aether_v1_connection_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2220,7 +2279,7 @@ func (x *Reauthenticate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reauthenticate.ProtoReflect.Descriptor instead.
 func (*Reauthenticate) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{25}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Reauthenticate) GetCredentials() map[string]string {
@@ -2241,7 +2300,7 @@ type Reauthenticated struct {
 
 func (x *Reauthenticated) Reset() {
 	*x = Reauthenticated{}
-	mi := &file_aether_v1_connection_proto_msgTypes[26]
+	mi := &file_aether_v1_connection_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2253,7 +2312,7 @@ func (x *Reauthenticated) String() string {
 func (*Reauthenticated) ProtoMessage() {}
 
 func (x *Reauthenticated) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[26]
+	mi := &file_aether_v1_connection_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2266,7 +2325,7 @@ func (x *Reauthenticated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reauthenticated.ProtoReflect.Descriptor instead.
 func (*Reauthenticated) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{26}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Reauthenticated) GetExpiresAtMs() int64 {
@@ -2286,7 +2345,7 @@ type CredentialExpiring struct {
 
 func (x *CredentialExpiring) Reset() {
 	*x = CredentialExpiring{}
-	mi := &file_aether_v1_connection_proto_msgTypes[27]
+	mi := &file_aether_v1_connection_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2298,7 +2357,7 @@ func (x *CredentialExpiring) String() string {
 func (*CredentialExpiring) ProtoMessage() {}
 
 func (x *CredentialExpiring) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[27]
+	mi := &file_aether_v1_connection_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2311,7 +2370,7 @@ func (x *CredentialExpiring) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialExpiring.ProtoReflect.Descriptor instead.
 func (*CredentialExpiring) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{27}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *CredentialExpiring) GetExpiresAtMs() int64 {
@@ -2332,7 +2391,7 @@ type ConnectionStatusRequest struct {
 
 func (x *ConnectionStatusRequest) Reset() {
 	*x = ConnectionStatusRequest{}
-	mi := &file_aether_v1_connection_proto_msgTypes[28]
+	mi := &file_aether_v1_connection_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2344,7 +2403,7 @@ func (x *ConnectionStatusRequest) String() string {
 func (*ConnectionStatusRequest) ProtoMessage() {}
 
 func (x *ConnectionStatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[28]
+	mi := &file_aether_v1_connection_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2357,7 +2416,7 @@ func (x *ConnectionStatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectionStatusRequest.ProtoReflect.Descriptor instead.
 func (*ConnectionStatusRequest) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{28}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ConnectionStatusRequest) GetRequestId() string {
@@ -2389,7 +2448,7 @@ type ConnectionStatusResponse struct {
 
 func (x *ConnectionStatusResponse) Reset() {
 	*x = ConnectionStatusResponse{}
-	mi := &file_aether_v1_connection_proto_msgTypes[29]
+	mi := &file_aether_v1_connection_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2401,7 +2460,7 @@ func (x *ConnectionStatusResponse) String() string {
 func (*ConnectionStatusResponse) ProtoMessage() {}
 
 func (x *ConnectionStatusResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[29]
+	mi := &file_aether_v1_connection_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2414,7 +2473,7 @@ func (x *ConnectionStatusResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectionStatusResponse.ProtoReflect.Descriptor instead.
 func (*ConnectionStatusResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{29}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *ConnectionStatusResponse) GetRequestId() string {
@@ -2456,7 +2515,8 @@ var File_aether_v1_connection_proto protoreflect.FileDescriptor
 
 const file_aether_v1_connection_proto_rawDesc = "" +
 	"\n" +
-	"\x1aaether/v1/connection.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/card.proto\"\xf6\t\n" +
+	"\x1aaether/v1/connection.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/card.proto\"\xaf\n" +
+	"\n" +
 	"\x0eInitConnection\x120\n" +
 	"\x05agent\x18\x01 \x01(\v2\x18.aether.v1.AgentIdentityH\x00R\x05agent\x12-\n" +
 	"\x04task\x18\x02 \x01(\v2\x17.aether.v1.TaskIdentityH\x00R\x04task\x12-\n" +
@@ -2481,7 +2541,9 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\x0fclient_instance\x18f \x01(\tR\x0eclientInstance\x12#\n" +
 	"\rresume_secret\x18g \x01(\tR\fresumeSecret\x12\x1b\n" +
 	"\tmax_tasks\x18h \x01(\rR\bmaxTasks\x12#\n" +
-	"\rrunning_tasks\x18i \x01(\bR\frunningTasks\x12(\n" +
+	"\rrunning_tasks\x18i \x01(\bR\frunningTasks\x127\n" +
+	"\vdrain_tasks\x18\x90\x03 \x01(\v2\x15.aether.v1.DrainTasksR\n" +
+	"drainTasks\x12(\n" +
 	"\x04card\x18n \x01(\v2\x14.aether.v1.AgentCardR\x04card\x120\n" +
 	"\bliveness\x18\xa0\x01 \x01(\x0e2\x13.aether.v1.LivenessR\bliveness\x126\n" +
 	"\brecovery\x18\xf2\x02 \x01(\v2\x19.aether.v1.RecoveryCursorR\brecovery\x1a>\n" +
@@ -2527,7 +2589,10 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\x0eimplementation\x18\x01 \x01(\tR\x0eimplementation\x12\x1c\n" +
 	"\tspecifier\x18\x02 \x01(\tR\tspecifier\x12(\n" +
 	"\x10no_pool_consumer\x18\x03 \x01(\bR\x0enoPoolConsumer\x12\x19\n" +
-	"\areplica\x18\x8c\x01 \x01(\bR\areplica\"h\n" +
+	"\areplica\x18\x8c\x01 \x01(\bR\areplica\"7\n" +
+	"\n" +
+	"DrainTasks\x12)\n" +
+	"\x10return_unclaimed\x18\x01 \x01(\bR\x0freturnUnclaimed\"h\n" +
 	"\tBuildInfo\x12\x16\n" +
 	"\x06commit\x18\x01 \x01(\tR\x06commit\x12\x19\n" +
 	"\bbuilt_at\x18\x02 \x01(\tR\abuiltAt\x12\x18\n" +
@@ -2681,7 +2746,7 @@ func file_aether_v1_connection_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_connection_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_aether_v1_connection_proto_msgTypes = make([]protoimpl.MessageInfo, 39)
+var file_aether_v1_connection_proto_msgTypes = make([]protoimpl.MessageInfo, 40)
 var file_aether_v1_connection_proto_goTypes = []any{
 	(Liveness)(0),                    // 0: aether.v1.Liveness
 	(AckMode)(0),                     // 1: aether.v1.AckMode
@@ -2698,35 +2763,36 @@ var file_aether_v1_connection_proto_goTypes = []any{
 	(*MetricsBridgeIdentity)(nil),    // 12: aether.v1.MetricsBridgeIdentity
 	(*BridgeIdentity)(nil),           // 13: aether.v1.BridgeIdentity
 	(*ServiceIdentity)(nil),          // 14: aether.v1.ServiceIdentity
-	(*BuildInfo)(nil),                // 15: aether.v1.BuildInfo
-	(*ExtensionDeclaration)(nil),     // 16: aether.v1.ExtensionDeclaration
-	(*NegotiatedExtension)(nil),      // 17: aether.v1.NegotiatedExtension
-	(*DeliveryOptions)(nil),          // 18: aether.v1.DeliveryOptions
-	(*Prefetch)(nil),                 // 19: aether.v1.Prefetch
-	(*TopicFilter)(nil),              // 20: aether.v1.TopicFilter
-	(*ConnectionAck)(nil),            // 21: aether.v1.ConnectionAck
-	(*ConfigSnapshot)(nil),           // 22: aether.v1.ConfigSnapshot
-	(*Signal)(nil),                   // 23: aether.v1.Signal
-	(*ErrorResponse)(nil),            // 24: aether.v1.ErrorResponse
-	(*SwitchWorkspace)(nil),          // 25: aether.v1.SwitchWorkspace
-	(*WorkspaceSwitched)(nil),        // 26: aether.v1.WorkspaceSwitched
-	(*Heartbeat)(nil),                // 27: aether.v1.Heartbeat
-	(*Reauthenticate)(nil),           // 28: aether.v1.Reauthenticate
-	(*Reauthenticated)(nil),          // 29: aether.v1.Reauthenticated
-	(*CredentialExpiring)(nil),       // 30: aether.v1.CredentialExpiring
-	(*ConnectionStatusRequest)(nil),  // 31: aether.v1.ConnectionStatusRequest
-	(*ConnectionStatusResponse)(nil), // 32: aether.v1.ConnectionStatusResponse
-	nil,                              // 33: aether.v1.InitConnection.CredentialsEntry
-	nil,                              // 34: aether.v1.RecoveryCursor.PositionsEntry
-	nil,                              // 35: aether.v1.ConfigSnapshot.KvEntry
-	nil,                              // 36: aether.v1.ConfigSnapshot.GlobalKvEntry
-	nil,                              // 37: aether.v1.ConfigSnapshot.TaskContextEntry
-	nil,                              // 38: aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
-	nil,                              // 39: aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
-	nil,                              // 40: aether.v1.ErrorResponse.DetailsEntry
-	nil,                              // 41: aether.v1.Reauthenticate.CredentialsEntry
-	(*AgentCard)(nil),                // 42: aether.v1.AgentCard
-	(*PrincipalRef)(nil),             // 43: aether.v1.PrincipalRef
+	(*DrainTasks)(nil),               // 15: aether.v1.DrainTasks
+	(*BuildInfo)(nil),                // 16: aether.v1.BuildInfo
+	(*ExtensionDeclaration)(nil),     // 17: aether.v1.ExtensionDeclaration
+	(*NegotiatedExtension)(nil),      // 18: aether.v1.NegotiatedExtension
+	(*DeliveryOptions)(nil),          // 19: aether.v1.DeliveryOptions
+	(*Prefetch)(nil),                 // 20: aether.v1.Prefetch
+	(*TopicFilter)(nil),              // 21: aether.v1.TopicFilter
+	(*ConnectionAck)(nil),            // 22: aether.v1.ConnectionAck
+	(*ConfigSnapshot)(nil),           // 23: aether.v1.ConfigSnapshot
+	(*Signal)(nil),                   // 24: aether.v1.Signal
+	(*ErrorResponse)(nil),            // 25: aether.v1.ErrorResponse
+	(*SwitchWorkspace)(nil),          // 26: aether.v1.SwitchWorkspace
+	(*WorkspaceSwitched)(nil),        // 27: aether.v1.WorkspaceSwitched
+	(*Heartbeat)(nil),                // 28: aether.v1.Heartbeat
+	(*Reauthenticate)(nil),           // 29: aether.v1.Reauthenticate
+	(*Reauthenticated)(nil),          // 30: aether.v1.Reauthenticated
+	(*CredentialExpiring)(nil),       // 31: aether.v1.CredentialExpiring
+	(*ConnectionStatusRequest)(nil),  // 32: aether.v1.ConnectionStatusRequest
+	(*ConnectionStatusResponse)(nil), // 33: aether.v1.ConnectionStatusResponse
+	nil,                              // 34: aether.v1.InitConnection.CredentialsEntry
+	nil,                              // 35: aether.v1.RecoveryCursor.PositionsEntry
+	nil,                              // 36: aether.v1.ConfigSnapshot.KvEntry
+	nil,                              // 37: aether.v1.ConfigSnapshot.GlobalKvEntry
+	nil,                              // 38: aether.v1.ConfigSnapshot.TaskContextEntry
+	nil,                              // 39: aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
+	nil,                              // 40: aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
+	nil,                              // 41: aether.v1.ErrorResponse.DetailsEntry
+	nil,                              // 42: aether.v1.Reauthenticate.CredentialsEntry
+	(*AgentCard)(nil),                // 43: aether.v1.AgentCard
+	(*PrincipalRef)(nil),             // 44: aether.v1.PrincipalRef
 }
 var file_aether_v1_connection_proto_depIdxs = []int32{
 	7,  // 0: aether.v1.InitConnection.agent:type_name -> aether.v1.AgentIdentity
@@ -2737,35 +2803,36 @@ var file_aether_v1_connection_proto_depIdxs = []int32{
 	12, // 5: aether.v1.InitConnection.metrics_bridge:type_name -> aether.v1.MetricsBridgeIdentity
 	13, // 6: aether.v1.InitConnection.bridge:type_name -> aether.v1.BridgeIdentity
 	14, // 7: aether.v1.InitConnection.service:type_name -> aether.v1.ServiceIdentity
-	33, // 8: aether.v1.InitConnection.credentials:type_name -> aether.v1.InitConnection.CredentialsEntry
-	16, // 9: aether.v1.InitConnection.extensions:type_name -> aether.v1.ExtensionDeclaration
-	15, // 10: aether.v1.InitConnection.client_build_info:type_name -> aether.v1.BuildInfo
-	18, // 11: aether.v1.InitConnection.delivery:type_name -> aether.v1.DeliveryOptions
-	42, // 12: aether.v1.InitConnection.card:type_name -> aether.v1.AgentCard
-	0,  // 13: aether.v1.InitConnection.liveness:type_name -> aether.v1.Liveness
-	4,  // 14: aether.v1.InitConnection.recovery:type_name -> aether.v1.RecoveryCursor
-	34, // 15: aether.v1.RecoveryCursor.positions:type_name -> aether.v1.RecoveryCursor.PositionsEntry
-	1,  // 16: aether.v1.DeliveryOptions.ack_mode:type_name -> aether.v1.AckMode
-	20, // 17: aether.v1.DeliveryOptions.filters:type_name -> aether.v1.TopicFilter
-	19, // 18: aether.v1.DeliveryOptions.prefetch:type_name -> aether.v1.Prefetch
-	17, // 19: aether.v1.ConnectionAck.negotiated_extensions:type_name -> aether.v1.NegotiatedExtension
-	15, // 20: aether.v1.ConnectionAck.server_build_info:type_name -> aether.v1.BuildInfo
-	35, // 21: aether.v1.ConfigSnapshot.kv:type_name -> aether.v1.ConfigSnapshot.KvEntry
-	36, // 22: aether.v1.ConfigSnapshot.global_kv:type_name -> aether.v1.ConfigSnapshot.GlobalKvEntry
-	37, // 23: aether.v1.ConfigSnapshot.task_context:type_name -> aether.v1.ConfigSnapshot.TaskContextEntry
-	38, // 24: aether.v1.ConfigSnapshot.workspace_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
-	39, // 25: aether.v1.ConfigSnapshot.global_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
-	2,  // 26: aether.v1.Signal.type:type_name -> aether.v1.Signal.SignalType
-	40, // 27: aether.v1.ErrorResponse.details:type_name -> aether.v1.ErrorResponse.DetailsEntry
-	41, // 28: aether.v1.Reauthenticate.credentials:type_name -> aether.v1.Reauthenticate.CredentialsEntry
-	43, // 29: aether.v1.ConnectionStatusRequest.principal:type_name -> aether.v1.PrincipalRef
-	5,  // 30: aether.v1.AetherLiveness.Pulse:input_type -> aether.v1.PulseRequest
-	6,  // 31: aether.v1.AetherLiveness.Pulse:output_type -> aether.v1.PulseResponse
-	31, // [31:32] is the sub-list for method output_type
-	30, // [30:31] is the sub-list for method input_type
-	30, // [30:30] is the sub-list for extension type_name
-	30, // [30:30] is the sub-list for extension extendee
-	0,  // [0:30] is the sub-list for field type_name
+	34, // 8: aether.v1.InitConnection.credentials:type_name -> aether.v1.InitConnection.CredentialsEntry
+	17, // 9: aether.v1.InitConnection.extensions:type_name -> aether.v1.ExtensionDeclaration
+	16, // 10: aether.v1.InitConnection.client_build_info:type_name -> aether.v1.BuildInfo
+	19, // 11: aether.v1.InitConnection.delivery:type_name -> aether.v1.DeliveryOptions
+	15, // 12: aether.v1.InitConnection.drain_tasks:type_name -> aether.v1.DrainTasks
+	43, // 13: aether.v1.InitConnection.card:type_name -> aether.v1.AgentCard
+	0,  // 14: aether.v1.InitConnection.liveness:type_name -> aether.v1.Liveness
+	4,  // 15: aether.v1.InitConnection.recovery:type_name -> aether.v1.RecoveryCursor
+	35, // 16: aether.v1.RecoveryCursor.positions:type_name -> aether.v1.RecoveryCursor.PositionsEntry
+	1,  // 17: aether.v1.DeliveryOptions.ack_mode:type_name -> aether.v1.AckMode
+	21, // 18: aether.v1.DeliveryOptions.filters:type_name -> aether.v1.TopicFilter
+	20, // 19: aether.v1.DeliveryOptions.prefetch:type_name -> aether.v1.Prefetch
+	18, // 20: aether.v1.ConnectionAck.negotiated_extensions:type_name -> aether.v1.NegotiatedExtension
+	16, // 21: aether.v1.ConnectionAck.server_build_info:type_name -> aether.v1.BuildInfo
+	36, // 22: aether.v1.ConfigSnapshot.kv:type_name -> aether.v1.ConfigSnapshot.KvEntry
+	37, // 23: aether.v1.ConfigSnapshot.global_kv:type_name -> aether.v1.ConfigSnapshot.GlobalKvEntry
+	38, // 24: aether.v1.ConfigSnapshot.task_context:type_name -> aether.v1.ConfigSnapshot.TaskContextEntry
+	39, // 25: aether.v1.ConfigSnapshot.workspace_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
+	40, // 26: aether.v1.ConfigSnapshot.global_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
+	2,  // 27: aether.v1.Signal.type:type_name -> aether.v1.Signal.SignalType
+	41, // 28: aether.v1.ErrorResponse.details:type_name -> aether.v1.ErrorResponse.DetailsEntry
+	42, // 29: aether.v1.Reauthenticate.credentials:type_name -> aether.v1.Reauthenticate.CredentialsEntry
+	44, // 30: aether.v1.ConnectionStatusRequest.principal:type_name -> aether.v1.PrincipalRef
+	5,  // 31: aether.v1.AetherLiveness.Pulse:input_type -> aether.v1.PulseRequest
+	6,  // 32: aether.v1.AetherLiveness.Pulse:output_type -> aether.v1.PulseResponse
+	32, // [32:33] is the sub-list for method output_type
+	31, // [31:32] is the sub-list for method input_type
+	31, // [31:31] is the sub-list for extension type_name
+	31, // [31:31] is the sub-list for extension extendee
+	0,  // [0:31] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_connection_proto_init() }
@@ -2791,7 +2858,7 @@ func file_aether_v1_connection_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_connection_proto_rawDesc), len(file_aether_v1_connection_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   39,
+			NumMessages:   40,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

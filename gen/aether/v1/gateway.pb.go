@@ -211,6 +211,7 @@ type UpstreamMessage struct {
 	//	*UpstreamMessage_SendToCall
 	//	*UpstreamMessage_LiveOutput
 	//	*UpstreamMessage_LauncherReport
+	//	*UpstreamMessage_DrainTasks
 	//	*UpstreamMessage_FileRequest
 	//	*UpstreamMessage_ProxyHttpControl
 	Payload          isUpstreamMessage_Payload `protobuf_oneof:"payload"`
@@ -781,6 +782,15 @@ func (x *UpstreamMessage) GetLauncherReport() *LauncherReport {
 	return nil
 }
 
+func (x *UpstreamMessage) GetDrainTasks() *DrainTasks {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_DrainTasks); ok {
+			return x.DrainTasks
+		}
+	}
+	return nil
+}
+
 func (x *UpstreamMessage) GetFileRequest() *FileRequest {
 	if x != nil {
 		if x, ok := x.Payload.(*UpstreamMessage_FileRequest); ok {
@@ -1055,6 +1065,11 @@ type UpstreamMessage_LauncherReport struct {
 	LauncherReport *LauncherReport `protobuf:"bytes,180,opt,name=launcher_report,json=launcherReport,proto3,oneof"`
 }
 
+type UpstreamMessage_DrainTasks struct {
+	// Extension urn:aether:drain.
+	DrainTasks *DrainTasks `protobuf:"bytes,400,opt,name=drain_tasks,json=drainTasks,proto3,oneof"`
+}
+
 type UpstreamMessage_FileRequest struct {
 	// Extension urn:aether:files.
 	FileRequest *FileRequest `protobuf:"bytes,161,opt,name=file_request,json=fileRequest,proto3,oneof"`
@@ -1180,6 +1195,8 @@ func (*UpstreamMessage_SendToCall) isUpstreamMessage_Payload() {}
 func (*UpstreamMessage_LiveOutput) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_LauncherReport) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_DrainTasks) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_FileRequest) isUpstreamMessage_Payload() {}
 
@@ -3022,7 +3039,7 @@ var File_aether_v1_gateway_proto protoreflect.FileDescriptor
 
 const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\n" +
-	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x1baether/v1/application.proto\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/call.proto\x1a\x1aaether/v1/connection.proto\x1a\x14aether/v1/file.proto\x1a\x15aether/v1/input.proto\x1a\x17aether/v1/journal.proto\x1a\x12aether/v1/kv.proto\x1a\x18aether/v1/launcher.proto\x1a\x14aether/v1/live.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\xa0 \n" +
+	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x1baether/v1/application.proto\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/call.proto\x1a\x1aaether/v1/connection.proto\x1a\x14aether/v1/file.proto\x1a\x15aether/v1/input.proto\x1a\x17aether/v1/journal.proto\x1a\x12aether/v1/kv.proto\x1a\x18aether/v1/launcher.proto\x1a\x14aether/v1/live.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\xdb \n" +
 	"\x0fUpstreamMessage\x12/\n" +
 	"\x04init\x18\x01 \x01(\v2\x19.aether.v1.InitConnectionH\x00R\x04init\x12,\n" +
 	"\x04send\x18\x02 \x01(\v2\x16.aether.v1.SendMessageH\x00R\x04send\x12G\n" +
@@ -3097,7 +3114,9 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"sendToCall\x129\n" +
 	"\vlive_output\x18\xaa\x01 \x01(\v2\x15.aether.v1.LiveOutputH\x00R\n" +
 	"liveOutput\x12E\n" +
-	"\x0flauncher_report\x18\xb4\x01 \x01(\v2\x19.aether.v1.LauncherReportH\x00R\x0elauncherReport\x12<\n" +
+	"\x0flauncher_report\x18\xb4\x01 \x01(\v2\x19.aether.v1.LauncherReportH\x00R\x0elauncherReport\x129\n" +
+	"\vdrain_tasks\x18\x90\x03 \x01(\v2\x15.aether.v1.DrainTasksH\x00R\n" +
+	"drainTasks\x12<\n" +
 	"\ffile_request\x18\xa1\x01 \x01(\v2\x16.aether.v1.FileRequestH\x00R\vfileRequest\x12L\n" +
 	"\x12proxy_http_control\x18\x8c\x01 \x01(\v2\x1b.aether.v1.ProxyHttpControlH\x00R\x10proxyHttpControl\x12+\n" +
 	"\x11active_extensions\x18  \x03(\tR\x10activeExtensions\x120\n" +
@@ -3350,64 +3369,65 @@ var file_aether_v1_gateway_proto_goTypes = []any{
 	(*SendToCall)(nil),                        // 63: aether.v1.SendToCall
 	(*LiveOutput)(nil),                        // 64: aether.v1.LiveOutput
 	(*LauncherReport)(nil),                    // 65: aether.v1.LauncherReport
-	(*FileRequest)(nil),                       // 66: aether.v1.FileRequest
-	(*IncomingMessage)(nil),                   // 67: aether.v1.IncomingMessage
-	(*ConfigSnapshot)(nil),                    // 68: aether.v1.ConfigSnapshot
-	(*Signal)(nil),                            // 69: aether.v1.Signal
-	(*ErrorResponse)(nil),                     // 70: aether.v1.ErrorResponse
-	(*KVResponse)(nil),                        // 71: aether.v1.KVResponse
-	(*TaskAssignment)(nil),                    // 72: aether.v1.TaskAssignment
-	(*ConnectionAck)(nil),                     // 73: aether.v1.ConnectionAck
-	(*CheckpointResponse)(nil),                // 74: aether.v1.CheckpointResponse
-	(*AdminResponse)(nil),                     // 75: aether.v1.AdminResponse
-	(*SessionOperationResponse)(nil),          // 76: aether.v1.SessionOperationResponse
-	(*TaskQueryResponse)(nil),                 // 77: aether.v1.TaskQueryResponse
-	(*TaskOperationResponse)(nil),             // 78: aether.v1.TaskOperationResponse
-	(*WorkspaceResponse)(nil),                 // 79: aether.v1.WorkspaceResponse
-	(*AgentResponse)(nil),                     // 80: aether.v1.AgentResponse
-	(*ACLResponse)(nil),                       // 81: aether.v1.ACLResponse
-	(*ProgressUpdate)(nil),                    // 82: aether.v1.ProgressUpdate
-	(*TokenResponse)(nil),                     // 83: aether.v1.TokenResponse
-	(*AuditQueryResponse)(nil),                // 84: aether.v1.AuditQueryResponse
-	(*AuthorityGrantResponse)(nil),            // 85: aether.v1.AuthorityGrantResponse
-	(*CreateTaskResponse)(nil),                // 86: aether.v1.CreateTaskResponse
-	(*ResolveAuthorityResponse)(nil),          // 87: aether.v1.ResolveAuthorityResponse
-	(*ConnectionStatusResponse)(nil),          // 88: aether.v1.ConnectionStatusResponse
-	(*AuthorityGrantRevocation)(nil),          // 89: aether.v1.AuthorityGrantRevocation
-	(*SubmitAuditEventResponse)(nil),          // 90: aether.v1.SubmitAuditEventResponse
-	(*AuthorityRequestOperationResponse)(nil), // 91: aether.v1.AuthorityRequestOperationResponse
-	(*AuthorityRequestEvent)(nil),             // 92: aether.v1.AuthorityRequestEvent
-	(*TaskHibernated)(nil),                    // 93: aether.v1.TaskHibernated
-	(*TaskSubscriptionOperationResponse)(nil), // 94: aether.v1.TaskSubscriptionOperationResponse
-	(*TaskEvent)(nil),                         // 95: aether.v1.TaskEvent
-	(*SendReceipt)(nil),                       // 96: aether.v1.SendReceipt
-	(*HistoryGap)(nil),                        // 97: aether.v1.HistoryGap
-	(*CredentialExpiring)(nil),                // 98: aether.v1.CredentialExpiring
-	(*WorkspaceSwitched)(nil),                 // 99: aether.v1.WorkspaceSwitched
-	(*MessageStatus)(nil),                     // 100: aether.v1.MessageStatus
-	(*Reauthenticated)(nil),                   // 101: aether.v1.Reauthenticated
-	(*DeadLetterNotice)(nil),                  // 102: aether.v1.DeadLetterNotice
-	(*RunningTasks)(nil),                      // 103: aether.v1.RunningTasks
-	(*ServeCallsResponse)(nil),                // 104: aether.v1.ServeCallsResponse
-	(*AppendTaskEventsResponse)(nil),          // 105: aether.v1.AppendTaskEventsResponse
-	(*SubscribeTaskEventsResponse)(nil),       // 106: aether.v1.SubscribeTaskEventsResponse
-	(*TaskEventBatch)(nil),                    // 107: aether.v1.TaskEventBatch
-	(*ConversationResponse)(nil),              // 108: aether.v1.ConversationResponse
-	(*TurnEnded)(nil),                         // 109: aether.v1.TurnEnded
-	(*CallJournal)(nil),                       // 110: aether.v1.CallJournal
-	(*CallDone)(nil),                          // 111: aether.v1.CallDone
-	(*ReleaseCall)(nil),                       // 112: aether.v1.ReleaseCall
-	(*QuestionList)(nil),                      // 113: aether.v1.QuestionList
-	(*ConversationList)(nil),                  // 114: aether.v1.ConversationList
-	(*CallStateResponse)(nil),                 // 115: aether.v1.CallStateResponse
-	(*JournalPage)(nil),                       // 116: aether.v1.JournalPage
-	(*CallbackAddress)(nil),                   // 117: aether.v1.CallbackAddress
-	(*InputPage)(nil),                         // 118: aether.v1.InputPage
-	(*ReaderJoined)(nil),                      // 119: aether.v1.ReaderJoined
-	(*LauncherStatus)(nil),                    // 120: aether.v1.LauncherStatus
-	(*LauncherWake)(nil),                      // 121: aether.v1.LauncherWake
-	(*FileResponse)(nil),                      // 122: aether.v1.FileResponse
-	(*AuthorizationContext)(nil),              // 123: aether.v1.AuthorizationContext
+	(*DrainTasks)(nil),                        // 66: aether.v1.DrainTasks
+	(*FileRequest)(nil),                       // 67: aether.v1.FileRequest
+	(*IncomingMessage)(nil),                   // 68: aether.v1.IncomingMessage
+	(*ConfigSnapshot)(nil),                    // 69: aether.v1.ConfigSnapshot
+	(*Signal)(nil),                            // 70: aether.v1.Signal
+	(*ErrorResponse)(nil),                     // 71: aether.v1.ErrorResponse
+	(*KVResponse)(nil),                        // 72: aether.v1.KVResponse
+	(*TaskAssignment)(nil),                    // 73: aether.v1.TaskAssignment
+	(*ConnectionAck)(nil),                     // 74: aether.v1.ConnectionAck
+	(*CheckpointResponse)(nil),                // 75: aether.v1.CheckpointResponse
+	(*AdminResponse)(nil),                     // 76: aether.v1.AdminResponse
+	(*SessionOperationResponse)(nil),          // 77: aether.v1.SessionOperationResponse
+	(*TaskQueryResponse)(nil),                 // 78: aether.v1.TaskQueryResponse
+	(*TaskOperationResponse)(nil),             // 79: aether.v1.TaskOperationResponse
+	(*WorkspaceResponse)(nil),                 // 80: aether.v1.WorkspaceResponse
+	(*AgentResponse)(nil),                     // 81: aether.v1.AgentResponse
+	(*ACLResponse)(nil),                       // 82: aether.v1.ACLResponse
+	(*ProgressUpdate)(nil),                    // 83: aether.v1.ProgressUpdate
+	(*TokenResponse)(nil),                     // 84: aether.v1.TokenResponse
+	(*AuditQueryResponse)(nil),                // 85: aether.v1.AuditQueryResponse
+	(*AuthorityGrantResponse)(nil),            // 86: aether.v1.AuthorityGrantResponse
+	(*CreateTaskResponse)(nil),                // 87: aether.v1.CreateTaskResponse
+	(*ResolveAuthorityResponse)(nil),          // 88: aether.v1.ResolveAuthorityResponse
+	(*ConnectionStatusResponse)(nil),          // 89: aether.v1.ConnectionStatusResponse
+	(*AuthorityGrantRevocation)(nil),          // 90: aether.v1.AuthorityGrantRevocation
+	(*SubmitAuditEventResponse)(nil),          // 91: aether.v1.SubmitAuditEventResponse
+	(*AuthorityRequestOperationResponse)(nil), // 92: aether.v1.AuthorityRequestOperationResponse
+	(*AuthorityRequestEvent)(nil),             // 93: aether.v1.AuthorityRequestEvent
+	(*TaskHibernated)(nil),                    // 94: aether.v1.TaskHibernated
+	(*TaskSubscriptionOperationResponse)(nil), // 95: aether.v1.TaskSubscriptionOperationResponse
+	(*TaskEvent)(nil),                         // 96: aether.v1.TaskEvent
+	(*SendReceipt)(nil),                       // 97: aether.v1.SendReceipt
+	(*HistoryGap)(nil),                        // 98: aether.v1.HistoryGap
+	(*CredentialExpiring)(nil),                // 99: aether.v1.CredentialExpiring
+	(*WorkspaceSwitched)(nil),                 // 100: aether.v1.WorkspaceSwitched
+	(*MessageStatus)(nil),                     // 101: aether.v1.MessageStatus
+	(*Reauthenticated)(nil),                   // 102: aether.v1.Reauthenticated
+	(*DeadLetterNotice)(nil),                  // 103: aether.v1.DeadLetterNotice
+	(*RunningTasks)(nil),                      // 104: aether.v1.RunningTasks
+	(*ServeCallsResponse)(nil),                // 105: aether.v1.ServeCallsResponse
+	(*AppendTaskEventsResponse)(nil),          // 106: aether.v1.AppendTaskEventsResponse
+	(*SubscribeTaskEventsResponse)(nil),       // 107: aether.v1.SubscribeTaskEventsResponse
+	(*TaskEventBatch)(nil),                    // 108: aether.v1.TaskEventBatch
+	(*ConversationResponse)(nil),              // 109: aether.v1.ConversationResponse
+	(*TurnEnded)(nil),                         // 110: aether.v1.TurnEnded
+	(*CallJournal)(nil),                       // 111: aether.v1.CallJournal
+	(*CallDone)(nil),                          // 112: aether.v1.CallDone
+	(*ReleaseCall)(nil),                       // 113: aether.v1.ReleaseCall
+	(*QuestionList)(nil),                      // 114: aether.v1.QuestionList
+	(*ConversationList)(nil),                  // 115: aether.v1.ConversationList
+	(*CallStateResponse)(nil),                 // 116: aether.v1.CallStateResponse
+	(*JournalPage)(nil),                       // 117: aether.v1.JournalPage
+	(*CallbackAddress)(nil),                   // 118: aether.v1.CallbackAddress
+	(*InputPage)(nil),                         // 119: aether.v1.InputPage
+	(*ReaderJoined)(nil),                      // 120: aether.v1.ReaderJoined
+	(*LauncherStatus)(nil),                    // 121: aether.v1.LauncherStatus
+	(*LauncherWake)(nil),                      // 122: aether.v1.LauncherWake
+	(*FileResponse)(nil),                      // 123: aether.v1.FileResponse
+	(*AuthorizationContext)(nil),              // 124: aether.v1.AuthorizationContext
 }
 var file_aether_v1_gateway_proto_depIdxs = []int32{
 	15,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
@@ -3468,90 +3488,91 @@ var file_aether_v1_gateway_proto_depIdxs = []int32{
 	63,  // 55: aether.v1.UpstreamMessage.send_to_call:type_name -> aether.v1.SendToCall
 	64,  // 56: aether.v1.UpstreamMessage.live_output:type_name -> aether.v1.LiveOutput
 	65,  // 57: aether.v1.UpstreamMessage.launcher_report:type_name -> aether.v1.LauncherReport
-	66,  // 58: aether.v1.UpstreamMessage.file_request:type_name -> aether.v1.FileRequest
-	8,   // 59: aether.v1.UpstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	2,   // 60: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
-	67,  // 61: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
-	68,  // 62: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
-	69,  // 63: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
-	70,  // 64: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
-	71,  // 65: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
-	72,  // 66: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
-	73,  // 67: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
-	74,  // 68: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
-	75,  // 69: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
-	76,  // 70: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
-	77,  // 71: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
-	78,  // 72: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
-	79,  // 73: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
-	80,  // 74: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
-	81,  // 75: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
-	82,  // 76: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
-	30,  // 77: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
-	29,  // 78: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
-	83,  // 79: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
-	84,  // 80: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
-	85,  // 81: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
-	86,  // 82: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
-	6,   // 83: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
-	5,   // 84: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
-	12,  // 85: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
-	11,  // 86: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
-	10,  // 87: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
-	4,   // 88: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
-	87,  // 89: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
-	88,  // 90: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
-	89,  // 91: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
-	90,  // 92: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
-	91,  // 93: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
-	92,  // 94: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
-	93,  // 95: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
-	94,  // 96: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
-	95,  // 97: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
-	96,  // 98: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
-	97,  // 99: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
-	42,  // 100: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
-	98,  // 101: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
-	99,  // 102: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
-	100, // 103: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
-	101, // 104: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
-	102, // 105: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
-	67,  // 106: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
-	103, // 107: aether.v1.DownstreamMessage.running_tasks:type_name -> aether.v1.RunningTasks
-	104, // 108: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
-	105, // 109: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
-	106, // 110: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
-	107, // 111: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
-	108, // 112: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
-	109, // 113: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
-	110, // 114: aether.v1.DownstreamMessage.journal:type_name -> aether.v1.CallJournal
-	111, // 115: aether.v1.DownstreamMessage.call_done:type_name -> aether.v1.CallDone
-	112, // 116: aether.v1.DownstreamMessage.release_call:type_name -> aether.v1.ReleaseCall
-	113, // 117: aether.v1.DownstreamMessage.question_list:type_name -> aether.v1.QuestionList
-	114, // 118: aether.v1.DownstreamMessage.conversation_list:type_name -> aether.v1.ConversationList
-	115, // 119: aether.v1.DownstreamMessage.call_state:type_name -> aether.v1.CallStateResponse
-	116, // 120: aether.v1.DownstreamMessage.journal_page:type_name -> aether.v1.JournalPage
-	117, // 121: aether.v1.DownstreamMessage.callback_address:type_name -> aether.v1.CallbackAddress
-	118, // 122: aether.v1.DownstreamMessage.input_page:type_name -> aether.v1.InputPage
-	119, // 123: aether.v1.DownstreamMessage.reader_joined:type_name -> aether.v1.ReaderJoined
-	120, // 124: aether.v1.DownstreamMessage.launcher_status:type_name -> aether.v1.LauncherStatus
-	121, // 125: aether.v1.DownstreamMessage.launcher_wake:type_name -> aether.v1.LauncherWake
-	122, // 126: aether.v1.DownstreamMessage.file:type_name -> aether.v1.FileResponse
-	8,   // 127: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	3,   // 128: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
-	13,  // 129: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
-	123, // 130: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
-	14,  // 131: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
-	7,   // 132: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
-	0,   // 133: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
-	1,   // 134: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
-	2,   // 135: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
-	3,   // 136: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
-	136, // [136:137] is the sub-list for method output_type
-	135, // [135:136] is the sub-list for method input_type
-	135, // [135:135] is the sub-list for extension type_name
-	135, // [135:135] is the sub-list for extension extendee
-	0,   // [0:135] is the sub-list for field type_name
+	66,  // 58: aether.v1.UpstreamMessage.drain_tasks:type_name -> aether.v1.DrainTasks
+	67,  // 59: aether.v1.UpstreamMessage.file_request:type_name -> aether.v1.FileRequest
+	8,   // 60: aether.v1.UpstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	2,   // 61: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
+	68,  // 62: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
+	69,  // 63: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
+	70,  // 64: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
+	71,  // 65: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
+	72,  // 66: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
+	73,  // 67: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
+	74,  // 68: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
+	75,  // 69: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
+	76,  // 70: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
+	77,  // 71: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
+	78,  // 72: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
+	79,  // 73: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
+	80,  // 74: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
+	81,  // 75: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
+	82,  // 76: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
+	83,  // 77: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
+	30,  // 78: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
+	29,  // 79: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
+	84,  // 80: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
+	85,  // 81: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
+	86,  // 82: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
+	87,  // 83: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
+	6,   // 84: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
+	5,   // 85: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
+	12,  // 86: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
+	11,  // 87: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
+	10,  // 88: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
+	4,   // 89: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
+	88,  // 90: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
+	89,  // 91: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
+	90,  // 92: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
+	91,  // 93: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
+	92,  // 94: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
+	93,  // 95: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
+	94,  // 96: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
+	95,  // 97: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
+	96,  // 98: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
+	97,  // 99: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
+	98,  // 100: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
+	42,  // 101: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
+	99,  // 102: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
+	100, // 103: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
+	101, // 104: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
+	102, // 105: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
+	103, // 106: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
+	68,  // 107: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
+	104, // 108: aether.v1.DownstreamMessage.running_tasks:type_name -> aether.v1.RunningTasks
+	105, // 109: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
+	106, // 110: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
+	107, // 111: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
+	108, // 112: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
+	109, // 113: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
+	110, // 114: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
+	111, // 115: aether.v1.DownstreamMessage.journal:type_name -> aether.v1.CallJournal
+	112, // 116: aether.v1.DownstreamMessage.call_done:type_name -> aether.v1.CallDone
+	113, // 117: aether.v1.DownstreamMessage.release_call:type_name -> aether.v1.ReleaseCall
+	114, // 118: aether.v1.DownstreamMessage.question_list:type_name -> aether.v1.QuestionList
+	115, // 119: aether.v1.DownstreamMessage.conversation_list:type_name -> aether.v1.ConversationList
+	116, // 120: aether.v1.DownstreamMessage.call_state:type_name -> aether.v1.CallStateResponse
+	117, // 121: aether.v1.DownstreamMessage.journal_page:type_name -> aether.v1.JournalPage
+	118, // 122: aether.v1.DownstreamMessage.callback_address:type_name -> aether.v1.CallbackAddress
+	119, // 123: aether.v1.DownstreamMessage.input_page:type_name -> aether.v1.InputPage
+	120, // 124: aether.v1.DownstreamMessage.reader_joined:type_name -> aether.v1.ReaderJoined
+	121, // 125: aether.v1.DownstreamMessage.launcher_status:type_name -> aether.v1.LauncherStatus
+	122, // 126: aether.v1.DownstreamMessage.launcher_wake:type_name -> aether.v1.LauncherWake
+	123, // 127: aether.v1.DownstreamMessage.file:type_name -> aether.v1.FileResponse
+	8,   // 128: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	3,   // 129: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
+	13,  // 130: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
+	124, // 131: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	14,  // 132: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
+	7,   // 133: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
+	0,   // 134: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
+	1,   // 135: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
+	2,   // 136: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
+	3,   // 137: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
+	137, // [137:138] is the sub-list for method output_type
+	136, // [136:137] is the sub-list for method input_type
+	136, // [136:136] is the sub-list for extension type_name
+	136, // [136:136] is the sub-list for extension extendee
+	0,   // [0:136] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_gateway_proto_init() }
@@ -3632,6 +3653,7 @@ func file_aether_v1_gateway_proto_init() {
 		(*UpstreamMessage_SendToCall)(nil),
 		(*UpstreamMessage_LiveOutput)(nil),
 		(*UpstreamMessage_LauncherReport)(nil),
+		(*UpstreamMessage_DrainTasks)(nil),
 		(*UpstreamMessage_FileRequest)(nil),
 		(*UpstreamMessage_ProxyHttpControl)(nil),
 	}

@@ -43,7 +43,10 @@ type LauncherReport struct {
 	MinReplicas uint32 `protobuf:"varint,7,opt,name=min_replicas,json=minReplicas,proto3" json:"min_replicas,omitempty"`
 	MaxReplicas uint32 `protobuf:"varint,8,opt,name=max_replicas,json=maxReplicas,proto3" json:"max_replicas,omitempty"`
 	// The launcher understands LauncherWake.
-	Wakeable      bool `protobuf:"varint,9,opt,name=wakeable,proto3" json:"wakeable,omitempty"`
+	Wakeable bool `protobuf:"varint,9,opt,name=wakeable,proto3" json:"wakeable,omitempty"`
+	// Makes this the report of a host. Only exits and running apply to it. running then has the launches that the host
+	// has received and whose agents have not connected yet. The status has only its request_id.
+	Host          *LauncherReport_Host `protobuf:"bytes,20,opt,name=host,proto3" json:"host,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -141,6 +144,13 @@ func (x *LauncherReport) GetWakeable() bool {
 	return false
 }
 
+func (x *LauncherReport) GetHost() *LauncherReport_Host {
+	if x != nil {
+		return x.Host
+	}
+	return nil
+}
+
 // LauncherWake asks a launcher to report now, because work has arrived. It can be lost, so the
 // launcher also reports periodically.
 type LauncherWake struct {
@@ -194,9 +204,12 @@ type LauncherStatus struct {
 	// One for each id in LauncherReport.running.
 	Replicas []*LauncherStatus_Replica `protobuf:"bytes,6,rep,name=replicas,proto3" json:"replicas,omitempty"`
 	// Absent unless the report asked for it, and while another process has the ag or tu identity.
-	Start         *LauncherStatus_Start `protobuf:"bytes,7,opt,name=start,proto3" json:"start,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Start *LauncherStatus_Start `protobuf:"bytes,7,opt,name=start,proto3" json:"start,omitempty"`
+	// Up to eight other launchers of the address that are offline, and have an offline replica. Until the grace window
+	// ends, such a replica keeps its identity and its running work. Only every few seconds does a status have this list.
+	OfflineLaunchers []string `protobuf:"bytes,8,rep,name=offline_launchers,json=offlineLaunchers,proto3" json:"offline_launchers,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *LauncherStatus) Reset() {
@@ -278,6 +291,13 @@ func (x *LauncherStatus) GetStart() *LauncherStatus_Start {
 	return nil
 }
 
+func (x *LauncherStatus) GetOfflineLaunchers() []string {
+	if x != nil {
+		return x.OfflineLaunchers
+	}
+	return nil
+}
+
 // Exit is the end of a replica's process. The gateway revokes its token and moves its work.
 type LauncherReport_Exit struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -332,6 +352,62 @@ func (x *LauncherReport_Exit) GetFailure() string {
 	return ""
 }
 
+// Host is the capacity of an orchestrator that runs the agents of a hosted implementation. The gateway sends it each
+// launch as a TaskAssignment, so it need not poll. It reports at the start of a session, and after each change.
+type LauncherReport_Host struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The number of agents that it can add.
+	Free uint32 `protobuf:"varint,1,opt,name=free,proto3" json:"free,omitempty"`
+	// The number of its agents that it would close to make room. The gateway prefers a host with free places.
+	Idle          uint32 `protobuf:"varint,2,opt,name=idle,proto3" json:"idle,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LauncherReport_Host) Reset() {
+	*x = LauncherReport_Host{}
+	mi := &file_aether_v1_launcher_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LauncherReport_Host) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LauncherReport_Host) ProtoMessage() {}
+
+func (x *LauncherReport_Host) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_launcher_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LauncherReport_Host.ProtoReflect.Descriptor instead.
+func (*LauncherReport_Host) Descriptor() ([]byte, []int) {
+	return file_aether_v1_launcher_proto_rawDescGZIP(), []int{0, 1}
+}
+
+func (x *LauncherReport_Host) GetFree() uint32 {
+	if x != nil {
+		return x.Free
+	}
+	return 0
+}
+
+func (x *LauncherReport_Host) GetIdle() uint32 {
+	if x != nil {
+		return x.Idle
+	}
+	return 0
+}
+
 // Replica is the gateway's view of a process.
 type LauncherStatus_Replica struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -346,15 +422,18 @@ type LauncherStatus_Replica struct {
 	Activity uint64 `protobuf:"varint,5,opt,name=activity,proto3" json:"activity,omitempty"`
 	// Its token is no longer valid. failure is empty if it closed its session itself.
 	// Also set, without a failure, for a pattern's replica that must make room for its identity's own launcher.
-	Ended         bool   `protobuf:"varint,6,opt,name=ended,proto3" json:"ended,omitempty"`
-	Failure       string `protobuf:"bytes,7,opt,name=failure,proto3" json:"failure,omitempty"`
+	Ended   bool   `protobuf:"varint,6,opt,name=ended,proto3" json:"ended,omitempty"`
+	Failure string `protobuf:"bytes,7,opt,name=failure,proto3" json:"failure,omitempty"`
+	// The id of an open task that keeps it from giving way. Set only while identities wait for a pattern's
+	// launcher that is full, and while the replica has no work other than tasks.
+	BlockingTask  string `protobuf:"bytes,8,opt,name=blocking_task,json=blockingTask,proto3" json:"blocking_task,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *LauncherStatus_Replica) Reset() {
 	*x = LauncherStatus_Replica{}
-	mi := &file_aether_v1_launcher_proto_msgTypes[4]
+	mi := &file_aether_v1_launcher_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -366,7 +445,7 @@ func (x *LauncherStatus_Replica) String() string {
 func (*LauncherStatus_Replica) ProtoMessage() {}
 
 func (x *LauncherStatus_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_launcher_proto_msgTypes[4]
+	mi := &file_aether_v1_launcher_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -431,6 +510,13 @@ func (x *LauncherStatus_Replica) GetFailure() string {
 	return ""
 }
 
+func (x *LauncherStatus_Replica) GetBlockingTask() string {
+	if x != nil {
+		return x.BlockingTask
+	}
+	return ""
+}
+
 // Start has the values for a new process.
 type LauncherStatus_Start struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
@@ -445,7 +531,7 @@ type LauncherStatus_Start struct {
 
 func (x *LauncherStatus_Start) Reset() {
 	*x = LauncherStatus_Start{}
-	mi := &file_aether_v1_launcher_proto_msgTypes[5]
+	mi := &file_aether_v1_launcher_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -457,7 +543,7 @@ func (x *LauncherStatus_Start) String() string {
 func (*LauncherStatus_Start) ProtoMessage() {}
 
 func (x *LauncherStatus_Start) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_launcher_proto_msgTypes[5]
+	mi := &file_aether_v1_launcher_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -505,7 +591,7 @@ var File_aether_v1_launcher_proto protoreflect.FileDescriptor
 
 const file_aether_v1_launcher_proto_rawDesc = "" +
 	"\n" +
-	"\x18aether/v1/launcher.proto\x12\taether.v1\"\xdd\x02\n" +
+	"\x18aether/v1/launcher.proto\x12\taether.v1\"\xc1\x03\n" +
 	"\x0eLauncherReport\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x18\n" +
@@ -516,11 +602,15 @@ const file_aether_v1_launcher_proto_rawDesc = "" +
 	"\afailure\x18\x06 \x01(\tR\afailure\x12!\n" +
 	"\fmin_replicas\x18\a \x01(\rR\vminReplicas\x12!\n" +
 	"\fmax_replicas\x18\b \x01(\rR\vmaxReplicas\x12\x1a\n" +
-	"\bwakeable\x18\t \x01(\bR\bwakeable\x1a0\n" +
+	"\bwakeable\x18\t \x01(\bR\bwakeable\x122\n" +
+	"\x04host\x18\x14 \x01(\v2\x1e.aether.v1.LauncherReport.HostR\x04host\x1a0\n" +
 	"\x04Exit\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
-	"\afailure\x18\x02 \x01(\tR\afailure\"\x0e\n" +
-	"\fLauncherWake\"\xc5\x04\n" +
+	"\afailure\x18\x02 \x01(\tR\afailure\x1a.\n" +
+	"\x04Host\x12\x12\n" +
+	"\x04free\x18\x01 \x01(\rR\x04free\x12\x12\n" +
+	"\x04idle\x18\x02 \x01(\rR\x04idle\"\x0e\n" +
+	"\fLauncherWake\"\x97\x05\n" +
 	"\x0eLauncherStatus\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12!\n" +
@@ -529,7 +619,8 @@ const file_aether_v1_launcher_proto_rawDesc = "" +
 	"\aworkers\x18\x04 \x01(\rR\aworkers\x12-\n" +
 	"\x12starting_elsewhere\x18\x05 \x01(\bR\x11startingElsewhere\x12=\n" +
 	"\breplicas\x18\x06 \x03(\v2!.aether.v1.LauncherStatus.ReplicaR\breplicas\x125\n" +
-	"\x05start\x18\a \x01(\v2\x1f.aether.v1.LauncherStatus.StartR\x05start\x1a\xab\x01\n" +
+	"\x05start\x18\a \x01(\v2\x1f.aether.v1.LauncherStatus.StartR\x05start\x12+\n" +
+	"\x11offline_launchers\x18\b \x03(\tR\x10offlineLaunchers\x1a\xd0\x01\n" +
 	"\aReplica\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
 	"\aarrived\x18\x02 \x01(\bR\aarrived\x12\x16\n" +
@@ -537,7 +628,8 @@ const file_aether_v1_launcher_proto_rawDesc = "" +
 	"\x04load\x18\x04 \x01(\rR\x04load\x12\x1a\n" +
 	"\bactivity\x18\x05 \x01(\x04R\bactivity\x12\x14\n" +
 	"\x05ended\x18\x06 \x01(\bR\x05ended\x12\x18\n" +
-	"\afailure\x18\a \x01(\tR\afailure\x1a[\n" +
+	"\afailure\x18\a \x01(\tR\afailure\x12#\n" +
+	"\rblocking_task\x18\b \x01(\tR\fblockingTask\x1a[\n" +
 	"\x05Start\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1a\n" +
 	"\bidentity\x18\x02 \x01(\tR\bidentity\x12\x14\n" +
@@ -556,24 +648,26 @@ func file_aether_v1_launcher_proto_rawDescGZIP() []byte {
 	return file_aether_v1_launcher_proto_rawDescData
 }
 
-var file_aether_v1_launcher_proto_msgTypes = make([]protoimpl.MessageInfo, 6)
+var file_aether_v1_launcher_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
 var file_aether_v1_launcher_proto_goTypes = []any{
 	(*LauncherReport)(nil),         // 0: aether.v1.LauncherReport
 	(*LauncherWake)(nil),           // 1: aether.v1.LauncherWake
 	(*LauncherStatus)(nil),         // 2: aether.v1.LauncherStatus
 	(*LauncherReport_Exit)(nil),    // 3: aether.v1.LauncherReport.Exit
-	(*LauncherStatus_Replica)(nil), // 4: aether.v1.LauncherStatus.Replica
-	(*LauncherStatus_Start)(nil),   // 5: aether.v1.LauncherStatus.Start
+	(*LauncherReport_Host)(nil),    // 4: aether.v1.LauncherReport.Host
+	(*LauncherStatus_Replica)(nil), // 5: aether.v1.LauncherStatus.Replica
+	(*LauncherStatus_Start)(nil),   // 6: aether.v1.LauncherStatus.Start
 }
 var file_aether_v1_launcher_proto_depIdxs = []int32{
 	3, // 0: aether.v1.LauncherReport.exits:type_name -> aether.v1.LauncherReport.Exit
-	4, // 1: aether.v1.LauncherStatus.replicas:type_name -> aether.v1.LauncherStatus.Replica
-	5, // 2: aether.v1.LauncherStatus.start:type_name -> aether.v1.LauncherStatus.Start
-	3, // [3:3] is the sub-list for method output_type
-	3, // [3:3] is the sub-list for method input_type
-	3, // [3:3] is the sub-list for extension type_name
-	3, // [3:3] is the sub-list for extension extendee
-	0, // [0:3] is the sub-list for field type_name
+	4, // 1: aether.v1.LauncherReport.host:type_name -> aether.v1.LauncherReport.Host
+	5, // 2: aether.v1.LauncherStatus.replicas:type_name -> aether.v1.LauncherStatus.Replica
+	6, // 3: aether.v1.LauncherStatus.start:type_name -> aether.v1.LauncherStatus.Start
+	4, // [4:4] is the sub-list for method output_type
+	4, // [4:4] is the sub-list for method input_type
+	4, // [4:4] is the sub-list for extension type_name
+	4, // [4:4] is the sub-list for extension extendee
+	0, // [0:4] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_launcher_proto_init() }
@@ -587,7 +681,7 @@ func file_aether_v1_launcher_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_launcher_proto_rawDesc), len(file_aether_v1_launcher_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   6,
+			NumMessages:   7,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -860,7 +860,10 @@ type IncomingMessage struct {
 	FailedAttempts uint32 `protobuf:"varint,108,opt,name=failed_attempts,json=failedAttempts,proto3" json:"failed_attempts,omitempty"`
 	// Equal for all copies of one message, and for no message of another agent. If it is empty, the
 	// key is source_topic, topic and message_id, joined by spaces.
-	Key           string `protobuf:"bytes,270,opt,name=key,proto3" json:"key,omitempty"`
+	Key string `protobuf:"bytes,270,opt,name=key,proto3" json:"key,omitempty"`
+	// The roles that a sending user had in the receiver's workspace; at most 64. Only the gateway sets
+	// them. Users and the observers of a pool do not get them.
+	Roles         []string `protobuf:"bytes,390,rep,name=roles,proto3" json:"roles,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1000,6 +1003,13 @@ func (x *IncomingMessage) GetKey() string {
 	return ""
 }
 
+func (x *IncomingMessage) GetRoles() []string {
+	if x != nil {
+		return x.Roles
+	}
+	return nil
+}
+
 // MessageEnvelope is a message as stored in the log. The gateway sets all fields that do not come
 // from SendMessage.
 type MessageEnvelope struct {
@@ -1042,7 +1052,9 @@ type MessageEnvelope struct {
 	AgentScopedId bool   `protobuf:"varint,270,opt,name=agent_scoped_id,json=agentScopedId,proto3" json:"agent_scoped_id,omitempty"`
 	Hops          uint32 `protobuf:"varint,271,opt,name=hops,proto3" json:"hops,omitempty"`
 	// Set only in a tracked send.
-	AwaitReply    bool `protobuf:"varint,272,opt,name=await_reply,json=awaitReply,proto3" json:"await_reply,omitempty"`
+	AwaitReply bool `protobuf:"varint,272,opt,name=await_reply,json=awaitReply,proto3" json:"await_reply,omitempty"`
+	// See IncomingMessage.
+	Roles         []string `protobuf:"bytes,390,rep,name=roles,proto3" json:"roles,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1238,6 +1250,13 @@ func (x *MessageEnvelope) GetAwaitReply() bool {
 	return false
 }
 
+func (x *MessageEnvelope) GetRoles() []string {
+	if x != nil {
+		return x.Roles
+	}
+	return nil
+}
+
 // Metric is the payload of a METRIC message.
 type Metric struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -1387,7 +1406,10 @@ type DeliveryAck struct {
 	Prefetch *Prefetch `protobuf:"bytes,5,opt,name=prefetch,proto3" json:"prefetch,omitempty"`
 	// Extension urn:aether:jobs. The client is closing on purpose. The end of this session does not
 	// count as a crash, and its jobs return to the pool at once. It may be the only field.
-	Closing       bool `protobuf:"varint,6,opt,name=closing,proto3" json:"closing,omitempty"`
+	Closing bool `protobuf:"varint,6,opt,name=closing,proto3" json:"closing,omitempty"`
+	// Only with closing. The client was retrying a message in place, and leaves it unacknowledged.
+	// The launch that this close completes does not count towards the cooldown.
+	Retrying      bool `protobuf:"varint,7,opt,name=retrying,proto3" json:"retrying,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1464,6 +1486,13 @@ func (x *DeliveryAck) GetClosing() bool {
 	return false
 }
 
+func (x *DeliveryAck) GetRetrying() bool {
+	if x != nil {
+		return x.Retrying
+	}
+	return false
+}
+
 // Nack says that a delivery was not processed.
 type Nack struct {
 	state      protoimpl.MessageState `protogen:"open.v1"`
@@ -1477,7 +1506,11 @@ type Nack struct {
 	RetryAfterMs int64 `protobuf:"varint,4,opt,name=retry_after_ms,json=retryAfterMs,proto3" json:"retry_after_ms,omitempty"`
 	// Only with requeue. No further attempt can succeed, so the message becomes a dead letter at once.
 	// A gateway that does not know this field retries the message.
-	DeadLetter    bool `protobuf:"varint,5,opt,name=dead_letter,json=deadLetter,proto3" json:"dead_letter,omitempty"`
+	DeadLetter bool `protobuf:"varint,5,opt,name=dead_letter,json=deadLetter,proto3" json:"dead_letter,omitempty"`
+	// True if the program chose the reason for the sender, and false if the reason is the text of a
+	// handler's exception, which tasks.hide_errors keeps from users. If the field is absent, that setting
+	// hides the reason only in the DeadLetterNotice that follows the last retry.
+	Chosen        *bool `protobuf:"varint,6,opt,name=chosen,proto3,oneof" json:"chosen,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1547,6 +1580,13 @@ func (x *Nack) GetDeadLetter() bool {
 	return false
 }
 
+func (x *Nack) GetChosen() bool {
+	if x != nil && x.Chosen != nil {
+		return *x.Chosen
+	}
+	return false
+}
+
 // DeadLetterNotice reports to a sender that the gateway dead-lettered its message. The
 // gateway sends it to connected sessions that negotiated urn:aether:jobs.
 type DeadLetterNotice struct {
@@ -1557,7 +1597,7 @@ type DeadLetterNotice struct {
 	// rejected, unfinished or crashed.
 	Reason   string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
 	Attempts uint32 `protobuf:"varint,4,opt,name=attempts,proto3" json:"attempts,omitempty"`
-	// The reason of the last nack.
+	// The reason of the last nack, or a generic text; see Nack.chosen.
 	Error string `protobuf:"bytes,5,opt,name=error,proto3" json:"error,omitempty"`
 	// The identity of the consumer that failed last.
 	FailedBy      string `protobuf:"bytes,6,opt,name=failed_by,json=failedBy,proto3" json:"failed_by,omitempty"`
@@ -1927,7 +1967,7 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\rSTATUS_STORED\x10\x01\x12\x10\n" +
 	"\fSTATUS_ACKED\x10\x02\x12\x11\n" +
 	"\rSTATUS_NACKED\x10\x03\x12\x14\n" +
-	"\x10STATUS_TIMED_OUT\x10\x04\"\x8e\x05\n" +
+	"\x10STATUS_TIMED_OUT\x10\x04\"\xa5\x05\n" +
 	"\x0fIncomingMessage\x12!\n" +
 	"\fsource_topic\x18\x01 \x01(\tR\vsourceTopic\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -1945,11 +1985,12 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\bmetadata\x18j \x03(\v2(.aether.v1.IncomingMessage.MetadataEntryR\bmetadata\x12\x1f\n" +
 	"\bposition\x18k \x01(\x04H\x00R\bposition\x88\x01\x01\x12'\n" +
 	"\x0ffailed_attempts\x18l \x01(\rR\x0efailedAttempts\x12\x11\n" +
-	"\x03key\x18\x8e\x02 \x01(\tR\x03key\x1a;\n" +
+	"\x03key\x18\x8e\x02 \x01(\tR\x03key\x12\x15\n" +
+	"\x05roles\x18\x86\x03 \x03(\tR\x05roles\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\v\n" +
-	"\t_position\"\x9d\b\n" +
+	"\t_position\"\xb4\b\n" +
 	"\x0fMessageEnvelope\x12\x16\n" +
 	"\x06source\x18\x01 \x01(\tR\x06source\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -1976,7 +2017,8 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\x0fagent_scoped_id\x18\x8e\x02 \x01(\bR\ragentScopedId\x12\x13\n" +
 	"\x04hops\x18\x8f\x02 \x01(\rR\x04hops\x12 \n" +
 	"\vawait_reply\x18\x90\x02 \x01(\bR\n" +
-	"awaitReply\x1a;\n" +
+	"awaitReply\x12\x15\n" +
+	"\x05roles\x18\x86\x03 \x03(\tR\x05roles\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"R\n" +
@@ -1996,14 +2038,15 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\vMetricEntry\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x10\n" +
-	"\x03qty\x18\x03 \x01(\x01R\x03qty\"\xc0\x01\n" +
+	"\x03qty\x18\x03 \x01(\x01R\x03qty\"\xdc\x01\n" +
 	"\vDeliveryAck\x12\x13\n" +
 	"\x05up_to\x18\x01 \x01(\x04R\x04upTo\x12\x10\n" +
 	"\x03ids\x18\x02 \x03(\x04R\x03ids\x12#\n" +
 	"\x04nack\x18\x03 \x03(\v2\x0f.aether.v1.NackR\x04nack\x12\x1a\n" +
 	"\breleased\x18\x04 \x03(\x04R\breleased\x12/\n" +
 	"\bprefetch\x18\x05 \x01(\v2\x13.aether.v1.PrefetchR\bprefetch\x12\x18\n" +
-	"\aclosing\x18\x06 \x01(\bR\aclosing\"\xa0\x01\n" +
+	"\aclosing\x18\x06 \x01(\bR\aclosing\x12\x1a\n" +
+	"\bretrying\x18\a \x01(\bR\bretrying\"\xc8\x01\n" +
 	"\x04Nack\x12\x1f\n" +
 	"\vdelivery_id\x18\x01 \x01(\x04R\n" +
 	"deliveryId\x12\x16\n" +
@@ -2011,7 +2054,9 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\arequeue\x18\x03 \x01(\bR\arequeue\x12$\n" +
 	"\x0eretry_after_ms\x18\x04 \x01(\x03R\fretryAfterMs\x12\x1f\n" +
 	"\vdead_letter\x18\x05 \x01(\bR\n" +
-	"deadLetter\"\xae\x01\n" +
+	"deadLetter\x12\x1b\n" +
+	"\x06chosen\x18\x06 \x01(\bH\x00R\x06chosen\x88\x01\x01B\t\n" +
+	"\a_chosen\"\xae\x01\n" +
 	"\x10DeadLetterNotice\x12\x1d\n" +
 	"\n" +
 	"message_id\x18\x01 \x01(\tR\tmessageId\x12\x14\n" +
@@ -2155,6 +2200,7 @@ func file_aether_v1_messaging_proto_init() {
 	file_aether_v1_authority_proto_init()
 	file_aether_v1_connection_proto_init()
 	file_aether_v1_messaging_proto_msgTypes[4].OneofWrappers = []any{}
+	file_aether_v1_messaging_proto_msgTypes[9].OneofWrappers = []any{}
 	file_aether_v1_messaging_proto_msgTypes[11].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{

@@ -796,7 +796,20 @@ type CreateTaskRequest struct {
 	// Sends each end of the task to its creator as a stored message, at least once. The subject is
 	// task.completed, task.failed, task.cancelled or task.rejected. The payload is a JSON object with the members
 	// task_id, task_type, status and reason. The gateway rejects a creator whose address ends with its process.
-	Notify        bool `protobuf:"varint,361,opt,name=notify,proto3" json:"notify,omitempty"`
+	Notify bool `protobuf:"varint,361,opt,name=notify,proto3" json:"notify,omitempty"`
+	// For a SELF_ASSIGN task: any process of the creator's program can run it, because that has a task handler. If the
+	// creator has a task token, and its process exits while the task has an attempt left, the task becomes a TARGETED one
+	// for the creator's identity, or a POOL one if the creator was a pool's worker. The gateway ignores the field until
+	// `gateway migrate finalize` has run for release 0.9.0.
+	OutlivesProcess bool `protobuf:"varint,400,opt,name=outlives_process,json=outlivesProcess,proto3" json:"outlives_process,omitempty"`
+	// Extension urn:aether:delays. The task stays queued until this time, which is at most 366 days ahead. A past time
+	// means now, and 0 means that the field is not set. It implies separate_launch, and makes a SELF_ASSIGN task a TARGETED
+	// one for its creator. The gateway rejects it for a call, with target_identity, and for a target whose address ends with
+	// its process. It is ERR_NOT_IMPLEMENTED until `gateway migrate finalize` has run for release 0.9.0.
+	StartAtMs int64 `protobuf:"varint,401,opt,name=start_at_ms,json=startAtMs,proto3" json:"start_at_ms,omitempty"`
+	// The W3C trace context of the handler that creates the task or call. CallRequest.traceparent and the metadata key
+	// "traceparent" take precedence. The gateway ignores an invalid one, and that of a task with start_at_ms.
+	Traceparent   string `protobuf:"bytes,450,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -997,6 +1010,27 @@ func (x *CreateTaskRequest) GetNotify() bool {
 		return x.Notify
 	}
 	return false
+}
+
+func (x *CreateTaskRequest) GetOutlivesProcess() bool {
+	if x != nil {
+		return x.OutlivesProcess
+	}
+	return false
+}
+
+func (x *CreateTaskRequest) GetStartAtMs() int64 {
+	if x != nil {
+		return x.StartAtMs
+	}
+	return 0
+}
+
+func (x *CreateTaskRequest) GetTraceparent() string {
+	if x != nil {
+		return x.Traceparent
+	}
+	return ""
 }
 
 // CallRequest describes the payload of a call.
@@ -2202,7 +2236,8 @@ type TaskAssignment struct {
 	AssignedTo string                 `protobuf:"bytes,3,opt,name=assigned_to,json=assignedTo,proto3" json:"assigned_to,omitempty"`
 	Metadata   map[string]string      `protobuf:"bytes,4,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	AssignedAt int64                  `protobuf:"varint,5,opt,name=assigned_at,json=assignedAt,proto3" json:"assigned_at,omitempty"`
-	Profile    string                 `protobuf:"bytes,6,opt,name=profile,proto3" json:"profile,omitempty"`
+	// The profile of a launch. For a hosted implementation, it is the identity of the host.
+	Profile string `protobuf:"bytes,6,opt,name=profile,proto3" json:"profile,omitempty"`
 	// The key auth_token carries the task token of the worker to be started. Never logged.
 	LaunchParams         map[string]string `protobuf:"bytes,7,rep,name=launch_params,json=launchParams,proto3" json:"launch_params,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	TargetImplementation string            `protobuf:"bytes,8,opt,name=target_implementation,json=targetImplementation,proto3" json:"target_implementation,omitempty"`
@@ -2230,8 +2265,11 @@ type TaskAssignment struct {
 	// The task launched an earlier process of this identity, which may have begun this attempt. The
 	// assignment of a launching task has this field in place of inherited, until this process claims it.
 	LaunchedEarlier bool `protobuf:"varint,360,opt,name=launched_earlier,json=launchedEarlier,proto3" json:"launched_earlier,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// The roles with which a user created the task, or the root of the call's tree; at most 64. Only
+	// the gateway sets them. A user who runs a task does not get them.
+	Roles         []string `protobuf:"bytes,390,rep,name=roles,proto3" json:"roles,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TaskAssignment) Reset() {
@@ -2402,6 +2440,13 @@ func (x *TaskAssignment) GetLaunchedEarlier() bool {
 		return x.LaunchedEarlier
 	}
 	return false
+}
+
+func (x *TaskAssignment) GetRoles() []string {
+	if x != nil {
+		return x.Roles
+	}
+	return nil
 }
 
 // TaskQuery reads one task or lists some.
@@ -3225,8 +3270,12 @@ type TaskInfo struct {
 	// a second. Only the response to a TaskQuery has it.
 	LastReport *TaskProgressEvent `protobuf:"bytes,321,opt,name=last_report,json=lastReport,proto3" json:"last_report,omitempty"`
 	// As in CreateTaskRequest.
-	Viewer        string `protobuf:"bytes,360,opt,name=viewer,proto3" json:"viewer,omitempty"`
-	Notify        bool   `protobuf:"varint,361,opt,name=notify,proto3" json:"notify,omitempty"`
+	Viewer string `protobuf:"bytes,360,opt,name=viewer,proto3" json:"viewer,omitempty"`
+	Notify bool   `protobuf:"varint,361,opt,name=notify,proto3" json:"notify,omitempty"`
+	// CreateTaskRequest.start_at_ms.
+	StartAtMs int64 `protobuf:"varint,401,opt,name=start_at_ms,json=startAtMs,proto3" json:"start_at_ms,omitempty"`
+	// Of a running task that is not a call: the W3C trace context that its handler continues, or empty.
+	Traceparent   string `protobuf:"bytes,450,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3588,6 +3637,20 @@ func (x *TaskInfo) GetNotify() bool {
 		return x.Notify
 	}
 	return false
+}
+
+func (x *TaskInfo) GetStartAtMs() int64 {
+	if x != nil {
+		return x.StartAtMs
+	}
+	return 0
+}
+
+func (x *TaskInfo) GetTraceparent() string {
+	if x != nil {
+		return x.Traceparent
+	}
+	return ""
 }
 
 // WaitSpec is what a task waits for, and for how long.
@@ -4850,7 +4913,7 @@ var File_aether_v1_task_proto protoreflect.FileDescriptor
 
 const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/file.proto\x1a\x14aether/v1/live.proto\x1a\x18aether/v1/progress.proto\"\x8d\n" +
+	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/file.proto\x1a\x14aether/v1/live.proto\x1a\x18aether/v1/progress.proto\"\xfd\n" +
 	"\n" +
 	"\x11CreateTaskRequest\x12\x1b\n" +
 	"\ttask_type\x18\x01 \x01(\tR\btaskType\x12\x1c\n" +
@@ -4881,7 +4944,10 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x04call\x18n \x01(\v2\x16.aether.v1.CallRequestR\x04call\x12+\n" +
 	"\x11report_timeout_ms\x18\xc0\x02 \x01(\x03R\x0freportTimeoutMs\x12\x17\n" +
 	"\x06viewer\x18\xe8\x02 \x01(\tR\x06viewer\x12\x17\n" +
-	"\x06notify\x18\xe9\x02 \x01(\bR\x06notify\x1aG\n" +
+	"\x06notify\x18\xe9\x02 \x01(\bR\x06notify\x12*\n" +
+	"\x10outlives_process\x18\x90\x03 \x01(\bR\x0foutlivesProcess\x12\x1f\n" +
+	"\vstart_at_ms\x18\x91\x03 \x01(\x03R\tstartAtMs\x12!\n" +
+	"\vtraceparent\x18\xc2\x03 \x01(\tR\vtraceparent\x1aG\n" +
 	"\x19LaunchParamOverridesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
@@ -5029,7 +5095,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
 	"event_name\x18\x02 \x01(\tR\teventName\x126\n" +
 	"\von_statuses\x18\x03 \x03(\x0e2\x15.aether.v1.TaskStatusR\n" +
-	"onStatuses\"\xa0\a\n" +
+	"onStatuses\"\xb7\a\n" +
 	"\x0eTaskAssignment\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12\x1f\n" +
@@ -5054,7 +5120,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x06status\x18f \x01(\x0e2\x15.aether.v1.TaskStatusR\x06status\x12\x12\n" +
 	"\x04turn\x18n \x01(\x04R\x04turn\x12-\n" +
 	"\x04call\x18o \x01(\v2\x19.aether.v1.CallAssignmentR\x04call\x12*\n" +
-	"\x10launched_earlier\x18\xe8\x02 \x01(\bR\x0flaunchedEarlier\x1a;\n" +
+	"\x10launched_earlier\x18\xe8\x02 \x01(\bR\x0flaunchedEarlier\x12\x15\n" +
+	"\x05roles\x18\x86\x03 \x03(\tR\x05roles\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a?\n" +
@@ -5153,7 +5220,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05error\x18\x03 \x01(\tR\x05error\x12'\n" +
 	"\x04task\x18\x04 \x01(\v2\x13.aether.v1.TaskInfoR\x04task\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x05 \x01(\tR\trequestId\"\xc5\x0e\n" +
+	"request_id\x18\x05 \x01(\tR\trequestId\"\x89\x0f\n" +
 	"\bTaskInfo\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12-\n" +
@@ -5211,7 +5278,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\vlast_report\x18\xc1\x02 \x01(\v2\x1c.aether.v1.TaskProgressEventR\n" +
 	"lastReport\x12\x17\n" +
 	"\x06viewer\x18\xe8\x02 \x01(\tR\x06viewer\x12\x17\n" +
-	"\x06notify\x18\xe9\x02 \x01(\bR\x06notify\x1a;\n" +
+	"\x06notify\x18\xe9\x02 \x01(\bR\x06notify\x12\x1f\n" +
+	"\vstart_at_ms\x18\x91\x03 \x01(\x03R\tstartAtMs\x12!\n" +
+	"\vtraceparent\x18\xc2\x03 \x01(\tR\vtraceparent\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x87\a\n" +

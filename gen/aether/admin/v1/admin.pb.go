@@ -4245,7 +4245,9 @@ type ExplainSendRequest struct {
 	Address  string `protobuf:"bytes,2,opt,name=address,proto3" json:"address,omitempty"`
 	// The workspaces of its credential; for a user, the first is the current workspace. Agents and
 	// tasks have theirs in their identity. `*` means all.
-	Workspaces    []string `protobuf:"bytes,3,rep,name=workspaces,proto3" json:"workspaces,omitempty"`
+	Workspaces []string `protobuf:"bytes,3,rep,name=workspaces,proto3" json:"workspaces,omitempty"`
+	// The roles of a user's credential.
+	Roles         []string `protobuf:"bytes,4,rep,name=roles,proto3" json:"roles,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4297,6 +4299,13 @@ func (x *ExplainSendRequest) GetAddress() string {
 func (x *ExplainSendRequest) GetWorkspaces() []string {
 	if x != nil {
 		return x.Workspaces
+	}
+	return nil
+}
+
+func (x *ExplainSendRequest) GetRoles() []string {
+	if x != nil {
+		return x.Roles
 	}
 	return nil
 }
@@ -4704,7 +4713,9 @@ type Task struct {
 	// The id of the user who may get, follow and cancel the task, or empty.
 	Viewer string `protobuf:"bytes,27,opt,name=viewer,proto3" json:"viewer,omitempty"`
 	// The creator gets a stored message at each end of the task.
-	Notify        bool `protobuf:"varint,28,opt,name=notify,proto3" json:"notify,omitempty"`
+	Notify bool `protobuf:"varint,28,opt,name=notify,proto3" json:"notify,omitempty"`
+	// The time before which the task does not start, in Unix ms, or 0.
+	StartAtMs     int64 `protobuf:"varint,29,opt,name=start_at_ms,json=startAtMs,proto3" json:"start_at_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4935,6 +4946,13 @@ func (x *Task) GetNotify() bool {
 	return false
 }
 
+func (x *Task) GetStartAtMs() int64 {
+	if x != nil {
+		return x.StartAtMs
+	}
+	return 0
+}
+
 // ListTasksRequest selects tasks; empty fields match all.
 type ListTasksRequest struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -4953,8 +4971,10 @@ type ListTasksRequest struct {
 	Implementation string `protobuf:"bytes,9,opt,name=implementation,proto3" json:"implementation,omitempty"`
 	// Omit the tasks that stand for launchers' replicas.
 	WithoutReplicas bool `protobuf:"varint,10,opt,name=without_replicas,json=withoutReplicas,proto3" json:"without_replicas,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// If identity is us::USER, the list also has the tasks that name this user as their viewer.
+	IncludeViewed bool `protobuf:"varint,11,opt,name=include_viewed,json=includeViewed,proto3" json:"include_viewed,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ListTasksRequest) Reset() {
@@ -5053,6 +5073,13 @@ func (x *ListTasksRequest) GetImplementation() string {
 func (x *ListTasksRequest) GetWithoutReplicas() bool {
 	if x != nil {
 		return x.WithoutReplicas
+	}
+	return false
+}
+
+func (x *ListTasksRequest) GetIncludeViewed() bool {
+	if x != nil {
+		return x.IncludeViewed
 	}
 	return false
 }
@@ -6127,13 +6154,14 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x11RemoveRuleRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x03R\x02id\"?\n" +
 	"\x12RemoveRuleResponse\x12)\n" +
-	"\x04rule\x18\x01 \x01(\v2\x15.aether.admin.v1.RuleR\x04rule\"j\n" +
+	"\x04rule\x18\x01 \x01(\v2\x15.aether.admin.v1.RuleR\x04rule\"\x80\x01\n" +
 	"\x12ExplainSendRequest\x12\x1a\n" +
 	"\bidentity\x18\x01 \x01(\tR\bidentity\x12\x18\n" +
 	"\aaddress\x18\x02 \x01(\tR\aaddress\x12\x1e\n" +
 	"\n" +
 	"workspaces\x18\x03 \x03(\tR\n" +
-	"workspaces\"\xd5\x02\n" +
+	"workspaces\x12\x14\n" +
+	"\x05roles\x18\x04 \x03(\tR\x05roles\"\xd5\x02\n" +
 	"\x13ExplainSendResponse\x12\x18\n" +
 	"\aallowed\x18\x01 \x01(\bR\aallowed\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x122\n" +
@@ -6164,7 +6192,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x06reason\x18\b \x01(\tR\x06reason\x12\x16\n" +
 	"\x06detail\x18\t \x01(\tR\x06detail\x12\x14\n" +
 	"\x05count\x18\n" +
-	" \x01(\x03R\x05count\"\x95\b\n" +
+	" \x01(\x03R\x05count\"\xb5\b\n" +
 	"\x04Task\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12\x16\n" +
@@ -6201,10 +6229,11 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\vlast_report\x18\x1a \x01(\v2\x1d.aether.admin.v1.TaskProgressR\n" +
 	"lastReport\x12\x16\n" +
 	"\x06viewer\x18\x1b \x01(\tR\x06viewer\x12\x16\n" +
-	"\x06notify\x18\x1c \x01(\bR\x06notify\x1a;\n" +
+	"\x06notify\x18\x1c \x01(\bR\x06notify\x12\x1e\n" +
+	"\vstart_at_ms\x18\x1d \x01(\x03R\tstartAtMs\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xd9\x02\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x80\x03\n" +
 	"\x10ListTasksRequest\x12\x1c\n" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x1a\n" +
 	"\bstatuses\x18\x02 \x03(\tR\bstatuses\x12\x1a\n" +
@@ -6218,7 +6247,8 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"context_id\x18\b \x01(\tR\tcontextId\x12&\n" +
 	"\x0eimplementation\x18\t \x01(\tR\x0eimplementation\x12)\n" +
 	"\x10without_replicas\x18\n" +
-	" \x01(\bR\x0fwithoutReplicas\"\x9f\x01\n" +
+	" \x01(\bR\x0fwithoutReplicas\x12%\n" +
+	"\x0einclude_viewed\x18\v \x01(\bR\rincludeViewed\"\x9f\x01\n" +
 	"\x11ListTasksResponse\x12+\n" +
 	"\x05tasks\x18\x01 \x03(\v2\x15.aether.admin.v1.TaskR\x05tasks\x12&\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x14\n" +

@@ -34,9 +34,12 @@ type Implementation struct {
 	// secret.
 	LaunchParams map[string]string `protobuf:"bytes,4,rep,name=launch_params,json=launchParams,proto3" json:"launch_params,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// The launch parameters that a task's creator may override.
-	Overridable   []string `protobuf:"bytes,5,rep,name=overridable,proto3" json:"overridable,omitempty"`
-	CreatedBy     string   `protobuf:"bytes,6,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"`
-	CreatedAt     int64    `protobuf:"varint,7,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
+	Overridable []string `protobuf:"bytes,5,rep,name=overridable,proto3" json:"overridable,omitempty"`
+	CreatedBy   string   `protobuf:"bytes,6,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"`
+	CreatedAt   int64    `protobuf:"varint,7,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
+	// Hosts run its agents: orchestrators whose credential covers the implementation, the workspace and the specifier.
+	// The profile defaults to the implementation. The gateway rejects this field until its database is finalised.
+	Hosted        bool `protobuf:"varint,8,opt,name=hosted,proto3" json:"hosted,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -118,6 +121,13 @@ func (x *Implementation) GetCreatedAt() int64 {
 		return x.CreatedAt
 	}
 	return 0
+}
+
+func (x *Implementation) GetHosted() bool {
+	if x != nil {
+		return x.Hosted
+	}
+	return false
 }
 
 // RegisterImplementationRequest has the entry to register; created_by and created_at are ignored.
@@ -524,7 +534,7 @@ var File_aether_admin_v1_implementations_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_implementations_proto_rawDesc = "" +
 	"\n" +
-	"%aether/admin/v1/implementations.proto\x12\x0faether.admin.v1\"\xe9\x02\n" +
+	"%aether/admin/v1/implementations.proto\x12\x0faether.admin.v1\"\x81\x03\n" +
 	"\x0eImplementation\x12&\n" +
 	"\x0eimplementation\x18\x01 \x01(\tR\x0eimplementation\x12\x1c\n" +
 	"\tworkspace\x18\x02 \x01(\tR\tworkspace\x12\x18\n" +
@@ -534,7 +544,8 @@ const file_aether_admin_v1_implementations_proto_rawDesc = "" +
 	"\n" +
 	"created_by\x18\x06 \x01(\tR\tcreatedBy\x12\x1d\n" +
 	"\n" +
-	"created_at\x18\a \x01(\x03R\tcreatedAt\x1a?\n" +
+	"created_at\x18\a \x01(\x03R\tcreatedAt\x12\x16\n" +
+	"\x06hosted\x18\b \x01(\bR\x06hosted\x1a?\n" +
 	"\x11LaunchParamsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"h\n" +

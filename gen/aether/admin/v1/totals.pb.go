@@ -29,7 +29,8 @@ const (
 // TotalsRequest asks for a TotalsResponse.
 type TotalsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Also count near_limits, webhooks, failures and route_waits.
+	// Also count near_limits, webhooks, failures, route_waits, calls_waiting_for_room, blocking_tasks,
+	// message_losses, tasks and unserved, and report quota_fallback.
 	WithWarnings  bool `protobuf:"varint,1,opt,name=with_warnings,json=withWarnings,proto3" json:"with_warnings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -89,11 +90,12 @@ type TotalsResponse struct {
 	DeadLetters int64 `protobuf:"varint,6,opt,name=dead_letters,json=deadLetters,proto3" json:"dead_letters,omitempty"`
 	// The time of the oldest of the counts.
 	CountedAtMs int64 `protobuf:"varint,7,opt,name=counted_at_ms,json=countedAtMs,proto3" json:"counted_at_ms,omitempty"`
-	// The counts that failed: backlog, tasks, dead_letters, limits, webhooks or failures. Their fields are 0.
+	// The counts that failed: backlog, tasks, dead_letters, limits, webhooks, failures, losses or unserved.
+	// Their fields are 0.
 	Unavailable []string `protobuf:"bytes,8,rep,name=unavailable,proto3" json:"unavailable,omitempty"`
 	// Absent if the count failed.
 	Calls *CallCounts `protobuf:"bytes,9,opt,name=calls,proto3" json:"calls,omitempty"`
-	// The limits of which a workspace uses 80% or more: the 100 fullest, in that order.
+	// The limits that are used to 80% or more: the 100 fullest, in that order.
 	NearLimits []*NearLimit `protobuf:"bytes,10,rep,name=near_limits,json=nearLimits,proto3" json:"near_limits,omitempty"`
 	// The endpoints that have undelivered webhooks, by name.
 	Webhooks []*WebhookBacklog `protobuf:"bytes,11,rep,name=webhooks,proto3" json:"webhooks,omitempty"`
@@ -102,7 +104,27 @@ type TotalsResponse struct {
 	// Absent if it was not requested, or if the count failed.
 	Failures *FailureCounts `protobuf:"bytes,14,opt,name=failures,proto3" json:"failures,omitempty"`
 	// The routes that wait for room, by name: at most 100.
-	RouteWaits    []*RouteWait `protobuf:"bytes,20,rep,name=route_waits,json=routeWaits,proto3" json:"route_waits,omitempty"`
+	RouteWaits []*RouteWait `protobuf:"bytes,20,rep,name=route_waits,json=routeWaits,proto3" json:"route_waits,omitempty"`
+	// The running calls that wait for room in a storage quota. Those of one worker that wait to send
+	// a message from inside a step count as one.
+	CallsWaitingForRoom int64 `protobuf:"varint,21,opt,name=calls_waiting_for_room,json=callsWaitingForRoom,proto3" json:"calls_waiting_for_room,omitempty"`
+	// At most five for each launcher, and 100 in all.
+	BlockingTasks []*BlockingTask `protobuf:"bytes,22,rep,name=blocking_tasks,json=blockingTasks,proto3" json:"blocking_tasks,omitempty"`
+	// The totals that have risen in the last seven days, the latest first: at most 100 of each kind.
+	MessageLosses []*MessageLoss `protobuf:"bytes,30,rep,name=message_losses,json=messageLosses,proto3" json:"message_losses,omitempty"`
+	// Why finished messages count against the storage quota on the responding gateway. Empty if they do
+	// not, or if there is no quota.
+	QuotaFallback string `protobuf:"bytes,31,opt,name=quota_fallback,json=quotaFallback,proto3" json:"quota_fallback,omitempty"`
+	// The part of backlog_messages that is for users' windows that are offline.
+	ClosedWindowMessages int64 `protobuf:"varint,32,opt,name=closed_window_messages,json=closedWindowMessages,proto3" json:"closed_window_messages,omitempty"`
+	// oldest_message_ms without those windows, and without the events that no workflow engine reads.
+	// Gateways before 0.9.0 omit it.
+	OldestAwaitedMessageMs *int64 `protobuf:"varint,33,opt,name=oldest_awaited_message_ms,json=oldestAwaitedMessageMs,proto3,oneof" json:"oldest_awaited_message_ms,omitempty"`
+	// The tasks that are neither calls nor launches. It has no oldest_queued_ms, and is absent if failures is.
+	Tasks *CallCounts `protobuf:"bytes,40,opt,name=tasks,proto3" json:"tasks,omitempty"`
+	// The five addresses whose work has waited for longest, if that is more than five minutes. Each
+	// implementation appears once.
+	Unserved      []*UnservedAddress `protobuf:"bytes,41,rep,name=unserved,proto3" json:"unserved,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -235,6 +257,253 @@ func (x *TotalsResponse) GetRouteWaits() []*RouteWait {
 	return nil
 }
 
+func (x *TotalsResponse) GetCallsWaitingForRoom() int64 {
+	if x != nil {
+		return x.CallsWaitingForRoom
+	}
+	return 0
+}
+
+func (x *TotalsResponse) GetBlockingTasks() []*BlockingTask {
+	if x != nil {
+		return x.BlockingTasks
+	}
+	return nil
+}
+
+func (x *TotalsResponse) GetMessageLosses() []*MessageLoss {
+	if x != nil {
+		return x.MessageLosses
+	}
+	return nil
+}
+
+func (x *TotalsResponse) GetQuotaFallback() string {
+	if x != nil {
+		return x.QuotaFallback
+	}
+	return ""
+}
+
+func (x *TotalsResponse) GetClosedWindowMessages() int64 {
+	if x != nil {
+		return x.ClosedWindowMessages
+	}
+	return 0
+}
+
+func (x *TotalsResponse) GetOldestAwaitedMessageMs() int64 {
+	if x != nil && x.OldestAwaitedMessageMs != nil {
+		return *x.OldestAwaitedMessageMs
+	}
+	return 0
+}
+
+func (x *TotalsResponse) GetTasks() *CallCounts {
+	if x != nil {
+		return x.Tasks
+	}
+	return nil
+}
+
+func (x *TotalsResponse) GetUnserved() []*UnservedAddress {
+	if x != nil {
+		return x.Unserved
+	}
+	return nil
+}
+
+// UnservedAddress is an agent, a unique task or a pool that has work, but neither a worker nor a launcher.
+type UnservedAddress struct {
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Address string                 `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
+	// Since when its oldest message, task, call or launch has waited.
+	OldestMs      int64 `protobuf:"varint,2,opt,name=oldest_ms,json=oldestMs,proto3" json:"oldest_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UnservedAddress) Reset() {
+	*x = UnservedAddress{}
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UnservedAddress) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UnservedAddress) ProtoMessage() {}
+
+func (x *UnservedAddress) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UnservedAddress.ProtoReflect.Descriptor instead.
+func (*UnservedAddress) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *UnservedAddress) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *UnservedAddress) GetOldestMs() int64 {
+	if x != nil {
+		return x.OldestMs
+	}
+	return 0
+}
+
+// MessageLoss counts the messages of one kind and workspace that retention has ever removed unfinished.
+type MessageLoss struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// unread; closed_window (unread, for a user's window that is offline); dead_letter (removed by the size
+	// limit); or unlisted, which counts parts of the log whose number of messages is unknown.
+	Kind string `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	// Empty if the messages have none, or if it is unknown.
+	Workspace string `protobuf:"bytes,2,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	Messages  int64  `protobuf:"varint,3,opt,name=messages,proto3" json:"messages,omitempty"`
+	// When a gateway found the latest of these losses.
+	FoundAtMs     int64 `protobuf:"varint,4,opt,name=found_at_ms,json=foundAtMs,proto3" json:"found_at_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MessageLoss) Reset() {
+	*x = MessageLoss{}
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MessageLoss) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MessageLoss) ProtoMessage() {}
+
+func (x *MessageLoss) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MessageLoss.ProtoReflect.Descriptor instead.
+func (*MessageLoss) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *MessageLoss) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *MessageLoss) GetWorkspace() string {
+	if x != nil {
+		return x.Workspace
+	}
+	return ""
+}
+
+func (x *MessageLoss) GetMessages() int64 {
+	if x != nil {
+		return x.Messages
+	}
+	return 0
+}
+
+func (x *MessageLoss) GetFoundAtMs() int64 {
+	if x != nil {
+		return x.FoundAtMs
+	}
+	return 0
+}
+
+// BlockingTask is an open task that keeps an otherwise idle process of a full launcher from giving way
+// to the identities that wait.
+type BlockingTask struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The launcher's pattern.
+	Pattern string `protobuf:"bytes,1,opt,name=pattern,proto3" json:"pattern,omitempty"`
+	// The identity of the process.
+	Agent         string `protobuf:"bytes,2,opt,name=agent,proto3" json:"agent,omitempty"`
+	TaskId        string `protobuf:"bytes,3,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BlockingTask) Reset() {
+	*x = BlockingTask{}
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BlockingTask) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BlockingTask) ProtoMessage() {}
+
+func (x *BlockingTask) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BlockingTask.ProtoReflect.Descriptor instead.
+func (*BlockingTask) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *BlockingTask) GetPattern() string {
+	if x != nil {
+		return x.Pattern
+	}
+	return ""
+}
+
+func (x *BlockingTask) GetAgent() string {
+	if x != nil {
+		return x.Agent
+	}
+	return ""
+}
+
+func (x *BlockingTask) GetTaskId() string {
+	if x != nil {
+		return x.TaskId
+	}
+	return ""
+}
+
 // RouteWait describes a route that waits for room in the storage quota of its target's workspace.
 type RouteWait struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -248,7 +517,7 @@ type RouteWait struct {
 
 func (x *RouteWait) Reset() {
 	*x = RouteWait{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -260,7 +529,7 @@ func (x *RouteWait) String() string {
 func (*RouteWait) ProtoMessage() {}
 
 func (x *RouteWait) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -273,7 +542,7 @@ func (x *RouteWait) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RouteWait.ProtoReflect.Descriptor instead.
 func (*RouteWait) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{2}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *RouteWait) GetRoute() string {
@@ -314,7 +583,7 @@ type FailureCounts struct {
 
 func (x *FailureCounts) Reset() {
 	*x = FailureCounts{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -326,7 +595,7 @@ func (x *FailureCounts) String() string {
 func (*FailureCounts) ProtoMessage() {}
 
 func (x *FailureCounts) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -339,7 +608,7 @@ func (x *FailureCounts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailureCounts.ProtoReflect.Descriptor instead.
 func (*FailureCounts) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{3}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *FailureCounts) GetFailedTasks() int64 {
@@ -388,7 +657,7 @@ type FailingLaunch struct {
 
 func (x *FailingLaunch) Reset() {
 	*x = FailingLaunch{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -400,7 +669,7 @@ func (x *FailingLaunch) String() string {
 func (*FailingLaunch) ProtoMessage() {}
 
 func (x *FailingLaunch) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -413,7 +682,7 @@ func (x *FailingLaunch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailingLaunch.ProtoReflect.Descriptor instead.
 func (*FailingLaunch) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{4}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *FailingLaunch) GetAddress() string {
@@ -441,7 +710,7 @@ type RetriedAddress struct {
 
 func (x *RetriedAddress) Reset() {
 	*x = RetriedAddress{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -453,7 +722,7 @@ func (x *RetriedAddress) String() string {
 func (*RetriedAddress) ProtoMessage() {}
 
 func (x *RetriedAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -466,7 +735,7 @@ func (x *RetriedAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetriedAddress.ProtoReflect.Descriptor instead.
 func (*RetriedAddress) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{5}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *RetriedAddress) GetAddress() string {
@@ -493,7 +762,7 @@ type ExplainAddressRequest struct {
 
 func (x *ExplainAddressRequest) Reset() {
 	*x = ExplainAddressRequest{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -505,7 +774,7 @@ func (x *ExplainAddressRequest) String() string {
 func (*ExplainAddressRequest) ProtoMessage() {}
 
 func (x *ExplainAddressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -518,7 +787,7 @@ func (x *ExplainAddressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainAddressRequest.ProtoReflect.Descriptor instead.
 func (*ExplainAddressRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{6}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ExplainAddressRequest) GetAddress() string {
@@ -543,7 +812,7 @@ type ExplainAddressResponse struct {
 
 func (x *ExplainAddressResponse) Reset() {
 	*x = ExplainAddressResponse{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -555,7 +824,7 @@ func (x *ExplainAddressResponse) String() string {
 func (*ExplainAddressResponse) ProtoMessage() {}
 
 func (x *ExplainAddressResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -568,7 +837,7 @@ func (x *ExplainAddressResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainAddressResponse.ProtoReflect.Descriptor instead.
 func (*ExplainAddressResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{7}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ExplainAddressResponse) GetOfflineReason() string {
@@ -607,7 +876,7 @@ type OpenMessage struct {
 
 func (x *OpenMessage) Reset() {
 	*x = OpenMessage{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -619,7 +888,7 @@ func (x *OpenMessage) String() string {
 func (*OpenMessage) ProtoMessage() {}
 
 func (x *OpenMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -632,7 +901,7 @@ func (x *OpenMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenMessage.ProtoReflect.Descriptor instead.
 func (*OpenMessage) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{8}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *OpenMessage) GetMessageId() string {
@@ -684,7 +953,7 @@ type LogLoss struct {
 
 func (x *LogLoss) Reset() {
 	*x = LogLoss{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -696,7 +965,7 @@ func (x *LogLoss) String() string {
 func (*LogLoss) ProtoMessage() {}
 
 func (x *LogLoss) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -709,7 +978,7 @@ func (x *LogLoss) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LogLoss.ProtoReflect.Descriptor instead.
 func (*LogLoss) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{9}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *LogLoss) GetPartition() int32 {
@@ -733,22 +1002,25 @@ func (x *LogLoss) GetDamaged() bool {
 	return false
 }
 
-// NearLimit is a limit that a workspace has nearly or fully used.
+// NearLimit is a limit that is nearly or fully used.
 type NearLimit struct {
-	state     protoimpl.MessageState `protogen:"open.v1"`
-	Workspace string                 `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
-	// The configuration key: limits.stored_bytes_per_workspace or tasks.max_open.
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Empty if holder is set.
+	Workspace string `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	// The configuration key, such as tasks.max_open, or the name of a fixed limit, such as api_keys.
 	Key string `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
-	// In bytes or tasks, as is limit.
-	Used          int64 `protobuf:"varint,3,opt,name=used,proto3" json:"used,omitempty"`
-	Limit         int64 `protobuf:"varint,4,opt,name=limit,proto3" json:"limit,omitempty"`
+	// In bytes or items, as is limit.
+	Used  int64 `protobuf:"varint,3,opt,name=used,proto3" json:"used,omitempty"`
+	Limit int64 `protobuf:"varint,4,opt,name=limit,proto3" json:"limit,omitempty"`
+	// What uses the limit, unless a workspace does: for example "the deployment" or "implementation echo".
+	Holder        string `protobuf:"bytes,5,opt,name=holder,proto3" json:"holder,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *NearLimit) Reset() {
 	*x = NearLimit{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -760,7 +1032,7 @@ func (x *NearLimit) String() string {
 func (*NearLimit) ProtoMessage() {}
 
 func (x *NearLimit) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -773,7 +1045,7 @@ func (x *NearLimit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NearLimit.ProtoReflect.Descriptor instead.
 func (*NearLimit) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{10}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *NearLimit) GetWorkspace() string {
@@ -804,6 +1076,13 @@ func (x *NearLimit) GetLimit() int64 {
 	return 0
 }
 
+func (x *NearLimit) GetHolder() string {
+	if x != nil {
+		return x.Holder
+	}
+	return ""
+}
+
 // WebhookBacklog describes the events that an endpoint has not accepted yet.
 type WebhookBacklog struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -820,7 +1099,7 @@ type WebhookBacklog struct {
 
 func (x *WebhookBacklog) Reset() {
 	*x = WebhookBacklog{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[11]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -832,7 +1111,7 @@ func (x *WebhookBacklog) String() string {
 func (*WebhookBacklog) ProtoMessage() {}
 
 func (x *WebhookBacklog) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[11]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -845,7 +1124,7 @@ func (x *WebhookBacklog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WebhookBacklog.ProtoReflect.Descriptor instead.
 func (*WebhookBacklog) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{11}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *WebhookBacklog) GetEndpoint() string {
@@ -894,7 +1173,7 @@ type Backlog struct {
 
 func (x *Backlog) Reset() {
 	*x = Backlog{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -906,7 +1185,7 @@ func (x *Backlog) String() string {
 func (*Backlog) ProtoMessage() {}
 
 func (x *Backlog) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -919,7 +1198,7 @@ func (x *Backlog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Backlog.ProtoReflect.Descriptor instead.
 func (*Backlog) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{12}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Backlog) GetAddress() string {
@@ -973,7 +1252,7 @@ type ListBacklogsRequest struct {
 
 func (x *ListBacklogsRequest) Reset() {
 	*x = ListBacklogsRequest{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -985,7 +1264,7 @@ func (x *ListBacklogsRequest) String() string {
 func (*ListBacklogsRequest) ProtoMessage() {}
 
 func (x *ListBacklogsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -998,7 +1277,7 @@ func (x *ListBacklogsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBacklogsRequest.ProtoReflect.Descriptor instead.
 func (*ListBacklogsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{13}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ListBacklogsRequest) GetPrefix() string {
@@ -1051,7 +1330,7 @@ type ListBacklogsResponse struct {
 
 func (x *ListBacklogsResponse) Reset() {
 	*x = ListBacklogsResponse{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1063,7 +1342,7 @@ func (x *ListBacklogsResponse) String() string {
 func (*ListBacklogsResponse) ProtoMessage() {}
 
 func (x *ListBacklogsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1076,7 +1355,7 @@ func (x *ListBacklogsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBacklogsResponse.ProtoReflect.Descriptor instead.
 func (*ListBacklogsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{14}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ListBacklogsResponse) GetBacklogs() []*Backlog {
@@ -1139,7 +1418,7 @@ type TaskQueue struct {
 
 func (x *TaskQueue) Reset() {
 	*x = TaskQueue{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1151,7 +1430,7 @@ func (x *TaskQueue) String() string {
 func (*TaskQueue) ProtoMessage() {}
 
 func (x *TaskQueue) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1164,7 +1443,7 @@ func (x *TaskQueue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQueue.ProtoReflect.Descriptor instead.
 func (*TaskQueue) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{15}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *TaskQueue) GetWorkspace() string {
@@ -1222,7 +1501,7 @@ type ListTaskQueuesRequest struct {
 
 func (x *ListTaskQueuesRequest) Reset() {
 	*x = ListTaskQueuesRequest{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1234,7 +1513,7 @@ func (x *ListTaskQueuesRequest) String() string {
 func (*ListTaskQueuesRequest) ProtoMessage() {}
 
 func (x *ListTaskQueuesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1247,7 +1526,7 @@ func (x *ListTaskQueuesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTaskQueuesRequest.ProtoReflect.Descriptor instead.
 func (*ListTaskQueuesRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{16}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ListTaskQueuesRequest) GetWorkspace() string {
@@ -1286,7 +1565,7 @@ type ListTaskQueuesResponse struct {
 
 func (x *ListTaskQueuesResponse) Reset() {
 	*x = ListTaskQueuesResponse{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[17]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1298,7 +1577,7 @@ func (x *ListTaskQueuesResponse) String() string {
 func (*ListTaskQueuesResponse) ProtoMessage() {}
 
 func (x *ListTaskQueuesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[17]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1311,7 +1590,7 @@ func (x *ListTaskQueuesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTaskQueuesResponse.ProtoReflect.Descriptor instead.
 func (*ListTaskQueuesResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{17}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *ListTaskQueuesResponse) GetQueues() []*TaskQueue {
@@ -1355,7 +1634,7 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\n" +
 	"\x1caether/admin/v1/totals.proto\x12\x0faether.admin.v1\x1a\x1baether/admin/v1/calls.proto\"4\n" +
 	"\rTotalsRequest\x12#\n" +
-	"\rwith_warnings\x18\x01 \x01(\bR\fwithWarnings\"\xb2\x05\n" +
+	"\rwith_warnings\x18\x01 \x01(\bR\fwithWarnings\"\x9e\t\n" +
 	"\x0eTotalsResponse\x12)\n" +
 	"\x10backlog_messages\x18\x01 \x01(\x03R\x0fbacklogMessages\x12+\n" +
 	"\x11backlog_addresses\x18\x02 \x01(\x03R\x10backlogAddresses\x12*\n" +
@@ -1374,7 +1653,28 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"log_losses\x18\r \x03(\v2\x18.aether.admin.v1.LogLossR\tlogLosses\x12:\n" +
 	"\bfailures\x18\x0e \x01(\v2\x1e.aether.admin.v1.FailureCountsR\bfailures\x12;\n" +
 	"\vroute_waits\x18\x14 \x03(\v2\x1a.aether.admin.v1.RouteWaitR\n" +
-	"routeWaits\"\\\n" +
+	"routeWaits\x123\n" +
+	"\x16calls_waiting_for_room\x18\x15 \x01(\x03R\x13callsWaitingForRoom\x12D\n" +
+	"\x0eblocking_tasks\x18\x16 \x03(\v2\x1d.aether.admin.v1.BlockingTaskR\rblockingTasks\x12C\n" +
+	"\x0emessage_losses\x18\x1e \x03(\v2\x1c.aether.admin.v1.MessageLossR\rmessageLosses\x12%\n" +
+	"\x0equota_fallback\x18\x1f \x01(\tR\rquotaFallback\x124\n" +
+	"\x16closed_window_messages\x18  \x01(\x03R\x14closedWindowMessages\x12>\n" +
+	"\x19oldest_awaited_message_ms\x18! \x01(\x03H\x00R\x16oldestAwaitedMessageMs\x88\x01\x01\x121\n" +
+	"\x05tasks\x18( \x01(\v2\x1b.aether.admin.v1.CallCountsR\x05tasks\x12<\n" +
+	"\bunserved\x18) \x03(\v2 .aether.admin.v1.UnservedAddressR\bunservedB\x1c\n" +
+	"\x1a_oldest_awaited_message_ms\"H\n" +
+	"\x0fUnservedAddress\x12\x18\n" +
+	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x1b\n" +
+	"\toldest_ms\x18\x02 \x01(\x03R\boldestMs\"{\n" +
+	"\vMessageLoss\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x1c\n" +
+	"\tworkspace\x18\x02 \x01(\tR\tworkspace\x12\x1a\n" +
+	"\bmessages\x18\x03 \x01(\x03R\bmessages\x12\x1e\n" +
+	"\vfound_at_ms\x18\x04 \x01(\x03R\tfoundAtMs\"W\n" +
+	"\fBlockingTask\x12\x18\n" +
+	"\apattern\x18\x01 \x01(\tR\apattern\x12\x14\n" +
+	"\x05agent\x18\x02 \x01(\tR\x05agent\x12\x17\n" +
+	"\atask_id\x18\x03 \x01(\tR\x06taskId\"\\\n" +
 	"\tRouteWait\x12\x14\n" +
 	"\x05route\x18\x01 \x01(\tR\x05route\x12\x1c\n" +
 	"\tworkspace\x18\x02 \x01(\tR\tworkspace\x12\x1b\n" +
@@ -1409,12 +1709,13 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\aLogLoss\x12\x1c\n" +
 	"\tpartition\x18\x01 \x01(\x05R\tpartition\x12\x1e\n" +
 	"\vfound_at_ms\x18\x02 \x01(\x03R\tfoundAtMs\x12\x18\n" +
-	"\adamaged\x18\x03 \x01(\bR\adamaged\"e\n" +
+	"\adamaged\x18\x03 \x01(\bR\adamaged\"}\n" +
 	"\tNearLimit\x12\x1c\n" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\tR\x03key\x12\x12\n" +
 	"\x04used\x18\x03 \x01(\x03R\x04used\x12\x14\n" +
-	"\x05limit\x18\x04 \x01(\x03R\x05limit\"\x85\x01\n" +
+	"\x05limit\x18\x04 \x01(\x03R\x05limit\x12\x16\n" +
+	"\x06holder\x18\x05 \x01(\tR\x06holder\"\x85\x01\n" +
 	"\x0eWebhookBacklog\x12\x1a\n" +
 	"\bendpoint\x18\x01 \x01(\tR\bendpoint\x12\x16\n" +
 	"\x06events\x18\x02 \x01(\x03R\x06events\x12\x1b\n" +
@@ -1473,45 +1774,52 @@ func file_aether_admin_v1_totals_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_totals_proto_rawDescData
 }
 
-var file_aether_admin_v1_totals_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
+var file_aether_admin_v1_totals_proto_msgTypes = make([]protoimpl.MessageInfo, 21)
 var file_aether_admin_v1_totals_proto_goTypes = []any{
 	(*TotalsRequest)(nil),          // 0: aether.admin.v1.TotalsRequest
 	(*TotalsResponse)(nil),         // 1: aether.admin.v1.TotalsResponse
-	(*RouteWait)(nil),              // 2: aether.admin.v1.RouteWait
-	(*FailureCounts)(nil),          // 3: aether.admin.v1.FailureCounts
-	(*FailingLaunch)(nil),          // 4: aether.admin.v1.FailingLaunch
-	(*RetriedAddress)(nil),         // 5: aether.admin.v1.RetriedAddress
-	(*ExplainAddressRequest)(nil),  // 6: aether.admin.v1.ExplainAddressRequest
-	(*ExplainAddressResponse)(nil), // 7: aether.admin.v1.ExplainAddressResponse
-	(*OpenMessage)(nil),            // 8: aether.admin.v1.OpenMessage
-	(*LogLoss)(nil),                // 9: aether.admin.v1.LogLoss
-	(*NearLimit)(nil),              // 10: aether.admin.v1.NearLimit
-	(*WebhookBacklog)(nil),         // 11: aether.admin.v1.WebhookBacklog
-	(*Backlog)(nil),                // 12: aether.admin.v1.Backlog
-	(*ListBacklogsRequest)(nil),    // 13: aether.admin.v1.ListBacklogsRequest
-	(*ListBacklogsResponse)(nil),   // 14: aether.admin.v1.ListBacklogsResponse
-	(*TaskQueue)(nil),              // 15: aether.admin.v1.TaskQueue
-	(*ListTaskQueuesRequest)(nil),  // 16: aether.admin.v1.ListTaskQueuesRequest
-	(*ListTaskQueuesResponse)(nil), // 17: aether.admin.v1.ListTaskQueuesResponse
-	(*CallCounts)(nil),             // 18: aether.admin.v1.CallCounts
+	(*UnservedAddress)(nil),        // 2: aether.admin.v1.UnservedAddress
+	(*MessageLoss)(nil),            // 3: aether.admin.v1.MessageLoss
+	(*BlockingTask)(nil),           // 4: aether.admin.v1.BlockingTask
+	(*RouteWait)(nil),              // 5: aether.admin.v1.RouteWait
+	(*FailureCounts)(nil),          // 6: aether.admin.v1.FailureCounts
+	(*FailingLaunch)(nil),          // 7: aether.admin.v1.FailingLaunch
+	(*RetriedAddress)(nil),         // 8: aether.admin.v1.RetriedAddress
+	(*ExplainAddressRequest)(nil),  // 9: aether.admin.v1.ExplainAddressRequest
+	(*ExplainAddressResponse)(nil), // 10: aether.admin.v1.ExplainAddressResponse
+	(*OpenMessage)(nil),            // 11: aether.admin.v1.OpenMessage
+	(*LogLoss)(nil),                // 12: aether.admin.v1.LogLoss
+	(*NearLimit)(nil),              // 13: aether.admin.v1.NearLimit
+	(*WebhookBacklog)(nil),         // 14: aether.admin.v1.WebhookBacklog
+	(*Backlog)(nil),                // 15: aether.admin.v1.Backlog
+	(*ListBacklogsRequest)(nil),    // 16: aether.admin.v1.ListBacklogsRequest
+	(*ListBacklogsResponse)(nil),   // 17: aether.admin.v1.ListBacklogsResponse
+	(*TaskQueue)(nil),              // 18: aether.admin.v1.TaskQueue
+	(*ListTaskQueuesRequest)(nil),  // 19: aether.admin.v1.ListTaskQueuesRequest
+	(*ListTaskQueuesResponse)(nil), // 20: aether.admin.v1.ListTaskQueuesResponse
+	(*CallCounts)(nil),             // 21: aether.admin.v1.CallCounts
 }
 var file_aether_admin_v1_totals_proto_depIdxs = []int32{
-	18, // 0: aether.admin.v1.TotalsResponse.calls:type_name -> aether.admin.v1.CallCounts
-	10, // 1: aether.admin.v1.TotalsResponse.near_limits:type_name -> aether.admin.v1.NearLimit
-	11, // 2: aether.admin.v1.TotalsResponse.webhooks:type_name -> aether.admin.v1.WebhookBacklog
-	9,  // 3: aether.admin.v1.TotalsResponse.log_losses:type_name -> aether.admin.v1.LogLoss
-	3,  // 4: aether.admin.v1.TotalsResponse.failures:type_name -> aether.admin.v1.FailureCounts
-	2,  // 5: aether.admin.v1.TotalsResponse.route_waits:type_name -> aether.admin.v1.RouteWait
-	4,  // 6: aether.admin.v1.FailureCounts.launches:type_name -> aether.admin.v1.FailingLaunch
-	5,  // 7: aether.admin.v1.FailureCounts.retried:type_name -> aether.admin.v1.RetriedAddress
-	8,  // 8: aether.admin.v1.ExplainAddressResponse.messages:type_name -> aether.admin.v1.OpenMessage
-	12, // 9: aether.admin.v1.ListBacklogsResponse.backlogs:type_name -> aether.admin.v1.Backlog
-	15, // 10: aether.admin.v1.ListTaskQueuesResponse.queues:type_name -> aether.admin.v1.TaskQueue
-	11, // [11:11] is the sub-list for method output_type
-	11, // [11:11] is the sub-list for method input_type
-	11, // [11:11] is the sub-list for extension type_name
-	11, // [11:11] is the sub-list for extension extendee
-	0,  // [0:11] is the sub-list for field type_name
+	21, // 0: aether.admin.v1.TotalsResponse.calls:type_name -> aether.admin.v1.CallCounts
+	13, // 1: aether.admin.v1.TotalsResponse.near_limits:type_name -> aether.admin.v1.NearLimit
+	14, // 2: aether.admin.v1.TotalsResponse.webhooks:type_name -> aether.admin.v1.WebhookBacklog
+	12, // 3: aether.admin.v1.TotalsResponse.log_losses:type_name -> aether.admin.v1.LogLoss
+	6,  // 4: aether.admin.v1.TotalsResponse.failures:type_name -> aether.admin.v1.FailureCounts
+	5,  // 5: aether.admin.v1.TotalsResponse.route_waits:type_name -> aether.admin.v1.RouteWait
+	4,  // 6: aether.admin.v1.TotalsResponse.blocking_tasks:type_name -> aether.admin.v1.BlockingTask
+	3,  // 7: aether.admin.v1.TotalsResponse.message_losses:type_name -> aether.admin.v1.MessageLoss
+	21, // 8: aether.admin.v1.TotalsResponse.tasks:type_name -> aether.admin.v1.CallCounts
+	2,  // 9: aether.admin.v1.TotalsResponse.unserved:type_name -> aether.admin.v1.UnservedAddress
+	7,  // 10: aether.admin.v1.FailureCounts.launches:type_name -> aether.admin.v1.FailingLaunch
+	8,  // 11: aether.admin.v1.FailureCounts.retried:type_name -> aether.admin.v1.RetriedAddress
+	11, // 12: aether.admin.v1.ExplainAddressResponse.messages:type_name -> aether.admin.v1.OpenMessage
+	15, // 13: aether.admin.v1.ListBacklogsResponse.backlogs:type_name -> aether.admin.v1.Backlog
+	18, // 14: aether.admin.v1.ListTaskQueuesResponse.queues:type_name -> aether.admin.v1.TaskQueue
+	15, // [15:15] is the sub-list for method output_type
+	15, // [15:15] is the sub-list for method input_type
+	15, // [15:15] is the sub-list for extension type_name
+	15, // [15:15] is the sub-list for extension extendee
+	0,  // [0:15] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_totals_proto_init() }
@@ -1520,13 +1828,14 @@ func file_aether_admin_v1_totals_proto_init() {
 		return
 	}
 	file_aether_admin_v1_calls_proto_init()
+	file_aether_admin_v1_totals_proto_msgTypes[1].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_totals_proto_rawDesc), len(file_aether_admin_v1_totals_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   18,
+			NumMessages:   21,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
