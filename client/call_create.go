@@ -189,7 +189,7 @@ func (c *Client) Call(ctx context.Context, to, text string, opts ...CallOption) 
 // newCallRequest applies and checks the options.
 func (c *Client) newCallRequest(ctx context.Context, to, text string, opts []CallOption) (*aetherv1.CreateTaskRequest, *Error) {
 	endUser, e := endUserOf(ctx)
-	r := &aetherv1.CreateTaskRequest{Payload: []byte(text), Call: &aetherv1.CallRequest{EndUser: endUser}}
+	r := &aetherv1.CreateTaskRequest{Payload: []byte(text), Call: &aetherv1.CallRequest{EndUser: endUser}, Traceparent: TraceparentFromContext(ctx)}
 	for _, opt := range opts {
 		opt(r)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/google/uuid"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 )
 
 // Client is one connected principal. Create it with [Connect] and end it with
@@ -20,6 +21,7 @@ type Client struct {
 	cancel   context.CancelFunc
 	sends    *sendQueue
 	recv     *receiver
+	order    *ordering
 	requests *requests
 	calls    *calls
 	follows  follows
@@ -31,6 +33,8 @@ type Client struct {
 	notices  *notices
 	filters  *filterList
 	recovery *recovery
+
+	warnings loglimit.Limiter // by topic
 
 	handlerCtx     context.Context // ends with ctx, or earlier when Close cuts handlers off
 	cancelHandlers context.CancelFunc
@@ -57,6 +61,8 @@ type Client struct {
 	config     Config
 	configured chan struct{} // closed when config is set
 	end        *Error        // why it ended; nil while it lives and after Close
+
+	completionWarning sync.Once // see clampCompletion
 }
 
 // Connect connects and returns when the gateway has accepted the identity.
@@ -91,6 +97,7 @@ func Connect(ctx context.Context, opts Options) (*Client, error) {
 
 // newClient makes a client that is not connected and runs nothing yet.
 func newClient(opts Options) (*Client, error) {
+	buffersPosts := opts.MaxPending == 0
 	if err := opts.fill(); err != nil {
 		return nil, err
 	}
@@ -107,6 +114,7 @@ func newClient(opts Options) (*Client, error) {
 	c.ctx, c.cancel = context.WithCancel(context.Background())
 	c.handlerCtx, c.cancelHandlers = context.WithCancel(c.ctx)
 	c.sends = newSendQueue(c)
+	c.sends.overflow.enabled = buffersPosts
 	c.requests = newRequests(c.notices, c.Address)
 	c.calls = newCalls()
 	c.launcherWakes = make(chan struct{}, 1)
@@ -115,6 +123,7 @@ func newClient(opts Options) (*Client, error) {
 	c.reports = newKeptReports(c)
 	c.serving = newServing()
 	c.recv = newReceiver(c)
+	c.order = newOrdering(c)
 	if opts.Recover {
 		c.recovery = &recovery{positions: map[string]uint64{}}
 	}
@@ -266,6 +275,7 @@ func (c *Client) shutDown(ctx context.Context, awaitMore func()) error {
 			c.opts.failureLog().Warn("closing with unsent acks; their messages may be redelivered", "identity", c.opts.Identity.String())
 			timedOut = ctx.Err() != nil
 		}
+		c.recv.announceRetry()
 		if timedOut {
 			c.cutOff()
 		}
@@ -297,6 +307,7 @@ func (c *Client) finishWork(ctx context.Context, awaitMore func()) error {
 		func() <-chan struct{} { return served },
 		func() <-chan struct{} { return inBackground(awaitMore) },
 		func() <-chan struct{} { return inBackground(c.served.drain) },
+		func() <-chan struct{} { return inBackground(func() { c.runHook(ctx, "OnClose", c.opts.OnClose) }) },
 		func() <-chan struct{} { return c.sends.close(closedError()) },
 	} {
 		select {

@@ -3,6 +3,7 @@ package client
 import (
 	"cmp"
 	"crypto/tls"
+	"os"
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/base/input"
@@ -20,12 +21,30 @@ func (o *Options) adoptEnvironment(getenv func(string) string) error {
 			return refused(CodeInvalidArgument, "AETHER_IDENTITY is %q, which is not a tb, ta, ag or tu address", identity)
 		}
 	}
+	if !o.hasCredential() {
+		o.TaskToken = getenv("AETHER_TASK_TOKEN")
+	}
+	return o.readEnvironment(getenv)
+}
+
+// ReadEnvironment completes the options from AETHER_ADDR, AETHER_TOKEN, AETHER_CA and AETHER_PLAINTEXT, for a
+// program that chooses its own identity. The address defaults to 127.0.0.1:50051. It changes nothing if Addr is set.
+func (o *Options) ReadEnvironment() error {
+	if o.Addr != "" {
+		return nil
+	}
+	return o.readEnvironment(os.Getenv)
+}
+
+func (o *Options) hasCredential() bool {
+	return o.Token != "" || o.TokenSource != nil || o.APIKey != "" || o.TaskToken != ""
+}
+
+func (o *Options) readEnvironment(getenv func(string) string) error {
 	addrs := strings.Split(strings.ReplaceAll(cmp.Or(getenv("AETHER_ADDR"), "127.0.0.1:50051"), " ", ""), ",")
 	o.Addr, o.Others = addrs[0], append(addrs[1:], o.Others...)
-	if o.Token == "" && o.TokenSource == nil && o.APIKey == "" && o.TaskToken == "" {
-		if o.TaskToken = getenv("AETHER_TASK_TOKEN"); o.TaskToken == "" {
-			o.Token = strings.TrimSpace(getenv("AETHER_TOKEN"))
-		}
+	if !o.hasCredential() {
+		o.Token = strings.TrimSpace(getenv("AETHER_TOKEN"))
 	}
 	o.AllowPlaintext = o.AllowPlaintext || getenv("AETHER_PLAINTEXT") == "true"
 	if file := getenv("AETHER_CA"); file != "" && o.TLS == nil {

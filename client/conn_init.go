@@ -18,6 +18,8 @@ const (
 	extensionDeploys = "urn:aether:deploys"
 	extensionReports = "urn:aether:reports"
 	extensionViewers = "urn:aether:viewers"
+	extensionDrain   = "urn:aether:drain"
+	extensionDelays  = "urn:aether:delays"
 	extensionOutages = "urn:aether:outages"
 	extensionLive    = "urn:aether:live"
 )
@@ -28,7 +30,7 @@ func (c *Client) init(credential map[string]string, resume string) *aetherv1.Ini
 		Credentials: credential, ResumeSessionId: resume, Workspace: c.startIn(),
 		ClientSdk: "aether-go", ClientVersion: c.opts.Name, ClientBuildInfo: buildInfo(),
 		ClientInstance: c.instance, Card: c.opts.Card, Liveness: aetherv1.Liveness_LIVENESS_ENFORCED,
-		Extensions: []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}, {Uri: extensionCalls}, {Uri: extensionApps}, {Uri: extensionFiles}, {Uri: extensionLive}, {Uri: extensionJournal}, {Uri: extensionDeploys}, {Uri: extensionReports}, {Uri: extensionViewers}, {Uri: extensionOutages}},
+		Extensions: []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}, {Uri: extensionCalls}, {Uri: extensionApps}, {Uri: extensionFiles}, {Uri: extensionLive}, {Uri: extensionJournal}, {Uri: extensionDeploys}, {Uri: extensionReports}, {Uri: extensionViewers}, {Uri: extensionOutages}, {Uri: extensionDrain}, {Uri: extensionDelays}},
 		Delivery: &aetherv1.DeliveryOptions{
 			AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, MaxUnacked: uint32(c.opts.MaxUnacked), Echo: c.opts.Echo, Batch: true,
 			Filters: c.filters.proto(), Prefetch: c.recv.firstPrefetch(), Durable: c.opts.Durable,
@@ -40,6 +42,7 @@ func (c *Client) init(credential map[string]string, resume string) *aetherv1.Ini
 	}
 	c.opts.Identity.claim(init)
 	c.announceTasks(init)
+	init.DrainTasks = c.served.drainAnnouncement()
 	c.recovery.introduce(init)
 	return init
 }

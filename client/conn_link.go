@@ -171,6 +171,9 @@ func (l *link) run(leave <-chan struct{}) error {
 	if l.c.opts.TaskHandler != nil {
 		l.tasks.Go(func() { l.c.served.keepPolling(l.ctx) })
 	}
+	if l.supports(extensionDrain) {
+		l.tasks.Go(func() { l.c.served.announceDrain(l) })
+	}
 	l.resumeServing()
 	err := l.read()
 	select {
@@ -233,11 +236,14 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 	case *aetherv1.DownstreamMessage_Msg:
 		return c.recv.put(l, f.Msg)
 	case *aetherv1.DownstreamMessage_Reply:
-		c.requests.copied(newMessage(c, f.Reply))
+		reply := newMessage(c, f.Reply)
+		reply.session = l
+		c.requests.copied(reply)
 	case *aetherv1.DownstreamMessage_Receipt:
 		c.sends.stored(f.Receipt)
 	case *aetherv1.DownstreamMessage_Error:
 		e := fromResponse(f.Error)
+		c.order.observe(e)
 		if id := f.Error.GetRequestId(); !c.sends.refuse(id, e) && !c.calls.refused(id, e) && !l.renewals.refused(e) && !l.switches.refused(e) && !l.c.filters.take(l, e) {
 			// It has no request id; only the details may identify the request.
 			e.To, e.MessageID = e.Details["topic"], e.Details["message_id"]

@@ -73,6 +73,7 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 		answer, e := l.call(ctx, send, q.frame, q.failed)
 		if e == nil && q.rejection != nil {
 			e = q.rejection(answer)
+			c.order.observe(e)
 		}
 		switch {
 		case e == nil:

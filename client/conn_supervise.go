@@ -60,6 +60,9 @@ func (c *Client) begin(l *link) {
 		"session", l.session.ID, "resumed", l.session.Resumed)
 	c.notices.put(Connected{Session: l.session})
 	c.recovery.begin(l, reconnected)
+	if c.opts.OnSession != nil {
+		go c.runHook(l.ctx, "OnSession", c.opts.OnSession)
+	}
 }
 
 // supervise runs one session after the other, until Close or a permanent failure.

@@ -153,5 +153,5 @@ func (r *receiver) forgetShared() {
 		m = next
 	}
 	r.lost = 0
-	r.room.Broadcast()
+	r.changed.Broadcast()
 }

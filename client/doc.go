@@ -33,7 +33,8 @@
 // an error or panics, the gateway redelivers the message with exponential backoff, by
 // default 20 times in about six minutes, and then dead-letters it. [RetryAfter] sets
 // the delay, and [DeadLetter] or [Drop] prevents a retry. With Receive, Messages or
-// [Options.ExplicitAcks], call [Message.Ack] or [Message.Nack] yourself.
+// [Options.ExplicitAcks], call [Message.Ack] or [Message.Nack] yourself. Later messages
+// overtake a failed one, unless you set [Options.InOrder].
 //
 // Delivery is at least once. The client recognises a duplicate, for example after a
 // lost connection, by its source, address and id, and acknowledges it without calling

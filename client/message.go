@@ -55,6 +55,9 @@ type Message struct {
 	// OnBehalfOf is the subject of the sender's grant, verified by the gateway; zero if
 	// the sender used no grant.
 	OnBehalfOf Principal
+	// Roles are those of the sender's credential, verified by the gateway. They are empty unless
+	// the sender is a user. A receiver that is a user does not get them.
+	Roles []string
 	// Redelivered reports that the gateway knows of an earlier delivery. False proves
 	// nothing: after a gateway crash or a broken connection, a redelivery may look new. A
 	// program that must not repeat work deduplicates by [Message.Key].
@@ -62,9 +65,12 @@ type Message struct {
 	// Attempt is 1 plus the number of earlier attempts that failed by a nack or a
 	// crash. A reconnect, a restart of the gateway and an unstarted prefetch do not
 	// count. It is always 1 from a gateway that does not report attempts.
+	// With [Options.InOrder], it counts this client's tries instead.
 	Attempt int
 
 	client   *Client
+	session  *link      // see Session
+	try      *try       // nil unless it is the copy for a try of Options.InOrder
 	key      messageKey // zero without an ID
 	givenKey string     // IncomingMessage.key
 	position uint64
@@ -102,6 +108,19 @@ const (
 // [Connect] has returned.
 func (m *Message) Client() *Client { return m.client }
 
+// Session returns the session in which the message arrived or, with [Options.InOrder], in which this try began.
+// A handler that caches stored data can reload it when the session's ID changes.
+func (m *Message) Session() Session {
+	if m.session == nil {
+		return Session{}
+	}
+	return m.session.session
+}
+
+// SessionEnded reports whether the client knows that [Message.Session] has ended. Another process may then have
+// taken the identity, and handled the message.
+func (m *Message) SessionEnded() bool { return m.session != nil && m.session.ctx.Err() != nil }
+
 // Position returns the message's position in the gateway's log, if the gateway
 // reported it. The positions of one address increase but are not consecutive.
 func (m *Message) Position() (position uint64, known bool) { return m.position, m.placed }
@@ -126,14 +145,17 @@ func (m *Message) Ack() { m.settle(settlement{verdict: acked}) }
 // after 20 attempts, about six minutes. Later messages overtake it meanwhile. The
 // reason is repaired to valid UTF-8 and truncated to 16 KiB; the dead letter keeps the
 // last one, and a sender that asked for the outcome receives it. A broadcast is never
-// redelivered, so Nack acts like Drop.
+// redelivered, so Nack acts like Drop. With [Options.InOrder], Nack fails only the current try.
 func (m *Message) Nack(reason string) { m.NackAfter(reason, 0) }
 
 // Drop rejects the message without redelivery.
 func (m *Message) Drop(reason string) { m.settle(failure(dropped, reason, 0)) }
 
 func (m *Message) settle(s settlement) {
-	if m.client != nil { // else it was made by a test
+	switch {
+	case m.try != nil:
+		m.client.recv.settleTry(m.try, s)
+	case m.client != nil: // else it was made by a test
 		m.client.recv.settle(m, s)
 	}
 }
@@ -151,6 +173,10 @@ type dropError struct{ error }
 
 func (d *dropError) Unwrap() error { return d.error }
 
+// IsDrop reports whether a handler's error discards its message: it comes from [Drop], and not from [DeadLetter].
+func IsDrop(err error) bool { return isDrop(err) && !IsDeadLetter(err) }
+
+// isDrop is also true for a [DeadLetter].
 func isDrop(err error) bool {
 	_, ok := errors.AsType[*dropError](err)
 	return ok
@@ -161,7 +187,7 @@ func newMessage(c *Client, in *aetherv1.IncomingMessage) *Message {
 	m := &Message{
 		Source: in.GetSourceTopic(), Topic: in.GetTopic(), ID: in.GetMessageId(),
 		Type: Type(in.GetMessageType()), Payload: in.GetPayload(), Subject: in.GetSubject(),
-		Metadata: in.GetMetadata(), Workspace: in.GetWorkspace(), Redelivered: in.GetRedelivered(),
+		Metadata: in.GetMetadata(), Workspace: in.GetWorkspace(), Redelivered: in.GetRedelivered(), Roles: in.GetRoles(),
 		Attempt: int(in.GetFailedAttempts()) + 1, client: c, tracked: in.GetDeliveryId() != 0, givenKey: in.GetKey(),
 	}
 	m.voted = m.tracked && toMany(m.Topic)

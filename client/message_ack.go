@@ -38,6 +38,7 @@ type ackLog struct {
 	nacks    []*aetherv1.Nack
 	released []uint64
 	closing  bool      // the next flush announces that the client ends the session on purpose
+	retrying bool      // that announcement says that the client was retrying a message in place
 	urgent   bool      // flush without waiting for others
 	fresh    int       // settled since the last flush
 	since    time.Time // of the first of them
@@ -137,7 +138,7 @@ func (a *ackLog) flush() []*aetherv1.DeliveryAck {
 		frames = append(frames, &aetherv1.DeliveryAck{Ids: some})
 	}
 	if a.closing {
-		frames, a.closing = append(frames, &aetherv1.DeliveryAck{Closing: true}), false
+		frames, a.closing = append(frames, &aetherv1.DeliveryAck{Closing: true, Retrying: a.retrying}), false
 	}
 	a.nacks, a.released, a.singles, a.fresh, a.urgent = nil, nil, a.singles[:0], 0, false
 	return frames

@@ -30,8 +30,8 @@ func (c *Client) serve() {
 	var running *Message
 	defer func() {
 		if running != nil {
-			err := crashed(c.opts.failureLog(), recover(), "handler", "source", running.Source, "message_id", running.ID)
-			c.handled(running, failureOf(err), err)
+			err := c.handlerCrashed(running, recover())
+			c.handled(running, messageFailureOf(err), err)
 			c.handlers.Go(c.serve)
 		}
 	}()
@@ -40,22 +40,48 @@ func (c *Client) serve() {
 		if err != nil {
 			return
 		}
-		var s settlement
-		running = m
-		if err = c.opts.Handler(c.handlerCtx, m); err != nil {
-			s = messageFailureOf(err) // it calls the error's methods, which may panic too
-		} else if !c.opts.ExplicitAcks {
-			s.verdict = acked
+		if c.opts.InOrder && !m.shared() {
+			c.order.handle(m)
+			continue
 		}
+		running = m
+		s, err := c.callHandler(m)
 		running = nil
 		c.handled(m, s, err)
 	}
 }
 
+// callHandler runs the handler, and translates its result. It does not recover from a panic.
+func (c *Client) callHandler(m *Message) (s settlement, err error) {
+	ctx := ContextWithTraceparent(c.handlerCtx, m.Metadata[traceparentName])
+	if err = c.opts.Handler(ctx, m); err != nil {
+		s = messageFailureOf(err) // it calls the error's methods, which may panic too
+	} else if !c.opts.ExplicitAcks {
+		s.verdict = acked
+	}
+	return s, err
+}
+
+func (c *Client) handlerCrashed(m *Message, recovered any) error {
+	return crashed(c.opts.failureLog(), recovered, "handler", "source", m.Source, "message_id", m.ID)
+}
+
 func (c *Client) handled(m *Message, s settlement, err error) {
 	if err != nil {
-		c.opts.failureLog().Warn("handler failed", "source", m.Source, "message_id", m.ID, "attempt", m.Attempt, "error", err)
-		c.notices.put(HandlerFailed{Message: m, Err: err})
+		c.reportFailure(m, err)
 	}
 	c.recv.done(m, s)
+}
+
+func (c *Client) reportFailure(m *Message, err error) {
+	c.opts.failureLog().Warn("handler failed", "source", m.Source, "message_id", m.ID, "attempt", m.Attempt, "error", err)
+	c.notices.put(HandlerFailed{Message: m, Err: err})
+}
+
+// Handling reports whether a message handler is running or, with [Options.InOrder], a message waits for its next
+// try. A program that exits when it is idle should stay while Handling is true.
+func (c *Client) Handling() bool {
+	c.recv.mu.Lock()
+	defer c.recv.mu.Unlock()
+	return c.recv.handling > 0
 }

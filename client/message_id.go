@@ -1,10 +1,13 @@
 package client
 
 import (
+	"crypto/sha256"
 	"encoding/binary"
+	"encoding/hex"
 	"math/rand/v2"
 	"sync/atomic"
 	"time"
+	"unicode/utf8"
 
 	"github.com/google/uuid"
 )
@@ -27,4 +30,13 @@ func newMessageID() string {
 	binary.BigEndian.PutUint64(id[:8], at>>12<<16|7<<12|at&0xfff)
 	binary.BigEndian.PutUint64(id[8:], 1<<63|rand.Uint64()>>2)
 	return id.String()
+}
+
+// fitMessageID hashes an id that is too long for the gateway, as all SDKs do. An invalid id stays invalid.
+func fitMessageID(id string) string {
+	if len(id) <= maxMessageID || !utf8.ValidString(id) {
+		return id
+	}
+	digest := sha256.Sum256([]byte(id))
+	return hex.EncodeToString(digest[:])
 }

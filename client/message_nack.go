@@ -29,6 +29,14 @@ type retryError struct {
 
 func (r *retryError) Unwrap() error { return r.error }
 
+// RetryAfterOf returns the delay that [RetryAfter] has set for an error, or 0.
+func RetryAfterOf(err error) time.Duration {
+	if err == nil {
+		return 0
+	}
+	return failureOf(err).delay
+}
+
 // NackAfter reports a failed attempt, and sets the delay before the next one. [RetryAfter] gives the delay's
 // limits.
 func (m *Message) NackAfter(reason string, delay time.Duration) {
@@ -50,6 +58,12 @@ type deadLetterError struct{ error }
 
 func (d *deadLetterError) Unwrap() error { return d.error }
 
+// IsDeadLetter reports whether a handler's error comes from [DeadLetter].
+func IsDeadLetter(err error) bool {
+	_, ok := errors.AsType[*deadLetterError](err)
+	return ok
+}
+
 // DeadLetter moves the message to the dead-letter queue without a further attempt; see [DeadLetter].
 func (m *Message) DeadLetter(reason string) { m.settle(deadLettered(reason)) }
 
@@ -60,7 +74,11 @@ type settlement struct {
 	delay   time.Duration // before the next attempt; 0 is the gateway's backoff
 	// deadLetter goes with the verdict requeued, and asks the gateway to skip the remaining attempts.
 	deadLetter bool
+	// raised marks the text of a handler's error, which the program has not chosen for the sender.
+	raised bool
 }
+
+func (s settlement) asksForRetry() bool { return s.verdict == requeued && !s.deadLetter }
 
 func deadLettered(reason string) settlement {
 	s := failure(requeued, reason, 0)
@@ -74,10 +92,21 @@ func failure(v verdict, reason string, delay time.Duration) settlement {
 
 // messageFailureOf translates the error of a message handler.
 func messageFailureOf(err error) settlement {
-	if _, ok := errors.AsType[*deadLetterError](err); ok {
-		return deadLettered(err.Error())
+	s := failureOf(err)
+	if IsDeadLetter(err) {
+		s = deadLettered(s.reason)
 	}
-	return failureOf(err)
+	s.raised = !isChosen(err)
+	return s
+}
+
+// isChosen reports whether a handler has chosen the whole text of its error for the sender or caller.
+func isChosen(err error) bool {
+	switch err.(type) { //nolint:errorlint // a wrapper can add text that was not meant for them
+	case *finalError, *dropError, *deadLetterError:
+		return true
+	}
+	return false
 }
 
 // failureOf translates the errors that mean the same for messages, tasks and calls.
@@ -96,7 +125,9 @@ func failureOf(err error) settlement {
 func (s settlement) delayMS() int64 { return (s.delay + time.Millisecond - 1).Milliseconds() }
 
 func (s settlement) nack(id uint64) *aetherv1.Nack {
-	return &aetherv1.Nack{DeliveryId: id, Reason: s.reason, Requeue: s.verdict == requeued, RetryAfterMs: s.delayMS(), DeadLetter: s.deadLetter}
+	return &aetherv1.Nack{
+		DeliveryId: id, Reason: s.reason, Requeue: s.verdict == requeued, RetryAfterMs: s.delayMS(), DeadLetter: s.deadLetter, Chosen: new(!s.raised),
+	}
 }
 
 // nackLog remembers the latest nacks, because a broken connection may lose them.

@@ -15,7 +15,7 @@ import (
 )
 
 func nackOf(id uint64, reason string, ms int64) *aetherv1.DeliveryAck {
-	return &aetherv1.DeliveryAck{Nack: []*aetherv1.Nack{{DeliveryId: id, Reason: reason, Requeue: true, RetryAfterMs: ms}}}
+	return &aetherv1.DeliveryAck{Nack: []*aetherv1.Nack{{DeliveryId: id, Reason: reason, Requeue: true, RetryAfterMs: ms, Chosen: new(false)}}}
 }
 
 func TestHandlerSeesTheAttemptAndNamesTheDelay(t *testing.T) {

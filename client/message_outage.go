@@ -1,6 +1,11 @@
 package client
 
-import "time"
+import (
+	"errors"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
+)
 
 // With the extension urn:aether:outages, the gateway throttles a send that its log has failed. The
 // send queue retries it as it does any throttled send, but with the limits of this file.
@@ -13,6 +18,8 @@ const (
 	briefOutageLimit = 5500 * time.Millisecond
 	// trackedOutageLimit replaces it for a tracked send, and leaves the gateway its five seconds.
 	trackedOutageLimit = 800 * time.Millisecond
+	// expiriesPerTick paces the failures of posts, so that their notices do not overrun the program.
+	expiriesPerTick = 128
 )
 
 func isLogOutage(e *Error) bool { return e.Details["reason"] == "log_unavailable" }
@@ -33,18 +40,33 @@ func (o *outgoing) outwaited(now time.Time) bool {
 	return now.Sub(o.outageSince) >= outageLimit && o.needsLimit(now)
 }
 
-// limitOutages fails the sends that an outage has delayed for too long. The lock is held.
-func (q *sendQueue) limitOutages(now time.Time) {
-	var outage *Error
+// outage returns a failure of the log that still delays an address, or nil. The lock is held.
+func (q *sendQueue) outage() *Error {
 	for _, t := range q.throttles {
-		t.awaitsLog = false
 		if t.outage != nil {
-			outage = t.outage
+			return t.outage
 		}
 	}
+	return nil
+}
+
+// inOutage reports whether a failure of the log still delays an address.
+func (q *sendQueue) inOutage() bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return q.outage() != nil
+}
+
+// limitOutages fails the sends that an outage has delayed for too long. The lock is held.
+func (q *sendQueue) limitOutages(now time.Time) {
+	for _, t := range q.throttles {
+		t.awaitsLog = false
+	}
+	outage := q.outage()
 	if outage == nil {
 		return
 	}
+	expiries := expiriesPerTick
 	for o := q.head; o != nil; {
 		next := o.next
 		if t := q.throttles[o.msg.GetTargetTopic()]; t != nil && t.outage != nil && !o.failFast && !o.awaitsReceivers() {
@@ -53,7 +75,8 @@ func (q *sendQueue) limitOutages(now time.Time) {
 			if o.outageSince.IsZero() {
 				o.outageSince = now
 			}
-			if o.outwaited(now) {
+			if o.outwaited(now) && (!o.post || expiries > 0) {
+				expiries--
 				q.end(o, Receipt{}, q.outageError(o, t.outage, nil))
 			}
 		}
@@ -69,7 +92,9 @@ func (q *sendQueue) limitOutages(now time.Time) {
 		}
 		place = next
 	}
+	q.expireBuffered(now, outage, expiries)
 	q.admit()
+	q.bufferPosts(now)
 }
 
 // outageError is the error of a send that stops waiting for the log. The rejection may be another
@@ -82,5 +107,20 @@ func (q *sendQueue) outageError(o *outgoing, rejection *Error, cause error) *Err
 	}
 	e.Details = map[string]string{"reason": rejection.Details["reason"], "topic": e.To, "message_id": e.MessageID}
 	e.cause, e.notStored, e.idempotent = cause, o.writes == 0, q.idempotent && elapsed(o.firstWrite) <= repeatFor
+	e.impatient = !o.waitsForLog && !o.failFast && cause == nil
 	return e
+}
+
+// suggestWaitForLog names the option that would have prevented a send's error, at most once in ten minutes. No lock
+// is held, because the program's logger may send.
+func (c *Client) suggestWaitForLog(err error) {
+	e, ok := errors.AsType[*Error](err)
+	if !ok || !e.impatient {
+		return
+	}
+	_, due := c.warnings.Allow(loglimit.Rate{Every: 10 * time.Minute}, time.Now(), "outage")
+	if due {
+		c.opts.failureLog().Warn("a send has failed because the gateway's log is unavailable; to make sends wait for the log, "+
+			"set Options.WaitForLog (docs/build/delivery.md#an-unavailable-log)", "to", e.To)
+	}
 }

@@ -132,3 +132,27 @@ func TestCloseDuringAnOutageReportsThePost(t *testing.T) {
 		}
 	})
 }
+
+func TestLogNamesWaitForLogOnceWhereItWouldHelp(t *testing.T) {
+	for waits, want := range map[bool]int{false: 1, true: 0} {
+		t.Run(strconv.FormatBool(waits), func(t *testing.T) {
+			bubble(t, func(t *testing.T, g *gateway) {
+				var log bytes.Buffer
+				o := g.options()
+				o.WaitForLog, o.Logger = waits, slog.New(slog.NewTextHandler(&log, nil))
+				c, p := g.connect(o, g.welcomeFlow)
+				for _, to := range []string{"a", "b"} {
+					pending := startSend(t.Context(), t, c, to, "1")
+					p.failLog(p.expectSend("1"), CodeUnavailable, time.Hour)
+					if _, err := pending.Wait(t.Context()); CodeOf(err) != CodeUnavailable || strings.Contains(err.Error(), "WaitForLog") {
+						t.Errorf("the error is %v", err)
+					}
+				}
+				g.close(c, p)
+				if got := strings.Count(log.String(), "Options.WaitForLog"); got != want {
+					t.Errorf("%d warnings, want %d: %s", got, want, &log)
+				}
+			})
+		})
+	}
+}

@@ -23,6 +23,7 @@ type Pending struct {
 	// MessageID is the message's id.
 	MessageID string
 
+	client  *Client
 	done    chan struct{}
 	receipt Receipt // these two are set before done is closed
 	err     error
@@ -36,7 +37,7 @@ func (p *Pending) Done() <-chan struct{} { return p.done }
 func (p *Pending) Wait(ctx context.Context) (Receipt, error) {
 	select {
 	case <-p.done: // much cheaper than the select below
-		return p.receipt, p.err
+		return p.outcome()
 	default:
 	}
 	select {
@@ -47,6 +48,14 @@ func (p *Pending) Wait(ctx context.Context) (Receipt, error) {
 		default:
 			return Receipt{}, gaveUp("the send is still in flight", ctx.Err())
 		}
+	}
+	return p.outcome()
+}
+
+// outcome returns the result of a send that is done.
+func (p *Pending) outcome() (Receipt, error) {
+	if p.err != nil {
+		p.client.suggestWaitForLog(p.err)
 	}
 	return p.receipt, p.err
 }
@@ -96,9 +105,11 @@ type sendQueue struct {
 	count      int
 	bytes      int
 	waiting    list.List // of *turn
-	link       *link     // nil between sessions
-	idempotent bool      // the last session's gateway knows message ids
-	closed     *Error    // it accepts no more sends
+	arrivals   uint64    // counts the turns
+	overflow   overflow
+	link       *link  // nil between sessions
+	idempotent bool   // the last session's gateway knows message ids
+	closed     *Error // it accepts no more sends
 	emptied    chan struct{}
 	lastWatch  *contextWatch // of the newest send that has one, while it has sends
 
@@ -110,9 +121,10 @@ type sendQueue struct {
 }
 
 type turn struct {
-	o     *outgoing
-	ready chan struct{}
-	err   *Error
+	o       *outgoing
+	arrival uint64
+	ready   chan struct{}
+	err     *Error
 }
 
 func newSendQueue(c *Client) *sendQueue {
@@ -132,14 +144,18 @@ func (q *sendQueue) add(ctx context.Context, o *outgoing) error {
 		defer q.mu.Unlock()
 		return q.closed.of(o)
 	}
-	if q.waiting.Len() == 0 && q.fits(o) {
+	if q.waiting.Len() == 0 && q.overflow.posts.Len() == 0 && q.fits(o) {
 		q.append(o)
 		q.watch(ctx, o)
 		q.mu.Unlock()
 		return nil
 	}
-	t := &turn{o: o, ready: make(chan struct{})}
+	q.arrivals++
+	t := &turn{o: o, arrival: q.arrivals, ready: make(chan struct{})}
 	place := q.waiting.PushBack(t)
+	if o.post {
+		q.bufferPosts(time.Now())
+	}
 	q.mu.Unlock()
 	select {
 	case <-t.ready:
@@ -187,16 +203,24 @@ func (q *sendQueue) append(o *outgoing) {
 	}
 }
 
-// admit admits waiting callers in order, while there is room.
+// admit admits waiting callers and buffered posts in the order of their arrival, while there is room.
 func (q *sendQueue) admit() {
-	for e := q.waiting.Front(); e != nil; e = q.waiting.Front() {
-		t := e.Value.(*turn)
+	for {
+		place, buffered := q.firstInLine()
+		if place == nil {
+			return
+		}
+		t := place.Value.(*turn)
 		if !q.fits(t.o) {
 			return
 		}
-		q.waiting.Remove(e)
 		q.append(t.o)
-		close(t.ready)
+		if buffered {
+			q.overflow.remove(place)
+		} else {
+			q.waiting.Remove(place)
+			close(t.ready)
+		}
 	}
 }
 

@@ -25,7 +25,7 @@ type receiver struct {
 
 	mu      sync.Mutex
 	arrived sync.Cond // a message may be ready, or the end
-	room    sync.Cond // the queue may have room, or the end
+	changed sync.Cond // the queue may have room, a backoff or a session has ended, or the end
 	queue   messageList
 	turns   turns
 	shared  int    // shared messages in queue and turns
@@ -61,7 +61,7 @@ func newReceiver(c *Client) *receiver {
 
 		unsentAcks: make(map[messageKey]struct{}),
 	}
-	r.arrived.L, r.room.L = &r.mu, &r.mu
+	r.arrived.L, r.changed.L = &r.mu, &r.mu
 	return r
 }
 
@@ -107,12 +107,13 @@ func (r *receiver) detach(l *link) {
 		}
 		m = next
 	}
-	r.room.Broadcast()
+	r.changed.Broadcast()
 }
 
 // put queues a received message. It blocks only if the gateway does not support acknowledgements.
 func (r *receiver) put(l *link, in *aetherv1.IncomingMessage) error {
 	m, id := newMessage(r.client, in), in.GetDeliveryId()
+	m.session = l
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.link != l {
@@ -166,14 +167,16 @@ func (r *receiver) waitForRoom(l *link) {
 	if r.shared < r.client.opts.SharedBuffer {
 		return
 	}
-	defer context.AfterFunc(l.ctx, func() {
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		r.room.Broadcast()
-	})()
+	defer context.AfterFunc(l.ctx, r.wakeWaiters)()
 	for r.shared >= r.client.opts.SharedBuffer && r.end == nil && l.ctx.Err() == nil {
-		r.room.Wait()
+		r.changed.Wait()
 	}
+}
+
+func (r *receiver) wakeWaiters() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.changed.Broadcast()
 }
 
 // waiting reports whether messages wait to be taken.
@@ -281,7 +284,7 @@ func (r *receiver) take(ctx context.Context) (*Message, error) {
 			r.remove(m)
 			if m.shared() {
 				r.shared--
-				r.room.Signal()
+				r.changed.Signal()
 				if r.lost > 0 {
 					r.client.notices.put(Gap{Reason: "local", Dropped: r.lost})
 					r.lost = 0
@@ -452,10 +455,11 @@ func (r *receiver) stop(reason error) {
 	if r.end == nil {
 		r.end = reason
 	}
+	r.client.order.stop()
 	r.releaseUnstarted()
 	r.adapt()
 	r.arrived.Broadcast()
-	r.room.Broadcast()
+	r.changed.Broadcast()
 }
 
 // messageList is a queue of messages; one is in at most one list.

@@ -75,6 +75,8 @@ func (l *link) sharedAddresses() []string {
 	switch {
 	case id.kind == kindAgent:
 		return []string{"ga::" + workspace}
+	case id.kind == kindMetricsBridge:
+		return []string{"metric::receiver0"}
 	case id.kind != kindUser:
 		return nil
 	case workspace == "":

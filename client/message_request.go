@@ -7,6 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 )
 
 // The metadata keys that correlate replies with requests.
@@ -47,14 +48,18 @@ func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ..
 	if err != nil {
 		return nil, err
 	}
+	var overdue <-chan time.Time
+	if c.Handling() {
+		overdue = time.After(cycleWarningAfter)
+	}
 	stored := p.done
 	for {
 		select {
 		case m := <-answer:
 			return m, nil
 		case <-stored:
-			if p.err != nil {
-				return nil, p.err
+			if _, err := p.outcome(); err != nil {
+				return nil, err
 			}
 			if p.receipt.NoConsumers {
 				return nil, &Error{
@@ -69,6 +74,8 @@ func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ..
 				}
 			}
 			stored = nil
+		case <-overdue:
+			c.warnOfCycle(to)
 		case <-ctx.Done():
 			e := &Error{Code: CodeNoReply, Message: "no response: " + ctx.Err().Error(), Retryable: true, cause: ctx.Err()}
 			e.To, e.MessageID = to, p.MessageID
@@ -76,6 +83,21 @@ func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ..
 		case <-c.done:
 			return nil, c.endError().at(&aetherv1.SendMessage{TargetTopic: to, MessageId: p.MessageID})
 		}
+	}
+}
+
+// cycleWarningAfter is how long a request may wait beside a running handler without a warning.
+const cycleWarningAfter = 30 * time.Second
+
+// warnOfCycle logs, at most once in ten minutes, that a handler may be blocking the reply for which it waits.
+func (c *Client) warnOfCycle(to string) {
+	if !c.Handling() {
+		return
+	}
+	_, due := c.warnings.Allow(loglimit.Rate{Every: 10 * time.Minute}, time.Now(), "cycle")
+	if due {
+		c.opts.failureLog().Warn("a request has no reply yet, and a message handler is still running; if the receiver sends a request back, "+
+			"each waits for the other (docs/build/delivery.md#request-cycles)", "to", to, "waited", cycleWarningAfter)
 	}
 }
 

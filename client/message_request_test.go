@@ -1,9 +1,12 @@
 package client
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
+	"strings"
 	"testing"
 	"time"
 
@@ -229,5 +232,32 @@ func TestReplyWaitsOutAnOutage(t *testing.T) {
 			t.Errorf("a reply that fails fast: %v", err)
 		}
 		g.close(c, p)
+	})
+}
+
+func TestUnansweredRequestOfAHandlerWarnsOfACycle(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		var log bytes.Buffer
+		request := func(c *Client, to string, timeout time.Duration) {
+			ctx, cancel := context.WithTimeout(t.Context(), timeout)
+			defer cancel()
+			_, _ = c.Request(ctx, to, nil)
+		}
+		o := g.options()
+		o.Logger = slog.New(slog.NewTextHandler(&log, nil))
+		o.Handler = func(_ context.Context, m *Message) error {
+			request(m.client, "brief", 29*time.Second)
+			request(m.client, "cycle", 31*time.Second)
+			request(m.client, "again", 31*time.Second)
+			return nil
+		}
+		c, p := g.connect(o, g.welcome)
+		request(c, "outside", 31*time.Second)
+		p.deliver(1, "m", "")
+		pass(92 * time.Second)
+		<-p.signalClient(c)
+		if strings.Count(log.String(), "request-cycles") != 1 || !strings.Contains(log.String(), "to=cycle") {
+			t.Errorf("the log:\n%s", &log)
+		}
 	})
 }

@@ -72,9 +72,10 @@ func WithType(t Type) SendOption {
 	return func(s *aetherv1.SendMessage) { s.MessageType = aetherv1.MessageType(t) }
 }
 
-// WithMessageID sets the message id, an idempotency key of 1 to 64 bytes. The gateway
+// WithMessageID sets the message id, an idempotency key. The gateway
 // deduplicates ids per sender and address for up to ten minutes; use the same id to
-// retry a send.
+// retry a send. The client replaces an id of more than 64 bytes with its SHA-256 in
+// hexadecimal, which is then the id in the receipt and at the receiver.
 func WithMessageID(id string) SendOption {
 	if id == "" {
 		id = noMessageID
@@ -183,7 +184,7 @@ func (c *Client) Send(ctx context.Context, to string, payload []byte, opts ...Se
 		return Receipt{}, err
 	}
 	<-p.done // ends with ctx
-	return p.receipt, p.err
+	return p.outcome()
 }
 
 // SendAsync sends a message and returns a Pending for its receipt. It blocks only at
@@ -216,18 +217,10 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 	msg := o.msg
 	// The queue numbers the send later. Until then, Sequence 0 means fail-fast.
 	msg.TargetTopic, msg.Sequence = to, 1
-	for _, opt := range opts {
-		if opt == nil {
-			return nil, refused(CodeInvalidArgument, "a SendOption is nil").at(msg)
-		}
-		opt(msg)
+	if err := applySendOptions(msg, opts); err != nil {
+		return nil, err.at(msg)
 	}
-	if msg.MessageType == 0 {
-		msg.MessageType = aetherv1.MessageType(defaultType(to))
-	}
-	if msg.MessageId == "" {
-		msg.MessageId = newMessageID()
-	}
+	continueTrace(ctx, msg)
 	size, err := c.checkSend(msg, payload)
 	if err == nil && post && msg.GetTracking() != nil {
 		err = refused(CodeInvalidArgument, "Post gets no response, so it cannot track an outcome")
@@ -243,12 +236,31 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 	o.failFast, o.awaitReply = c.opts.FailFast || msg.GetSequence() == 0, msg.GetAwaitReply()
 	o.waitsForLog, o.called = (post || c.opts.WaitForLog) && !o.failFast, time.Now()
 	o.requestID = string(strconv.AppendUint(append(make([]byte, 0, 16), 's'), c.requestSeq.Add(1), 36))
-	o.pending = &Pending{MessageID: msg.GetMessageId(), done: make(chan struct{})}
+	o.pending = &Pending{MessageID: msg.GetMessageId(), client: c, done: make(chan struct{})}
 	o.deadline, _ = ctx.Deadline()
 	if err := c.sends.add(ctx, o); err != nil {
+		c.suggestWaitForLog(err)
 		return nil, err
 	}
 	return o.pending, nil
+}
+
+// applySendOptions completes a send that has only its address. Its type and its id get their defaults.
+func applySendOptions(msg *aetherv1.SendMessage, opts []SendOption) *Error {
+	for _, opt := range opts {
+		if opt == nil {
+			return refused(CodeInvalidArgument, "a SendOption is nil")
+		}
+		opt(msg)
+	}
+	if msg.MessageType == 0 {
+		msg.MessageType = aetherv1.MessageType(defaultType(msg.TargetTopic))
+	}
+	if msg.MessageId == "" {
+		msg.MessageId = newMessageID()
+	}
+	msg.MessageId = fitMessageID(msg.MessageId)
+	return nil
 }
 
 // checkSend makes the gateway's checks that need no grammar, and rejects a send that would break
@@ -276,9 +288,6 @@ func (c *Client) checkSend(msg *aetherv1.SendMessage, payload []byte) (int, *Err
 	}
 	if !utf8.ValidString(msg.MessageId) {
 		return 0, refused(CodeInvalidArgument, "the message id is not valid UTF-8")
-	}
-	if n := len(msg.MessageId); n > maxMessageID {
-		return 0, refused(CodeInvalidArgument, "a message id must have 1 to %d bytes of UTF-8; this one has %d", maxMessageID, n)
 	}
 	if len(msg.Subject) > maxSubject || !utf8.ValidString(msg.Subject) {
 		return 0, refused(CodeInvalidTopic, "the subject is longer than %d bytes or not valid UTF-8", maxSubject)

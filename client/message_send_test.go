@@ -181,7 +181,7 @@ func TestRefusedBeforeSending(t *testing.T) {
 			"too large":           {"ag::a::b::c", make([]byte, 1_000_001), nil, CodePayloadTooLarge},
 			"no address":          {"", nil, nil, CodeInvalidTopic},
 			"address not UTF-8":   {"ag::\xff", nil, nil, CodeInvalidTopic},
-			"long message id":     {"a", nil, WithMessageID(strings.Repeat("x", 65)), CodeInvalidArgument},
+			"long invalid id":     {"a", nil, WithMessageID(strings.Repeat("\xff", 65)), CodeInvalidArgument},
 			"no message id":       {"a", nil, WithMessageID(""), CodeInvalidArgument},
 			"other workspace":     {"a", nil, WithWorkspace("other"), CodePermissionDenied},
 			"no event":            {"event::demo", nil, WithType(Chat), CodeInvalidArgument},
@@ -378,6 +378,26 @@ func TestSendFrame(t *testing.T) {
 			if err := c.SendFrame(t.Context(), f); CodeOf(err) != CodeInvalidArgument {
 				t.Errorf("%v: %v", f, err)
 			}
+		}
+		g.close(c, p)
+	})
+}
+
+// The tests of the other SDKs have the same digest.
+func TestLongMessageIDIsHashed(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		c, p := g.connect(g.options(), g.welcomeFlow)
+		fits := strings.Repeat("é", 32)
+		for id, want := range map[string]string{fits: fits, fits + "é": "f696c24ae52af2f9f6d5feaed130d4d13b3cf173ebe41887cfb73d210f77ae87"} {
+			got, err := c.Post(t.Context(), "a", []byte("1"), WithMessageID(id))
+			if err != nil {
+				t.Fatal(err)
+			}
+			s := p.expectSend("1")
+			if got != want || s.GetMessageId() != want {
+				t.Errorf("returned %q and sent %q, want %q", got, s.GetMessageId(), want)
+			}
+			p.receipt(s)
 		}
 		g.close(c, p)
 	})

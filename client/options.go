@@ -32,6 +32,7 @@ const (
 	DefaultMaxPending     = 1024
 	DefaultPendingBytes   = 16 << 20
 	DefaultConnectTimeout = 10 * time.Second
+	DefaultCloseTimeout   = 30 * time.Second
 	DefaultMinBackoff     = 200 * time.Millisecond
 	DefaultMaxBackoff     = 10 * time.Second
 )
@@ -135,6 +136,12 @@ type Options struct {
 	// Unordered lets the handlers run the messages of one sender in parallel. It
 	// has no effect unless Concurrency is above 1.
 	Unordered bool
+	// InOrder keeps the order of messages across a retry. The client retries a failed message itself, with backoff,
+	// and handles no later one meanwhile. After 20 tries the message becomes a dead letter. A try during an outage of
+	// the gateway does not count, and broadcasts are not retried. Close does not wait for a backoff; the next process
+	// begins with that message. InOrder needs a Handler, and is rejected for a pool's worker, with ExplicitAcks, and
+	// with a Concurrency above 1.
+	InOrder bool
 	// Durable makes the pool of this [Task] durable: from then on the pool keeps
 	// its jobs while it has no worker, until retention or until an operator deletes
 	// it. Other identities must leave it false; their addresses are always durable.
@@ -164,7 +171,7 @@ type Options struct {
 	Filters []Filter
 	// Echo: also deliver this client's own broadcasts.
 	Echo bool
-	// Recover asks, after each reconnect, for the `uw`, `gu` and `ga` messages that the client
+	// Recover asks, after each reconnect, for the `uw`, `gu`, `ga` and `metric` messages that the client
 	// has missed. They arrive once and in order for each address. If the gateway cannot supply
 	// them all, OnNotice gets a [Gap] with the reason "reconnected" instead.
 	Recover bool
@@ -179,6 +186,9 @@ type Options struct {
 	// MaxPending and PendingBytes limit the sends in flight, in messages (at most 4096)
 	// and in bytes of payload and metadata. At either limit, further sends block
 	// (backpressure). 0 means DefaultMaxPending and DefaultPendingBytes.
+	//
+	// If MaxPending is 0, only PendingBytes blocks a [Client.Post] while the gateway reports that its
+	// log is unavailable. The further posts wait in memory, in order.
 	MaxPending   int
 	PendingBytes int
 
@@ -186,6 +196,9 @@ type Options struct {
 	// deadline, it also limits Connect with all its retries. 0 means
 	// DefaultConnectTimeout.
 	ConnectTimeout time.Duration
+	// CloseTimeout is how long [Run] waits for running work after a signal. Keep it below the time after
+	// which your platform kills the process. 0 means DefaultCloseTimeout. [Client.Close] uses its context instead.
+	CloseTimeout time.Duration
 	// WaitForIdentity is how long Connect waits for an identity that another session
 	// holds; 0 fails at once. Set it in a process that restarts after a crash, because
 	// its old session holds the identity until the gateway detects the crash. It extends
@@ -203,6 +216,12 @@ type Options struct {
 	// reports [Missed]. A panic in it goes to Logger or else to [slog.Default], and the
 	// next notice follows.
 	OnNotice func(Notice)
+	// OnSession runs in a goroutine of its own when a session begins, also after each reconnect. Handlers do not
+	// wait for it. Its context ends with the session.
+	OnSession func(ctx context.Context, c *Client)
+	// OnClose runs during [Client.Close], after the last handler has returned, while the client can still send. It
+	// gets the context of Close. It does not run if that context or the client ends first.
+	OnClose func(ctx context.Context, c *Client)
 	// FailFast makes every throttled send fail at once; see [WithFailFast]. By default
 	// the client waits and retries in order.
 	FailFast bool
@@ -287,6 +306,15 @@ func (o *Options) fill() error {
 	if o.ExplicitAcks && o.Handler == nil {
 		bad("ExplicitAcks needs a Handler; without one acks are always explicit")
 	}
+	if o.InOrder && o.Identity.kind == kindTask {
+		bad("InOrder is not for pool workers (client.Task), because the workers of a pool share its jobs")
+	}
+	if o.InOrder && (o.Handler == nil || o.ExplicitAcks) {
+		bad("InOrder needs a Handler without ExplicitAcks, because the handler's result decides when the next message starts")
+	}
+	if o.InOrder && o.Concurrency > 1 {
+		bad("InOrder handles one message at a time, but Concurrency is %d", o.Concurrency)
+	}
 	number("Concurrency", &o.Concurrency, 1, maxConcurrent)
 	number("MaxUnacked", &o.MaxUnacked, DefaultMaxUnacked, maxMaxUnacked)
 	number("MaxTasks", &o.MaxTasks, DefaultMaxTasks, maxConcurrent)
@@ -294,6 +322,7 @@ func (o *Options) fill() error {
 	number("MaxPending", &o.MaxPending, DefaultMaxPending, maxMaxPending)
 	number("PendingBytes", &o.PendingBytes, DefaultPendingBytes, 1<<31-1)
 	duration("ConnectTimeout", &o.ConnectTimeout, DefaultConnectTimeout)
+	duration("CloseTimeout", &o.CloseTimeout, DefaultCloseTimeout)
 	duration("MinBackoff", &o.MinBackoff, DefaultMinBackoff)
 	duration("MaxBackoff", &o.MaxBackoff, max(DefaultMaxBackoff, o.MinBackoff))
 	duration("WaitForIdentity", &o.WaitForIdentity, 0)

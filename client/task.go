@@ -81,6 +81,10 @@ type TaskSpec struct {
 	// JSON with task_id, task_type, status and reason. The gateway rejects a creator whose address ends with its
 	// process. It needs `gateway migrate finalize`.
 	Notify bool
+	// StartAt delays the task until that time, by up to a year. Zero or a past time means now. It implies SeparateLaunch,
+	// and a task for oneself launches its creator. The gateway rejects a worker whose address ends with its process, so a
+	// replica sets Pool. It needs `gateway migrate finalize`.
+	StartAt time.Time
 }
 
 // TaskInfo is a task as its creator and its worker see it.
@@ -104,10 +108,11 @@ type TaskInfo struct {
 	// ParentID, User, EndUser, ConversationScope and Deadline are those of a [Call].
 	ParentID, User, EndUser, ConversationScope string
 	Deadline                                   time.Time
-	// ReportTimeout, Viewer and Notify are those of the [TaskSpec].
+	// ReportTimeout, Viewer, Notify and StartAt are those of the [TaskSpec].
 	ReportTimeout time.Duration
 	Viewer        string
 	Notify        bool
+	StartAt       time.Time
 	// LastReport is the last report without a recipient, of any attempt, or nil. If there is none, the worker and
 	// the recipient get the last report with a recipient. Only a query returns it. The gateway stores a report
 	// within about a second.
@@ -150,7 +155,7 @@ func newTask(i *aetherv1.TaskInfo) *TaskInfo {
 		Attempt: int(i.GetAttempt()), MaxAttempts: int(i.GetMaxAttempts()), Reason: i.GetError(), Metadata: i.GetMetadata(),
 		Created: timeOf(i.GetCreatedAt()), Started: timeOf(i.GetStartedAt()), Ended: timeOf(i.GetCompletedAt()),
 		QueueReason: i.GetQueueReason(), ParentID: i.GetParentTaskId(), User: i.GetUser(), EndUser: i.GetEndUser(), Deadline: timeOfMS(i.GetDeadlineAtMs()),
-		ConversationScope: i.GetConversationScope(), Held: i.GetHeld(), Viewer: i.GetViewer(), Notify: i.GetNotify(),
+		ConversationScope: i.GetConversationScope(), Held: i.GetHeld(), Viewer: i.GetViewer(), Notify: i.GetNotify(), StartAt: timeOfMS(i.GetStartAtMs()),
 		ReportTimeout: time.Duration(i.GetReportTimeoutMs()) * time.Millisecond, LastReport: keptProgress(i.GetTaskId(), i.GetWorkspace(), i.GetLastReport()),
 	}
 }
@@ -167,6 +172,15 @@ func timeOfMS(ms int64) time.Time {
 		return time.Time{}
 	}
 	return time.UnixMilli(ms)
+}
+
+// startAtMS converts a start time for the protocol, in which 0 means none. It rounds up, so that no task starts early.
+func startAtMS(at time.Time) int64 {
+	if at.IsZero() {
+		return 0
+	}
+	sinceEpoch := max(at.Sub(time.Unix(0, 0)), 1) // Sub saturates, whereas UnixMilli would overflow
+	return (sinceEpoch - 1).Milliseconds() + 1
 }
 
 // taskError reads the error of an answer, which begins with its code.
@@ -193,10 +207,13 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 	); e != nil {
 		return "", e
 	}
+	// The gateway assigns a task with a start time like any other, also to its creator.
+	runsHere := c.opts.TaskHandler != nil && s.For == "" && s.Pool == "" && s.StartAt.IsZero()
 	r := &aetherv1.CreateTaskRequest{
 		TaskType: s.Type, Workspace: s.Workspace, Metadata: s.Metadata, Payload: s.Payload, IdempotencyKey: cmp.Or(s.Key, uuid.NewString()),
 		LaunchParamOverrides: s.LaunchParams, SeparateLaunch: s.SeparateLaunch, ReportTimeoutMs: s.ReportTimeout.Milliseconds(),
-		Viewer: s.Viewer, Notify: s.Notify,
+		Viewer: s.Viewer, Notify: s.Notify, StartAtMs: startAtMS(s.StartAt), OutlivesProcess: runsHere,
+		Traceparent: TraceparentFromContext(ctx),
 	}
 	switch {
 	case s.For != "" && s.Pool != "":
@@ -226,6 +243,8 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 		idempotent: hasTaskExtension,
 	}
 	switch { // a gateway with one of these extensions has those below it too
+	case !s.StartAt.IsZero():
+		q.extension, q.option = extensionDelays, "StartAt"
 	case s.Viewer != "":
 		q.extension, q.option = extensionViewers, "Viewer"
 	case s.Notify:
@@ -245,7 +264,7 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 		c.tasks.create(answer.GetTaskId(), 1)
 		c.recheckTasks(session)
 	}
-	if c.opts.TaskHandler != nil && s.For == "" && s.Pool == "" {
+	if runsHere {
 		err = c.served.created(ctx, answer.GetTaskId(), s)
 	}
 	return answer.GetTaskId(), err

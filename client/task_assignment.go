@@ -19,7 +19,8 @@ type Assignment struct {
 	// Implementation and Specifier. For a pool worker, Specifier is empty and the worker
 	// connects as [Task].
 	Identity, Workspace, Implementation, Specifier string
-	// Profile is the profile that the registry requires and this orchestrator announced.
+	// Profile is the profile that the registry requires and this orchestrator announced. For a hosted
+	// implementation, it is this orchestrator's identity.
 	Profile string
 	// Params are the launch parameters, without the token.
 	Params map[string]string

@@ -5,12 +5,22 @@ import (
 	"slices"
 )
 
+const maxLoggedTasks = 10
+
 // awaitClaimed waits until no task that the program has claimed itself is running, or until ctx ends. The launch of
 // this process does not count; its id is empty unless the process has a task token.
 func (c *Client) awaitClaimed(ctx context.Context, launch string) {
+	logged := false
 	isIdle := func() bool {
 		// A claim is recorded before it stops counting as in flight, so the order matters.
-		return c.tasks.claiming.Load() == 0 && len(c.tasks.claimed(launch, isRunning)) == 0
+		claiming := c.tasks.claiming.Load()
+		running := c.tasks.claimed(launch, isRunning)
+		if len(running) > 0 && !logged {
+			logged = true
+			c.opts.failureLog().Warn("closing waits for the tasks that the program has claimed; Options.CloseTimeout limits the wait",
+				"count", len(running), "tasks", running[:min(len(running), maxLoggedTasks)], "close_timeout", c.opts.CloseTimeout)
+		}
+		return claiming == 0 && len(running) == 0
 	}
 	for ctx.Err() == nil {
 		c.findResumed(ctx, launch)

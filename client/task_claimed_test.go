@@ -1,7 +1,11 @@
 package client
 
 import (
+	"bytes"
+	"log/slog"
+	"strings"
 	"testing"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
@@ -92,4 +96,24 @@ func TestTheDrainOfRunWaitsForAResumedTask(t *testing.T) {
 		p.showTask(runningTask())
 		p.wantCloseAfterCompletion(c, closed)
 	})
+}
+
+func TestTheDrainOfRunNamesItsTasksAndEndsAtCloseTimeout(t *testing.T) {
+	for timeout, want := range map[time.Duration]time.Duration{0: 28 * time.Second, 15 * time.Second: 14 * time.Second} {
+		t.Run(timeout.String(), func(t *testing.T) {
+			bubble(t, func(t *testing.T, g *gateway) {
+				var log bytes.Buffer
+				o := g.options()
+				o.CloseTimeout, o.Logger = timeout, slog.New(slog.NewTextHandler(&log, nil))
+				c, p := g.connect(o, g.welcomeTaskWorker)
+				p.operateByHand(c, claimOp)
+				began := time.Now()
+				<-p.signalClient(c)
+				took := time.Since(began).Round(time.Second)
+				if took != want || strings.Count(log.String(), "tasks=[t] close_timeout=") != 1 {
+					t.Errorf("closed after %s, want %s; the log:\n%s", took, want, &log)
+				}
+			})
+		})
+	}
 }

@@ -37,12 +37,12 @@ type Progress struct {
 	TaskID  string
 	State   string
 	Summary string
-	// Completion is 0 to 1.
+	// Completion is 0 to 1. A rounding error beyond that range is removed.
 	Completion float64
 	Step       Step
 	// Recipient restricts the report to one agent, task or user window in the workspace,
 	// or to all windows of a user (us::user). Empty means all agents and users of the
-	// workspace or, if the task has a [TaskSpec.Viewer], the viewer and the creator.
+	// workspace or, if the task has a [TaskSpec.Viewer], that viewer. The task's creator then gets it too.
 	Recipient string
 	// RequestID is passed on to the receivers.
 	RequestID string
@@ -92,8 +92,9 @@ func (c *Client) ReportAttempt(ctx context.Context, attempt int, p Progress) err
 
 // report sends a report for an attempt; 0 means the current one.
 func (c *Client) report(ctx context.Context, attempt int32, p Progress) error {
-	if p.Completion < 0 || p.Completion > 1 || math.IsNaN(p.Completion) {
-		return refused(CodeInvalidArgument, "the completion is %v; expected 0 to 1", p.Completion)
+	completion, err := checkCompletion(p.Completion)
+	if err != nil {
+		return err
 	}
 	if p.Step.Number < 0 || p.Step.Of < 0 || p.Step.Number > math.MaxInt32 || p.Step.Of > math.MaxInt32 {
 		return refused(CodeInvalidArgument, "the step numbers are negative or too large")
@@ -107,7 +108,7 @@ func (c *Client) report(ctx context.Context, attempt int32, p Progress) error {
 	}
 	p.Summary, p.Step.Detail = diagnostic.Clean(p.Summary, diagnostic.Limit(limit)), diagnostic.Clean(p.Step.Detail, diagnostic.Limit(limit))
 	r := &aetherv1.ProgressReport{
-		TaskId: p.TaskID, State: p.State, Completion: p.Completion, Summary: p.Summary, Recipient: p.Recipient,
+		TaskId: p.TaskID, State: p.State, Completion: completion, Summary: p.Summary, Recipient: p.Recipient,
 		RequestId: p.RequestID, Metadata: maps.Clone(p.Metadata), Kind: aetherv1.ProgressKind(p.Kind), Attempt: attempt,
 	}
 	if p.Step != (Step{}) {

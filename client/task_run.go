@@ -17,6 +17,10 @@ type TaskRun struct {
 	Metadata            map[string]string
 	// Creator is the identity that created the task.
 	Creator string
+	// Pool is the implementation whose workers share the task. It is empty if only this identity can run the task.
+	Pool string
+	// Roles are those with which a user created the task, verified by the gateway.
+	Roles []string
 	// Attempt counts from 1. A resumed task runs again in the same attempt.
 	Attempt int
 	// LastReport is the last stored report of an earlier attempt, or of the run before a pause. It is nil if
@@ -34,12 +38,13 @@ type TaskRun struct {
 // Client returns the client that runs the task.
 func (r *TaskRun) Client() *Client { return r.c }
 
-// Report reports the task's progress, as [Client.Report] does. It ignores p.TaskID.
+// Report reports the task's progress, as [Client.Report] does. It ignores p.TaskID, and clamps p.Completion to
+// the range from 0 to 1.
 func (r *TaskRun) Report(ctx context.Context, p Progress) error {
 	if r.ctx.Err() != nil {
 		return errRunEnded()
 	}
-	p.TaskID = r.id
+	p.TaskID, p.Completion = r.id, r.c.clampCompletion(p.Completion)
 	return r.c.report(ctx, r.attempt, p)
 }
 

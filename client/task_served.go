@@ -5,10 +5,12 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"slices"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // One goroutine serves each task through all its attempts, so two runs of an attempt never overlap. Assignments and
@@ -18,7 +20,7 @@ import (
 //	ended, or not assigned here   Forget the task.
 //	paused or waiting             Wait for a change.
 //	assigned                      Wait for a slot, claim the task, and run the handler. A closing client forgets
-//	                              the task instead, and the end of its session returns it to the queue.
+//	                              the task instead, and the gateway returns it to the queue.
 //	running, inherited            Fail the attempt, because its side effects are unknown.
 //	running                       The task was resumed, or has launched this process. Run the handler, even in a
 //	                              closing client, because the task cannot return to the queue.
@@ -143,11 +145,14 @@ func (t *servedTask) runHandler(info *aetherv1.TaskInfo) *aetherv1.TaskOperation
 	s, state := t.s, t.stateOf(info)
 	run := &TaskRun{
 		ID: t.id, Type: info.GetTaskType(), Workspace: info.GetWorkspace(), Creator: info.GetCreatorActorId(), Attempt: int(state.attempt),
-		Payload: bytes.Clone(t.assignment.GetPayload()), Metadata: maps.Clone(t.assignment.GetMetadata()),
+		Payload: bytes.Clone(t.assignment.GetPayload()), Metadata: maps.Clone(t.assignment.GetMetadata()), Roles: slices.Clone(t.assignment.GetRoles()),
 		LastReport: keptProgress(t.id, info.GetWorkspace(), info.GetLastReport()),
 		c:          s.c, id: t.id, attempt: state.attempt,
 	}
-	run.ctx, run.cancel = context.WithCancel(s.running)
+	if to, err := address.Parse(info.GetTargetTopic()); err == nil && to.Prefix() == address.PrefixTaskBroadcast {
+		run.Pool = to.Implementation()
+	}
+	run.ctx, run.cancel = context.WithCancel(ContextWithTraceparent(s.running, info.GetTraceparent()))
 	defer run.cancel()
 	t.watch(state, run)
 	defer t.watch(taskState{}, nil)

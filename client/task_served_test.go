@@ -200,7 +200,7 @@ func TestOnlyAReportThatMayBeLostIsRepeated(t *testing.T) {
 
 func TestTheDrainOfRunWaitsForAClaimedTaskButNotForTheLaunch(t *testing.T) {
 	for status, want := range map[aetherv1.TaskStatus]time.Duration{
-		aetherv1.TaskStatus_TASK_STATUS_QUEUED: runClaimedTimeout, aetherv1.TaskStatus_TASK_STATUS_RUNNING: 0,
+		aetherv1.TaskStatus_TASK_STATUS_QUEUED: 28 * time.Second, aetherv1.TaskStatus_TASK_STATUS_RUNNING: 0,
 	} {
 		t.Run(status.String(), func(t *testing.T) {
 			bubble(t, func(t *testing.T, g *gateway) {
@@ -262,5 +262,21 @@ func TestTheNextAttemptWaitsAtMostAMinuteForAHungHandler(t *testing.T) {
 			t.Errorf("the client completed attempt %d", op.GetAttempt())
 		}
 		g.close(h.Client, p)
+	})
+}
+
+// Any other list would cost as much as the tasks of all agents of the implementation, at each end of a launch.
+func TestALaunchedClientAsksOnlyForTasksByIDWhenItCloses(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		o := g.options()
+		o.Token, o.TaskToken, o.TaskHandler = "", "tt_x", func(context.Context, *TaskRun) error { return nil }
+		c, p := g.connect(o, g.welcomeTaskWorker)
+		closed := inBackground(func() { _ = c.Close(t.Context()) })
+		if frame := p.next(); len(frame.GetTaskQuery().GetFilter().GetTaskIds()) == 0 {
+			t.Errorf("the client sends %v", frame)
+		}
+		g.cut()
+		pass(time.Minute)
+		expect(t, closed)
 	})
 }

@@ -166,6 +166,28 @@ func (s *taskServer) poll(ctx context.Context, selected func(*servedTask) bool) 
 	}
 }
 
+// drainAnnouncement returns nil until the drain has begun. A program without a task handler may be working on tasks
+// that it has not claimed, so it keeps them.
+func (s *taskServer) drainAnnouncement() *aetherv1.DrainTasks {
+	if s.claiming.Err() == nil {
+		return nil
+	}
+	return &aetherv1.DrainTasks{ReturnUnclaimed: s.c.opts.TaskHandler != nil}
+}
+
+// announceDrain waits until the drain has begun, and then asks the gateway to assign no further task to a session.
+func (s *taskServer) announceDrain(l *link) {
+	select {
+	case <-s.claiming.Done():
+		frame := &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_DrainTasks{DrainTasks: s.drainAnnouncement()}}
+		_ = l.sendFrame(l.ctx, frame) // the next session repeats it
+	case <-l.ctx.Done():
+	}
+}
+
+// noTask is an id that no task has.
+const noTask = "00000000-0000-0000-0000-000000000000"
+
 // drain waits until the gateway has the results of all handlers, or the client cuts them off.
 func (s *taskServer) drain() {
 	defer s.stopRunning()
@@ -176,7 +198,8 @@ func (s *taskServer) drain() {
 		defer cancel()
 		if s.c.opts.TaskToken != "" {
 			// The task that has launched this process may still be in flight. It arrives before any response.
-			_, _, _ = s.c.Tasks(ctx, TaskFilter{Limit: 1})
+			// A list without an id would make the gateway search the tasks of all agents of the implementation.
+			_, _ = s.c.tasksByID(ctx, []string{noTask})
 		}
 		s.poll(ctx, func(t *servedTask) bool { return t.parked })
 	}

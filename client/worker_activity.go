@@ -54,10 +54,11 @@ func (call *Call) Usage(model string, inputTokens, outputTokens int) error {
 	return call.writeActivity(UsageType, map[string]any{"model": model, "input_tokens": inputTokens, "output_tokens": outputTokens})
 }
 
-// Report shows the call's readers how far the work is. completion is 0 to 1.
+// Report shows the call's readers how far the work is. It clamps completion to the range from 0 to 1.
 func (call *Call) Report(completion float64, summary string) error {
-	if completion < 0 || completion > 1 { // JSON rejects NaN
-		return refused(CodeInvalidArgument, "the completion is %v; expected 0 to 1", completion)
+	completion, err := checkCompletion(call.c.clampCompletion(completion))
+	if err != nil {
+		return err
 	}
 	return call.writeActivity(ReportType, map[string]any{"completion": completion, "summary": summary})
 }

@@ -60,6 +60,8 @@ type Call struct {
 	// whom a service made the root; see [WithEndUser]. Either may be empty, and neither gives
 	// any rights.
 	User, EndUser string
+	// Roles are those that User had when she made the root call, verified by the gateway.
+	Roles []string
 	// RootCaller is who has made the root: a user's id, an end user such as "sv::web#ann", or another
 	// principal. [AskApprovers] takes the first two. Gateways before 0.6.0 leave it empty.
 	RootCaller string
@@ -95,6 +97,7 @@ func newCall(c *Client, t *callTurn, a *aetherv1.TaskAssignment) *Call {
 		User: info.GetUser(), EndUser: info.GetEndUser(), RootCaller: info.GetRootCaller(), ParentID: info.GetParentId(), Traceparent: info.GetTraceparent(),
 		Deadline: timeOfMS(info.GetDeadlineAtMs()), ConversationScope: info.GetConversationScope(), ParentStatus: statusOf(info.GetParentStatus()), turn: t,
 		ID: a.GetTaskId(), Caller: info.GetCaller(), ContextID: info.GetContextId(), Attempt: int(a.GetAttempt()), Metadata: a.GetMetadata(),
+		Roles:   slices.Clone(a.GetRoles()),
 		Trigger: triggerOf(info.GetTrigger()),
 		Data:    a.GetPayload(), MediaType: info.GetMediaType(), c: c, out: newOutput(c, a.GetTaskId(), a.GetTurn()),
 	}
@@ -340,7 +343,7 @@ func (t *callTurn) handle(ctx context.Context, s *callServer) (op *aetherv1.Task
 		if t.resumption != nil {
 			t.resumption.Enter()
 		}
-		ctx := context.WithValue(ctx, handlerKey{t.call.c}, t.call)
+		ctx := context.WithValue(ContextWithTraceparent(ctx, t.call.Traceparent), handlerKey{t.call.c}, t.call)
 		err = t.call.fetch(ctx)
 		if err == nil {
 			err = t.confirm(ctx)

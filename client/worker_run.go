@@ -8,20 +8,12 @@ import (
 	"os/signal"
 	"slices"
 	"syscall"
-	"time"
-)
-
-const (
-	// runCloseTimeout is how long [Run] waits for the running steps and handlers.
-	runCloseTimeout = 30 * time.Second
-	// runClaimedTimeout is how long it waits for the tasks of [Client.ClaimTask]. It leaves time for a clean close.
-	runClaimedTimeout = runCloseTimeout - 2*time.Second
 )
 
 // Run connects, and serves a handler with [ServeStrict] and [HoldOnError] unless opts say otherwise. At SIGTERM, at
-// SIGINT or when ctx ends, it waits up to 30 s for the running steps and handlers, and returns nil. It also waits for
-// the running tasks of [Client.ClaimTask], except the one that launched the process, and meanwhile delivers no
-// [TaskAssigned] or [TaskInherited] notice. A second signal ends the program.
+// SIGINT or when ctx ends, it waits up to [Options.CloseTimeout] for the running steps and handlers, and returns nil.
+// It also waits for the running tasks of [Client.ClaimTask], except the one that launched the process, and
+// meanwhile delivers no [TaskAssigned] or [TaskInherited] notice. A second signal ends the program.
 //
 // The handler may be nil if [Options.TaskHandler] or [Options.Handler] is set. The client then serves no calls.
 //
@@ -34,6 +26,13 @@ func Run(ctx context.Context, o Options, handler CallHandler, opts ...ServeOptio
 	if err != nil {
 		return err
 	}
+	context.AfterFunc(ctx, stop) // a second signal ends the program
+	return c.Run(ctx, handler, opts...)
+}
+
+// Run is the function [Run] for a client that is connected already. It handles no signals: it serves until ctx or the
+// client ends, and then closes the client.
+func (c *Client) Run(ctx context.Context, handler CallHandler, opts ...ServeOption) (err error) {
 	holdByDefault := func(s *callServer) {
 		if s.strict {
 			s.onError = cmp.Or(s.onError, HoldOnError)
@@ -42,7 +41,7 @@ func Run(ctx context.Context, o Options, handler CallHandler, opts ...ServeOptio
 	opts = slices.Concat([]ServeOption{ServeStrict()}, opts, []ServeOption{holdByDefault})
 	served := make(chan error, 1)
 	go func() {
-		if handler == nil && (o.TaskHandler != nil || o.Handler != nil) {
+		if handler == nil && (c.opts.TaskHandler != nil || c.opts.Handler != nil) {
 			<-c.Done()
 			served <- c.Err()
 			return
@@ -53,16 +52,16 @@ func Run(ctx context.Context, o Options, handler CallHandler, opts ...ServeOptio
 	case err = <-served:
 	case <-ctx.Done():
 	}
-	stop()
 	closeErr := c.closeAtSignal(context.WithoutCancel(ctx))
 	return cmp.Or(err, closeErr)
 }
 
 // closeAtSignal closes the client, and also waits for the running tasks that the program has claimed itself.
 func (c *Client) closeAtSignal(ctx context.Context) error {
-	closing, cancel := context.WithTimeout(ctx, runCloseTimeout)
+	closing, cancel := context.WithTimeout(ctx, c.opts.CloseTimeout)
 	defer cancel()
-	waiting, stopWaiting := context.WithTimeout(ctx, runClaimedTimeout)
+	reserve := c.opts.CloseTimeout / 15 // for a clean close
+	waiting, stopWaiting := context.WithTimeout(ctx, c.opts.CloseTimeout-reserve)
 	defer stopWaiting()
 	c.mu.Lock()
 	launch := c.config.Task["task_id"]

@@ -303,7 +303,21 @@ func classify(err error) *aetherv1.JournalError {
 	case retries:
 		stored.Code, stored.RetryAfterMs = journal.CodeRetryAfter, failureOf(err).delayMS()
 	}
+	if stored.GetCode() == journal.CodeDrop && !isChosen(err) {
+		stored.Details[detailChosen] = "false"
+	}
 	return stored
+}
+
+// detailChosen is "false" in the stored form of a Drop that the step has wrapped in another error.
+const detailChosen = "chosen"
+
+// asRaised wraps a replayed error if the step had wrapped it, so that tasks.hide_errors still hides its text.
+func asRaised(stored *aetherv1.JournalError, err error) error {
+	if stored.GetDetails()[detailChosen] == "false" {
+		return fmt.Errorf("%w", err)
+	}
+	return err
 }
 
 // typeName returns the type of an error, below the wrappers of fmt.Errorf.
@@ -324,9 +338,9 @@ func (s *stepRun) errorOf(stored *aetherv1.JournalError) error {
 		s.run.Panicked(s.op, errHandlerPanic)
 		panic(fmt.Sprintf("the step %q panicked in an earlier run", s.Name))
 	case end != "":
-		return cmp.Or(s.cause, error(&finalError{reason: text, rejects: end == endReject}))
+		return cmp.Or(s.cause, asRaised(stored, &finalError{reason: text, rejects: end == endReject}))
 	case stored.GetCode() == journal.CodeDrop:
-		return cmp.Or(s.cause, Drop(errors.New(text)))
+		return cmp.Or(s.cause, asRaised(stored, Drop(errors.New(text))))
 	case stored.GetCode() == journal.CodeRetryAfter:
 		return cmp.Or(s.cause, RetryAfter(errors.New(text), milliseconds(stored.GetRetryAfterMs())))
 	}

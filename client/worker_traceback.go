@@ -45,12 +45,7 @@ func handlerFailure(handler any, err error) *aetherv1.HandlerFailure {
 	for n, cause := 0, err; cause != nil && n < maxTracedErrors; n, cause = n+1, errors.Unwrap(cause) {
 		fmt.Fprintf(&text, "%T: %+v\n", cause, cause)
 	}
-	failure := &aetherv1.HandlerFailure{Traceback: diagnostic.CleanEnds(text.String(), diagnostic.MaxReason)}
-	switch err.(type) { //nolint:errorlint // a wrapper can add text that was not meant for the caller
-	case *finalError, *dropError, *deadLetterError:
-		failure.Chosen = true
-	}
-	return failure
+	return &aetherv1.HandlerFailure{Traceback: diagnostic.CleanEnds(text.String(), diagnostic.MaxReason), Chosen: isChosen(err)}
 }
 
 // panicError keeps a panic's value and stack for operators. Its text has neither.

@@ -11,7 +11,7 @@ const TemplateSuffix = ".tmpl"
 // dependencies that running an example in place would add.
 //
 //go:embed */Makefile */.gitignore refund-*/README.md
-//go:embed app/*.go app/*.tmpl app/README.md app/gateway.yaml app/web/*.css app/web/*.html app/web/*.js
+//go:embed app/*.go app/*.sh app/*.tmpl app/README.md app/gateway.yaml app/systemd app/web/*.css app/web/*.html app/web/*.js
 //go:embed shop/*.md shop/*.py shop/*.toml shop/*.txt shop/*.yaml shop/package.json shop/tsconfig.json shop/web
 //go:embed refund-go/*.go refund-go/*.tmpl
 //go:embed refund-typescript/*.ts refund-typescript/package.json refund-typescript/tsconfig.json

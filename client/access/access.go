@@ -93,6 +93,9 @@ type Claims struct {
 	Specifier      string
 	// Subject names the holder in the audit log. The default is the user, the implementation or the kind.
 	Subject string
+	// Roles are a user's roles in all of Workspaces. Call rules and auth.user_agents can name them, and
+	// handlers see them.
+	Roles []string
 }
 
 // Sign returns a JWT that is valid for ttl. It rejects a user id that is empty or cannot be part of
@@ -118,6 +121,9 @@ func (i *Issuer) Sign(c Claims, ttl time.Duration) (string, error) {
 	}
 	if len(c.Workspaces) > 0 {
 		claims["workspaces"] = c.Workspaces
+	}
+	if len(c.Roles) > 0 {
+		claims["roles"] = c.Roles
 	}
 	return jwt.NewWithClaims(jwt.SigningMethodHS256, claims).SignedString(i.secret())
 }

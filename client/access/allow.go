@@ -29,6 +29,9 @@ type rule struct{ user, address string }
 // Allow lets all windows of a user send to some addresses, even if auth.user_agents leaves them out.
 // It accepts no patterns, so a user id such as "*" cannot widen a rule.
 //
+// To give each user an agent of her own, prefer an entry such as "shop::account::{user}" in auth.user_agents.
+// That stores nothing, whereas the gateway's rules.max limits the rules that Allow can add.
+//
 // If a rule is new, Allow takes two seconds, after which every gateway applies it. An Issuer adds
 // each rule only once, so you can call Allow for each token. A rule stays until an operator removes it.
 func (i *Issuer) Allow(ctx context.Context, user string, addresses ...string) error {

@@ -12,6 +12,10 @@
 // If no handler takes a message, or its payload cannot be decoded, it becomes a dead letter at once,
 // with the cause. Such a task fails without a further attempt. A broadcast that no handler takes is
 // acknowledged. A handler's own error has the same effect as in package [client].
+// Set [Agent.RetryUnknown] in the workers of a pool, so that a rolling deploy can add handlers.
+//
+// An agent that must remember something between messages, or needs timers, keeps a [State]. [Host] runs thousands of
+// agents in one process.
 package agent
 
 import (
@@ -28,9 +32,15 @@ type Agent struct {
 	// Accept, if it is set, runs before each handler of a message or request, for example to check the
 	// sender. If it returns an error, that is the message's result, and the handler does not run.
 	Accept func(m *client.Message) error
+	// RetryUnknown makes a pool's task or job that no handler takes fail only its attempt. During a rolling deploy, a
+	// newer worker may then get the next one. A request still fails at once, because its sender is waiting.
+	RetryUnknown bool
 
 	routes []route
 	tasks  map[string]taskHandler
+	served served
+
+	configureState func(*client.Options) // nil without a State
 }
 
 type taskHandler = func(context.Context, *client.TaskRun) error
@@ -48,10 +58,7 @@ func New() *Agent { return &Agent{} }
 // segment, and a final "#" any number of them. The first registered pattern that matches gets the
 // message. OnMessage panics if the pattern is invalid or already registered.
 func OnMessage[T any](a *Agent, pattern string, handler func(context.Context, *client.Message, T) error) {
-	filter, err := subject.NewFilter(pattern)
-	if err != nil {
-		panic(fmt.Sprintf("agent: the pattern %q is invalid: %v", pattern, err))
-	}
+	filter := mustCompile(pattern)
 	if slices.ContainsFunc(a.routes, func(r route) bool { return r.pattern == pattern }) {
 		panic(fmt.Sprintf("agent: the pattern %q already has a handler", pattern))
 	}
@@ -64,6 +71,14 @@ func OnMessage[T any](a *Agent, pattern string, handler func(context.Context, *c
 	}})
 }
 
+func mustCompile(pattern string) *subject.Filter {
+	filter, err := subject.NewFilter(pattern)
+	if err != nil {
+		panic(fmt.Sprintf("agent: the pattern %q is invalid: %v", pattern, err))
+	}
+	return filter
+}
+
 // OnRequest is [OnMessage] for a handler whose result is the reply. To give the requester an error,
 // return it in [client.Drop].
 //
@@ -71,8 +86,8 @@ func OnMessage[T any](a *Agent, pattern string, handler func(context.Context, *c
 // one whose [client.ReplyTo] is not its sender, who could otherwise send with the agent's permissions.
 func OnRequest[T, R any](a *Agent, pattern string, handler func(context.Context, *client.Message, T) (R, error)) {
 	OnMessage(a, pattern, func(ctx context.Context, m *client.Message, value T) error {
-		if to := m.Metadata[client.ReplyTo]; to != "" && to != m.Source {
-			return client.DeadLetter(fmt.Errorf("the request wants its reply at %q, which is not its sender", to))
+		if err := checkReplyTo(m); err != nil {
+			return err
 		}
 		result, err := handler(ctx, m, value)
 		if err != nil {
@@ -82,6 +97,13 @@ func OnRequest[T, R any](a *Agent, pattern string, handler func(context.Context,
 	})
 }
 
+func checkReplyTo(m *client.Message) error {
+	if to := m.Metadata[client.ReplyTo]; to != "" && to != m.Source {
+		return client.DeadLetter(fmt.Errorf("the request wants its reply at %q, which is not its sender", to))
+	}
+	return nil
+}
+
 func reply(ctx context.Context, m *client.Message, result any) error {
 	payload, err := encode("reply", result)
 	if err == nil {
@@ -89,7 +111,8 @@ func reply(ctx context.Context, m *client.Message, result any) error {
 	}
 	switch client.CodeOf(err) {
 	case client.CodePermissionDenied, client.CodePayloadTooLarge, client.CodeInvalidArgument, client.CodeInvalidTopic:
-		return client.DeadLetter(fmt.Errorf("the reply cannot be sent: %w", err))
+		// An encoder's error can quote the result. tasks.hide_errors hides a DeadLetter that is wrapped.
+		return fmt.Errorf("the reply cannot be sent: %w", client.DeadLetter(err))
 	}
 	return err
 }
@@ -116,16 +139,24 @@ func OnTask[T any](a *Agent, taskType string, handler func(context.Context, *cli
 // finish, as [client.Run] does. With the zero Options, it uses the environment that `gateway run` sets.
 func (a *Agent) Run(ctx context.Context, o client.Options) error {
 	a.Configure(&o)
-	return client.Run(ctx, o, nil)
+	return client.Run(ctx, o, a.served.call, a.served.options...)
 }
 
-// Configure sets Handler, TaskHandler and WaitForLog, for a program that connects by itself or also
-// serves calls. A Handler or TaskHandler that is already set gets what no typed handler takes.
+// Configure sets Handler, TaskHandler, WaitForLog and the handler of [OnHTTP], for a program that connects
+// by itself. Such a program serves calls with [client.Client.Serve]. A Handler or TaskHandler that is already
+// set gets what no typed handler takes.
 func (a *Agent) Configure(o *client.Options) {
 	otherMessages, otherTasks := o.Handler, o.TaskHandler
+	unknown := &unknownWork{log: o.Logger}
 	o.WaitForLog = true
+	if a.configureState != nil {
+		a.configureState(o)
+	}
 	o.Handler = func(ctx context.Context, m *client.Message) error {
-		return a.handleMessage(ctx, m, otherMessages)
+		return a.handleMessage(ctx, m, otherMessages, unknown)
+	}
+	if a.served.http != nil {
+		o.HTTPHandler = a.served.http
 	}
 	o.TaskHandler = func(ctx context.Context, task *client.TaskRun) error {
 		if handle := a.tasks[task.Type]; handle != nil {
@@ -134,11 +165,18 @@ func (a *Agent) Configure(o *client.Options) {
 		if otherTasks != nil {
 			return otherTasks(ctx, task)
 		}
-		return client.Drop(fmt.Errorf("no handler takes the task type %q", task.Type))
+		err := fmt.Errorf("no handler takes the task type %q", task.Type)
+		if a.RetryUnknown && task.Pool != "" {
+			return err
+		}
+		if task.Pool != "" {
+			unknown.suggestRetry("task", "type", task.Type)
+		}
+		return client.Drop(err)
 	}
 }
 
-func (a *Agent) handleMessage(ctx context.Context, m *client.Message, fallback client.Handler) error {
+func (a *Agent) handleMessage(ctx context.Context, m *client.Message, fallback client.Handler, unknown *unknownWork) error {
 	handle, name := fallback, []byte(m.Subject)
 	if i := slices.IndexFunc(a.routes, func(r route) bool { return r.filter.Match(name) }); i >= 0 {
 		handle = a.routes[i].handle
@@ -148,7 +186,15 @@ func (a *Agent) handleMessage(ctx context.Context, m *client.Message, fallback c
 		m.Ack() // also with ExplicitAcks
 		return nil
 	case handle == nil:
-		return client.DeadLetter(fmt.Errorf("no handler takes the subject %q", m.Subject))
+		err := fmt.Errorf("no handler takes the subject %q", m.Subject)
+		isJob := ParseAddress(m.Topic).Kind == "tb" && m.Metadata[client.ReplyTo] == ""
+		if a.RetryUnknown && isJob {
+			return err
+		}
+		if isJob {
+			unknown.suggestRetry("job", "subject", m.Subject)
+		}
+		return client.DeadLetter(err)
 	case a.Accept != nil:
 		if err := a.Accept(m); err != nil {
 			return err

@@ -41,8 +41,8 @@ type Gateway struct {
 	program, dir string
 }
 
-// Start runs a gateway until the test ends. The flags are those of `gateway dev`, such as "--config",
-// "gateway.yaml". The AETHER_ variables of the test's environment do not apply to it. A failed test
+// Start runs a gateway until the test or its process ends. The flags are those of `gateway dev`, such as
+// "--config", "gateway.yaml". The AETHER_ variables of the test's environment do not apply to it. A failed test
 // shows the gateway's last warnings.
 func Start(tb testing.TB, flags ...string) *Gateway {
 	tb.Helper()
@@ -84,6 +84,7 @@ func (g *Gateway) start(tb testing.TB, flags []string) {
 			tb.Logf("the gateway's log ends with:\n%s", text)
 		}
 	})
+	guard(tb, cmd.Process.Pid, g.dir) // its cleanup runs first, while the process id is still the gateway's
 	defer time.AfterFunc(patience, kill).Stop()
 	var httpAddr string
 	if _, err := fmt.Fscanf(bufio.NewReader(stdout), "ready grpc=%s http=%s", &g.Addr, &httpAddr); err != nil {

@@ -1,4 +1,4 @@
-.PHONY: run test build parts workspaces backend agents workers
+.PHONY: run test build parts setup backend agents workers
 SHELL = bash
 MAKEFLAGS += --no-print-directory
 
@@ -17,38 +17,47 @@ else
 	$(MAKE) parts
 endif
 
-parts: workspaces
-	@$(MAKE) -j agents workers & launchers=$$!; trap 'wait; exit' INT; \
-	$(MAKE) backend || { kill $$launchers; wait; exit 1; }
+parts: setup
+	@exec bash together.sh backend agents $(WORKSPACES:%=workers-%)
 
-workspaces:
-	@for name in $(WORKSPACES); do bin/gateway workspace create $$name $(FLAGS) >/dev/null || exit; done
+# Creates the workspaces, and lets a host run their agents. Repeating it changes nothing.
+setup: bin/gateway
+	@for name in $(WORKSPACES); do \
+		bin/gateway workspace create $$name $(FLAGS) && \
+		bin/gateway impl register --impl account --workspace $$name --hosted $(FLAGS) || exit; \
+	done >/dev/null
 
-# After `make build`, each of the following parts also runs alone, on any machine.
-backend: export AETHER_ADDR ?= $(or $(AETHER_GRPC_ADDR),127.0.0.1:50051)
+# After `make build setup`, each of the following parts also runs alone, on any machine.
 backend: export AETHER_URL ?= http://$(or $(AETHER_HTTP_ADDR),127.0.0.1:8080)
 backend:
 	@exec bin/app backend
 
-agents workers:
-	@exec $(MAKE) -j $(WORKSPACES:%=$@-%)
+# One process hosts the agents of all active customers. It gets a token for them, and never the signing key.
+agents: export AETHER_ADDR ?= $(or $(AETHER_GRPC_ADDR),127.0.0.1:50051)
+agents:
+	@AETHER_TOKEN=$${AETHER_TOKEN:-$$(bin/gateway token create --kind orchestrator $(WORKSPACES:%=--workspace %) --impl account --spec '*' --ttl 30d)} && \
+	export AETHER_TOKEN && unset AETHER_JWT_KEY_FILE && exec bin/app agents
 
-# One process for each customer who has sent a message in the last minute.
-agents-%:
-	@exec bin/gateway run --as 'ag::$*::account::*' --replicas 0..32 --idle 1m $(FLAGS) -- bin/app agent
+workers:
+	@exec bash together.sh $(WORKSPACES:%=workers-%)
 
 # As many workers as the queue of tasks needs.
 workers-%:
-	@exec bin/gateway run --as tb::$*::worker --replicas 0..4 $(FLAGS) -- bin/app worker
+	@exec bin/gateway run --as tb::$*::worker --replicas 0..4 --signal command $(FLAGS) -- bin/app worker
 
-test: bin/.modules
+test: bin/.modules bin/gateway
 	go test .
 
-build: bin/.modules
+build: bin/.modules bin/gateway
 	go build -o bin/app .
 
-# Unpacks the SDK if the project has it as an archive, and completes go.mod and go.sum.
-bin/.modules: $(wildcard packages/*.tar)
-	$(if $<,rm -rf packages/go-sdk && mkdir packages/go-sdk && tar -xf $< -C packages/go-sdk)
+# Unpacks the SDK, and completes go.mod and go.sum.
+bin/.modules: packages/aether-gateway-go-sdk.tar
+	rm -rf packages/go-sdk && mkdir packages/go-sdk && tar -xf $< -C packages/go-sdk
 	go list -mod=mod -deps -test . >/dev/null
 	@mkdir -p bin && touch $@
+
+# git ignores the program, so a clone of the project takes the one on the PATH.
+bin/gateway:
+	@command -v gateway >/dev/null || { echo "The program gateway is missing. Put it on your PATH, or copy it to $@." >&2; exit 1; }
+	mkdir -p bin && cp "$$(command -v gateway)" $@

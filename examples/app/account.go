@@ -2,67 +2,88 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
+	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/client/agent"
 )
 
-// Label names a job's task for the page, which may not read the task's payload.
+// Account is the stored state of one customer's agent.
+type Account struct {
+	Labels []Label `json:"labels"` // newest first
+}
+
+// Label names a task for the page, which may not read the task's payload.
 type Label struct {
 	TaskID    string `json:"taskId"`
 	MessageID string `json:"messageId"`
 	Title     string `json:"title"`
 }
 
-// private selects the stored keys of this one agent. All customers' agents share the default scope.
-var private = client.KeySpace{Scope: client.ScopeWorkspaceExclusive}
+// maxLabelBytes bounds an account's labels, because each change stores all of them.
+const maxLabelBytes = 32 << 10
 
 // newAccount returns the agent of one customer, ag::WORKSPACE::account::CUSTOMER.
-func newAccount() *agent.Agent {
+func newAccount(self agent.Address) *agent.Agent {
 	a := agent.New()
-	a.Accept = func(m *client.Message) error { // in case a gateway lacks the settings of gateway.yaml
-		if agent.ParseAddress(m.Source).User != agent.ParseAddress(m.Client().Address()).Specifier {
-			return client.Drop(errors.New("this agent serves another customer"))
+	a.Accept = func(m *client.Message) error {
+		allowed := agent.ParseAddress(m.Source).User == self.Specifier // in case a gateway lacks the settings of gateway.yaml
+		if strings.HasPrefix(m.Subject, "task.") {
+			allowed = m.Source == m.Client().Address() // the gateway reports a task's end in the agent's own name
+		}
+		if !allowed {
+			return client.Drop(errors.New("this agent does not accept the sender"))
 		}
 		return nil
 	}
-	agent.OnMessage(a, "job.start", startJob)
-	agent.OnRequest(a, "job.label", findLabel)
+	account := agent.NewState[Account](a, agent.ForUser(self.Specifier)) // erasing the customer erases it
+	agent.OnTx(account, "order.submit", startTask)
+	agent.OnTx(account, "order.labels", listLabels)
+	agent.OnMessage(a, "task.*", taskEnded)
 	return a
 }
 
-func startJob(ctx context.Context, m *client.Message, job Job) error {
-	c, customer := m.Client(), agent.ParseAddress(m.Source).User
-	id, err := agent.CreateTask(ctx, c, client.TaskSpec{
+func startTask(ctx context.Context, tx *agent.Tx[Account], order Order) (struct{}, error) {
+	self := agent.ParseAddress(tx.Client().Address())
+	id, err := agent.CreateTask(ctx, tx.Client(), client.TaskSpec{
 		Pool:          "worker",
-		Type:          "job",
-		Key:           m.Key(),  // a redelivered message gets the same task
-		Viewer:        customer, // no other user can see or cancel the task
-		Metadata:      map[string]string{"customer": customer},
+		Type:          "import",
+		Key:           tx.Key(),       // a redelivered message gets the same task
+		Viewer:        self.Specifier, // no other user can see or cancel the task
+		Metadata:      map[string]string{"customer": self.Specifier},
+		Notify:        true, // the task's end goes to taskEnded
 		Attempts:      10,
-		ReportTimeout: 2 * time.Minute, // then the job leaves a worker that hangs
-	}, job)
+		ReportTimeout: 2 * time.Minute, // then the task leaves a worker that hangs
+	}, order)
 	if err != nil {
-		return err
+		return struct{}{}, err
 	}
-	label := Label{TaskID: id, MessageID: m.ID, Title: job.Title}
-	for _, key := range []string{id, m.ID} { // a page may know only one of the two
-		if err := agent.Put(ctx, c.Keys(private), key, label, 30*24*time.Hour); err != nil {
-			return err
-		}
-	}
-	windows := "uw::" + customer + "::" + agent.ParseAddress(c.Address()).Workspace
-	_, err = agent.Send(ctx, c, windows, "job.started", label)
-	return err
+	label := Label{TaskID: id, MessageID: tx.Message.ID, Title: fmt.Sprintf("%.100s", order.Title)}
+	tx.State.add(label)
+	tx.Send("uw::"+self.Specifier+"::"+self.Workspace, "order.started", label)
+	return struct{}{}, nil
 }
 
-// findLabel takes the id of a job's task or message.
-func findLabel(ctx context.Context, m *client.Message, id string) (Label, error) {
-	label, err := agent.Get[Label](ctx, m.Client().Keys(private), id)
-	if client.CodeOf(err) == client.CodeNotFound {
-		return label, client.Drop(errors.New("there is no such job"))
+// add puts a label first, and drops the oldest ones that no longer fit.
+func (a *Account) add(label Label) {
+	a.Labels = slices.Insert(a.Labels, 0, label)
+	for text, _ := json.Marshal(a.Labels); len(text) > maxLabelBytes; text, _ = json.Marshal(a.Labels) {
+		a.Labels = a.Labels[:len(a.Labels)-1]
 	}
-	return label, err
+}
+
+func listLabels(_ context.Context, tx *agent.Tx[Account], _ struct{}) ([]Label, error) {
+	tx.ReadOnly()
+	return tx.State.Labels, nil
+}
+
+// taskEnded is the place for what follows a task, such as a bill or an email.
+func taskEnded(_ context.Context, m *client.Message, end map[string]any) error {
+	m.Client().Logger().Info("a task has ended", "task", end["task_id"], "status", end["status"])
+	return nil
 }

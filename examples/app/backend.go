@@ -2,15 +2,16 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"embed"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
-	"log"
 	"net"
 	"net/http"
 	"os"
+	"os/signal"
 	"strings"
 	"time"
 
@@ -33,7 +34,7 @@ type backend struct {
 	tokenTTL   time.Duration
 }
 
-func runBackend() (err error) {
+func runBackend(ctx context.Context) (err error) {
 	b := backend{gatewayURL: os.Getenv("AETHER_URL"), workspaces: strings.Fields(os.Getenv("WORKSPACES"))}
 	if b.gatewayURL == "" || len(b.workspaces) == 0 {
 		return errors.New("set AETHER_URL and WORKSPACES, as `make backend` does")
@@ -54,24 +55,21 @@ func runBackend() (err error) {
 	}
 	fmt.Printf("The app is at http://%s\n", listener.Addr())
 	server := http.Server{Handler: routes, ReadHeaderTimeout: 10 * time.Second}
-	return server.Serve(listener)
+	ctx, stop := signal.NotifyContext(ctx, os.Interrupt) // a shell's background process would ignore Ctrl-C
+	defer stop()
+	context.AfterFunc(ctx, func() { _ = server.Close() })
+	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
+		return err
+	}
+	return nil
 }
 
-// session opens the customer's own agents to her, and gives her page a token.
+// session gives the customer's page a token.
 func (b backend) session(w http.ResponseWriter, r *http.Request) {
 	customer := customerOf(r)
 	token, err := b.issuer.Sign(access.Claims{Kind: "user", User: customer, Workspaces: b.workspaces}, b.tokenTTL)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusUnauthorized)
-		return
-	}
-	var agents []string
-	for _, workspace := range b.workspaces {
-		agents = append(agents, "ag::"+workspace+"::account::"+customer)
-	}
-	if err := b.issuer.Allow(r.Context(), customer, agents...); err != nil {
-		log.Print(err)
-		http.Error(w, "the gateway is unavailable", http.StatusServiceUnavailable)
 		return
 	}
 	w.Header().Set("Content-Type", "application/json")

@@ -27,8 +27,9 @@ func main() {
 }
 
 // takeOrder creates a task for a message. If the message is redelivered, Key prevents a second task.
+// If the process crashes, the task launches the agent again for its next attempt.
 func takeOrder(ctx context.Context, m *client.Message) error {
-	id, err := m.Client().CreateTask(ctx, client.TaskSpec{Type: "report", Payload: m.Payload, Key: m.Key()})
+	id, err := m.Client().CreateTask(ctx, client.TaskSpec{Type: "report", Payload: m.Payload, Key: m.Key(), Attempts: 3})
 	if err != nil {
 		return err
 	}

@@ -18,6 +18,8 @@ type Principal struct {
 	Workspace string
 	// Workspaces are those that the credential covers. A user may switch between them.
 	Workspaces WorkspaceSet
+	// Roles are those of a user's credential. Other kinds and the subjects of grants have none.
+	Roles *Roles
 	// EndUser is the person for whom a service makes the current request, or "".
 	EndUser string
 	// Represented marks the subject of a grant, for whom another principal makes the request.

@@ -176,26 +176,27 @@ func event(m *aetherv1.SendMessage) *aetherv1.SendMessage {
 func TestGrantsOnTwoGateways(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
-	database := testservices.PostgresLike(t, gatewaytest.MigrateUp)
+	// With a log each, the gateways would keep resetting each other's backlog index.
+	database, sharedLog := testservices.PostgresLike(t, gatewaytest.MigrateUp), gatewaytest.Shared(t)
 	start := func() *gatewaytest.Gateway {
 		s, err := postgres.Open(ctx, database.URL(), postgres.Options{})
 		check(t, err)
 		t.Cleanup(func() { _ = s.Close() })
-		return gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) {
+		return gatewaytest.Start(t, sharedLog, func(o *gateway.Options) {
 			o.Store = s
 		})
 	}
 	a, b := start(), start()
 	user := userOf(t, a, "u")
-	first, second, reader := agentOf(t, b, "1"), agentOf(t, b, "2"), agentOf(t, b, "3")
+	first, second, reader := agentOf(t, b, "1"), agentOf(t, b, "2"), agentOf(t, b, "4")
 	third := agentOf(t, a, "3")
-	const to = "ag::w::echo::3"
+	const to, toReader = "ag::w::echo::3", "ag::w::echo::4"
 
 	// The message under the grant waits for the lookup, and later messages wait behind it.
 	grant := user.must(exchangeFor(gatewaytest.Echo))
-	first.Send(under(grant.GetGrantId(), to, "1"))
-	first.Send(gatewaytest.Chat(to, "2", "2"))
-	first.Send(under(grant.GetGrantId(), to, "3"))
+	first.Send(under(grant.GetGrantId(), toReader, "1"))
+	first.Send(gatewaytest.Chat(toReader, "2", "2"))
+	first.Send(under(grant.GetGrantId(), toReader, "3"))
 	for i := 1; i <= 3; i++ {
 		m := reader.Message()
 		if string(m.GetPayload()) != fmt.Sprint(i) || (m.GetOnBehalfSubject() == nil) != (i == 2) {

@@ -11,13 +11,15 @@ type Person struct {
 	// Service is the implementation of an end user's service, or "" for a user.
 	Service string
 	Name    string
+	// Roles is nil for an end user.
+	Roles *Roles
 }
 
 // Person returns the user that p is, or the end user for whom it acts.
 func (p *Principal) Person() Person {
 	switch {
 	case p.Kind == User:
-		return Person{Name: p.Address.UserID()}
+		return Person{Name: p.Address.UserID(), Roles: p.Roles}
 	case p.EndUser != "":
 		return Person{Service: p.Address.Implementation(), Name: p.EndUser}
 	}

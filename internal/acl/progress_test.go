@@ -9,7 +9,9 @@ import (
 // denying denies sending to one address.
 type denying string
 
-func (denying) Unlisted(address.Address) bool { return false }
+func (denying) Unlisted(Person, address.Address) bool { return false }
+
+func (denying) NamesRole(string, address.Address) bool { return false }
 
 func (denying) DecideCall(Person, address.Address) Decision { return Decision{Allowed: true} }
 

@@ -8,8 +8,10 @@ type Rules interface {
 	// Effect returns the verdict on p performing the action on a. It returns Deny if it cannot
 	// evaluate the rules.
 	Effect(p *Principal, action Action, a address.Address) Effect
-	// Unlisted reports whether auth.user_agents keeps users from an address of agents.
-	Unlisted(a address.Address) bool
+	// Unlisted reports whether auth.user_agents keeps a user from an address of agents.
+	Unlisted(who Person, a address.Address) bool
+	// NamesRole reports whether a call rule allows a role the agent at an address, or any agent if the address is zero.
+	NamesRole(role string, a address.Address) bool
 	// DecideCall applies the rules with the action call to a person and an address of agents.
 	DecideCall(who Person, a address.Address) Decision
 }
@@ -25,7 +27,7 @@ func refine(p *Principal, a address.Address, d Decision, m Members, rules Rules)
 		return deny(ReasonRule)
 	case !d.Allowed && !opened:
 		return d
-	case p.Kind == User && !p.Represented && effect != Allow && ReachesAgents(a) && rules.Unlisted(a):
+	case p.Kind == User && !p.Represented && effect != Allow && ReachesAgents(a) && rules.Unlisted(p.Person(), a):
 		return deny(ReasonUnlisted)
 	}
 	return DecideFor(p.Person(), a, rules)

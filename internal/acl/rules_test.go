@@ -9,7 +9,9 @@ import (
 // fixedEffect is a rule set that always has the same effect.
 type fixedEffect Effect
 
-func (fixedEffect) Unlisted(address.Address) bool { return false }
+func (fixedEffect) Unlisted(Person, address.Address) bool { return false }
+
+func (fixedEffect) NamesRole(string, address.Address) bool { return false }
 
 func (fixedEffect) DecideCall(Person, address.Address) Decision { return Decision{Allowed: true} }
 

@@ -39,10 +39,12 @@ type Backend struct {
 	presence presence.Gateway // nil: no peers
 	boot     router.Boot
 	replaced store.LogReplacement
-	checks   map[string]ops.Check
-	jobs     []maintenance.Job
-	lost     <-chan error   // receives why the gateway lost its lock on the database; may be nil
-	Closers  []func() error // in the order of opening
+	// smallDisk reports that the disk could not hold a full embedded log when the gateway started.
+	smallDisk bool
+	checks    map[string]ops.Check
+	jobs      []maintenance.Job
+	lost      <-chan error   // receives why the gateway lost its lock on the database; may be nil
+	Closers   []func() error // in the order of opening
 }
 
 // Close closes the backends in reverse order.
@@ -86,12 +88,18 @@ func (b *Backend) openEmbedded(ctx context.Context, cfg *config.Config, log *slo
 	}
 	driver, err := embedded.Open(dir.File, embedded.Options{
 		Partitions: gateway.Placement(cfg).Count(), Extra: 1, MaxAge: cfg.Streams.Retention.MaxAge, MaxBytes: int64(cfg.Streams.Retention.MaxBytes),
+		Guarded: true,
 	})
 	if err != nil {
 		return err
 	}
 	b.driver = driver
 	b.Closers = append(b.Closers, driver.Close)
+	room, err := dir.RoomForLog(ctx)
+	if err != nil {
+		log.Warn("cannot measure the free disk space, so finished messages count against the storage quota", "error", err)
+	}
+	b.smallDisk = room < LogSize(cfg)
 	b.checks["disk"] = func(context.Context) error { return dir.File.Health() }
 	b.jobs = append(b.jobs, maintenance.Job{Name: "trim the write-ahead log", Every: walInterval, Run: dir.File.TrimWAL})
 	return b.OpenFiles(FilesURL(cfg))

@@ -37,8 +37,7 @@ func settleRetention(ctx context.Context, cfg *config.Config, log *slog.Logger, 
 	if ConversationsAtRisk(ctx, remembered, s) {
 		log.Warn("configuration: " + UnprotectedConversationsWarning)
 	}
-	maps.DeleteFunc(remembered, func(key string, _ int64) bool { return cfg.IsSet(key) })
-	cfg.ApplyRetention(remembered)
+	AdoptRetention(cfg, remembered)
 	// A default is stored only where nothing is, so that a later start can say what it changes.
 	for key, value := range cfg.RetentionValues() {
 		overwrite := cfg.IsSet(key)
@@ -48,6 +47,13 @@ func settleRetention(ctx context.Context, cfg *config.Config, log *slog.Logger, 
 		}
 	}
 	return nil
+}
+
+// AdoptRetention gives cfg the remembered values of the retention settings that it does not set, as a start does.
+func AdoptRetention(cfg *config.Config, remembered map[string]int64) {
+	unset := maps.Clone(remembered)
+	maps.DeleteFunc(unset, func(key string, _ int64) bool { return cfg.IsSet(key) })
+	cfg.ApplyRetention(unset)
 }
 
 // FormerRetention checks that the store permits the configured retention, and returns the remembered one.

@@ -113,7 +113,7 @@ func (g *running) start(ctx context.Context, b *Backend, lis net.Listener, c *Cr
 	o.Console = &consoleAccess{codes: g.routes.Codes, addr: g.httpAddr, tls: g.tls != nil, publicURL: g.cfg.HTTP.PublicURL}
 	o.Webhooks.Endpoints, o.Hooks = endpoints, hooks
 	o.DatabaseCopies = func() []string { return DatabaseCopies(cfg.DataDir) }
-	o.LogReplacement = b.replaced
+	o.LogReplacement, o.SmallDisk = b.replaced, b.smallDisk
 	core := gateway.New(o)
 	g.core.Store(core)
 	g.health.Unregister(logCheck)

@@ -73,7 +73,7 @@ type Claims struct {
 	// empty one covers non-unique tasks, and a bare "*" covers both.
 	Spec  string
 	User  string   // user: the user id, for all windows; not a pattern
-	Roles []string // roles: free-form labels, on which no permission depends
+	Roles []string // roles: as the issuer wrote them; permissions use [acl.Principal.Roles]
 
 	ID        string    // jti
 	Issuer    string    // iss

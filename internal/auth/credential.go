@@ -39,6 +39,7 @@ type Credential struct {
 	Fingerprint string
 
 	scope acl.WorkspaceSet
+	roles *acl.Roles
 	// isolated is [acl.Principal.Isolated].
 	isolated bool
 	// mapped reports that a [Provider] has derived the claims.
@@ -53,7 +54,7 @@ func (c *Credential) Withdrawn() bool { return c.trusted != nil && !c.trusted() 
 
 // credential returns a credential of type t with these claims.
 func (v *Verifier) credential(c *Claims, t Type) *Credential {
-	return &Credential{Claims: *c, Type: t, scope: c.scope(), isolated: v.isolated}
+	return &Credential{Claims: *c, Type: t, scope: c.scope(), roles: c.ownRoles(), isolated: v.isolated}
 }
 
 // fingerprint hashes a well-formed token without its signature.
@@ -97,7 +98,7 @@ func (c *Credential) Bind(id Identity) (acl.Principal, error) {
 		}
 		return acl.Principal{}, fmt.Errorf("%w: %s", ErrNotCovered, part)
 	}
-	p := acl.Principal{Kind: id.Kind, Address: a, Workspaces: c.scope, Isolated: c.isolated}
+	p := acl.Principal{Kind: id.Kind, Address: a, Workspaces: c.scope, Roles: c.roles, Isolated: c.isolated}
 	if a.IsZero() && id.Kind != acl.Task {
 		p.Identity = id.String()
 	}
@@ -105,6 +106,11 @@ func (c *Credential) Bind(id Identity) (acl.Principal, error) {
 		p.Workspace = id.Workspace
 	}
 	return p, nil
+}
+
+// MayHost reports whether an orchestrator with this credential may run an agent of a hosted implementation.
+func (c *Credential) MayHost(a address.Address) bool {
+	return c.Kind == KindOrchestrator && c.Impl == a.Implementation() && c.scope.Covers(a.Workspace()) && matchSpec(c.Spec, a.Specifier())
 }
 
 // uncovered describes the first part of the identity that the credential does not cover, or

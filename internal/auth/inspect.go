@@ -5,6 +5,8 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"strings"
+
+	"github.com/aether-gateway/gateway/internal/acl"
 )
 
 // Inspection is the content of a token, which may be invalid.
@@ -18,6 +20,8 @@ type Inspection struct {
 	// then the result of Mapping, as far as that got.
 	Provider *Provider
 	Mapping  Mapping
+	// Roles are those that permissions and handlers see.
+	Roles *acl.Roles
 	// Checked reports whether the token was verified. Err is the result.
 	Checked bool
 	Err     error
@@ -47,12 +51,13 @@ func Inspect(ctx context.Context, token string, v *Verifier) (*Inspection, error
 	}
 	if in.Provider != nil {
 		in.Mapping, in.ClaimsErr = in.Provider.Map(in.Payload)
-		in.Claims = in.Mapping.Claims
+		in.Claims, in.Roles = in.Mapping.Claims, v.mappedRoles(in.Provider, &in.Mapping)
 	} else {
 		in.Claims, in.ClaimsErr = parseClaims(in.Payload)
 		if in.ClaimsErr == nil {
 			in.ClaimsErr = in.Claims.check()
 		}
+		in.Roles = in.Claims.ownRoles()
 	}
 	if v != nil {
 		in.Checked = true

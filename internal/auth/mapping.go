@@ -17,6 +17,8 @@ type Mapping struct {
 	Rules []int
 	// Ignored are the values of the workspaces claim that name no workspace.
 	Ignored []string
+	// ClaimedRoles are the values of the roles claim.
+	ClaimedRoles []string
 }
 
 // Map derives the claims from a token's payload. It checks the audience and the
@@ -60,7 +62,8 @@ func (p *Provider) Map(payload []byte) (m Mapping, err error) {
 	default:
 		c.Workspaces = sortedSet(p.claimedWorkspaces(set, &m))
 	}
-	c.Roles = sortedSet(append(c.Roles, set.values(p.o.Claims.Roles)...))
+	m.ClaimedRoles = set.values(p.o.Claims.Roles)
+	c.Roles = sortedSet(append(c.Roles, m.ClaimedRoles...))
 	switch c.Kind {
 	case KindUser:
 		c.User, err = p.user(set)

@@ -17,16 +17,17 @@ type record struct {
 	Impl        string    `json:"impl,omitempty"`
 	Spec        string    `json:"spec,omitempty"`
 	User        string    `json:"user,omitempty"`
+	Roles       []string  `json:"roles,omitempty"`
 	IssuedAt    time.Time `json:"issued_at,omitzero"`
 	ExpiresAt   time.Time `json:"expires_at,omitzero"`
 }
 
 // Record returns what a later check of the credential's access to one workspace needs, for work that outlives a
-// token. It keeps only the expiry of an API key.
-func (c *Credential) Record(workspace string) (json.RawMessage, error) {
+// token. It keeps only the expiry of an API key. roles are those that the work keeps; see [acl.Roles.Kept].
+func (c *Credential) Record(workspace string, roles []string) (json.RawMessage, error) {
 	r := record{
 		Type: c.Type, KeyID: c.KeyID, Fingerprint: c.Fingerprint, ID: c.ID, Subject: c.Subject,
-		Kind: c.Kind, Impl: c.Impl, Spec: c.Spec, User: c.User, IssuedAt: c.IssuedAt,
+		Kind: c.Kind, Impl: c.Impl, Spec: c.Spec, User: c.User, Roles: roles, IssuedAt: c.IssuedAt,
 	}
 	if c.scope.Covers(workspace) {
 		r.Workspaces = []string{workspace}
@@ -48,7 +49,7 @@ func (v *Verifier) FromRecord(encoded json.RawMessage) (*Credential, error) {
 	}
 	claims := Claims{
 		ID: r.ID, Subject: r.Subject, Kind: r.Kind, Workspaces: r.Workspaces, Impl: r.Impl, Spec: r.Spec, User: r.User,
-		IssuedAt: r.IssuedAt, ExpiresAt: r.ExpiresAt,
+		Roles: r.Roles, IssuedAt: r.IssuedAt, ExpiresAt: r.ExpiresAt,
 	}
 	c := v.credential(&claims, r.Type)
 	c.KeyID, c.Fingerprint = r.KeyID, r.Fingerprint

@@ -11,7 +11,7 @@ func TestTheRecordOfABridgeKeepsItsLimit(t *testing.T) {
 	t.Parallel()
 	before := &Verifier{}
 	for named, want := range map[string]bool{"demo": true, "*": true, "other": false} {
-		record, err := before.credential(&Claims{Kind: KindBridge, Workspaces: []string{named}, Impl: "i", Spec: "1"}, TypeToken).Record("demo")
+		record, err := before.credential(&Claims{Kind: KindBridge, Workspaces: []string{named}, Impl: "i", Spec: "1"}, TypeToken).Record("demo", nil)
 		if err != nil {
 			t.Fatal(err)
 		}

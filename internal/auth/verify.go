@@ -124,16 +124,19 @@ func (v *Verifier) Verify(ctx context.Context, token string) (*Credential, error
 	if err != nil {
 		return nil, err
 	}
-	var claims Claims
+	var m Mapping
 	if t.provider != nil {
-		claims, err = v.providerClaims(t)
+		m, err = v.providerClaims(t)
 	} else {
-		claims, err = v.ownClaims(t)
+		m.Claims, err = v.ownClaims(t)
 	}
 	if err != nil {
 		return nil, err
 	}
-	c := v.credential(&claims, TypeToken)
+	c := v.credential(&m.Claims, TypeToken)
+	if t.provider != nil {
+		c.roles = v.mappedRoles(t.provider, &m)
+	}
 	c.KeyID, c.Fingerprint, c.mapped = t.key.id, fingerprint(token), t.provider != nil
 	key, source := t.key, t.source // the credential must not keep the payload
 	c.trusted = func() bool { return source.Holds(key) }
@@ -262,12 +265,12 @@ func (v *Verifier) ownClaims(t *signedToken) (Claims, error) {
 }
 
 // providerClaims maps and checks a provider's token.
-func (v *Verifier) providerClaims(t *signedToken) (Claims, error) {
+func (v *Verifier) providerClaims(t *signedToken) (Mapping, error) {
 	m, err := t.provider.Map(t.payload)
 	if err != nil {
-		return Claims{}, err
+		return Mapping{}, err
 	}
-	return m.Claims, v.checkTimes(&m.Claims)
+	return m, v.checkTimes(&m.Claims)
 }
 
 func (v *Verifier) checkTimes(c *Claims) error {

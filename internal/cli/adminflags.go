@@ -30,13 +30,15 @@ import (
 type adminFlags struct {
 	configFlag
 	Addr      string `placeholder:"HOST:PORT" help:"gRPC address of any gateway in the deployment, or a comma-separated list to try in order (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
-	Token     string `placeholder:"JWT" help:"An operator token (default: AETHER_TOKEN, else one signed with the key of --config, else the token in the data directory, else one signed with AETHER_JWT_KEY_FILE)."`
+	Token     string `placeholder:"JWT" help:"An operator token (default: AETHER_TOKEN, else one signed with the key of --config, else the token in the data directory, or one signed with AETHER_JWT_KEY_FILE if that token is missing or rejected)."`
 	TokenFile string `placeholder:"FILE" help:"Read the credential from this file, which keeps it out of the process list."`
 	DataDir   string `placeholder:"DIR" help:"The data directory of gateway dev (default: .aether)."`
 	Timeout   string `placeholder:"DURATION" help:"How long to wait for the gateway (default: 5s)."`
 	tlsFlags
 	// signer has the key of a participant's command that needs a lookup as an operator. It may be nil.
 	signer *clientFlags
+	// fileRejected is set once the gateway has rejected the token in the data directory.
+	fileRejected bool
 }
 
 // outputFlag selects the output format.
@@ -87,6 +89,15 @@ func (f *adminFlags) operate(ctx context.Context, p *program) (*operator, error)
 		if err == nil {
 			return o, nil
 		}
+		// An earlier gateway dev may have left the file in this directory.
+		if status.Code(err) == codes.Unauthenticated && t.token == f.operatorFile(p) && f.namesKey(p) && !f.fileRejected {
+			f.fileRejected = true
+			token, err = f.credential(p, t, own)
+			if err != nil {
+				return nil, err
+			}
+			continue
+		}
 		// The time limit may cut the last attempt short. An earlier one has then found the cause.
 		code := status.Code(err)
 		if failure == nil || code != codes.DeadlineExceeded {
@@ -119,9 +130,8 @@ func (f *adminFlags) credential(p *program, t *target, certificate bool) (string
 		t.token = configSource
 		return (&clientFlags{}).mint(p, claims)
 	default:
-		dir := (&keyFlags{DataDir: f.DataDir}).dataDir(p)
-		token, err = app.ReadToken(filepath.Join(dir, devOperatorFile))
-		if err != nil && f.DataDir == "" && p.getenv("AETHER_JWT_KEY_FILE") != "" {
+		token, err = app.ReadToken(f.operatorFile(p))
+		if (err != nil || f.fileRejected) && f.namesKey(p) {
 			t.token = t.keyFrom
 			return (&clientFlags{}).mint(p, claims)
 		}
@@ -129,9 +139,19 @@ func (f *adminFlags) credential(p *program, t *target, certificate bool) (string
 			return "", fmt.Errorf("no operator credential: pass --token or --config, set AETHER_TOKEN, or point --data-dir at the data directory of gateway dev; `%s token "+
 				"create --kind operator` creates one with the gateway's key", t.name)
 		}
-		t.token = filepath.Join(dir, devOperatorFile)
+		t.token = f.operatorFile(p)
 	}
 	return bareToken(token), nil
+}
+
+// operatorFile returns the path at which gateway dev keeps an operator's token.
+func (f *adminFlags) operatorFile(p *program) string {
+	return filepath.Join((&keyFlags{DataDir: f.DataDir}).dataDir(p), devOperatorFile)
+}
+
+// namesKey reports whether the environment names a signing key that --data-dir does not override.
+func (f *adminFlags) namesKey(p *program) bool {
+	return f.DataDir == "" && p.getenv("AETHER_JWT_KEY_FILE") != ""
 }
 
 // dial connects to one gateway and checks that it accepts the credential.

@@ -68,19 +68,25 @@ func (a *answerPrinter) endLine() {
 	}
 }
 
-// printAnswer copies the main output to standard output.
+// printAnswer copies the main output to standard output. Without any, it prints the data on standard error, so
+// that a pipe gets only text.
 func printAnswer(ctx context.Context, p *program, answer *client.Answer) (failure error) {
 	out := &answerPrinter{p: p, terminal: isCharDevice(p.stdout)}
+	var content callResult
 	defer func() {
 		if out.terminal || failure != nil || len(answer.Files()) > 0 { // an error or the list of files follows
 			out.endLine()
 		}
+		content.printData(p.stderr)
 	}()
 	attempt := 1 // the output of earlier attempts is void
 	if task, err := answer.Task(ctx); err == nil {
 		if attempt = task.Attempt; task.Status.Over() {
-			text, err := answer.Text(ctx) // it has no withdrawn output
-			return cmp.Or(out.add(text), err)
+			var e client.AnswerEvent
+			for e, err = range answer.Events(ctx) {
+				content.add(e)
+			}
+			return cmp.Or(out.add(content.text.String()), err) // it has no withdrawn output
 		}
 	}
 	started := hintWhileQueued(ctx, p.stderr, func(ctx context.Context) string {
@@ -91,6 +97,7 @@ func printAnswer(ctx context.Context, p *program, answer *client.Answer) (failur
 	})
 	defer started()
 	for e, err := range answer.Events(ctx) {
+		content.add(e)
 		if e.Status != client.TaskQueued {
 			started()
 		}
@@ -130,19 +137,17 @@ func isStillHeld(ctx context.Context, answer *client.Answer, e client.AnswerEven
 
 // printAnswerJSON waits for the end of the answer, and prints it also if the call did not complete.
 func printAnswerJSON(ctx context.Context, p *program, answer *client.Answer) error {
-	var text strings.Builder
+	var content callResult
 	var e client.AnswerEvent
 	var err error
 	for e, err = range answer.Events(ctx) {
-		if e.Kind == client.EventReset {
-			text.Reset()
-		}
-		text.WriteString(e.Text)
+		content.add(e)
 		if isStillHeld(ctx, answer, e) {
 			fmt.Fprintln(p.stderr, heldNotice)
 		}
 	}
-	result := map[string]any{"task_id": answer.ID, "status": answer.Status(), "text": text.String()}
+	result := map[string]any{"task_id": answer.ID, "status": answer.Status(), "text": content.text.String()}
+	content.addData(result)
 	if files := answer.Files(); len(files) > 0 {
 		result["files"] = describeFiles(ctx, files)
 	}

@@ -31,7 +31,7 @@ type callCmd struct {
 	Attempts      int      `placeholder:"N" help:"The maximum number of attempts (default: that of the agent, usually 1)."`
 	Deadline      string   `placeholder:"D" help:"Fail the call after this time, such as 90s or 2h, whether it is queued, running or waiting."`
 	WhenBusy      string   `default:"" enum:",queue,exclusive,interrupt,reject,parallel" placeholder:"WHAT" help:"What happens while an earlier call of the conversation is queued or running: queue, exclusive, interrupt, reject or parallel (default: the agent decides)."`
-	Output        string   `default:"text" enum:"text,json" help:"Output format: text (the answer as it arrives), or json (one object at the end)."`
+	Output        string   `default:"text" enum:"text,json" help:"Output format: text (the answer as it arrives), or json (one object at the end, with the answer's text and data). If an answer has only data, the format text prints it on standard error."`
 	clientFlags
 
 	uploads []*client.File

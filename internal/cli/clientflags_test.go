@@ -174,12 +174,13 @@ func (w slowWriter) Write(data []byte) (int, error) {
 func TestConnectPrintsItsNoticesBeforeItExits(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	launchDev(t, dir)
+	g := launchDev(t, dir)
 	succeed(t, nil, "send", "--data-dir", dir, "--as", "us::alice::cli", "--to", "ag::w::i::s", "--text", "waiting")
 	var stderr buffer
 	p := &program{stdout: io.Discard, stderr: slowWriter{&stderr}, defaultTimeout: testtier.HangGuard}
 	code := run([]string{"connect", "--data-dir", dir, "--as", "ag::w::i::s", "--count", "1"}, p)
-	if printed := stderr.String(); code != 0 || printed != "connected as ag::w::i::s\n" {
+	printed := strings.TrimPrefix(stderr.String(), "waiting for the gateway at "+g.grpc+"\n") // a slow connect prints this
+	if code != 0 || printed != "connected as ag::w::i::s\n" {
 		t.Errorf("exit %d: %q", code, printed)
 	}
 }

@@ -355,3 +355,12 @@ func TestComposeServicesAgree(t *testing.T) {
 		}
 	}
 }
+
+func TestComposeChangesTheBrokersVersionOnlyOnRequest(t *testing.T) {
+	t.Parallel()
+	for tag, want := range map[string]string{"": "rabbitmq:4.2", "4.3": "rabbitmq:4.3"} {
+		if got := readComposeWith(t, map[string]string{"RABBITMQ_TAG": tag}).Services["rabbitmq"].Image; got != want {
+			t.Errorf("RABBITMQ_TAG=%s selects %s, want %s", tag, got, want)
+		}
+	}
+}

@@ -28,25 +28,15 @@ func (c *consoleCmd) Run(p *program) error {
 			return usagef("--url: expected https://HOST[:PORT][/PATH], without a query")
 		}
 	}
-	t := &target{name: p.name()}
-	operatorToken, err := c.credential(p, t, false)
+	_, err := c.request(p) // so that wrong flags fail without a gateway
 	if err != nil {
 		return err
 	}
-	request := &adminv1.OpenConsoleRequest{OperatorCredential: operatorToken}
-	local := strings.HasSuffix(t.token, devOperatorFile)
-	if local && c.User == "" {
-		c.User = demoUser
-	}
-	if c.User != "" {
-		request.UserCredential, err = c.userCredential(p)
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		request, err := c.request(p) // connecting may have changed the credential
 		if err != nil {
 			return err
 		}
-	} else if len(c.Workspace) > 0 {
-		return usagef("--workspace requires --user")
-	}
-	return c.with(p, func(ctx context.Context, o *operator) error {
 		answer, err := once(ctx, o, o.OpenConsole, request)
 		if err != nil {
 			return err
@@ -61,13 +51,29 @@ func (c *consoleCmd) Run(p *program) error {
 	})
 }
 
-// userCredential returns a token for the console's chat user.
-func (c *consoleCmd) userCredential(p *program) (string, error) {
-	if len(c.Workspace) == 0 {
-		c.Workspace = []string{demo.Workspace}
+// request returns the credentials with which the console signs in.
+func (c *consoleCmd) request(p *program) (*adminv1.OpenConsoleRequest, error) {
+	t := &target{name: p.name()}
+	operatorToken, err := c.credential(p, t, false)
+	if err != nil {
+		return nil, err
+	}
+	request := &adminv1.OpenConsoleRequest{OperatorCredential: operatorToken}
+	user, workspaces := c.User, c.Workspace
+	if user == "" && strings.HasSuffix(t.token, devOperatorFile) {
+		user = demoUser
+	}
+	switch {
+	case user == "" && len(workspaces) > 0:
+		return nil, usagef("--workspace requires --user")
+	case user == "":
+		return request, nil
+	case len(workspaces) == 0:
+		workspaces = []string{demo.Workspace}
 	}
 	as := clientFlags{keyFlags: keyFlags{DataDir: c.DataDir}}
-	return as.mint(p, auth.Claims{Kind: auth.KindUser, Workspaces: c.Workspace, User: c.User})
+	request.UserCredential, err = as.mint(p, auth.Claims{Kind: auth.KindUser, Workspaces: workspaces, User: user})
+	return request, err
 }
 
 // demoUser is the default chat user.

@@ -46,8 +46,8 @@ func playDemo(t *testing.T, g *process, dir string, tamper *tamperer) ([]demo.Ev
 		},
 	}
 	if tamper != nil {
-		if tamper.keep != nil { // the demo may wait until its timeout
-			o.Timeout = 5 * time.Second
+		if tamper.timeout > 0 {
+			o.Timeout = tamper.timeout
 		}
 		o.DialOptions = []grpc.DialOption{grpc.WithStreamInterceptor(tamper.intercept)}
 	}
@@ -58,6 +58,8 @@ type tamperer struct {
 	send   func(*aetherv1.SendMessage)
 	keep   func(*aetherv1.IncomingMessage) bool
 	report func(*aetherv1.ProgressReport)
+	// timeout is for a case in which the demo waits for a withheld message.
+	timeout time.Duration
 }
 
 func (tp *tamperer) intercept(
@@ -330,7 +332,7 @@ func TestDemoReportsWhatItObserves(t *testing.T) {
 		})
 	}
 	t.Run("no client gets an answer", func(t *testing.T) {
-		events, err := playDemo(t, g, dir, &tamperer{keep: func(m *aetherv1.IncomingMessage) bool {
+		events, err := playDemo(t, g, dir, &tamperer{timeout: 20 * time.Second, keep: func(m *aetherv1.IncomingMessage) bool {
 			return strings.HasPrefix(string(m.GetPayload()), "Good morning, ")
 		}})
 		if !errors.Is(err, context.DeadlineExceeded) {

@@ -109,7 +109,11 @@ func TestDockerfile(t *testing.T) {
 	for dir := range strings.Lines(string(out)) {
 		dir, err := filepath.Rel(top, strings.TrimSpace(dir))
 		first, _, _ := strings.Cut(filepath.ToSlash(dir), "/")
-		if err != nil || !slices.Contains(ignored, "!"+first) {
+		needed := []string{first}
+		if first == "." {
+			needed = []string{"sdksource.go", "LICENSE"} // the first file embeds the second
+		}
+		if err != nil || slices.ContainsFunc(needed, func(name string) bool { return !slices.Contains(ignored, "!"+name) }) {
 			t.Errorf("%s is excluded from the build", dir)
 		}
 	}

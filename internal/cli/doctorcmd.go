@@ -125,7 +125,7 @@ func (c *doctorCmd) Run(p *program) error {
 	x := examined{placement: usable("streams"), retention: retention, redis: sound("redis"), files: sound("files"), noStreams: noStreams, blobs: opened.Files}
 	directory, features := report{subject: "directory"}, report{subject: "features"}
 	if cfg.EmbeddedLog() && usable("postgres") && usable("rabbitmq") {
-		examineDirectory(ctx, &directory, cfg, x)
+		examineDirectory(ctx, &directory, cfg, &x)
 	}
 	if hasPostgres && sound("postgres") {
 		examineDeployment(ctx, &deployment, cfg, x)

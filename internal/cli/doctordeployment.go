@@ -32,6 +32,8 @@ type examined struct {
 	blobs blob.Store
 	// noStreams is set if the broker has none of the streams.
 	noStreams bool
+	// roomForLog is the size that the disk allows an embedded log; nil if that is unknown.
+	roomForLog *int64
 }
 
 // examineDeployment compares the configuration with the stored messages and the running gateways.
@@ -80,7 +82,8 @@ func examineStore(ctx context.Context, r *report, cfg *config.Config, s store.St
 		examineRetention(ctx, r, cfg, s)
 	}
 	if x.placement {
-		examineLimits(ctx, r, cfg, s)
+		examineStorage(ctx, r, cfg, s, x)
+		examineLostMessages(ctx, r, s)
 		examineLosses(ctx, r, cfg, s)
 	}
 	if x.files {

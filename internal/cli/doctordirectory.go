@@ -15,7 +15,8 @@ import (
 )
 
 // examineDirectory checks the data directory, and the store if that is in it. A gateway may be running there.
-func examineDirectory(ctx context.Context, r *report, cfg *config.Config, x examined) {
+// It sets x.roomForLog.
+func examineDirectory(ctx context.Context, r *report, cfg *config.Config, x *examined) {
 	dir, err := app.ReadDirectory(ctx, cfg.DataDir)
 	if r.failed(err) {
 		return
@@ -33,6 +34,10 @@ func examineDirectory(ctx context.Context, r *report, cfg *config.Config, x exam
 	if !r.failed(err) {
 		r.ok("%s is writable; only one gateway can use it", dir.Path)
 	}
+	room, err := dir.RoomForLog(ctx)
+	if !r.failed(err) {
+		x.roomForLog = &room
+	}
 	if err := dir.File.CheckWAL(); err != nil {
 		r.add(levelWarning, err.Error(), "")
 	}
@@ -48,7 +53,7 @@ func examineDirectory(ctx context.Context, r *report, cfg *config.Config, x exam
 		return
 	}
 	if !r.failed(err) {
-		examineStore(ctx, r, cfg, s, dir.Record.Placement, x)
+		examineStore(ctx, r, cfg, s, dir.Record.Placement, *x)
 	}
 }
 

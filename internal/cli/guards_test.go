@@ -254,11 +254,11 @@ func TestTheRoleViewerOfAnOperatorGetsAWarning(t *testing.T) {
 	}
 }
 
-func TestHelpSaysThatARoleGrantsNothing(t *testing.T) {
+func TestHelpSaysThatOnlyAUsersRoleCounts(t *testing.T) {
 	t.Parallel()
 	for _, credential := range []string{"token", "key"} {
 		help := strings.Join(strings.Fields(succeed(t, nil, credential, "create", "--help")), " ")
-		if !strings.Contains(help, "No permission or rule depends on it") {
+		if !strings.Contains(help, "For other kinds it is only a label") {
 			t.Errorf("%s create: %s", credential, help)
 		}
 	}

@@ -11,14 +11,15 @@ import (
 )
 
 type implCmd struct {
-	Register implRegisterCmd `cmd:"" help:"Register an implementation for on-demand launch: an orchestrator with the profile launches an offline ag::W::I::* or tu::W::I::* that has pending messages."`
+	Register implRegisterCmd `cmd:"" help:"Register an implementation for on-demand launch: a host, or an orchestrator with the profile, launches an offline ag::W::I::* or tu::W::I::* that has pending messages."`
 	List     implListCmd     `cmd:"" help:"List the implementations registered for on-demand launch."`
 	Remove   implRemoveCmd   `cmd:"" help:"Unregister an implementation, so that it is no longer launched on demand."`
 }
 
 type implRegisterCmd struct {
 	Impl        string            `required:"" placeholder:"I" help:"The implementation: the third segment of ag::W::I::S and tu::W::I::S. The entry covers both."`
-	Profile     string            `placeholder:"P" help:"The profile that an orchestrator must announce to launch it. Required unless only --card is registered."`
+	Profile     string            `placeholder:"P" help:"The profile that an orchestrator must announce to launch it. Required unless --hosted is given, or only --card is registered."`
+	Hosted      bool              `help:"Run its agents in hosts, such as agent.Host of the Go SDK. A host needs a launcher's credential. The profile defaults to the implementation."`
 	Card        string            `placeholder:"FILE" help:"A JSON file with the card of the implementation. It overrides the cards that its agents announce."`
 	Workspace   string            `placeholder:"W" help:"The workspace of the entry (default: all workspaces without their own entry)."`
 	Param       map[string]string `mapsep:"none" placeholder:"K=V" help:"A launch parameter; repeatable."`
@@ -29,7 +30,7 @@ type implRegisterCmd struct {
 
 // Validate is called by the parser.
 func (c *implRegisterCmd) Validate() error {
-	if c.Profile == "" && (c.Card == "" || len(c.Param)+len(c.Overridable) > 0) {
+	if c.Profile == "" && !c.Hosted && (c.Card == "" || len(c.Param)+len(c.Overridable) > 0) {
 		return errors.New("missing flags: --profile=P")
 	}
 	return nil
@@ -49,12 +50,12 @@ func (c *implRegisterCmd) Run(p *program) (err error) {
 			if err != nil {
 				return err
 			}
-			if c.Profile == "" {
+			if c.Profile == "" && !c.Hosted {
 				return printAgents(p, c.Output, []*adminv1.Agent{stored.GetAgent()})
 			}
 		}
 		registered, err := once(ctx, o, o.RegisterImplementation, &adminv1.RegisterImplementationRequest{Implementation: &adminv1.Implementation{
-			Implementation: c.Impl, Workspace: c.Workspace, Profile: c.Profile, LaunchParams: c.Param, Overridable: c.Overridable,
+			Implementation: c.Impl, Workspace: c.Workspace, Profile: c.Profile, LaunchParams: c.Param, Overridable: c.Overridable, Hosted: c.Hosted,
 		}})
 		if err != nil {
 			return err
@@ -69,8 +70,12 @@ func printImplementations(p *program, output string, list []*adminv1.Implementat
 		for _, name := range slices.Sorted(maps.Keys(i.GetLaunchParams())) {
 			params = append(params, name+"="+i.GetLaunchParams()[name])
 		}
+		profile := i.GetProfile()
+		if i.GetHosted() {
+			profile += " (hosted)"
+		}
 		return []string{
-			i.GetImplementation(), i.GetWorkspace(), i.GetProfile(), strings.Join(params, " "), strings.Join(i.GetOverridable(), " "), i.GetCreatedBy(),
+			i.GetImplementation(), i.GetWorkspace(), profile, strings.Join(params, " "), strings.Join(i.GetOverridable(), " "), i.GetCreatedBy(),
 		}
 	})
 }

@@ -53,15 +53,22 @@ http:
 tasks:
   # Users do not see the text of a handler's exception, which can quote a secret.
   hide_errors: true
+  # Customers take turns in a pool, so that one customer's many tasks do not delay the others.
+  fair_queues: true
 conversations:
   # How long an idle conversation stays, such as 400d.
   retention: forever
 search:
   # Users and support staff find chats by their words.
   enabled: true
+streams:
+  retention:
+    # The log has %d streams of up to this size. Together they should take at most half of the disk.
+    max_bytes: %s
 limits:
-  # At this size a workspace gets no new calls. Keep it well below the size of the disk.
-  stored_bytes_per_workspace: 32GiB
+  # At this size a workspace gets no new calls. Keep it well below the size of the disk, and at most
+  # half of max_bytes, so that one workspace's dead letters cannot push out another's.
+  stored_bytes_per_workspace: %s
 workspaces:
   # The first credential that names a workspace creates it.
   auto_create: true
@@ -102,7 +109,7 @@ func (c *initCmd) Run(p *program) error {
 	}
 	file, key := filepath.Join(dir, "gateway.yaml"), filepath.Join(dir, "signing.hs256")
 	dataSetting, isInside := strings.CutPrefix(data, dir+string(filepath.Separator))
-	text, err := c.configuration(dataSetting, filepath.Base(key))
+	cfg, err := c.configuration(dataSetting, filepath.Base(key))
 	if err != nil {
 		return err
 	}
@@ -113,7 +120,7 @@ func (c *initCmd) Run(p *program) error {
 	}
 	ctx, cancel := p.untilSignal()
 	defer cancel()
-	err = c.prepareData(ctx, data)
+	sizes, err := c.prepareData(ctx, cfg, data)
 	if err != nil {
 		return err
 	}
@@ -125,11 +132,12 @@ func (c *initCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
-	err = writePrivate(file, text)
+	err = writePrivate(file, initialText(cfg, dataSetting, filepath.Base(key), sizes))
 	if err != nil {
 		return errors.Join(err, os.Remove(key))
 	}
 	fmt.Fprintf(p.stdout, initialSteps, p.name(), file, key, data)
+	sizes.print(p)
 	if c.DataDir != "" {
 		fmt.Fprintln(p.stdout, "The API keys of gateway dev stay valid. Its tokens do not: create new ones with the new key.")
 	}
@@ -142,30 +150,32 @@ func (c *initCmd) Run(p *program) error {
 	return sqlitefile.SyncDir(dir)
 }
 
-// configuration returns the text of gateway.yaml, or the problems of the values in it.
-func (c *initCmd) configuration(data, key string) (string, error) {
+// configuration returns the settings of the arguments, or their problems.
+func (c *initCmd) configuration(data, key string) (*config.Config, error) {
 	for i, origin := range c.Origin {
 		c.Origin[i] = strings.TrimSuffix(origin, "/") // as a browser's address bar has it
 	}
-	cfg, err := config.Load(config.Options{Mode: config.Serve, Flags: map[string]string{
+	return config.Load(config.Options{Mode: config.Serve, Flags: map[string]string{
 		"data_dir": data, "jwt.key_file": key, "http.public_url": c.PublicURL, "http.cors.origins": strings.Join(c.Origin, ","),
 		app.UserAgentsKey: strings.Join(c.UserAgent, ","),
 	}})
-	if err != nil {
-		return "", err
-	}
+}
+
+// initialText returns the text of gateway.yaml.
+func initialText(cfg *config.Config, data, key string, sizes initialSizes) string {
 	origins := make([]string, len(cfg.HTTP.Origins))
 	for i, origin := range cfg.HTTP.Origins {
 		origins[i] = strconv.Quote(string(origin))
 	}
-	return fmt.Sprintf(initialConfig, yamlScalar(data), yamlScalar(key), yamlScalar(cfg.HTTP.PublicURL), strings.Join(origins, ", "), userAgentsYAML(cfg.Auth.UserAgents)), nil
+	return fmt.Sprintf(initialConfig, yamlScalar(data), yamlScalar(key), yamlScalar(cfg.HTTP.PublicURL), strings.Join(origins, ", "),
+		userAgentsYAML(cfg.Auth.UserAgents), sizes.streams, sizes.stream, sizes.quota)
 }
 
 // prepareData creates the database, so that serve can take a missing one for a mistake. It does not migrate that of dev.
-func (c *initCmd) prepareData(ctx context.Context, path string) (err error) {
+func (c *initCmd) prepareData(ctx context.Context, cfg *config.Config, path string) (sizes initialSizes, err error) {
 	dir, err := app.LockDirectory(ctx, path)
 	if err != nil {
-		return err
+		return sizes, err
 	}
 	defer func() { err = errors.Join(err, dir.Close()) }()
 	switch used := dir.Record.Used(); {
@@ -176,10 +186,13 @@ func (c *initCmd) prepareData(ctx context.Context, path string) (err error) {
 	case !used:
 		err = dir.Migrate(ctx, slog.New(slog.DiscardHandler))
 	}
-	if err != nil {
-		return err
+	if err == nil {
+		sizes, err = chooseSizes(ctx, cfg, dir)
 	}
-	return dir.NameLog(ctx)
+	if err != nil {
+		return sizes, err
+	}
+	return sizes, dir.NameLog(ctx)
 }
 
 // userAgentsYAML returns the key for the file that init writes, as a comment if it is not set.

@@ -131,7 +131,7 @@ func TestPeekAfterRetentionHasEmptiedTheLog(t *testing.T) {
 	start := func() *process {
 		return launch(t, []string{"AETHER_STREAMS_RETENTION_MAX_AGE=1s"}, "dev", "--data-dir", dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0")
 	}
-	awaitEmptyLog := func() {
+	await := func(condition string) {
 		db, err := sql.Open("sqlite", "file:"+filepath.Join(dir, app.DevStateFile)+"?mode=ro&_pragma=busy_timeout(60000)")
 		if err != nil {
 			t.Fatal(err)
@@ -139,13 +139,16 @@ func TestPeekAfterRetentionHasEmptiedTheLog(t *testing.T) {
 		defer db.Close()
 		ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
 		defer cancel()
-		for entries := 1; entries > 0; delay.Sleep(ctx, 50*time.Millisecond) {
-			if err := db.QueryRowContext(ctx, "select count(*) from log_entry_0").Scan(&entries); err != nil {
+		for holds := false; !holds; delay.Sleep(ctx, 50*time.Millisecond) {
+			if err := db.QueryRowContext(ctx, "select "+condition).Scan(&holds); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
+	awaitEmptyLog := func() { await("count(*) = 0 from log_entry_0") }
 	g := start()
+	// A new gateway's first round copies every unread message, and a copy outlasts its age by a minute.
+	await("count(*) > 0 from copy_marks where copied_grown >= 0")
 	succeed(t, nil, "send", "--data-dir", dir, "--as", "us::u::cli", "--to", "ag::w::i::s", "--text", "expires", "--timeout", "60s")
 	awaitEmptyLog()
 	g.stop(t)

@@ -23,7 +23,7 @@ type keyCreateCmd struct {
 	identityFlags
 	TTL     string   `name:"ttl" placeholder:"DURATION" help:"Lifetime of the key, such as 90d (default: no expiry; required for a user's key)."`
 	Subject string   `placeholder:"SUB" help:"The subject, for the audit log (default: the principal)."`
-	Role    []string `sep:"none" placeholder:"R" help:"A label that the credential carries; repeatable. No permission or rule depends on it."`
+	Role    []string `sep:"none" placeholder:"R" help:"A user's role, for call rules, auth.user_agents and handlers; repeatable. For other kinds it is only a label."`
 	adminFlags
 }
 

@@ -60,7 +60,7 @@ func (c *messageStatusCmd) Run(p *program) error {
 		case since != 0:
 			return notFoundError("no message with this id was found; omit --since to search the whole log")
 		}
-		return notFoundError("the log has no message with this id; if a hook has rejected it before a restart, search that gateway's output for the id")
+		return notFoundError("the log has no message with this id; retention may have removed it, and if a hook has rejected it before a restart, search that gateway's output for the id")
 	})
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/binding"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
@@ -102,6 +103,10 @@ func (c *migrateFinalizeCmd) Run(p *program) error {
 			return err
 		}
 		_, err = fmt.Fprintf(p.stdout, "schema version %d is final\n", after.version)
+		failed := c.printLogSize(ctx, p, url, db)
+		if failed != nil {
+			fmt.Fprintf(p.stderr, "gateway: warning: the log's possible size is unknown, so run `gateway doctor`: %v\n", failed)
+		}
 		return err
 	})
 }
@@ -136,6 +141,12 @@ func (c *migrateDownCmd) Run(p *program) error {
 		confirmed := c.Yes || before.version-version <= 1 || p.confirm(ctx, question)
 		if !confirmed {
 			return errors.New("no migration was rolled back")
+		}
+		if version < store.CopiesSchema && before.version >= store.CopiesSchema {
+			err := c.checkNoSoleCopies(ctx, p, db, record)
+			if err != nil {
+				return err
+			}
 		}
 		if err := postgres.Revert(ctx, url, version, app.NewLogger(p.stderr, "info", "text")); err != nil {
 			return err

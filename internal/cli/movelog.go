@@ -6,14 +6,19 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"math"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
+	"github.com/aether-gateway/gateway/internal/router/forward"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
+	"github.com/aether-gateway/gateway/internal/router/keeper"
 	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/binding"
@@ -68,6 +73,7 @@ func (m *move) checkLosses(ctx context.Context) error {
 	}
 	r := router.New(router.Options{
 		Driver: driver, Placement: placement, Store: s, Members: s, Workspaces: s, Topics: topology.NewTable(m.cfg.Topics), Logger: m.log,
+		Keeping: keeper.Settings{Store: s, Forwarders: forward.Configured(m.cfg.Routes, m.cfg.Triggers, placement)},
 	})
 	lossless, err := m.listLosses(ctx, r)
 	err = errors.Join(err, r.Close(ctx), driver.Close())
@@ -119,6 +125,10 @@ func (m *move) listLosses(ctx context.Context, r *router.Router) (lossless bool,
 	if err != nil {
 		return false, err
 	}
+	forwarded, err := m.listForwardedCopies(ctx)
+	if err != nil {
+		return false, err
+	}
 	letters, _, err := r.DeadLetters().List(ctx, 0, listedLosses, deadletter.Filter{})
 	if err != nil {
 		return false, err
@@ -131,7 +141,32 @@ func (m *move) listLosses(ctx context.Context, r *router.Router) (lossless bool,
 		return false, err
 	}
 	fmt.Fprintf(m.p.stdout, "pending messages: %d, addresses with a backlog: %d, dead letters: %d\n", messages, backlogs, dead)
-	return exact && backlogs == 0 && dead == 0, nil
+	return exact && backlogs == 0 && dead == 0 && !forwarded, nil
+}
+
+// listForwardedCopies prints the routes and triggers that wait for copies in the store. The backlog index lacks those.
+func (m *move) listForwardedCopies(ctx context.Context) (found bool, err error) {
+	s := m.opened.Store
+	all, err := s.Forwarders(ctx)
+	if err != nil {
+		return false, err
+	}
+	for _, f := range all {
+		consumed, err := s.Consumed(ctx, f.Partition, []string{f.Key})
+		if err != nil {
+			return false, err
+		}
+		copies, err := s.ReadCopies(ctx, store.CopyRange{Partition: f.Partition, Address: f.Key, After: consumed[f.Key], Below: math.MaxInt64})
+		if err != nil {
+			return false, err
+		}
+		if len(copies) > 0 {
+			found = true
+			name := strings.TrimPrefix(f.Key, backlog.RouteKey(f.Partition, ""))
+			fmt.Fprintf(m.p.stdout, "copied backlog of the route or trigger %s: at least %d\n", printable(name), len(copies))
+		}
+	}
+	return found, nil
 }
 
 // replaceLog gives the store an empty log: RabbitMQ, or a directory in place of a lost one. The next gateway
@@ -139,6 +174,13 @@ func (m *move) listLosses(ctx context.Context, r *router.Router) (lossless bool,
 func (m *move) replaceLog(ctx context.Context) error {
 	if m.cfg.EmbeddedLog() && m.dir.Record.Used() {
 		return nil
+	}
+	copies, err := m.opened.Store.CopyBytes(ctx)
+	if err != nil {
+		return err
+	}
+	if copies > 0 && m.discard {
+		fmt.Fprintf(m.p.stdout, "the database's copies of unread messages (%s) belong to the old log, and are discarded with it\n", byteSize(copies))
 	}
 	replacement := store.LogReplacement{}
 	for partition := range gateway.Placement(m.cfg).Count() {
@@ -154,7 +196,7 @@ func (m *move) replaceLog(ctx context.Context) error {
 			replacement[partition] = mark.Generation + 1
 		}
 	}
-	err := app.WithPostgres(ctx, m.cfg, "record the replacement of the log", func(ctx context.Context, db *sql.DB) error {
+	err = app.WithPostgres(ctx, m.cfg, "record the replacement of the log", func(ctx context.Context, db *sql.DB) error {
 		return binding.WriteReplacement(ctx, db, replacement)
 	})
 	if err != nil {

@@ -1,33 +1,52 @@
 package cli
 
 import (
-	"context"
+	"cmp"
 	"fmt"
 	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
-	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
 	"github.com/aether-gateway/gateway/internal/api/admin/census"
-	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
+// limitWords has what each limit counts, what the gateway rejects when it is reached, and how to make room.
+var limitWords = map[string]struct{ items, rejected, fix string }{
+	census.StoredBytesKey: {
+		"", "new calls and messages, and running calls wait for room, which `gateway calls list` shows",
+		"raise " + census.StoredBytesKey + ", or make room; `gateway workspace usage` shows what it stores",
+	},
+	census.OpenTasksKey: {"open tasks", "new calls", "raise " + census.OpenTasksKey + ", or end some; `gateway tasks queues` shows which workers are missing"},
+	census.AddressesKey: {
+		"addresses", "messages to new offline addresses, and new durable pools",
+		"raise " + census.AddressesKey + "; an unused address, such as a closed window, expires with streams.retention.max_age",
+	},
+	store.LimitKeys:            {"stored keys", "new keys and checkpoints", "raise " + store.LimitKeys + ", or delete some"},
+	store.LimitKeyBytes:        {"", "new and larger values", "raise " + store.LimitKeyBytes + ", or delete some keys"},
+	store.LimitRules:           {"rules", "new rules", "raise " + store.LimitRules + ", or run `gateway rule remove`"},
+	store.LimitSubjectGrants:   {"grants", "new grants", "raise " + store.LimitSubjectGrants + ", or revoke some"},
+	store.LimitGrants:          {"grants", "new grants", "revoke some, or shorten grants.lifetime"},
+	store.LimitAPIKeys:         {"API keys", "new API keys", "revoke unused API keys early, because they count until the gateway deletes them"},
+	store.LimitRevocations:     {"revocations", "further revocations", "issue tokens with a short lifetime instead of revoking each"},
+	store.LimitImplementations: {"registered implementations", "new ones", "remove the unused ones"},
+	store.LimitAgentControls:   {"pauses and limits of agents", "new ones", "remove some with `gateway agents resume` and `gateway agents limit`"},
+	store.LimitCards:           {"agent cards", "new cards", "remove some with `gateway agents remove`"},
+	store.LimitSchedules:       {"schedules", "new schedules", "delete some; `gateway schedules list` shows them"},
+}
+
 // describeLimit words the warning of status and doctor about a limit that is near.
 func describeLimit(n census.NearLimit) (text, fix string) {
-	use := fmt.Sprintf("%d of %d", n.Used, n.Limit)
-	effect := "at the limit, the gateway refuses new calls"
-	fix = "raise " + n.Key
+	words := limitWords[n.Key] // a later release may report another limit
+	use := fmt.Sprintf("%d of %d %s", n.Used, n.Limit, cmp.Or(words.items, n.Key))
 	switch n.Key {
 	case census.StoredBytesKey:
 		use = fmt.Sprintf("%s of its storage quota of %s", byteSize(n.Used), byteSize(n.Limit))
-		effect += " and messages, and running calls wait for room, which `gateway calls list` shows"
-		fix += ", or make room; `gateway workspace usage` shows what it stores"
-	case census.OpenTasksKey:
-		use += " open tasks"
-		fix += ", or end some; `gateway tasks queues` shows which workers are missing"
+	case store.LimitKeyBytes:
+		use = fmt.Sprintf("%s of %s for stored keys", byteSize(n.Used), byteSize(n.Limit))
 	}
-	return fmt.Sprintf("workspace %s uses %s (%d%%); %s", n.Workspace, use, n.Percent(), effect), fix
+	holder := printable(cmp.Or(n.Holder, "workspace "+n.Workspace))
+	text = fmt.Sprintf("%s uses %s (%d%%); at the limit, the gateway refuses %s", holder, use, n.Percent(), cmp.Or(words.rejected, "more"))
+	return text, cmp.Or(words.fix, "raise "+n.Key)
 }
 
 // describeRouteWait words the warning of status about a route that waits for room.
@@ -35,34 +54,4 @@ func describeRouteWait(w *adminv1.RouteWait) (text, fix string) {
 	text = fmt.Sprintf("route %s waits for room in the storage quota of workspace %s; its oldest message was sent at %s",
 		w.GetRoute(), w.GetWorkspace(), time.UnixMilli(w.GetOldestMs()).UTC().Format(time.RFC3339))
 	return text, "raise " + census.StoredBytesKey + ", or make room, before retention removes the waiting messages"
-}
-
-// examineLimits warns of the configured limits that are near. It reads only the database, which has
-// the last saved size of the messages, but not that of the dead letters.
-func examineLimits(ctx context.Context, r *report, cfg *config.Config, s store.Store) {
-	storage, err := s.AllUsage(ctx)
-	if r.failed(err) {
-		return
-	}
-	for partition := range gateway.Placement(cfg).Count() {
-		saved, _, err := s.LoadStored(ctx, partition)
-		if r.failed(err) {
-			return
-		}
-		for _, row := range saved.Rows {
-			if storage[row.Workspace] == nil {
-				storage[row.Workspace] = store.WorkspaceUsage{}
-			}
-			storage[row.Workspace][quota.Messages] += row.Bytes
-		}
-	}
-	open, err := s.CountOpenTasks(ctx)
-	if r.failed(err) {
-		return
-	}
-	limits := census.Limits{StoredBytes: int64(cfg.Limits.StoredBytesPerWorkspace), OpenTasks: cfg.Tasks.MaxOpen}
-	for _, n := range limits.Near(storage, open) {
-		text, fix := describeLimit(n)
-		r.add(levelWarning, text, fix)
-	}
 }

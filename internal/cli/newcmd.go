@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -16,7 +15,7 @@ import (
 type newCmd struct {
 	Dir      string `arg:"" help:"The project's directory, which must be missing or empty."`
 	Template string `default:"python" enum:"app,python,go,typescript" help:"app is an application in Go, with a page, an agent for each customer and tasks. python is a shop with an assistant, a chat page and a manager's inbox. go and typescript are one agent with its test."`
-	Packages string `placeholder:"DIR" help:"The directory with the files of make dist, from which the project gets its SDKs (default: dist, else the working directory)."`
+	Packages string `placeholder:"DIR" help:"The directory with the files of make dist, from which the project gets its SDKs (default: for Go, the SDK in this program; otherwise dist, else the working directory)."`
 }
 
 // projectTemplate is a directory of [examples.Templates], and what a project needs beside it.
@@ -26,14 +25,14 @@ type projectTemplate struct {
 	packages []string
 	// needsProgram is set if none of the packages has the gateway itself.
 	needsProgram bool
-	// linksSDK is set if the project can do without its packages; see [linkGoSDK].
-	linksSDK bool
+	// inGo is set if the only package is the Go SDK, which this program has.
+	inGo bool
 }
 
 var projectTemplates = map[string]projectTemplate{
-	"app":        {source: "app", packages: []string{"aether-gateway-go-sdk.tar"}, needsProgram: true, linksSDK: true},
+	"app":        {source: "app", packages: []string{goSDKArchive}, needsProgram: true, inGo: true},
 	"python":     {source: "shop", packages: []string{"aether_gateway-*.whl", "aether_gateway_server-*.whl", "aether-gateway-sdk-*.tgz"}},
-	"go":         {source: "refund-go", packages: []string{"aether-gateway-go-sdk.tar"}, needsProgram: true},
+	"go":         {source: "refund-go", packages: []string{goSDKArchive}, needsProgram: true, inGo: true},
 	"typescript": {source: "refund-typescript", packages: []string{"aether-gateway-sdk-*.tgz"}, needsProgram: true},
 }
 
@@ -50,28 +49,38 @@ func (c *newCmd) Run(p *program) error {
 	if len(entries) > 0 {
 		return fmt.Errorf("%s is not empty, and new overwrites nothing: choose another directory", dir)
 	}
-	from := cmp.Or(input.Path(c.Packages), "dist")
-	packages := template.findPackages(from)
-	if packages == nil && c.Packages == "" {
-		from, packages = ".", template.findPackages(".")
-	}
+	from, packages := template.choosePackages(input.Path(c.Packages))
 	needed := strings.Join(template.packages, ", ")
 	if packages == nil && c.Packages != "" {
 		return fmt.Errorf("--packages: %s must have %s, which `make dist` builds", from, needed)
 	}
-	hasSDK := packages != nil
 	err = template.write(dir, os.DirFS(from), packages)
-	if err == nil && !hasSDK && template.linksSDK {
-		hasSDK, err = linkGoSDK(dir)
+	if err == nil && packages == nil && template.inGo {
+		err = writeGoSDK(dir)
 	}
 	if err != nil {
 		return fmt.Errorf("the project in %s is incomplete: %w", dir, err)
 	}
-	if !hasSDK {
-		fmt.Fprintf(p.stderr, "gateway: warning: found no packages; copy %s from `make dist` into %s\n", needed, filepath.Join(dir, "packages"))
+	if packages == nil && !template.inGo {
+		fmt.Fprintf(p.stderr, "gateway: warning: found no packages; run `make dist` in the gateway's checkout, and copy %s from dist into %s\n",
+			needed, filepath.Join(dir, "packages"))
 	}
 	_, err = fmt.Fprintf(p.stdout, "wrote %s; in that directory, `make run` runs the project, and `make test` tests it\n", dir)
 	return err
+}
+
+// choosePackages returns a directory, and the template's packages if that has them. named is --packages.
+func (t projectTemplate) choosePackages(named string) (dir string, names []string) {
+	if named != "" {
+		return named, t.findPackages(named)
+	}
+	if t.inGo { // an archive in dist may be older than the template
+		return ".", nil
+	}
+	if names := t.findPackages("dist"); names != nil {
+		return "dist", names
+	}
+	return ".", t.findPackages(".")
 }
 
 // findPackages returns the names of the template's packages in dir, or nil if one is missing.

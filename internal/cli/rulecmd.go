@@ -17,7 +17,7 @@ type ruleCmd struct {
 
 type ruleAddCmd struct {
 	Effect    string `arg:"" enum:"allow,deny" help:"allow or deny."`
-	Principal string `required:"" placeholder:"PATTERN" help:"A pattern for the identities that the rule applies to, such as 'us::alice::*' or 'ag::w::*::*'. A call rule takes a user, or an end user such as 'sv::web#ann'."`
+	Principal string `required:"" placeholder:"PATTERN" help:"A pattern for the identities that the rule applies to, such as 'us::alice::*' or 'ag::w::*::*'. A call rule takes a user, or an end user such as 'sv::web#ann'. An allow rule for call also takes a role, such as role::hr."`
 	Address   string `required:"" placeholder:"PATTERN" help:"A pattern for the addresses that the rule applies to, such as 'sv::billing::*'."`
 	Action    string `keyword:"" default:"send" placeholder:"ACTION" help:"send, call, observe, kv:read, kv:write, task:manage, grant:issue or status:read (default: send). A call rule names a pool, and also covers the calls that other agents make for the user."`
 	Grammar   string `default:"strict" enum:"strict,subtree" help:"Pattern grammar: in strict, '*' is one segment; in subtree, a final '*' is one or more (default: strict)."`
@@ -88,13 +88,14 @@ type ruleExplainCmd struct {
 	Identity  string   `arg:"" help:"The sender, such as us::alice::cli, or an end user such as sv::web#ann."`
 	Address   string   `arg:"" help:"The target address."`
 	Workspace []string `sep:"none" placeholder:"W" help:"A workspace of the sender's credential, or '*' for all; for a user, the first is the current workspace (default: the session's workspace, else the address's)."`
+	Role      []string `sep:"none" placeholder:"R" help:"A role of the user's credential; repeatable (default: none, even if the user is connected)."`
 	outputFlag
 	adminFlags
 }
 
 func (c *ruleExplainCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		e, err := once(ctx, o, o.ExplainSend, &adminv1.ExplainSendRequest{Identity: c.Identity, Address: c.Address, Workspaces: c.Workspace})
+		e, err := once(ctx, o, o.ExplainSend, &adminv1.ExplainSendRequest{Identity: c.Identity, Address: c.Address, Workspaces: c.Workspace, Roles: c.Role})
 		if err != nil {
 			return err
 		}

@@ -29,7 +29,9 @@ type runCmd struct {
 	Replicas    *string  `placeholder:"MIN..MAX" help:"The range of this launcher's replicas, or a fixed number (default: 0..1, and 0..16 for a pattern)."`
 	Idle        string   `default:"5m" placeholder:"DURATION" help:"Drain a replica above MIN after this long without work; 0 keeps it running (default: 5m)."`
 	StopTimeout string   `default:"35s" placeholder:"DURATION" help:"The time between SIGTERM and SIGKILL (default: 35s)."`
+	Signal      string   `default:"group" enum:"group,command" help:"Which processes of a replica get SIGTERM: its whole process group (group), or first only the command, and the others once it has exited (command). With command, a handler's subprocess can finish (default: group)."`
 	PassEnv     []string `placeholder:"NAME" help:"Pass this environment variable to the command, although it may hold a secret of the gateway or the launcher. Repeatable."`
+	LogPrefix   bool     `help:"Begin each line of a replica's output with its identity. The replica then writes to a pipe, so for Python, set PYTHONUNBUFFERED=1."`
 	Watch       bool     `help:"Restart the replicas when the program, a source file that the command names, or one below the working directory changes."`
 	WatchPath   []string `placeholder:"PATH" sep:"none" help:"Restart the replicas when this file, or any file below this directory, changes. Repeatable."`
 	Command     []string `arg:"" help:"After --, the command that starts one replica."`
@@ -56,7 +58,7 @@ func (c *runCmd) Run(p *program, parsed *kong.Context) error {
 		return err
 	}
 	o.Logger = app.NewLogger(p.stderr, "info", "text")
-	command := &launcher.Command{Args: c.Command, Stdout: p.stdout, Stderr: p.stderr, Logger: o.Logger}
+	command := &launcher.Command{Args: c.Command, CommandFirst: c.Signal == "command", Stdout: p.stdout, Stderr: p.stderr, Prefix: c.LogPrefix, Logger: o.Logger}
 	if command.StopTimeout, err = config.ParseDuration(c.StopTimeout); err != nil || command.StopTimeout <= 0 {
 		return usagef("--stop-timeout: %q is not a positive duration", c.StopTimeout)
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"strings"
 	"time"
 
@@ -69,7 +70,8 @@ func (c *sendCmd) Run(p *program) error {
 
 	// A sender must not consume its backlog. A reply may arrive behind that, so a command that
 	// waits for one asks for a wide window.
-	o := client.Options{ExplicitAcks: true, Handler: leaveUnacked, MaxUnacked: 1}
+	// The command reports each failure itself, and the SDK's advice is for programs.
+	o := client.Options{ExplicitAcks: true, Handler: leaveUnacked, MaxUnacked: 1, Logger: slog.New(slog.DiscardHandler)}
 	var cancelWait context.CancelCauseFunc
 	if c.Wait {
 		ctx, cancelWait = context.WithCancelCause(ctx)

@@ -54,6 +54,9 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 		row("queued tasks", "tasks", t.GetQueuedTasks(), t.GetOldestQueuedTaskMs()),
 		row("dead letters", "dead_letters", t.GetDeadLetters(), 0),
 	}
+	if n := t.GetClosedWindowMessages(); n > 0 {
+		rows = slices.Insert(rows, 1, row("of those, for closed windows", "backlog", n, 0))
+	}
 	if held := t.GetCalls().GetHeld(); held > 0 {
 		rows = append(rows, row("held calls", "calls", held, 0))
 	}
@@ -76,7 +79,9 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 		text, fix := describeLoss(backlog.Loss{Partition: int(loss.GetPartition()), FoundAt: time.UnixMilli(loss.GetFoundAtMs()), Damaged: loss.GetDamaged()})
 		fmt.Fprintf(o.p.stdout, "\nwarning: %s\n    fix: %s\n", text, fix)
 	}
+	warnOfRetention(o.p, t)
 	warnOfFailures(o.p, t)
+	warnOfWaits(o.p, t)
 	warnOfCleanups(ctx, o)
 	if overview, err := once(ctx, o, o.Overview, &adminv1.OverviewRequest{}); err != nil {
 		fmt.Fprintf(o.p.stdout, "\nthe health of the gateways is unknown: %s\n", lines(err.Error()))
@@ -88,7 +93,7 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 		fmt.Fprintf(o.p.stdout, "\nwarning: %s\n    fix: %s\n", lines(text), fix)
 	}
 	for _, n := range t.GetNearLimits() {
-		text, fix := describeLimit(census.NearLimit{Workspace: n.GetWorkspace(), Key: n.GetKey(), Used: n.GetUsed(), Limit: n.GetLimit()})
+		text, fix := describeLimit(census.NearLimit{Workspace: n.GetWorkspace(), Holder: n.GetHolder(), Key: n.GetKey(), Used: n.GetUsed(), Limit: n.GetLimit()})
 		fmt.Fprintf(o.p.stdout, "\nwarning: %s\n    fix: %s\n", lines(text), lines(fix))
 	}
 	if err != nil || t.GetBacklogAddresses() == 0 {
@@ -100,6 +105,19 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 	}
 	fmt.Fprintf(o.p.stdout, "\nThe largest backlogs (%s shows more):\n", o.p.suggest(operatorFlags, "backlog list"))
 	return printBacklogs(o.p, "table", largest.GetBacklogs())
+}
+
+// warnOfWaits prints the work that waits for room in a storage quota or in a launcher.
+func warnOfWaits(p *program, t *adminv1.TotalsResponse) {
+	if n := t.GetCallsWaitingForRoom(); n > 0 {
+		fmt.Fprintf(p.stdout, "\nwarning: calls that wait for room in a storage quota: %d\n", n)
+		fmt.Fprintf(p.stdout, "    fix: raise %s, or make room; %s shows the calls\n", census.StoredBytesKey, p.suggest(operatorFlags, "calls list"))
+	}
+	for _, b := range t.GetBlockingTasks() {
+		fmt.Fprintf(p.stdout, "\nwarning: work waits for the full launcher of %s, and the open task %s keeps %s from giving way\n",
+			printable(b.GetPattern()), printable(b.GetTaskId()), printable(b.GetAgent()))
+		fmt.Fprintf(p.stdout, "    fix: raise the launcher's --replicas, or end the task; %s describes it\n", p.suggest(operatorFlags, "tasks show %s", b.GetTaskId()))
+	}
 }
 
 // warnOfDependencies prints the failed health checks of each gateway.

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 )
@@ -22,6 +23,13 @@ func warnOfFailures(p *program, t *adminv1.TotalsResponse) {
 		for _, l := range f.GetLaunches() {
 			fmt.Fprintf(p.stdout, "    %s: %s shows the cause\n", printable(l.GetAddress()), p.suggest(operatorFlags, "tasks show "+l.GetTaskId()))
 		}
+	}
+	if unserved := t.GetUnserved(); len(unserved) > 0 {
+		fmt.Fprintf(p.stdout, "\nwarning: work waits for addresses that have neither a worker nor a launcher\n")
+		for _, u := range unserved {
+			fmt.Fprintf(p.stdout, "    %s: for %s\n", printable(u.GetAddress()), age(time.Duration(t.GetCountedAtMs()-u.GetOldestMs())*time.Millisecond))
+		}
+		fmt.Fprintf(p.stdout, "    fix: start their workers, or the launcher, host or orchestrator that runs them\n")
 	}
 	if n := f.GetRetriedMessages(); n > 0 {
 		fmt.Fprintf(p.stdout, "\nwarning: messages that are being retried: %d\n", n)

@@ -52,3 +52,15 @@ func TestStatusWarnsOfEachFailedCheck(t *testing.T) {
 		t.Errorf("the status is %q, %v", out.String(), err)
 	}
 }
+
+func TestStatusWarnsOfWorkThatWaitsForRoom(t *testing.T) {
+	t.Parallel()
+	var out strings.Builder
+	totals := &adminv1.TotalsResponse{CallsWaitingForRoom: 3, BlockingTasks: []*adminv1.BlockingTask{{Pattern: "ag::w::a::*", Agent: "ag::w::a::ann", TaskId: "t1"}}}
+	err := printStatus(t.Context(), &operator{AdminClient: statusSource{}, p: &program{stdout: &out}, timeout: time.Minute}, totals)
+	for _, want := range []string{"wait for room in a storage quota: 3", "task t1 keeps ag::w::a::ann", "tasks show t1"} {
+		if err != nil || !strings.Contains(out.String(), want) {
+			t.Errorf("the status lacks %q: %q, %v", want, out.String(), err)
+		}
+	}
+}

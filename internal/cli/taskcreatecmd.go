@@ -22,6 +22,7 @@ type tasksCreateCmd struct {
 	Once          string            `placeholder:"KEY" help:"An idempotency key: a retry with the same key returns the original task."`
 	Attempts      int               `default:"1" placeholder:"N" help:"Maximum number of attempts."`
 	ReportTimeout *string           `placeholder:"DURATION" help:"Fail a running attempt that reports no progress for this long, from 1s to 7d."`
+	StartAt       *string           `placeholder:"TIME" help:"Start the task at a time of the form YYYY-MM-DDThh:mm:ssZ, or after a duration such as 90m; at most a year ahead."`
 	Viewer        string            `placeholder:"USER" help:"The id of a user who may get, follow and cancel the task, but cannot read its payload or metadata."`
 	Notify        bool              `help:"Send the task's end as a stored message to the identity that creates it."`
 	Output        string            `default:"text" enum:"text,json" help:"Output format: text (only the task id) or json."`
@@ -45,6 +46,10 @@ func (c *tasksCreateCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
+	startAt, err := c.startAt()
+	if err != nil {
+		return err
+	}
 	timeout, err := c.timeoutOr(sendTimeout)
 	if err != nil {
 		return err
@@ -65,7 +70,7 @@ func (c *tasksCreateCmd) Run(p *program) error {
 	}()
 	id, err := conn.CreateTask(ctx, client.TaskSpec{
 		For: c.For, Pool: c.Pool, Type: c.Type, Payload: []byte(c.Text), Metadata: c.Meta, LaunchParams: c.Param, Key: c.Once, Attempts: c.Attempts,
-		ReportTimeout: reportTimeout, Viewer: c.Viewer, Notify: c.Notify,
+		ReportTimeout: reportTimeout, Viewer: c.Viewer, Notify: c.Notify, StartAt: startAt,
 	})
 	if err != nil {
 		return to.explain(err)
@@ -87,4 +92,19 @@ func (c *tasksCreateCmd) reportTimeout() (time.Duration, error) {
 		return 0, usagef("--report-timeout: %q is not a duration from 1s to 7d, such as 90s or 5m", *c.ReportTimeout)
 	}
 	return d, nil
+}
+
+// startAt converts --start-at; zero if it is absent.
+func (c *tasksCreateCmd) startAt() (time.Time, error) {
+	if c.StartAt == nil {
+		return time.Time{}, nil
+	}
+	if d, err := config.ParseDuration(*c.StartAt); err == nil {
+		return time.Now().Add(d), nil
+	}
+	at, err := time.Parse(time.RFC3339, *c.StartAt)
+	if err != nil {
+		return at, usagef("--start-at: %q is neither a time of the form YYYY-MM-DDThh:mm:ssZ nor a duration such as 90m", *c.StartAt)
+	}
+	return at, nil
 }

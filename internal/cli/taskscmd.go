@@ -10,6 +10,7 @@ import (
 	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 type tasksCmd struct {
@@ -25,7 +26,8 @@ type tasksCmd struct {
 type tasksListCmd struct {
 	Workspace string   `placeholder:"W" help:"Only tasks in this workspace."`
 	Status    []string `keyword:"" placeholder:"S" help:"Only tasks with this status, such as queued, running or failed; repeatable."`
-	Identity  string   `placeholder:"WHO" help:"Only tasks whose creator, worker or target is this identity; us::USER means all windows of the user."`
+	User      string   `xor:"who" placeholder:"USER" help:"Only the tasks of the user with this id: those that she has created, works on or only views."`
+	Identity  string   `xor:"who" placeholder:"WHO" help:"Only tasks whose creator, worker or target is this identity; us::USER means all windows of the user."`
 	Type      string   `placeholder:"T" help:"Only tasks of this type."`
 	Limit     int      `default:"100" placeholder:"N" help:"Maximum number of results; 0 means all."`
 	outputFlag
@@ -36,13 +38,20 @@ func (c *tasksListCmd) Run(p *program) error {
 	if c.Limit < 0 {
 		return usagef("--limit must not be negative")
 	}
+	identity := c.Identity
+	if c.User != "" {
+		identity = "us::" + strings.TrimPrefix(c.User, "us::")
+		if _, ok := address.ParseUser(identity); !ok {
+			return usagef("--user is %q; expected a user id, such as alice", c.User)
+		}
+	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		limit := c.Limit
 		if limit == 0 {
 			limit = everything
 		}
 		all, err := gather(ctx, o, o.ListTasks, &adminv1.ListTasksRequest{
-			Workspace: c.Workspace, Statuses: c.Status, Identity: c.Identity, TaskType: c.Type,
+			Workspace: c.Workspace, Statuses: c.Status, Identity: identity, IncludeViewed: c.User != "", TaskType: c.Type,
 		}, limit, (*adminv1.ListTasksResponse).GetTasks)
 		if err != nil {
 			return err

@@ -47,6 +47,18 @@ func taskCommands(t *testing.T, dir, addr string) {
 	if task, err := boss.Task(t.Context(), made); err != nil || task.Creator != "us::clerk::cli" || task.Metadata["k"] != "v" || task.Type != "errand" || task.Worker != boss.Address() {
 		t.Errorf("created by the command: %+v, %v", task, err)
 	}
+	viewed, err := boss.CreateTask(t.Context(), client.TaskSpec{Pool: "importer", Type: "import", Viewer: "clerk"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if rows := rowsOf(t, dir, "tasks", "list", "--user", "clerk"); len(rows) != 2 || rows[0]["task_id"] != viewed || rows[1]["task_id"] != made {
+		t.Errorf("the user's tasks: %v", rows)
+	}
+	if rows := rowsOf(t, dir, "tasks", "list", "--identity", "us::clerk"); len(rows) != 1 {
+		t.Errorf("the tasks of her windows: %v", rows)
+	}
+	succeed(t, nil, "tasks", "cancel", viewed, "--data-dir", dir)
+	failing(t, 2, "expected a user id", "tasks", "list", "--user", "us::clerk::cli", "--data-dir", dir)
 	failing(t, 2, "--for IDENTITY and --pool IMPLEMENTATION", "tasks", "create", "--data-dir", dir, "--as", "us::clerk::cli")
 	failing(t, 2, "--for:", "tasks", "create", "--data-dir", dir, "--as", "us::clerk::cli", "--for", "nonsense")
 	watch := begin(t, nil, "tasks", "watch", id, "--data-dir", dir)

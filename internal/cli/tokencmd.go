@@ -101,7 +101,7 @@ type tokenCreateCmd struct {
 	identityFlags
 	TTL     string   `name:"ttl" default:"24h" help:"Lifetime of the token, such as 90m, 24h, 30d, 2w or 1y (365 days)."`
 	Subject string   `placeholder:"SUB" help:"The subject, for the audit log (default: the principal)."`
-	Role    []string `sep:"none" placeholder:"R" help:"A label that the credential carries; repeatable. No permission or rule depends on it."`
+	Role    []string `sep:"none" placeholder:"R" help:"A user's role, for call rules, auth.user_agents and handlers; repeatable. For other kinds it is only a label."`
 	keyFlags
 }
 

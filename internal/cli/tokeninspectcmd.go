@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -83,6 +84,13 @@ func inspectionObject(in *auth.Inspection, verdict, reason string) map[string]an
 		o["claims_error"] = in.ClaimsErr.Error()
 	} else {
 		o["identity"] = map[string]any{"kind": c.Kind, "user": c.User, "impl": c.Impl, "spec": c.Spec, "workspaces": list(c.Workspaces), "roles": list(c.Roles)}
+	}
+	if in.Roles != nil {
+		byWorkspace := map[string][]string{}
+		for _, workspace := range c.Workspaces {
+			byWorkspace[workspace] = list(in.Roles.In(workspace))
+		}
+		o["roles_by_workspace"] = byWorkspace
 	}
 	if !c.ExpiresAt.IsZero() {
 		o["expires_at"] = c.ExpiresAt.UTC().Format(time.RFC3339)
@@ -162,6 +170,11 @@ func printMapping(p *program, in *auth.Inspection) {
 	line("spec", c.Spec)
 	line("scope", "workspaces "+first(strings.Join(c.Workspaces, ", "), "(none)"))
 	line("roles", c.Roles...)
+	for _, workspace := range c.Workspaces {
+		if counting := in.Roles.In(workspace); c.Kind == auth.KindUser && !slices.Equal(counting, c.Roles) {
+			line("roles", "in "+workspace+": "+first(strings.Join(counting, ", "), "(none)"))
+		}
+	}
 	line("ignored", in.Mapping.Ignored...)
 }
 

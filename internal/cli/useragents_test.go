@@ -54,5 +54,17 @@ func TestPermissionsNeedAFinalSchema(t *testing.T) {
 	operate(withKey, 0, "", rule, budget+"5")
 	expect(env, "migrate down --to 43", 1, "call rules (1) and budgets (1)")
 	operate(env, 0, "", "rule remove 1", budget+"0")
+
+	const forRole = "rule add allow --action call --principal role::hr --address tb::shop::billing"
+	expect(env, "migrate down --to 55", 0, "schema version 55")
+	operate(env, 1, `a rule for a role ("role::hr") needs a finalised database`, forRole)
+	expect(env, "migrate finalize", 0, "")
+	operate(env, 0, "role::hr", forRole)
+	expect(env, "migrate down --to 55", 1, "rules for roles (1)")
+	operate(env, 0, "", "rule remove 3") // the removal of the first rule has taken a number
+
+	operate(env, 0, "(hosted)", "impl register --impl cart --hosted")
+	expect(env, "migrate down --to 55", 1, "hosted implementations (1)")
+	operate(env, 0, "", "impl remove cart")
 	expect(env, "migrate down --to 43", 0, "schema version 43")
 }

@@ -187,7 +187,7 @@ type Config struct {
 		StartDeadline, GraceWindow, Retention, MaxAge                               time.Duration
 		StartAttempts, StartsPerSender, StartsPerWorkspace, StartsPerImplementation int64
 		MaxOpen, MaxTreeDepth, MaxTreeCalls, MaxSteps                               int64
-		HideErrors                                                                  bool
+		HideErrors, FairQueues                                                      bool
 	}
 	Conversations struct {
 		// Retention is negative for that of tasks; see [Config.ConversationRetention].

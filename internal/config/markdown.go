@@ -142,7 +142,7 @@ func (k *Key) rangeText() string {
 func (k *Key) docText() string {
 	text := k.Doc
 	if k.Remembered {
-		text += " The store [remembers](../operate/data.md#the-store-remembers-your-settings) it."
+		text += " The store [remembers](../operate/operations.md#the-store-remembers-your-settings) it."
 	}
 	if k.Required != "" {
 		text += " Required for `" + string(k.Required) + "`, except on [one server](../operate/one-server.md) with `data_dir`."

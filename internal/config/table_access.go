@@ -69,7 +69,8 @@ var accessKeys = []Key{
 	},
 	{
 		Name: "auth.user_agents", Type: TypeNames,
-		Doc: "The agents that users may reach, such as `[shop::assistant]`; `*` stands for a workspace or an implementation. The gateway denies users all other " +
+		Doc: "The agents that users may reach, such as `[shop::assistant]`; `*` stands for a workspace or an implementation. " +
+			"An entry such as `\"shop::account::{user}\"` or `\"shop::team::{role}\"` opens only the instances that are named after the user or her roles. The gateway denies users all other " +
 			"agents, and broadcasts to agents. `[]` lists none. Without this key, a user can reach every agent of the workspace. See [security.md](../operate/security.md#which-agents-users-may-reach).",
 		field: func(c *Config) any { return &c.Auth.UserAgents },
 	},
@@ -113,7 +114,7 @@ var accessKeys = []Key{
 	{
 		Name: "workspaces.isolate", Type: TypeBool, Default: "false",
 		Doc: "Deny the key scopes `user` and `global`, which all workspaces share, to clients that are limited to some workspaces. " +
-			"Limit a bridge or metrics bridge to the workspaces that its credential names, if it names any. Set it on all gateways.",
+			"Limit a bridge or metrics bridge to the workspaces that its credential names, if it names any. Let a user's removal from a workspace override allow rules. Set it on all gateways.",
 		field: func(c *Config) any { return &c.Workspaces.Isolate },
 	},
 	{
@@ -209,15 +210,15 @@ var accessKeys = []Key{
 	},
 	{
 		Name: "limits.stored_bytes_per_workspace", Type: TypeSize, Default: "8GiB", DevDefault: "0", Min: 0, Max: 1024 * tib,
-		Doc: "The [storage quota](../guarantees.md#storage-quota) of each workspace: its messages, dead letters, tasks, calls, task events, files, keys, cards and grants together. " +
+		Doc: "The [storage quota](../guarantees.md#storage-quota) of each workspace: its unfinished messages, dead letters, tasks, calls, task events, files, keys, cards and grants together. " +
 			"The gateway rejects new work that does not fit; running calls and routes wait for room. " +
-			"Keep it well below `streams.retention.max_bytes`, so that one workspace cannot evict another's backlog. 0 is no limit.",
+			"Above half of `streams.retention.max_bytes`, one workspace's dead letters can push out another's. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.StoredBytesPerWorkspace },
 	},
 	{
 		Name: "limits.addresses_per_workspace", Type: TypeInt, Default: "1000000", Min: 0, Max: 1_000_000_000,
 		Doc: "The maximum number of addresses per workspace that have had a session or have a backlog, and of durable pools. " +
-			"Unused addresses expire with retention. Above it, the gateway rejects sends to offline addresses. 0 is no limit.",
+			"Unused addresses expire with retention. Above it, the gateway rejects sends to offline addresses that do not count yet. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.AddressesPerWorkspace },
 	},
 	{

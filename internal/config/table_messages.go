@@ -17,12 +17,13 @@ var messageKeys = []Key{
 	},
 	{
 		Name: "streams.retention.max_age", Type: TypeDuration, Default: "7d", Min: seconds(1), Max: int64(10 * 365 * day), ZeroOff: true, Remembered: true,
-		Doc:   "How long a stream keeps messages. 0 is no limit.",
+		Doc:   "How long the gateway keeps an unread message or a dead letter. 0 is no limit.",
 		field: func(c *Config) any { return &c.Streams.Retention.MaxAge },
 	},
 	{
 		Name: "streams.retention.max_bytes", Type: TypeSize, Default: "20GiB", DevDefault: "1GiB", Min: 1 * kib, Max: 1024 * tib, ZeroOff: true, Remembered: true,
-		Doc:   "The maximum size of a stream. 0 is no limit.",
+		Doc: "The maximum size of a stream. The gateway copies [unread messages](../guarantees.md#unread-messages) to the database before this limit removes them. " +
+			"The disk must hold one stream per partition, and one for dead letters. 0 is no limit; finished messages then count against the storage quota.",
 		field: func(c *Config) any { return &c.Streams.Retention.MaxBytes },
 	},
 	{
@@ -215,7 +216,7 @@ var messageKeys = []Key{
 	{
 		Name: "webhooks", Type: TypeWebhooks,
 		Doc: "The endpoints that get a request when a call ends or asks: a list of `{name: …, url: …, secret_file: …, workspaces: […], events: […]}`. " +
-			"All gateways of a deployment need the same list. See [webhooks.md](../integrate/webhooks.md).",
+			"All gateways of a deployment need the same list. See [http.md](../integrate/http.md#webhooks).",
 		field: func(c *Config) any { return &c.Webhooks },
 	},
 	{

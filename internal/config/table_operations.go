@@ -16,7 +16,7 @@ var operationKeys = []Key{
 	},
 	{
 		Name: "tracing.endpoint", Type: TypeURL, Schemes: []string{"http", "https"},
-		Doc: "The OpenTelemetry endpoint for the spans of calls and messages: `http://HOST:4317` for OTLP over gRPC, or `https://` for TLS. " +
+		Doc: "The OpenTelemetry endpoint for the spans of calls, tasks, launches and messages: `http://HOST:4317` for OTLP over gRPC, or `https://` for TLS. " +
 			"The port 4318 or a path selects OTLP over HTTP. Without it, " +
 			"the standard `OTEL_EXPORTER_OTLP_ENDPOINT` applies; without both, tracing is off. A message's trace continues from the `traceparent` in its metadata, and the delivered message carries it on.",
 		field: func(c *Config) any { return &c.Tracing.Endpoint },
@@ -28,7 +28,7 @@ var operationKeys = []Key{
 	},
 	{
 		Name: "tracing.calls_one_in", Type: TypeInt, Default: "1", Min: 1, Max: 1_000_000_000,
-		Doc:   "Trace one in this many trees of calls whose root has no trace context. Give all gateways the same value.",
+		Doc:   "Trace one in this many calls and tasks that have no trace context. A child follows its parent. Give all gateways the same value.",
 		field: func(c *Config) any { return &c.Tracing.CallsOneIn },
 	},
 	{

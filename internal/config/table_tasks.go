@@ -62,9 +62,16 @@ var taskKeys = []Key{
 		field: func(c *Config) any { return &c.Tasks.MaxSteps },
 	},
 	{
+		Name: "tasks.fair_queues", Type: TypeBool, Default: "false",
+		Doc: "Let customers take turns in the queue of a pool's tasks, so that one customer's backlog does not delay the others. A task's customer is its viewer, " +
+			"or else its creator. Without this setting, tasks queue by priority and then by age. Set it on all gateways.",
+		field: func(c *Config) any { return &c.Tasks.FairQueues },
+	},
+	{
 		Name: "tasks.hide_errors", Type: TypeBool, Default: "false",
 		Doc: "When a handler fails the call of a user or an end user, or a task that a user created or views, store a generic text with its id as the reason, unless the handler chose " +
-			"the text, as with `Drop`. Operators still read the cause. Turn it on in production, because an exception can quote a secret.",
+			"the text, as with `Drop`. Also replace a message handler's exception in a user's receipts and dead-letter notices. " +
+			"Operators still read the cause. Turn it on in production, because an exception can quote a secret.",
 		field: func(c *Config) any { return &c.Tasks.HideErrors },
 	},
 	{

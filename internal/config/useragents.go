@@ -7,8 +7,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
-// AgentPatterns lists agents as WORKSPACE::IMPLEMENTATION, where * stands for a segment. It is nil if
-// its key is not set, and empty if the key lists no agent.
+// AgentPatterns lists agents as WORKSPACE::IMPLEMENTATION, where * stands for a segment. An entry may end
+// in ::{user} or ::{role}. The list is nil if its key is not set, and empty if the key lists no agent.
 type AgentPatterns []string
 
 // maxAgentPatterns bounds the list, because each send of a user scans it.
@@ -25,14 +25,42 @@ func parseAgentPatterns(raw any) (AgentPatterns, error) {
 	if len(items) > maxAgentPatterns {
 		return nil, fmt.Errorf("has %d agents; the limit is %d", len(items), maxAgentPatterns)
 	}
-	valid := func(segment string) bool { return segment == "*" || address.ValidSegment(segment) == nil }
 	for i, item := range items {
-		workspace, implementation, _ := strings.Cut(item, "::")
-		if !valid(workspace) || !valid(implementation) {
-			return nil, itemError(i, len(items), fmt.Errorf("%q is not WORKSPACE::IMPLEMENTATION, such as shop::assistant or *::assistant", printable(item)))
+		err := checkAgentPattern(item)
+		// A list in brackets is not valid YAML with a bare placeholder, so [list] has split it at its commas.
+		if strings.HasPrefix(items[0], "[") && strings.Count(item, "::") > 1 {
+			err = fmt.Errorf(`%q needs quotes inside brackets, as in ["shop::account::{user}"]`, printable(item))
+		}
+		if err != nil {
+			return nil, itemError(i, len(items), err)
 		}
 	}
 	return append(AgentPatterns{}, items...), nil
+}
+
+func checkAgentPattern(item string) error {
+	valid := func(segment string) bool { return segment == "*" || address.ValidSegment(segment) == nil }
+	workspace, rest, _ := strings.Cut(item, "::")
+	implementation, placeholder, limited := strings.Cut(rest, "::")
+	switch {
+	case !valid(workspace) || !valid(implementation):
+		return fmt.Errorf("%q is not WORKSPACE::IMPLEMENTATION, such as shop::assistant or *::assistant", printable(item))
+	case limited && (placeholder != "{user}" && placeholder != "{role}" || strings.ContainsAny(workspace+implementation, "{}")):
+		return fmt.Errorf("%q is not WORKSPACE::IMPLEMENTATION, or that followed by ::{user} or ::{role}; there is no other placeholder", printable(item))
+	}
+	return nil
+}
+
+// warnOfLiteralPlaceholders reports the entries that seem to have a placeholder in place of a name. They are
+// not errors, because a name may contain braces.
+func (c *Config) warnOfLiteralPlaceholders() {
+	const key = "auth.user_agents"
+	for _, item := range c.Auth.UserAgents {
+		if strings.Count(item, "::") == 1 && strings.Contains(item, "{") {
+			text := fmt.Sprintf("%q is a literal name; a placeholder must be the third part, as in shop::account::{user}", printable(item))
+			c.warnings = append(c.warnings, Problem{Key: key, Source: c.sources[key], Text: text})
+		}
+	}
 }
 
 func (p AgentPatterns) text() string {

@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"strings"
 	"testing"
 )
 
@@ -26,5 +27,29 @@ func TestUserAgentsDistinguishNoListFromAnEmptyOne(t *testing.T) {
 		if _, err := read(value); err == nil {
 			t.Errorf("%s is accepted", value)
 		}
+	}
+}
+
+func TestPlaceholdersOfUserAgents(t *testing.T) {
+	t.Parallel()
+	read := func(value string) (*Config, error) {
+		return Load(Options{Mode: Dev, Environ: []string{"AETHER_AUTH_USER_AGENTS=" + value}})
+	}
+	for _, value := range []string{"w::a::{user},*::b::{role}", `["w::a::{user}", "*::b::{role}"]`} {
+		c, err := read(value)
+		if err != nil || len(c.warnings) > 0 || !reflect.DeepEqual(c.Auth.UserAgents, AgentPatterns{"w::a::{user}", "*::b::{role}"}) {
+			t.Errorf("%s: %q, %v, %v", value, c.Auth.UserAgents, c.warnings, err)
+		}
+	}
+	for _, entry := range []string{"w::a::{group}", "w::a::{User}", "w::a::x-{user}", "w::a::*", "w::a::", "w::a::{user}::1", "{role}::a::{user}", "w::{x}::{role}", "[w::a::{user}"} {
+		if _, err := read(entry + ",w::b"); err == nil || !strings.Contains(err.Error(), entry) {
+			t.Errorf("%s: %v", entry, err)
+		}
+	}
+	if c, err := read("w::{user}"); err != nil || len(c.warnings) != 1 {
+		t.Errorf("a name with braces: %v, %v", c.warnings, err)
+	}
+	if c, err := read("w::a"); err != nil || len(c.warnings) != 0 {
+		t.Errorf("a plain name: %v, %v", c.warnings, err)
 	}
 }

@@ -31,10 +31,11 @@ func Configured(cfg *config.Config) Options {
 		MaxSteps:      int(cfg.Tasks.MaxSteps),
 		Search:        cfg.Search.Enabled,
 		HideErrors:    cfg.Tasks.HideErrors,
+		FairQueues:    cfg.Tasks.FairQueues,
 		StartAttempts: int32(cfg.Tasks.StartAttempts), StartBudgets: orchestrator.Budgets{
 			Sender: int(cfg.Tasks.StartsPerSender), Workspace: int(cfg.Tasks.StartsPerWorkspace), Implementation: int(cfg.Tasks.StartsPerImplementation),
 		},
-		PublicCards: cfg.HTTP.PublicCards, LogSegments: !cfg.EmbeddedLog(),
+		PublicCards: cfg.HTTP.PublicCards, LogSegments: !cfg.EmbeddedLog(), SegmentBytes: SegmentBytes(cfg),
 		MaxPayload: int(cfg.MaxPayload), MaxFileSize: int64(cfg.Files.MaxSize), CacheBytes: int(cfg.Streams.RecentBytes),
 		Retention: cfg.Streams.Retention.MaxAge, RetentionBytes: int64(cfg.Streams.Retention.MaxBytes), MaxMessageIDs: int(cfg.Streams.MaxMessageIDs),
 		Shared: broadcast.Limits{
@@ -91,4 +92,12 @@ func limitsOf(cfg *config.Config) limits.Options {
 		Identity: rate(cfg.Rate.Messages, cfg.Rate.Bytes), Source: rate(cfg.CredentialRate()), User: &user, Workspace: rate(cfg.WorkspaceRate()),
 		SourceSessions: int(cfg.Limits.SessionsPerCredential), WorkspaceSessions: int(cfg.Limits.SessionsPerWorkspace),
 	}
+}
+
+// SegmentBytes returns how much retention removes at once. It is 0 for the embedded log, which removes single entries.
+func SegmentBytes(cfg *config.Config) int64 {
+	if cfg.EmbeddedLog() {
+		return 0
+	}
+	return int64(cfg.Streams.SegmentBytes)
 }

@@ -42,6 +42,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/forward"
+	"github.com/aether-gateway/gateway/internal/router/keeper"
 	"github.com/aether-gateway/gateway/internal/router/locate"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/router/retry"
@@ -100,8 +101,10 @@ type Options struct {
 	MaxTreeDepth, MaxTreeCalls int
 	// MaxSteps limits the steps of a call; 0 selects the default.
 	MaxSteps int
-	// HideErrors is [task.Options.HideErrors].
+	// HideErrors is [task.Options.HideErrors] and [router.Options.HideErrors].
 	HideErrors bool
+	// FairQueues is [task.Options.FairQueues].
+	FairQueues bool
 	// Search keeps the full-text index of calls.
 	Search bool
 	// FileStore has the bytes of files; nil means no files. MaxFileSize limits one, in bytes.
@@ -138,6 +141,9 @@ type Options struct {
 	PublishTimeout time.Duration
 	Retention      time.Duration
 	RetentionBytes int64
+	// SegmentBytes and SmallDisk are those of [keeper.Settings].
+	SegmentBytes int64
+	SmallDisk    bool
 	// LogSegments is [admin.Options.LogSegments].
 	LogSegments bool
 	// LogReplacement is [router.Options.LogReplacement].
@@ -147,7 +153,7 @@ type Options struct {
 	// ByteQuota and AddressQuota bound each workspace; 0 means no limit.
 	ByteQuota    int64
 	AddressQuota int
-	// Tracer traces calls and messages. It may be nil. The caller closes it.
+	// Tracer traces calls, tasks, launches and messages. It may be nil. The caller closes it.
 	Tracer *tracing.Tracer
 	// Triggers, Routes and Topics are the declarations of the configuration.
 	Triggers []topology.Trigger
@@ -267,13 +273,15 @@ func New(o Options) *Gateway {
 	g.Router = router.New(router.Options{
 		Driver: o.Driver, Placement: o.Placement, Store: o.Store, Members: o.Store, Feed: o.Store, Rules: o.Store, MaxRules: o.MaxRules, Logger: o.Logger,
 		Workspaces: o.Store, AutoCreate: o.AutoCreate, UserAgents: o.UserAgents, MemberGrace: workspace.Grace{Period: o.MemberGrace, Revoked: g.Trust.UserRevoked},
-		Presence: o.Presence, Boot: o.Boot, Refusals: g.refusals, CheckAgentScoped: g.watchAgentScoped(o),
+		Erasures: g.Trust, Presence: o.Presence, Boot: o.Boot, Refusals: g.refusals, CheckAgentScoped: g.watchAgentScoped(o),
 		MaxPayload: o.MaxPayload, CacheBytes: o.CacheBytes, Shared: o.Shared, Pools: o.Pools, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
-		MaxMessageIDs: o.MaxMessageIDs, LogReplacement: o.LogReplacement,
+		MaxMessageIDs: o.MaxMessageIDs, LogReplacement: o.LogReplacement, Isolate: o.Isolate, HideErrors: o.HideErrors,
 		Retention: o.Retention, RetentionBytes: o.RetentionBytes, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,
 		Tracer: o.Tracer, Topics: topology.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable, BesideMessages: g.Quota.BesideMessages,
+		Keeping: keeper.Settings{
+			Store: o.Store, SegmentBytes: o.SegmentBytes, SmallDisk: o.SmallDisk, Forwarders: forward.Configured(o.Routes, o.Triggers, o.Placement),
+		},
 	})
-	g.Router.Workspaces().SetErased(g.Trust.Erased)
 	g.Maintenance.Add(g.Quota.Start(g.Router)...)
 	forwarding := forward.Options{
 		Routes: o.Routes, Router: g.Router, Driver: o.Driver, Placement: o.Placement, Positions: o.Store, Leases: o.Presence, Logger: o.Logger,
@@ -308,9 +316,13 @@ func New(o Options) *Gateway {
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow, TaskGrace: o.TaskGrace, Peers: g.Peers,
 		QueueBytes: o.QueueBytes, Budget: g.Buffers, Memory: g.memory, Relay: g.startRelay(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV, Refusals: g.refusals,
 	})
+	accumulating := o.AccumulatingLimits()
+	accumulating.OpenTasks = int64(g.Tasks.Creation.MaxOpen()) // with its default
 	g.Census = census.New(census.Options{
-		Store: o.Store, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Storage: g.Quota.Report, HasTrigger: g.hasTrigger,
-		Limits: census.Limits{StoredBytes: o.ByteQuota, OpenTasks: int64(g.Tasks.Creation.MaxOpen())},
+		Store: o.Store, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), HasTrigger: g.hasTrigger,
+		Storage: g.Quota.Report, EstimateStorage: g.Quota.Estimate,
+		Limits: accumulating, Addresses: g.Router.AddressCounts, Losses: o.Store.Losses, Holder: o.Presence.Holder,
+		Unserved: g.Tasks.Dispatcher().Unserved,
 	})
 	g.Maintenance.Add(g.Census.LogNearLimits(o.Logger))
 	g.Admin = admin.New(admin.Options{
@@ -383,7 +395,7 @@ const presencePoll = 50 * time.Millisecond
 // Ready waits until the log, the caches and the leases are available.
 func (g *Gateway) Ready(ctx context.Context) error {
 	select {
-	case <-g.Router.Ready():
+	case <-g.Router.Serving():
 	case <-g.Router.Misplaced():
 		return g.Router.PlacementError()
 	case <-ctx.Done():

@@ -77,7 +77,7 @@ func (g *Gateway) countServices(c *metrics.Counts) {
 		c.EndedCalls = loaded(&x.Calls.Completed, &x.Calls.Failed, &x.Calls.Cancelled)
 		c.FirstToken.Count, c.FirstToken.Sum, c.FirstToken.Buckets = x.FirstToken.Histogram()
 		c.FailedCleanups = x.FailedCleanups.Load()
-		c.AgentCalls = x.Agents.Read()
+		c.AgentCalls, c.AgentTasks = x.Agents.Read(), x.AgentTasks.ReadOutcomes()
 		c.OpenTaskLimit = t.Creation.MaxOpen()
 		for _, pool := range t.Controls().PausedPools() {
 			c.PausedAgents = append(c.PausedAgents, metrics.Agent(pool))
@@ -132,7 +132,12 @@ func countDeployment(c *metrics.Counts, from *census.Census, quota int64) {
 	defer counts.Wait()
 	counts.Go(func() { c.Storage = countStorage(ctx, from, quota) })
 	counts.Go(func() { c.MostOpenTasks = countMostOpenTasks(ctx, from) })
+	counts.Go(func() { c.Losses = countLosses(ctx, from) })
+	counts.Go(func() { c.LimitUses = countLimitUses(ctx, from) })
+	counts.Go(func() { c.OpenTasks, c.FailingLaunches = countTasks(ctx, from) })
+	counts.Go(func() { c.Unserved = countUnserved(ctx, from) })
 	t := from.Totals(ctx)
+	c.AwaitedBacklog, c.ClosedWindows = waiting(t.Awaited), waiting(t.ClosedWindows)
 	c.Backlog, c.QueuedTasks, c.HeldDeadLetters = waiting(t.Backlog), waiting(t.Tasks), waiting(t.DeadLetters)
 	if t.Calls == nil {
 		return
@@ -146,6 +151,29 @@ func countDeployment(c *metrics.Counts, from *census.Census, quota int64) {
 	for pool, n := range byPool {
 		c.AgentOpenCalls[metrics.Agent(pool)] = open(n)
 	}
+}
+
+// countTasks returns nil if the count fails.
+func countTasks(ctx context.Context, from *census.Census) (open map[string]int64, failingLaunches map[metrics.Agent]int) {
+	f, _, err := from.Failures(ctx)
+	if err != nil {
+		return nil, nil
+	}
+	failingLaunches = map[metrics.Agent]int{}
+	for _, launch := range f.Launches {
+		failingLaunches[metrics.Agent(launch.Pool)]++
+	}
+	return map[string]int64{"running": f.AllTasks.Running, "queued": f.AllTasks.Queued, "waiting": f.AllTasks.Waiting}, failingLaunches
+}
+
+// countUnserved returns no agents if the count fails.
+func countUnserved(ctx context.Context, from *census.Census) map[metrics.Agent]time.Duration {
+	all, at, _ := from.Unserved(ctx)
+	waits := map[metrics.Agent]time.Duration{}
+	for _, u := range all {
+		waits[metrics.Agent(u.Pool)] = max(at.Sub(time.UnixMilli(u.OldestMS)), 0)
+	}
+	return waits
 }
 
 // countMostOpenTasks returns nil if the count fails.
@@ -178,4 +206,39 @@ func countStorage(ctx context.Context, from *census.Census, quota int64) *metric
 		}
 	}
 	return s
+}
+
+// countLosses returns nil if the count fails.
+func countLosses(ctx context.Context, from *census.Census) map[string]metrics.Loss {
+	all, _, err := from.Losses(ctx)
+	if err != nil {
+		return nil
+	}
+	byKind := map[string]metrics.Loss{}
+	for _, loss := range all {
+		sum := byKind[string(loss.Kind)]
+		byKind[string(loss.Kind)] = metrics.Loss{Messages: sum.Messages + loss.Messages, Latest: max(sum.Latest, loss.FoundMS/1000)}
+	}
+	return byKind
+}
+
+// countLimitUses returns nil if the count fails.
+func countLimitUses(ctx context.Context, from *census.Census) map[string]float64 {
+	uses, _, err := from.LimitUses(ctx)
+	if err != nil {
+		return nil
+	}
+	fullest := map[string]float64{}
+	for _, use := range uses {
+		fullest[use.Key] = max(fullest[use.Key], float64(use.Used)/float64(use.Limit))
+	}
+	return fullest
+}
+
+// AccumulatingLimits returns the configured limits whose use the gateway reports.
+func (o Options) AccumulatingLimits() census.Limits {
+	return census.Limits{
+		StoredBytes: o.ByteQuota, OpenTasks: int64(o.MaxOpenTasks), Addresses: int64(o.AddressQuota),
+		Keys: o.Keys.Keys, KeyBytes: o.Keys.Bytes, Rules: int64(o.MaxRules), SubjectGrants: int64(o.GrantLimits.PerSubject),
+	}
 }

@@ -16,19 +16,22 @@ import (
 )
 
 func (g *Gateway) startTasks(o Options) {
+	creator := func(identity, workspace string) (*acl.Principal, *wireerr.Error) {
+		return g.creator(identity, workspace, o.Isolate)
+	}
 	g.Tasks = task.New(task.Options{
 		Store: o.Store, Router: g.Router, Rules: g.Router.Rules(), Peers: g.Peers, Presence: o.Presence, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
-		Exists: g.Router.Workspaces().Exists, Creator: g.creator, Removed: g.Router.Members().Removals, Grants: taskGrants{g.Grants}, Maintenance: g.Maintenance,
+		Exists: g.Router.Workspaces().Exists, Creator: creator, Removed: g.Router.Members().Removals, Grants: taskGrants{g.Grants}, Maintenance: g.Maintenance,
 		Accepting: g.accepting, Reserve: g.Quota.ReserveEvents, HasRoom: g.Quota.HasRoom, Emit: g.Router.Emit,
 		NewToken: auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention, Keep: retentionSource(o),
 		MaxOpen: o.MaxOpenTasks, MaxDepth: o.MaxTreeDepth, MaxTreeCalls: o.MaxTreeCalls, Files: g.Files, ClaimWait: o.ClaimWait, Shares: o.Store.Shares(),
-		Feed: o.Store, Tracer: o.Tracer, HideErrors: o.HideErrors, CallbackBase: o.Frontend.CallbackBase(),
+		Feed: o.Store, Tracer: o.Tracer, PendingTrace: g.Router.Inspector().FirstTraceparent, HideErrors: o.HideErrors, FairQueues: o.FairQueues, CallbackBase: o.Frontend.CallbackBase(),
 		MaxSteps: o.MaxSteps, Search: o.Search, RequireFinal: o.Store.RequireFinal, OnServe: whenBusyWarning(o),
 	})
 }
 
 // creator implements [task.Options.Creator].
-func (g *Gateway) creator(identity, workspace string) (*acl.Principal, *wireerr.Error) {
+func (g *Gateway) creator(identity, workspace string, isolate bool) (*acl.Principal, *wireerr.Error) {
 	p, err := policy.PrincipalOf(identity, workspace)
 	switch {
 	case err != nil:
@@ -36,18 +39,21 @@ func (g *Gateway) creator(identity, workspace string) (*acl.Principal, *wireerr.
 	case p.Kind == acl.User && g.Router.Members().Barred(p.Address.UserID(), workspace):
 		return nil, wireerr.New(wireerr.PermissionDenied, "the task's creator %s is no longer a member of workspace %q", identity, workspace)
 	}
+	p.Isolated = isolate
 	return p, nil
 }
 
 // accepting reports whether a new session could begin now. An outage of the log does not prevent
 // that, so the timers of tasks go on.
 func (g *Gateway) accepting() bool {
-	select {
-	case <-g.Router.Ready():
-		return g.Presence.Status() == nil && g.Router.CanSubscribe()
-	default:
-		return false
+	for _, loaded := range [...]<-chan struct{}{g.Router.Serving(), g.Trust.Known()} {
+		select {
+		case <-loaded:
+		default:
+			return false
+		}
 	}
+	return g.Presence.Status() == nil && g.Router.CanSubscribe()
 }
 
 // taskGrants adapts the grants to [task.Grants].
@@ -60,6 +66,6 @@ func (g taskGrants) ForTask(ctx context.Context, c *access.Caller, a *aetherv1.A
 		delegate = c.Identity
 	}
 	return g.Service.ForTask(ctx, &grants.Caller{Principal: &c.Principal, Session: c.Session}, a, grants.Task{
-		ID: t.ID, Workspace: t.Workspace, To: to, Delegate: delegate,
+		ID: t.ID, Workspace: t.Workspace, To: to, Delegate: delegate, StartAt: t.DelayedUntil,
 	})
 }

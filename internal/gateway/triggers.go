@@ -95,7 +95,7 @@ func (c triggerCalls) Call(ctx context.Context, t *topology.Trigger, e forward.E
 			Joins: t.WhenBusy == topology.BusyJoin,
 		},
 		Caller: t.Sender(), To: t.To, Workspace: from.Workspace(), WhenBusy: triggerWhenBusy[t.WhenBusy],
-		IdempotencyKey: e.IdempotencyKey, ContextID: e.ContextID, Payload: e.Payload, Hops: e.Hops, Traceparent: string(traceparent),
+		IdempotencyKey: e.IdempotencyKey, ContextID: e.ContextID, Payload: e.Payload, Hops: e.Hops, Traceparent: string(traceparent), Roles: e.Roles(),
 	})
 }
 

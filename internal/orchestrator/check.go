@@ -85,6 +85,16 @@ func (l *checkQueue) add(identity, sender string, due, again time.Time) bool {
 	return true
 }
 
+// changeSender ends the delay of a pending check if it was for another sender, whose budget may have deferred it.
+// The caller then calls add.
+func (l *checkQueue) changeSender(identity, sender string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if k := l.by[identity]; k != nil && sender != "" && sender != k.sender {
+		k.sender, k.tries = sender, 0
+	}
+}
+
 // take returns copies of the due checks, and the time until the next one is due. The originals
 // stay in the map until done, so that add can merge requests into them.
 func (l *checkQueue) take(now time.Time) (list []check, after time.Duration) {

@@ -58,9 +58,12 @@ func (s *Service) recentLaunches(ctx context.Context, target string, limit int) 
 }
 
 // withoutProgress counts the newest launches since whose creation the identity has consumed
-// nothing.
+// nothing. A launch that was closed during a retry ends the count, as progress does.
 func withoutProgress(list []store.Task, read *uint64) (n int) {
 	for i := range list {
+		if machine.ClosedWhileRetrying(&list[i]) {
+			break
+		}
 		spec, err := machine.DecodeSpec(list[i].Spec)
 		if err == nil && (spec.ReadAt == nil) != (read == nil) || err == nil && read != nil && *spec.ReadAt != *read {
 			break

@@ -16,6 +16,9 @@
 // proposes: the store decides whether the identity needs a process (need.go). Launchers poll, and new
 // work wakes one of them earlier (wake.go).
 //
+// The launches of a hosted implementation come from the checks, and go to hosts through package dispatch. They follow
+// the rules of a pattern: the same lookup, backoff and budgets, and no cooldown (hosted.go).
+//
 // A cooldown begins if an identity consumes nothing in one failed launch, or in three launches in a
 // row. The old backlog does not launch the identity during the cooldown, but a new message does.
 package orchestrator

@@ -37,6 +37,9 @@ func checkEntry(i *store.Implementation) error {
 	if err := address.ValidSegment(i.Profile); err != nil {
 		return fmt.Errorf("%w: profile: %w", ErrEntry, err)
 	}
+	if i.Hosted && len(i.Overridable) > 0 {
+		return fmt.Errorf("%w: a hosted implementation has no overridable launch parameters, because one launch serves all tasks of an agent", ErrEntry)
+	}
 	if len(i.Overridable) > maxParams {
 		return fmt.Errorf("%w: %d launch parameters are overridable; the limit is %d", ErrEntry, len(i.Overridable), maxParams)
 	}

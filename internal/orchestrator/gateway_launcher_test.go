@@ -7,6 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -84,6 +87,24 @@ func TestPatternNeedsAFinalisedDatabase(t *testing.T) {
 		t.Errorf("a pattern: %v", err)
 	}
 	mustReport(t, launcher, &aetherv1.LauncherReport{Address: gatewaytest.Echo})
+}
+
+func TestHostedRegistrationIsChecked(t *testing.T) {
+	t.Parallel()
+	register := func(g *gatewaytest.Gateway, entry *adminv1.Implementation) error {
+		operator := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
+		_, err := operator.RegisterImplementation(t.Context(), &adminv1.RegisterImplementationRequest{Implementation: entry})
+		return err
+	}
+	upgrading := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { o.Store = notFinal{o.Store} })
+	err := register(upgrading, &adminv1.Implementation{Implementation: "echo", Hosted: true})
+	if status.Code(err) != codes.FailedPrecondition || !strings.Contains(err.Error(), "gateway migrate finalize") {
+		t.Errorf("before the finalisation: %v", err)
+	}
+	err = register(gatewaytest.Start(t), &adminv1.Implementation{Implementation: "echo", Hosted: true, Overridable: []string{"model"}})
+	if status.Code(err) != codes.InvalidArgument {
+		t.Errorf("with an overridable parameter: %v", err)
+	}
 }
 
 func TestRestartedLauncherEndsItsEarlierReplicas(t *testing.T) {

@@ -24,16 +24,17 @@ func (s *Service) createLaunch(ctx context.Context, a address.Address, sender st
 	if err := s.checkBudgets(ctx, a, sender); err != nil {
 		return false, err
 	}
+	return s.storeLaunch(ctx, a, store.Task{Type: create.TypeStart, Creator: sender, MaxAttempts: s.o.MaxAttempts, Spec: spec.Encode()})
+}
+
+// storeLaunch completes a queued launch of an address, and stores it unless the identity has an active one.
+func (s *Service) storeLaunch(ctx context.Context, a address.Address, t store.Task) (created bool, err error) {
 	id, err := uuid.NewV7()
 	if err != nil {
 		return false, err
 	}
-	now := s.o.Now()
-	t := store.Task{
-		ID: id.String(), Type: create.TypeStart, Workspace: a.Workspace(), Creator: sender, Target: a.String(), Implementation: a.Implementation(),
-		Mode: store.TaskStart, RootID: id.String(), MaxAttempts: s.o.MaxAttempts, Spec: spec.Encode(), CreatedAt: now,
-		State: store.TaskQueued, Attempt: 1, Launch: a.String(), ChangedAt: now,
-	}
+	t.ID, t.Mode, t.Target, t.Launch = id.String(), store.TaskStart, a.String(), a.String()
+	t.Workspace, t.Implementation, t.CreatedAt = a.Workspace(), a.Implementation(), s.o.Now()
 	t.AssignedTo = machine.LaunchedIdentity(&t)
 	_, created, err = s.o.Creation.Create(ctx, t)
 	if created {
@@ -67,7 +68,7 @@ func (s *Service) checkBudgets(ctx context.Context, a address.Address, creator s
 	return nil
 }
 
-// checkSenderBudget checks the budget of a waiter's sender. The creator of a pattern's replica is its launcher,
+// checkSenderBudget checks the budget of a waiter's sender. A replica's creator is not that sender,
 // so the count needs the index of the workspace.
 func (s *Service) checkSenderBudget(ctx context.Context, workspace string, w waiter) error {
 	return s.checkBudget(ctx, store.TaskFilter{Workspaces: []string{workspace}, CorrelationID: w.correlationID()}, s.o.Budgets.Sender)

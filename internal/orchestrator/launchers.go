@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -35,6 +36,8 @@ type Launcher struct {
 	Online   uint32 `json:"online"`
 	// Failure is its latest one. Only operators may see more than the first line.
 	Failure string `json:"failure,omitempty"`
+	// Blocking is empty unless the launcher is full, and identities wait for it.
+	Blocking []BlockingTask `json:"blocking,omitempty"`
 }
 
 type sighting struct {
@@ -81,12 +84,21 @@ func (s *Service) servedByPattern(identity string) bool {
 	return now.Sub(ls.seenAt[patternOf(identity)]) <= launcherTTL && now.Sub(ls.seenAt[identity]) > launcherTTL
 }
 
+// hasOwnLauncher reports whether a launcher serves only this identity. After its start, a gateway knows no launchers,
+// so the answer can be false until their next reports.
+func (s *Service) hasOwnLauncher(identity string) bool {
+	now := s.o.Now()
+	s.launchers.mu.Lock()
+	defer s.launchers.mu.Unlock()
+	return now.Sub(s.launchers.seenAt[identity]) <= launcherTTL
+}
+
 // put records a launcher, and reports whether the other gateways need it.
 func (ls *launchers) put(l Launcher, now time.Time) bool {
 	ls.mu.Lock()
 	defer ls.mu.Unlock()
 	was, known := ls.by[l.Identity]
-	if was.Launcher == l && now.Sub(was.at) < announceEvery || !known && len(ls.by) >= maxLaunchers {
+	if reflect.DeepEqual(was.Launcher, l) && now.Sub(was.at) < announceEvery || !known && len(ls.by) >= maxLaunchers {
 		return false
 	}
 	ls.by[l.Identity] = sighting{Launcher: l, at: now, wantedAt: was.wantedAt}

@@ -9,11 +9,12 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
-// relaunchBackoff applies to one identity of a pattern, from its second fruitless launch in a row.
+// relaunchBackoff applies to one identity of a pattern or a host, from its second fruitless launch in a row.
 var relaunchBackoff = delay.Exponential{First: 250 * time.Millisecond, Max: 30 * time.Second}
 
 const (
@@ -24,9 +25,11 @@ const (
 	maxCrashBackoff = 2 * time.Second
 )
 
-// need says whether an identity of a pattern needs a process.
+// need says whether an identity of a pattern or a host needs a launch.
 type need struct {
 	address address.Address
+	// hosted means that hosts run the identity, and awaitsHost that its launch is queued for one.
+	hosted, awaitsHost bool
 	// vacant means that the identity is offline and has no launch, and that no other launcher takes precedence.
 	vacant bool
 	// work is empty if no stored work waits. It changes whenever a process makes progress, and a launch
@@ -47,7 +50,8 @@ func (s *Service) awaitsPattern(identity string) bool {
 
 // needOf looks up an identity in the directory and the store.
 func (s *Service) needOf(ctx context.Context, identity string) (n need, err error) {
-	if !s.awaitsPattern(identity) {
+	n.hosted = s.hosted(identity)
+	if held, certain := s.o.Presence.Held(identity); held || !certain || !n.hosted && !s.servedByPattern(identity) {
 		return n, nil
 	}
 	n.address, err = address.Parse(identity)
@@ -57,6 +61,10 @@ func (s *Service) needOf(ctx context.Context, identity string) (n need, err erro
 	active, err := s.o.Store.Tasks(ctx, store.TaskFilter{Launch: identity, Active: true}, store.TaskPage{}, 1)
 	if err != nil || len(active) > 0 && active[0].State != store.TaskQueued { // a report withdraws a queued launch
 		return n, err
+	}
+	if n.hosted && len(active) > 0 {
+		n.awaitsHost = true
+		return n, nil
 	}
 	n.vacant = true
 	d, err := s.queued(ctx, n.address, maxReported)
@@ -83,14 +91,19 @@ func (s *Service) needOf(ctx context.Context, identity string) (n need, err erro
 }
 
 // backOff sets the backoff from the identity's launches, the newest first. A launch was fruitless if it failed, or
-// if its process left the same work waiting. Messages that an agent keeps ignoring begin the cooldown.
+// if its process left the same work waiting. Messages that an agent keeps ignoring begin the cooldown,
+// unless the agent is hosted: its launch costs too little to make its messages wait that long. An agent that was
+// closed during a retry has not ignored its messages.
 func (n *need) backOff(launches []store.Task, now time.Time) {
 	fruitless, ignored := 0, 0
 	for i := range launches {
-		if t := &launches[i]; t.State == store.TaskCompleted && machine.SpecOf(t).For == n.work {
-			ignored++
-		} else if t.State != store.TaskFailed {
+		t := &launches[i]
+		leftWork := t.State == store.TaskCompleted && machine.SpecOf(t).For == n.work
+		if !leftWork && t.State != store.TaskFailed {
 			break
+		}
+		if leftWork && !machine.ClosedWhileRetrying(t) {
+			ignored++
 		}
 		fruitless++
 	}
@@ -99,9 +112,9 @@ func (n *need) backOff(launches []store.Task, now time.Time) {
 	}
 	last, wait := &launches[0], relaunchBackoff.Delay(fruitless-2)
 	switch {
-	case last.State == store.TaskFailed && !last.StartedAt.IsZero():
+	case last.State == store.TaskFailed && !last.StartedAt.IsZero(), machine.ClosedWhileRetrying(last):
 		wait = min(wait, maxCrashBackoff)
-	case last.State == store.TaskCompleted && ignored >= cooldownLaunches && n.sender == "":
+	case last.State == store.TaskCompleted && ignored >= cooldownLaunches && n.sender == "" && !n.hosted:
 		wait = cooldownPeriod
 	}
 	n.wait = last.ChangedAt.Add(wait).Sub(now)
@@ -158,13 +171,15 @@ func (s *Service) Crowded(identity string) string {
 
 // WhyOffline implements [dispatch.Launcher].
 func (s *Service) WhyOffline(ctx context.Context, identity string) (string, error) {
-	if _, supervised := s.Supervised(identity); !supervised {
+	if _, supervised := s.Supervised(identity); !supervised && !s.hosted(identity) {
 		return "", nil
 	}
 	n, err := s.needOf(ctx, identity)
 	switch {
 	case err != nil:
 		return "", err
+	case n.awaitsHost:
+		return identity + " waits for its launch, because " + dispatch.NoHost, nil
 	case !n.vacant:
 		return identity + " is launching", nil
 	case n.wait > 0 && n.failure != "":
@@ -176,8 +191,11 @@ func (s *Service) WhyOffline(ctx context.Context, identity string) (string, erro
 		return crowded, nil
 	}
 	err = errors.Join(s.checkSenderBudget(ctx, n.address.Workspace(), s.firstWaiter(ctx, n)), s.checkBudgets(ctx, n.address, ""))
-	if !errors.Is(err, errBudget) {
-		return identity + " waits for its turn at the launchers of " + patternOf(identity), err
+	switch {
+	case errors.Is(err, errBudget):
+		return identity + " waits for its turn: a tasks.starts_per_* setting limits the rate of launches", nil
+	case n.hosted:
+		return identity + " is launching", err
 	}
-	return identity + " waits for its turn: a tasks.starts_per_* setting limits the rate of launches", nil
+	return identity + " waits for its turn at the launchers of " + patternOf(identity), err
 }

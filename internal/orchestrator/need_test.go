@@ -20,6 +20,13 @@ func TestIdentityBacksOffAfterFruitlessLaunches(t *testing.T) {
 		'i': launch(store.TaskCompleted, "same", now),      // ignored its work
 		'w': launch(store.TaskCompleted, "other", now),     // worked
 	}
+	deployed := launch(store.TaskRunning, "same", now)
+	deployed.Mode, deployed.HolderSession = store.TaskStart, "session"
+	err := new(machine.Machine).StepUnstored(&deployed, machine.SessionEnded{Session: "session", Clean: true, Retrying: true}, now)
+	if err != nil {
+		t.Fatal(err)
+	}
+	kinds['d'] = deployed // a deploy closed it during a retry
 	for _, c := range []struct {
 		launches, taskSender string
 		want                 time.Duration
@@ -32,6 +39,8 @@ func TestIdentityBacksOffAfterFruitlessLaunches(t *testing.T) {
 		{"wwww", "", 0},
 		{"iiw", "", 250 * time.Millisecond},
 		{"iii", "", 10 * time.Minute},
+		{"ddddddddd", "", 2 * time.Second},
+		{"idi", "", 500 * time.Millisecond},
 		{"iii", "us::ann", 500 * time.Millisecond},
 	} {
 		var launches []store.Task

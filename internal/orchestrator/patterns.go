@@ -104,8 +104,7 @@ func (s *Service) offer(w waiter) {
 // so for the next.
 func (s *Service) enlist(q *patternQueue, w waiter) {
 	if q != nil && q.add(w) {
-		launcher, _ := s.nextLauncher(patternOf(w.Identity))
-		s.launchers.wake(launcher)
+		s.wakeForWaiter(w)
 	}
 }
 
@@ -160,6 +159,9 @@ func (s *Service) sendWaiters() {
 func (s *Service) Request(address, sender string) {
 	if s.servedByPattern(address) {
 		s.offer(waiterOf(address, sender))
+	} else if s.hosted(address) {
+		s.checks.changeSender(address, sender)
+		s.checks.add(address, "", s.o.Now(), time.Time{}) // without a sender, the check looks up the task
 	} else {
 		s.wakeFor(address)
 	}

@@ -69,7 +69,8 @@ func TestScanLooksUpACustomerBeyondTheWaitlistOnce(t *testing.T) {
 func TestLaunchLooksUpItsIdentityOnceUnlessTheLauncherIsLate(t *testing.T) {
 	withPattern(t, func(t *testing.T, s gateway, m *mailing) {
 		scope, _ := ParseScope(everyEcho)
-		caller := &access.Caller{Worker: s.node.Orchestrator("1").Worker}
+		launcher := s.node.Orchestrator("1").Worker
+		caller := &access.Caller{Identity: launcher.Identity, Worker: launcher}
 		for pause, want := range map[time.Duration]int32{0: 1, time.Second: 2} {
 			s.patterns.reported(everyEcho, time.Now()).add(waiterOf(fmt.Sprint(echo, want), mailer))
 			var status aetherv1.LauncherStatus

@@ -1,6 +1,7 @@
 package orchestrator
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"slices"
@@ -123,6 +124,9 @@ func (r *Registry) Find(name, workspace string) (*store.Implementation, bool) {
 // Put registers an implementation, and replaces an entry with the same name and workspace. An
 // error wraps [ErrEntry] or [store.ErrFull], or is a store error that is safe to retry.
 func (r *Registry) Put(ctx context.Context, i store.Implementation) (store.Implementation, error) {
+	if i.Hosted {
+		i.Profile = cmp.Or(i.Profile, i.Name)
+	}
 	i.Overridable = slices.Compact(slices.Sorted(slices.Values(i.Overridable)))
 	if err := checkEntry(&i); err != nil {
 		return store.Implementation{}, err

@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -26,6 +27,8 @@ const (
 	maxFailure = 4 << 10
 	// maxReported is where the counts of a status stop.
 	maxReported = 1000
+	// maxOffline bounds the offline launchers that a status names.
+	maxOffline = 8
 	// headStart is how long other launchers wait for a replica that is starting.
 	headStart = 10 * time.Second
 )
@@ -33,6 +36,9 @@ const (
 // Report applies a launcher's report, and returns the demand of its scope. It can be repeated. Unless wake is nil, the
 // service calls it when work arrives. wake must not block.
 func (s *Service) Report(ctx context.Context, c *access.Caller, r *aetherv1.LauncherReport, wake func()) (*aetherv1.LauncherStatus, *wireerr.Error) {
+	if r.GetHost() != nil {
+		return s.reportHost(ctx, c, r)
+	}
 	scope, rejected := s.checkReport(c, r)
 	if rejected != nil {
 		return nil, rejected
@@ -49,19 +55,25 @@ func (s *Service) Report(ctx context.Context, c *access.Caller, r *aetherv1.Laun
 
 func (s *Service) checkReport(c *access.Caller, r *aetherv1.LauncherReport) (Scope, *wireerr.Error) {
 	a, err := ParseScope(r.GetAddress())
-	switch ids := reportedIDs(r); {
+	switch {
 	case err != nil:
 		return a, wireerr.New(wireerr.InvalidArgument, "%v", err)
 	case c.Principal.Kind != acl.Orchestrator || c.Implementation != a.Implementation() || !c.Worker.Covers(a.Workspace()):
 		return a, wireerr.New(wireerr.PermissionDenied, "a launcher of %s needs an orchestrator's credential for that implementation and workspace", a)
 	case !s.o.Exists(a.Workspace()):
 		return a, wireerr.New(wireerr.NotFound, "workspace %q does not exist", a.Workspace())
-	case len(ids) > 2*MaxReplicas || r.GetStart() && len(r.GetRunning()) >= MaxReplicas:
-		return a, wireerr.New(wireerr.InvalidArgument, "a launcher can have at most %d replicas", MaxReplicas)
-	case slices.ContainsFunc(ids, func(id string) bool { return uuid.Validate(id) != nil }):
-		return a, wireerr.New(wireerr.InvalidArgument, "the id of a replica is not a UUID")
 	}
-	return a, nil
+	return a, checkIDs(r)
+}
+
+func checkIDs(r *aetherv1.LauncherReport) *wireerr.Error {
+	switch ids := reportedIDs(r); {
+	case len(ids) > 2*MaxReplicas || r.GetStart() && len(r.GetRunning()) >= MaxReplicas:
+		return wireerr.New(wireerr.InvalidArgument, "a launcher can have at most %d replicas", MaxReplicas)
+	case slices.ContainsFunc(ids, func(id string) bool { return uuid.Validate(id) != nil }):
+		return wireerr.New(wireerr.InvalidArgument, "the id of a replica is not a UUID")
+	}
+	return nil
 }
 
 func reportedIDs(r *aetherv1.LauncherReport) []string {
@@ -83,7 +95,8 @@ func (s *Service) report(ctx context.Context, c *access.Caller, scope Scope, r *
 	if err != nil {
 		return nil, err
 	}
-	status := &aetherv1.LauncherStatus{RequestId: r.GetRequestId(), Replicas: s.describeReplicas(ctx, scope, r.GetRunning(), own)}
+	activities := s.o.Dispatcher.Activities(ctx, own)
+	status := &aetherv1.LauncherStatus{RequestId: r.GetRequestId(), Replicas: s.describeReplicas(scope, r.GetRunning(), own, activities)}
 	l := Launcher{
 		Identity: c.Identity, Address: scope.String(), Min: r.GetMinReplicas(), Max: r.GetMaxReplicas(), Replicas: uint32(len(r.GetRunning())),
 		Failure: diagnostic.Clean(r.GetFailure(), maxFailure),
@@ -92,6 +105,9 @@ func (s *Service) report(ctx context.Context, c *access.Caller, scope Scope, r *
 		if replica.GetOnline() {
 			l.Online++
 		}
+	}
+	if scope.IsPattern() && fullyBusy(r, status) && s.patterns.reported(l.Address, s.o.Now()).identities() > 0 {
+		l.Blocking = markBlocking(status, own, activities)
 	}
 	// An announcement is due every few seconds, and a restarted launcher's first report makes one.
 	review := s.announce(l)
@@ -102,8 +118,11 @@ func (s *Service) report(ctx context.Context, c *access.Caller, scope Scope, r *
 			l.Replicas++
 			s.announce(l)
 			s.launchers.setWake(c.Identity, wake)
-			if s.patterns.reported(l.Address, s.o.Now()).identities() > 0 {
+			next, waits := s.patterns.reported(l.Address, s.o.Now()).first()
+			if waits && l.Replicas < l.Max {
 				s.launchers.wake(c.Identity)
+			} else if waits {
+				s.wakeForWaiter(next)
 			}
 		}
 		return status, err
@@ -164,19 +183,21 @@ func (s *Service) applyExits(ctx context.Context, c *access.Caller, scope Scope,
 	return own, err
 }
 
-func (s *Service) describeReplicas(ctx context.Context, scope Scope, ids []string, own []store.Task) (list []*aetherv1.LauncherStatus_Replica) {
-	activities := s.o.Dispatcher.Activities(ctx, own)
+func (s *Service) describeReplicas(scope Scope, ids []string, own []store.Task, activities map[string]dispatch.Activity) (list []*aetherv1.LauncherStatus_Replica) {
 	for _, id := range ids {
 		replica := &aetherv1.LauncherStatus_Replica{Id: id, Ended: true, Failure: "the gateway has no record of the replica"}
 		if i := slices.IndexFunc(own, func(t store.Task) bool { return t.ID == id }); i >= 0 {
 			t := &own[i]
 			activity, online := activities[t.HolderSession]
 			replica.Arrived, replica.Ended, replica.Failure = !t.StartedAt.IsZero(), t.TokenHash == "", machine.PublicReason(t)
+			if machine.ClosedWhileRetrying(t) {
+				replica.Failure = "" // that reason is no failure
+			}
 			replica.Online, replica.Load, replica.Activity = online, uint32(activity.Load), activity.Total
 			if activity.Hung { // the launcher stops the process, and then reports its exit
 				replica.Ended, replica.Failure = true, "it stopped responding; a handler may have blocked its event loop"
 			}
-			if scope.IsPattern() && !s.servedByPattern(t.Target) { // it makes room for the identity's own launcher
+			if scope.IsPattern() && s.hasOwnLauncher(t.Target) { // it makes room for that launcher
 				replica.Ended = true
 			}
 		}
@@ -203,9 +224,25 @@ func (s *Service) reviewLaunches(ctx context.Context, c *access.Caller, scope Sc
 			if t.Creator != c.Identity && machine.Launching(t) && s.o.Now().Sub(t.ChangedAt) < headStart {
 				status.StartingElsewhere = true
 			}
+			s.noteOfflineLauncher(status, t)
 		}
 	}
 	return active, err
+}
+
+// noteOfflineLauncher names the launcher of a replica in a status, if both are offline.
+func (s *Service) noteOfflineLauncher(status *aetherv1.LauncherStatus, t *store.Task) {
+	offline := func(identity string) bool {
+		held, certain := s.o.Presence.Held(identity)
+		return !held && certain
+	}
+	named, launcher := status.GetOfflineLaunchers(), machine.LauncherOf(t)
+	if !machine.IsReplica(t) || launcher == "" || len(named) == maxOffline || slices.Contains(named, launcher) {
+		return
+	}
+	if offline(launcher) && offline(t.Launch) {
+		status.OfflineLaunchers = append(named, launcher)
+	}
 }
 
 // deferStart converts an error of [Service.checkBudgets]. An exceeded budget is none: the launcher asks again.

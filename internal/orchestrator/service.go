@@ -22,6 +22,7 @@ type TaskReader interface {
 	store.Demand
 	QueuedPools(ctx context.Context, after store.Pool, limit int) ([]store.Pool, error)
 	QueuedTargets(ctx context.Context, after string, limit int) ([]string, error)
+	TargetsWithQueue(ctx context.Context, identities []string) ([]string, error)
 	QueuedTasks(ctx context.Context, f store.TaskFilter, limit int) ([]store.Task, error)
 	TaskByToken(ctx context.Context, hash string) (t store.Task, ok bool, err error)
 	Tasks(ctx context.Context, f store.TaskFilter, after store.TaskPage, limit int) ([]store.Task, error)

@@ -2,6 +2,7 @@ package orchestrator
 
 import (
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
@@ -38,13 +39,17 @@ func (s *Service) Enabled() bool { return !s.o.Registry.Empty() || s.launchers.a
 func (s *Service) Trigger(to, sender string) {
 	s.wakeFor(to)
 	byPattern := s.servedByPattern(to)
-	if _, _, ok := s.launchable(to); !ok && !byPattern {
+	_, entry, ok := s.launchable(to)
+	if !ok && !byPattern {
 		return
 	}
 	s.stats.Triggered.Add(1)
 	if byPattern && sender != "" {
 		s.offer(waiterOf(to, sender))
 		return
+	}
+	if ok && entry.Hosted {
+		s.checks.changeSender(to, sender)
 	}
 	s.checks.add(to, sender, s.o.Now(), time.Time{})
 }
@@ -71,7 +76,7 @@ func (s *Service) launchable(identity string) (a address.Address, i *store.Imple
 		return a, nil, false
 	}
 	i, ok = s.o.Registry.Find(a.Implementation(), a.Workspace())
-	return a, i, ok
+	return a, i, ok && (!i.Hosted || isNamed(a)) // hosts run no pools
 }
 
 // runChecks runs the due checks until the service closes.
@@ -130,6 +135,7 @@ func (s *Service) runBatch(list []check) {
 type backlogs struct {
 	asOf            time.Time
 	unread, unknown map[string]bool
+	queued          []string // the hosted identities that have queued tasks
 	err             error
 }
 
@@ -151,6 +157,10 @@ func (s *Service) lookUpBacklogs(list []check) (f backlogs) {
 	defer cancel()
 	f.asOf = s.o.Now()
 	f.unread, f.unknown, f.err = s.o.Backlog.Unread(ctx, ask)
+	hosted := slices.DeleteFunc(ask, func(identity string) bool { return !s.hosted(identity) })
+	if f.err == nil && len(hosted) > 0 {
+		f.queued, f.err = s.o.Store.TargetsWithQueue(ctx, hosted)
+	}
 	return f
 }
 
@@ -160,7 +170,7 @@ func (s *Service) runCheck(k check, found backlogs) time.Duration {
 	if s.servedByPattern(k.identity) {
 		return s.checkPattern(k)
 	}
-	a, _, ok := s.launchable(k.identity)
+	a, entry, ok := s.launchable(k.identity)
 	if !ok {
 		return 0
 	}
@@ -170,6 +180,8 @@ func (s *Service) runCheck(k check, found backlogs) time.Duration {
 		return 0 // the end of its session triggers another check
 	case !certain:
 		return backoff(k.tries)
+	case entry.Hosted:
+		return s.checkHosted(k, a, found)
 	}
 	ctx, cancel := s.storeContext()
 	defer cancel()
@@ -196,6 +208,11 @@ func (s *Service) runCheck(k check, found backlogs) time.Duration {
 		}
 	}
 	_, err = s.createLaunch(ctx, a, k.sender, machine.Spec{ReadAt: read})
+	return s.retryDelay(k, err)
+}
+
+// retryDelay returns the delay before a check runs again, after its launch had an error. It is 0 for none.
+func (s *Service) retryDelay(k check, err error) time.Duration {
 	switch {
 	case err == nil:
 		return 0

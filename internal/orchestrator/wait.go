@@ -53,6 +53,10 @@ func (s *Service) LaunchAndWait(ctx context.Context, a address.Address, caller s
 			s.offer(w)
 			continue
 		}
+		if s.hosted(a.String()) {
+			s.Trigger(a.String(), caller)
+			continue
+		}
 		if supervised {
 			s.launchers.want(a.String(), s.o.Now())
 			_ = s.o.Presence.Send("", kindWanted, []byte(a.String())) // the next poll repeats it

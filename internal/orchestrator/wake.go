@@ -80,6 +80,21 @@ func (s *Service) wakeFor(address string) {
 	}
 }
 
+// wakeForWaiter wakes the launcher that should serve a waiter of a pattern, if it reports to this gateway. If all are
+// full, it wakes one of them, which may have an idle replica that can give way. All gateways choose the same one.
+func (s *Service) wakeForWaiter(w waiter) {
+	pattern := patternOf(w.Identity)
+	launcher, _ := s.nextLauncher(pattern)
+	if launcher == "" {
+		full := s.Launchers(pattern)
+		if len(full) == 0 {
+			return
+		}
+		launcher = full[w.Sender%uint64(len(full))].Identity
+	}
+	s.launchers.wake(launcher)
+}
+
 // onWake wakes a launcher twice, because the notice can overtake the message that has caused it.
 func (s *Service) onWake(n presence.Notice) {
 	if launcher := string(n.Payload); s.launchers.wake(launcher) {

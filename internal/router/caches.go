@@ -9,19 +9,34 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/cache"
 )
 
+// Erasures is a cache of the erased users, which its owner refreshes.
+type Erasures interface {
+	// Erased reports whether a user was erased at or after a time in Unix milliseconds. It takes only leaf locks.
+	Erased(user []byte, ms int64) bool
+	// Known is closed after the first load.
+	Known() <-chan struct{}
+}
+
 // startCaches starts to refresh the caches of the store. Each is a step of the router's readiness.
 func (r *Router) startCaches(o Options) {
-	keep := func(name string, refresh func(context.Context) error, subjects ...store.Subject) {
-		c := cache.Start(cache.Options{Name: name, Feed: o.Feed, Subjects: subjects, Refresh: refresh, Logger: r.log})
-		r.caches = append(r.caches, c)
+	await := func(known <-chan struct{}) {
 		r.readiness.add(1)
 		r.spawn(func(ctx context.Context) {
 			select {
-			case <-c.Known():
+			case <-known:
 				r.readiness.done()
 			case <-ctx.Done():
 			}
 		})
+	}
+	keep := func(name string, refresh func(context.Context) error, subjects ...store.Subject) {
+		c := cache.Start(cache.Options{Name: name, Feed: o.Feed, Subjects: subjects, Refresh: refresh, Logger: r.log})
+		r.caches = append(r.caches, c)
+		await(c.Known())
+	}
+	if o.Erasures != nil { // routes and triggers start once the router is ready, and must skip an erased user's messages
+		r.workspaces.SetErased(o.Erasures.Erased)
+		await(o.Erasures.Known())
 	}
 	keep("members", r.workspaces.Members().Refresh, store.SubjectMembers)
 	keep("rules", r.refreshRules(), store.SubjectRules)

@@ -23,6 +23,10 @@ const (
 // readLog feeds a follower from the log, at a position that its plan needs. Sparse backlogs share the
 // picker, and the others share the reader's passes (delivery rule C8).
 func (p *partition) readLog(f follower) {
+	if first := p.history.First(); f.at()+1 < first && p.tailJoined() {
+		p.r.spawn(func(ctx context.Context) { p.feedCopies(ctx, f, first) })
+		return
+	}
 	if p.crowded.Load() && p.reader.size() < pickCrowd/2 {
 		p.crowded.Store(false)
 	}

@@ -12,9 +12,8 @@ import (
 // firstPositionTTL is how long the cached first position of a log counts as current.
 const firstPositionTTL = time.Second
 
-// checkRetention reports a gap to the followers whose next entry retention has removed, and moves
-// them to the first retained position (delivery rule C6). It reports whether the pass still has a
-// follower.
+// checkRetention passes the followers whose next entry retention has removed to [partition.feedCopies]. It reports
+// whether the pass still has a follower.
 func (r *catchUpReader) checkRetention(ctx context.Context, p *pass) (some bool, err error) {
 	first := r.p.history.First()
 	if !p.unchecked {
@@ -43,28 +42,21 @@ func (r *catchUpReader) checkRetention(ctx context.Context, p *pass) (some bool,
 	r.mu.Unlock()
 	for _, f := range list {
 		if f.setFeeder(delivery.FedByReader) {
-			f.skipRemoved(first)
-			r.p.r.spawn(func(context.Context) { r.p.catchUp(f) })
+			r.p.r.spawn(func(ctx context.Context) { r.p.feedCopies(ctx, f, first) })
 		}
 	}
 	return some, nil
 }
 
-// mayHaveGap reports whether a pass has met a jump in offsets that retention may have caused since
-// the last check.
+// mayHaveGap reports whether a pass has met a jump in offsets that retention may have caused.
 func (r *catchUpReader) mayHaveGap(p *pass, e streams.Entry) bool {
 	expected := p.next
 	p.next = e.Offset + 1
 	if e.Offset <= expected {
 		return false
 	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if p.unchecked {
-		r.checked = time.Time{}
-		return true
-	}
-	return p.entries > 1 && r.p.r.now().Sub(r.checked) > firstPositionTTL
+	overtaken, err := r.p.history.Overtaken(r.p.r.ctx, expected)
+	return overtaken || err != nil
 }
 
 // skipRemoved reports the gap to the session, and continues at the first retained position. The

@@ -22,10 +22,10 @@ func (r *Router) DeadLetters() *deadletter.Queue { return r.dead }
 
 // deadLetter moves an exhausted retry to the dead-letter queue, and calls done once it is stored
 // there (delivery rule S8). It retries on q until that is closed. A message that can never be stored
-// there is only reported. Without a last error, the last attempt was a crash. Only q may use fetcher.
-func (p *partition) deadLetter(topic string, row *store.Retry, reason, lastError string, q *delay.Queue, fetcher *history.Fetcher, done func()) {
-	f := deadletter.Failure{Reason: reason, Original: row.Position, Attempts: retry.Failed(row), LastError: lastError, FailedBy: row.Consumer}
-	if lastError == "" {
+// there is only reported. last is zero if the last attempt was a crash. Only q may use fetcher.
+func (p *partition) deadLetter(topic string, row *store.Retry, reason string, last retry.Nack, q *delay.Queue, fetcher *history.Fetcher, done func()) {
+	f := deadletter.Failure{Reason: reason, Original: row.Position, Attempts: retry.Failed(row), LastError: last.Error, FailedBy: row.Consumer}
+	if last.Error == "" {
 		f.Reason = deadletter.Crashed
 	}
 	p.r.stats.Exhausted.Add(1)
@@ -42,7 +42,7 @@ func (p *partition) deadLetter(topic string, row *store.Retry, reason, lastError
 				switch o {
 				case streams.Stored:
 					p.r.stats.DeadLetters.Add(1)
-					p.reportDeadLetter(topic, &v, &f)
+					p.reportDeadLetter(topic, &v, &f, last.Chosen)
 					done()
 				case streams.NotStored:
 					q.Add(delay.Backoff(failures), try)
@@ -53,7 +53,7 @@ func (p *partition) deadLetter(topic string, row *store.Retry, reason, lastError
 		switch {
 		case err == nil:
 		case errors.Is(err, history.ErrGone) || deadletter.Permanent(err):
-			p.reportDeadLetter(topic, &v, &f)
+			p.reportDeadLetter(topic, &v, &f, last.Chosen)
 			done()
 		default:
 			failures++
@@ -65,13 +65,13 @@ func (p *partition) deadLetter(topic string, row *store.Retry, reason, lastError
 }
 
 // reportDeadLetter nacks a tracked message, notifies its sender and logs it. v is empty if the log
-// no longer has the message.
-func (p *partition) reportDeadLetter(topic string, v *envelope.View, f *deadletter.Failure) {
+// no longer has the message. chosen is [retry.Nack.Chosen].
+func (p *partition) reportDeadLetter(topic string, v *envelope.View, f *deadletter.Failure, chosen bool) {
 	p.r.outcomes.Nack(p.id, v, f.Reason)
 	if v.Seq != 0 {
 		p.inspect.Dispose(v, inspect.DeadLettered)
 	}
-	p.r.notifySender(f, v)
+	p.r.notifySender(f, v, chosen)
 	p.r.log.Warn("message dead-lettered", "topic", topic, "position", f.Original, "reason", f.Reason,
 		"attempts", f.Attempts, "source", string(v.Source), "message_id", string(v.MessageID))
 }

@@ -7,6 +7,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
+	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
@@ -21,9 +22,13 @@ const (
 )
 
 // notifySender reports a dead letter to its sender, if the sender is connected.
-func (r *Router) notifySender(f *deadletter.Failure, v *envelope.View) {
+func (r *Router) notifySender(f *deadletter.Failure, v *envelope.View, chosen bool) {
+	lastError := f.LastError
+	if lastError != "" && !chosen && r.outcomes.HidesErrors(v) {
+		lastError = outcome.HiddenReason
+	}
 	frame, err := proto.Marshal(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_DeadLetter{DeadLetter: &aetherv1.DeadLetterNotice{
-		MessageId: string(v.MessageID), Topic: string(v.Topic), Reason: f.Reason, Attempts: uint32(f.Attempts), Error: f.LastError, FailedBy: f.FailedBy,
+		MessageId: string(v.MessageID), Topic: string(v.Topic), Reason: f.Reason, Attempts: uint32(f.Attempts), Error: lastError, FailedBy: f.FailedBy,
 	}}})
 	sender := string(v.Source)
 	if r.presence != nil {

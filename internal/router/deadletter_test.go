@@ -301,15 +301,17 @@ func TestNoDeadLetterLog(t *testing.T) {
 	}
 }
 
-// countingLog counts the consumers that are opened.
+// countingLog counts the entries that are picked.
 type countingLog struct {
 	streams.Driver
-	opened atomic.Int64
+	picked atomic.Int64
 }
 
-func (l *countingLog) OpenConsumer(ctx context.Context, p int, from streams.Start, h func(streams.Entry)) (streams.Consumer, error) {
-	l.opened.Add(1)
-	return l.Driver.OpenConsumer(ctx, p, from, h)
+func (l *countingLog) Pick(ctx context.Context, p int, offset uint64, visit streams.Picker) error {
+	return l.Driver.Pick(ctx, p, offset, func(e streams.Entry) (uint64, bool) {
+		l.picked.Add(1)
+		return visit(e)
+	})
 }
 
 // An ending session waits only briefly for its dead letters, so they must not cost a read each.
@@ -333,13 +335,13 @@ func TestDeadLettersOfOneEntryShareItsRead(t *testing.T) {
 	for range n {
 		ids = append(ids, b.message().GetDeliveryId())
 	}
-	before := log.opened.Load()
+	before := log.picked.Load()
 	for _, id := range ids {
 		b.nack(id)
 	}
 	testwait.Eventually(w.t, "the dead letters are stored", func() bool { return w.r.stats.DeadLetters.Load() == n })
-	if opened := log.opened.Load() - before; opened == 0 || opened > n/2 {
-		t.Errorf("%d dead letters opened %d consumers", n, opened)
+	if picked := log.picked.Load() - before; picked == 0 || picked > n/2 {
+		t.Errorf("%d dead letters read %d entries", n, picked)
 	}
 }
 

@@ -19,10 +19,10 @@
 //   - subscribe: a session's inboxes, from their start to their end. A nack stores a retry, or after the last
 //     attempt a dead letter, and then the watermark passes the message. For a request, the tail copies the first
 //     matching reply to a lane outside the window; after a reconnect, a goroutine searches the log instead.
-//   - catchup: reading the caches and the log for sessions that are behind.
+//   - catchup: reading the caches, the log and the copies for sessions that are behind.
 //   - pool: the log as package pool sees it.
 //   - recovery: a log that was recreated, lost its end, or has another placement.
-//   - deadletter, launch and inspector: the hooks for dead letters, launches and operator queries.
+//   - deadletter, launch, keeper and inspector: the hooks for dead letters, launches, unfinished messages and operator queries.
 //
 // # Locks and goroutines
 //
@@ -64,8 +64,8 @@
 //   - C3: The stored index lists every unconsumed message up to its mark. Both change in one transaction.
 //   - C4: A receiver without a position starts at its first indexed message, or at the end of the log.
 //   - C5: A receiver reads the entries that the index lists, and those that it does not cover yet.
-//   - C6: A segment of the index is deleted when its messages are done. One that retention has passed is reported
-//     as a gap.
+//   - C6: A segment of the index is deleted when its messages are done. A message that retention has removed
+//     comes from its copy (package keeper), or is reported as a gap.
 //   - C7: A presence directory of unknown age counts every remote identity as offline.
 //   - C8: All sessions that catch up in a partition share two readers. One more picks the entries of all sparse
 //     backlogs.

@@ -15,7 +15,7 @@ func (r *Router) Inspector() *inspect.Inspector { return r.inspector }
 func (r *Router) openInspector() {
 	parts := make([]*inspect.Partition, len(r.parts))
 	for i, p := range r.parts {
-		p.inspect = inspect.Partition{Log: p.history, Index: p.index, Verdicts: p.verdicts, AwaitOwn: p.awaitOwn, Lock: &p.mu}
+		p.inspect = inspect.Partition{Log: p.history, Index: p.index, Keeper: p.keeper, Verdicts: p.verdicts, AwaitOwn: p.awaitOwn, Lock: &p.mu}
 		parts[i] = &p.inspect
 	}
 	r.inspector = inspect.New(inspect.Options{

@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/router/keeper"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/router/topology"
@@ -45,6 +46,8 @@ type Options struct {
 	Workspaces store.Workspaces
 	// AutoCreate creates a workspace on first use.
 	AutoCreate bool
+	// Erasures knows the erased users. If it is nil, there are none.
+	Erasures Erasures
 	// Feed signals changes in the store. If it is nil, the caches poll once a second.
 	Feed store.Feed
 	// Rules stores the access rules. If it is nil, there are none.
@@ -53,6 +56,10 @@ type Options struct {
 	MaxRules int
 	// UserAgents is [policy.UserAgents].
 	UserAgents []string
+	// Isolate is the setting workspaces.isolate, with which a user's removal overrides allow rules.
+	Isolate bool
+	// HideErrors is the setting tasks.hide_errors, which keeps the exceptions of handlers from users.
+	HideErrors bool
 	Logger     *slog.Logger
 	// Now is the wall clock; default [time.Now].
 	Now func() time.Time
@@ -89,6 +96,8 @@ type Options struct {
 	Topics *topology.Table
 	// Stored stores the byte counts. If it is nil, counting begins at the start.
 	Stored store.Stored
+	// Keeping configures the copies and the count of unfinished messages.
+	Keeping keeper.Settings
 
 	// Shared bounds the queues of shared addresses, and Pools those of worker pools.
 	Shared broadcast.Limits
@@ -123,6 +132,9 @@ func (o Options) withDefaults() Options {
 	o.Logger = cmp.Or(o.Logger, slog.New(slog.DiscardHandler))
 	if o.Now == nil {
 		o.Now = time.Now
+	}
+	if o.BesideMessages == nil {
+		o.BesideMessages = func(string) int64 { return 0 }
 	}
 	if o.Boot == 0 {
 		o.Boot = NewBoot()

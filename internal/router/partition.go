@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
+	"github.com/aether-gateway/gateway/internal/router/keeper"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -54,6 +55,7 @@ type partition struct {
 	tailSeq   uint64 // the last own sequence number that the tail has read
 	storedSeq uint64 // the last own sequence number that the log has confirmed
 	tailAt    int64  // the position that the tail has reached
+	overtaken bool   // retention may have removed the entries before the tail's next one
 	startAt   int64  // the position of this gateway's first barrier record
 	cache     history.Cache
 	offline   *history.Offline
@@ -82,7 +84,8 @@ type partition struct {
 	unread   []uint64
 	soundSeq uint64
 	// rewinds are the positions that the partition was moved back to, one per loss of the log.
-	rewinds []int64
+	rewinds   []int64
+	landmarks landmarks
 
 	// recent is nil unless sessions have recovered broadcasts lately. They cannot recover from a position
 	// before intactFrom.
@@ -106,6 +109,7 @@ type partition struct {
 	tailWait          tailWait
 	tailUp            precondition // liveAllowed holds
 	pools             poolStatuses
+	addressLookups    addressLookups
 	// suspects are the inboxes with a position beyond the tail (delivery rule C2).
 	suspects []suspect
 	watchers broadcast.Watchers
@@ -117,7 +121,8 @@ type partition struct {
 	index    *backlog.Index
 	contents backlog.Contents // of the tail's current entry
 
-	usage *usage.Partition // nil: bytes are not counted
+	keeper *keeper.Partition // may be nil
+	usage  *usage.Partition  // nil: bytes are not counted
 
 	scratch  []byte
 	tailView envelope.View // owned by the tail's goroutine
@@ -202,7 +207,10 @@ func (r *Router) newPartition(id int, name string, slots history.Slots, o Option
 	p.ids = dedup.NewTable[waitingRetry](o.MaxMessageIDs, o.Placement.Count())
 	p.verdicts, p.deliveredUnstored = p.ids.Verdicts(), fifo.New[dedup.Key, struct{}](maxUnstored)
 	p.reader.p = p
-	p.history = history.New(r.ctx, history.Options{Driver: o.Driver, Partition: id, Slots: slots, Spawn: r.spawn, Lock: &p.mu, Cache: &p.cache, TailAt: &p.tailAt})
+	p.history = history.New(r.ctx, p.withCopies(history.Options{
+		Driver: o.Driver, Partition: id, Slots: slots, Spawn: r.spawn, Lock: &p.mu, Cache: &p.cache, TailAt: &p.tailAt,
+		MaxAge: o.Retention, Now: r.now,
+	}))
 	p.openIndex()
 	if r.quotas.usage != nil {
 		p.usage = r.quotas.usage.Partition(id)

@@ -68,6 +68,9 @@ func (p *partition) onOutcome(items []pending, result streams.Outcome) {
 		if it.tracked {
 			p.r.outcomes.Confirm(outcome.Key{Partition: p.id, Seq: it.seq}, result)
 		}
+		if it.noConsumers && result == streams.Stored {
+			p.r.warnOfDroppedJob(it)
+		}
 		a := receiptRef{it.requestID, it.messageID, it.key.address, it.to, it.order}
 		if (it.noConsumers || it.callsOnly) && result == streams.Stored && !it.silent {
 			it.sender.storedWithoutConsumers(a, it)

@@ -24,13 +24,8 @@ func (p *partition) openIndex() {
 	p.index = backlog.New(backlog.Options{
 		Driver: r.opts.Driver, Partition: p.id, Store: r.store, AllEvents: backlog.AllEventsKey(p.id), End: p.end,
 		Segments: &r.stats.Segments, Failures: &r.stats.IndexFailures, Now: r.now, Logger: r.log,
-		Owns: p.owns,
-		Duplicates: func() func(*envelope.View, int64) bool {
-			var seen dedup.Scanner
-			return func(v *envelope.View, position int64) bool {
-				return dedup.Applies(v) && (seen.Duplicate(v, position) || p.verdicts.At(position).Duplicate)
-			}
-		},
+		Owns:       p.owns,
+		Duplicates: p.duplicates,
 		LowerPool:  pool.Lower,
 		Rewound:    func(to int64) { p.locked(func() { p.moveBack(to) }) },
 		RolledBack: p.rolledBack,
@@ -42,6 +37,14 @@ func (p *partition) openIndex() {
 			}
 		},
 	})
+}
+
+// duplicates returns a function that recognises duplicates in one pass over the log.
+func (p *partition) duplicates() func(*envelope.View, int64) bool {
+	var seen dedup.Scanner
+	return func(v *envelope.View, position int64) bool {
+		return dedup.Applies(v) && (seen.Duplicate(v, position) || p.verdicts.At(position).Duplicate)
+	}
 }
 
 // owns reports whether the positions that the store keeps under a key refer to the partition.

@@ -20,12 +20,30 @@ func (p *partition) startTail(o Options) {
 	})
 }
 
-// onOvertaken is called if retention may have removed entries that the tail has not read.
+// onOvertaken is called if retention may have removed entries that the tail has not read. Another gateway may
+// have copied their messages, so the consumers catch up.
 func (p *partition) onOvertaken() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.unread = nil
 	p.interruptBroadcasts(store.GapRetention, p.tailAt+1)
+	p.overtaken = true
+}
+
+// leaveTail makes the consumers that the tail feeds continue from its position on their own. The lock is held.
+func (p *partition) leaveTail() {
+	p.cache.Truncate(0)
+	for _, t := range p.targets {
+		switch {
+		case t.inbox != nil && t.inbox.Fed() == delivery.FedByTail:
+			t.inbox.Starve(p.tailAt)
+		case t.workers != nil:
+			t.workers.leaveTail(p.tailAt)
+		}
+	}
+	if p.allEvents != nil && p.allEvents.Fed() == delivery.FedByTail {
+		p.allEvents.Starve(p.tailAt)
+	}
 }
 
 // onTailUp is called when the tail opens. Live delivery waits until the tail has read a new barrier
@@ -60,6 +78,10 @@ func (p *partition) onTailDown(err error) {
 func (p *partition) onEntry(e streams.Entry) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	if p.overtaken && e.Offset > streams.Position(p.tailAt+1).Offset() {
+		p.leaveTail()
+	}
+	p.overtaken = false
 	it := streams.Open(e.Data)
 	malformed := 0
 	for it.Next() {
@@ -81,6 +103,10 @@ func (p *partition) onEntry(e streams.Entry) {
 	damaged := it.Damaged() || malformed > 0
 	p.contents.Damaged = damaged
 	p.index.Append(e, &p.contents)
+	if p.keeper != nil {
+		p.keeper.Grew(len(e.Data))
+		p.landmarks.note(e, p.r.opts.RetentionBytes)
+	}
 	p.checkTailWait()
 	if p.entryRead != nil {
 		close(p.entryRead)

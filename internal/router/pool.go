@@ -171,7 +171,7 @@ func (s *Subscription) reportLostJobs(ctx context.Context, p *partition) error {
 
 // checkPoolQuota rejects a new durable pool in a workspace that has reached its quota.
 func (r *Router) checkPoolQuota(ctx context.Context, reads *Reads) error {
-	if !reads.Durable || !r.quotas.isFull(reads.Workspace) {
+	if !reads.Durable || !r.quotas.addresses.isFull(reads.Workspace) {
 		return nil
 	}
 	status, err := r.pools.Status(ctx, reads.Workers)

@@ -18,23 +18,23 @@ type gatedLog struct {
 	answers chan error
 }
 
-func (l *gatedLog) OpenConsumer(ctx context.Context, p int, from streams.Start, h func(streams.Entry)) (streams.Consumer, error) {
+func (l *gatedLog) Pick(ctx context.Context, p int, offset uint64, visit streams.Picker) error {
 	if l.asks.Load() {
 		select {
 		case l.asked <- struct{}{}:
 		case <-ctx.Done():
-			return nil, ctx.Err()
+			return ctx.Err()
 		}
 		select {
 		case err := <-l.answers:
 			if err != nil {
-				return nil, err
+				return err
 			}
 		case <-ctx.Done():
-			return nil, ctx.Err()
+			return ctx.Err()
 		}
 	}
-	return l.Driver.OpenConsumer(ctx, p, from, h)
+	return l.Driver.Pick(ctx, p, offset, visit)
 }
 
 // whileLeftIsRead makes a worker abandon the job "left", and sends "new" while that is fetched from

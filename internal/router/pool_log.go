@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
 	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/router/pool"
+	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
@@ -90,6 +91,6 @@ func (l *poolLog) Discard(v *envelope.View) (expired bool) {
 	return true
 }
 
-func (l *poolLog) DeadLetter(job store.Retry, lastError string, done func()) {
-	l.p.deadLetter(l.address, &job, deadletter.Unfinished, lastError, l.p.r.deadJobs, &l.exhausted, done)
+func (l *poolLog) DeadLetter(job store.Retry, last retry.Nack, done func()) {
+	l.p.deadLetter(l.address, &job, deadletter.Unfinished, last, l.p.r.deadJobs, &l.exhausted, done)
 }

@@ -148,6 +148,14 @@ func (rd *poolReader) fallBehind(position int64) {
 	rd.pause(position)
 }
 
+func (rd *poolReader) leaveTail(position int64) {
+	rd.mu.Lock()
+	defer rd.mu.Unlock()
+	if rd.feeder == delivery.FedByTail {
+		rd.pause(position)
+	}
+}
+
 // setFeeder admits one feeder at a time.
 func (rd *poolReader) setFeeder(who delivery.Feeder) bool {
 	rd.mu.Lock()

@@ -4,7 +4,9 @@ import (
 	"context"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/router/pool"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -137,5 +139,18 @@ func (p *partition) forgetPoolStatus(address string) {
 	if s := p.pools.byAddress[address]; s != nil {
 		s.outdated, s.expiry = true, time.Time{}
 		p.tidyPoolStatus(s, time.Now())
+	}
+}
+
+// warnOfDroppedJob names the option that would have kept a job, because a sender can overlook its receipt. No lock is held.
+func (r *Router) warnOfDroppedJob(it *pending) {
+	to, err := address.Parse(it.key.address)
+	if err != nil {
+		return
+	}
+	leftOut, due := r.warnings.Allow(loglimit.ForRequests, r.now(), to.Workspace())
+	if due {
+		r.log.Warn("a pool without workers has dropped a job; to keep such jobs, make the pool durable (docs/build/pools.md#durable-pools)",
+			"pool", it.key.address, "sender", it.key.source, "left_out", leftOut)
 	}
 }

@@ -7,6 +7,7 @@ import "sync"
 type readiness struct {
 	fingerprint string // of this gateway's placement
 	ready       chan struct{}
+	serving     chan struct{} // nil without a keeper
 	misplaced   chan struct{}
 
 	mu      sync.Mutex // a leaf
@@ -31,8 +32,16 @@ func (x *readiness) done() {
 }
 
 // Ready is closed when every partition has been written and read once, and the caches are loaded.
-// No session may begin before that.
 func (r *Router) Ready() <-chan struct{} { return r.readiness.ready }
+
+// Serving is closed when the router is ready, and has counted the unfinished messages if a quota depends on that.
+// No session may begin earlier, because its sends could be rejected for messages that are finished.
+func (r *Router) Serving() <-chan struct{} {
+	if r.readiness.serving == nil {
+		return r.Ready()
+	}
+	return r.readiness.serving
+}
 
 // Misplaced is closed if the log was written with another placement. The router then never becomes
 // ready.

@@ -2,6 +2,7 @@ package router
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -86,39 +87,28 @@ func (r *Router) checkFirstBarrier(ctx context.Context) {
 
 // firstFingerprint returns the fingerprint in the first barrier record, or "" if it finds none in
 // time.
-func (r *Router) firstFingerprint(ctx context.Context) (string, error) {
-	found := make(chan string, 1)
-	opening, cancel := context.WithTimeout(ctx, firstBarrierTimeout)
-	defer cancel()
-	c, err := r.opts.Driver.OpenConsumer(opening, 0, streams.First(), func(e streams.Entry) {
+func (r *Router) firstFingerprint(ctx context.Context) (fingerprint string, err error) {
+	var deadline time.Time
+	reading := streams.Reading{Driver: r.opts.Driver, From: streams.First(), Idle: firstBarrierTimeout}
+	reading.Opened = func() error {
+		deadline = time.Now().Add(firstBarrierTimeout)
+		return nil
+	}
+	err = reading.Each(ctx, func(e streams.Entry) bool {
 		var v envelope.View
 		for it := streams.Open(e.Data); it.Next(); {
 			if v.Parse(it.Bytes()) != nil || v.Kind != envelope.Marker {
 				continue
 			}
-			if fingerprint, ok := v.Meta(placementKey); ok {
-				select {
-				case found <- string(fingerprint):
-				default:
-				}
-				return
+			if found, ok := v.Meta(placementKey); ok {
+				fingerprint = string(found)
+				return false
 			}
 		}
+		return time.Now().Before(deadline)
 	})
-	if err != nil {
-		return "", err
-	}
-	defer func() { _ = c.Close() }()
-	timeout := time.NewTimer(firstBarrierTimeout)
-	defer timeout.Stop()
-	select {
-	case fingerprint := <-found:
-		return fingerprint, nil
-	case <-timeout.C:
+	if errors.Is(err, streams.ErrIdle) {
 		return "", nil
-	case <-c.Done():
-		return "", streams.ErrClosed
-	case <-ctx.Done():
-		return "", ctx.Err()
 	}
+	return fingerprint, err
 }

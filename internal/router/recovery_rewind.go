@@ -126,12 +126,16 @@ func (p *partition) storedBelow(ctx context.Context) bool {
 }
 
 // rewind moves the tail and its followers back to the last cached entry that the log still has, or
-// to the beginning of the log.
+// to [partition.survivingPrefix].
 func (p *partition) rewind(ctx context.Context, changed uint64) error {
 	p.mu.Lock()
 	had, was := slices.Clone(p.cache.Entries()), p.tailAt
 	p.mu.Unlock()
 	same, err := p.commonPrefix(ctx, slices.DeleteFunc(had, func(e streams.Entry) bool { return e.Offset >= changed }))
+	survived := none
+	if err == nil && same == 0 {
+		survived, err = p.survivingPrefix(ctx, changed, was)
+	}
 	if err != nil {
 		return err
 	}
@@ -147,12 +151,15 @@ func (p *partition) rewind(ctx context.Context, changed uint64) error {
 		start, same = p.lookback(), 0
 	case same > 0:
 		start, at = streams.From(kept[same-1].Offset+1), history.EndOf(kept[same-1].Offset)
+	case survived != none:
+		start, at = streams.From(streams.Position(survived).Offset()+1), survived
 	}
 	p.r.log.Error("the log lost confirmed entries or was recreated; resuming at the first difference",
 		"partition", p.id, "position", at+1, "was", was)
 	p.index.Rewind(at, true)
 	p.history.Rewind()
 	p.ids.Rewind(at)
+	p.landmarks.rewind(at)
 	p.cache.Truncate(same)
 	p.offline.Clear()
 	p.moveBack(at)

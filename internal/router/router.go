@@ -10,12 +10,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/policy"
 	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
 	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
+	"github.com/aether-gateway/gateway/internal/router/keeper"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/router/pool"
 	"github.com/aether-gateway/gateway/internal/store/cache"
@@ -42,6 +44,7 @@ type Router struct {
 	fencing     fencing
 	outcomes    *outcome.Table
 	launches    launchState
+	warnings    loglimit.Limiter // of dropped jobs, by workspace
 
 	// The delivery path.
 	subs         subscriptions
@@ -52,6 +55,7 @@ type Router struct {
 	dead         *deadletter.Queue
 	deadJobs     *delay.Queue // moves exhausted jobs to dead
 	inspector    *inspect.Inspector
+	keeper       *keeper.Keeper // may be nil
 
 	readiness readiness
 	// periodic runs [Router.jobs]. The router has its own runner, because Close needs the jobs
@@ -76,9 +80,12 @@ func New(o Options) *Router {
 	r.workspaces = workspace.New(workspace.Options{
 		Workspaces: o.Workspaces, Members: o.Members, Grace: o.MemberGrace, AutoCreate: o.AutoCreate, Spawn: r.spawn, Now: r.now, Logger: r.log,
 	})
+	if o.Isolate {
+		r.rules.Isolate(r.workspaces.Members())
+	}
 	r.outcomes = outcome.New(outcome.Options{
 		Origin: r.origin, Gateways: o.Presence, InstanceOf: func(origin uint64) string { return Boot(origin).String() },
-		Limits: o.Tracked, Topics: o.Topics, Now: r.now, Spawn: r.spawn,
+		Limits: o.Tracked, Topics: o.Topics, HideErrors: o.HideErrors, Now: r.now, Spawn: r.spawn,
 	})
 	r.hub = broadcast.New(broadcast.Options{
 		Limits: o.Shared, Topics: o.Topics, MaxPayload: o.MaxPayload, Workspaces: r.workspaces, Rules: r.rules, Outcomes: r.outcomes, Now: r.now,
@@ -87,6 +94,7 @@ func New(o Options) *Router {
 	producer := "gw-" + o.Boot.String()
 	r.dead = deadletter.New(deadletter.Options{
 		Driver: o.Driver, Partition: o.Placement.Count(), Producer: producer, Origin: r.origin, Timeout: o.PublishTimeout,
+		MaxAge: o.Retention, MaxBytes: o.RetentionBytes, Losses: o.Keeping.Store,
 		Workspaces: r.workspaces, Republish: r.replay, Now: r.now, Logger: r.log,
 	})
 	r.deadJobs = delay.NewQueue(r.spawn)
@@ -96,6 +104,8 @@ func New(o Options) *Router {
 	for i := range o.Placement.Count() {
 		r.parts = append(r.parts, r.newPartition(i, producer, slots, o))
 	}
+	r.periodic = maintenance.New(o.Presence, r.log)
+	r.openKeeper(o)
 	r.openPools(o)
 	r.openInspector()
 
@@ -109,7 +119,6 @@ func New(o Options) *Router {
 	r.startCaches(o) // before the check of the placement, which is the last step of the start
 	r.spawn(r.checkFirstBarrier)
 	r.spawn(r.outcomes.Run)
-	r.periodic = maintenance.New(o.Presence, r.log)
 	r.periodic.Add(r.jobs()...)
 	return r
 }

@@ -141,6 +141,9 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 	if s.lease.Lost() {
 		return errLeaseLost()
 	}
+	if d.exceedsAddresses {
+		return p.r.quotas.addresses.rejection()
+	}
 	// A queued send may find its workspace full by now, and the retry of a stored one needs no room.
 	if e.Kind == envelope.Message {
 		if err := s.checkMessageQuota(d); err != nil {

@@ -64,11 +64,14 @@ func (r *Router) stamp(to address.Address, e *envelope.Envelope) *wireerr.Error 
 	return r.stampGeneration(to, e)
 }
 
-// checkFrame checks the workspace, the grant and the sizes in a client's frame.
+// checkFrame checks the workspace, the grant and the sizes in a client's frame. It stamps a user's roles.
 func (s *Sender) checkFrame(to address.Address, e *envelope.Envelope, msg *aetherv1.SendMessage) (grant *pendingGrant, err *wireerr.Error) {
 	e.Workspace, err = s.workspace(msg, to)
 	if err != nil {
 		return nil, err
+	}
+	if roles := s.principal.Roles; roles != nil && !acl.ReachesUsers(to) {
+		e.Roles = roles.Kept(cmp.Or(to.Workspace(), e.Workspace), to, s.r.rules)
 	}
 	if err := s.decideMetrics(to, e.Workspace); err != nil {
 		return nil, err

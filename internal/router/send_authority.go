@@ -90,7 +90,7 @@ func (s *Sender) reauthorize(d *draft) *wireerr.Error {
 	return nil
 }
 
-// OnDenied sets the callback for sends that are denied after the lookup of their grant. f runs with
+// OnDenied sets the callback for queued sends that their grant or a quota rejects. f runs with
 // a lock held and must not block. OnDenied is called before the first Send.
 func (s *Sender) OnDenied(f func(target string, err *wireerr.Error)) { s.onDenied = f }
 

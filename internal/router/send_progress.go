@@ -21,6 +21,7 @@ type Audience struct {
 	// Caller is set for a report on a call; see [broadcast.CallerKey].
 	Caller string
 	// Viewer is the user id of a task's viewer. If it is set, only her windows and the identity Creator get the report.
+	// Otherwise Creator gets it in addition to the listeners.
 	Viewer, Creator string
 }
 
@@ -29,8 +30,10 @@ func (a Audience) metadata() map[string]string {
 	switch viewer := "us::" + a.Viewer; {
 	case a.Caller != "":
 		return map[string]string{broadcast.CallerKey: a.Caller}
-	case a.Viewer == "":
+	case a.Viewer == "" && a.Creator == "":
 		return nil
+	case a.Viewer == "":
+		return map[string]string{broadcast.CreatorKey: a.Creator}
 	case strings.HasPrefix(a.Creator, viewer+"::"):
 		return map[string]string{broadcast.ViewerKey: viewer}
 	default:

@@ -6,6 +6,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
@@ -63,7 +64,9 @@ type draft struct {
 	noConsumers, unattended bool
 	// callsOnly reports that the pool's members take only calls.
 	callsOnly bool
-	order     sendOrder
+	// exceedsAddresses is set by [partition.addressPrecondition].
+	exceedsAddresses bool
+	order            sendOrder
 	// dueMS is the time at which a send fails if it has been queued, and otherwise 0.
 	dueMS int64
 }
@@ -115,9 +118,6 @@ func (p *partition) submit(s *Sender, d *draft) *wireerr.Error {
 			return p.enqueue(q, d)
 		}
 	}
-	if err := p.checkAddressQuota(d.envelope.Topic, d.envelope.Workspace); err != nil {
-		return err
-	}
 	if pre := p.nextPrecondition(s, d); pre != nil {
 		q := &sendQueue{key: queueKey{s, d.envelope.Topic}}
 		if err := p.enqueue(q, d); err != nil {
@@ -155,7 +155,7 @@ func (p *partition) nextPrecondition(s *Sender, d *draft) *precondition {
 	if address.IsPool(d.envelope.Topic) {
 		return p.poolPrecondition(d)
 	}
-	return nil
+	return p.addressPrecondition(d)
 }
 
 // enqueue appends a send to a queue.
@@ -274,10 +274,27 @@ func (s *Sender) failQueued(d *draft, err *wireerr.Error) {
 		err = errUnconfirmed("the log cannot be read now")
 	}
 	d.span.End(string(err.Code))
-	s.r.stats.Failed.Add(1)
+	if err.Code == wireerr.QuotaExceeded {
+		s.recordQueuedRejection(d, err)
+	} else {
+		s.r.stats.Failed.Add(1)
+	}
 	s.tracking.Release(d.track)
 	a := d.receiptRef()
 	s.fail(a, a.annotate(s.throttle(d.order, err)))
+}
+
+// recordQueuedRejection leaves the same traces as an error of [Sender.Send].
+func (s *Sender) recordQueuedRejection(d *draft, err *wireerr.Error) {
+	s.r.stats.Rejected.Add(1)
+	if s.onDenied != nil {
+		s.onDenied(d.envelope.Topic, err)
+	}
+	if d.byClient && s.onResult == nil {
+		s.r.inspector.Record(inspect.Rejection{
+			MessageID: d.envelope.MessageID, Source: s.source, Topic: d.envelope.Topic, Code: err.Code, Message: err.Message, At: s.r.now(),
+		})
+	}
 }
 
 func errDropped() *wireerr.Error {

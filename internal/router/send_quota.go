@@ -3,39 +3,23 @@ package router
 import (
 	"context"
 	"strconv"
-	"sync/atomic"
-	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
 	"github.com/aether-gateway/gateway/internal/acl/limits/usage"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// recountInterval is how often the router counts the addresses of each workspace.
-const recountInterval = 30 * time.Second
-
 // quotas bound a workspace's bytes in the log and its addresses in the store. A client can invent
 // any number of addresses.
 type quotas struct {
 	usage     *usage.Usage // nil: bytes are not counted
-	addresses int          // backlogs, sessions and durable pools of a workspace; 0: no limit
-	// full holds the workspaces that have reached their address quota.
-	full atomic.Pointer[map[string]struct{}]
-}
-
-func (q *quotas) isFull(workspace string) bool {
-	full := q.full.Load()
-	if full == nil {
-		return false
-	}
-	_, is := (*full)[workspace]
-	return is
+	addresses addressQuota
 }
 
 // openQuotas loads the stored byte counts.
 func (r *Router) openQuotas(o Options) {
-	r.quotas.addresses = o.AddressQuota
-	if o.ByteQuota <= 0 && o.Stored == nil {
+	r.quotas.addresses.limit = int64(o.AddressQuota)
+	if o.ByteQuota <= 0 && o.Stored == nil && o.Keeping.Store == nil {
 		return
 	}
 	r.quotas.usage = usage.New(usage.Options{
@@ -72,6 +56,9 @@ func (s *Sender) checkMessageQuota(d *draft) *wireerr.Error {
 	if ofCall || isReply || s.emits {
 		headroom = quota.Headroom(s.r.opts.ByteQuota) / messageHeadroomShare
 	}
+	if headroom > 0 || s.forwards { // a backlog must not block the work that ends it
+		headroom += s.r.ForwardedBytes(e.Workspace)
+	}
 	err := s.r.checkQuota(e.Workspace, int64(d.size()), headroom)
 	shortage := quota.ShortageOf(err)
 	if shortage == nil || !ofCall {
@@ -87,7 +74,7 @@ func (s *Sender) checkMessageQuota(d *draft) *wireerr.Error {
 func (r *Router) checkReportQuota(workspace, taskID string, size int) *wireerr.Error {
 	var headroom int64
 	if taskID != "" {
-		headroom = quota.Headroom(r.opts.ByteQuota) / reportHeadroomShare
+		headroom = quota.Headroom(r.opts.ByteQuota)/reportHeadroomShare + r.ForwardedBytes(workspace)
 	}
 	return r.checkQuota(workspace, int64(size), headroom)
 }
@@ -103,67 +90,58 @@ func (r *Router) checkQuota(workspace string, size, headroom int64) *wireerr.Err
 	if size > limit {
 		return err
 	}
-	return err.Because(&quota.Shortage{Workspace: workspace, Over: func() bool { return r.hasRoom(workspace, size-headroom) }})
+	return quota.WithFallback(err, r.QuotaFallback()).Because(&quota.Shortage{Workspace: workspace, Over: func() bool { return r.hasRoom(workspace, size-headroom) }})
 }
 
 func (r *Router) hasRoom(workspace string, size int64) bool {
-	bytes := r.MessageBytes(workspace) + size
-	if r.opts.BesideMessages != nil {
-		bytes += r.opts.BesideMessages(workspace)
+	fits := r.MessageBytes(workspace)+r.opts.BesideMessages(workspace)+size <= r.opts.ByteQuota
+	if !fits && r.keeper != nil {
+		r.keeper.LacksRoom(workspace)
 	}
-	return bytes <= r.opts.ByteQuota
+	return fits
 }
 
-// MessageBytes returns the size of a workspace's messages in the log. The router counts them if it
-// has [Options.ByteQuota] or [Options.Stored].
-func (r *Router) MessageBytes(workspace string) int64 { return r.quotas.usage.Of(workspace) }
+// MessageBytes implements [quota.LogUsage], as do the next methods. The router counts messages if it has
+// [Options.ByteQuota] or [Options.Stored]. Without a keeper, it counts all that the log has.
+func (r *Router) MessageBytes(workspace string) int64 {
+	if r.keeper == nil {
+		return r.quotas.usage.Of(workspace)
+	}
+	return r.keeper.Bytes(workspace)
+}
 
 // AllMessageBytes is [Router.MessageBytes] for all workspaces.
-func (r *Router) AllMessageBytes() map[string]int64 { return r.quotas.usage.All() }
+func (r *Router) AllMessageBytes() map[string]int64 {
+	if r.keeper == nil {
+		return r.quotas.usage.All()
+	}
+	return r.keeper.AllBytes()
+}
+
+// ForwardedBytes is [keeper.Keeper.ForwardedBytes].
+func (r *Router) ForwardedBytes(workspace string) int64 {
+	if r.keeper == nil {
+		return 0
+	}
+	return r.keeper.ForwardedBytes(workspace)
+}
+
+// QuotaFallback is [keeper.Keeper.Fallback].
+func (r *Router) QuotaFallback() string {
+	if r.keeper == nil {
+		return ""
+	}
+	return string(r.keeper.Fallback())
+}
+
+// RecountMessages is [keeper.Keeper.Refresh].
+func (r *Router) RecountMessages(ctx context.Context) {
+	if r.keeper != nil {
+		r.keeper.Refresh(ctx)
+	}
+}
 
 // DeadLetterBytes returns the size of each workspace's dead letters.
 func (r *Router) DeadLetterBytes(ctx context.Context) (map[string]int64, error) {
 	return r.dead.Bytes(ctx)
-}
-
-// checkAddressQuota rejects a send to an offline address if the workspace has reached its address
-// quota. The lock is held.
-func (p *partition) checkAddressQuota(topic, workspace string) *wireerr.Error {
-	if !p.r.quotas.isFull(workspace) || p.findString(topic) != nil || !isExclusive(topic) || p.r.heldElsewhere(topic) {
-		return nil
-	}
-	return wireerr.New(wireerr.QuotaExceeded, "the address is offline, and the workspace has reached its address limit; the message is not stored").
-		With("limit", strconv.Itoa(p.r.quotas.addresses)).With("unit", "addresses")
-}
-
-// recountAddresses updates quotas.full. No workspace is limited before the first count.
-func (r *Router) recountAddresses(ctx context.Context) error {
-	bounded, cancel := context.WithTimeout(ctx, commitTimeout)
-	defer cancel()
-	backlogs, err := r.store.CountBacklogs(bounded)
-	if err != nil {
-		return err
-	}
-	sessions, err := r.store.CountSessions(bounded)
-	if err != nil {
-		return err
-	}
-	pools, err := r.store.CountDurablePools(bounded)
-	if err != nil {
-		return err
-	}
-	full := map[string]struct{}{}
-	for _, counts := range []map[string]int64{backlogs, sessions, pools} {
-		for workspace := range counts {
-			if backlogs[workspace]+sessions[workspace]+pools[workspace] >= int64(r.quotas.addresses) {
-				full[workspace] = struct{}{}
-			}
-		}
-	}
-	if len(full) == 0 {
-		r.quotas.full.Store(nil)
-		return nil
-	}
-	r.quotas.full.Store(&full)
-	return nil
 }

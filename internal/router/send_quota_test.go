@@ -1,7 +1,6 @@
 package router
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -9,7 +8,6 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/limits"
-	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -89,46 +87,6 @@ func TestByteQuotaHoldsInABurst(t *testing.T) {
 	}
 	if err := a.sender.Send(first); err != nil {
 		t.Errorf("the retry of a stored send: %v", err)
-	}
-}
-
-// A workspace at its address quota can send only to connected addresses.
-func TestAddressQuota(t *testing.T) {
-	t.Parallel()
-	w := setup(t, func(o *Options) { o.AddressQuota = 10 })
-	a, b := w.agent("a", client(0)), w.agent("b", client(0))
-	recount := func() {
-		t.Helper()
-		if err := w.r.recountAddresses(t.Context()); err != nil {
-			t.Fatal(err)
-		}
-	}
-	for workspace, n := range map[string]int{"w": 7, "v": 20} { // beside the sessions of a and b
-		for i := range n {
-			name := fmt.Sprintf("ag::%s::i::%d", workspace, i)
-			if err := w.store.BeginSession(t.Context(), store.Session{Identity: name, Address: name, Workspace: workspace, Epoch: 1}); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
-	recount()
-	a.stores(absent, "1")
-	w.flush()
-	recount()
-	e := a.rejected("ag::w::i::another", "2", wireerr.QuotaExceeded)
-	if e.Details["unit"] != "addresses" || e.Details["limit"] != "10" {
-		t.Errorf("the error is %+v", e)
-	}
-	a.send(b.name, "3", "3")
-	b.wants("3")
-	a.send("ga::w", "4", "4")
-	if _, err := w.store.ExpireBacklogs(t.Context(), time.Now().Add(time.Hour)); err != nil {
-		t.Fatal(err)
-	}
-	recount()
-	a.send("ag::w::i::another", "5", "5")
-	if n := w.inLog("ag::w::i::another"); len(n) > 1 {
-		t.Errorf("%d messages are stored", len(n))
 	}
 }
 

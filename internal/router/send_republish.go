@@ -34,6 +34,8 @@ type RepublisherOptions struct {
 	Lease presence.Lease
 	// Span, if set, names a trace span for each message.
 	Span string
+	// Forwards marks a route. The backlogs of routes and triggers do not count against its messages.
+	Forwards bool
 	// OnResult receives the result of each message. It may be called with a partition's lock held,
 	// and must not block or call the router.
 	OnResult func(id uint64, r Result)
@@ -52,6 +54,7 @@ type Republisher struct {
 // NewRepublisher returns a republisher. It needs no closing.
 func (r *Router) NewRepublisher(o RepublisherOptions) *Republisher {
 	s := r.NewSender(nil, o.Source, o.Lease, nil, nil)
+	s.forwards = o.Forwards
 	s.onResult = func(a receiptRef, res Result) {
 		if Temporary(res.Err) {
 			s.blocks.add(republishOrder(a.topic).address, block{from: 1, code: wireerr.Unavailable}, r.now())

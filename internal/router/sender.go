@@ -39,6 +39,8 @@ type Sender struct {
 	onShortage func(messageID string, shortage *quota.Shortage)
 	// emits marks a sender of [Router.Emit].
 	emits bool
+	// forwards is [RepublisherOptions].Forwards.
+	forwards bool
 	// lastTarget saves parsing the address of a run of sends.
 	lastTarget address.Address
 	// to is the destination of the current send's receipt; see SendTo.

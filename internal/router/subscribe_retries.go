@@ -104,7 +104,7 @@ func (in *inbox) nacked(id uint64, nack retry.Nack) time.Duration {
 	policy := r.retryPolicy(in.topic)
 	policy.Fail(&row, nack, time.Now())
 	if nack.DeadLetter || policy.Exhausted(&row) {
-		in.deadLetter(&row, nack.Error, func() { box.Finish(id) })
+		in.deadLetter(&row, nack, func() { box.Finish(id) })
 		return 0
 	}
 	in.retries.Put(row, func() { box.Finish(id) })
@@ -115,7 +115,7 @@ func (in *inbox) nacked(id uint64, nack retry.Nack) time.Duration {
 
 // deadLetter removes a retry once the dead-letter log has its message. If the session
 // ends first, the next session delivers the message again.
-func (in *inbox) deadLetter(row *store.Retry, lastError string, done func()) {
+func (in *inbox) deadLetter(row *store.Retry, last retry.Nack, done func()) {
 	position, void := row.Position, in.p.watch(row.Position)
 	in.sub.deadLettering.Add(1)
 	finish := sync.OnceFunc(func() {
@@ -125,7 +125,7 @@ func (in *inbox) deadLetter(row *store.Retry, lastError string, done func()) {
 		done()
 		in.sub.deadLettering.Add(-1)
 	})
-	in.p.deadLetter(in.topic, row, deadletter.Rejected, lastError, in.sub.retryQueue, &in.fetcher, finish)
+	in.p.deadLetter(in.topic, row, deadletter.Rejected, last, in.sub.retryQueue, &in.fetcher, finish)
 }
 
 // scheduleRetry queues a retry for delivery when it is due.
@@ -266,7 +266,7 @@ func (in *inbox) resumeRetries() {
 		}
 		switch {
 		case policy.Crashed(&stored, &row):
-			in.deadLetter(&row, "", in.Mailbox().Recheck)
+			in.deadLetter(&row, retry.Nack{}, in.Mailbox().Recheck)
 		case ahead && row.Nacks == 0:
 			inTurn[row.Position] = true
 		default:

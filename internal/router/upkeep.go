@@ -38,13 +38,16 @@ func (r *Router) jobs() []maintenance.Job {
 		{Name: "refresh session rows", Every: touchInterval, Timeout: upkeepInterval, Run: r.touch},
 		{Name: "expire rows beyond the retention", Every: touchInterval, Elected: true, Run: r.expire},
 	}
-	if r.quotas.addresses > 0 {
+	if r.opts.AddressQuota > 0 {
 		jobs = append(jobs, maintenance.Job{Name: "count addresses", Every: recountInterval, AtStart: true, Run: r.recountAddresses})
 	}
 	if r.quotas.usage != nil {
 		jobs = append(jobs, r.quotas.usage.Jobs()...)
 	}
-	return jobs
+	if r.keeper != nil {
+		jobs = append(jobs, r.keeper.Jobs()...)
+	}
+	return append(jobs, r.dead.Jobs()...)
 }
 
 func (r *Router) tidy() {

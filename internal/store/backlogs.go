@@ -28,6 +28,9 @@ type IndexMark struct {
 	Origin int64
 	// Gap is the latest loss of entries whose addresses are unknown.
 	Gap IndexGap
+	// Grown counts the bytes that the partition has received up to Position, with the broker's overhead. Only
+	// differences between its values have a meaning.
+	Grown int64
 }
 
 // LogReplacement records that an operator has replaced the log on purpose. For each partition, it has the generation
@@ -64,6 +67,10 @@ type Segment struct {
 	Messages    int64
 	// Data describes each message; package backlog encodes it.
 	Data []byte
+	// Sizes adds each message's size and workspace, and whether it has a [Copy]. Release 0.8.0 leaves it empty.
+	Sizes []byte
+	// Listing marks a row of [Listings].
+	Listing bool
 }
 
 // Range is a part of the log that may hold messages of an address which no segment
@@ -87,7 +94,7 @@ type Backlog struct {
 	Mark IndexMark
 	// Range is nil if the address has none.
 	Range *Range
-	// Segments are ordered by position, and have only First, Last and Data.
+	// Segments are ordered by position, and have only First, Last, Data and Sizes.
 	Segments []Segment
 }
 
@@ -114,7 +121,7 @@ type Backlogs interface {
 	// TrimWitnesses removes the witnesses of each listed reader, up to the listed position.
 	TrimWitnesses(ctx context.Context, partition int, upTo []Witness) error
 	// ResetIndex removes what refers to the positions from mark.Gap.First on, and then clears
-	// Resetting. It drops the partition's witnesses, and its segments and ids there. For the addresses
+	// Resetting. It drops the partition's witnesses, and its segments, listings, copies and ids there. For the addresses
 	// for which owns reports true, it drops the retries there, lowers the committed positions, and
 	// stores each pool as lower leaves it. An exclusive address that loses a segment and has no
 	// position gets position 0, so that it learns of the gap. ResetIndex works in steps and may be
@@ -129,7 +136,7 @@ type Backlogs interface {
 	// CountBacklogs returns, by workspace, the number of exclusive addresses that have a
 	// segment or a range, and no record in [Sessions].
 	CountBacklogs(ctx context.Context) (map[string]int64, error)
-	// ExpireBacklogs removes the segments and ranges that were written before a time, and
+	// ExpireBacklogs removes the segments, listings and ranges that were written before a time, and
 	// returns their number. The log must hold nothing that old.
 	ExpireBacklogs(ctx context.Context, before time.Time) (int64, error)
 }

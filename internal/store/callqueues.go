@@ -16,6 +16,14 @@ func (t *Task) Queue() CallQueue {
 	return CallQueue{Target: t.Target}
 }
 
+// QueuedFor returns the caller whose turn a task takes in its queue: the root caller of a call, or else the customer.
+func (t *Task) QueuedFor() string {
+	if t.IsCall() {
+		return t.RootCaller
+	}
+	return t.Customer
+}
+
 // Suspect reports whether a call has lost so many workers in a row that it may be what crashes them.
 func (t *Task) Suspect() bool { return t.Replay.Losses >= SuspectLosses }
 
@@ -31,6 +39,8 @@ const (
 // CallSelection selects queued calls that are not in a backoff.
 type CallSelection struct {
 	CallQueue
+	// Tasks selects a pool's other tasks instead of its calls. Their customers count as their root callers.
+	Tasks bool
 	// After is the RootCaller after which the read begins. It continues with the first caller after
 	// the last one.
 	After string

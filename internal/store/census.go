@@ -10,6 +10,7 @@ type PendingSegment struct {
 	Address string
 	Last    int64
 	Data    []byte
+	Sizes   []byte
 	// Committed is -1 if the address has no position.
 	Committed int64
 }
@@ -31,6 +32,8 @@ type TaskQueue struct {
 	Tasks                             int64
 	// OldestMS is the time at which the oldest of them was queued.
 	OldestMS int64
+	// OldestReadyMS omits those that wait for a backoff or their conversation. It is 0 if all do.
+	OldestReadyMS int64 `json:"-"`
 }
 
 // OpenTaskCount is the number of a workspace's tasks that have not ended.
@@ -67,6 +70,8 @@ type Census interface {
 	CountRetries(ctx context.Context, first, last string) ([]RetryCount, error)
 	// CountOpenTasks returns the workspaces that have open tasks, the fullest first. It reads only counters.
 	CountOpenTasks(ctx context.Context) ([]OpenTaskCount, error)
+	// LimitUses returns the holders that use the most of each limit, up to a number for each, in no order.
+	LimitUses(ctx context.Context, each int) ([]LimitUse, error)
 	// CountWebhooks returns the endpoints that have deliveries, by name.
 	CountWebhooks(ctx context.Context) ([]WebhookCount, error)
 	// TaskQueues returns the queues that have a task, in no order.
@@ -76,7 +81,8 @@ type Census interface {
 	// TaskCounts is CallCounts for the tasks that are neither calls nor launches. It leaves OldestMS 0.
 	TaskCounts(ctx context.Context, failedSince time.Time) ([]CallCount, error)
 	// FailingLaunches returns the targets with a launch that has failed since a time, the latest first. It omits
-	// those with a later launch that began to run by startedBy, and has not failed.
+	// those with a later launch that began to run by startedBy, and has not failed. A task that was its own
+	// launch counts if its worker did not connect, until that worker has begun a later task.
 	FailingLaunches(ctx context.Context, since, startedBy time.Time) ([]FailingLaunch, error)
 	// CountFailedRetries counts the retries with a failed attempt, the address with the most first.
 	CountFailedRetries(ctx context.Context) ([]RetryCount, error)

@@ -22,6 +22,22 @@ const SuccessorsSchema = 51
 // a private report out of an erasure.
 const ViewersSchema = 54
 
+// CopiesSchema is the schema version for which the copies of messages wait. Release 0.8.0 would skip a message that
+// exists only as a copy, and leave it out of an erasure.
+const CopiesSchema = 56
+
+// DelaysSchema is the schema version for which delayed tasks wait, and the own tasks that outlive their process. Release
+// 0.8.0 would let a worker claim a delayed task early, and would fail the attempt of an own task that waits for an exit.
+const DelaysSchema = 59
+
+// RolesSchema is the schema version for which the rules for roles wait. Release 0.8.0 would skip such a rule, and so
+// open its agent to all users.
+const RolesSchema = 56
+
+// HostsSchema is the schema version for which hosted implementations wait. Release 0.8.0 would give their launches to
+// any orchestrator that announces the profile.
+const HostsSchema = 62
+
 // FinalSchema remembers which schema version is known to be final. The zero value knows none. It is safe for
 // concurrent use.
 type FinalSchema struct{ version atomic.Int64 }

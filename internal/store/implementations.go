@@ -15,8 +15,10 @@ type Implementation struct {
 	// Overridable.
 	Params      map[string]string
 	Overridable []string
-	CreatedBy   string
-	CreatedAt   time.Time
+	// Hosted means that hosts run the agents, under the rules of launchers. It needs [HostsSchema].
+	Hosted    bool
+	CreatedBy string
+	CreatedAt time.Time
 }
 
 // MaxImplementations bounds the registry, because each gateway caches all of it.

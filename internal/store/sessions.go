@@ -37,6 +37,8 @@ type Sessions interface {
 	// ExpireSessions removes the records that were last begun or touched before a time,
 	// and returns their number.
 	ExpireSessions(ctx context.Context, before time.Time) (int64, error)
+	// HasAddress reports whether an address has a record or a stored backlog, and so counts in its workspace's quota.
+	HasAddress(ctx context.Context, address string) (bool, error)
 	// CountSessions returns the number of records by workspace.
 	CountSessions(ctx context.Context) (map[string]int64, error)
 }

@@ -65,6 +65,10 @@ type Positions interface {
 type Store interface {
 	Positions
 	Backlogs
+	Unfinished
+	Listings
+	Copies
+	Losses
 	Sessions
 	Pools
 	Retries

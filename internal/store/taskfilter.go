@@ -1,6 +1,9 @@
 package store
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // ByState reports whether the states are the most selective part of a filter. Most tasks are completed, so the index omits them.
 func (f *TaskFilter) ByState() bool {
@@ -11,3 +14,8 @@ func (f *TaskFilter) ByState() bool {
 // HasOwnIndex reports whether a filter has a better index than that of its workspace or the primary key.
 // That index is ordered by creation, so it does not serve ByID.
 func (f *TaskFilter) HasOwnIndex() bool { return f.Around != "" || f.RootCaller != "" || f.ByState() }
+
+// OfOneUser reports whether a filter lists what one user sees, in more than one conversation.
+func (f *TaskFilter) OfOneUser() bool {
+	return len(f.SeenBy) == 1 && strings.HasPrefix(f.SeenBy[0], "us::") && f.Owner+f.ConversationOwner == ""
+}

@@ -100,7 +100,8 @@ func (r Replay) NeedsJournal() bool { return r.Required && (r.Journal || r.Keeps
 
 // Task is a stored task.
 type Task struct {
-	// The first write sets these fields, and they never change.
+	// The first write sets these fields, and they never change. The exception is a creator's own task, which gets
+	// another Mode, Target and Implementation if it outlives its process.
 
 	// ID is a UUIDv7. Creator is an identity. Target is the identity of a targeted task or a
 	// launch. Implementation is that of the workers.
@@ -113,8 +114,12 @@ type Task struct {
 	IdempotencyKey  string
 	Class, Priority int32
 	// Precedence orders a call among those of other callers, highest first. It is the distance of
-	// Priority from the normal one, or 0 for a call in the tree of a user or an end user.
+	// Priority from the normal one, or 0 for a call in the tree of a user or an end user. It orders
+	// a task among those of other customers in the same way.
 	Precedence int32
+	// Customer is the user, pool, service or identity whose turn a pool's task takes in a fair queue. It gives no
+	// permission. It is empty for calls, and for the tasks that release 0.8.0 has stored.
+	Customer string
 	// Owner is set only for a call. It is the creator, or the user, pool or service whose calls the
 	// creator shares; package machine lists the forms. It scopes the call's idempotency key.
 	Owner string
@@ -153,7 +158,7 @@ type Task struct {
 	Launch string
 	// TokenHash is the hash of this attempt's task token, or empty.
 	TokenHash string
-	// Profile is the orchestrator profile of a launch.
+	// Profile is the orchestrator profile of a launch. For a hosted launch, it is the identity of the host.
 	Profile string
 	// Reason explains the state, for example with the error of a failed task.
 	Reason string
@@ -181,6 +186,8 @@ type Task struct {
 	// SilentWorkers lists the workers of a pool whose attempts had a report timeout, oldest first and separated by
 	// spaces. The next assignment prefers others.
 	SilentWorkers string
+	// DelayedUntil is the start time of an open task that has not become due yet, and otherwise zero.
+	DelayedUntil time.Time
 	// DeadlineAt is when a call fails unless it has ended, or zero.
 	DeadlineAt time.Time
 	// ParentAttempt is the latest attempt of a child's parent that has asked for the child.
@@ -200,6 +207,8 @@ type Task struct {
 	StatusWait string
 	// AnnounceEnd makes the next update add a [TaskEnd]. It has no column.
 	AnnounceEnd bool
+	// QueueChanged makes the next update also store Mode, Target, Implementation and DelayedUntil. It has no column.
+	QueueChanged bool
 
 	// BeatTasks changes these two, and Rev does not cover them. HeartbeatAt is the time of the last report of any
 	// kind. LastReport is the last one that readers may see, in the encoding of package taskevent, or nil.
@@ -217,6 +226,9 @@ const EndUserMark = "#"
 // IsCall reports whether the task is a call.
 func (t *Task) IsCall() bool { return t.Owner != "" }
 
+// Delayed reports whether the task waits for its start time.
+func (t *Task) Delayed() bool { return !t.DelayedUntil.IsZero() }
+
 // TaskFilter selects tasks. An empty field matches all. Page tokens contain a hash of its JSON
 // encoding, so renaming a field invalidates them.
 type TaskFilter struct {
@@ -230,7 +242,7 @@ type TaskFilter struct {
 	// It adds no children, which only the holder of their parent may read.
 	SharedBy    []string `json:",omitempty"`
 	SharedOwner string   `json:",omitempty"`
-	// OrViewer adds the tasks whose viewer has this user id to those of SeenBy. Viewer matches only such tasks.
+	// OrViewer adds the tasks whose viewer has this user id to those of SeenBy or Around. Viewer matches only such tasks.
 	OrViewer, Viewer string `json:",omitempty"`
 	// Around matches the tasks whose creator, worker or target is this identity. Like Creator,
 	// it may end in "::".
@@ -347,6 +359,7 @@ type Tasks interface {
 	CallFailures
 	PrivateReports
 	TaskEnds
+	DelayedTasks
 	HeldCalls
 	SearchIndex
 	AgentControls
@@ -362,13 +375,18 @@ type Tasks interface {
 	Schedules
 	Cards
 
-	// Task returns a task; ok is false if there is none. Only TaskPayload reads the payload;
-	// all other reads omit it.
+	// Task returns a task; ok is false if there is none. Like every read that returns a [Task],
+	// it omits the payload.
 	Task(ctx context.Context, id string) (t Task, ok bool, err error)
 	// TaskPayload returns [ErrNotFound] if retention or a restore has removed the task.
 	TaskPayload(ctx context.Context, id string) ([]byte, error)
+	// SmallPayloads returns the payloads of tasks by id. It omits those of more than maxBytes, and missing
+	// tasks. An empty payload is not nil.
+	SmallPayloads(ctx context.Context, ids []string, maxBytes int) (map[string][]byte, error)
 	// TaskByToken returns the task whose current attempt has a token with that hash.
 	TaskByToken(ctx context.Context, hash string) (t Task, ok bool, err error)
+	// TokenAttempts returns, by id, the current attempt of each of some tasks whose attempt has a token.
+	TokenAttempts(ctx context.Context, ids []string) (map[string]int32, error)
 	// Tasks returns up to limit tasks after a position, newest first.
 	Tasks(ctx context.Context, f TaskFilter, after TaskPage, limit int) ([]Task, error)
 	// QueuedTasks returns up to limit queued tasks that are not in a backoff, highest priority
@@ -403,7 +421,7 @@ type Tasks interface {
 	// task whose creator starts the worker itself.
 	TaskAssignments(ctx context.Context, gateway string) ([]TaskAssignment, error)
 	// TasksQueuedBefore returns up to limit tasks that have been queued since
-	// before the time, the oldest first.
+	// before the time, the oldest first. It omits delayed tasks.
 	TasksQueuedBefore(ctx context.Context, before time.Time, limit int) ([]Task, error)
 	// OpenTasks returns the number of a workspace's tasks that have not ended.
 	// Its cost does not depend on that number.

@@ -12,7 +12,7 @@ var (
 	// ErrNameUsed reports that the log has entries under a writer's producer name that the writer
 	// did not send (delivery rule P1).
 	ErrNameUsed = errors.New("streams: producer name has been used before")
-	// ErrNoEntry is returned by [Driver.Pick] for an offset without an entry.
+	// ErrNoEntry is returned by [Driver.Pick] for an offset without an entry, and never for a timeout.
 	ErrNoEntry = errors.New("streams: no entry at this offset")
 )
 
@@ -101,6 +101,12 @@ type Driver interface {
 
 	// Close closes the driver with all its producers and consumers.
 	Close() error
+}
+
+// Guarded is implemented by a [Driver] that applies the size limit itself, and can therefore delay it.
+type Guarded interface {
+	// Guard sets the function that returns the first offset that the size limit must spare. keepFrom does not block.
+	Guard(keepFrom func(partition int) (offset uint64))
 }
 
 // Picker receives an entry from [Driver.Pick], and returns the offset of the next one to read.

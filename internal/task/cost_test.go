@@ -255,7 +255,7 @@ func TestQueriesUseTheQueueIndexesOnSQLite(t *testing.T) {
 	file := sqlitetest.Open(t, filepath.Join(t.TempDir(), "aether.db"))
 	defer func() { _ = file.Close() }()
 	table := regexp.MustCompile(`^(SCAN|SEARCH) (tasks|p)\b`)
-	bounded := regexp.MustCompile(`INDEX (sqlite_autoindex_tasks_1 \(id=|tasks_(deadline|open_children|by_parent|by_tree|assigned|held_at|due|untold|starts|one_launch|queued_since|self_queue|launch_queue)\b)`)
+	bounded := regexp.MustCompile(`INDEX (sqlite_autoindex_tasks_1 \(id=|tasks_(deadline|open_children|by_parent|by_tree|assigned|held_at|due|untold|starts|one_launch|queued_since|waiting_since|self_queue|launch_queue)\b)`)
 	queue := regexp.MustCompile(`^SEARCH .*INDEX tasks_(pool|target)_(queue|calls)\b`)
 	err := file.Exclusive(context.Background(), func(db *sql.DB) error {
 		m := &meter{db: db, inspect: func(query string, args []any) {

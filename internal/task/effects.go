@@ -3,8 +3,11 @@ package task
 import (
 	"cmp"
 	"context"
+	"errors"
 
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/writer"
@@ -23,7 +26,9 @@ func (s *Service) permitChange(ctx context.Context, c *machine.Change) error {
 		}
 	}
 	if c.GrantCheck != nil && s.o.Grants != nil {
-		if denied := s.o.Grants.CheckTask(ctx, t.Grant.GrantID, t.Workspace, *c.GrantCheck); denied != nil {
+		denied := s.o.Grants.CheckTask(ctx, t.Grant.GrantID, t.Workspace, *c.GrantCheck)
+		// A membership lapses whenever its user stays offline, which a delayed task must outlast.
+		if denied != nil && !(t.Delayed() && errors.Is(denied, acl.ErrMembershipExpired)) {
 			return denied
 		}
 	}
@@ -36,6 +41,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	s.stats.Count(before, after)
 	s.stats.Agents.CountTokens(after, w.Output)
 	s.traces.Write(before, w)
+	s.Creation.CountDelay(before, after)
 	s.dispatcher.Observe(after)
 	s.transferGrant(before, after)
 	if effects.Has(machine.NotifyCreator) {
@@ -59,6 +65,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	}
 	if effects.Has(machine.Ended) {
 		s.recordEnd(c, after)
+		s.warnOfOnlyAttempt(c, after)
 		s.Notices.AnnounceEnd(after)
 		s.Creation.CountEnded(after)
 		s.noteEnded(after)
@@ -92,6 +99,18 @@ func (s *Service) recordEnd(c *machine.Change, after *store.Task) {
 		Kind: audit.Task, Actor: cmp.Or(c.Before.AssignedTo, after.Creator), Action: "task " + string(after.State), Target: after.ID,
 		Outcome: audit.OK, Detail: reason,
 	})
+}
+
+// warnOfOnlyAttempt names the option that would have retried a failed task. It omits the reason, which may quote a user.
+func (s *Service) warnOfOnlyAttempt(c *machine.Change, t *store.Task) {
+	if !c.OutOfAttempts || t.MaxAttempts > 1 || t.IsCall() || t.Mode == store.TaskStart {
+		return
+	}
+	leftOut, due := s.warnings.Allow(loglimit.ForRequests, s.o.Now(), t.Workspace)
+	if due {
+		s.o.Logger.Warn("a task has failed its only attempt; to have such tasks retried, create them with more attempts (Go: TaskSpec.Attempts)",
+			"task", t.ID, "type", t.Type, "workspace", t.Workspace, "left_out", leftOut)
+	}
 }
 
 // logUnhandled logs the events that an ended call has read and left unhandled.

@@ -17,8 +17,8 @@ func (s *Service) newParts() {
 	o := s.o
 	s.Notices = notify.New(notify.Options{
 		Errors: s.errors,
-		Events: s.events,
-		Store:  o.Store, Presence: o.Presence, Now: o.Now, Notify: o.Router.Notify, MaxPayload: o.Router.MaxPayload, Emit: o.Emit,
+		Events: s.events, Traces: s.traces,
+		Store: o.Store, Presence: o.Presence, Now: o.Now, Notify: o.Router.Notify, MaxPayload: o.Router.MaxPayload, Emit: o.Emit,
 	})
 	s.Writer = writer.New(s.ctx, writer.Options{
 		Notices: s.Notices,
@@ -49,12 +49,13 @@ func (s *Service) newParts() {
 		Traces: s.traces, Stats: &s.stats,
 		Store: o.Store, Files: o.Files, Grants: o.Grants, Rules: o.Rules, Shares: o.Shares, Audit: o.Audit, Logger: o.Logger,
 		Now: o.Now, Decide: o.Router.Decide, MaxPayload: o.Router.MaxPayload, Emit: o.Emit, NewToken: o.NewToken, MaxOpen: o.MaxOpen,
-		MaxDepth: o.MaxDepth, MaxTreeCalls: o.MaxTreeCalls,
+		MaxDepth: o.MaxDepth, MaxTreeCalls: o.MaxTreeCalls, PendingTrace: o.PendingTrace,
 	})
 	s.Queries = query.New(query.Options{
 		Errors: s.errors, Writer: s.Writer, Access: s.Access, Waits: s.Waits,
 		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Conversations: s.conversations, Controls: s.controls, Index: s.index,
-		Store: o.Store, Peers: o.Peers, Presence: o.Presence, Now: o.Now, Grace: o.Grace, MaxDepth: o.MaxDepth,
+		Traces: s.traces,
+		Store:  o.Store, Peers: o.Peers, Presence: o.Presence, Now: o.Now, Grace: o.Grace, MaxDepth: o.MaxDepth,
 	})
 	s.Turns = turn.New(s.ctx, turn.Options{
 		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Waits: s.Waits, Creation: s.Creation,

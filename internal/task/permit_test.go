@@ -19,7 +19,9 @@ import (
 // managers lets users manage every task.
 type managers struct{}
 
-func (managers) Unlisted(address.Address) bool { return false }
+func (managers) Unlisted(acl.Person, address.Address) bool { return false }
+
+func (managers) NamesRole(string, address.Address) bool { return false }
 
 func (managers) DecideCall(acl.Person, address.Address) acl.Decision {
 	return acl.Decision{Allowed: true}

@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/acl/workspace"
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
@@ -69,10 +70,14 @@ type Options struct {
 	Presence dispatch.Presence
 	// Feed reports the changes that other gateways make to pauses, limits and budgets.
 	Feed store.Feed
-	// Tracer exports the spans of calls; nil: none.
+	// Tracer exports the spans of calls, tasks and launches; nil: none.
 	Tracer *tracing.Tracer
+	// PendingTrace returns the traceparent of an address's oldest pending message, or "". It may be nil.
+	PendingTrace func(ctx context.Context, a address.Address) string
 	// HideErrors keeps the errors of handlers from users and end users.
 	HideErrors bool
+	// FairQueues makes the customers of a pool's tasks take turns.
+	FairQueues bool
 	// Search keeps the full-text index of calls.
 	Search bool
 	// Shares bounds the background work that uses the store at once.
@@ -177,8 +182,9 @@ type Service struct {
 	ctx    context.Context
 	cancel context.CancelFunc
 
-	machine machine.Machine
-	errors  *taskwire.Errors
+	machine  machine.Machine
+	errors   *taskwire.Errors
+	warnings loglimit.Limiter // by workspace
 
 	events     *taskevent.Service
 	ended      ended
@@ -225,6 +231,7 @@ func New(o Options) *Service {
 		Store: o.Store, Machine: &s.machine, Peers: o.Peers, Presence: o.Presence, Chores: s.chores, Launches: &s.stats.Launches,
 		Accepting: s.o.Accepting, NewToken: o.NewToken, Logger: s.o.Logger, LogFailure: s.errors.LogFailure, Now: s.o.Now,
 		ClaimWait: s.o.ClaimWait, MaxAssigned: create.MostOpen(s.o.MaxOpen), Controls: s.controls, RoomWaits: s.RoomWaits,
+		FairQueues: o.FairQueues,
 	})
 	// The parts do not exist yet, so their callbacks are closures. None runs before a worker or a reader has joined.
 	s.events = taskevent.New(taskevent.Options{

@@ -1,7 +1,7 @@
-// Connects to the gateway as the customer, and shows her jobs.
+// Connects to the gateway as the customer, and shows her tasks.
 
 import { connect } from "./aether.js";
-import { Jobs } from "./jobs.js";
+import { Tasks } from "./tasks.js";
 
 /** @type {(selector: string, parent?: ParentNode) => any} */
 const $ = (selector, parent = document) => parent.querySelector(selector);
@@ -37,7 +37,7 @@ async function open() {
     waitForLog: true, // a send waits while the gateway's broker restarts
     recover: true, // get the broadcasts that were sent during a reconnect
   });
-  const jobs = new Jobs(session, user, () => showJobs(jobs));
+  const tasks = new Tasks(session, user, () => showTasks(tasks));
 
   showConnection(session.state);
   session.on("state", () => showConnection(session.state));
@@ -47,7 +47,7 @@ async function open() {
   const menu = $("#workspace");
   fillSelect(menu, workspaces, workspace);
   menu.onchange = async () => {
-    await act(menu, () => jobs.switchTo(menu.value));
+    await act(menu, () => tasks.switchTo(menu.value));
     menu.value = session.workspace;
     query.set("workspace", session.workspace);
     history.replaceState(null, "", `?${query}`);
@@ -56,30 +56,30 @@ async function open() {
   const form = $("#order");
   form.onsubmit = (event) => {
     event.preventDefault();
-    void act($("#start"), () => jobs.start(valuesOf(form)));
+    void act($("#start"), () => tasks.start(valuesOf(form)));
   };
   $("#start").disabled = menu.disabled = false;
 }
 
-/** @param {Jobs} jobs */
-function showJobs(jobs) {
-  const list = $("#jobs");
-  const rows = jobs.list().map((job) => {
-    const row = document.getElementById(job.id) ?? $("#job").content.firstElementChild.cloneNode(true);
-    row.id = job.id;
-    row.dataset.status = $(".status", row).textContent = job.status;
-    $("h3", row).textContent = $("progress", row).ariaLabel = job.title;
-    $("progress", row).value = job.completion;
-    $(".detail", row).textContent = job.detail;
-    $("button", row).hidden = !job.cancellable;
-    $("button", row).ariaLabel = `Cancel ${job.title}`;
-    $("button", row).onclick = () => act($("button", row), () => jobs.cancel(job.id));
+/** @param {Tasks} tasks */
+function showTasks(tasks) {
+  const list = $("#tasks");
+  const rows = tasks.list().map((task) => {
+    const row = document.getElementById(task.id) ?? $("#task").content.firstElementChild.cloneNode(true);
+    row.id = task.id;
+    row.dataset.status = $(".status", row).textContent = task.status;
+    $("h3", row).textContent = $("progress", row).ariaLabel = task.title;
+    $("progress", row).value = task.completion;
+    $(".detail", row).textContent = task.detail;
+    $("button", row).hidden = !task.cancellable;
+    $("button", row).ariaLabel = `Cancel ${task.title}`;
+    $("button", row).onclick = () => act($("button", row), () => tasks.cancel(task.id));
     return row;
   });
   // Rows stay in place, so that a button keeps its focus.
   for (const row of [...list.children]) if (!rows.includes(row)) row.remove();
   for (const [i, row] of rows.entries()) if (list.children[i] !== row) list.insertBefore(row, list.children[i] ?? null);
-  $("#empty").hidden = !jobs.loaded || rows.length > 0;
+  $("#empty").hidden = !tasks.loaded || rows.length > 0;
 }
 
 /** @param {string} state */

@@ -18,6 +18,8 @@ type Task struct {
 	To address.Address
 	// Delegate is the worker's identity, or empty while the task is unassigned.
 	Delegate string
+	// StartAt is the start time of a delayed task, or zero.
+	StartAt time.Time
 }
 
 // ForTask checks that the authorization allows creating the task, and derives a grant that the
@@ -43,6 +45,9 @@ func (s *Service) ForTask(ctx context.Context, c *Caller, authorization *aetherv
 	g, err := s.deriveForTask(e, c, t)
 	if err != nil {
 		return store.TaskGrant{}, err
+	}
+	if !t.StartAt.Before(g.RenewableUntil) {
+		return store.TaskGrant{}, errArgument("start_at: the grant expires at %s, before the task would start; use a grant that expires later", formatTime(g.RenewableUntil))
 	}
 	if err := s.add(ctx, "grant derive", g); err != nil {
 		return store.TaskGrant{}, err

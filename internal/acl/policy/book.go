@@ -18,6 +18,7 @@ type Book struct {
 	store      store.Rules // nil means no rules
 	limit      int
 	userAgents UserAgents
+	removals   Removals // nil without workspaces.isolate
 
 	set atomic.Pointer[Set]
 
@@ -56,9 +57,15 @@ func (b *Book) Effect(p *acl.Principal, action acl.Action, a address.Address) ac
 }
 
 // Unlisted implements [acl.Rules].
-func (b *Book) Unlisted(a address.Address) bool {
+func (b *Book) Unlisted(who acl.Person, a address.Address) bool {
 	s := b.set.Load()
-	return s == nil || s.Unlisted(a)
+	return s == nil || s.Unlisted(who, a)
+}
+
+// NamesRole implements [acl.Rules].
+func (b *Book) NamesRole(role string, a address.Address) bool {
+	s := b.set.Load()
+	return s != nil && s.NamesRole(role, a)
 }
 
 // DecideCall implements [acl.Rules].
@@ -147,7 +154,7 @@ func (b *Book) load(ctx context.Context, force bool) error {
 		return err
 	}
 	set := NewSet(rules)
-	set.userAgents = b.userAgents
+	set.userAgents, set.removals = b.userAgents, b.removals
 	b.set.Store(set)
 	b.version, b.loaded = version, true
 	return nil

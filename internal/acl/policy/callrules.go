@@ -3,6 +3,7 @@ package policy
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -12,13 +13,27 @@ import (
 
 // A rule with the action call names people and pools. It shares the trie of the other rules, in which a
 // user is us::ID::*, and an end user sv::SERVICE::DIGEST. An end user's name can have any character, so
-// only its digest is a valid segment.
+// only its digest is a valid segment. The same holds for a role's name.
 
 // maxEndUser is the length of an end user's name, in bytes.
 const maxEndUser = 256
 
 // agent is a workspace and an implementation. In a rule, each may be *.
 type agent struct{ workspace, implementation string }
+
+func agentAt(a address.Address) agent { return agent{a.Workspace(), a.Implementation()} }
+
+func (pattern agent) covers(a agent) bool {
+	return fitsSegment(pattern.workspace, a.workspace) && fitsSegment(pattern.implementation, a.implementation)
+}
+
+// agentPatterns marks the agents that rules name.
+type agentPatterns map[agent]bool
+
+// match reports whether a marked pattern covers an agent.
+func (m agentPatterns) match(a agent) bool {
+	return m[a] || m[agent{a.workspace, "*"}] || m[agent{"*", a.implementation}] || m[agent{"*", "*"}]
+}
 
 // segmentsOf returns the name of a person in the trie.
 func segmentsOf(who acl.Person) [3]string {
@@ -28,8 +43,12 @@ func segmentsOf(who acl.Person) [3]string {
 	case who.Name == "*":
 		return [3]string{"sv", who.Service, "*"}
 	}
-	digest := sha256.Sum256([]byte(who.Name))
-	return [3]string{"sv", who.Service, hex.EncodeToString(digest[:16])}
+	return [3]string{"sv", who.Service, digestOf(who.Name)}
+}
+
+func digestOf(name string) string {
+	digest := sha256.Sum256([]byte(name))
+	return hex.EncodeToString(digest[:16])
 }
 
 // parseCallRule checks the forms of a call rule's patterns, and returns its principal as the trie has it.
@@ -40,12 +59,15 @@ func (r *Rule) parseCallRule() (principal string, err error) {
 		return "", invalid("address", "is %.64q; a call rule names a pool, such as tb::shop::billing, which stands for all addresses of that agent", r.Address)
 	}
 	r.agent = agent{pool[1], pool[2]}
+	if r.role != "" {
+		return RolePrefix + digestOf(r.role), nil
+	}
 	who := acl.PersonOf(r.Principal)
 	isUser := r.Principal == "us::"+who.Name+"::*"
 	isEndUser := who.Service != "" && r.Principal == "sv::"+who.Service+"#"+who.Name
 	switch {
 	case !isUser && !isEndUser:
-		return "", invalid("principal", "is %.64q; a call rule names all windows of a user, such as us::ann::*, or an end user, such as sv::web#ann", r.Principal)
+		return "", invalid("principal", "is %.64q; a call rule names all windows of a user, such as us::ann::*, a role, such as role::hr, or an end user, such as sv::web#ann", r.Principal)
 	case len(who.Name) > maxEndUser || !utf8.ValidString(who.Name):
 		return "", invalid("principal", "must have a name of at most %d bytes of UTF-8", maxEndUser)
 	case who.Name != "*" && strings.Contains(who.Name, "*"):
@@ -62,10 +84,10 @@ func (s *Set) DecideCall(who acl.Person, a address.Address) acl.Decision {
 	}
 	person := segmentsOf(who)
 	if a.Prefix() != address.PrefixAllAgents {
-		return s.decideAgent(person[:], agent{a.Workspace(), a.Implementation()})
+		return s.decideAgent(person[:], who.Roles, agentAt(a))
 	}
 	for named := range s.reserved {
-		d := s.decideAgent(person[:], agent{a.Workspace(), named.implementation})
+		d := s.decideAgent(person[:], who.Roles, agent{a.Workspace(), named.implementation})
 		if !d.Allowed {
 			return d
 		}
@@ -73,20 +95,15 @@ func (s *Set) DecideCall(who acl.Person, a address.Address) acl.Decision {
 	return acl.Decision{Allowed: true}
 }
 
-func (s *Set) decideAgent(person []string, to agent) acl.Decision {
+func (s *Set) decideAgent(person []string, roles *acl.Roles, to agent) acl.Decision {
 	effect := s.actions[acl.ActionCall].find([]string{"tb", to.workspace, to.implementation}, person, 0).effect()
 	switch {
 	case effect == acl.Deny:
 		return acl.Decision{Reason: acl.ReasonCallRule}
-	case effect == acl.NoEffect && s.isReserved(to):
+	case effect == acl.NoEffect && s.reserved.match(to) && !s.allowsAnyRole(roles, to):
 		return acl.Decision{Reason: acl.ReasonReserved}
 	}
 	return acl.Decision{Allowed: true}
-}
-
-// isReserved reports whether an allow rule with the action call matches an agent.
-func (s *Set) isReserved(a agent) bool {
-	return s.reserved[a] || s.reserved[agent{a.workspace, "*"}] || s.reserved[agent{"*", a.implementation}] || s.reserved[agent{"*", "*"}]
 }
 
 // callRulesFor lists the call rules that match a person and an address. If the agent is reserved for
@@ -102,7 +119,8 @@ func (s *Set) callRulesFor(who acl.Person, a address.Address) (list []*Rule) {
 			continue
 		}
 		reached := a.Prefix() == address.PrefixAllAgents || fitsSegment(r.agent.implementation, a.Implementation())
-		concerned := r.principal.Match(strings.Join(person[:], "::")) || forOthers && r.effect == acl.Allow
+		hasRole := slices.Contains(who.Roles.In(a.Workspace()), r.role)
+		concerned := hasRole || r.principal.Match(strings.Join(person[:], "::")) || forOthers && r.effect == acl.Allow
 		if reached && concerned {
 			list = append(list, r)
 		}

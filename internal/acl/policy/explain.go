@@ -41,6 +41,9 @@ func (s *Set) Explain(p *acl.Principal, a address.Address, m acl.Members) Explan
 			e.Text += "; other agents may not call it for this user either: " + indirect.Reason.String()
 		}
 	}
+	if !e.Decision.Allowed && s.separates(p, a) {
+		e.Text += "; an operator has removed the user from the workspace, so with workspaces.isolate no allow rule applies"
+	}
 	return e
 }
 

@@ -26,7 +26,8 @@ type Rule struct {
 	effect             acl.Effect
 	action             acl.Action
 	principal, address *subject.Pattern
-	agent              agent // only of a call rule
+	agent              agent  // only of a call rule
+	role               string // only of a call rule for a role
 }
 
 // InvalidError describes an invalid rule.
@@ -59,7 +60,10 @@ func Compile(r store.Rule) (*Rule, error) {
 	if g != subject.Strict && g != subject.Subtree {
 		return nil, invalid("grammar", "is %.32q; expected strict or subtree", r.Grammar)
 	}
-	var err error
+	err := c.parseRole()
+	if err != nil {
+		return nil, err
+	}
 	principal := r.Principal
 	if c.action == acl.ActionCall {
 		principal, err = c.parseCallRule()
@@ -67,7 +71,7 @@ func Compile(r store.Rule) (*Rule, error) {
 			return nil, err
 		}
 	}
-	c.principal, err = pattern("principal", g, principal, identityForms)
+	c.principal, err = pattern("principal", g, principal, c.principalForms())
 	if err != nil {
 		return nil, err
 	}
@@ -88,6 +92,14 @@ func Compile(r store.Rule) (*Rule, error) {
 		}
 	}
 	return c, nil
+}
+
+// principalForms returns the forms of the names that the rule's principal can match. A role is no identity.
+func (r *Rule) principalForms() []form {
+	if r.role != "" {
+		return nil
+	}
+	return identityForms
 }
 
 // AddressPattern compiles an address pattern in the subtree grammar. The error is an

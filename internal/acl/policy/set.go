@@ -18,16 +18,19 @@ import (
 type Set struct {
 	rules   []*Rule
 	actions [256]*node // by action
+	// agentsOfRole has the pools that call rules allow to each role.
+	agentsOfRole map[string]agentPatterns
 	// reserved has the pool of each call rule, and whether an allow rule is among those.
-	reserved   map[agent]bool
+	reserved   agentPatterns
 	userAgents UserAgents
+	removals   Removals // see [Book.Isolate]; may be nil
 }
 
 var _ acl.Rules = (*Set)(nil)
 
 // NewSet builds a set from compiled rules.
 func NewSet(rules []*Rule) *Set {
-	s := &Set{rules: rules, reserved: map[agent]bool{}}
+	s := &Set{rules: rules, reserved: agentPatterns{}, agentsOfRole: map[string]agentPatterns{}}
 	for _, r := range rules {
 		root := &s.actions[r.action]
 		if *root == nil {
@@ -36,6 +39,9 @@ func NewSet(rules []*Rule) *Set {
 		(*root).add(r.address, r.principal, effectsOf(r.effect))
 		if r.action == acl.ActionCall {
 			s.reserved[r.agent] = s.reserved[r.agent] || r.effect == acl.Allow
+		}
+		if r.role != "" {
+			s.addRoleRule(r)
 		}
 	}
 	return s
@@ -69,7 +75,11 @@ func (s *Set) Effect(p *acl.Principal, action acl.Action, a address.Address) acl
 	if m == 0 {
 		return acl.Deny
 	}
-	return root.match(target[:n], identity[:m]).effect()
+	effect := root.match(target[:n], identity[:m]).effect()
+	if effect == acl.Allow && s.separates(p, a) {
+		return acl.NoEffect
+	}
+	return effect
 }
 
 // isReplica reports whether the segments of a name are those of an agent's replica. Rules match it

@@ -1,30 +1,82 @@
 package policy
 
 import (
+	"slices"
 	"strings"
 
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // UserAgents lists the agents that users may reach, each as WORKSPACE::IMPLEMENTATION, where * stands
-// for a segment. A nil list restricts nothing, and an empty one lists no agent.
+// for a segment. A third segment, {user} or {role}, limits an entry to the instances that are named after the
+// user or one of her roles. A nil list restricts nothing, and an empty one lists no agent.
 type UserAgents []string
 
+// opening says which addresses of one agent the list opens.
+type opening struct{ all, ofUser, ofRoles bool }
+
+func (list UserAgents) openingOf(a address.Address) (o opening) {
+	for _, entry := range list {
+		workspace, rest, _ := strings.Cut(entry, "::")
+		implementation, placeholder, _ := strings.Cut(rest, "::")
+		if !(agent{workspace, implementation}).covers(agentAt(a)) {
+			continue
+		}
+		switch placeholder {
+		case "":
+			return opening{all: true}
+		case "{user}":
+			o.ofUser = true
+		case "{role}":
+			o.ofRoles = true
+		}
+	}
+	return o
+}
+
 // Unlisted implements [acl.Rules]. No list covers a broadcast.
-func (s *Set) Unlisted(a address.Address) bool {
+func (s *Set) Unlisted(who acl.Person, a address.Address) bool {
 	if s.userAgents == nil {
 		return false
 	}
 	if a.Prefix() == address.PrefixAllAgents {
 		return true
 	}
-	for _, entry := range s.userAgents {
-		workspace, implementation, _ := strings.Cut(entry, "::")
-		if fitsSegment(workspace, a.Workspace()) && fitsSegment(implementation, a.Implementation()) {
-			return false
+	open := s.userAgents.openingOf(a)
+	if open.all {
+		return false
+	}
+	isInstance := a.Prefix() == address.PrefixAgent || a.Prefix() == address.PrefixUniqueTask
+	isOwn := open.ofUser && a.Specifier() == who.Name || open.ofRoles && slices.Contains(who.Roles.In(a.Workspace()), a.Specifier())
+	return !isInstance || !isOwn
+}
+
+// OwnInstances returns the addresses that placeholders open to p, of the agent that has the address a. They are
+// those of unique tasks if a is one. The caller must still check the rules for each.
+func (b *Book) OwnInstances(p *acl.Principal, a address.Address) (list []address.Address) {
+	if p.Kind != acl.User {
+		return nil
+	}
+	open := b.userAgents.openingOf(a)
+	var specifiers []string
+	if open.ofUser {
+		specifiers = append(specifiers, p.Address.UserID())
+	}
+	if open.ofRoles {
+		specifiers = append(specifiers, p.Roles.Kept(a.Workspace(), a, b)...)
+	}
+	instance := address.Agent
+	if a.Prefix() == address.PrefixUniqueTask {
+		instance = address.UniqueTask
+	}
+	for _, specifier := range specifiers {
+		own, err := instance(a.Workspace(), a.Implementation(), specifier)
+		if err == nil && !slices.Contains(list, own) { // not every role is a valid specifier
+			list = append(list, own)
 		}
 	}
-	return true
+	return list
 }
 
 func fitsSegment(pattern, segment string) bool { return pattern == "*" || pattern == segment }

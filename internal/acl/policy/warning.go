@@ -48,7 +48,7 @@ func Warnings(r *Rule, others []*Rule) (list []Warning) {
 	if !onAddresses(r.action) {
 		forms = nil
 	}
-	list = append(list, patternWarnings("principal", r.principal, identityForms)...)
+	list = append(list, patternWarnings("principal", r.principal, r.principalForms())...)
 	list = append(list, patternWarnings("address", r.address, forms)...)
 	if r.effect == acl.Allow && r.action == acl.ActionSend {
 		switch opensAny, matchesAny := opens(r.principal, r.address); {
@@ -101,7 +101,7 @@ func bypassWarnings(r *Rule, others []*Rule) (list []Warning) {
 		if badPrincipal != nil || badTarget != nil || closes(r) || slices.ContainsFunc(others, closes) {
 			return
 		}
-		command := "gateway rule add deny --principal " + shellQuote(principal) + " --address " + shellQuote(target)
+		command := acl.RuleCommand(acl.Deny, principal, target)
 		if r.Grammar != "strict" {
 			command += " --grammar " + r.Grammar
 		}
@@ -123,8 +123,6 @@ func bypassWarnings(r *Rule, others []*Rule) (list []Warning) {
 	}
 	return list
 }
-
-func shellQuote(s string) string { return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'" }
 
 func contradiction(e acl.Effect, n int) string {
 	if e == acl.Deny {

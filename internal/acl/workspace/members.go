@@ -202,6 +202,25 @@ func (m *Members) Barred(user, workspace string) bool {
 	return m.users[user][workspace].Override == store.OverrideOut
 }
 
+// BarredFromUser reports whether the other user receives the messages of some workspaces, and an operator
+// has removed the user from all of those.
+func (m *Members) BarredFromUser(user, other string) (barred bool) {
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+	now := m.now()
+	for ws, known := range m.users[other] {
+		receives := known.Member(now) && m.registry.Exists(ws) || m.lapseOf(known) == acl.InGrace
+		if !receives {
+			continue
+		}
+		if m.users[user][ws].Override != store.OverrideOut {
+			return false
+		}
+		barred = true
+	}
+	return barred
+}
+
 // EndedOverrides returns [store.Membership.EndedOverrides].
 func (m *Members) EndedOverrides(user, workspace string) int64 {
 	m.mu.RLock()

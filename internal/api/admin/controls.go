@@ -77,7 +77,7 @@ func (s *Service) controlAgent(ctx context.Context, r *adminv1.ControlAgentReque
 		return nil, err
 	}
 	if r.GetTokensPerCall() > 0 || r.GetTokensPerCallerDay() > 0 {
-		err = s.requirePermissionsSchema(ctx, "a budget")
+		err = s.requireSchema(ctx, store.EventsAndPermissionsSchema, "a budget")
 		if err != nil {
 			return nil, err
 		}

@@ -142,7 +142,7 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 	if err != nil {
 		return err
 	}
-	return errors.Join(s.revokeUser(ctx, p.name), s.o.Store.DeletePrivateReports(ctx, p.caller),
+	return errors.Join(s.revokeUser(ctx, p.name), s.o.Store.EraseCopies(ctx, p.name), s.o.Store.DeletePrivateReports(ctx, p.caller),
 		s.purgeDeadLetters(ctx, deadletter.Filter{Source: p.caller}), s.purgeDeadLetters(ctx, deadletter.Filter{Prefix: p.caller}))
 }
 
@@ -249,7 +249,9 @@ func (s *Service) remaining(ctx context.Context, p person, keep store.Retention,
 		}
 		list = append(list, messages,
 			retained("revoked API keys and grants", trust.KeepKeys), retained("the user id in the revocation, ended memberships, positions and rules", 0),
-			&adminv1.RemainingData{What: "active launches that the user triggered", Until: "they end, and expire or you repeat the erasure"})
+			&adminv1.RemainingData{What: "active launches that the user triggered", Until: "they end, and expire or you repeat the erasure"},
+			retained("ended launches of agents whose address has the user id", keep.Tasks),
+			&adminv1.RemainingData{What: "notices of the ends of the user's tasks, with their errors", Until: "the log's retention removes them"})
 	}
 	versionsRemain := s.o.Files.MayKeepVersions(ctx)
 	if versionsRemain {

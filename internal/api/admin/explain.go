@@ -36,6 +36,9 @@ func (s *Service) ExplainSend(ctx context.Context, r *adminv1.ExplainSendRequest
 	if err != nil {
 		return nil, status.Error(codes.InvalidArgument, err.Error())
 	}
+	if len(r.GetRoles()) > 0 && p.Kind != acl.User {
+		return nil, status.Errorf(codes.InvalidArgument, "only users have roles, and %.64q is not a user", r.GetIdentity())
+	}
 	p.Isolated = s.o.Isolate
 	set := s.o.Rules.Set()
 	if set == nil {
@@ -51,6 +54,7 @@ func (s *Service) ExplainSend(ctx context.Context, r *adminv1.ExplainSendRequest
 		response.WorkspaceFrom = s.place(ctx, p, a)
 	}
 	response.Workspace = p.Workspace
+	p.Roles = acl.NewRoles(p.Workspaces, r.GetRoles(), nil)
 	e := set.Explain(p, a, s.o.Members)
 	response.Allowed, response.Reason = e.Decision.Allowed, reason(p, e.Decision, e.Text)
 	response.AllowedWithoutRules, response.ReasonWithoutRules = e.Before.Allowed, reason(p, e.Before, e.BeforeText)

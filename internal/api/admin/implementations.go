@@ -28,7 +28,7 @@ type Implementations interface {
 func implementationOf(i store.Implementation) *adminv1.Implementation {
 	return &adminv1.Implementation{
 		Implementation: i.Name, Workspace: i.Workspace, Profile: i.Profile, LaunchParams: orchestrator.RedactParams(i.Params), Overridable: i.Overridable,
-		CreatedBy: i.CreatedBy, CreatedAt: i.CreatedAt.Unix(),
+		CreatedBy: i.CreatedBy, CreatedAt: i.CreatedAt.Unix(), Hosted: i.Hosted,
 	}
 }
 
@@ -40,10 +40,13 @@ func (s *Service) RegisterImplementation(ctx context.Context, r *adminv1.Registe
 		s.noImplementations(), checkVisible("the implementation", x.GetImplementation(), "the workspace", x.GetWorkspace(), "the profile", x.GetProfile()),
 		checkAllVisible("a launch parameter", slices.Collect(maps.Keys(x.GetLaunchParams()))), checkAllVisible("a launch parameter", x.GetOverridable()),
 	)
+	if err == nil && x.GetHosted() {
+		err = s.requireSchema(ctx, store.HostsSchema, "a hosted implementation")
+	}
 	if err == nil {
 		i, err = s.o.Implementations.Put(ctx, store.Implementation{
 			Name: x.GetImplementation(), Workspace: x.GetWorkspace(), Profile: x.GetProfile(), Params: x.GetLaunchParams(), Overridable: x.GetOverridable(),
-			CreatedBy: operatorOf(ctx).Name,
+			Hosted: x.GetHosted(), CreatedBy: operatorOf(ctx).Name,
 		})
 		err = s.implementationError("register the implementation", err)
 	}

@@ -3,7 +3,9 @@ package admin
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strconv"
+	"strings"
 
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -44,7 +46,11 @@ func (s *Service) AddRule(ctx context.Context, r *adminv1.AddRuleRequest) (*admi
 		return nil, err
 	}
 	if x.GetAction() == acl.ActionCall.String() {
-		err := s.requirePermissionsSchema(ctx, "a rule with the action call")
+		version, feature := int64(store.EventsAndPermissionsSchema), "a rule with the action call"
+		if strings.HasPrefix(x.GetPrincipal(), policy.RolePrefix) {
+			version, feature = store.RolesSchema, fmt.Sprintf("a rule for a role (%.64q)", x.GetPrincipal())
+		}
+		err := s.requireSchema(ctx, version, feature)
 		if err != nil {
 			return nil, err
 		}
@@ -82,9 +88,9 @@ func (s *Service) isUnknownPool(ctx context.Context, pattern string) bool {
 	return err == nil && !known
 }
 
-// requirePermissionsSchema rejects a feature while a gateway that would not enforce it can use the database.
-func (s *Service) requirePermissionsSchema(ctx context.Context, feature string) error {
-	err := s.o.Store.RequireFinal(ctx, store.EventsAndPermissionsSchema, feature)
+// requireSchema rejects a feature while a gateway that would not enforce it can use the database.
+func (s *Service) requireSchema(ctx context.Context, version int64, feature string) error {
+	err := s.o.Store.RequireFinal(ctx, version, feature)
 	if notFinal, ok := errors.AsType[*store.NotFinalError](err); ok {
 		return status.Error(codes.FailedPrecondition, notFinal.Error())
 	}

@@ -41,10 +41,11 @@ type Sessions interface {
 	Kick(target, reason string) []session.Info
 }
 
-// Router provides the message counters, and the deliveries that take long.
+// Router provides the message counters, the deliveries that take long, and the way in which the quota counts.
 type Router interface {
 	Stats() *router.Stats
 	SlowDeliveries(age time.Duration, n int) []inspect.Open
+	QuotaFallback() string
 }
 
 // Leases locks an address while an operator moves its position.

@@ -42,6 +42,7 @@ func taskMessage(i *aetherv1.TaskInfo) *adminv1.Task {
 		ParentTaskId: i.GetParentTaskId(), RootTaskId: i.GetRootTaskId(), DisconnectedAt: i.GetDisconnectedAt(), PausedAt: i.GetPausedAt(),
 		ContextId: i.GetContextId(), CorrelationId: i.GetCorrelationId(), QueueReason: cmp.Or(i.GetQueueReason(), waitReason(i)),
 		ReportTimeoutMs: i.GetReportTimeoutMs(), LastReport: reportMessage(i.GetLastReport()), Viewer: i.GetViewer(), Notify: i.GetNotify(),
+		StartAtMs: i.GetStartAtMs(),
 	}
 }
 
@@ -144,6 +145,9 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 	f := store.TaskFilter{Type: r.GetTaskType(), Around: query.AllWindows(r.GetIdentity()), ParentID: r.GetParentTaskId(), ContextID: r.GetContextId(), Implementation: r.GetImplementation()}
 	if r.GetWorkspace() != "" {
 		f.Workspaces = []string{r.GetWorkspace()}
+	}
+	if user, ok := address.ParseUser(strings.TrimSuffix(f.Around, "::")); ok && r.GetIncludeViewed() {
+		f.OrViewer = user
 	}
 	if r.GetWithoutReplicas() {
 		f.NotLaunchesOfType = machine.TypeReplica

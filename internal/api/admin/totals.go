@@ -30,24 +30,29 @@ func (s *Service) Totals(ctx context.Context, request *adminv1.TotalsRequest) (*
 	ctx, cancel := partialTime(ctx, totalsTimeout)
 	defer cancel()
 	var (
-		near                       []census.NearLimit
-		endpoints                  []store.WebhookCount
-		failing                    census.Failures
-		routes                     []*adminv1.RouteWait
-		limits, webhooks, failures census.Total
-		warnings                   sync.WaitGroup
+		near                                        []census.NearLimit
+		endpoints                                   []store.WebhookCount
+		failing                                     census.Failures
+		routes                                      []*adminv1.RouteWait
+		lost                                        []store.Loss
+		unserved                                    []census.Unserved
+		limits, webhooks, failures, losses, workers census.Total
+		warnings                                    sync.WaitGroup
 	)
 	if request.GetWithWarnings() {
 		warnings.Go(func() { routes = s.routeWaits(ctx) })
 		warnings.Go(func() { near, limits.At, limits.Err = s.o.Census.NearLimits(ctx) })
 		warnings.Go(func() { endpoints, webhooks.At, webhooks.Err = s.o.Census.Webhooks(ctx) })
 		warnings.Go(func() { failing, failures.At, failures.Err = s.o.Census.Failures(ctx) })
+		warnings.Go(func() { lost, losses.At, losses.Err = s.o.Census.Losses(ctx) })
+		warnings.Go(func() { unserved, workers.At, workers.Err = s.o.Census.Unserved(ctx) })
 	}
 	t := s.o.Census.Totals(ctx)
 	warnings.Wait()
 	r := &adminv1.TotalsResponse{
 		BacklogMessages: t.Backlog.Items, BacklogAddresses: t.Backlog.Queues, OldestMessageMs: t.Backlog.OldestMS,
 		QueuedTasks: t.Tasks.Items, OldestQueuedTaskMs: t.Tasks.OldestMS, DeadLetters: t.DeadLetters.Items, RouteWaits: routes,
+		ClosedWindowMessages: t.ClosedWindows.Items, OldestAwaitedMessageMs: &t.Awaited.OldestMS,
 	}
 	note := func(name string, total census.Total) {
 		if total.Err != nil {
@@ -64,15 +69,34 @@ func (s *Service) Totals(ctx context.Context, request *adminv1.TotalsRequest) (*
 	note("tasks", t.Tasks)
 	note("dead_letters", t.DeadLetters)
 	if request.GetWithWarnings() {
+		r.BlockingTasks = s.blockingTasks()
+		if s.o.Tasks != nil {
+			r.CallsWaitingForRoom = int64(s.o.Tasks.RoomWaits.Count())
+		}
+		if s.o.Storage.Limit() > 0 {
+			r.QuotaFallback = s.o.Router.QuotaFallback()
+		}
 		note("limits", limits)
 		note("webhooks", webhooks)
 		note("failures", failures)
+		note("losses", losses)
+		if t.Backlog.Err == nil && t.Tasks.Err == nil { // it needs these two counts
+			note("unserved", workers)
+		}
 		if failures.Err == nil {
-			r.Failures = failureCounts(failing)
+			r.Failures, r.Tasks = failureCounts(failing), callCounts(failing.AllTasks)
+		}
+	}
+	for _, u := range unserved[:min(len(unserved), maxNamed)] {
+		if s.o.Now().Sub(time.UnixMilli(u.OldestMS)) > census.UnservedAfter {
+			r.Unserved = append(r.Unserved, &adminv1.UnservedAddress{Address: u.Address, OldestMs: u.OldestMS})
 		}
 	}
 	for _, n := range near {
-		r.NearLimits = append(r.NearLimits, &adminv1.NearLimit{Workspace: n.Workspace, Key: n.Key, Used: n.Used, Limit: n.Limit})
+		r.NearLimits = append(r.NearLimits, &adminv1.NearLimit{Workspace: n.Workspace, Holder: n.Holder, Key: n.Key, Used: n.Used, Limit: n.Limit})
+	}
+	for _, loss := range census.RecentLosses(lost, s.o.Now()) {
+		r.MessageLosses = append(r.MessageLosses, &adminv1.MessageLoss{Kind: string(loss.Kind), Workspace: loss.Workspace, Messages: loss.Messages, FoundAtMs: loss.FoundMS})
 	}
 	for _, loss := range s.o.Inspector.Losses() {
 		r.LogLosses = append(r.LogLosses, &adminv1.LogLoss{Partition: int32(loss.Partition), FoundAtMs: loss.FoundAt.UnixMilli(), Damaged: loss.Damaged})
@@ -85,11 +109,22 @@ func (s *Service) Totals(ctx context.Context, request *adminv1.TotalsRequest) (*
 	return r, nil
 }
 
-func failureCounts(f census.Failures) *adminv1.FailureCounts {
-	counts := &adminv1.FailureCounts{FailingLaunches: int64(len(f.Launches))}
-	for _, tasks := range f.Tasks {
-		counts.FailedTasks += tasks.Failed
+const maxBlockingTasks = 100
+
+func (s *Service) blockingTasks() (tasks []*adminv1.BlockingTask) {
+	if s.o.Demand == nil {
+		return nil
 	}
+	for _, l := range s.o.Demand.Launchers("") {
+		for _, t := range l.Blocking {
+			tasks = append(tasks, &adminv1.BlockingTask{Pattern: l.Address, Agent: t.Agent, TaskId: t.ID})
+		}
+	}
+	return tasks[:min(len(tasks), maxBlockingTasks)]
+}
+
+func failureCounts(f census.Failures) *adminv1.FailureCounts {
+	counts := &adminv1.FailureCounts{FailingLaunches: int64(len(f.Launches)), FailedTasks: f.AllTasks.Failed}
 	for _, l := range f.Launches[:min(len(f.Launches), maxNamed)] {
 		counts.Launches = append(counts.Launches, &adminv1.FailingLaunch{Address: l.Target, TaskId: l.TaskID})
 	}

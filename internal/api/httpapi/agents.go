@@ -36,10 +36,15 @@ func (c *Caller) Agents(ctx context.Context) ([]Agent, error) {
 			list = append(list, Agent{e.Address.String(), cmp.Or(e.Card.GetName(), e.Implementation), e.Card.GetDescription()})
 		}
 	}
-	for _, a := range others {
-		if !described[a.Implementation()] && !listed[a] && c.MaySend(a) {
-			listed[a] = true
-			list = append(list, Agent{Address: a.String(), Name: a.Implementation()})
+	for _, target := range others {
+		if described[target.Implementation()] {
+			continue
+		}
+		for _, a := range c.reachable(target) {
+			if !listed[a] {
+				listed[a] = true
+				list = append(list, Agent{Address: a.String(), Name: a.Implementation()})
+			}
 		}
 	}
 	size := 0

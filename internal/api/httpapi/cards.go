@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"context"
+	"slices"
 
 	"google.golang.org/protobuf/proto"
 
@@ -68,7 +69,8 @@ func (c *Caller) knownCard(ctx context.Context, a address.Address) (card.Entry, 
 }
 
 // Cards returns the cards of the route's workspace whose targets the caller may send to, without
-// their documents. If the caller may not send to a pool, it gets the agent that announced the card.
+// their documents. If the caller may not send to a pool, it gets its own instances of that agent, and
+// the one that announced the card.
 // A handler that keeps the result must charge it with [Hold].
 func (c *Caller) Cards(ctx context.Context) ([]card.Entry, error) {
 	ctx, cancel := forStore(ctx)
@@ -76,15 +78,35 @@ func (c *Caller) Cards(ctx context.Context) ([]card.Entry, error) {
 	all, err := c.s.Cards.In(ctx, c.workspace)
 	var visible []card.Entry
 	for _, e := range all {
-		allowed := c.s.Router.Decide(&c.Principal, e.Address).Allowed
-		if agent, err := address.Parse(e.UpdatedBy); !allowed && !e.Operator && err == nil && agent.Prefix() != address.PrefixTask {
-			e.Address, allowed = agent, c.s.Router.Decide(&c.Principal, agent).Allowed
-		}
-		if allowed {
+		for _, a := range c.targetsOf(&e) {
+			e.Address = a
 			visible = append(visible, e)
 		}
 	}
 	return visible, err
+}
+
+// targetsOf returns the addresses under which the caller sees a card.
+func (c *Caller) targetsOf(e *card.Entry) []address.Address {
+	announcer, err := address.Parse(e.UpdatedBy)
+	switch {
+	case c.MaySend(e.Address):
+		return []address.Address{e.Address}
+	case e.Specifier != "": // the card of a joined server describes no other instance
+		return nil
+	case err != nil || e.Operator || announcer.Prefix() == address.PrefixTask:
+		return c.reachable(e.Address)
+	}
+	return c.reachable(announcer)
+}
+
+// reachable returns an address and the caller's own instances of its agent, as far as the caller may send to them.
+func (c *Caller) reachable(a address.Address) []address.Address {
+	list := c.s.Router.Rules().OwnInstances(&c.Principal, a)
+	if !slices.Contains(list, a) {
+		list = append(list, a)
+	}
+	return slices.DeleteFunc(list, func(to address.Address) bool { return !c.MaySend(to) })
 }
 
 // MaySend reports whether the caller may send to an address. It records no denial.

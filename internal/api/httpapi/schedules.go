@@ -38,7 +38,8 @@ func (c *Caller) PutSchedule(ctx context.Context, d schedule.Definition, call Re
 	if len(call.Data) > schedule.MaxRequest { // it would become a file
 		return nil, schedule.TooLarge()
 	}
-	d.Credential, err = c.credential.Record(c.workspace)
+	roles := c.Principal.Roles.Kept(c.workspace, call.To, c.s.Router.Rules())
+	d.Credential, err = c.credential.Record(c.workspace, roles)
 	if err != nil {
 		return nil, err
 	}

@@ -24,12 +24,14 @@ const (
 	extensionDeploys = "urn:aether:deploys"
 	extensionReports = "urn:aether:reports"
 	extensionViewers = "urn:aether:viewers"
+	extensionDrain   = "urn:aether:drain"
+	extensionDelays  = "urn:aether:delays"
 
 	extensionOutages  = "urn:aether:outages"
 	extensionRecovery = "urn:aether:recovery"
 )
 
-var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionLive, extensionFiles, extensionJournal, extensionDeploys, extensionReports, extensionViewers, extensionOutages, extensionRecovery, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
+var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionLive, extensionFiles, extensionJournal, extensionDeploys, extensionReports, extensionViewers, extensionDrain, extensionDelays, extensionOutages, extensionRecovery, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
 
 // negotiated reports whether the client declared a supported extension.
 func (s *Session) negotiated(uri string) bool {

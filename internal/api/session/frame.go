@@ -50,6 +50,8 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 		s.taskOp(p.TaskOp, p.TaskOp.GetRequestId())
 	case *aetherv1.UpstreamMessage_TaskSubscriptionOp:
 		s.taskOp(p.TaskSubscriptionOp, p.TaskSubscriptionOp.GetClientRequestId())
+	case *aetherv1.UpstreamMessage_DrainTasks:
+		s.drainTasks(p.DrainTasks)
 	case *aetherv1.UpstreamMessage_ServeCalls:
 		s.callOp(p.ServeCalls)
 	case *aetherv1.UpstreamMessage_AppendTaskEvents:

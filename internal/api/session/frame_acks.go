@@ -8,6 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/router/pool"
 	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -42,6 +43,9 @@ func (s *Session) applyAcks(a *aetherv1.DeliveryAck) error {
 	}
 	if a.GetClosing() {
 		s.closing.Store(true)
+		if a.GetRetrying() {
+			s.worker.HeardRetrying()
+		}
 	}
 	if p := prefetchOf(a.GetPrefetch()); p != nil {
 		s.sub.SetPrefetch(*p)
@@ -51,7 +55,7 @@ func (s *Session) applyAcks(a *aetherv1.DeliveryAck) error {
 		if n.GetDeadLetter() {
 			nack = s.box.NackLast
 		}
-		nacked, err := nack(n.GetDeliveryId(), n.GetRequeue(), diagnostic.Clean(n.GetReason(), maxOutcomeReason))
+		nacked, err := nack(n.GetDeliveryId(), n.GetRequeue(), s.outcomeReason(n))
 		keepFirst(err)
 		switch {
 		case err != nil || nacked.Inbox == nil:
@@ -60,7 +64,8 @@ func (s *Session) applyAcks(a *aetherv1.DeliveryAck) error {
 		default:
 			s.m.o.Router.Nacked(nacked, retry.Nack{
 				Consumer: s.identity, Error: diagnostic.Clean(n.GetReason(), diagnostic.MaxReason), DeadLetter: n.GetDeadLetter(),
-				After: time.Duration(min(max(n.GetRetryAfterMs(), 0), retry.MaxDelay.Milliseconds())) * time.Millisecond,
+				Chosen: n.GetChosen() || n.Chosen == nil && n.GetDeadLetter(), // an earlier SDK sets dead_letter only on request
+				After:  time.Duration(min(max(n.GetRetryAfterMs(), 0), retry.MaxDelay.Milliseconds())) * time.Millisecond,
 			})
 		}
 	}
@@ -76,6 +81,16 @@ func (s *Session) applyAcks(a *aetherv1.DeliveryAck) error {
 
 // maxOutcomeReason bounds the reason in the outcome of a tracked send, in bytes.
 const maxOutcomeReason = 256
+
+// outcomeReason returns the reason of a nack as the sender of a tracked message reads it. An earlier SDK does
+// not mark exceptions, so its reasons stay.
+func (s *Session) outcomeReason(n *aetherv1.Nack) string {
+	isException := n.Chosen != nil && !n.GetChosen()
+	if isException && s.box.HidesErrors(n.GetDeliveryId()) {
+		return outcome.HiddenReason
+	}
+	return diagnostic.Clean(n.GetReason(), maxOutcomeReason)
+}
 
 func prefetchOf(p *aetherv1.Prefetch) *pool.Prefetch {
 	if p == nil {

@@ -48,7 +48,12 @@ func (s *frameHandler) respondInOrder(frame []byte) {
 // enqueue queues a job for the current frame. It charges the frame's memory to the client,
 // and keeps an upload's reply open until the job is done.
 func (s *frameHandler) enqueue(size int, do func(context.Context)) *wireerr.Error {
-	size, err := s.charge(size)
+	return s.enqueueJob(job{size: size, do: do, respond: func() {}})
+}
+
+// enqueueJob is [frameHandler.enqueue] for a job with further options.
+func (s *frameHandler) enqueueJob(j job) *wireerr.Error {
+	size, err := s.charge(j.size)
 	if err != nil {
 		return err
 	}
@@ -57,10 +62,13 @@ func (s *frameHandler) enqueue(size int, do func(context.Context)) *wireerr.Erro
 		s.free(size)
 		s.collector.release()
 	}
-	err = s.Session.enqueue(size, func(ctx context.Context) {
+	charged := j
+	charged.size = size
+	charged.respond = func() {
 		defer done()
-		do(ctx)
-	})
+		j.respond()
+	}
+	err = s.Session.enqueue(charged)
 	if err != nil {
 		done()
 	}

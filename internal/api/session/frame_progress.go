@@ -23,6 +23,8 @@ type Workers interface {
 	// Owned describes a task that an identity holds. ok is false if the task does not exist, has
 	// ended, has another worker, or has left the attempt, unless that is 0. Owned may query the store.
 	Owned(ctx context.Context, task, identity string, attempt int32) (o turn.Ownership, ok bool, err error)
+	// Running is Owned without the store. If ok is false, only Owned can decide.
+	Running(task, identity string, attempt int32) (o turn.Ownership, ok bool)
 	// Beat records that the worker of a task is alive, and Report also keeps what it has reported. They do not
 	// block, and write at most once a second for each task.
 	Beat(task string)
@@ -59,9 +61,14 @@ func (s *frameHandler) markOf(task string) ownerMark {
 	return ownerMark{s.reports.operations.Load(), s.worker.Holds(task)}
 }
 
-// knownOwner returns the ownership for a report that needs no lookup: it has no task, or an earlier lookup is
-// still valid. The caller holds handling.
+// knownOwner returns the ownership for a report that needs no lookup: it has no task, its task is known to run
+// here, or an earlier lookup is still valid. The caller holds handling.
 func (s *frameHandler) knownOwner(p *aetherv1.ProgressReport) (owned turn.Ownership, known bool) {
+	if p.GetTaskId() != "" && s.m.o.Workers != nil {
+		if owned, running := s.m.o.Workers.Running(p.GetTaskId(), s.identity, p.GetAttempt()); running {
+			return owned, true
+		}
+	}
 	l, cached := s.reports.owners[p.GetTaskId()]
 	if !cached {
 		return owned, p.GetTaskId() == ""

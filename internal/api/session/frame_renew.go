@@ -142,7 +142,7 @@ func (s *Session) checkCovers(p *acl.Principal) error {
 	return nil
 }
 
-// replaceCredential replaces the session's credential. Its workspaces apply from the next frame on.
+// replaceCredential replaces the session's credential. Its workspaces and roles apply from the next frame on.
 func (s *frameHandler) replaceCredential(h *heldCredential, p *acl.Principal) error {
 	s.handling.Lock()
 	defer s.handling.Unlock()
@@ -152,7 +152,7 @@ func (s *frameHandler) replaceCredential(h *heldCredential, p *acl.Principal) er
 	if err := s.checkCovers(p); err != nil {
 		return err
 	}
-	s.principal.Workspaces = p.Workspaces
+	s.principal.Workspaces, s.principal.Roles = p.Workspaces, p.Roles
 	s.http.SetWorkspaces(p.Workspaces)
 	s.lifetime.held.Store(h)
 	// A concurrent Recheck may have seen only the old credential.

@@ -27,6 +27,9 @@ func (s *Session) newWorker(init *aetherv1.InitConnection) *dispatch.Worker {
 		w.Files = s.negotiated(extensionFiles)
 		w.OnlyTools = init.GetCard().GetProtocol() == aetherv1.AgentCard_PROTOCOL_MCP
 	}
+	if s.negotiated(extensionDrain) {
+		w.Drain(init.GetDrainTasks())
+	}
 	switch s.kind {
 	case acl.Agent, acl.UniqueTask, acl.Task:
 		w.Implementation = s.claimedID.Implementation
@@ -34,6 +37,7 @@ func (s *Session) newWorker(init *aetherv1.InitConnection) *dispatch.Worker {
 		w.Home = s.home
 		w.Profiles = init.GetOrchestrator().GetSupportedProfiles()
 		w.Covers = func(workspace string) bool { return s.lifetime.held.Load().credential.Scope().Covers(workspace) }
+		w.Coverage = s.coverage()
 		if len(w.Profiles) == 0 {
 			w.Deliver = nil // it holds only tasks that it created for itself
 		}
@@ -52,6 +56,15 @@ func (s *Session) taskInstance() string {
 		return ""
 	}
 	return cmp.Or(s.instance, uuid.NewSHA1(uuid.Nil, []byte(s.id)).String())
+}
+
+// drainTasks takes the announcement of a closing client. No rate limit applies, because the client does not repeat it.
+func (s *frameHandler) drainTasks(r *aetherv1.DrainTasks) {
+	if !s.negotiated(extensionDrain) {
+		s.reject("", wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionDrain))
+		return
+	}
+	s.worker.Drain(r)
 }
 
 // leaveTasks stops the assignment of tasks. [Session.releaseTasks] later releases those that the
@@ -100,6 +113,7 @@ func (s *Session) taskCaller(request proto.Message) *access.Caller {
 func (s *frameHandler) admitTask(m proto.Message, requestID string, size int) bool {
 	operation, _ := m.(*aetherv1.TaskOperation)
 	s.worker.Heard(operation)
+	creation, _ := m.(*aetherv1.CreateTaskRequest)
 	var err *wireerr.Error
 	switch {
 	case len(requestID) > maxRequestID:
@@ -112,6 +126,8 @@ func (s *frameHandler) admitTask(m proto.Message, requestID string, size int) bo
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionApps)
 	case !s.negotiated(extensionJournal) && needsJournal(m):
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionJournal)
+	case creation.GetStartAtMs() != 0 && !s.negotiated(extensionDelays):
+		err = wireerr.New(wireerr.NotImplemented, "start_at needs the extension %s", extensionDelays)
 	case needsFiles(m) && !s.negotiated(extensionFiles):
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionFiles)
 	default:
@@ -135,9 +151,10 @@ func (s *frameHandler) taskOp(m proto.Message, requestID string) {
 		s.claims.begin(op.GetTaskId())
 		done = func() { s.claims.end(op.GetTaskId()) }
 	}
-	do := func(ctx context.Context) {
+	var answer *aetherv1.DownstreamMessage
+	do := func(ctx context.Context) { answer = s.doTask(ctx, c, m) }
+	respond := func() {
 		defer done()
-		answer := s.doTask(ctx, c, m)
 		s.m.o.Refusals.Add(refusalIn(answer))
 		if answer != nil && !s.hasEnded() {
 			s.urgent(frame(answer))
@@ -145,14 +162,38 @@ func (s *frameHandler) taskOp(m proto.Message, requestID string) {
 	}
 	var err *wireerr.Error
 	if needsCalls(m) {
-		err = s.concurrently(size, true, do)
+		err = s.concurrently(size, true, func(ctx context.Context) {
+			defer respond()
+			do(ctx)
+		})
 	} else {
-		err = s.enqueue(size, do)
+		err = s.enqueueJob(job{size: size, do: do, respond: respond, task: s.onlyTaskOf(m), yields: writesTask(m)})
 	}
 	if err != nil {
 		s.reject(requestID, err)
 		done()
 	}
+}
+
+// onlyTaskOf returns the task whose attempt a worker's request begins or ends, or "" for any other request. A
+// client without operation ids may rely on the order of all its requests.
+func (s *frameHandler) onlyTaskOf(m proto.Message) string {
+	op, _ := m.(*aetherv1.TaskOperation)
+	switch op.GetOp() {
+	case aetherv1.TaskOperation_OP_TYPE_CLAIM, aetherv1.TaskOperation_OP_TYPE_COMPLETE, aetherv1.TaskOperation_OP_TYPE_FAIL:
+		if op.GetOperationId() != "" && s.worker.Holds(op.GetTaskId()) {
+			return op.GetTaskId()
+		}
+	}
+	return ""
+}
+
+func writesTask(m proto.Message) bool {
+	switch m.(type) {
+	case *aetherv1.CreateTaskRequest, *aetherv1.TaskOperation:
+		return true
+	}
+	return false
 }
 
 func (s *frameHandler) doTask(ctx context.Context, c *access.Caller, m proto.Message) *aetherv1.DownstreamMessage {

@@ -125,6 +125,10 @@ func (o *owners) Owned(ctx context.Context, task, identity string, _ int32) (tur
 	return turn.Ownership{Workspace: "w"}, o.of[task] == identity, nil
 }
 
+func (o *owners) Running(string, string, int32) (turn.Ownership, bool) {
+	return turn.Ownership{}, false
+}
+
 func (o *owners) Report(p *aetherv1.ProgressReport, _ turn.Ownership) { o.Beat(p.GetTaskId()) }
 
 func (o *owners) Beat(task string) {

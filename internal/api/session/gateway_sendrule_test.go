@@ -31,6 +31,8 @@ var notSends = map[protoreflect.Name]string{
 
 	"proxy_http_response": inHTTPCall, "proxy_http_body_chunk": inHTTPCall, "proxy_http_control": inHTTPCall,
 
+	"drain_tasks": ownSession,
+
 	"launcher_report": "starts and ends only the replicas of its own implementation",
 
 	"admin_query": unserved, "session_op": unserved, "workspace_op": unserved, "agent_op": unserved, "acl_op": unserved, "workflow_op": unserved,

@@ -207,7 +207,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		}
 	}
 	select {
-	case <-m.o.Router.Ready():
+	case <-m.o.Router.Serving():
 	default:
 		return nil, status.Error(codes.Unavailable, "the gateway is starting; reconnect in a moment")
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // launchState has the values that the greeting passes to a launched worker or a non-unique task.
@@ -38,6 +39,15 @@ func checkProfiles(init *aetherv1.InitConnection) error {
 		}
 	}
 	return nil
+}
+
+// coverage returns the agents that an orchestrator may host. Its check follows the renewals of the credential.
+func (s *Session) coverage() dispatch.Coverage {
+	return dispatch.Coverage{
+		Implementation: s.claimedID.Implementation,
+		Specifiers:     func() string { return s.lifetime.held.Load().credential.Spec },
+		Includes:       func(a address.Address) bool { return s.lifetime.held.Load().credential.MayHost(a) },
+	}
 }
 
 // admitWorker registers the session's worker, and gives it the task of its token. The session is

@@ -29,15 +29,24 @@ const (
 type job struct {
 	size int
 	do   func(context.Context)
+	// respond follows do and the earlier jobs' responses. It also runs if the session's end has prevented do.
+	respond func()
+	// task is set if the job affects only that task. Adjacent jobs of different tasks form a group; see workgroup.go.
+	task string
+	// yields lets do give its permit back while it waits for a shared statement; see [permit.Yield].
+	yields bool
 }
 
-// work is a session's queue of jobs. They run beside the receive loop, one at a time and in request
-// order. The queue has a goroutine only while it has jobs. The zero value is idle.
+// work is a session's queue of jobs. They run beside the receive loop, in request order. Only the jobs of a
+// group run at once, so that they share a commit. The queue has a goroutine only while it has jobs.
+// The zero value is idle.
 type work struct {
 	// blocked is set while the next job waits for the client to read. The pump then signals room,
 	// which has capacity 1.
 	blocked atomic.Bool
 	room    chan struct{}
+	// added signals a new job to a running group. It has capacity 1.
+	added chan struct{}
 
 	mu      sync.Mutex
 	waiting []job // bounded by maxJobs and maxJobBytes; further jobs are rejected
@@ -62,10 +71,14 @@ func (w *work) put(parent context.Context, j job) (begin context.Context, ok boo
 	w.waiting = append(w.waiting, j)
 	w.bytes += j.size
 	if w.running {
+		select {
+		case w.added <- struct{}{}:
+		default:
+		}
 		return nil, true
 	}
 	if w.room == nil {
-		w.room = make(chan struct{}, 1)
+		w.room, w.added = make(chan struct{}, 1), make(chan struct{}, 1)
 	}
 	w.running = true
 	begin, w.stop = context.WithCancel(parent)
@@ -74,18 +87,23 @@ func (w *work) put(parent context.Context, j job) (begin context.Context, ok boo
 
 // next returns the oldest job. If there is none, ok is false and the goroutine must exit; the next
 // put starts another.
-func (w *work) next() (do func(context.Context), ok bool) {
+func (w *work) next() (j job, ok bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.ended || len(w.waiting) == 0 {
 		w.setIdle()
-		return nil, false
+		return job{}, false
 	}
+	return w.pop(), true
+}
+
+// pop removes the oldest job. The caller holds mu.
+func (w *work) pop() job {
 	j := w.waiting[0]
 	w.waiting[0] = job{}
 	w.waiting = w.waiting[1:]
 	w.bytes -= j.size
-	return j.do, true
+	return j
 }
 
 // setIdle records that the goroutine has finished. The caller holds mu.
@@ -167,8 +185,8 @@ func (w *work) awaitRoom(ctx context.Context, unread func() int) {
 // bytes. do runs without the lock s.handling, so the caller must first copy any part of the
 // principal that do needs. If the queue is full, enqueue returns an error. do is not called then,
 // nor if the session ends first.
-func (s *Session) enqueue(size int, do func(context.Context)) *wireerr.Error {
-	begin, ok := s.work.put(s.st.Context(), job{size, do})
+func (s *Session) enqueue(j job) *wireerr.Error {
+	begin, ok := s.work.put(s.st.Context(), j)
 	if !ok {
 		return wireerr.New(wireerr.RateLimited, "too many requests in flight; the limit is %d requests and %d bytes", maxJobs, maxJobBytes).After(jobRetry)
 	}
@@ -187,31 +205,48 @@ func (s *Session) runJobs(ctx context.Context) {
 		}
 	}()
 	for {
-		do, ok := s.work.next()
+		j, ok := s.work.next()
 		if finished = !ok; finished {
 			return
 		}
 		s.work.awaitRoom(ctx, s.box.Unread)
-		for done := false; !done; {
-			s.unread.awaitShare(ctx)
-			done = s.endIfExpired(s.m.o.Now()) || s.endIfLeaseLost() || s.runJob(ctx, do)
+		if j.task != "" {
+			s.runGroup(ctx, j)
+			continue
 		}
+		s.runWhenAllowed(ctx, j, nil)
+		j.respond()
+	}
+}
+
+// runWhenAllowed runs a job once its caller has room for the response, unless the session must end. share has the
+// permits of the job's group, or is nil.
+func (s *Session) runWhenAllowed(ctx context.Context, j job, share *permit.Pool) {
+	for done := false; !done; {
+		s.unread.awaitShare(ctx)
+		done = s.endIfExpired(s.m.o.Now()) || s.endIfLeaseLost() || s.runJob(ctx, j, share)
 	}
 }
 
 // runJob runs a job with one of the gateway's permits. If the timeout comes first, the job runs
 // without a permit and with an ended context, so that it reports the error to the client.
 // It reports false, and runs nothing, if the caller's unread responses have filled its share.
-func (s *Session) runJob(ctx context.Context, do func(context.Context)) bool {
+func (s *Session) runJob(ctx context.Context, j job, share *permit.Pool) bool {
 	ctx, cancel := context.WithTimeout(ctx, jobTimeout)
 	defer cancel()
 	var permits permit.Request
 	defer permits.Release()
+	if share != nil {
+		permits.Acquire(ctx, share)
+	}
 	permits.Acquire(ctx, s.m.jobPermits)
 	if ctx.Err() == nil && s.unread.crowded() {
 		return false
 	}
-	do(ctx)
+	if j.yields {
+		ctx = permits.Context(ctx)
+	}
+	j.do(ctx)
 	return true
 }
 

@@ -53,7 +53,7 @@ func TestWorkKeepsOrder(t *testing.T) {
 	var done []int
 	for round := range 50 {
 		for i := range 3 {
-			must(t, s.enqueue(0, func(context.Context) { done = append(done, round*3+i) }))
+			must(t, enqueueFunc(s, 0, func(context.Context) { done = append(done, round*3+i) }))
 		}
 		if round%2 == 0 {
 			<-s.work.settled()
@@ -78,13 +78,13 @@ func TestWorkIsBounded(t *testing.T) {
 	s, _ := worker(t)
 	hold, begun := make(chan struct{}), make(chan struct{})
 	var done atomic.Int32
-	must(t, s.enqueue(2*maxJobBytes, func(context.Context) { close(begun); <-hold }))
+	must(t, enqueueFunc(s, 2*maxJobBytes, func(context.Context) { close(begun); <-hold }))
 	<-begun
 	count := func(context.Context) { done.Add(1) }
 	for range maxJobs {
-		must(t, s.enqueue(1, count))
+		must(t, enqueueFunc(s, 1, count))
 	}
-	err := s.enqueue(1, count)
+	err := enqueueFunc(s, 1, count)
 	if err == nil || err.Code != wireerr.RateLimited || !err.Retryable || err.RetryAfter <= 0 {
 		t.Errorf("one too many: %v", err)
 	}
@@ -94,11 +94,11 @@ func TestWorkIsBounded(t *testing.T) {
 		t.Errorf("%d were done", done.Load())
 	}
 	hold, begun = make(chan struct{}), make(chan struct{})
-	must(t, s.enqueue(1, func(context.Context) { close(begun); <-hold }))
+	must(t, enqueueFunc(s, 1, func(context.Context) { close(begun); <-hold }))
 	<-begun
-	must(t, s.enqueue(maxJobBytes-1, count))
-	must(t, s.enqueue(1, count))
-	if err := s.enqueue(1, count); err == nil {
+	must(t, enqueueFunc(s, maxJobBytes-1, count))
+	must(t, enqueueFunc(s, 1, count))
+	if err := enqueueFunc(s, 1, count); err == nil {
 		t.Error("more bytes than may wait")
 	}
 	close(hold)
@@ -112,11 +112,11 @@ func TestWorkEndsWithTheSession(t *testing.T) {
 	s, _ := worker(t)
 	begun := make(chan struct{})
 	var after atomic.Bool
-	must(t, s.enqueue(0, func(ctx context.Context) { close(begun); <-ctx.Done() }))
-	must(t, s.enqueue(0, func(context.Context) { after.Store(true) }))
+	must(t, enqueueFunc(s, 0, func(ctx context.Context) { close(begun); <-ctx.Done() }))
+	must(t, enqueueFunc(s, 0, func(context.Context) { after.Store(true) }))
 	<-begun
 	s.endWork(time.Minute)
-	must(t, s.enqueue(0, func(context.Context) { after.Store(true) }))
+	must(t, enqueueFunc(s, 0, func(context.Context) { after.Store(true) }))
 	s.m.wg.Wait()
 	if after.Load() {
 		t.Error("something was done after the end")
@@ -127,8 +127,8 @@ func TestWorkEndsWithTheSession(t *testing.T) {
 func TestWorkThatPanics(t *testing.T) {
 	t.Parallel()
 	s, _ := worker(t)
-	must(t, s.enqueue(0, func(context.Context) { panic("a defect") }))
-	must(t, s.enqueue(0, func(context.Context) {}))
+	must(t, enqueueFunc(s, 0, func(context.Context) { panic("a defect") }))
+	must(t, enqueueFunc(s, 0, func(context.Context) {}))
 	<-s.ended
 	<-s.work.settled()
 	s.m.wg.Wait()
@@ -148,7 +148,7 @@ func TestWorkWaitsForTheReader(t *testing.T) {
 		s.box.Reply(make([]byte, maxUnread/2+1))
 	}
 	for range 20 { // 10 MiB, more than a mailbox may hold
-		must(t, s.enqueue(0, response))
+		must(t, enqueueFunc(s, 0, response))
 	}
 	var batch delivery.Batch
 	for done.Load() < 20 {
@@ -172,7 +172,7 @@ func TestWorkOfManySessions(t *testing.T) {
 		s.m.jobPermits = first.m.jobPermits
 		for range 5 {
 			all.Add(1)
-			must(t, s.enqueue(0, func(context.Context) {
+			must(t, enqueueFunc(s, 0, func(context.Context) {
 				defer all.Done()
 				n := now.Add(1)
 				for old := most.Load(); n > old && !most.CompareAndSwap(old, n); old = most.Load() {
@@ -193,9 +193,9 @@ func TestWorkOfAnExpiredSession(t *testing.T) {
 	s, _ := worker(t)
 	hold, begun := make(chan struct{}), make(chan struct{})
 	var after atomic.Bool
-	must(t, s.enqueue(0, func(context.Context) { close(begun); <-hold }))
+	must(t, enqueueFunc(s, 0, func(context.Context) { close(begun); <-hold }))
 	<-begun
-	must(t, s.enqueue(0, func(context.Context) { after.Store(true) }))
+	must(t, enqueueFunc(s, 0, func(context.Context) { after.Store(true) }))
 	s.lifetime.held.Store(&heldCredential{expires: 1, warning: 1})
 	close(hold)
 	<-s.ended
@@ -213,7 +213,7 @@ func TestTaskOverWaitsForRequestsInProgress(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			s, _ := worker(t)
 			response := make(chan struct{})
-			must(t, s.enqueue(0, func(ctx context.Context) {
+			must(t, enqueueFunc(s, 0, func(ctx context.Context) {
 				select {
 				case <-response:
 				case <-ctx.Done():
@@ -236,4 +236,8 @@ func TestTaskOverWaitsForRequestsInProgress(t *testing.T) {
 			}
 		})
 	}
+}
+
+func enqueueFunc(s *Session, size int, do func(context.Context)) *wireerr.Error {
+	return s.enqueue(job{size: size, do: do, respond: func() {}})
 }

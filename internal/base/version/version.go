@@ -16,6 +16,9 @@ var (
 	commit  string
 )
 
+// Release is the release that this source is, or leads to. Unlike [Version], it needs no git tag.
+const Release = "0.9.0-dev"
+
 // unknown is the commit if neither the linker nor the go command recorded one.
 const unknown = "unknown"
 

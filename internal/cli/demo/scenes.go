@@ -40,7 +40,7 @@ var scenes = []scene{
 // returns.
 func Run(ctx context.Context, o Options) ([]Event, error) {
 	if o.Timeout <= 0 {
-		o.Timeout = 10 * time.Second
+		o.Timeout = 30 * time.Second
 	}
 	s := &stage{o: o}
 	defer s.clear()

@@ -25,7 +25,7 @@ type Options struct {
 	Tree func(ctx context.Context, call string) (string, error)
 	// Out receives the output, line by line.
 	Out io.Writer
-	// Timeout bounds each wait; default 10 s.
+	// Timeout bounds each wait; default 30 s.
 	Timeout time.Duration
 	// Pace is how long a step of the greeter's work takes; default 600 ms.
 	Pace time.Duration

@@ -5,23 +5,14 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"os"
 	"os/exec"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/connector/process"
 	"github.com/aether-gateway/gateway/internal/wire/address"
-)
-
-const (
-	// An exit has at most the last tailLines lines and tailBytes bytes of standard error.
-	tailLines, tailBytes = 20, 2 << 10
-	// outputWait bounds the wait for the end of the output, which a child of the command can keep open.
-	outputWait = 200 * time.Millisecond
 )
 
 // Command is the program of the replicas.
@@ -31,9 +22,13 @@ type Command struct {
 	Env []string
 	// Stdout and Stderr must be safe for concurrent use.
 	Stdout, Stderr io.Writer
+	// Prefix begins each line of output with the identity of its replica.
+	Prefix bool
 	// StopTimeout is the time between SIGTERM and SIGKILL.
 	StopTimeout time.Duration
-	Logger      *slog.Logger
+	// CommandFirst is [process.Group.CommandFirst].
+	CommandFirst bool
+	Logger       *slog.Logger
 }
 
 // Run is an [Options.Process].
@@ -48,26 +43,38 @@ func (c *Command) run(ctx context.Context, start *aetherv1.LauncherStatus_Start,
 	if err != nil {
 		return err
 	}
-	// A pipe of package exec would close when a wrapper exits, while its child still drains.
-	stderr, childErr, err := os.Pipe()
+	stdout, stderr := c.Stdout, c.Stderr
+	if c.Prefix {
+		out, errs := newPrefixer(stdout, start.GetIdentity()), newPrefixer(stderr, start.GetIdentity())
+		defer out.flush()
+		defer errs.flush()
+		stdout, stderr = out, errs
+	}
+	last := &tail{next: stderr}
+	errPipe, err := newPipe(last)
 	if err != nil {
 		return err
 	}
+	defer errPipe.finish()
 	cmd := exec.Command(c.Args[0], c.Args[1:]...)
-	cmd.Env, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = env, c.Stdout, childErr, outputWait
-	last, copied := &tail{next: c.Stderr}, make(chan struct{})
-	go func() {
-		defer close(copied)
-		_, _ = io.Copy(last, stderr) // it fails only when the pipe is closed
-	}()
-	defer func() {
-		stderr.Close()
-		<-copied
-	}()
+	cmd.Env, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = env, stdout, errPipe.input, outputWait
+	pipes := []*pipe{errPipe}
+	if c.Prefix { // otherwise the command keeps the launcher's terminal
+		outPipe, err := newPipe(stdout)
+		if err != nil {
+			return err
+		}
+		defer outPipe.finish()
+		cmd.Stdout, pipes = outPipe.input, append(pipes, outPipe)
+	}
 	group, err := process.Start(cmd, nil)
-	if childErr.Close(); err != nil {
+	for _, p := range pipes {
+		p.input.Close() // the command has its own copy
+	}
+	if err != nil {
 		return err
 	}
+	group.CommandFirst = c.CommandFirst
 	stop := sync.OnceFunc(func() {
 		if group.Stop(c.StopTimeout) {
 			c.Logger.Warn("a replica did not exit in time and was killed", "identity", start.GetIdentity(), "after", c.StopTimeout)
@@ -80,7 +87,7 @@ func (c *Command) run(ctx context.Context, start *aetherv1.LauncherStatus_Start,
 		stop()
 	}
 	select {
-	case <-copied:
+	case <-errPipe.copied:
 	case <-time.After(outputWait):
 	}
 	exited(Exit{Cause: fmt.Sprintf("the command ended (%s)", cmd.ProcessState), Output: last.lines(start.GetToken()), Success: cmd.ProcessState.Success()})
@@ -101,29 +108,4 @@ func (c *Command) environment(start *aetherv1.LauncherStatus_Start) ([]string, e
 		"AETHER_TASK_TOKEN=" + start.GetToken(), "AETHER_IDENTITY=" + a.String(),
 		"AETHER_WORKSPACE=" + a.Workspace(), "AETHER_IMPLEMENTATION=" + a.Implementation(), "AETHER_SPECIFIER=" + specifier,
 	}), nil
-}
-
-// tail passes output on, and keeps its end.
-type tail struct {
-	next io.Writer
-	mu   sync.Mutex
-	kept []byte
-}
-
-func (t *tail) Write(p []byte) (int, error) {
-	t.mu.Lock()
-	t.kept = append(t.kept, p...)
-	t.kept = slices.Delete(t.kept, 0, max(len(t.kept)-tailBytes, 0))
-	t.mu.Unlock()
-	_, _ = t.next.Write(p) // a closed log must not block the replica
-	return len(p), nil
-}
-
-// lines returns the last lines as valid text, without a secret.
-func (t *tail) lines(secret string) string {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	text := strings.ToValidUTF8(strings.ReplaceAll(string(t.kept), secret, "(hidden)"), "?")
-	lines := strings.Split(strings.TrimSpace(text), "\n")
-	return strings.Join(lines[max(len(lines)-tailLines, 0):], "\n")
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/loglimit"
 )
 
 const (
@@ -67,6 +68,9 @@ type replica struct {
 	status             *aetherv1.LauncherStatus_Replica
 	arrivedAt, endedAt time.Time
 	activeAt           time.Time
+	// blockingTask is that of the last response, and warnAt the time of the next warning about it.
+	blockingTask string
+	warnAt       time.Time
 }
 
 type exitOf struct {
@@ -84,6 +88,7 @@ type launcher struct {
 	// pollAt is the time of the next periodic report. fruitless counts the wake-ups since the last one, or the last start.
 	pollAt    time.Time
 	fruitless int
+	warnings  loglimit.Limiter // by offline launcher
 }
 
 // Run keeps the replicas until ctx ends or the gateway rejects the launcher. It then drains them and waits for
@@ -112,10 +117,11 @@ func Run(ctx context.Context, o Options) error {
 	}
 }
 
-// wait returns when the next report is due. A launcher that is full, or whose command keeps failing, ignores wake-ups.
+// wait returns when the next report is due. A launcher ignores wake-ups if it can make no room for a replica, or its
+// command keeps failing.
 func (l *launcher) wait(ctx context.Context) (woken bool) {
 	var wakes <-chan struct{}
-	if len(l.replicas) < l.Max && l.failures < 2 && l.fruitless < maxFruitless {
+	if (len(l.replicas) < l.Max || l.Pattern) && l.failures < 2 && l.fruitless < maxFruitless {
 		wakes = l.Gateway.LauncherWakes()
 	}
 	select {
@@ -144,6 +150,7 @@ func (l *launcher) step(ctx context.Context, ready func(), woken bool) error {
 	ready()
 	now := time.Now()
 	l.observe(status, now)
+	l.warnOfOfflineLaunchers(status, now)
 	l.drainUnneeded(status, now)
 	if !woken { // a change must have time to settle between two scans
 		l.restartIfChanged()
@@ -151,7 +158,8 @@ func (l *launcher) step(ctx context.Context, ready func(), woken bool) error {
 	wanted := l.wanted
 	if l.Pattern {
 		l.observePattern(status, now)
-		l.giveWay(status, now)
+		l.giveWay(status, now, woken)
+		l.warnOfBlockingTasks(status, now)
 		wanted = l.wantedForPattern
 	}
 	for range wanted(status, now) {
@@ -161,6 +169,17 @@ func (l *launcher) step(ctx context.Context, ready func(), woken bool) error {
 		l.start(ctx, status.GetStart())
 	}
 	return nil
+}
+
+// warnOfOfflineLaunchers explains why work waits after a launcher was killed, as it may have been before this one started.
+func (l *launcher) warnOfOfflineLaunchers(status *aetherv1.LauncherStatus, now time.Time) {
+	for _, other := range status.GetOfflineLaunchers() {
+		_, due := l.warnings.Allow(loglimit.Rate{Every: 10 * time.Minute}, now, other)
+		if due {
+			l.Logger.Warn("another launcher and its replicas are offline, but may still be running; "+
+				"the gateway reserves their identities and their running work until tasks.grace_window has passed", "launcher", other)
+		}
+	}
 }
 
 // restartIfChanged drains all replicas after a change of their files. It also ends the backoff, because the

@@ -29,8 +29,8 @@ type scaler struct {
 	replicas []*replica
 	// calmAt is when the queue was last empty, or a replica was last starting.
 	calmAt time.Time
-	// waitingSince is when no identity of a pattern last waited.
-	waitingSince time.Time
+	// waitingSince is when no identity of a pattern last waited, and madeRoomAt when replicas last gave way to all that did.
+	waitingSince, madeRoomAt time.Time
 	// ignored counts the queued messages that an idle replica did not take, for lack of a handler. They start no other.
 	ignored uint32
 

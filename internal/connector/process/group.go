@@ -16,11 +16,23 @@ const pollInterval = 20 * time.Millisecond
 
 // Group is a running command and the processes that it starts. It must be stopped.
 type Group struct {
-	cmd     *exec.Cmd
-	input   io.Closer
-	exited  chan struct{}
-	dismiss func() // ends the guard
+	// CommandFirst makes Stop send SIGTERM only to the command, and to the rest of the group once the command has exited.
+	CommandFirst bool
+
+	cmd    *exec.Cmd
+	input  io.Closer
+	exited chan struct{}
+	guard  guard
 }
+
+// guard ends a group if the program dies.
+type guard struct {
+	// skipTerm leaves only SIGKILL to the guard, and dismiss ends the guard.
+	skipTerm, dismiss func()
+}
+
+// noGuard is the guard on a system that cannot have one.
+var noGuard = guard{skipTerm: func() {}, dismiss: func() {}}
 
 // Start starts cmd and waits for it in the background. input is the writing end of the command's
 // standard input, if the end of that input tells the command to exit; otherwise it is nil.
@@ -33,7 +45,7 @@ func Start(cmd *exec.Cmd, input io.Closer) (*Group, error) {
 		runtime.LockOSThread()
 		defer runtime.UnlockOSThread()
 		var err error
-		g.dismiss, err = startGuarded(cmd, input != nil)
+		g.guard, err = startGuarded(cmd, input != nil)
 		if started <- err; err == nil {
 			_ = cmd.Wait() // ProcessState has the outcome
 		}
@@ -51,7 +63,7 @@ func (g *Group) Exited() <-chan struct{} { return g.exited }
 // SIGKILL, and waits for up to patience after each of the first two. It reports whether SIGKILL was
 // needed. It must be called once.
 func (g *Group) Stop(patience time.Duration) (killed bool) {
-	defer g.dismiss()
+	defer g.guard.dismiss()
 	if g.input != nil {
 		// The helpers of a command that has exited do not read the input.
 		_ = g.input.Close() // it may be closed already
@@ -60,9 +72,10 @@ func (g *Group) Stop(patience time.Duration) (killed bool) {
 		case <-time.After(patience):
 		}
 	}
-	signalGroup(g.cmd.Process, false)
+	deadline := time.Now().Add(patience)
+	g.terminate(patience)
 	// A wrapper, such as a shell, exits before the server that it has started.
-	for deadline := time.Now().Add(patience); g.runs() && time.Now().Before(deadline); {
+	for g.runs() && time.Now().Before(deadline) {
 		time.Sleep(pollInterval)
 	}
 	if killed = g.runs(); killed {
@@ -70,6 +83,20 @@ func (g *Group) Stop(patience time.Duration) (killed bool) {
 	}
 	<-g.exited
 	return killed
+}
+
+// terminate sends SIGTERM to each process at most once, because many programs end at once at a second one.
+func (g *Group) terminate(patience time.Duration) {
+	g.guard.skipTerm()
+	if g.CommandFirst {
+		signalCommand(g.cmd.Process)
+		select {
+		case <-g.exited:
+		case <-time.After(patience):
+			return
+		}
+	}
+	signalGroup(g.cmd.Process, false)
 }
 
 func (g *Group) runs() bool {

@@ -9,7 +9,9 @@ import (
 
 // Without process groups and SIGTERM, the program kills only the command itself.
 
-func startGuarded(cmd *exec.Cmd, _ bool) (dismiss func(), err error) { return func() {}, cmd.Start() }
+func startGuarded(cmd *exec.Cmd, _ bool) (guard, error) { return noGuard, cmd.Start() }
+
+func signalCommand(p *os.Process) { _ = p.Kill() }
 
 func signalGroup(p *os.Process, _ bool) { _ = p.Kill() }
 

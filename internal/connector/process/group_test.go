@@ -15,8 +15,12 @@ import (
 
 // TestMain makes the test binary a program that supervises a script, if it is asked to.
 func TestMain(m *testing.M) {
-	if len(os.Args) != 4 || os.Args[1] != "supervise" {
+	if len(os.Args) != 5 || os.Args[1] != "supervise" {
 		os.Exit(m.Run())
+	}
+	patience, err := time.ParseDuration(os.Args[4])
+	if err != nil {
+		panic(err)
 	}
 	cmd := exec.Command("/bin/sh", "-c", os.Args[3])
 	cmd.Env, cmd.Stdout = []string{"PATH=/usr/bin:/bin"}, os.Stdout
@@ -28,18 +32,24 @@ func TestMain(m *testing.M) {
 	if err != nil {
 		panic(err)
 	}
+	g.CommandFirst = os.Args[2] == "command"
 	_, _ = os.Stdout.WriteString("ready\n")
+	os.Stdout.Close() // the output now ends with the group
 	_, _ = io.Copy(io.Discard, os.Stdin)
-	g.Stop(2 * time.Second)
+	g.Stop(patience)
 }
+
+// shortPatience is for a stop that must run out of patience.
+const shortPatience = 2 * time.Second
 
 func TestTheWholeGroupEnds(t *testing.T) {
 	for name, c := range map[string]struct{ mode, script, want string }{
-		"below a shell":       {"none", `sh -c 'echo ready; sleep 600; :'; :`, ""},
-		"ignores SIGTERM":     {"none", `trap '' TERM; sh -c 'echo ready; sleep 600; :'; :`, ""},
-		"saves at the end":    {"input", `echo ready; cat; echo saved`, "saved\n"},
-		"ignores the input":   {"input", `echo ready; sleep 600; :`, ""},
-		"leaves a helper too": {"input", `sleep 600 & echo ready; cat`, ""},
+		"below a shell":               {"none", `sh -c 'echo ready; sleep 600; :'; :`, ""},
+		"ignores SIGTERM":             {"none", `trap '' TERM; sh -c 'echo ready; sleep 600; :'; :`, ""},
+		"the command ignores SIGTERM": {"command", `trap '' TERM; echo ready; sleep 600; :`, ""},
+		"saves at the end":            {"input", `echo ready; cat; echo saved`, "saved\n"},
+		"ignores the input":           {"input", `echo ready; sleep 600; :`, ""},
+		"leaves a helper too":         {"input", `sleep 600 & echo ready; cat`, ""},
 	} {
 		for _, end := range []string{"stopped", "killed"} {
 			t.Run(name+"/"+end, func(t *testing.T) {
@@ -49,7 +59,11 @@ func TestTheWholeGroupEnds(t *testing.T) {
 					t.Fatal(err)
 				}
 				defer output.Close()
-				program := exec.Command(os.Args[0], "supervise", c.mode, c.script)
+				patience := shortPatience
+				if c.want != "" { // the script must have the time to write
+					patience = testtier.HangGuard
+				}
+				program := exec.Command(os.Args[0], "supervise", c.mode, c.script, patience.String())
 				program.Stdout = write
 				stop, _ := program.StdinPipe()
 				if err := program.Start(); err != nil {
@@ -76,4 +90,66 @@ func TestTheWholeGroupEnds(t *testing.T) {
 			})
 		}
 	}
+}
+
+// idle is the end of a script that runs until a signal ends it.
+const idle = `echo ready; while :; do sleep 0.05; done`
+
+// outputAfterStop stops a script when it is ready, and returns what the group writes from then on.
+// If killed is set, it kills the program as soon as the script has written something.
+func outputAfterStop(t *testing.T, mode, script string, patience time.Duration, killed bool) string {
+	t.Helper()
+	program := exec.CommandContext(t.Context(), os.Args[0], "supervise", mode, script, patience.String())
+	program.Dir = t.TempDir()
+	stop, _ := program.StdinPipe()
+	output, _ := program.StdoutPipe()
+	if err := program.Start(); err != nil {
+		t.Fatal(err)
+	}
+	defer program.Wait()
+	defer program.Process.Kill() // Stop also waits until init has reaped the orphans
+	lines := bufio.NewReader(output)
+	for range 2 { // the program and the script
+		lines.ReadString('\n')
+	}
+	stop.Close()
+	if killed {
+		lines.Peek(1)
+		program.Process.Kill()
+	}
+	rest, err := io.ReadAll(lines)
+	if err != nil {
+		t.Fatalf("the group wrote %q and ended with %v", rest, err)
+	}
+	return string(rest)
+}
+
+func TestWhoGetsSIGTERM(t *testing.T) {
+	for name, c := range map[string]struct {
+		mode, script, want string
+		killed             bool
+	}{
+		"a subprocess finishes": {mode: "command", want: "converted\nstopped\n", script: `trap 'touch signalled; wait; echo stopped; exit' TERM
+			sh -c 'echo ready; until [ -e signalled ]; do sleep 0.05; done; echo converted' & wait`},
+		"the rest follows the command": {mode: "command", want: "stopped\n", script: `sh -c 'trap "echo stopped; exit" TERM; ` + idle + `'; :`},
+		"the guard does not repeat it": {mode: "none", want: "signal\n", script: `trap 'echo signal' TERM; ` + idle, killed: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			if got := outputAfterStop(t, c.mode, c.script, testtier.HangGuard, c.killed); got != c.want {
+				t.Errorf("the group wrote %q; want %q", got, c.want)
+			}
+		})
+	}
+	t.Run("a slow command gets it once", func(t *testing.T) {
+		t.Parallel()
+		var got string
+		// On a slow machine, SIGKILL can come before the script has run its trap.
+		for patience := shortPatience; got == "" && patience < testtier.HangGuard; patience *= 2 {
+			got = outputAfterStop(t, "command", `trap 'echo signal' TERM; `+idle, patience, false)
+		}
+		if got != "signal\n" {
+			t.Errorf("the group wrote %q; want one signal", got)
+		}
+	})
 }

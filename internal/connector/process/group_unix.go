@@ -11,10 +11,12 @@ import (
 
 // guardScript reads a group's id, and ends that group when its own input ends. The kernel closes that
 // input however the program dies. The arguments are the tenths of a second before SIGTERM and SIGKILL.
+// A second line of input means that the program has sent SIGTERM itself.
 const guardScript = `trap '' HUP INT TERM
 read -r group || exit
-read -r _
-for signal in TERM KILL; do
+first=TERM
+while read -r _; do first=0; done
+for signal in "$first" KILL; do
 	n=$1; shift
 	while [ "$n" -gt 0 ]; do kill -s 0 -- "-$group" || exit; sleep 0.1; n=$((n - 1)); done
 	kill -s "$signal" -- "-$group"
@@ -25,32 +27,38 @@ done`
 //
 // A shell outside both groups guards it, because the parent-death signal reaches only the command itself.
 // That signal is the fallback on a system without a shell.
-func startGuarded(cmd *exec.Cmd, endsWithInput bool) (dismiss func(), err error) {
+func startGuarded(cmd *exec.Cmd, endsWithInput bool) (guard, error) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	beforeTerm := "0"
 	if endsWithInput {
 		beforeTerm = "15"
 	}
-	guard := exec.Command("/bin/sh", "-c", guardScript, "aether-guard", beforeTerm, "15")
-	guard.Env, guard.SysProcAttr = []string{"PATH=/usr/bin:/bin:" + os.Getenv("PATH")}, &syscall.SysProcAttr{Setpgid: true}
-	lifeline, err := guard.StdinPipe()
+	shell := exec.Command("/bin/sh", "-c", guardScript, "aether-guard", beforeTerm, "15")
+	shell.Env, shell.SysProcAttr = []string{"PATH=/usr/bin:/bin:" + os.Getenv("PATH")}, &syscall.SysProcAttr{Setpgid: true}
+	lifeline, err := shell.StdinPipe()
 	if err != nil {
-		return nil, err
+		return noGuard, err
 	}
-	if guard.Start() != nil {
+	if shell.Start() != nil {
 		dieWithParent(cmd.SysProcAttr)
-		return func() {}, cmd.Start()
+		return noGuard, cmd.Start()
 	}
-	dismiss = func() {
-		_ = guard.Process.Kill() // it may have been killed
-		_ = guard.Wait()         // it reports that signal
+	dismiss := func() {
+		_ = shell.Process.Kill() // it may have been killed
+		_ = shell.Wait()         // it reports that signal
 	}
 	if err := cmd.Start(); err != nil {
 		dismiss()
-		return nil, err
+		return noGuard, err
 	}
 	_, _ = fmt.Fprintln(lifeline, cmd.Process.Pid) // fails only if the guard has been killed
-	return dismiss, nil
+	skipTerm := func() { _, _ = fmt.Fprintln(lifeline) }
+	return guard{skipTerm: skipTerm, dismiss: dismiss}, nil
+}
+
+// signalCommand sends SIGTERM to the command alone.
+func signalCommand(p *os.Process) {
+	_ = p.Signal(syscall.SIGTERM) // it may have exited
 }
 
 // signalGroup sends SIGTERM or SIGKILL to the command's process group.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 	"unicode/utf8"
 
@@ -16,8 +17,10 @@ const (
 	// 4,000 segments. One entry may exceed it.
 	batchBytes = 1 << 20
 	// segmentBytes and entryBytes are the memory that each takes beside its data.
-	segmentBytes = 224
-	entryBytes   = 16
+	segmentBytes = 272
+	entryBytes   = 24
+	// EntryOverhead is the most that the broker adds to an entry: the header of a chunk, its index and the producer's name.
+	EntryOverhead = 160
 )
 
 var eventPrefix = []byte("event::")
@@ -28,6 +31,7 @@ type batch struct {
 	allEvents   string // see [Options].AllEvents
 
 	entries  []entry
+	grown    int64  // their size in the log
 	entryMS  int64  // the time of the last entry
 	ids      []byte // the hashes of the message ids
 	segments []*segment
@@ -43,6 +47,7 @@ type batch struct {
 type entry struct {
 	offset   uint64
 	checksum int64
+	grown    int64 // the size in the log of the batch's earlier entries
 }
 
 func newBatch(after int64, allEvents string) *batch {
@@ -60,7 +65,8 @@ func (b *batch) skipTo(position int64) {
 }
 
 func (b *batch) add(e streams.Entry, c *Contents) {
-	b.entries = append(b.entries, entry{e.Offset, e.Checksum()})
+	b.entries = append(b.entries, entry{e.Offset, e.Checksum(), b.grown})
+	b.grown += int64(len(e.Data)) + EntryOverhead
 	b.upTo, b.entryMS, b.bytes = endOf(e.Offset), cmp.Or(c.timeMS, b.entryMS), b.bytes+entryBytes
 	b.ids, b.bytes = append(b.ids, c.ids...), b.bytes+len(c.ids)
 	if c.Damaged {
@@ -72,16 +78,16 @@ func (b *batch) add(e streams.Entry, c *Contents) {
 		if s == nil || s.Address != string(m.address) {
 			s = b.newest[string(m.address)]
 		}
-		s = b.addTo(s, m.address, m)
+		s = b.addTo(s, m.address, m.workspace, m)
 		if bytes.HasPrefix(m.address, eventPrefix) {
-			b.addTo(b.newest[b.allEvents], []byte(b.allEvents), m)
+			b.addTo(b.newest[b.allEvents], []byte(b.allEvents), m.address[len(eventPrefix):], m)
 		}
 	}
 }
 
 // addTo adds a message to the newest segment of an address, which may be nil, and returns
-// the segment that took it.
-func (b *batch) addTo(s *segment, address []byte, m *addressed) *segment {
+// the segment that took it. workspace is the message's [Sized].Workspace.
+func (b *batch) addTo(s *segment, address, workspace []byte, m *addressed) *segment {
 	if s == nil || s.Messages == segmentMessages {
 		if !storable(address) || !storable(m.workspace) {
 			return s // no gateway writes such a name
@@ -90,9 +96,14 @@ func (b *batch) addTo(s *segment, address []byte, m *addressed) *segment {
 		b.segments, b.newest[s.Address] = append(b.segments, s), s
 		b.bytes += segmentBytes + len(address) + len(m.workspace)
 	}
-	b.bytes -= len(s.Data)
+	name := cmp.Or(s.lastWorkspace, s.Workspace)
+	if name != string(workspace) { // rare, so most messages allocate nothing
+		name = string(workspace)
+	}
+	b.bytes -= len(s.Data) + len(s.Sizes)
 	s.add(m.Message)
-	b.bytes += len(s.Data)
+	s.addSize(Sized{Bytes: m.bytes, Workspace: name, ByRetention: m.byRetention})
+	b.bytes += len(s.Data) + len(s.Sizes)
 	return s
 }
 
@@ -105,6 +116,15 @@ func (b *batch) checksumAt(offset uint64) int64 {
 		return 0
 	}
 	return b.entries[i].checksum
+}
+
+// grownAbove returns the size in the log of the entries after a position.
+func (b *batch) grownAbove(position int64) int64 {
+	i := sort.Search(len(b.entries), func(i int) bool { return endOf(b.entries[i].offset) > position })
+	if i == len(b.entries) {
+		return 0
+	}
+	return b.grown - b.entries[i].grown
 }
 
 // above returns the segments after a position, ordered by address and position.

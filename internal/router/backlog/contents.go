@@ -30,6 +30,8 @@ type Contents struct {
 type addressed struct {
 	Message
 	address, workspace []byte
+	bytes              int
+	byRetention        bool
 }
 
 // Add adds the entry's next envelope.
@@ -39,7 +41,8 @@ func (c *Contents) Add(v *envelope.View, position int64, duplicate bool) {
 		c.ids = appendIDHash(c.ids, v.MessageID)
 	}
 	if v.Kind <= envelope.Progress && !v.NoConsumers && keepsBacklog(v.Topic) {
-		c.messages = append(c.messages, addressed{Message{position, v.TimestampMS, v.ExpiresAtMS, v.Era, duplicate}, v.Topic, v.Workspace})
+		m := Message{Position: position, TimeMS: v.TimestampMS, ExpiresMS: v.ExpiresAtMS, Era: v.Era, Duplicate: duplicate}
+		c.messages = append(c.messages, addressed{m, v.Topic, v.Workspace, len(v.Raw()), v.ByRetention})
 	}
 }
 

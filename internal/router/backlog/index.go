@@ -67,6 +67,7 @@ type Index struct {
 	batches     []*batch
 	after, tail int64
 	bytes       int
+	evicted     int64           // the size in the log of the entries between mark and after, as far as the tail has read them
 	checksum    int64           // of the entry that ends at tail; 0 if it is unknown
 	readAt      time.Time       // of that entry
 	reopened    bool            // the next entry is the first of a connection
@@ -109,6 +110,7 @@ func (x *Index) Append(e streams.Entry, c *Contents) {
 	b.add(e, c)
 	x.bytes, x.tail, x.checksum, x.reopened = x.bytes+b.bytes, b.upTo, b.entries[len(b.entries)-1].checksum, false
 	for x.bytes > maxBytes {
+		x.evicted += x.batches[0].grownAbove(x.mark.Position)
 		x.drop(x.batches[0].upTo)
 	}
 	if x.crowded() {
@@ -177,6 +179,18 @@ func (x *Index) Mark() (mark store.IndexMark, ok bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	return x.mark, x.verified
+}
+
+// Grown returns the [store.IndexMark].Grown of the tail's position. It does no I/O, so it also rises while the store
+// is unavailable.
+func (x *Index) Grown() int64 {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	grown := x.mark.Grown + x.evicted
+	for _, b := range x.batches {
+		grown += b.grownAbove(x.mark.Position)
+	}
+	return grown
 }
 
 // Lag returns how many entries of the log lie between the stored mark and the tail. It is 0

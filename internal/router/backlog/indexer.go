@@ -103,6 +103,7 @@ func (x *Index) advance(ctx context.Context, at *verified, upTo int64, standby b
 	}
 	to := from
 	to.Position, to.Checksum, to.EntryMS = b.upTo, b.checksumAt(offsetOf(b.upTo)), b.entryMS
+	to.Grown += b.grownAbove(from.Position)
 	if err := x.recordGaps(ctx, &to, b, from.Position); err != nil {
 		return false, err
 	}

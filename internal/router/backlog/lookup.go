@@ -74,7 +74,7 @@ func (p *Page) addStored(stored *store.Backlog, upTo int64) (err error) {
 		indexed = stored.Segments[n-1].Last
 	}
 	for _, s := range stored.Segments {
-		p.Messages, err = decode(p.Messages, s.Data, p.After, indexed)
+		p.Messages, err = AppendMessages(p.Messages, s.Data, s.Sizes, p.After, indexed)
 		if err != nil {
 			return err
 		}

@@ -16,47 +16,9 @@ const (
 	backfillEntries = 16_384
 )
 
-var errIdle = errors.New("backlog: the log returns no entry")
-
-// read passes entries to visit until visit reports false. visit does not run after read has
-// returned.
+// read passes entries to visit until visit reports false.
 func (x *Index) read(ctx context.Context, from streams.Start, visit func(streams.Entry) bool) error {
-	alive, finished := make(chan struct{}, 1), make(chan struct{})
-	more := true // of the consumer's goroutine
-	opening, cancel := context.WithTimeout(ctx, readIdle)
-	defer cancel()
-	c, err := x.o.Driver.OpenConsumer(opening, x.o.Partition, from, func(e streams.Entry) {
-		if !more {
-			return
-		}
-		if more = visit(e); !more {
-			close(finished)
-		}
-		select {
-		case alive <- struct{}{}:
-		default:
-		}
-	})
-	if err != nil {
-		return err
-	}
-	defer func() { _ = c.Close() }()
-	idle := time.NewTimer(readIdle)
-	defer idle.Stop()
-	for {
-		select {
-		case <-finished:
-			return nil
-		case <-alive:
-			idle.Reset(readIdle)
-		case <-c.Done():
-			return streams.ErrClosed
-		case <-idle.C:
-			return errIdle
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
+	return streams.Reading{Driver: x.o.Driver, Partition: x.o.Partition, From: from, Idle: readIdle}.Each(ctx, visit)
 }
 
 // firstEntry returns the first entry from a start. If retention has emptied the log, it returns an
@@ -66,7 +28,7 @@ func (x *Index) firstEntry(ctx context.Context, from streams.Start) (first strea
 		first = e
 		return false
 	})
-	if errors.Is(err, errIdle) {
+	if errors.Is(err, streams.ErrIdle) {
 		asking, cancel := context.WithTimeout(ctx, readIdle)
 		defer cancel()
 		wanted, _ := from.Offset()

@@ -3,7 +3,6 @@ package backlog
 import (
 	"encoding/binary"
 	"errors"
-	"math"
 	"slices"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -18,6 +17,8 @@ type Message struct {
 	Era uint32
 	// Duplicate reports that the log has the same message at an earlier position.
 	Duplicate bool
+	// Copied reports that the store has got a copy of the message.
+	Copied bool
 }
 
 // segmentMessages bounds the messages of a segment.
@@ -37,8 +38,9 @@ var errSegment = errors.New("backlog: a segment is malformed")
 // segment is a [store.Segment] that is being written.
 type segment struct {
 	store.Segment
-	lastMS   int64
-	previous *segment // of the same address and batch
+	lastMS        int64
+	lastWorkspace string
+	previous      *segment // of the same address and batch
 }
 
 func (s *segment) add(m Message) {
@@ -59,11 +61,6 @@ func (s *segment) add(m Message) {
 		s.First = m.Position
 	}
 	s.Messages, s.Last, s.lastMS = s.Messages+1, m.Position, m.TimeMS
-}
-
-// AppendMessages appends the messages of a stored segment that lie above a position.
-func AppendMessages(list []Message, data []byte, after int64) ([]Message, error) {
-	return decode(list, data, after, math.MaxInt64)
 }
 
 // decode appends the messages of a segment that lie above after and not above upTo.
@@ -100,10 +97,8 @@ func (s *segment) above(position int64) store.Segment {
 	if s.First > position {
 		return s.Segment
 	}
-	rest := segment{Segment: store.Segment{Address: s.Address, Workspace: s.Workspace}}
-	messages, _ := decode(nil, s.Data, position, s.Last) // add wrote it
-	for _, m := range messages {
-		rest.add(m)
-	}
-	return rest.Segment
+	messages, _ := Decode(s.Data, s.Sizes) // add wrote them
+	rest := Encode(s.Address, slices.DeleteFunc(messages, func(m Sized) bool { return m.Position <= position }))
+	rest.Workspace = s.Workspace
+	return rest
 }

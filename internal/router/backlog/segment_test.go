@@ -2,6 +2,7 @@ package backlog
 
 import (
 	"bytes"
+	"math"
 	"slices"
 	"testing"
 )
@@ -19,10 +20,10 @@ func TestSegmentsAndHashesKeepTheirEncoding(t *testing.T) {
 	if !bytes.Equal(s.Data, storedSegment) {
 		t.Errorf("encoded as %v, want %v", s.Data, storedSegment)
 	}
-	if got, err := AppendMessages(nil, storedSegment, None); err != nil || !slices.Equal(got, want) {
+	if got, err := AppendMessages(nil, storedSegment, nil, None, math.MaxInt64); err != nil || !slices.Equal(got, want) {
 		t.Errorf("decoded as %+v, %v", got, err)
 	}
-	if _, err := AppendMessages(nil, storedSegment[:6], None); err == nil {
+	if _, err := AppendMessages(nil, storedSegment[:6], nil, None, math.MaxInt64); err == nil {
 		t.Error("a truncated segment is accepted")
 	}
 	if got := appendIDHash(nil, []byte("123456789")); !bytes.Equal(got, []byte{0x83, 0x92, 0x06, 0xe3}) {
@@ -34,7 +35,7 @@ func FuzzSegment(f *testing.F) {
 	f.Add(storedSegment)
 	f.Add(bytes.Repeat([]byte{0xff}, 11))
 	f.Fuzz(func(t *testing.T, data []byte) {
-		if list, err := AppendMessages(nil, data, None); len(list) > len(data)/3 || err != nil && list != nil {
+		if list, err := AppendMessages(nil, data, nil, None, math.MaxInt64); len(list) > len(data)/3 || err != nil && list != nil {
 			t.Errorf("%d bytes gave %d messages, %v", len(data), len(list), err)
 		}
 	})

@@ -158,6 +158,10 @@ func (x *Index) adopt(at verified) (verified, error) {
 	}
 	x.mark, x.verified, x.rewound, x.lost = at.mark, true, false, nil
 	x.drop(at.mark.Position)
+	x.evicted = max(x.evicted-(at.mark.Grown-known.Grown), 0)
+	if at.mark.Position >= x.after {
+		x.evicted = 0
+	}
 	x.mu.Unlock()
 	lowered := known.Generation != 0 && at.mark.Position < known.Position
 	if lowered && !reset {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"math"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -106,7 +107,7 @@ func (w *world) wantStored(address string, want ...int64) {
 	w.must(err)
 	var list []backlog.Message
 	for _, s := range stored.Segments {
-		list, err = backlog.AppendMessages(list, s.Data, backlog.None)
+		list, err = backlog.AppendMessages(list, s.Data, s.Sizes, backlog.None, math.MaxInt64)
 		w.must(err)
 	}
 	if got := positionsOf(list); !slices.Equal(got, want) {

@@ -22,8 +22,8 @@ const (
 // Unless the report names a recipient, no other user gets it.
 const CallerKey = "aether-caller"
 
-// ViewerKey and CreatorKey are in the metadata of the envelope of a report on a task with a viewer. Unless the report
-// names a recipient, only these two get it. Each value has the form of a recipient.
+// ViewerKey and CreatorKey are in the metadata of the envelope of a report on a task. Unless the report names a
+// recipient, the creator gets it, and so does the viewer or else every listener. Each value has the form of a recipient.
 const (
 	ViewerKey  = "aether-viewer"
 	CreatorKey = "aether-creator"
@@ -116,17 +116,27 @@ func (h *Hub) DeliverProgress(v *envelope.View, t *Topic) {
 		h.o.Damaged.Add(1)
 		return
 	}
-	switch viewer, viewed := v.Meta(ViewerKey); {
-	case len(name) > 0:
+	if len(name) > 0 {
 		h.deliverTo(name, v, t)
+		return
+	}
+	creator, owedToCreator := v.Meta(CreatorKey)
+	switch viewer, viewed := v.Meta(ViewerKey); {
 	case viewed:
 		h.deliverTo(viewer, v, t)
-		if creator, ok := v.Meta(CreatorKey); ok {
-			h.deliverTo(creator, v, t)
-		}
 	case t != nil:
 		t.publishProgress(v)
+		owedToCreator = owedToCreator && !t.reaches(creator, v)
 	}
+	if owedToCreator {
+		h.deliverTo(creator, v, t)
+	}
+}
+
+// reaches reports whether an identity gets an update as a listener of the topic.
+func (t *Topic) reaches(identity []byte, v *envelope.View) bool {
+	l := t.bySource[string(identity)]
+	return l != nil && l.interest.Takes(t.audience.classes.Match(v.Subject))
 }
 
 // deliverTo delivers an update to an identity, or to all windows of us::{user}.

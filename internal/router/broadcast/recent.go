@@ -15,7 +15,7 @@ import (
 func Recoverable(address []byte) bool {
 	prefix, _, _ := bytes.Cut(address, []byte{':'})
 	switch string(prefix) {
-	case "uw", "gu", "ga":
+	case "uw", "gu", "ga", "metric":
 		return true
 	}
 	return false

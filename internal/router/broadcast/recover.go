@@ -48,7 +48,7 @@ func (h *Hub) Missed(l *Listener, messages []*Cached, verdicts *dedup.Verdicts) 
 		if v.Parse(m.envelope) != nil {
 			return nil, false
 		}
-		wanted := l.filter.Match(v.Subject) && (l.echo || string(v.Source) != l.source)
+		wanted := l.filter.Match(v.Subject) && l.covers(&v) && (l.echo || string(v.Source) != l.source)
 		if !wanted || v.Expired(now) || obsolete != nil && obsolete(&v) || verdicts.At(m.Position).Duplicate {
 			continue
 		}

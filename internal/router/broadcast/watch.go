@@ -103,7 +103,8 @@ func (h *Hub) DeliverJob(v *envelope.View, position uint64, ws *Watchers) {
 	if len(readers) == 0 {
 		return
 	}
-	s := delivery.Shared{Frame: frameOf(v, position)}
+	job := v.WithoutRoles() // a watcher may be a user
+	s := delivery.Shared{Frame: frameOf(&job, position)}
 	p.ring.Publish(ring.Message[delivery.Shared]{Item: s, Size: len(s.Frame), Only: readers})
 	h.o.Delivered.Add(uint64(len(readers)))
 }

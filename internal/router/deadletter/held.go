@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strconv"
 	"time"
 	"unique"
 
@@ -14,7 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
-// maxHeld bounds the dead letters that a gateway indexes, at 40 bytes each. Beyond it the oldest
+// maxHeld bounds the dead letters that a gateway indexes, at 48 bytes each. Beyond it the oldest
 // are still listed from the oldest on, but are not counted.
 const maxHeld = 1 << 20
 
@@ -31,6 +32,7 @@ const (
 type held struct {
 	position, original uint64
 	idHash             uint64
+	atMS               int64 // when it became a dead letter
 	workspace          unique.Handle[string]
 	generation, size   uint32
 }
@@ -49,6 +51,7 @@ func (x *index) hold(position uint64, e *aetherv1.MessageEnvelope) {
 	}
 	h := held{position: position, workspace: unique.Make(workspaceOf(e)), generation: e.GetWorkspaceEra(), size: uint32(proto.Size(e))}
 	h.idHash = hashOfID(e.GetMessageId())
+	h.atMS, _ = strconv.ParseInt(e.GetMetadata()[metaAt], 10, 64) // without a time, it counts as old
 	h.original = recordOf(position, e).Original
 	x.held = append(x.held, h)
 }
@@ -121,7 +124,7 @@ func (q *Queue) eachHeld(ctx context.Context, visit func(held)) error {
 		if err != nil {
 			return err
 		}
-		q.index.release(0, uint64(streams.At(first.Offset, 0))) // retention
+		q.releaseRemoved(uint64(streams.At(first.Offset, 0)))
 	}
 	for _, h := range q.index.held {
 		if q.candidate(h, &Filter{}) {

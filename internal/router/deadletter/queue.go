@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -18,6 +19,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -71,6 +73,11 @@ type Options struct {
 	Timeout time.Duration
 	// Workspaces hides the dead letters of deleted workspaces.
 	Workspaces *workspace.Registry
+	// MaxAge and MaxBytes are the retention of the stream; 0 is no limit.
+	MaxAge   time.Duration
+	MaxBytes int64
+	// Losses counts the dead letters that MaxBytes removes. It may be nil.
+	Losses store.Losses
 	// Republish serves [Queue.Replay].
 	Republish Republisher
 	Now       func() time.Time
@@ -83,9 +90,14 @@ type Queue struct {
 	o        Options
 	triggers Triggers
 
-	// operation is a semaphore that admits one read or change of the queue. It guards index.
+	// operation is a semaphore that admits one read or change of the queue. It guards index and lost.
 	operation chan struct{}
 	index     index
+	lost      lostLetters
+
+	// wake starts the job that reports losses, and untilWake counts down the appended bytes before the next start.
+	wake      chan struct{}
+	untilWake atomic.Int64
 
 	mu     sync.Mutex
 	seq    uint64
@@ -94,7 +106,9 @@ type Queue struct {
 }
 
 // New returns a log. It connects on first use.
-func New(o Options) *Queue { return &Queue{o: o, operation: make(chan struct{}, 1)} }
+func New(o Options) *Queue {
+	return &Queue{o: o, operation: make(chan struct{}, 1), wake: make(chan struct{}, 1)}
+}
 
 func (q *Queue) exists() bool { return q.o.Partition < q.o.Driver.Partitions() }
 
@@ -129,6 +143,7 @@ func (q *Queue) Append(raw []byte, f Failure, settled func(streams.Outcome)) err
 	e.Metadata[metaPosition] = strconv.FormatUint(f.Original, 10)
 	e.Metadata[metaAttempts] = strconv.Itoa(f.Attempts)
 	e.Metadata[metaAt] = strconv.FormatInt(q.o.Now().UnixMilli(), 10)
+	defer q.grew(proto.Size(e))
 	if err := q.write(e, settled); !errors.Is(err, streams.ErrTooLarge) {
 		return err
 	}
@@ -166,12 +181,11 @@ func (q *Queue) write(e *aetherv1.MessageEnvelope, settled func(streams.Outcome)
 }
 
 // writeControl appends a tombstone, or a barrier record if metadata is nil.
-func (q *Queue) writeControl(metadata map[string]string) (seq uint64, outcomes <-chan streams.Outcome, err error) {
+func (q *Queue) writeControl(metadata map[string]string, settled func(streams.Outcome)) (seq uint64, err error) {
 	e := control(metadata)
 	e.TimestampMs = q.o.Now().UnixMilli()
-	c := make(chan streams.Outcome, 2) // Unknown, then Stored
-	err = q.write(e, func(o streams.Outcome) { c <- o })
-	return e.GetOriginSeq(), c, err
+	err = q.write(e, settled)
+	return e.GetOriginSeq(), err
 }
 
 func control(metadata map[string]string) *aetherv1.MessageEnvelope {

@@ -1,9 +1,11 @@
 package deadletter
 
 import (
+	"cmp"
 	"context"
 	"math"
 	"time"
+	"unique"
 
 	"google.golang.org/protobuf/proto"
 
@@ -12,10 +14,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
+// readIdle bounds the wait for each record, for a caller without an earlier deadline.
+const readIdle = time.Minute
+
 // index holds the tombstones and the dead letters that this gateway has read.
 type index struct {
-	read   uint64    // every record before this position has been read
-	readAt time.Time // when that was the end; zero after this gateway wrote a tombstone
+	read      uint64    // every record before this position has been read
+	readAt    time.Time // when that was the end; zero after this gateway wrote a tombstone
+	barrierMS int64     // when this gateway wrote the barrier record of its last update
 	// last is the newest record that has been read. A stream without it has lost its end, or was
 	// recreated (delivery rule C2).
 	last    stamp
@@ -70,6 +76,7 @@ func (q *Queue) begin(ctx context.Context, stale time.Duration) (end uint64, don
 
 // refresh reads the new records.
 func (q *Queue) refresh(ctx context.Context) error {
+	barrierMS := q.o.Now().UnixMilli()
 	end, err := q.findEnd(ctx)
 	if err != nil {
 		return err
@@ -81,11 +88,11 @@ func (q *Queue) refresh(ctx context.Context) error {
 			intact = stampOf(position, e) == x.last
 			return false
 		})
+		if err == nil && !intact {
+			err = q.resume(ctx)
+		}
 		if err != nil {
 			return err
-		}
-		if !intact {
-			*x = index{}
 		}
 	}
 	first := x.read == 0
@@ -106,15 +113,37 @@ func (q *Queue) refresh(ctx context.Context) error {
 		return true
 	})
 	if err == nil {
-		x.read, x.last = end.position, end
+		x.read, x.last, x.barrierMS = end.position, end, barrierMS
 	}
 	return err
+}
+
+// resume prepares the index for a stream that lacks the last record that was read. If retention has removed that, the
+// index keeps its dead letters for the count of losses, because a later tombstone may show that they were finished.
+func (q *Queue) resume(ctx context.Context) error {
+	oldest, err := q.o.Driver.First(ctx, q.o.Partition)
+	if err != nil {
+		return err
+	}
+	x, first := &q.index, uint64(streams.At(oldest.Offset, 0))
+	if first <= x.last.position {
+		*x = index{}
+		return nil
+	}
+	if next := uint64(streams.At(streams.Position(x.last.position).Offset()+1, 0)); next < first {
+		// The records between were never read. They count as one dead letter.
+		q.noteLost(held{position: next, atMS: x.barrierMS, workspace: unique.Make("")}, first)
+	}
+	x.read, x.former = first, nil
+	x.removed.forgetBelow(first)
+	return nil
 }
 
 // remove writes a tombstone and waits until it is stored.
 func (q *Queue) remove(ctx context.Context, s span) error {
 	q.index.readAt = time.Time{}
-	_, outcomes, err := q.writeControl(s.metadata())
+	outcomes := make(chan streams.Outcome, 2) // Unknown, then Stored
+	_, err := q.writeControl(s.metadata(), func(o streams.Outcome) { outcomes <- o })
 	if err != nil {
 		return err
 	}
@@ -135,48 +164,36 @@ func (q *Queue) remove(ctx context.Context, s span) error {
 
 // findEnd writes a barrier record and returns it (delivery rule M1).
 func (q *Queue) findEnd(ctx context.Context) (end stamp, err error) {
-	written := make(chan uint64, 1)
-	found := make(chan struct{})
-	seq, stopped := uint64(0), false
-	c, err := q.o.Driver.OpenConsumer(ctx, q.o.Partition, streams.Next(), func(e streams.Entry) {
-		if seq == 0 {
-			select {
-			case seq = <-written:
-			case <-ctx.Done():
-				return
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	var seq uint64
+	reading := q.reading(streams.Next())
+	reading.Opened = func() (err error) {
+		seq, err = q.writeControl(nil, func(o streams.Outcome) {
+			if o == streams.NotStored {
+				cancel(errUnavailable)
 			}
-		}
+		})
+		return err
+	}
+	err = reading.Each(ctx, func(e streams.Entry) bool {
 		var v envelope.View
-		for it := streams.Open(e.Data); !stopped && it.Next(); {
+		for it := streams.Open(e.Data); it.Next(); {
 			if v.Parse(it.Bytes()) == nil && v.Origin == q.o.Origin && v.Seq >= seq {
-				end, stopped = stamp{uint64(streams.At(e.Offset, it.Index())), v.Origin, v.Seq}, true
-				close(found)
+				end = stamp{uint64(streams.At(e.Offset, it.Index())), v.Origin, v.Seq}
+				return false
 			}
 		}
+		return true
 	})
 	if err != nil {
-		return stamp{}, err
+		return stamp{}, cmp.Or(context.Cause(ctx), err)
 	}
-	defer func() { _ = c.Close() }()
-	barrier, outcomes, err := q.writeControl(nil)
-	if err != nil {
-		return stamp{}, err
-	}
-	written <- barrier
-	for {
-		select {
-		case <-found:
-			return end, nil
-		case o := <-outcomes:
-			if o == streams.NotStored {
-				return stamp{}, errUnavailable
-			}
-		case <-c.Done():
-			return stamp{}, streams.ErrClosed
-		case <-ctx.Done():
-			return stamp{}, ctx.Err()
-		}
-	}
+	return end, nil
+}
+
+func (q *Queue) reading(from streams.Start) streams.Reading {
+	return streams.Reading{Driver: q.o.Driver, Partition: q.o.Partition, From: from, Idle: readIdle}
 }
 
 // read passes the envelopes from a position up to end, exclusive, to visit until that returns false.
@@ -184,30 +201,17 @@ func (q *Queue) read(ctx context.Context, from, end uint64, visit func(uint64, *
 	if from >= end {
 		return nil
 	}
-	done, stopped := make(chan struct{}), false
-	c, err := q.o.Driver.OpenConsumer(ctx, q.o.Partition, streams.From(streams.Position(from).Offset()), func(e streams.Entry) {
-		for it := streams.Open(e.Data); !stopped && it.Next(); {
+	return q.reading(streams.From(streams.Position(from).Offset())).Each(ctx, func(e streams.Entry) bool {
+		for it := streams.Open(e.Data); it.Next(); {
 			position := uint64(streams.At(e.Offset, it.Index()))
 			m := new(aetherv1.MessageEnvelope)
 			if position < from || position < end && proto.Unmarshal(it.Bytes(), m) != nil {
 				continue
 			}
 			if position >= end || !visit(position, m) {
-				stopped = true
-				close(done)
+				return false
 			}
 		}
+		return true
 	})
-	if err != nil {
-		return err
-	}
-	defer func() { _ = c.Close() }()
-	select {
-	case <-done:
-		return nil
-	case <-c.Done():
-		return streams.ErrClosed
-	case <-ctx.Done():
-		return ctx.Err()
-	}
 }

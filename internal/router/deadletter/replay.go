@@ -94,6 +94,7 @@ func (q *Queue) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id stri
 	e := envelope.Envelope{
 		Source: m.GetSource(), Payload: m.GetPayload(), Type: int32(m.GetMessageType()), Metadata: m.GetMetadata(), MessageID: id,
 		Workspace: m.GetWorkspace(), Subject: m.GetSubject(), AgentScoped: m.GetAgentScopedId(), Hops: m.GetHops(), TimestampMS: m.GetTimestampMs(),
+		Roles: m.GetRoles(),
 	}
 	if m.GetOnBehalfSubject() != nil {
 		e.OnBehalf, err = proto.Marshal(m.GetOnBehalfSubject())
@@ -137,5 +138,6 @@ func (q *Queue) senderOf(m *aetherv1.MessageEnvelope, to address.Address) (*acl.
 	if p.Kind == acl.User && p.Workspace != "" && q.o.Workspaces.Members().Barred(p.Address.UserID(), p.Workspace) {
 		return nil, wireerr.New(wireerr.PermissionDenied, "its sender%s is no longer a member of workspace %q: an operator removed them", forSubject(m), p.Workspace)
 	}
+	p.Roles = acl.RolesIn(to.Workspace(), m.GetRoles())
 	return p, nil
 }

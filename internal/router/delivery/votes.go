@@ -29,6 +29,8 @@ type Ballot struct {
 	ID  uint64
 	// AwaitsRetries means that a nack with requeue is no vote. A later attempt may still answer a request.
 	AwaitsRetries bool
+	// HidesErrors means that the reason of a vote must not be the text of a handler's exception.
+	HidesErrors bool
 }
 
 // Cast records the vote.
@@ -141,6 +143,20 @@ func (m *Mailbox) register(in *Inbox, v *envelope.View, id uint64) {
 	}
 	m.votes.byRecord[id] = b
 	m.ledger.at(id).flags |= recordVotes
+}
+
+// HidesErrors returns [Ballot.HidesErrors] for the delivery with a wire id. It is true unless that delivery is open.
+func (m *Mailbox) HidesErrors(id uint64) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	record, shared, err := m.resolve(id)
+	switch {
+	case err != nil:
+		return true
+	case shared != nil:
+		return shared.ballot.HidesErrors
+	}
+	return m.votes.byRecord[record].HidesErrors
 }
 
 // vote casts the vote of a record, if it has one.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
@@ -106,6 +107,18 @@ func (t *Trigger) reads(_, partition int) bool {
 func (t *Trigger) takes(_ int, v *envelope.View) bool {
 	s := t.known.Load()
 	return bytes.HasPrefix(v.Topic, []byte(address.EventPrefix)) && (!s.fresh() || t.choose(s, v) != nil)
+}
+
+// filter implements [selector].
+func (t *Trigger) filter(int) (string, func(*envelope.View) bool) {
+	live := t.known.Load().live
+	texts := make([]string, len(live))
+	for i, d := range live {
+		texts[i] = d.Declared.String()
+	}
+	return strings.Join(texts, "\n"), func(v *envelope.View) bool {
+		return slices.ContainsFunc(live, func(d *Definition) bool { return d.Mismatch(v.Topic, v.Source, v.Subject) == "" })
+	}
 }
 
 // choose returns the newest live definition that matches an event. Otherwise it counts the event as skipped,

@@ -72,6 +72,8 @@ type Options struct {
 type selector interface {
 	reads(route, partition int) bool
 	takes(route int, v *envelope.View) bool
+	// filter returns a form of takes that has no side effects, and a text that changes whenever its results do.
+	filter(route int) (definition string, takes func(*envelope.View) bool)
 }
 
 func (o *Options) reads(route, partition int) bool {
@@ -81,6 +83,10 @@ func (o *Options) reads(route, partition int) bool {
 
 func (o *Options) takes(route int, v *envelope.View) bool {
 	return o.Routes[route].Takes(v.Topic, v.Subject)
+}
+
+func (o *Options) filter(route int) (string, func(*envelope.View) bool) {
+	return o.Routes[route].Fingerprint(), func(v *envelope.View) bool { return o.takes(route, v) }
 }
 
 // Stats are a forwarder's counters.
@@ -203,6 +209,7 @@ func (f *Forwarder) hold(ctx context.Context, lease presence.Lease) error {
 		r.batchSize = min(max(share/2, 1), maxBatch)
 		r.window, r.commitDue = max(share-r.batchSize, 0), commitDue
 		tail := r.openTail(ctx, cancel)
+		running.Go(func() { r.listBacklogs(ctx) })
 		running.Go(func() {
 			defer tail.Close()
 			f.consume(ctx, r)

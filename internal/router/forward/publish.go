@@ -158,7 +158,7 @@ func (r *reader) republisher(source string) *router.Republisher {
 	x := r.republishers[source]
 	if x == nil {
 		x = r.f.o.Router.NewRepublisher(router.RepublisherOptions{
-			Source: source, Lease: r.lease, Span: "aether.forward",
+			Source: source, Lease: r.lease, Span: "aether.forward", Forwards: true,
 			OnResult: func(id uint64, res router.Result) { r.batch.Load().settle(id, res.Err) },
 		})
 		r.republishers[source] = x

@@ -39,6 +39,9 @@ type reader struct {
 	skipped     map[int][]span // by route
 	skippedUpTo int64          // the highest end among them
 
+	lister   lister
+	tailView envelope.View // owned by the tail
+
 	// window bounds the uncommitted messages when a batch begins.
 	batchSize, window int
 
@@ -93,7 +96,7 @@ func (p progress) of(route int) int64 {
 func (f *Forwarder) newReader(partition int, lease presence.Lease) *reader {
 	return &reader{
 		f: f, partition: partition, lease: lease, last: store.Witness{Reader: backlog.NewReader()}, after: map[int]int64{}, republishers: map[string]*router.Republisher{},
-		skipped: map[int][]span{}, spans: map[int][]ownSpan{}, spanCount: map[int]int{},
+		skipped: map[int][]span{}, spans: map[int][]ownSpan{}, spanCount: map[int]int{}, lister: lister{definitions: map[int]string{}},
 		queued: make(chan struct{}, 1), dequeued: make(chan struct{}, 1), windowMoved: make(chan struct{}, 1),
 	}
 }
@@ -150,42 +153,61 @@ func (r *reader) openTail(ctx context.Context, fail context.CancelCauseFunc) *st
 	if r.done.position >= 0 {
 		start = streams.From(streams.Position(r.done.position).Offset())
 	}
-	expected, check := streams.Position(r.done.position+1).Offset(), r.done.position >= 0
+	reached := r.done.position
 	return streams.NewTail(streams.TailOptions{
 		Driver: r.f.o.Driver, Partition: r.partition, Start: start, Logger: r.f.o.Logger,
 		Handle: func(e streams.Entry) {
-			if check && e.Offset > expected {
-				r.f.o.Logger.Error("retention has removed messages before they were forwarded", "partition", r.partition, "from", expected, "to", e.Offset)
+			if reached >= 0 && e.Offset > streams.Position(reached+1).Offset() {
+				r.bridge(ctx, reached, e.Offset)
 			}
-			check = false
+			reached = history.EndOf(e.Offset)
 			r.enqueue(ctx, e)
 		},
 		Rewritten: func(uint64) { fail(errRewritten) },
 	})
 }
 
-// enqueue queues the matches of an entry. It blocks while the queue is full.
+// enqueue queues the matches of an entry.
 func (r *reader) enqueue(ctx context.Context, e streams.Entry) {
 	var found []match
-	size := 0
-	var v envelope.View
 	for it := streams.Open(e.Data); it.Next(); {
-		if v.Parse(it.Bytes()) != nil || v.Kind != envelope.Message {
+		found = r.appendMatches(found, it.Bytes(), int64(streams.At(e.Offset, it.Index())))
+	}
+	r.push(ctx, found, history.EndOf(e.Offset), e.Checksum())
+}
+
+// appendMatches adds a match for each route that takes an envelope.
+func (r *reader) appendMatches(found []match, raw []byte, position int64) []match {
+	v := &r.tailView
+	if len(raw) == 0 || v.Parse(raw) != nil || v.Kind != envelope.Message {
+		return found
+	}
+	var kept envelope.View
+	for _, route := range r.routes {
+		if position <= r.after[route] || !r.f.selector.takes(route, v) || r.alreadySent(route, position, v) {
 			continue
 		}
-		position := int64(streams.At(e.Offset, it.Index()))
-		var kept envelope.View
-		for _, route := range r.routes {
-			if position <= r.after[route] || !r.f.selector.takes(route, &v) || r.alreadySent(route, position, &v) {
-				continue
-			}
-			if kept.Raw() == nil {
-				kept = v.Clone()
-				size += len(v.Raw())
-			}
-			found = append(found, match{route, kept, position})
+		if kept.Raw() == nil {
+			kept = v.Clone()
+		}
+		found = append(found, match{route, kept, position})
+	}
+	return found
+}
+
+// sizeOf returns the memory of some matches. Those of one message share it.
+func sizeOf(list []match) (size int) {
+	for i := range list {
+		if i == 0 || list[i].position != list[i-1].position {
+			size += len(list[i].view.Raw())
 		}
 	}
+	return size
+}
+
+// push queues all matches up to a position. It blocks while the queue is full. checksum is that of the entry
+// which ends there, or 0 for a copy.
+func (r *reader) push(ctx context.Context, found []match, upTo, checksum int64) {
 	for len(found) > 0 && r.full() && ctx.Err() == nil {
 		select {
 		case <-r.dequeued:
@@ -197,8 +219,8 @@ func (r *reader) enqueue(ctx context.Context, e streams.Entry) {
 	}
 	r.mu.Lock()
 	r.queue = append(r.queue, found...)
-	r.bytes += size
-	r.last.Position, r.last.Checksum = history.EndOf(e.Offset), e.Checksum()
+	r.bytes += sizeOf(found)
+	r.last.Position, r.last.Checksum = upTo, checksum
 	r.mu.Unlock()
 	notify(r.queued)
 }
@@ -222,11 +244,7 @@ func (r *reader) dequeue() (list []match, upTo int64) {
 	defer r.mu.Unlock()
 	n := min(len(r.queue), r.batchSize)
 	list, upTo = r.queue[:n:n], r.last.Position
-	for i := range list {
-		if i == 0 || list[i].position != list[i-1].position {
-			r.bytes -= len(list[i].view.Raw())
-		}
-	}
+	r.bytes -= sizeOf(list)
 	r.queue, r.batchMS = r.queue[n:], 0
 	if n > 0 {
 		r.batchMS = list[0].view.TimestampMS

@@ -144,29 +144,17 @@ func (t *Trigger) positionBefore(ctx context.Context, partition int, since time.
 	// The log seeks by its own clock, which may be behind the gateway's, so the search begins early. Otherwise it
 	// could miss envelopes, or even the barrier at end, and then wait for an entry that never comes.
 	const clockSkew = time.Minute
-	found := make(chan int64, 1) // the first result counts
-	consumer, err := t.o.Driver.OpenConsumer(ctx, partition, streams.Since(since.Add(-clockSkew)), func(e streams.Entry) {
+	position := end
+	reading := streams.Reading{Driver: t.o.Driver, Partition: partition, From: streams.Since(since.Add(-clockSkew)), Idle: storeTimeout}
+	err := reading.Each(ctx, func(e streams.Entry) bool {
 		var v envelope.View
-		for it := streams.Open(e.Data); len(found) == 0 && it.Next(); {
+		for it := streams.Open(e.Data); it.Next(); {
 			if v.Parse(it.Bytes()) == nil && v.TimestampMS >= since.UnixMilli() {
-				found <- min(int64(streams.At(e.Offset, it.Index()))-1, end)
+				position = min(int64(streams.At(e.Offset, it.Index()))-1, end)
+				return false
 			}
 		}
-		reachedEnd := e.Offset >= streams.Position(end).Offset()
-		if len(found) == 0 && reachedEnd {
-			found <- end
-		}
+		return e.Offset < streams.Position(end).Offset()
 	})
-	if err != nil {
-		return 0, err
-	}
-	defer consumer.Close()
-	select {
-	case position := <-found:
-		return position, nil
-	case <-consumer.Done():
-		return 0, streams.ErrClosed
-	case <-ctx.Done():
-		return 0, ctx.Err()
-	}
+	return position, err
 }

@@ -37,17 +37,25 @@ func (c *Cache) Add(e streams.Entry) {
 	}
 	c.entries, c.summaries = append(c.entries, e), append(c.summaries, nil)
 	c.bytes += len(e.Data)
-	evict := 0
-	for c.bytes > c.Limit && evict < len(c.entries)-1 {
-		c.bytes -= len(c.entries[evict].Data)
-		c.floor = EndOf(c.entries[evict].Offset)
-		evict++
+	for c.bytes > c.Limit && len(c.entries) > 1 {
+		c.evictOldest()
 	}
-	if evict > 0 {
-		clear(c.entries[:evict])
-		clear(c.summaries[:evict])
-		c.entries, c.summaries = c.entries[evict:], c.summaries[evict:]
+}
+
+// expire gives up the entries that end before a position and are older than t. The newest entry stays, because the
+// tail is joined there, but the cache no longer covers it.
+func (c *Cache) expire(below int64, t time.Time) {
+	c.floor = max(c.floor, min(below-1, c.EndBefore(t)))
+	for len(c.entries) > 1 && EndOf(c.entries[0].Offset) <= c.floor {
+		c.evictOldest()
 	}
+}
+
+func (c *Cache) evictOldest() {
+	c.bytes -= len(c.entries[0].Data)
+	c.floor = max(c.floor, EndOf(c.entries[0].Offset))
+	c.entries[0], c.summaries[0] = streams.Entry{}, nil
+	c.entries, c.summaries = c.entries[1:], c.summaries[1:]
 }
 
 // Truncate keeps the oldest n entries.

@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -13,7 +14,7 @@ import (
 
 const fetchTimeout = 10 * time.Second
 
-// ErrGone reports that the log no longer has a message.
+// ErrGone reports that the log no longer has an entry, or that a message has no copy either.
 var ErrGone = errors.New("history: the log no longer has the message")
 
 // Fetch reads the message at a position.
@@ -22,7 +23,7 @@ func (l *Log) Fetch(position uint64) (envelope.View, error) {
 	return f.read(streams.Position(position))
 }
 
-// Fetcher reads single messages. It remembers the last entry that it read from the broker, because
+// Fetcher reads single messages. It remembers the last entry that it read, because
 // retries tend to share entries. It is not safe for concurrent use.
 type Fetcher struct {
 	log     *Log
@@ -45,8 +46,10 @@ func (f *Fetcher) Fetch(topic string, position uint64) (envelope.View, error) {
 }
 
 func (f *Fetcher) read(position streams.Position) (v envelope.View, err error) {
-	e, err := f.entry(position.Offset())
-	if err != nil {
+	ctx, cancel := context.WithTimeout(f.log.ctx, fetchTimeout)
+	defer cancel()
+	e, err := f.entry(ctx, position.Offset())
+	if err != nil && !errors.Is(err, ErrGone) {
 		return v, err
 	}
 	for it := streams.Open(e.Data); it.Next(); {
@@ -54,64 +57,27 @@ func (f *Fetcher) read(position streams.Position) (v envelope.View, err error) {
 			return v, nil
 		}
 	}
-	return v, ErrGone
+	found, err := f.log.scanCopies(ctx, int64(position), int64(position)+1, func(copied *envelope.View, _ int64) bool {
+		v = *copied
+		return false
+	})
+	if found {
+		return v, nil
+	}
+	if err == nil && f.log.o.Missing != nil {
+		err = f.log.o.Missing(ctx)
+	}
+	return envelope.View{}, cmp.Or(err, ErrGone)
 }
 
-func (f *Fetcher) entry(offset uint64) (streams.Entry, error) {
-	f.log.o.Lock.Lock()
-	e, ok := f.log.o.Cache.entry(offset)
-	f.log.o.Lock.Unlock()
-	if ok {
-		return e, nil
-	}
+func (f *Fetcher) entry(ctx context.Context, offset uint64) (streams.Entry, error) {
 	rewinds := f.log.rewinds.Load()
 	if last := f.last.Value(); last != nil && last.Offset == offset && f.rewinds == rewinds && time.Since(f.readAt) < time.Second {
 		return *last, nil
 	}
-	read, err := f.log.fetchEntry(offset)
+	read, err := f.log.Entry(ctx, offset)
 	if err == nil {
 		f.last, f.readAt, f.rewinds = weak.Make(&read), time.Now(), rewinds
 	}
 	return read, err
-}
-
-func (l *Log) fetchEntry(offset uint64) (streams.Entry, error) {
-	select {
-	case l.o.Slots.fetches <- struct{}{}:
-		defer func() { <-l.o.Slots.fetches }()
-	case <-l.ctx.Done():
-		return streams.Entry{}, l.ctx.Err()
-	}
-	ctx, cancel := context.WithTimeout(l.ctx, fetchTimeout)
-	defer cancel()
-	found := make(chan streams.Entry, 1)
-	c, err := l.o.Driver.OpenConsumer(ctx, l.o.Partition, streams.From(offset), func(e streams.Entry) {
-		select {
-		case found <- e:
-		default:
-		}
-	})
-	if err != nil {
-		return streams.Entry{}, err
-	}
-	defer func() { _ = c.Close() }()
-	quiet := time.NewTimer(quietTime)
-	defer quiet.Stop()
-	for {
-		select {
-		case e := <-found:
-			if e.Offset != offset {
-				return streams.Entry{}, ErrGone
-			}
-			return e, nil
-		case <-quiet.C:
-			if l.removed(ctx, offset) {
-				return streams.Entry{}, ErrGone
-			}
-		case <-c.Done():
-			return streams.Entry{}, streams.ErrClosed
-		case <-ctx.Done():
-			return streams.Entry{}, ctx.Err()
-		}
-	}
 }

@@ -1,5 +1,6 @@
 // Package history reads the part of a partition that the tail has already passed: from a cache of
-// recent entries if possible, and otherwise with a consumer of its own. It delivers nothing.
+// recent entries if possible, otherwise from the broker, and from the copies in the store once retention has removed
+// an entry. [Log.Entry] reads one entry, and [Log.Scan] a range. It delivers nothing.
 package history
 
 import (
@@ -10,27 +11,28 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 const (
-	// maxScans and maxFetches bound the consumers of a gateway. Further calls wait.
-	maxScans   = 2
-	maxFetches = 4
+	// maxScans bounds the consumers of a gateway. Further scans wait.
+	maxScans = 2
 
 	firstTimeout = 5 * time.Second
-	// quietTime is how long a consumer may be silent before its reader asks whether the log is empty.
-	quietTime = 250 * time.Millisecond
 )
 
-var errRewound = errors.New("history: the log has changed during the read")
+var (
+	errRewound = errors.New("history: the log has changed during the read")
+	errNoFirst = errors.New("history: the log has not returned its first entry")
+)
 
 // Slots bounds the consumers that the logs of one gateway open.
-type Slots struct{ scans, fetches chan struct{} }
+type Slots struct{ scans chan struct{} }
 
 // NewSlots returns the slots for one gateway.
-func NewSlots() Slots { return Slots{make(chan struct{}, maxScans), make(chan struct{}, maxFetches)} }
+func NewSlots() Slots { return Slots{make(chan struct{}, maxScans)} }
 
 // Options configure a [Log].
 type Options struct {
@@ -41,7 +43,14 @@ type Options struct {
 	Lock   sync.Locker
 	Cache  *Cache
 	TailAt *int64
-	// Spawn runs a goroutine that ends with its context. Only [Log.ScanShort] needs it.
+	// MaxAge is the log's retention, or 0. Now is needed only with it.
+	MaxAge time.Duration
+	Now    func() time.Time
+	// Copies returns the first copies between two positions, which are excluded. It may be nil.
+	Copies func(ctx context.Context, after, below int64) ([]store.Copy, error)
+	// Missing is called before a fetch returns [ErrGone], and its error takes the place of that. It may be nil.
+	Missing func(context.Context) error
+	// Spawn runs a goroutine that ends with its context.
 	Spawn func(func(context.Context)) bool
 }
 
@@ -101,6 +110,24 @@ func (l *Log) Recent(maxBytes int) []streams.Entry {
 
 // FindFirst asks the broker for the first position that retention has kept.
 func (l *Log) FindFirst(ctx context.Context) (int64, error) {
+	first, err := l.askFirst(ctx)
+	if errors.Is(err, errNoFirst) {
+		return l.First(), nil
+	}
+	return first, err
+}
+
+// Overtaken reports whether retention has caused a consumer's jump over an offset. A log also has offsets that never
+// held an entry, and the drivers do not distinguish the two.
+func (l *Log) Overtaken(ctx context.Context, offset uint64) (bool, error) {
+	if EndOf(offset) < l.First() {
+		return true, nil
+	}
+	first, err := l.askFirst(ctx)
+	return EndOf(offset) < first, err
+}
+
+func (l *Log) askFirst(ctx context.Context) (int64, error) {
 	ctx, cancel := context.WithTimeout(ctx, firstTimeout)
 	defer cancel()
 	rewinds := l.rewinds.Load()
@@ -111,18 +138,33 @@ func (l *Log) FindFirst(ctx context.Context) (int64, error) {
 	if l.rewinds.Load() != rewinds {
 		return 0, errRewound
 	}
+	if e.Data == nil && e.Offset == 0 { // the driver cannot tell
+		return 0, errNoFirst
+	}
 	first := int64(streams.At(e.Offset, 0))
 	l.first.Store(first)
+	l.expireCache(first, rewinds)
 	return first, nil
+}
+
+// expireCache removes from the cache what the log has removed by age. Operators are notified that those messages
+// are lost, and may have them sent again, so a quiet partition's cache must not deliver them later.
+func (l *Log) expireCache(first, rewinds int64) {
+	if l.o.MaxAge <= 0 {
+		return
+	}
+	l.o.Lock.Lock()
+	defer l.o.Lock.Unlock()
+	if l.rewinds.Load() == rewinds {
+		l.o.Cache.expire(first, l.o.Now().Add(-l.o.MaxAge))
+	}
 }
 
 // removed reports whether retention has removed the entry at an offset. A consumer cannot show
 // that if no later entry exists: it stays silent.
 func (l *Log) removed(ctx context.Context, offset uint64) bool {
-	ctx, cancel := context.WithTimeout(ctx, scanIdle)
-	defer cancel()
-	e, err := l.o.Driver.First(ctx, l.o.Partition)
-	return err == nil && e.Offset > offset
+	overtaken, _ := l.Overtaken(ctx, offset)
+	return overtaken
 }
 
 // First returns the last result of [Log.FindFirst], or 0. It takes no lock.

@@ -1,73 +1,111 @@
 package history
 
 import (
-	"bytes"
+	"cmp"
 	"context"
+	"errors"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// A short scan waits pickWait for its entry. The picker keeps its connection for pickLinger after a request, and
-// takes requests for pickLife.
-const pickWait, pickLinger, pickLife = time.Second, 2 * time.Second, 10 * time.Second
+const (
+	// pickLinger is how long the picker keeps its connection after a request, and pickTimeout how long it waits for an entry.
+	pickLinger, pickTimeout = 2 * time.Second, 5 * time.Second
+	// pickAttempts allows for a lingering connection that has broken.
+	pickAttempts = 2
+)
 
-// pickRequest asks for one entry. found has room for it, and is closed after a failure.
+// pickRequest asks for one entry. result has room for the answer.
 type pickRequest struct {
 	offset uint64
-	found  chan streams.Entry
+	result chan picked
 }
 
-// ScanShort is Scan for a visitor that usually stops within the first entry. Such scans share a connection
-// to the broker for that entry.
-func (l *Log) ScanShort(ctx context.Context, from int64, visit Visitor) (complete bool, err error) {
-	if l.Cached(from-1) || from < l.First() || from > l.Tail() {
-		return l.Scan(ctx, from, visit)
+type picked struct {
+	entry streams.Entry
+	err   error
+}
+
+// Entry reads the entry at an offset, from the cache or over a connection that all callers share. It returns
+// [ErrGone] only if the log has shown that it lacks the entry.
+func (l *Log) Entry(ctx context.Context, offset uint64) (e streams.Entry, err error) {
+	l.o.Lock.Lock()
+	e, cached := l.o.Cache.entry(offset)
+	tail := *l.o.TailAt
+	l.o.Lock.Unlock()
+	if cached {
+		return e, nil
 	}
-	// After a failure, the scan reads the entry or finds that retention has removed it.
-	if e, ok := l.pick(ctx, streams.Position(max(from, 0)).Offset()); ok {
-		if !ScanEntry(e, from, visit) {
-			return true, nil
+	if EndOf(offset) < l.First() {
+		return e, ErrGone
+	}
+	denials := 0
+	for range pickAttempts {
+		var shared bool
+		e, shared, err = l.pick(ctx, offset)
+		denied := errors.Is(err, streams.ErrNoEntry)
+		if err == nil || ctx.Err() != nil || !shared && !denied {
+			return e, err
 		}
-		from = EndOf(e.Offset) + 1
+		if denied {
+			if l.removed(ctx, offset) {
+				return e, ErrGone
+			}
+			denials++
+		}
 	}
-	return l.Scan(ctx, from, visit)
+	// A connection that breaks can skip entries, so one denial proves nothing.
+	if denials == pickAttempts && EndOf(offset) <= tail {
+		return e, ErrGone
+	}
+	return e, err
 }
 
-// pick gets an entry from the log's picker, which it starts if none runs.
-func (l *Log) pick(ctx context.Context, offset uint64) (e streams.Entry, ok bool) {
-	ctx, cancel := context.WithTimeout(ctx, pickWait)
-	defer cancel()
-	request := pickRequest{offset, make(chan streams.Entry, 1)}
+// pick gets an entry from the log's picker, which it starts if none runs. shared reports that one did.
+func (l *Log) pick(ctx context.Context, offset uint64) (e streams.Entry, shared bool, err error) {
+	request := pickRequest{offset, make(chan picked, 1)}
 	select {
 	case l.picks <- request:
+		shared = true
 	case l.picking <- struct{}{}:
-		l.o.Spawn(func(ctx context.Context) { l.runPicker(ctx, request) })
+		started := l.o.Spawn(func(ctx context.Context) { l.runPicker(ctx, request) })
+		if !started {
+			<-l.picking
+			return e, false, streams.ErrClosed
+		}
 	case <-ctx.Done():
 	}
 	select {
-	case e, ok = <-request.found:
+	case result := <-request.result:
+		return result.entry, shared, result.err
 	case <-ctx.Done():
+		return e, shared, ctx.Err()
 	}
-	return e, ok
 }
 
 // runPicker serves a request, and those that follow it soon. It ends at a rewind, because it may have read ahead.
 func (l *Log) runPicker(ctx context.Context, request pickRequest) {
-	ctx, cancel := context.WithTimeout(ctx, pickLife)
-	defer cancel()
-	rewinds := l.rewinds.Load()
-	_ = l.o.Driver.Pick(ctx, l.o.Partition, request.offset, func(e streams.Entry) (next uint64, more bool) {
-		e.Data = bytes.Clone(e.Data)
-		request.found <- e
+	defer func() { <-l.picking }()
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	hung := time.AfterFunc(pickTimeout, func() { cancel(ErrIdle) })
+	defer hung.Stop()
+	rewinds, answered := l.rewinds.Load(), false
+	err := l.o.Driver.Pick(ctx, l.o.Partition, request.offset, func(e streams.Entry) (next uint64, more bool) {
+		hung.Stop()
+		request.result <- picked{entry: e}
 		select {
 		case request = <-l.picks:
+			hung.Reset(pickTimeout)
 			return request.offset, l.rewinds.Load() == rewinds
 		case <-time.After(pickLinger):
 		case <-ctx.Done():
 		}
+		answered = true
 		return 0, false
 	})
-	close(request.found)
-	<-l.picking
+	if !answered {
+		request.result <- picked{err: cmp.Or(context.Cause(ctx), err, errRewound)}
+	}
 }

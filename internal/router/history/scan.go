@@ -1,8 +1,8 @@
 package history
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -15,16 +15,19 @@ const (
 	maxScanBytes = 256 << 20
 	// scanIdle is how long a scan waits for its next entry.
 	scanIdle = 3 * time.Second
+	// shortWait is how long a short scan waits for the shared connection.
+	shortWait = time.Second
 )
 
 // ErrIdle ends a scan that receives no entry in time.
-var ErrIdle = errors.New("history: the log does not respond")
+var ErrIdle = streams.ErrIdle
 
 // Visitor receives the messages of a scan, and returns false to end it. It must copy what it keeps.
 type Visitor func(v *envelope.View, position int64) bool
 
 // Scan visits the messages from a position up to the tail. complete is false if ctx or the bound
-// on bytes ended the scan early; that is not an error. No lock is held during a visit.
+// on bytes ended the scan early; that is not an error. Of the entries that retention has removed, it visits
+// the messages that have copies. No lock is held during a visit.
 func (l *Log) Scan(ctx context.Context, from int64, visit Visitor) (complete bool, err error) {
 	l.o.Lock.Lock()
 	end := *l.o.TailAt
@@ -35,6 +38,13 @@ func (l *Log) Scan(ctx context.Context, from int64, visit Visitor) (complete boo
 	l.o.Lock.Unlock()
 	if from > end {
 		return true, nil
+	}
+	if first := l.First(); cached == nil && from < first {
+		stopped, err := l.scanCopies(ctx, from, first, visit)
+		if stopped || err != nil {
+			return outcome(ctx, stopped, err)
+		}
+		return l.Scan(ctx, first, visit)
 	}
 	if cached == nil {
 		return l.scanBroker(ctx, streams.From(streams.Position(max(from, 0)).Offset()), from, end, visit)
@@ -50,6 +60,23 @@ func (l *Log) Scan(ctx context.Context, from int64, visit Visitor) (complete boo
 		}
 	}
 	return true, nil
+}
+
+// ScanShort is Scan for a visitor that usually stops within the first entry, which it reads with [Log.Entry].
+func (l *Log) ScanShort(ctx context.Context, from int64, visit Visitor) (complete bool, err error) {
+	if from > l.Tail() {
+		return true, nil
+	}
+	picking, cancel := context.WithTimeout(ctx, shortWait)
+	defer cancel()
+	e, err := l.Entry(picking, streams.Position(max(from, 0)).Offset())
+	if err == nil { // otherwise the scan reads the entry or its copies
+		if !ScanEntry(e, from, visit) {
+			return true, nil
+		}
+		from = EndOf(e.Offset) + 1
+	}
+	return l.Scan(ctx, from, visit)
 }
 
 // ScanSince is Scan from the entries that were stored at a time, or slightly earlier.
@@ -83,49 +110,66 @@ func (l *Log) scanBroker(ctx context.Context, start streams.Start, from, end int
 	case <-ctx.Done():
 		return false, nil
 	}
-	alive, finished := make(chan struct{}, 1), make(chan bool, 1)
-	read, ended := 0, false // owned by the consumer's goroutine
-	opening, cancel := context.WithTimeout(ctx, scanIdle)
-	c, err := l.o.Driver.OpenConsumer(opening, l.o.Partition, start, func(e streams.Entry) {
-		if ended {
-			return
+	next, byOffset := start.Offset()
+	var failed error
+	// skipTo visits the copies of the entries that the consumer has skipped, and reports whether the scan goes on.
+	skipTo := func(offset uint64) bool {
+		if !byOffset || offset <= next || l.o.Copies == nil {
+			return true
 		}
-		select {
-		case alive <- struct{}{}:
-		default:
+		var overtaken bool
+		overtaken, failed = l.Overtaken(ctx, next)
+		if overtaken {
+			complete, failed = l.scanCopies(ctx, max(from, int64(streams.At(next, 0))), int64(streams.At(offset, 0)), visit)
 		}
-		done := !ScanEntry(e, from, visit) || EndOf(e.Offset) >= end
-		if read += len(e.Data); done || read > maxScanBytes {
-			ended = true
-			finished <- done
-		}
-	})
-	cancel()
-	if err != nil {
-		return false, err
+		return !complete && failed == nil
 	}
-	defer func() { _ = c.Close() }()
-	idle, quiet := time.NewTimer(scanIdle), time.NewTimer(quietTime)
-	defer idle.Stop()
-	defer quiet.Stop()
-	for {
-		select {
-		case complete := <-finished:
-			return complete, nil
-		case <-alive:
-			idle.Reset(scanIdle)
-			quiet.Reset(quietTime)
-		case <-quiet.C:
-			if l.removed(ctx, streams.Position(end).Offset()) {
+	reading := streams.Reading{Driver: l.o.Driver, Partition: l.o.Partition, From: start, Idle: scanIdle}
+	reading.Quiet = func() bool {
+		last := streams.Position(end).Offset()
+		if !l.removed(ctx, last) {
+			return false
+		}
+		skipTo(last + 1)
+		complete = failed == nil
+		return true
+	}
+	read := 0
+	err = reading.Each(ctx, func(e streams.Entry) bool {
+		if !skipTo(e.Offset) {
+			return false
+		}
+		next, read = e.Offset+1, read+len(e.Data)
+		complete = !ScanEntry(e, from, visit) || EndOf(e.Offset) >= end
+		return !complete && read <= maxScanBytes
+	})
+	return outcome(ctx, complete, cmp.Or(err, failed))
+}
+
+// outcome returns the result of a scan, for which the end of ctx is no error.
+func outcome(ctx context.Context, complete bool, err error) (bool, error) {
+	select {
+	case <-ctx.Done():
+		return complete, nil
+	default:
+		return complete, err
+	}
+}
+
+// scanCopies visits the copies from a position up to below, which is excluded. stopped reports that visit has ended the scan.
+func (l *Log) scanCopies(ctx context.Context, from, below int64, visit Visitor) (stopped bool, err error) {
+	var v envelope.View
+	for l.o.Copies != nil && from < below {
+		page, err := l.o.Copies(ctx, from-1, below)
+		if err != nil || len(page) == 0 {
+			return false, err
+		}
+		for _, c := range page {
+			from = c.Position + 1
+			if len(c.Envelope) > 0 && v.Parse(c.Envelope) == nil && !visit(&v, c.Position) {
 				return true, nil
 			}
-			idle.Reset(scanIdle) // entries may have arrived meanwhile
-		case <-c.Done():
-			return false, streams.ErrClosed
-		case <-idle.C:
-			return false, ErrIdle
-		case <-ctx.Done():
-			return false, nil
 		}
 	}
+	return false, nil
 }

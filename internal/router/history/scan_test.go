@@ -1,6 +1,7 @@
 package history
 
 import (
+	"context"
 	"errors"
 	"path/filepath"
 	"sync"
@@ -40,7 +41,11 @@ func TestReadingALogThatRetentionHasEmptied(t *testing.T) {
 	}
 
 	tail := EndOf(first.Offset - 1)
-	l := New(t.Context(), Options{Driver: driver, Slots: NewSlots(), Lock: &sync.Mutex{}, Cache: &Cache{}, TailAt: &tail})
+	spawn := func(run func(context.Context)) bool {
+		go run(t.Context())
+		return true
+	}
+	l := New(t.Context(), Options{Driver: driver, Slots: NewSlots(), Lock: &sync.Mutex{}, Cache: &Cache{}, TailAt: &tail, Spawn: spawn})
 	if complete, err := l.Scan(t.Context(), 0, func(*envelope.View, int64) bool { return true }); !complete || err != nil {
 		t.Errorf("the scan: complete %t, %v", complete, err)
 	}

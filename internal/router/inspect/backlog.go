@@ -104,6 +104,21 @@ func (x *Inspector) FirstSender(ctx context.Context, a address.Address) (sender 
 	return sender, err
 }
 
+// FirstTraceparent returns the trace context of an address's oldest pending message. It returns "" if that has
+// none or cannot be read, and for a pool.
+func (x *Inspector) FirstTraceparent(ctx context.Context, a address.Address) (traceparent string) {
+	c, err := x.consumed(ctx, a)
+	if err != nil {
+		return ""
+	}
+	_, _ = x.scanPending(ctx, a.String(), c, func(v *envelope.View, _ int64) bool {
+		value, _ := v.Meta("traceparent")
+		traceparent = string(value)
+		return false
+	})
+	return traceparent
+}
+
 // scanPending visits the pending messages of an address, oldest first.
 func (x *Inspector) scanPending(ctx context.Context, key string, c consumed, visit history.Visitor) (complete bool, err error) {
 	p := x.partitionOf(key)
@@ -158,15 +173,20 @@ func (x *Inspector) PositionSince(ctx context.Context, a address.Address, since 
 		return 0, false, ErrNoBacklog
 	}
 	key := a.String()
-	_, err = x.partitionOf(key).Log.ScanSince(ctx, since.Add(-clockSkew), func(v *envelope.View, at int64) bool {
+	p := x.partitionOf(key)
+	visit := func(v *envelope.View, at int64) bool {
 		if string(v.Topic) != key || v.TimestampMS < since.UnixMilli() {
 			return true
 		}
 		position, ok = uint64(at), true
 		return false
-	})
+	}
+	_, err = p.Log.ScanSince(ctx, since.Add(-clockSkew), visit)
 	if errors.Is(err, history.ErrIdle) {
 		err = nil // no entry is that new
+	}
+	if err == nil && p.Keeper != nil { // a replay would skip the unread copies before its position
+		err = p.Keeper.ScanRemoved(ctx, key, visit)
 	}
 	return position, ok, err
 }

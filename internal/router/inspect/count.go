@@ -124,9 +124,10 @@ func holds(r store.Range, position int64) bool {
 
 // adder returns a function that counts a message if a consumer would receive it.
 func (x *Inspector) adder(t *counter) func(backlog.Message) {
+	exists := x.partitionOf(t.Address).existing()
 	deleted, now := x.o.Deleted(t.Address), x.o.Now().UnixMilli()
 	return func(m backlog.Message) {
-		if m.Duplicate || m.ExpiresMS != 0 && now > m.ExpiresMS || deleted(m) || holds(t.omit, m.Position) {
+		if !exists(m) || m.Duplicate || m.ExpiresMS != 0 && now > m.ExpiresMS || deleted(m) || holds(t.omit, m.Position) {
 			return
 		}
 		t.Count++
@@ -146,7 +147,7 @@ func (x *Inspector) count(ctx context.Context, t *counter, after int64) error {
 	scanning, cancel := context.WithDeadline(ctx, t.deadline)
 	defer cancel()
 	t.Exact = true
-	for after = max(after, p.Log.First()-1); ; {
+	for {
 		page, err := p.Index.Lookup(ctx, t.Address, after)
 		if err != nil {
 			return fmt.Errorf("backlog of %s: %w", t.Address, err)
@@ -174,7 +175,9 @@ func (x *Inspector) count(ctx context.Context, t *counter, after int64) error {
 func (p *Partition) scanUnindexed(ctx context.Context, key string, page *backlog.Page, part store.Range, add func(backlog.Message)) bool {
 	complete, err := p.Log.Scan(ctx, part.First, func(v *envelope.View, position int64) bool {
 		if position <= part.Last && string(v.Topic) == key && !v.NoConsumers && !page.Lists(position) {
-			add(backlog.Message{Position: position, TimeMS: v.TimestampMS, ExpiresMS: v.ExpiresAtMS, Era: v.Era, Duplicate: p.duplicate(position)})
+			m := backlog.Describe(v, position).Message
+			m.Duplicate, m.Copied = p.duplicate(position), position < p.Log.First()
+			add(m)
 		}
 		return position < part.Last
 	})

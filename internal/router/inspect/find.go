@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"math"
+	"slices"
 	"sync"
 	"time"
 
@@ -115,6 +116,27 @@ func (s *search) run(ctx context.Context) {
 			s.complete = s.complete && complete
 		}
 	}
+	if s.p.Keeper != nil && s.err == nil && s.addCopies(ctx) != nil {
+		s.complete = false
+	}
+}
+
+// addCopies adds the messages that exist only as copies. The index forgets their ids when the log removes them.
+func (s *search) addCopies(ctx context.Context) error {
+	positions, err := s.p.Keeper.Find(ctx, s.id, maxFound)
+	for _, position := range positions {
+		if slices.ContainsFunc(s.found, func(f Found) bool { return f.Position == uint64(position) }) {
+			continue
+		}
+		v, err := s.p.Log.Fetch(uint64(position))
+		if err != nil && !errors.Is(err, history.ErrGone) {
+			return err
+		}
+		if err == nil && v.TimestampMS >= s.since.UnixMilli() {
+			s.found = s.x.appendMatch(s.found, s.id, s.p, &v, position)
+		}
+	}
+	return err
 }
 
 // scan reads a range. A range with unknown ids may be the whole log, so scan reads that only from

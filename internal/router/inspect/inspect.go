@@ -21,6 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/router/keeper"
 	"github.com/aether-gateway/gateway/internal/router/pool"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -40,6 +41,8 @@ type Partition struct {
 	Log      *history.Log
 	Index    *backlog.Index
 	Verdicts *dedup.Verdicts
+	// Keeper is nil if the router makes no copies.
+	Keeper *keeper.Partition
 	// AwaitOwn waits briefly until the tail has read this gateway's sends so far.
 	AwaitOwn func(context.Context)
 	// Lock is the partition's lock. It guards observers.
@@ -100,3 +103,12 @@ func (x *Inspector) partitionOf(topic string) *Partition {
 }
 
 func (p *Partition) duplicate(position int64) bool { return p.Verdicts.At(position).Duplicate }
+
+// existing returns a test whether retention has kept a message, in the log or as a copy.
+func (p *Partition) existing() func(backlog.Message) bool {
+	if p.Keeper != nil {
+		return p.Keeper.Existing()
+	}
+	first := p.Log.First()
+	return func(m backlog.Message) bool { return m.Position >= first }
+}

@@ -69,7 +69,8 @@ func (x *Inspector) skipRetries(ctx context.Context, log store.LogRef, key strin
 }
 
 // Replay lowers an address's committed position, so that its next session receives the messages
-// from a position on again. The caller holds a lease on the address.
+// from a position on again. It never raises the position, which would skip older unread messages.
+// The caller holds a lease on the address.
 func (x *Inspector) Replay(ctx context.Context, a address.Address, lease presence.Lease, from uint64) error {
 	key := a.String()
 	log, err := x.partitionOf(key).Index.AwaitLog(ctx)
@@ -85,8 +86,17 @@ func (x *Inspector) Replay(ctx context.Context, a address.Address, lease presenc
 	if err := x.forgetDone(ctx, log, key, from); err != nil {
 		return err
 	}
+	stored, err := x.consumed(ctx, a)
+	if err != nil {
+		return err
+	}
+	from = min(from, uint64(stored.from))
 	from = max(from, 1) // position 0 holds a barrier record
 	c := store.Commit{Identity: key, Address: key, Position: from - 1, Epoch: lease.Epoch, Log: log}
+	if kept := x.partitionOf(key).Keeper; kept != nil {
+		kept.PrepareReplay(ctx)
+		defer kept.Revive()
+	}
 	if err := x.o.Store.ReplayPosition(ctx, c, a.Workspace()); err != nil {
 		return err
 	}

@@ -48,7 +48,7 @@ func (p *Partition) sendTime(ctx context.Context, at logPlace) int64 {
 	p.mu.Lock()
 	sentMS, known := p.sendTimes.Get(at)
 	p.mu.Unlock()
-	if known || ctx.Err() != nil || at.position < p.Log.First() {
+	if known || ctx.Err() != nil {
 		return sentMS
 	}
 	complete, err := p.Log.ScanShort(ctx, at.position, func(v *envelope.View, position int64) bool {

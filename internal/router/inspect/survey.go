@@ -247,13 +247,13 @@ func (s *survey) countSegments(ctx context.Context) error {
 				finish()
 				t, add = counter{Backlog: Backlog{Address: at.Address, Exact: true}}, nil
 				if from, ok := s.begin(&t, uint64(max(at.Committed, 0)), at.Committed >= 0); ok && !s.singles[at.Address] {
-					after, add = max(from, s.x.partitionOf(at.Address).Log.First()-1), s.x.adder(&t)
+					after, add = from, s.x.adder(&t)
 				}
 			}
 			if add == nil {
 				continue
 			}
-			if messages, err = backlog.AppendMessages(messages[:0], at.Data, after); err != nil {
+			if messages, err = backlog.AppendMessages(messages[:0], at.Data, at.Sizes, after, math.MaxInt64); err != nil {
 				return fmt.Errorf("backlog of %s: %w", at.Address, err)
 			}
 			for _, m := range messages {

@@ -65,6 +65,8 @@ type Options struct {
 	Limits     Limits
 	Topics     *topology.Table // may be nil
 	Now        func() time.Time
+	// HideErrors is the setting tasks.hide_errors; see [Table.HidesErrors].
+	HideErrors bool
 	// Spawn runs a function in the background. It reports false during shutdown.
 	Spawn func(func(context.Context)) bool
 }

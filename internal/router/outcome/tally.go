@@ -42,11 +42,12 @@ func (t *Table) CountReceivers(partition int, v *envelope.View, receivers []*Rec
 		return nil
 	}
 	members, ballots := make([]tracker.Member, eligible), make([]delivery.Ballot, eligible)
+	ballot := delivery.Ballot{Box: (*tallyBox)(t), HidesErrors: t.HidesErrors(v)}
 	for i, r := range receivers {
 		if r.member == 0 {
 			r.member = t.tallies.Join()
 		}
-		members[i], ballots[i].Box = r.member, (*tallyBox)(t)
+		members[i], ballots[i] = r.member, ballot
 	}
 	ref, ok := t.tallies.Register(at, modeOf(aetherv1.TrackingMode(v.Tracking)), v.UntilMS+clockSlackMS)
 	if !ok {
@@ -134,7 +135,7 @@ func (t *Table) Ballot(partition int, v *envelope.View) delivery.Ballot {
 	if t.nowMS() > v.UntilMS+clockSlackMS {
 		return delivery.Ballot{}
 	}
-	return delivery.Ballot{Box: &soleBox{t, refOf(partition, v)}, AwaitsRetries: v.AwaitsReply}
+	return delivery.Ballot{Box: &soleBox{t, refOf(partition, v)}, AwaitsRetries: v.AwaitsReply, HidesErrors: t.HidesErrors(v)}
 }
 
 // Nack nacks a message that no receiver will get, if it is tracked.

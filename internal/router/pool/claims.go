@@ -44,6 +44,17 @@ func appendClaims(b []byte, holder string, jobs []*job) []byte {
 	return b
 }
 
+// Claimed returns the positions of a stored pool's jobs in flight. It omits malformed claims, which no gateway delivers.
+func Claimed(state *store.PoolState) (positions []int64) {
+	for _, member := range state.Members {
+		claims, _ := parseClaims(member.Claims)
+		for _, claim := range claims {
+			positions = append(positions, int64(claim.Position))
+		}
+	}
+	return positions
+}
+
 // parseClaims returns encoded claims as retries that may have been delivered.
 func parseClaims(b []byte) (list []store.Retry, err error) {
 	if len(b) == 0 {

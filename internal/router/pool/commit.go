@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -43,7 +44,7 @@ func (p *Pool) committed(ctx context.Context, r *round) error {
 	p.bidAfterRound(r.plan, state, moved)
 	p.recorded()
 	for _, j := range r.dead {
-		p.deadLetter(j, "")
+		p.deadLetter(j, retry.Nack{})
 	}
 	if err := p.followFloor(ctx, state, fell, polled); err != nil {
 		return err

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
@@ -40,8 +41,8 @@ type Log interface {
 	// Discard reports whether the job has ended by its expiry.
 	Discard(v *envelope.View) (expired bool)
 	// DeadLetter stores a job in the dead-letter log, and calls done once it is there.
-	// It does not block. lastError is empty if the last attempt was a crash.
-	DeadLetter(job store.Retry, lastError string, done func())
+	// It does not block. last is zero if the last attempt was a crash.
+	DeadLetter(job store.Retry, last retry.Nack, done func())
 }
 
 // Reader offers the jobs of a log to a pool. It pauses when Offer reports false, and

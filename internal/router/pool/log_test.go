@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/aether-gateway/gateway/internal/router/pool"
+	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
@@ -95,8 +96,8 @@ func (l *memoryLog) Discard(*envelope.View) bool {
 }
 
 // DeadLetter leaves the call of done to the test.
-func (l *memoryLog) DeadLetter(job store.Retry, lastError string, done func()) {
-	l.locked(func() { l.dead = append(l.dead, deadLetter{job, lastError, done}) })
+func (l *memoryLog) DeadLetter(job store.Retry, last retry.Nack, done func()) {
+	l.locked(func() { l.dead = append(l.dead, deadLetter{job, last.Error, done}) })
 }
 
 func (l *memoryLog) deadLetters() (list []deadLetter) {

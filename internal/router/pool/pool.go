@@ -210,16 +210,16 @@ func (p *Pool) nacked(w *Worker, position uint64, n retry.Nack) {
 	w.failing = true
 	p.settings.Retry.Fail(&j.Retry, n, time.Now())
 	if (n.DeadLetter || p.settings.Retry.Exhausted(&j.Retry)) && !j.evicted {
-		p.deadLetter(j, n.Error)
+		p.deadLetter(j, n)
 		return
 	}
 	p.store(j)
 }
 
 // deadLetter keeps a job's claim until the dead-letter log has the job.
-func (p *Pool) deadLetter(j *job, lastError string) {
+func (p *Pool) deadLetter(j *job, last retry.Nack) {
 	p.dying[j.Position] = j
-	p.log.DeadLetter(j.Retry, lastError, func() {
+	p.log.DeadLetter(j.Retry, last, func() {
 		p.post(event{do: func() {
 			if p.dying[j.Position] != j {
 				return // the log has lost it

@@ -51,6 +51,8 @@ func (p Policy) Or(other Policy) Policy {
 type Nack struct {
 	// Consumer is the identity that failed, Error the reason that it gave.
 	Consumer, Error string
+	// Chosen reports that the consumer has chosen Error for the sender. Otherwise it may quote an exception.
+	Chosen bool
 	// After replaces the backoff if it is positive.
 	After time.Duration
 	// DeadLetter gives up the remaining attempts.

@@ -294,8 +294,8 @@ func TestBacklogPointersAreMigrated(t *testing.T) {
 
 		exec(`update positions set position = 49`)
 		pointers("clean 50, new 40")
-		exec(`insert into segments values ('clean', 70, 60, 0, 'w', 2, 1, cast('x' as ` + map[migrate.Engine]string{migrate.Postgres: "bytea", migrate.SQLite: "blob"}[engine] + `))`)
-		exec(`insert into segments select 'idle', 90, 80, part, workspace, messages, written_at, data from segments`)
+		exec(`insert into segments values ('clean', 70, 60, 0, 'w', 2, 1, cast('x' as ` + map[migrate.Engine]string{migrate.Postgres: "bytea", migrate.SQLite: "blob"}[engine] + `), null)`)
+		exec(`insert into segments select 'idle', 90, 80, part, workspace, messages, written_at, data, sizes from segments`)
 		downgrade()
 		pointers("clean 50, idle 80, new 40")
 	})

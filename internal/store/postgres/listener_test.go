@@ -97,7 +97,7 @@ func TestFeedBehindABlackHole(t *testing.T) {
 	db := withTables(t)
 	proxy := faultproxy.New(t, fmt.Sprintf("127.0.0.1:%d", db.Port()))
 	url := strings.Replace(db.URL(), fmt.Sprint(":", db.Port(), "/"), fmt.Sprint(":", proxy.Port(), "/"), 1)
-	here := open(t, url, postgres.Options{Timeout: time.Second})
+	here := openImpatient(t, url, postgres.Options{Timeout: time.Second})
 	there := open(t, db.URL(), postgres.Options{})
 	changed, stop := here.Follow(store.SubjectMembers)
 	defer stop()

@@ -99,14 +99,49 @@ func Revert(ctx context.Context, url string, version int64, log *slog.Logger) er
 		if err := excludeGateways(ctx, conn, ErrGatewaysRunning); err != nil {
 			return err
 		}
-		if version < store.EventsAndPermissionsSchema && versions.Applied >= store.EventsAndPermissionsSchema {
-			err := checkNoPermissions(ctx, conn)
+		for _, guard := range rollbackGuards {
+			if version >= guard.schema || versions.Applied < guard.schema {
+				continue
+			}
+			err := guard.check(ctx, conn)
 			if err != nil {
 				return err
 			}
 		}
 		return migrateTo(ctx, conn, db, version, log)
 	})
+}
+
+// rollbackGuards reject a rollback below their schema version, if the earlier release would ignore a stored permission.
+var rollbackGuards = []struct {
+	schema int64
+	check  func(context.Context, *pgx.Conn) error
+}{
+	{store.EventsAndPermissionsSchema, checkNoPermissions},
+	{store.RolesSchema, checkNoRoleRules},
+	{store.HostsSchema, checkNoHostedImplementations},
+}
+
+// checkNoHostedImplementations rejects a rollback to a release that would not check the credentials of hosts.
+func checkNoHostedImplementations(ctx context.Context, conn *pgx.Conn) error {
+	var hosted int
+	err := conn.QueryRow(ctx, "select count(*) from implementations where hosted <> 0").Scan(&hosted)
+	if err != nil || hosted == 0 {
+		return err
+	}
+	return fmt.Errorf("releases before 0.9.0 would let any orchestrator run the agents of the hosted implementations (%d): "+
+		"start a gateway, and remove them with `gateway impl remove`", hosted)
+}
+
+// checkNoRoleRules rejects a rollback to a release that would skip the stored rules for roles.
+func checkNoRoleRules(ctx context.Context, conn *pgx.Conn) error {
+	var rules int
+	err := conn.QueryRow(ctx, "select count(*) from rules where principal like 'role::%'").Scan(&rules)
+	if err != nil || rules == 0 {
+		return err
+	}
+	return fmt.Errorf("releases before 0.9.0 would skip the stored rules for roles (%d), and open their agents to all users: "+
+		"start a gateway, add rules for single users, and remove those for roles with `gateway rule remove`", rules)
 }
 
 // checkNoPermissions rejects a rollback to a release that would not enforce the stored call rules and budgets.

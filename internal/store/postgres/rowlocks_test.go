@@ -358,3 +358,53 @@ func TestWaitingSwapRechecksThePool(t *testing.T) {
 		return err
 	})
 }
+
+// Shared commits, heartbeats and notices write the same tasks. They cannot deadlock, because each waits for the
+// lowest id before it locks another task, wherever the rows lie in the table.
+func TestBulkWritesOfTasksLockInOneOrder(t *testing.T) {
+	t.Parallel()
+	ctx, url := t.Context(), withTables(t).URL()
+	s := open(t, url, postgres.Options{})
+	var writes []*store.TaskWrite
+	var beats []store.TaskBeat
+	revs := map[string]int64{}
+	for i := 60; i >= 10; i-- {
+		task, _, err := storetest.CreateTask(ctx, s, store.Task{ID: fmt.Sprint(i), Mode: store.TaskPool, State: store.TaskRunning, MaxAttempts: 1})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if i < 40 {
+			writes, beats = append(writes, &store.TaskWrite{Task: task}), append(beats, store.TaskBeat{ID: task.ID, At: time.Now(), Report: []byte("x")})
+			revs[task.ID] = 1
+		}
+	}
+	exec(t, url, "analyze tasks")
+	done := make(chan error, 3)
+	err := postgres.WithDB(ctx, url, func(ctx context.Context, db *sql.DB) error {
+		tx, err := db.BeginTx(ctx, nil)
+		if err != nil {
+			return err
+		}
+		defer func() { _ = tx.Rollback() }()
+		if _, err := tx.ExecContext(ctx, "select from tasks where id = '10' for update"); err != nil {
+			return err
+		}
+		go func() { done <- s.SaveTasks(t.Context(), writes) }()
+		go func() { done <- s.BeatTasks(t.Context(), beats) }()
+		go func() { done <- s.MarkNotified(t.Context(), revs) }()
+		if err := (&rival{t: t, db: db}).untilBlocked(ctx, cap(done), done); err != nil {
+			return err
+		}
+		_, err = tx.ExecContext(ctx, "select from tasks for update nowait")
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := errors.Join(<-done, <-done, <-done); err != nil {
+		t.Fatal(err)
+	}
+	if got, _, err := s.Task(ctx, "20"); err != nil || got.Rev != 2 || string(got.LastReport) != "x" {
+		t.Errorf("revision %d with the report %q, %v", got.Rev, got.LastReport, err)
+	}
+}

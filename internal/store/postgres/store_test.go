@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func TestMain(m *testing.M) {
@@ -313,21 +314,17 @@ func everyCall(s store.Store) map[string]error {
 	return errs
 }
 
-// openImpatient opens a store with a timeout of 300 ms. It retries, because a login can be
+// openImpatient opens a store with a short timeout. It retries, because a login can be
 // slower on a busy machine.
-func openImpatient(t *testing.T, url string) *postgres.Store {
+func openImpatient(t *testing.T, url string, o postgres.Options) *postgres.Store {
 	t.Helper()
 	var s *postgres.Store
-	var err error
-	for range 60 {
-		s, err = postgres.Open(context.Background(), url, postgres.Options{Timeout: 300 * time.Millisecond, MaxConns: 2})
-		if err == nil {
-			t.Cleanup(func() { _ = s.Close() })
-			return s
-		}
-	}
-	t.Fatal(err)
-	return nil
+	testwait.Succeeds(t, func() (err error) {
+		s, err = postgres.Open(context.Background(), url, o)
+		return err
+	})
+	t.Cleanup(func() { _ = s.Close() })
+	return s
 }
 
 // While the database hangs, each call fails after its timeout. Calls succeed again when it
@@ -336,7 +333,7 @@ func TestHangingDatabase(t *testing.T) {
 	t.Parallel()
 	db := testservices.NewPostgres(t)
 	up(t, db.URL())
-	s := openImpatient(t, db.URL())
+	s := openImpatient(t, db.URL(), postgres.Options{Timeout: 300 * time.Millisecond, MaxConns: 2})
 	db.Stop()
 	for name, err := range everyCall(s) {
 		if !errors.Is(err, context.DeadlineExceeded) {
@@ -362,7 +359,7 @@ func TestBlackHole(t *testing.T) {
 	db := withTables(t)
 	proxy := faultproxy.New(t, fmt.Sprintf("127.0.0.1:%d", db.Port()))
 	url := strings.Replace(db.URL(), fmt.Sprint(":", db.Port(), "/"), fmt.Sprint(":", proxy.Port(), "/"), 1)
-	s := openImpatient(t, url)
+	s := openImpatient(t, url, postgres.Options{Timeout: 300 * time.Millisecond, MaxConns: 2})
 	proxy.Blackhole(true)
 	for name, err := range everyCall(s) {
 		if !errors.Is(err, context.DeadlineExceeded) {
@@ -429,7 +426,7 @@ func TestExhaustedPool(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	url := withTables(t).URL()
-	s := open(t, url, postgres.Options{MaxConns: 1, Timeout: 500 * time.Millisecond})
+	s := openImpatient(t, url, postgres.Options{MaxConns: 1, Timeout: 500 * time.Millisecond})
 	err := postgres.WithDB(ctx, url, func(ctx context.Context, db *sql.DB) error {
 		tx, err := db.BeginTx(ctx, nil)
 		if err != nil {

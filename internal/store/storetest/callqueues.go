@@ -11,6 +11,8 @@ import (
 var callQueueTests = []test{
 	{"NextCalls", nextCalls},
 	{"NextCallsOfManyCallers", nextCallsOfManyCallers},
+	{"NextTasksOfCustomers", nextTasksOfCustomers},
+	{"SmallPayloads", smallPayloads},
 	{"IdleCalls", idleCalls},
 	{"CallsOfTriggers", callsOfTriggers},
 	{"KnownWorker", knownWorker},
@@ -65,6 +67,31 @@ func nextCallsOfManyCallers(_ *testing.T, b *fixture) {
 		want = append(want, []string{fmt.Sprint((i + 11) % callers)})
 	}
 	b.wantHeads(store.CallSelection{CallQueue: workerPool, After: "10", Wanted: store.MaxCallsWanted}, true, want[:store.MaxCallers]...)
+}
+
+func nextTasksOfCustomers(_ *testing.T, b *fixture) {
+	of := func(n int, id, customer string) store.Task {
+		x := task(n, id)
+		x.Customer = customer
+		return x
+	}
+	urgent, later, own := of(4, "urgent", "a"), of(5, "later", "c"), of(6, "own", "d")
+	urgent.Priority, later.DueAt, own.Mode = 40, sec(1), store.TaskSelf
+	b.createTask(of(0, "old", ""), of(1, "first", "a"), of(2, "second", "a"), of(3, "other", "b"), urgent, later, own, queuedCall(7, "call", "a"))
+	b.wantHeads(store.CallSelection{CallQueue: workerPool, Tasks: true, Wanted: 10}, false, []string{"urgent", "first", "second"}, []string{"other"}, []string{"old"})
+	b.wantHeads(store.CallSelection{CallQueue: workerPool, Tasks: true, After: "a"}, true, []string{"other"}, []string{"old"}, []string{"urgent"})
+}
+
+func smallPayloads(t *testing.T, b *fixture) {
+	for id, payload := range map[string]string{"empty": "", "small": "\x00ab", "large": "\x00abc", "other": "x"} {
+		x := task(0, id)
+		x.Payload = []byte(payload)
+		b.createTask(x)
+	}
+	got, err := b.s.SmallPayloads(t.Context(), []string{"empty", "small", "large", "missing"}, 3)
+	if diff := cmp.Diff(map[string][]byte{"empty": {}, "small": []byte("\x00ab")}, got); diff != "" || err != nil {
+		t.Error(diff, err)
+	}
 }
 
 func idleCalls(t *testing.T, b *fixture) {

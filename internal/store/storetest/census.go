@@ -71,12 +71,15 @@ func countRetries(t *testing.T, b *fixture) {
 func taskQueues(t *testing.T, b *fixture) {
 	running := task(0, "running")
 	running.State = store.TaskRunning
-	b.createTask(running, task(2, "second"), task(1, "first"), launch(3, "launch", "ag::w::worker::1"))
+	backoff := task(1, "first")
+	backoff.DueAt = sec(100)
+	b.createTask(running, task(2, "second"), backoff, launch(3, "launch", "ag::w::worker::1"))
 	got, err := b.s.TaskQueues(t.Context())
 	slices.SortFunc(got, func(a, b store.TaskQueue) int { return strings.Compare(a.Target, b.Target) })
+	queuedAt := func(i int) int64 { return task(i, "").ChangedAt.UnixMilli() }
 	want := []store.TaskQueue{
-		{Workspace: "w", Implementation: "worker", Mode: store.TaskPool, Tasks: 2, OldestMS: task(1, "").ChangedAt.UnixMilli()},
-		{Workspace: "w", Implementation: "worker", Target: "ag::w::worker::1", Mode: store.TaskStart, Tasks: 1, OldestMS: task(3, "").ChangedAt.UnixMilli()},
+		{Workspace: "w", Implementation: "worker", Mode: store.TaskPool, Tasks: 2, OldestMS: queuedAt(1), OldestReadyMS: queuedAt(2)},
+		{Workspace: "w", Implementation: "worker", Target: "ag::w::worker::1", Mode: store.TaskStart, Tasks: 1, OldestMS: queuedAt(3), OldestReadyMS: queuedAt(3)},
 	}
 	if diff := cmp.Diff(want, got); diff != "" || err != nil {
 		t.Errorf("%v %s", err, diff)
@@ -108,6 +111,20 @@ func failingWork(t *testing.T, b *fixture) {
 	}
 	if got := b.listed(store.TaskFilter{NotLaunchesOfType: "review"}); !slices.Equal(got, []string{"task", "old task"}) {
 		t.Errorf("without launches: %q", got)
+	}
+
+	own := func(i int, id, target string, state store.TaskState) store.Task {
+		x := task(i, id)
+		x.Mode, x.Target, x.AssignedTo, x.Profile, x.State, x.EndedAt = store.TaskTargeted, target, target, "docker", state, x.CreatedAt
+		return x
+	}
+	recovered := own(14, "recovered", "f", store.TaskCompleted)
+	recovered.StartedAt = recovered.CreatedAt
+	b.createTask(own(10, "first own", "e", store.TaskFailed), own(11, "second own", "e", store.TaskFailed),
+		own(12, "followed", "f", store.TaskFailed), recovered, failed(own(13, "handler's error", "g", store.TaskFailed)))
+	launches, err = b.s.FailingLaunches(t.Context(), task(10, "").CreatedAt, recovered.StartedAt)
+	if err != nil || !slices.Equal(launches, []store.FailingLaunch{{Pool: pool, Target: "e", TaskID: "second own"}}) {
+		t.Errorf("of the tasks that were their own launch, %v fail, %v", launches, err)
 	}
 }
 

@@ -59,7 +59,7 @@ func noImplementations(t *testing.T, b *fixture) {
 
 func putAndRemoveImplementations(t *testing.T, b *fixture) {
 	ctx := context.Background()
-	everywhere := b.put(store.Implementation{Name: "echo", Profile: "p", CreatedBy: "ops"})
+	everywhere := b.put(store.Implementation{Name: "echo", Profile: "p", Hosted: true, CreatedBy: "ops"})
 	here := b.put(store.Implementation{
 		Name: "echo", Workspace: "w", Profile: "q", Params: map[string]string{"model": "größer", "": "x"}, Overridable: []string{"model"}, CreatedBy: "ops",
 	})

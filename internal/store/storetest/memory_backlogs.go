@@ -108,7 +108,7 @@ func (m *Memory) Backlog(ctx context.Context, partition int, address string, aft
 		}
 		for _, last := range slices.Sorted(maps.Keys(m.segments[address])) {
 			if s := m.segments[address][last].row; last > after && len(b.Segments) < limit {
-				b.Segments = append(b.Segments, store.Segment{First: s.First, Last: s.Last, Data: s.Data})
+				b.Segments = append(b.Segments, store.Segment{First: s.First, Last: s.Last, Data: s.Data, Sizes: s.Sizes})
 			}
 		}
 		return b

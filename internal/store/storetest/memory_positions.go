@@ -168,3 +168,12 @@ func (m *Memory) CountSessions(ctx context.Context) (map[string]int64, error) {
 		return counts
 	})
 }
+
+// HasAddress implements [store.Sessions].
+func (m *Memory) HasAddress(ctx context.Context, address string) (bool, error) {
+	return query(ctx, m, "HasAddress", func() bool {
+		_, hasSession := m.sessions[consumerKey{address, address}]
+		_, hasRange := m.ranges[address]
+		return hasSession || hasRange || len(m.segments[address]) > 0
+	})
+}

@@ -20,6 +20,7 @@ var sessionTests = []test{
 	{"SessionRejections", sessionRejections},
 	{"ManySessions", manySessions},
 	{"CountSessions", countSessions},
+	{"HasAddress", hasAddress},
 	{"ExpireSessions", expireSessions},
 	{"SessionsCancelled", sessionsCancelled},
 	{"RaceOfBegins", raceOfBegins},
@@ -172,6 +173,21 @@ func countSessions(t *testing.T, b *fixture) {
 	counts, err := b.s.CountSessions(ctx)
 	if diff := cmp.Diff(map[string]int64{"w": 2, "v": 1, "": 1}, counts); err != nil || diff != "" {
 		t.Errorf("%v %s", err, diff)
+	}
+}
+
+func hasAddress(t *testing.T, b *fixture) {
+	b.begin("session", "session", 1)
+	segments := []store.Segment{{Address: "backlog", Workspace: "ws", First: 1, Last: 1, Messages: 1, Data: []byte{1}}}
+	_, err := b.s.AdvanceIndex(t.Context(), store.IndexMark{}, store.IndexMark{Generation: 1, Position: 1}, segments, nil, 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for address, want := range map[string]bool{"session": true, "backlog": true, "new": false} {
+		got, err := b.s.HasAddress(t.Context(), address)
+		if got != want || err != nil {
+			t.Errorf("%s: %v, %v", address, got, err)
+		}
 	}
 }
 

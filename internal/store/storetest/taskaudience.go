@@ -15,13 +15,15 @@ func taskViewers(t *testing.T, b *fixture) {
 		w.Task.Creator = x[1]
 		succeeds(t, store.SaveAlone(t.Context(), b.s, w))
 	}
-	f := store.TaskFilter{SeenBy: []string{"us::ann::"}, OrViewer: "ann", Workspaces: []string{"w"}}
-	n, err := b.s.CountTasks(t.Context(), f, 10)
-	if got := b.listed(f); !slices.Equal(got, []string{"both", "viewed", "own"}) || n != 3 || err != nil {
-		t.Errorf("her list is %q, with the count %d, %v", got, n, err)
+	for _, f := range []store.TaskFilter{{SeenBy: []string{"us::ann::"}, Workspaces: []string{"w"}}, {Around: "us::ann::"}} {
+		f.OrViewer = "ann"
+		n, err := b.s.CountTasks(t.Context(), f, 10)
+		if got := b.listed(f); !slices.Equal(got, []string{"both", "viewed", "own"}) || n != 3 || err != nil {
+			t.Errorf("her list is %q, with the count %d, %v", got, n, err)
+		}
 	}
 	succeeds(t, b.s.DeleteTasks(t.Context(), []string{"both"}))
-	_, err = b.s.PurgeTaskEvents(t.Context(), 100)
+	_, err := b.s.PurgeTaskEvents(t.Context(), 100)
 	succeeds(t, err)
 	b.createTask(task(0, "both"))
 	if got := b.listed(store.TaskFilter{Viewer: "ann"}); !slices.Equal(got, []string{"viewed"}) {

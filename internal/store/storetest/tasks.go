@@ -346,6 +346,13 @@ func taskTokens(t *testing.T, b *fixture) {
 			t.Errorf("%q: %v, %v", hash, ok, err)
 		}
 	}
+	b.createTask(task(0, "c"), task(0, "other"))
+	b.change("c", func(x *store.Task) { x.TokenHash, x.Attempt = "h3", 7 })
+	b.change("other", func(x *store.Task) { x.TokenHash = "h4" })
+	got, err := b.s.TokenAttempts(ctx, []string{"a", "b", "c", "missing"})
+	if diff := cmp.Diff(map[string]int32{"a": b.task("a").Attempt, "c": 7}, got); diff != "" || err != nil {
+		t.Error(diff, err)
+	}
 }
 
 // Paging returns every task once, newest first, even if tasks have the same time. A task

@@ -14,10 +14,10 @@ var _ store.Backlogs = (*Tables)(nil)
 const (
 	// selectBacklog is one statement, so that the mark describes the rows. The first
 	// column says which kind a row is.
-	selectBacklog = `select 0, ` + markColumns + `, cast(null as bytea) from index_marks where part = $1
-		union all select 1, position, coalesce(last_position, -1), 0, 0, 0, 0, 0, 0, 0, 0, 0, null from notes where address = $2
-		union all select 2, first_position, last_position, 0, 0, 0, 0, 0, 0, 0, 0, 0, data from
-			(select first_position, last_position, data from segments
+	selectBacklog = `select 0, ` + markColumns + `, cast(null as bytea), cast(null as bytea) from index_marks where part = $1
+		union all select 1, position, coalesce(last_position, -1), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, null, null from notes where address = $2
+		union all select 2, first_position, last_position, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, data, sizes from
+			(select first_position, last_position, data, sizes from segments
 				where address = $2 and last_position > $3 order by last_position limit $4) s`
 
 	insertRange = `insert into notes (address, position, last_position, workspace, written_at) `
@@ -53,8 +53,8 @@ func (t *Tables) Backlog(ctx context.Context, partition int, address string, aft
 		return r.Query(selectBacklog, []any{int64(partition), address, after, max(limit, 1)}, func(scan Scan) error {
 			var kind int64
 			var row markValues
-			var data []byte
-			if err := scan(append(append([]any{&kind}, row.targets()...), &data)...); err != nil {
+			var data, sizes []byte
+			if err := scan(append(append([]any{&kind}, row.targets()...), &data, &sizes)...); err != nil {
 				return err
 			}
 			switch first, last := row[0], row[1]; kind {
@@ -63,7 +63,7 @@ func (t *Tables) Backlog(ctx context.Context, partition int, address string, aft
 			case rangeRow:
 				b.Range = &store.Range{First: first, Last: max(first, last), Pointer: last < 0}
 			case segmentRow:
-				b.Segments = append(b.Segments, store.Segment{First: first, Last: last, Data: data})
+				b.Segments = append(b.Segments, store.Segment{First: first, Last: last, Data: data, Sizes: sizes})
 			}
 			return nil
 		})
@@ -90,6 +90,12 @@ func (t *Tables) ReplayPosition(ctx context.Context, to store.Commit, workspace 
 		if _, err := w.Exec(rewindPosition, to.Identity, to.Address, position, epoch, now); err != nil {
 			return err
 		}
+		for _, query := range []string{dropConsumedListings, cutConsumedListing} {
+			_, err := w.Exec(query, to.Address, was)
+			if err != nil {
+				return err
+			}
+		}
 		_, err = w.Exec(insertRange+`values ($1, $2, $3, $4, $5)`+widenRange, to.Address, position+1, was, workspace, now)
 		return err
 	})
@@ -112,10 +118,13 @@ func (t *Tables) CountBacklogs(ctx context.Context) (map[string]int64, error) {
 
 // ExpireBacklogs implements [store.Backlogs].
 func (t *Tables) ExpireBacklogs(ctx context.Context, before time.Time) (int64, error) {
-	ranges, err := t.expire(ctx, "expire backlogs", expireRanges, before)
-	if err != nil {
-		return ranges, err
+	var total int64
+	for _, query := range []string{expireRanges, expireSegments, expireListings} {
+		removed, err := t.expire(ctx, "expire backlogs", query, before)
+		total += removed
+		if err != nil {
+			return total, err
+		}
 	}
-	segments, err := t.expire(ctx, "expire backlogs", expireSegments, before)
-	return ranges + segments, err
+	return total, nil
 }

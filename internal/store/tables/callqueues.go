@@ -13,13 +13,13 @@ import (
 // The query of NextCalls skips from one caller to the next in the queue's index, and ends when it
 // meets a caller again. It also returns one call of a lower precedence, as a sign that there are more.
 const (
-	followingCaller = `coalesce((select root_caller from {level} and root_caller > ring.name order by root_caller limit 1), (select root_caller from head))`
+	followingCaller = `coalesce((select {caller} from {level} and {caller} > ring.name order by {caller} limit 1), (select {caller} from head))`
 	callersOfQueue  = `with recursive
-		head as (select precedence, root_caller from {queue} order by precedence desc, root_caller limit 1),
+		head as (select precedence, {caller} from {queue} order by precedence desc, {caller} limit 1),
 		ring (name) as (
 			select ` + followingCaller + ` from (select cast({after} as text) as name) as ring
 			union select ` + followingCaller + ` from ring`
-	callsOfCaller = `select id from {level} and root_caller = callers.name order by priority desc, tree_id, created_at, id`
+	callsOfCaller = `select id from {level} and {caller} = callers.name order by priority desc, {age}`
 	callsEach     = `(select cast({wanted} as integer) / count(*) + 1 from callers)`
 	lowerCall     = `select (select id from {queue} and precedence < (select precedence from head) order by precedence desc limit 1)`
 
@@ -40,21 +40,35 @@ const (
 		and ended_at = 0 and owner <> '' and state <> 'assigned' and state <> 'running' limit $3) as counted`
 )
 
-// nextCallsQuery returns the query of NextCalls for an engine. Its parameters are After, Wanted and
-// those of the conditions that replace {where}.
-func nextCallsQuery(lateral bool) string {
+// queueForm selects a variant of the query of NextCalls, by [Options.Lateral] and [store.CallSelection.Tasks].
+type queueForm struct{ lateral, tasks bool }
+
+// nextCallsQuery returns the query of NextCalls. Its parameters are After, Wanted and those of the conditions
+// that replace {where}.
+func nextCallsQuery(form queueForm) string {
 	text := nextCallsNested
-	if lateral {
+	if form.lateral {
 		text = nextCallsLateral
 	}
-	const queue = `tasks where state = 'queued' and due_at = 0 and owner <> '' and {where}`
+	kind, caller, age := "owner <> ''", "root_caller", "tree_id, created_at, id"
+	if form.tasks {
+		kind, caller, age = "owner = '' and nullif(mode, 'pool') is null", "customer", "created_at, id"
+	}
+	queue := `tasks where state = 'queued' and due_at = 0 and ` + kind + ` and {where}`
 	return strings.NewReplacer(
+		"{caller}", caller, "{age}", age,
 		"{queue}", queue, "{level}", queue+" and precedence = (select precedence from head)", "{select}", selectTasks,
 		"{after}", "$1", "{wanted}", "$2", "{callers}", strconv.Itoa(store.MaxCallers), "{most}", strconv.Itoa(store.MaxCallsWanted+1),
 	).Replace(text)
 }
 
-var nextCalls = map[bool]string{false: nextCallsQuery(false), true: nextCallsQuery(true)} // by [Options.Lateral]
+var nextCalls = func() map[queueForm]string {
+	queries := map[queueForm]string{}
+	for _, form := range []queueForm{{}, {lateral: true}, {tasks: true}, {lateral: true, tasks: true}} {
+		queries[form] = nextCallsQuery(form)
+	}
+	return queries
+}()
 
 // NextCalls implements [store.CallQueues].
 func (t *Tables) NextCalls(ctx context.Context, s store.CallSelection) (store.CallHeads, error) {
@@ -87,7 +101,8 @@ func (t *Tables) NextCalls(ctx context.Context, s store.CallSelection) (store.Ca
 	if err := checkTexts(q.texts...); err != nil {
 		return store.CallHeads{}, err
 	}
-	calls, err := t.listTasks(ctx, strings.ReplaceAll(nextCalls[t.o.Lateral], "{where}", strings.Join(q.where, " and ")), q.args)
+	query := nextCalls[queueForm{lateral: t.o.Lateral, tasks: s.Tasks}]
+	calls, err := t.listTasks(ctx, strings.ReplaceAll(query, "{where}", strings.Join(q.where, " and ")), q.args)
 	return headsOf(calls, &s), err
 }
 
@@ -95,8 +110,8 @@ func (t *Tables) NextCalls(ctx context.Context, s store.CallSelection) (store.Ca
 func headsOf(calls []store.Task, s *store.CallSelection) (heads store.CallHeads) {
 	slices.SortFunc(calls, func(a, b store.Task) int {
 		return cmp.Or(
-			cmp.Compare(b.Precedence, a.Precedence), cmp.Compare(flag(a.RootCaller <= s.After), flag(b.RootCaller <= s.After)),
-			cmp.Compare(a.RootCaller, b.RootCaller),
+			cmp.Compare(b.Precedence, a.Precedence), cmp.Compare(flag(a.QueuedFor() <= s.After), flag(b.QueuedFor() <= s.After)),
+			cmp.Compare(a.QueuedFor(), b.QueuedFor()),
 			cmp.Compare(b.Priority, a.Priority), cmp.Compare(a.TreeID, b.TreeID), a.CreatedAt.Compare(b.CreatedAt), cmp.Compare(a.ID, b.ID),
 		)
 	})
@@ -104,7 +119,7 @@ func headsOf(calls []store.Task, s *store.CallSelection) (heads store.CallHeads)
 		calls, heads.More = calls[:last], true
 	}
 	for first, end := 0, 1; end <= len(calls); end++ {
-		if end == len(calls) || calls[end].RootCaller != calls[first].RootCaller {
+		if end == len(calls) || calls[end].QueuedFor() != calls[first].QueuedFor() {
 			heads.Callers, first = append(heads.Callers, calls[first:end:end]), end
 		}
 	}

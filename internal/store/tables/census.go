@@ -9,8 +9,8 @@ import (
 var _ store.Census = (*Tables)(nil)
 
 const (
-	selectPendingSegments = `select s.address, s.last_position, s.data, coalesce(p.position, -1) from
-			(select address, last_position, data from segments
+	selectPendingSegments = `select s.address, s.last_position, s.data, s.sizes, coalesce(p.position, -1) from
+			(select address, last_position, data, sizes from segments
 				where (address, last_position) > ($1, $2) order by address, last_position limit $3) s
 		left join positions p on p.identity = s.address and p.address = s.address and p.identity >= $1
 		order by s.address, s.last_position`
@@ -19,9 +19,9 @@ const (
 		where address >= $1 and address <= $2 and (address like 'tb::%' or exists (select 1 from positions p
 			where p.identity = r.address and p.address = r.address and p.position >= r.position))
 		group by address`
-	// The condition on changed_at selects the index of queued tasks.
-	selectTaskQueues = `select workspace, target, implementation, mode, count(*), min(changed_at) from tasks
-		where state = 'queued' and changed_at > 0 group by workspace, target, implementation, mode`
+	selectTaskQueues = `select workspace, target, implementation, mode, count(*), min(changed_at),
+			coalesce(min(case when due_at = 0 then changed_at end), 0) from tasks
+		where ` + isWaiting + ` group by workspace, target, implementation, mode`
 )
 
 // readRows returns the rows of a query. columns returns the scan targets of a row.
@@ -49,7 +49,9 @@ func (t *Tables) PendingSegments(ctx context.Context, after store.PendingSegment
 		return nil, err
 	}
 	return readRows(ctx, t, "list segments", selectPendingSegments, []any{after.Address, after.Last, max(limit, 1)},
-		func(s *store.PendingSegment) []any { return []any{&s.Address, &s.Last, &s.Data, &s.Committed} })
+		func(s *store.PendingSegment) []any {
+			return []any{&s.Address, &s.Last, &s.Data, &s.Sizes, &s.Committed}
+		})
 }
 
 // RangeAddresses implements [store.Census].
@@ -88,6 +90,6 @@ func (t *Tables) CountWebhooks(ctx context.Context) ([]store.WebhookCount, error
 // TaskQueues implements [store.Census].
 func (t *Tables) TaskQueues(ctx context.Context) ([]store.TaskQueue, error) {
 	return readRows(ctx, t, "count queued tasks", selectTaskQueues, nil, func(q *store.TaskQueue) []any {
-		return []any{&q.Workspace, &q.Target, &q.Implementation, (*string)(&q.Mode), &q.Tasks, &q.OldestMS}
+		return []any{&q.Workspace, &q.Target, &q.Implementation, (*string)(&q.Mode), &q.Tasks, &q.OldestMS, &q.OldestReadyMS}
 	})
 }

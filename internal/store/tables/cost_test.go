@@ -175,6 +175,7 @@ func TestCostOfLists(t *testing.T) {
 			{"state", store.TaskFilter{States: failed}, few},
 			{"state in a workspace", store.TaskFilter{States: failed, Workspaces: demo, Calls: true}, few},
 			{"identity", store.TaskFilter{Around: "us::ann::"}, few},
+			{"user with viewed tasks", store.TaskFilter{Around: "us::ann::", OrViewer: "ann"}, few},
 			{"busy identity", store.TaskFilter{Around: bot, Workspaces: demo}, [2]int{usualSize, 10 * usualSize}},
 			{"user", store.TaskFilter{RootCaller: "us::ann::", Workspaces: demo, Calls: true}, few},
 			{"busy user", store.TaskFilter{RootCaller: "us::bob::", Calls: true}, most},
@@ -200,6 +201,58 @@ func TestCostOfLists(t *testing.T) {
 			}
 			if e.report(list.name+", with total", totals[i][0], totals[i][1]); judged[1].blocks == 0 || judged[1].blocks > judged[0].blocks*3/2 {
 				t.Errorf("%s scans", list.name)
+			}
+		}
+	})
+}
+
+// Neither the front of a fair queue nor a user's list grows with the tasks of other customers.
+func TestCostOfOtherCustomersTasks(t *testing.T) {
+	testtier.Setup(t)
+	eachEngine(t, func(t *testing.T, e *engine) {
+		add := func(n int, user string) {
+			writes := make([]*store.TaskWrite, n)
+			for i := range writes {
+				e.calls++
+				id := fmt.Sprintf("%036d", e.calls)
+				writes[i] = &store.TaskWrite{Create: true, Viewer: user, Task: store.Task{
+					ID: id, RootID: id, Workspace: "demo", Creator: bot, Customer: "us::" + user + "::", Mode: store.TaskPool, Implementation: "import",
+					State: store.TaskQueued, MaxAttempts: 1, CreatedAt: time.UnixMilli(1.7e12 + int64(e.calls)),
+				}}
+			}
+			e.must(e.SaveTasks(t.Context(), writes))
+		}
+		list := func(viewer string, want int) func(*tables.Tables) error {
+			return func(s *tables.Tables) error {
+				f := store.TaskFilter{Workspaces: []string{"demo"}, SeenBy: []string{"us::ann::"}, Subjects: [][2]string{{"user", "ann"}}, OrViewer: viewer}
+				found, total, err := s.SearchTasks(t.Context(), f, store.TaskPage{}, listPage, 10_000)
+				if len(found) != want || total != want {
+					t.Errorf("%d tasks of %d, want %d", len(found), total, want)
+				}
+				return err
+			}
+		}
+		jobs := map[string]func(*tables.Tables) error{
+			"own tasks": list("", 0), "viewed tasks": list("ann", 5),
+			"fair queue": func(s *tables.Tables) error {
+				queue := store.CallQueue{Pool: store.Pool{Workspace: "demo", Implementation: "import"}}
+				_, err := s.NextCalls(t.Context(), store.CallSelection{CallQueue: queue, Tasks: true, Wanted: 4})
+				return err
+			},
+		}
+		add(5, "ann")
+		costs := map[string][]cost{}
+		for _, others := range []int{500, 2500} {
+			add(others, "bob")
+			for name, job := range jobs {
+				costs[name] = append(costs[name], e.measure(job))
+			}
+		}
+		e.settle()
+		for name, c := range costs {
+			analysed := e.measure(jobs[name])
+			if e.report(name, c[0], c[1]); c[1].statements != 1 || max(c[1].blocks, analysed.blocks) > 2*c[0].blocks {
+				t.Errorf("%s is too expensive; with statistics: %+v", name, analysed)
 			}
 		}
 	})

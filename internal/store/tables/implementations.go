@@ -12,14 +12,14 @@ import (
 var _ store.Implementations = (*Tables)(nil)
 
 const (
-	selectImplementations    = `select name, workspace, profile, params, overridable, created_by, created_at from implementations `
+	selectImplementations    = `select name, workspace, profile, params, overridable, created_by, created_at, hosted from implementations `
 	selectAllImplementations = selectImplementations + `order by name, workspace`
 	selectImplementation     = selectImplementations + `where name = $1 and workspace = $2`
 	countOtherImpls          = `select count(*) from implementations where not (name = $1 and workspace = $2)`
-	putImplementation        = `insert into implementations (name, workspace, profile, params, overridable, created_by, created_at)
-		values ($1, $2, $3, $4, $5, $6, $7) on conflict (name, workspace) do update set
+	putImplementation        = `insert into implementations (name, workspace, profile, params, overridable, created_by, created_at, hosted)
+		values ($1, $2, $3, $4, $5, $6, $7, $8) on conflict (name, workspace) do update set
 		profile = excluded.profile, params = excluded.params, overridable = excluded.overridable,
-		created_by = excluded.created_by, created_at = excluded.created_at`
+		created_by = excluded.created_by, created_at = excluded.created_at, hosted = excluded.hosted`
 	deleteImplementation   = `delete from implementations where name = $1 and workspace = $2`
 	endImplementationsOfWS = `delete from implementations where workspace = $1`
 )
@@ -58,7 +58,7 @@ func (t *Tables) PutImplementation(ctx context.Context, i store.Implementation) 
 		if others >= store.MaxImplementations {
 			return store.ErrFull
 		}
-		changed, err := w.Exec(putImplementation, i.Name, i.Workspace, i.Profile, params, overridable, i.CreatedBy, now)
+		changed, err := w.Exec(putImplementation, i.Name, i.Workspace, i.Profile, params, overridable, i.CreatedBy, now, flag(i.Hosted))
 		return signalIfChanged(w, changed, err, store.SubjectImplementations)
 	})
 	if err != nil {
@@ -143,12 +143,12 @@ func (t *Tables) ImplementationsVersion(ctx context.Context) (version int64, err
 func readImplementations(r Reader, query string, args ...any) (all []store.Implementation, err error) {
 	err = r.Query(query, args, func(scan Scan) error {
 		var i store.Implementation
-		var at int64
+		var at, hosted int64
 		var params, overridable string
-		if err := scan(&i.Name, &i.Workspace, &i.Profile, &params, &overridable, &i.CreatedBy, &at); err != nil {
+		if err := scan(&i.Name, &i.Workspace, &i.Profile, &params, &overridable, &i.CreatedBy, &at, &hosted); err != nil {
 			return err
 		}
-		i.CreatedAt = time.UnixMilli(at)
+		i.CreatedAt, i.Hosted = time.UnixMilli(at), hosted != 0
 		if params != "{}" {
 			if err := json.Unmarshal([]byte(params), &i.Params); err != nil {
 				return fmt.Errorf("launch parameters: %w", err)

@@ -24,7 +24,12 @@ const (
 	purgedRetries = `delete from retries where address >= $1 and address < $2 and (address, position) in
 		(select address, position from retries where address >= $1 and address < $2 limit $3)` + stillDeleted
 
-	setPurged = `update workspaces set purged = 1 where name = $1 and deleted_at <= $2`
+	purgedListings = `delete from listings where (address, last_position) in
+		(select address, last_position from listings where address >= $1 and address < $2 limit $3)` + stillDeleted
+	purgedCopies = `delete from message_copies where ` + someCopies + `address >= $1 and address < $2 limit $3)` + stillDeleted
+	// purgedSentCopies takes the range of addresses that have no workspace of their own.
+	purgedSentCopies = `delete from message_copies where ` + someCopies + `workspace = $4 and address >= $1 and address < $2 limit $3)` + stillDeleted
+	setPurged        = `update workspaces set purged = 1 where name = $1 and deleted_at <= $2`
 )
 
 // rowRange is a range of strings that includes from and excludes below.
@@ -75,12 +80,19 @@ func (t *Tables) PurgeWorkspaces(ctx context.Context) (int64, error) {
 func (t *Tables) purge(ctx context.Context, name string) (total int64, err error) {
 	cooledDown := t.o.Now().Add(-store.WorkspaceCooldown).UnixMilli()
 	for _, r := range rangesOf(name) {
-		for _, query := range []string{purgedPositions, purgedNotes, purgedSegments, purgedMarks, purgedPools, purgedRetries} {
+		for _, query := range []string{purgedPositions, purgedNotes, purgedSegments, purgedMarks, purgedPools, purgedRetries, purgedListings, purgedCopies} {
 			n, err := t.purgeRange(ctx, query, r, name)
 			total += n
 			if err != nil {
 				return total, err
 			}
+		}
+	}
+	for _, r := range []rowRange{{"us::", "us:;"}, {"route::", "route:;"}} { // users and forwarders skip its messages
+		n, err := t.purgeRange(ctx, purgedSentCopies, r, name)
+		total += n
+		if err != nil {
+			return total, err
 		}
 	}
 	n, err := t.purgeTasks(ctx, name)

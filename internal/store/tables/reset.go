@@ -16,6 +16,8 @@ const (
 	// A segment that is only partly valid becomes a range.
 	rangeStraddlers = insertRange + `select address, min(first_position), cast($2 as bigint), min(workspace), cast($3 as bigint)
 		from segments where part = $1 and first_position <= $2 and last_position > $2 group by address` + widenRange
+	dropCopiesAbove = `delete from message_copies where ` + someCopies + `part = $1 and position > $2 limit $3)`
+
 	selectSegmentsAbove  = `select distinct address from segments where part = $1 and last_position > $2 and address > $3 order by address limit $4`
 	selectPositionsAbove = `select address from positions where position > $1 and address > $2 order by address limit $3`
 	selectRetriesAbove   = `select distinct address from retries where position > $1 and address > $2 order by address limit $3`
@@ -50,8 +52,17 @@ func (t *Tables) ResetIndex(ctx context.Context, mark store.IndexMark, owns func
 			return err
 		}
 		_, err := w.Exec(rangeStraddlers, partition, valid, t.now())
-		return err
+		if err != nil {
+			return err
+		}
+		return cutListings(w, "part", partition, valid)
 	})
+	for dropped := int64(expireBatch); err == nil && dropped == expireBatch; {
+		err = t.resetStep(ctx, holdReset, mark, func(w Writer) (err error) {
+			dropped, err = w.Exec(dropCopiesAbove, partition, valid, expireBatch)
+			return err
+		})
+	}
 	if err != nil {
 		return err
 	}

@@ -87,3 +87,14 @@ func (t *Tables) ExpireSessions(ctx context.Context, before time.Time) (int64, e
 func (t *Tables) CountSessions(ctx context.Context) (map[string]int64, error) {
 	return t.counts(ctx, "count sessions", countSessions)
 }
+
+// HasAddress implements [store.Sessions].
+func (t *Tables) HasAddress(ctx context.Context, address string) (bool, error) {
+	if err := checkTexts(address); err != nil {
+		return false, err
+	}
+	const query = `select 1 where exists (select 1 from marks where identity = $1 and address = $1)
+		or exists (select 1 from segments where address = $1) or exists (select 1 from notes where address = $1)`
+	rows, err := t.readNumbers(ctx, "look up an address", query, address)
+	return len(rows) > 0, err
+}

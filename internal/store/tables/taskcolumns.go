@@ -29,7 +29,7 @@ const (
 	mutable = true
 )
 
-// taskColumns are in the order of the PostgreSQL type task_insert_v3. A new column goes to the end of that
+// taskColumns are in the order of the PostgreSQL type task_insert_v4. A new column goes to the end of that
 // type, and a mutable one also of task_update_v3. A released type cannot change; see docs/internals/migrations.md.
 var taskColumns = []taskColumn{
 	{"id", fixed, func(t *taskRow) any { return &t.ID }},
@@ -108,6 +108,7 @@ var taskColumns = []taskColumn{
 	{"is_exclusive", mutable, func(t *taskRow) any { return &t.Exclusive }},
 	{"silent_since", mutable, func(t *taskRow) any { return (*rareTime)(&t.SilentSince) }},
 	{"silent_workers", mutable, func(t *taskRow) any { return &t.SilentWorkers }},
+	{"customer", fixed, func(t *taskRow) any { return &t.Customer }},
 }
 
 // readColumns omit the payload, which may be large.
@@ -116,6 +117,7 @@ var readColumns = append(
 	taskColumn{"heartbeat_at", fixed, func(t *taskRow) any { return &t.HeartbeatAt }},
 	taskColumn{"last_report", fixed, func(t *taskRow) any { return &t.LastReport }},
 	taskColumn{"message_bytes", fixed, func(t *taskRow) any { return &t.MessageBytes }},
+	taskColumn{"delayed_until", fixed, func(t *taskRow) any { return (*rareTime)(&t.DelayedUntil) }}, // see changeQueues
 	taskColumn{parentState, fixed, func(t *taskRow) any { return &t.parent }},
 )
 

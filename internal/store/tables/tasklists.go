@@ -110,7 +110,7 @@ func (q *taskQuery) seen(f *store.TaskFilter) {
 	case f.OrViewer == "":
 		q.where = append(q.where, seen)
 	default: // a subquery among the alternatives would keep the engines from using their indexes
-		q.where, q.split = q.conditions(), []string{seen, q.viewedBy(f.OrViewer) + " and not " + seen}
+		q.where, q.split = q.conditions(), []string{seen, q.viewedBy(f.OrViewer) + " and " + unplanned("not "+seen)}
 	}
 }
 
@@ -146,9 +146,12 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	}
 	among(q, "id", " in ", f.IDs)
 	among(q, "launch", " in ", f.LaunchOf)
-	if f.HasOwnIndex() {
+	switch {
+	case f.OfOneUser():
+		among(q, "workspace || ''", " in ", f.Workspaces) // the workspace's index would lead through the tasks of all users
+	case f.HasOwnIndex():
 		among(q, "cast(workspace as text)", " in ", f.Workspaces) // SQLite, which has no statistics, then ignores that index
-	} else {
+	default:
 		among(q, "workspace", " in ", f.Workspaces)
 	}
 	if !f.ByState() {
@@ -425,8 +428,8 @@ var (
 	firstPool        = ` order by workspace, implementation limit 1`
 	targetsWithQueue = `with asked (name) as (values %s) select name from asked
 		where (select 1 from tasks where ` + inTargetQueue + ` and target = asked.name order by owner limit 1) is not null`
-	// No other query has the condition changed_at > 0, so none takes this one's index.
-	queuedBefore = selectTasks + `where state = 'queued' and changed_at > 0 and changed_at < $1 order by changed_at limit $2`
+	// A task in a backoff does not wait for a worker. A call can also have a due_at because its conversation is busy.
+	queuedBefore = selectTasks + `where ` + isWaiting + ` and changed_at < $1 and (due_at = 0 or owner <> '') order by changed_at limit $2`
 	taskHolds    = `select id, holder_session, rev,
 			case when state = 'running' and mode in ('pool', 'targeted') and launch = '' then turn else 0 end from tasks
 		where ended_at = 0 and holder_gateway <> '' and holder_gateway = $1

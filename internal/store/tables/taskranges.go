@@ -15,11 +15,16 @@ import (
 func (q *taskQuery) ranges(f *store.TaskFilter) (ranges []string) {
 	if f.Around != "" {
 		creator, worker, target := q.identity("creator", f.Around), q.identity("assigned_to", f.Around), q.identity("nullif(target, assigned_to)", f.Around)
-		return []string{
+		ranges = []string{
 			creator,
 			worker + " and not (" + creator + ")",
 			target + " and nullif(target, assigned_to) <> '' and not (" + creator + ") and not (" + worker + ")",
 		}
+		if f.OrViewer != "" {
+			around := creator + " or " + worker + " or " + q.identity("target", f.Around)
+			ranges = append(ranges, q.viewedBy(f.OrViewer)+" and "+unplanned("not ("+around+")"))
+		}
+		return ranges
 	}
 	if f.ByState() {
 		for _, state := range slices.Compact(slices.Sorted(slices.Values(f.States))) {

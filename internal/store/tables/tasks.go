@@ -142,9 +142,70 @@ func (t *Tables) TaskPayload(ctx context.Context, id string) (payload []byte, er
 	return payload, err
 }
 
+var selectSmallPayloads = &Bulk{
+	Row: `select id, payload from tasks where id = $1 and length(payload) <= $2`,
+	Rows: `select t.id, t.payload from unnest((select $1::text[])) as n (id),
+		lateral (select id, payload from tasks where id >= n.id order by id limit 1) as t
+		where t.id = n.id and octet_length(t.payload) <= $2::bigint`, // the order selects the index even in a small table
+}
+
+// SmallPayloads implements [store.Tasks].
+func (t *Tables) SmallPayloads(ctx context.Context, ids []string, maxBytes int) (map[string][]byte, error) {
+	if err := checkTexts(ids...); err != nil {
+		return nil, err
+	}
+	payloads := make(map[string][]byte, len(ids))
+	err := t.db.Read(ctx, "read the payloads of tasks", func(r Reader) error {
+		_, err := r.Bulk(selectSmallPayloads, len(ids), func(scan Scan) error {
+			var id string
+			var payload []byte
+			err := scan(&id, &payload)
+			if payload == nil { // the engines differ in how they return no bytes
+				payload = []byte{}
+			}
+			payloads[id] = payload
+			return err
+		}, ids, int64(maxBytes))
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return payloads, nil
+}
+
 // TaskByToken implements [store.Tasks].
 func (t *Tables) TaskByToken(ctx context.Context, hash string) (store.Task, bool, error) {
 	return t.task(ctx, selectByToken, hash)
+}
+
+var selectTokenAttempts = &Bulk{
+	Row: `select id, attempt from tasks where id = $1 and token_hash <> ''`,
+	Rows: `select t.id, t.attempt from unnest((select $1::text[])) as n (id),
+		lateral (select id, attempt, token_hash from tasks where id >= n.id order by id limit 1) as t
+		where t.id = n.id and t.token_hash <> ''`, // as in selectSmallPayloads
+}
+
+// TokenAttempts implements [store.Tasks].
+func (t *Tables) TokenAttempts(ctx context.Context, ids []string) (map[string]int32, error) {
+	if err := checkTexts(ids...); err != nil {
+		return nil, err
+	}
+	attempts := make(map[string]int32, len(ids))
+	err := t.db.Read(ctx, "read the attempts that have tokens", func(r Reader) error {
+		_, err := r.Bulk(selectTokenAttempts, len(ids), func(scan Scan) error {
+			var id string
+			var attempt int32
+			err := scan(&id, &attempt)
+			attempts[id] = attempt
+			return err
+		}, ids)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return attempts, nil
 }
 
 func (t *Tables) task(ctx context.Context, query string, texts ...string) (task store.Task, ok bool, err error) {
@@ -178,7 +239,11 @@ func (t *Tables) raiseTasks(ctx context.Context, what string, b *Bulk, numbers m
 		for i, id := range batch {
 			values[i] = numbers[id]
 		}
-		if _, err := t.bulk(ctx, what, b, len(batch), batch, values); err != nil {
+		// Outside a pipeline, PostgreSQL could lock the rows in the table's order, and deadlock with a group of saves.
+		err := t.db.Write(ctx, what, func(w Writer) error {
+			return w.Pipeline(Step{b, len(batch), nil, []any{batch, values}})
+		})
+		if err != nil {
 			return err
 		}
 	}

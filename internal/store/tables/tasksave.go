@@ -26,7 +26,7 @@ func updateTasksFrom(parameter string) string {
 
 var insertTasks = &Bulk{
 	Row:  insertTaskInto + `values (` + listed(taskColumns, "$%[2]d", 1) + `, 0) on conflict do nothing`,
-	Rows: insertTaskInto + `select *, 0 from unnest($1::task_insert_v3[]) on conflict do nothing returning id`,
+	Rows: insertTaskInto + `select *, 0 from unnest($1::task_insert_v4[]) on conflict do nothing returning id`,
 	Echo: true,
 }
 
@@ -115,6 +115,7 @@ func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step 
 		t.outputSteps(withOutput, writeID, ws.markDone),
 		[]Step{ws.saveSteps(ids, writeID), ws.saveViewers(ids, writeID), ws.saveEnds(ids, writeID)},
 		ws.saveFailures(ids, writeID),
+		[]Step{ws.saveQueueChanges(ids, writeID)},
 		[]Step{t.webhookStep(ws, ids, writeID), writtenEvents(first, writeID)},
 		ws.saveRecords(ids, writeID),
 		appendSteps(transitions, writeID, ws.addEvent),

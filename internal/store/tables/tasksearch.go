@@ -201,12 +201,13 @@ func (t *Tables) narrowest(ctx context.Context, paths []accessPath, f *store.Tas
 
 // SearchTasks implements [store.Tasks].
 func (t *Tables) SearchTasks(ctx context.Context, f store.TaskFilter, after store.TaskPage, limit, most int) (tasks []store.Task, total int, err error) {
-	paths := t.accessPaths(&f)
+	paths, isFirst := t.accessPaths(&f), after == store.TaskPage{}
 	if len(paths) == 0 {
 		tasks, err = t.Tasks(ctx, f, after, limit)
-		if err == nil {
-			total, err = t.CountTasks(ctx, f, most)
+		if err != nil || isFirst && len(tasks) < limit {
+			return tasks, min(len(tasks), most), err
 		}
+		total, err = t.CountTasks(ctx, f, most)
 		return tasks, total, err
 	}
 	q, err := newTaskQuery(&f)
@@ -220,7 +221,7 @@ func (t *Tables) SearchTasks(ctx context.Context, f store.TaskFilter, after stor
 	if err != nil {
 		return nil, 0, err
 	}
-	before, isFirst := f.CreatedBefore, after == store.TaskPage{}
+	before := f.CreatedBefore
 	if !isFirst {
 		q.after("created_at", after)
 		before = after.CreatedAt.Add(time.Millisecond)

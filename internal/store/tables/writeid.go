@@ -5,9 +5,10 @@ import (
 	"encoding/base64"
 )
 
-// newWriteID returns 128 random bits in 22 characters. It is short, because each task's row keeps one.
+// newWriteID returns 72 random bits in 12 characters. It is short, because each task's row keeps one, and it
+// only has to differ from the ids of other writes to the same row.
 func newWriteID() string {
-	var id [16]byte
+	var id [9]byte
 	_, _ = rand.Read(id[:]) // never fails
 	return base64.RawURLEncoding.EncodeToString(id[:])
 }

@@ -37,6 +37,8 @@ type Options struct {
 	// MaxBytes bounds the entries of each partition; 0 is no limit. It never removes the newest
 	// entry.
 	MaxBytes int64
+	// Guarded suspends MaxBytes until [Driver.Guard] is called.
+	Guarded bool
 	// TrimInterval is how often the driver applies retention. Default 1 s.
 	TrimInterval time.Duration
 	// Clock defaults to [streams.RealClock].
@@ -52,6 +54,7 @@ type Driver struct {
 
 	stop    context.CancelFunc // ends the trimmer
 	trimmer sync.WaitGroup
+	guard   atomic.Pointer[func(partition int) uint64]
 
 	closed    atomic.Bool // checked under a partition's lock before registering there
 	closeOnce sync.Once

@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"math"
 
 	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
 )
@@ -37,7 +38,7 @@ func (d *Driver) Trim(ctx context.Context) error {
 	for _, p := range d.partitions {
 		for more := true; more; {
 			var err error
-			if more, err = p.trim(ctx, d.excess); err != nil {
+			if more, err = p.trim(ctx, func(bytes int64) excess { return d.excess(p.n, bytes) }); err != nil {
 				return fmt.Errorf("embedded: trim partition %d: %w", p.n, err)
 			}
 		}
@@ -52,10 +53,19 @@ func (d *Driver) Trim(ctx context.Context) error {
 type excess struct {
 	storedBefore int64 // older entries have expired; Unix milliseconds, or 0
 	bytes        int64 // the least number of bytes to delete
+	keepFrom     int64 // the first offset that bytes must not remove
 }
 
-func (d *Driver) excess(bytes int64) excess {
+// Guard implements [streams.Guarded].
+func (d *Driver) Guard(keepFrom func(partition int) (offset uint64)) { d.guard.Store(&keepFrom) }
+
+func (d *Driver) excess(partition int, bytes int64) excess {
 	e := excess{}
+	if keepFrom := d.guard.Load(); keepFrom != nil {
+		e.keepFrom = toRow((*keepFrom)(partition))
+	} else if !d.o.Guarded {
+		e.keepFrom = math.MaxInt64
+	}
 	if d.o.MaxAge > 0 {
 		e.storedBefore = d.o.Clock.Now().Add(-d.o.MaxAge).UnixMilli()
 	}
@@ -137,7 +147,7 @@ func (p *partition) trimEnd(tx *sqlitefile.Tx, next int64, e excess) (end, freed
 			return 0, 0, err
 		}
 		newest := offset == next-1
-		if storedAt >= e.storedBefore && (total >= e.bytes || newest) {
+		if storedAt >= e.storedBefore && (total >= e.bytes || newest || offset >= e.keepFrom) {
 			break
 		}
 		total += size

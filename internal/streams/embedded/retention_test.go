@@ -2,6 +2,7 @@ package embedded_test
 
 import (
 	"context"
+	"math"
 	"strings"
 	"sync"
 	"testing"
@@ -191,4 +192,20 @@ func TestTrimRunsPeriodically(t *testing.T) {
 	clock.timer <- clock.Now()
 	first, _ := b.consumer(0, streams.First())
 	expect(t, first, 1, "b")
+}
+
+func TestGuardedSizeLimitSparesWhatHasNoCopyYet(t *testing.T) {
+	t.Parallel()
+	b := setup(t, embedded.Options{MaxBytes: 2_000, Guarded: true})
+	p := b.producer(0, "p")
+	for id := range uint64(10) {
+		p.append(id+1, strings.Repeat("x", 1000))
+	}
+	trim(t, b)
+	wantFirst(t, b, 0)
+	for _, step := range []struct{ keepFrom, first uint64 }{{3, 3}, {math.MaxUint64, 8}} {
+		b.d.Guard(func(int) uint64 { return step.keepFrom })
+		trim(t, b)
+		wantFirst(t, b, step.first)
+	}
 }

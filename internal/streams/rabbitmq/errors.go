@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -43,6 +44,7 @@ type Error struct {
 	Host string // host:port
 	Kind error  // one of the Err variables
 	Err  error  // the cause
+	hint string // replaces the hint of Kind
 }
 
 // hints tell an operator what to check for each kind of error.
@@ -52,13 +54,12 @@ var hints = map[error]string{
 		"URL of one node or load balancer to use it for every connection; for a cluster without a load balancer give the URLs of all nodes",
 	ErrAuthentication: "check user and password; guest can log in only from the broker's own machine",
 	ErrTLS:            "check that this is the TLS port, the host name in the URL, the trusted CAs (rabbitmq.ca_file), and rabbitmq.cert_file if the broker requires a client certificate",
-	ErrAlarm:          "rabbitmq-diagnostics alarms names the resource; free disk space, or shorten the retention",
 	ErrAccess:         "check the name of the virtual host and the user's permissions on it",
 }
 
 func (e *Error) Error() string {
 	s := fmt.Sprintf("rabbitmq: %s at %s: %v: %v", e.Op, e.Host, e.Kind, e.Err)
-	if hint := hints[e.Kind]; hint != "" {
+	if hint := cmp.Or(e.hint, hints[e.Kind]); hint != "" {
 		s += " (" + hint + ")"
 	}
 	return s

@@ -96,8 +96,7 @@ func TestOpenErrors(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			// RabbitMQ 4 takes three seconds to say no.
-			patience := 15 * time.Second
+			patience := limit
 			if test.kind == ErrUnreachable { // is tried again until the time is over
 				patience = 2 * time.Second
 			}

@@ -130,8 +130,7 @@ func (p *picker) read(offset uint64) error {
 		case <-s.closes:
 			return streams.ErrClosed
 		case <-late:
-			p.entry = streams.Entry{}
-			return nil
+			return streams.ErrIdle
 		}
 	}
 }

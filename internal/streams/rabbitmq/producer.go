@@ -128,7 +128,7 @@ func (d *Driver) producerAt(env *environment, part *partition, name string) (*pr
 	if err != nil {
 		env.dropDataConnections()
 		if errors.Is(err, stream.PreconditionFailed) { // the broker's only sign of an alarm
-			return nil, &Error{Op: op, Host: host, Kind: ErrAlarm, Err: err}
+			return nil, &Error{Op: op, Host: host, Kind: ErrAlarm, Err: err, hint: d.alarmHint()}
 		}
 		return nil, wrapError(op, host, err)
 	}

@@ -27,13 +27,22 @@ func (d *Driver) declareStream(env *environment, name string) (other bool, err e
 
 // policyCommand returns the shell command that gives the streams the configured retention. The
 // stream protocol cannot change it.
-func (d *Driver) policyCommand() string {
+func (d *Driver) policyCommand() string { return d.policyCommandFor(fmt.Sprint(d.opts.MaxBytes)) }
+
+// alarmHint says how to end an alarm. Only the operator knows the size that the broker's disk can hold.
+func (d *Driver) alarmHint() string {
+	return "do not restart the gateways, because calls would then stop too; rabbitmq-diagnostics alarms names the resource; " +
+		"add disk space, or shrink each stream to BYTES, which can remove unread messages: " + d.policyCommandFor("BYTES") +
+		"; after the alarm, set streams.retention.max_bytes to the same size"
+}
+
+func (d *Driver) policyCommandFor(maxBytes string) string {
 	names := make([]string, len(d.parts))
 	for i, p := range d.parts {
 		names[i] = regexp.QuoteMeta(p.name)
 	}
-	return fmt.Sprintf(`rabbitmqctl set_policy --vhost %s --apply-to queues aether-retention %s '{"max-age":"%ds","max-length-bytes":%d}'`,
-		shellQuote(d.endpoints[0].vhost), shellQuote("^("+strings.Join(names, "|")+")$"), d.opts.MaxAge/time.Second, d.opts.MaxBytes)
+	return fmt.Sprintf(`rabbitmqctl set_policy --vhost %s --apply-to queues aether-retention %s '{"max-age":"%ds","max-length-bytes":%s}'`,
+		shellQuote(d.endpoints[0].vhost), shellQuote("^("+strings.Join(names, "|")+")$"), d.opts.MaxAge/time.Second, maxBytes)
 }
 
 func shellQuote(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }

@@ -36,10 +36,10 @@ func (h *history) move(states ...store.TaskState) {
 	for _, state := range states {
 		before, t := h.call, &h.call
 		t.State, t.Rev, t.ChangedAt, t.EndedAt = state, t.Rev+1, t.ChangedAt.Add(time.Second), t.ChangedAt.Add(time.Second)
-		if before.State.Over() {
+		if before.State.Over() || !t.IsCall() && state == store.TaskQueued && before.State != store.TaskHibernated {
 			t.Attempt++
 		}
-		if state == store.TaskRunning {
+		if state == store.TaskRunning && t.IsCall() {
 			t.Turn++
 		}
 		h.stored = append(h.stored, store.TaskEvent{Kind: store.EventStatus, Name: string(state), Attempt: t.Attempt, At: t.ChangedAt})
@@ -93,6 +93,51 @@ func TestRetriedCallKeepsOneRoot(t *testing.T) {
 	const want = "(invoke_agent writer! 1-3(queue 1-2)(turn! 2-3(step plan 2-3))(queue 4-5)(turn 5-6)(invoke_agent writer 4-6))"
 	if got := outline(spans, nil); got != want {
 		t.Errorf("the trace is\n%s, want\n%s", got, want)
+	}
+}
+
+func TestSpansOfTasksAndLaunches(t *testing.T) {
+	t.Parallel()
+	const cause = "00-0123456789abcdef0123456789abcdef-0123456789abcdef-01"
+	const queued, assigned, running = store.TaskQueued, store.TaskAssigned, store.TaskRunning
+	for name, c := range map[string]struct {
+		mode                store.TaskMode
+		launch, traceparent string
+		states              []store.TaskState
+		want                string
+	}{
+		"a retry and a sleep": {
+			store.TaskPool, "", "",
+			[]store.TaskState{running, queued, running, store.TaskHibernated, running, store.TaskCompleted},
+			"(task import 1-7(queue 1-2)(attempt! 2-3)(queue 3-4)(attempt 4-5)(sleep 5-6)(attempt 6-7))",
+		},
+		"its own launch": {
+			store.TaskTargeted, "ag::w::writer::1", cause,
+			[]store.TaskState{assigned, running, store.TaskFailed},
+			"(task import! 1-4(queue 1-2)(launch writer 2-3)(attempt! 3-4))",
+		},
+		"a launch with two attempts": {
+			store.TaskStart, "ag::w::writer::1", cause,
+			[]store.TaskState{assigned, store.TaskStarting, queued, assigned, running, store.TaskFailed},
+			"(launch writer! 1-4)(launch writer 5-6)",
+		},
+		"a launch without a cause": {store.TaskStart, "ag::w::writer::1", "", []store.TaskState{assigned, running}, ""},
+	} {
+		spans := export(t, 1, c.traceparent, func(h *history) {
+			h.call.Owner, h.call.Type, h.call.Attempt, h.call.Mode, h.call.Launch = "", "import", 1, c.mode, c.launch
+			h.move(c.states...)
+		})
+		var parent []byte
+		if c.traceparent != "" {
+			parent = []byte("\x01\x23\x45\x67\x89\xab\xcd\xef")
+		}
+		ids := map[string]bool{}
+		for _, s := range spans {
+			ids[string(s.GetSpanId())] = true
+		}
+		if got := outline(spans, parent); got != c.want || len(ids) != strings.Count(c.want, "(") {
+			t.Errorf("%s: the trace has %d ids, and is\n%s, want\n%s", name, len(ids), got, c.want)
+		}
 	}
 }
 

@@ -71,11 +71,11 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 	return nil
 }
 
-// precedenceOf returns how far a new call goes before the calls of other callers. A user's priority must not
+// precedenceOf returns how far a new call or task goes before those of other callers. A user's priority must not
 // overtake other users, so the result is 0 for the calls that are made for one.
 func precedenceOf(t *store.Task) int32 {
 	const normal = int32(aetherv1.TaskPriority_TASK_PRIORITY_NORMAL)
-	if t.Priority == normal || strings.HasPrefix(t.RootCaller, "us::") || strings.Contains(t.RootCaller, store.EndUserMark) {
+	if t.Priority == normal || strings.HasPrefix(t.QueuedFor(), "us::") || strings.Contains(t.QueuedFor(), store.EndUserMark) {
 		return 0
 	}
 	return t.Priority - normal

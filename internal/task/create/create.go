@@ -80,12 +80,17 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 	}
 	s.announce(ctx, n, response)
 	describe(&n.stored, response)
+	if t := &n.stored; t.Mode == store.TaskPool && !t.IsCall() && (n.created || t.ID == n.firstID) {
+		response.Status, response.AssignedTo = statusPool, "" // clients expect this even if a worker was idle
+	}
 	return nil
 }
 
 // warnOfReusedKey logs a task that has the idempotency key of a different one. Unlike such a call, it is not rejected.
 func (s *Service) warnOfReusedKey(ctx context.Context, first, t *store.Task) {
-	if !first.IsCall() && first.Type == t.Type && first.Target == t.Target && first.Implementation == t.Implementation {
+	bothOwn := t.Mode == store.TaskSelf && machine.SpecOf(first).Outlives != nil // the first may have moved to a queue
+	sameWorker := bothOwn || first.Target == t.Target && first.Implementation == t.Implementation
+	if !first.IsCall() && first.Type == t.Type && sameWorker {
 		if payload, err := s.o.Store.TaskPayload(ctx, first.ID); err != nil || bytes.Equal(payload, t.Payload) {
 			return
 		}
@@ -100,7 +105,7 @@ func (s *Service) warnOfReusedKey(ctx context.Context, first, t *store.Task) {
 // caller must dispatch it.
 func (s *Service) startOrQueue(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (stored store.Task, created, assigned bool, err error) {
 	var started *dispatch.Started
-	if r.GetTargetIdentity() == "" && !machine.IsCleanup(t) { // with an identity, the creator starts the worker itself
+	if r.GetTargetIdentity() == "" && !machine.IsCleanup(t) && !t.Delayed() { // with an identity, the creator starts the worker itself
 		started, err = s.o.Dispatcher.Start(ctx, c.Session, t)
 		if err != nil {
 			return store.Task{}, false, false, err

@@ -87,7 +87,9 @@ func TestKeyOfAnotherTaskIsLogged(t *testing.T) {
 // bossManages lets the boss manage every task.
 type bossManages struct{}
 
-func (bossManages) Unlisted(address.Address) bool { return false }
+func (bossManages) Unlisted(acl.Person, address.Address) bool { return false }
+
+func (bossManages) NamesRole(string, address.Address) bool { return false }
 
 func (bossManages) DecideCall(acl.Person, address.Address) acl.Decision {
 	return acl.Decision{Allowed: true}

@@ -81,6 +81,9 @@ func (s *Service) draft(c *access.Caller, r *aetherv1.CreateTaskRequest) (*store
 	if err != nil {
 		return nil, address.Address{}, err
 	}
+	if err := s.draftDelay(c, r, t, to); err != nil {
+		return nil, address.Address{}, err
+	}
 	if err := s.checkOverrides(t, r.GetLaunchParamOverrides()); err != nil {
 		return nil, address.Address{}, err
 	}
@@ -93,13 +96,18 @@ func (s *Service) draft(c *access.Caller, r *aetherv1.CreateTaskRequest) (*store
 	}
 	spec := &machine.Spec{
 		Metadata: r.GetMetadata(), Overrides: r.GetLaunchParamOverrides(), Retry: policy, TokenFor: tokenIdentity(r), Done: done,
-		SeparateLaunch: r.GetSeparateLaunch(), MediaType: r.GetCall().GetMediaType(), Replaces: r.GetCall().GetReplaces(),
-		ReportTimeoutMS: r.GetReportTimeoutMs(), Viewer: r.GetViewer(), Notify: r.GetNotify(),
+		SeparateLaunch: r.GetSeparateLaunch() || r.GetStartAtMs() != 0, MediaType: r.GetCall().GetMediaType(), Replaces: r.GetCall().GetReplaces(),
+		ReportTimeoutMS: r.GetReportTimeoutMs(), Viewer: r.GetViewer(), Notify: r.GetNotify(), StartAtMS: max(r.GetStartAtMs(), 0),
+		Traceparent: traceparentOf(r), BridgeWorkspaces: machine.BridgeWorkspaces(&c.Principal, to),
+	}
+	if roles := c.Principal.Roles.Kept(t.Workspace, to, s.o.Rules); len(roles) > 0 {
+		spec.UserRoles = &machine.UserRoles{User: c.Principal.Address.UserID(), Names: roles}
 	}
 	if t.IsCall() {
 		s.stampRoot(c, r, t, spec)
 	}
 	t.Spec = spec.Encode()
+	s.setCustomer(c, t)
 	return t, to, nil
 }
 
@@ -115,9 +123,7 @@ func (s *Service) resolveTarget(c *access.Caller, r *aetherv1.CreateTaskRequest,
 		if to, bad = address.Parse(r.GetTargetAgentId()); bad != nil {
 			return to, wireerr.New(wireerr.InvalidArgument, "target_agent_id must be an identity such as ag::workspace::impl::spec: %v", bad)
 		}
-		switch to.Prefix() {
-		case address.PrefixAgent, address.PrefixUniqueTask, address.PrefixTask, address.PrefixService, address.PrefixUser:
-		default:
+		if !receivesTasks(to) {
 			return to, wireerr.New(wireerr.InvalidArgument, "target_agent_id: %s cannot receive tasks", to)
 		}
 		t.Target, t.Implementation = to.String(), to.Implementation()
@@ -141,6 +147,15 @@ func (s *Service) resolveTarget(c *access.Caller, r *aetherv1.CreateTaskRequest,
 		return to, wireerr.New(wireerr.PermissionDenied, "metrics bridges cannot create tasks")
 	}
 	return to, s.targetTokenIdentity(c, r, t)
+}
+
+// receivesTasks reports whether an address can be the target of a task.
+func receivesTasks(a address.Address) bool {
+	switch a.Prefix() {
+	case address.PrefixAgent, address.PrefixUniqueTask, address.PrefixTask, address.PrefixService, address.PrefixUser:
+		return true
+	}
+	return false
 }
 
 // tokenIdentity is target_identity, in which workspace::implementation::specifier means an agent.

@@ -6,9 +6,6 @@ import (
 	"errors"
 	"time"
 
-	"go.opentelemetry.io/otel/propagation"
-	"go.opentelemetry.io/otel/trace"
-
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -50,20 +47,12 @@ func checkLifetime(r *aetherv1.CallRequest) *wireerr.Error {
 	return nil
 }
 
-func validTraceparent(text string) bool {
-	return text != "" && len(text) <= machine.MaxText &&
-		trace.SpanContextFromContext(propagation.TraceContext{}.Extract(context.Background(), propagation.MapCarrier{"traceparent": text})).IsValid()
-}
-
 // stampRoot sets what a call has without a parent, and what its descendants inherit.
 func (s *Service) stampRoot(c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task, spec *machine.Spec) {
 	if c.Principal.Kind == acl.User {
 		spec.User = c.Principal.Address.UserID()
 	}
-	spec.EndUser, spec.Traceparent, spec.DeadlineMS = c.EndUser, r.GetCall().GetTraceparent(), r.GetCall().GetDeadlineMs()
-	if text := r.GetMetadata()["traceparent"]; spec.Traceparent == "" && validTraceparent(text) {
-		spec.Traceparent = text // A2A and MCP pass it there
-	}
+	spec.EndUser, spec.DeadlineMS = c.EndUser, r.GetCall().GetDeadlineMs()
 	if c.Trigger != nil {
 		spec.Trigger, spec.Hops = c.Trigger, c.Hops
 	}

@@ -20,10 +20,15 @@ func MostOpen(maxOpen int) int { return overflowFactor*maxOpen + maxOpen/2 }
 // CountEnded takes a task that has ended out of its workspace's count of open tasks.
 func (s *Service) CountEnded(t *store.Task) { s.open.drop(t.Workspace) }
 
-// admitOpen is checkOpenLimit, but accepts the retry of a request whose task exists. After a rejection, its
-// creator would take that task for one that never runs.
+// admitOpen is checkOpenLimit, but accepts the retry of a request whose task exists.
 func (s *Service) admitOpen(ctx context.Context, t *store.Task) *wireerr.Error {
 	rejected := s.checkOpenLimit(ctx, t)
+	return s.unlessStored(ctx, t, rejected)
+}
+
+// unlessStored returns the rejection by a limit, or nil if the request is a retry and its task exists. After a
+// rejection, the creator would take that task for one that never runs.
+func (s *Service) unlessStored(ctx context.Context, t *store.Task, rejected *wireerr.Error) *wireerr.Error {
 	if rejected == nil || t.IdempotencyKey == "" {
 		return rejected
 	}

@@ -45,10 +45,12 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 	if err := s.initialise(&t); err != nil {
 		return store.Task{}, false, err
 	}
+	s.traceLaunch(ctx, &t)
 	w, err := s.saveNew(ctx, t)
 	if err == nil && w.Done {
 		s.o.Stats.CountNew(&w.Task)
 		s.open.add(t.Workspace)
+		s.CountDelay(nil, &w.Task)
 		s.o.Dispatcher.Observe(&w.Task)
 		s.o.Events.Publish(nil, w)
 		s.o.Cascades.WatchDeadline(w.Task.DeadlineAt)

@@ -69,6 +69,7 @@ type Options struct {
 	MaxPayload   func() int
 	Emit         notify.Emit
 	NewToken     func() (token, hash string)
+	PendingTrace func(ctx context.Context, a address.Address) string
 	MaxOpen      int
 	MaxDepth     int
 	MaxTreeCalls int
@@ -81,6 +82,7 @@ type Service struct {
 	open        openTasks
 	fullCallers openTasks // by workspace and root caller; see checkOpenLimit
 	someOpen    openTasks // see countSome
+	delayed     openTasks // see countDelayed
 	counting    singleflight.Group
 	growing     growingTrees
 	triggering  *permit.Pool // all triggers together use the store as much as one session

@@ -64,6 +64,12 @@ func (s *Service) prepare(ctx context.Context, c *access.Caller, r *aetherv1.Cre
 	if err := s.checkNotify(ctx, c, r); err != nil {
 		return nil, err
 	}
+	if err := s.markOwnTask(ctx, c, r, t); err != nil {
+		return nil, err
+	}
+	if err := s.delay(ctx, r, t); err != nil {
+		return nil, err
+	}
 	parent, err := s.setParent(ctx, c, r, t)
 	if err != nil {
 		return nil, err
@@ -93,6 +99,9 @@ func (s *Service) checkLimits(ctx context.Context, n *creation) *wireerr.Error {
 			return err
 		}
 		n.reservations = append(n.reservations, done)
+	}
+	if rejected := s.checkDelayLimits(ctx, n.caller, n.task); rejected != nil {
+		return s.unlessStored(ctx, n.task, rejected)
 	}
 	return s.admitOpen(ctx, n.task)
 }

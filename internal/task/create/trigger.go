@@ -32,6 +32,8 @@ type Triggered struct {
 	Hops                      uint32
 	// Traceparent is ignored unless it is valid.
 	Traceparent string
+	// Roles are those of the user whose task the event reports.
+	Roles []string
 }
 
 // CheckTriggers returns why triggers may not run yet, or nil.
@@ -75,6 +77,7 @@ func (s *Service) checkUser(t *Triggered) *wireerr.Error {
 	if denied != nil {
 		return wireerr.New(wireerr.InvalidArgument, refusal, denied.Message)
 	}
+	user.Roles = acl.RolesIn(t.Workspace, t.Roles)
 	if d := s.o.Decide(user, t.To); !d.Allowed {
 		return wireerr.New(wireerr.InvalidArgument, refusal, d.Message(user, t.To))
 	}

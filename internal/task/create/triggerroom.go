@@ -31,7 +31,7 @@ func (s *Service) admitTriggered(ctx context.Context, t *store.Task) (done func(
 		open, rejected := s.countOpen(ctx, t.Workspace)
 		if rejected == nil && open >= limit && open < s.o.MaxOpen {
 			var waiting int
-			waiting, rejected = s.countSome(ctx, t.Workspace, "waiting", store.TaskFilter{States: waitingStates})
+			waiting, rejected = s.countWaiting(ctx, t.Workspace)
 			limit = min(limit+waiting, s.o.MaxOpen)
 		}
 		room := limit - open
@@ -43,6 +43,16 @@ func (s *Service) admitTriggered(ctx context.Context, t *store.Task) (done func(
 		}
 		return room, rejected
 	})
+}
+
+// countWaiting counts the tasks of a workspace that are in one of the waitingStates, or delayed.
+func (s *Service) countWaiting(ctx context.Context, workspace string) (int, *wireerr.Error) {
+	waiting, rejected := s.countSome(ctx, workspace, "waiting", store.TaskFilter{States: waitingStates})
+	if rejected != nil {
+		return 0, rejected
+	}
+	delayed, rejected := s.countDelayed(ctx, workspace)
+	return waiting + delayed, rejected
 }
 
 // ownRoom returns how many further calls a trigger may make although other callers have filled its workspace.

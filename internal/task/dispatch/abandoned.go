@@ -14,8 +14,8 @@ type absences struct {
 	checkedAt time.Time
 }
 
-// endAbandoned ends the replicas of the launchers that have been offline for the grace window, during which this
-// gateway accepted connections. Their processes may have outlived the launcher, as a container can, and must
+// endAbandoned ends the replicas of the launchers and hosts that have been offline for the grace window, during which
+// this gateway accepted connections. Their processes may have outlived the launcher, as a container can, and must
 // not keep a valid token.
 func (d *Dispatcher) endAbandoned(ctx context.Context) error {
 	before, now := d.absences, d.o.Now()
@@ -28,14 +28,15 @@ func (d *Dispatcher) endAbandoned(ctx context.Context) error {
 		before.since = nil // a launcher may have been online meanwhile, or unable to connect
 	}
 	return d.eachReplica(ctx, func(t *store.Task) {
-		if d.presenceOf(t.Creator) != machine.Offline {
+		launcher := machine.LauncherOf(t)
+		if launcher == "" || d.presenceOf(launcher) != machine.Offline {
 			return
 		}
-		since, known := before.since[t.Creator]
+		since, known := before.since[launcher]
 		if !known {
 			since = now
 		}
-		d.absences.since[t.Creator] = since
+		d.absences.since[launcher] = since
 		if known && now.Sub(since) >= d.o.Machine.Grace {
 			d.o.LogFailure("ending an abandoned replica failed", d.EndReplica(ctx, t, "its launcher disconnected and did not reconnect"))
 		}

@@ -62,8 +62,14 @@ func (d *Dispatcher) assignAll(ctx context.Context, reserved []reservation) int 
 // assign stores the assignment of a task to a reserved slot, and delivers it. An orchestrator also
 // gets a new token for the worker that it will launch.
 func (d *Dispatcher) assign(ctx context.Context, r reservation) (delivered bool) {
+	t, token, err := d.storeAssignment(ctx, r)
+	return d.finishAssignment(ctx, r, &t, token, err)
+}
+
+// storeAssignment is the first half of [Dispatcher.assign]. [Dispatcher.finishAssignment] must get its results.
+func (d *Dispatcher) storeAssignment(ctx context.Context, r reservation) (t store.Task, token string, err error) {
 	w := r.worker
-	in, token := machine.Input(w.assignInput()), ""
+	in := machine.Input(w.assignInput())
 	if r.offer.lane() == laneLaunches {
 		launch := machine.AssignOrchestrator{To: w.holder(), Profile: r.offer.profile}
 		token, launch.TokenHash = d.o.NewToken()
@@ -72,17 +78,26 @@ func (d *Dispatcher) assign(ctx context.Context, r reservation) (delivered bool)
 	if w.DefaultPending() {
 		w.StoreDefault(ctx) // if this call is blocked, the default applies to all of its conversation
 	}
-	t, err := d.tasks.Update(ctx, r.offer.ID, r.offer.row, func(*store.Task) machine.Input { return in })
+	t, err = d.tasks.Update(ctx, r.offer.ID, r.offer.row, func(*store.Task) machine.Input { return in })
 	if err == nil && t.Blocked() {
 		err = machine.ErrInvalidTransition
 	}
 	d.o.LogFailure("assigning a task failed", err)
+	return t, token, err
+}
+
+// finishAssignment delivers a stored assignment, or frees the slot of one that has failed with err.
+func (d *Dispatcher) finishAssignment(ctx context.Context, r reservation, t *store.Task, token string, err error) (delivered bool) {
+	w := r.worker
 	if err == nil {
 		d.reading <- struct{}{}
-		delivered = d.deliverOrRequeue(ctx, &t, w, token)
+		delivered = d.deliverOrRequeue(ctx, t, w, token)
 		<-d.reading
 	}
 	d.workers.endBusy(w, r.slot, delivered)
+	if !delivered && r.offer.lane() == laneLaunches {
+		d.workers.returnHostRoom(w)
+	}
 	if machine.LostRace(err) {
 		d.workers.reservationUnused(w, r.slot)
 	}
@@ -119,7 +134,7 @@ func (d *Dispatcher) deliverOrRequeue(ctx context.Context, t *store.Task, w *Wor
 
 // requeue returns a task that a worker has not begun to its queue.
 func (d *Dispatcher) requeue(ctx context.Context, w *Worker, id string) {
-	_, err := d.tasks.Change(ctx, id, machine.Undelivered{Session: w.Session})
+	_, err := d.tasks.Change(ctx, id, machine.Undelivered{Session: w.Session, Closing: w.draining.Load()})
 	d.o.LogFailure("requeuing a task failed", err)
 }
 
@@ -146,13 +161,4 @@ func (d *Dispatcher) deliver(ctx context.Context, t *store.Task, w *Worker, amen
 		d.workers.markUnsent(w, t.ID)
 	}
 	return delivered
-}
-
-// assignToCreator returns a requeued self-assigned task to its creator.
-func (d *Dispatcher) assignToCreator(ctx context.Context, id string) {
-	t, err := d.tasks.Change(ctx, id, machine.AssignCreator{})
-	d.o.LogFailure("returning a task to its creator failed", err)
-	if err == nil && t.State == store.TaskAssigned {
-		d.recall(ctx, &t)
-	}
 }

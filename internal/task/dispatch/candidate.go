@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/base/permit"
@@ -29,6 +30,9 @@ type candidate struct {
 	// Watched confirms [candidateRequest.Watcher]. Vacant adds that the gateway has no worker of the pool.
 	Watched bool `json:"watched,omitempty"`
 	Vacant  bool `json:"vacant,omitempty"`
+	// Serving answers [candidateRequest.Server]: the gateway is serving the queue, and will read it once more. The
+	// response then has no other field.
+	Serving bool `json:"serving,omitempty"`
 	// Seats has a candidate for each of the gateway's best free slots, if the request asks for them.
 	Seats   []candidate `json:"seats,omitempty"`
 	gateway string
@@ -53,6 +57,8 @@ type candidateRequest struct {
 	OnlyTools *bool `json:"only_tools,omitempty"`
 	// Watcher is the asking gateway, if it watches those that have no room; see watch.go.
 	Watcher string `json:"watcher,omitempty"`
+	// Server is the asking gateway, if it is about to read the queue of the pool's tasks; see taskqueue.go.
+	Server string `json:"server,omitempty"`
 }
 
 // narrowed reports whether the request omits some workers of the pool.
@@ -84,6 +90,9 @@ func (ws *workers) bestOfPoolLocked(q candidateRequest) (best candidate, present
 			continue
 		}
 		present, best.HasTools = true, best.HasTools || w.OnlyTools
+		if !q.Calls && !w.adopted {
+			continue // its earlier tasks may fill its slots, and later tasks would overtake the ones that it then declines
+		}
 		if !w.accepts(q.needs) || w.declines(store.TaskPool, laneOf(q.Calls)) || slices.Contains(q.Missed, w.Identity) {
 			continue
 		}
@@ -105,19 +114,33 @@ func (w *Worker) seat(q *candidateRequest, taken int) candidate {
 	return candidate{Identity: w.Identity, Preference: w.preference(q), Rank: w.rank(q.Calls) + taken*rankPerTask, NoFiles: !w.Files}
 }
 
-// seatsOf returns the best free slots for calls of some workers, in the order in which single assignments
+// seatsOf returns the best free slots of some workers, in the order in which single assignments
 // would take them. The caller holds workers.mu.
 func seatsOf(workers []*Worker, q *candidateRequest) (seats []candidate) {
-	limit := q.Seats
-	slices.SortFunc(workers, func(a, b *Worker) int { return bestFirst(a.seat(q, 0), b.seat(q, 0)) })
-	for i, w := range workers[:min(len(workers), limit)] {
-		// Each of the i workers before it fills at least one slot first.
-		for taken := range min(w.room(store.TaskPool, laneCalls), limit-i) {
-			seats = append(seats, w.seat(q, taken))
+	type offer struct {
+		seat         candidate
+		worker       *Worker
+		taken, total int
+	}
+	byBestSeat := func(a, b offer) int { return bestFirst(a.seat, b.seat) }
+	offers := make([]offer, 0, len(workers)) // the next seat of each worker
+	for _, w := range workers {
+		if room := w.room(store.TaskPool, laneOf(q.Calls)); room > 0 {
+			offers = append(offers, offer{seat: w.seat(q, 0), worker: w, total: room})
 		}
 	}
-	slices.SortFunc(seats, bestFirst)
-	return seats[:min(len(seats), limit)]
+	slices.SortFunc(offers, byBestSeat)
+	offers = offers[:min(len(offers), q.Seats)]
+	for len(offers) > 0 && len(seats) < q.Seats {
+		best := offers[0]
+		seats, offers = append(seats, best.seat), offers[1:]
+		if best.taken++; best.taken < best.total {
+			best.seat = best.worker.seat(q, best.taken)
+			place, _ := slices.BinarySearchFunc(offers, best, byBestSeat)
+			offers = slices.Insert(offers, place, best)
+		}
+	}
+	return seats
 }
 
 func bestFirst(a, b candidate) int {
@@ -130,6 +153,10 @@ func (d *Dispatcher) handleCandidate(_ context.Context, request []byte) []byte {
 	var q candidateRequest
 	if json.Unmarshal(request, &q) != nil {
 		return nil
+	}
+	if q.Server != "" && d.routes.of(q.Pool).tasks.precedes(d.o.Presence.Self().ID < q.Server) {
+		d.later.servePool(poolQueue{pool: q.Pool})
+		return encode(candidate{Serving: true})
 	}
 	best, present := d.workers.bestOfPool(q)
 	if q.Watcher != "" && best.Identity == "" { // a vacant gateway will send kindHosting
@@ -182,7 +209,8 @@ func (d *Dispatcher) beginSurvey(q candidateRequest) *survey {
 	if best.Identity != "" {
 		best.gateway = d.o.Presence.Self().ID
 		v.found = append(v.found, best)
-		if best.Rank == 0 && q.Seats == 0 && best.Preference >= v.route.bestPreference(&q) { // no other gateway can have a better one
+		single := q.Seats == 0 || !q.Calls && best.Room == 1
+		if best.Rank == 0 && single && best.Preference >= v.route.bestPreference(&q) { // no other gateway can have a better one
 			return v
 		}
 	}
@@ -195,8 +223,17 @@ func (d *Dispatcher) beginSurvey(q candidateRequest) *survey {
 	return v
 }
 
+// compareTimeout bounds the wait for other gateways while a local worker could take a task that is not a call, or while
+// its creator waits. A gateway that has just died would otherwise stall each round and each creation.
+const compareTimeout = 100 * time.Millisecond
+
 // askGateways adds the candidates of some gateways to a survey.
 func (d *Dispatcher) askGateways(ctx context.Context, v *survey, gateways []string) {
+	if !v.request.Calls && len(v.found) > 0 && len(gateways) > 0 && len(v.request.Silent) == 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, compareTimeout)
+		defer cancel()
+	}
 	var mu sync.Mutex
 	var calls sync.WaitGroup
 	for _, gateway := range gateways {
@@ -211,7 +248,7 @@ func (d *Dispatcher) askGateways(ctx context.Context, v *survey, gateways []stri
 			mu.Lock()
 			defer mu.Unlock()
 			v.present = v.present || isHost
-			if decoded && c.Identity != "" {
+			if decoded && (c.Identity != "" || c.Serving) {
 				v.found = append(v.found, c)
 			}
 		})
@@ -250,21 +287,25 @@ func (d *Dispatcher) candidates(ctx context.Context, q candidateRequest) (all []
 	return v.found, !v.present
 }
 
-// placeInPool returns the gateway that should store a new call of a pool, or "" if the call must be queued.
+// placeInPool returns the gateway that should store a new call or task of a pool, or "" if it must be queued.
 // The caller calls done when that gateway has responded.
-func (d *Dispatcher) placeInPool(ctx context.Context, pool store.Pool) (gateway string, done func()) {
+func (d *Dispatcher) placeInPool(ctx context.Context, pool store.Pool, call bool) (gateway string, done func()) {
 	r := d.routes.of(pool)
-	if r.backlog.Load() {
+	if call && r.backlog.Load() || !call && r.tasks.hasBacklog() {
 		return "", func() {}
 	}
 	return r.place(func() []candidate {
-		v := d.beginSurvey(candidateRequest{Pool: pool, Calls: true})
+		v := d.beginSurvey(candidateRequest{Pool: pool, Calls: call})
 		switch {
 		case len(v.first) == 1 && len(v.found) == 0: // there is no choice
 			return []candidate{{gateway: v.first[0]}}
 		case len(v.first) > 0:
 			defer permit.Yield(ctx)()
-			ctx, cancel := context.WithTimeout(ctx, delegateTimeout)
+			timeout := compareTimeout
+			if call {
+				timeout = delegateTimeout
+			}
+			ctx, cancel := context.WithTimeout(ctx, timeout)
 			defer cancel()
 			d.askGateways(ctx, v, v.first)
 		}

@@ -17,6 +17,7 @@ type later struct {
 	offerHeld       func(store.Pool)
 	holdUnserved    func(demand)
 	announcePins    func()
+	announceHosts   func()
 	serveLaunches   func()
 	failQueued      func(failedLaunch)
 	assignToCreator func(id string)
@@ -79,17 +80,18 @@ func (d *Dispatcher) defineChores() {
 		holdUnserved: chore.Define(q, func(ctx context.Context, need demand) {
 			d.o.LogFailure("holding the calls of a version failed", d.holdUnserved(ctx, need))
 		}),
-		announcePins: chore.DefineSingle(q, func(context.Context) { d.announcePins() }),
-		lendAgain:    chore.Define(q, func(ctx context.Context, x ownedTurn) { d.lendAgain(ctx, x.worker, x.id) }),
-		checkTurn:    chore.Define(q, func(ctx context.Context, x ownedTurn) { d.checkTurn(ctx, x.worker, x.id, x.turn) }),
-		requeue:      chore.Define(q, func(ctx context.Context, x ownedTurn) { d.requeue(ctx, x.worker, x.id) }),
-		acquit:       chore.Define(q, d.acquit),
-		doubt:        chore.Define(q, d.doubt),
-		endSleep:     chore.Define(q, d.endSleep),
-		signal:       chore.Define(q, func(_ context.Context, reached chan struct{}) { close(reached) }),
-		adoptNew:     chore.DefineSingle(q, d.adoptNew),
-		release:      chore.Define(q, func(ctx context.Context, x endedAssignment) { d.release(ctx, x.id, x.end) }),
-		storeDefault: chore.Define(q, func(ctx context.Context, w *Worker) { w.StoreDefault(ctx) }),
+		announcePins:  chore.DefineSingle(q, func(context.Context) { d.announcePins() }),
+		announceHosts: chore.DefineSingle(q, func(context.Context) { d.announceHosts() }),
+		lendAgain:     chore.Define(q, func(ctx context.Context, x ownedTurn) { d.lendAgain(ctx, x.worker, x.id) }),
+		checkTurn:     chore.Define(q, func(ctx context.Context, x ownedTurn) { d.checkTurn(ctx, x.worker, x.id, x.turn) }),
+		requeue:       chore.Define(q, func(ctx context.Context, x ownedTurn) { d.requeue(ctx, x.worker, x.id) }),
+		acquit:        chore.Define(q, d.acquit),
+		doubt:         chore.Define(q, d.doubt),
+		endSleep:      chore.Define(q, d.endSleep),
+		signal:        chore.Define(q, func(_ context.Context, reached chan struct{}) { close(reached) }),
+		adoptNew:      chore.DefineSingle(q, d.adoptNew),
+		release:       chore.Define(q, func(ctx context.Context, x endedAssignment) { d.release(ctx, x.id, x.end) }),
+		storeDefault:  chore.Define(q, func(ctx context.Context, w *Worker) { w.StoreDefault(ctx) }),
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 // The gateway of a call's worker can store the call with its assignment and its claim (ahead.go), so the
 // caller's gateway delegates the creation to it. If the outcome is unknown, the caller's gateway stores
 // the call itself under another id. The idempotency key then admits only one, as for a client's retry.
+// A pool's other tasks are delegated too, which saves the write of their assignment.
 
 const (
 	kindCreate      = "task.create"
@@ -51,7 +52,9 @@ func (d *Dispatcher) changeID(session string, t *store.Task) error {
 			*field = id
 		}
 	}
-	d.readers.Expect(session, id)
+	if t.IsCall() {
+		d.readers.Expect(session, id)
+	}
 	return err
 }
 

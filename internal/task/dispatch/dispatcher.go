@@ -96,6 +96,8 @@ type Options struct {
 	ClaimWait time.Duration
 	// MaxAssigned bounds the tasks that can be assigned to one identity.
 	MaxAssigned int
+	// FairQueues makes the customers of a pool's tasks take turns.
+	FairQueues bool
 }
 
 // Dispatcher gives tasks to the workers of one gateway. It is safe for concurrent use.
@@ -115,6 +117,7 @@ type Dispatcher struct {
 	unknown  map[store.TaskAssignment]bool // the last reconcile's assignments without a session; only reconcile uses it
 	blocking map[string][]string           // of the last round of releaseIdleParents; only that uses it
 	absences absences
+	hosts    peerHosts
 
 	currentLauncher atomic.Pointer[Launcher]
 	// launchQueued is set from when this gateway queues a launch until it serves that queue.
@@ -142,6 +145,7 @@ func (d *Dispatcher) Open(readers Readers) {
 	d.o.Peers.HandleFrequent(kindCandidate, d.handleCandidate)
 	d.o.Peers.HandleFrequent(kindCreate, d.handleCreate)
 	d.o.Peers.HandleFrequent(kindAssign, d.handleAssign)
+	d.o.Peers.HandleFrequent(kindAssignGroup, d.handleAssignGroup)
 	d.o.Peers.Handle(kindRecall, d.handleRecall)
 	d.o.Peers.Handle(kindProcess, d.handleProcess)
 	d.o.Peers.Handle(kindLend, d.handleLend)
@@ -158,6 +162,7 @@ func (d *Dispatcher) Open(readers Readers) {
 		d.o.Presence.Listen(kindWanted, d.onWanted),
 		d.o.Presence.Listen(kindRoom, d.onRoom),
 		d.o.Presence.Listen(kindPin, d.routes.onPin),
+		d.o.Presence.Listen(kindHosts, d.onHosts),
 		d.o.Presence.Listen(kindLaunchQueued, func(presence.Notice) { d.later.serveLaunches() }),
 	}
 }

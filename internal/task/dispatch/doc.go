@@ -30,6 +30,12 @@
 // limit a queue (restricted.go). A call that a handler has held goes to the other handlers (held.go).
 // A call goes only to a handler that takes its version (version.go).
 //
+// # Other tasks
+//
+// A task that is not a call takes the same two ways, but keeps its order. A pool's queue is served in rounds
+// (taskqueue.go), whose assignments share a commit (group.go). Its customers take turns only with
+// [Options.FairQueues].
+//
 // # Trees
 //
 // A linked call that finds no free slot borrows that of a waiting ancestor (borrow.go, lend.go). If there
@@ -43,7 +49,12 @@
 // attempt fails and attempts remain, the launch returns to the queue. It waits there for a backoff,
 // unless the orchestrator was lost. When its backoff ends, [Dispatcher.sweepDue] dispatches it again.
 //
+// The launch of a hosted implementation goes to a host, which is an orchestrator that runs the agent itself (host.go).
+//
 // When a session ends, the dispatcher releases its tasks (release.go). A new session of the identity
 // adopts them (adopt.go); otherwise their deadline returns them to the queue or fails their
 // attempt. Calls that keep losing their workers are kept apart (suspect.go).
+//
+// A closing worker gets no further tasks (drain.go). A task that a launched process has created for itself goes to a
+// queue when that process has exited (owntask.go), and a delayed task at its start time (delay.go).
 package dispatch

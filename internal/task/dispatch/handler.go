@@ -48,7 +48,7 @@ func (w *Worker) ServeCalls(r *aetherv1.ServeCalls) *wireerr.Error {
 	w.lanes[laneCalls].lingering = int(r.GetLingering())
 	w.lanes[laneCalls].limit = int(r.GetConcurrency())
 	if w.lanes[laneCalls].limit > 0 {
-		w.backlog, w.poolBacklog = true, true
+		w.backlog, w.lanes[laneCalls].poolBacklog = true, true
 		w.serveQueues(w.Principal.Workspace, laneCalls)
 	}
 	return nil

@@ -33,17 +33,19 @@ const (
 )
 
 // launchesSeparately reports whether another task launches the target of t.
-func launchesSeparately(t *store.Task) bool { return t.IsCall() || machine.SpecOf(t).SeparateLaunch }
+func (d *Dispatcher) launchesSeparately(t *store.Task) bool {
+	return t.IsCall() || d.hosted(t) || machine.SpecOf(t).SeparateLaunch
+}
 
-// launchTarget launches the offline target of a queued task, if it is supervised, or registered without an active
-// launch. The task itself becomes the launch unless it needs a separate one.
+// launchTarget launches the offline target of a queued task, if it is supervised, hosted, or registered without an
+// active launch. The task itself becomes the launch unless it needs a separate one.
 func (d *Dispatcher) launchTarget(ctx context.Context, t *store.Task) {
 	var err error
 	switch {
-	case d.supervised(t):
+	case d.supervised(t), d.hosted(t):
 		d.Launcher().Request(t.Target, cmp.Or(t.RootCaller, t.Creator))
 	case t.Launch != "", !d.launchable(t.Workspace, t.Implementation):
-	case launchesSeparately(t):
+	case d.launchesSeparately(t):
 		err = d.Launcher().LaunchFor(ctx, *t)
 	default:
 		_, err = d.tasks.Change(ctx, t.ID, machine.BecomeLaunch{})
@@ -56,7 +58,7 @@ func (d *Dispatcher) launchPool(ctx context.Context, pool store.Pool, forCalls b
 	if a, err := address.TaskBroadcast(pool.Workspace, pool.Implementation); err == nil {
 		d.Launcher().Request(a.String(), "")
 	}
-	if !forCalls || !d.launchable(pool.Workspace, pool.Implementation) {
+	if entry := d.Launcher().Implementation(pool.Workspace, pool.Implementation); !forCalls || entry == nil || entry.Hosted {
 		return
 	}
 	calls, _, err := d.readQueue(ctx, store.CallSelection{CallQueue: store.CallQueue{Pool: pool}}, true)
@@ -90,14 +92,17 @@ func (d *Dispatcher) serveLaunches(ctx context.Context) {
 // assignEachImplementation reads the queue separately for each implementation that a local
 // orchestrator can launch.
 func (d *Dispatcher) assignEachImplementation(ctx context.Context) {
+	filters := d.workers.hostFilters()
 	for _, i := range d.Launcher().Implementations() {
 		f := store.TaskFilter{Implementation: i.Name}
 		if i.Workspace != "" {
 			f.Workspaces = []string{i.Workspace}
 		}
-		if !d.workers.canLaunch(i.Profile) {
-			continue
+		if d.workers.canLaunch(i.Profile) {
+			filters = append(filters, f)
 		}
+	}
+	for _, f := range filters {
 		if _, assigned := d.assignLaunches(ctx, f); assigned > 0 {
 			d.later.serveLaunches()
 		}
@@ -113,7 +118,15 @@ func (d *Dispatcher) assignLaunches(ctx context.Context, f store.TaskFilter) (re
 	var reserved []reservation
 	for i := range queued {
 		t := &queued[i]
-		if entry := d.Launcher().Implementation(t.Workspace, t.Implementation); entry != nil {
+		switch entry := d.Launcher().Implementation(t.Workspace, t.Implementation); {
+		case entry == nil:
+		case entry.Hosted != machine.IsHosted(t): // the registration has changed, so a new launch replaces this one
+			_, err := d.tasks.Change(ctx, t.ID, machine.YieldLaunch{})
+			d.o.LogFailure("withdrawing a launch failed", err)
+			d.Launcher().CheckBacklog(t.Launch)
+		case entry.Hosted:
+			reserved = append(reserved, d.reserveHost(t, entry.Profile))
+		default:
 			reserved = append(reserved, d.workers.reserveOrchestrator(t, entry.Profile, d.o.Now()))
 		}
 	}
@@ -182,7 +195,9 @@ func (d *Dispatcher) explainQueuedLaunches(ctx context.Context) error {
 	for i := range queued {
 		t := &queued[i]
 		why := unregistered(t)
-		if entry := d.Launcher().Implementation(t.Workspace, t.Implementation); entry != nil {
+		if entry := d.Launcher().Implementation(t.Workspace, t.Implementation); entry != nil && entry.Hosted {
+			why = NoHost
+		} else if entry != nil {
 			why = fmt.Sprintf("no orchestrator with profile %s has claimed it yet", entry.Profile)
 		}
 		if d.o.Now().Sub(t.ChangedAt) < explainAfter || t.Reason == why {

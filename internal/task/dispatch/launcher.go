@@ -6,6 +6,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // Launcher knows the implementations that can be launched, and decides when to create a launch.
@@ -26,9 +27,9 @@ type Launcher interface {
 	// Supervised reports whether a launcher runs the replicas of an address, which then gets no other
 	// launches. failure is the launcher's latest one, or empty.
 	Supervised(address string) (failure string, ok bool)
-	// Request asks for a process for an offline identity or a pool without workers, if a launcher serves it.
+	// Request asks for a process for an offline identity or a pool without workers, if a launcher or a host serves it.
 	Request(address, sender string)
-	// WhyOffline returns why a supervised address has no worker yet, or "" if it is not supervised.
+	// WhyOffline returns why a supervised or hosted address has no worker yet, or "" if it is neither.
 	WhyOffline(ctx context.Context, address string) (string, error)
 	// Crowded returns the reason of an identity whose pattern's launchers have no room, or else "".
 	Crowded(identity string) string
@@ -60,6 +61,18 @@ func (d *Dispatcher) launchable(workspace, implementation string) bool {
 	return d.Launcher().Implementation(workspace, implementation) != nil
 }
 
+// hosted reports whether hosts run the target of a task.
+func (d *Dispatcher) hosted(t *store.Task) bool {
+	entry := d.Launcher().Implementation(t.Workspace, t.Implementation)
+	return entry != nil && entry.Hosted && t.Mode == store.TaskTargeted
+}
+
+// registered reports whether the registry has an entry that launches a worker for a task. Hosts run no pools.
+func (d *Dispatcher) registered(t *store.Task) bool {
+	entry := d.Launcher().Implementation(t.Workspace, t.Implementation)
+	return entry != nil && (!entry.Hosted || t.Mode != store.TaskPool)
+}
+
 // supervised reports whether a launcher runs the workers of a task.
 func (d *Dispatcher) supervised(t *store.Task) bool {
 	_, ok := d.Launcher().Supervised(machine.QueueAddress(t))
@@ -68,11 +81,28 @@ func (d *Dispatcher) supervised(t *store.Task) bool {
 
 // CanLaunchFor reports whether an orchestrator or a launcher can start a worker for a task.
 func (d *Dispatcher) CanLaunchFor(t *store.Task) bool {
-	return d.launchable(t.Workspace, t.Implementation) || d.supervised(t)
+	return d.registered(t) || d.supervised(t)
 }
 
 // BeginsAsLaunch reports whether a new task must itself launch its offline target.
 func (d *Dispatcher) BeginsAsLaunch(t *store.Task) bool {
 	return t.Mode == store.TaskTargeted && d.launchable(t.Workspace, t.Implementation) && d.presenceOf(t.Target) == machine.Offline &&
-		!launchesSeparately(t) && !d.supervised(t)
+		!d.launchesSeparately(t) && !d.supervised(t)
+}
+
+// Unserved reports whether an identity or a pool certainly has neither a worker nor a launcher. For a pool, it
+// may ask the other gateways.
+func (d *Dispatcher) Unserved(ctx context.Context, a address.Address) bool {
+	if a.Prefix() != address.PrefixTaskBroadcast && d.presenceOf(a.String()) != machine.Offline {
+		return false
+	}
+	if _, supervised := d.Launcher().Supervised(a.String()); supervised || a.Prefix() != address.PrefixTaskBroadcast {
+		return !supervised
+	}
+	need := demand{Queue: store.CallQueue{Pool: store.Pool{Workspace: a.Workspace(), Implementation: a.Implementation()}}}
+	if d.localOccupancy(need, false).Online {
+		return false
+	}
+	o := d.occupancyOf(ctx, need)
+	return !o.Online && !o.partial
 }

@@ -44,7 +44,7 @@ func offerOf(t *store.Task) offer {
 type assignRequest struct {
 	offer
 	Identity string `json:"identity"`
-	// Row saves the worker's gateway the reads of a small call. Only the same Build uses it, because
+	// Row saves the worker's gateway the reads of a small task. Only the same Build uses it, because
 	// another one may have other fields.
 	Row   *store.Task `json:"row,omitempty"`
 	Build string      `json:"build,omitempty"`
@@ -57,7 +57,7 @@ const (
 )
 
 func carriable(t *store.Task) bool {
-	return t.IsCall() && t.Rev <= 1 && len(t.Payload) <= maxCarriedPayload && len(t.Spec) <= maxCarriedSpec
+	return (t.IsCall() || t.Mode == store.TaskPool) && t.Rev <= 1 && len(t.Payload) <= maxCarriedPayload && len(t.Spec) <= maxCarriedSpec
 }
 
 func newAssignRequest(o offer, identity string) assignRequest {
@@ -105,8 +105,8 @@ func (d *Dispatcher) assignTo(ctx context.Context, t offer, c candidate) bool {
 	}
 	response, err := d.o.Peers.Call(ctx, c.gateway, kindAssign, encode(newAssignRequest(t, c.Identity)))
 	assigned := err == nil && len(response) > 0
-	if assigned && t.Call {
-		d.workers.rotation.served(t.row, d.o.Now().UnixMilli())
+	if assigned {
+		d.noteServed(t.row, d.o.Now())
 	}
 	return assigned
 }

@@ -15,6 +15,8 @@ func TestPeerMessages(t *testing.T) {
 		testpeer.JSON[assignRequest](kindCreate, "request"),
 		testpeer.JSON[delegated](kindCreate, "response"),
 		testpeer.JSON[assignRequest](kindAssign, "request"),
+		testpeer.JSON[[]seatedTask](kindAssignGroup, "request"),
+		testpeer.JSON[[]string](kindAssignGroup, "response"),
 		testpeer.JSON[assignRequest](kindRecall, "request"),
 		testpeer.Text(kindProcess, "task-1"),
 		testpeer.JSON[loanRequest](kindLend, "request"),
@@ -37,5 +39,6 @@ func TestPeerMessages(t *testing.T) {
 		testpeer.JSON[roomNotice](kindRoom, "notice"),
 		testpeer.JSON[pin](kindPin, "notice"),
 		testpeer.Empty(kindLaunchQueued),
+		testpeer.JSON[[]hostOffer](kindHosts, "notice"),
 	)
 }

@@ -18,7 +18,8 @@ func (d *Dispatcher) readQueue(ctx context.Context, q store.CallSelection, calls
 	if calls && d.o.Controls.Restricts(q.CallQueue) {
 		return d.nextAllowedCalls(ctx, q)
 	}
-	if calls {
+	if calls || d.o.FairQueues && q.Target == "" {
+		q.Tasks = !calls
 		return d.nextCalls(ctx, q)
 	}
 	f := store.TaskFilter{Target: q.Target, Modes: []store.TaskMode{store.TaskTargeted}, NoCalls: true}
@@ -29,39 +30,49 @@ func (d *Dispatcher) readQueue(ctx context.Context, q store.CallSelection, calls
 	return tasks, len(tasks) > q.Wanted, err
 }
 
-// servePool assigns a pool's queued tasks while its workers have room. It asks for a
+// servePool assigns a pool's queued calls, or its other tasks, while its workers have room. It asks for a
 // worker if the pool has none.
 func (d *Dispatcher) servePool(ctx context.Context, pool store.Pool, calls bool) {
 	if calls {
-		defer d.reportRoom(pool)
+		d.servePoolCalls(ctx, pool)
+	} else {
+		d.servePoolTasks(ctx, pool)
 	}
-	all, absent := d.candidates(ctx, candidateRequest{Pool: pool, Calls: calls, Watcher: d.o.Presence.Self().ID})
+}
+
+// roomInPool returns the candidates for a pool's queue, and the number of tasks that they can take. It asks for a
+// worker if the pool has none.
+func (d *Dispatcher) roomInPool(ctx context.Context, q candidateRequest) (all []candidate, room int) {
+	all, absent := d.candidates(ctx, q)
 	if absent {
-		d.launchPool(ctx, pool, calls)
+		d.launchPool(ctx, q.Pool, q.Calls)
 	}
+	for _, c := range all {
+		room += c.Room
+	}
+	return all, room
+}
+
+func (d *Dispatcher) servePoolCalls(ctx context.Context, pool store.Pool) {
+	defer d.reportRoom(pool)
+	all, room := d.roomInPool(ctx, candidateRequest{Pool: pool, Calls: true, Watcher: d.o.Presence.Self().ID})
 	if len(all) == 0 {
 		return // no worker has room, so the queue is not read
 	}
-	q := store.CallSelection{CallQueue: store.CallQueue{Pool: pool}}
-	for _, c := range all {
-		q.Wanted += c.Room
-	}
-	if !calls {
-		q.Wanted = assignPage
-	}
+	q := store.CallSelection{CallQueue: store.CallQueue{Pool: pool}, Wanted: room}
 	for { // each further read passes the calls that no worker has taken
-		tasks, more, err := d.readQueue(ctx, q, calls)
+		tasks, more, err := d.readQueue(ctx, q, true)
 		d.o.LogFailure("reading a pool's queue failed", err)
 		assigned, full := d.assignToPool(ctx, tasks, all, &q)
-		if calls && err == nil && !more && !full {
+		if err == nil && !more && !full {
 			d.routes.of(pool).backlog.Store(false)
-			d.workers.endPoolBacklog(pool)
+			d.workers.endPoolBacklog(pool, laneCalls)
 		}
 		// A skipped call may only have lost its seat to another gateway's assignment.
-		if assigned > 0 && (more || calls && len(q.Skip) > 0) && !full {
-			d.later.servePool(poolQueue{pool: pool, calls: calls})
+		if assigned > 0 && (more || len(q.Skip) > 0) && !full {
+			d.later.servePool(poolQueue{pool: pool, calls: true})
 		}
-		if assigned > 0 || !more || full || !calls || len(q.Skip) >= assignPage {
+		if assigned > 0 || !more || full || len(q.Skip) >= assignPage {
 			return
 		}
 	}
@@ -69,12 +80,15 @@ func (d *Dispatcher) servePool(ctx context.Context, pool store.Pool, calls bool)
 
 // assignToPool assigns tasks of a pool until no worker has room, which full reports. known are the
 // candidates for a first task without requirements. It narrows q to omit the tasks that stay queued.
+//
+// For tasks that are not calls, known must have seats. Their assignment ends after q.Wanted, because slots that
+// have become free since the read may be due to a later task.
 func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known []candidate, q *store.CallSelection) (assigned int, full bool) {
 	if len(q.Skip) > 0 {
 		known = nil
 	}
 	listed := listedTools{}
-	for ; len(tasks) > 0; known = nil {
+	for ; len(tasks) > 0 && (tasks[0].IsCall() || assigned < q.Wanted); known = nil {
 		t, alike := &tasks[0], countAlike(tasks)
 		need := candidateRequest{Pool: q.Pool, Missed: strings.Fields(t.Missed), Silent: strings.Fields(t.SilentWorkers), Calls: t.IsCall(), needs: needsOf(t)}
 		need.Watcher = d.o.Presence.Self().ID
@@ -89,7 +103,7 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 		all := known
 		if t.Held() {
 			all = d.candidatesForHeld(ctx, need)
-		} else if all == nil || !ordinary || need.Seats > 0 || len(need.Silent) > 0 {
+		} else if all == nil || !ordinary || need.Seats > 0 && t.IsCall() || len(need.Silent) > 0 {
 			all, _ = d.candidates(ctx, need)
 		}
 		if t.IsCall() && slices.ContainsFunc(all, func(c candidate) bool { return c.HasTools }) {
@@ -124,11 +138,10 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 	return assigned, false
 }
 
-// countAlike returns how many of the first tasks can be assigned at once, which is at least one. Tasks that
-// are not calls go one by one, because their workers run them in the order of their arrival.
+// countAlike returns how many of the first tasks can be assigned at once, which is at least one.
 func countAlike(tasks []store.Task) int {
 	for i := range tasks {
-		if t := &tasks[i]; !t.IsCall() || t.Missed != "" || t.Suspect() || needsOf(t) != needsOf(&tasks[0]) {
+		if t := &tasks[i]; t.Missed != "" || t.SilentWorkers != "" && !t.IsCall() || t.Suspect() || needsOf(t) != needsOf(&tasks[0]) {
 			return max(i, 1)
 		}
 	}
@@ -140,17 +153,24 @@ func countAlike(tasks []store.Task) int {
 func (d *Dispatcher) assignAlike(ctx context.Context, tasks []store.Task, need candidateRequest, all []candidate) []bool {
 	var seats []candidate
 	for _, c := range all {
+		if !need.Calls && (len(c.Seats) == 0 || len(c.Seats) > c.Room) {
+			c.Seats = []candidate{c} // release 0.8.0 lists only the slots for calls
+		}
 		for _, seat := range c.Seats {
 			seat.gateway = c.gateway
 			seats = append(seats, seat)
 		}
 	}
 	slices.SortFunc(seats, bestFirst)
+	seats = seats[:min(len(seats), need.Seats)]
 	need.Seats = 0
 	if len(seats) < 2 {
 		return []bool{d.assignToFirst(ctx, &tasks[0], need, all)}
 	}
-	results := make([]bool, min(len(seats), len(tasks)))
+	if !need.Calls {
+		return d.assignToSeats(ctx, tasks[:len(seats)], seats)
+	}
+	results := make([]bool, len(seats))
 	var assignments sync.WaitGroup
 	for i := range results {
 		assignments.Go(func() { results[i] = d.assignToFirst(ctx, &tasks[i], need, seats[i:i+1]) })
@@ -191,9 +211,16 @@ func (d *Dispatcher) serveTarget(ctx context.Context, identity string, calls boo
 		return
 	}
 	var progress bool
-	if w != nil && calls && (d.workers.adopted(w) || d.adoptAll(ctx, []*Worker{w})) {
+	switch {
+	case w != nil && !calls:
+		group := make([]seatedTask, len(tasks))
+		for i := range tasks {
+			group[i] = seatedTask{offerOf(&tasks[i]), identity}
+		}
+		progress = len(d.assignGroup(ctx, group)) > 0
+	case w != nil && (d.workers.adopted(w) || d.adoptAll(ctx, []*Worker{w})):
 		progress = d.assignAll(ctx, d.workers.reserveCalls(w, tasks, !more)) > 0
-	} else {
+	default:
 		progress = d.assignInOrder(ctx, tasks)
 	}
 	if progress && more {

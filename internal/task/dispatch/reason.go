@@ -51,6 +51,8 @@ func (d *Dispatcher) Reason(t *store.Task) string {
 		return d.reasonWithoutQueue(t)
 	case t.State != store.TaskQueued:
 		return notBegun
+	case t.Delayed():
+		return machine.StartText(t)
 	case d.paused(t):
 		return d.o.Controls.Reason(t)
 	case t.Blocked():
@@ -109,7 +111,7 @@ func (d *Dispatcher) describeWorkers(t *store.Task, o occupancy) string {
 		return to + " serves only tool calls, which wait while it is busy or other calls are queued ahead of them"
 	case o.Online:
 		return to + " is online, but serves no calls"
-	case d.launchable(t.Workspace, t.Implementation), d.supervised(t):
+	case d.CanLaunchFor(t):
 		return cmp.Or(d.Launcher().Crowded(to), to+" is launching")
 	default:
 		return to + " is offline"
@@ -217,9 +219,9 @@ func (d *Dispatcher) lookUpReason(ctx context.Context, t *store.Task) (string, e
 			return fmt.Sprintf("%s is busy with calls that wait in a cycle: %s", to, strings.Join(cycleOf(stuck[0]), " -> ")), nil
 		}
 	case o.Online || o.partial:
-	case d.supervised(t):
+	case d.supervised(t), d.hosted(t):
 		return d.Launcher().WhyOffline(ctx, to)
-	case d.launchable(t.Workspace, t.Implementation):
+	case d.registered(t):
 		launches, err := d.o.Store.Tasks(ctx, store.TaskFilter{Launch: to, Active: true}, store.TaskPage{}, 1)
 		switch {
 		case err != nil:

@@ -29,8 +29,15 @@ type sessionEnd struct {
 	// clean means that the client closed the session itself. orphaned means that the session ended
 	// some time ago, without a release.
 	clean, orphaned bool
-	// cancelled is [machine.SessionEnded.Cancelled].
-	cancelled bool
+	// cancelled and retrying are as in [machine.SessionEnded].
+	cancelled, retrying bool
+}
+
+// HeardRetrying records that the worker, which may be nil, closes while it retries a message in place.
+func (w *Worker) HeardRetrying() {
+	if w != nil {
+		w.retrying.Store(true)
+	}
 }
 
 // Release takes the tasks from a worker whose session has ended and whose lease is free. After a
@@ -45,7 +52,7 @@ func (w *Worker) release(clean, cancelled bool) {
 	if w == nil || w.d == nil {
 		return
 	}
-	d, end := w.d, sessionEnd{session: w.Session, token: w.Token, clean: clean}
+	d, end := w.d, sessionEnd{session: w.Session, token: w.Token, clean: clean, retrying: w.retrying.Load()}
 	defer d.Launcher().CheckBacklog(w.Identity)
 	slots := d.workers.forget(w)
 	if !clean {
@@ -96,7 +103,7 @@ func (ws *workers) failedRelease(session string) (sessionEnd, bool) {
 func (d *Dispatcher) release(ctx context.Context, id string, end sessionEnd) bool {
 	_, err := d.tasks.Update(ctx, id, nil, func(t *store.Task) machine.Input {
 		in := machine.SessionEnded{
-			Session: end.session, Clean: end.clean, Cancelled: end.cancelled,
+			Session: end.session, Clean: end.clean, Cancelled: end.cancelled, Retrying: end.retrying,
 			HadToken: end.token == Token{id, t.Attempt}, GatewayDown: t.HolderGateway != d.o.Presence.Self().ID,
 		}
 		_, accepting := d.accepting()

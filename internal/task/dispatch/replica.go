@@ -73,6 +73,8 @@ type Activity struct {
 	Total uint64 `json:"total"`
 	// Hung reports that it runs no work, and has not responded for the grace window. Ending it loses nothing.
 	Hung bool `json:"hung,omitempty"`
+	// Task is the id of one of its tasks, if it has no calls, messages or HTTP requests.
+	Task string `json:"task,omitempty"`
 }
 
 // Activities returns the activity of running replicas, by session. It omits those that are offline, or
@@ -146,7 +148,22 @@ func (w *Worker) activity() Activity {
 		load = max(load, calls.limit, 1)
 	}
 	unresponsive := w.checkResponse(traffic.Load)
-	return Activity{Load: load + traffic.Load, Total: w.taken + traffic.Total, Hung: unresponsive && running == 0}
+	a := Activity{Load: load + traffic.Load, Total: w.taken + traffic.Total, Hung: unresponsive && running == 0}
+	if calls.used+calls.lingering+traffic.Load == 0 {
+		a.Task = w.firstTask()
+	}
+	return a
+}
+
+// firstTask returns the lowest id of the stored tasks in the worker's load, or "". workers.mu is held.
+func (w *Worker) firstTask() (first string) {
+	for id, x := range w.slots {
+		isLoad := x.own && x.running || x.counts && x.lane == laneTasks
+		if isLoad && x.rev > 0 && (first == "" || id < first) {
+			first = id
+		}
+	}
+	return first
 }
 
 // checkResponse reports whether the worker has owed a response for the grace window. Its open messages and HTTP calls

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -23,9 +24,15 @@ const maxRemembered = 1 << 14
 // the rule holds among those. Each gateway has its own rotation, and stores nothing. Its lock is a leaf.
 type rotation struct {
 	mu      sync.Mutex
-	queues  fifo.Map[store.CallQueue, queueCursor]
+	queues  fifo.Map[rotatedQueue, queueCursor]
 	callers fifo.Map[queueCaller, place]
 	clock   uint64 // counts the places
+}
+
+// rotatedQueue is a queue of calls, or the fair queue of a pool's other tasks, whose callers are their customers.
+type rotatedQueue struct {
+	store.CallQueue
+	tasks bool
 }
 
 type queueCursor struct {
@@ -34,7 +41,7 @@ type queueCursor struct {
 }
 
 type queueCaller struct {
-	queue  store.CallQueue
+	queue  rotatedQueue
 	caller string
 }
 
@@ -45,26 +52,26 @@ type place struct {
 }
 
 func (r *rotation) init() {
-	r.queues, r.callers = fifo.New[store.CallQueue, queueCursor](maxRemembered), fifo.New[queueCaller, place](maxRemembered)
+	r.queues, r.callers = fifo.New[rotatedQueue, queueCursor](maxRemembered), fifo.New[queueCaller, place](maxRemembered)
 }
 
 // served records the assignment of a call at a time in Unix milliseconds.
 func (r *rotation) served(t *store.Task, ms int64) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	q := t.Queue()
+	q := rotatedQueue{CallQueue: t.Queue(), tasks: !t.IsCall()}
 	c, _ := r.queues.Get(q)
-	if c.served == t.RootCaller {
+	if c.served == t.QueuedFor() {
 		return
 	}
 	r.clock++
 	r.callers.Put(queueCaller{q, c.served}, place{ms, r.clock})
-	c.served = t.RootCaller
+	c.served = t.QueuedFor()
 	r.queues.Put(q, c)
 }
 
 // after returns the caller after which the next read of a queue begins.
-func (r *rotation) after(q store.CallQueue) string {
+func (r *rotation) after(q rotatedQueue) string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	c, _ := r.queues.Get(q)
@@ -72,19 +79,19 @@ func (r *rotation) after(q store.CallQueue) string {
 }
 
 // order returns the calls of a read in the order of their assignment.
-func (r *rotation) order(q store.CallQueue, callers [][]store.Task) (calls []store.Task) {
+func (r *rotation) order(q rotatedQueue, callers [][]store.Task) (calls []store.Task) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	c, _ := r.queues.Get(q)
 	if len(callers) == store.MaxCallers {
-		c.read = callers[len(callers)-1][0].RootCaller
+		c.read = callers[len(callers)-1][0].QueuedFor()
 		r.queues.Put(q, c)
 	}
 	placeOf := func(first *store.Task) place {
-		if first.RootCaller == c.served {
+		if first.QueuedFor() == c.served {
 			return place{ms: math.MaxInt64}
 		}
-		p, _ := r.callers.Get(queueCaller{q, first.RootCaller})
+		p, _ := r.callers.Get(queueCaller{q, first.QueuedFor()})
 		return place{max(p.ms, first.CreatedAt.UnixMilli()), p.order}
 	}
 	slices.SortFunc(callers, func(a, b []store.Task) int {
@@ -101,11 +108,19 @@ func (r *rotation) order(q store.CallQueue, callers [][]store.Task) (calls []sto
 	return calls
 }
 
+// noteServed records the assignment of a task in the rotation, if its queue has one.
+func (d *Dispatcher) noteServed(t *store.Task, at time.Time) {
+	if t.IsCall() || d.o.FairQueues && t.Mode == store.TaskPool {
+		d.workers.rotation.served(t, at.UnixMilli())
+	}
+}
+
 // nextCalls returns the next calls of a queue in the order of their assignment. more is false if the
 // selection has no others.
 func (d *Dispatcher) nextCalls(ctx context.Context, selection store.CallSelection) (calls []store.Task, more bool, err error) {
 	r := &d.workers.rotation
-	selection.After = r.after(selection.CallQueue)
+	q := rotatedQueue{CallQueue: selection.CallQueue, tasks: selection.Tasks}
+	selection.After = r.after(q)
 	heads, err := d.o.Store.NextCalls(ctx, selection)
-	return r.order(selection.CallQueue, heads.Callers), heads.More, err
+	return r.order(q, heads.Callers), heads.More, err
 }

@@ -82,6 +82,8 @@ func (rs *routes) onHosting(n presence.Notice) {
 type route struct {
 	// backlog is set from when this gateway queues a call until it has emptied the queue.
 	backlog atomic.Bool
+	// tasks is the state of the queue of the pool's other tasks.
+	tasks taskQueue
 
 	mu       sync.Mutex
 	gateways map[string]hosting // the other gateways; a missing one must be asked

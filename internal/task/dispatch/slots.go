@@ -3,6 +3,7 @@ package dispatch
 import (
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -21,35 +22,37 @@ func (ws *workers) reserve(w *Worker, o offer) *slot {
 }
 
 // reserveNew takes a slot for a task that is not stored yet, in its target or in the best worker of its pool. The
-// slot is nil if that worker has not adopted its earlier tasks, is full, or has a backlog of calls. It is also
+// slot is nil if that worker has not adopted its earlier tasks, is full, or has a backlog. It is also
 // nil if the task's conversation is known to be busy.
 func (ws *workers) reserveNew(t *store.Task) (*Worker, *slot) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	w := ws.byIdentity[t.Target]
 	if t.Mode == store.TaskPool {
-		best, _ := ws.bestOfPoolLocked(candidateRequest{Pool: t.Queue().Pool, Calls: true})
-		if !best.HasTools { // otherwise the queue sorts the calls
+		best, _ := ws.bestOfPoolLocked(candidateRequest{Pool: t.Queue().Pool, Calls: t.IsCall()})
+		if !best.HasTools || !t.IsCall() { // otherwise the queue sorts the calls
 			w = best.worker
 		}
 	}
 	switch {
 	case w == nil, !w.adopted, t.IsCall() && w.backlog, ws.busyThreads.mayHoldUp(t, w):
 		return nil, nil
-	case t.Mode == store.TaskPool && w.poolBacklog:
-		w.d.later.servePool(poolQueue{pool: t.Queue().Pool, calls: true}) // another gateway may have emptied the queue
+	case t.Mode == store.TaskPool && w.Principal.Kind == acl.Service: // the pools of its other workspaces may have a backlog
+		return nil, nil
+	case t.Mode == store.TaskPool && w.lanes[laneOf(t.IsCall())].poolBacklog:
+		w.d.later.servePool(poolQueue{pool: t.Queue().Pool, calls: t.IsCall()}) // another gateway may have emptied the queue
 		return nil, nil
 	}
 	return w, w.reserve(offer{ID: t.ID, Mode: t.Mode, Call: t.IsCall()})
 }
 
-// endPoolBacklog records that a pool has no queued call that its workers could take.
-func (ws *workers) endPoolBacklog(pool store.Pool) {
+// endPoolBacklog records that a pool has nothing queued in a lane that its workers could take.
+func (ws *workers) endPoolBacklog(pool store.Pool, l lane) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	for w := range ws.pools[pool.Implementation] {
-		if w.Principal.Workspace == pool.Workspace && (!w.lanes[laneCalls].declined || w.room(store.TaskPool, laneCalls) > 0) {
-			w.poolBacklog = false
+		if w.Principal.Workspace == pool.Workspace && (!w.lanes[l].declined || w.room(store.TaskPool, l) > 0) {
+			w.lanes[l].poolBacklog = false
 		}
 	}
 }
@@ -169,9 +172,10 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 	if x == nil {
 		x = w.add(t.ID, t.Workspace, l)
 	}
+	defer w.returnIfDraining(x) // the assignment may have been in flight, or that of an earlier session
 	counts = counts && x.lender == nil
-	if x.rev == 0 && t.IsCall() {
-		ws.rotation.served(t, t.ChangedAt.UnixMilli())
+	if x.rev == 0 {
+		w.d.noteServed(t, t.ChangedAt)
 	}
 	if t.State != store.TaskAssigned {
 		if x.unanswered { // the claim arrived before the assignment was repeated
@@ -184,7 +188,7 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 	ws.clock++
 	x.workspace, x.rev, x.stamp, ws.holders[t.ID] = t.Workspace, t.Rev, ws.clock, w
 	x.own, x.running = t.Mode == store.TaskSelf, t.State == store.TaskRunning
-	if t.IsCall() || counts && l == laneTasks && t.Launch == "" {
+	if t.IsCall() || (counts || x.own) && l == laneTasks && t.Launch == "" {
 		x.row = new(*t)
 		x.row.Payload = nil
 	}

@@ -48,13 +48,13 @@ func startsQueued(t *store.Task) bool {
 	if t.Grant.GrantID != "" || machine.FilesOf(t) != "" || t.InConversation() && machine.SpecOf(t).Replaces != "" {
 		return true
 	}
-	return !t.IsCall() && (t.Mode != store.TaskTargeted || t.Launch != "" || t.ParentID != "")
+	return !t.IsCall() && (t.Mode != store.TaskTargeted && t.Mode != store.TaskPool || t.Launch != "" || t.ParentID != "")
 }
 
 // gatewayFor is [Dispatcher.placeInPool] for any new task.
 func (d *Dispatcher) gatewayFor(ctx context.Context, t *store.Task) (gateway string, done func()) {
 	if t.Mode == store.TaskPool {
-		return d.placeInPool(ctx, t.Queue().Pool)
+		return d.placeInPool(ctx, t.Queue().Pool, t.IsCall())
 	}
 	entry, _ := d.o.Presence.Lookup(t.Target)
 	return cmp.Or(entry.Instance, d.o.Presence.Self().ID), func() {}
@@ -64,6 +64,7 @@ func (d *Dispatcher) gatewayFor(ctx context.Context, t *store.Task) (gateway str
 // task to its worker before it returns, and updates t if the worker takes it.
 func (d *Dispatcher) DispatchNew(ctx context.Context, t *store.Task) {
 	switch {
+	case t.Delayed():
 	case t.Launch != "", d.restricted(t):
 		d.Dispatch(t)
 	case t.Mode == store.TaskTargeted:
@@ -79,7 +80,7 @@ func (d *Dispatcher) DispatchNew(ctx context.Context, t *store.Task) {
 			if now, ok, err := d.o.Store.Task(ctx, t.ID); err == nil && ok {
 				*t = now
 			}
-		case !online && (launchesSeparately(t) || d.supervised(t)):
+		case !online && (d.launchesSeparately(t) || d.supervised(t)):
 			d.Dispatch(t)
 		}
 	case t.Mode == store.TaskPool:
@@ -99,6 +100,8 @@ func (d *Dispatcher) Dispatch(t *store.Task) {
 	case t.Mode == store.TaskPool:
 		if t.IsCall() {
 			d.routes.of(t.Queue().Pool).backlog.Store(true)
+		} else {
+			d.routes.of(t.Queue().Pool).tasks.noteQueued()
 		}
 		d.later.servePool(poolQueue{pool: store.Pool{Workspace: t.Workspace, Implementation: t.Implementation}, calls: t.IsCall()})
 	case t.Mode == store.TaskTargeted:

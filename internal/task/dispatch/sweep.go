@@ -30,6 +30,7 @@ func (d *Dispatcher) Jobs() []maintenance.Job {
 		{Name: "track uptime", Every: time.Second, Run: maintenance.Func(func() { d.accepting() })},
 		{Name: "adopt the tasks of new workers", Every: time.Second, Run: maintenance.Func(d.later.adoptNew)},
 		{Name: "assign queued launches", Every: time.Second, Run: maintenance.Func(d.later.serveLaunches)},
+		{Name: "announce hosts", Every: time.Second, Run: maintenance.Func(d.later.announceHosts)},
 		{Name: "withdraw unclaimed calls", Every: time.Second, Run: maintenance.Func(d.withdrawUnclaimed)},
 		{Name: "release idle parents", Every: time.Second, Run: d.releaseIdleParents},
 		{Name: "offer held calls", Every: time.Second, Run: d.sweepHeld},
@@ -63,8 +64,8 @@ func (d *Dispatcher) repairCluster(ctx context.Context) error {
 // sweepDue handles the tasks whose deadline is at most some time ahead, which may be negative. A task that is not
 // due yet may get a timer.
 //
-// A gateway that accepts no connections cannot judge an absent worker, and leaves those tasks to the others. It may
-// be the elected one, so it still ends sleeps and backoffs.
+// A gateway that accepts no connections cannot judge an absent worker, and may not have loaded the permissions that a
+// delayed task needs. It leaves those tasks to the others. It may be the elected one, so it still ends sleeps and backoffs.
 func (d *Dispatcher) sweepDue(ctx context.Context, ahead time.Duration) error {
 	// A late page would run into the job's timeout, with its writes in flight. The next run continues.
 	for began := time.Now(); ctx.Err() == nil && time.Since(began) < storeTimeout/2; {
@@ -84,6 +85,10 @@ func (d *Dispatcher) sweepDue(ctx context.Context, ahead time.Duration) error {
 				if !isShortWait(t) {
 					d.setTimer(t)
 				}
+			case t.Delayed() && !accepting:
+				remaining++
+			case t.Delayed():
+				wakes.Go(func() { d.endDelay(ctx, t) })
 			case t.IsCall() && machine.OnlyTimeDecides(t, now):
 				wakes.Go(func() { d.due(ctx, t, since) })
 			case accepting || machine.OnlyTimeDecides(t, now):
@@ -121,7 +126,7 @@ func (d *Dispatcher) yieldToChores(ctx context.Context) {
 // due handles a task whose deadline has passed. The gateway has accepted connections since the
 // given time.
 func (d *Dispatcher) due(ctx context.Context, t *store.Task, since time.Time) {
-	in := machine.Deadline{Rev: t.Rev, AcceptingSince: since}
+	in := machine.Deadline{Rev: t.Rev, AcceptingSince: since, Exited: t.State == store.TaskAssigned && d.processExited(ctx, t)}
 	if !t.SilentSince.IsZero() {
 		in.Silence = d.silenceOf(ctx, t)
 	}

@@ -91,17 +91,12 @@ func (d *Dispatcher) revokeTokens(ctx context.Context) error {
 		for i, w := range page {
 			ids[i] = w.Token.Task
 		}
-		tasks, err := d.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
+		attempts, err := d.o.Store.TokenAttempts(ctx, ids) // the end of an attempt clears its token
 		if err != nil {
 			return err
 		}
-		valid := make(map[Token]bool, len(tasks))
-		for i := range tasks {
-			t := &tasks[i]
-			valid[Token{t.ID, t.Attempt}] = t.TokenHash != "" // the end of an attempt clears it
-		}
 		for _, w := range page {
-			if !valid[w.Token] {
+			if attempt, ok := attempts[w.Token.Task]; !ok || attempt != w.Token.Attempt {
 				ws.mu.Lock()
 				delete(ws.tokens, w)
 				ws.mu.Unlock()

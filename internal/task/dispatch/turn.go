@@ -18,6 +18,18 @@ func (d *Dispatcher) Assigned(id string) *store.Task {
 	return t
 }
 
+// Running is [Dispatcher.Assigned] for a task that is running, as far as this gateway knows.
+func (d *Dispatcher) Running(id string) *store.Task {
+	d.workers.mu.Lock()
+	defer d.workers.mu.Unlock()
+	if w := d.workers.holders[id]; w != nil {
+		if x := w.slots[id]; x.running && x.row != nil && x.row.Rev == x.rev {
+			return x.row
+		}
+	}
+	return nil
+}
+
 // holderOf returns the local worker of a task and the last revision that it saw, or nils.
 func (ws *workers) holderOf(id string) (*Worker, *store.Task) {
 	ws.mu.Lock()

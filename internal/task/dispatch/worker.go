@@ -54,6 +54,8 @@ type Worker struct {
 	// whether its credential covers a workspace. Other workers have neither.
 	Profiles []string
 	Covers   func(workspace string) bool
+	// Coverage is zero unless the worker is an orchestrator.
+	Coverage Coverage
 	// Token is set if the session's credential is a task token. Revoke ends such a session, and
 	// must not block.
 	Token  Token
@@ -70,15 +72,18 @@ type Worker struct {
 	whenBusy       callDefault
 	claimsPromptly atomic.Bool // its last claim of a call arrived within ClaimWait
 	mute           atomic.Bool // its program has sent nothing since its last report timeout
+	retrying       atomic.Bool // DeliveryAck.retrying
+	draining       atomic.Bool // it has sent DrainTasks
+	returnsTasks   atomic.Bool // DrainTasks.return_unclaimed
 	// workers.mu guards the remaining fields.
 	slots            map[string]*slot // by task id; bounded by the open tasks of workspaces
 	lanes            [laneCount]capacity
 	taken            uint64 // counts the slots that it has had
 	adopted          bool   // slots include the tasks of the identity's earlier sessions
 	backlog          bool   // calls to its identity may be queued, and a new one must not overtake them
-	poolBacklog      bool   // the same for calls to its pool
 	declinedSuspect  bool   // a suspect may be queued because the worker runs another
 	left             bool
+	host             *hostRoom // nil unless it has reported as a host
 	handler          handler
 	generation       uint64    // holds.generation when it began to serve its handler
 	deliveryFailedAt time.Time // when a delivery last failed
@@ -107,6 +112,7 @@ type capacity struct {
 	used, limit int
 	lingering   int  // handlers that still run after their turns; the worker has subtracted them from limit
 	declined    bool // the worker was too full for a task, so the next free slot serves its queues
+	poolBacklog bool // tasks of the worker's pool may be queued, and a new one must not overtake them
 }
 
 func (w *Worker) holder() machine.Holder {
@@ -177,6 +183,7 @@ func (ws *workers) init() {
 func (d *Dispatcher) register(w *Worker) {
 	w.d, w.slots, w.whenBusy.storing = d, map[string]*slot{}, make(chan struct{}, 1)
 	w.lanes[laneTasks].limit, w.lanes[laneLaunches].limit = w.MaxTasks, maxLaunches
+	w.lanes[laneTasks].poolBacklog = true
 	d.workers.mu.Lock()
 	defer d.workers.mu.Unlock()
 	d.workers.sessions[w.Session] = w
@@ -253,6 +260,7 @@ func (w *Worker) Leave() {
 	}
 	if i := slices.Index(ws.orchestrators, w); i >= 0 {
 		ws.orchestrators = slices.Delete(ws.orchestrators, i, i+1)
+		w.d.later.announceHosts()
 	}
 	if pool := ws.pools[w.Implementation]; pool != nil {
 		delete(pool, w)
@@ -293,8 +301,10 @@ func (w *Worker) rank(calls bool) int {
 func (w *Worker) room(mode store.TaskMode, l lane) int {
 	c := &w.lanes[l]
 	switch {
-	case w.paused(), w.silent && mode == store.TaskPool:
+	case w.paused(), w.silent && mode == store.TaskPool, l == laneTasks && w.draining.Load():
 		return 0
+	case l == laneLaunches && w.host != nil:
+		return min(c.limit-c.used, w.host.Free+w.host.Idle-w.host.given)
 	case l != laneTasks || c.limit > 0:
 		return c.limit - c.used
 	case mode == store.TaskPool:
@@ -311,7 +321,7 @@ func (w *Worker) declines(mode store.TaskMode, l lane) bool {
 	}
 	w.lanes[l].declined = true
 	w.backlog = w.backlog || l == laneCalls && mode == store.TaskTargeted
-	w.poolBacklog = w.poolBacklog || l == laneCalls && mode == store.TaskPool
+	w.lanes[l].poolBacklog = w.lanes[l].poolBacklog || mode == store.TaskPool
 	return true
 }
 

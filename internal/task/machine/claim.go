@@ -17,6 +17,9 @@ func (c *Change) claim(a Actor) error {
 	case Launching(t) && a.is(t.Holder):
 		return c.confirmLaunch()
 	case t.State == store.TaskQueued && Claimable(a, t):
+		if err := c.endDelay(); err != nil {
+			return err
+		}
 		if err := c.assignReplay(AssignWorker{}); err != nil {
 			return err
 		}

@@ -37,6 +37,8 @@ func (c *Change) ensureDeadline() {
 	case !t.DueAt.IsZero():
 	case t.State != store.TaskAssigned:
 		t.DueAt = now.Add(grace)
+	case AwaitedProcess(t) != nil:
+		t.DueAt = now.Add(exitPoll)
 	case t.Mode == store.TaskSelf:
 		t.DueAt = now.Add(c.m.Retention)
 	default:
@@ -44,7 +46,7 @@ func (c *Change) ensureDeadline() {
 	}
 }
 
-// Deadline reports that the DueAt of a task has passed: the end of a backoff, a wait, a grace
+// Deadline reports that the DueAt of a task has passed: the end of a delay, a backoff, a wait, a grace
 // window, a start deadline or a report timeout.
 type Deadline struct {
 	// Rev is the revision whose deadline has passed.
@@ -55,6 +57,8 @@ type Deadline struct {
 	Worker Presence
 	// Lingers reports that the last worker of a retried call still runs a handler whose turn has ended.
 	Lingers bool
+	// Exited reports that the [AwaitedProcess] has exited.
+	Exited  bool
 	Silence Silence
 }
 
@@ -75,7 +79,7 @@ func (in Deadline) apply(c *Change) error {
 		return nil
 	case t.State == store.TaskQueued:
 		c.endBackoff(in.Lingers)
-		return nil
+		return c.endDelay()
 	case t.State.Over():
 		t.DueAt = time.Time{}
 		return nil
@@ -85,6 +89,8 @@ func (in Deadline) apply(c *Change) error {
 		return c.expireLaunch(in.Worker)
 	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf:
 		return c.move(Requeue, "its worker disconnected")
+	case t.State == store.TaskAssigned && AwaitedProcess(t) != nil:
+		return c.expireExitPoll(in.Exited)
 	}
 	return c.loseWorker("its worker did not reconnect in time")
 }

@@ -30,3 +30,23 @@ func TestTimeoutInTheQueue(t *testing.T) {
 		{name: "a running call has no such limit", state: store.TaskRunning, given: given(old), input: QueueTimeout{}, wantErr: ErrUnchanged},
 	})
 }
+
+// The deadline of a blocked call and its timeout fall due together, and a sweep may apply the deadline first.
+func TestTheDeadlineOfABlockedCallDoesNotRestartItsTimeout(t *testing.T) {
+	t.Parallel()
+	m := &Machine{Retention: time.Hour}
+	call := store.Task{
+		Mode: store.TaskPool, State: store.TaskQueued, Owner: byCaller.Identity, ContextID: "chat", Gate: store.GateQueue,
+		ChangedAt: ruleTime.Add(-m.Retention), DueAt: ruleTime,
+	}
+	for _, in := range []Input{Deadline{}, QueueTimeout{}} {
+		c, err := m.Step(&call, in, ruleTime)
+		if err != nil {
+			t.Fatalf("%T: %v", in, err)
+		}
+		call = c.Task
+	}
+	if call.State != store.TaskFailed {
+		t.Errorf("the call is %s", call.State)
+	}
+}

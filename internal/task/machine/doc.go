@@ -9,6 +9,8 @@
 //   - holder.go: assignments, and sessions that end or reconnect;
 //   - launch.go: the launch of an offline identity;
 //   - deadline.go: deadlines that have passed;
+//   - delay.go: tasks that start later;
+//   - owntask.go: the tasks that a launched process has created for itself, and that outlive it;
 //   - silence.go: attempts whose worker reports nothing for their report timeout;
 //   - lifetime.go: calls whose time is up or whose parent has ended, and children that are made again;
 //   - gate.go: the calls of a conversation that queue behind, interrupt or replace each other;

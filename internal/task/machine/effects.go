@@ -49,7 +49,7 @@ func (c *Change) Effects() Effects {
 		}
 	}
 	moved := c.moved()
-	add(Dispatch, after.State == store.TaskQueued && after.DueAt.IsZero() && (moved || !before.DueAt.IsZero() || before.Launch != after.Launch))
+	add(Dispatch, after.State == store.TaskQueued && after.DueAt.IsZero() && (moved || !before.DueAt.IsZero() || before.Launch != after.Launch || before.Mode != after.Mode))
 	add(ArrangeThread, c.changesThread())
 	add(NotifyCreator, moved && Notifiable(after))
 	add(StopWorker, c.hadWorker() && before.AssignedTo != after.Creator &&
@@ -60,7 +60,7 @@ func (c *Change) Effects() Effects {
 		failed, onlyLaunch := after.State == store.TaskFailed, after.Mode == store.TaskStart
 		e |= Ended
 		add(LaunchFailed, failed && before.Launch != "" && (onlyLaunch || before.State != store.TaskRunning))
-		add(CheckBacklog, failed && before.Launch != "")
+		add(CheckBacklog, (failed || IsHosted(after)) && before.Launch != "")
 		add(FailQueued, failed && onlyLaunch && !IsReplica(after))
 		add(ServeTarget, after.Launch != "" && !e.Has(FailQueued) && !IsReplica(after)) // other tasks of the identity may have waited for this launch
 	}

@@ -84,19 +84,29 @@ func (in AssignWorker) apply(c *Change) error {
 
 // AssignCreator returns a requeued self-assigned task to its creator. The task has no holder until
 // a session of the creator adopts it.
-type AssignCreator struct{}
+type AssignCreator struct {
+	// Exited reports that the [AwaitedProcess] has exited. The task then goes to a queue instead.
+	Exited bool
+}
 
-func (AssignCreator) apply(c *Change) error {
+func (in AssignCreator) apply(c *Change) error {
 	t := &c.Task
 	if t.Mode != store.TaskSelf || !ready(t) {
 		return ErrUnchanged
+	}
+	if in.Exited && AwaitedProcess(t) != nil {
+		return c.leaveProcess()
 	}
 	t.AssignedTo = t.Creator
 	return c.move(Assign, t.Reason)
 }
 
 // Undelivered reports that a session could not take its assignment. It uses up no attempt.
-type Undelivered struct{ Session string }
+type Undelivered struct {
+	Session string
+	// Closing reports that the session has announced its drain.
+	Closing bool
+}
 
 func (in Undelivered) apply(c *Change) error {
 	switch t := &c.Task; {
@@ -104,6 +114,8 @@ func (in Undelivered) apply(c *Change) error {
 		return ErrUnchanged
 	case t.Launch != "":
 		return c.move(Requeue, "its orchestrator disconnected")
+	case in.Closing:
+		return c.move(Requeue, "its worker is closing")
 	}
 	return c.move(Requeue, "its worker could not be reached")
 }
@@ -115,6 +127,9 @@ func (in Reconnected) apply(c *Change) error {
 	t := &c.Task
 	switch {
 	case WithOrchestrator(t) && t.Holder == in.Identity && t.HolderSession != in.Session:
+		if IsHosted(t) { // the assignment may be lost, and a new launch is faster than the start deadline
+			return c.move(Cancel, "its host has reconnected")
+		}
 		c.setHolder(in.Holder) // the start deadline stays
 		return nil
 	case !AssignedTo(t, in.Identity):
@@ -146,6 +161,8 @@ type SessionEnded struct {
 	// Cancelled means that the stream was cancelled by a client that may close in that way. A proxy does
 	// the same, so a launch gets the grace window before it completes.
 	Cancelled bool
+	// Retrying means that the client was retrying a message in place when it closed; see [ClosedWhileRetrying].
+	Retrying bool
 	// HadToken means that the session's credential was the token of this attempt.
 	HadToken bool
 	// GatewayDown means that the session ended with its gateway.
@@ -164,7 +181,7 @@ func (in SessionEnded) apply(c *Change) error {
 	case Launching(t):
 		return c.loseOrchestrator(in)
 	case in.Clean && (t.Launch != "" || t.Mode == store.TaskStart || in.HadToken) && !Suspended(t.State):
-		return c.closeLaunch()
+		return c.closeLaunch(in.Retrying)
 	case t.HolderGateway == "":
 		return ErrUnchanged
 	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf && (in.Clean || t.HolderInstance == ""):

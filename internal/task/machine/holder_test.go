@@ -17,8 +17,8 @@ func TestAssignmentOfACall(t *testing.T) {
 		{name: "not twice", state: store.TaskAssigned, input: toPlain, wantErr: ErrInvalidTransition},
 		{name: "a plain handler cannot replay", state: store.TaskQueued, given: given(resumable), input: toPlain, wantErr: ErrInvalidTransition},
 		{name: "a resumable handler can", state: store.TaskQueued, given: given(resumable), input: toResumable, want: store.TaskAssigned},
-		{name: "a failed delivery costs no attempt", state: store.TaskAssigned, input: Undelivered{ruleWorker.Session}, want: store.TaskQueued},
-		{name: "a claim overtakes the withdrawal", state: store.TaskRunning, input: Undelivered{ruleWorker.Session}, wantErr: ErrUnchanged},
+		{name: "a failed delivery costs no attempt", state: store.TaskAssigned, input: Undelivered{Session: ruleWorker.Session}, want: store.TaskQueued},
+		{name: "a claim overtakes the withdrawal", state: store.TaskRunning, input: Undelivered{Session: ruleWorker.Session}, wantErr: ErrUnchanged},
 	})
 }
 

@@ -99,7 +99,7 @@ func (in Message) apply(c *Change) error {
 	if denied := c.maySend(in.By.Principal, has&Creator != 0); denied != nil {
 		return denied
 	}
-	if denied := c.m.CheckCallRules(c.Before); denied != nil {
+	if denied := c.m.checkFollowUp(in.By, c.Before); denied != nil {
 		return denied
 	}
 	return nil

@@ -75,7 +75,7 @@ func (d *dice) newTask() (store.Task, Input) {
 	if d.flip() {
 		t.Spec = (&Spec{ReportTimeoutMS: oneOf[int64](d.Rand, 1000, 3_600_000)}).Encode()
 	}
-	switch d.IntN(12) {
+	switch d.IntN(13) {
 	case 0:
 		return t, oneOf[Input](d.Rand, nil, BecomeLaunch{}, IssueToken{Creator: d.holder(creator), TokenHash: "hash"})
 	case 1:
@@ -87,10 +87,16 @@ func (d *dice) newTask() (store.Task, Input) {
 		return t, StartReplica{Launcher: d.holder(orchestrator), TokenHash: "hash"}
 	case 3:
 		t.Mode, t.Target = store.TaskSelf, ""
+		if d.flip() {
+			t.Spec = (&Spec{Outlives: &Process{Launch: "launch", Attempt: 1}}).Encode()
+		}
 		return t, AssignWorker{To: d.holder(creator)}
 	case 4:
 		t.Mode, t.Target = store.TaskPool, ""
 		return t, nil
+	case 5:
+		t.Spec = (&Spec{StartAtMS: d.now.Add(time.Minute).UnixMilli()}).Encode()
+		return t, Delay{}
 	}
 	t.Owner, t.ContextID, t.Spec = creator, oneOf(d.Rand, "", "chat"), ""
 	if t.InConversation() && d.rarely() {
@@ -171,17 +177,17 @@ func (d *dice) anyInput(t *store.Task) Input {
 		Progress{Identity: worker},
 		Progress{Identity: worker, Attempt: 2},
 		Message{By: d.actor(t)},
-		AssignCreator{},
-		Undelivered{Session: t.HolderSession},
+		AssignCreator{Exited: d.flip()},
+		Undelivered{Session: t.HolderSession, Closing: d.flip()},
 		Reconnected{d.holder(oneOf(r, creator, worker, orchestrator))},
-		SessionEnded{Session: t.HolderSession, Clean: d.flip(), Cancelled: d.rarely(), GatewayDown: d.rarely(), Outage: d.flip(), Holder: presence},
+		SessionEnded{Session: t.HolderSession, Clean: d.flip(), Cancelled: d.rarely(), Retrying: d.rarely(), GatewayDown: d.rarely(), Outage: d.flip(), Holder: presence},
 		AssignOrchestrator{To: d.holder(orchestrator), TokenHash: "hash", Profile: "p"},
 		Arrived{Worker: d.holder(worker), TokenAttempt: oneOf(r, 0, t.Attempt)},
 		TargetFailed{},
 		Explain{Rev: t.Rev, Why: "no worker"},
 		YieldLaunch{},
 		ForgetOutput{},
-		WorkerExited{Identity: worker, Session: t.HolderSession},
+		WorkerExited{Identity: oneOf(r, worker, worker, creator), Session: t.HolderSession},
 		QueueTimeout{BehindExclusive: d.flip()},
 		Lapse{},
 		LostCommits{Turn: t.Turn + int64(r.IntN(2)), Reset: d.flip()},
@@ -206,10 +212,11 @@ func (d *dice) anyInput(t *store.Task) Input {
 			all = append(all, inputs...)
 		}
 	}
-	deadline := Deadline{Rev: t.Rev, Worker: presence, Lingers: d.flip(), AcceptingSince: oneOf(r, time.Time{}, time.Time{}, d.now)}
+	deadline := Deadline{Rev: t.Rev, Worker: presence, Lingers: d.flip(), Exited: d.flip(), AcceptingSince: oneOf(r, time.Time{}, time.Time{}, d.now)}
 	deadline.Silence = Silence{Heard: oneOf(r, time.Time{}, time.Time{}, d.now), Unsure: d.rarely()}
 	add(!t.DueAt.IsZero(), deadline, deadline, deadline)
 	add(t.Mode == store.TaskTargeted && !t.IsCall(), BecomeLaunch{})
+	add(t.Delayed(), StartDenied{Rev: t.Rev, Cause: wireerr.New(wireerr.PermissionDenied, "removed")})
 	add(IsReplica(t), ReplicaExited{Failure: oneOf(r, "", "exit status 1\nits output")})
 	add(t.Link != "", CalledAgain{ParentAttempt: t.ParentAttempt + int32(r.IntN(2))})
 	add(t.Link != "" && t.State == store.TaskWaitingDependency, ParentLingers{})

@@ -40,7 +40,7 @@ type BecomeLaunch struct{}
 
 func (BecomeLaunch) apply(c *Change) error {
 	t := &c.Task
-	if t.State != store.TaskQueued || t.Launch != "" {
+	if t.State != store.TaskQueued || t.Launch != "" || t.Delayed() {
 		return ErrUnchanged
 	}
 	t.Launch = t.Target
@@ -60,6 +60,9 @@ func (in AssignOrchestrator) apply(c *Change) error {
 		return invalidTransition(Assign, t.State)
 	}
 	t.Profile = in.Profile
+	if IsHosted(t) {
+		t.Profile = in.To.Identity
+	}
 	return c.beginLaunch(in.To, in.TokenHash)
 }
 
@@ -205,7 +208,7 @@ func (c *Change) runUnconfirmed() error {
 type TargetFailed struct{ Why string }
 
 func (in TargetFailed) apply(c *Change) error {
-	if c.Task.State != store.TaskQueued {
+	if c.Task.State != store.TaskQueued || c.Task.Delayed() {
 		return ErrUnchanged
 	}
 	return c.move(Fail, cmp.Or(in.Why, "its worker could not be launched"))

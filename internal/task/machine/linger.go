@@ -59,9 +59,14 @@ func (c *Change) endBackoff(workerLingers bool) {
 	t := &c.Task
 	t.DueAt = time.Time{}
 	if AwaitsBudget(t) {
-		t.Reason, t.ChangedAt = "", c.now // only now does it wait for a worker; see [QueueTimeout]
+		t.Reason, t.ChangedAt = "", c.now
 	}
 	if !workerLingers || c.now.Sub(t.ChangedAt) >= maxLinger {
 		t.AssignedTo = ""
+	}
+	// Only now does it wait for a worker; see [QueueTimeout]. A mere launch has a short backoff, which counts
+	// towards the time for which it avoids its last orchestrator. A blocked call's deadline is that timeout itself.
+	if !AwaitsLingering(t) && t.Mode != store.TaskStart && !t.Blocked() {
+		t.ChangedAt = c.now
 	}
 }

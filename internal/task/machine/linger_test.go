@@ -27,3 +27,14 @@ func TestRetryAfterStop(t *testing.T) {
 		{name: "it starts when the handler has ended", state: store.TaskQueued, given: given(held(time.Minute)), input: Deadline{Rev: 1}, want: store.TaskQueued},
 	})
 }
+
+func TestPollsDoNotProlongTheWaitForALingeringHandler(t *testing.T) {
+	t.Parallel()
+	call := store.Task{State: store.TaskQueued, AssignedTo: ruleWorker.Identity, ChangedAt: ruleTime, DueAt: ruleTime}
+	for AwaitsLingering(&call) {
+		err := new(Machine).StepUnstored(&call, Deadline{Lingers: true}, call.DueAt)
+		if err != nil || call.DueAt.Sub(ruleTime) > maxLinger {
+			t.Fatalf("the call waits for %v: %v", call.DueAt.Sub(ruleTime), err)
+		}
+	}
+}

@@ -57,6 +57,8 @@ type Change struct {
 	Failure *store.CallFailure
 	// Restart is nil, except after [Change.StartAgain].
 	Restart *store.TaskRestart
+	// OutOfAttempts reports that the task fails only because it has no attempt left.
+	OutOfAttempts bool
 
 	m     *Machine
 	now   time.Time
@@ -79,6 +81,7 @@ func (m *Machine) Step(t *store.Task, in Input, now time.Time) (*Change, error) 
 	if err := c.ensureGate(); err != nil {
 		return nil, err
 	}
+	c.ensureDelay()
 	c.ensureLingerDeadline()
 	c.ensureDeadline()
 	c.ensureReportDeadline()
@@ -86,6 +89,7 @@ func (m *Machine) Step(t *store.Task, in Input, now time.Time) (*Change, error) 
 	if c.Task.Mode == store.TaskStart && c.Task.State == store.TaskQueued {
 		c.Task.Launch = c.Task.Target // it may have released its identity while it waited
 	}
+	c.Task.QueueChanged = c.Task.Mode != t.Mode || c.Task.Delayed() != t.Delayed()
 	return c, nil
 }
 

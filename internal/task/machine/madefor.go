@@ -29,11 +29,14 @@ func BudgetOf(t *store.Task) *store.Budget {
 	return SpecOf(t).Budget
 }
 
-// Inherit puts the new call t, which has this spec, under the call rules and the budget of its parent. A budget
-// does not leave its workspace.
+// Inherit puts the new call t, which has this spec, under the call rules and the budget of its parent. Budgets
+// and roles do not leave their workspace.
 func (s *Spec) Inherit(t, parent *store.Task) {
 	if person := MadeFor(parent); person != t.RootCaller {
 		s.MadeFor = person
+	}
+	if parent.Workspace == t.Workspace {
+		s.UserRoles = userRolesOf(parent)
 	}
 	if budget := BudgetOf(parent); budget != nil && parent.Workspace == t.Workspace {
 		s.Budget = budget
@@ -44,8 +47,22 @@ func (s *Spec) Inherit(t, parent *store.Task) {
 
 // CheckCallRules denies a call whose agent the call rules deny to the person for whom it is made.
 func (m *Machine) CheckCallRules(t *store.Task) *wireerr.Error {
+	who := acl.PersonOf(MadeFor(t))
+	who.Roles = keptRoles(t, who)
+	return m.checkCallRulesFor(who, t)
+}
+
+// checkFollowUp is [Machine.CheckCallRules] for a follow-up. That is a new request, so a user needs the role now.
+func (m *Machine) checkFollowUp(by Actor, t *store.Task) *wireerr.Error {
+	if by.Principal.Kind == acl.User && by.self() == MadeFor(t) {
+		return m.checkCallRulesFor(by.Principal.Person(), t)
+	}
+	return m.CheckCallRules(t)
+}
+
+func (m *Machine) checkCallRulesFor(who acl.Person, t *store.Task) *wireerr.Error {
 	to, _ := WorkerAddress(t) // every call has one
-	d := acl.DecideFor(acl.PersonOf(MadeFor(t)), to, m.Rules)
+	d := acl.DecideFor(who, to, m.Rules)
 	if !d.Allowed {
 		return wireerr.New(wireerr.PermissionDenied, "%s", d.Message(nil, to))
 	}

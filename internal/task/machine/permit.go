@@ -72,12 +72,15 @@ func (c *Change) maySend(p *acl.Principal, isCreator bool) *wireerr.Error {
 	t := &c.Task
 	worker, addressed := WorkerAddress(t)
 	to, d := worker, c.m.Decide(p, worker)
-	if t.Mode == store.TaskSelf || t.Target == t.Creator || SpecOf(t).TokenFor != "" {
+	if spec := SpecOf(t); t.Mode == store.TaskSelf || t.Target == t.Creator || spec.TokenFor != "" || spec.Outlives != nil {
 		// The creator runs the task itself, so only a rule can deny this.
 		to, d = address.Address{}, acl.Decision{Allowed: true}
 		if addressed {
 			d = acl.Permit(p, acl.ActionSend, worker, d, c.m.Rules)
 		}
+	}
+	if t.Delayed() {
+		d = c.decideDelayed(p, d)
 	}
 	goesOn := d.ByCallRule() && t.IsCall() && !c.Before.State.Over() // a call rule leaves open calls their replies
 	if !d.Allowed && !goesOn {
@@ -100,10 +103,23 @@ func (c *Change) creatorMaySend() *wireerr.Error {
 	if err != nil {
 		return err
 	}
+	p.Roles = keptRoles(t, p.Person())
+	if p.Kind == acl.Bridge {
+		p.Workspaces = acl.Workspaces(SpecOf(t).BridgeWorkspaces...) // a bridge that names none is exempt
+	}
 	if err := c.maySend(p, true); err != nil {
 		return wireerr.New(err.Code, "the task runs in the name of its creator %s, who is denied: %s", t.Creator, err.Message)
 	}
 	return nil
+}
+
+// BridgeWorkspaces returns the workspaces to which workspaces.isolate limits a bridge, for the later checks of its
+// task. They matter only if the worker's address names no workspace, because any other is in the task's.
+func BridgeWorkspaces(creator *acl.Principal, worker address.Address) []string {
+	if creator.Kind != acl.Bridge || creator.Workspaces.IsAll() || worker.IsZero() || worker.Workspace() != "" {
+		return nil
+	}
+	return creator.Workspaces.Names()
 }
 
 // MayWrite rejects output from any process but the one that runs a turn.

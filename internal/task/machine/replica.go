@@ -7,12 +7,24 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// TypeReplica is the type of a launch that a launcher has asked for. It has one attempt, because the
-// launcher decides on restarts. Its failure leaves the work of its address queued.
+// TypeReplica is the type of a launch that a launcher has asked for, or that is meant for a host. It has one
+// attempt, because each restart is a new launch. Its failure leaves the work of its address queued.
 const TypeReplica = "replica"
 
 // IsReplica reports whether a task is such a launch.
 func IsReplica(t *store.Task) bool { return t.Mode == store.TaskStart && t.Type == TypeReplica }
+
+// IsHosted reports whether a replica is an agent in a host. The gateway creates it, so it has no creator, and assigns
+// it like any other launch.
+func IsHosted(t *store.Task) bool { return IsReplica(t) && t.Creator == "" }
+
+// LauncherOf returns the identity of the launcher or host that runs a replica, or "" if it has none.
+func LauncherOf(t *store.Task) string {
+	if IsHosted(t) && t.State != store.TaskQueued {
+		return t.Profile
+	}
+	return t.Creator
+}
 
 // Cause returns the first line of a replica's failure. The other lines are output, which may hold secrets.
 func Cause(failure string) string {
@@ -52,19 +64,40 @@ func (in StartReplica) apply(c *Change) error {
 // maxExitWait bounds the wait for a launcher that stays online, but never reports the exit of a replica.
 const maxExitWait = time.Hour
 
+// reasonRetrying is the reason of a launch that has [ClosedWhileRetrying]. It is stored, so do not reword it.
+const reasonRetrying = "its worker closed while it was retrying a message"
+
+// ClosedWhileRetrying reports whether a close, as in a deploy, has ended a launch during the retries of a message.
+// Its worker has consumed nothing, but has not ignored its work.
+func ClosedWhileRetrying(t *store.Task) bool { return t.Reason == reasonRetrying }
+
 // closeLaunch completes the task of a launched worker that has closed its session. The replica of an ag or tu identity
 // only loses its token. Its process may still be saving its state, so it keeps the identity until [ReplicaExited].
-func (c *Change) closeLaunch() error {
+// A hosted agent has no process of its own to wait for.
+func (c *Change) closeLaunch(retrying bool) error {
 	t := &c.Task
-	if !IsReplica(t) || t.Launch != t.Target {
-		return c.move(Complete, "")
+	if retrying && t.Mode == store.TaskStart {
+		t.Reason = reasonRetrying
+	}
+	if !IsReplica(t) || IsHosted(t) || t.Launch != t.Target {
+		return c.completeLaunch()
 	}
 	t.TokenHash, t.HolderSession, t.HolderGateway = "", "", ""
 	return nil
 }
 
+// completeLaunch keeps the reason that [Change.closeLaunch] has set.
+func (c *Change) completeLaunch() error {
+	if ClosedWhileRetrying(&c.Task) {
+		return c.move(Complete, reasonRetrying)
+	}
+	return c.move(Complete, "")
+}
+
 // awaitsExit reports whether a replica has closed its session, and its launcher has yet to report its exit.
-func awaitsExit(t *store.Task) bool { return IsReplica(t) && untracked(t) && t.TokenHash == "" }
+func awaitsExit(t *store.Task) bool {
+	return IsReplica(t) && !IsHosted(t) && untracked(t) && t.TokenHash == ""
+}
 
 // expireExitWait handles the deadline of such a replica. The dispatcher ends it earlier if its launcher is offline.
 func (c *Change) expireExitWait() error {
@@ -72,7 +105,7 @@ func (c *Change) expireExitWait() error {
 		c.Task.DueAt = end
 		return nil
 	}
-	return c.move(Complete, "")
+	return c.completeLaunch()
 }
 
 // ReplicaExited ends a replica. One that has ended already only gets the failure as its reason.
@@ -89,7 +122,7 @@ func (in ReplicaExited) apply(c *Change) error {
 	case in.Failure != "" && !awaitsExit(t):
 		return c.move(Fail, Cause(in.Failure))
 	case t.State == store.TaskRunning:
-		return c.move(Complete, "")
+		return c.completeLaunch()
 	}
 	return c.move(Cancel, "its launcher stopped it")
 }
@@ -115,9 +148,16 @@ type WorkerExited struct {
 }
 
 func (in WorkerExited) apply(c *Change) error {
-	switch t := &c.Task; {
-	case !AssignedTo(t, in.Identity), t.Launch != "", Suspended(t.State), t.HolderGateway != "" && t.HolderSession != in.Session:
+	t := &c.Task
+	if !AssignedTo(t, in.Identity) || t.Launch != "" || Suspended(t.State) || t.HolderGateway != "" && t.HolderSession != in.Session {
 		return ErrUnchanged
+	}
+	if AwaitedProcess(t) != nil {
+		if err := c.leaveProcess(); err != nil {
+			return err
+		}
+	}
+	switch {
 	case t.State != store.TaskAssigned:
 		return c.loseWorker(in.Why)
 	case t.Mode == store.TaskSelf:
@@ -126,7 +166,8 @@ func (in WorkerExited) apply(c *Change) error {
 	return c.move(Requeue, in.Why)
 }
 
-// YieldLaunch withdraws a launch that no orchestrator has taken, because a launcher serves its address.
+// YieldLaunch withdraws a launch that no orchestrator has taken, because a launcher serves its address, or its
+// implementation has become hosted or ceased to be.
 type YieldLaunch struct{}
 
 func (YieldLaunch) apply(c *Change) error {

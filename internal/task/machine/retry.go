@@ -111,6 +111,7 @@ func (c *Change) failAttempt(why string) error {
 	t := &c.Task
 	spec, err := DecodeSpec(t.Spec)
 	if err != nil || t.Attempt >= t.MaxAttempts {
+		c.OutOfAttempts = err == nil
 		return c.move(Fail, why)
 	}
 	backoff := spec.Retry.Delay(t.Attempt, c.m.Random())

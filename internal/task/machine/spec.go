@@ -16,6 +16,8 @@ type Spec struct {
 	Budget *store.Budget `json:"budget,omitempty"`
 	// MadeFor is the person for whom a call is made, if that is not its root caller; see [MadeFor].
 	MadeFor string `json:"made_for,omitempty"`
+	// UserRoles is nil unless a user with roles has created the task, or the call is made for one.
+	UserRoles *UserRoles `json:"user_roles,omitempty"`
 
 	Metadata map[string]string `json:"metadata,omitempty"`
 	// Overrides are the launch parameters that the creator has set. They may contain secrets,
@@ -28,6 +30,8 @@ type Spec struct {
 	Notify bool `json:"notify,omitempty"`
 	// Viewer is the id of the user who may get, follow and cancel the task, or empty.
 	Viewer string `json:"viewer,omitempty"`
+	// BridgeWorkspaces are those that the credential of a bridge has named; see [BridgeWorkspaces].
+	BridgeWorkspaces []string `json:"bridge_workspaces,omitempty"`
 	// TokenFor is the identity for which the creator got a token.
 	TokenFor string `json:"token_for,omitempty"`
 	// ReadAt is the target's consumption progress when the launch was created. It is nil if the
@@ -35,6 +39,10 @@ type Spec struct {
 	ReadAt *uint64 `json:"read_at,omitempty"`
 	// SeparateLaunch keeps the task from being the launch of its target.
 	SeparateLaunch bool `json:"separate_launch,omitempty"`
+	// StartAtMS is the time before which the task does not start, in Unix ms, or 0.
+	StartAtMS int64 `json:"start_at_ms,omitempty"`
+	// Outlives is set for a creator's own task that another process may run once this one has exited.
+	Outlives *Process `json:"outlives,omitempty"`
 	// ReportTimeoutMS is how long a running attempt may report nothing, or 0.
 	ReportTimeoutMS int64 `json:"report_timeout_ms,omitempty"`
 	// MediaType is that of a call's payload.
@@ -61,7 +69,7 @@ type Spec struct {
 	// Depth is the distance of a child from the root of its tree.
 	Depth int `json:"depth,omitempty"`
 	// User is the id of the user who made the topmost ancestor, or the call itself. A linked call also
-	// inherits EndUser and Traceparent, unless it has its own.
+	// inherits EndUser and Traceparent, unless it has its own. A launch has the Traceparent of the work that waits for it.
 	User        string `json:"user,omitempty"`
 	EndUser     string `json:"end_user,omitempty"`
 	Traceparent string `json:"traceparent,omitempty"`

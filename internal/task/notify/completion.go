@@ -3,10 +3,12 @@ package notify
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -45,9 +47,13 @@ func (s *Service) messagesOf(t *store.Task, end store.TaskEnd) (messages []*enve
 	spec, status := machine.SpecOf(t), string(end.State)
 	// The time tells two ends of one attempt apart, if a failover of the database has undone the first.
 	common := envelope.Envelope{Source: t.Creator, Workspace: t.Workspace, MessageID: fmt.Sprintf("%s-%d-%d", t.ID, end.Attempt, end.AtMS)}
+	if traceparent := cmp.Or(s.o.Traces.TraceparentOfWhole(t), spec.Traceparent); traceparent != "" {
+		common.Metadata = map[string]string{"traceparent": traceparent}
+	}
 	if spec.Notify {
 		e := common
 		e.Topic, e.Subject, e.Metadata = t.Creator, "task."+status, map[string]string{"attempt": strconv.Itoa(int(end.Attempt))}
+		maps.Copy(e.Metadata, common.Metadata)
 		e.Payload = encode(endMessage{
 			TaskID: t.ID, TaskType: t.Type, Status: status, Reason: diagnostic.Clean(end.Reason, diagnostic.Limit(s.o.MaxPayload())),
 		})
@@ -59,6 +65,7 @@ func (s *Service) messagesOf(t *store.Task, end store.TaskEnd) (messages []*enve
 		}
 		e := common
 		e.Topic, e.Type = "event::"+t.Workspace, int32(aetherv1.MessageType_MESSAGE_TYPE_EVENT)
+		e.Roles = spec.UserRoles.Of(acl.PersonOf(t.Creator)) // a trigger checks that she may call its target
 		e.Payload = encode(completion{
 			SourceAgent: "orchestrator", Workspace: t.Workspace, EventNames: []string{cmp.Or(done.Name, "task."+status)},
 			Data: completionData{

@@ -5,6 +5,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/calltrace"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
@@ -14,6 +15,7 @@ import (
 type Options struct {
 	Errors *taskwire.Errors
 	Events *taskevent.Service
+	Traces *calltrace.Recorder
 
 	// The options of package task describe these fields.
 	Store      store.Tasks

@@ -1,6 +1,7 @@
 package query
 
 import (
+	"cmp"
 	"context"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -32,7 +33,10 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 	if spec, err := machine.DecodeSpec(t.Spec); err == nil {
 		info.Metadata, info.User, info.EndUser = spec.Metadata, spec.User, spec.EndUser
 		info.Trigger, info.ReportTimeoutMs = spec.Trigger.Wire(), spec.ReportTimeoutMS
-		info.Viewer, info.Notify = spec.Viewer, spec.Notify
+		info.Viewer, info.Notify, info.StartAtMs = spec.Viewer, spec.Notify, spec.StartAtMS
+		if t.State == store.TaskRunning && !t.IsCall() && t.Mode != store.TaskStart {
+			info.Traceparent = cmp.Or(s.o.Traces.Traceparent(t), spec.Traceparent)
+		}
 		if spec.Done != nil {
 			info.CompletionEvent = spec.Done.Wire()
 		}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/calltrace"
 	"github.com/aether-gateway/gateway/internal/task/control"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
@@ -28,6 +29,7 @@ type Options struct {
 	Conversations *conversation.Service
 	Controls      *control.Controls
 	Index         *search.Index // nil if search is off
+	Traces        *calltrace.Recorder
 
 	// The options of package task describe these fields.
 	Store    store.Tasks

@@ -169,6 +169,13 @@ func (w *Waits) show(waiters []waiter) {
 	}
 }
 
+// Count returns the number of calls that wait on all gateways. A worker's messages that name no call count as one.
+func (w *Waits) Count() int {
+	w.mu.RLock()
+	defer w.mu.RUnlock()
+	return len(w.announced)
+}
+
 // Reason says that a running call waits for room. It returns "" for any other task.
 func (w *Waits) Reason(t *store.Task) string {
 	if !t.IsCall() || t.State != store.TaskRunning {

@@ -120,7 +120,7 @@ func (s *Service) checkRoom(ctx context.Context, x *Schedule, isPerson bool) err
 		}
 		return err
 	}
-	err := check(store.ScheduleFilter{Workspace: x.Workspace}, maxPerWorkspace, "a workspace")
+	err := check(store.ScheduleFilter{Workspace: x.Workspace}, MaxPerWorkspace, "a workspace")
 	if err == nil && isPerson {
 		err = check(store.ScheduleFilter{Workspace: x.Workspace, Owner: x.Owner}, maxPerPerson, "a user or an end user")
 	}

@@ -20,7 +20,7 @@ const (
 	// MaxRequest bounds the call of a schedule without its files, in bytes.
 	MaxRequest = 16 << 10
 	// A further schedule beyond these numbers is rejected. Concurrent requests can exceed them by their own number.
-	maxPerPerson, maxPerWorkspace = 100, 10_000
+	MaxPerWorkspace, maxPerPerson = 10_000, 100
 	// maxRaces is the number of concurrent changes after which a change fails.
 	maxRaces = 8
 	// NameKey is the metadata key by which a call names its schedule.

@@ -8,12 +8,13 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // agentIdleAfter is when an agent without calls gives up its series, if others need them.
 const agentIdleAfter = time.Hour
 
-// AgentStats counts calls by their agent's pool. It has at most [metrics.MaxAgents] pools, and counts further
+// AgentStats counts calls or tasks by their agent's pool. It has at most [metrics.MaxAgents] pools, and counts further
 // ones under the zero pool. It is safe for concurrent use.
 type AgentStats struct {
 	mu      sync.Mutex
@@ -22,9 +23,9 @@ type AgentStats struct {
 }
 
 type agentCounters struct {
-	completed, failed, cancelled, inputTokens, outputTokens atomic.Uint64
-	duration, firstToken                                    Latencies
-	usedAt                                                  time.Time // guarded by AgentStats.mu
+	completed, failed, cancelled, retried, inputTokens, outputTokens atomic.Uint64
+	duration, firstToken                                             Latencies
+	usedAt                                                           time.Time // guarded by AgentStats.mu
 }
 
 // of returns the counters for a call. Only a call that has had a worker adds a pool, so that a caller cannot
@@ -32,7 +33,7 @@ type agentCounters struct {
 func (a *AgentStats) of(t *store.Task) *agentCounters {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	pool, now := t.Pool(), t.ChangedAt
+	pool, now := poolOf(t), t.ChangedAt
 	if a.agents == nil {
 		a.agents = map[store.Pool]*agentCounters{}
 	}
@@ -52,6 +53,18 @@ func (a *AgentStats) of(t *store.Task) *agentCounters {
 		c.usedAt = now
 	}
 	return c
+}
+
+// poolOf returns the pool of a task's agent. For a creator's own task, that is the creator's. It returns the zero
+// pool for a worker without one, such as a user.
+func poolOf(t *store.Task) store.Pool {
+	if t.Implementation != "" {
+		return t.Pool()
+	}
+	if creator, err := address.Parse(t.Creator); t.Mode == store.TaskSelf && err == nil && creator.Implementation() != "" {
+		return store.Pool{Workspace: t.Workspace, Implementation: creator.Implementation()}
+	}
+	return store.Pool{}
 }
 
 func (a *AgentStats) countEnd(t *store.Task) {
@@ -89,6 +102,17 @@ func (a *AgentStats) Read() map[metrics.Agent]metrics.AgentCalls {
 		calls.Duration.Count, calls.Duration.Sum, calls.Duration.Buckets = c.duration.Histogram()
 		calls.FirstToken.Count, calls.FirstToken.Sum, calls.FirstToken.Buckets = c.firstToken.Histogram()
 		all[metrics.Agent(pool)] = calls
+	}
+	return all
+}
+
+// ReadOutcomes returns the numbers of each pool for [metrics.Counts.AgentTasks].
+func (a *AgentStats) ReadOutcomes() map[metrics.Agent][]uint64 {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	all := make(map[metrics.Agent][]uint64, len(a.agents))
+	for pool, c := range a.agents {
+		all[metrics.Agent(pool)] = []uint64{c.completed.Load(), c.failed.Load(), c.cancelled.Load(), c.retried.Load()}
 	}
 	return all
 }

@@ -37,3 +37,27 @@ func TestAgentsHaveBoundedSeries(t *testing.T) {
 		t.Error("idle agents keep a new one from its series")
 	}
 }
+
+func TestOutcomesOfTasks(t *testing.T) {
+	var stats Stats
+	for _, x := range []store.Task{
+		{Mode: store.TaskPool, Implementation: "worker"},
+		{Mode: store.TaskSelf, Creator: "ag::w::account::ann"},
+		{Mode: store.TaskStart, Implementation: "launched"},
+		{Mode: store.TaskPool, Implementation: "called", Owner: "us::ann::"},
+	} {
+		x.Workspace, x.Turn, x.State = "w", 1, store.TaskRunning
+		// An attempt fails, the last one fails, and an operator's retry completes.
+		for _, state := range []store.TaskState{store.TaskQueued, store.TaskFailed, store.TaskQueued, store.TaskCompleted} {
+			before := x
+			if x.State = state; state == store.TaskQueued {
+				x.Attempt++
+			}
+			stats.Count(&before, &x)
+		}
+	}
+	const want = "map[{w account}:[1 1 0 1] {w worker}:[1 1 0 1]]"
+	if got := fmt.Sprint(stats.AgentTasks.ReadOutcomes()); got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}

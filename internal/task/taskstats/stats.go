@@ -20,7 +20,8 @@ type Stats struct {
 	// Calls counts the ends of calls. FirstToken has the times from a request to its first output.
 	Calls      struct{ Completed, Failed, Cancelled atomic.Uint64 }
 	FirstToken Latencies
-	Agents     AgentStats
+	// Agents has the calls, and AgentTasks the tasks that are neither calls nor launches.
+	Agents, AgentTasks AgentStats
 }
 
 // CountNew counts a task that was just created.
@@ -33,8 +34,12 @@ func (c *Stats) CountNew(t *store.Task) {
 
 // Count counts a stored change of a task.
 func (c *Stats) Count(before, after *store.Task) {
+	isPlain := !after.IsCall() && after.Mode != store.TaskStart
 	if after.Attempt > before.Attempt {
 		c.Retried.Add(1)
+		if isPlain && !before.State.Over() { // an explicit retry follows an end that is already counted
+			c.AgentTasks.of(after).retried.Add(1)
+		}
 		if before.Launch != "" {
 			c.Launches.Retried.Add(1)
 		}
@@ -44,6 +49,9 @@ func (c *Stats) Count(before, after *store.Task) {
 	}
 	if after.IsCall() && after.State.Over() {
 		c.Agents.countEnd(after)
+	}
+	if isPlain && after.State.Over() {
+		c.AgentTasks.countEnd(after)
 	}
 	var calls uint64
 	if after.IsCall() {

@@ -259,6 +259,13 @@ func (r faultyStore) TaskByToken(ctx context.Context, hash string) (store.Task, 
 	return r.healthy.TaskByToken(ctx, hash)
 }
 
+func (r faultyStore) TokenAttempts(ctx context.Context, ids []string) (map[string]int32, error) {
+	if r.down() {
+		return nil, ErrDown
+	}
+	return r.healthy.TokenAttempts(ctx, ids)
+}
+
 func (r faultyStore) Tasks(ctx context.Context, f store.TaskFilter, p store.TaskPage, limit int) ([]store.Task, error) {
 	if r.down() {
 		return nil, ErrDown
@@ -285,4 +292,11 @@ func (r faultyStore) TaskPayload(ctx context.Context, id string) ([]byte, error)
 		return nil, ErrDown
 	}
 	return r.healthy.TaskPayload(ctx, id)
+}
+
+func (r faultyStore) SmallPayloads(ctx context.Context, ids []string, maxBytes int) (map[string][]byte, error) {
+	if r.down() || r.n.c.PayloadsDown.Load() {
+		return nil, ErrDown
+	}
+	return r.healthy.SmallPayloads(ctx, ids, maxBytes)
 }

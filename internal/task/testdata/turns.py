@@ -16,7 +16,7 @@ import conversations
 import aether
 from aether import langgraph
 from aether import proto as pb
-from aether._calls import confirmation
+from aether._connection import confirmation
 from aether._connection.link import Link
 
 _exchange, _chat_tokens = Link.exchange, conversations.chat_tokens

@@ -20,7 +20,9 @@ import (
 // serviceBan denies everything by and to services while it is true.
 type serviceBan struct{ atomic.Bool }
 
-func (*serviceBan) Unlisted(address.Address) bool { return false }
+func (*serviceBan) Unlisted(acl.Person, address.Address) bool { return false }
+
+func (*serviceBan) NamesRole(string, address.Address) bool { return false }
 
 func (*serviceBan) DecideCall(acl.Person, address.Address) acl.Decision {
 	return acl.Decision{Allowed: true}

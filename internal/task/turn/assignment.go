@@ -22,7 +22,7 @@ func (s *Service) Assignment(ctx context.Context, t *store.Task) (a *aetherv1.Ta
 	a = &aetherv1.TaskAssignment{
 		TaskId: t.ID, TaskType: t.Type, AssignedTo: t.AssignedTo, AssignedAt: taskwire.Seconds(t.ChangedAt), Profile: t.Profile,
 		TargetImplementation: t.Implementation, Workspace: t.Workspace, Payload: t.Payload, TaskClass: aetherv1.TaskClass(t.Class),
-		Attempt: t.Attempt, Status: taskwire.Status(t.State), Metadata: machine.SpecOf(t).Metadata,
+		Attempt: t.Attempt, Status: taskwire.Status(t.State), Metadata: machine.SpecOf(t).Metadata, Roles: machine.RolesForWorker(t),
 	}
 	if to, err := address.Parse(t.Target); err == nil {
 		a.Specifier = to.Specifier()

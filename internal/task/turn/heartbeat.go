@@ -150,9 +150,23 @@ func (s *Service) Owned(ctx context.Context, task, identity string, attempt int3
 		_, err := s.o.Writer.Change(ctx, task, machine.Progress{Identity: identity, Attempt: attempt})
 		s.o.Errors.LogFailure("marking a task as running failed", err)
 	}
-	o = Ownership{Worker: identity, Workspace: t.Workspace, Creator: t.Creator, Viewer: machine.ViewerOf(&t), Attempt: t.Attempt}
+	return ownershipOf(&t, identity), true, nil
+}
+
+// Running is [Service.Owned] for a task that a worker of this gateway is known to run. It does not block. If ok is
+// false, only Owned can decide.
+func (s *Service) Running(task, identity string, attempt int32) (o Ownership, ok bool) {
+	t := s.o.Dispatcher.Running(task)
+	if t == nil || !machine.AssignedTo(t, identity) || attempt != 0 && attempt != t.Attempt {
+		return o, false
+	}
+	return ownershipOf(t, identity), true
+}
+
+func ownershipOf(t *store.Task, worker string) Ownership {
+	o := Ownership{Worker: worker, Workspace: t.Workspace, Creator: t.Creator, Viewer: machine.ViewerOf(t), Attempt: t.Attempt}
 	if t.IsCall() {
 		o.Caller = cmp.Or(t.RootCaller, t.Creator)
 	}
-	return o, true, nil
+	return o
 }

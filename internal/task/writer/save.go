@@ -33,10 +33,9 @@ func (s *Service) write(ctx context.Context, c *machine.Change, events []store.T
 	return w, err
 }
 
-// Commit stores a write. Calls share a transaction. Other tasks do not: their requests run one at a
-// time in a session, and they compete with the bulk updates of heartbeats and notifications for row locks.
+// Commit stores a write. Concurrent writes share a transaction, except for those that need their own.
 func (s *Service) Commit(ctx context.Context, w *store.TaskWrite) error {
-	if w.Task.IsCall() && w.Task.Launch == "" && w.Restart == nil && !w.Joins() {
+	if w.Task.Launch == "" && w.Restart == nil && !w.Joins() {
 		err := s.saveTogether(ctx, w)
 		exists := err == nil && w.Create && !w.Done
 		if !exists && !errors.Is(err, store.ErrSaveAlone) {
@@ -48,12 +47,14 @@ func (s *Service) Commit(ctx context.Context, w *store.TaskWrite) error {
 
 func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite) error {
 	defer permit.Yield(ctx)()
-	q, size := &s.updates, int64(len(w.Task.Payload)+len(w.Task.Spec)+len(w.Task.Reason))
+	q, size := &s.updates, int64(len(w.Task.Payload)+len(w.Task.Spec)+len(w.Task.Reason)+len(w.Task.Wait))
 	switch {
 	case w.Create:
 		q = &s.creates
 	case len(w.Output) > 0:
 		q, size = &s.finishes, size+taskevent.Size(w.Output)
+	case !w.Task.IsCall():
+		q = &s.taskUpdates
 	}
 	if w.Step != nil {
 		size += w.Step.Size()
@@ -89,6 +90,7 @@ func (s *Service) Close() {
 	s.creates.Wait()
 	s.updates.Wait()
 	s.finishes.Wait()
+	s.taskUpdates.Wait()
 }
 
 // StoreTimeout bounds the store operations of background work.

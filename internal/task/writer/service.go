@@ -40,10 +40,13 @@ type Service struct {
 	o   Options
 	ctx context.Context
 
-	creates   batch.Queue[*store.TaskWrite]
-	updates   batch.Queue[*store.TaskWrite]
-	finishes  batch.Queue[*store.TaskWrite] // the updates with output
-	witnesses witnesses
+	creates  batch.Queue[*store.TaskWrite]
+	updates  batch.Queue[*store.TaskWrite]
+	finishes batch.Queue[*store.TaskWrite] // the updates with output
+	// taskUpdates has the updates of tasks that are not calls. They can wait for the row locks of heartbeats and
+	// notices, which must not delay calls.
+	taskUpdates batch.Queue[*store.TaskWrite]
+	witnesses   witnesses
 }
 
 // New returns a service. ctx bounds the work that has no context of its own.
@@ -52,6 +55,7 @@ func New(ctx context.Context, o Options) *Service {
 	s.creates.Flush, s.creates.Gather = s.flushSaves, gatherSaves
 	s.updates.Flush, s.updates.Gather = s.flushSaves, gatherSaves
 	s.finishes.Flush, s.finishes.Gather = s.flushSaves, gatherSaves
+	s.taskUpdates.Flush, s.taskUpdates.Gather = s.flushSaves, gatherSaves
 	s.witnesses.init()
 	return s
 }

@@ -59,7 +59,10 @@ var (
 	}
 	agentPaused = Family{Name: "aether_agent_paused", Type: "gauge", Help: "1 for a pool that an operator has paused." + wholeDeployment, ByAgent: true}
 
-	agentFamilies = []Family{agentEnded, agentTokens, agentDuration, agentFirstToken, agentOpen, agentQueueAge, agentHeld, agentPaused}
+	agentFamilies = []Family{
+		agentEnded, agentTokens, agentDuration, agentFirstToken, agentOpen, agentQueueAge, agentHeld, agentPaused,
+		agentTasks, agentFailingLaunches, agentUnserved,
+	}
 )
 
 func (f Family) desc() *prometheus.Desc { return prometheus.NewDesc(f.Name, f.Help, f.labels(), nil) }

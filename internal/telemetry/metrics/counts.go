@@ -98,9 +98,23 @@ type Counts struct {
 	AgentOpenCalls map[Agent]OpenCalls
 	PausedAgents   []Agent
 
+	// AgentTasks counts each agent's completed, failed and cancelled tasks, and its retried attempts.
+	AgentTasks map[Agent][]uint64
+	// The next three describe the whole deployment; empty if the count failed. OpenTasks is by state, FailingLaunches
+	// counts addresses, and Unserved has the longest wait without a worker or a launcher.
+	OpenTasks       map[string]int64
+	FailingLaunches map[Agent]int
+	Unserved        map[Agent]time.Duration
+
 	// Tasks, Starts and Keys count task events, launch events and key-value outcomes, in the order of
 	// [TaskEvents], [StartEvents] and [KeyOutcomes]; nil if the gateway lacks that part.
 	Tasks, Starts, Keys []uint64
+
+	// AwaitedBacklog and ClosedWindows are parts of Backlog.
+	AwaitedBacklog, ClosedWindows *Waiting
+	// Losses has the deployment's totals by kind, and LimitUses the fullest use of each of [Limits]; nil if the count failed.
+	Losses    map[string]Loss
+	LimitUses map[string]float64
 }
 
 // metric is a family with one reader for each value of its label, or a single reader if it has no

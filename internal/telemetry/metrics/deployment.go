@@ -23,6 +23,21 @@ type Storage struct {
 
 var storageKinds = []string{"messages", "dead_letters", "tasks", "task_events", "keys", "cards", "grants", "files"}
 
+// Loss is the total of one kind of lost messages.
+type Loss struct {
+	Messages int64
+	// Latest is when the total last rose, in Unix seconds.
+	Latest int64
+}
+
+var lossKinds = []string{"unread", "closed_window", "dead_letter", "unlisted"}
+
+// Limits are the limits on data that accumulates, apart from those with metrics of their own.
+var Limits = []string{
+	"limits.addresses_per_workspace", "limits.keys_per_workspace", "limits.key_bytes_per_workspace", "rules.max", "grants.max_per_subject",
+	"grants", "api_keys", "revocations", "implementations", "agent_controls", "cards", "schedules",
+}
+
 const wholeDeployment = " Every gateway reports the whole deployment: aggregate with max."
 
 // deploymentTable lists the metrics that are the same on every gateway.
@@ -30,6 +45,25 @@ var deploymentTable = []metric{
 	waiting("aether_backlog_messages", "Pending messages of all addresses and pools, including those that wait for a retry.", backlog, items),
 	waiting("aether_backlog_addresses", "Addresses and pools that have a pending message.", backlog, func(w *Waiting) float64 { return float64(w.Queues) }),
 	waiting("aether_backlog_oldest_age_seconds", "The age of the oldest pending message; 0 if there is none.", backlog, age),
+	waiting("aether_backlog_awaited_oldest_age_seconds", "The age of the oldest pending message, without closed windows and the events that no workflow engine reads.",
+		func(c *Counts) *Waiting { return c.AwaitedBacklog }, age),
+	waiting("aether_backlog_closed_window_messages", "Pending messages of users' windows that are offline.", func(c *Counts) *Waiting { return c.ClosedWindows }, items),
+	labelled(Family{
+		Name: "aether_messages_lost_total", Type: "counter", Label: "kind", Values: lossKinds,
+		Help: "What retention has removed: unread messages, those of closed windows, dead letters before their age, and parts of the log with an unknown number of messages.",
+	}, losses, func(l Loss) float64 { return float64(l.Messages) }),
+	labelled(Family{
+		Name: "aether_message_loss_timestamp_seconds", Type: "gauge", Label: "kind", Values: lossKinds,
+		Help: "When aether_messages_lost_total last rose; 0 if it never has.",
+	}, losses, func(l Loss) float64 { return float64(l.Latest) }),
+	labelled(Family{
+		Name: "aether_limit_used_ratio", Type: "gauge", Label: "limit", Values: Limits,
+		Help: "The part of a limit that its fullest holder uses; 0 if the limit is off. `gateway status` names the holders from 0.8.",
+	}, func(c *Counts) map[string]float64 { return c.LimitUses }, func(ratio float64) float64 { return ratio }),
+	labelled(Family{
+		Name: "aether_tasks_open", Type: "gauge", Label: "state", Values: []string{"running", "queued", "waiting"},
+		Help: "Open tasks, without calls, launches and the tasks that wait for their start time.",
+	}, func(c *Counts) map[string]int64 { return c.OpenTasks }, func(n int64) float64 { return float64(n) }),
 	waiting("aether_tasks_queued", "Tasks and calls that wait for a worker.", queuedTasks, items),
 	waiting("aether_tasks_queued_oldest_age_seconds", "How long the oldest queued task has waited; 0 if there is none.", queuedTasks, age),
 	waiting("aether_dead_letters_held", "Dead letters that were neither replayed, purged nor removed by retention.", func(c *Counts) *Waiting { return c.HeldDeadLetters }, items),
@@ -51,6 +85,23 @@ func backlog(c *Counts) *Waiting     { return c.Backlog }
 func queuedTasks(c *Counts) *Waiting { return c.QueuedTasks }
 func items(w *Waiting) float64       { return float64(w.Items) }
 func age(w *Waiting) float64         { return w.Age.Seconds() }
+
+func losses(c *Counts) map[string]Loss { return c.Losses }
+
+// labelled returns a metric with a series for each value of its label, and with none while its count fails.
+func labelled[T any](f Family, count func(*Counts) map[string]T, value func(T) float64) metric {
+	f.Help += wholeDeployment
+	m := metric{Family: f}
+	for _, label := range f.Values {
+		m.read = append(m.read, func(c *Counts) float64 {
+			if all := count(c); all != nil {
+				return value(all[label])
+			}
+			return math.NaN()
+		})
+	}
+	return m
+}
 
 // stored returns a gauge with a series for each kind of data.
 func stored(name, help string, bytes func(*Storage) map[string]int64) metric {

@@ -55,6 +55,7 @@ func (c *collector) Describe(to chan<- *prometheus.Desc) {
 func (c *collector) Collect(to chan<- prometheus.Metric) {
 	now := c.read()
 	collectAgents(&now, to)
+	collectTasks(&now, to)
 	collectHooks(&now, to)
 	collectTriggers(&now, to)
 	to <- prometheus.MustNewConstHistogram(c.descs[len(table)], now.FirstToken.Count, now.FirstToken.Sum, now.FirstToken.Buckets)

@@ -45,6 +45,11 @@ func TestHandler(t *testing.T) {
 		FirstToken:    Histogram{Count: 98, Sum: 1, Buckets: map[float64]uint64{1: 97}},
 		Storage:       &Storage{Quota: 76, All: map[string]int64{"tasks": 77}, Fullest: map[string]int64{"keys": 78}},
 		MostOpenTasks: &Waiting{Items: 179}, OpenTaskLimit: 180, HookRejections: map[HookCause]uint64{{"github", "signature"}: 181},
+		AwaitedBacklog: &Waiting{Age: 310 * time.Second}, ClosedWindows: &Waiting{Items: 311},
+		Losses: map[string]Loss{"unread": {Messages: 312, Latest: 313}}, LimitUses: map[string]float64{"rules.max": 0.5},
+
+		OpenTasks: map[string]int64{"running": 401}, AgentTasks: map[Agent][]uint64{{"w", "a"}: {402, 403, 404, 405}},
+		FailingLaunches: map[Agent]int{{"w", "a"}: 406}, Unserved: map[Agent]time.Duration{{"w", "a"}: 407 * time.Second},
 	})
 	for line := range strings.Lines(`aether_ready 1
 aether_dependency_up{dependency="log"} 1
@@ -56,6 +61,10 @@ aether_calls_open{state="queued"} 91
 aether_calls_queued_oldest_age_seconds 93
 aether_calls_ended_total{outcome="failed"} 95
 aether_cleanups_failed_total 194
+aether_tasks_open{state="running"} 401
+aether_agent_task_outcomes_total{agent="tb::w::a",outcome="retried"} 405
+aether_agent_launches_failing{agent="tb::w::a"} 406
+aether_agent_unserved_oldest_age_seconds{agent="tb::w::a"} 407
 aether_call_first_token_seconds_bucket{le="1"} 97
 aether_agent_calls_ended_total{agent="tb::w::a",outcome="failed"} 2
 aether_agent_tokens_total{agent="tb::w::a",type="output"} 5
@@ -71,6 +80,12 @@ aether_sessions 2
 aether_backlog_messages 70
 aether_backlog_addresses 71
 aether_backlog_oldest_age_seconds 72
+aether_backlog_awaited_oldest_age_seconds 310
+aether_backlog_closed_window_messages 311
+aether_messages_lost_total{kind="unread"} 312
+aether_messages_lost_total{kind="dead_letter"} 0
+aether_message_loss_timestamp_seconds{kind="unread"} 313
+aether_limit_used_ratio{limit="rules.max"} 0.5
 aether_tasks_queued 73
 aether_tasks_queued_oldest_age_seconds 74
 aether_dead_letters_held 75
@@ -189,5 +204,20 @@ func TestDocumentation(t *testing.T) {
 	}
 	if diff := cmp.Diff(Markdown(), string(got)); diff != "" {
 		t.Errorf("docs/reference/metrics.md is out of date; run: scripts/go.sh test ./internal/telemetry/metrics -run TestDocumentation -update\n%s", diff)
+	}
+}
+
+func TestAgentsBeyondTheLimitShareASeries(t *testing.T) {
+	t.Parallel()
+	c := Counts{FailingLaunches: map[Agent]int{}, Unserved: map[Agent]time.Duration{}}
+	for i := 1; i <= MaxAgents+2; i++ {
+		agent := Agent{"w", strings.Repeat("a", i)}
+		c.FailingLaunches[agent], c.Unserved[agent] = i, time.Duration(i)*time.Second
+	}
+	got := scrape(t, c)
+	for name, other := range map[string]string{"aether_agent_launches_failing": "3", "aether_agent_unserved_oldest_age_seconds": "2"} {
+		if strings.Count(got, name+"{") != MaxAgents+1 || !strings.Contains(got, name+`{agent="other"} `+other+"\n") {
+			t.Errorf("%s has %d series, or the others do not have %s", name, strings.Count(got, name+"{"), other)
+		}
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 )
 
-// Recorded is a span of a call that is reported after its end. Its maker chooses the ids, so that the spans of
+// Recorded is a span of a call, task or launch that is reported after its end. Its maker chooses the ids, so that the spans of
 // different gateways fit together.
 type Recorded struct {
 	Name string

@@ -22,7 +22,7 @@ type Options struct {
 	// OneIn samples one in this many messages without a trace context; at least 1. A message with one
 	// follows its sampling decision.
 	OneIn int64
-	// CallsOneIn is the same for trees of calls.
+	// CallsOneIn is the same for tasks and trees of calls.
 	CallsOneIn int64
 	// StandardSampler leaves the sampling to OTEL_TRACES_SAMPLER, in place of both.
 	StandardSampler bool

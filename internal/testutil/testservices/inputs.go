@@ -30,7 +30,7 @@ func dependOnPrograms() error {
 }
 
 var declareSources = sync.OnceValue(func() error {
-	return dependOn("go.mod", "client", "cmd", "examples/*.go", "gen", "internal", "migrations", ":!*_test.go")
+	return dependOn("go.mod", "sdksource.go", "client", "cmd", "examples/*.go", "gen", "internal", "migrations", ":!*_test.go")
 })
 
 // packageDir stays in the checkout if a test changes the working directory.

@@ -18,8 +18,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-const redisStartLimit = 20 * time.Second
-
 // RedisServer is a private Redis server without persistence. Its methods fail the test that created
 // it on error, so call them only from that test's goroutine.
 type RedisServer struct {
@@ -126,7 +124,7 @@ func (r *RedisServer) boot() error {
 	if err != nil {
 		return err
 	}
-	if err := r.server.await(redisStartLimit, r.ping); err != nil {
+	if err := r.server.await(testtier.HangGuard, r.ping); err != nil {
 		return fmt.Errorf("%w\n%s", err, logTail(logFile))
 	}
 	return nil

@@ -51,6 +51,7 @@ const (
 	fieldAgentScoped = 270
 	fieldHops        = 271
 	fieldAwaitReply  = 272
+	fieldRoles       = 390
 )
 
 // ReplayOf is the metadata key that marks an operator's replay. Its value is the id of the
@@ -100,6 +101,8 @@ type Envelope struct {
 	// Tracking is the aether.v1.TrackingMode of a tracked send, or 0. UntilMS is its deadline.
 	Tracking uint8
 	UntilMS  int64
+	// Roles are those of a sending user. None is empty.
+	Roles []string
 }
 
 // Append appends the encoded envelope to dst.
@@ -145,6 +148,9 @@ func (e *Envelope) Append(dst []byte) []byte {
 	if e.AwaitsReply {
 		dst = appendVarint(dst, fieldAwaitReply, 1)
 	}
+	for _, role := range e.Roles {
+		dst = appendBytes(dst, fieldRoles, role)
+	}
 	return dst
 }
 
@@ -172,6 +178,7 @@ type View struct {
 	raw          []byte
 	metadataSize int // the size of the metadata in a frame
 	hasMetadata  bool
+	rolesSize    int32 // the size of the roles in a frame
 }
 
 // Raw returns the encoded envelope. The caller must not modify it.
@@ -248,6 +255,8 @@ func (v *View) setBytes(field uint32, val []byte) {
 		v.Subject = val
 	case fieldTopic:
 		v.Topic = val
+	case fieldRoles:
+		v.rolesSize += int32(sizeTag(frameRoles) + sizeLength(len(val)))
 	}
 }
 

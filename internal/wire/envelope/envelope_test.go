@@ -1,6 +1,7 @@
 package envelope_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -22,7 +23,7 @@ func drawEnvelope(t *rapid.T) envelope.Envelope {
 		Topic: text.Draw(t, "topic"), Origin: rapid.Uint64().Draw(t, "origin"), Seq: rapid.Uint64().Draw(t, "seq"),
 		ExpiresAtMS: rapid.Int64().Draw(t, "expires"), Kind: envelope.Kind(rapid.IntRange(0, 3).Draw(t, "kind")), Drawn: rapid.Bool().Draw(t, "drawn"),
 		Era: rapid.Uint32().Draw(t, "era"), Tracking: rapid.Uint8Range(0, 3).Draw(t, "tracking"), UntilMS: rapid.Int64().Draw(t, "until"),
-		ByRetention: rapid.Bool().Draw(t, "retention"),
+		ByRetention: rapid.Bool().Draw(t, "retention"), Roles: rapid.SliceOfN(rapid.StringN(1, 128, 128), 0, 3).Draw(t, "roles"),
 	}
 	if rapid.Bool().Draw(t, "on behalf") {
 		e.OnBehalf, _ = proto.Marshal(&aetherv1.PrincipalRef{PrincipalType: "user", PrincipalId: text.Draw(t, "principal")})
@@ -50,7 +51,7 @@ func generated(e *envelope.Envelope) *aetherv1.MessageEnvelope {
 		Source:          e.Source, Payload: e.Payload, MessageType: aetherv1.MessageType(e.Type), TimestampMs: e.TimestampMS,
 		Metadata: e.Metadata, Workspace: e.Workspace, MessageId: e.MessageID, Subject: e.Subject, Topic: e.Topic,
 		Origin: e.Origin, OriginSeq: e.Seq, ExpiresAtMs: e.ExpiresAtMS, Kind: aetherv1.MessageEnvelope_Kind(e.Kind), MessageIdDrawn: e.Drawn, WorkspaceEra: e.Era,
-		Tracking: aetherv1.TrackingMode(e.Tracking), TrackedUntilMs: e.UntilMS, ExpiresByRetention: e.ByRetention,
+		Tracking: aetherv1.TrackingMode(e.Tracking), TrackedUntilMs: e.UntilMS, ExpiresByRetention: e.ByRetention, Roles: e.Roles,
 	}
 }
 
@@ -85,6 +86,9 @@ func TestSameAsGenerated(t *testing.T) {
 }
 
 func checkFrame(t *rapid.T, v *envelope.View, e *envelope.Envelope, d envelope.Delivery) {
+	if got := v.Roles(); !slices.Equal(got, e.Roles) {
+		t.Fatalf("the view has the roles %q, want %q", got, e.Roles)
+	}
 	frame := v.AppendFrame(nil, d)
 	if n := v.FrameSize(d); n != len(frame) {
 		t.Fatalf("FrameSize is %d, but the frame has %d bytes", n, len(frame))
@@ -93,7 +97,7 @@ func checkFrame(t *rapid.T, v *envelope.View, e *envelope.Envelope, d envelope.D
 		OnBehalfSubject: onBehalf(e),
 		SourceTopic:     e.Source, Payload: e.Payload, MessageType: aetherv1.MessageType(e.Type), Workspace: e.Workspace,
 		MessageId: e.MessageID, TimestampMs: e.TimestampMS, Topic: e.Topic, DeliveryId: d.ID,
-		Redelivered: d.Redelivered, Subject: e.Subject, Metadata: e.Metadata,
+		Redelivered: d.Redelivered, Subject: e.Subject, Metadata: e.Metadata, Roles: e.Roles,
 	}
 	if d.Known {
 		want.Position = &d.Position

@@ -21,6 +21,7 @@ const (
 	framePosition    = 107
 	frameFailed      = 108
 	frameKey         = 270
+	frameRoles       = 390
 )
 
 // Delivery holds the fields of a frame that do not come from the envelope.
@@ -53,13 +54,17 @@ func (v *View) AppendFrame(dst []byte, d Delivery) []byte {
 	}
 	dst = appendBytes(dst, frameSubject, v.Subject)
 	if v.hasMetadata {
-		dst = v.appendMetadata(dst)
+		dst = v.appendRepeated(dst, fieldMetadata, frameMetadata)
 	}
 	if d.Known {
 		dst = protowire.AppendVarint(appendTag(dst, framePosition, varintType), d.Position)
 	}
 	dst = appendVarint(dst, frameFailed, uint64(d.Failed))
-	return appendBytes(dst, frameKey, v.explicitKey())
+	dst = appendBytes(dst, frameKey, v.explicitKey())
+	if v.rolesSize > 0 {
+		dst = v.appendRepeated(dst, fieldRoles, frameRoles)
+	}
+	return dst
 }
 
 // FrameSize returns the number of bytes that AppendFrame appends.
@@ -80,7 +85,7 @@ func (v *View) messageSize(d Delivery) int {
 		sizeBytes(frameSubject, v.Subject) +
 		sizeVarint(frameFailed, uint64(d.Failed)) +
 		sizeBytes(frameKey, v.explicitKey()) +
-		v.metadataSize
+		v.metadataSize + int(v.rolesSize)
 	if d.Redelivered || v.Replayed {
 		n += sizeVarint(frameRedelivered, 1)
 	}
@@ -90,9 +95,9 @@ func (v *View) messageSize(d Delivery) int {
 	return n
 }
 
-// appendMetadata copies the encoded map entries. The envelope and the frame differ only in the
+// appendRepeated copies the entries of a map or a list. The envelope and the frame differ only in the
 // field number.
-func (v *View) appendMetadata(dst []byte) []byte {
+func (v *View) appendRepeated(dst []byte, field protowire.Number, frameField uint32) []byte {
 	b := v.raw
 	for len(b) > 0 {
 		num, typ, n := protowire.ConsumeTag(b)
@@ -104,9 +109,9 @@ func (v *View) appendMetadata(dst []byte) []byte {
 		if m < 0 {
 			return dst
 		}
-		if num == fieldMetadata && typ == protowire.BytesType {
+		if num == field && typ == protowire.BytesType {
 			entry, _ := protowire.ConsumeBytes(b)
-			dst = appendLength(appendTag(dst, frameMetadata, bytesType), len(entry))
+			dst = appendLength(appendTag(dst, frameField, bytesType), len(entry))
 			dst = append(dst, entry...)
 		}
 		b = b[m:]

@@ -77,7 +77,7 @@ An error of package ` + "`client`" + ` has one of the codes above, or one of the
 | ` + "`CLIENT_UNKNOWN_OUTCOME`" + ` | The call ended before the gateway responded; the message may have been stored. Retry with the same message id. |
 | ` + "`CLIENT_GAVE_UP`" + ` | The context of a blocking call ended; its error is in the chain. |
 | ` + "`CLIENT_CLOSED`" + ` | The client was closed. |
-| ` + "`CLIENT_NO_REPLY`" + ` | A Request ended before its reply arrived; the request itself may have been stored and processed. |
+| ` + "`CLIENT_NO_REPLY`" + ` | A Request ended before its reply arrived; the request itself may have been stored and processed. If the receiver has dropped the request, the error has its reason, and is not retryable. |
 | ` + "`CLIENT_CALL_FAILED`" + ` | A call failed; the message is the handler's error. |
 | ` + "`CLIENT_CALL_CANCELLED`" + ` | A call was cancelled. |
 | ` + "`CLIENT_NEEDS_INPUT`" + ` | A call waits for the caller's reply; the message is the question. |

@@ -38,7 +38,8 @@ var exemptTables = map[string]string{
 	"api_keys": byOperator, "call_successors": byOperator, "revocations": byOperator, "rules": byOperator, "agent_controls": byOperator, "implementations": byOperator,
 	"gateway_schema_version": byDeployment, "gateway_schema_additions": byDeployment, "settings": byDeployment, "callback_key": byDeployment, "counters": byDeployment, "index_marks": byDeployment,
 	"positions": byAddresses, "notes": byAddresses, "marks": byAddresses, "pools": byAddresses,
-	"segments": byMessages, "retries": byMessages, "message_ids": byMessages,
+	"segments": byMessages, "retries": byMessages, "message_ids": byMessages, "listings": byMessages, "message_copies": byMessages,
+	"copy_marks": byDeployment, "forwarders": byOperator, "message_losses": "one row for each workspace and kind",
 	"members": byTokens, "workspaces": byTokens,
 	"audit": byAudit, "task_waits": byWaits, "file_links": byFileRefs, "task_event_trash": byTasks,
 	"conversations": byTasks, "call_state_bases": byTasks, "call_defaults": byDefaults,
@@ -61,9 +62,13 @@ var countedTables = []string{"tasks", "task_events", "call_steps", "call_failure
 var unguardedWrites = map[string]string{
 	"AppendTaskEvents": "package taskevent calls Meter.ReserveEvents for each batch",
 
+	"AddCopies": byMessages, "AddListing": byMessages, "SetSizes": byMessages, "EraseCopies": byMessages, "ReleaseCopies": byMessages, "RetireCopies": byMessages,
+	"AnnounceForwarders": byOperator, "DefineForwarder": byOperator, "RenameForwarder": byOperator, "ReplaceCopyMark": byDeployment,
+	"AddLosses": "one row for each workspace and kind",
+
 	"AddRule": byOperator, "SetSuccessor": byOperator, "CreateAPIKey": byOperator, "PutImplementation": byOperator, "Revoke": byOperator,
 	"RevokeAPIKey": byOperator, "OverrideMembership": byOperator, "ReplayPosition": byOperator, "ChangeAgentControl": byOperator,
-	"ReplacePlacement": byDeployment, "SettlePlacement": byDeployment, "RememberRetention": byDeployment, "ReplaceTriggerRecord": byOperator,
+	"AddDeadLetterLosses": byTokens, "ReplacePlacement": byDeployment, "SettlePlacement": byDeployment, "RememberRetention": byDeployment, "ReplaceTriggerRecord": byOperator,
 	"BeginSession": byAddresses, "ResumeSession": byAddresses, "TouchSessions": byAddresses, "Commit": byAddresses,
 	"CommitPast": byAddresses, "RewindPositions": byAddresses, "ChangePool": byAddresses, "SwapPool": byAddresses,
 	"AdvanceIndex": byMessages, "ResetIndex": byMessages, "ChangeRetries": byMessages,

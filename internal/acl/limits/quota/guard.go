@@ -183,6 +183,9 @@ func needOfNew(t *store.Task) write {
 	if t.Link == store.LinkChild {
 		return write{t.Workspace, t.Size(), acceptedWork}
 	}
+	if strings.Contains(t.Spec, store.TriggerMark) {
+		return write{t.Workspace, t.Size(), triggeredWork}
+	}
 	return write{t.Workspace, t.Size(), newWork}
 }
 
@@ -317,7 +320,11 @@ func (g guarded) PutCard(ctx context.Context, c store.Card) (store.Card, error) 
 
 // AddFile admits the upload of a handler as accepted work.
 func (g guarded) AddFile(ctx context.Context, f store.File, handledCall string) error {
-	done, err := g.m.reserve(ctx, write{f.Workspace, f.Charge(), handledCall != ""})
+	w := write{f.Workspace, f.Charge(), newWork}
+	if handledCall != "" {
+		w.purpose = acceptedWork
+	}
+	done, err := g.m.reserve(ctx, w)
 	if err != nil {
 		return err
 	}

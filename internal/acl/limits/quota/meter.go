@@ -18,19 +18,28 @@ const (
 )
 
 // purpose selects the limit of a write.
-type purpose bool
+type purpose uint8
 
 const (
-	newWork purpose = false
+	newWork purpose = iota
 	// acceptedWork lets a task finish or an agent connect. It may use the headroom.
-	acceptedWork purpose = true
+	acceptedWork
+	// triggeredWork is a trigger's call. As for accepted work, the backlogs of routes and triggers do not count against it,
+	// because it is what ends them.
+	triggeredWork
 )
 
 // LogUsage reports the bytes that workspaces have in the log. It is safe for concurrent use.
 type LogUsage interface {
-	// MessageBytes does not block.
+	// MessageBytes returns the size of the messages that count. Only the methods with a context block.
 	MessageBytes(workspace string) int64
 	AllMessageBytes() map[string]int64
+	// ForwardedBytes returns the part of MessageBytes for which a route or a trigger waits.
+	ForwardedBytes(workspace string) int64
+	// QuotaFallback returns why finished messages count too, or "".
+	QuotaFallback() string
+	// RecountMessages waits briefly until the figures omit the messages that have been finished lately.
+	RecountMessages(ctx context.Context)
 	DeadLetterBytes(ctx context.Context) (map[string]int64, error)
 }
 
@@ -125,6 +134,9 @@ func (m *Meter) exempt(w write) bool { return m.o.Limit <= 0 || w.workspace == "
 // room returns the bytes that a write's workspace may have in the store. The lock is held.
 func (m *Meter) room(w write) int64 {
 	room := m.o.Limit - m.log.MessageBytes(w.workspace) - m.deadLetters[w.workspace]
+	if w.purpose != newWork {
+		room += m.log.ForwardedBytes(w.workspace)
+	}
 	if w.purpose == acceptedWork {
 		room += Headroom(m.o.Limit)
 	}
@@ -235,7 +247,7 @@ func (m *Meter) rejection(w write) *wireerr.Error {
 	if w.bytes > m.o.Limit {
 		return err
 	}
-	return err.Because(&Shortage{Workspace: w.workspace, Over: func() bool { return m.fits(w) }})
+	return WithFallback(err, m.log.QuotaFallback()).Because(&Shortage{Workspace: w.workspace, Over: func() bool { return m.fits(w) }})
 }
 
 // reservePart is [Meter.reserve] for a part of something that an SDK writes in pieces, and that has reached a total

@@ -62,6 +62,9 @@ func (s *slowStore) write(ctx context.Context, m *Meter, bytes int64) error {
 // fixedLog has the bytes of the workspace "w" in the log.
 type fixedLog struct{ messages, deadLetters atomic.Int64 }
 
+func (*fixedLog) ForwardedBytes(string) int64           { return 0 }
+func (*fixedLog) QuotaFallback() string                 { return "" }
+func (*fixedLog) RecountMessages(context.Context)       {}
 func (l *fixedLog) MessageBytes(workspace string) int64 { return l.AllMessageBytes()[workspace] }
 func (l *fixedLog) AllMessageBytes() map[string]int64 {
 	return map[string]int64{"w": l.messages.Load()}

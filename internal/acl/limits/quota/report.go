@@ -19,6 +19,12 @@ const deadLetterTimeout = time.Second
 // Report returns the current usage of all workspaces that have bytes, also without a limit. While
 // the log is unavailable, it has the last count of the dead letters.
 func (m *Meter) Report(ctx context.Context) (map[string]store.WorkspaceUsage, error) {
+	m.log.RecountMessages(ctx)
+	return m.Estimate(ctx)
+}
+
+// Estimate is [Meter.Report] without a new count of the messages. It can be too high for a workspace that is far from its quota.
+func (m *Meter) Estimate(ctx context.Context) (map[string]store.WorkspaceUsage, error) {
 	all, err := m.o.Store.AllUsage(ctx)
 	if err != nil {
 		return nil, err

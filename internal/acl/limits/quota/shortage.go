@@ -35,3 +35,11 @@ func ShortageOf(err *wireerr.Error) *Shortage {
 
 // Headroom returns the bytes that accepted work may use beyond a quota. The manual calls them the reserve.
 func Headroom(limit int64) int64 { return limit / headroomShare }
+
+// WithFallback adds to a new quota error why finished messages count too. reason may be empty.
+func WithFallback(err *wireerr.Error, reason string) *wireerr.Error {
+	if reason != "" {
+		err.Message += "; finished messages count too, because " + reason
+	}
+	return err
+}

@@ -34,7 +34,7 @@ func (p *Partition) Sent(workspace string, seq uint64, bytes int) {
 		t = p.u.acquire(workspace, false)
 		f.totals[strings.Clone(workspace)] = t
 	}
-	t.bytes.Add(int64(bytes))
+	t.inFlight.Add(int64(bytes))
 	f.sends = append(f.sends, send{seq, t, int64(bytes)})
 }
 
@@ -48,7 +48,7 @@ func (p *Partition) Arrived(seq uint64) {
 
 func (f *inFlight) drop(upTo uint64) {
 	for len(f.sends) > 0 && f.sends[0].seq <= upTo {
-		f.sends[0].total.bytes.Add(-f.sends[0].bytes)
+		f.sends[0].total.inFlight.Add(-f.sends[0].bytes)
 		f.sends = f.sends[1:]
 	}
 }

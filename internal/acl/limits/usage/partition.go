@@ -68,6 +68,7 @@ func (p *Partition) Add(workspace []byte, stampMS int64, position int64, bytes i
 		c = p.cell(s, string(workspace))
 	}
 	c.add(int64(bytes))
+	c.total.arrived.Add(int64(bytes))
 }
 
 // slot returns the slot for a number, and creates it if necessary. With a wrong clock, the number

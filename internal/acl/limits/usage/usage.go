@@ -63,7 +63,9 @@ type Usage struct {
 type total struct {
 	name  string // the workspace, or overflow
 	bytes atomic.Int64
-	cells int // references; the total is dropped at 0; guarded by Usage.mu
+	// arrived counts all bytes that the tails have read, and inFlight those that they have yet to read.
+	arrived, inFlight atomic.Int64
+	cells             int // references; the total is dropped at 0; guarded by Usage.mu
 }
 
 // New returns empty counts. [Usage.Load] reads the saved ones.
@@ -87,16 +89,22 @@ func (u *Usage) Partition(i int) *Partition { return u.parts[i] }
 
 // Of returns how many bytes a workspace has in the log, or in flight from this gateway.
 func (u *Usage) Of(workspace string) int64 {
+	t := u.totalOf(workspace)
+	if t == nil {
+		return 0
+	}
+	return t.inFlight.Load() + t.bytes.Load()
+}
+
+// totalOf returns the total in which a workspace counts, or nil.
+func (u *Usage) totalOf(workspace string) *total {
 	u.mu.RLock()
 	defer u.mu.RUnlock()
 	t := u.totals[workspace]
 	if t == nil && len(u.totals) >= maxWorkspaces {
-		t = u.totals[overflow]
+		return u.totals[overflow]
 	}
-	if t == nil {
-		return 0
-	}
-	return t.bytes.Load()
+	return t
 }
 
 // All returns the bytes of each workspace.
@@ -105,7 +113,7 @@ func (u *Usage) All() map[string]int64 {
 	defer u.mu.RUnlock()
 	all := make(map[string]int64, len(u.totals))
 	for workspace, t := range u.totals {
-		all[workspace] = t.bytes.Load()
+		all[workspace] = t.inFlight.Load() + t.bytes.Load()
 	}
 	return all
 }

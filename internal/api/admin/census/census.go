@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 var (
@@ -31,7 +32,17 @@ type Options struct {
 	DeadLetters *deadletter.Queue
 	// Storage returns what each workspace stores.
 	Storage func(context.Context) (map[string]store.WorkspaceUsage, error)
-	Limits  Limits
+	// EstimateStorage is a cheaper Storage for the periodic check, which is exact only near the quota.
+	EstimateStorage func(context.Context) (map[string]store.WorkspaceUsage, error)
+	Limits          Limits
+	// Addresses returns the last count of each workspace's addresses.
+	Addresses func() map[string]int64
+	// Losses is [store.Losses.Losses].
+	Losses func(context.Context) ([]store.Loss, error)
+	// Holder returns the session that reads an address. It does not block.
+	Holder func(address string) (sessionID string, held bool)
+	// Unserved reports whether an identity or a pool has neither a worker nor a launcher.
+	Unserved func(context.Context, address.Address) bool
 	// HasTrigger reports whether a trigger reads an address. Its events are no backlog unless an engine reads them too.
 	HasTrigger func(address string) bool
 }
@@ -46,7 +57,12 @@ type Census struct {
 	openTasks   reused[[]store.OpenTaskCount]
 	webhooks    reused[[]store.WebhookCount]
 	failures    reused[Failures]
+	unserved    reused[[]Unserved]
+	losses      reused[[]store.Loss]
+	uses        reused[[]NearLimit]
 	limits      Limits
+
+	estimateStorage func(context.Context) (map[string]store.WorkspaceUsage, error)
 
 	mu      sync.Mutex // orders start and Close
 	closing context.Context
@@ -56,14 +72,18 @@ type Census struct {
 
 // New returns a census. It starts nothing.
 func New(o Options) *Census {
-	c := &Census{limits: o.Limits}
+	c := &Census{limits: o.Limits, estimateStorage: o.EstimateStorage}
 	c.closing, c.close = context.WithCancel(context.Background())
 	c.backlogs.owner, c.queues.owner, c.deadLetters.owner = c, c, c
 	c.storage.owner, c.storage.count = c, o.Storage
+	c.losses.owner, c.losses.count = c, o.Losses
+	c.uses.owner = c
+	c.uses.count = func(ctx context.Context) ([]NearLimit, error) { return o.Limits.Uses(ctx, o.Store, o.Addresses()) }
 	c.openTasks.owner, c.webhooks.owner = c, c
 	c.openTasks.count = func(ctx context.Context) ([]store.OpenTaskCount, error) { return o.Store.CountOpenTasks(ctx) }
 	c.webhooks.count = func(ctx context.Context) ([]store.WebhookCount, error) { return o.Store.CountWebhooks(ctx) }
-	c.calls.owner, c.failures.owner = c, c
+	c.calls.owner, c.failures.owner, c.unserved.owner = c, c, c
+	c.unserved.count = func(ctx context.Context) ([]Unserved, error) { return c.countUnserved(ctx, o.Unserved) }
 	c.failures.count = func(ctx context.Context) (Failures, error) { return countFailures(ctx, o.Store) }
 	c.calls.count = func(ctx context.Context) ([]store.CallCount, error) {
 		return o.Store.CallCounts(ctx, time.Now().Add(-Recent))
@@ -73,6 +93,7 @@ func New(o Options) *Census {
 		exact, err := o.Inspector.Survey(ctx, o.Store, func(b inspect.Surveyed) {
 			if onlyTriggers := b.NoEngine && o.HasTrigger != nil && o.HasTrigger(b.Address); !onlyTriggers {
 				r.add(b)
+				r.addByReader(b, o.isClosedWindow(b.Address))
 			}
 		})
 		if err != nil {
@@ -97,6 +118,15 @@ func New(o Options) *Census {
 		return n, err
 	}
 	return c
+}
+
+func (o *Options) isClosedWindow(name string) bool {
+	a, err := address.Parse(name)
+	if err != nil || a.UserID() == "" {
+		return false
+	}
+	_, online := o.Holder(name)
+	return !online
 }
 
 // start runs a count, unless the census is closed.
@@ -143,6 +173,11 @@ func (c *Census) Webhooks(ctx context.Context) ([]store.WebhookCount, time.Time,
 	return c.webhooks.get(ctx)
 }
 
+// Losses returns the totals of lost messages, the latest loss first, and when they were read.
+func (c *Census) Losses(ctx context.Context) ([]store.Loss, time.Time, error) {
+	return c.losses.get(ctx)
+}
+
 // LongestFirst orders task queues by their length, and then by their names.
 func LongestFirst(a, b store.TaskQueue) int {
 	return cmp.Or(cmp.Compare(b.Tasks, a.Tasks), cmp.Compare(a.Workspace, b.Workspace), cmp.Compare(a.Implementation, b.Implementation),
@@ -170,6 +205,8 @@ func (t *Total) add(items, oldestMS int64) {
 // Totals are the sums of a whole deployment.
 type Totals struct {
 	Backlog, Tasks, DeadLetters Total
+	// Awaited and ClosedWindows are the parts of Backlog that [Ranking] describes.
+	Awaited, ClosedWindows Total
 	// Calls is nil if its count has failed.
 	Calls *Calls
 }
@@ -187,6 +224,7 @@ func (c *Census) Totals(ctx context.Context) (t Totals) {
 		t.Backlog.Err = r.uncounted
 		if t.Backlog.Err == nil {
 			t.Backlog.Items, t.Backlog.Queues, t.Backlog.OldestMS = r.Total.Items, r.Total.Queues, r.Total.OldestMS
+			t.Awaited, t.ClosedWindows = r.Awaited, r.ClosedWindows
 		}
 	})
 	all.Go(func() {
@@ -200,5 +238,7 @@ func (c *Census) Totals(ctx context.Context) (t Totals) {
 	n, t.DeadLetters.At, t.DeadLetters.Err = c.deadLetters.get(ctx)
 	t.DeadLetters.Items = int64(n)
 	all.Wait()
+	t.Awaited.At, t.Awaited.Err = t.Backlog.At, t.Backlog.Err
+	t.ClosedWindows.At, t.ClosedWindows.Err = t.Backlog.At, t.Backlog.Err
 	return t
 }

@@ -14,7 +14,9 @@ const provenAfter = 10 * time.Second
 // Failures describes the failing work other than calls.
 type Failures struct {
 	// Tasks has the open and the recently failed tasks of each implementation, without calls and launches.
-	Tasks map[store.Pool]Calls
+	// AllTasks is their sum.
+	Tasks    map[store.Pool]Calls
+	AllTasks Calls
 	// Launches has the latest failure first, and Retried the address with the most messages.
 	Launches []store.FailingLaunch
 	Retried  []store.RetryCount
@@ -32,6 +34,9 @@ func countFailures(ctx context.Context, from store.Census) (f Failures, err erro
 		return f, err
 	}
 	f.Tasks = byPool(tasks)
+	for _, n := range tasks {
+		f.AllTasks = f.AllTasks.plus(n)
+	}
 	f.Launches, err = from.FailingLaunches(ctx, now.Add(-Recent), now.Add(-provenAfter))
 	if err != nil {
 		return f, err

@@ -15,6 +15,7 @@ import (
 const (
 	StoredBytesKey = "limits.stored_bytes_per_workspace"
 	OpenTasksKey   = "tasks.max_open"
+	AddressesKey   = "limits.addresses_per_workspace"
 )
 
 const (
@@ -29,22 +30,26 @@ const (
 	remindPercent = 5
 )
 
-// Limits are those at which a workspace refuses new calls; 0 is no limit.
+// Limits are the configured limits on data that accumulates; 0 is no limit.
 type Limits struct {
-	StoredBytes, OpenTasks int64
+	// At these two, a workspace rejects new calls.
+	StoredBytes, OpenTasks                          int64
+	Addresses, Keys, KeyBytes, Rules, SubjectGrants int64
 }
 
-// NearLimit is a limit that a workspace has nearly or fully used.
+// NearLimit is the use of a limit.
 type NearLimit struct {
 	Workspace, Key string
-	Used, Limit    int64
+	// Holder says what uses the limit, if Workspace is empty.
+	Holder      string
+	Used, Limit int64
 }
 
 // Percent returns the use of the limit, rounded down. It can exceed 100.
 func (n NearLimit) Percent() int64 { return 100 * n.Used / max(n.Limit, 1) }
 
-// Near returns the limits that are near, the fullest first.
-func (l Limits) Near(storage map[string]store.WorkspaceUsage, open []store.OpenTaskCount) (near []NearLimit) {
+// Near returns the limits that are near, the fullest first. uses is a result of [Limits.Uses], or nil.
+func (l Limits) Near(storage map[string]store.WorkspaceUsage, open []store.OpenTaskCount, uses []NearLimit) (near []NearLimit) {
 	check := func(n NearLimit) {
 		if n.Limit > 0 && n.Percent() >= nearPercent {
 			near = append(near, n)
@@ -58,8 +63,11 @@ func (l Limits) Near(storage map[string]store.WorkspaceUsage, open []store.OpenT
 	for _, count := range open {
 		check(NearLimit{Workspace: count.Workspace, Key: OpenTasksKey, Used: count.Tasks, Limit: l.OpenTasks})
 	}
+	for _, use := range uses {
+		check(use)
+	}
 	slices.SortFunc(near, func(a, b NearLimit) int {
-		return cmp.Or(cmp.Compare(b.Percent(), a.Percent()), cmp.Compare(a.Workspace, b.Workspace), cmp.Compare(a.Key, b.Key))
+		return cmp.Or(cmp.Compare(b.Percent(), a.Percent()), cmp.Compare(a.Workspace, b.Workspace), cmp.Compare(a.Key, b.Key), cmp.Compare(a.Holder, b.Holder))
 	})
 	return near[:min(len(near), maxNear)]
 }
@@ -74,10 +82,11 @@ func (c *Census) NearLimits(ctx context.Context) ([]NearLimit, time.Time, error)
 	if err != nil {
 		return nil, at, err
 	}
-	return c.limits.Near(storage, open), at, nil
+	uses, _, err := c.LimitUses(ctx)
+	return c.limits.Near(storage, open, uses), at, err
 }
 
-// LogNearLimits returns the job that warns of near limits. logger may be nil.
+// LogNearLimits returns the job that warns of the near limits that stop new calls. logger may be nil.
 func (c *Census) LogNearLimits(logger *slog.Logger) maintenance.Job {
 	log := &limitLog{census: c, logger: cmp.Or(logger, slog.New(slog.DiscardHandler))}
 	return maintenance.Job{Name: "check the limits of workspaces", Every: checkEvery, Timeout: countTimeout, Run: log.check}
@@ -100,12 +109,12 @@ func (l *limitLog) check(ctx context.Context) error {
 	var storage map[string]store.WorkspaceUsage
 	open, err := l.census.openTasks.count(ctx)
 	if err == nil && l.census.limits.StoredBytes > 0 {
-		storage, err = l.census.storage.count(ctx)
+		storage, err = l.census.estimateStorage(ctx)
 	}
 	if err != nil {
 		return err
 	}
-	near := l.census.limits.Near(storage, open)
+	near := l.census.limits.Near(storage, open, nil)
 	warned := make(map[string]warning, len(near))
 	for _, n := range near {
 		id := n.Workspace + " " + n.Key

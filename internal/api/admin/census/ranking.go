@@ -28,6 +28,9 @@ type Ranking struct {
 	// Incomplete reports that the lists lack backlogs or messages.
 	Incomplete bool
 	Total      Total
+	// ClosedWindows is the part of Total for users' windows that are offline, most of which never return. Awaited is
+	// the rest, without the events that no workflow engine reads.
+	ClosedWindows, Awaited Total
 
 	limit     int
 	uncounted error // why Total is only a lower bound; nil if it is exact
@@ -62,6 +65,16 @@ func (r *Ranking) add(s inspect.Surveyed) {
 		r.BySize, r.Incomplete = slices.Delete(r.BySize, 2*quarter, r.limit), true
 	}
 	r.BySize = append(r.BySize, b)
+}
+
+func (r *Ranking) addByReader(s inspect.Surveyed, closedWindow bool) {
+	switch {
+	case s.Count == 0 || s.NoEngine:
+	case closedWindow:
+		r.ClosedWindows.add(int64(s.Count), s.Oldest.UnixMilli())
+	default:
+		r.Awaited.add(int64(s.Count), s.Oldest.UnixMilli())
+	}
 }
 
 func (r *Ranking) sort() {

@@ -63,10 +63,11 @@ func TestCountersExpire(t *testing.T) {
 		return err == nil && n == 0
 	})
 	u.Leaving = false
+	began := time.Now()
 	if err := m[0].p.Exchange(t.Context(), []*presence.Usage{&u}); err != nil {
 		t.Fatal(err)
 	}
-	if left, err := w.raw.PTTL(t.Context(), "{aether}:0:c:k").Result(); err != nil || left < presence.CounterTTL || left > presence.CounterTTL+time.Second {
+	if left, err := w.raw.PTTL(t.Context(), "{aether}:0:c:k").Result(); err != nil || left+time.Since(began) < presence.CounterTTL || left > presence.CounterTTL+time.Second {
 		t.Errorf("the key's TTL is %v, %v", left, err)
 	}
 }

@@ -1,0 +1,181 @@
+package agent
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"sync"
+
+	"github.com/aether-gateway/gateway/client"
+)
+
+// State is a value of type T that the gateway stores for an agent's address, with the agent's timers.
+//
+// Its handlers run one at a time, and get their messages in order. A handler's changes of the state, its sends, its
+// reply and its timers are stored together, once for each message. If the handler fails, none of them takes effect.
+// A handler can run more than once for a message, so its effects on other systems must be idempotent; see [Tx.Key].
+//
+// T is stored as JSON, and starts as its zero value. The state, the timers and one handler's sends may take 960 KiB.
+type State[T any] struct {
+	agent   *Agent
+	keepers *keepers
+}
+
+// A StateOption changes how [NewState] stores the state.
+type StateOption func(*stateConfig)
+
+// stateConfig is the part of a State that does not depend on its type. It is read-only once the agent runs.
+type stateConfig struct {
+	user   string // "" if the state belongs to no user
+	timers []timerRoute
+}
+
+// ForUser stores the state in that user's scope [client.ScopeUserWorkspace], so that `gateway users export` and
+// `gateway users erase` cover it. The agent then reads the stored key before each handler, to notice an erasure.
+//
+// All agents of the implementation in the workspace share that scope, so each can read and change the states of the
+// others. Do not use ForUser for an agent that runs a user's code.
+//
+// ForUser panics if user is empty.
+func ForUser(user string) StateOption {
+	if user == "" {
+		panic("agent: ForUser needs the id of a user")
+	}
+	return func(config *stateConfig) { config.user = user }
+}
+
+// NewState gives an agent a state, and turns [client.Options.InOrder] on for all its message handlers. So the agent
+// cannot be a pool's worker. NewState panics if the agent has a state already.
+func NewState[T any](a *Agent, opts ...StateOption) *State[T] {
+	if a.configureState != nil {
+		panic("agent: the agent already has a state")
+	}
+	all := &keepers{byClient: map[*client.Client]*keeper{}}
+	for _, opt := range opts {
+		opt(&all.config)
+	}
+	a.configureState = all.configure
+	OnTask(a, timerTaskType, func(ctx context.Context, task *client.TaskRun, order timerOrder) error {
+		return all.of(task.Client()).runTimerTask(ctx, task, order)
+	})
+	return &State[T]{agent: a, keepers: all}
+}
+
+// OnTx is [OnMessage] for a handler that uses the state. If the message is a request, the handler's result is its
+// reply, by the rules of [OnRequest]. Otherwise the result is ignored.
+//
+// If the handler returns [client.Drop], the agent remembers that, and also drops a redelivery of the message. After
+// [client.DeadLetter] it remembers nothing, so that an operator can replay the message.
+func OnTx[T, M, R any](s *State[T], pattern string, handler func(context.Context, *Tx[T], M) (R, error)) {
+	OnMessage(s.agent, pattern, func(ctx context.Context, m *client.Message, value M) error {
+		if err := checkReplyTo(m); err != nil {
+			return err
+		}
+		return s.keepers.of(m.Client()).handleMessage(ctx, m, onDraft(func(ctx context.Context, tx *Tx[T]) error {
+			result, err := handler(ctx, tx, value)
+			if err == nil && m.Metadata[client.ReplyTo] != "" {
+				tx.draft.addReply(result)
+			}
+			return err
+		}))
+	})
+}
+
+// OnTimer handles the timers whose name matches a pattern, which is as in [OnMessage]. The timer is removed when the
+// handler returns nil, unless the handler sets it again.
+//
+// After an error or a panic, the timer fires again, with a backoff from a second to an hour or after
+// [client.RetryAfter]. [client.Drop] and [client.DeadLetter] remove it. Each failure is logged, and fails a task of the
+// type "aether.timer", so that operators see it. Other timers and messages continue meanwhile.
+//
+// Timers fire in a task, so they wait while the agent has [client.Options.MaxTasks] other tasks.
+func (s *State[T]) OnTimer(pattern string, handler func(context.Context, *Tx[T]) error) {
+	config := &s.keepers.config
+	for _, route := range config.timers {
+		if route.pattern == pattern {
+			panic(fmt.Sprintf("agent: the timer %q already has a handler", pattern))
+		}
+	}
+	config.timers = append(config.timers, timerRoute{pattern, mustCompile(pattern), onDraft(handler)})
+}
+
+// draftHandler is a handler without the type of its state.
+type draftHandler func(context.Context, *draft) error
+
+// onDraft gives a handler a fresh copy of the state, so that a failed run leaves nothing behind.
+func onDraft[T any](handler func(context.Context, *Tx[T]) error) draftHandler {
+	return func(ctx context.Context, d *draft) error {
+		tx := &Tx[T]{Message: d.message, Timer: d.timer, draft: d}
+		if d.next.State != nil {
+			var err error
+			tx.State, err = decode[T]("stored state", d.next.State)
+			if err != nil {
+				return err
+			}
+		}
+		err := handler(ctx, tx)
+		if err != nil || d.readOnly {
+			return err
+		}
+		d.next.State, err = encodeState(&tx.State)
+		d.fail(err)
+		return nil
+	}
+}
+
+// encodeState returns nil for the zero value, which needs no storage.
+func encodeState[T any](state *T) (json.RawMessage, error) {
+	encoded, err := encode("state", state)
+	if err != nil {
+		return nil, err
+	}
+	zero, _ := json.Marshal(new(T)) // if only the zero value cannot be encoded, the state differs from it
+	if bytes.Equal(encoded, zero) {
+		return nil, nil
+	}
+	return encoded, nil
+}
+
+// keepers has a keeper for each live client of an agent. It is safe for concurrent use.
+type keepers struct {
+	config stateConfig
+
+	mu       sync.Mutex
+	byClient map[*client.Client]*keeper
+}
+
+func (all *keepers) of(c *client.Client) *keeper {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	k := all.byClient[c]
+	if k == nil {
+		k = newKeeper(c, &all.config)
+		all.byClient[c] = k
+		go func() {
+			k.clearWhenQuiet()
+			all.mu.Lock()
+			defer all.mu.Unlock()
+			delete(all.byClient, c)
+		}()
+	}
+	return k
+}
+
+// configure keeps the program's own hooks.
+func (all *keepers) configure(o *client.Options) {
+	onSession, onClose := o.OnSession, o.OnClose
+	o.InOrder = true
+	o.OnSession = func(ctx context.Context, c *client.Client) {
+		go all.of(c).resume(ctx)
+		if onSession != nil {
+			onSession(ctx, c)
+		}
+	}
+	o.OnClose = func(ctx context.Context, c *client.Client) {
+		all.of(c).clearOutbox(ctx)
+		if onClose != nil {
+			onClose(ctx, c)
+		}
+	}
+}

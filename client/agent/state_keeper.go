@@ -1,0 +1,285 @@
+package agent
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/base/delay"
+)
+
+// Each handler of a State runs in these steps, under the keeper's lock:
+//
+//  1. Read the record if the session is new, and send what remains of its outbox.
+//  2. Run the handler on a draft, unless the record has the message's digest.
+//  3. Create a task for the earliest timer, if the record's task is too late for it.
+//  4. Commit the draft with one compare-and-swap.
+//  5. Send the outbox. Only then is the message acknowledged, or the timer's task completed.
+//
+// A crash before step 4 leaves at most a surplus task. After a later crash, the open message or task launches the
+// agent again, and step 1 finishes the work. The compare-and-swap stops a process that has been superseded.
+
+// stateKey is the stored key. In a user's scope, a slash and the agent's address follow.
+const stateKey = "aether.state"
+
+var (
+	errConflict     = errors.New("another process has changed the stored state")
+	errSessionEnded = errors.New("the message's session has ended, so another process may have handled it")
+
+	retryBackoff = delay.Exponential{First: 100 * time.Millisecond, Max: 10 * time.Second, Jitter: 0.5}
+)
+
+// keeper keeps the record of one client. Its fields below turn, and the methods that do not lock, need the lock.
+type keeper struct {
+	client *client.Client
+	config *stateConfig
+	keys   *client.Keys
+	key    string
+	quiet  *time.Timer // fires when the outbox should be cleared
+
+	turn    chan struct{} // the lock; a wait for it can be cancelled
+	session string        // in which the record was read; "" if it must be read again
+	stored  []byte        // the record as the gateway has it
+	record  record
+	unsent  []*outgoing
+	rate    messageRate
+	// openTask is the timer task that this session has created, or has found to be open.
+	openTask string
+}
+
+func newKeeper(c *client.Client, config *stateConfig) *keeper {
+	k := &keeper{client: c, config: config, key: stateKey, quiet: time.NewTimer(quietSpell), turn: make(chan struct{}, 1)}
+	k.quiet.Stop()
+	space := client.KeySpace{Scope: client.ScopeExclusive}
+	if config.user != "" {
+		space = client.KeySpace{Scope: client.ScopeUserWorkspace, User: config.user}
+		k.key += "/" + c.Address()
+	}
+	k.keys = c.Keys(space)
+	return k
+}
+
+// locked runs a function under the lock.
+func (k *keeper) locked(ctx context.Context, run func() error) error {
+	select {
+	case k.turn <- struct{}{}:
+		defer func() { <-k.turn }()
+		return run()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// transact runs a function on the current record, whose outbox has been sent. It starts again after a conflict.
+func (k *keeper) transact(ctx context.Context, run func() error) error {
+	return k.locked(ctx, func() error {
+		for {
+			if err := k.load(ctx); err != nil {
+				return err
+			}
+			if err := k.flush(ctx); err != nil {
+				return err
+			}
+			err := run()
+			if !errors.Is(err, errConflict) {
+				return err
+			}
+		}
+	})
+}
+
+// resume finishes what an earlier process has left, even if no message arrives. ctx is that of a new session.
+func (k *keeper) resume(ctx context.Context) {
+	err := k.transact(ctx, func() error { return k.repairTask(ctx) })
+	if err != nil && ctx.Err() == nil && !k.closing() {
+		k.client.Logger().Error("the agent cannot resume its stored state", "identity", k.client.Address(), "error", err)
+	}
+}
+
+// handleMessage returns the message's result.
+func (k *keeper) handleMessage(ctx context.Context, m *client.Message, handler draftHandler) error {
+	return k.transact(ctx, func() error {
+		switch {
+		case m.SessionEnded() && !ParseAddress(m.Topic).isBroadcast():
+			// A successor may have handled it, and so many later messages that its digest has gone.
+			return client.Postpone(errSessionEnded)
+		case k.record.remembers(handled, m.Key()):
+			return nil
+		case k.record.remembers(dropped, m.Key()):
+			return client.Drop(errors.New("the handler has dropped this message before"))
+		}
+		d := &draft{keeper: k, message: m, key: m.Key(), next: k.record.successor(), trace: client.WithTraceOf(ctx)}
+		err := handler(ctx, d)
+		switch {
+		case err == nil:
+			return k.finishMessage(ctx, d)
+		case client.IsDrop(err) && !d.readOnly:
+			if failure := k.commitMessage(ctx, k.record.successor(), dropped, m); failure != nil {
+				return failure
+			}
+		}
+		return err
+	})
+}
+
+// finishMessage stores and sends the draft of a handler that has succeeded.
+func (k *keeper) finishMessage(ctx context.Context, d *draft) error {
+	if err := d.check(); err != nil {
+		// An encoder's error can quote the state. tasks.hide_errors hides a DeadLetter that is wrapped.
+		return fmt.Errorf("nothing is stored: %w", client.DeadLetter(err))
+	}
+	if d.readOnly {
+		k.unsent = d.next.Outbox
+	} else if err := k.commitMessage(ctx, d.next, handled, d.message); err != nil {
+		return err
+	}
+	if err := k.flush(ctx); err != nil {
+		return err
+	}
+	if d.reply != nil && d.reply.denial != nil {
+		return fmt.Errorf("the request is handled, but the reply cannot be sent: %w", client.DeadLetter(d.reply.denial))
+	}
+	return nil
+}
+
+func (k *keeper) commitMessage(ctx context.Context, next record, o outcome, m *client.Message) error {
+	if m.ID != "" { // messages without an id cannot be told apart
+		next.remember(o, m.Key(), k.rate.digestLimit(time.Now()))
+	}
+	return k.commit(ctx, next, "")
+}
+
+// load reads the record, unless the copy in memory is current. A user's record can be erased at any time.
+func (k *keeper) load(ctx context.Context) error {
+	session := k.client.Session().ID
+	if session == k.session && k.config.user == "" {
+		return nil
+	}
+	if session != k.session {
+		k.session, k.openTask = "", ""
+	}
+	var stored []byte
+	err := k.persist(ctx, "reading the state", func() (err error) {
+		stored, err = k.keys.Get(ctx, k.key)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	if !bytes.Equal(stored, k.stored) {
+		r, err := parseRecord(stored)
+		if err != nil {
+			return err
+		}
+		k.stored, k.record, k.unsent = stored, r, r.Outbox
+		k.rate = messageRate{began: time.Now(), inherited: len(r.Digests) / digestSize}
+	}
+	k.session = session
+	return nil
+}
+
+// commit stores the next record with a task for its timers. running is the timer task that makes the commit, or "".
+func (k *keeper) commit(ctx context.Context, next record, running string) error {
+	former := next.Task
+	if err := k.scheduleTask(ctx, &next, running); err != nil {
+		return err
+	}
+	mayBeStored, err := k.swap(ctx, next)
+	switch {
+	case next.Task == former:
+	case !mayBeStored:
+		k.cancelTask(ctx, next.Task.ID)
+	case err == nil && former.ID != running: // the running task must stay open until the outbox is sent
+		k.cancelTask(ctx, former.ID)
+	}
+	return err
+}
+
+// swap replaces the record. It repeats a write whose outcome is unknown, and recognises its own bytes.
+func (k *keeper) swap(ctx context.Context, next record) (mayBeStored bool, _ error) {
+	value, err := json.Marshal(next)
+	if err != nil {
+		return false, err
+	}
+	err = k.persist(ctx, "storing the state", func() error {
+		swapped, found, err := k.keys.Swap(ctx, k.key, k.stored, value, next.ttl())
+		if err == nil && !swapped && !bytes.Equal(found, value) {
+			return errConflict
+		}
+		mayBeStored = mayBeStored || err == nil || temporary(err)
+		return err
+	})
+	if err != nil {
+		k.session = ""
+		return mayBeStored, err
+	}
+	k.stored, k.record, k.unsent = value, next, next.Outbox
+	return true, nil
+}
+
+// persist waits out the temporary failures of a request, such as an outage or a full workspace. If ctx ends or the
+// client closes first, its error costs the message no try.
+func (k *keeper) persist(ctx context.Context, what string, request func() error) error {
+	for failures := 0; ; failures++ {
+		err := request()
+		if err == nil {
+			return nil
+		}
+		err = fmt.Errorf("%s: %w", what, err)
+		switch {
+		case ctx.Err() != nil || k.ended():
+			return client.Postpone(err)
+		case !temporary(err):
+			return err
+		}
+		k.client.Logger().Warn("the agent waits, and retries a request", "identity", k.client.Address(), "error", err)
+		if !k.sleep(ctx, retryBackoff.Delay(failures)) {
+			return client.Postpone(err)
+		}
+	}
+}
+
+// temporary reports whether the same request may succeed later.
+func temporary(err error) bool {
+	e, ok := errors.AsType[*client.Error](err)
+	if !ok {
+		return false
+	}
+	switch e.Code {
+	case client.CodeUnknownOutcome, client.CodeNotSent, client.CodeUnavailable, client.CodePublishFailed, client.CodeInternal, client.CodeQuotaExceeded:
+		return true
+	}
+	return e.Retryable
+}
+
+// sleep reports false if ctx ends or the client closes first.
+func (k *keeper) sleep(ctx context.Context, d time.Duration) bool {
+	if d <= 0 {
+		return true
+	}
+	select {
+	case <-time.After(d):
+		return true
+	case <-ctx.Done():
+	case <-k.client.Closing():
+	}
+	return false
+}
+
+func (k *keeper) closing() bool { return isClosed(k.client.Closing()) }
+
+// ended reports whether the client has ended. Its requests then fail with the cause of that end, whatever its code.
+func (k *keeper) ended() bool { return k.client.Err() != nil || isClosed(k.client.Done()) }
+
+func isClosed(signal <-chan struct{}) bool {
+	select {
+	case <-signal:
+		return true
+	default:
+		return false
+	}
+}

@@ -1,0 +1,155 @@
+package agent
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+	"unicode/utf8"
+
+	"github.com/google/uuid"
+
+	"github.com/aether-gateway/gateway/client"
+)
+
+// maxTimerName is in bytes.
+const maxTimerName = 256
+
+// Tx is one run of a handler of a [State]. What the handler does with it takes effect when the handler has returned
+// nil. It is not safe for concurrent use, and is invalid after the handler has returned.
+//
+// Its methods return no errors. After an invalid argument, nothing takes effect: the message becomes a dead letter
+// with the cause, or the timer fails.
+type Tx[T any] struct {
+	// State is the handler's own copy of the state, which it may change.
+	State T
+	// Message is nil in a timer's handler. Return the handler's result instead of calling its Ack, Nack or Reply.
+	Message *client.Message
+	// Timer is the name of the timer that fires, or "" in a message's handler.
+	Timer string
+
+	draft *draft
+}
+
+// Client returns the agent's client. What the handler does with it happens at once, and again if the handler runs again.
+func (tx *Tx[T]) Client() *client.Client { return tx.draft.keeper.client }
+
+// Key is an idempotency key, for example for [CreateTask]. It is the same in every run for one message, or for one
+// firing of a timer.
+func (tx *Tx[T]) Key() string { return tx.draft.key }
+
+// Send sends a value as JSON once the state is stored. Messages to one address keep their order. The agent waits out
+// temporary failures, and handles nothing else meanwhile. It logs and skips a message that the gateway denies.
+// The options cannot track the send.
+func (tx *Tx[T]) Send(to, subject string, value any, opts ...client.SendOption) {
+	tx.draft.addSend("payload", to, value, append([]client.SendOption{client.WithSubject(subject)}, opts...))
+}
+
+// SetTimer sets or moves the timer of that name, which needs a handler from [State.OnTimer]. The timer launches an
+// agent that is offline. A time in the past means now.
+func (tx *Tx[T]) SetTimer(name string, at time.Time) {
+	d := tx.draft
+	switch {
+	case name == "" || len(name) > maxTimerName || !utf8.ValidString(name):
+		d.fail(invalid("a timer's name must have 1 to %d bytes of UTF-8", maxTimerName))
+	case d.keeper.config.timerHandler(name) == nil:
+		d.fail(errNoTimerHandler(name))
+	default:
+		roundedUp := at.Add(time.Millisecond - 1).UnixMilli()
+		d.next.Timers[name], d.changesTimers = timer{At: roundedUp, ID: uuid.NewString()}, true
+	}
+}
+
+// StopTimer removes a timer, if it is set.
+func (tx *Tx[T]) StopTimer(name string) {
+	delete(tx.draft.next.Timers, name)
+	tx.draft.changesTimers = true
+}
+
+// TimerTime returns when a timer will fire, and whether it is set.
+func (tx *Tx[T]) TimerTime(name string) (at time.Time, set bool) {
+	t, set := tx.draft.next.Timers[name]
+	if !set {
+		return time.Time{}, false
+	}
+	return time.UnixMilli(t.At), true
+}
+
+// Delete resets the state to its zero value, and stops all timers. The stored key of such a state expires after a
+// week. Until then, the agent still recognises a redelivered message.
+func (tx *Tx[T]) Delete() {
+	tx.State = *new(T)
+	clear(tx.draft.next.Timers)
+	tx.draft.changesTimers = true
+}
+
+// ReadOnly saves the write for a handler that only answers a query. Changes of tx.State are discarded, and the
+// handler must not change timers. The agent does not remember the message, so a redelivery runs the handler again,
+// and repeats its reply and its sends.
+func (tx *Tx[T]) ReadOnly() { tx.draft.readOnly = true }
+
+// draft collects what one run of a handler wants to store.
+type draft struct {
+	keeper  *keeper
+	message *client.Message // or nil
+	timer   string          // or ""
+	key     string
+	next    record
+
+	reply         *outgoing // it is also in next.Outbox
+	readOnly      bool
+	changesTimers bool
+	mistake       error // the first invalid argument
+
+	trace client.SendOption // puts a send into the trace of the handler
+}
+
+func (d *draft) fail(err error) {
+	if d.mistake == nil {
+		d.mistake = err
+	}
+}
+
+// addSend returns nil if the send is invalid. what names the value in an error.
+func (d *draft) addSend(what, to string, value any, opts []client.SendOption) *outgoing {
+	payload, err := encode(what, value)
+	if err != nil {
+		d.fail(err)
+		return nil
+	}
+	encoded, err := d.keeper.client.PrepareSend(to, payload, append(slices.Clip(opts), d.trace)...)
+	if err != nil {
+		d.fail(fmt.Errorf("the %s cannot be sent: %w", what, err))
+		return nil
+	}
+	send := &outgoing{Send: encoded}
+	d.next.Outbox = append(d.next.Outbox, send)
+	return send
+}
+
+// addReply adds the message that [client.Message.Reply] would send.
+func (d *draft) addReply(result any) {
+	m := d.message
+	id := m.Metadata[client.CorrelationID]
+	if id == "" {
+		id = m.ID
+	}
+	correlation := client.WithMetadata(map[string]string{client.CorrelationID: id})
+	d.reply = d.addSend("reply", m.Source, result, []client.SendOption{client.WithType(m.Type), correlation})
+}
+
+// check returns why the draft of a handler that has succeeded cannot be stored, or nil.
+func (d *draft) check() error {
+	switch size := d.next.contentSize(); {
+	case d.mistake != nil:
+		return d.mistake
+	case d.readOnly && d.changesTimers:
+		return errors.New("a handler that calls ReadOnly cannot change timers or delete the state")
+	case !d.readOnly && size > maxContent:
+		return &client.Error{
+			Code:    client.CodePayloadTooLarge,
+			Message: fmt.Sprintf("the state, its timers and the handler's sends take %d bytes; the limit is %d", size, maxContent),
+		}
+	}
+	return nil
+}

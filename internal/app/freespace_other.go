@@ -1,0 +1,7 @@
+//go:build !(darwin || linux)
+
+package app
+
+import "errors"
+
+func freeSpace(string) (int64, error) { return 0, errors.ErrUnsupported }

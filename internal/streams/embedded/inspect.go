@@ -1,0 +1,29 @@
+package embedded
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+
+	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
+	"github.com/aether-gateway/gateway/internal/streams"
+)
+
+// StoredBytes returns about the size of all entries in a file, which may be read-only or have no log.
+func StoredBytes(ctx context.Context, file *sqlitefile.File) (bytes int64, err error) {
+	var hasLog bool
+	err = file.Read().QueryRowContext(ctx, "select count(*) from sqlite_schema where name = 'log_partition'").Scan(&hasLog)
+	if err == nil && hasLog {
+		err = file.Read().QueryRowContext(ctx, "select coalesce(sum(bytes), 0) from log_partition").Scan(&bytes)
+	}
+	return bytes, err
+}
+
+// ReadFirst returns the oldest entry of a partition, or the zero value if it has none. The file may be read-only.
+func ReadFirst(ctx context.Context, file *sqlitefile.File, partition int) (e streams.Entry, err error) {
+	err = file.Read().QueryRowContext(ctx, sqlFor(partition).first).Scan(&e.Offset, &e.Data)
+	if errors.Is(err, sql.ErrNoRows) {
+		return e, nil
+	}
+	return e, err
+}

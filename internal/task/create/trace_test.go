@@ -1,0 +1,28 @@
+package create
+
+import (
+	"testing"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+func TestTraceThatATaskContinues(t *testing.T) {
+	t.Parallel()
+	const inherited, chosen = "00-0123456789abcdef0123456789abcdef-0000000000000001-01", "00-0123456789abcdef0123456789abcdef-0000000000000002-01"
+	metadata := map[string]string{"traceparent": chosen}
+	for name, c := range map[string]struct {
+		request *aetherv1.CreateTaskRequest
+		want    string
+	}{
+		"that of the handler": {&aetherv1.CreateTaskRequest{Traceparent: inherited}, inherited},
+		"malformed":           {&aetherv1.CreateTaskRequest{Traceparent: "00-1"}, ""},
+		"the metadata":        {&aetherv1.CreateTaskRequest{Traceparent: inherited, Metadata: metadata}, chosen},
+		"a call's option":     {&aetherv1.CreateTaskRequest{Traceparent: inherited, Call: &aetherv1.CallRequest{Traceparent: chosen}}, chosen},
+		"a timer":             {&aetherv1.CreateTaskRequest{Traceparent: inherited, StartAtMs: 1}, ""},
+		"a timer's metadata":  {&aetherv1.CreateTaskRequest{Metadata: metadata, StartAtMs: 1}, chosen},
+	} {
+		if got := traceparentOf(c.request); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,54 @@
+package notify
+
+import (
+	"log/slog"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+func TestEndIsSettledOnceAllItsMessagesAreStoredOrDropped(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		second  *wireerr.Error
+		settled int
+	}{
+		"stored":  {nil, 1},
+		"denied":  {wireerr.New(wireerr.PermissionDenied, "a rule"), 1},
+		"delayed": {wireerr.New(wireerr.Unavailable, "an outage"), 0},
+	} {
+		var pending []func(*wireerr.Error)
+		s := &Service{o: Options{
+			Errors:     taskwire.NewErrors(t.Context(), slog.New(slog.DiscardHandler), nil),
+			MaxPayload: func() int { return 1 << 20 },
+			Emit: func(_ address.Address, _ *envelope.Envelope, done func(*wireerr.Error)) {
+				pending = append(pending, done)
+			},
+		}}
+		s.AnnounceEnd(&store.Task{ID: "task", Workspace: "w", Creator: "ag::w::boss::1", State: store.TaskCompleted, Spec: `{"notify":true,"done":{}}`})
+		if len(pending) != 2 {
+			t.Fatalf("%d messages, want one for the creator and one event", len(pending))
+		}
+		pending[0](nil)
+		if len(s.settled.take()) != 0 {
+			t.Errorf("%s: the end is settled while a message is unconfirmed", name)
+		}
+		pending[1](c.second)
+		if got := len(s.settled.take()); got != c.settled {
+			t.Errorf("%s: %d settled ends, want %d", name, got, c.settled)
+		}
+	}
+}
+
+func TestEndWithoutMessagesCostsNoWrite(t *testing.T) {
+	t.Parallel()
+	s := &Service{o: Options{Emit: func(address.Address, *envelope.Envelope, func(*wireerr.Error)) { t.Error("a message is sent") }}}
+	s.AnnounceEnd(&store.Task{ID: "task", State: store.TaskCompleted})
+	if len(s.settled.take()) != 0 {
+		t.Error("the next tick would delete an end that was never stored")
+	}
+}

@@ -1,0 +1,8 @@
+-- +goose Up
+-- Unfinished messages are copied and counted in the order of the log. Events are left out,
+-- because their segments stay when they are finished.
+create index segments_by_position on segments (part, first_position, address)
+	where substr(address, 1, 7) <> 'event::';
+
+-- +goose Down
+drop index segments_by_position;
