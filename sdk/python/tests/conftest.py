@@ -4,6 +4,7 @@ import os
 
 import pytest
 
+from aether import _shutdown
 from gateway import Gateway
 from world import World
 
@@ -55,6 +56,13 @@ async def no_leaks():
     gc.collect()
     # Python 3.14 also reports the cancellation of a handler's own `shield(gather(...))`.
     assert not [p for p in problems if p["message"] != SHIELDED_CANCELLATION]
+
+
+@pytest.fixture
+def patient_close(monkeypatch):
+    """Lets a client whose time is up wait for a slow gateway to read its last frames."""
+    monkeypatch.setattr(_shutdown, "_HANDOVER_TIMEOUT", 60)
+    monkeypatch.setattr(_shutdown, "_LEAVE_TIMEOUT", 60)
 
 
 @pytest.fixture

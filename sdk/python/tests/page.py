@@ -25,10 +25,17 @@ UUID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 RUNNABLE = re.compile(r"bin/gateway|\.venv/bin/python|\b(node|kill)\b")
 # The test's environment has the packages.
 INSTALLATION = re.compile(r"^.*(pip install|npm ci).*\n", re.M)
-# Whether `gateway call` prints this line depends on how fast the agent starts.
-QUEUED = "gateway: the call is queued;"
+# Commands and SDKs print these lines only if the gateway or the agent keeps them waiting.
+WAITING_HINT = re.compile(
+    r"^waiting for the gateway at "  # Each command that connects as a client.
+    r"|^gateway: the call is queued;"  # `gateway call`.
+    r"|call \S+ waits; check its address: "  # Python and TypeScript.
+    r"|a call waits for its target; check the address"  # Go.
+)
 # `gateway connect` prints this to its standard error, and a waiting message may overtake it.
 CONNECTED = "connected as "
+# In seconds, for a whole page, which may compile a program or start a dozen one after another.
+PAGE_HANG_GUARD = 600
 GO_LISTING = re.compile(r'// After "go build (\w+)\.go", run \./\1 in place of "python \1\.py"\.\n')
 DEFAULT_HTTP = "127.0.0.1:8080"
 SECOND_USERS = {"alice": "bert", "ann": "eve"}
@@ -141,7 +148,7 @@ class Reader:
             command, _, shown = exchange.partition("\n")
             shell.type(f"{{ {self._with_real_ids(command)}\n}} 2>&1\n")
             output = await shell.wait()
-            kept = [line for line in lines(output) if not line.startswith(QUEUED)]
+            kept = [line for line in lines(output) if not WAITING_HINT.search(line)]
             printed = "\n".join(sorted(kept, key=lambda line: not line.startswith(CONNECTED)))
             for example, real in zip(UUID.findall(shown), UUID.findall(printed), strict=False):
                 self._real_ids.setdefault(example, real)

@@ -350,6 +350,7 @@ async def test_close_finishes_running_calls_and_leaves_new_ones(world):
     assert [await running.text(), await queued.text()] == ["old process", "new process"]
 
 
+@pytest.mark.usefixtures("patient_close")
 async def test_forced_close_fails_running_calls(world):
     agent, user = await world.agent(), await world.user()
 

@@ -70,7 +70,6 @@ def shop(world, monkeypatch):
 def test_every_snippet_has_a_test():
     assert {heading: len(snippets) for heading, snippets in SNIPPETS.items()} == {
         "Example": 2,
-        "Calls": 2,
         "Messages": 1,
         "Tasks": 1,
         "Notices": 1,
@@ -95,22 +94,6 @@ async def test_example_and_blocking_script(shop, monkeypatch, capsys):
     assert capsys.readouterr().out == f"{answer}{answer}\n{answer}\n{answer}{answer}\n"
 
 
-async def test_question(world, shop, capsys):
-    handler, caller = SNIPPETS["Calls"]
-    agent = await world.connect(identity=BILLING)
-    serving = asyncio.create_task(run(handler, {"client": agent, "model": Model()}))
-    for user, token in zip(USERS, shop[1:], strict=True):
-        names = {
-            "client": await world.connect(user=user, token=token),
-            "input": {"Which account?": f"savings of {user}"}.get,
-        }
-        await run(caller, names)
-        assert capsys.readouterr().out == f"Nothing for: savings of {user}"
-        assert await names["again"].text() == f"Nothing for: savings of {user}"
-    await agent.close()
-    await serving
-
-
 @pytest.mark.parametrize(("version", "audits"), [(1, 0), (2, 2)])
 async def test_step_of_a_later_version(world, version, audits):
     [snippet], audited = excerpts("changing-code.md"), []
@@ -125,7 +108,7 @@ async def test_step_of_a_later_version(world, version, audits):
 
 
 async def test_concurrent_steps_in_a_replay(world):
-    [snippet] = excerpts("replay.md")
+    [snippet] = [code for code in excerpts("resumable.md") if code.startswith("async def quote")]
     names = {"asyncio": asyncio, "look_up": {"tea": 3, "milk": 1}.pop}  # A second lookup fails.
     await run(snippet, names)
     agent = await world.serving(names["quote"], strict=True)
@@ -136,7 +119,7 @@ async def test_concurrent_steps_in_a_replay(world):
 
 
 async def test_upload_with_curl(world, shop, tmp_path):
-    [command] = excerpts("files.md")
+    [command] = excerpts("conversations.md")
     command = command.replace(DEFAULT_HTTP, world.gateway.http_addr).replace("/demo/", "/shop/")
     await world.connect(identity=BILLING)
     uploads = []

@@ -141,12 +141,13 @@ def test_tester_finds_a_message_that_differs_in_a_replay(agent_tester):
 
 async def test_report_is_checked_and_stays_out_of_the_history(world):
     async def handle(call):
-        for wrong in (50, -1, float("nan"), "0.5"):
+        for wrong in (float("nan"), "0.5"):
             with pytest.raises(aether.InvalidArgument):
                 await call.report(wrong)
         with pytest.raises(aether.InvalidArgument, match="send needs a call that began"):
             await call.send(call.caller, "", key="k")
-        await call.report(1)
+        for completion in (1, 50, -1):  # Those outside the range are clamped.
+            await call.report(completion)
         return ",".join(message.role for message in await call.history())
 
     user, agent = await world.user(), await world.serving(handle, resumable=False)

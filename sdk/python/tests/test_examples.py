@@ -7,7 +7,7 @@ import sys
 import pytest
 
 from gateway import ROOT
-from page import reader_in
+from page import PAGE_HANG_GUARD, reader_in
 from shell import install, install_go_module
 
 EXAMPLES = ROOT / "examples/python"
@@ -43,6 +43,7 @@ async def test_shout_answers_and_stops_at_sigterm(world, python):
     assert await agent.wait() == 0
 
 
+@pytest.mark.timeout(PAGE_HANG_GUARD)
 async def test_readme_message_launches_an_agent_whose_task_reports(program, tmp_path):
     printed = re.search(r"```go\n(.*?)```", README, re.DOTALL)[1]
     assert (ROOT / "examples/reporter/main.go").read_text().endswith(printed)
@@ -57,16 +58,7 @@ async def test_readme_message_launches_an_agent_whose_task_reports(program, tmp_
         await reader.check(
             f"$ bin/gateway tasks watch {task} | grep -m1 -o 'wrote page.*'\nwrote page … of 20…"
         )
+        await reader.run("kill -9 $(pgrep -P $launcher -x reporter)\n")
+        retried = "bin/gateway tasks list | grep -q ' running .* 2[ /]'"
+        await reader.check(f"$ until {retried}; do sleep 0.2; done; echo retried\nretried")
         await reader.run("kill -9 $launcher\n")
-
-
-async def test_readme_agent_survives_a_crash_during_its_approval(program, tmp_path):
-    printed = re.search(r"```python\n(.*?)```", README, re.DOTALL)[1]
-    assert printed.split() == (EXAMPLES / "refund.py").read_text().split()
-    install(program, tmp_path)
-    (tmp_path / "examples").symlink_to(ROOT / "examples")
-    example = re.search(r"\n## A call that survives a crash\n(.*?)\n## ", README, re.DOTALL)[1]
-    async with reader_in(tmp_path) as reader:
-        await reader.run("bin/gateway dev &\n")
-        await reader.follow(example)
-        await reader.repeat(example)

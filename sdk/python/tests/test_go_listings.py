@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from gateway import ROOT
-from page import parse, reader_in
+from page import PAGE_HANG_GUARD, parse, reader_in
 from shell import install, install_go_module
 
 INDEX = (ROOT / "docs/README.md").read_text()
@@ -62,6 +62,7 @@ def programs(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return module / "programs"
 
 
+@pytest.mark.timeout(PAGE_HANG_GUARD)
 @pytest.mark.parametrize("guide", GUIDES)
 async def test_listing(guide: str, program: str, programs: Path, tmp_path: Path) -> None:
     install(program, tmp_path)

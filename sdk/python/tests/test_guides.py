@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from gateway import ROOT
-from page import parse, reader_in
+from page import PAGE_HANG_GUARD, parse, reader_in
 from shell import install, install_go_module, install_node_modules
 
 INDEX = (ROOT / "docs/README.md").read_text()
@@ -17,31 +17,30 @@ GUIDES = {
     if "[Start a gateway](../README.md#running-the-examples)" in guide.read_text()
 }
 # The sections before this one are about the project of `gateway new`.
-GUIDES["companies"] = GUIDES["companies"].partition("\n## Choosing approvers with a function\n")[2]
+GUIDES["chat"] = GUIDES["chat"].partition("\n## Choosing approvers with a function\n")[2]
+# test/protocols/a2a/demonstration_test.go runs the script before this section.
+GUIDES["join"] = GUIDES["join"].partition("\n## HTTP proxy\n")[2]
 
 
 # The code blocks that `Reader` does not run: their number, and the test that does.
 RUN_ELSEWHERE = {
-    "build/application.md": (6, "docs/application_test.go"),
     "build/browsers.md": (3, "web/sdk/test/snippets.test.ts"),
     "build/changing-code.md": (1, "sdk/python/tests/test_docs.py"),
-    "build/chat.md": (4, "test/packages/guides_test.go"),
-    "build/companies.md": (5, "test/packages/guides_test.go"),
-    "build/files.md": (1, "sdk/python/tests/test_docs.py"),
-    "build/frameworks.md": (6, "sdk/python/tests/stories/test_guide_excerpts.py"),
+    "build/chat.md": (7, "test/packages/guides_test.go"),
+    "build/conversations.md": (1, "sdk/python/tests/test_docs.py"),
+    "build/frameworks.md": (5, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/langgraph.md": (2, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/openai-agents.md": (1, "sdk/python/tests/stories/test_guide_excerpts.py"),
-    "build/python.md": (9, "sdk/python/tests/test_docs.py"),
+    "build/python.md": (7, "sdk/python/tests/test_docs.py"),
     "build/recipes.md": (9, "sdk/python/tests/test_recipes.py"),
-    "build/replay.md": (1, "sdk/python/tests/test_docs.py"),
-    "build/resumable.md": (3, "sdk/python/tests/stories/test_guide_excerpts.py"),
-    "build/sdk-go.md": (10, "docs/sdkgo_test.go"),
+    "build/resumable.md": (4, "sdk/python/tests/stories/test_guide_excerpts.py"),  # And test_docs.
+    "build/sdk-go.md": (7, "docs/sdkgo_test.go"),
+    "build/state.md": (4, "docs/state_test.go"),
     "build/testing.md": (1, "docs/application_test.go"),
     "build/tokens.md": (1, "docs/application_test.go"),
-    "build/typescript.md": (6, "web/sdk/test/snippets.test.ts"),  # The worker: readme.test.ts.
+    "build/typescript.md": (4, "web/sdk/test/snippets.test.ts"),  # The worker: readme.test.ts.
     "integrate/a2a.md": (1, "test/protocols/a2a/guide_test.go"),
     "integrate/grpc.md": (9, "test/protocols/grpc/examples_test.go"),
-    "integrate/join.md": (1, "test/protocols/a2a/demonstration_test.go"),
 }
 # The same for the programs of the reference pages.
 PROGRAMS = ("go", "js", "python", "ts", "tsx")
@@ -62,6 +61,7 @@ def test_each_example_runs() -> None:
         assert Path(guide).name in (ROOT / test).read_text()
 
 
+@pytest.mark.timeout(PAGE_HANG_GUARD)
 @pytest.mark.parametrize("guide", GUIDES)
 async def test_example(guide: str, program: str, tmp_path: Path) -> None:
     page = GUIDES[guide]
@@ -91,6 +91,7 @@ def test_each_program_of_the_reference_runs() -> None:
         assert page in (ROOT / test).read_text()
 
 
+@pytest.mark.timeout(PAGE_HANG_GUARD)
 async def test_tracing(program: str, tmp_path: Path) -> None:
     install(program, tmp_path)
     pip = ".venv/bin/python -m pip install --quiet --no-deps --no-compile --target packages"

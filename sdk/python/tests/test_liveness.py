@@ -10,8 +10,8 @@ import pytest
 import aether
 from aether._base import time as clocks
 from aether._calls import transfer
-from aether._calls.confirmation import Confirmation
 from aether._connection import liveness
+from aether._connection.confirmation import Confirmation
 from aether._worker.turn import Turn
 
 FREEZING_WORKER = """

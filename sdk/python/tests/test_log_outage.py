@@ -91,3 +91,67 @@ async def test_end_of_the_client_reports_a_waiting_post_at_once(monkeypatch):
     assert [type(notice.error) for notice in outage.notices] == [aether.UnknownOutcome]
     await outage.advance(2)
     assert len(outage.notices) == 1
+
+
+async def post_many(outage, **first_options):
+    """Starts 1,500 posts, and returns how many have returned after a second."""
+    posts = [
+        asyncio.create_task(outage.sender.post("a", f"{i:04}", first_options if i < 1024 else {}))
+        for i in range(1500)
+    ]
+    await outage.advance(1)
+    return sum(post.done() for post in posts)
+
+
+@pytest.mark.parametrize(
+    ("options", "returned"),
+    [({}, [1500]), ({"max_pending": 1024}, [1024]), ({"pending_bytes": 75_000}, range(1100, 1400))],
+)
+async def test_posts_overflow_during_an_outage(monkeypatch, options, returned):
+    outage = Outage(monkeypatch, **options)
+    assert await post_many(outage) in returned
+    outage.sender.detach()
+    outage.sender.attach(outage.link)
+    outage.code, outage.blocked_from = "", 0
+    while frames := outage.sender.outgoing(outage.link):
+        for frame in frames:
+            outage.answer(pb.UpstreamMessage.FromString(frame).send)
+    assert len(outage.stored) == 1024
+    await outage.advance(5)
+    assert (outage.stored, outage.notices) == ([b"%04d" % i for i in range(1500)], [])
+
+
+@pytest.mark.parametrize(("first_options", "failed"), [({}, 1500), ({"timeout": 3600}, 476)])
+async def test_buffered_posts_fail_after_two_minutes(monkeypatch, first_options, failed):
+    outage = Outage(monkeypatch, "ERR_UNAVAILABLE")
+    await post_many(outage, **first_options)
+    outage.now += 117
+    await outage.advance(1)
+    assert not outage.notices
+    await outage.advance(4)
+    assert [notice.error.code for notice in outage.notices] == ["ERR_UNAVAILABLE"] * failed
+    outage.sender.finish(aether.Closed("the client is closed"))
+
+
+async def test_close_waits_for_buffered_posts_and_reports_them(monkeypatch):
+    outage, reason = Outage(monkeypatch), aether.Closed("the client is closed")
+    await post_many(outage)
+    assert len(outage.sender.close(reason)) == 1500
+    outage.sender.finish(reason)
+    assert len(outage.notices) == 1500
+
+
+@pytest.mark.parametrize(
+    ("waits", "behind_post", "warnings"), [(False, False, 1), (False, True, 1), (True, False, 0)]
+)
+async def test_log_names_wait_for_log_once(monkeypatch, caplog, waits, behind_post, warnings):
+    outage = Outage(monkeypatch, wait_for_log=waits)
+    results = []
+    for to in "ab":
+        if behind_post:
+            await outage.sender.post(to, "1", {})
+        results.append((await outage.sender.submit(to, "2", {})).result)
+        await outage.advance(125)
+        outage.blocked_from = 0
+    assert all("wait_for_log" not in result.exception().message for result in results)
+    assert caplog.text.count("wait_for_log=True") == warnings

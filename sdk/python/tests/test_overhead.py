@@ -9,8 +9,7 @@ import pytest
 
 import aether
 from aether import proto as pb
-from aether._calls import confirmation
-from aether._connection import link
+from aether._connection import confirmation, link
 from world import forever
 
 

@@ -38,7 +38,7 @@ def test_cumulative_ack_follows_nacks_and_stops_at_an_open_delivery():
     for delivery_id, settlement in {5: ACK, 3: ACK, 2: Settlement.drop("no"), 1: ACK}.items():
         log.settle(delivery_id, settlement)
     assert log.flush() == [
-        proto.DeliveryAck(nack=[proto.Nack(delivery_id=2, reason="no")]),
+        proto.DeliveryAck(nack=[proto.Nack(delivery_id=2, reason="no", chosen=True)]),
         proto.DeliveryAck(up_to=3),
         proto.DeliveryAck(ids=[5]),
     ]

@@ -13,10 +13,16 @@ import aether
 
 # The fields that the recorded release lacks, with the values that its pickles must get.
 ADDED_FIELDS: dict[str, dict[str, object]] = {
-    "aether.Options": {"recover": False, "wait_for_log": False},
-    "aether.connect": {"recover": False, "wait_for_log": False},
+    "aether.Options": {"recover": False, "wait_for_log": False, "in_order": False},
+    "aether.connect": {"recover": False, "wait_for_log": False, "in_order": False},
     "aether.Progress": {"age": 0, "attempt": 0},
-    "aether.TaskInfo": {"report_timeout": None, "last_report": None, "viewer": "", "notify": False},
+    "aether.TaskInfo": {
+        "report_timeout": None,
+        "last_report": None,
+        "viewer": "",
+        "notify": False,
+        "start_at": None,
+    },
     "aether.Trigger": {"id": "", "time_ms": 0},
 }
 

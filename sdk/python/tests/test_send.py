@@ -6,7 +6,7 @@ import pytest
 
 import aether
 from aether import notices, proto
-from aether._messages import sender
+from aether._messages import requests, sender
 from world import notice, reconnected, texts
 
 
@@ -246,3 +246,27 @@ async def test_reply_waits_out_an_outage(world, monkeypatch):
     monkeypatch.setattr(sender, "_REPLY_PATIENCE", 0)
     with pytest.raises(aether.Unavailable):
         await message.reply("answer")
+
+
+async def test_long_message_id_is_hashed_as_in_the_other_sdks(world):
+    agent, user = await world.agent(), await world.user()
+    digest = "f696c24ae52af2f9f6d5feaed130d4d13b3cf173ebe41887cfb73d210f77ae87"
+    for given, sent in (("é" * 32, "é" * 32), ("é" * 33, digest)):
+        receipt = await user.send(agent.address, "", message_id=given)
+        assert (receipt.message_id, (await agent.receive()).id) == (sent, sent)
+        assert (await user.send(agent.address, "", message_id=given)).duplicate
+
+
+async def test_request_cycle_is_logged_once(world, monkeypatch, caplog):
+    monkeypatch.setattr(requests, "CYCLE_WARNING_AFTER", requests.CYCLE_WARNING_AFTER - 30)
+    agent, user = await world.agent(), await world.user()
+
+    async def ask_itself(message):
+        if message.text == "start":
+            asked = [agent.request(agent.address, "", timeout=0.05) for _ in range(2)]
+            await asyncio.gather(*asked, return_exceptions=True)
+            await message.reply("")
+
+    agent.on_message(ask_itself)
+    await user.request(agent.address, "start")
+    assert caplog.text.count(f"a request to {agent.address} has no reply") == 1

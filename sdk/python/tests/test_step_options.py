@@ -1,5 +1,6 @@
 """Retries, timeouts and typed results of steps."""
 
+import asyncio
 import dataclasses
 import datetime
 import decimal
@@ -65,9 +66,11 @@ async def test_result_that_cannot_be_stored_is_not_tried_again(world):
 
 async def test_tries_share_their_key_and_leave_only_the_last_output_and_state(world, caplog):
     keys = []
+    options = StepOptions("model", attempts=4, timeout=0.5, backoff=0.001)
 
     async def handle(call):
         async def model():
+            object.__setattr__(options, "timeout", 3600)  # Only the first try has the short limit.
             keys.append(call.step_key)
             await call.write(f"try {len(keys)} ")
             await call.state.put(str(len(keys)), "")
@@ -76,7 +79,7 @@ async def test_tries_share_their_key_and_leave_only_the_last_output_and_state(wo
             if len(keys) == 2:
                 fail()
 
-        await call.step(StepOptions("model", attempts=4, timeout=0.5, backoff=0.001), model)
+        await call.step(options, model)
         return str([key async for key, _ in call.state.items()])
 
     answer = await start(world, handle)
@@ -87,11 +90,12 @@ async def test_tries_share_their_key_and_leave_only_the_last_output_and_state(wo
 
 
 async def test_try_in_a_thread_returns_before_the_next_starts(world):
-    log, proceed = [], threading.Event()
+    log, restarted, proceed = [], threading.Event(), threading.Event()
 
     def slow():
         log.append("start")
         if len(log) > 1:
+            restarted.set()
             proceed.wait()
         time.sleep(0.05)
         log.append("end")
@@ -103,6 +107,7 @@ async def test_try_in_a_thread_returns_before_the_next_starts(world):
         return failed.value.type
 
     assert await (await start(world, handle)).text() == "TimeoutError"
+    assert await asyncio.to_thread(restarted.wait, 60)  # The last try may end before it has begun.
     assert log == ["start", "end", "start"]
     proceed.set()
 

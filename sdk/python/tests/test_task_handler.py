@@ -5,6 +5,7 @@ import os
 import signal
 import sys
 import threading
+from datetime import UTC, datetime
 
 import pytest
 
@@ -75,19 +76,25 @@ async def claimed(user, agent):
 
 
 @pytest.mark.parametrize("resumed", [False, True])
-async def test_sigterm_waits_for_a_claimed_task_and_offers_no_other(world, resumed):
+async def test_sigterm_waits_for_a_claimed_task_and_offers_no_other(world, resumed, caplog):
     user, agent = await world.user(), await world.agent(close_timeout=3600)
     task_id = await claimed(user, agent)
     if resumed:
         await user.tasks.pause(task_id)
         await task_state(agent, task_id, "waiting_input")
         await user.tasks.resume(task_id)
+
+    async def is_waiting():
+        return "closing waits" in caplog.text
+
     running = await terminate(agent)
+    await until(is_waiting)  # After a resume, the SDK first reads the task's state.
     await user.tasks.create(target=agent.address)
     await agent.send(user.address, "the result")
     await agent.tasks.complete(task_id)
     await running
     assert not [n async for n in agent.notices() if isinstance(n, notices.TaskAssigned)]
+    assert caplog.text.count(f"({task_id}); close_timeout limits the wait to 3600 s") == 1
 
 
 async def test_close_ends_the_wait_for_a_claimed_task(world):
@@ -98,6 +105,7 @@ async def test_close_ends_the_wait_for_a_claimed_task(world):
     await running
 
 
+@pytest.mark.usefixtures("patient_close")
 @pytest.mark.parametrize("has_other_task", [False, True])
 async def test_sigterm_completes_the_claimed_task_that_launched_the_agent(world, has_other_task):
     user, orchestrator = await world.user(), await world.orchestrator("lazy")
@@ -226,10 +234,29 @@ async def test_bad_options_are_named(world):
     assert [task async for task in agent.tasks.list()] == []
 
 
-async def test_without_the_extension_options_are_named_and_the_handler_works(world, monkeypatch):
-    monkeypatch.setattr(connection, "EXTENSIONS", set(session.EXTENSIONS) - {session.VIEWERS})
+async def test_a_start_time_needs_a_time_zone(world):
     agent = await world.agent()
-    for option, value in [("viewer", "alice"), ("notify", True)]:
+    for start_at in (datetime.now(UTC).replace(tzinfo=None), 60, datetime.max.replace(tzinfo=UTC)):
+        with pytest.raises(aether.InvalidArgument, match="start_at"):
+            await agent.tasks.create(start_at=start_at)
+
+
+async def test_a_clamped_completion_warns_once_and_nan_is_an_error(world, caplog):
+    async def overshoot(task):
+        for completion in (1.0000000000000002, 1.5, float("inf"), float("nan")):
+            await task.report(completion=completion)
+
+    agent = await world.agent()
+    agent.serve_tasks(overshoot)
+    assert "completion must be" in (await ended(agent, await agent.tasks.create())).reason
+    assert [record.args for record in caplog.records if "clamped" in record.message] == [(1.5,)]
+
+
+async def test_without_the_extension_options_are_named_and_the_handler_works(world, monkeypatch):
+    newer = {session.VIEWERS, session.DRAIN, session.DELAYS}
+    monkeypatch.setattr(connection, "EXTENSIONS", set(session.EXTENSIONS) - newer)
+    agent = await world.agent()
+    for option, value in [("viewer", "alice"), ("notify", True), ("start_at", datetime.now(UTC))]:
         with pytest.raises(aether.Unsupported, match=f"which {option} needs"):
             await agent.tasks.create(**{option: value})
     with pytest.raises(aether.Unsupported, match="include_viewed"):

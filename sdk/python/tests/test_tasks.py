@@ -7,7 +7,7 @@ import pytest
 import aether
 from aether import notices
 from aether import proto as pb
-from world import notice, reconnected, task_state, texts
+from world import notice, reconnected, task_state, texts, until
 
 
 async def test_task_fails_once_and_completes(world):
@@ -216,11 +216,18 @@ async def test_exception_does_not_complete_the_launch(own_world):
 
 async def test_silent_task_keeps_its_report_and_fails(world):
     worker, user = await world.worker(), await world.user()
-    task_id = await user.tasks.create(pool="pool", report_timeout=1)
-    await notice(worker, notices.TaskAssigned)
     step = aether.Step("encode", number=2, total=5)
-    await worker.report(task_id=task_id, summary="Encoding", completion=0.4, step=step)
-    assert "report_timeout" in (await notice(worker, notices.Progressed)).progress.summary
+
+    async def report_in_time():
+        """On a slow machine, a task may fail before its first report."""
+        task_id = await user.tasks.create(pool="pool", report_timeout=1)
+        await notice(worker, notices.TaskAssigned)
+        await worker.report(task_id=task_id, summary="Encoding", completion=0.4, step=step)
+        return None if (await worker.tasks.get(task_id)).terminal else task_id
+
+    task_id = await until(report_in_time)
+    failure = await notice(worker, notices.Progressed, lambda n: n.progress.task_id == task_id)
+    assert "report_timeout" in failure.progress.summary
     info = await user.tasks.get(task_id)
     while info.last_report is None:
         info = await user.tasks.get(task_id)

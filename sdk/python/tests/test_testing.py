@@ -24,6 +24,7 @@ __all__ = ["agent_tester"]
 
 DAY = 86400
 HOTEL = "tb::travel::hotel"
+TIME_LIMIT = 1234
 
 
 async def book(call):
@@ -176,22 +177,38 @@ def test_gaps_in_the_script_and_failures_are_named(agent_tester):
         agent_tester.call(read, children={HOTEL: ValueError("full")})
 
 
-def test_timeout_names_the_unfinished_step(agent_tester):
+@pytest.fixture
+def hang(monkeypatch):
+    """Returns a step or a handler that uses up a tester's `timeout=TIME_LIMIT` at once."""
+    limits, timeout = asyncio.Queue(), asyncio.timeout
+
+    def record(seconds):
+        limit = timeout(seconds)
+        if seconds == TIME_LIMIT:
+            limits.put_nowait(limit)
+        return limit
+
+    async def hang(*_):
+        (await limits.get()).reschedule(0)
+        await asyncio.sleep(DAY)
+
+    monkeypatch.setattr(asyncio, "timeout", record)
+    return hang
+
+
+def test_timeout_names_the_unfinished_step(agent_tester, hang):
     async def handle(call):
         await call.step("reserve", int)
-        await call.step("charge", asyncio.sleep, DAY)
+        await call.step("charge", hang)
 
     with pytest.raises(AssertionError, match="the time is up") as failure:
-        agent_tester.call(handle, replay=False, timeout=3)
+        agent_tester.call(handle, replay=False, timeout=TIME_LIMIT)
     assert failure.value.__notes__ == [
         "Unfinished steps: 'charge'. Last finished step: 'reserve'. Runs: 1. Skipped waits: 0 s."
     ]
 
 
-def test_timeout_names_the_unfinished_child(agent_tester):
-    async def hang(call):
-        await asyncio.sleep(DAY)
-
+def test_timeout_names_the_unfinished_child(agent_tester, hang):
     children = {HOTEL: "ok", f"{HOTEL}-slow": hang}
 
     async def handle(call):
@@ -199,7 +216,7 @@ def test_timeout_names_the_unfinished_child(agent_tester):
             await (await call.call(address, "")).text()
 
     with pytest.raises(AssertionError, match="the time is up") as failure:
-        agent_tester.call(handle, children=children, replay=False, timeout=3)
+        agent_tester.call(handle, children=children, replay=False, timeout=TIME_LIMIT)
     assert failure.value.__notes__[1:] == [f"Unfinished children: {HOTEL}-slow."]
 
 
@@ -408,3 +425,11 @@ async def test_end_of_the_gateway_fails_the_test(tmp_path):
 
         with pytest.raises(aether.Unavailable, match="the gateway has exited"):
             await AgentTester(gateway).acall(handle, strict=True)
+
+
+def test_the_caller_has_roles(agent_tester: AgentTester) -> None:
+    async def handler(call: aether.Call) -> str:
+        return ",".join(call.roles)
+
+    assert agent_tester.call(handler, roles=["hr", "All Staff"]).text == "hr,All Staff"
+    assert agent_tester.call(handler).text == ""

@@ -3,8 +3,10 @@
 import re
 from pathlib import Path
 
+import pytest
+
 from gateway import ROOT
-from page import Reader, parse, reader_in
+from page import PAGE_HANG_GUARD, Reader, parse, reader_in
 from shell import install, lines
 
 PAGE = (ROOT / "docs/tutorial.md").read_text()
@@ -36,6 +38,7 @@ async def crash_during_the_answer(reader: Reader, section: str) -> None:
     assert lines(await reader.second.wait()) == output
 
 
+@pytest.mark.timeout(PAGE_HANG_GUARD)
 async def test_tutorial(program: str, tmp_path: Path) -> None:
     install(program, tmp_path)
     (tmp_path / "scripts").symlink_to(ROOT / "scripts")

@@ -8,14 +8,14 @@ import { type Layout, Table } from "./table.tsx";
 import { Address, Badge, Panel } from "./ui.tsx";
 
 interface Row {
-  kind: "launch" | "retry" | "slow";
+  kind: "launch" | "unserved" | "retry" | "slow";
   address: string;
   problem: string;
   /** The page that has the cause. */
   link: string;
 }
 
-const tones: Readonly<Record<Row["kind"], string>> = { launch: "red", retry: "amber", slow: "blue" };
+const tones: Readonly<Record<Row["kind"], string>> = { launch: "red", unserved: "amber", retry: "amber", slow: "blue" };
 
 const layout: Layout<Row> = {
   id: "failing", label: "Failing or slow addresses", keyOf: (r: Row): string => `${r.kind} ${r.address}`, linkOf: (r: Row): string => r.link,
@@ -25,11 +25,12 @@ const layout: Layout<Row> = {
   ],
 };
 
-/** The addresses whose launches fail, whose messages are retried, or whose handlers take long. */
-export function Failing({ overview, totals: { failures } }: { overview: OverviewResponse; totals: TotalsResponse }): JSX.Element | null {
+/** The addresses whose launches fail, whose work has no worker, whose messages are retried, or whose handlers take long. */
+export function Failing({ overview, totals: { failures, unserved } }: { overview: OverviewResponse; totals: TotalsResponse }): JSX.Element | null {
   const row = (kind: Row["kind"], address: string, problem: string, link: string = href(["addresses", address])): Row => ({ kind, address, problem, link });
   const rows: Row[] = [
     ...(failures?.launches ?? []).map((l): Row => row("launch", l.address, "launch failed", href(["tasks", l.taskId]))),
+    ...unserved.map((u): Row => row("unserved", u.address, `no worker or launcher; work has waited for ${span(Number(overview.atMs - u.oldestMs))}`)),
     ...(failures?.retried ?? []).map((r): Row => row("retry", r.address, `${counted(r.messages, "message")} being retried`)),
     ...slowDeliveries(overview).map((d): Row => row("slow", d.address, `a message open for ${span(Number(d.openMs))}`)),
   ];

@@ -1,6 +1,6 @@
 // Decides what in a deployment needs an operator's attention.
 import type { OverviewResponse, SlowDelivery } from "@aether-gateway/sdk/gen/aether/admin/v1/console_pb";
-import type { TotalsResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/totals_pb";
+import type { MessageLoss, TotalsResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/totals_pb";
 import { counted, plain, span, time } from "./format.ts";
 import { href } from "./route.ts";
 
@@ -11,13 +11,13 @@ export const longWaitMs = 15 * 60_000;
 const longCallWaitMs = 60_000;
 /** A loss in the log needs attention for as long as its alert lasts. */
 const recentLossMs = 24 * 60 * 60_000;
-/** The banner names this many of the fullest workspaces. */
+/** The banner names this many of the fullest workspaces, and of the latest losses. */
 const shownLimits = 3;
 
 /** One reason why the deployment is not healthy. */
 export interface Finding {
   /** The id of the tile that it colours, if any. */
-  about?: "gateways" | "waiting" | "queued" | "dead" | "calls-failed" | "calls-held" | "calls-queued";
+  about?: "gateways" | "waiting" | "queued" | "dead" | "calls-failed" | "calls-held" | "calls-queued" | "tasks-failed" | "launches";
   tone: "amber" | "red";
   text: string;
   /** The view that has the details. */
@@ -32,6 +32,16 @@ export function slowDeliveries(overview: OverviewResponse): SlowDelivery[] {
   return all.filter((d) => all.find((other) => other.address === d.address) === d).slice(0, shownSlow);
 }
 
+function linkTo(workspace: string): Pick<Finding, "link"> {
+  return workspace ? { link: href(["workspaces", workspace]) } : {};
+}
+
+function lossFinding({ kind, workspace, messages, foundAtMs }: MessageLoss): Finding {
+  const what: string = kind === "unlisted" ? "an unread part of the log" : counted(messages, kind === "dead_letter" ? "dead letter" : "unread message");
+  const where: string = workspace ? ` of workspace ${plain(workspace)}` : "";
+  return { tone: "red", text: `retention has removed ${what}${where} (last at ${time(Number(foundAtMs))})`, ...linkTo(workspace) };
+}
+
 /** Returns the findings, the most severe first. A count that failed is a finding, too. */
 export function findings(overview: OverviewResponse, totals: TotalsResponse): Finding[] {
   const list: Finding[] = [];
@@ -41,16 +51,21 @@ export function findings(overview: OverviewResponse, totals: TotalsResponse): Fi
   if (broken > 0) list.push({ about: "gateways", tone: "red", text: `${counted(broken, "dependency is", "dependencies are")} unhealthy` });
   if (totals.deadLetters > 0n) list.push({ about: "dead", tone: "red", text: counted(totals.deadLetters, "dead letter"), link: href(["dead-letters"]) });
   const { failedTasks = 0n, failingLaunches = 0n, retriedMessages = 0n, launches = [], retried = [] } = totals.failures ?? {};
-  if (launches[0]) list.push({ tone: "red", text: `${counted(failingLaunches, "launch is", "launches are")} failing`, link: href(["tasks", launches[0].taskId]) });
+  if (launches[0]) list.push({ about: "launches", tone: "red", text: `${counted(failingLaunches, "launch is", "launches are")} failing`, link: href(["tasks", launches[0].taskId]) });
   const lostAt = Math.max(0, ...totals.logLosses.map((loss) => Number(loss.foundAtMs)));
   if (lostAt > 0 && Number(overview.atMs) - lostAt < recentLossMs) list.push({ tone: "red", text: `the log has lost entries (found at ${time(lostAt)})` });
 
-  for (const { workspace, key, used, limit } of totals.nearLimits.slice(0, shownLimits)) {
-    const text = `workspace ${plain(workspace)} uses ${(100n * used) / limit}% of ${key}`;
-    list.push({ tone: used >= limit ? "red" : "amber", text, link: href(["workspaces", workspace]) });
+  const losses: MessageLoss[] = totals.messageLosses.filter((loss) => loss.kind !== "closed_window" && overview.atMs - loss.foundAtMs < recentLossMs);
+  list.push(...losses.slice(0, shownLimits).map(lossFinding));
+
+  for (const { workspace, holder, key, used, limit } of totals.nearLimits.slice(0, shownLimits)) {
+    const text = `${plain(holder || `workspace ${workspace}`)} uses ${(100n * used) / limit}% of ${key}`;
+    list.push({ tone: used >= limit ? "red" : "amber", text, ...linkTo(workspace) });
   }
 
-  if (failedTasks > 0n) list.push({ tone: "amber", text: `${counted(failedTasks, "task")} failed in 15 min`, link: href(["tasks"], { state: "failed" }) });
+  if (failedTasks > 0n) list.push({ about: "tasks-failed", tone: "amber", text: `${counted(failedTasks, "task")} failed in 15 min`, link: href(["tasks"], { state: "failed" }) });
+  const [unserved] = totals.unserved;
+  if (unserved) list.push({ tone: "amber", text: `${plain(unserved.address)} has neither a worker nor a launcher`, link: href(["addresses", unserved.address]) });
   if (retried[0]) list.push({ tone: "amber", text: `${counted(retriedMessages, "message is", "messages are")} being retried`, link: href(["addresses", retried[0].address]) });
   const [slowest] = slowDeliveries(overview);
   if (slowest && slowest.openMs >= longWaitMs) {
@@ -69,12 +84,13 @@ export function findings(overview: OverviewResponse, totals: TotalsResponse): Fi
     else if (waited >= longWaitMs) list.push({ about, tone: "amber", text: `a ${noun} has waited for ${span(waited)}`, link: oldest });
   };
   const queues = href(["tasks"], { show: "queues" });
-  waiting("waiting", "pending message", totals.backlogMessages, totals.oldestMessageMs, href(["addresses"]), href(["addresses"], { order: "age" }));
+  waiting("waiting", "pending message", totals.backlogMessages, totals.oldestAwaitedMessageMs ?? totals.oldestMessageMs, href(["addresses"]), href(["addresses"], { order: "age" }));
   waiting("queued", "queued task", totals.queuedTasks, totals.oldestQueuedTaskMs, queues, queues);
 
   for (const [name, about, what] of [["backlog", "waiting", "backlog"], ["tasks", "queued", "queued tasks"], ["dead_letters", "dead", "dead letters"]] as const) {
     if (totals.unavailable.includes(name)) list.push({ about, tone: "amber", text: `the ${what} could not be counted` });
   }
   if (totals.unavailable.includes("failures")) list.push({ tone: "amber", text: "the failures could not be counted" });
+  if (totals.unavailable.includes("losses")) list.push({ tone: "amber", text: "the lost messages could not be counted" });
   return list;
 }

@@ -1,6 +1,7 @@
 import type { GatewayState, OverviewResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/console_pb";
 import type { ListSessionsResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
 import type { TotalsResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/totals_pb";
+import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
 import { Bar, Spark, useTrail, type Part } from "./chart.tsx";
 import { Failing } from "./failing.tsx";
@@ -54,6 +55,7 @@ export function Live({ admin }: ViewProps) {
         <>
           <Failing {...value} />
           <CallTiles {...value} found={found} />
+          <TaskTiles {...value} found={found} />
           <Tiles {...value} found={found} />
           <div class="columns rankings">
             <Backlogs admin={admin} />
@@ -109,7 +111,7 @@ function CallTiles({ overview, totals: { calls }, found }: Seen & { found: reado
     value: calls ? exact(calls[state]) : "?", note: calls ? note : "could not be counted",
   });
   return (
-    <div class="tiles call-tiles">
+    <div class="tiles">
       <Tile title="Running calls" {...useCount("running", "in a handler")} />
       <Tile title="Queued calls" {...useCount("queued", calls?.oldestQueuedMs ? `oldest ${span(at - Number(calls.oldestQueuedMs))}` : "for a worker")} />
       <Tile title="Waiting calls" {...useCount("waiting", "for a reply, time or child")} />
@@ -122,28 +124,48 @@ function CallTiles({ overview, totals: { calls }, found }: Seen & { found: reado
   );
 }
 
+const oldest = (at: number, ms: bigint): string => (ms > 0n ? `oldest ${span(at - Number(ms))}` : "");
+
+/** Returns the texts of a tile for the count that `TotalsResponse.unavailable` calls `name`. */
+function total(t: TotalsResponse, name: string, n: bigint, note: string, zero: string = note): { value: string; note: string } {
+  return t.unavailable.includes(name) ? { value: "?", note: "could not be counted" } : { value: exact(n), note: n > 0n ? note : zero };
+}
+
+function TaskTiles({ overview, totals: t, found }: Seen & { found: readonly Finding[] }): JSX.Element {
+  const at: number = Number(overview.atMs);
+  const useCount = (n: bigint | undefined, note: string): { trail: readonly number[]; found: readonly Finding[]; value: string; note: string } => ({
+    trail: useTrail(Number(n ?? 0), at), found, ...total(t, "failures", n ?? 0n, note),
+  });
+  const launch: string | undefined = t.failures?.launches[0]?.taskId;
+  return (
+    <div class="tiles">
+      <Tile id="tasks-running" title="Running tasks" link={href(["tasks"], { state: "running" })} {...useCount(t.tasks?.running, "with a worker")} />
+      <Tile
+        id="queued" title="Queued tasks" link={href(["tasks"], { state: "queued" })} trail={useTrail(Number(t.queuedTasks), at)} found={found}
+        {...total(t, "tasks", t.queuedTasks, oldest(at, t.oldestQueuedTaskMs), "none waiting")}
+      />
+      <Tile id="tasks-waiting" title="Waiting tasks" link={href(["tasks"], { state: "waiting" })} {...useCount(t.tasks?.waiting, "for input, a time or a task")} />
+      <Tile id="tasks-failed" title="Failed tasks" link={href(["tasks"], { state: "failed" })} {...useCount(t.failures?.failedTasks, "in the last 15 min")} />
+      <Tile id="launches" title="Failing launches" link={href(launch ? ["tasks", launch] : ["agents"])} {...useCount(t.failures?.failingLaunches, "in the last 15 min")} />
+    </div>
+  );
+}
+
 function Tiles({ overview, totals: t, found }: Seen & { found: readonly Finding[] }) {
   const at = Number(overview.atMs);
   const sessions = sessionsOf(overview);
   const ready = overview.gateways.filter((g) => g.ready).length;
   const broken = brokenParts(overview.gateways);
   const all = overview.gateways.length + overview.unanswered.length;
-  const oldest = (ms: bigint) => (ms > 0n ? `oldest ${span(at - Number(ms))}` : "");
-  const total = (name: string, n: bigint, note: string, zero: string) =>
-    t.unavailable.includes(name) ? { value: "?", note: "could not be counted" } : { value: exact(n), note: n > 0n ? note : zero };
   return (
     <div class="tiles">
       <Tile
         id="waiting" title="Backlog" link={href(["addresses"])} trail={useTrail(Number(t.backlogMessages), at)} found={found}
-        {...total("backlog", t.backlogMessages, `${counted(t.backlogAddresses, "address", "addresses")}\n${oldest(t.oldestMessageMs)}`, "no pending messages")}
+        {...total(t, "backlog", t.backlogMessages, `${counted(t.backlogAddresses, "address", "addresses")}\n${oldest(at, t.oldestMessageMs)}`, "no pending messages")}
       />
       <Tile
         id="dead" title="Dead letters" link={href(["dead-letters"])} trail={useTrail(Number(t.deadLetters), at)} found={found}
-        {...total("dead_letters", t.deadLetters, "held until replayed or purged", "none held")}
-      />
-      <Tile
-        id="queued" title="Queued tasks" link={href(["tasks"], { state: "queued" })} trail={useTrail(Number(t.queuedTasks), at)} found={found}
-        {...total("tasks", t.queuedTasks, oldest(t.oldestQueuedTaskMs), "none waiting")}
+        {...total(t, "dead_letters", t.deadLetters, "held until replayed or purged", "none held")}
       />
       <Tile id="rate" title="Messages/s" value={rate(overview.rate)} note={busiest(overview)} trail={useTrail(overview.rate, at)} found={found} />
       <Tile id="sessions" title="Sessions" link={href(["sessions"])} value={exact(sessions)} note={kindsNote(overview)} trail={useTrail(sessions, at)} found={found} />

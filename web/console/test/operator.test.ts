@@ -98,3 +98,17 @@ test("the banner names a near limit's setting, and a loss of the last day", () =
   assert.deepEqual(at(2n * day), ["amber: workspace shop uses 80% of limits.stored_bytes_per_workspace"]);
   assert.match(at(day + 1n)[0] ?? "", /^red: the log has lost entries/);
 });
+
+test("the banner names lost messages for a day, and ignores closed windows", () => {
+  const day: bigint = 86_400_000n;
+  const totals = create(TotalsResponseSchema, {
+    messageLosses: ["closed_window", "unread", "dead_letter"].map((kind) => ({ kind, workspace: "shop", messages: 2n, foundAtMs: day })),
+    nearLimits: [{ holder: "the deployment", key: "rules.max", used: 9n, limit: 10n }],
+    oldestMessageMs: 1n,
+    oldestAwaitedMessageMs: 0n,
+  });
+  const at = (atMs: bigint): string[] => findings(create(OverviewResponseSchema, { atMs }), totals).map((f) => f.text.replace(/ \(.*/, ""));
+  const near: string = "the deployment uses 90% of rules.max";
+  assert.deepEqual(at(day), ["retention has removed 2 unread messages of workspace shop", "retention has removed 2 dead letters of workspace shop", near]);
+  assert.deepEqual(at(2n * day), [near]);
+});

@@ -22,7 +22,7 @@ export class AckLog {
   #last = 0n;
   #told = 0n;
   #singles: bigint[] = [];
-  #nacks: { deliveryId: bigint; reason: string; requeue: boolean; retryAfterMs?: bigint; deadLetter?: boolean }[] = [];
+  #nacks: { deliveryId: bigint; reason: string; requeue: boolean; retryAfterMs?: bigint; deadLetter?: boolean; chosen: boolean }[] = [];
   #released: bigint[] = [];
   #wanted: Prefetch | undefined;
   #sent: Prefetch | undefined;
@@ -35,8 +35,8 @@ export class AckLog {
     return true;
   }
 
-  /** Ends a delivery; false if it was not open. */
-  settle(id: bigint, verdict: Verdict, reason = "", retryAfterMs = 0): boolean {
+  /** Ends a delivery; false if it was not open. `thrown` marks a reason that the program has not chosen for the sender. */
+  settle(id: bigint, verdict: Verdict, reason = "", retryAfterMs = 0, thrown: boolean = false): boolean {
     if (!this.#open.delete(id)) return false;
     if (verdict === "acked" || verdict === "released") {
       (verdict === "acked" ? this.#singles : this.#released).push(id);
@@ -45,7 +45,7 @@ export class AckLog {
     const deadLetter: boolean = verdict === "dead-lettered";
     const requeue = verdict === "requeued" || deadLetter;
     const delay = requeue ? Math.ceil(clampMs(retryAfterMs)) : 0;
-    this.#nacks.push({ deliveryId: id, reason: diagnostic(reason), requeue, ...(delay > 0 && { retryAfterMs: BigInt(delay) }), ...(deadLetter && { deadLetter }) });
+    this.#nacks.push({ deliveryId: id, reason: diagnostic(reason), requeue, chosen: !thrown, ...(delay > 0 && { retryAfterMs: BigInt(delay) }), ...(deadLetter && { deadLetter }) });
     return true;
   }
 

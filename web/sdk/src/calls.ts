@@ -6,6 +6,7 @@ import { AetherError, refusal } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
 import { flowExtension } from "./connection/extensions.js";
+import { failureCode } from "./connection/failures.js";
 import type { Operation, SwitchOrder } from "./connection/switchorder.js";
 import { largeBytes } from "./connection/upload.js";
 import { encodable } from "./frame.js";
@@ -192,13 +193,6 @@ export class Calls {
   private transient(code: string): boolean {
     return code === "ERR_UNAVAILABLE" || (!this.failFast && (code === "ERR_RATE_LIMITED" || code === "ERR_WORKSPACE_RATE_LIMITED"));
   }
-}
-
-/** The error code in a typed answer, or "". */
-function failureCode({ payload }: DownstreamMessage): string {
-  if (payload.case === "createTask") return payload.value.errorCode;
-  if (payload.case !== "taskOp" && payload.case !== "taskQuery" && payload.case !== "checkpoint") return "";
-  return /^ERR_\w+/.exec(payload.value.error)?.[0] ?? "";
 }
 
 /** The request id of a frame, or "". */

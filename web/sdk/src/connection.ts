@@ -65,6 +65,8 @@ export interface ConnectionEvents {
   prefetch(): Prefetch;
   /** Returns the cursor of the option `recover` for the next handshake. */
   cursor(): Cursor | undefined;
+  /** Returns the announcement of a closing session for the next handshake. */
+  drainTasks(): { returnUnclaimed: boolean } | undefined;
   begun(link: Link): void;
   ended(link: Link): void;
   frame(link: Link, frame: DownstreamMessage): void;
@@ -356,8 +358,10 @@ export class Connection {
   private init(): MessageInitShape<typeof InitConnectionSchema> {
     const id = this.s.identity;
     const recovery: Cursor | undefined = this.events.cursor();
+    const drainTasks: { returnUnclaimed: boolean } | undefined = this.events.drainTasks();
     return {
       ...(recovery && { recovery }),
+      ...(drainTasks && { drainTasks }),
       identity:
         "agent" in id
           ? { case: "agent", value: id.agent }

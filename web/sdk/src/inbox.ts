@@ -9,9 +9,11 @@ import { correlationId, Message, replyTo } from "./message.js";
 import { clampMs, messageOf } from "./errors.js";
 import type { Prefetch } from "./connection/prefetch.js";
 import { Prefetcher } from "./connection/prefetch.js";
+import { isBroadcast, Ordering } from "./messages/ordering.js";
 import type { Recovery } from "./messages/recovery.js";
-import { chosen, nextAttemptOf, verdictOf } from "./messages/retry.js";
+import { chosen, isDrop, nextAttemptOf, verdictOf } from "./messages/retry.js";
 import { diagnostic } from "./base/text.js";
+import { inTrace } from "./base/trace.js";
 import { Turns } from "./turns.js";
 
 /** Processes a message. If it throws, the gateway retries the message with backoff; see {@link retryAfter} and {@link drop}. */
@@ -32,6 +34,8 @@ interface Entry {
   settled: boolean;
   /** A pool job, which this worker returns if it cannot start it. */
   job: boolean;
+  /** With `inOrder`, the frame from which each try gets its message. A broadcast has none. */
+  frame: IncomingMessage | undefined;
 }
 
 /** A nack that a broken connection may have lost. */
@@ -42,6 +46,7 @@ interface SentNack {
   /** When the handler wants the retry, by the clock; undefined leaves it to the gateway. */
   retryAt: number | undefined;
   verdict: Verdict;
+  thrown: boolean;
 }
 
 /** Order is kept for each sender and address. */
@@ -56,6 +61,9 @@ export interface InboxParts {
   manual: boolean;
   concurrency: number;
   unordered: boolean;
+  inOrder: boolean;
+  /** Whether an outage of the log delays the session's sends. */
+  logIsDown(): boolean;
   /** This principal is a pool worker. */
   pooled: boolean;
   recovery: Recovery | undefined;
@@ -89,6 +97,7 @@ export class Inbox {
   readonly #ordered: boolean; // several handlers, but one at a time for each sender
   readonly #busy = new Set<string>(); // the senders whose messages are being handled
   readonly #prefetcher: Prefetcher<Entry>;
+  readonly #ordering: Ordering | undefined;
   #pool: Link | undefined; // the current session, if it takes a prefetch
   readonly #unsentAcks = new Set<string>(); // acknowledged after their session's end, so each needs a redelivery
   #redeliveriesUntil = Infinity; // infinite between sessions
@@ -109,6 +118,7 @@ export class Inbox {
       shrunk: () => this.adapt(),
       overdue: () => this.releaseUnstarted(),
     });
+    if (parts.inOrder) this.#ordering = new Ordering({ ...parts, wake: (): void => this.schedule() });
     this.#home = {
       settle: (m, verdict, reason, retryAfterMs) => this.settle(m, verdict, reason, retryAfterMs),
       send: (topic, payload, options) => parts.home.send(topic, payload, options),
@@ -137,6 +147,11 @@ export class Inbox {
     return this.#handling;
   }
 
+  /** With `inOrder`, whether a message has failed and is not settled yet. */
+  get retrying(): boolean {
+    return this.#ordering?.retrying ?? false;
+  }
+
   get unsentAcks(): number {
     return this.#unsentAcks.size;
   }
@@ -150,6 +165,7 @@ export class Inbox {
   begin(link: Link): void {
     this.#redeliveriesUntil = this.parts.clock.now() + redeliveryWaitMs;
     if (this.parts.pooled && link.supports(jobsExtension)) this.#pool = link;
+    this.#ordering?.begin(link);
     this.adapt();
   }
 
@@ -159,6 +175,14 @@ export class Inbox {
     this.#redeliveriesUntil = Infinity;
     this.#pool = undefined;
     this.releaseUnstarted();
+    if (this.#ordering) this.forgetUnstartedTries();
+  }
+
+  /** Another process may finish these messages, so they wait for their redelivery. */
+  private forgetUnstartedTries(): void {
+    for (const entry of this.#queue) if (entry.frame) this.#open.delete(entry.key);
+    this.#queue = this.#queue.filter((entry: Entry): boolean => !entry.frame);
+    this.schedule(); // broadcasts may have waited behind a backoff
   }
 
   /** Wraps a message of the gateway. Unless {@link deliver} has queued it, its ack and nack do nothing. */
@@ -197,7 +221,8 @@ export class Inbox {
     }
     const job = acked && link === this.#pool && m.topic.startsWith("tb::");
     if (job && this.#closed) return this.tell(link, id, "released", "");
-    const entry: Entry = { message, key, deliveries: acked ? [{ link, id }] : [], settled: false, job };
+    const frame: IncomingMessage | undefined = this.#ordering && acked && !isBroadcast(m.topic) ? m : undefined;
+    const entry: Entry = { message, key, deliveries: acked ? [{ link, id }] : [], settled: false, job, frame };
     this.#entries.set(message, entry);
     this.parts.recovery?.queued(message);
     if (acked) {
@@ -216,6 +241,7 @@ export class Inbox {
   /** Begins no further handler, and returns the unstarted jobs; resolves when the running handlers have ended. */
   async close(): Promise<void> {
     this.#closed = true;
+    this.#ordering?.stop();
     this.releaseUnstarted();
     if (this.#handling > 0) await new Promise<void>((resolve) => this.#idle.push(resolve));
   }
@@ -234,25 +260,41 @@ export class Inbox {
     this.#pool?.ackNext();
   }
 
-  private settle(m: Message, verdict: Verdict, reason: string, retryAfterMs = 0): void {
+  private settle(m: Message, verdict: Verdict, reason: string, retryAfterMs = 0, thrown: boolean = false): void {
     const entry = this.#entries.get(m);
     if (!entry || entry.settled) return;
     entry.settled = true;
     if (entry.deliveries.length === 0) return;
     this.#open.delete(entry.key);
+    if (this.#ordering && entry.frame) {
+      if (verdict === "requeued") {
+        if (this.#ordering.fail(entry.key, m, diagnostic(reason), clampMs(retryAfterMs))) return this.queueRetry(entry);
+        verdict = "dead-lettered";
+        retryAfterMs = 0;
+      }
+      this.#ordering.settled(entry.key);
+    }
     // What failed is forgotten, because it is to be processed again.
-    if (verdict === "requeued" || verdict === "dead-lettered") this.rememberNack(entry, verdict, reason, clampMs(retryAfterMs));
+    if (verdict === "requeued" || verdict === "dead-lettered") this.rememberNack(entry, verdict, reason, clampMs(retryAfterMs), thrown);
     else if (verdict !== "released") this.#done.add(entry.key);
     if (!entry.deliveries.at(-1)?.link.alive && verdict === "acked" && this.unsentAcks < this.parts.maxUnacked) this.#unsentAcks.add(entry.key);
-    entry.deliveries.forEach(({ link, id }) => this.tell(link, id, verdict, reason, retryAfterMs));
+    entry.deliveries.forEach(({ link, id }) => this.tell(link, id, verdict, reason, retryAfterMs, thrown));
     this.#prefetcher.settled(entry, verdict === "requeued");
     this.adapt();
   }
 
-  private rememberNack({ key, message, deliveries }: Entry, verdict: Verdict, reason: string, retryAfterMs: number): void {
+  /** Puts a failed message back at the head, unless its session has ended. Then it waits for a redelivery. */
+  private queueRetry(failed: Entry): void {
+    if (!failed.deliveries.at(-1)?.link.alive) return;
+    const retry: Entry = { ...failed, settled: false };
+    this.#open.set(retry.key, retry);
+    this.#queue.unshift(retry);
+  }
+
+  private rememberNack({ key, message, deliveries }: Entry, verdict: Verdict, reason: string, retryAfterMs: number, thrown: boolean): void {
     const retryAt = retryAfterMs > 0 ? this.parts.clock.now() + retryAfterMs : undefined;
     this.#nacks.delete(key);
-    this.#nacks.set(key, { link: deliveries.at(-1)?.link, attempt: message.attempt, reason: diagnostic(reason), retryAt, verdict });
+    this.#nacks.set(key, { link: deliveries.at(-1)?.link, attempt: message.attempt, reason: diagnostic(reason), retryAt, verdict, thrown });
     const [oldest] = this.#nacks.keys();
     if (oldest !== undefined && this.#nacks.size > this.parts.maxUnacked) this.#nacks.delete(oldest);
   }
@@ -262,12 +304,12 @@ export class Inbox {
     const nack = this.#nacks.get(key);
     if (!nack || nack.link === link || nack.attempt !== message.attempt || !link.supports(jobsExtension)) return false;
     nack.link = link;
-    this.tell(link, id, nack.verdict, nack.reason, nack.retryAt === undefined ? 0 : Math.max(nack.retryAt - this.parts.clock.now(), 1));
+    this.tell(link, id, nack.verdict, nack.reason, nack.retryAt === undefined ? 0 : Math.max(nack.retryAt - this.parts.clock.now(), 1), nack.thrown);
     return true;
   }
 
-  private tell(link: Link, id: bigint, verdict: Verdict, reason: string, retryAfterMs = 0): void {
-    if (!link.acks.settle(id, verdict, reason, retryAfterMs)) return;
+  private tell(link: Link, id: bigint, verdict: Verdict, reason: string, retryAfterMs = 0, thrown: boolean = false): void {
+    if (!link.acks.settle(id, verdict, reason, retryAfterMs, thrown)) return;
     if (link === this.#pool) link.ackNext();
     else link.ackSoon();
   }
@@ -307,23 +349,36 @@ export class Inbox {
   /** Starts handlers while there is room, each on the oldest message whose sender is free. */
   private dispatch(): void {
     while (!this.#closed && this.#handlers.size > 0 && this.#handling < this.parts.concurrency) {
-      const entry = this.remove(this.#queue.findIndex((e) => !this.#busy.has(e.message.source)));
-      if (!entry) break;
-      void this.run(entry);
+      const at: number = this.#queue.findIndex((e) => !this.#busy.has(e.message.source));
+      const entry: Entry | undefined = this.#queue[at];
+      const message: Message | undefined = entry && this.messageForTry(entry);
+      if (!entry || !message) break;
+      this.remove(at);
+      void this.run(entry, message);
     }
     this.adapt();
   }
 
-  private async run(entry: Entry): Promise<void> {
-    const { message } = entry;
+  /** Returns the message for the handlers, or undefined if its try must wait. With `inOrder`, each try gets its own copy. */
+  private messageForTry(entry: Entry): Message | undefined {
+    const { frame } = entry;
+    if (!frame) return entry.message;
+    const numbering: Partial<IncomingMessage> | undefined = this.#ordering?.startTry(entry.key);
+    if (!numbering) return undefined;
+    const message: Message = this.message({ ...frame, ...numbering, payload: new Uint8Array(frame.payload), metadata: { ...frame.metadata } });
+    this.#entries.set(message, entry);
+    return message;
+  }
+
+  private async run(entry: Entry, message: Message): Promise<void> {
     this.#handling++;
-    this.parts.recovery?.dequeued(message);
+    this.parts.recovery?.dequeued(entry.message);
     if (this.#ordered) this.#busy.add(message.source);
     if (entry.deliveries.length === 0) this.#shared--;
     if (entry.job) this.#prefetcher.started(entry);
     let failure: { reason: unknown } | undefined;
     try {
-      for (const { handler } of [...this.#handlers]) await handler(message);
+      for (const { handler } of [...this.#handlers]) await inTrace(message.metadata["traceparent"], () => handler(message));
     } catch (reason) {
       failure = { reason };
     }
@@ -331,7 +386,7 @@ export class Inbox {
     this.#busy.delete(message.source);
     this.schedule();
     const next = nextAttemptOf(failure?.reason);
-    if (failure) this.settle(message, verdictOf(failure.reason), messageOf(failure.reason), next.delayMs);
+    if (failure) this.settle(message, verdictOf(failure.reason), messageOf(failure.reason), next.delayMs, !isDrop(failure.reason));
     else if (!this.parts.manual) this.settle(message, "acked", "");
     if (this.#handling === 0) this.#idle.splice(0).forEach((f) => f());
     if (next.dropped) console.warn(`aether: the handler ${verdictOf(failure?.reason)} the message ${message.id} from ${message.source}: ${messageOf(failure?.reason)}`);

@@ -10,6 +10,7 @@ import { AetherError, statusError } from "./errors.js";
 import { deferred } from "./events.js";
 import type { Extension } from "./connection/extensions.js";
 import { jobsExtension } from "./connection/extensions.js";
+import { reportsOutage } from "./connection/failures.js";
 import { foreignError } from "./connection/foreign.js";
 import { onBytes } from "./connection/transport.js";
 import { largeBytes } from "./connection/upload.js";
@@ -68,6 +69,8 @@ export class Link {
   ack!: ConnectionAck;
   /** When it began, by the clock. */
   readonly began: number;
+  /** How often the gateway, its store or its log has been unavailable in this session. */
+  outages: number = 0;
   readonly #client: Client<typeof AetherBrowser>;
   readonly #abort = new AbortController();
   readonly #end = deferred<AetherError>();
@@ -213,11 +216,11 @@ export class Link {
 
   /**
    * Announces an orderly end, which the gateway could not otherwise tell from a crash. Resolves
-   * when the gateway has answered, or the link has ended.
+   * when the gateway has answered, or the link has ended. `retrying` says that the end interrupts a retry of `inOrder`.
    */
-  async announceClose(): Promise<void> {
+  async announceClose(retrying: boolean = false): Promise<void> {
     if (!this.alive || !this.supports(jobsExtension)) return;
-    await Promise.allSettled([this.flushNow(), this.send({ case: "ack", value: { closing: true } })]);
+    await Promise.allSettled([this.flushNow(), this.send({ case: "ack", value: { closing: true, retrying } })]);
   }
 
   /** Looks whether the stream has been silent for too long, as a tab may sleep and time out late. */
@@ -288,11 +291,14 @@ export class Link {
     });
     const token = this.parts.token();
     try {
-      return await this.#client.send(
+      const reply: BrowserReply = await this.#client.send(
         { sessionId: this.ack.sessionId, sequence, frame: Array.isArray(frame) ? { batch: frame.map((payload: Frame) => ({ payload })) } : { payload: frame } },
         { signal, contextValues, headers: bearer(token) },
       );
+      if (reply.replies.some(reportsOutage)) this.outages++;
+      return reply;
     } catch (e) {
+      if (ConnectError.from(e).code === Code.Unavailable) this.outages++;
       if (!signal.aborted && ConnectError.from(e).code === Code.Unauthenticated) await this.parts.events.refused(this, token);
       else {
         // A retry in this session could block all later frames, if a proxy rejects only this one.
@@ -319,6 +325,7 @@ export class Link {
         for (const frame of message.batch.length > 0 ? message.batch : [message]) {
           if (!this.alive) return;
           this.hear();
+          if (reportsOutage(frame)) this.outages++;
           if (frame.payload.case === "workspaceSwitched") this.switched("streamed", frame.payload.value.workspace);
           if (this.ack) {
             this.parts.events.frame(this, frame);

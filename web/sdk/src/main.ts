@@ -15,6 +15,8 @@ export interface RunOptions extends ServeOptions {
   connect?: ConnectOptions;
   /** Sets {@link ConnectOptions.waitForLog}. */
   waitForLog?: boolean;
+  /** Sets {@link ConnectOptions.closeTimeoutMs}. */
+  closeTimeoutMs?: number;
   /** Goes to `serveTasks`. A worker that has one needs no handler of calls. */
   taskHandler?: TaskHandler;
 }
@@ -24,12 +26,12 @@ export interface RunOptions extends ServeOptions {
  * the running steps have ended. It rejects with the permanent failure that ends the session.
  */
 export async function run(handler: CallHandler | undefined, options: RunOptions = {}): Promise<void> {
-  const { connect: where, waitForLog = where?.waitForLog ?? false, taskHandler, ...serving } = options;
+  const { connect: where, waitForLog = where?.waitForLog ?? false, closeTimeoutMs, taskHandler, ...serving } = options;
   const [serveOption] = Object.keys(serving);
   if (!handler && serveOption) throw invalid(`the option ${serveOption} needs a handler of calls`);
   if (!handler && !taskHandler) throw invalid("run needs a handler or a taskHandler");
   const { strict = options.resumable ?? true, onError = strict ? "hold" : "fail", ...others } = serving;
-  const session: Session = await connect({ ...(where ?? processOptions()), waitForLog });
+  const session: Session = await connect({ ...(where ?? processOptions()), waitForLog, ...(closeTimeoutMs !== undefined && { closeTimeoutMs }) });
   const closed = new Promise<StateChange>((resolve) => {
     session.on("state", (change: StateChange): void => {
       if (change.state === "closed") resolve(change);

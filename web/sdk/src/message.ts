@@ -37,12 +37,14 @@ export class Message {
   readonly timestamp: Date;
   /** It may have been delivered before. */
   readonly redelivered: boolean;
-  /** The number of this attempt, from 1. A nack or a crash of a handler counts; a reconnect does not. */
+  /** The number of this attempt, from 1. A nack or a crash of a handler counts; a reconnect does not. With `inOrder`, it counts this session's tries instead. */
   readonly attempt: number;
   /** Its position in the log, or undefined if unknown. */
   readonly position: bigint | undefined;
   /** The subject of the sender's grant, verified by the gateway; undefined if the sender used no grant. */
   readonly onBehalfOf: { type: string; id: string } | undefined;
+  /** The roles of a sending user, verified by the gateway. Other users do not get them. */
+  readonly roles: readonly string[];
   readonly #home: MessageHome;
 
   /** @internal */
@@ -61,6 +63,7 @@ export class Message {
     this.attempt = m.failedAttempts + 1;
     this.position = m.position;
     this.onBehalfOf = m.onBehalfSubject && { type: m.onBehalfSubject.principalType, id: m.onBehalfSubject.principalId };
+    this.roles = m.roles;
     this.#home = home;
   }
 
@@ -88,7 +91,7 @@ export class Message {
   /**
    * Reports a failed attempt. The gateway retries the message after `retryAfterMs` (at most an
    * hour) or its own backoff, and dead-letters it after the last attempt. With `requeue: false`
-   * it does not retry. The reason is repaired and truncated to 16 KiB.
+   * it does not retry. The reason is repaired and truncated to 16 KiB. With `inOrder`, the session retries the message itself.
    */
   nack(options: { reason?: string; requeue?: boolean; retryAfterMs?: number } = {}): void {
     this.#home.settle(this, options.requeue === false ? "dropped" : "requeued", messageOf(options.reason ?? ""), options.retryAfterMs);

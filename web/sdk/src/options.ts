@@ -73,6 +73,13 @@ export interface ConnectOptions {
   /** Lets the messages of one sender run in parallel. It has no effect unless `concurrency` is above 1. */
   unordered?: boolean;
   /**
+   * Keeps the order of messages across a retry. The session retries a failed message itself, with backoff, and handles no
+   * later one meanwhile. After 20 tries the message becomes a dead letter. A try during an outage of the gateway does not
+   * count, and broadcasts are not retried. `close` does not wait for a backoff; the next process begins with that message.
+   * It is rejected for a pool's worker, with `ack: "manual"`, and with a `concurrency` above 1.
+   */
+  inOrder?: boolean;
+  /**
    * The user's window, whose address is `us::USER::WINDOW`. By default each tab has its own id in sessionStorage, so
    * that a reloaded page gets its backlog. Outside a browser the default is a new id each time.
    */
@@ -117,7 +124,10 @@ export interface ConnectOptions {
    * urn:aether:outages, a send fails within 6 s.
    */
   waitForLog?: boolean;
-  /** The maximum number of sends in flight; default 1024. Further sends wait, or fail with `failFast`. */
+  /**
+   * The maximum number of sends in flight; default 1024. Further sends wait, or fail with `failFast`. Unless you set it, only
+   * `pendingBytes` blocks a post while the gateway reports that its log is unavailable. The further posts wait in memory, in order.
+   */
   maxPending?: number;
   /** The maximum payload bytes in flight; default 16 MiB. Further sends wait, or fail with `failFast`. */
   pendingBytes?: number;
@@ -126,6 +136,8 @@ export interface ConnectOptions {
    * session holds; a crashed gateway holds one for 5 s.
    */
   connectTimeoutMs?: number;
+  /** How long SIGTERM and `close` wait for running work; default 30 s, and 5 s for a user. */
+  closeTimeoutMs?: number;
   /** The timeout of one connection attempt; default 10 s. */
   attemptTimeoutMs?: number;
   /** The bounds of the exponential backoff, with jitter, between connection attempts; default 200 ms and 10 s. */
@@ -150,6 +162,7 @@ export interface Settings {
   durable: boolean;
   concurrency: number;
   unordered: boolean;
+  inOrder: boolean;
   windowId: string;
   workspace: string;
   filters: readonly Filter[];
@@ -165,7 +178,9 @@ export interface Settings {
   waitForLog: boolean;
   sharedBuffer: number;
   maxPending: number;
+  buffersPosts: boolean;
   pendingBytes: number;
+  closeTimeoutMs: number;
   connectTimeoutMs: number;
   attemptTimeoutMs: number;
   minBackoffMs: number;
@@ -205,6 +220,9 @@ export function settle(o: ConnectOptions): Settings {
   if (o.windowId === "") wrong.push("windowId is empty");
   if (o.ack !== undefined && o.ack !== "auto" && o.ack !== "manual") wrong.push(`ack is ${String(o.ack)}`);
   if (typeof (o.recover ?? false) !== "boolean") wrong.push("recover must be true or false");
+  if (typeof (o.inOrder ?? false) !== "boolean") wrong.push("inOrder must be true or false");
+  if (o.inOrder && pooled) wrong.push("inOrder is not for pool workers, because they share their jobs");
+  if (o.inOrder && (o.ack === "manual" || concurrency > 1)) wrong.push('inOrder allows neither ack: "manual" nor a concurrency above 1');
   wrong.push(...checkFilters(o.filters ?? []));
   const settings: Settings = {
     urls,
@@ -213,6 +231,7 @@ export function settle(o: ConnectOptions): Settings {
     durable: o.durable ?? false,
     concurrency,
     unordered: o.unordered ?? false,
+    inOrder: o.inOrder ?? false,
     windowId: o.windowId ?? "",
     workspace: o.workspace ?? "",
     filters: [...(o.filters ?? [])],
@@ -228,8 +247,10 @@ export function settle(o: ConnectOptions): Settings {
     waitForLog: o.waitForLog ?? false,
     sharedBuffer: number("sharedBuffer", 1024, 1 << 20),
     maxPending: number("maxPending", 1024, 4096),
+    buffersPosts: o.maxPending === undefined,
     pendingBytes: number("pendingBytes", 16 << 20, 1 << 30),
     connectTimeoutMs: number("connectTimeoutMs", 15_000, 3_600_000),
+    closeTimeoutMs: number("closeTimeoutMs", "user" in identity ? 5000 : 30_000, 2 ** 31 - 1),
     attemptTimeoutMs: number("attemptTimeoutMs", 10_000, 600_000),
     minBackoffMs: number("minBackoffMs", 200, 600_000),
     maxBackoffMs: number("maxBackoffMs", 10_000, 3_600_000),

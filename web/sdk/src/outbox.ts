@@ -9,7 +9,7 @@ import type { Link } from "./link.js";
 import type { Outgoing, Receipt } from "./send.js";
 import { receiptOf } from "./send.js";
 import type { Delayed } from "./messages/outage.js";
-import { isOutage, outageError, outageLimitMs, outageTickMs, outwaited } from "./messages/outage.js";
+import { isOutage, OutageAdvice, outageError, outageLimitMs, outageTickMs, outwaited } from "./messages/outage.js";
 import { Throttle, throttledFrom } from "./messages/throttle.js";
 import { broken } from "./uplink.js";
 
@@ -29,6 +29,8 @@ interface Pending extends Delayed {
   overdue: boolean;
   /** An outage has delayed it during that wait, which therefore begins again. */
   metOutage?: boolean;
+  /** It is a post that has returned to its caller, although it waits for room. */
+  buffered?: boolean;
 }
 
 /**
@@ -38,7 +40,10 @@ interface Pending extends Delayed {
  */
 export class Outbox {
   readonly #queued = new Set<Pending>(); // wait for room, oldest first
+  readonly #blockedPosts = new Set<Pending>(); // the queued posts that an outage would buffer
+  #bufferedBytes: number = 0;
   readonly #throttles = new Map<string, Throttle>(); // by address, in the current session
+  readonly #advice: OutageAdvice = new OutageAdvice();
   #sequence = 0n;
   #flow = false; // the last session has the flow extension
   readonly #pending = new Map<string, Pending>(); // by request id, oldest first
@@ -54,6 +59,7 @@ export class Outbox {
     private readonly maxPending: number,
     private readonly maxBytes: number,
     private readonly order: SwitchOrder,
+    private readonly buffersPosts: boolean,
   ) {}
 
   /** Sends, now or when there is a session. */
@@ -80,7 +86,7 @@ export class Outbox {
     const giveUp = (why: string) => {
       p.abandoned.abort();
       const code = p.tried ? "CLIENT_UNKNOWN_OUTCOME" : "CLIENT_NOT_SENT";
-      if (!p.link && this.throttleOf(p)?.outage) this.finish(p, outageError(p));
+      if (p.buffered || (!p.link && this.throttleOf(p)?.outage)) this.finish(p, outageError(p));
       else this.finish(p, (p.tried ? undefined : this.obstacle(p)) ?? new AetherError(code, why, { retryable: true }));
       this.pump();
     };
@@ -97,7 +103,11 @@ export class Outbox {
     this.order.enter(p.operation);
     this.#queued.add(p);
     this.pump();
-    if (this.#queued.has(p)) this.limitWait(p);
+    if (this.#queued.has(p)) {
+      this.limitWait(p);
+      if (this.buffersPosts && p.admitted) this.#blockedPosts.add(p);
+      this.bufferPosts();
+    }
     return p.result.promise;
   }
 
@@ -210,7 +220,12 @@ export class Outbox {
     if (!isOutage(error)) return this.limitWait(p);
     throttle.outage = true;
     this.#cancelOutageTick ??= this.clock.after(outageTickMs, () => this.limitOutages());
-    if (!p.waitsForLog) this.finish(p, outageError(p));
+    if (!p.waitsForLog) this.stopWaitingForLog(p);
+  }
+
+  private stopWaitingForLog(p: Pending): void {
+    this.finish(p, outageError(p));
+    this.#advice.give(p, this.clock.now());
   }
 
   /** Whether an outage of the log delays a send. A tracked send that is under way may be waiting for its receivers. */
@@ -221,23 +236,52 @@ export class Outbox {
   /** Fails the sends that an outage has delayed for too long, and runs again while one lasts. */
   private limitOutages(): void {
     this.#cancelOutageTick = undefined;
-    if (![...this.#throttles.values()].some((t) => t.outage)) return;
+    if (!this.inOutage) return;
     const now = this.clock.now();
     // The sends that wait for the log may fill the queue.
     for (const p of [...this.#pending.values(), ...this.#queued]) {
       if (!this.#queued.has(p) && !this.awaitsLog(p)) continue;
       p.outageSince ??= now;
       p.metOutage = true;
-      if (outwaited(p, now)) this.finish(p, outageError(p));
+      if (outwaited(p, now)) this.stopWaitingForLog(p);
     }
     this.#cancelOutageTick = this.clock.after(outageTickMs, () => this.limitOutages());
     this.pump();
+    this.bufferPosts();
+  }
+
+  /** Whether an outage of the log still delays an address. */
+  get inOutage(): boolean {
+    return [...this.#throttles.values()].some((t) => t.outage);
+  }
+
+  /** Lets the blocked posts return during an outage, while their bytes fit. They keep their places in the queue. */
+  private bufferPosts(): void {
+    if (!this.inOutage) return;
+    for (const p of this.#blockedPosts) {
+      if (this.#bytes + this.#bufferedBytes + p.bytes > this.maxBytes) return;
+      this.#blockedPosts.delete(p);
+      this.#bufferedBytes += p.bytes;
+      p.buffered = true;
+      p.outageSince ??= this.clock.now();
+      p.cancelWait?.();
+      p.cancelWait = undefined;
+      p.admitted?.();
+    }
+  }
+
+  /** Ends a send's wait for room; false if it was not waiting. */
+  private dequeue(p: Pending): boolean {
+    if (p.buffered) this.#bufferedBytes -= p.bytes;
+    p.buffered = false;
+    this.#blockedPosts.delete(p);
+    return this.#queued.delete(p);
   }
 
   private admit(): void {
     for (const p of this.#queued) {
       if (this.#pending.size >= this.maxPending || (this.#pending.size > 0 && this.#bytes + p.bytes > this.maxBytes)) return;
-      this.#queued.delete(p);
+      this.dequeue(p);
       this.#pending.set(p.frame.requestId, p);
       this.#bytes += p.bytes;
       p.admitted?.();
@@ -307,7 +351,7 @@ export class Outbox {
 
   private finish(p: Pending, outcome: Receipt | AetherError): void {
     if (this.#pending.delete(p.frame.requestId)) this.#bytes -= p.bytes;
-    else if (!this.#queued.delete(p)) return;
+    else if (!this.dequeue(p)) return;
     this.order.leave(p.operation);
     p.cancel();
     p.cancelWait?.();

@@ -3,10 +3,12 @@ import { AetherError } from "./errors.js";
 import { encodable } from "./frame.js";
 import type { SendMessage, SendReceipt } from "./gen/aether/v1/messaging_pb.js";
 import { SendMessageSchema, SendReceipt_Status, TrackingMode } from "./gen/aether/v1/messaging_pb.js";
+import { fitMessageId } from "./messages/id.js";
 import type { MessageKind } from "./messages/kind.js";
 import { wireKind } from "./messages/kind.js";
 import { invalid } from "./options.js";
 import { byteLength, wellFormed } from "./base/text.js";
+import { currentTrace } from "./base/trace.js";
 
 /** The options of one send. */
 export interface SendOptions {
@@ -15,7 +17,7 @@ export interface SendOptions {
   /** A dotted subject, by which receivers may filter. */
   subject?: string;
   metadata?: Readonly<Record<string, string>>;
-  /** The idempotency key, 1 to 64 bytes: the gateway deduplicates sends with the same id. Generated if absent. */
+  /** The idempotency key: the gateway deduplicates sends with the same id. Generated if absent. One above 64 bytes is replaced by its hex SHA-256. */
   messageId?: string;
   /** The id belongs to the agent and not to this process: all agents and workers of its implementation share it, and its first message counts. */
   agentScopedId?: boolean;
@@ -108,8 +110,8 @@ export function outgoing(topic: string, payload: Uint8Array | string, o: SendOpt
   checkName("subject", o.subject ?? "", maxSubject);
   const messageType = wireKind(o.type ?? onlyTypes.find((type: MessageKind): boolean => topic.startsWith(`${type}::`)) ?? (text ? "chat" : "opaque"));
   if (messageType === undefined) throw invalid(`type ${String(o.type)} is unknown`);
-  const messageId = o.messageId ?? newId();
-  if (messageId === "" || new TextEncoder().encode(messageId).length > 64) throw invalid("messageId must have 1 to 64 bytes");
+  const messageId = fitMessageId(o.messageId ?? newId());
+  if (messageId === "") throw invalid("messageId is empty");
   for (const [name, ms] of Object.entries({ ttlMs: o.ttlMs, waitMs: o.waitMs, timeoutMs: o.timeoutMs })) {
     if (ms !== undefined && !(ms >= 1 && ms <= Number.MAX_SAFE_INTEGER)) throw invalid(`${name} is ${ms}`);
   }
@@ -124,7 +126,7 @@ export function outgoing(topic: string, payload: Uint8Array | string, o: SendOpt
     hops: o.hops ?? 0,
     requestId: newId(),
     subject: o.subject ?? "",
-    metadata: { ...o.metadata },
+    metadata: withTrace({ ...o.metadata }),
     ttlMs: BigInt(Math.round(o.ttlMs ?? 0)),
   };
   const wait = o.wait ?? "stored";
@@ -154,9 +156,21 @@ function checkName(what: string, name: string, limit: number): void {
   }
 }
 
+function exceedsLimits(entries: [string, string][]): boolean {
+  return entries.length > maxMetadataKeys || entries.reduce((n, [key, value]) => n + byteLength(key + value), 0) > maxMetadataBytes;
+}
+
+/** Adds the running handler's trace context to metadata that has none, if there is room for it. */
+function withTrace(metadata: Record<string, string>): Record<string, string> {
+  const traceparent: string = currentTrace();
+  if (traceparent === "") return metadata;
+  const traced: Record<string, string> = { traceparent, ...metadata };
+  return exceedsLimits(Object.entries(traced)) ? metadata : traced;
+}
+
 function checkMetadata(metadata: Record<string, string>): void {
   const entries = Object.entries(metadata);
-  if (entries.length > maxMetadataKeys || entries.reduce((n, [key, value]) => n + byteLength(key + value), 0) > maxMetadataBytes) {
+  if (exceedsLimits(entries)) {
     throw invalid(`the metadata has more than ${maxMetadataKeys} keys or ${maxMetadataBytes} bytes`);
   }
   if (entries.some(([key]) => key.startsWith("aether-"))) throw invalid('metadata keys that begin with "aether-" are reserved');

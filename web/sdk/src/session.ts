@@ -19,6 +19,8 @@ import { TaskOperation_OpType as Op, TaskQuery_OpType } from "./gen/aether/v1/ta
 import { randomId } from "./ids.js";
 import type { Handler } from "./inbox.js";
 import { Inbox } from "./inbox.js";
+import { CycleWarning } from "./messages/cycle.js";
+import { fitMessageId } from "./messages/id.js";
 import { post } from "./messages/post.js";
 import { Recovery } from "./messages/recovery.js";
 import { TokenRequests } from "./connection/tokens.js";
@@ -66,6 +68,7 @@ import { JournalCache } from "./journal/cache.js";
 import { Serving } from "./worker/serve.js";
 import { keepByteOrderMarks } from "./base/protobuftext.js";
 import { onSigterm } from "./base/sigterm.js";
+import { mayGoUnawaited } from "./base/unawaited.js";
 import { Checkpoints } from "./services/checkpoints.js";
 import type { KeySpace } from "./services/keys.js";
 import { Keys } from "./services/keys.js";
@@ -104,12 +107,12 @@ export interface SessionEvents {
 
 /** How long `close` waits for the gateway to learn that the end is orderly. */
 const announceMs = 2000;
-/** How long SIGTERM waits for the tasks of `claimTask`. The rest of the timeout of `close` is for pending sends. */
-const claimedMs: number = 28_000;
+/** The part of `closeTimeoutMs` for which SIGTERM waits for the tasks of `claimTask`. The rest is for pending sends. */
+const claimedShare: number = 14 / 15;
 
 /** The options of `close`. */
 export interface CloseOptions {
-  /** How long to wait for handlers and pending responses; default 30 s, and 5 s for a user. */
+  /** How long to wait for handlers and pending responses; the default is `closeTimeoutMs`. */
   timeoutMs?: number;
 }
 
@@ -155,6 +158,7 @@ export class Session {
   readonly #emitter: Emitter<SessionEvents>;
   readonly #inbox: Inbox;
   readonly #outbox: Outbox;
+  readonly #cycles: CycleWarning;
   readonly #requests: Requests;
   readonly #calls: Calls;
   readonly #tasks: TaskTracker;
@@ -199,7 +203,8 @@ export class Session {
     this.#failed = failed;
     this.#emitter = new Emitter(failed);
     const order: SwitchOrder = new SwitchOrder(() => this.#outbox.pump());
-    this.#outbox = new Outbox(env.clock, s.maxPending, s.pendingBytes, order);
+    this.#outbox = new Outbox(env.clock, s.maxPending, s.pendingBytes, order, s.buffersPosts);
+    this.#cycles = new CycleWarning(env.clock, (): boolean => this.#inbox.running > 0);
     this.#requests = new Requests(env.clock, (reply) => this.lateReply(reply));
     const recovery: Recovery | undefined = s.recover ? new Recovery(s.identity, tab) : undefined;
     if (!recovery) tab?.keepCursor(""); // a later page would get this session's broadcasts again
@@ -213,6 +218,8 @@ export class Session {
       manual: s.manual,
       concurrency: s.concurrency,
       unordered: s.unordered,
+      inOrder: s.inOrder,
+      logIsDown: (): boolean => this.#outbox.inOutage,
       pooled: s.pooled,
       recovery,
       answered: (correlation, m) => this.#requests.answered(correlation, m),
@@ -229,6 +236,7 @@ export class Session {
     this.#connection = new Connection(s, env, new Credential(options.token ?? "", provider), tab, options.transport ?? ((url) => webTransport(url, () => this.#keepalive)), {
       prefetch: () => this.#inbox.prefetch,
       cursor: () => recovery?.cursor,
+      drainTasks: () => this.#served.drainAnnouncement,
       begun: (link) => {
         // The timer runs after connect has resolved, and before the link reads on.
         for (const gap of recovery?.begin(link, this.workspace) ?? []) env.clock.after(0, () => this.reportGap(gap));
@@ -406,7 +414,7 @@ export class Session {
       if (!receipt.noConsumers) return;
       throw new AetherError("CLIENT_NO_REPLY", "the pool has no worker and is not durable", { retryable: true, details: { reason: "no_consumers" } });
     });
-    return this.#requests.ask(correlation, timeoutMs, kept, options.signal);
+    return this.#cycles.watch(topic, this.#requests.ask(correlation, timeoutMs, kept, options.signal));
   }
 
   /**
@@ -443,7 +451,7 @@ export class Session {
 
   /** Returns the status of a message that this principal sent or received. */
   async whereIs(messageId: string): Promise<MessageStatus> {
-    const replies = await this.#calls.execute({ case: "whereIs", value: { messageId, requestId: randomId() } }, { repeat: true });
+    const replies = await this.#calls.execute({ case: "whereIs", value: { messageId: fitMessageId(messageId), requestId: randomId() } }, { repeat: true });
     for (const r of replies) if (r.payload.case === "messageStatus") return r.payload.value;
     throw new AetherError("ERR_INTERNAL", "the gateway returned no status");
   }
@@ -473,7 +481,7 @@ export class Session {
    * task operations across reconnects, without a second effect.
    */
   createTask(spec: TaskSpec, options: CallOptions = {}): Promise<string> {
-    return createTask(this.#execute, spec, this.#rpc.maxPayload, options);
+    return createTask(this.#execute, spec, { maxPayload: this.#rpc.maxPayload, hasTaskHandler: this.#served.serves }, options);
   }
 
   /**
@@ -552,10 +560,12 @@ export class Session {
    * The SDK keeps the newest report of each task across a lost connection, and sends it after the reconnect unless its attempt
    * has ended. A receiver may then get it twice. The SDK does not retry a report without a task.
    */
-  async report(report: Report, options: CallOptions = {}): Promise<void> {
-    const { taskId } = report;
-    if (taskId && !this.#serving.has(taskId)) return this.#served.report({ ...report, taskId }, options);
-    await this.execute(reportFrame(report), options);
+  report(report: Report, options: CallOptions = {}): Promise<void> {
+    return mayGoUnawaited(async (): Promise<void> => {
+      const { taskId } = report;
+      if (taskId && !this.#serving.has(taskId)) return this.#served.report({ ...report, taskId }, options);
+      await this.execute(reportFrame(report), options);
+    });
   }
 
   /** Returns a key space of the key-value store. Users have no keys. */
@@ -598,7 +608,7 @@ export class Session {
   /** Is `close` for SIGTERM, which also waits for the tasks that were claimed by hand. */
   private terminate(): Promise<void> {
     this.#terminating = new AbortController();
-    const cancel = this.env.clock.after(claimedMs, () => this.#terminating?.abort());
+    const cancel = this.env.clock.after(this.s.closeTimeoutMs * claimedShare, () => this.#terminating?.abort());
     return this.close().finally(cancel);
   }
 
@@ -695,7 +705,7 @@ export class Session {
    */
   async close(options: CloseOptions = {}): Promise<void> {
     if (this.state === "closed") return;
-    const timeoutMs = options.timeoutMs ?? ("user" in this.s.identity ? 5000 : 30_000);
+    const timeoutMs = options.timeoutMs ?? this.s.closeTimeoutMs;
     const cancel = this.env.clock.after(timeoutMs, () => this.#overdue.abort());
     if (this.#closing) this.#terminating?.abort();
     this.tab?.closing();
@@ -728,7 +738,7 @@ export class Session {
       const limit = sleep(this.env.clock, announceMs, announced.signal);
       if (calls > 0) await Promise.race([this.#serving.abandon(announced.signal), limit]);
       await Promise.race([this.#served.idle(), limit]);
-      if (!this.#served.hasOpenLaunch) await Promise.race([this.#connection.link?.announceClose(), limit]);
+      if (!this.#served.hasOpenLaunch) await Promise.race([this.#connection.link?.announceClose(this.#inbox.retrying), limit]);
       announced.abort();
     }
     this.#connection.close();

@@ -5,6 +5,7 @@ import type { Interceptor } from "@connectrpc/connect";
 import { systemClock } from "../src/clock.js";
 import { platform } from "../src/environment.js";
 import { deferred } from "../src/events.js";
+import { hangGuardMs } from "./server.js";
 import { intercepted, Site } from "./sessions.js";
 
 const limitMs: number = 300;
@@ -33,7 +34,7 @@ class Outage {
   }
 }
 
-describe("a step that is stored after its time limit", { concurrency: 4, timeout: 120_000 }, () => {
+describe("a step that is stored after its time limit", { concurrency: 4, timeout: hangGuardMs }, () => {
   let site: Site;
   before(async () => {
     site = await Site.start();

@@ -10,6 +10,7 @@ import type { Answer, Session } from "../src/index.js";
 import { InputRequired, standardEventOf, withNote } from "../src/index.js";
 import type { Response } from "./bank.js";
 import { Bank, overloaded, playDirectly, readWithApprovals } from "./bank.js";
+import { hangGuardMs } from "./server.js";
 import { collect, Site } from "./sessions.js";
 
 test("stored values keep their bytes, dates and URLs", () => {
@@ -22,7 +23,7 @@ test("an unsupported release of the AI SDK is refused by name", () => {
   assert.throws(() => requireSupportedVersion(() => ({ specificationVersion: "v5" })), /v5; install ai@7/);
 });
 
-describe("an agent of the AI SDK", { concurrency: 8, timeout: 120_000 }, () => {
+describe("an agent of the AI SDK", { concurrency: 8, timeout: hangGuardMs }, () => {
   let site: Site;
   let user: Session;
   before(async () => {

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { after, before, describe, test } from "node:test";
 import { connect, TaskStatus } from "../src/index.js";
 import type { Answer, Call, ChatMessage, ConnectOptions, Session } from "../src/index.js";
-import { Condition, Gateway, Network } from "./server.js";
+import { Condition, Gateway, hangGuardMs, Network } from "./server.js";
 
 // Against the gateway's own program, over gRPC-Web.
 
@@ -39,7 +39,7 @@ async function firstText(answer: Answer): Promise<string> {
 
 const transcript = (messages: ChatMessage[]): string => messages.map((m) => `${m.role}:${m.text}`).join("|");
 
-describe("calls", { concurrency: 8, timeout: 120_000 }, () => {
+describe("calls", { concurrency: 8, timeout: hangGuardMs }, () => {
   test("a client that awaits many calls reads another answer", async () => {
     const caller = await user("gatherer");
     await (await agent("prompt")).serve((call) => call.write(call.text));

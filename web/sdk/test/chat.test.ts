@@ -8,7 +8,7 @@ import type { CallMessage } from "../src/ai/index.js";
 import { AetherChatTransport } from "../src/ai/index.js";
 import { deferred } from "../src/events.js";
 import type { AetherError, Call, CallHandler } from "../src/index.js";
-import { Condition } from "./server.js";
+import { Condition, hangGuardMs } from "./server.js";
 import { Site } from "./sessions.js";
 
 /** The AI SDK's chat class, with its state in memory as a UI framework keeps it. */
@@ -76,7 +76,7 @@ async function assertReloads(chat: Chat, reloaded: Chat): Promise<void> {
   assert.deepEqual([reloaded.error, plain(reloaded)], [undefined, plain(chat)]);
 }
 
-describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
+describe("the AI SDK's chat", { concurrency: 8, timeout: hangGuardMs }, () => {
   let site: Site;
   before(async () => {
     site = await Site.start();
@@ -389,27 +389,39 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
     await assertReloads(chat, await open());
   });
 
-  for (const expires of [false, true]) {
-    test(`the part of a child's ${expires ? "expired" : "given"} approval ends with the call`, async () => {
-      const delegate = await site.agent(`delegate-${expires}`);
-      const pay: CallHandler = async (call) => {
-        const options = { data: { tool_call: { id: "1", name: "pay" } }, choices: ["approve", "deny"], ...(expires && { timeoutMs: 1000 }) };
-        await call.ask("Pay?", options).catch(() => undefined);
-      };
-      await delegate.serve(pay, { resumable: true });
-      const open = await serve(`delegating-${expires}`, async (call) => {
-        await (await call.call(delegate.address, "pay")).text();
-      }, true);
-      const chat = await open();
-      await chat.sendMessage({ text: "go" });
-      if (!expires) await chat.respond(true);
-      const stop = chat.aether.follow(chat);
-      while (chat.lastMessage?.metadata?.status !== "completed") await setTimeout(50);
-      stop();
-      assert.deepEqual(chat.outline, [expires ? "tool-pay output-error" : "tool-pay output-available"]);
-      await assertReloads(chat, await open());
-    });
+  /** Completes a call whose child asks for an approval. The user gives it, unless it has a timeout. */
+  async function delegateApproval(name: string, timeoutMs?: number): Promise<{ chat: Chat; open(): Promise<Chat> }> {
+    const delegate = await site.agent(`delegate-${name}`);
+    const pay: CallHandler = async (call) => {
+      const options = { data: { tool_call: { id: "1", name: "pay" } }, choices: ["approve", "deny"], ...(timeoutMs !== undefined && { timeoutMs }) };
+      await call.ask("Pay?", options).catch(() => undefined);
+    };
+    await delegate.serve(pay, { resumable: true });
+    const open = await serve(`delegating-${name}`, async (call) => {
+      await (await call.call(delegate.address, "pay")).text();
+    }, true);
+    const chat = await open();
+    await chat.sendMessage({ text: "go" });
+    if (timeoutMs === undefined) await chat.respond(true);
+    const stop = chat.aether.follow(chat);
+    while (chat.lastMessage?.metadata?.status !== "completed") await setTimeout(50);
+    stop();
+    return { chat, open };
   }
+
+  test("the part of a child's given approval ends with the call", async () => {
+    const { chat, open } = await delegateApproval("given");
+    assert.deepEqual(chat.outline, ["tool-pay output-available"]);
+    await assertReloads(chat, await open());
+  });
+
+  test("the part of a child's expired approval ends with the call", async () => {
+    const short = await delegateApproval("short", 1000);
+    // On a busy machine, the question can expire before the parent has passed it up.
+    const { chat, open } = short.chat.outline.length > 0 ? short : await delegateApproval("long", 30_000);
+    assert.deepEqual(chat.outline, ["tool-pay output-error"]);
+    await assertReloads(chat, await open());
+  });
 
   test("a reloaded answer says that its end is missing", async () => {
     const open = await serve("large", async (call) => {

@@ -3,6 +3,7 @@ import { after, before, describe, test } from "node:test";
 import { deferred } from "../src/events.js";
 import type { Answer, AskOptions, ChatMessage, Session } from "../src/index.js";
 import { bench, extendedBench } from "./gateway.js";
+import { hangGuardMs } from "./server.js";
 import { collect, Log, Site } from "./sessions.js";
 
 const lines = (messages: ChatMessage[]): string => messages.map((m) => `${m.role}:${m.text}:${m.status}`).join("|");
@@ -33,7 +34,7 @@ test("bad options of a call are typed errors", async () => {
   await s.close();
 });
 
-describe("conversations", { concurrency: 8, timeout: 120_000 }, () => {
+describe("conversations", { concurrency: 8, timeout: hangGuardMs }, () => {
   let site: Site;
   before(async () => {
     site = await Site.start();

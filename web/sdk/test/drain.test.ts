@@ -10,6 +10,7 @@ import { connectIn } from "../src/session.js";
 import { settled } from "./clock.js";
 import type { Bench } from "./gateway.js";
 import { extendedBench } from "./gateway.js";
+import { hangGuardMs } from "./server.js";
 import { Site } from "./sessions.js";
 
 test("an agent's close lets handlers send for 30 s, and reports those that it abandons", async () => {
@@ -37,7 +38,7 @@ test("an agent's close lets handlers send for 30 s, and reports those that it ab
   assert.deepEqual(errors.map((e: AetherError): unknown => e.details), [{ calls: "0", messages: "1" }]);
 });
 
-describe("SIGTERM", { concurrency: 3, timeout: 120_000 }, () => {
+describe("SIGTERM", { concurrency: 3, timeout: hangGuardMs }, () => {
   let site: Site;
   before(async () => {
     site = await Site.start();

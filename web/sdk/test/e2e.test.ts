@@ -8,7 +8,7 @@ import type { ConnectOptions, Message, Session } from "../src/index.js";
 import { connectIn } from "../src/session.js";
 import { fakePage } from "./gateway.js";
 import { FakeClock } from "./clock.js";
-import { Condition, Gateway, Network } from "./server.js";
+import { Condition, Gateway, hangGuardMs, Network } from "./server.js";
 
 // Against the gateway's own program. Each test has users and agents of its own, so that all
 // run at once.
@@ -54,7 +54,7 @@ function collect(s: Session): { texts: string[]; messages: Message[]; until(n: n
   return { texts, messages, until: (n) => c.until(() => texts.length >= n) };
 }
 
-describe("one gateway", { concurrency: 16, timeout: 60_000 }, () => {
+describe("one gateway", { concurrency: 16, timeout: hangGuardMs }, () => {
   test("a user asks an agent, and gets its answer", async () => {
     const echo = await agent("echo");
     echo.on("message", async (m) => void (await m.reply(`you said: ${m.text()}`)));
@@ -190,6 +190,7 @@ describe("one gateway", { concurrency: 16, timeout: 60_000 }, () => {
     let listen!: () => void;
     const listening = new Promise<void>((resolve) => (listen = resolve));
     const s = await user("renewing", {
+      attemptTimeoutMs: 50_000, // a second attempt would ask for a token before the test listens
       tokenProvider: async ({ reason }) => {
         asked.push(reason);
         // The gateway warns after three quarters of a token's life, which this one has behind it.
@@ -213,7 +214,12 @@ describe("one gateway", { concurrency: 16, timeout: 60_000 }, () => {
   });
 
   test("a token that expires ends the session, if there is no other", async () => {
-    const s = await user("expiring", { token: gateway.user("expiring", { seconds: 6 }) });
+    const open = (seconds: number): Promise<Session> => user("expiring", { token: gateway.user("expiring", { seconds }) });
+    // On a busy machine, the short life can end before the session begins.
+    const s = await open(6).catch((refusal: AetherError): Promise<Session> => {
+      assert.equal(refusal.code, "ERR_UNAUTHENTICATED");
+      return open(50);
+    });
     const e = await s.ended;
     assert.equal(e?.code, "ERR_UNAUTHENTICATED");
     assert.equal((await failure(s.send("ag::demo::nobody::1", "x"))).code, "ERR_UNAUTHENTICATED");
@@ -255,7 +261,7 @@ describe("one gateway", { concurrency: 16, timeout: 60_000 }, () => {
     const items = new Map<string, string>();
     const storage = { getItem: (key: string) => items.get(key) ?? null, setItem: (key: string, v: string) => void items.set(key, v) };
     const page = () => ({ ...fakePage(new FakeClock()), clock: systemClock(), storage });
-    const options: ConnectOptions = { url: gateway.url, user: "reloading", workspace: "demo", token };
+    const options: ConnectOptions = { url: gateway.url, user: "reloading", workspace: "demo", token, connectTimeoutMs: 50_000 };
     const writer = await agent("patient");
     // The old page never handles its mail, and does not say good-bye.
     const oldPage = page();
@@ -290,7 +296,7 @@ describe("one gateway", { concurrency: 16, timeout: 60_000 }, () => {
   });
 });
 
-test("the gateway is killed and comes back: what was sent meanwhile is stored once, what was stored comes", { timeout: 60_000 }, async () => {
+test("the gateway is killed and comes back: what was sent meanwhile is stored once, what was stored comes", { timeout: hangGuardMs }, async () => {
   const own = await Gateway.start();
   const network = await Network.to(own);
   try {

@@ -4,9 +4,10 @@ import type { Message } from "../src/index.js";
 import { AetherError } from "../src/index.js";
 import { decodeMetric, encodeMetric } from "../src/messages/metric.js";
 import { Outbox } from "../src/outbox.js";
+import { hangGuardMs } from "./server.js";
 import { Site } from "./sessions.js";
 
-describe("events", { timeout: 120_000 }, () => {
+describe("events", { timeout: hangGuardMs }, () => {
   let site: Site;
   before(async () => {
     site = await Site.start();

@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import type { Answer, AnswerEvent, Call, CallHandler, Session, StoredFile } from "../src/index.js";
+import { hangGuardMs } from "./server.js";
 import { Site } from "./sessions.js";
 
-describe("files", { concurrency: 4, timeout: 120_000 }, () => {
+describe("files", { concurrency: 4, timeout: hangGuardMs }, () => {
   let site: Site;
   before(async () => {
     site = await Site.start();

@@ -5,7 +5,7 @@ import type { Deferred } from "../src/events.js";
 import { deferred } from "../src/events.js";
 import { AetherError, connect } from "../src/index.js";
 import type { ConnectOptions, Message, Session } from "../src/index.js";
-import { Condition, Gateway, Network } from "./server.js";
+import { Condition, Gateway, hangGuardMs, Network } from "./server.js";
 
 // Replies, throttling and invalid arguments, against the gateway's own program.
 
@@ -40,7 +40,7 @@ async function handled(s: Session, n: number, handler: (m: Message) => string | 
   return results;
 }
 
-describe("flow", { concurrency: 8, timeout: 120_000 }, () => {
+describe("flow", { concurrency: 8, timeout: hangGuardMs }, () => {
   test("a handler with a backlog gets its replies, and never sees their originals", async (t: TestContext) => {
     const model: Session = await agent(t, gateway, "model");
     model.on("message", async (m: Message): Promise<void> => void (await m.reply(m.payload)));
@@ -115,14 +115,14 @@ describe("flow", { concurrency: 8, timeout: 120_000 }, () => {
         () => s.send(bad, "x"),
         () => s.send(to, bad),
         () => s.send(to, "x", { subject: bad }),
-        () => s.send(to, "x", { messageId: bad }),
+        () => s.send(to, "x", { messageId: `${bad}\ud83d` }), // a valid id of any length is hashed
         () => s.send(to, "x", { grantId: bad }),
         () => s.send(to, "x", { metadata: { [bad]: "v" } }),
         () => s.request(to, "x", { metadata: { k: bad } }),
         () => s.switchWorkspace(bad),
         () => s.setFilters([{ prefix: "ga", subjects: [bad] }]),
         () => s.reauthenticate(bad),
-        () => s.whereIs(bad),
+        () => s.whereIs(`${bad}\ud83d`),
         () => s.task(bad),
         () => s.tasks({ taskType: bad }),
         () => s.call({ case: "kvOp", value: { key: bad } }),

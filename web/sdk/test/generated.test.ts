@@ -11,6 +11,7 @@ import type { Block, Family, Outside } from "./programs.js";
 import { blocksOf, change, families, generate, Interpreter, isFailure, mutate, Typo } from "./programs.js";
 import type { Random } from "./random.js";
 import { pick, seeded } from "./random.js";
+import { hangGuardMs } from "./server.js";
 import { Log, Site } from "./sessions.js";
 
 const count: number = Number(process.env["AETHER_TEST_PROGRAMS"] ?? (process.env["AETHER_TEST_LONG"] ? 50 : 3));
@@ -270,7 +271,7 @@ async function shrink(program: Block, fails: () => Promise<boolean>): Promise<vo
   }
 }
 
-describe("interruptions change nothing in a generated handler", { concurrency: count > 3 ? 3 : 8, timeout: 300_000 + 30_000 * count }, () => {
+describe("interruptions change nothing in a generated handler", { concurrency: count > 3 ? 3 : 8, timeout: hangGuardMs + 30_000 * count }, () => {
   let site: Site;
   before(async () => {
     mock.method(console, "warn", (warning: string): void => holdListeners.get(/call (\S+) is held/.exec(warning)?.[1] ?? "")?.(warning));

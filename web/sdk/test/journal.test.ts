@@ -8,6 +8,7 @@ import { z } from "zod";
 import { deferred } from "../src/events.js";
 import type { AetherError, Answer, Call, CallHandler, ConnectOptions, ServeOptions, Session, Step } from "../src/index.js";
 import { drop, InputRequired } from "../src/index.js";
+import { hangGuardMs } from "./server.js";
 import { collect, intercepted, Log, Meter, Site, withInit } from "./sessions.js";
 
 const day: number = 86_400_000;
@@ -22,7 +23,7 @@ async function finish(answer: Answer, reply: string = "yes"): Promise<{ text: st
   }
 }
 
-describe("the journal", { concurrency: 8, timeout: 180_000 }, () => {
+describe("the journal", { concurrency: 8, timeout: hangGuardMs }, () => {
   let site: Site;
   let user: Session;
   before(async () => {

@@ -6,6 +6,7 @@ import { AetherBrowser } from "../src/gen/aether/v1/browser_pb.js";
 import { AckMode } from "../src/gen/aether/v1/connection_pb.js";
 import type { TaskAssignment } from "../src/gen/aether/v1/task_pb.js";
 import { connect, launchOptions } from "../src/index.js";
+import { hangGuardMs } from "./server.js";
 import { Site } from "./sessions.js";
 
 test("launchOptions needs the HTTP URL of a gateway that is not the local default", () => {
@@ -14,7 +15,7 @@ test("launchOptions needs the HTTP URL of a gateway that is not the local defaul
   assert.throws(() => launchOptions({ ...env, AETHER_ADDR: "gateway.test:50051" }), { code: "ERR_INVALID_ARGUMENT", message: "AETHER_URL is not set" });
 });
 
-describe("a launched worker", { timeout: 120_000 }, () => {
+describe("a launched worker", { timeout: hangGuardMs }, () => {
   let site: Site;
   let launches: AsyncGenerator<TaskAssignment>;
 

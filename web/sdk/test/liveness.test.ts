@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import type { Interceptor } from "@connectrpc/connect";
 import { createGrpcWebTransport } from "@connectrpc/connect-web";
-import { Confirmation } from "../src/calls/confirmation.js";
+import { Confirmation } from "../src/connection/confirmation.js";
 import { Transfers } from "../src/calls/transfer.js";
 import type { Clock } from "../src/clock.js";
 import { systemClock } from "../src/clock.js";
@@ -15,6 +15,7 @@ import { Liveness } from "../src/gen/aether/v1/connection_pb.js";
 import type { DownstreamMessage } from "../src/gen/aether/v1/gateway_pb.js";
 import type { Call, ConnectOptions, Session } from "../src/index.js";
 import { FakeClock } from "./clock.js";
+import { hangGuardMs } from "./server.js";
 import { Log, Site, withInit } from "./sessions.js";
 
 function through(interceptors: Interceptor[]): Partial<ConnectOptions> {
@@ -34,7 +35,7 @@ test("steps share a confirmation, and distrust a late one", async () => {
   assert.deepEqual(requests, [1000, 61_000]);
 });
 
-describe("a worker", { timeout: 120_000 }, () => {
+describe("a worker", { timeout: hangGuardMs }, () => {
   let site: Site;
   before(async () => {
     site = await Site.start();

@@ -16,6 +16,7 @@ import { Bank, readWithApprovals } from "./bank.js";
 import { Crm } from "./crm.js";
 import type { Package, Reply } from "./modelserver.js";
 import { calls, chunk, event, fails, ModelServer, says } from "./modelserver.js";
+import { hangGuardMs } from "./server.js";
 import { collect, intercepted, Meter, Site } from "./sessions.js";
 
 interface Setup extends AgentOptions {
@@ -52,7 +53,7 @@ test("a release of the AI SDK that lacks exports gets the message about versions
   await assert.rejects(promisify(execFile)(process.execPath, ["--input-type=module", "-e", program]), /ai 4 or older; install ai@7/);
 });
 
-describe("when the model fails", { timeout: 300_000 }, () => {
+describe("when the model fails", { timeout: hangGuardMs }, () => {
   let site: Site;
   let user: Session;
   const servers: { close(): void }[] = [];

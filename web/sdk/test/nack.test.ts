@@ -59,7 +59,7 @@ test("an agent announces its close, also when it interrupts a handler", async ()
   const closed: Promise<void> = s.close();
   await b.clock.advance(30_000);
   await closed;
-  assert.deepEqual(b.gateway.stream.frames.filter((f) => f.case !== "heartbeat").map((f) => f.case === "ack" && f.value.closing), [true]);
+  assert.deepEqual(b.gateway.stream.frames.filter((f) => f.case !== "heartbeat" && f.case !== "drainTasks").map((f) => f.case === "ack" && f.value.closing), [true]);
 });
 
 test("a nack that the connection lost is repeated without running the handler", async () => {

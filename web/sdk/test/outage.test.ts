@@ -71,3 +71,62 @@ test("a close during an outage reports the waiting post", async () => {
   await closed;
   assert.deepEqual(failed, [id, "CLIENT_UNKNOWN_OUTCOME"]);
 });
+
+for (const [options, least, most] of [[{}, 1500, 1500], [{ maxPending: 1024 }, 1024, 1024], [{ pendingBytes: 1_400_000 }, 1200, 1400]] as const) {
+  test(`posts overflow during an outage, and keep their order: ${JSON.stringify(options)}`, async () => {
+    const b = extendedBench();
+    const s = await b.connect(options);
+    const restore = failLog(b, "ERR_UNAVAILABLE");
+    const texts: string[] = Array.from({ length: 1500 }, (_, i) => String(i).padEnd(1000));
+    let returned: number = 0;
+    for (const text of texts) void s.post("a", text).then(() => returned++);
+    await b.clock.advance(500);
+    assert.ok(returned >= least && returned <= most, `${returned} posts have returned`);
+    restore();
+    await b.clock.advance(2000);
+    await s.close();
+    assert.deepEqual(b.gateway.stored.map((m) => new TextDecoder().decode(m.payload)), texts);
+  });
+}
+
+test("buffered posts fail after two minutes", async () => {
+  const b = extendedBench();
+  const s = await b.connect();
+  failLog(b, "ERR_UNAVAILABLE");
+  const failed: string[] = [];
+  s.on("postFailed", (e) => void failed.push(e.code));
+  for (let i = 0; i < 1030; i++) void s.post("a", "x");
+  await b.clock.advance(119_000);
+  assert.equal(failed.length, 0);
+  await b.clock.advance(2000);
+  assert.deepEqual(failed, Array(1030).fill("ERR_UNAVAILABLE"));
+  await s.close();
+});
+
+test("closeTimeoutMs limits a close", async () => {
+  const b = extendedBench();
+  const s = await b.connect({ closeTimeoutMs: 8000 });
+  failLog(b, "ERR_UNAVAILABLE");
+  s.on("postFailed", (): void => undefined);
+  await s.post("a", "x");
+  void s.close();
+  await b.clock.advance(7900);
+  assert.notEqual(s.state, "closed");
+  await b.clock.advance(200);
+  assert.equal(s.state, "closed");
+});
+
+for (const [waitForLog, warnings] of [[false, 1], [true, 0]] as const) {
+  test(`the console names waitForLog ${warnings} times if it is ${waitForLog}`, async (t) => {
+    const warn = t.mock.method(console, "warn", () => undefined);
+    const b = extendedBench();
+    const s = await b.connect({ waitForLog });
+    failLog(b, "ERR_UNAVAILABLE");
+    const failed: string[] = [];
+    for (const text of ["1", "2"]) s.send("a", text).catch((e: AetherError) => failed.push(e.message));
+    await b.clock.advance(125_000);
+    assert.equal(failed.filter((message) => !message.includes("waitForLog")).length, 2);
+    assert.equal(warn.mock.calls.filter((call) => String(call.arguments[0]).includes("set waitForLog")).length, warnings);
+    await s.close();
+  });
+}

@@ -5,7 +5,7 @@ import type { ConnectOptions, Message, Session } from "../src/index.js";
 import { settled } from "./clock.js";
 import type { FakeStream } from "./gateway.js";
 import { extendedBench } from "./gateway.js";
-import { Network } from "./server.js";
+import { hangGuardMs, Network } from "./server.js";
 import { Log, Site } from "./sessions.js";
 
 const numbers = (n: number): string[] => Array.from({ length: n }, (_, i) => String(i));
@@ -75,7 +75,7 @@ describe("handlers on a scripted gateway", () => {
   });
 });
 
-describe("pool workers", { concurrency: 8, timeout: 120_000 }, () => {
+describe("pool workers", { concurrency: 8, timeout: hangGuardMs }, () => {
   let site: Site;
   before(async () => {
     site = await Site.start();

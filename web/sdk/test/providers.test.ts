@@ -10,6 +10,7 @@ import type { Answer, Session } from "../src/index.js";
 import { InputRequired, withNote } from "../src/index.js";
 import { Bank, overloaded, playDirectly } from "./bank.js";
 import { Provider } from "./provider.js";
+import { hangGuardMs } from "./server.js";
 import { collect, Site } from "./sessions.js";
 
 /** The control of a chat: the AI SDK alone, which approves each payment above the limit. */
@@ -27,7 +28,7 @@ async function payDirectly(): Promise<unknown[]> {
   return [...(await playDirectly(bank, ["Pay."], [true])), bank.paid];
 }
 
-describe("an agent of the AI SDK in production", { concurrency: 4, timeout: 120_000 }, () => {
+describe("an agent of the AI SDK in production", { concurrency: 4, timeout: hangGuardMs }, () => {
   let site: Site;
   let user: Session;
   const replicas = new Map<string, Session>();

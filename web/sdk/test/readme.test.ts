@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { test } from "node:test";
 import { connect } from "../src/index.js";
-import { Gateway, root } from "./server.js";
+import { Gateway, hangGuardMs, root } from "./server.js";
 
 // Beside the package: there it finds itself by its name.
 const dir = fileURLToPath(new URL("../readme/", import.meta.url));
@@ -28,7 +28,7 @@ function program(name: string, source: string, env: Record<string, string>, unti
   });
 }
 
-test("the programs of the README, and the guide's worker, do what they show", { timeout: 60_000 }, async (t) => {
+test("the programs of the README, and the guide's worker, do what they show", { timeout: hangGuardMs }, async (t) => {
   const page = readFileSync(join(root, "web/sdk/README.md"), "utf8");
   const [ask, agent] = [...page.matchAll(/^```js\n(.*?)^```$/gms)].map((m) => m[1] as string);
   const [shown] = [...page.matchAll(/^```console\n\$ [^\n]*\n(.*?)^```$/gms)].map((m) => m[1] as string);

@@ -5,6 +5,7 @@ import { platform } from "../src/environment.js";
 import { deferred } from "../src/events.js";
 import type { AetherError, Answer, Call, CallHandler, ServeOptions, Session } from "../src/index.js";
 import { InputRequired, retryAfter } from "../src/index.js";
+import { hangGuardMs } from "./server.js";
 import { collect, Log, Site } from "./sessions.js";
 
 const codeOf = (e: AetherError): string => e.code;
@@ -16,7 +17,7 @@ function asked(answer: Answer): Promise<InputRequired> {
   );
 }
 
-describe("a resumable handler", { concurrency: 8, timeout: 120_000 }, () => {
+describe("a resumable handler", { concurrency: 8, timeout: hangGuardMs }, () => {
   let site: Site;
   before(async () => {
     site = await Site.start();

@@ -5,7 +5,7 @@ import type { Deferred } from "../src/events.js";
 import { deferred } from "../src/events.js";
 import { connect, retryAfter } from "../src/index.js";
 import type { DeadLetter, Message, Session } from "../src/index.js";
-import { Condition, Gateway, Network } from "./server.js";
+import { Condition, Gateway, hangGuardMs, Network } from "./server.js";
 
 // Retries, dead letters and pools without workers, against the gateway's own program.
 
@@ -23,7 +23,7 @@ async function agent(t: TestContext, implementation: string): Promise<Session> {
   return s;
 }
 
-describe("retries", { concurrency: 8, timeout: 120_000 }, () => {
+describe("retries", { concurrency: 8, timeout: hangGuardMs }, () => {
   test("a handler counts its attempts, and the sender learns of the dead letter", async (t: TestContext) => {
     const [sender, failing] = await Promise.all([agent(t, "sender"), agent(t, "failing")]);
     const attempts: number[] = [];

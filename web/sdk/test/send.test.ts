@@ -88,7 +88,7 @@ test("bad arguments are refused before anything is sent", async () => {
     s.send("", "x"),
     s.send(to, 7 as unknown as string),
     s.send(to, "x", { type: "letter" as "chat" }),
-    s.send(to, "x", { messageId: "x".repeat(65) }),
+    s.send(to, "x", { messageId: "\ud800".repeat(65) }),
     s.send(to, "x", { messageId: "" }),
     s.send(to, "x", { ttlMs: -1 }),
     s.send(to, "x", { timeoutMs: Number.NaN }),
@@ -316,5 +316,31 @@ test("a request finds its answer, beside the handlers", async () => {
   const never = refusalOf(s.request(to, "well?", { timeoutMs: 500 }));
   await b.clock.advance(500);
   assert.equal((await never).code, "CLIENT_NO_REPLY");
+  await s.close();
+});
+
+test("a long message id is hashed as in the other SDKs", async () => {
+  const b = bench();
+  const s = await b.connect();
+  for (const length of [32, 33]) await s.send("a", "x", { messageId: "é".repeat(length) });
+  assert.deepEqual(b.gateway.stored.map((m) => m.messageId), ["é".repeat(32), "f696c24ae52af2f9f6d5feaed130d4d13b3cf173ebe41887cfb73d210f77ae87"]);
+  await s.close();
+});
+
+test("an unanswered request of a handler warns of a cycle after 30 s, once", async (t) => {
+  const warn = t.mock.method(console, "warn", (): void => undefined);
+  const b = bench();
+  const s = await b.connect();
+  s.request("outside", "x").catch((): void => undefined);
+  s.on("message", async (): Promise<void> => {
+    await Promise.allSettled([s.request("cycle", "x"), s.request("again", "x")]);
+  });
+  b.gateway.stream.message("start");
+  await b.clock.advance(29_000);
+  assert.equal(warn.mock.callCount(), 0);
+  await b.clock.advance(2000);
+  assert.equal(warn.mock.callCount(), 1);
+  assert.match(String(warn.mock.calls[0]?.arguments[0]), /a request to cycle has no reply/);
+  await b.clock.advance(30_000);
   await s.close();
 });

@@ -14,6 +14,9 @@ const run = promisify(execFile);
 /** The repository. */
 export const root = fileURLToPath(new URL("../../../../", import.meta.url));
 
+/** Ends a long suite that hangs. A suite's timeout covers all of its tests together, which take minutes on a busy machine. */
+export const hangGuardMs: number = 600_000;
+
 let building: Promise<string> | undefined;
 
 /** The gateway's program: that of GATEWAY, else built from this tree, once for each process. */

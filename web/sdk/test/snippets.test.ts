@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { compileFunction } from "node:vm";
 import { AetherChatTransport } from "../src/ai/index.js";
 import type { Answer, Call, Session } from "../src/index.js";
-import { connect, drop, retryAfter, TaskStatus } from "../src/index.js";
+import { connect, drop, TaskStatus } from "../src/index.js";
 import { root } from "./server.js";
 import { Log, Site } from "./sessions.js";
 
@@ -21,9 +21,9 @@ function snippetsOf(page: string, language: string = "ts"): string[] {
 }
 
 test("the snippets of the guides, for two users", { timeout: 120_000 }, async (t) => {
-  const [streaming, planning, booking, retrying, rendering, ...untested] = snippetsOf("docs/build/typescript.md");
+  const [streaming, booking, rendering, ...untested] = snippetsOf("docs/build/typescript.md");
   const [messaging, following, chatting, ...untestedOfBrowsers] = snippetsOf("docs/build/browsers.md");
-  assert.ok(streaming && booking && retrying && planning && chatting && rendering && following && messaging);
+  assert.ok(streaming && booking && chatting && rendering && following && messaging);
   assert.deepEqual([...untested, ...untestedOfBrowsers], []);
   const site: Site = await Site.start();
   t.after(() => site.close());
@@ -56,16 +56,6 @@ test("the snippets of the guides, for two users", { timeout: 120_000 }, async (t
     assert.deepEqual((await cleanUps.first(2)).map((call) => call.parentStatus), ["completed", "completed"]);
   });
 
-  await t.test("the message handler retries while the model is busy", async () => {
-    const session: Session = await site.agent("model");
-    let requests: number = 0;
-    const fetch = async (_: string, { body }: { body: string }): Promise<Response> =>
-      ++requests % 2 === 1 ? new Response(null, { status: 429, headers: { "retry-after": "0.01" } }) : new Response(body.toUpperCase());
-    await run(retrying, { session, fetch, retryAfter, modelUrl: "" });
-    for (const user of users) assert.equal((await user.request(session.address, "hello")).text(), "HELLO");
-    assert.equal(requests, 4);
-  });
-
   await t.test("each page shows the reply to its message", async () => {
     (await site.agent("support")).on("message", async (message) => void (await message.reply("On its way.")));
     for (const user of ["alice", "bob"]) {
@@ -88,21 +78,6 @@ test("the snippets of the guides, for two users", { timeout: 120_000 }, async (t
       await run(following, { session, taskId, showProgress: summaries.add, showStatus });
       assert.deepEqual([await summaries.first(1), await ends.first(1)], [["Rendering"], [TaskStatus.COMPLETED]]);
     }
-  });
-
-  await t.test("the planner researches and mails for each user", async () => {
-    const mails = new Log<[string, string]>();
-    const sendMail = (facts: string, { idempotencyKey }: { idempotencyKey: string }): void => mails.add([facts, idempotencyKey]);
-    await (await site.replica("researcher")).serve((call) => call.write(`facts for ${call.user}`));
-    await run(inDemo(planning).replace("3_600_000", "1"), { agent: await site.replica("planner"), writeDraft: (text: string): string => text, sendMail });
-    for (const user of users) {
-      const answer: Answer = await user.call("tb::demo::planner", "sale");
-      await assert.rejects(answer.text(), { message: "Mail all customers?" });
-      await answer.reply("yes");
-      assert.equal(await answer.text(), "Done.");
-    }
-    assert.deepEqual(mails.items.map(([facts]) => facts), ["facts for alice", "facts for bob"]);
-    assert.equal(new Map(mails.items.map(([facts, key]) => [key, facts])).size, 2);
   });
 
   await t.test("the chat has only its user's history", async () => {

@@ -2,11 +2,12 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import type { AssignedTask, Progress, Scope } from "../src/index.js";
 import { TaskStatus } from "../src/index.js";
+import { hangGuardMs } from "./server.js";
 import { Log, Site } from "./sessions.js";
 
 const text = (bytes: Uint8Array | undefined): string | undefined => bytes && new TextDecoder().decode(bytes);
 
-describe("tasks, keys and checkpoints", { concurrency: 8, timeout: 120_000 }, () => {
+describe("tasks, keys and checkpoints", { concurrency: 8, timeout: hangGuardMs }, () => {
   let site: Site;
   before(async () => {
     site = await Site.start();

@@ -13,6 +13,7 @@ import type { AetherError, Answer, Call, CallHandler, ServeOptions, Session } fr
 import { drop, InputRequired, retryAfter } from "../src/index.js";
 import { Accesses } from "../src/journal/accesses.js";
 import { Kind, newEntry, Order } from "../src/journal/order.js";
+import { hangGuardMs } from "./server.js";
 import { collect, intercepted, Log, Meter, Site, withInit } from "./sessions.js";
 
 const codeOf = (e: AetherError): string => e.code;
@@ -38,7 +39,7 @@ async function held(answer: Answer): Promise<void> {
   assert.fail("the call has completed");
 }
 
-describe("a strict handler", { concurrency: 8, timeout: 180_000 }, () => {
+describe("a strict handler", { concurrency: 8, timeout: hangGuardMs }, () => {
   let site: Site;
   let user: Session;
   const replicas = new Map<string, Session>();

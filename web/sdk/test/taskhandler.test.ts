@@ -3,10 +3,12 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { after, before, describe, test } from "node:test";
-import type { Session, TaskChange } from "../src/index.js";
+import type { Call, Session, TaskChange, TaskRun } from "../src/index.js";
 import { run, TaskStatus } from "../src/index.js";
+import { deferred } from "../src/events.js";
 import type { Bench } from "./gateway.js";
 import { extendedBench } from "./gateway.js";
+import { hangGuardMs } from "./server.js";
 import { intercepted, Log, Site, withInit } from "./sessions.js";
 
 test("a reconnect repeats only a report that may have been lost", async () => {
@@ -47,7 +49,7 @@ test("the next attempt waits at most a minute for a hung handler", async () => {
   await s.close();
 });
 
-describe("tasks on a gateway", { concurrency: 3, timeout: 120_000 }, () => {
+describe("tasks on a gateway", { concurrency: 3, timeout: hangGuardMs }, () => {
   let site: Site;
   before(async () => {
     site = await Site.start();
@@ -91,13 +93,16 @@ describe("tasks on a gateway", { concurrency: 3, timeout: 120_000 }, () => {
           await process.stdin.toArray();
         }
         ${code}`;
-      const child = spawn(process.execPath, ["--input-type=module", "--eval", program], { stdio: ["pipe", "pipe", "inherit"] });
+      const child = spawn(process.execPath, ["--input-type=module", "--eval", program], { stdio: ["pipe", "pipe", "pipe"] });
+      const logged: Promise<unknown[]> = child.stderr.toArray();
       t.after((): boolean => child.kill("SIGKILL"));
       const exited: Promise<unknown[]> = once(child, "exit");
       await Promise.race([once(child.stdout, "data"), exited]);
       const second: string = await user.createTask(spec);
       child.stdin.end();
-      assert.deepEqual(await exited, [0, null]);
+      const log: string = (await logged).join("");
+      assert.deepEqual(await exited, [0, null], log);
+      assert.equal(log.includes(`(${first}); closeTimeoutMs limits the wait`), code.includes("claimTask"), log);
       assert.deepEqual([(await user.task(first)).status, (await user.task(second)).status], [TaskStatus.COMPLETED, TaskStatus.QUEUED]);
     });
   }
@@ -150,16 +155,46 @@ describe("tasks on a gateway", { concurrency: 3, timeout: 120_000 }, () => {
     }
     await assert.rejects(agent.report({ attempt: 1 }), /taskId/);
     await assert.rejects(run(undefined, { taskHandler: () => undefined, concurrency: 2 }), /concurrency/);
+    for (const startAt of [new Date(Number.NaN), Date.now(), "tomorrow"]) await assert.rejects(agent.createTask({ startAt: startAt as Date }), /startAt/);
     assert.throws(() => agent.serveTasks(undefined as never), /function/);
     agent.serveTasks(() => undefined);
     assert.throws(() => agent.serveTasks(() => undefined), /already/);
     assert.deepEqual(await agent.tasks(), []);
   });
 
+  // The test runner fails at an unhandled rejection, where Node would end the process.
+  test("reports that are not awaited may outlast their cancelled task or call", async () => {
+    const [agent, alice] = [await site.agent("callbacks"), await site.user("callbacks")];
+    const [began, called] = [deferred<TaskRun>(), deferred<Call>()];
+    agent.serveTasks(async (task: TaskRun): Promise<void> => {
+      began.resolve(task);
+      if (task.type === "long") await once(task.signal, "abort");
+    });
+    await agent.serve(async (call: Call): Promise<void> => {
+      called.resolve(call);
+      await once(call.signal, "abort");
+    });
+    const id: string = await alice.createTask({ to: agent.address, type: "long" });
+    const answer = await alice.call(agent.address, "");
+    const [task, call] = [await began.promise, await called.promise];
+    await assert.rejects(task.report({ completion: Number.NaN }), /completion/);
+    await assert.rejects(call.report(Number.NaN), /completion/);
+    await Promise.all([once(task.signal, "abort"), once(call.signal, "abort"), alice.cancelTask(id), answer.cancel()]);
+    void task.report({ completion: 0.5 });
+    void task.fail("late");
+    void agent.report({ taskId: id, completion: 0.5 });
+    await assert.rejects(agent.report({ taskId: id, completion: 0.5 }), { code: "ERR_NOT_FOUND" });
+    void call.report(0.5);
+    void call.usage("model", 1, 1);
+    await assert.rejects(task.report({}), { code: "ERR_TURN_ENDED" });
+    assert.equal(await endOf(alice, await alice.createTask({ to: agent.address })), TaskStatus.COMPLETED);
+  });
+
   test("without the extension, an option is named and the handler works", async () => {
-    const older = withInit((init) => Object.assign(init, { extensions: init.extensions.filter(({ uri }) => uri !== "urn:aether:viewers") }));
+    const older = withInit((init) => Object.assign(init, { extensions: init.extensions.filter(({ uri }) => !["urn:aether:viewers", "urn:aether:delays", "urn:aether:drain"].includes(uri)) }));
     const agent: Session = await site.agent("older", intercepted(older));
     await assert.rejects(agent.createTask({ viewer: "alice" }), { code: "ERR_NOT_IMPLEMENTED", message: /which viewer needs/ });
+    await assert.rejects(agent.createTask({ startAt: new Date() }), /which startAt needs/);
     await assert.rejects(agent.createTask({ notify: true }), /which notify needs/);
     await assert.rejects(agent.tasks({ includeViewed: true }), /which includeViewed needs/);
     assert.deepEqual(await agent.tasks(), []);

@@ -8,7 +8,7 @@ import { connect, TaskStatus } from "../src/index.js";
 import type { ConnectOptions, DownstreamMessage, Frame, Progress, Session } from "../src/index.js";
 import type { Bench } from "./gateway.js";
 import { extendedBench } from "./gateway.js";
-import { Condition, Gateway, Network } from "./server.js";
+import { Condition, Gateway, hangGuardMs, Network } from "./server.js";
 
 test("an unanswered call is repeated in the next session only if it is idempotent", async () => {
   const b: Bench = extendedBench();
@@ -93,7 +93,7 @@ test("a bad report timeout, or one that the gateway would ignore, is not sent", 
   await s.close();
 });
 
-describe("tasks on the gateway's own program", { concurrency: 8, timeout: 120_000 }, () => {
+describe("tasks on the gateway's own program", { concurrency: 8, timeout: hangGuardMs }, () => {
   let gateway: Gateway;
   before(async (): Promise<void> => {
     gateway = await Gateway.start();
@@ -153,7 +153,7 @@ describe("tasks on the gateway's own program", { concurrency: 8, timeout: 120_00
     return p.events.until(() => p.progress.some((u: Progress): boolean => u.taskId === taskId && u.state === state));
   }
 
-  test("a worker learns that its paused task was resumed", { timeout: 30_000 }, async (t: TestContext) => {
+  test("a worker learns that its paused task was resumed", async (t: TestContext) => {
     const [creator, worker] = await Promise.all([peer(t, "pausing"), peer(t, "paused")]);
     const id: string = await create(creator, worker);
     await operate(worker, Op.CLAIM, id);

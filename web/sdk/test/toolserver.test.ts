@@ -12,6 +12,7 @@ import { Bank, playDirectly, readWithApprovals, uses } from "./bank.js";
 import { Crm } from "./crm.js";
 import type { Random } from "./random.js";
 import { pick, seeded } from "./random.js";
+import { hangGuardMs } from "./server.js";
 import { collect, Log, Site } from "./sessions.js";
 
 const keys: string[] = ["priority", "date", "Z", "a", "10", "2", "", "é", "$aether", "toJSON", "name", "_meta", "<&>"];
@@ -31,7 +32,7 @@ function resultsOf({ model }: Bank): string[] {
 
 const offered = ({ model }: Bank): string[] => model.doStreamCalls.at(-1)?.tools?.map(({ name }) => name) ?? [];
 
-describe("the tools of a joined server", { timeout: 300_000 }, () => {
+describe("the tools of a joined server", { timeout: hangGuardMs }, () => {
   const crm = new Crm();
   let site: Site;
   let user: Session;

@@ -4,11 +4,12 @@ import { after, before, describe, test } from "node:test";
 import { deferred } from "../src/events.js";
 import type { Answer, Call, CallHandler, ServeOptions, Session } from "../src/index.js";
 import { InputRequired, retryAfter } from "../src/index.js";
+import { hangGuardMs } from "./server.js";
 import { collect, Log, Site } from "./sessions.js";
 
 const pool = (name: string): string => `tb::demo::${name}`;
 
-describe("a tree of calls", { concurrency: 8, timeout: 120_000 }, () => {
+describe("a tree of calls", { concurrency: 8, timeout: hangGuardMs }, () => {
   let site: Site;
   let user: Session;
   before(async () => {
@@ -38,10 +39,10 @@ describe("a tree of calls", { concurrency: 8, timeout: 120_000 }, () => {
     const answers: Answer[] = await Promise.all([1, 2].map(() => user.call(pool("linker"), "", { traceparent, deadlineMs: 600_000 })));
     for (const answer of answers) {
       const linked: string = `${answer.id}/ann/0af7651916cd43dd8448eb211c80319c`;
-      assert.equal(await answer.text(), `${linked}/true ${linked}/false //undefined/false `);
+      assert.equal(await answer.text(), `${linked}/true ${linked}/false //0af7651916cd43dd8448eb211c80319c/false `);
     }
     ended.resolve();
-    assert.equal(await (await late)?.text(), "//undefined/false ");
+    assert.equal(await (await late)?.text(), "//0af7651916cd43dd8448eb211c80319c/false ");
   });
 
   test("uses a tool once, and waits for its approval", async () => {

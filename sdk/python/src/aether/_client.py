@@ -88,9 +88,9 @@ class Client:
         self._loop = asyncio.get_running_loop()
         self._connection = connection = Connection(options)
         self._sender = Sender(connection)
-        self._requests = Requests(connection, self._sender)
+        self._requests = Requests(connection, self._sender, lambda: bool(self._consumer.running))
         receiver = Receiver(connection, self._sender, self._requests)
-        self._consumer = Consumer(connection, receiver)
+        self._consumer: Consumer = Consumer(connection, receiver)
         self._scope = Scope(connection, receiver)
         self._end_users = EndUsers(self._connection.identity)
         self._feeds = Feeds(connection)
@@ -181,6 +181,7 @@ class Client:
             keep_state: Later calls see a resumable call's `Call.state` even if it waits, fails or
                 is cancelled. A new message cancels a call whose question its sender could answer.
             messages: The resumable handler reads `Call.messages`, so callers may use `Answer.send`.
+                If the workers of a pool differ, the one that connected last decides.
             strict: A call whose journal the resumable handler does not repeat is held until a
                 handler does, and retries happen inside the steps. Use it for all new code. It
                 implies `resumable`.

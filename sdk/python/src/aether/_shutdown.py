@@ -94,6 +94,7 @@ class Shutdown:
                 await self._within(deadline - loop.time(), self._receiver.await_unsent_acks)
             acks_lost = self._receiver.report_unsent_acks() and recent
             if finished and clean and not self._tasks.served.has_open_launch():
+                self._receiver.announce_retry()
                 connection.leave()
                 remaining = min(max(deadline - loop.time(), _HANDOVER_TIMEOUT), _LEAVE_TIMEOUT)
                 await self._within(remaining, connection.done.wait)

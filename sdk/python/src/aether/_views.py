@@ -160,7 +160,7 @@ class TaskRun(_run.TaskRunFields, View[_run.TaskRun]):
     """
 
     def __init__(self, run: _run.TaskRun, bridge: Bridge) -> None:
-        _run.TaskRunFields.__init__(self, run._info, run.payload)
+        _run.TaskRunFields.__init__(self, run._info, run.payload, run.roles)
         View.__init__(self, run, bridge)
 
     report = waits(_run.TaskRun.report)

@@ -138,14 +138,6 @@ async def test_agent_as_a_tool(stage: Stage):
     assert stage.model.prompts()[-1][-1] == ("tool", "Read notes.txt")
 
 
-async def test_worded_approval(stage: Stage, monkeypatch):
-    options, agent = {}, reviewed_agent(stage)
-    monkeypatch.setattr(aether.pydantic_ai, "run", lambda _, **given: options.update(given))
-    await function("agent", excerpts("frameworks.md", "Approvals")[1])(agent)
-    played = await stage.play(agent, SCRIPT, "Pay.", Decide("approve", True), **options)
-    assert played.questions[0].message == "Pay 500 euros?"
-
-
 async def test_several_agents_in_turn(stage: Stage, agent_tester):
     @agents.input_guardrail(run_in_parallel=False)
     def check(_, __, text):

@@ -69,7 +69,7 @@ function Summary({ task: t, unkept, isCall }: { task: Task; unkept: TaskProgress
       <Panel title="Summary">
         <Facts facts={[
           ["Reason", t.status !== "failed" && t.error], ["Queue reason", t.queueReason], ["Workspace", itemLink("workspaces", t.workspace)], ["Creator", addressLink(t.creatorActorId)], ["Target", addressLink(t.targetTopic)],
-          ["Worker", addressLink(t.assignedTo)], ["Attempt", `${t.attempt} of ${Math.max(t.attempt, t.maxAttempts)}`], ["Created", when(t.createdAt)], ["Started", when(t.startedAt)],
+          ["Worker", addressLink(t.assignedTo)], ["Attempt", `${t.attempt} of ${Math.max(t.attempt, t.maxAttempts)}`], ["Created", when(t.createdAt)], ["Not before", when(t.startAtMs / 1000n)], ["Started", when(t.startedAt)],
           ["Paused", when(t.pausedAt)], ["Worker lost", when(t.disconnectedAt)], ["Ended", when(t.completedAt)], ["Duration", duration(t)],
           ["Last report", lastReportOf(t)], ["Later report", unkept ? `${reportAge(unkept)}; private, or not stored` : ""],
           ["Report timeout", t.reportTimeoutMs > 0n ? `${exact(Number(t.reportTimeoutMs) / 1000)} s` : ""],

@@ -59,11 +59,12 @@ function Outcome({ task }: { task: Task }): JSX.Element {
 }
 
 function TaskList({ admin, route }: ViewProps): JSX.Element {
-  const { workspace, state = "", identity, type: taskType, parent: parentTaskId, context: contextId, implementation } = route.query;
+  const { workspace, state = "", identity: who = "", type: taskType, parent: parentTaskId, context: contextId, implementation } = route.query;
+  const identity: string = who === "" || who.includes("::") ? who : `us::${who}`;
   const page = useRows(route, live, async (paging, signal) => {
     const statuses = state === "active" ? active : [state].filter(Boolean);
     const withoutReplicas: boolean = !route.query["replicas"] && taskType !== "replica";
-    const r = await admin.listTasks({ ...paging, withoutReplicas, workspace, statuses, identity, taskType, parentTaskId, contextId, implementation }, { signal });
+    const r = await admin.listTasks({ ...paging, withoutReplicas, workspace, statuses, identity, includeViewed: true, taskType, parentTaskId, contextId, implementation }, { signal });
     return { rows: r.tasks, next: r.nextPageToken, total: r.total, atLeast: !r.totalExact };
   });
   const layout: Layout<Task> = {
@@ -83,7 +84,7 @@ function TaskList({ admin, route }: ViewProps): JSX.Element {
       <Choice route={route} name="state" label="State" options={anyOf(["active", "waiting", ...Object.keys(tones)])} />
       <Search route={route} name="workspace" label="Workspace" placeholder="all" />
       <Search route={route} name="type" label="Type" placeholder="all" />
-      <Search route={route} name="identity" label="Creator, worker or target" placeholder="all" />
+      <Search route={route} name="identity" label="User or identity" placeholder="all" />
       <Choice route={route} name="replicas" label="Launchers' replicas" options={[["", "hidden"], ["shown", "shown"]]} />
       {implementation ? <Search route={route} name="implementation" label="Implementation" /> : null}
       {parentTaskId ? <Search route={route} name="parent" label="Parent task" /> : null}

@@ -63,6 +63,18 @@ type Result = Awaited<ReturnType<Agent["stream"]>>;
 /**
  * Answers the session's calls with a `ToolLoopAgent`. The conversation is its message history, and its approvals are questions.
  * Each model request and each tool is a step, so any replica continues a call without repeating a finished one.
+ *
+ * - A model request counts as one step towards `tasks.max_steps`, a tool call as two, and its approval as up to four more.
+ *   In a conversation, a round with a denied or invalid tool call takes one more.
+ * - The agent gets each model response only when it is complete, so a timeout between chunks must allow for the whole response.
+ * - If a stream breaks, the request is repeated once, again as a stream. Set `stream: false` for a server that rejects streams,
+ *   answers them with plain JSON, never sends a finish reason, or streams tool calls without a name.
+ * - The adapter requests token counts from models of `@ai-sdk/openai-compatible`. It cannot do so behind `wrapLanguageModel`, or
+ *   for a model of specification version 2 in a provider registry, so set `includeUsage: true` on those providers.
+ * - `toModelOutput` runs once more, to store the messages that a step adds.
+ * - If the model calls a tool without `execute`, the call ends, and the history says that the tool was not run.
+ * - An approver can add a note, but cannot edit the tool's arguments.
+ * - The model gets the content of a binary file other than a PDF only if the caller has declared its media type.
  */
 export async function serveAgent(session: Session, agent: { readonly settings: object }, options: AgentOptions = {}): Promise<CallServer> {
   requireSupportedVersion(ai.wrapLanguageModel);

@@ -69,6 +69,37 @@ function openQuestion({ task, messages }: CallRecord): Question | undefined {
 /**
  * A transport for `useChat` and the other chat classes of the Vercel AI SDK. A chat is a conversation, and the chat's id
  * is its context id. The transport sends only the last user message; the handler reads the rest with `call.history()`.
+ *
+ * A file of `sendMessage` must have a `data:` or `blob:` URL. The handler finds the options `body` and `metadata` of
+ * `sendMessage` as JSON in the call's metadata, under `ai.body` and `ai.metadata`, and the chat message's own metadata under
+ * `ai.message_metadata`. A reply to a question carries none of the three.
+ *
+ * The agent's output becomes these parts, which are the same in the stream and in the history:
+ *
+ * | the agent writes | the chat message gets |
+ * | --- | --- |
+ * | the output `reasoning` | reasoning parts |
+ * | other named text, or JSON | a `data-NAME` part |
+ * | a tool call | a `tool-NAME` part with its input, and later its output or error |
+ * | a URL | a `source-url` part |
+ * | a file or other data | a `file` part |
+ *
+ * A stored file's URL expires after ten minutes. To get a new URL, call `session.file` with the `id` and `callId` from the
+ * part's `providerMetadata.aether`.
+ *
+ * Each assistant message carries the metadata `{ callId, status, usage }`. A call can produce several chat messages, so read
+ * its current status from the last one:
+ *
+ * | the call | what your page sees |
+ * | --- | --- |
+ * | has been queued for a second | `queued`, with a `queueReason` |
+ * | runs, sleeps or waits for other agents | `running` |
+ * | is held | `running`, with `held: true`; show that it will continue, and keep the Stop button |
+ * | has asked a question | `waiting_input` |
+ * | has failed | the agent's `reason`; the chat's own status is `error` |
+ *
+ * If the user types a message at an open approval, an agent with a framework adapter gets the text as the reason for the
+ * denial. Any other agent gets the text as a new call, unless its question's data contains `reads_note: true`.
  */
 export class AetherChatTransport<M extends UIMessage = CallMessage> implements ChatTransport<M> {
   readonly resumeStreamIsReplay: boolean = true;

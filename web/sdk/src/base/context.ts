@@ -1,4 +1,6 @@
 import type { Lifetime } from "./lifetime.js";
+import type { TraceStorage } from "./trace.js";
+import { keepTracesIn } from "./trace.js";
 
 /** The run of a handler to which running code belongs. */
 export interface Place {
@@ -12,7 +14,7 @@ export interface AsyncStorage<P extends Place = Place> {
 }
 
 interface AsyncHooks {
-  AsyncLocalStorage?: new () => AsyncStorage;
+  AsyncLocalStorage?: new () => AsyncStorage & TraceStorage;
 }
 
 interface Runtime extends AsyncHooks {
@@ -24,7 +26,11 @@ let shared: Promise<AsyncStorage | undefined> | undefined;
 /** Returns the process's storage, or undefined in a browser. Sessions share it, because each instance slows every promise. */
 export function asyncStorage(): Promise<AsyncStorage | undefined> {
   shared ??= load("node:async_hooks").then(
-    ({ AsyncLocalStorage }: AsyncHooks): AsyncStorage | undefined => AsyncLocalStorage && new AsyncLocalStorage(),
+    ({ AsyncLocalStorage }: AsyncHooks): AsyncStorage | undefined => {
+      if (!AsyncLocalStorage) return undefined;
+      keepTracesIn(new AsyncLocalStorage());
+      return new AsyncLocalStorage();
+    },
     (): undefined => undefined,
   );
   return shared;

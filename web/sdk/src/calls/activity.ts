@@ -1,6 +1,8 @@
 // Writes the data events that describe an agent's work, and are not its answer.
+import { mayGoUnawaited } from "../base/unawaited.js";
 import { reasonOf } from "../errors.js";
 import { invalid } from "../options.js";
+import { clampedCompletion } from "./completion.js";
 
 const toolCallType = "application/vnd.aether.tool-call+json";
 const toolResultType = "application/vnd.aether.tool-result+json";
@@ -15,26 +17,34 @@ export abstract class ActivityWriter {
   abstract writeData(mediaType: string, data: Uint8Array | string): Promise<void>;
 
   /** Reports that the agent uses a tool. The id is unique in the call, and the arguments are a JSON value. */
-  async toolCall(id: string, name: string, args?: unknown): Promise<void> {
-    await this.writeData(toolCallType, encode({ id: label("the tool call's id", id), name: label("the tool's name", name), arguments: args ?? {} }));
+  toolCall(id: string, name: string, args?: unknown): Promise<void> {
+    return mayGoUnawaited((): Promise<void> => {
+      return this.writeData(toolCallType, encode({ id: label("the tool call's id", id), name: label("the tool's name", name), arguments: args ?? {} }));
+    });
   }
 
   /** Reports the result of a tool call: a JSON value, or an Error if the tool has failed. */
-  async toolResult(id: string, result?: unknown): Promise<void> {
-    const outcome: object = result instanceof Error ? { error: result.message } : { result: result ?? null };
-    await this.writeData(toolResultType, encode({ id: label("the tool call's id", id), ...outcome }));
+  toolResult(id: string, result?: unknown): Promise<void> {
+    return mayGoUnawaited((): Promise<void> => {
+      const outcome: object = result instanceof Error ? { error: result.message } : { result: result ?? null };
+      return this.writeData(toolResultType, encode({ id: label("the tool call's id", id), ...outcome }));
+    });
   }
 
   /** Reports the tokens of one model request. The reports of a call add up. */
-  async usage(model: string, inputTokens: number, outputTokens: number): Promise<void> {
-    await this.writeData(usageType, encode({ model: label("the model", model), input_tokens: count(inputTokens), output_tokens: count(outputTokens) }));
+  usage(model: string, inputTokens: number, outputTokens: number): Promise<void> {
+    return mayGoUnawaited((): Promise<void> => {
+      return this.writeData(usageType, encode({ model: label("the model", model), input_tokens: count(inputTokens), output_tokens: count(outputTokens) }));
+    });
   }
 
-  /** Shows the call's readers how far the work is, from 0 to 1. They read it with `reportOf`. */
-  async report(completion: number, summary: string = ""): Promise<void> {
-    if (!(typeof completion === "number" && completion >= 0 && completion <= 1)) throw invalid("the completion must be a number from 0 to 1");
-    if (typeof summary !== "string") throw invalid("the summary must be a string");
-    await this.writeData(reportType, encode({ completion, summary }));
+  /** Shows the call's readers how far the work is, from 0 to 1; another number is clamped. They read it with `reportOf`. */
+  report(completion: number, summary: string = ""): Promise<void> {
+    return mayGoUnawaited((): Promise<void> => {
+      if (typeof completion !== "number") throw invalid("the completion must be a number from 0 to 1");
+      if (typeof summary !== "string") throw invalid("the summary must be a string");
+      return this.writeData(reportType, encode({ completion: clampedCompletion(completion), summary }));
+    });
   }
 }
 

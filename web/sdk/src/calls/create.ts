@@ -1,4 +1,5 @@
 import { warnIfEmpty } from "../base/emptyoptions.js";
+import { currentTrace } from "../base/trace.js";
 import type { CallOptions } from "../calls.js";
 import { appsExtension, journalExtension } from "../connection/extensions.js";
 import { rejection } from "../connection/responses.js";
@@ -122,6 +123,7 @@ export async function createCall(rpc: Rpc, feeds: Feeds, to: string, content: Co
     priority: lookUp("priority", priorities, o.priority),
     idempotencyKey: o.key || (child ? "" : randomId()), // the ordinal identifies a child
     metadata: { ...o.metadata },
+    traceparent: currentTrace(),
   };
   const needs = parent?.afterEnd ? { extension: journalExtension } : needsApps(child || Object.values(extras).some(Boolean));
   const destination = { ...o, workspace, taskId: parent && child ? parent.taskId : "" };

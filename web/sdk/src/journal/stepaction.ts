@@ -13,7 +13,7 @@ import { deferred } from "../events.js";
 import type { CallStep } from "../gen/aether/v1/application_pb.js";
 import { CallStepSchema } from "../gen/aether/v1/application_pb.js";
 import type { JournalError } from "../gen/aether/v1/journal_pb.js";
-import { drop, nextAttemptOf, retryAfter, steersAttempt } from "../messages/retry.js";
+import { drop, isDrop, nextAttemptOf, retryAfter, steersAttempt } from "../messages/retry.js";
 import { invalid } from "../options.js";
 import type { StateChange } from "./changes.js";
 import { releasedStepKey, stepKey } from "./digests.js";
@@ -82,9 +82,13 @@ export class StepAction implements Action {
   }
 
   /** Returns the error that the handler gets. In a replay, a stand-in replaces what the function has thrown. */
-  errorOf({ code, message, retryAfterMs }: JournalError): unknown {
+  errorOf({ code, message, retryAfterMs, details }: JournalError): unknown {
     if (code === stepCodes.retryAfter) return this.#thrown?.error ?? retryAfter(new Error(message), Number(retryAfterMs));
-    if (code === stepCodes.drop) return this.#thrown?.error ?? drop(new Error(message));
+    if (code === stepCodes.drop) {
+      const dropped: Error = drop(new Error(message));
+      // A drop that the step had wrapped is wrapped again, so that `tasks.hide_errors` still hides its text.
+      return this.#thrown?.error ?? (details["chosen"] === "false" ? new Error(message, { cause: dropped }) : dropped);
+    }
     const { name } = this.options;
     const [, type = "Error", reason = message] = /^([^\s:]+): (.*)$/s.exec(message) ?? [];
     const cause: unknown = this.#thrown ? this.#thrown.error : Object.assign(new Error(reason), { name: type });
@@ -258,7 +262,8 @@ export class StepAction implements Action {
     const reason: string = diagnostic(reasonOf(error), Math.min(maxDiagnostic, run.host.rpc.maxPayload));
     this.#thrown = { error };
     if (code === stepCodes.retryAfter || code === stepCodes.drop) {
-      return this.#store(operation, newResult({ failed: true, error: { code, message: reason, retryAfterMs: BigInt(nextAttemptOf(error).delayMs) } }), undefined);
+      const details: Record<string, string> = code === stepCodes.drop && !isDrop(error) ? { chosen: "false" } : {};
+      return this.#store(operation, newResult({ failed: true, error: { code, message: reason, details, retryAfterMs: BigInt(nextAttemptOf(error).delayMs) } }), undefined);
     }
     // Only the order stores the type, and each run must see the same.
     const message: string = `${ordered ? typeName(error) : "Error"}: ${reason}`;

@@ -1,3 +1,4 @@
+import { checkedCompletion } from "../calls/completion.js";
 import { ProgressKind } from "../gen/aether/v1/progress_pb.js";
 import type { TaskProgressEvent } from "../gen/aether/v1/task_pb.js";
 import type { Progress } from "../notices.js";
@@ -45,11 +46,11 @@ const kinds: ReadonlyMap<string | undefined, ProgressKind> = new Map([
 
 /** Validates a report, and returns its frame. */
 export function reportFrame(report: Report): Frame {
-  const { taskId = "", state = "", summary = "", completion = 0, recipient = "" } = report;
+  const { taskId = "", state = "", summary = "", recipient = "" } = report;
   const { name = "", detail = "", sequence = 0, total = 0, type = "" } = report.step ?? {};
   const kind: ProgressKind | undefined = kinds.get(report.kind);
   if (kind === undefined) throw invalid(`the kind is ${String(report.kind)}`);
-  if (!(completion >= 0 && completion <= 1)) throw invalid(`the completion is ${completion}; expected 0 to 1`);
+  const completion: number = checkedCompletion(report.completion ?? 0);
   if (sequence < 0 || total < 0) throw invalid("the step numbers are negative");
   const attempt: number = checkedAttempt(report.attempt);
   if (attempt && !taskId) throw invalid("attempt needs a taskId");

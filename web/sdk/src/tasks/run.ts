@@ -1,4 +1,7 @@
 import { diagnostic } from "../base/text.js";
+import { inTrace } from "../base/trace.js";
+import { mayGoUnawaited } from "../base/unawaited.js";
+import { clampedCompletion } from "../calls/completion.js";
 import type { Operation, Rpc } from "../calls/rpc.js";
 import { describeFailure } from "../calls/traceback.js";
 import { tasksExtension } from "../connection/extensions.js";
@@ -25,6 +28,10 @@ export interface TaskRun {
   readonly metadata: Readonly<Record<string, string>>;
   /** The identity that created the task. */
   readonly creator: string;
+  /** The roles with which a user created the task, verified by the gateway. Only a test double omits them. */
+  readonly roles?: readonly string[];
+  /** The W3C trace context of this attempt, or "". Only a test double omits it. */
+  readonly traceparent?: string;
   /** Counts from 1. A resumed task runs again in the same attempt. */
   readonly attempt: number;
   /**
@@ -34,7 +41,10 @@ export interface TaskRun {
   readonly lastReport: StoredReport | undefined;
   /** Aborts when the task is cancelled, paused, timed out or lost, or the session has closed. The handler's result is then ignored. */
   readonly signal: AbortSignal;
-  /** Reports the task's progress. If the gateway rejects the report, the error goes to `onListenerError` and the task continues. */
+  /**
+   * Reports the task's progress, with `completion` clamped to 0 to 1. If the gateway rejects the report, the error goes to
+   * `onListenerError` and the task continues. A callback may call it without `await`, and then gets no error.
+   */
   report(report: Omit<Report, "taskId" | "attempt">): Promise<void>;
   /** Fails the attempt with a reason that the setting `tasks.hide_errors` does not hide. The handler should then return, and its result is ignored. */
   fail(reason: string): Promise<void>;
@@ -72,7 +82,7 @@ export class Runner {
   async handle(handler: TaskHandler, assignment: TaskAssignment): Promise<void> {
     let result: Operation = { op: Op.COMPLETE };
     try {
-      await handler(this.#view(assignment));
+      await inTrace(this.info.traceparent, (): unknown => handler(this.#view(assignment)));
     } catch (error) {
       const next: NextAttempt = nextAttemptOf(error);
       if (this.running && !chosen(next)) this.parts.failed(error);
@@ -82,8 +92,8 @@ export class Runner {
     if (this.running) this.result = this.#chosen ?? result;
   }
 
-  #view({ payload, metadata }: TaskAssignment): TaskRun {
-    const { taskId, taskType, workspace, creatorActorId, attempt, lastReport } = this.info;
+  #view({ payload, metadata, roles }: TaskAssignment): TaskRun {
+    const { taskId, taskType, workspace, creatorActorId, attempt, lastReport, traceparent } = this.info;
     return {
       id: taskId,
       type: taskType,
@@ -91,19 +101,28 @@ export class Runner {
       payload: new Uint8Array(payload),
       metadata: { ...metadata },
       creator: creatorActorId,
+      roles: [...roles],
+      traceparent,
       attempt,
       lastReport: lastReport && storedReportOf(taskId, workspace, lastReport),
       signal: this.#life.signal,
-      report: async (report: Report): Promise<void> => {
-        if (!this.running) throw runEnded();
-        await this.parts.reports.send({ ...report, taskId, attempt }, attempt, {}).catch(this.parts.failed);
-      },
-      fail: async (reason: string): Promise<void> => {
-        if (!this.running) throw runEnded();
-        this.#chosen = { op: Op.FAIL, reason: String(reason ?? ""), operationId: randomId() };
-        await operate(this.parts.rpc, { ...this.#chosen, taskId, attempt });
-      },
+      report: (report: Report): Promise<void> => mayGoUnawaited((): Promise<void> => this.#report(report)),
+      fail: (reason: string): Promise<void> => mayGoUnawaited((): Promise<void> => this.#fail(reason)),
     };
+  }
+
+  async #report(report: Report = {}): Promise<void> {
+    if (!this.running) throw runEnded();
+    const { taskId, attempt } = this.info;
+    const completion: number = clampedCompletion(report.completion ?? 0);
+    await this.parts.reports.send({ ...report, completion, taskId, attempt }, attempt, {}).catch(this.parts.failed);
+  }
+
+  async #fail(reason: string): Promise<void> {
+    if (!this.running) throw runEnded();
+    const { taskId, attempt } = this.info;
+    this.#chosen = { op: Op.FAIL, reason: String(reason ?? ""), operationId: randomId() };
+    await operate(this.parts.rpc, { ...this.#chosen, taskId, attempt });
   }
 }
 

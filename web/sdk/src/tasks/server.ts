@@ -4,7 +4,7 @@ import type { CallOptions } from "../calls.js";
 import type { Rpc } from "../calls/rpc.js";
 import { unsupported } from "../calls/rpc.js";
 import { sleep } from "../clock.js";
-import { tasksExtension } from "../connection/extensions.js";
+import { drainExtension, tasksExtension } from "../connection/extensions.js";
 import { AetherError } from "../errors.js";
 import type { DownstreamMessage } from "../gen/aether/v1/gateway_pb.js";
 import type { ProgressUpdate } from "../gen/aether/v1/progress_pb.js";
@@ -75,6 +75,11 @@ export class TaskServer implements Worker {
     return this.#matching((task: ServedTask): boolean => task.isLaunch).length > 0;
   }
 
+  /** Is undefined until the drain has begun. A program without a handler keeps its unclaimed tasks, because it may be working on them. */
+  get drainAnnouncement(): { returnUnclaimed: boolean } | undefined {
+    return this.closing ? { returnUnclaimed: this.serves } : undefined;
+  }
+
   has(taskId: string): boolean {
     return this.#tasks.has(taskId);
   }
@@ -93,6 +98,7 @@ export class TaskServer implements Worker {
   begin(link: Link): void {
     this.#link = link;
     this.reports.begin(link);
+    this.#announceDrain(); // the drain may have begun during the handshake
     this.#recheck();
     if (this.#handler) void this.#keepPolling(link);
   }
@@ -131,8 +137,8 @@ export class TaskServer implements Worker {
         if (frame.value.op === Op.CLAIM || frame.value.op === Op.REJECT) this.#early.delete(task.taskId);
         if (this.has(task.taskId)) this.parts.tracker.release(task.taskId);
       }
-      if (frame.case !== "createTask" || payload.case !== "createTask" || frame.value.assignmentMode || frame.value.call) continue;
-      // The gateway sends no assignment for the creator's own task. A key can name an older task that has begun.
+      if (frame.case !== "createTask" || payload.case !== "createTask" || frame.value.assignmentMode || frame.value.call || frame.value.startAtMs) continue;
+      // The gateway sends no assignment for the creator's own task, unless that has a start time. A key can name an older task that has begun.
       const { taskId, status, assignedTo } = payload.value;
       if (assignedTo !== this.parts.self() || status === "running" || finalStates.includes(status) || this.#early.has(taskId)) continue;
       const content = { payload: new Uint8Array(frame.value.payload ?? []), metadata: { ...frame.value.metadata } };
@@ -166,9 +172,10 @@ export class TaskServer implements Worker {
     return finalStates.includes(state.status) ? undefined : state;
   }
 
-  /** Claims no further task. */
+  /** Claims no further task, and asks the gateway to assign none. */
   stop(): void {
     this.closing = true;
+    this.#announceDrain();
     this.#recheck();
   }
 
@@ -182,7 +189,8 @@ export class TaskServer implements Worker {
   /** Cancels the handlers, whose attempts then fail. */
   cutOff(): void {
     this.drained = true;
-    this.stop();
+    this.closing = true;
+    this.#recheck();
   }
 
   /** Resolves when only paused tasks remain, or the session has ended. */
@@ -194,6 +202,14 @@ export class TaskServer implements Worker {
     this.#life.abort();
     this.reports.close();
     this.cutOff();
+  }
+
+  #announceDrain(): void {
+    const value: { returnUnclaimed: boolean } | undefined = this.drainAnnouncement;
+    if (!value || !this.#link?.alive || !this.#link.supports(drainExtension)) return;
+    // No other worker could take the tasks of a page, whose last acknowledgements would wait behind this request.
+    if (!this.serves && this.parts.self().startsWith("us::")) return;
+    this.#link.send({ case: "drainTasks", value }).catch((): void => undefined); // the next session repeats it
   }
 
   #forgetEnded(taskId: string, state: TaskState): void {
@@ -211,7 +227,9 @@ export class TaskServer implements Worker {
 
   async #lastPoll(): Promise<void> {
     // The task that has launched this process may still be in flight. It arrives before any response.
-    const query: Frame = { case: "taskQuery", value: { op: TaskQuery_OpType.LIST, filter: { limit: 1 } } };
+    // A list without an id would make the gateway search the tasks of all agents of the implementation.
+    const noTask = "00000000-0000-0000-0000-000000000000";
+    const query: Frame = { case: "taskQuery", value: { op: TaskQuery_OpType.LIST, filter: { taskIds: [noTask] } } };
     await this.rpc.request(query, "taskQuery", { extension: tasksExtension }).catch((): void => undefined);
     await this.#poll((task: ServedTask): boolean => task.parked);
   }

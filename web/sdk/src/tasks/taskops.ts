@@ -1,9 +1,10 @@
 import { warnIfEmpty } from "../base/emptyoptions.js";
+import { currentTrace } from "../base/trace.js";
 import type { CallOptions } from "../calls.js";
 import { bytesOf } from "../calls/content.js";
 import { unsupported } from "../calls/rpc.js";
 import type { Extension } from "../connection/extensions.js";
-import { reportsExtension, viewersExtension } from "../connection/extensions.js";
+import { delaysExtension, reportsExtension, viewersExtension } from "../connection/extensions.js";
 import type { Execute } from "../connection/responses.js";
 import { rejection, responseOf } from "../connection/responses.js";
 import type { TaskAssignment, TaskInfo, TaskOperation_OpType, TaskStatus } from "../gen/aether/v1/task_pb.js";
@@ -55,6 +56,11 @@ export interface TaskSpec {
    * must outlast its process. It needs `gateway migrate finalize`.
    */
   notify?: boolean;
+  /**
+   * Delays the task until this time, by up to a year. A past time means now. It implies `separateLaunch`, and a task for oneself
+   * launches its creator. The worker's address must outlast its process, so a replica names its `pool`. It needs `gateway migrate finalize`.
+   */
+  startAt?: Date;
 }
 
 /** The options of `completeTask` and `failTask`. */
@@ -79,6 +85,7 @@ export function requireOptions(frame: Frame, link: Link): void {
   };
   if (frame.case === "taskQuery") check("includeViewed", frame.value.filter?.includeViewed, viewersExtension);
   if (frame.case !== "createTask") return;
+  check("startAt", frame.value.startAtMs, delaysExtension);
   check("viewer", frame.value.viewer, viewersExtension);
   check("notify", frame.value.notify, viewersExtension);
   check("reportTimeoutMs", frame.value.reportTimeoutMs, reportsExtension);
@@ -104,8 +111,21 @@ export function assignedTaskOf(a: TaskAssignment): AssignedTask {
   return { id, type, workspace, metadata, payload, attempt, inherited, status };
 }
 
+/** What the creation of a task needs to know of its session. */
+interface Creator {
+  maxPayload: number;
+  hasTaskHandler: boolean;
+}
+
+/** Converts a start time for the protocol, in which 0 means none. */
+function startAtMs(at: Date | undefined): bigint {
+  if (at === undefined) return 0n;
+  if (!(at instanceof Date) || Number.isNaN(at.getTime())) throw invalid("startAt must be a valid Date");
+  return BigInt(Math.max(at.getTime(), 1));
+}
+
 /** Creates a task, and returns its id. */
-export async function createTask(execute: Execute, spec: TaskSpec, maxPayload: number, options: CallOptions): Promise<string> {
+export async function createTask(execute: Execute, spec: TaskSpec, { maxPayload, hasTaskHandler }: Creator, options: CallOptions): Promise<string> {
   const { to, pool, attempts = 1, backoffMs = 0, reportTimeoutMs, viewer = "", notify = false } = spec;
   if (to !== undefined && pool !== undefined) throw invalid("a task targets an identity or a pool, not both");
   if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 100)) throw invalid("attempts must be 1 to 100");
@@ -131,6 +151,9 @@ export async function createTask(execute: Execute, spec: TaskSpec, maxPayload: n
     reportTimeoutMs: BigInt(Math.ceil(reportTimeoutMs ?? 0)),
     viewer,
     notify,
+    startAtMs: startAtMs(spec.startAt),
+    outlivesProcess: hasTaskHandler && to === undefined && pool === undefined && spec.startAt === undefined,
+    traceparent: currentTrace(),
   };
   const response = responseOf(await execute({ case: "createTask", value }, options), "createTask");
   if (!response.success) throw rejection(`${response.errorCode}: ${response.errorMessage}`);

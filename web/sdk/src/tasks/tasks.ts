@@ -12,6 +12,8 @@ import type { Frame } from "../uplink.js";
 import type { TaskState } from "./state.js";
 import { finalStates, isLaunch, noticedState, stateOf } from "./state.js";
 
+const maxLoggedTasks: number = 10;
+
 /** Bounds the tracked tasks; the oldest is forgotten. */
 const maxTracked: number = 65_536;
 /** How many ended attempts are remembered, because a notice and an answer about one task can overtake each other. */
@@ -106,8 +108,18 @@ export class TaskTracker {
     void this.reconcile(claimed(waits)).then((): void => {
       reconciled = true;
     });
-    const isBusy = (): boolean => [...this.#operating].some((o): boolean => o.claims) || claimed((known: Known): boolean => !waits(known)).length > 0;
-    while (!signal.aborted && (!reconciled || isBusy())) await sleep(this.parts.clock, drainCheckMs);
+    let logged: boolean = false;
+    while (!signal.aborted) {
+      const running: string[] = claimed((known: Known): boolean => !waits(known));
+      const claiming: boolean = [...this.#operating].some((o): boolean => o.claims);
+      if (reconciled && !claiming && running.length === 0) return;
+      if (running.length > 0 && !logged) {
+        logged = true;
+        const ids: string = running.slice(0, maxLoggedTasks).join(", ");
+        console.warn(`aether: closing waits for ${running.length} task(s) that the program has claimed (${ids}); closeTimeoutMs limits the wait`);
+      }
+      await sleep(this.parts.clock, drainCheckMs);
+    }
   }
 
   /** Whether the program may be working on a task. */

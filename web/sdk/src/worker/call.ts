@@ -1,4 +1,5 @@
 import { never } from "../base/lifetime.js";
+import { inTrace } from "../base/trace.js";
 import { ActivityWriter } from "../calls/activity.js";
 import type { Answer } from "../calls/answer.js";
 import type { Content } from "../calls/content.js";
@@ -66,6 +67,8 @@ export class Call extends ActivityWriter {
   readonly files: readonly StoredFile[];
   /** The id of the user at the root of the tree, or "". It gives no rights. */
   readonly user: string;
+  /** The roles that `user` had when she made the root call, verified by the gateway. */
+  readonly roles: readonly string[];
   /** The person for whom a service has made the root call, or "". It gives no rights. */
   readonly endUser: string;
   /** The call whose handler has made this one, or "". */
@@ -104,6 +107,7 @@ export class Call extends ActivityWriter {
     this.files = run.output.files.wrap(content.files);
     this.text = textOf(this.mediaType, this.data);
     this.user = a.call?.user ?? "";
+    this.roles = [...a.roles];
     this.endUser = a.call?.endUser ?? "";
     this.parentId = a.call?.parentId ?? "";
     this.trigger = triggerOf(a.call?.trigger);
@@ -269,7 +273,7 @@ export class Call extends ActivityWriter {
     const call: Call = new Call(run, content.files.length > 0 ? await run.fetch(content) : content);
     await run.turn.confirm();
     if (run.engine) await run.engine.start();
-    await handler(call);
+    await inTrace(call.traceparent, (): unknown => handler(call));
     if (call.#children) await call.#children.finish();
   }
 

@@ -1,4 +1,4 @@
-import { Confirmation } from "../calls/confirmation.js";
+import { Confirmation } from "../connection/confirmation.js";
 import type { Part } from "../calls/part.js";
 import type { Operation } from "../calls/rpc.js";
 import { describeFailure } from "../calls/traceback.js";

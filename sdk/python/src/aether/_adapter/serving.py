@@ -38,6 +38,7 @@ class AdapterOptions(TypedDict, total=False):
     """Who may reply to questions: user ids, end users such as "sv::web#maria", or `aether.CALLER`.
 
     A function gets the call, and the tool call or None. Its result is stored with the question.
+    The tool call is a dict with `id`, `name` and `arguments`.
     """
     approval_text: Callable[[Call, dict[str, Any]], Any]
     """Gets the call and a tool call. Returns the text of its approval, or None for the default."""

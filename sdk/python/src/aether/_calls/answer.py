@@ -63,7 +63,11 @@ class CallOptions(TypedDict, total=False):
     when_busy: WhenBusy | None
     """Overrides the agent's default, but cannot loosen it to `parallel`."""
     replaces: str
-    """The id of a call that leaves the conversation, together with all later ones."""
+    """The id of a call that leaves the conversation, together with all later ones.
+
+    Their calls to other agents leave too, unless they are detached or the other agent's
+    conversation has since moved on.
+    """
     end_user: str
     """The person for whom a service calls. It gives no rights."""
     priority: Priority | None
@@ -130,6 +134,7 @@ def build_call(
         context_id=check.text("context_id", options.get("context_id", ""), check.MAX_NAME),
         idempotency_key=check.text("key", options.get("key", ""), check.MAX_NAME),
         metadata=check.mapping("metadata", options.get("metadata")),
+        traceparent=trace.current(),
     )
     request.call.SetInParent()
     request.call.media_type = media_type

@@ -8,11 +8,11 @@ from typing import Any
 
 from .. import proto as pb
 from .._base import fork
+from .._connection.confirmation import Confirmation
 from .._connection.connection import Connection
 from .._connection.query import query
 from .._connection.session import APPS
 from ..errors import NotFound, TurnEnded
-from .confirmation import Confirmation
 from .files import Files
 from .output import Output
 

@@ -66,6 +66,7 @@ class TaskInfo:
             `Tasks.list` return it. The gateway stores a report within about a second.
         viewer: As in `Tasks.create`.
         notify: As in `Tasks.create`.
+        start_at: As in `Tasks.create`.
     """
 
     id: str
@@ -91,6 +92,7 @@ class TaskInfo:
     last_report: Progress | None = None
     viewer: str = ""
     notify: bool = False
+    start_at: datetime | None = None
 
     @property
     def terminal(self) -> bool:
@@ -126,4 +128,5 @@ class TaskInfo:
             last_report=last_report,
             viewer=info.viewer,
             notify=info.notify,
+            start_at=from_milliseconds(info.start_at_ms),
         )

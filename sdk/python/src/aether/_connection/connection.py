@@ -77,6 +77,7 @@ class Connection:
         """The credentials that the gateway accepted last."""
         self.workspace = self.identity.workspace or options.workspace
         self.notifier = Notifier()
+        self.warned_of_completion = False
         self.empty_options: set[tuple[str, str]] = set()
         """The methods and options of whose empty value the client has warned."""
         self.parts: list[Part] = []
@@ -184,7 +185,7 @@ class Connection:
         return [frame for part in self.parts for frame in part.outgoing(link)]
 
     def _on_error(self, link: Link, response: pb.ErrorResponse) -> None:
-        error, request_id = status.from_response(response), response.request_id
+        error, request_id = link.observe(status.from_response(response)), response.request_id
         # The rejection of a frame without a request id names the kind of frame.
         if link.reject(request_id or error.details.get("frame", ""), error):
             return

@@ -72,6 +72,8 @@ class Link:
         """When the last frame arrived."""
         self.draining = False
         """The gateway is shutting down, so new requests wait for the next session."""
+        self.outages = 0
+        """How often the gateway has reported that it, its store or its log is unavailable."""
         self.loop = asyncio.get_running_loop()
         self.ended: asyncio.Future[AetherError] = self.loop.create_future()
         self.channel = channel
@@ -251,6 +253,11 @@ class Link:
         if response is not None and not response.done():
             response.set_exception(error)
         return response is not None
+
+    def observe(self, rejection: AetherError) -> AetherError:
+        """Counts a rejection that reports an outage, and returns it."""
+        self.outages += rejection.code in ("ERR_UNAVAILABLE", "ERR_PUBLISH_FAILED")
+        return rejection
 
     def half_close(self) -> None:
         """Writes the frames that are due, and reports a clean disconnect."""

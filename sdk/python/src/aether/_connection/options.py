@@ -22,6 +22,13 @@ TokenSource: TypeAlias = Callable[[], str | Awaitable[str]]
 """Returns a JWT that stays valid for some time. A plain function runs in a thread."""
 
 
+class Default(int):
+    """The value of an option that the program has not set."""
+
+
+_MAX_PENDING = Default(1024)
+
+
 @dataclass(frozen=True, slots=True)
 class Filter:
     """Selects the messages of one kind of address by their subject.
@@ -115,12 +122,21 @@ class Options:
     echo: bool = False
     """Also deliver this client's own broadcasts."""
     recover: bool = False
-    """After a reconnect, deliver the `uw`, `gu` and `ga` messages that the client has missed.
+    """After a reconnect, deliver the `uw`, `gu`, `ga` and `metric` messages that were missed.
 
     If the gateway cannot supply them all, the client reports a `Gap` with the reason `reconnected`.
     """
     durable: bool = False
     """Makes a worker's pool keep its jobs while it has no worker."""
+    in_order: bool = False
+    """Keeps the order of messages across a retry.
+
+    The client retries a failed message itself, with backoff, and handles no later one meanwhile.
+    After 20 tries the message becomes a dead letter. A try during an outage of the gateway does not
+    count, and broadcasts are not retried. Closing does not wait for a backoff; the next process
+    begins with that message. It is rejected for a pool's worker, with `receive` or `explicit_acks`,
+    and with a `concurrency` above 1.
+    """
     max_unacked: int = 256
     """The number of unacknowledged messages at which delivery pauses."""
     max_tasks: int = 16
@@ -133,8 +149,12 @@ class Options:
 
     The default is 65,536, or more if `max_unacked` requires it.
     """
-    max_pending: int = 1024
-    """The number of sends in flight at which further sends wait."""
+    max_pending: int = _MAX_PENDING
+    """The number of sends in flight at which further sends wait; 1,024 by default.
+
+    Unless you set it, only `pending_bytes` blocks a `post` while the gateway reports that its log
+    is unavailable. The further posts wait in memory, in order.
+    """
     pending_bytes: int = 16 << 20
     """The size of the sends in flight at which further sends wait."""
     fail_fast: bool = False
@@ -160,7 +180,7 @@ class Options:
     min_backoff: float = 0.2
     max_backoff: float = 10
     close_timeout: float = 30
-    """How long closing waits for handlers and pending sends."""
+    """How long closing waits for handlers and pending sends, and SIGTERM for claimed tasks."""
     name: str = ""
     """Shown to operators beside the SDK's name, such as `billing-agent/1.4`."""
 
@@ -199,6 +219,8 @@ def resolve_identity(options: Options) -> Identity:
     ):
         if misplaced:
             raise InvalidArgument(f"{name} is an option for {owner}, not for {identity}")
+    if options.in_order and identity.kind == "ta":
+        raise InvalidArgument("in_order is not for pool workers, because they share their jobs")
     return identity
 
 

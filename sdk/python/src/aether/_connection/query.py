@@ -81,10 +81,10 @@ async def ask(link: Link, frame: pb.UpstreamMessage) -> Any:
     if not _has_success(response.DESCRIPTOR) or response.success:
         return response
     if isinstance(response, pb.CreateTaskResponse):
-        raise status.from_code(response.error_code, response.error_message)
+        raise link.observe(status.from_code(response.error_code, response.error_message))
     if isinstance(response, pb.AuthorityGrantResponse):
-        raise status.from_code(response.error, response.message)
-    raise status.from_text(response.error)
+        raise link.observe(status.from_code(response.error, response.message))
+    raise link.observe(status.from_text(response.error))
 
 
 @functools.cache

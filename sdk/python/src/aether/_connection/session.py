@@ -23,6 +23,8 @@ REPORTS = "urn:aether:reports"
 LIVE = "urn:aether:live"
 VIEWERS = "urn:aether:viewers"
 OUTAGES = "urn:aether:outages"
+DRAIN = "urn:aether:drain"
+DELAYS = "urn:aether:delays"
 EXTENSIONS = (
     JOBS,
     FLOW,
@@ -36,6 +38,8 @@ EXTENSIONS = (
     REPORTS,
     VIEWERS,
     OUTAGES,
+    DRAIN,
+    DELAYS,
 )
 
 _FRAME_OVERHEAD = 64 << 10

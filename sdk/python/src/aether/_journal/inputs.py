@@ -36,7 +36,11 @@ class CallbackBody:
 
     @property
     def text(self) -> str:
-        """`data` in the charset of its media type, or else as UTF-8."""
+        """`data` in the charset of its media type, or else as UTF-8.
+
+        Python's codecs for ISO-8859-1 and Shift_JIS lack some characters that providers send under
+        those names, such as the euro sign. Decode `data` with `cp1252` or `cp932` in that case.
+        """
         return charsets.decode(self.media_type, self.data, resumable=True)
 
     def json(self) -> Any:

@@ -18,7 +18,7 @@ from .._calls.files import content_limit
 from .._calls.output import Source
 from .._calls.stepcopy import StepCopy
 from .._calls.taskinfo import MAX_ATTEMPTS
-from .._messages.failure import leaves
+from .._messages.failure import is_chosen, leaves
 from .._messages.message import Drop, RetryAfter
 from ..errors import Diverged, QuotaExceeded, StepFailed
 from . import scope
@@ -109,7 +109,7 @@ class StepOperation(Operation):
         if stored.code == RETRY_AFTER:
             return self._cause or RetryAfter(stored.retry_after_ms / 1000, stored.message)
         if stored.code == DROP:
-            return self._cause or Drop(stored.message)
+            return self._cause or _replayed_drop(stored)
         if stored.code not in (_FAILED, UNSTORABLE):
             self.data()
         name, (kind, _, text) = self._options.name, stored.message.partition(": ")
@@ -323,11 +323,22 @@ class StepOperation(Operation):
         return result
 
 
+def _replayed_drop(stored: pb.JournalError) -> Drop:
+    """A `Drop` that had no reason gets its text from a cause again, so that it stays hidden."""
+    if stored.details.get("chosen") != "false":
+        return Drop(stored.message)
+    kind, _, text = stored.message.partition(": ")
+    drop = Drop()
+    drop.__cause__ = type(kind, (Exception,), {})(text)
+    return drop
+
+
 def _classify(error: BaseException) -> pb.JournalError:
     """In a group, a `Drop` counts first, and then the longest `RetryAfter`."""
     raised = leaves(error)
     if drops := [leaf for leaf in raised if isinstance(leaf, Drop)]:
-        return pb.JournalError(code=DROP, message=check.diagnostic(drops[0]))
+        details = {} if is_chosen(drops[0]) else {"chosen": "false"}
+        return pb.JournalError(code=DROP, message=check.diagnostic(drops[0]), details=details)
     if retries := [leaf for leaf in raised if isinstance(leaf, RetryAfter)]:
         longest = max(retries, key=lambda retry: retry.delay)
         delay = min(longest.delay, _MAX_RETRY_AFTER) if longest.delay > 0 else 0

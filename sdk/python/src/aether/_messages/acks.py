@@ -35,6 +35,12 @@ class Settlement:
     delay: float = 0
     is_dead_letter: bool = False
     """With `REQUEUED`, it asks the gateway to skip the remaining attempts."""
+    is_chosen: bool = True
+    """False if the reason is an exception's text, which `tasks.hide_errors` keeps from users."""
+
+    @property
+    def asks_for_retry(self) -> bool:
+        return self.verdict is Verdict.REQUEUED and not self.is_dead_letter
 
     @classmethod
     def retry(cls, reason: object, delay: float = 0) -> Self:
@@ -64,6 +70,8 @@ class AckLog:
         """The number of open deliveries that count against `max_unacked`."""
         self.closing = False
         """The next flush announces that the client ends the session on purpose."""
+        self.retrying = False
+        """That announcement says that the client was retrying a message in place."""
         self._open: collections.OrderedDict[int, bool] = collections.OrderedDict()
         self._acked: list[int] = []
         self._released: list[int] = []
@@ -90,6 +98,7 @@ class AckLog:
                     requeue=settlement.verdict is Verdict.REQUEUED,
                     retry_after_ms=math.ceil(settlement.delay * 1000),
                     dead_letter=settlement.is_dead_letter,
+                    chosen=settlement.is_chosen,
                 )
             )
 
@@ -109,7 +118,7 @@ class AckLog:
                 frames.append(pb.DeliveryAck(up_to=up_to))
             frames += (pb.DeliveryAck(ids=ids) for ids in _chunks(beyond, _IDS_PER_FRAME))
         if self.closing:
-            frames.append(pb.DeliveryAck(closing=True))
+            frames.append(pb.DeliveryAck(closing=True, retrying=self.retrying))
         self._nacks, self._released, self._acked, self.closing = [], [], [], False
         return frames
 

@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 
 from .. import notices
-from .._base import fork
+from .._base import fork, trace
 from .._base.exits import Containment
 from .._base.threads import handling
 from .._connection.connection import Connection, Part
@@ -55,6 +55,8 @@ class Consumer(Part):
         fork.check()
         if self._handler is not None or self._waiters:
             raise InvalidArgument("the client already has a message handler or calls receive")
+        if self._connection.options.in_order and (handler.explicit_acks or handler.concurrency > 1):
+            raise InvalidArgument("in_order allows neither explicit_acks nor a concurrency above 1")
         self._handler = handler
         self.offer()
         self._receiver.adapt()
@@ -63,6 +65,8 @@ class Consumer(Part):
         fork.check()
         if self._handler is not None:
             raise InvalidArgument("receive and messages are for a client without a handler")
+        if self._connection.options.in_order:
+            raise InvalidArgument("in_order needs a handler; use on_message instead of receive")
         # The caller takes the message itself, so a cancellation cannot lose one.
         while (message := self._receiver.take()) is None:
             if self._end is not None:
@@ -128,6 +132,7 @@ class Consumer(Part):
         task = asyncio.current_task(self._connection.loop)
         assert task is not None
         handling.set(self._connection)
+        trace.enter(message._frame.metadata.get(trace.KEY, ""))
         try:
             with Containment():
                 await handler.function(message)

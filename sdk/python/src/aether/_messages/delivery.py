@@ -19,11 +19,22 @@ def key_of(frame: pb.IncomingMessage) -> bytes:
 class Delivery(Message):
     """A message with the state that the receiver keeps about it."""
 
-    __slots__ = ("_ids", "_job", "_key", "_session", "_settled", "_shared", "_since")
+    __slots__ = (
+        "_delivered_attempt",
+        "_ids",
+        "_job",
+        "_key",
+        "_session",
+        "_settled",
+        "_shared",
+        "_since",
+    )
 
     def __init__(self, frame: pb.IncomingMessage, origin: Origin, session: int) -> None:
         super().__init__(frame, origin)
         self._key = key_of(frame)
+        self._delivered_attempt = self.attempt
+        """The gateway's count. With `in_order`, `attempt` is the client's."""
         self._session = session
         """The session that `_ids` belong to."""
         self._ids = [frame.delivery_id] if frame.delivery_id else []
@@ -35,6 +46,19 @@ class Delivery(Message):
         self._settled = False
         self._since = 0.0
         """When the job arrived or, later, started."""
+
+    def _copy_for_retry(self) -> "Delivery":
+        """Returns an unsettled copy, so that a late call on this one cannot end the next try."""
+        frame = pb.IncomingMessage()
+        frame.CopyFrom(self._frame)
+        copy = Delivery(frame, self._origin, self._session)
+        copy._ids, copy._delivered_attempt = self._ids, self._delivered_attempt
+        return copy
+
+    def _number_try(self, failed_tries: int, *, repeated: bool) -> None:
+        self.attempt = failed_tries + 1
+        self._frame.failed_attempts = failed_tries  # The blocking view reads the frame.
+        self._frame.redelivered |= repeated
 
 
 class DedupeWindow:

@@ -1,6 +1,7 @@
 """Decides what an exception from a handler means, for messages and calls alike."""
 
 import logging
+from dataclasses import replace
 
 from .._base import checks as check
 from .acks import Settlement
@@ -16,6 +17,11 @@ def leaves(error: BaseException) -> list[BaseException]:
     return [error]
 
 
+def is_chosen(drop: Drop) -> bool:
+    """A `Drop` without a reason takes the text of its cause, which the handler has not chosen."""
+    return drop.__cause__ is None or bool(check.diagnostic(Exception(*drop.args)))
+
+
 def settlement_of(error: BaseException, attempt: int, subject: object) -> Settlement:
     """Translates a handler's exception, and logs one that is unexpected or drops a message.
 
@@ -28,13 +34,13 @@ def settlement_of(error: BaseException, attempt: int, subject: object) -> Settle
     if letters and isinstance(subject, Message):
         letter = Settlement.dead_letter(letters[0])
         log.warning("the handler dead-lettered %r: %s", subject, letter.reason)
-        return letter
+        return replace(letter, is_chosen=is_chosen(letters[0]))
     if drops := [leaf for leaf in raised if isinstance(leaf, Drop)]:
         dropped = Settlement.drop(drops[0])
         if isinstance(subject, Message):  # The gateway stores the reason only for a call.
             log.warning("the handler dropped %r: %s", subject, dropped.reason)
-        return dropped
+        return replace(dropped, is_chosen=is_chosen(drops[0]))
     if retries := [leaf for leaf in raised if isinstance(leaf, RetryAfter)]:
         longest = max(retries, key=lambda retry: retry.delay)
-        return Settlement.retry(longest, longest.delay)
-    return Settlement.retry(check.describe(error))
+        return replace(Settlement.retry(longest, longest.delay), is_chosen=False)
+    return replace(Settlement.retry(check.describe(error)), is_chosen=False)

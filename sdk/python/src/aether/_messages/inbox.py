@@ -43,6 +43,14 @@ class Inbox:
                 self._lines[flow] = collections.deque([message])
         self._queue[message] = None
 
+    def put_first(self, message: Delivery) -> None:
+        """Puts a message that is not shared at the head of the queue."""
+        self._queue[message] = None
+        self._queue.move_to_end(message, last=False)
+
+    def first(self) -> Delivery | None:
+        return next(iter(self._queue), None)
+
     def take(self, busy_senders: Container[str] = ()) -> Delivery | None:
         """Removes the oldest message whose sender is not busy."""
         for message in self._queue:

@@ -83,7 +83,8 @@ class MessageFields:
         source: The sender's address, verified by the gateway.
         topic: The address that it was sent to.
         id: The sender's message id.
-        attempt: 1 plus the number of attempts that failed by a nack or a crash.
+        attempt: 1 plus the number of attempts that failed by a nack or a crash. With `in_order`,
+            it counts this client's tries instead.
     """
 
     __slots__ = ("_frame", "attempt", "id", "source", "topic")
@@ -146,6 +147,11 @@ class MessageFields:
         return from_milliseconds(self._frame.timestamp_ms)
 
     @property
+    def roles(self) -> tuple[str, ...]:
+        """The roles of a sending user, verified by the gateway. Other users do not get them."""
+        return tuple(self._frame.roles)
+
+    @property
     def on_behalf_of(self) -> Principal | None:
         """The subject of the sender's grant, verified by the gateway."""
         subject = self._frame.on_behalf_subject
@@ -178,7 +184,7 @@ class Message(MessageFields):
         self._settle(ACK)
 
     def nack(self, reason: object = "", *, retry_after: float = 0) -> None:
-        """Fails the attempt. The gateway retries after `retry_after` seconds, or with backoff."""
+        """Fails the attempt. The next one follows after `retry_after` seconds, or a backoff."""
         self._settle(Settlement.retry(reason, retry_after))
 
     def dead_letter(self, reason: object = "") -> None:

@@ -2,6 +2,7 @@
 
 import asyncio
 import functools
+import hashlib
 import logging
 import os
 import time
@@ -42,7 +43,7 @@ class SendOptions(TypedDict, total=False):
     type: MessageType
     """The default is `opaque`, or the only type that an `event` or `metric` address accepts."""
     message_id: str
-    """An idempotency key of 1 to 64 bytes. The default is random."""
+    """An idempotency key; random by default. One above 64 bytes is replaced by its hex SHA-256."""
     agent_scoped_id: bool
     """All agents and tasks of this implementation share the id, and its first message counts."""
     subject: str
@@ -118,9 +119,7 @@ def build_send(
     default = kind if kind in ("event", "metric") else "opaque"
     send.message_type = check.choice("type", options.get("type", default), TYPES)
     if "message_id" in options:
-        send.message_id = check.text(
-            "message_id", options["message_id"], _MAX_MESSAGE_ID, required=True
-        )
+        send.message_id = _message_id(options["message_id"])
     else:
         send.message_id = _new_uuid()
     if not options:
@@ -158,6 +157,14 @@ def on_behalf(grant: str) -> pb.AuthorizationContext:
     return pb.AuthorizationContext(authority_mode="on_behalf_of", grant_id=grant_id)
 
 
+def _message_id(given: str) -> str:
+    """Hashes an id that is too long for the gateway, as all SDKs do."""
+    encoded = check.utf8("message_id", given)
+    if len(encoded) > _MAX_MESSAGE_ID:
+        return hashlib.sha256(encoded).hexdigest()
+    return check.text("message_id", given, _MAX_MESSAGE_ID, required=True)
+
+
 def _subject(subject: str) -> str:
     segments = check.text("subject", subject, check.MAX_NAME, code="ERR_INVALID_TOPIC").split(".")
     if subject and (len(segments) > _MAX_SUBJECT_SEGMENTS or not all(segments)):
@@ -182,6 +189,7 @@ class Outgoing:
         self.waits_for_log = False
         self.called = time.monotonic()
         self.outage_since: float | None = None
+        self.is_post = False
         self.awaits_reply = False
         self.dropped = False
         """No receiver is left to answer this request."""
@@ -200,6 +208,11 @@ class Outgoing:
     def deduplicated(self) -> bool:
         """Whether the gateway would still recognise a retry."""
         return self.first_write is None or self.first_write.elapsed() <= RETRY_WINDOW
+
+    def release_caller(self) -> None:
+        """Ends the caller's wait for room."""
+        if self.admitted is not None and not self.admitted.done():
+            self.admitted.set_result(None)
 
     def encode(self, flow: bool, resumes_from: int) -> bytes:
         """Returns the frame for a session with or without the flow extension, and counts it."""

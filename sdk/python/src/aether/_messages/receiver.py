@@ -18,6 +18,7 @@ from .acks import ACK, RELEASE, AckLog, NackLog, Settlement, Verdict
 from .delivery import DedupeWindow, Delivery
 from .inbox import Inbox
 from .message import Message
+from .ordering import Ordering
 from .outgoing import Receipt, SendOptions
 from .prefetch import SHRINK_AFTER, Demand, Prefetch, Prefetcher
 from .requests import Requests
@@ -79,6 +80,9 @@ class Receiver(Part):
         """The messages acknowledged after their session's end. Each ack needs a redelivery."""
         self._stopped = False
         self._interrupted = False
+        self._ordering: Ordering | None = None
+        if options.in_order:
+            self._ordering = Ordering(lambda: self.consumer.offer(), sender.log_is_down)
 
         self._link: Link | None = None
         self._session = 0
@@ -108,6 +112,8 @@ class Receiver(Part):
 
     def attach(self, link: Link) -> None:
         self._link = link
+        if self._ordering is not None:
+            self._ordering.attach()
         self._adaptive = link.supports(JOBS) and self._connection.identity.kind == "ta"
         if self._options.durable and not link.supports(JOBS):
             log.warning("the gateway does not support durable pools")
@@ -125,6 +131,8 @@ class Receiver(Part):
             self._review = None
         for message in self._inbox.discard(lambda m: not m._shared):
             self._open.pop(message._key, None)
+        if self._ordering is not None:  # Broadcasts may have waited behind a backoff.
+            self._connection.loop.call_soon(self.consumer.offer)
 
     def outgoing(self, link: Link) -> list[bytes]:
         if self._delays_acks(link):
@@ -157,7 +165,9 @@ class Receiver(Part):
 
     def take(self, busy_senders: Container[str] = ()) -> Delivery | None:
         """Hands out the oldest message whose sender is not busy."""
-        message = None if self._stopped else self._inbox.take(busy_senders)
+        if self._stopped or not self._may_start_first():
+            return None
+        message = self._inbox.take(busy_senders)
         if message is None:
             return None
         if message._shared and self._dropped:
@@ -168,6 +178,11 @@ class Receiver(Part):
             self._started_jobs.add(message)
             self._prefetcher.running += len(message._ids)
         return message
+
+    def _may_start_first(self) -> bool:
+        if self._ordering is None or (first := self._inbox.first()) is None or first._shared:
+            return True
+        return self._ordering.start_try(first, self._link)
 
     def adapt(self) -> None:
         """The consumer's demand has changed."""
@@ -183,8 +198,14 @@ class Receiver(Part):
         message._settled = True
         if not message._shared:
             self._open.pop(message._key, None)
+            if self._ordering is not None:
+                if (last := self._ordering.end_try(message, settlement)) is None:
+                    self._queue_retry(message)
+                    return
+                settlement = last
             if failed:
-                self._nacks.add(message._key, message.attempt, message._session, settlement)
+                attempt = message._delivered_attempt
+                self._nacks.add(message._key, attempt, message._session, settlement)
             elif settlement.verdict is not Verdict.RELEASED:
                 self._processed.add(message._key, settlement.verdict)
         started = message in self._started_jobs
@@ -202,12 +223,20 @@ class Receiver(Part):
         if not self._delays_acks(self._link):
             self._link.wake()
 
+    def _queue_retry(self, failed: Delivery) -> None:
+        """Puts a message back, unless its session has ended. Then it waits for a redelivery."""
+        if failed._session == self._session:
+            retry = self._open[failed._key] = failed._copy_for_retry()
+            self._inbox.put_first(retry)
+
     async def send(self, to: str, payload: Content, options: SendOptions) -> Receipt:
         return await self._sender.reply(to, payload, options)
 
     def stop(self) -> None:
         """Hands out no more messages, and returns the unstarted jobs to their pool."""
         self._stopped = True
+        if self._ordering is not None:
+            self._ordering.stop()
         self._release_unstarted()
         self.adapt()
 
@@ -234,6 +263,13 @@ class Receiver(Part):
                 self.settle(message, RELEASE)
             self._acks.closing = True
             self._link.wake()
+        self.announce_retry()
+
+    def announce_retry(self) -> None:
+        """Reports that the close interrupts a retry, so that the launch begins no cooldown."""
+        is_retrying = self._ordering is not None and self._ordering.is_retrying
+        if is_retrying and self._link is not None and self._link.supports(JOBS):
+            self._acks.closing = self._acks.retrying = True
 
     def forget_broadcasts(self) -> None:
         """Drops the broadcasts of the workspace that a user has left."""

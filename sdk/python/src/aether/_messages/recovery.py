@@ -56,6 +56,8 @@ class Recovery(Part):
         workspace = self._connection.workspace or link.first_workspace
         if identity.kind == "ag":
             return [f"ga::{workspace}"]
+        if identity.kind == "metrics":
+            return ["metric::receiver0"]
         if identity.kind != "us":
             return []
         if not workspace:

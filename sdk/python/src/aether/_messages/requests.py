@@ -6,7 +6,9 @@ acknowledgement window. The earlier one answers the request.
 
 import asyncio
 import itertools
+import logging
 import secrets
+from collections.abc import Callable
 
 from .. import notices
 from .. import proto as pb
@@ -22,6 +24,11 @@ from .message import CORRELATION_ID, REPLY_TO, Message
 from .outgoing import Outgoing, SendOptions
 from .sender import Sender
 
+log = logging.getLogger("aether")
+
+CYCLE_WARNING_AFTER = 30.0
+"""How long a request may wait beside a running handler without a warning."""
+_CYCLE_WARNING_INTERVAL = 600.0
 _MAX_REGISTERED = 16_384
 _CANCEL_BATCH = 64
 _MAX_COPIES = 65_536
@@ -31,9 +38,13 @@ _MAX_COPIES = 65_536
 class Requests(Part):
     """The pending requests of a client."""
 
-    def __init__(self, connection: Connection, sender: Sender) -> None:
+    def __init__(
+        self, connection: Connection, sender: Sender, is_handling: Callable[[], bool]
+    ) -> None:
         self._connection = connection
         self._sender = sender
+        self._is_handling = is_handling
+        self._warned: Stopwatch | None = None
         self._prefix = secrets.token_hex(6)
         """Begins all correlation ids, so that the client recognises a reply however late it is."""
         self._waiting: dict[str, tuple[asyncio.Future[Message], Stopwatch]] = {}
@@ -57,6 +68,9 @@ class Requests(Part):
         began = loop.time()
         reply: asyncio.Future[Message] = loop.create_future()
         self._waiting[key] = reply, Stopwatch()
+        warning = None
+        if self._is_handling():
+            warning = loop.call_later(CYCLE_WARNING_AFTER, self._warn_of_cycle, to)
         try:
             send = await self._sender.submit(to, payload, options, awaits_reply=True)
             timeout = options.get("timeout")
@@ -64,9 +78,24 @@ class Requests(Part):
                 send, reply, None if timeout is None else began + timeout
             )
         finally:
+            if warning is not None:
+                warning.cancel()
             self._end(key)
             if not reply.cancel() and not reply.cancelled():
                 reply.exception()  # The send's own error may have taken its place.
+
+    def _warn_of_cycle(self, to: str) -> None:
+        recently = self._warned is not None and self._warned.elapsed() < _CYCLE_WARNING_INTERVAL
+        if recently or not self._is_handling():
+            return
+        self._warned = Stopwatch()
+        log.warning(
+            "a request to %s has no reply after %g s, and a message handler is still running; "
+            "if the receiver sends a request back, each waits for the other "
+            "(docs/build/delivery.md#request-cycles)",
+            to,
+            CYCLE_WARNING_AFTER,
+        )
 
     async def _await_reply(
         self, send: Outgoing, reply: asyncio.Future[Message], deadline: float | None

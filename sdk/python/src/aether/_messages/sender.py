@@ -7,21 +7,25 @@ import time
 
 from .. import notices
 from .. import proto as pb
-from .._base import fork
+from .._base import fork, trace
 from .._base.checks import Content
 from .._connection import batch
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
+from .._connection.options import Default
 from .._connection.session import FLOW
 from ..errors import AetherError, InvalidArgument, NotFound, Unsupported
 from . import outage
 from .outgoing import Outgoing, Receipt, SendOptions, build_send
+from .overflow import Overflow
 from .throttle import TICK, Throttle
 
 _MAX_WRITES = 8
 """If the connection broke after each of this many writes, the send may be the cause."""
 THROTTLE_TIMEOUT = 30.0
 """How long a send without a timeout waits out throttling."""
+_EXPIRIES_PER_TICK = 128
+"""Paces the failures of posts, so that their notices do not overrun the program."""
 _REPLY_RETRY = 1.0
 _REPLY_PATIENCE = 60.0
 """How long a reply waits out an outage of the log."""
@@ -37,9 +41,11 @@ class Sender(Part):
         self._pending: dict[str, Outgoing] = {}
         self._unwritten: collections.OrderedDict[str, Outgoing] = collections.OrderedDict()
         self._waiting: collections.OrderedDict[str, Outgoing] = collections.OrderedDict()
+        self._overflow = Overflow()
         self._bytes = 0
         self._agent_scoped_ids = False
         self._throttles: dict[str, Throttle] = {}
+        self._advice = outage.Advice()
         self._ticker: asyncio.TimerHandle | None = None
         self._closed: AetherError | None = None
         connection.routes["receipt"] = self._on_receipt
@@ -90,6 +96,8 @@ class Sender(Part):
         try:
             fork.check()
             frame = build_send(to, payload, options, self._connection.session.max_payload)
+            if traceparent := trace.current():
+                trace.add_to(frame.send.metadata, traceparent)
             if options.get("agent_scoped_id"):
                 self._require_agent_scoped_ids()
                 frame.send.hops = hops
@@ -98,7 +106,7 @@ class Sender(Part):
             raise
         fail_fast = options.get("fail_fast", self._options.fail_fast)
         send = Outgoing(frame, next(self._sequences), fail_fast)
-        send.awaits_reply = awaits_reply
+        send.awaits_reply, send.is_post = awaits_reply, is_post
         send.waits_for_log = (is_post or self._options.wait_for_log) and not fail_fast
         if self._closed is not None:
             raise send.label(self._closed, not_stored=True)
@@ -106,11 +114,13 @@ class Sender(Part):
         if timeout := options.get("timeout"):
             send.timer = loop.call_later(timeout, self._give_up, send, f"timeout of {timeout:g} s")
         send.result.add_done_callback(lambda _: self._remove(send))
-        if not self._waiting and self._fits(send):
+        if not self._waiting and not self._overflow.posts and self._fits(send):
             self._admit(send)
             return send
         send.admitted = loop.create_future()
         self._waiting[send.request_id] = send
+        if is_post:
+            self._buffer_posts()
         try:
             await send.admitted
         except BaseException:
@@ -124,11 +134,11 @@ class Sender(Part):
         waiting, self._waiting = self._waiting, collections.OrderedDict()
         for send in waiting.values():
             self._fail(send, send.label(self._closed, not_stored=True))
-        return [send.result for send in self._pending.values()]
+        return [send.result for send in self._accepted()]
 
     def finish(self, reason: AetherError) -> None:
         self.close(reason)
-        for send in list(self._pending.values()):
+        for send in self._accepted():
             error = send.abandoned(str(reason))
             error.__cause__ = reason
             is_post = send.result.remove_done_callback(self._report_post)
@@ -175,6 +185,7 @@ class Sender(Part):
                 throttle.outage = True
                 if not send.waits_for_log:
                     self._fail(send, outage.error_of(send))
+                    self._advice.give(send)
             self._schedule_tick()
         else:
             # An earlier session may have stored a copy.
@@ -199,6 +210,42 @@ class Sender(Part):
                 return send, 0
         return None
 
+    def log_is_down(self) -> bool:
+        """Whether an outage of the log still delays an address."""
+        return any(throttle.outage for throttle in self._throttles.values())
+
+    def _accepted(self) -> list[Outgoing]:
+        return [*self._pending.values(), *self._overflow.posts.values()]
+
+    def _buffer_posts(self) -> None:
+        """Lets the blocked posts return during an outage, while their bytes fit."""
+        if not isinstance(self._options.max_pending, Default):
+            return
+        if not self.log_is_down():
+            return
+        buffered = []
+        for send in self._waiting.values():
+            if send.is_post and send.waits_for_log:
+                if self._bytes + self._overflow.size + send.size > self._options.pending_bytes:
+                    break
+                self._overflow.add(send, time.monotonic())
+                buffered.append(send)
+        for send in buffered:
+            del self._waiting[send.request_id]
+            send.release_caller()
+
+    def _admit_in_order(self) -> None:
+        """Admits waiting senders and buffered posts, oldest first, while there is room."""
+        while self._waiting or self._overflow.posts:
+            lines = (self._waiting, self._overflow.posts)
+            heads = [next(iter(line.values())) for line in lines if line]
+            send = min(heads, key=lambda head: head.sequence)
+            if not self._fits(send):
+                return
+            self._waiting.pop(send.request_id, None)
+            self._overflow.discard(send)
+            self._admit(send)
+
     def _fits(self, send: Outgoing) -> bool:
         return not self._pending or (
             len(self._pending) < self._options.max_pending
@@ -208,8 +255,7 @@ class Sender(Part):
     def _admit(self, send: Outgoing) -> None:
         self._pending[send.request_id] = self._unwritten[send.request_id] = send
         self._bytes += send.size
-        if send.admitted is not None and not send.admitted.done():
-            send.admitted.set_result(None)
+        send.release_caller()
         self._wake()
 
     def _remove(self, send: Outgoing) -> None:
@@ -217,13 +263,13 @@ class Sender(Part):
         if send.timer is not None:
             send.timer.cancel()
         self._waiting.pop(send.request_id, None)
+        self._overflow.discard(send)
         self._unwritten.pop(send.request_id, None)
         if self._pending.pop(send.request_id, None):
             self._bytes -= send.size
         if throttle := self._delaying(send):
             throttle.delayed.remove(send)
-        while self._waiting and self._fits(next(iter(self._waiting.values()))):
-            self._admit(self._waiting.popitem(last=False)[1])
+        self._admit_in_order()
 
     def _fail(self, send: Outgoing, error: AetherError) -> None:
         waits = send.admitted is not None and not send.admitted.done()
@@ -238,7 +284,7 @@ class Sender(Part):
 
     def _give_up(self, send: Outgoing, reason: str) -> None:
         throttle = self._delaying(send)
-        if throttle and throttle.outage:
+        if (throttle and throttle.outage) or send.request_id in self._overflow.posts:
             error = outage.error_of(send)
         elif throttle:
             error = send.label(throttle.cause, not_stored=not send.writes)
@@ -260,10 +306,16 @@ class Sender(Part):
         for send in delayed:
             send.delayed_since = now  # An outage does not count towards THROTTLE_TIMEOUT.
             send.outage_since = send.outage_since or now
+        expiries = _EXPIRIES_PER_TICK
         # The sends that wait for the log may fill the queue.
         for send in [*self._waiting.values(), *delayed]:
-            if outage.is_overdue(send, now):
+            if outage.is_overdue(send, now) and (expiries > 0 or not send.is_post):
+                expiries -= 1
                 self._fail(send, outage.error_of(send))
+                self._advice.give(send)
+        for send in self._overflow.overdue(now, limit=max(expiries, 0)):
+            self._fail(send, outage.error_of(send))
+        self._buffer_posts()
         return {send.to for send in delayed}
 
     def _tick(self) -> None:

@@ -5,6 +5,7 @@ from typing import Literal, TypedDict
 
 from .. import proto as pb
 from .._base import checks as check
+from .._calls.completion import checked_completion
 from .._calls.progress import Progress, ProgressKind, Step
 from ..errors import InvalidArgument
 
@@ -58,7 +59,7 @@ def build_report(report: Report, max_payload: int) -> pb.UpstreamMessage:
         task_id=check.text("task_id", report.get("task_id", ""), check.MAX_ID),
         state=check.text("state", report.get("state", ""), check.MAX_NAME),
         summary=check.diagnostic(report.get("summary", ""), limit),
-        completion=check.number("completion", report.get("completion", 0), 1),
+        completion=checked_completion(report.get("completion", 0)),
         recipient=check.text("recipient", report.get("recipient", ""), check.MAX_ADDRESS),
         request_id=check.text("request_id", report.get("request_id", ""), check.MAX_ID),
         metadata=check.mapping("metadata", report.get("metadata")),

@@ -8,8 +8,10 @@ from typing import TypeAlias, Unpack
 
 from .. import proto as pb
 from .._base import checks as check
+from .._base import trace
 from .._base.exits import Containment
 from .._base.threads import handling
+from .._calls.completion import clamped_completion
 from .._calls.taskinfo import TaskInfo
 from .._connection.connection import Connection
 from .._connection.query import query
@@ -28,12 +30,13 @@ class TaskRunFields:
 
     Attributes:
         creator: The identity that created the task.
+        roles: The roles with which a user created the task, verified by the gateway.
         attempt: Counts from 1. A resumed task runs again in the same attempt.
         last_report: The last stored report of an earlier attempt, or of the run before a pause.
             The gateway stores a report within about a second, so the work may have come further.
     """
 
-    def __init__(self, info: TaskInfo, payload: bytes) -> None:
+    def __init__(self, info: TaskInfo, payload: bytes, roles: tuple[str, ...] = ()) -> None:
         self._info = info
         self.id: str = info.id
         self.type: str = info.type
@@ -41,6 +44,7 @@ class TaskRunFields:
         self.payload: bytes = payload
         self.metadata: Mapping[str, str] = info.metadata
         self.creator: str = info.creator
+        self.roles: tuple[str, ...] = roles
         self.attempt: int = info.attempt
         self.last_report: Progress | None = info.last_report
 
@@ -56,9 +60,14 @@ class TaskRun(TaskRunFields):
     """
 
     def __init__(
-        self, info: TaskInfo, payload: bytes, connection: Connection, reports: KeptReports
+        self,
+        info: TaskInfo,
+        payload: bytes,
+        connection: Connection,
+        reports: KeptReports,
+        roles: tuple[str, ...] = (),
     ) -> None:
-        super().__init__(info, payload)
+        super().__init__(info, payload, roles)
         self._connection = connection
         self._reports = reports
         self._cancelled = False
@@ -72,8 +81,9 @@ class TaskRun(TaskRunFields):
         return self._cancelled
 
     async def report(self, **content: Unpack[ReportContent]) -> None:
-        """Reports the task's progress, as `Client.report` does."""
+        """Reports the task's progress, as `Client.report` does. It clamps `completion`."""
         self._require_running()
+        content["completion"] = clamped_completion(self._connection, content.get("completion", 0))
         report = Report(task_id=self._info.id, attempt=self._info.attempt, **content)
         frame = build_report(report, self._connection.session.max_payload)
         await self._reports.send(frame, self._info.attempt)
@@ -91,8 +101,8 @@ class TaskRun(TaskRunFields):
         if self._cancelled or self._returned:
             raise TurnEnded("this run of the task has ended")
 
-    def _start(self, handler: TaskHandler) -> asyncio.Task[None]:
-        self._handling = asyncio.create_task(self._handle(handler))
+    def _start(self, handler: TaskHandler, traceparent: str) -> asyncio.Task[None]:
+        self._handling = asyncio.create_task(self._handle(handler, traceparent))
         return self._handling
 
     def _cancel(self) -> None:
@@ -100,8 +110,9 @@ class TaskRun(TaskRunFields):
             self._cancelled = True
             self._handling.cancel()
 
-    async def _handle(self, handler: TaskHandler) -> None:
+    async def _handle(self, handler: TaskHandler, traceparent: str) -> None:
         handling.set(self._connection)
+        trace.enter(traceparent)
         result = pb.TaskOperation(
             op=pb.TaskOperation.OP_TYPE_COMPLETE, task_id=self._info.id, attempt=self._info.attempt
         )

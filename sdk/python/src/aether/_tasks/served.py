@@ -181,9 +181,11 @@ class ServedTask:
         """Returns the handler's result, or None if it was cancelled."""
         worker, assignment = self._worker, self._assignment
         task = dataclasses.replace(TaskInfo._decode(info), metadata=dict(assignment.metadata))
-        run = TaskRun(task, assignment.payload, worker.connection, worker.reports)
+        run = TaskRun(
+            task, assignment.payload, worker.connection, worker.reports, tuple(assignment.roles)
+        )
         self.run, self.watched = run, State.of(info)
-        handling = run._start(self._handler)
+        handling = run._start(self._handler, info.traceparent)
         try:
             while not handling.done() and not run.cancelled:
                 if not self._woken.done():

@@ -8,8 +8,7 @@ import itertools
 from .. import proto as pb
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
-from .._connection.query import ask
-from .._connection.session import TASKS
+from .._connection.session import DRAIN, TASKS
 from ..errors import AetherError, InvalidArgument, Unsupported
 from .keptreports import KeptReports
 from .run import TaskHandler
@@ -21,6 +20,7 @@ _POLL_INTERVAL = 1.0
 _FULL_POLL_EVERY = 10
 """One in this many polls covers all runs, because a notice can be lost."""
 _LAST_POLL_TIMEOUT = 5.0
+_NO_TASK = "00000000-0000-0000-0000-000000000000"
 _MAX_EARLY = 4096
 """Bounds the tasks that wait for a handler to be registered. Beyond it, the oldest is dropped."""
 DRAIN_INTERVAL = 0.01
@@ -89,13 +89,20 @@ class TaskServer(Part):
         """Whether a clean close could complete a task whose handler has not succeeded."""
         return any(task.is_launch for task in self.tasks.values())
 
+    def introduce(self, init: pb.InitConnection) -> None:
+        if self.worker.closing.done():
+            init.drain_tasks.CopyFrom(self._drain_announcement())
+
     def attach(self, link: Link) -> None:
+        self._announce_drain(link)  # The drain may have begun during the handshake.
         if self.handler is not None:
             link.spawn(self._keep_polling(link))
 
     def stop(self) -> None:
-        """Claims no further task."""
+        """Claims no further task, and asks the gateway to assign none."""
         self.worker.closing.set_result(None)
+        if self._connection.link is not None:
+            self._announce_drain(self._connection.link)
 
     async def drain(self) -> None:
         """Waits until the gateway has the results of all handlers."""
@@ -107,8 +114,8 @@ class TaskServer(Part):
             async with asyncio.timeout(_LAST_POLL_TIMEOUT):
                 if self._connection.credentials.is_task_token:
                     # The task that has launched this process arrives before any response.
-                    first = pb.TaskQuery(op=pb.TaskQuery.OP_TYPE_LIST, filter={"limit": 1})
-                    await ask(link, pb.UpstreamMessage(task_query=first))
+                    # Without an id, the gateway would search the tasks of the whole implementation.
+                    await read_tasks(link, [_NO_TASK])
                 await self._poll(link, [task for task in self.tasks.values() if task.parked])
         await self.await_idle()
 
@@ -128,6 +135,14 @@ class TaskServer(Part):
         self.tasks.clear()
         for loop in self._loops:
             loop.cancel()
+
+    def _drain_announcement(self) -> pb.DrainTasks:
+        """A program without a handler keeps its unclaimed tasks, because it may work on them."""
+        return pb.DrainTasks(return_unclaimed=self.handler is not None)
+
+    def _announce_drain(self, link: Link) -> None:
+        if self.worker.closing.done() and link.supports(DRAIN):
+            link.post(pb.UpstreamMessage(drain_tasks=self._drain_announcement()))
 
     async def _serve(self, task: ServedTask) -> None:
         await task.serve()

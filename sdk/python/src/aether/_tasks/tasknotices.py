@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import logging
 
 from .. import notices
 from .. import proto as pb
@@ -19,6 +20,9 @@ from .server import DRAIN_INTERVAL, TaskServer
 from .state import PAGE, State, read_tasks
 from .tracker import TaskTracker
 
+log = logging.getLogger("aether")
+
+_MAX_LOGGED_TASKS = 10
 _RETRY_DELAY = 1.0
 _TOKEN_PARAM = "auth_token"
 
@@ -61,9 +65,19 @@ class TaskNotices(Part):
         if waiting := tracker.claimed(waiting=True):  # A resume has no notice.
             with contextlib.suppress(AetherError):
                 await self._compare(self._connection.connected(), waiting[:PAGE])
-        while tracker.claiming or tracker.claimed(waiting=False):
+        logged = False
+        while (running := tracker.claimed(waiting=False)) or tracker.claiming:
             if self._connection.done.is_set():
                 return
+            if running and not logged:
+                logged = True
+                log.warning(
+                    "closing waits for %d task(s) that the program has claimed (%s); "
+                    "close_timeout limits the wait to %g s",
+                    len(running),
+                    ", ".join(running[:_MAX_LOGGED_TASKS]),
+                    self._connection.options.close_timeout,
+                )
             await asyncio.sleep(DRAIN_INTERVAL)
 
     def _stop_offering(self) -> None:

@@ -1,16 +1,19 @@
 """Creates tasks, reads them, and moves them through their life cycle."""
 
+import math
 import uuid
 from collections.abc import AsyncIterator, Iterable, Mapping
+from datetime import UTC, datetime, timedelta
 
 from .. import proto as pb
 from .._base import checks as check
+from .._base import trace
 from .._calls.emptyoptions import warn_if_empty
 from .._calls.enduser import OMITTED
 from .._calls.taskinfo import MAX_ATTEMPTS, STATUSES, TERMINAL, TaskInfo, TaskStatus
 from .._connection.connection import Connection
 from .._connection.query import query
-from .._connection.session import REPORTS, TASKS, VIEWERS
+from .._connection.session import DELAYS, REPORTS, TASKS, VIEWERS
 from ..errors import InvalidArgument, NotFound
 from .follows import Follows
 from .progress import checked_attempt
@@ -52,6 +55,7 @@ class Tasks:
         report_timeout: float | None = None,
         viewer: str = OMITTED,
         notify: bool = False,
+        start_at: datetime | None = None,
     ) -> str:
         """Creates a task and returns its id. The creator gets `Progressed` notices about it.
 
@@ -75,10 +79,16 @@ class Tasks:
                 subject is `task.completed`, `task.failed`, `task.cancelled` or `task.rejected`, and
                 its JSON has `task_id`, `task_type`, `status` and `reason`. The creator's address
                 must outlast its process. It needs `gateway migrate finalize`.
+            start_at: Delay the task until this time, by up to a year. It must have a time zone,
+                and a past time means now. It implies `separate_launch`, and a task for oneself
+                launches its creator. The worker's address must outlast its process, so a replica
+                names its `pool`. It needs `gateway migrate finalize`.
         """
         warn_if_empty(self._connection, "tasks.create", key=key, viewer=viewer)
         if target and pool:
             raise InvalidArgument("a task has a target or a pool, not both")
+        # The gateway assigns a task with a start time like any other, also to its creator.
+        runs_here = not target and not pool and start_at is None
         request = pb.CreateTaskRequest(
             payload=check.payload("the payload", payload, self._connection.session.max_payload),
             target_agent_id=check.text("target", target, check.MAX_ADDRESS),
@@ -92,6 +102,9 @@ class Tasks:
             report_timeout_ms=_report_timeout_ms(report_timeout),
             viewer=check.text("viewer", viewer, check.MAX_NAME),
             notify=check.flag("notify", notify),
+            start_at_ms=_start_at_ms(start_at),
+            outlives_process=runs_here and self._served.handler is not None,
+            traceparent=trace.current(),
         )
         if target:
             request.assignment_mode = pb.TASK_ASSIGNMENT_MODE_TARGETED
@@ -113,7 +126,7 @@ class Tasks:
         if not key or response.status not in TERMINAL:
             self._tracker.created(response.task_id, 1)
             self._notices.recheck(session_id)
-            if not target and not pool:
+            if runs_here:
                 self._assign_own(request, response)
         return response.task_id
 
@@ -284,6 +297,8 @@ def _checked(task_id: str) -> str:
 
 def _newest_option(request: pb.CreateTaskRequest) -> tuple[str, str]:
     """Returns the option that needs the newest extension, and that extension."""
+    if request.start_at_ms:
+        return "start_at", DELAYS
     if request.viewer or request.notify:
         return "viewer" if request.viewer else "notify", VIEWERS
     if request.report_timeout_ms:
@@ -300,3 +315,13 @@ def _report_timeout_ms(seconds: float | None) -> int:
     if not is_number or not 1 <= seconds <= _MAX_REPORT_TIMEOUT:
         raise InvalidArgument(f"report_timeout must be 1 to {_MAX_REPORT_TIMEOUT} seconds, or None")
     return check.milliseconds("report_timeout", seconds)
+
+
+def _start_at_ms(at: datetime | None) -> int:
+    """Rounds up, so that no task starts early. In the protocol, 0 means that there is no time."""
+    if at is None:
+        return 0
+    if not isinstance(at, datetime) or at.utcoffset() is None:
+        raise InvalidArgument("start_at must be a datetime with a time zone, or None")
+    since_epoch = at - datetime.fromtimestamp(0, UTC)
+    return max(math.ceil(since_epoch / timedelta(milliseconds=1)), 1)

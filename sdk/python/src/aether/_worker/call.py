@@ -13,6 +13,7 @@ from .._base.threads import Function
 from .._base.time import from_milliseconds
 from .._calls.activity import MAX_LABEL, MAX_TOKENS, REPORT, TOOL_CALL, TOOL_RESULT, USAGE
 from .._calls.answer import Answer, CallOptions
+from .._calls.completion import clamped_completion
 from .._calls.conversation import ChatMessage, read_history
 from .._calls.enduser import OMITTED
 from .._calls.event import Content, encode_content, text_of
@@ -53,6 +54,7 @@ class CallFields:
         data: The request or reply as bytes.
         media_type: Empty for plain text.
         user: The id of the user at the root of the call's tree, or "". It gives no rights.
+        roles: The roles that `user` had when she made the root call, verified by the gateway.
         end_user: The person for whom a service made the call, or "". It gives no rights.
         parent_id: The call whose handler made this one, or "".
         parent_status: How the parent has ended, if it made this call with `after_end`; else None.
@@ -77,6 +79,7 @@ class CallFields:
         self.media_type: str = call.input.media_type if self.resumed else call.media_type
         self.text: str = text_of(self.media_type, self.data, resumable=call.resumable)
         self.user: str = call.user
+        self.roles: tuple[str, ...] = tuple(assignment.roles)
         self.end_user: str = call.end_user
         self.parent_id: str = call.parent_id
         self.parent_status: TaskStatus | None = (
@@ -203,9 +206,10 @@ class Call(CallFields):
         """Shows the call's readers how far the work is, from 0 to 1. A chat shows it as a bar.
 
         It is stored with the output, but is not part of the answer's text or of `history`.
+        A completion outside the range is clamped.
         """
         fields = {
-            "completion": float(check.number("completion", completion, 1)),
+            "completion": clamped_completion(self._turn.connection, completion),
             "summary": check.text("the summary", summary, MAX_LABEL),
         }
         await self.write_data(fields, media_type=REPORT)
@@ -398,6 +402,9 @@ class Call(CallFields):
 
         Like `asyncio.timeout`, it cancels the block and raises `TimeoutError`. That withdraws an
         open question, but does not cancel a child.
+
+        Prefer it to the timers of `asyncio`. Each replay waits again for an `asyncio.timeout` that
+        has fired, and `asyncio.wait(timeout=)` can fire early while a replay waits for I/O.
         """
         return pauses.timeout(self._require_replay("call.timeout"), seconds, key)
 

@@ -5,7 +5,7 @@ import traceback
 
 from .. import proto as pb
 from .._base import checks as check
-from .._messages.failure import leaves
+from .._messages.failure import is_chosen, leaves
 from .._messages.message import Drop, RetryAfter
 from ..errors import CallFailed, StepFailed
 
@@ -17,7 +17,8 @@ def describe_failure(operation: pb.TaskOperation, error: BaseException) -> None:
     """Completes the operation with which `error` fails an attempt."""
     raised = leaves(error)
     operation.failure.traceback = traceback_of(error)
-    operation.failure.chosen = any(isinstance(leaf, Drop) for leaf in raised)
+    drops = [leaf for leaf in raised if isinstance(leaf, Drop)]
+    operation.failure.chosen = bool(drops) and is_chosen(drops[0])
     if not any(isinstance(leaf, Drop | RetryAfter) for leaf in raised):
         operation.reason = _cause(error)
 

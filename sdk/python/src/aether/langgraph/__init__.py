@@ -55,7 +55,21 @@ def run(
 
 
 def serve(client: Client, graph: GraphSource, **options: Unpack[Options]) -> None:
-    """Answers the client's calls with a graph or a factory. Its own checkpointer is not used."""
+    """Answers the client's calls with a graph or a factory. Its own checkpointer is not used.
+
+    A factory takes the `RunnableConfig` or nothing. If the graph ends with a tool's result, that
+    result is appended to the answer. Models with the tag `nostream` and the internal requests of
+    LangChain's middleware have no preview.
+
+    If `interrupt` gets a dict, the question's text comes from the key `question`, `message`,
+    `text`, `prompt` or `description`. It returns the reply's text or JSON, and turns the text
+    `false` into `False`. A choice may be an object: the caller replies with its `label`, `title`,
+    `name`, `value` or `id`, and `interrupt` returns the whole object.
+
+    If the chat continues while a call waits, that call sees the new messages when it resumes, but
+    no changes to the other keys of the state. The next call gets the value that was last written to
+    each key.
+    """
     _prepare(client, graph, options).register()
 
 

@@ -187,6 +187,12 @@ class DeliveryOptions(_message.Message):
     prefetch: Prefetch
     def __init__(self, ack_mode: _Optional[_Union[AckMode, str]] = ..., max_unacked: _Optional[int] = ..., filters: _Optional[_Iterable[_Union[TopicFilter, _Mapping]]] = ..., echo: bool = ..., batch: bool = ..., prefetch: _Optional[_Union[Prefetch, _Mapping]] = ..., durable: bool = ...) -> None: ...
 
+class DrainTasks(_message.Message):
+    __slots__ = ["return_unclaimed"]
+    RETURN_UNCLAIMED_FIELD_NUMBER: _ClassVar[int]
+    return_unclaimed: bool
+    def __init__(self, return_unclaimed: bool = ...) -> None: ...
+
 class ErrorResponse(_message.Message):
     __slots__ = ["code", "details", "message", "request_id", "retry_after_ms", "retryable"]
     class DetailsEntry(_message.Message):
@@ -231,7 +237,7 @@ class Heartbeat(_message.Message):
     def __init__(self, sent_at_ms: _Optional[int] = ..., recovery_ticket: _Optional[bytes] = ...) -> None: ...
 
 class InitConnection(_message.Message):
-    __slots__ = ["agent", "bridge", "card", "client_build_info", "client_instance", "client_sdk", "client_version", "credentials", "delivery", "extensions", "liveness", "max_tasks", "metrics_bridge", "orchestrator", "recovery", "resume_secret", "resume_session_id", "running_tasks", "service", "task", "user", "workflow_engine", "workspace"]
+    __slots__ = ["agent", "bridge", "card", "client_build_info", "client_instance", "client_sdk", "client_version", "credentials", "delivery", "drain_tasks", "extensions", "liveness", "max_tasks", "metrics_bridge", "orchestrator", "recovery", "resume_secret", "resume_session_id", "running_tasks", "service", "task", "user", "workflow_engine", "workspace"]
     class CredentialsEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -248,6 +254,7 @@ class InitConnection(_message.Message):
     CLIENT_VERSION_FIELD_NUMBER: _ClassVar[int]
     CREDENTIALS_FIELD_NUMBER: _ClassVar[int]
     DELIVERY_FIELD_NUMBER: _ClassVar[int]
+    DRAIN_TASKS_FIELD_NUMBER: _ClassVar[int]
     EXTENSIONS_FIELD_NUMBER: _ClassVar[int]
     LIVENESS_FIELD_NUMBER: _ClassVar[int]
     MAX_TASKS_FIELD_NUMBER: _ClassVar[int]
@@ -271,6 +278,7 @@ class InitConnection(_message.Message):
     client_version: str
     credentials: _containers.ScalarMap[str, str]
     delivery: DeliveryOptions
+    drain_tasks: DrainTasks
     extensions: _containers.RepeatedCompositeFieldContainer[ExtensionDeclaration]
     liveness: Liveness
     max_tasks: int
@@ -285,7 +293,7 @@ class InitConnection(_message.Message):
     user: UserIdentity
     workflow_engine: WorkflowEngineIdentity
     workspace: str
-    def __init__(self, agent: _Optional[_Union[AgentIdentity, _Mapping]] = ..., task: _Optional[_Union[TaskIdentity, _Mapping]] = ..., user: _Optional[_Union[UserIdentity, _Mapping]] = ..., orchestrator: _Optional[_Union[OrchestratorIdentity, _Mapping]] = ..., workflow_engine: _Optional[_Union[WorkflowEngineIdentity, _Mapping]] = ..., metrics_bridge: _Optional[_Union[MetricsBridgeIdentity, _Mapping]] = ..., bridge: _Optional[_Union[BridgeIdentity, _Mapping]] = ..., service: _Optional[_Union[ServiceIdentity, _Mapping]] = ..., credentials: _Optional[_Mapping[str, str]] = ..., resume_session_id: _Optional[str] = ..., extensions: _Optional[_Iterable[_Union[ExtensionDeclaration, _Mapping]]] = ..., client_version: _Optional[str] = ..., client_sdk: _Optional[str] = ..., client_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., delivery: _Optional[_Union[DeliveryOptions, _Mapping]] = ..., workspace: _Optional[str] = ..., client_instance: _Optional[str] = ..., resume_secret: _Optional[str] = ..., max_tasks: _Optional[int] = ..., running_tasks: bool = ..., card: _Optional[_Union[_card_pb2.AgentCard, _Mapping]] = ..., liveness: _Optional[_Union[Liveness, str]] = ..., recovery: _Optional[_Union[RecoveryCursor, _Mapping]] = ...) -> None: ...
+    def __init__(self, agent: _Optional[_Union[AgentIdentity, _Mapping]] = ..., task: _Optional[_Union[TaskIdentity, _Mapping]] = ..., user: _Optional[_Union[UserIdentity, _Mapping]] = ..., orchestrator: _Optional[_Union[OrchestratorIdentity, _Mapping]] = ..., workflow_engine: _Optional[_Union[WorkflowEngineIdentity, _Mapping]] = ..., metrics_bridge: _Optional[_Union[MetricsBridgeIdentity, _Mapping]] = ..., bridge: _Optional[_Union[BridgeIdentity, _Mapping]] = ..., service: _Optional[_Union[ServiceIdentity, _Mapping]] = ..., credentials: _Optional[_Mapping[str, str]] = ..., resume_session_id: _Optional[str] = ..., extensions: _Optional[_Iterable[_Union[ExtensionDeclaration, _Mapping]]] = ..., client_version: _Optional[str] = ..., client_sdk: _Optional[str] = ..., client_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., delivery: _Optional[_Union[DeliveryOptions, _Mapping]] = ..., workspace: _Optional[str] = ..., client_instance: _Optional[str] = ..., resume_secret: _Optional[str] = ..., max_tasks: _Optional[int] = ..., running_tasks: bool = ..., drain_tasks: _Optional[_Union[DrainTasks, _Mapping]] = ..., card: _Optional[_Union[_card_pb2.AgentCard, _Mapping]] = ..., liveness: _Optional[_Union[Liveness, str]] = ..., recovery: _Optional[_Union[RecoveryCursor, _Mapping]] = ...) -> None: ...
 
 class MetricsBridgeIdentity(_message.Message):
     __slots__ = ["instance_id"]

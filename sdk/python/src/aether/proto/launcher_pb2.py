@@ -13,7 +13,7 @@ _sym_db = _symbol_database.Default()
 
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x18\x61\x65ther/v1/launcher.proto\x12\taether.v1\"\xf8\x01\n\x0eLauncherReport\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07\x61\x64\x64ress\x18\x02 \x01(\t\x12\x0f\n\x07running\x18\x03 \x03(\t\x12-\n\x05\x65xits\x18\x04 \x03(\x0b\x32\x1e.aether.v1.LauncherReport.Exit\x12\r\n\x05start\x18\x05 \x01(\x08\x12\x0f\n\x07\x66\x61ilure\x18\x06 \x01(\t\x12\x14\n\x0cmin_replicas\x18\x07 \x01(\r\x12\x14\n\x0cmax_replicas\x18\x08 \x01(\r\x12\x10\n\x08wakeable\x18\t \x01(\x08\x1a#\n\x04\x45xit\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0f\n\x07\x66\x61ilure\x18\x02 \x01(\t\"\x0e\n\x0cLauncherWake\"\xa0\x03\n\x0eLauncherStatus\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x14\n\x0cqueued_tasks\x18\x02 \x01(\r\x12\x17\n\x0fqueued_messages\x18\x03 \x01(\r\x12\x0f\n\x07workers\x18\x04 \x01(\r\x12\x1a\n\x12starting_elsewhere\x18\x05 \x01(\x08\x12\x33\n\x08replicas\x18\x06 \x03(\x0b\x32!.aether.v1.LauncherStatus.Replica\x12.\n\x05start\x18\x07 \x01(\x0b\x32\x1f.aether.v1.LauncherStatus.Start\x1av\n\x07Replica\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0f\n\x07\x61rrived\x18\x02 \x01(\x08\x12\x0e\n\x06online\x18\x03 \x01(\x08\x12\x0c\n\x04load\x18\x04 \x01(\r\x12\x10\n\x08\x61\x63tivity\x18\x05 \x01(\x04\x12\r\n\x05\x65nded\x18\x06 \x01(\x08\x12\x0f\n\x07\x66\x61ilure\x18\x07 \x01(\t\x1a\x41\n\x05Start\x12\n\n\x02id\x18\x01 \x01(\t\x12\x10\n\x08identity\x18\x02 \x01(\t\x12\r\n\x05token\x18\x03 \x01(\t\x12\x0b\n\x03url\x18\x04 \x01(\tB:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x18\x61\x65ther/v1/launcher.proto\x12\taether.v1\"\xca\x02\n\x0eLauncherReport\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07\x61\x64\x64ress\x18\x02 \x01(\t\x12\x0f\n\x07running\x18\x03 \x03(\t\x12-\n\x05\x65xits\x18\x04 \x03(\x0b\x32\x1e.aether.v1.LauncherReport.Exit\x12\r\n\x05start\x18\x05 \x01(\x08\x12\x0f\n\x07\x66\x61ilure\x18\x06 \x01(\t\x12\x14\n\x0cmin_replicas\x18\x07 \x01(\r\x12\x14\n\x0cmax_replicas\x18\x08 \x01(\r\x12\x10\n\x08wakeable\x18\t \x01(\x08\x12,\n\x04host\x18\x14 \x01(\x0b\x32\x1e.aether.v1.LauncherReport.Host\x1a#\n\x04\x45xit\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0f\n\x07\x66\x61ilure\x18\x02 \x01(\t\x1a\"\n\x04Host\x12\x0c\n\x04\x66ree\x18\x01 \x01(\r\x12\x0c\n\x04idle\x18\x02 \x01(\r\"\x0e\n\x0cLauncherWake\"\xd3\x03\n\x0eLauncherStatus\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x14\n\x0cqueued_tasks\x18\x02 \x01(\r\x12\x17\n\x0fqueued_messages\x18\x03 \x01(\r\x12\x0f\n\x07workers\x18\x04 \x01(\r\x12\x1a\n\x12starting_elsewhere\x18\x05 \x01(\x08\x12\x33\n\x08replicas\x18\x06 \x03(\x0b\x32!.aether.v1.LauncherStatus.Replica\x12.\n\x05start\x18\x07 \x01(\x0b\x32\x1f.aether.v1.LauncherStatus.Start\x12\x19\n\x11offline_launchers\x18\x08 \x03(\t\x1a\x8d\x01\n\x07Replica\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0f\n\x07\x61rrived\x18\x02 \x01(\x08\x12\x0e\n\x06online\x18\x03 \x01(\x08\x12\x0c\n\x04load\x18\x04 \x01(\r\x12\x10\n\x08\x61\x63tivity\x18\x05 \x01(\x04\x12\r\n\x05\x65nded\x18\x06 \x01(\x08\x12\x0f\n\x07\x66\x61ilure\x18\x07 \x01(\t\x12\x15\n\rblocking_task\x18\x08 \x01(\t\x1a\x41\n\x05Start\x12\n\n\x02id\x18\x01 \x01(\t\x12\x10\n\x08identity\x18\x02 \x01(\t\x12\r\n\x05token\x18\x03 \x01(\t\x12\x0b\n\x03url\x18\x04 \x01(\tB:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
 
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, globals())
 _builder.BuildTopDescriptorsAndMessages(DESCRIPTOR, 'aether.proto.launcher_pb2', globals())
@@ -22,15 +22,17 @@ if _descriptor._USE_C_DESCRIPTORS == False:
   DESCRIPTOR._options = None
   DESCRIPTOR._serialized_options = b'Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1'
   _LAUNCHERREPORT._serialized_start=40
-  _LAUNCHERREPORT._serialized_end=288
-  _LAUNCHERREPORT_EXIT._serialized_start=253
-  _LAUNCHERREPORT_EXIT._serialized_end=288
-  _LAUNCHERWAKE._serialized_start=290
-  _LAUNCHERWAKE._serialized_end=304
-  _LAUNCHERSTATUS._serialized_start=307
-  _LAUNCHERSTATUS._serialized_end=723
-  _LAUNCHERSTATUS_REPLICA._serialized_start=538
-  _LAUNCHERSTATUS_REPLICA._serialized_end=656
-  _LAUNCHERSTATUS_START._serialized_start=658
-  _LAUNCHERSTATUS_START._serialized_end=723
+  _LAUNCHERREPORT._serialized_end=370
+  _LAUNCHERREPORT_EXIT._serialized_start=299
+  _LAUNCHERREPORT_EXIT._serialized_end=334
+  _LAUNCHERREPORT_HOST._serialized_start=336
+  _LAUNCHERREPORT_HOST._serialized_end=370
+  _LAUNCHERWAKE._serialized_start=372
+  _LAUNCHERWAKE._serialized_end=386
+  _LAUNCHERSTATUS._serialized_start=389
+  _LAUNCHERSTATUS._serialized_end=856
+  _LAUNCHERSTATUS_REPLICA._serialized_start=648
+  _LAUNCHERSTATUS_REPLICA._serialized_end=789
+  _LAUNCHERSTATUS_START._serialized_start=791
+  _LAUNCHERSTATUS_START._serialized_end=856
 # @@protoc_insertion_point(module_scope)

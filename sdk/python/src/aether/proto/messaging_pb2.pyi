@@ -46,20 +46,22 @@ class DeadLetterNotice(_message.Message):
     def __init__(self, message_id: _Optional[str] = ..., topic: _Optional[str] = ..., reason: _Optional[str] = ..., attempts: _Optional[int] = ..., error: _Optional[str] = ..., failed_by: _Optional[str] = ...) -> None: ...
 
 class DeliveryAck(_message.Message):
-    __slots__ = ["closing", "ids", "nack", "prefetch", "released", "up_to"]
+    __slots__ = ["closing", "ids", "nack", "prefetch", "released", "retrying", "up_to"]
     CLOSING_FIELD_NUMBER: _ClassVar[int]
     IDS_FIELD_NUMBER: _ClassVar[int]
     NACK_FIELD_NUMBER: _ClassVar[int]
     PREFETCH_FIELD_NUMBER: _ClassVar[int]
     RELEASED_FIELD_NUMBER: _ClassVar[int]
+    RETRYING_FIELD_NUMBER: _ClassVar[int]
     UP_TO_FIELD_NUMBER: _ClassVar[int]
     closing: bool
     ids: _containers.RepeatedScalarFieldContainer[int]
     nack: _containers.RepeatedCompositeFieldContainer[Nack]
     prefetch: _connection_pb2.Prefetch
     released: _containers.RepeatedScalarFieldContainer[int]
+    retrying: bool
     up_to: int
-    def __init__(self, up_to: _Optional[int] = ..., ids: _Optional[_Iterable[int]] = ..., nack: _Optional[_Iterable[_Union[Nack, _Mapping]]] = ..., released: _Optional[_Iterable[int]] = ..., prefetch: _Optional[_Union[_connection_pb2.Prefetch, _Mapping]] = ..., closing: bool = ...) -> None: ...
+    def __init__(self, up_to: _Optional[int] = ..., ids: _Optional[_Iterable[int]] = ..., nack: _Optional[_Iterable[_Union[Nack, _Mapping]]] = ..., released: _Optional[_Iterable[int]] = ..., prefetch: _Optional[_Union[_connection_pb2.Prefetch, _Mapping]] = ..., closing: bool = ..., retrying: bool = ...) -> None: ...
 
 class HistoryGap(_message.Message):
     __slots__ = ["dropped", "dropped_bytes", "first_available", "first_missing", "reason", "topic"]
@@ -86,7 +88,7 @@ class HistoryGap(_message.Message):
     def __init__(self, topic: _Optional[str] = ..., first_missing: _Optional[int] = ..., first_available: _Optional[int] = ..., reason: _Optional[_Union[HistoryGap.Reason, str]] = ..., dropped: _Optional[int] = ..., dropped_bytes: _Optional[int] = ...) -> None: ...
 
 class IncomingMessage(_message.Message):
-    __slots__ = ["delivery_id", "failed_attempts", "key", "message_id", "message_type", "metadata", "on_behalf_subject", "payload", "position", "redelivered", "source_topic", "subject", "timestamp_ms", "topic", "workspace"]
+    __slots__ = ["delivery_id", "failed_attempts", "key", "message_id", "message_type", "metadata", "on_behalf_subject", "payload", "position", "redelivered", "roles", "source_topic", "subject", "timestamp_ms", "topic", "workspace"]
     class MetadataEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -104,6 +106,7 @@ class IncomingMessage(_message.Message):
     PAYLOAD_FIELD_NUMBER: _ClassVar[int]
     POSITION_FIELD_NUMBER: _ClassVar[int]
     REDELIVERED_FIELD_NUMBER: _ClassVar[int]
+    ROLES_FIELD_NUMBER: _ClassVar[int]
     SOURCE_TOPIC_FIELD_NUMBER: _ClassVar[int]
     SUBJECT_FIELD_NUMBER: _ClassVar[int]
     TIMESTAMP_MS_FIELD_NUMBER: _ClassVar[int]
@@ -119,15 +122,16 @@ class IncomingMessage(_message.Message):
     payload: bytes
     position: int
     redelivered: bool
+    roles: _containers.RepeatedScalarFieldContainer[str]
     source_topic: str
     subject: str
     timestamp_ms: int
     topic: str
     workspace: str
-    def __init__(self, source_topic: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., timestamp_ms: _Optional[int] = ..., topic: _Optional[str] = ..., delivery_id: _Optional[int] = ..., redelivered: bool = ..., subject: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., position: _Optional[int] = ..., failed_attempts: _Optional[int] = ..., key: _Optional[str] = ...) -> None: ...
+    def __init__(self, source_topic: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., timestamp_ms: _Optional[int] = ..., topic: _Optional[str] = ..., delivery_id: _Optional[int] = ..., redelivered: bool = ..., subject: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., position: _Optional[int] = ..., failed_attempts: _Optional[int] = ..., key: _Optional[str] = ..., roles: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class MessageEnvelope(_message.Message):
-    __slots__ = ["agent_scoped_id", "await_reply", "expires_at_ms", "expires_by_retention", "hops", "kind", "message_id", "message_id_drawn", "message_type", "metadata", "no_consumers", "on_behalf_subject", "origin", "origin_seq", "payload", "source", "subject", "timestamp_ms", "topic", "tracked_until_ms", "tracking", "workspace", "workspace_era"]
+    __slots__ = ["agent_scoped_id", "await_reply", "expires_at_ms", "expires_by_retention", "hops", "kind", "message_id", "message_id_drawn", "message_type", "metadata", "no_consumers", "on_behalf_subject", "origin", "origin_seq", "payload", "roles", "source", "subject", "timestamp_ms", "topic", "tracked_until_ms", "tracking", "workspace", "workspace_era"]
     class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     class MetadataEntry(_message.Message):
@@ -156,6 +160,7 @@ class MessageEnvelope(_message.Message):
     ORIGIN_FIELD_NUMBER: _ClassVar[int]
     ORIGIN_SEQ_FIELD_NUMBER: _ClassVar[int]
     PAYLOAD_FIELD_NUMBER: _ClassVar[int]
+    ROLES_FIELD_NUMBER: _ClassVar[int]
     SOURCE_FIELD_NUMBER: _ClassVar[int]
     SUBJECT_FIELD_NUMBER: _ClassVar[int]
     TIMESTAMP_MS_FIELD_NUMBER: _ClassVar[int]
@@ -179,6 +184,7 @@ class MessageEnvelope(_message.Message):
     origin: int
     origin_seq: int
     payload: bytes
+    roles: _containers.RepeatedScalarFieldContainer[str]
     source: str
     subject: str
     timestamp_ms: int
@@ -187,7 +193,7 @@ class MessageEnvelope(_message.Message):
     tracking: TrackingMode
     workspace: str
     workspace_era: int
-    def __init__(self, source: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., timestamp_ms: _Optional[int] = ..., metadata: _Optional[_Mapping[str, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., subject: _Optional[str] = ..., topic: _Optional[str] = ..., origin: _Optional[int] = ..., origin_seq: _Optional[int] = ..., expires_at_ms: _Optional[int] = ..., kind: _Optional[_Union[MessageEnvelope.Kind, str]] = ..., message_id_drawn: bool = ..., workspace_era: _Optional[int] = ..., tracking: _Optional[_Union[TrackingMode, str]] = ..., tracked_until_ms: _Optional[int] = ..., expires_by_retention: bool = ..., no_consumers: bool = ..., agent_scoped_id: bool = ..., hops: _Optional[int] = ..., await_reply: bool = ...) -> None: ...
+    def __init__(self, source: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., timestamp_ms: _Optional[int] = ..., metadata: _Optional[_Mapping[str, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., subject: _Optional[str] = ..., topic: _Optional[str] = ..., origin: _Optional[int] = ..., origin_seq: _Optional[int] = ..., expires_at_ms: _Optional[int] = ..., kind: _Optional[_Union[MessageEnvelope.Kind, str]] = ..., message_id_drawn: bool = ..., workspace_era: _Optional[int] = ..., tracking: _Optional[_Union[TrackingMode, str]] = ..., tracked_until_ms: _Optional[int] = ..., expires_by_retention: bool = ..., no_consumers: bool = ..., agent_scoped_id: bool = ..., hops: _Optional[int] = ..., await_reply: bool = ..., roles: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class MessageStatus(_message.Message):
     __slots__ = ["deliveries", "message_id", "reason", "request_id", "state", "stored_at_ms", "topic"]
@@ -253,18 +259,20 @@ class MetricEntry(_message.Message):
     def __init__(self, name: _Optional[str] = ..., kind: _Optional[str] = ..., qty: _Optional[float] = ...) -> None: ...
 
 class Nack(_message.Message):
-    __slots__ = ["dead_letter", "delivery_id", "reason", "requeue", "retry_after_ms"]
+    __slots__ = ["chosen", "dead_letter", "delivery_id", "reason", "requeue", "retry_after_ms"]
+    CHOSEN_FIELD_NUMBER: _ClassVar[int]
     DEAD_LETTER_FIELD_NUMBER: _ClassVar[int]
     DELIVERY_ID_FIELD_NUMBER: _ClassVar[int]
     REASON_FIELD_NUMBER: _ClassVar[int]
     REQUEUE_FIELD_NUMBER: _ClassVar[int]
     RETRY_AFTER_MS_FIELD_NUMBER: _ClassVar[int]
+    chosen: bool
     dead_letter: bool
     delivery_id: int
     reason: str
     requeue: bool
     retry_after_ms: int
-    def __init__(self, delivery_id: _Optional[int] = ..., reason: _Optional[str] = ..., requeue: bool = ..., retry_after_ms: _Optional[int] = ..., dead_letter: bool = ...) -> None: ...
+    def __init__(self, delivery_id: _Optional[int] = ..., reason: _Optional[str] = ..., requeue: bool = ..., retry_after_ms: _Optional[int] = ..., dead_letter: bool = ..., chosen: bool = ...) -> None: ...
 
 class SendMessage(_message.Message):
     __slots__ = ["agent_scoped_id", "app_workspace", "authorization", "await_reply", "hops", "message_id", "message_type", "metadata", "payload", "request_id", "resumes_from", "sequence", "subject", "target_topic", "tracking", "ttl_ms"]

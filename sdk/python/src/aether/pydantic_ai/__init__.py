@@ -85,7 +85,20 @@ def run(
 
 
 def serve(client: Client, agent: Agent[Any, Any], **options: Unpack[Options]) -> None:
-    """Answers the client's calls with an agent. Each of its dynamic toolsets needs an `id`."""
+    """Answers the client's calls with an agent. Each of its dynamic toolsets needs an `id`.
+
+    The answer is any text that the model wrote alongside its tool calls, followed by the agent's
+    output. The caller may reply to an approval with a `ToolApproved` or `ToolDenied` as JSON. If a
+    tool runs another agent with `usage=ctx.usage`, that usage is reported under the model name
+    `delegate`.
+
+    Each model request and each tool call counts towards `tasks.max_steps`. In the first 50 rounds
+    of tool calls, each tool's result counts as one more step.
+
+    When a round of tool calls runs again, hooks and toolset wrappers get the stored results. A
+    result arrives as JSON if its class is defined inside a function, or if it exceeds 256 KiB. The
+    results of earlier calls are always JSON.
+    """
     _prepare(client, agent, options).register()
 
 

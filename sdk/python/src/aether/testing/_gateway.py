@@ -5,6 +5,7 @@ import os
 import re
 import shutil
 import subprocess
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Self
 
@@ -77,9 +78,16 @@ class DevGateway:
         log = self._directory / "gateway.log"
         return Unavailable(f"the gateway has exited with status {status}; its log is {log}")
 
-    def token(self, **flags: str) -> str:
-        """Returns the result of `gateway token create` with flags such as `kind="user"`."""
-        arguments = tuple(f"--{name}={value}" for name, value in flags.items())
+    def token(self, **flags: str | Sequence[str]) -> str:
+        """Returns the result of `gateway token create` with flags such as `kind="user"`.
+
+        A list repeats its flag, as in `role=["hr", "staff"]`.
+        """
+        arguments = tuple(
+            f"--{name}={value}"
+            for name, values in flags.items()
+            for value in (values if isinstance(values, list | tuple) else [values])
+        )
         if arguments not in self._tokens:
             self._tokens[arguments] = subprocess.check_output(
                 [self._program, "token", "create", *arguments],

@@ -83,6 +83,8 @@ class Script(TypedDict, total=False):
     """Calls with the same id share their conversation, also across tests."""
     user: str
     """The caller's id; "tester" by default. An approver replies to a question that has any."""
+    roles: Sequence[str]
+    """The roles of `user`."""
     end_user: str
     """A service makes the call for this person, in place of `user`."""
     replay: bool
@@ -217,11 +219,13 @@ class _Play:
             raise InvalidArgument(
                 "a list of replies cannot have None; use a dict by the texts of the questions"
             )
-        for name in ("messages", "later_messages"):
+        for name in ("messages", "later_messages", "roles"):
             if isinstance(script.get(name), str):
                 raise InvalidArgument(f"{name} takes a list")
         if "user" in script and "end_user" in script:
             raise InvalidArgument("set either user or end_user, not both")
+        if "roles" in script and "end_user" in script:
+            raise InvalidArgument("an end_user has no roles")
         self._by_text = replies if isinstance(replies, Mapping) else {}
         self._in_order = collections.deque(() if isinstance(replies, Mapping) else replies)
         self._children = script.get("children", {})
@@ -423,19 +427,21 @@ class _Play:
 
     async def _caller(self) -> Client:
         if "end_user" not in self._script:
-            return await self._user(self._script.get("user", "tester"))
+            return await self._user(
+                self._script.get("user", "tester"), self._script.get("roles", ())
+            )
         return await self._service("tester")
 
     async def _service(self, name: str, *specifier: str) -> Client:
         claims = {"kind": "service", "impl": name, "spec": "*"}
         return await self._connect(claims, service="/".join([name, *specifier]))
 
-    async def _user(self, name: str) -> Client:
+    async def _user(self, name: str, roles: Sequence[str] = ()) -> Client:
         return await self._connect(
-            {"kind": "user", "user": name}, user=name, workspace=self._workspace
+            {"kind": "user", "user": name, "role": roles}, user=name, workspace=self._workspace
         )
 
-    async def _connect(self, claims: dict[str, str], **identity: Any) -> Client:
+    async def _connect(self, claims: Mapping[str, str | Sequence[str]], **identity: Any) -> Client:
         token = await asyncio.to_thread(self._gateway.token, workspace=self._workspace, **claims)
         client = await connect(addr=self._gateway.addr, token=token, **identity)
         self._clients.push_async_callback(client.close, 1)

@@ -19,7 +19,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/connection.proto.
  */
 export const file_aether_v1_connection: GenFile = /*@__PURE__*/
-  fileDesc("ChphZXRoZXIvdjEvY29ubmVjdGlvbi5wcm90bxIJYWV0aGVyLnYxIt8HCg5Jbml0Q29ubmVjdGlvbhIpCgVhZ2VudBgBIAEoCzIYLmFldGhlci52MS5BZ2VudElkZW50aXR5SAASJwoEdGFzaxgCIAEoCzIXLmFldGhlci52MS5UYXNrSWRlbnRpdHlIABInCgR1c2VyGAMgASgLMhcuYWV0aGVyLnYxLlVzZXJJZGVudGl0eUgAEjcKDG9yY2hlc3RyYXRvchgEIAEoCzIfLmFldGhlci52MS5PcmNoZXN0cmF0b3JJZGVudGl0eUgAEjwKD3dvcmtmbG93X2VuZ2luZRgFIAEoCzIhLmFldGhlci52MS5Xb3JrZmxvd0VuZ2luZUlkZW50aXR5SAASOgoObWV0cmljc19icmlkZ2UYBiABKAsyIC5hZXRoZXIudjEuTWV0cmljc0JyaWRnZUlkZW50aXR5SAASKwoGYnJpZGdlGAcgASgLMhkuYWV0aGVyLnYxLkJyaWRnZUlkZW50aXR5SAASLQoHc2VydmljZRgIIAEoCzIaLmFldGhlci52MS5TZXJ2aWNlSWRlbnRpdHlIABI/CgtjcmVkZW50aWFscxgKIAMoCzIqLmFldGhlci52MS5Jbml0Q29ubmVjdGlvbi5DcmVkZW50aWFsc0VudHJ5EhkKEXJlc3VtZV9zZXNzaW9uX2lkGAsgASgJEjMKCmV4dGVuc2lvbnMYDCADKAsyHy5hZXRoZXIudjEuRXh0ZW5zaW9uRGVjbGFyYXRpb24SFgoOY2xpZW50X3ZlcnNpb24YMiABKAkSEgoKY2xpZW50X3NkaxgzIAEoCRIvChFjbGllbnRfYnVpbGRfaW5mbxg0IAEoCzIULmFldGhlci52MS5CdWlsZEluZm8SLAoIZGVsaXZlcnkYZCABKAsyGi5hZXRoZXIudjEuRGVsaXZlcnlPcHRpb25zEhEKCXdvcmtzcGFjZRhlIAEoCRIXCg9jbGllbnRfaW5zdGFuY2UYZiABKAkSFQoNcmVzdW1lX3NlY3JldBhnIAEoCRIRCgltYXhfdGFza3MYaCABKA0SFQoNcnVubmluZ190YXNrcxhpIAEoCBIiCgRjYXJkGG4gASgLMhQuYWV0aGVyLnYxLkFnZW50Q2FyZBImCghsaXZlbmVzcxigASABKA4yEy5hZXRoZXIudjEuTGl2ZW5lc3MSLAoIcmVjb3ZlcnkY8gIgASgLMhkuYWV0aGVyLnYxLlJlY292ZXJ5Q3Vyc29yGjIKEENyZWRlbnRpYWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4AUIKCghpZGVudGl0eSKPAQoOUmVjb3ZlcnlDdXJzb3ISDgoGdGlja2V0GAEgASgMEjsKCXBvc2l0aW9ucxgCIAMoCzIoLmFldGhlci52MS5SZWNvdmVyeUN1cnNvci5Qb3NpdGlvbnNFbnRyeRowCg5Qb3NpdGlvbnNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAQ6AjgBIh4KDFB1bHNlUmVxdWVzdBIOCgZ0aWNrZXQYASABKAkiDwoNUHVsc2VSZXNwb25zZSJNCg1BZ2VudElkZW50aXR5EhEKCXdvcmtzcGFjZRgBIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgCIAEoCRIRCglzcGVjaWZpZXIYAyABKAkiUwoMVGFza0lkZW50aXR5EhEKCXdvcmtzcGFjZRgBIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgCIAEoCRIYChB1bmlxdWVfc3BlY2lmaWVyGAMgASgJIjIKDFVzZXJJZGVudGl0eRIPCgd1c2VyX2lkGAEgASgJEhEKCXdpbmRvd19pZBgCIAEoCSJdChRPcmNoZXN0cmF0b3JJZGVudGl0eRIWCg5pbXBsZW1lbnRhdGlvbhgBIAEoCRIRCglzcGVjaWZpZXIYAiABKAkSGgoSc3VwcG9ydGVkX3Byb2ZpbGVzGAMgAygJIi0KFldvcmtmbG93RW5naW5lSWRlbnRpdHkSEwoLaW5zdGFuY2VfaWQYASABKAkiLAoVTWV0cmljc0JyaWRnZUlkZW50aXR5EhMKC2luc3RhbmNlX2lkGAEgASgJIjsKDkJyaWRnZUlkZW50aXR5EhYKDmltcGxlbWVudGF0aW9uGAEgASgJEhEKCXNwZWNpZmllchgCIAEoCSJoCg9TZXJ2aWNlSWRlbnRpdHkSFgoOaW1wbGVtZW50YXRpb24YASABKAkSEQoJc3BlY2lmaWVyGAIgASgJEhgKEG5vX3Bvb2xfY29uc3VtZXIYAyABKAgSEAoHcmVwbGljYRiMASABKAgiSgoJQnVpbGRJbmZvEg4KBmNvbW1pdBgBIAEoCRIQCghidWlsdF9hdBgCIAEoCRIPCgdydW50aW1lGAMgASgJEgoKAm9zGAQgASgJIlsKFEV4dGVuc2lvbkRlY2xhcmF0aW9uEgsKA3VyaRgBIAEoCRIPCgd2ZXJzaW9uGAIgASgJEhAKCHJlcXVpcmVkGAMgASgIEhMKC2pzb25fc2NoZW1hGAQgASgJImAKE05lZ290aWF0ZWRFeHRlbnNpb24SCwoDdXJpGAEgASgJEg8KB3ZlcnNpb24YAiABKAkSEQoJc3VwcG9ydGVkGAMgASgIEhgKEHJlamVjdGlvbl9yZWFzb24YBCABKAkiygEKD0RlbGl2ZXJ5T3B0aW9ucxIkCghhY2tfbW9kZRgBIAEoDjISLmFldGhlci52MS5BY2tNb2RlEhMKC21heF91bmFja2VkGAIgASgNEicKB2ZpbHRlcnMYAyADKAsyFi5hZXRoZXIudjEuVG9waWNGaWx0ZXISDAoEZWNobxgEIAEoCBINCgViYXRjaBgFIAEoCBIlCghwcmVmZXRjaBgGIAEoCzITLmFldGhlci52MS5QcmVmZXRjaBIPCgdkdXJhYmxlGAcgASgIIjAKCFByZWZldGNoEgwKBGpvYnMYASABKA0SFgoOb25lX3Blcl9zZW5kZXIYAiABKAgiQwoLVG9waWNGaWx0ZXISFAoMdG9waWNfcHJlZml4GAEgASgJEhAKCHN1YmplY3RzGAIgAygJEgwKBGZhaXIYAyABKAgi2AQKDUNvbm5lY3Rpb25BY2sSEgoKc2Vzc2lvbl9pZBgBIAEoCRIPCgdyZXN1bWVkGAIgASgIEhMKC2Fzc2lnbmVkX2lkGAMgASgJEj0KFW5lZ290aWF0ZWRfZXh0ZW5zaW9ucxgEIAMoCzIeLmFldGhlci52MS5OZWdvdGlhdGVkRXh0ZW5zaW9uEiMKG3NlcnZlcl9zdXBwb3J0ZWRfZXh0ZW5zaW9ucxgFIAMoCRIWCg5zZXJ2ZXJfdmVyc2lvbhgyIAEoCRIvChFzZXJ2ZXJfYnVpbGRfaW5mbxgzIAEoCzIULmFldGhlci52MS5CdWlsZEluZm8SIgoaaW5pdGlhbF9jb25uZWN0aW9uX3VuaXhfbXMYPCABKAMSGgoScmVjb25uZWN0aW9uX2NvdW50GD0gASgFEhkKEW1heF9wYXlsb2FkX2J5dGVzGGQgASgEEh0KFWhlYXJ0YmVhdF9pbnRlcnZhbF9tcxhlIAEoAxIgChhjcmVkZW50aWFsX2V4cGlyZXNfYXRfbXMYZiABKAMSDQoFZXBvY2gYZyABKAQSDQoFYmF0Y2gYaSABKAgSFQoNcmVzdW1lX3NlY3JldBhqIAEoCRISCgpwdWJsaWNfdXJsGG4gASgJEhUKDG1hcmtzX2Vycm9ycxiCASABKAgSFQoMcHVsc2VfdGlja2V0GKABIAEoCRIZChBhZ2VudF9zY29wZWRfaWRzGI4CIAEoCBIYCg9yZWNvdmVyeV90aWNrZXQY8gIgASgMEhIKCXdvcmtzcGFjZRjzAiABKAlKBAhoEGkigwUKDkNvbmZpZ1NuYXBzaG90EjEKAmt2GAEgAygLMiEuYWV0aGVyLnYxLkNvbmZpZ1NuYXBzaG90Lkt2RW50cnlCAhgBEj4KCWdsb2JhbF9rdhgCIAMoCzInLmFldGhlci52MS5Db25maWdTbmFwc2hvdC5HbG9iYWxLdkVudHJ5QgIYARJACgx0YXNrX2NvbnRleHQYAyADKAsyKi5hZXRoZXIudjEuQ29uZmlnU25hcHNob3QuVGFza0NvbnRleHRFbnRyeRJTChZ3b3Jrc3BhY2VfZXhjbHVzaXZlX2t2GAQgAygLMjMuYWV0aGVyLnYxLkNvbmZpZ1NuYXBzaG90LldvcmtzcGFjZUV4Y2x1c2l2ZUt2RW50cnkSTQoTZ2xvYmFsX2V4Y2x1c2l2ZV9rdhgFIAMoCzIwLmFldGhlci52MS5Db25maWdTbmFwc2hvdC5HbG9iYWxFeGNsdXNpdmVLdkVudHJ5EhEKCXRydW5jYXRlZBhkIAEoCBopCgdLdkVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoDDoCOAEaLwoNR2xvYmFsS3ZFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAw6AjgBGjIKEFRhc2tDb250ZXh0RW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ARo7ChlXb3Jrc3BhY2VFeGNsdXNpdmVLdkVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoDDoCOAEaOAoWR2xvYmFsRXhjbHVzaXZlS3ZFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAw6AjgBIsMBCgZTaWduYWwSKgoEdHlwZRgBIAEoDjIcLmFldGhlci52MS5TaWduYWwuU2lnbmFsVHlwZRIOCgZyZWFzb24YAiABKAkSGgoScmVjb25uZWN0X2FmdGVyX21zGGQgASgDEgwKBGNvZGUYZSABKAkiUwoKU2lnbmFsVHlwZRIgChxTSUdOQUxfVFlQRV9GT1JDRV9ESVNDT05ORUNUEAASIwofU0lHTkFMX1RZUEVfR1JBQ0VGVUxfRElTQ09OTkVDVBABItUBCg1FcnJvclJlc3BvbnNlEgwKBGNvZGUYASABKAkSDwoHbWVzc2FnZRgCIAEoCRIRCglyZXRyeWFibGUYAyABKAgSFgoOcmV0cnlfYWZ0ZXJfbXMYBCABKAMSEgoKcmVxdWVzdF9pZBgFIAEoCRI2CgdkZXRhaWxzGGQgAygLMiUuYWV0aGVyLnYxLkVycm9yUmVzcG9uc2UuRGV0YWlsc0VudHJ5Gi4KDERldGFpbHNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIisKD1N3aXRjaFdvcmtzcGFjZRIYChBuZXdfd29ya3NwYWNlX2lkGAEgASgJIj8KEVdvcmtzcGFjZVN3aXRjaGVkEhEKCXdvcmtzcGFjZRgBIAEoCRIXCg9yZWNvdmVyeV90aWNrZXQYAiABKAwiOAoJSGVhcnRiZWF0EhIKCnNlbnRfYXRfbXMYASABKAMSFwoPcmVjb3ZlcnlfdGlja2V0GAIgASgMIoUBCg5SZWF1dGhlbnRpY2F0ZRI/CgtjcmVkZW50aWFscxgBIAMoCzIqLmFldGhlci52MS5SZWF1dGhlbnRpY2F0ZS5DcmVkZW50aWFsc0VudHJ5GjIKEENyZWRlbnRpYWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASIoCg9SZWF1dGhlbnRpY2F0ZWQSFQoNZXhwaXJlc19hdF9tcxgBIAEoAyIrChJDcmVkZW50aWFsRXhwaXJpbmcSFQoNZXhwaXJlc19hdF9tcxgBIAEoAyJZChdDb25uZWN0aW9uU3RhdHVzUmVxdWVzdBISCgpyZXF1ZXN0X2lkGAEgASgJEioKCXByaW5jaXBhbBgCIAEoCzIXLmFldGhlci52MS5QcmluY2lwYWxSZWYicgoYQ29ubmVjdGlvblN0YXR1c1Jlc3BvbnNlEhIKCnJlcXVlc3RfaWQYASABKAkSCgoCb2sYAiABKAgSDQoFZXJyb3IYAyABKAkSEQoJY29ubmVjdGVkGAQgASgIEhQKDGxhc3Rfc2Vlbl9hdBgFIAEoAypTCghMaXZlbmVzcxIYChRMSVZFTkVTU19VTlNQRUNJRklFRBAAEhYKEkxJVkVORVNTX01PTklUT1JFRBABEhUKEUxJVkVORVNTX0VORk9SQ0VEEAIqSwoHQWNrTW9kZRIYChRBQ0tfTU9ERV9VTlNQRUNJRklFRBAAEhEKDUFDS19NT0RFX0FVVE8QARITCg9BQ0tfTU9ERV9DTElFTlQQAjJMCg5BZXRoZXJMaXZlbmVzcxI6CgVQdWxzZRIXLmFldGhlci52MS5QdWxzZVJlcXVlc3QaGC5hZXRoZXIudjEuUHVsc2VSZXNwb25zZUI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_authority, file_aether_v1_card]);
+  fileDesc("ChphZXRoZXIvdjEvY29ubmVjdGlvbi5wcm90bxIJYWV0aGVyLnYxIowICg5Jbml0Q29ubmVjdGlvbhIpCgVhZ2VudBgBIAEoCzIYLmFldGhlci52MS5BZ2VudElkZW50aXR5SAASJwoEdGFzaxgCIAEoCzIXLmFldGhlci52MS5UYXNrSWRlbnRpdHlIABInCgR1c2VyGAMgASgLMhcuYWV0aGVyLnYxLlVzZXJJZGVudGl0eUgAEjcKDG9yY2hlc3RyYXRvchgEIAEoCzIfLmFldGhlci52MS5PcmNoZXN0cmF0b3JJZGVudGl0eUgAEjwKD3dvcmtmbG93X2VuZ2luZRgFIAEoCzIhLmFldGhlci52MS5Xb3JrZmxvd0VuZ2luZUlkZW50aXR5SAASOgoObWV0cmljc19icmlkZ2UYBiABKAsyIC5hZXRoZXIudjEuTWV0cmljc0JyaWRnZUlkZW50aXR5SAASKwoGYnJpZGdlGAcgASgLMhkuYWV0aGVyLnYxLkJyaWRnZUlkZW50aXR5SAASLQoHc2VydmljZRgIIAEoCzIaLmFldGhlci52MS5TZXJ2aWNlSWRlbnRpdHlIABI/CgtjcmVkZW50aWFscxgKIAMoCzIqLmFldGhlci52MS5Jbml0Q29ubmVjdGlvbi5DcmVkZW50aWFsc0VudHJ5EhkKEXJlc3VtZV9zZXNzaW9uX2lkGAsgASgJEjMKCmV4dGVuc2lvbnMYDCADKAsyHy5hZXRoZXIudjEuRXh0ZW5zaW9uRGVjbGFyYXRpb24SFgoOY2xpZW50X3ZlcnNpb24YMiABKAkSEgoKY2xpZW50X3NkaxgzIAEoCRIvChFjbGllbnRfYnVpbGRfaW5mbxg0IAEoCzIULmFldGhlci52MS5CdWlsZEluZm8SLAoIZGVsaXZlcnkYZCABKAsyGi5hZXRoZXIudjEuRGVsaXZlcnlPcHRpb25zEhEKCXdvcmtzcGFjZRhlIAEoCRIXCg9jbGllbnRfaW5zdGFuY2UYZiABKAkSFQoNcmVzdW1lX3NlY3JldBhnIAEoCRIRCgltYXhfdGFza3MYaCABKA0SFQoNcnVubmluZ190YXNrcxhpIAEoCBIrCgtkcmFpbl90YXNrcxiQAyABKAsyFS5hZXRoZXIudjEuRHJhaW5UYXNrcxIiCgRjYXJkGG4gASgLMhQuYWV0aGVyLnYxLkFnZW50Q2FyZBImCghsaXZlbmVzcxigASABKA4yEy5hZXRoZXIudjEuTGl2ZW5lc3MSLAoIcmVjb3ZlcnkY8gIgASgLMhkuYWV0aGVyLnYxLlJlY292ZXJ5Q3Vyc29yGjIKEENyZWRlbnRpYWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4AUIKCghpZGVudGl0eSKPAQoOUmVjb3ZlcnlDdXJzb3ISDgoGdGlja2V0GAEgASgMEjsKCXBvc2l0aW9ucxgCIAMoCzIoLmFldGhlci52MS5SZWNvdmVyeUN1cnNvci5Qb3NpdGlvbnNFbnRyeRowCg5Qb3NpdGlvbnNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAQ6AjgBIh4KDFB1bHNlUmVxdWVzdBIOCgZ0aWNrZXQYASABKAkiDwoNUHVsc2VSZXNwb25zZSJNCg1BZ2VudElkZW50aXR5EhEKCXdvcmtzcGFjZRgBIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgCIAEoCRIRCglzcGVjaWZpZXIYAyABKAkiUwoMVGFza0lkZW50aXR5EhEKCXdvcmtzcGFjZRgBIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgCIAEoCRIYChB1bmlxdWVfc3BlY2lmaWVyGAMgASgJIjIKDFVzZXJJZGVudGl0eRIPCgd1c2VyX2lkGAEgASgJEhEKCXdpbmRvd19pZBgCIAEoCSJdChRPcmNoZXN0cmF0b3JJZGVudGl0eRIWCg5pbXBsZW1lbnRhdGlvbhgBIAEoCRIRCglzcGVjaWZpZXIYAiABKAkSGgoSc3VwcG9ydGVkX3Byb2ZpbGVzGAMgAygJIi0KFldvcmtmbG93RW5naW5lSWRlbnRpdHkSEwoLaW5zdGFuY2VfaWQYASABKAkiLAoVTWV0cmljc0JyaWRnZUlkZW50aXR5EhMKC2luc3RhbmNlX2lkGAEgASgJIjsKDkJyaWRnZUlkZW50aXR5EhYKDmltcGxlbWVudGF0aW9uGAEgASgJEhEKCXNwZWNpZmllchgCIAEoCSJoCg9TZXJ2aWNlSWRlbnRpdHkSFgoOaW1wbGVtZW50YXRpb24YASABKAkSEQoJc3BlY2lmaWVyGAIgASgJEhgKEG5vX3Bvb2xfY29uc3VtZXIYAyABKAgSEAoHcmVwbGljYRiMASABKAgiJgoKRHJhaW5UYXNrcxIYChByZXR1cm5fdW5jbGFpbWVkGAEgASgIIkoKCUJ1aWxkSW5mbxIOCgZjb21taXQYASABKAkSEAoIYnVpbHRfYXQYAiABKAkSDwoHcnVudGltZRgDIAEoCRIKCgJvcxgEIAEoCSJbChRFeHRlbnNpb25EZWNsYXJhdGlvbhILCgN1cmkYASABKAkSDwoHdmVyc2lvbhgCIAEoCRIQCghyZXF1aXJlZBgDIAEoCBITCgtqc29uX3NjaGVtYRgEIAEoCSJgChNOZWdvdGlhdGVkRXh0ZW5zaW9uEgsKA3VyaRgBIAEoCRIPCgd2ZXJzaW9uGAIgASgJEhEKCXN1cHBvcnRlZBgDIAEoCBIYChByZWplY3Rpb25fcmVhc29uGAQgASgJIsoBCg9EZWxpdmVyeU9wdGlvbnMSJAoIYWNrX21vZGUYASABKA4yEi5hZXRoZXIudjEuQWNrTW9kZRITCgttYXhfdW5hY2tlZBgCIAEoDRInCgdmaWx0ZXJzGAMgAygLMhYuYWV0aGVyLnYxLlRvcGljRmlsdGVyEgwKBGVjaG8YBCABKAgSDQoFYmF0Y2gYBSABKAgSJQoIcHJlZmV0Y2gYBiABKAsyEy5hZXRoZXIudjEuUHJlZmV0Y2gSDwoHZHVyYWJsZRgHIAEoCCIwCghQcmVmZXRjaBIMCgRqb2JzGAEgASgNEhYKDm9uZV9wZXJfc2VuZGVyGAIgASgIIkMKC1RvcGljRmlsdGVyEhQKDHRvcGljX3ByZWZpeBgBIAEoCRIQCghzdWJqZWN0cxgCIAMoCRIMCgRmYWlyGAMgASgIItgECg1Db25uZWN0aW9uQWNrEhIKCnNlc3Npb25faWQYASABKAkSDwoHcmVzdW1lZBgCIAEoCBITCgthc3NpZ25lZF9pZBgDIAEoCRI9ChVuZWdvdGlhdGVkX2V4dGVuc2lvbnMYBCADKAsyHi5hZXRoZXIudjEuTmVnb3RpYXRlZEV4dGVuc2lvbhIjChtzZXJ2ZXJfc3VwcG9ydGVkX2V4dGVuc2lvbnMYBSADKAkSFgoOc2VydmVyX3ZlcnNpb24YMiABKAkSLwoRc2VydmVyX2J1aWxkX2luZm8YMyABKAsyFC5hZXRoZXIudjEuQnVpbGRJbmZvEiIKGmluaXRpYWxfY29ubmVjdGlvbl91bml4X21zGDwgASgDEhoKEnJlY29ubmVjdGlvbl9jb3VudBg9IAEoBRIZChFtYXhfcGF5bG9hZF9ieXRlcxhkIAEoBBIdChVoZWFydGJlYXRfaW50ZXJ2YWxfbXMYZSABKAMSIAoYY3JlZGVudGlhbF9leHBpcmVzX2F0X21zGGYgASgDEg0KBWVwb2NoGGcgASgEEg0KBWJhdGNoGGkgASgIEhUKDXJlc3VtZV9zZWNyZXQYaiABKAkSEgoKcHVibGljX3VybBhuIAEoCRIVCgxtYXJrc19lcnJvcnMYggEgASgIEhUKDHB1bHNlX3RpY2tldBigASABKAkSGQoQYWdlbnRfc2NvcGVkX2lkcxiOAiABKAgSGAoPcmVjb3ZlcnlfdGlja2V0GPICIAEoDBISCgl3b3Jrc3BhY2UY8wIgASgJSgQIaBBpIoMFCg5Db25maWdTbmFwc2hvdBIxCgJrdhgBIAMoCzIhLmFldGhlci52MS5Db25maWdTbmFwc2hvdC5LdkVudHJ5QgIYARI+CglnbG9iYWxfa3YYAiADKAsyJy5hZXRoZXIudjEuQ29uZmlnU25hcHNob3QuR2xvYmFsS3ZFbnRyeUICGAESQAoMdGFza19jb250ZXh0GAMgAygLMiouYWV0aGVyLnYxLkNvbmZpZ1NuYXBzaG90LlRhc2tDb250ZXh0RW50cnkSUwoWd29ya3NwYWNlX2V4Y2x1c2l2ZV9rdhgEIAMoCzIzLmFldGhlci52MS5Db25maWdTbmFwc2hvdC5Xb3Jrc3BhY2VFeGNsdXNpdmVLdkVudHJ5Ek0KE2dsb2JhbF9leGNsdXNpdmVfa3YYBSADKAsyMC5hZXRoZXIudjEuQ29uZmlnU25hcHNob3QuR2xvYmFsRXhjbHVzaXZlS3ZFbnRyeRIRCgl0cnVuY2F0ZWQYZCABKAgaKQoHS3ZFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAw6AjgBGi8KDUdsb2JhbEt2RW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMOgI4ARoyChBUYXNrQ29udGV4dEVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEaOwoZV29ya3NwYWNlRXhjbHVzaXZlS3ZFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAw6AjgBGjgKFkdsb2JhbEV4Y2x1c2l2ZUt2RW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMOgI4ASLDAQoGU2lnbmFsEioKBHR5cGUYASABKA4yHC5hZXRoZXIudjEuU2lnbmFsLlNpZ25hbFR5cGUSDgoGcmVhc29uGAIgASgJEhoKEnJlY29ubmVjdF9hZnRlcl9tcxhkIAEoAxIMCgRjb2RlGGUgASgJIlMKClNpZ25hbFR5cGUSIAocU0lHTkFMX1RZUEVfRk9SQ0VfRElTQ09OTkVDVBAAEiMKH1NJR05BTF9UWVBFX0dSQUNFRlVMX0RJU0NPTk5FQ1QQASLVAQoNRXJyb3JSZXNwb25zZRIMCgRjb2RlGAEgASgJEg8KB21lc3NhZ2UYAiABKAkSEQoJcmV0cnlhYmxlGAMgASgIEhYKDnJldHJ5X2FmdGVyX21zGAQgASgDEhIKCnJlcXVlc3RfaWQYBSABKAkSNgoHZGV0YWlscxhkIAMoCzIlLmFldGhlci52MS5FcnJvclJlc3BvbnNlLkRldGFpbHNFbnRyeRouCgxEZXRhaWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASIrCg9Td2l0Y2hXb3Jrc3BhY2USGAoQbmV3X3dvcmtzcGFjZV9pZBgBIAEoCSI/ChFXb3Jrc3BhY2VTd2l0Y2hlZBIRCgl3b3Jrc3BhY2UYASABKAkSFwoPcmVjb3ZlcnlfdGlja2V0GAIgASgMIjgKCUhlYXJ0YmVhdBISCgpzZW50X2F0X21zGAEgASgDEhcKD3JlY292ZXJ5X3RpY2tldBgCIAEoDCKFAQoOUmVhdXRoZW50aWNhdGUSPwoLY3JlZGVudGlhbHMYASADKAsyKi5hZXRoZXIudjEuUmVhdXRoZW50aWNhdGUuQ3JlZGVudGlhbHNFbnRyeRoyChBDcmVkZW50aWFsc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiKAoPUmVhdXRoZW50aWNhdGVkEhUKDWV4cGlyZXNfYXRfbXMYASABKAMiKwoSQ3JlZGVudGlhbEV4cGlyaW5nEhUKDWV4cGlyZXNfYXRfbXMYASABKAMiWQoXQ29ubmVjdGlvblN0YXR1c1JlcXVlc3QSEgoKcmVxdWVzdF9pZBgBIAEoCRIqCglwcmluY2lwYWwYAiABKAsyFy5hZXRoZXIudjEuUHJpbmNpcGFsUmVmInIKGENvbm5lY3Rpb25TdGF0dXNSZXNwb25zZRISCgpyZXF1ZXN0X2lkGAEgASgJEgoKAm9rGAIgASgIEg0KBWVycm9yGAMgASgJEhEKCWNvbm5lY3RlZBgEIAEoCBIUCgxsYXN0X3NlZW5fYXQYBSABKAMqUwoITGl2ZW5lc3MSGAoUTElWRU5FU1NfVU5TUEVDSUZJRUQQABIWChJMSVZFTkVTU19NT05JVE9SRUQQARIVChFMSVZFTkVTU19FTkZPUkNFRBACKksKB0Fja01vZGUSGAoUQUNLX01PREVfVU5TUEVDSUZJRUQQABIRCg1BQ0tfTU9ERV9BVVRPEAESEwoPQUNLX01PREVfQ0xJRU5UEAIyTAoOQWV0aGVyTGl2ZW5lc3MSOgoFUHVsc2USFy5hZXRoZXIudjEuUHVsc2VSZXF1ZXN0GhguYWV0aGVyLnYxLlB1bHNlUmVzcG9uc2VCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_authority, file_aether_v1_card]);
 
 /**
  * InitConnection is the first frame of a stream and claims an identity.
@@ -166,6 +166,13 @@ export type InitConnection = Message<"aether.v1.InitConnection"> & {
   runningTasks: boolean;
 
   /**
+   * Extension urn:aether:drain. A client that reconnects while it closes begins its session as after this frame.
+   *
+   * @generated from field: aether.v1.DrainTasks drain_tasks = 400;
+   */
+  drainTasks?: DrainTasks | undefined;
+
+  /**
    * The card of an agent or a task. The gateway stores it before it confirms the connection, and
    * keeps it when the session ends. Without a card, a stored one stays as it is.
    *
@@ -181,7 +188,7 @@ export type InitConnection = Message<"aether.v1.InitConnection"> & {
   liveness: Liveness;
 
   /**
-   * Extension urn:aether:recovery. Asks for the uw, gu and ga messages that the client has missed
+   * Extension urn:aether:recovery. Asks for the uw, gu, ga and metric messages that the client has missed
    * since an earlier session. It is absent at the first connect.
    *
    * @generated from field: aether.v1.RecoveryCursor recovery = 370;
@@ -480,6 +487,29 @@ export const ServiceIdentitySchema: GenMessage<ServiceIdentity> = /*@__PURE__*/
   messageDesc(file_aether_v1_connection, 11);
 
 /**
+ * DrainTasks announces that the client is closing. The gateway assigns no further task to the session, and does not
+ * respond. Running tasks continue. ServeCalls does the same for calls.
+ *
+ * @generated from message aether.v1.DrainTasks
+ */
+export type DrainTasks = Message<"aether.v1.DrainTasks"> & {
+  /**
+   * The client will claim no further task. The gateway returns the pool and targeted tasks that it has not begun to
+   * their queues, without using an attempt.
+   *
+   * @generated from field: bool return_unclaimed = 1;
+   */
+  returnUnclaimed: boolean;
+};
+
+/**
+ * Describes the message aether.v1.DrainTasks.
+ * Use `create(DrainTasksSchema)` to create a new message.
+ */
+export const DrainTasksSchema: GenMessage<DrainTasks> = /*@__PURE__*/
+  messageDesc(file_aether_v1_connection, 12);
+
+/**
  * BuildInfo describes a binary, for display only.
  *
  * @generated from message aether.v1.BuildInfo
@@ -511,7 +541,7 @@ export type BuildInfo = Message<"aether.v1.BuildInfo"> & {
  * Use `create(BuildInfoSchema)` to create a new message.
  */
 export const BuildInfoSchema: GenMessage<BuildInfo> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 12);
+  messageDesc(file_aether_v1_connection, 13);
 
 /**
  * ExtensionDeclaration offers a named extension. The gateway supports:
@@ -528,6 +558,8 @@ export const BuildInfoSchema: GenMessage<BuildInfo> = /*@__PURE__*/
  *   urn:aether:deploys  versions of a handler, and the details of a held call
  *   urn:aether:reports  the report timeout of a task
  *   urn:aether:viewers  a task's viewer, the message about its end, and the attempt of a report
+ *   urn:aether:drain  a closing client gets no further tasks
+ *   urn:aether:delays  tasks that start later
  *   urn:aether:outages  ordered throttling while the log is unavailable
  *   urn:aether:recovery  the broadcasts that a client has missed during a reconnect
  *   urn:aether:http   flow control and cancellation of HTTP calls
@@ -565,7 +597,7 @@ export type ExtensionDeclaration = Message<"aether.v1.ExtensionDeclaration"> & {
  * Use `create(ExtensionDeclarationSchema)` to create a new message.
  */
 export const ExtensionDeclarationSchema: GenMessage<ExtensionDeclaration> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 13);
+  messageDesc(file_aether_v1_connection, 14);
 
 /**
  * NegotiatedExtension is the answer to an ExtensionDeclaration.
@@ -599,7 +631,7 @@ export type NegotiatedExtension = Message<"aether.v1.NegotiatedExtension"> & {
  * Use `create(NegotiatedExtensionSchema)` to create a new message.
  */
 export const NegotiatedExtensionSchema: GenMessage<NegotiatedExtension> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 14);
+  messageDesc(file_aether_v1_connection, 15);
 
 /**
  * DeliveryOptions configures a session's deliveries. In update_filters the gateway reads only the
@@ -662,7 +694,7 @@ export type DeliveryOptions = Message<"aether.v1.DeliveryOptions"> & {
  * Use `create(DeliveryOptionsSchema)` to create a new message.
  */
 export const DeliveryOptionsSchema: GenMessage<DeliveryOptions> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 15);
+  messageDesc(file_aether_v1_connection, 16);
 
 /**
  * Prefetch limits the pool jobs that the gateway assigns to a worker. max_unacked
@@ -694,7 +726,7 @@ export type Prefetch = Message<"aether.v1.Prefetch"> & {
  * Use `create(PrefetchSchema)` to create a new message.
  */
 export const PrefetchSchema: GenMessage<Prefetch> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 16);
+  messageDesc(file_aether_v1_connection, 17);
 
 /**
  * TopicFilter narrows one of the session's shared subscriptions.
@@ -729,7 +761,7 @@ export type TopicFilter = Message<"aether.v1.TopicFilter"> & {
  * Use `create(TopicFilterSchema)` to create a new message.
  */
 export const TopicFilterSchema: GenMessage<TopicFilter> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 17);
+  messageDesc(file_aether_v1_connection, 18);
 
 /**
  * ConnectionAck is the first frame that the gateway sends.
@@ -881,7 +913,7 @@ export type ConnectionAck = Message<"aether.v1.ConnectionAck"> & {
  * Use `create(ConnectionAckSchema)` to create a new message.
  */
 export const ConnectionAckSchema: GenMessage<ConnectionAck> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 18);
+  messageDesc(file_aether_v1_connection, 19);
 
 /**
  * ConfigSnapshot is the second frame for agents and tasks. Fields 1 and 4 hold the
@@ -933,7 +965,7 @@ export type ConfigSnapshot = Message<"aether.v1.ConfigSnapshot"> & {
  * Use `create(ConfigSnapshotSchema)` to create a new message.
  */
 export const ConfigSnapshotSchema: GenMessage<ConfigSnapshot> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 19);
+  messageDesc(file_aether_v1_connection, 20);
 
 /**
  * Signal tells a client what to do with its connection.
@@ -971,7 +1003,7 @@ export type Signal = Message<"aether.v1.Signal"> & {
  * Use `create(SignalSchema)` to create a new message.
  */
 export const SignalSchema: GenMessage<Signal> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 20);
+  messageDesc(file_aether_v1_connection, 21);
 
 /**
  * SignalType is the requested action.
@@ -1001,7 +1033,7 @@ export enum Signal_SignalType {
  * Describes the enum aether.v1.Signal.SignalType.
  */
 export const Signal_SignalTypeSchema: GenEnum<Signal_SignalType> = /*@__PURE__*/
-  enumDesc(file_aether_v1_connection, 20, 0);
+  enumDesc(file_aether_v1_connection, 21, 0);
 
 /**
  * ErrorResponse rejects one frame. The stream stays open.
@@ -1051,7 +1083,7 @@ export type ErrorResponse = Message<"aether.v1.ErrorResponse"> & {
  * Use `create(ErrorResponseSchema)` to create a new message.
  */
 export const ErrorResponseSchema: GenMessage<ErrorResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 21);
+  messageDesc(file_aether_v1_connection, 22);
 
 /**
  * SwitchWorkspace moves a user to another workspace.
@@ -1070,7 +1102,7 @@ export type SwitchWorkspace = Message<"aether.v1.SwitchWorkspace"> & {
  * Use `create(SwitchWorkspaceSchema)` to create a new message.
  */
 export const SwitchWorkspaceSchema: GenMessage<SwitchWorkspace> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 22);
+  messageDesc(file_aether_v1_connection, 23);
 
 /**
  * WorkspaceSwitched confirms a SwitchWorkspace.
@@ -1096,7 +1128,7 @@ export type WorkspaceSwitched = Message<"aether.v1.WorkspaceSwitched"> & {
  * Use `create(WorkspaceSwitchedSchema)` to create a new message.
  */
 export const WorkspaceSwitchedSchema: GenMessage<WorkspaceSwitched> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 23);
+  messageDesc(file_aether_v1_connection, 24);
 
 /**
  * Heartbeat shows that its sender is alive. Either side may send one, and the gateway responds to a
@@ -1123,7 +1155,7 @@ export type Heartbeat = Message<"aether.v1.Heartbeat"> & {
  * Use `create(HeartbeatSchema)` to create a new message.
  */
 export const HeartbeatSchema: GenMessage<Heartbeat> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 24);
+  messageDesc(file_aether_v1_connection, 25);
 
 /**
  * Reauthenticate presents a new credential for the same identity.
@@ -1144,7 +1176,7 @@ export type Reauthenticate = Message<"aether.v1.Reauthenticate"> & {
  * Use `create(ReauthenticateSchema)` to create a new message.
  */
 export const ReauthenticateSchema: GenMessage<Reauthenticate> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 25);
+  messageDesc(file_aether_v1_connection, 26);
 
 /**
  * Reauthenticated confirms a Reauthenticate.
@@ -1165,7 +1197,7 @@ export type Reauthenticated = Message<"aether.v1.Reauthenticated"> & {
  * Use `create(ReauthenticatedSchema)` to create a new message.
  */
 export const ReauthenticatedSchema: GenMessage<Reauthenticated> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 26);
+  messageDesc(file_aether_v1_connection, 27);
 
 /**
  * CredentialExpiring warns that the session will end when its credential expires.
@@ -1184,7 +1216,7 @@ export type CredentialExpiring = Message<"aether.v1.CredentialExpiring"> & {
  * Use `create(CredentialExpiringSchema)` to create a new message.
  */
 export const CredentialExpiringSchema: GenMessage<CredentialExpiring> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 27);
+  messageDesc(file_aether_v1_connection, 28);
 
 /**
  * ConnectionStatusRequest asks whether a principal is connected.
@@ -1208,7 +1240,7 @@ export type ConnectionStatusRequest = Message<"aether.v1.ConnectionStatusRequest
  * Use `create(ConnectionStatusRequestSchema)` to create a new message.
  */
 export const ConnectionStatusRequestSchema: GenMessage<ConnectionStatusRequest> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 28);
+  messageDesc(file_aether_v1_connection, 29);
 
 /**
  * ConnectionStatusResponse answers a ConnectionStatusRequest.
@@ -1249,7 +1281,7 @@ export type ConnectionStatusResponse = Message<"aether.v1.ConnectionStatusRespon
  * Use `create(ConnectionStatusResponseSchema)` to create a new message.
  */
 export const ConnectionStatusResponseSchema: GenMessage<ConnectionStatusResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 29);
+  messageDesc(file_aether_v1_connection, 30);
 
 /**
  * Liveness selects what the gateway concludes from a worker's silence. HTTP/2 pings cannot show that

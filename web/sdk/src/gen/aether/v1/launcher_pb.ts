@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/launcher.proto.
  */
 export const file_aether_v1_launcher: GenFile = /*@__PURE__*/
-  fileDesc("ChhhZXRoZXIvdjEvbGF1bmNoZXIucHJvdG8SCWFldGhlci52MSL4AQoOTGF1bmNoZXJSZXBvcnQSEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgdhZGRyZXNzGAIgASgJEg8KB3J1bm5pbmcYAyADKAkSLQoFZXhpdHMYBCADKAsyHi5hZXRoZXIudjEuTGF1bmNoZXJSZXBvcnQuRXhpdBINCgVzdGFydBgFIAEoCBIPCgdmYWlsdXJlGAYgASgJEhQKDG1pbl9yZXBsaWNhcxgHIAEoDRIUCgxtYXhfcmVwbGljYXMYCCABKA0SEAoId2FrZWFibGUYCSABKAgaIwoERXhpdBIKCgJpZBgBIAEoCRIPCgdmYWlsdXJlGAIgASgJIg4KDExhdW5jaGVyV2FrZSKgAwoOTGF1bmNoZXJTdGF0dXMSEgoKcmVxdWVzdF9pZBgBIAEoCRIUCgxxdWV1ZWRfdGFza3MYAiABKA0SFwoPcXVldWVkX21lc3NhZ2VzGAMgASgNEg8KB3dvcmtlcnMYBCABKA0SGgoSc3RhcnRpbmdfZWxzZXdoZXJlGAUgASgIEjMKCHJlcGxpY2FzGAYgAygLMiEuYWV0aGVyLnYxLkxhdW5jaGVyU3RhdHVzLlJlcGxpY2ESLgoFc3RhcnQYByABKAsyHy5hZXRoZXIudjEuTGF1bmNoZXJTdGF0dXMuU3RhcnQadgoHUmVwbGljYRIKCgJpZBgBIAEoCRIPCgdhcnJpdmVkGAIgASgIEg4KBm9ubGluZRgDIAEoCBIMCgRsb2FkGAQgASgNEhAKCGFjdGl2aXR5GAUgASgEEg0KBWVuZGVkGAYgASgIEg8KB2ZhaWx1cmUYByABKAkaQQoFU3RhcnQSCgoCaWQYASABKAkSEAoIaWRlbnRpdHkYAiABKAkSDQoFdG9rZW4YAyABKAkSCwoDdXJsGAQgASgJQjpaOGdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL3YxO2FldGhlcnYxYgZwcm90bzM");
+  fileDesc("ChhhZXRoZXIvdjEvbGF1bmNoZXIucHJvdG8SCWFldGhlci52MSLKAgoOTGF1bmNoZXJSZXBvcnQSEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgdhZGRyZXNzGAIgASgJEg8KB3J1bm5pbmcYAyADKAkSLQoFZXhpdHMYBCADKAsyHi5hZXRoZXIudjEuTGF1bmNoZXJSZXBvcnQuRXhpdBINCgVzdGFydBgFIAEoCBIPCgdmYWlsdXJlGAYgASgJEhQKDG1pbl9yZXBsaWNhcxgHIAEoDRIUCgxtYXhfcmVwbGljYXMYCCABKA0SEAoId2FrZWFibGUYCSABKAgSLAoEaG9zdBgUIAEoCzIeLmFldGhlci52MS5MYXVuY2hlclJlcG9ydC5Ib3N0GiMKBEV4aXQSCgoCaWQYASABKAkSDwoHZmFpbHVyZRgCIAEoCRoiCgRIb3N0EgwKBGZyZWUYASABKA0SDAoEaWRsZRgCIAEoDSIOCgxMYXVuY2hlcldha2Ui0wMKDkxhdW5jaGVyU3RhdHVzEhIKCnJlcXVlc3RfaWQYASABKAkSFAoMcXVldWVkX3Rhc2tzGAIgASgNEhcKD3F1ZXVlZF9tZXNzYWdlcxgDIAEoDRIPCgd3b3JrZXJzGAQgASgNEhoKEnN0YXJ0aW5nX2Vsc2V3aGVyZRgFIAEoCBIzCghyZXBsaWNhcxgGIAMoCzIhLmFldGhlci52MS5MYXVuY2hlclN0YXR1cy5SZXBsaWNhEi4KBXN0YXJ0GAcgASgLMh8uYWV0aGVyLnYxLkxhdW5jaGVyU3RhdHVzLlN0YXJ0EhkKEW9mZmxpbmVfbGF1bmNoZXJzGAggAygJGo0BCgdSZXBsaWNhEgoKAmlkGAEgASgJEg8KB2Fycml2ZWQYAiABKAgSDgoGb25saW5lGAMgASgIEgwKBGxvYWQYBCABKA0SEAoIYWN0aXZpdHkYBSABKAQSDQoFZW5kZWQYBiABKAgSDwoHZmFpbHVyZRgHIAEoCRIVCg1ibG9ja2luZ190YXNrGAggASgJGkEKBVN0YXJ0EgoKAmlkGAEgASgJEhAKCGlkZW50aXR5GAIgASgJEg0KBXRva2VuGAMgASgJEgsKA3VybBgEIAEoCUI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z");
 
 /**
  * LauncherReport describes a launcher's processes. The launcher sends one at least every two seconds,
@@ -79,6 +79,14 @@ export type LauncherReport = Message<"aether.v1.LauncherReport"> & {
    * @generated from field: bool wakeable = 9;
    */
   wakeable: boolean;
+
+  /**
+   * Makes this the report of a host. Only exits and running apply to it. running then has the launches that the host
+   * has received and whose agents have not connected yet. The status has only its request_id.
+   *
+   * @generated from field: aether.v1.LauncherReport.Host host = 20;
+   */
+  host?: LauncherReport_Host | undefined;
 };
 
 /**
@@ -113,6 +121,35 @@ export type LauncherReport_Exit = Message<"aether.v1.LauncherReport.Exit"> & {
  */
 export const LauncherReport_ExitSchema: GenMessage<LauncherReport_Exit> = /*@__PURE__*/
   messageDesc(file_aether_v1_launcher, 0, 0);
+
+/**
+ * Host is the capacity of an orchestrator that runs the agents of a hosted implementation. The gateway sends it each
+ * launch as a TaskAssignment, so it need not poll. It reports at the start of a session, and after each change.
+ *
+ * @generated from message aether.v1.LauncherReport.Host
+ */
+export type LauncherReport_Host = Message<"aether.v1.LauncherReport.Host"> & {
+  /**
+   * The number of agents that it can add.
+   *
+   * @generated from field: uint32 free = 1;
+   */
+  free: number;
+
+  /**
+   * The number of its agents that it would close to make room. The gateway prefers a host with free places.
+   *
+   * @generated from field: uint32 idle = 2;
+   */
+  idle: number;
+};
+
+/**
+ * Describes the message aether.v1.LauncherReport.Host.
+ * Use `create(LauncherReport_HostSchema)` to create a new message.
+ */
+export const LauncherReport_HostSchema: GenMessage<LauncherReport_Host> = /*@__PURE__*/
+  messageDesc(file_aether_v1_launcher, 0, 1);
 
 /**
  * LauncherWake asks a launcher to report now, because work has arrived. It can be lost, so the
@@ -181,6 +218,14 @@ export type LauncherStatus = Message<"aether.v1.LauncherStatus"> & {
    * @generated from field: aether.v1.LauncherStatus.Start start = 7;
    */
   start?: LauncherStatus_Start | undefined;
+
+  /**
+   * Up to eight other launchers of the address that are offline, and have an offline replica. Until the grace window
+   * ends, such a replica keeps its identity and its running work. Only every few seconds does a status have this list.
+   *
+   * @generated from field: repeated string offline_launchers = 8;
+   */
+  offlineLaunchers: string[];
 };
 
 /**
@@ -241,6 +286,14 @@ export type LauncherStatus_Replica = Message<"aether.v1.LauncherStatus.Replica">
    * @generated from field: string failure = 7;
    */
   failure: string;
+
+  /**
+   * The id of an open task that keeps it from giving way. Set only while identities wait for a pattern's
+   * launcher that is full, and while the replica has no work other than tasks.
+   *
+   * @generated from field: string blocking_task = 8;
+   */
+  blockingTask: string;
 };
 
 /**

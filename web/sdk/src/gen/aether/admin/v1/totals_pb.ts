@@ -17,7 +17,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/totals.proto.
  */
 export const file_aether_admin_v1_totals: GenFile = /*@__PURE__*/
-  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvdG90YWxzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEiJgoNVG90YWxzUmVxdWVzdBIVCg13aXRoX3dhcm5pbmdzGAEgASgIIvgDCg5Ub3RhbHNSZXNwb25zZRIYChBiYWNrbG9nX21lc3NhZ2VzGAEgASgDEhkKEWJhY2tsb2dfYWRkcmVzc2VzGAIgASgDEhkKEW9sZGVzdF9tZXNzYWdlX21zGAMgASgDEhQKDHF1ZXVlZF90YXNrcxgEIAEoAxIdChVvbGRlc3RfcXVldWVkX3Rhc2tfbXMYBSABKAMSFAoMZGVhZF9sZXR0ZXJzGAYgASgDEhUKDWNvdW50ZWRfYXRfbXMYByABKAMSEwoLdW5hdmFpbGFibGUYCCADKAkSKgoFY2FsbHMYCSABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIvCgtuZWFyX2xpbWl0cxgKIAMoCzIaLmFldGhlci5hZG1pbi52MS5OZWFyTGltaXQSMQoId2ViaG9va3MYCyADKAsyHy5hZXRoZXIuYWRtaW4udjEuV2ViaG9va0JhY2tsb2cSLAoKbG9nX2xvc3NlcxgNIAMoCzIYLmFldGhlci5hZG1pbi52MS5Mb2dMb3NzEjAKCGZhaWx1cmVzGA4gASgLMh4uYWV0aGVyLmFkbWluLnYxLkZhaWx1cmVDb3VudHMSLwoLcm91dGVfd2FpdHMYFCADKAsyGi5hZXRoZXIuYWRtaW4udjEuUm91dGVXYWl0IkAKCVJvdXRlV2FpdBINCgVyb3V0ZRgBIAEoCRIRCgl3b3Jrc3BhY2UYAiABKAkSEQoJb2xkZXN0X21zGAMgASgDIr0BCg1GYWlsdXJlQ291bnRzEhQKDGZhaWxlZF90YXNrcxgBIAEoAxIYChBmYWlsaW5nX2xhdW5jaGVzGAIgASgDEjAKCGxhdW5jaGVzGAMgAygLMh4uYWV0aGVyLmFkbWluLnYxLkZhaWxpbmdMYXVuY2gSGAoQcmV0cmllZF9tZXNzYWdlcxgEIAEoAxIwCgdyZXRyaWVkGAUgAygLMh8uYWV0aGVyLmFkbWluLnYxLlJldHJpZWRBZGRyZXNzIjEKDUZhaWxpbmdMYXVuY2gSDwoHYWRkcmVzcxgBIAEoCRIPCgd0YXNrX2lkGAIgASgJIjMKDlJldHJpZWRBZGRyZXNzEg8KB2FkZHJlc3MYASABKAkSEAoIbWVzc2FnZXMYAiABKAMiKAoVRXhwbGFpbkFkZHJlc3NSZXF1ZXN0Eg8KB2FkZHJlc3MYASABKAkidAoWRXhwbGFpbkFkZHJlc3NSZXNwb25zZRIWCg5vZmZsaW5lX3JlYXNvbhgBIAEoCRIuCghtZXNzYWdlcxgCIAMoCzIcLmFldGhlci5hZG1pbi52MS5PcGVuTWVzc2FnZRISCgppbmNvbXBsZXRlGAMgASgIImQKC09wZW5NZXNzYWdlEhIKCm1lc3NhZ2VfaWQYASABKAkSEAoIcG9zaXRpb24YAiABKAQSDgoGc291cmNlGAMgASgJEg8KB3N1YmplY3QYBCABKAkSDgoGcmVhc29uGAUgASgJIkIKB0xvZ0xvc3MSEQoJcGFydGl0aW9uGAEgASgFEhMKC2ZvdW5kX2F0X21zGAIgASgDEg8KB2RhbWFnZWQYAyABKAgiSAoJTmVhckxpbWl0EhEKCXdvcmtzcGFjZRgBIAEoCRILCgNrZXkYAiABKAkSDAoEdXNlZBgDIAEoAxINCgVsaW1pdBgEIAEoAyJbCg5XZWJob29rQmFja2xvZxIQCghlbmRwb2ludBgBIAEoCRIOCgZldmVudHMYAiABKAMSEQoJb2xkZXN0X21zGAMgASgDEhQKDHVuY29uZmlndXJlZBgEIAEoCCJkCgdCYWNrbG9nEg8KB2FkZHJlc3MYASABKAkSEAoIbWVzc2FnZXMYAiABKAMSEAoIcmV0cnlpbmcYAyABKAMSEQoJb2xkZXN0X21zGAQgASgDEhEKCWNvbm5lY3RlZBgFIAEoCCJbChNMaXN0QmFja2xvZ3NSZXF1ZXN0Eg4KBnByZWZpeBgBIAEoCRINCgVvcmRlchgCIAEoCRIRCglwYWdlX3NpemUYAyABKAUSEgoKcGFnZV90b2tlbhgEIAEoCSK3AQoUTGlzdEJhY2tsb2dzUmVzcG9uc2USKgoIYmFja2xvZ3MYASADKAsyGC5hZXRoZXIuYWRtaW4udjEuQmFja2xvZxIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSFwoPdG90YWxfYWRkcmVzc2VzGAMgASgDEhYKDnRvdGFsX21lc3NhZ2VzGAQgASgDEhUKDWNvdW50ZWRfYXRfbXMYBSABKAMSEgoKaW5jb21wbGV0ZRgGIAEoCCJ2CglUYXNrUXVldWUSEQoJd29ya3NwYWNlGAEgASgJEgwKBG1vZGUYAiABKAkSDgoGdGFyZ2V0GAMgASgJEhYKDmltcGxlbWVudGF0aW9uGAQgASgJEg0KBXRhc2tzGAUgASgDEhEKCW9sZGVzdF9tcxgGIAEoAyJRChVMaXN0VGFza1F1ZXVlc1JlcXVlc3QSEQoJd29ya3NwYWNlGAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJIp8BChZMaXN0VGFza1F1ZXVlc1Jlc3BvbnNlEioKBnF1ZXVlcxgBIAMoCzIaLmFldGhlci5hZG1pbi52MS5UYXNrUXVldWUSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhQKDHRvdGFsX3F1ZXVlcxgDIAEoAxITCgt0b3RhbF90YXNrcxgEIAEoAxIVCg1jb3VudGVkX2F0X21zGAUgASgDQj9aPWdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL2FkbWluL3YxO2FkbWludjFiBnByb3RvMw", [file_aether_admin_v1_calls]);
+  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvdG90YWxzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEiJgoNVG90YWxzUmVxdWVzdBIVCg13aXRoX3dhcm5pbmdzGAEgASgIIuMGCg5Ub3RhbHNSZXNwb25zZRIYChBiYWNrbG9nX21lc3NhZ2VzGAEgASgDEhkKEWJhY2tsb2dfYWRkcmVzc2VzGAIgASgDEhkKEW9sZGVzdF9tZXNzYWdlX21zGAMgASgDEhQKDHF1ZXVlZF90YXNrcxgEIAEoAxIdChVvbGRlc3RfcXVldWVkX3Rhc2tfbXMYBSABKAMSFAoMZGVhZF9sZXR0ZXJzGAYgASgDEhUKDWNvdW50ZWRfYXRfbXMYByABKAMSEwoLdW5hdmFpbGFibGUYCCADKAkSKgoFY2FsbHMYCSABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIvCgtuZWFyX2xpbWl0cxgKIAMoCzIaLmFldGhlci5hZG1pbi52MS5OZWFyTGltaXQSMQoId2ViaG9va3MYCyADKAsyHy5hZXRoZXIuYWRtaW4udjEuV2ViaG9va0JhY2tsb2cSLAoKbG9nX2xvc3NlcxgNIAMoCzIYLmFldGhlci5hZG1pbi52MS5Mb2dMb3NzEjAKCGZhaWx1cmVzGA4gASgLMh4uYWV0aGVyLmFkbWluLnYxLkZhaWx1cmVDb3VudHMSLwoLcm91dGVfd2FpdHMYFCADKAsyGi5hZXRoZXIuYWRtaW4udjEuUm91dGVXYWl0Eh4KFmNhbGxzX3dhaXRpbmdfZm9yX3Jvb20YFSABKAMSNQoOYmxvY2tpbmdfdGFza3MYFiADKAsyHS5hZXRoZXIuYWRtaW4udjEuQmxvY2tpbmdUYXNrEjQKDm1lc3NhZ2VfbG9zc2VzGB4gAygLMhwuYWV0aGVyLmFkbWluLnYxLk1lc3NhZ2VMb3NzEhYKDnF1b3RhX2ZhbGxiYWNrGB8gASgJEh4KFmNsb3NlZF93aW5kb3dfbWVzc2FnZXMYICABKAMSJgoZb2xkZXN0X2F3YWl0ZWRfbWVzc2FnZV9tcxghIAEoA0gAiAEBEioKBXRhc2tzGCggASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxDb3VudHMSMgoIdW5zZXJ2ZWQYKSADKAsyIC5hZXRoZXIuYWRtaW4udjEuVW5zZXJ2ZWRBZGRyZXNzQhwKGl9vbGRlc3RfYXdhaXRlZF9tZXNzYWdlX21zIjUKD1Vuc2VydmVkQWRkcmVzcxIPCgdhZGRyZXNzGAEgASgJEhEKCW9sZGVzdF9tcxgCIAEoAyJVCgtNZXNzYWdlTG9zcxIMCgRraW5kGAEgASgJEhEKCXdvcmtzcGFjZRgCIAEoCRIQCghtZXNzYWdlcxgDIAEoAxITCgtmb3VuZF9hdF9tcxgEIAEoAyI/CgxCbG9ja2luZ1Rhc2sSDwoHcGF0dGVybhgBIAEoCRINCgVhZ2VudBgCIAEoCRIPCgd0YXNrX2lkGAMgASgJIkAKCVJvdXRlV2FpdBINCgVyb3V0ZRgBIAEoCRIRCgl3b3Jrc3BhY2UYAiABKAkSEQoJb2xkZXN0X21zGAMgASgDIr0BCg1GYWlsdXJlQ291bnRzEhQKDGZhaWxlZF90YXNrcxgBIAEoAxIYChBmYWlsaW5nX2xhdW5jaGVzGAIgASgDEjAKCGxhdW5jaGVzGAMgAygLMh4uYWV0aGVyLmFkbWluLnYxLkZhaWxpbmdMYXVuY2gSGAoQcmV0cmllZF9tZXNzYWdlcxgEIAEoAxIwCgdyZXRyaWVkGAUgAygLMh8uYWV0aGVyLmFkbWluLnYxLlJldHJpZWRBZGRyZXNzIjEKDUZhaWxpbmdMYXVuY2gSDwoHYWRkcmVzcxgBIAEoCRIPCgd0YXNrX2lkGAIgASgJIjMKDlJldHJpZWRBZGRyZXNzEg8KB2FkZHJlc3MYASABKAkSEAoIbWVzc2FnZXMYAiABKAMiKAoVRXhwbGFpbkFkZHJlc3NSZXF1ZXN0Eg8KB2FkZHJlc3MYASABKAkidAoWRXhwbGFpbkFkZHJlc3NSZXNwb25zZRIWCg5vZmZsaW5lX3JlYXNvbhgBIAEoCRIuCghtZXNzYWdlcxgCIAMoCzIcLmFldGhlci5hZG1pbi52MS5PcGVuTWVzc2FnZRISCgppbmNvbXBsZXRlGAMgASgIImQKC09wZW5NZXNzYWdlEhIKCm1lc3NhZ2VfaWQYASABKAkSEAoIcG9zaXRpb24YAiABKAQSDgoGc291cmNlGAMgASgJEg8KB3N1YmplY3QYBCABKAkSDgoGcmVhc29uGAUgASgJIkIKB0xvZ0xvc3MSEQoJcGFydGl0aW9uGAEgASgFEhMKC2ZvdW5kX2F0X21zGAIgASgDEg8KB2RhbWFnZWQYAyABKAgiWAoJTmVhckxpbWl0EhEKCXdvcmtzcGFjZRgBIAEoCRILCgNrZXkYAiABKAkSDAoEdXNlZBgDIAEoAxINCgVsaW1pdBgEIAEoAxIOCgZob2xkZXIYBSABKAkiWwoOV2ViaG9va0JhY2tsb2cSEAoIZW5kcG9pbnQYASABKAkSDgoGZXZlbnRzGAIgASgDEhEKCW9sZGVzdF9tcxgDIAEoAxIUCgx1bmNvbmZpZ3VyZWQYBCABKAgiZAoHQmFja2xvZxIPCgdhZGRyZXNzGAEgASgJEhAKCG1lc3NhZ2VzGAIgASgDEhAKCHJldHJ5aW5nGAMgASgDEhEKCW9sZGVzdF9tcxgEIAEoAxIRCgljb25uZWN0ZWQYBSABKAgiWwoTTGlzdEJhY2tsb2dzUmVxdWVzdBIOCgZwcmVmaXgYASABKAkSDQoFb3JkZXIYAiABKAkSEQoJcGFnZV9zaXplGAMgASgFEhIKCnBhZ2VfdG9rZW4YBCABKAkitwEKFExpc3RCYWNrbG9nc1Jlc3BvbnNlEioKCGJhY2tsb2dzGAEgAygLMhguYWV0aGVyLmFkbWluLnYxLkJhY2tsb2cSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhcKD3RvdGFsX2FkZHJlc3NlcxgDIAEoAxIWCg50b3RhbF9tZXNzYWdlcxgEIAEoAxIVCg1jb3VudGVkX2F0X21zGAUgASgDEhIKCmluY29tcGxldGUYBiABKAgidgoJVGFza1F1ZXVlEhEKCXdvcmtzcGFjZRgBIAEoCRIMCgRtb2RlGAIgASgJEg4KBnRhcmdldBgDIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgEIAEoCRINCgV0YXNrcxgFIAEoAxIRCglvbGRlc3RfbXMYBiABKAMiUQoVTGlzdFRhc2tRdWV1ZXNSZXF1ZXN0EhEKCXdvcmtzcGFjZRgBIAEoCRIRCglwYWdlX3NpemUYAiABKAUSEgoKcGFnZV90b2tlbhgDIAEoCSKfAQoWTGlzdFRhc2tRdWV1ZXNSZXNwb25zZRIqCgZxdWV1ZXMYASADKAsyGi5hZXRoZXIuYWRtaW4udjEuVGFza1F1ZXVlEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRIUCgx0b3RhbF9xdWV1ZXMYAyABKAMSEwoLdG90YWxfdGFza3MYBCABKAMSFQoNY291bnRlZF9hdF9tcxgFIAEoA0I/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM", [file_aether_admin_v1_calls]);
 
 /**
  * TotalsRequest asks for a TotalsResponse.
@@ -26,7 +26,8 @@ export const file_aether_admin_v1_totals: GenFile = /*@__PURE__*/
  */
 export type TotalsRequest = Message<"aether.admin.v1.TotalsRequest"> & {
   /**
-   * Also count near_limits, webhooks, failures and route_waits.
+   * Also count near_limits, webhooks, failures, route_waits, calls_waiting_for_room, blocking_tasks,
+   * message_losses, tasks and unserved, and report quota_fallback.
    *
    * @generated from field: bool with_warnings = 1;
    */
@@ -96,7 +97,8 @@ export type TotalsResponse = Message<"aether.admin.v1.TotalsResponse"> & {
   countedAtMs: bigint;
 
   /**
-   * The counts that failed: backlog, tasks, dead_letters, limits, webhooks or failures. Their fields are 0.
+   * The counts that failed: backlog, tasks, dead_letters, limits, webhooks, failures, losses or unserved.
+   * Their fields are 0.
    *
    * @generated from field: repeated string unavailable = 8;
    */
@@ -110,7 +112,7 @@ export type TotalsResponse = Message<"aether.admin.v1.TotalsResponse"> & {
   calls?: CallCounts | undefined;
 
   /**
-   * The limits of which a workspace uses 80% or more: the 100 fullest, in that order.
+   * The limits that are used to 80% or more: the 100 fullest, in that order.
    *
    * @generated from field: repeated aether.admin.v1.NearLimit near_limits = 10;
    */
@@ -143,6 +145,66 @@ export type TotalsResponse = Message<"aether.admin.v1.TotalsResponse"> & {
    * @generated from field: repeated aether.admin.v1.RouteWait route_waits = 20;
    */
   routeWaits: RouteWait[];
+
+  /**
+   * The running calls that wait for room in a storage quota. Those of one worker that wait to send
+   * a message from inside a step count as one.
+   *
+   * @generated from field: int64 calls_waiting_for_room = 21;
+   */
+  callsWaitingForRoom: bigint;
+
+  /**
+   * At most five for each launcher, and 100 in all.
+   *
+   * @generated from field: repeated aether.admin.v1.BlockingTask blocking_tasks = 22;
+   */
+  blockingTasks: BlockingTask[];
+
+  /**
+   * The totals that have risen in the last seven days, the latest first: at most 100 of each kind.
+   *
+   * @generated from field: repeated aether.admin.v1.MessageLoss message_losses = 30;
+   */
+  messageLosses: MessageLoss[];
+
+  /**
+   * Why finished messages count against the storage quota on the responding gateway. Empty if they do
+   * not, or if there is no quota.
+   *
+   * @generated from field: string quota_fallback = 31;
+   */
+  quotaFallback: string;
+
+  /**
+   * The part of backlog_messages that is for users' windows that are offline.
+   *
+   * @generated from field: int64 closed_window_messages = 32;
+   */
+  closedWindowMessages: bigint;
+
+  /**
+   * oldest_message_ms without those windows, and without the events that no workflow engine reads.
+   * Gateways before 0.9.0 omit it.
+   *
+   * @generated from field: optional int64 oldest_awaited_message_ms = 33;
+   */
+  oldestAwaitedMessageMs?: bigint | undefined;
+
+  /**
+   * The tasks that are neither calls nor launches. It has no oldest_queued_ms, and is absent if failures is.
+   *
+   * @generated from field: aether.admin.v1.CallCounts tasks = 40;
+   */
+  tasks?: CallCounts | undefined;
+
+  /**
+   * The five addresses whose work has waited for longest, if that is more than five minutes. Each
+   * implementation appears once.
+   *
+   * @generated from field: repeated aether.admin.v1.UnservedAddress unserved = 41;
+   */
+  unserved: UnservedAddress[];
 };
 
 /**
@@ -151,6 +213,107 @@ export type TotalsResponse = Message<"aether.admin.v1.TotalsResponse"> & {
  */
 export const TotalsResponseSchema: GenMessage<TotalsResponse> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_totals, 1);
+
+/**
+ * UnservedAddress is an agent, a unique task or a pool that has work, but neither a worker nor a launcher.
+ *
+ * @generated from message aether.admin.v1.UnservedAddress
+ */
+export type UnservedAddress = Message<"aether.admin.v1.UnservedAddress"> & {
+  /**
+   * @generated from field: string address = 1;
+   */
+  address: string;
+
+  /**
+   * Since when its oldest message, task, call or launch has waited.
+   *
+   * @generated from field: int64 oldest_ms = 2;
+   */
+  oldestMs: bigint;
+};
+
+/**
+ * Describes the message aether.admin.v1.UnservedAddress.
+ * Use `create(UnservedAddressSchema)` to create a new message.
+ */
+export const UnservedAddressSchema: GenMessage<UnservedAddress> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_totals, 2);
+
+/**
+ * MessageLoss counts the messages of one kind and workspace that retention has ever removed unfinished.
+ *
+ * @generated from message aether.admin.v1.MessageLoss
+ */
+export type MessageLoss = Message<"aether.admin.v1.MessageLoss"> & {
+  /**
+   * unread; closed_window (unread, for a user's window that is offline); dead_letter (removed by the size
+   * limit); or unlisted, which counts parts of the log whose number of messages is unknown.
+   *
+   * @generated from field: string kind = 1;
+   */
+  kind: string;
+
+  /**
+   * Empty if the messages have none, or if it is unknown.
+   *
+   * @generated from field: string workspace = 2;
+   */
+  workspace: string;
+
+  /**
+   * @generated from field: int64 messages = 3;
+   */
+  messages: bigint;
+
+  /**
+   * When a gateway found the latest of these losses.
+   *
+   * @generated from field: int64 found_at_ms = 4;
+   */
+  foundAtMs: bigint;
+};
+
+/**
+ * Describes the message aether.admin.v1.MessageLoss.
+ * Use `create(MessageLossSchema)` to create a new message.
+ */
+export const MessageLossSchema: GenMessage<MessageLoss> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_totals, 3);
+
+/**
+ * BlockingTask is an open task that keeps an otherwise idle process of a full launcher from giving way
+ * to the identities that wait.
+ *
+ * @generated from message aether.admin.v1.BlockingTask
+ */
+export type BlockingTask = Message<"aether.admin.v1.BlockingTask"> & {
+  /**
+   * The launcher's pattern.
+   *
+   * @generated from field: string pattern = 1;
+   */
+  pattern: string;
+
+  /**
+   * The identity of the process.
+   *
+   * @generated from field: string agent = 2;
+   */
+  agent: string;
+
+  /**
+   * @generated from field: string task_id = 3;
+   */
+  taskId: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.BlockingTask.
+ * Use `create(BlockingTaskSchema)` to create a new message.
+ */
+export const BlockingTaskSchema: GenMessage<BlockingTask> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_totals, 4);
 
 /**
  * RouteWait describes a route that waits for room in the storage quota of its target's workspace.
@@ -181,7 +344,7 @@ export type RouteWait = Message<"aether.admin.v1.RouteWait"> & {
  * Use `create(RouteWaitSchema)` to create a new message.
  */
 export const RouteWaitSchema: GenMessage<RouteWait> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 2);
+  messageDesc(file_aether_admin_v1_totals, 5);
 
 /**
  * FailureCounts describes the work other than calls that fails now, or has just failed.
@@ -226,7 +389,7 @@ export type FailureCounts = Message<"aether.admin.v1.FailureCounts"> & {
  * Use `create(FailureCountsSchema)` to create a new message.
  */
 export const FailureCountsSchema: GenMessage<FailureCounts> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 3);
+  messageDesc(file_aether_admin_v1_totals, 6);
 
 /**
  * FailingLaunch is a launch that has failed, and that no working process has followed.
@@ -250,7 +413,7 @@ export type FailingLaunch = Message<"aether.admin.v1.FailingLaunch"> & {
  * Use `create(FailingLaunchSchema)` to create a new message.
  */
 export const FailingLaunchSchema: GenMessage<FailingLaunch> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 4);
+  messageDesc(file_aether_admin_v1_totals, 7);
 
 /**
  * RetriedAddress counts the retried messages of an address or a pool.
@@ -274,7 +437,7 @@ export type RetriedAddress = Message<"aether.admin.v1.RetriedAddress"> & {
  * Use `create(RetriedAddressSchema)` to create a new message.
  */
 export const RetriedAddressSchema: GenMessage<RetriedAddress> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 5);
+  messageDesc(file_aether_admin_v1_totals, 8);
 
 /**
  * ExplainAddressRequest names an address with a single consumer, or a pool.
@@ -293,7 +456,7 @@ export type ExplainAddressRequest = Message<"aether.admin.v1.ExplainAddressReque
  * Use `create(ExplainAddressRequestSchema)` to create a new message.
  */
 export const ExplainAddressRequestSchema: GenMessage<ExplainAddressRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 6);
+  messageDesc(file_aether_admin_v1_totals, 9);
 
 /**
  * ExplainAddressResponse has handlers' errors, so the audit log records its reader.
@@ -328,7 +491,7 @@ export type ExplainAddressResponse = Message<"aether.admin.v1.ExplainAddressResp
  * Use `create(ExplainAddressResponseSchema)` to create a new message.
  */
 export const ExplainAddressResponseSchema: GenMessage<ExplainAddressResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 7);
+  messageDesc(file_aether_admin_v1_totals, 10);
 
 /**
  * OpenMessage is a message that a consumer has now, or that waits for a retry.
@@ -369,7 +532,7 @@ export type OpenMessage = Message<"aether.admin.v1.OpenMessage"> & {
  * Use `create(OpenMessageSchema)` to create a new message.
  */
 export const OpenMessageSchema: GenMessage<OpenMessage> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 8);
+  messageDesc(file_aether_admin_v1_totals, 11);
 
 /**
  * LogLoss reports that a partition of the log has lost confirmed entries.
@@ -402,28 +565,30 @@ export type LogLoss = Message<"aether.admin.v1.LogLoss"> & {
  * Use `create(LogLossSchema)` to create a new message.
  */
 export const LogLossSchema: GenMessage<LogLoss> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 9);
+  messageDesc(file_aether_admin_v1_totals, 12);
 
 /**
- * NearLimit is a limit that a workspace has nearly or fully used.
+ * NearLimit is a limit that is nearly or fully used.
  *
  * @generated from message aether.admin.v1.NearLimit
  */
 export type NearLimit = Message<"aether.admin.v1.NearLimit"> & {
   /**
+   * Empty if holder is set.
+   *
    * @generated from field: string workspace = 1;
    */
   workspace: string;
 
   /**
-   * The configuration key: limits.stored_bytes_per_workspace or tasks.max_open.
+   * The configuration key, such as tasks.max_open, or the name of a fixed limit, such as api_keys.
    *
    * @generated from field: string key = 2;
    */
   key: string;
 
   /**
-   * In bytes or tasks, as is limit.
+   * In bytes or items, as is limit.
    *
    * @generated from field: int64 used = 3;
    */
@@ -433,6 +598,13 @@ export type NearLimit = Message<"aether.admin.v1.NearLimit"> & {
    * @generated from field: int64 limit = 4;
    */
   limit: bigint;
+
+  /**
+   * What uses the limit, unless a workspace does: for example "the deployment" or "implementation echo".
+   *
+   * @generated from field: string holder = 5;
+   */
+  holder: string;
 };
 
 /**
@@ -440,7 +612,7 @@ export type NearLimit = Message<"aether.admin.v1.NearLimit"> & {
  * Use `create(NearLimitSchema)` to create a new message.
  */
 export const NearLimitSchema: GenMessage<NearLimit> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 10);
+  messageDesc(file_aether_admin_v1_totals, 13);
 
 /**
  * WebhookBacklog describes the events that an endpoint has not accepted yet.
@@ -480,7 +652,7 @@ export type WebhookBacklog = Message<"aether.admin.v1.WebhookBacklog"> & {
  * Use `create(WebhookBacklogSchema)` to create a new message.
  */
 export const WebhookBacklogSchema: GenMessage<WebhookBacklog> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 11);
+  messageDesc(file_aether_admin_v1_totals, 14);
 
 /**
  * Backlog is an address or a pool that has pending messages.
@@ -527,7 +699,7 @@ export type Backlog = Message<"aether.admin.v1.Backlog"> & {
  * Use `create(BacklogSchema)` to create a new message.
  */
 export const BacklogSchema: GenMessage<Backlog> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 12);
+  messageDesc(file_aether_admin_v1_totals, 15);
 
 /**
  * ListBacklogsRequest selects and orders backlogs.
@@ -567,7 +739,7 @@ export type ListBacklogsRequest = Message<"aether.admin.v1.ListBacklogsRequest">
  * Use `create(ListBacklogsRequestSchema)` to create a new message.
  */
 export const ListBacklogsRequestSchema: GenMessage<ListBacklogsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 13);
+  messageDesc(file_aether_admin_v1_totals, 16);
 
 /**
  * ListBacklogsResponse is a page of backlogs. A backlog that changes between two pages may be
@@ -620,7 +792,7 @@ export type ListBacklogsResponse = Message<"aether.admin.v1.ListBacklogsResponse
  * Use `create(ListBacklogsResponseSchema)` to create a new message.
  */
 export const ListBacklogsResponseSchema: GenMessage<ListBacklogsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 14);
+  messageDesc(file_aether_admin_v1_totals, 17);
 
 /**
  * TaskQueue is the queued tasks and calls that wait for the same workers.
@@ -670,7 +842,7 @@ export type TaskQueue = Message<"aether.admin.v1.TaskQueue"> & {
  * Use `create(TaskQueueSchema)` to create a new message.
  */
 export const TaskQueueSchema: GenMessage<TaskQueue> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 15);
+  messageDesc(file_aether_admin_v1_totals, 18);
 
 /**
  * ListTaskQueuesRequest selects task queues; empty fields match all.
@@ -701,7 +873,7 @@ export type ListTaskQueuesRequest = Message<"aether.admin.v1.ListTaskQueuesReque
  * Use `create(ListTaskQueuesRequestSchema)` to create a new message.
  */
 export const ListTaskQueuesRequestSchema: GenMessage<ListTaskQueuesRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 16);
+  messageDesc(file_aether_admin_v1_totals, 19);
 
 /**
  * ListTaskQueuesResponse is a page of task queues, the longest first.
@@ -742,5 +914,5 @@ export type ListTaskQueuesResponse = Message<"aether.admin.v1.ListTaskQueuesResp
  * Use `create(ListTaskQueuesResponseSchema)` to create a new message.
  */
 export const ListTaskQueuesResponseSchema: GenMessage<ListTaskQueuesResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 17);
+  messageDesc(file_aether_admin_v1_totals, 20);
 

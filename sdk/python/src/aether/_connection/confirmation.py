@@ -1,4 +1,4 @@
-"""Keeps a worker from acting for a turn that has ended without its knowledge.
+"""Keeps a worker from acting for a turn or a session that has ended without its knowledge.
 
 The gateway's notice is not enough. A process that was frozen, suspended or cut off, or whose event
 loop was blocked, runs on before it has read that notice.
@@ -10,24 +10,27 @@ from collections.abc import Awaitable, Callable
 from .._base.time import Stopwatch
 
 _TRUST_FOR = 1.0
-"""The seconds for which a worker acts on the gateway's word that it owns a turn."""
+"""The seconds for which a worker acts on the gateway's word that it owns a turn or a session."""
 _PATIENCE_GROWTH = 4
 """Multiplies the time that each further request may take, so that a slow gateway stops no call."""
 
 
 class Confirmation:
-    """When the worker last knew that it owns a turn. Create it before the turn's claim."""
+    """When the worker last knew that it owns a turn or a session. Create it before the claim."""
 
     def __init__(self) -> None:
         self._age = Stopwatch()
         self._asked: asyncio.Event | None = None
         """Wakes all waiters at once, so that concurrent steps still share their writes."""
 
+    def is_stale(self) -> bool:
+        return self._age.elapsed() >= _TRUST_FOR
+
     async def renew_if_stale(self, ask: Callable[[], Awaitable[None]]) -> None:
         """Calls `ask`, which raises if the turn has ended. Concurrent callers share a request."""
         while self._asked is not None:
             await self._asked.wait()
-        if self._age.elapsed() < _TRUST_FOR:
+        if not self.is_stale():
             return
         asked = self._asked = asyncio.Event()
         try:
