@@ -1,7 +1,7 @@
 # The gateway as one static program in an otherwise empty image:
 #   docker build --build-arg VERSION=$(git describe --tags --always) --build-arg COMMIT=$(git rev-parse --short=12 HEAD) -t aether-gateway .
 # The compiler runs natively for any --platform. The classic builder sets no BUILDPLATFORM.
-FROM --platform=${BUILDPLATFORM:-linux} golang:1.26-bookworm AS build
+FROM --platform=${BUILDPLATFORM:-linux} golang:1.26-trixie AS build
 WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download

@@ -210,7 +210,8 @@ services:
       postgres: {condition: service_healthy}
 
   rabbitmq:
-    image: rabbitmq:4.2
+    # Before you change the version of an existing volume, read docs/operate/upgrading.md.
+    image: rabbitmq:${RABBITMQ_TAG:-4.2}
     logging: *logging
     restart: unless-stopped
     # The node's data belong to its name.

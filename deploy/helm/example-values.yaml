@@ -10,5 +10,12 @@ config:
     stream_url: rabbitmq-stream://aether@rabbitmq:5552/%2f
   redis:
     url: redis://redis:6379
+  # deploy/recommended.env explains these settings.
+  conversations:
+    retention: forever
+  tasks:
+    fair_queues: true
+    hide_errors: true
   workspaces:
     isolate: true
+    member_grace: 1d

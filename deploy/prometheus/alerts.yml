@@ -74,12 +74,19 @@ groups:
           summary: "{{ $value | humanize }} messages are pending."
           description: "`gateway backlog list` shows the largest backlogs."
       - alert: AetherBacklogOld
-        expr: max by (job, namespace) (aether_backlog_oldest_age_seconds) > 24 * 3600
+        expr: max by (job, namespace) (aether_backlog_awaited_oldest_age_seconds) > 24 * 3600
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: A message has been pending for {{ $value | humanizeDuration }}.
           description: Retention will remove it unread. `gateway backlog list --by age` shows its address.
+      - alert: AetherMessagesLost
+        # increase() would miss a loss before the first scrape.
+        expr: max by (job, namespace, kind) (aether_message_loss_timestamp_seconds{kind!="closed_window"} > 0) > time() - 86400
+        labels: {severity: critical}
+        annotations:
+          summary: Retention has removed unfinished messages ({{ $labels.kind }}).
+          description: "`gateway status` names the workspaces, and the gateway's log the addresses."
       - alert: AetherTasksQueued
         expr: max by (job, namespace) (aether_tasks_queued) > 10000
         for: 5m
@@ -104,12 +111,58 @@ groups:
       - alert: AetherCountsMissing
         expr: |
           max by (job, namespace) (aether_ready) == 1 unless on (job, namespace)
-            (aether_backlog_messages and aether_tasks_queued and aether_dead_letters_held)
+            (aether_backlog_messages and aether_tasks_queued and aether_dead_letters_held and ignoring (state) aether_tasks_open)
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: No gateway can count the waiting work, so the alerts on it cannot fire.
           description: "`gateway status` names the count that fails."
+
+  - name: aether-tasks
+    rules:
+      - alert: AetherTasksFailing
+        # An agent's series begins with its first task, and increase() misses the first value of a series.
+        # So a new series counts in full, with its highest value, because a restart of the gateway resets it.
+        expr: |
+          sum by (job, namespace, agent) (
+            (max_over_time(aether_agent_task_outcomes_total{outcome="failed"}[15m]) unless aether_agent_task_outcomes_total{outcome="failed"} offset 15m)
+            or increase(aether_agent_task_outcomes_total{outcome="failed"}[15m])) >= 3
+          > 0.2 * sum by (job, namespace, agent) (
+            (max_over_time(aether_agent_task_outcomes_total{outcome!="retried"}[15m]) unless aether_agent_task_outcomes_total{outcome!="retried"} offset 15m)
+            or increase(aether_agent_task_outcomes_total{outcome!="retried"}[15m]))
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: More than 20% of the tasks of {{ $labels.agent }} fail.
+          description: "`gateway tasks list --status failed` shows the errors."
+      - alert: AetherTasksRetrying
+        # A task with many attempts can fail for hours before it ends.
+        expr: |
+          sum by (job, namespace, agent) (
+            (max_over_time(aether_agent_task_outcomes_total{outcome="retried"}[15m]) unless aether_agent_task_outcomes_total{outcome="retried"} offset 15m)
+            or increase(aether_agent_task_outcomes_total{outcome="retried"}[15m])) >= 10
+          > sum by (job, namespace, agent) (
+            (max_over_time(aether_agent_task_outcomes_total{outcome="completed"}[15m]) unless aether_agent_task_outcomes_total{outcome="completed"} offset 15m)
+            or increase(aether_agent_task_outcomes_total{outcome="completed"}[15m]))
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Most attempts of the tasks of {{ $labels.agent }} fail.
+          description: "`gateway tasks list --status queued` shows the errors of the tasks that wait for their next attempt."
+      - alert: AetherLaunchesFailing
+        expr: max by (job, namespace, agent) (aether_agent_launches_failing) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The launches of {{ $labels.agent }} fail.
+          description: "`gateway status` names the addresses, and the command that shows the cause."
+      - alert: AetherWorkUnserved
+        expr: max by (job, namespace, agent) (aether_agent_unserved_oldest_age_seconds) > 300 unless on (job, namespace, agent) aether_agent_paused
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Work waits for {{ $labels.agent }}, which has neither a worker nor a launcher.
+          description: "`gateway status` names the address. Start its worker, or the launcher, host or orchestrator that runs it."
 
   - name: aether-calls
     rules:
@@ -122,13 +175,13 @@ groups:
           description: "`gateway calls list --state failed` shows the errors."
       - alert: AetherAgentFailing
         # An agent's series begins with its first call, and increase() misses the first value of a series.
-        # So a new series counts in full.
+        # So a new series counts in full, with its highest value, because a restart of the gateway resets it.
         expr: |
           sum by (job, namespace, agent) (
-            (aether_agent_calls_ended_total{outcome="failed"} unless aether_agent_calls_ended_total{outcome="failed"} offset 15m)
+            (max_over_time(aether_agent_calls_ended_total{outcome="failed"}[15m]) unless aether_agent_calls_ended_total{outcome="failed"} offset 15m)
             or increase(aether_agent_calls_ended_total{outcome="failed"}[15m])) >= 3
           > 0.2 * sum by (job, namespace, agent) (
-            (aether_agent_calls_ended_total unless aether_agent_calls_ended_total offset 15m)
+            (max_over_time(aether_agent_calls_ended_total[15m]) unless aether_agent_calls_ended_total offset 15m)
             or increase(aether_agent_calls_ended_total[15m]))
         for: 2m
         labels: {severity: warning}
@@ -207,6 +260,13 @@ groups:
         annotations:
           summary: A workspace uses {{ $value | humanizePercentage }} of its limit of open tasks.
           description: "`gateway status` names it. Add workers, or raise tasks.max_open."
+      - alert: AetherNearLimit
+        expr: max by (job, namespace, limit) (aether_limit_used_ratio) >= 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the limit {{ $labels.limit }} is used."
+          description: "`gateway status` says what uses it, and how to make room."
       - alert: AetherDedupWindowShort
         expr: min by (job, namespace) (aether_dedup_window_seconds) < 600
         for: 5m

@@ -125,9 +125,9 @@ tests:
               description: "`gateway backlog list` shows the largest backlogs."
   - interval: 1m
     input_series:
-      - {series: 'aether_backlog_oldest_age_seconds{job="a", instance="1"}', values: 90000x20}
-      - {series: 'aether_backlog_oldest_age_seconds{job="a", instance="2"}', values: 90000x20}
-      - {series: 'aether_backlog_oldest_age_seconds{job="healthy", instance="3"}', values: 86400x20}
+      - {series: 'aether_backlog_awaited_oldest_age_seconds{job="a", instance="1"}', values: 90000x20}
+      - {series: 'aether_backlog_awaited_oldest_age_seconds{job="a", instance="2"}', values: 90000x20}
+      - {series: 'aether_backlog_awaited_oldest_age_seconds{job="healthy", instance="3"}', values: 86400x20}
     alert_rule_test:
       - {alertname: AetherBacklogOld, eval_time: 4m}
       - alertname: AetherBacklogOld
@@ -188,6 +188,7 @@ tests:
       - {series: 'aether_backlog_messages{job="healthy", instance="3"}', values: 1x20}
       - {series: 'aether_tasks_queued{job="healthy", instance="3"}', values: 1x20}
       - {series: 'aether_dead_letters_held{job="healthy", instance="3"}', values: 1x20}
+      - {series: 'aether_tasks_open{job="healthy", instance="3", state="running"}', values: 1x20}
     alert_rule_test:
       - {alertname: AetherCountsMissing, eval_time: 9m}
       - alertname: AetherCountsMissing
@@ -402,3 +403,90 @@ tests:
               summary: A gateway found at 1970-01-01 00:05:00 +0000 UTC that the log has lost entries.
               description: "`gateway status` names the partitions. Have the senders resend their recent messages."
       - {alertname: AetherLogLostMessages, eval_time: 24h10m}
+
+  - interval: 1m
+    input_series:
+      - {series: 'aether_message_loss_timestamp_seconds{job="a", instance="1", kind="unread"}', values: _x5 240x1500}
+      - {series: 'aether_message_loss_timestamp_seconds{job="a", instance="2", kind="unread"}', values: _x5 240x1500}
+      - {series: 'aether_message_loss_timestamp_seconds{job="a", instance="1", kind="closed_window"}', values: 1x1500}
+      - {series: 'aether_message_loss_timestamp_seconds{job="a", instance="1", kind="dead_letter"}', values: 0x1500}
+      - {series: 'aether_limit_used_ratio{job="a", limit="rules.max"}', values: 0.79x5 0.8x9}
+    alert_rule_test:
+      - {alertname: AetherMessagesLost, eval_time: 3m}
+      - alertname: AetherMessagesLost
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: a, kind: unread}
+            exp_annotations:
+              summary: Retention has removed unfinished messages (unread).
+              description: "`gateway status` names the workspaces, and the gateway's log the addresses."
+      - {alertname: AetherMessagesLost, eval_time: 24h10m}
+      - {alertname: AetherNearLimit, eval_time: 5m}
+      - alertname: AetherNearLimit
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a, limit: rules.max}
+            exp_annotations:
+              summary: 80% of the limit rules.max is used.
+              description: "`gateway status` says what uses it, and how to make room."
+  # Each failure begins at minute 20.
+  - interval: 1m
+    input_series:
+      - {series: 'aether_agent_task_outcomes_total{job="a", agent="tb::w::large", outcome="completed"}', values: 0+1000x60}
+      - {series: 'aether_agent_task_outcomes_total{job="a", agent="tb::w::large", outcome="failed"}', values: 0+5x60}
+      - {series: 'aether_agent_task_outcomes_total{job="a", agent="tb::w::large", outcome="retried"}', values: 0+50x60}
+      - {series: 'aether_agent_task_outcomes_total{job="a", agent="tb::w::broken", outcome="completed"}', values: 0+1x19 20x40}
+      - {series: 'aether_agent_task_outcomes_total{job="a", agent="tb::w::broken", outcome="failed"}', values: 0x19 1+1x40}
+      - {series: 'aether_agent_task_outcomes_total{job="a", agent="tb::w::new", outcome="failed"}', values: _x20 60x40}
+      - {series: 'aether_agent_task_outcomes_total{job="a", agent="tb::w::once", outcome="failed"}', values: _x20 1x40}
+      - {series: 'aether_agent_task_outcomes_total{job="a", agent="tb::w::restarted", outcome="failed"}', values: _x20 4 4 0x38}
+      - {series: 'aether_agent_task_outcomes_total{job="a", agent="tb::w::retrying", outcome="completed"}', values: 0x60}
+      - {series: 'aether_agent_task_outcomes_total{job="a", agent="tb::w::retrying", outcome="retried"}', values: 0x19 6+1x40}
+      - {series: 'aether_agent_launches_failing{job="a", agent="tb::w::broken"}', values: _x20 1x40}
+      - {series: 'aether_agent_launches_failing{job="a", agent="tb::w::once"}', values: _x24 1 1 stale}
+      - {series: 'aether_agent_unserved_oldest_age_seconds{job="a", agent="tb::w::broken"}', values: _x20 0+60x40}
+      - {series: 'aether_agent_unserved_oldest_age_seconds{job="a", agent="tb::w::launching"}', values: 20x60}
+      - {series: 'aether_agent_unserved_oldest_age_seconds{job="a", agent="tb::w::deployed"}', values: _x28 9000 9060 9120 stale}
+      - {series: 'aether_agent_unserved_oldest_age_seconds{job="a", agent="tb::w::paused"}', values: 0+60x60}
+      - {series: 'aether_agent_paused{job="a", agent="tb::w::paused"}', values: 1x60}
+    alert_rule_test:
+      - {alertname: AetherTasksFailing, eval_time: 19m}
+      - alertname: AetherTasksFailing
+        eval_time: 27m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a, agent: "tb::w::broken"}
+            exp_annotations:
+              summary: More than 20% of the tasks of tb::w::broken fail.
+              description: "`gateway tasks list --status failed` shows the errors."
+          - exp_labels: {severity: warning, job: a, agent: "tb::w::new"}
+            exp_annotations:
+              summary: More than 20% of the tasks of tb::w::new fail.
+              description: "`gateway tasks list --status failed` shows the errors."
+          - exp_labels: {severity: warning, job: a, agent: "tb::w::restarted"}
+            exp_annotations:
+              summary: More than 20% of the tasks of tb::w::restarted fail.
+              description: "`gateway tasks list --status failed` shows the errors."
+      - {alertname: AetherTasksRetrying, eval_time: 22m}
+      - alertname: AetherTasksRetrying
+        eval_time: 27m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a, agent: "tb::w::retrying"}
+            exp_annotations:
+              summary: Most attempts of the tasks of tb::w::retrying fail.
+              description: "`gateway tasks list --status queued` shows the errors of the tasks that wait for their next attempt."
+      - {alertname: AetherLaunchesFailing, eval_time: 24m}
+      - alertname: AetherLaunchesFailing
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a, agent: "tb::w::broken"}
+            exp_annotations:
+              summary: The launches of tb::w::broken fail.
+              description: "`gateway status` names the addresses, and the command that shows the cause."
+      - {alertname: AetherWorkUnserved, eval_time: 30m}
+      - alertname: AetherWorkUnserved
+        eval_time: 31m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a, agent: "tb::w::broken"}
+            exp_annotations:
+              summary: Work waits for tb::w::broken, which has neither a worker nor a launcher.
+              description: "`gateway status` names the address. Start its worker, or the launcher, host or orchestrator that runs it."

@@ -57,8 +57,9 @@ repair_cookie() {
 # The broker never syncs a stream, but the kernel syncs each write to a file with the attribute S.
 sync_each_write() {
 	local probe listing
-	chattr -R +S "$data" || return
-	# btrfs accepts the attribute, but new files do not inherit it.
+	# The probe decides, because the status of chattr misleads both ways: it fails at root's lost+found,
+	# and it succeeds on btrfs, where new files do not inherit the attribute.
+	chattr -R +S "$data"
 	probe=$(mktemp "$data/.sync-probe.XXXXXX") || return
 	listing=$(lsattr "$probe")
 	rm -f "$probe"
