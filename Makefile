@@ -213,6 +213,11 @@ tidy-check:
 fuzz: ## Run each fuzz test for FUZZTIME (10s)
 	@scripts/fuzz.sh $(FUZZTIME)
 
+.PHONY: mutate
+mutate: THEN = ./test/sim/...
+mutate: ## Plant faults in the Go code, and list those that no test catches: SINCE=commit ONLY="path file:line" COUNT=25 SEED=1 THEN=packages
+	@scripts/go.sh run -ldflags=-w ./test/mutate -since '$(SINCE)' -then '$(THEN)' $(if $(COUNT),-count '$(COUNT)') $(if $(SEED),-seed '$(SEED)') $(ONLY)
+
 # Test rings, fair queues and tracked sends against their models: 5 seeds, a million steps each
 .PHONY: model
 model:
@@ -231,6 +236,12 @@ bench-bounds:
 .PHONY: soak
 soak:
 	scripts/go.sh run -C bench . -soak $(or $(MINUTES),30)m
+
+# Serve ever new customers with the template app on two gateways, and check that only their own data grows: CUSTOMERS=12000 MINUTES=9
+.PHONY: year
+year:
+	@AETHER_TEST_STRICT=1 scripts/go.sh test -tags year -vet=off -ldflags=-w -count=1 -timeout 0 -v -run '^TestAppHasAGoodYear$$' ./test/packages \
+		-year.customers $(or $(CUSTOMERS),12000) -year.length $(or $(MINUTES),9)m
 
 # Print and check the statements, rows, blocks and bytes that stored calls cost, with up to ten times CALLS calls
 .PHONY: storage-costs

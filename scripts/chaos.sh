@@ -1,5 +1,5 @@
 #!/bin/sh
-# Injects faults into a deployment under load and checks the clients' history; see docs/internals/chaos.md.
+# Injects faults into a deployment under load and checks the clients' history; see docs/internals/simulation.md.
 # `make chaos` passes MINUTES, SEED, GATEWAYS, NODES and ONLY in the environment. Arguments go
 # to the test, such as -chaos.keep.
 set -eu

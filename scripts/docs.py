@@ -17,6 +17,9 @@ BUILD = Path(".cache/docs")
 PAGES = BUILD / "pages"
 MARKDOWN = BUILD / "markdown"
 INDEX = Path("docs/README.md")
+LAST_SECTION = "\n## Running the examples\n"
+# Former pages that the files of a released `gateway new` name, and their successors.
+MOVED = {"build/application.md": "guide/install.md"}
 GO_REFERENCE = "api/go.md"
 CODE_OR_LINK = re.compile(r"^```.*?^```$|\]\((?P<path>[^)#:\s]+)(?=[)#])", re.S | re.M)
 ENTRY = re.compile(r"^- \[(.+?)\]\((.+?)\).*", re.M)
@@ -122,11 +125,26 @@ def sdk_references() -> str:
     return section + f"- [Go]({GO_REFERENCE})\n- [TypeScript](api/typescript/index.html)\n"
 
 
+def write_redirects(site: Path) -> None:
+    """Keeps the address of each moved page, as HTML and as Markdown."""
+    for former, successor in MOVED.items():
+        if not (PAGES / successor).exists():
+            sys.exit(f"{former} has moved to {successor}, which does not exist")
+        page = site / former
+        target = Path(os.path.relpath(site / successor, page.parent))
+        page.write_text(f"This page has [moved]({target}).\n")
+        html = target.with_suffix(".html")
+        page.with_suffix(".html").write_text(
+            f'<!doctype html><meta http-equiv="refresh" content="0; url={html}">'
+            f'<title>Moved</title>This page has <a href="{html}">moved</a>.\n'
+        )
+
+
 def main() -> None:
     shutil.rmtree(BUILD, ignore_errors=True)
     home = stage(INDEX)
     index = (PAGES / home).read_text()
-    index = index.replace("\n## Internals\n", sdk_references() + "\n## Internals\n")
+    index = index.replace(LAST_SECTION, sdk_references() + LAST_SECTION)
     write(home, index)
     shutil.copy(Path(sys.prefix, "node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js"), PAGES)
     shutil.copy("tools/docs/site.css", PAGES)
@@ -150,6 +168,7 @@ def main() -> None:
     config.write_text(f"{Path('tools/docs/site.yml').read_text()}nav: {json.dumps(navigation)}\n")
     subprocess.run(["zensical", "build", "--strict", "--config-file", config], check=True)
     shutil.copytree(MARKDOWN, BUILD / "site", dirs_exist_ok=True)  # llms.txt links to it.
+    write_redirects(BUILD / "site")
 
 
 if __name__ == "__main__":

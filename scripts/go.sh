@@ -19,7 +19,7 @@ for argument; do
 	# between packages, and the detector would miss synchronisation in it. These share only a
 	# pointer that reading a directory uses.
 	for package in sqlite/lib libc memory; do
-		GOFLAGS="$GOFLAGS -gcflags=modernc.org/$package=-race=false"
+		GOFLAGS="$GOFLAGS '-gcflags=modernc.org/$package=-race=false -dwarf=false'"
 	done
 done
 export GOFLAGS CGO_ENABLED

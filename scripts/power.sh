@@ -12,7 +12,8 @@ fail() {
 
 [ "$(id -u)" = 0 ] || fail "needs root, to mount a disk image"
 
-version=$(sed -n 's/^ *image: rabbitmq://p' docker-compose.yml)
+version=$(sed -n 's/^ *image: rabbitmq:.*:-\(.*\)}$/\1/p' docker-compose.yml)
+version=${RABBITMQ_TAG:-$version}
 rabbitmq=${XDG_CACHE_HOME:-$HOME/.cache}/aether-gateway/rabbitmq-$version
 if ! [ -e "$rabbitmq/.installed" ]; then
 	command -v micromamba >/dev/null || fail "needs micromamba, which fetches RabbitMQ from conda-forge"

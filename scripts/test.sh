@@ -15,6 +15,9 @@ case "$0" in
 *) cd .. ;;
 esac
 
+# Without cached bytecode, each Python process of a test would compile its imports again.
+unset PYTHONDONTWRITEBYTECODE
+
 case "${1:-}" in
 quick | short) ;;
 *)

@@ -21,6 +21,7 @@ var installers = map[string]string{
 	"micromamba": "mamba-org/setup-micromamba",
 	// A script that does not find one of these fetches it with micromamba.
 	"helm": "mamba-org/setup-micromamba",
+	"syft": "mamba-org/setup-micromamba",
 	"weed": "mamba-org/setup-micromamba",
 }
 

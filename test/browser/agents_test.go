@@ -252,6 +252,7 @@ type task struct {
 	Type string `json:"type"`
 	Text string `json:"text"`
 
+	Viewer   string            `json:"viewer"`
 	Metadata map[string]string `json:"metadata"`
 }
 
@@ -260,5 +261,5 @@ func (s *stage) create(ctx context.Context, t task) (id string, err error) {
 	if err != nil {
 		return "", err
 	}
-	return a.c.CreateTask(ctx, client.TaskSpec{For: t.For, Pool: t.Pool, Type: t.Type, Payload: []byte(t.Text), Metadata: t.Metadata})
+	return a.c.CreateTask(ctx, client.TaskSpec{For: t.For, Pool: t.Pool, Type: t.Type, Payload: []byte(t.Text), Viewer: t.Viewer, Metadata: t.Metadata})
 }

@@ -69,7 +69,7 @@ func TestReleasedApplicationsContinue(t *testing.T) {
 	})
 }
 
-// openFixtureKind describes the fixtures dev-NAME and serve-NAME of each release that has the needed features.
+// openFixtureKind describes the fixtures dev-NAME and serve-NAME of each release that has recorded the needed feature.
 type openFixtureKind struct {
 	name  string
 	needs feature
@@ -81,7 +81,7 @@ type openFixtureKind struct {
 // eachOpenFixture starts the current gateway on each fixture of a kind.
 func eachOpenFixture(t *testing.T, kind openFixtureKind, test func(*testing.T, *gateway, openCalls)) {
 	t.Helper()
-	eachRelease(t, kind.needs, func(t *testing.T, r *release) {
+	eachRecorded(t, kind.needs, func(t *testing.T, r *release) {
 		for name, mode := range map[string]fixtureMode{"dev": devFixture, "serve": serveFixture} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()

@@ -54,11 +54,14 @@ func echoServer(uses *atomic.Int64) *mcp.Server {
 	return s
 }
 
+// keySortingRelease is 0.6.0, which sorts the keys of a tool's arguments.
+var keySortingRelease = releases[5]
+
 // The official MCP client is the control. While the approvals are open, the workers and the connector are killed,
 // and those of another version take over.
 func TestToolGetsItsArgumentsAsSent(t *testing.T) {
 	slow(t)
-	released := releases[5].version // 0.6.0, which sorts the keys
+	released := keySortingRelease.version
 	for name, c := range map[string]struct {
 		gateway             version
 		workers, connectors [2]version

@@ -69,23 +69,7 @@ func restoreDirectory(t *testing.T, r *release, path string, by shift) (dir stri
 			try(db.Exec("update "+table+" set data = $1 where entry_offset = $2", data, offset)).or(t)
 		}
 	}
-	if r.has(storedPools) {
-		by.index(t, db)
-	}
-	if r.has(applications) {
-		by.waits(t, db)
-		by.openings(t, db)
-	}
-	if r.has(journals) {
-		by.journals(t, db)
-		by.schedules(t, db)
-	}
-	if r.has(events) {
-		spendToday(t, db)
-	}
-	if r.has(reports) {
-		by.reports(t, db)
-	}
+	by.encodedTimes(t, r, db)
 	return dir
 }
 
@@ -118,23 +102,7 @@ func (s *servers) restorePostgres(t *testing.T, r *release, dump string, by shif
 	by.tables(t, db, `select table_name, column_name from information_schema.columns natural join information_schema.tables
 		where table_schema = 'public' and table_type = 'BASE TABLE' and data_type = 'bigint'
 		and table_name::text not in (select inhrelid::regclass::text from pg_inherits)`)
-	if r.has(storedPools) {
-		by.index(t, db)
-	}
-	if r.has(applications) {
-		by.waits(t, db)
-		by.openings(t, db)
-	}
-	if r.has(journals) {
-		by.journals(t, db)
-		by.schedules(t, db)
-	}
-	if r.has(events) {
-		spendToday(t, db)
-	}
-	if r.has(reports) {
-		by.reports(t, db)
-	}
+	by.encodedTimes(t, r, db)
 }
 
 // streamNames are the streams of a release with default settings.

@@ -14,7 +14,7 @@ import (
 // remedy is the command that each error about an unfinished upgrade must name.
 const remedy = "gateway migrate finalize"
 
-// Gateways of 0.5.0 know no triggers, exclusive calls or call.send. Those therefore wait while such a gateway
+// Gateways of 0.5.0 know no triggers, exclusive calls, call.send or viewers. Those therefore wait while such a gateway
 // could still use the database.
 func TestEventsWaitForTheFinalisation(t *testing.T) {
 	slow(t)
@@ -37,12 +37,14 @@ func TestEventsWaitForTheFinalisation(t *testing.T) {
 		}
 	}
 	g.expectSendNeedsFinalize(t)
+	g.expectTaskOptionsRefused(t)
 	triggered := func() int { return len(g.list(t, "calls list --to "+poolOf("clerk"))) }
 	equal(t, "calls before the finalisation", triggered(), 0)
 
 	try(command(t, program, env, "migrate", "finalize")).or(t)
 	testwait.Eventually(t, "the trigger makes a call of the earlier event", func() bool { return triggered() == 1 })
 	testwait.Eventually(t, "call.send works", func() bool { return g.sendFromAHandler(t) == nil })
+	expectTaskOptionsWork(t, g, g)
 }
 
 func TestSendFromAHandlerOnReleasedGateways(t *testing.T) {

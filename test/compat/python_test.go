@@ -15,7 +15,7 @@ const (
 
 func pythonEnv(t *testing.T, v version) []string {
 	t.Helper()
-	return []string{"PYTHONDONTWRITEBYTECODE=1", pythonPath(t, v)}
+	return []string{pythonPath(t, v)}
 }
 
 func pythonPath(t *testing.T, v version) string {

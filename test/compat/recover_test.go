@@ -7,10 +7,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 )
 
-// Release 0.7.0 cannot recover broadcasts, so the SDK reports the gaps.
+// Releases before 0.8.0 cannot recover broadcasts, so the SDK reports the gaps.
 func TestRecoverReportsGapsOnAnEarlierRelease(t *testing.T) {
 	slow(t)
-	g := startDev(t, try(newest().gateway()).or(t), t.TempDir())
+	eachProgramWithout(t, recovery, expectGapsAfterAReconnect)
+}
+
+func expectGapsAfterAReconnect(t *testing.T, r *release) {
+	g := startDev(t, try(r.gateway()).or(t), t.TempDir())
 	link := faultproxy.New(t, g.grpc)
 	g.grpc = link.Addr()
 	o := client.Options{Identity: client.User("ann", "main"), Workspace: workspace, Token: g.token(t, userClaims("ann")), Recover: true}

@@ -33,6 +33,14 @@ const (
 	events
 	// reports: the stored last report of a task, report timeouts, and launchers with a pattern.
 	reports
+	// viewers: a task's viewer, private report and message about its end, and the last errors of retries.
+	viewers
+	// recovery: a client that reconnects gets the broadcasts that it has missed.
+	recovery
+	// appTemplate: `gateway new --template app`.
+	appTemplate
+	// sdkSource: the program embeds the source of the Go SDK.
+	sdkSource
 )
 
 // releases lists every release, oldest first.
@@ -44,6 +52,8 @@ var releases = []*release{
 	newRelease("0.5.0", "f1d728070c65c5026233b80bf7fefc3080d73c07", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers),
 	newRelease("0.6.0", "5f081fb814ab2bc77a352f09949b27c7f51ce488", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers|events),
 	newRelease("0.7.0", "63d713e03278b46f86d9020889e7d5045ef03b0e", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers|events|reports),
+	newRelease("0.8.0", "ad64a26920771fd5682a7991b33f33c04a2fc337", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers|events|reports|viewers|recovery|appTemplate).
+		storingUnchanged(applications | journals | strictHandlers | events | reports),
 }
 
 // newest is the release whose files -update records. Those of the others never change.
@@ -79,6 +89,8 @@ type release struct {
 	version
 	name, commit string
 	features     feature
+	// unchanged are the features whose data it stores as the previous release does. It has no fixtures of them.
+	unchanged feature
 	// client returns the path of oldclient, built with the release's Go SDK.
 	client func() (string, error)
 	// goAPI returns the path of the release's export data for apidiff.
@@ -104,6 +116,11 @@ func newRelease(name, commit string, features feature) *release {
 	return r
 }
 
+func (r *release) storingUnchanged(features feature) *release {
+	r.unchanged = features
+	return r
+}
+
 func (r *release) has(f feature) bool { return r.features&f == f }
 
 // file returns the path of one of the release's files in testdata.
@@ -112,8 +129,19 @@ func (r *release) file(name string) string { return filepath.Join("testdata", r.
 // eachRelease runs a parallel subtest for each release that has the features.
 func eachRelease(t *testing.T, with feature, test func(t *testing.T, r *release)) {
 	t.Helper()
+	eachMatching(t, func(r *release) bool { return r.has(with) }, test)
+}
+
+// eachRecorded is [eachRelease] for the releases that have a fixture of a feature.
+func eachRecorded(t *testing.T, of feature, test func(t *testing.T, r *release)) {
+	t.Helper()
+	eachMatching(t, func(r *release) bool { return r.has(of) && r.unchanged&of == 0 }, test)
+}
+
+func eachMatching(t *testing.T, matches func(*release) bool, test func(t *testing.T, r *release)) {
+	t.Helper()
 	for _, r := range releases {
-		if r.has(with) {
+		if matches(r) {
 			t.Run(r.name, func(t *testing.T) {
 				t.Parallel()
 				test(t, r)
@@ -143,6 +171,12 @@ func eachProgram(t *testing.T, with feature, test func(t *testing.T, r *release)
 	})
 }
 
+// eachProgramWithout is [eachProgram] for the releases that lack a feature.
+func eachProgramWithout(t *testing.T, lacking feature, test func(t *testing.T, r *release)) {
+	t.Helper()
+	eachMatching(t, func(r *release) bool { return !r.has(lacking) && r.runsPrograms() }, test)
+}
+
 func (r *release) extract() (string, error) {
 	dir := filepath.Join(scratch, r.name)
 	paths := []string{"go.mod", "go.sum", "client", "cmd", "gen", "internal", "migrations", "proto", "web/sdk"}
@@ -151,6 +185,9 @@ func (r *release) extract() (string, error) {
 	}
 	if r.has(events) {
 		paths = append(paths, "examples") // the templates of `gateway new`
+	}
+	if r.has(sdkSource) {
+		paths = append(paths, "sdksource.go", "LICENSE")
 	}
 	if source := os.Getenv(releaseVariable); source != "" {
 		return dir, copyPaths(dir, filepath.Join(source, r.name), paths...)

@@ -63,9 +63,10 @@ func TestTwoReleasesSideBySide(t *testing.T) {
 	if migrates {
 		r.expectRefusal(r.next, "earlier release is running", "migrate", "finalize")
 	}
-	for _, g := range r.gateways {
+	// The features of the release do not wait for the finalisation of a later schema.
+	for i, g := range r.gateways {
 		check(t, g.sendFromAHandler(t))
-		r.expectTaskOptionsRefused(g)
+		expectTaskOptionsWork(t, g, r.gateways[1-i])
 	}
 	r.replace(1, r.next, "the second upgrade")
 	r.replace(0, r.previous, "the first rollback")
@@ -79,7 +80,7 @@ func TestTwoReleasesSideBySide(t *testing.T) {
 	}
 	r.goOn("the finalisation")
 	check(t, r.gateways[0].sendFromAHandler(t))
-	r.expectTaskOptionsWork()
+	expectTaskOptionsWork(t, r.gateways[0], r.gateways[1])
 	r.traffic.finish()
 	finishApplications()
 }

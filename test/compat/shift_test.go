@@ -55,6 +55,31 @@ func (s shift) tables(t *testing.T, db *sql.DB, columns string) {
 	try(db.Exec(updates)).or(t)
 }
 
+// encodedTimes shifts the times that a release stores inside other values. It follows the tables and the log.
+func (s shift) encodedTimes(t *testing.T, r *release, db *sql.DB) {
+	t.Helper()
+	if r.has(storedPools) {
+		s.index(t, db)
+	}
+	if r.has(applications) {
+		s.waits(t, db)
+		s.openings(t, db)
+	}
+	if r.has(journals) {
+		s.journals(t, db)
+		s.schedules(t, db)
+	}
+	if r.has(events) {
+		spendToday(t, db)
+	}
+	if r.has(reports) {
+		s.reports(t, db)
+	}
+	if r.has(viewers) {
+		s.privateReports(t, db)
+	}
+}
+
 var jsonTime = regexp.MustCompile(`":\d{13}\b`)
 
 // waits shifts the ends of sleeps and questions, which a release stores in JSON.
@@ -100,6 +125,15 @@ func (s shift) reports(t *testing.T, db *sql.DB) {
 	}
 	for id, since := range pairs[string, int64](t, db, "select id, silent_since from tasks where silent_since <> ''") {
 		try(db.Exec("update tasks set silent_since = $1 where id = $2", fmt.Sprint(s.number(since)), id)).or(t)
+	}
+}
+
+// privateReports shifts the time in each report that has a recipient.
+func (s shift) privateReports(t *testing.T, db *sql.DB) {
+	t.Helper()
+	for id, report := range pairs[string, []byte](t, db, "select task_id, report from private_reports") {
+		s.message(report)
+		try(db.Exec("update private_reports set report = $1 where task_id = $2", report, id)).or(t)
 	}
 }
 

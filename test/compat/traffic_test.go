@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"net/http"
 	"strconv"
 	"strings"
 	"sync"
@@ -178,10 +179,19 @@ func (tr *traffic) approve(c *client.Client, request string) error {
 
 // schedule has a gateway store a call for the near future, when other gateways may be running.
 func (tr *traffic) schedule(g *gateway) {
-	at := time.Now().Add(5 * time.Second)
-	name := fmt.Sprint("schedule-", at.UnixNano())
+	name := fmt.Sprint("schedule-", time.Now().UnixNano())
 	tr.count(tr.wanted, name)
-	g.putSchedule(tr.t, name, fmt.Sprintf(`{"at": %q, "call": {"to": "busy", "text": %q}}`, at.Format(time.RFC3339Nano), name))
+	for lead := 5 * time.Second; ; lead *= 2 {
+		at := time.Now().Add(lead).Truncate(time.Millisecond)
+		definition := fmt.Sprintf(`{"at": %q, "call": {"to": "busy", "text": %q}}`, at.Format(time.RFC3339Nano), name)
+		status, body := g.asCaller(tr.t, "PUT", apiPath+"/schedules/"+name, "", definition)
+		if status == http.StatusOK {
+			return
+		}
+		if status != http.StatusBadRequest || time.Now().Before(at) { // on a slow machine, the time can pass during the request
+			tr.t.Fatalf("schedule %s: %d %s", name, status, body)
+		}
+	}
 }
 
 // await waits for a condition on the counts, and ends the test if a client has failed.

@@ -17,7 +17,7 @@ func TestPackagesCarryOneUnreleasedVersion(t *testing.T) {
 		}
 		return string(data)
 	}
-	field := regexp.MustCompile(`version[_" :=]+(\d[^"\s]*)`)
+	field := regexp.MustCompile(`(?:version|Release)[_" :=]+(\d[^"\s]*)`)
 	version := func(file string) string {
 		found := field.FindStringSubmatch(read(file))
 		if found == nil {
@@ -28,6 +28,7 @@ func TestPackagesCarryOneUnreleasedVersion(t *testing.T) {
 	want := version("sdk/python/src/aether/_version.py")
 	for _, file := range []string{
 		"package.json", "web/sdk/package.json", "web/sdk/src/version.ts", "web/console/package.json", "deploy/helm/aether-gateway/Chart.yaml",
+		"internal/base/version/version.go",
 	} {
 		if got := version(file); got != want {
 			t.Errorf("%s has version %s, and the Python package %s", file, got, want)

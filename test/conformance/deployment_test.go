@@ -64,8 +64,8 @@ func (d *deployment) operate(t *testing.T, args ...string) string {
 }
 
 // token returns a token for an identity in a workspace.
-func (d *deployment) token(t *testing.T, identity, workspace string, expires time.Time) string {
-	c := auth.Claims{Workspaces: []string{workspace}, IssuedAt: time.Now(), ExpiresAt: expires}
+func (d *deployment) token(t *testing.T, identity, workspace string, expires time.Time, roles ...string) string {
+	c := auth.Claims{Workspaces: []string{workspace}, IssuedAt: time.Now(), ExpiresAt: expires, Roles: roles}
 	switch part := strings.Split(identity, "::"); part[0] {
 	case "ag":
 		c.Kind, c.Impl, c.Spec = auth.KindAgent, part[2], append(part, "*")[3]

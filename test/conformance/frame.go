@@ -31,7 +31,13 @@ type Frame struct {
 	Concurrency int      `json:"concurrency,omitempty"`
 	Unordered   bool     `json:"unordered,omitempty"`
 	MaxTasks    int      `json:"maxTasks,omitempty"`
+	InOrder     bool     `json:"inOrder,omitempty"`
+	// ExplicitAcks is only for the options that "connect" must reject.
+	ExplicitAcks bool `json:"explicitAcks,omitempty"`
+	// Roles are those of the client's token or, in an event, those that a handler sees.
+	Roles []string `json:"roles,omitempty"`
 
+	// A handler that gets the Text "relay:OP,REST" only passes "relay:REST" to its own address. OP is send, createTask or call.
 	To       string            `json:"to,omitempty"`
 	Source   string            `json:"source,omitempty"`
 	Text     string            `json:"text,omitempty"`
@@ -46,6 +52,7 @@ type Frame struct {
 	Duplicate   bool   `json:"duplicate,omitempty"`
 	NoConsumers bool   `json:"noConsumers,omitempty"`
 	// Outcome is that of a receipt. In "finish" it is empty, "fail", "drop", "ask", "panic" or "exit".
+	// It can also be "deadLetter", or "wrappedDrop" for a drop with a text that the handler has not chosen.
 	Outcome string `json:"outcome,omitempty"`
 	DelayMs int    `json:"delayMs,omitempty"`
 	// Attempt is the number of an attempt or, in a command, the maximum.
@@ -63,7 +70,8 @@ type Frame struct {
 	TaskHandler bool `json:"taskHandler,omitempty"`
 	// LastReport is a report's summary. It is also the whole result of "lastReport", which gets a task.
 	LastReport string `json:"lastReport,omitempty"`
-	// The next three are options of "createTask", as is Kind, the type. Viewer and Notify are in a task's result too.
+	// The next four are options of "createTask", as is Kind, the type. All but the timeout are in a task's result too.
+	StartAtMs       int64  `json:"startAtMs,omitempty"`
 	ReportTimeoutMs int    `json:"reportTimeoutMs,omitempty"`
 	Viewer          string `json:"viewer,omitempty"`
 	Notify          bool   `json:"notify,omitempty"`
@@ -133,6 +141,7 @@ type Frame struct {
 	//
 	//	raise       raises an ordinary error with Text.
 	//	compensate  performs Script. After the error of a "raise" or a step it performs Next, and raises that error again.
+	//	cleanUp     is "compensate" for any error, such as a drop.
 	//	version     writes the call's version.
 	//	ask         has Key, and expires after DelayMs.
 	//	sleep       has Key.

@@ -89,7 +89,7 @@ func (w *world) newPeer(d *driver, first int, options *Frame) *peer {
 		}
 	}
 	if options.TaskToken == "" && !options.TokenSource {
-		options.Token = w.deployment.token(w.T, options.Identity, w.ws, time.Now().Add(time.Hour))
+		options.Token = w.deployment.token(w.T, options.Identity, w.ws, time.Now().Add(time.Hour), options.Roles...)
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()

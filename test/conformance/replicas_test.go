@@ -52,11 +52,15 @@ func callersTakeTurns(w *world) {
 	running := worker.next("call")
 	call := bob.do("call", Frame{To: w.pool(), Text: "urgent"})
 	bob.wantQueued(call, "busy")
-	for _, want := range []string{"urgent", "batch2 ", "batch3 "} {
+	// Each gateway keeps its own order of the callers, so either may give Ann one more turn before Bob's.
+	var started []string
+	for range 3 {
 		worker.finish(running)
 		running = worker.next("call")
-		equal(w.T, "the next call", running.Text, want)
+		started = append(started, running.Text)
 	}
+	ofAnn := slices.DeleteFunc(started, func(text string) bool { return text == "urgent" })
+	equal(w.T, "the next three calls, without Bob's", ofAnn, []string{"batch2 ", "batch3 "})
 }
 
 // backlogDelaysNoOtherUser queues 2,000 calls of one user through both gateways, for a pool with a

@@ -22,8 +22,9 @@ const (
 	handled = "handled"
 	stopped = "stopped"
 	// Of a worker:
-	began    = "began"
-	finished = "finished"
+	connected = "connected" // its Task names the launcher
+	began     = "began"
+	finished  = "finished"
 	// Of a viewer:
 	viewed = "viewed"
 )

@@ -17,8 +17,14 @@ func TestMain(m *testing.M) {
 		err = runCreator()
 	case len(os.Args) == 4 && os.Args[1] == workers:
 		err = runWorker(os.Args[2], os.Args[3])
+	case len(os.Args) == 3 && os.Args[1] == converters:
+		err = runConverter(os.Args[2])
+	case len(os.Args) == 2 && os.Args[1] == reminders:
+		err = runReminder()
+	case len(os.Args) == 2 && os.Args[1] == accounts:
+		err = runAccounts()
 	default:
-		testtier.Parallel(2)
+		testtier.Parallel(4)
 		os.Exit(testservices.Main(m))
 	}
 	if err != nil {

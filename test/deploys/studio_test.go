@@ -34,7 +34,8 @@ type studio struct {
 	clients   sync.WaitGroup
 }
 
-func newStudio(t *testing.T, brokerURL string, settings ...string) *studio {
+// newEmptyStudio starts the gateways, without clients.
+func newEmptyStudio(t *testing.T, brokerURL string, settings ...string) *studio {
 	s := &studio{t: t, viewers: map[string]*client.Client{}}
 	s.Deployment = testgateway.New(t, "AETHER_RABBITMQ_STREAM_URL="+brokerURL,
 		"AETHER_POSTGRES_URL="+testservices.Postgres(t).URL(), "AETHER_REDIS_URL="+testservices.Redis(t).URL()).With(settings...)
@@ -43,6 +44,11 @@ func newStudio(t *testing.T, brokerURL string, settings ...string) *studio {
 	testgateway.StartAll(t, s.gateways...)
 	s.gateways[0].Operator(t).Run(t, "workspace", "create", workspace, "--timeout", "1m")
 	t.Cleanup(s.clients.Wait)
+	return s
+}
+
+func newStudio(t *testing.T, brokerURL string, settings ...string) *studio {
+	s := newEmptyStudio(t, brokerURL, settings...)
 	s.launch(0, creators, []string{"--as", creatorAddress("*"), "--idle", "500ms"})
 	for i := range s.gateways {
 		s.launchWorkers(i)
@@ -69,6 +75,39 @@ func (s *studio) launch(i int, implementation string, flags []string, args ...st
 func (s *studio) launchWorkers(i int) {
 	slots := testtier.Size(3, client.DefaultMaxTasks)
 	s.launchers[i] = s.launch(i, workers, []string{"--as", "tb::" + workspace + "::" + workers}, fmt.Sprint(i), fmt.Sprint(slots))
+}
+
+// connect returns the client of an agent that runs in the test's process.
+func (s *studio) connect(implementation, specifier string, handler func(context.Context, *client.TaskRun) error) *client.Client {
+	c, err := client.Connect(s.t.Context(), client.Options{
+		Addr: s.gateways[0].GRPC, Others: []string{s.gateways[1].GRPC}, Identity: client.Agent(workspace, implementation, specifier), TaskHandler: handler,
+		Token: s.Token(s.t, auth.Claims{Kind: auth.KindAgent, Workspaces: []string{workspace}, Impl: implementation, Spec: specifier}),
+	})
+	must(s.t, err)
+	s.t.Cleanup(func() { _ = c.Close(s.t.Context()) })
+	return c
+}
+
+// wantOneRunEach waits for the end of a creator's tasks. Each must complete after one run.
+func (s *studio) wantOneRunEach(creator *client.Client, ids []string) {
+	for _, id := range ids {
+		task, err := creator.Task(s.t.Context(), id)
+		if err == nil && !task.Status.Over() {
+			s.await("the end of task "+id, func(diary) bool {
+				task, err = creator.Task(s.t.Context(), id)
+				return err != nil || task.Status.Over()
+			})
+		}
+		if err != nil || task.Status != client.TaskCompleted {
+			s.t.Fatalf("the task is %+v, %v", task, err)
+		}
+	}
+	d := readDiary(s.t, s.Dir)
+	for _, id := range ids {
+		if runs := d[began][id]; len(runs) != 1 {
+			s.t.Errorf("task %s ran %d times: %+v", id, len(runs), runs)
+		}
+	}
 }
 
 // order sends jobs in the background. Each user has a creator for each batch.

@@ -11,15 +11,16 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// small configures 2 MB of log retention and a gateway cache of 1 MB.
+// small configures 2 MB of log retention and a gateway cache of 1 MB. Without an age limit, the messages of closed
+// windows get no copies.
 var small = []string{
-	"AETHER_STREAMS_PARTITIONS=1", "AETHER_STREAMS_RECENT_BYTES=1MiB",
+	"AETHER_STREAMS_PARTITIONS=1", "AETHER_STREAMS_RECENT_BYTES=1MiB", "AETHER_STREAMS_RETENTION_MAX_AGE=0",
 	"AETHER_STREAMS_RETENTION_MAX_BYTES=2MiB", "AETHER_STREAMS_SEGMENT_BYTES=512KiB",
 }
 
 func TestDevRetention(t *testing.T) {
 	t.Parallel()
-	testRetention(t, startDev(t, small[:3]...))
+	testRetention(t, startDev(t, small[:4]...))
 }
 
 func TestServeRetention(t *testing.T) {
@@ -31,8 +32,8 @@ func TestServeRetention(t *testing.T) {
 // missed nothing gets none, whether it was offline, connected or new.
 func testRetention(t *testing.T, g *gateway) {
 	const ws = "retention"
-	sender, filler := connect(t, g, user(ws, "w", ws)), connect(t, g, user(ws, "filler", ws))
-	loses, away, idle := agent(ws, "i", "loses"), agent(ws, "i", "away"), agent(ws, "i", "idle")
+	sender, filler := connect(t, g, agent(ws, "i", "sender")), connect(t, g, user(ws, "filler", ws))
+	loses, away, idle := user(ws, "loses", ws), agent(ws, "i", "away"), agent(ws, "i", "idle")
 	for _, id := range []identity{away, idle} {
 		p := connect(t, g, id, client(0))
 		sender.stored(id.name, "done")
@@ -43,7 +44,7 @@ func testRetention(t *testing.T, g *gateway) {
 	sender.stored(loses.name, numbered("lost", 1, 5)...)
 	probes := make([]identity, 120)
 	for i := range probes {
-		probes[i] = agent(ws, "probe", fmt.Sprint(i))
+		probes[i] = user(ws, fmt.Sprint("probe", i), ws)
 		sender.stored(probes[i].name, "lost")
 	}
 

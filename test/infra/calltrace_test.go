@@ -79,7 +79,9 @@ func TestTreeIsOneTrace(t *testing.T) {
 	a.stop()
 	b.stop()
 
-	spans := slices.DeleteFunc(sink.received(), func(s *tracev1.Span) bool { return strings.HasPrefix(s.GetName(), "aether.") })
+	spans := slices.DeleteFunc(sink.received(), func(s *tracev1.Span) bool {
+		return strings.HasPrefix(s.GetName(), "aether.") || strings.HasPrefix(s.GetName(), "launch ") // a replica may start before its call
+	})
 	const root, child, grandchild = "invoke_agent planner", "invoke_agent planner/invoke_agent researcher", "/invoke_agent librarian"
 	want := []string{
 		root, child, child + grandchild, child + grandchild + "/step fetch", child + "/step search",

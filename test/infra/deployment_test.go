@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -25,6 +26,8 @@ const workspace = "w"
 type deployment struct {
 	testgateway.Deployment
 	t *testing.T
+	// flags apply to each command of run.
+	flags []string
 }
 
 // deploy returns a deployment with a database and a virtual host of its own, unless env names others.
@@ -44,13 +47,17 @@ func deploy(t *testing.T, env ...string) *deployment {
 
 // with returns the deployment with further or other settings.
 func (d *deployment) with(env ...string) *deployment {
-	return &deployment{t: d.t, Deployment: d.With(env...)}
+	return &deployment{t: d.t, Deployment: d.With(env...), flags: d.flags}
 }
 
 // run runs a command of the gateway, which must exit with the given code, and returns its output.
 func (d *deployment) run(code int, args ...string) string {
 	d.t.Helper()
-	return d.Expect(d.t, code, args...)
+	end := slices.Index(args, "--")
+	if end < 0 {
+		end = len(args)
+	}
+	return d.Expect(d.t, code, slices.Concat(args[:end], d.flags, args[end:])...)
 }
 
 // wantRefusal checks that serve exits at its start, and that both it and doctor name the cause.
@@ -144,7 +151,9 @@ func (d *deployment) token(c auth.Claims) string {
 
 // operator returns the deployment as an operator's commands reach it through one gateway.
 func (d *deployment) operator(g *gateway) *deployment {
-	return d.with("AETHER_ADDR="+g.GRPC, "AETHER_TOKEN="+d.token(auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}}))
+	operator := d.with("AETHER_ADDR="+g.GRPC, "AETHER_TOKEN="+d.token(auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}}))
+	operator.flags = []string{"--timeout", testtier.HangGuard.String()}
+	return operator
 }
 
 // agent connects an agent through the first address that works.

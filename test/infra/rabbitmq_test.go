@@ -101,6 +101,9 @@ func TestBrokerAlarmIsNamed(t *testing.T) {
 	g.awaitReadiness(http.StatusServiceUnavailable, cause)
 	wantText(t, "the log", g.Output(), cause)
 	wantText(t, "the report of doctor", d.run(1, "doctor"), cause)
+	for _, advice := range []string{"do not restart the gateways", "rabbitmqctl set_policy", `"max-length-bytes`, "to the same size"} {
+		g.awaitReadiness(http.StatusServiceUnavailable, advice)
+	}
 	broker.DiskAlarm(false)
 	g.awaitReady()
 	exchange(t, sender, receiver, "after the alarm")

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -19,7 +20,7 @@ import (
 // createKey returns a new API key for the workspace.
 func (d *deployment) createKey(name string, flags ...string) string {
 	d.t.Helper()
-	return d.Run(d.t, append([]string{"key", "create", "--name", name, "--workspace", workspace}, flags...)...)
+	return d.Run(d.t, slices.Concat([]string{"key", "create", "--name", name, "--workspace", workspace}, flags, d.flags)...)
 }
 
 // addUser gives a user an API key, a call, a key, and two each of grants, files and dead letters.

@@ -5,12 +5,16 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// runApp runs the commands of docs/build/application.md.
+// runApp runs the commands of the README of the template app.
 func runApp(t *testing.T, p project) {
 	t.Run("make run", func(t *testing.T) { useAppInBrowser(t, p) })
-	t.Run("go test", func(t *testing.T) { run(t, p.dir, p.env, "go", "test", "-vet=off") })
+	t.Run("go test", func(t *testing.T) {
+		testtier.OnlyLong(t, "TestTheGuideLeadsToProduction")
+		run(t, p.dir, p.env, "go", "test", "-vet=off")
+	})
 }
 
 func useAppInBrowser(t *testing.T, p project) {

@@ -8,10 +8,7 @@ import (
 	"testing"
 )
 
-const (
-	projectGuide = root + "/docs/build/chat.md"
-	launchGuide  = root + "/docs/build/companies.md"
-)
+const shopGuide = root + "/docs/build/chat.md"
 
 func read(t *testing.T, path string) string {
 	t.Helper()
@@ -20,15 +17,28 @@ func read(t *testing.T, path string) string {
 	return string(text)
 }
 
-// codeBlocks returns a page's blocks of one language. The Python SDK's tests run the last two sections of the launch guide.
-func codeBlocks(t *testing.T, path, language string) (blocks []string) {
+// codeBlocks returns a page's blocks of one language.
+func codeBlocks(t *testing.T, path, language string) []string {
 	t.Helper()
-	page, _, _ := strings.Cut(read(t, path), "\n## Choosing approvers with a function\n")
+	return blocksIn(t, path, read(t, path), language)
+}
+
+// shopBlocks returns the blocks of one language in a section of the shop's guide.
+// The Python SDK's tests run the sections on approver functions and on the backend.
+func shopBlocks(t *testing.T, heading, language string) []string {
+	t.Helper()
+	_, section, _ := strings.Cut(read(t, shopGuide), "\n## "+heading+"\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	return blocksIn(t, heading, section, language)
+}
+
+func blocksIn(t *testing.T, name, page, language string) (blocks []string) {
+	t.Helper()
 	for _, match := range regexp.MustCompile("(?s)```"+language+"\n(.*?)```").FindAllStringSubmatch(page, -1) {
 		blocks = append(blocks, match[1])
 	}
 	if len(blocks) == 0 {
-		t.Fatalf("%s has no block of %s", path, language)
+		t.Fatalf("%s has no block of %s", name, language)
 	}
 	return blocks
 }
@@ -36,15 +46,15 @@ func codeBlocks(t *testing.T, path, language string) (blocks []string) {
 func TestGuidesQuoteTheShop(t *testing.T) {
 	t.Parallel()
 	words := func(text string) string { return strings.Join(strings.Fields(text), " ") }
-	for _, quote := range []struct{ page, language, file string }{
-		{projectGuide, "python", "assistant.py"},
-		{projectGuide, "yaml", "gateway.yaml"},
-		{projectGuide, "tsx", "web/chat.tsx"},
-		{launchGuide, "toml", "companies.toml"},
+	for _, quote := range []struct{ heading, language, file string }{
+		{"How it works", "python", "assistant.py"},
+		{"How it works", "yaml", "gateway.yaml"},
+		{"The chat page", "tsx", "web/chat.tsx"},
+		{"Companies and people", "toml", "companies.toml"},
 	} {
-		for _, block := range codeBlocks(t, quote.page, quote.language) {
+		for _, block := range shopBlocks(t, quote.heading, quote.language) {
 			if !strings.Contains(words(read(t, root+"/examples/shop/"+quote.file)), words(block)) {
-				t.Errorf("%s lacks this block of %s:\n%s", quote.file, quote.page, block)
+				t.Errorf("%s lacks this block of %s:\n%s", quote.file, quote.heading, block)
 			}
 		}
 	}
@@ -83,10 +93,10 @@ func replaceShop(t *testing.T, p project) {
 func launchAsInTheGuide(t *testing.T, p project) {
 	t.Helper()
 	file := filepath.Join(p.dir, "gateway.yaml")
-	must(t, os.WriteFile(file, []byte(read(t, file)+codeBlocks(t, launchGuide, "yaml")[0]), 0o600))
+	must(t, os.WriteFile(file, []byte(read(t, file)+shopBlocks(t, "Launching on one server", "yaml")[0]), 0o600))
 	p.serve(t, "serve", appIsReady)
 	script := ""
-	for _, block := range codeBlocks(t, launchGuide, "sh") {
+	for _, block := range shopBlocks(t, "Launching on one server", "sh") {
 		if strings.HasPrefix(block, ".venv/") {
 			script += strings.ReplaceAll(block, "127.0.0.1:8080", p.httpAddr)
 		}

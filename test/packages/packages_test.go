@@ -164,9 +164,7 @@ func TestInstalledPackagesRunACall(t *testing.T) {
 			t.Errorf("the version is %q", version)
 		}
 		runCalls(t, gateway, agent)
-		app := newProject(t, gateway, bin, "app")
-		app.env = append(app.env, env...)
-		runApp(t, app)
+		runApp(t, newProject(t, gateway, bin, "app"))
 	})
 
 	t.Run("make dist", func(t *testing.T) {
@@ -182,7 +180,7 @@ func TestInstalledPackagesRunACall(t *testing.T) {
 				t.Errorf("want %d files that end in %s:\n%s", want, suffix, checked)
 			}
 		}
-		t.Run("wheels", func(t *testing.T) { runReadmeFromWheels(t, dist) })
+		t.Run("wheels", func(t *testing.T) { runRefundFromWheels(t, dist) })
 		t.Run("npm archive", func(t *testing.T) { importNpmArchive(t, dist) })
 		name := "aether-gateway_" + tag + "_" + strings.ReplaceAll(host, "/", "_")
 		run(t, dist, nil, "tar", "-xzf", name+".tar.gz")

@@ -17,23 +17,23 @@ import (
 
 // project is a directory that gateway new has written, with free ports in its environment.
 type project struct {
-	dir, httpAddr string
-	env           []string
+	dir, grpcAddr, httpAddr string
+	env                     []string
 }
 
 // newProject writes a project. Below the long tier, it borrows the checkout's third-party packages.
 func newProject(t *testing.T, gateway, dist, template string) project {
 	t.Helper()
-	p := project{dir: shortTempDir(t), httpAddr: testservices.FreeAddr(t)}
+	p := project{dir: shortTempDir(t), grpcAddr: testservices.FreeAddr(t), httpAddr: testservices.FreeAddr(t)}
 	p.env = []string{
-		"AETHER_GRPC_ADDR=" + testservices.FreeAddr(t), "AETHER_HTTP_ADDR=" + p.httpAddr, "AETHER_OPS_ADDR=off", "PORT=0",
+		"AETHER_GRPC_ADDR=" + p.grpcAddr, "AETHER_HTTP_ADDR=" + p.httpAddr, "AETHER_OPS_ADDR=off", "PORT=0",
 		"MAKEFLAGS=", "PYTHONPATH=", "PYTHONDONTWRITEBYTECODE=", "MODEL=", "OPENAI_BASE_URL=", "OPENAI_API_KEY=", "ANTHROPIC_API_KEY=",
 	}
 	run(t, dist, nil, gateway, "new", p.dir, "--template", template)
 	if testtier.Long() {
 		return p
 	}
-	p.env = append(p.env, "PIP_NO_INDEX=1", "PYTEST_DISABLE_PLUGIN_AUTOLOAD=1", "GOPROXY=off", "GOSUMDB=off")
+	p.env = append(p.env, "PIP_NO_INDEX=1", "PYTEST_DISABLE_PLUGIN_AUTOLOAD=1", "GOPROXY=off", "GOSUMDB=off", cheapGoFlags())
 	if template == "python" {
 		newVirtualEnvironment(t, p.dir)
 	}
@@ -44,6 +44,11 @@ func newProject(t *testing.T, gateway, dist, template string) project {
 		run(t, p.dir, nil, "sh", "-c", "tar -xzf packages/*.tgz && mv package node_modules/@aether-gateway/sdk && touch node_modules/.installed")
 	}
 	return p
+}
+
+// cheapGoFlags keeps a project's go test from vetting all its dependencies, and its linker from writing debug information.
+func cheapGoFlags() string {
+	return "GOFLAGS=" + os.Getenv("GOFLAGS") + " -vet=off -ldflags=-w"
 }
 
 // serve runs a target of make until the test ends, and stops it as Ctrl-C would. It returns the

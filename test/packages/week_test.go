@@ -44,46 +44,41 @@ func TestAppSurvivesABadWeek(t *testing.T) {
 
 const quotaSetting = "AETHER_LIMITS_STORED_BYTES_PER_WORKSPACE="
 
-// appDeployment is the template, deployed as docs/build/application.md describes it.
+// appDeployment is the template, deployed as docs/guide/deploy.md describes it.
 type appDeployment struct {
 	project
 	url      string
 	broker   *testservices.Broker
+	database *testservices.Database
+	redis    *testservices.RedisServer
 	gateways []*testgateway.Gateway
+	opsAddrs []string
 	balancer *testgateway.Balancer
 	operator testgateway.Deployment
 	// parts has the latest process of each target of make.
 	parts map[string]*testservices.Child
 }
 
-// newAppFromCheckout writes the project with a checkout's bin/gateway.
-func newAppFromCheckout(t *testing.T) project {
-	checkout := t.TempDir()
-	for _, name := range []string{"go.mod", "client", "gen", "internal"} {
-		source, err := filepath.Abs(filepath.Join(root, name))
-		must(t, err)
-		must(t, os.Symlink(source, filepath.Join(checkout, name)))
-	}
-	run(t, checkout, nil, "sh", "-c", `mkdir bin && cp "$0" bin/gateway`, testservices.Gateway(t))
-	return newProject(t, filepath.Join(checkout, "bin/gateway"), checkout, "app")
-}
-
 func deployApp(t *testing.T, tokenTTL time.Duration, settings []string) *appDeployment {
 	listen := testservices.FreeAddr(t)
-	d := &appDeployment{project: newAppFromCheckout(t), url: "http://" + listen, parts: map[string]*testservices.Child{}}
+	d := &appDeployment{project: newProject(t, testservices.Gateway(t), t.TempDir(), "app"), url: "http://" + listen, parts: map[string]*testservices.Child{}}
 	run(t, d.dir, d.env, "make", "build")
 	config := filepath.Join(d.dir, "gateway.yaml")
 	must(t, os.WriteFile(config, []byte(strings.ReplaceAll(contentOf(t, config), "127.0.0.1:8000", listen)), 0o600))
 
-	d.broker = testservices.NewBroker(t)
+	d.broker, d.database, d.redis = testservices.NewBroker(t), testservices.Postgres(t), testservices.Redis(t)
 	cluster := testgateway.New(t, settings...).With(
 		"AETHER_CONFIG="+config,
 		"AETHER_WORKSPACES_AUTO_CREATE=false",
 		"AETHER_RABBITMQ_STREAM_URL="+d.broker.URL(),
-		"AETHER_POSTGRES_URL="+testservices.Postgres(t).URL(),
-		"AETHER_REDIS_URL="+testservices.Redis(t).URL(),
+		"AETHER_POSTGRES_URL="+d.database.URL(),
+		"AETHER_REDIS_URL="+d.redis.URL(),
 	)
 	d.gateways = cluster.NewCluster(t)
+	for i, g := range d.gateways {
+		d.opsAddrs = append(d.opsAddrs, testservices.FreeAddr(t))
+		g.Deployment = g.With("AETHER_OPS_ADDR=" + d.opsAddrs[i])
+	}
 	testgateway.StartAll(t, d.gateways...)
 	d.balancer = testgateway.StartHAProxy(t, contentOf(t, root+"/deploy/haproxy.cfg"), d.gateways[0], d.gateways[1])
 	d.operator = d.gateways[0].Operator(t).With("AETHER_ADDR=" + d.gateways[0].GRPC + "," + d.gateways[1].GRPC)
@@ -92,7 +87,7 @@ func deployApp(t *testing.T, tokenTTL time.Duration, settings []string) *appDepl
 		"MAKEFLAGS=", "LISTEN=" + listen, "TOKEN_TTL=" + tokenTTL.String(),
 		"AETHER_ADDR=" + d.balancer.GRPC, "AETHER_URL=http://" + d.balancer.HTTP, "AETHER_JWT_KEY_FILE=" + cluster.KeyFile(),
 	}
-	run(t, d.dir, d.env, "make", "workspaces")
+	run(t, d.dir, d.env, "make", "setup")
 	for _, part := range []string{"backend", "agents", "workers"} {
 		d.startPart(t, part)
 	}
@@ -103,6 +98,12 @@ func deployApp(t *testing.T, tokenTTL time.Duration, settings []string) *appDepl
 
 func (d *appDeployment) startPart(t *testing.T, target string) {
 	d.parts[target] = testservices.Background(t, testservices.Command(d.dir, d.env, "make", target))
+}
+
+func (d *appDeployment) stopPart(t *testing.T, target string) {
+	part := d.parts[target]
+	part.Signal(syscall.SIGTERM)
+	must(t, part.Await("the end", part.Ended))
 }
 
 // action is a request of the scenario.
@@ -156,8 +157,7 @@ func (d *appDeployment) perform(t *testing.T, a action) (output string) {
 	case "run":
 		return d.operator.Run(t, append(a.Args, "--timeout", "1m")...)
 	case "stop-agents":
-		d.parts["agents"].Signal(syscall.SIGTERM)
-		must(t, d.parts["agents"].Await("the end", d.parts["agents"].Ended))
+		d.stopPart(t, "agents")
 	case "start-agents":
 		d.startPart(t, "agents")
 	case "stop-gateway":
@@ -171,7 +171,12 @@ func (d *appDeployment) perform(t *testing.T, a action) (output string) {
 	case "start-broker":
 		d.broker.Start()
 	case "fill-quota":
-		d.fillQuota(t)
+		for _, g := range d.gateways {
+			fillQuota(t, g)
+		}
+	case "await-full-quota":
+		host := d.parts["agents"]
+		must(t, host.Await("an agent's failure at the quota", func() bool { return strings.Contains(host.Log(), "storage quota") }))
 	case "raise-quota":
 		for _, g := range d.gateways {
 			g.Deployment = g.With(quotaSetting + "1GiB")
@@ -199,13 +204,13 @@ func (d *appDeployment) killWorker(t *testing.T, identity string) {
 	t.Fatalf("no worker has the identity %s", identity)
 }
 
-// fillQuota sends ever smaller messages to an offline agent, until none fits.
-func (d *appDeployment) fillQuota(t *testing.T) {
+// fillQuota sends ever smaller messages to an offline agent, until a gateway accepts none.
+func fillQuota(t *testing.T, g *testgateway.Gateway) {
 	ctx, cancel := context.WithTimeout(t.Context(), 2*testtier.HangGuard)
 	defer cancel()
 	claims := auth.Claims{Kind: auth.KindAgent, Workspaces: []string{"live"}, Impl: "archive", Spec: "writer"}
 	filler, err := client.Connect(ctx, client.Options{
-		Addr: d.balancer.GRPC, Identity: client.Agent("live", "archive", "writer"), Token: d.gateways[0].Token(t, claims), WaitForLog: true,
+		Addr: g.GRPC, Identity: client.Agent("live", "archive", "writer"), Token: g.Token(t, claims), WaitForLog: true, WaitForIdentity: testtier.HangGuard,
 	})
 	must(t, err)
 	defer filler.Close(ctx)

@@ -22,8 +22,8 @@ func newVirtualEnvironment(t *testing.T, project string) {
 	must(t, os.WriteFile(filepath.Join(own, "borrowed.pth"), []byte(borrowed), 0o600))
 }
 
-// runReadmeFromWheels installs the wheels in dist, and runs the README's agent and its test.
-func runReadmeFromWheels(t *testing.T, dist string) {
+// runRefundFromWheels installs the wheels in dist, and runs the example refund.py and its test.
+func runRefundFromWheels(t *testing.T, dist string) {
 	t.Helper()
 	const python, gateway = ".venv/bin/python", ".venv/bin/gateway"
 	project := shortTempDir(t)

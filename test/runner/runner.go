@@ -130,7 +130,7 @@ func (r *runner) runStage(s stage, whole []string) (passed bool) {
 	r.running[s.name] = s
 	r.mu.Unlock()
 	began := time.Now()
-	err := r.execute(s)
+	used, err := r.execute(s)
 
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -143,27 +143,31 @@ func (r *runner) runStage(s stage, whole []string) (passed bool) {
 		verdict = "FAILED"
 		r.noteFailure(s, err, whole)
 	}
-	result := fmt.Sprintf("%5.0f s  %s: %s", time.Since(began).Seconds(), s.name, verdict)
+	result := fmt.Sprintf("%5.0f s  %s: %s (%.0f s of processor time)", time.Since(began).Seconds(), s.name, verdict, used.Seconds())
 	r.results = append(r.results, result)
 	fmt.Fprintln(r.out, result)
 	return err == nil
 }
 
-// execute gives the command a file and not a pipe, which a process that a test has left behind would keep open.
-func (r *runner) execute(s stage) error {
+// execute returns the processor time of the command and of the descendants that it has waited for.
+// It gives the command a file and not a pipe, which a process that a test has left behind would keep open.
+func (r *runner) execute(s stage) (used time.Duration, err error) {
 	log, err := os.Create(r.logOf(s))
 	if err != nil {
-		return err
+		return 0, err
 	}
 	defer log.Close()
 	cmd := exec.Command(s.command[0], s.command[1:]...)
 	cmd.Env = slices.Concat(os.Environ(), r.tier.env, s.env)
 	cmd.Stdout, cmd.Stderr = log, log
 	err = cmd.Run()
-	if err != nil {
-		return err
+	if ended := cmd.ProcessState; ended != nil {
+		used = ended.UserTime() + ended.SystemTime()
 	}
-	return s.checkSelection(r.outputOf(s))
+	if err != nil {
+		return used, err
+	}
+	return used, s.checkSelection(r.outputOf(s))
 }
 
 var notInFileName = regexp.MustCompile(`\W+`)

@@ -168,6 +168,7 @@ func TestSilentStageIsReported(t *testing.T) {
 	must(t, r.run(tier{phases: []phase{inOrder(silent.with("OUT=" + out.Name()))}}, "."))
 }
 
+// CI leaves out the stage "packages" of the quick tier, and relies on this.
 func TestTheFullTierRunsEveryGoTest(t *testing.T) {
 	t.Parallel()
 	root, err := filepath.Abs("../..")

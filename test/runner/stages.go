@@ -35,6 +35,13 @@ func (s stage) with(env ...string) stage {
 	return s
 }
 
+// inSpareTime gives the stage only the processor time that the others leave. It still ranks above the linters of .ci/run,
+// for which no stage waits.
+func (s stage) inSpareTime() stage {
+	s.command = slices.Concat([]string{"nice", "-n", "15"}, s.command)
+	return s
+}
+
 // roomy makes compilers, linkers and tests trade memory for processor time.
 const roomy = "GOGC=400"
 

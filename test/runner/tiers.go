@@ -78,8 +78,9 @@ func essentialsTier(c *checkout) tier {
 			namedTests("launches on two gateways", "./internal/gateway", "TestLaunchOnRealServices"),
 			namedTests("tasks and calls on two gateways", "./test/work",
 				"TestBoundLaunchEndsWithItsTaskAndItsWorker", "TestPoolWorkerKeepsItsAddressAndTaskAcrossRestarts", "TestCallsWaitForServeAndDoNotBlockOtherTasks"),
+			goTest{}.stage("limits in virtual time", "./test/sim/limits"),
 		)},
-		leftOut: `Left out: most tests on real servers, the SDKs' tests, browsers, the simulation and the race detector. "make check" runs them.`,
+		leftOut: `Left out: most tests on real servers, the SDKs' tests, browsers, the other simulations and the race detector. "make check" runs them.`,
 	}
 }
 
@@ -113,20 +114,24 @@ func fullTier(c *checkout) tier {
 	const longest = `/internal/task(/(cascade|conversation|dispatch|turn))?$`
 	longestFirst := slices.Concat(c.quick.matching(longest), c.quick.except(longest))
 	memoryPackages, memoryTests := c.selectTests(`(?m)^//go:build !race`, "")
+	buildReleases := goTest{flags: "-timeout 1h -run ^TestReleasesBuild$ " + rerun("slow")}.stage("build of the releases", "./test/compat").with(roomy)
 	return tier{
 		target:       "test-all",
 		env:          []string{gateway},
 		inMemory:     true,
 		preparations: []stage{build},
 		phases: []phase{
-			// No compiler and no other stage runs beside the slow suites: on a slow machine, their brokers
-			// would miss timeouts.
-			inOrder(
-				compile("compile", "", c.slow),
-				compile("compile with -race", withDetector, c.quick),
-				goTest{flags: "-p 3"}.stage("Go on real servers", c.slow.except("/test/sim|"+foreign)...).with(roomy),
-				goTest{flags: "-p 3 -timeout 40m " + rerun("slow")}.stage("browser, clients and releases", c.slow.matching(foreign)...).with(roomy),
-			),
+			inOrder(compile("compile", "", c.slow.except("/test/sim"))),
+			// The slow suites often wait, and the compiler uses that time for later phases. No stage of the same
+			// priority runs beside them: on a slow machine, their brokers would miss timeouts.
+			{
+				{goTest{flags: "-p 3"}.stage("Go on real servers", c.slow.except("/test/sim|"+foreign)...).with(roomy)},
+				{buildReleases.inSpareTime(), compile("compile the simulations", "", c.slow.matching("/test/sim")).inSpareTime()},
+			},
+			{
+				{goTest{flags: "-p 3 -timeout 40m " + rerun("slow")}.stage("browser, clients and releases", c.slow.matching(foreign)...).with(roomy)},
+				{compile("compile with -race", withDetector, c.quick).inSpareTime()},
+			},
 			// The tests of the SDKs mostly wait, so they run beside each other and the tests that only compute.
 			{
 				{

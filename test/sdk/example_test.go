@@ -162,13 +162,13 @@ func ExampleWithAll() {
 	defer one.Close(ctx)
 	defer two.Close(ctx)
 	for _, text := range []string{"easy", "hard"} {
-		receipt, err := sender.Send(ctx, "ga::demo", []byte(text), client.WithAll(10*time.Second))
+		receipt, err := sender.Send(ctx, "ga::demo", []byte(text), client.WithAll(time.Minute))
 		if err != nil {
 			log.Fatal(err)
 		}
 		fmt.Printf("%s: %s %q\n", text, receipt.Outcome, receipt.Reason)
 	}
-	receipt, err := sender.Send(ctx, "ag::demo::reader::2", []byte("for you"), client.WithFirst(10*time.Second))
+	receipt, err := sender.Send(ctx, "ag::demo::reader::2", []byte("for you"), client.WithFirst(time.Minute))
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -36,10 +36,13 @@ type workload interface {
 	check()
 }
 
+// A preparer is a workload that needs some time before the faults begin.
+type preparer interface{ prepare() }
+
 var workloads = map[string]func(*run) workload{
 	"messages": newMessages, "probes": newProbes, "tasks": newTasks, "calls": newCalls, "applications": newApplications, "bursts": newBursts,
 	"orders": newOrders, "wide": newWideTrees, eventload.Queue: newTriggered(eventload.Queue), eventload.Join: newTriggered(eventload.Join),
-	eventload.Changes: newChanges, renderPool: newRenders, broadcastWorkload: newBroadcasts,
+	eventload.Changes: newChanges, renderPool: newRenders, broadcastWorkload: newBroadcasts, inboxWorkload: newInboxes,
 }
 
 // plan is what a seed has chosen for a run.
@@ -88,9 +91,9 @@ var soleFaults = []string{"restore", "blocked", clientFreezes}
 func newRun(seed uint64, all *tally) *run {
 	r := &run{seed: seed, tally: all, violations: map[string][]string{}}
 	d := r.dice("plan")
-	// The workloads of triggers, renders and broadcasts are not drawn. They run beside the others with certain seeds.
+	// The workloads of triggers, renders, broadcasts and inboxes are not drawn. They run with certain seeds.
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(workloads)), func(name string) bool {
-		return *workloadsFlag == "" && (slices.Contains(eventWorkloads, name) || name == eventload.Changes || name == renderPool || name == broadcastWorkload)
+		return *workloadsFlag == "" && (slices.Contains(eventWorkloads, name) || name == eventload.Changes || name == renderPool || name == broadcastWorkload || name == inboxWorkload)
 	})
 	r.plan = plan{
 		gateways: oneOf(d, 1, 2, 2, 3), partitions: oneOf(d, 1, 2, 4), cacheBytes: oneOf(d, 500, 5000, 16<<20),
@@ -117,6 +120,9 @@ func newRun(seed uint64, all *tally) *run {
 	if seed%8 == 0 && seed > usualRuns {
 		r.plan.gateways = 6 // a gateway then compares only some others for a pool's call
 	}
+	if seed >= 17 && seed%17 < 2 && *workloadsFlag == "" || slices.Contains(r.plan.workloads, inboxWorkload) {
+		r.plan.workloads, r.plan.partitions = []string{inboxWorkload}, 1
+	}
 	return r
 }
 
@@ -124,10 +130,14 @@ func (r *run) run(t *testing.T) {
 	r.t = t
 	began := time.Now()
 	triggers := slices.DeleteFunc(slices.Clone(eventWorkloads), func(name string) bool { return !slices.Contains(r.plan.workloads, name) })
+	settings := map[string]string{"streams.partitions": fmt.Sprint(r.plan.partitions), "triggers": eventload.Setting(triggers...)}
+	turnsOver := slices.Contains(r.plan.workloads, inboxWorkload)
+	if turnsOver {
+		maps.Copy(settings, inboxSettings)
+	}
 	r.w = world.New(t, world.Options{
-		Gateways: r.plan.gateways, Logger: r.trace.logger(),
-		Settings: map[string]string{"streams.partitions": fmt.Sprint(r.plan.partitions), "triggers": eventload.Setting(triggers...)},
-		Proxy:    r.plan.proxy, Tune: func(o *gateway.Options) {
+		Gateways: r.plan.gateways, Logger: r.trace.logger(), Settings: settings, TrimLog: turnsOver,
+		Proxy: r.plan.proxy, Tune: func(o *gateway.Options) {
 			o.CacheBytes = r.plan.cacheBytes
 			r.addChangingTrigger(o)
 		},
@@ -138,13 +148,17 @@ func (r *run) run(t *testing.T) {
 	defer end()
 	r.work, endWork = context.WithCancel(r.ctx)
 	defer endWork()
-	r.storm, endStorm = context.WithTimeout(r.work, stormTime)
-	defer endStorm()
 
 	var loads []workload
 	for _, name := range r.plan.workloads {
-		loads = append(loads, workloads[name](r))
+		l := workloads[name](r)
+		if p, ok := l.(preparer); ok {
+			p.prepare()
+		}
+		loads = append(loads, l)
 	}
+	r.storm, endStorm = context.WithTimeout(r.work, stormTime)
+	defer endStorm()
 	for _, l := range loads {
 		l.start()
 	}

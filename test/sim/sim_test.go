@@ -30,7 +30,7 @@ var (
 )
 
 // usualRuns is the number of runs in make test-all. They have the seeds from 1 up.
-const usualRuns = 16
+const usualRuns = 18
 
 // maxFailures ends a long simulation early.
 const maxFailures = 20

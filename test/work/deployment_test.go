@@ -80,11 +80,15 @@ func onOwnDev(t *testing.T, body func(*testing.T, *deployment), env ...string) {
 // PostgreSQL server.
 var clusterSlots = make(chan struct{}, 5)
 
+func takeClusterSlot(t *testing.T) {
+	clusterSlots <- struct{}{}
+	t.Cleanup(func() { <-clusterSlots })
+}
+
 func own(t *testing.T, kind string, body func(*testing.T, *deployment), env []string) {
 	subtest(t, kind, func(t *testing.T) {
 		if kind == cluster {
-			clusterSlots <- struct{}{}
-			t.Cleanup(func() { <-clusterSlots })
+			takeClusterSlot(t)
 		}
 		body(t, newDeployment(t, startServers(t, kind, env), true))
 	})

@@ -91,9 +91,16 @@ func TestEachRefusalCountsOnce(t *testing.T) {
 		_, err := caller.Upload(ctx, client.Upload{Name: "f", Content: strings.NewReader(text)})
 		must(t, err)
 		request := `{"to": "` + to + `", "text": "` + text + `"}`
-		schedule := fmt.Sprintf(`{"at": %q, "call": %s}`, time.Now().Add(3*time.Second).Format(time.RFC3339Nano), request)
-		if status, _, body := d.request(http.MethodPut, token, rest+"/schedules/s", schedule); status != http.StatusOK {
-			t.Fatalf("the schedule: %d, %.300s", status, body)
+		for lead := 3 * time.Second; ; lead *= 2 {
+			at := time.Now().Add(lead).Truncate(time.Millisecond)
+			schedule := fmt.Sprintf(`{"at": %q, "call": %s}`, at.Format(time.RFC3339Nano), request)
+			status, _, body := d.request(http.MethodPut, token, rest+"/schedules/s", schedule)
+			if status == http.StatusOK {
+				break
+			}
+			if status != http.StatusBadRequest || time.Now().Before(at) { // on a slow machine, the time can pass during the request
+				t.Fatalf("the schedule: %d, %.300s", status, body)
+			}
 		}
 		refusals := func(code client.Code) int {
 			n, err := strconv.Atoi(d.metric(`aether_refusals_total{code="` + string(code) + `"}`))

@@ -15,7 +15,7 @@ runs:
     - uses: actions/setup-node@v6
       with:
         node-version: 20
-    # The scripts fetch SeaweedFS, Helm and Docker Compose with it.
+    # The scripts fetch SeaweedFS, Helm, Syft and Docker Compose with it.
     - uses: mamba-org/setup-micromamba@v2
       with:
         init-shell: none

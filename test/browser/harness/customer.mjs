@@ -16,16 +16,16 @@ async function observe() {
   const reportRows = () => {
     for (const row of document.querySelectorAll('li[data-status]')) report('row', row.id, row.dataset.status);
   };
-  new MutationObserver(reportRows).observe(document.querySelector('#jobs'), { subtree: true, childList: true });
+  new MutationObserver(reportRows).observe(document.querySelector('#tasks'), { subtree: true, childList: true });
   reportRows();
 
   // The page would not display another customer's report, so listen to its session too.
-  const { Jobs } = await import('/jobs.js');
-  const { list } = Jobs.prototype;
-  Jobs.prototype.list = function () {
-    Jobs.prototype.list = list;
+  const { Tasks } = await import('/tasks.js');
+  const { list } = Tasks.prototype;
+  Tasks.prototype.list = function () {
+    Tasks.prototype.list = list;
     this.session.on('progress', ({ taskId }) => report('frame', taskId));
-    this.session.on('message', (message) => report('frame', message.json().taskId));
+    this.session.on('message', (message) => [message.json() ?? []].flat().map(({ taskId }) => report('frame', taskId)));
     return this.list();
   };
 }
@@ -66,9 +66,9 @@ export class Customer {
     const debug = await this.page.context().newCDPSession(this.page);
     const paused = new Promise((resolve) => debug.once('Debugger.paused', resolve));
     await debug.send('Debugger.enable');
-    await debug.send('Debugger.pause');
+    const resumed = debug.send('Runtime.evaluate', { expression: 'debugger' }); // a page can miss Debugger.pause
     await paused;
-    return () => debug.send('Debugger.disable');
+    return () => Promise.all([debug.send('Debugger.disable'), resumed]);
   }
 
   /** Returns what the page shows. */

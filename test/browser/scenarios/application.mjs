@@ -1,4 +1,4 @@
-// The page of `gateway new --template app`, as docs/build/application.md describes it. test/packages runs this scenario.
+// The page of `gateway new --template app`, as docs/guide/install.md describes it. test/packages runs this scenario.
 
 import assert from 'node:assert/strict';
 import path from 'node:path';
@@ -23,13 +23,13 @@ async function start(page, title, invoices, broken) {
   await row(page, title).first().waitFor();
 }
 
-/** Runs in the page. Its list lacks all tasks, as if they were too old, and its agent drops the job "Unwanted". */
+/** Runs in the page. Its list lacks all tasks, as if they were too old, and its agent drops the order "Unwanted". */
 async function loseTasks() {
   const { prototype } = (await import('/aether.js')).Session;
   const { send } = prototype;
   prototype.tasks = async () => [];
   prototype.send = function (to, payload, options) {
-    return payload.includes('Unwanted') ? send.call(this, to, '"none"', { subject: 'job.label' }) : send.call(this, to, payload, options);
+    return payload.includes('Unwanted') ? send.call(this, to, '{}', { subject: 'task.completed' }) : send.call(this, to, payload, options);
   };
 }
 
@@ -43,7 +43,7 @@ function blockStorage() {
 
 const options = { gateways: [app, gateway].map((url) => ({ origin: () => url })), context: { viewport: { width: 1100, height: 560 } } };
 
-scenario('app: jobs survive a reload and a lost connection, and stay with their customer and workspace', options, async ({ context, page }) => {
+scenario('app: tasks survive a reload and a lost connection, and stay with their customer and workspace', options, async ({ context, page }) => {
   const carol = await context.newPage();
   await carol.addInitScript(blockStorage);
   await carol.goto(`${app}/?customer=carol`);
@@ -86,11 +86,11 @@ scenario('app: jobs survive a reload and a lost connection, and stay with their 
   await page.evaluate(() => window.stop()); // ends the session's stream
   await page.getByText('reconnecting').waitFor();
   await other.getByRole('button', { name: 'Cancel March' }).click();
-  await shows(other, 'March', 'You cancelled this job');
+  await shows(other, 'March', 'You cancelled this task');
   await page.unrouteAll();
-  await shows(page, 'March', 'You cancelled this job');
+  await shows(page, 'March', 'You cancelled this task');
 
-  // The agent cannot decode this job, so its message becomes a dead letter.
+  // The agent cannot decode this order, so its message becomes a dead letter.
   await page.getByLabel('Number of invoices').evaluate((field) => field.setAttribute('type', 'text'));
   await start(page, 'April invoices', 'many');
   await page.reload();

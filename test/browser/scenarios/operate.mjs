@@ -5,7 +5,8 @@ import assert from 'node:assert/strict';
 import { usable } from '../harness/access.mjs';
 import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
-import { createTask, operated, received, say } from '../harness/control.mjs';
+import { createTask, operated, received, report, say } from '../harness/control.mjs';
+import { usableEverywhere } from '../harness/looks.mjs';
 import { eventually, long, scenario } from '../harness/scenario.mjs';
 
 const options = { gateways: [operated] };
@@ -178,6 +179,30 @@ scenario('operator: an event leads to the call of each trigger, or to the reason
   await c.view('call');
   // Later scenarios count the queued calls of this gateway.
   await operated.run('calls', 'cancel', '--to', 'tb::triggered::clerk', '--yes');
+});
+
+scenario('operator: Live counts tasks, and one search lists those of a customer', options, async ({ page, name }) => {
+  await Console.asUser(await page.context().newPage(), name, name, operated); // she becomes a member
+  await page.bringToFront();
+  const account = await operated.enter(`ag::${name}::account::1`);
+  const [running, failed] = [await createTask(account, { type: 'import', viewer: name }), await createTask(account, { type: 'export', viewer: name })];
+  const foreign = await createTask(account, { type: 'import' });
+  for (const task of [running, failed]) await report(account, task, { does: 'claim' });
+  await report(account, running, { completion: 0.4, summary: 'Imported 8 of 20 invoices' });
+  await report(account, failed, { does: 'fail', summary: 'invoice 11 has no amount' });
+
+  const c = await Console.asOperator(page, 'live', operated);
+  await c.says('tile-tasks-running', /tasks\s*[1-9]/);
+  await c.says('tile-tasks-failed', /tasks\s*[1-9]/);
+  await usableEverywhere(page, 'live-tasks');
+  await c.open('tasks');
+  await c.row('tasks', foreign).waitFor();
+  await page.getByLabel('User or identity').fill(name);
+  await c.says('pager', '1–2 of 2');
+  await c.row('tasks', running).filter({ hasText: 'Imported 8' }).waitFor();
+  await c.row('tasks', failed).waitFor();
+  await usableEverywhere(page, 'customer-tasks');
+  for (const task of [running, foreign]) await operated.run('tasks', 'cancel', task);
 });
 
 scenario('operator: a URL that names nothing says so', options, async ({ page }) => {

@@ -14,10 +14,10 @@ const each = (action, group = customers) => Promise.all(group.map(action));
 // The kinds of job, each with the end that it has without a fault.
 const completing = (n) => ({ invoices: n, broken: false, status: 'completed', detail: `Imported ${n} of ${n} invoices` });
 const failing = (n) => ({ invoices: 2 * n, broken: true, status: 'failed', detail: `invoice ${n + 1} has no amount` });
-const endless = () => ({ invoices: 1000, broken: false, status: 'cancelled', detail: 'You cancelled this job' });
+const endless = () => ({ invoices: 1000, broken: false, status: 'cancelled', detail: 'You cancelled this task' });
 
 const list = async (...args) => JSON.parse(await ask('run', { args: [...args, '--output', 'json'] }));
-const tasks = (...filter) => list('tasks', 'list', '--type', 'job', '--limit', '0', ...filter);
+const tasks = (...filter) => list('tasks', 'list', '--type', 'import', '--limit', '0', ...filter);
 const disconnected = (prefix) => eventually(`the end of ${prefix}`, async () => (await list('sessions', 'list', '--identity', prefix)).length === 0);
 
 let today;
@@ -84,16 +84,15 @@ const days = {
     await startShortJobs();
     await ask('fill-quota');
     await hit();
-    await ask('start-agents');
     await each(async (customer) => {
       const problem = await eventually('a rejected order', () => customer.order(titled(completing(2))));
       assert.match(problem, /storage quota/);
     });
-    const waiting = await customers[0].until('an accepted job', ({ rows }) => rows.findLast((row) => row.status === 'accepted'));
-    await eventually("the agent's failure at the quota", async () => {
-      await sleep(500);
-      return /storage quota/.test(await ask('run', { args: ['message-status', waiting.id] }));
-    });
+    await ask('fill-quota'); // the gateways have now exchanged their counts, which may have freed some room
+    await ask('start-agents');
+    await ask('await-full-quota');
+    const views = await each((customer) => customer.view());
+    assert.ok(views.some(({ rows }) => rows.some((row) => row.status === 'accepted')), 'no order waits for its task');
     await sleep(outageMs);
     await ask('raise-quota');
   },

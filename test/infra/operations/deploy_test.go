@@ -155,3 +155,13 @@ func TestSystemdUnit(t *testing.T) {
 		t.Errorf("%v\n%s", err, out)
 	}
 }
+
+func TestSystemdUnitsOfTheTemplate(t *testing.T) {
+	testtier.Infra(t)
+	for _, part := range []string{"backend", "agents", "workers"} {
+		out, err := exec.Command("systemd-analyze", "verify", root+"/examples/app/systemd/app-"+part+".service").CombinedOutput()
+		if err != nil || strings.Contains(string(out), "app-"+part) {
+			t.Errorf("%v\n%s", err, out)
+		}
+	}
+}

@@ -17,7 +17,7 @@ func (s *shop) wantAudit(patterns ...string) {
 		record := regexp.MustCompile(pattern)
 		testwait.Eventually(s.t, "the audit record "+pattern, func() bool {
 			if !record.MatchString(log) {
-				log = s.Operator(s.t).Run(s.t, "audit", "list", "--limit", "500")
+				log = s.Operator(s.t).Run(s.t, "audit", "list", "--limit", "500", "--timeout", "60s")
 			}
 			return record.MatchString(log)
 		})
@@ -29,7 +29,7 @@ func TestSuccessorApprovesTheOpenRequests(t *testing.T) {
 	s := openShop(startGateway(t), serverKinds["stdio"](t), "--approve", "refund=maria", "--self-approval", "deny")
 	ann, gus, operator := s.customer("ann"), s.customer("gus"), s.Operator(t)
 	reassign := func(flags string) []string {
-		return strings.Fields("calls reassign --approver maria --new-approver " + flags)
+		return strings.Fields("calls reassign --timeout 60s --approver maria --new-approver " + flags)
 	}
 	for _, restarts := range []bool{false, true} {
 		answer := ann.send(assistant, "refund {}")

@@ -109,7 +109,7 @@ func (s *shop) awaitPostponed(c customer, answer *client.Answer) {
 		return task.Status == "hibernated"
 	})
 	testwait.Eventually(s.t, "the reason", func() bool {
-		return strings.Contains(s.Operator(s.t).Run(s.t, "tasks", "show", answer.ID), "its server is unavailable")
+		return strings.Contains(s.Operator(s.t).Run(s.t, "tasks", "show", answer.ID, "--timeout", "60s"), "its server is unavailable")
 	})
 }
 

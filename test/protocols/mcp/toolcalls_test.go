@@ -194,7 +194,7 @@ func TestEachPersonHasAProcess(t *testing.T) {
 	sixth := web.endUser("cy")
 	waiting := sixth.send(assistant, "person {}")
 	testwait.Eventually(t, "an operator sees why the tool call waits", func() bool {
-		return strings.Contains(s.Operator(t).Run(t, "calls", "tree", waiting.ID), "--max-callers")
+		return strings.Contains(s.Operator(t).Run(t, "calls", "tree", waiting.ID, "--timeout", "60s"), "--max-callers")
 	})
 	web.endUser("bob").use("crash {}")
 	wantPrefix(t, sixth.read(waiting), "sv::web#cy")

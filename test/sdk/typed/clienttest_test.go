@@ -2,7 +2,10 @@ package typed
 
 import (
 	"fmt"
+	"io"
+	"net"
 	"os"
+	"os/exec"
 	"runtime"
 	"strings"
 	"sync"
@@ -11,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/client/clienttest"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
@@ -71,4 +75,36 @@ func TestAMissingProgramIsExplained(t *testing.T) {
 	if !strings.Contains(f.text, "make build") {
 		t.Errorf("the failure is %q", f.text)
 	}
+}
+
+func TestTheGatewayEndsWithATestThatPanics(t *testing.T) {
+	if os.Getenv("CLIENTTEST_PANIC") != "" {
+		fmt.Println(clienttest.Start(t).Addr)
+		_, _ = io.Copy(io.Discard, os.Stdin)
+		go func() { panic("no cleanup runs") }()
+		select {}
+	}
+	cmd := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^"+t.Name()+"$")
+	cmd.Env = append(os.Environ(), "CLIENTTEST_PANIC=1", "AETHER_TEST_GATEWAY="+testservices.Gateway(t))
+	stdin, err := cmd.StdinPipe()
+	must(t, err)
+	stdout, err := cmd.StdoutPipe()
+	must(t, err)
+	must(t, cmd.Start())
+	var addr string
+	_, err = fmt.Fscanln(stdout, &addr)
+	must(t, err)
+	listens := func() bool {
+		conn, err := net.Dial("tcp", addr)
+		if err == nil {
+			conn.Close()
+		}
+		return err == nil
+	}
+	if !listens() {
+		t.Errorf("no gateway listens at %q", addr)
+	}
+	stdin.Close()
+	_ = cmd.Wait() // it has panicked
+	testwait.Eventually(t, "the end of the gateway", func() bool { return !listens() })
 }

@@ -103,6 +103,9 @@ func TestCallsWaitForRoomInPlace(t *testing.T) {
 				_, err := call.WriteString(large)
 				return err
 			},
+			"file": func(ctx context.Context, call *client.Call) error {
+				return call.WriteFile(ctx, client.Upload{Name: "large.txt", Content: strings.NewReader(large)})
+			},
 			"child": func(ctx context.Context, call *client.Call) error {
 				_, err := call.Call(ctx, sink, large)
 				return err
@@ -153,11 +156,24 @@ func TestCallsWaitForRoomInPlace(t *testing.T) {
 				}
 			}
 		}
+		for _, g := range w.Gateways {
+			wantEqual(t, "the waiting calls in the status", int(statusAt(t, w, g).GetCallsWaitingForRoom()), len(handlers))
+		}
 		free()
 		now(t).within(15*time.Second, "the ends", ends.has(len(handlers)))
+		time.Sleep(20 * time.Second)
+		wantEqual(t, "the calls that still wait", statusAt(t, w, w.Gateways[0]).GetCallsWaitingForRoom(), 0)
 		check(t, errors.Join(ends.all()...))
 		wantEqual(t, "the runs of steps", len(effects.all()), len(handlers)+2)
 	})
+}
+
+// statusAt returns what `gateway status` reads.
+func statusAt(t *testing.T, w *world.World, g *world.Gateway) *adminv1.TotalsResponse {
+	t.Helper()
+	totals, err := w.Operator(g).Totals(t.Context(), &adminv1.TotalsRequest{WithWarnings: true})
+	check(t, err)
+	return totals
 }
 
 func TestRouteWaitsForRoomAcrossALateRestart(t *testing.T) {

@@ -21,6 +21,8 @@ type concierge struct {
 	// saves is how long a process runs on after its session.
 	saves                   time.Duration
 	started, closed, exited inbox[string]
+	hosts                   inbox[*world.Host]
+	log                     logLines
 }
 
 func (p *concierge) launch(t *testing.T, name, scope string, room int) *world.Host {
@@ -28,7 +30,7 @@ func (p *concierge) launch(t *testing.T, name, scope string, room int) *world.Ho
 	o := launcher.Options{
 		Gateway: host.MustConnect(client.Options{Identity: client.Orchestrator("support", name)}),
 		Address: scope, Pattern: strings.HasSuffix(scope, "*"), Max: room, Idle: fleetIdle,
-		Process: p.run, Ready: func() {}, Logger: slog.New(slog.DiscardHandler),
+		Process: p.run, Ready: func() {}, Logger: slog.New(slog.NewTextHandler(&p.log, nil)),
 	}
 	go func() { _ = launcher.Run(t.Context(), o) }()
 	time.Sleep(atOnce)
@@ -41,6 +43,7 @@ func (p *concierge) run(ctx context.Context, start *aetherv1.LauncherStatus_Star
 	defer p.exited.add(start.GetId())
 	host, connected := p.w.Host(start.GetId()), make(chan struct{})
 	defer host.Crash()
+	p.hosts.add(host)
 	var c *client.Client
 	c, err := host.Connect(ctx, client.Options{
 		Identity: client.Agent(world.Workspace, "support", strings.TrimPrefix(start.GetIdentity(), customers)), TaskToken: start.GetToken(),
@@ -68,6 +71,60 @@ func pauseFor(ctx context.Context, d time.Duration) {
 	select {
 	case <-ctx.Done():
 	case <-time.After(d):
+	}
+}
+
+func TestTaskThatBlocksAFullLauncherIsNamed(t *testing.T) {
+	t.Parallel()
+	for _, kind := range []string{"own", "claimed", "assigned"} {
+		inVariant(t, kind, func(t *testing.T, w *world.World) {
+			var tasks inbox[string]
+			p := &concierge{w: w, handle: func(ctx context.Context, c *client.Client, _ *client.Message) {
+				spec := client.TaskSpec{Type: "export"}
+				if kind != "own" {
+					spec.For = c.Address()
+				}
+				id, _ := c.CreateTask(ctx, spec)
+				tasks.add(id)
+				go func() {
+					pauseFor(ctx, time.Second)
+					if kind != "assigned" {
+						_, _ = c.ClaimTask(ctx, id)
+					}
+					pauseFor(ctx, 30*time.Second)
+					_, _ = c.CancelTask(ctx, id, "")
+				}()
+			}}
+			wantNamed := func(want string, logged int) {
+				t.Helper()
+				for _, g := range w.Gateways {
+					var named []string
+					for _, b := range statusAt(t, w, g).GetBlockingTasks() {
+						named = append(named, b.GetAgent(), b.GetTaskId())
+					}
+					wantEqual(t, "the status", strings.Join(named, " "), want)
+				}
+				wantEqual(t, "the launcher's warnings", strings.Count(strings.Join(p.log.all(), ""), "task="+tasks.all()[0]), logged)
+			}
+			p.launch(t, "launcher", everyone, 1)
+			sendTo(t, userAt(w, w.Gateways[0], "ann"), "first", 1)
+			time.Sleep(10 * time.Second)
+			wantNamed("", 0)
+
+			answer, err := userAt(w, w.Gateways[0], "bea").Call(t.Context(), customers+"second", "hello")
+			check(t, err)
+			time.Sleep(15 * time.Second)
+			task := tasks.all()[0]
+			wantNamed(customers+"first0 "+task, 1)
+			call, err := answer.Task(t.Context())
+			check(t, err)
+			if reason := call.QueueReason; reason == "" || strings.Contains(reason, task) || strings.Contains(reason, "first") {
+				t.Errorf("the next customer reads %q", reason)
+			}
+
+			time.Sleep(12 * time.Second)
+			wantNamed("", 1)
+		})
 	}
 }
 

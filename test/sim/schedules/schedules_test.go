@@ -35,6 +35,8 @@ type shop struct {
 	ahead atomic.Int64
 	// failSaves makes the store refuse to change a schedule.
 	failSaves atomic.Bool
+	// roles are those of the tokens of [shop.send].
+	roles []string
 }
 
 type faultyStore struct {
@@ -73,7 +75,7 @@ func inShop(t *testing.T, run func(*shop)) {
 
 // send makes a request as a user, with a token that expires after ten seconds.
 func (s *shop) send(user, method, path, body string) httpapitest.JSON {
-	token := s.Token(auth.Claims{ID: "token-of-" + user, Kind: auth.KindUser, User: user, Workspaces: []string{"w"}, IssuedAt: time.Now(), ExpiresAt: time.Now().Add(10 * time.Second)})
+	token := s.Token(auth.Claims{ID: "token-of-" + user, Kind: auth.KindUser, User: user, Roles: s.roles, Workspaces: []string{"w"}, IssuedAt: time.Now(), ExpiresAt: time.Now().Add(10 * time.Second)})
 	request, response := httptest.NewRequest(method, "http://localhost/v1/ws/w/"+path, strings.NewReader(body)), httptest.NewRecorder()
 	request.Header = http.Header{"Authorization": {"Bearer " + token}, "Content-Type": {"application/json"}}
 	rest.New(s.frontend.Load()).ServeHTTP(response, request)

@@ -72,9 +72,9 @@ func (h *Host) dial(ctx context.Context, name string) (net.Conn, error) {
 	return nil, fmt.Errorf("the world has no gateway %q", name)
 }
 
-// Connect is [client.Connect] to the given gateways, in the order of failover; none means all. If o
-// has no credential, the client gets a token for its identity.
-func (h *Host) Connect(ctx context.Context, o client.Options, gateways ...*Gateway) (*client.Client, error) {
+// Options completes the options of a client of this process, for the given gateways, in the order of failover; none
+// means all. If o has no credential, the client gets a token for its identity.
+func (h *Host) Options(o client.Options, gateways ...*Gateway) client.Options {
 	if len(gateways) == 0 {
 		gateways = h.w.Gateways
 	}
@@ -93,6 +93,12 @@ func (h *Host) Connect(ctx context.Context, o client.Options, gateways ...*Gatew
 		o.Logger = slog.New(muted{h.w.logger.Handler(), &h.dead}).With("process", h.Name)
 	}
 	o.AllowPlaintext, o.DialOptions = true, append(o.DialOptions, grpc.WithContextDialer(h.dial))
+	return o
+}
+
+// Connect is [client.Connect] with [Host.Options]. The client ends with the process.
+func (h *Host) Connect(ctx context.Context, o client.Options, gateways ...*Gateway) (*client.Client, error) {
+	o = h.Options(o, gateways...)
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(h.ctx, cancel)()

@@ -27,6 +27,8 @@ type Options struct {
 	// Settings are configuration keys and their values, such as "tasks.grace_window": "10s". All
 	// other keys have the defaults of gateway serve.
 	Settings map[string]string
+	// TrimLog makes the log obey streams.retention. Otherwise it keeps every entry.
+	TrimLog bool
 	// Tune changes the options of each gateway process beyond what the configuration allows. It may
 	// be nil.
 	Tune func(*gateway.Options)
@@ -86,6 +88,9 @@ func New(tb testing.TB, o Options) *World {
 	w.key, err = auth.NewKey("world", []byte("a key of simulations, which protects nothing"))
 	check(tb, err)
 	tb.Cleanup(w.close)
+	if o.TrimLog {
+		w.trimLog()
+	}
 	for i := range max(o.Gateways, 1) {
 		w.Gateways = append(w.Gateways, newGateway(w, i))
 		w.Gateways[i].Start()

@@ -191,6 +191,8 @@ func (r *handlerRun) execute(ctx context.Context, f frame) (_ frame, err error) 
 		err = r.task.Report(ctx, progressOf(f))
 	case "failTask":
 		err = r.task.Fail(ctx, f.Reason)
+	case "nack":
+		r.message.Nack(f.Reason)
 	case "reply":
 		_, err = r.message.Reply(ctx, []byte(f.Text))
 	case "write":

@@ -33,6 +33,7 @@ func (p *peer) connect(ctx context.Context, f frame) (frame, error) {
 	opts := client.Options{
 		Addr: f.Addrs[0], Others: f.Addrs[1:], Workspace: f.Workspace, Token: f.Token, TaskToken: f.TaskToken, Durable: f.Durable,
 		Concurrency: f.Concurrency, Unordered: f.Unordered, MaxTasks: f.MaxTasks, Handler: p.onMessage, OnNotice: p.onNotice,
+		InOrder: f.InOrder, ExplicitAcks: f.ExplicitAcks,
 		ConnectTimeout: 10 * time.Minute, // the scenario bounds the wait
 	}
 	switch part := strings.Split(f.Identity, "::"); part[0] {
@@ -88,8 +89,29 @@ func (p *peer) await(ctx context.Context, r *handlerRun, event frame) (frame, er
 	}
 }
 
+// relay performs the next operation of a relayed text, and reports whether it has one.
+func (p *peer) relay(ctx context.Context, text string) (relayed bool, err error) {
+	op, rest, _ := strings.Cut(text, ",")
+	rest = "relay:" + rest
+	switch op {
+	case "relay:send":
+		_, err = p.Send(ctx, p.Address(), []byte(rest))
+	case "relay:createTask":
+		_, err = p.CreateTask(ctx, client.TaskSpec{For: p.Address(), Payload: []byte(rest)})
+	case "relay:call":
+		_, err = p.Call(ctx, p.Address(), rest)
+	default:
+		return false, nil
+	}
+	return true, err
+}
+
 func (p *peer) onMessage(ctx context.Context, m *client.Message) error {
-	event := frame{Event: "message", Source: m.Source, To: m.Topic, Key: m.ID, Text: string(m.Payload), Subject: m.Subject, Metadata: m.Metadata, Attempt: m.Attempt}
+	relayed, err := p.relay(ctx, string(m.Payload))
+	if relayed {
+		return err
+	}
+	event := frame{Event: "message", Source: m.Source, To: m.Topic, Key: m.ID, Text: string(m.Payload), Subject: m.Subject, Metadata: m.Metadata, Attempt: m.Attempt, Roles: m.Roles}
 	if m.Subject == "keyed" {
 		event.Name = m.Key()
 	}
@@ -109,6 +131,10 @@ func failure(end frame, err error) error {
 		runtime.Goexit()
 	case end.Outcome == "drop":
 		return client.Drop(errors.New(end.Reason))
+	case end.Outcome == "wrappedDrop":
+		return errors.Join(errors.New(end.Reason), client.Drop(errors.New("dropped")))
+	case end.Outcome == "deadLetter":
+		return client.DeadLetter(errors.New(end.Reason))
 	case end.DelayMs > 0:
 		return client.RetryAfter(errors.New(end.Reason), time.Duration(end.DelayMs)*time.Millisecond)
 	case end.Outcome == "fail":
@@ -118,8 +144,12 @@ func failure(end frame, err error) error {
 }
 
 func (p *peer) onCall(ctx context.Context, call *client.Call) error {
+	relayed, err := p.relay(ctx, call.Text)
+	if relayed {
+		return err
+	}
 	end, err := p.await(ctx, &handlerRun{call: call}, frame{
-		Event: "call", Task: call.ID, Source: call.Caller, Text: call.Text, Context: call.ContextID, Attempt: call.Attempt, Resumed: call.Resumed,
+		Event: "call", Task: call.ID, Source: call.Caller, Text: call.Text, Context: call.ContextID, Attempt: call.Attempt, Resumed: call.Resumed, Roles: call.Roles,
 	})
 	if end.Outcome == "ask" {
 		return call.NeedsInput(end.Text)

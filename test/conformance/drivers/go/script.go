@@ -129,9 +129,9 @@ func (p *performer) act(ctx context.Context, call *client.Call, f frame) (string
 		return "[" + strings.Join(texts, ",") + "]", err
 	case "raise":
 		return "", scriptError(f.Text)
-	case "compensate":
+	case "compensate", "cleanUp":
 		err := p.perform(ctx, call, f.Script)
-		if _, raised := errors.AsType[scriptError](err); raised || client.CodeOf(err) == client.CodeStepFailed {
+		if _, raised := errors.AsType[scriptError](err); raised || client.CodeOf(err) == client.CodeStepFailed || err != nil && f.Op == "cleanUp" {
 			err = cmp.Or(p.perform(ctx, call, f.Next), err)
 		}
 		return "", err

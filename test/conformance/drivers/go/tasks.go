@@ -10,9 +10,13 @@ import (
 func (p *peer) executeTask(ctx context.Context, f frame) (frame, error) {
 	switch f.Op {
 	case "createTask":
+		var startAt time.Time
+		if f.StartAtMs != 0 {
+			startAt = time.UnixMilli(f.StartAtMs)
+		}
 		id, err := p.CreateTask(ctx, client.TaskSpec{
 			For: f.To, Pool: f.Pool, Type: f.Kind, Payload: []byte(f.Text), Metadata: f.Metadata, Key: f.Key, Attempts: f.Attempt,
-			ReportTimeout: time.Duration(f.ReportTimeoutMs) * time.Millisecond, Viewer: f.Viewer, Notify: f.Notify,
+			ReportTimeout: time.Duration(f.ReportTimeoutMs) * time.Millisecond, Viewer: f.Viewer, Notify: f.Notify, StartAt: startAt,
 		})
 		return frame{Task: id}, err
 	case "getTask":
@@ -61,9 +65,13 @@ func (p *peer) executeTask(ctx context.Context, f frame) (frame, error) {
 }
 
 func (p *peer) onTask(ctx context.Context, task *client.TaskRun) error {
+	relayed, err := p.relay(ctx, string(task.Payload))
+	if relayed {
+		return err
+	}
 	return failure(p.await(ctx, &handlerRun{task: task}, frame{
 		Event: "task", Task: task.ID, Kind: task.Type, Workspace: task.Workspace, Text: string(task.Payload), Metadata: task.Metadata,
-		Source: task.Creator, Attempt: task.Attempt, LastReport: summaryOf(task.LastReport),
+		Source: task.Creator, Roles: task.Roles, Attempt: task.Attempt, LastReport: summaryOf(task.LastReport),
 	}))
 }
 
@@ -73,7 +81,7 @@ func taskResult(info *client.TaskInfo, err error) (frame, error) {
 	}
 	return frame{
 		Status: string(info.Status), Attempt: info.Attempt, Reason: info.Reason, QueueReason: info.QueueReason, Held: info.Held,
-		Viewer: info.Viewer, Notify: info.Notify,
+		Viewer: info.Viewer, Notify: info.Notify, StartAtMs: max(info.StartAt.UnixMilli(), 0),
 	}, nil
 }
 

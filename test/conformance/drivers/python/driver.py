@@ -7,6 +7,7 @@ import json
 import os
 import sys
 import traceback
+from datetime import UTC, datetime
 
 import aether
 from aether import notices
@@ -48,6 +49,8 @@ class Run:
             case "finish":
                 if not self.finish.done():
                     self.finish.set_result(f)
+            case "nack":
+                self.subject.nack(f.reason)
             case "reply":
                 await self.subject.reply(f.text)
             case "write":
@@ -98,6 +101,7 @@ class Peer:
             task_token="taskToken",
             durable="durable",
             max_tasks="maxTasks",
+            in_order="inOrder",
         )
         options["connect_timeout"] = 600  # The scenario bounds the wait.
         if f.tokenSource:
@@ -107,7 +111,12 @@ class Peer:
         self.client = await aether.connect(identity=f.identity, addr=f.addrs, **options)
         self.client.on_notice(self.on_notice)
         handling = f.options(concurrency="concurrency", unordered="unordered")
-        self.client.on_message(self.on_message, **handling)
+        handling |= f.options(explicit_acks="explicitAcks")
+        try:
+            self.client.on_message(self.on_message, **handling)
+        except aether.InvalidArgument:
+            await self.client.close()
+            raise
         if f.taskHandler:
             self.client.serve_tasks(self.on_task)
         return {"source": self.client.address}
@@ -131,14 +140,38 @@ class Peer:
     async def on_token(self):
         return (await self.wait(None, "token")).text
 
+    async def relay(self, text):
+        """Performs the next operation of a relayed text, and returns whether it has one."""
+        op, _, rest = text.partition(",")
+        client, rest = self.client, "relay:" + rest
+        match op:
+            case "relay:send":
+                await client.send(client.address, rest)
+            case "relay:createTask":
+                await client.tasks.create(payload=rest, target=client.address)
+            case "relay:call":
+                await client.call(client.address, rest)
+            case _:
+                return False
+        return True
+
     async def on_task(self, task):
-        fields = {"task": task.id, "kind": task.type, "workspace": task.workspace}
+        if await self.relay(task.payload.decode()):
+            return
+        fields = {
+            "task": task.id,
+            "kind": task.type,
+            "workspace": task.workspace,
+            "roles": task.roles,
+        }
         fields |= {"text": task.payload.decode(), "metadata": task.metadata, "source": task.creator}
         fields |= {"attempt": task.attempt, "lastReport": summary_of(task.last_report)}
         fail(await self.wait(task, "task", **fields))
 
     async def on_message(self, m):
-        fields = {"source": m.source, "to": m.topic, "key": m.id, "text": m.text}
+        if await self.relay(m.text):
+            return
+        fields = {"source": m.source, "to": m.topic, "key": m.id, "text": m.text, "roles": m.roles}
         fields |= {"subject": m.subject, "metadata": m.metadata, "attempt": m.attempt}
         if m.subject == "keyed":
             fields["name"] = m.key
@@ -148,7 +181,9 @@ class Peer:
         fail(await self.wait(m, "message", **fields))
 
     async def on_call(self, call):
-        fields = {"task": call.id, "source": call.caller, "text": call.text}
+        if await self.relay(call.text):
+            return
+        fields = {"task": call.id, "source": call.caller, "text": call.text, "roles": call.roles}
         fields |= {"context": call.context_id, "attempt": call.attempt, "resumed": call.resumed}
         end = await self.wait(call, "call", **fields)
         if end.outcome == "ask":
@@ -174,10 +209,11 @@ class Peer:
                 return fail(await self.wait(call, "hold", task=call.id, text=f.text))
             case "raise":
                 raise ScriptError(f.text)
-            case "compensate":
+            case "compensate" | "cleanUp":
+                caught = Exception if f.op == "cleanUp" else (ScriptError, aether.StepFailed)
                 try:
                     return await self.perform(call, f.script)
-                except (ScriptError, aether.StepFailed):
+                except caught:
                     await self.perform(call, f.next)
                     raise
             case "limit":
@@ -359,6 +395,8 @@ class Peer:
                 options = f.options(target="to", pool="pool", type="kind", metadata="metadata")
                 options |= f.options(key="key", attempts="attempt")
                 options |= f.options(viewer="viewer", notify="notify")
+                if f.startAtMs:
+                    options["start_at"] = datetime.fromtimestamp(f.startAtMs / 1000, UTC)
                 timeout = f.reportTimeoutMs / 1000 if f.reportTimeoutMs else None
                 return {"task": await tasks.create(f.text, report_timeout=timeout, **options)}
             case "getTask":
@@ -436,6 +474,10 @@ def fail(end):
     """Ends a handler as its `finish` command says."""
     if end.delayMs:
         raise aether.RetryAfter(end.delayMs / 1000, end.reason)
+    if end.outcome == "wrappedDrop":
+        raise aether.Drop from RuntimeError(end.reason)
+    if end.outcome == "deadLetter":
+        raise aether.DeadLetter(end.reason)
     errors = {"drop": aether.Drop, "fail": RuntimeError, "panic": BaseException, "exit": SystemExit}
     if end.outcome in errors:
         raise errors[end.outcome](end.reason)
@@ -444,6 +486,7 @@ def fail(end):
 def task_result(info):
     result = {"status": info.status, "attempt": info.attempt, "reason": info.reason}
     result |= {"viewer": info.viewer, "notify": info.notify}
+    result |= {"startAtMs": info.start_at and round(info.start_at.timestamp() * 1000)}
     return result | {"queueReason": info.queue_reason, "held": info.held}
 
 

@@ -17,6 +17,8 @@ export interface Command {
   durable?: boolean;
   concurrency?: number;
   unordered?: boolean;
+  inOrder?: boolean;
+  explicitAcks?: boolean;
   maxTasks?: number;
   taskHandler?: boolean;
 
@@ -24,6 +26,7 @@ export interface Command {
   text: string;
   repeat?: number;
   texts?: string[];
+  roles?: readonly string[];
   subject?: string;
   metadata?: Record<string, string>;
   key: string;
@@ -34,6 +37,7 @@ export interface Command {
 
   task: string;
   pool?: string;
+  startAtMs?: number;
   reportTimeoutMs?: number;
   viewer?: string;
   notify?: boolean;

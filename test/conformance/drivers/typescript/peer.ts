@@ -1,4 +1,4 @@
-import { connect, drop, retryAfter, TaskStatus } from "@aether-gateway/sdk";
+import { connect, deadLetter, drop, retryAfter, TaskStatus } from "@aether-gateway/sdk";
 import type { Answer, Call, CallRecord, ChatMessage, ConnectOptions, Keys, Message, Receipt, Report, Session, TaskInfo, TaskRun } from "@aether-gateway/sdk";
 import type { Command, Result } from "./frame.js";
 import { callOptions, decode, emit, given } from "./frame.js";
@@ -28,7 +28,7 @@ function statusName(status: TaskStatus): string {
 }
 
 function taskResult(info: TaskInfo): Result {
-  return { status: statusName(info.status), attempt: info.attempt, reason: info.error, queueReason: info.queueReason, held: info.held, viewer: info.viewer, notify: info.notify };
+  return { status: statusName(info.status), attempt: info.attempt, reason: info.error, queueReason: info.queueReason, held: info.held, viewer: info.viewer, notify: info.notify, startAtMs: Number(info.startAtMs) };
 }
 
 function reportOf(c: Command): Report {
@@ -43,6 +43,8 @@ function transcript(messages: ChatMessage[]): Result {
 function fail(end: Command): void {
   if (end.delayMs) throw retryAfter(new Error(end.reason), end.delayMs);
   if (end.outcome === "drop") throw drop(new Error(end.reason));
+  if (end.outcome === "wrappedDrop") throw new Error(end.reason, { cause: drop("dropped") });
+  if (end.outcome === "deadLetter") throw deadLetter(new Error(end.reason));
   if (end.outcome === "fail") throw new Error(end.reason);
   if (end.outcome === "panic") throw Object.create(null);
   if (end.outcome === "exit") throw undefined;
@@ -137,7 +139,8 @@ export class Peer {
     switch (c.op) {
       case "createTask": {
         const { to, pool, metadata, key, reportTimeoutMs, viewer, notify } = c;
-        return { task: await session.createTask(given({ to, pool, type: c.kind, payload: c.text, metadata, key, attempts: c.attempt, reportTimeoutMs, viewer, notify })) };
+        const startAt: Date | undefined = c.startAtMs ? new Date(c.startAtMs) : undefined;
+        return { task: await session.createTask(given({ to, pool, type: c.kind, payload: c.text, metadata, key, attempts: c.attempt, reportTimeoutMs, viewer, notify, startAt })) };
       }
       case "getTask":
         return taskResult(await session.task(c.task));
@@ -207,6 +210,8 @@ export class Peer {
     switch (c.op) {
       case "finish":
         return finish(c);
+      case "nack":
+        return message.nack({ reason: c.reason });
       case "reply":
         await message.reply(c.text);
         return;
@@ -235,6 +240,7 @@ export class Peer {
       ...identityOf(c.identity),
       ...(c.tokenSource ? { tokenProvider } : given({ token: c.token ?? c.taskToken })),
       ...given({ workspace: c.workspace, durable: c.durable, concurrency: c.concurrency, unordered: c.unordered, maxTasks: c.maxTasks }),
+      ...given({ inOrder: c.inOrder, ack: c.explicitAcks ? ("manual" as const) : undefined }),
     });
     this.#session = session;
     let connected: boolean = true;
@@ -283,23 +289,36 @@ export class Peer {
     });
   }
 
+  /** Performs the next operation of a relayed text. */
+  private async relay(text: string): Promise<void> {
+    const [op, ...later] = text.split(",");
+    const [to, rest]: [string, string] = [this.#session.address, `relay:${later.join(",")}`];
+    await new Promise<void>((resolve: () => void): unknown => setTimeout(resolve)); // the trace must outlast an await
+    if (op === "relay:send") await this.#session.send(to, rest);
+    else if (op === "relay:createTask") await this.#session.createTask({ to, payload: rest });
+    else await this.#session.call(to, rest);
+  }
+
   private async onMessage(m: Message): Promise<void> {
-    const fields: Result = { source: m.source, to: m.topic, key: m.id, text: m.text(), subject: m.subject, metadata: m.metadata, attempt: m.attempt, ...(m.subject === "keyed" && { name: m.key }) };
+    if (/^relay:./.test(m.text())) return this.relay(m.text());
+    const fields: Result = { source: m.source, roles: m.roles, to: m.topic, key: m.id, text: m.text(), subject: m.subject, metadata: m.metadata, attempt: m.attempt, ...(m.subject === "keyed" && { name: m.key }) };
     if (!m.text().startsWith("hold")) return this.emit("message", fields);
     const end: Command = await this.wait({ message: m }, "message", fields);
     fail(end);
   }
 
   private async onTask(task: TaskRun): Promise<void> {
+    if (/^relay:./.test(decode(task.payload))) return this.relay(decode(task.payload));
     const { workspace, metadata, attempt } = task;
-    const fields: Result = { task: task.id, kind: task.type, workspace, text: decode(task.payload), metadata, source: task.creator, attempt, lastReport: task.lastReport?.summary };
+    const fields: Result = { task: task.id, kind: task.type, workspace, text: decode(task.payload), metadata, source: task.creator, roles: task.roles, attempt, lastReport: task.lastReport?.summary };
     const end: Command = await this.wait({ task }, "task", fields);
     if (end.outcome === "panic") throw end.reason;
     fail(end);
   }
 
   private async onCall(call: Call): Promise<void> {
-    const fields: Result = { task: call.id, source: call.caller, text: call.text, context: call.contextId, attempt: call.attempt, resumed: call.resumed };
+    if (/^relay:./.test(call.text)) return this.relay(call.text);
+    const fields: Result = { task: call.id, source: call.caller, roles: call.roles, text: call.text, context: call.contextId, attempt: call.attempt, resumed: call.resumed };
     const end: Command = await this.wait({ call }, "call", fields);
     if (end.outcome === "ask") throw call.needsInput(end.text);
     fail(end);

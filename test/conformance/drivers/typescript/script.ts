@@ -93,6 +93,7 @@ async function act(call: Call, c: Command, stage: Stage): Promise<string> {
     case "raise":
       throw new Raised(c.text);
     case "compensate":
+    case "cleanUp":
       return compensate(call, c, stage);
     case "limit":
       await call.timeout(c.delayMs ?? 0, (): Promise<void> => perform(call, c.script, stage));
@@ -109,7 +110,7 @@ async function compensate(call: Call, c: Command, stage: Stage): Promise<string>
     await perform(call, c.script, stage);
     return "";
   } catch (error: unknown) {
-    if (error instanceof Raised || (error instanceof AetherError && error.code === "CLIENT_STEP_FAILED")) await perform(call, c.next, stage);
+    if (c.op === "cleanUp" || error instanceof Raised || (error instanceof AetherError && error.code === "CLIENT_STEP_FAILED")) await perform(call, c.next, stage);
     throw error;
   }
 }

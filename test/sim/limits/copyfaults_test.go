@@ -1,0 +1,219 @@
+package limits
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/gateway"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/test/sim/world"
+)
+
+// upgradingStore is not final, and stores segments as release 0.8.0 does, until final is set.
+type upgradingStore struct {
+	store.Store
+	final *atomic.Bool
+}
+
+func (u upgradingStore) RequireFinal(ctx context.Context, version int64, feature string) error {
+	if version >= store.CopiesSchema && !u.final.Load() {
+		return &store.NotFinalError{Feature: feature}
+	}
+	return u.Store.RequireFinal(ctx, version, feature)
+}
+
+func (u upgradingStore) AdvanceIndex(ctx context.Context, from, to store.IndexMark, segments []store.Segment, ids []byte, end int64) ([]string, error) {
+	for i := 0; i < len(segments) && !u.final.Load(); i++ {
+		segments[i].Sizes = nil
+	}
+	return u.Store.AdvanceIndex(ctx, from, to, segments, ids, end)
+}
+
+func TestFinalisingCopiesAndMeasuresTheOldMessagesAtOnce(t *testing.T) {
+	var final atomic.Bool
+	inTurnover(t, map[string]string{"limits.stored_bytes_per_workspace": "1800KB"}, func(s *turnover) {
+		s.send(sleeper.Address(), 5, 10_000)
+		check(s.t, s.churn(streamBytes/2))
+		s.send("event::w", 2, 10_000)
+		err := s.churn(streamBytes)
+		wantEqual(s.t, fmt.Sprint("the reason in ", err), err != nil && strings.Contains(err.Error(), "migrate finalize"), true)
+		time.Sleep(10 * tick)
+		wantEqual(s.t, "the copies before finalize", s.copyBytes(), 0)
+		final.Store(true)
+		time.Sleep(5 * tick)
+		wantEqual(s.t, "the copies", s.copyBytes()/10_000, 5)
+		s.wantUsage(world.Workspace, 5)
+
+		// An engine's first position makes old events unfinished, which no round has measured.
+		check(s.t, s.Database.Store().Commit(s.t.Context(), []store.Commit{{Identity: "event::w", Address: "event::w", Position: 1}}))
+		s.wantUsage(world.Workspace, 7)
+		s.turn()
+		s.wantRead(s.read(client.Options{Identity: sleeper}), numbered(0, 5), false)
+		s.wantRead(s.read(s.engine(world.Workspace)), "0 1", false)
+		s.wantNothingLeft()
+	}, func(o *gateway.Options) { o.Store = upgradingStore{o.Store, &final} })
+}
+
+// Release 0.8.0 does not record a stream's growth, so a stream that has hardly grown may be full.
+func TestFinalisingCopiesWithoutWaitingForGrowth(t *testing.T) {
+	var final atomic.Bool
+	inTurnover(t, nil, func(s *turnover) {
+		s.send(sleeper.Address(), 3, 10_000)
+		time.Sleep(10 * tick)
+		final.Store(true)
+		time.Sleep(5 * tick)
+		wantEqual(s.t, "the copies", s.copyBytes()/10_000, 3)
+	}, func(o *gateway.Options) { o.Store = upgradingStore{o.Store, &final} })
+}
+
+// damagedLog ends the connection of a pick at an entry with the text "damaged", as a broker does at a corrupt one.
+type damagedLog struct{ streams.Driver }
+
+func (l damagedLog) Pick(ctx context.Context, partition int, offset uint64, visit streams.Picker) error {
+	var broken error
+	err := l.Driver.Pick(ctx, partition, offset, func(e streams.Entry) (uint64, bool) {
+		if bytes.Contains(e.Data, []byte("damaged")) {
+			broken = streams.ErrClosed
+			return 0, false
+		}
+		return visit(e)
+	})
+	return cmp.Or(broken, err)
+}
+
+func TestUnreadableEntryCostsOnlyItsOwnMessages(t *testing.T) {
+	inTurnover(t, nil, func(s *turnover) {
+		s.send(sleeper.Address(), 2, 10)
+		s.send(sleeper.Address(), 1, 10, client.WithSubject("damaged"))
+		s.send(sleeper.Address(), 3, 10)
+		s.turn()
+		s.wantRead(s.read(client.Options{Identity: sleeper}), "0 1 0 1 2", true)
+		s.wantLosses(`1 unread in "w"`)
+	}, func(o *gateway.Options) { o.Driver, o.CacheBytes = damagedLog{o.Driver}, 50_000 })
+}
+
+// deafLog opens no consumer while deaf is set.
+type deafLog struct {
+	streams.Driver
+	deaf *atomic.Bool
+}
+
+func (l deafLog) OpenConsumer(ctx context.Context, partition int, from streams.Start, handle func(streams.Entry)) (streams.Consumer, error) {
+	if l.deaf.Load() {
+		return nil, streams.ErrClosed
+	}
+	return l.Driver.OpenConsumer(ctx, partition, from, handle)
+}
+
+// The deaf gateway is also the elected one, so the other must copy in its place.
+func TestConsumerOfAGatewayThatRetentionHasOvertakenGetsTheCopies(t *testing.T) {
+	var deaf [2]atomic.Bool
+	started := 0
+	inTurnover(t, nil, func(s *turnover) {
+		elected, other := s.Gateways[0], s.Gateways[1]
+		if !elected.Core().Maintenance.Elected() {
+			elected, other = other, elected
+		}
+		s.sender = s.Host("sender").MustConnect(client.Options{Identity: agent("second")}, other)
+		s.neighbour = s.read(client.Options{Identity: client.Agent("busy", "a", "2")}, other).Client
+		r := s.read(client.Options{Identity: sleeper}, elected)
+		time.Sleep(tick)
+		deaf[slices.Index(s.Gateways, elected)].Store(true)
+		s.Log.Drop()
+		time.Sleep(2 * tick)
+		s.send(sleeper.Address(), 3, 10)
+		s.turn()
+		s.wantRead(r, "", false)
+		deaf[slices.Index(s.Gateways, elected)].Store(false)
+		time.Sleep(10 * tick)
+		s.wantRead(r, "0 1 2", false)
+		s.wantNothingLeft()
+	}, func(o *gateway.Options) {
+		o.Driver = deafLog{o.Driver, &deaf[started]}
+		started++
+	})
+}
+
+// stalledLog delays the opening of consumers while stalled is set.
+type stalledLog struct {
+	streams.Driver
+	stalled *atomic.Bool
+}
+
+func (l stalledLog) OpenConsumer(ctx context.Context, partition int, from streams.Start, handle func(streams.Entry)) (streams.Consumer, error) {
+	for l.stalled.Load() && ctx.Err() == nil {
+		time.Sleep(tick)
+	}
+	return l.Driver.OpenConsumer(ctx, partition, from, handle)
+}
+
+func TestSlowScanOfAReplayDelaysOnlyTheCopyMark(t *testing.T) {
+	var stalled atomic.Bool
+	inTurnover(t, nil, func(s *turnover) {
+		copiedUpTo := func() int64 {
+			mark, err := s.Database.Store().CopyMark(s.t.Context(), 0)
+			check(s.t, err)
+			return mark.Copied.Position
+		}
+		s.send(sleeper.Address(), 5, 10_000)
+		s.finishAll()
+		s.send(agent("other").Address(), 3, 10_000)
+		check(s.t, s.churn(100_000)) // the cache forgets the messages
+		before := copiedUpTo()
+		stalled.Store(true)
+		s.replayAll()
+		check(s.t, s.churn(streamBytes/2)) // twice the quota
+		copies, err := s.Database.Store().ReadCopies(s.t.Context(), store.CopyRange{Address: agent("other").Address(), Below: math.MaxInt64})
+		check(s.t, err)
+		wantEqual(s.t, "the copies of the other address", len(copies), 3)
+		wantEqual(s.t, "the copy mark", copiedUpTo(), before)
+		stalled.Store(false)
+		time.Sleep(3 * tick)
+		s.turn()
+		s.wantRead(s.read(client.Options{Identity: sleeper}), numbered(0, 5), false)
+		s.wantLosses("")
+	}, func(o *gateway.Options) { o.Driver, o.CacheBytes = stalledLog{o.Driver, &stalled}, 50_000 })
+}
+
+// blockedLog is a damagedLog whose consumers cannot pass the damaged entry either, if they begin while blocked is set.
+type blockedLog struct {
+	damagedLog
+	blocked *atomic.Bool
+}
+
+func (l blockedLog) OpenConsumer(ctx context.Context, partition int, from streams.Start, handle func(streams.Entry)) (streams.Consumer, error) {
+	affected, stuck := l.blocked.Load(), false
+	return l.Driver.OpenConsumer(ctx, partition, from, func(e streams.Entry) {
+		stuck = stuck || affected && bytes.Contains(e.Data, []byte("damaged"))
+		if !stuck {
+			handle(e)
+		}
+	})
+}
+
+func TestListingContinuesBehindAnUnreadableEntry(t *testing.T) {
+	var blocked atomic.Bool
+	inTurnover(t, nil, func(s *turnover) {
+		s.send(sleeper.Address(), 2, 10)
+		s.send("gu::"+world.Workspace, 1, 10, client.WithSubject("damaged"))
+		s.send(sleeper.Address(), 3, 10)
+		s.finishAll()
+		check(s.t, s.churn(100_000)) // the cache forgets the messages
+		blocked.Store(true)
+		s.replayAll()
+		time.Sleep(time.Minute)
+		s.turn()
+		s.wantRead(s.read(client.Options{Identity: sleeper}), "0 1 0 1 2", false)
+		s.wantLosses(`1 unlisted in ""`)
+	}, func(o *gateway.Options) { o.Driver, o.CacheBytes = blockedLog{damagedLog{o.Driver}, &blocked}, 50_000 })
+}

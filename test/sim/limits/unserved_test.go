@@ -1,0 +1,42 @@
+package limits
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/test/sim/world"
+)
+
+func TestUnservedWorkIsReportedAfterFiveMinutes(t *testing.T) {
+	inWorldWith(t, world.Options{Gateways: 2, Settings: map[string]string{"streams.partitions": "1"}}, func(t *testing.T, w *world.World) {
+		host := w.Host("clients")
+		sender := host.MustConnect(client.Options{Identity: agent("sender")})
+		// This worker is full, and is not on the gateway that counts.
+		host.MustConnect(client.Options{Identity: client.Task(world.Workspace, "busy"), MaxTasks: 1}, w.Gateways[1])
+		for _, pool := range []string{"busy", "busy", "unstaffed"} {
+			_, err := sender.CreateTask(t.Context(), client.TaskSpec{Pool: pool})
+			check(t, err)
+		}
+		time.Sleep(time.Second)
+		_, err := sender.Send(t.Context(), agent("offline").String(), nil)
+		check(t, err)
+		unserved := func() string {
+			var addresses []string
+			for _, u := range totalsWithWarnings(t, w).GetUnserved() {
+				addresses = append(addresses, u.GetAddress())
+			}
+			return strings.Join(addresses, " ")
+		}
+
+		time.Sleep(290 * time.Second)
+		wantEqual(t, "the addresses before five minutes", unserved(), "")
+		time.Sleep(20 * time.Second)
+		pool := "tb::" + world.Workspace + "::unstaffed"
+		wantEqual(t, "the addresses after five minutes", unserved(), pool+" "+agent("offline").String())
+		host.MustConnect(client.Options{Identity: agent("offline")}, w.Gateways[1])
+		time.Sleep(10 * time.Second)
+		wantEqual(t, "the addresses once the agent is online", unserved(), pool)
+	})
+}

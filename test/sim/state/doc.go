@@ -1,0 +1,2 @@
+// Package state tests agent.State in a whole deployment, in virtual time.
+package state

@@ -1,0 +1,149 @@
+package state
+
+import (
+	"context"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/client/agent"
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/test/sim/world"
+)
+
+func TestASendKeepsItsOptions(t *testing.T) {
+	inScene(t, world.Options{}, func(s *scene) {
+		b := newBank()
+		b.on("greet", func(tx *accountTx) error {
+			tx.Send(senderAddress, "hello", 1, client.WithMessageID("first"), client.WithType(client.Chat), client.WithMetadata(map[string]string{"a": "b"}))
+			return nil
+		})
+		s.start(b.Agent)
+		s.send("greet", none{})
+		time.Sleep(settled)
+		s.want("messages, without a reply", len(s.received.all()), 1)
+		m := s.received.all()[0]
+		s.want("the message", []any{m.Subject, m.ID, m.Type, m.Metadata, string(m.Payload)}, "[hello first chat map[a:b] 1]")
+	})
+}
+
+func TestADeniedSendIsLoggedAndSkipped(t *testing.T) {
+	inScene(t, world.Options{}, func(s *scene) {
+		b := newBank()
+		b.on("spread", func(tx *accountTx) error {
+			tx.State.Balance++
+			tx.Send("ag::elsewhere::account::bob", "denied", 1)
+			tx.Send(senderAddress, "allowed", 2)
+			return nil
+		})
+		s.start(b.Agent)
+		s.want("the reply", s.request("spread", none{}), "{}")
+		s.wantAccount(`{"balance":1}`)
+		s.want("sends", s.from(ann), "[allowed 2]")
+		s.want("log lines", s.log.count("is skipped"), 1)
+
+		deny := &adminv1.Rule{Effect: "deny", Action: "send", Grammar: "strict", Principal: ann, Address: senderAddress}
+		_, err := s.Operator(s.Gateways[0]).AddRule(s.t.Context(), &adminv1.AddRuleRequest{Rule: deny})
+		s.check(err)
+		s.wantText("a denied reply", s.request("deposit", 1), "the request is handled, but the reply cannot be sent")
+	})
+}
+
+// fill takes up the storage quota of 500 KB, but not the reserve for replies. It returns the function that frees it.
+func (s *scene) fill() (free func()) {
+	db := s.Database.Store()
+	filler := store.Task{
+		ID: "filler", Workspace: world.Workspace, Mode: store.TaskPool, State: store.TaskCompleted, MaxAttempts: 1,
+		EndedAt: time.Now(), Payload: make([]byte, 505_000),
+	}
+	s.check(store.SaveAlone(s.t.Context(), db, &store.TaskWrite{Task: filler, Create: true}))
+	time.Sleep(3 * time.Second) // the gateway counts it
+	return func() { s.check(db.DeleteTasks(s.t.Context(), []string{filler.ID})) }
+}
+
+// The wait is longer than all tries of a message.
+func TestAFullWorkspaceDelaysTheOutboxWithoutUsingTries(t *testing.T) {
+	inScene(t, world.Options{Settings: map[string]string{"limits.stored_bytes_per_workspace": "500KB"}}, func(s *scene) {
+		p := s.start(newBank().Agent)
+		s.request("deposit", 9)
+		s.check(p.Close(s.t.Context()))
+		// The gateway would accept the reply, which must not overtake the sends before it.
+		s.send("withdraw", 2, client.WithMetadata(map[string]string{client.ReplyTo: senderAddress}))
+		s.send("withdraw", 3)
+		free := s.fill()
+
+		var acks atomic.Int32
+		p = s.start(newBank().Agent, withTap(func(f *aetherv1.UpstreamMessage) bool {
+			if f.GetAck() != nil {
+				acks.Add(1)
+			}
+			return true
+		}))
+		time.Sleep(8 * time.Minute)
+		s.wantText("the record", s.storedRecord(p), `{"balance":7}`)
+		s.want("acks", acks.Load(), 0)
+		s.wantText("the log", strings.Join(s.log.all(), ""), "ERR_QUOTA_EXCEEDED")
+		began := time.Now()
+		s.check(p.Close(s.t.Context()))
+		s.want("the close is quick", time.Since(began) < time.Second, true)
+
+		s.start(newBank().Agent)
+		time.Sleep(settled)
+		free()
+		time.Sleep(45 * time.Second)
+		s.want("sends", s.from(ann), "[paid 2 left 7 7 paid 3 left 4]")
+		s.want("dead letters", s.deadLetters(), "[]")
+	})
+}
+
+func TestAStartSendsTheOutboxAndACloseClearsIt(t *testing.T) {
+	inScene(t, world.Options{}, func(s *scene) {
+		b := newBank()
+		agent.OnTx(b.state, "news", func(_ context.Context, tx *accountTx, n int) (none, error) {
+			tx.Send(senderAddress, "heard", n)
+			return none{}, nil
+		})
+		p := s.start(b.Agent, withTap(func(f *aetherv1.UpstreamMessage) bool { return f.GetSend() == nil }))
+		_, err := agent.Send(s.t.Context(), s.sender, "ga::"+world.Workspace, "news", 1) // a broadcast is not redelivered
+		s.check(err)
+		time.Sleep(settled)
+		p.host.Crash()
+
+		p = s.start(b.Agent)
+		time.Sleep(settled)
+		s.want("sends", s.from(ann), "[heard 1]")
+		s.wantText("the record", s.storedRecord(p), "outbox")
+		s.check(p.Close(s.t.Context()))
+		s.want("an outbox remains", strings.Contains(s.storedRecord(s.start(agent.New())), "outbox"), false)
+	})
+}
+
+func TestTheProgramKeepsItsOwnHooks(t *testing.T) {
+	inScene(t, world.Options{}, func(s *scene) {
+		var calls list[string]
+		p := s.start(agent.New(), func(o *client.Options) {
+			o.OnSession = func(ctx context.Context, _ *client.Client) {
+				calls.add("began")
+				<-ctx.Done()
+				calls.add("ended")
+			}
+			o.OnClose = func(ctx context.Context, c *client.Client) {
+				_, _ = agent.Send(ctx, c, senderAddress, "goodbye", 1)
+				panic("a defect")
+			}
+			newBank().Configure(o)
+		})
+		time.Sleep(settled)
+		p.host.ResetConnections()
+		time.Sleep(5 * time.Second)
+		s.check(p.Close(s.t.Context()))
+		time.Sleep(settled)
+		s.want("the sessions", calls.all(), "[began ended began ended]")
+		s.want("sends", s.from(ann), "[goodbye 1]")
+		s.want("log lines", s.log.count("OnClose panicked"), 1)
+	})
+}

@@ -1,0 +1,234 @@
+package state
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/client/agent"
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/connector/launcher"
+	"github.com/aether-gateway/gateway/test/sim/world"
+)
+
+func TestATimerThatOutlastsTheIdleTimeFiresOnce(t *testing.T) {
+	inScene(t, world.Options{}, func(s *scene) {
+		var running, launches atomic.Int32
+		o := launcher.Options{
+			Gateway: s.Host("launcher").MustConnect(client.Options{Identity: client.Orchestrator("account", "1")}),
+			Address: "ag::" + world.Workspace + "::account::*", Pattern: true, Max: 1, Idle: 3 * time.Second,
+			Ready: func() {}, Logger: slog.New(slog.DiscardHandler),
+			Process: func(ctx context.Context, start *aetherv1.LauncherStatus_Start, exited func(launcher.Exit)) {
+				defer exited(launcher.Exit{})
+				launches.Add(1)
+				running.Add(1)
+				defer running.Add(-1)
+				options := s.options(ann, newBank().Agent)
+				options.TaskToken = start.GetToken()
+				c, err := s.Host("ann").Connect(ctx, options)
+				if err == nil {
+					<-ctx.Done()
+					_ = c.Close(context.WithoutCancel(ctx))
+				}
+			},
+		}
+		var launching sync.WaitGroup
+		s.t.Cleanup(launching.Wait)
+		launching.Go(func() { _ = launcher.Run(s.t.Context(), o) })
+		time.Sleep(settled)
+		s.request("alarm", alarm{"ring.once", 30 * time.Second})
+		time.Sleep(29 * time.Second)
+		s.want("processes and sends before the time", []any{running.Load(), s.from(ann)}, "[0 []]")
+		time.Sleep(30 * time.Second)
+		s.want("processes, launches and sends", []any{running.Load(), launches.Load(), s.from(ann)}, "[0 2 [ring.once 0]]")
+	})
+}
+
+func TestOneTaskStandsForTheEarliestTimer(t *testing.T) {
+	inScene(t, world.Options{}, func(s *scene) {
+		p := s.start(newBank().Agent)
+		wantTask := func(what string, in time.Duration) {
+			s.t.Helper()
+			open := s.timerTasks(p, client.TaskQueued)
+			if len(open) != 1 || time.Until(open[0].StartAt).Round(time.Second) != in || open[0].MaxAttempts != 100 {
+				s.t.Fatalf("%s: %d open tasks, want one that is due in %v", what, len(open), in)
+			}
+		}
+		s.request("alarm", alarm{"ring.far", 3 * 365 * 24 * time.Hour})
+		wantTask("beyond the gateway's limit", 360*24*time.Hour)
+		s.request("alarm", alarm{"ring.b", 5 * time.Second})
+		wantTask("an earlier timer", 5*time.Second)
+		s.request("alarm", alarm{"ring.a", 20 * time.Second})
+		s.request("alarm", alarm{"ring.b", 20 * time.Second})
+		wantTask("a postponed timer", 5*time.Second)
+		time.Sleep(10 * time.Second)
+		wantTask("after its former time", 10*time.Second)
+		time.Sleep(9 * time.Second)
+		s.want("sends before the time", s.from(ann), "[]")
+		time.Sleep(3 * time.Second)
+		s.want("sends", s.from(ann), "[ring.a 0 ring.b 0]")
+		s.request("alarm", alarm{Name: "ring.far"})
+		s.want("open tasks without a timer", s.timerTasks(p, client.TaskQueued), "[]")
+	})
+}
+
+func TestAStartReplacesATaskThatHasEnded(t *testing.T) {
+	inScene(t, world.Options{}, func(s *scene) {
+		p := s.start(newBank().Agent)
+		s.request("alarm", alarm{"ring.once", 5 * time.Second})
+		_, err := p.CancelTask(s.t.Context(), s.timerTasks(p, client.TaskQueued)[0].ID, "a mistake")
+		s.check(err)
+		s.check(p.Close(s.t.Context()))
+		s.start(newBank().Agent)
+		time.Sleep(10 * time.Second)
+		s.want("sends", s.from(ann), "[ring.once 0]")
+	})
+}
+
+func TestALiveAgentReplacesAnOverdueTaskThatHasEnded(t *testing.T) {
+	inScene(t, world.Options{}, func(s *scene) {
+		p := s.start(newBank().Agent)
+		s.request("alarm", alarm{"ring.once", 5 * time.Second})
+		_, err := p.CancelTask(s.t.Context(), s.timerTasks(p, client.TaskQueued)[0].ID, "a mistake")
+		s.check(err)
+		time.Sleep(70 * time.Second)
+		s.request("deposit", 1)
+		time.Sleep(3 * time.Second)
+		s.wantAccount(`{"balance":1,"fired":["ring.once"]}`)
+	})
+}
+
+func TestATimerWhoseTaskFoundNoWorkerFiresAtTheNextStart(t *testing.T) {
+	inScene(t, world.Options{Settings: map[string]string{"tasks.retention": "1m"}}, func(s *scene) {
+		p := s.start(newBank().Agent)
+		s.request("alarm", alarm{"ring.once", 5 * time.Second})
+		first := s.timerTasks(p, client.TaskQueued)[0].ID
+		s.check(p.Close(s.t.Context()))
+		time.Sleep(5 * time.Minute)
+		p = s.start(newBank().Agent)
+		time.Sleep(3 * time.Second)
+		s.wantAccount(`{"balance":0,"fired":["ring.once"]}`)
+		completed := s.timerTasks(p, client.TaskCompleted)
+		s.want("a new task has fired it", len(completed) == 1 && completed[0].ID != first, true)
+	})
+}
+
+func TestATimerWaitsWhileTheAgentHasMaxTasks(t *testing.T) {
+	inScene(t, world.Options{}, func(s *scene) {
+		b := newBank()
+		agent.OnTask(b.Agent, "long", func(context.Context, *client.TaskRun, none) error {
+			time.Sleep(90 * time.Second)
+			return nil
+		})
+		p := s.start(b.Agent, func(o *client.Options) { o.MaxTasks = 1 })
+		_, err := agent.CreateTask(s.t.Context(), s.sender, client.TaskSpec{For: ann, Type: "long"}, none{})
+		s.check(err)
+		s.request("alarm", alarm{"ring.once", 5 * time.Second})
+		time.Sleep(80 * time.Second)
+		s.request("deposit", 1)
+		s.wantAccount(`{"balance":1}`)
+		s.want("replaced tasks", s.timerTasks(p, client.TaskCancelled), "[]")
+		time.Sleep(15 * time.Second)
+		s.wantAccount(`{"balance":1,"fired":["ring.once"]}`)
+	})
+}
+
+func TestAFailingTimerIsReportedAndBlocksNoOther(t *testing.T) {
+	inScene(t, world.Options{}, func(s *scene) {
+		b, fixed := newBank(), atomic.Bool{}
+		var runs list[string]
+		b.state.OnTimer("bad.*", func(_ context.Context, tx *accountTx) error {
+			runs.add(tx.Timer)
+			tx.State.Balance++
+			switch {
+			case fixed.Load():
+				return nil
+			case tx.Timer == "bad.dropped":
+				return client.Drop(errors.New("too late"))
+			case tx.Timer == "bad.slow":
+				return client.RetryAfter(errors.New("busy"), time.Hour)
+			}
+			panic("a defect")
+		})
+		p := s.start(b.Agent)
+		for _, name := range []string{"bad.panics", "bad.dropped", "bad.slow", "ring.good"} {
+			s.request("alarm", alarm{name, time.Second})
+		}
+		time.Sleep(12 * time.Second)
+		s.want("runs", runs.all(), "[bad.panics bad.dropped bad.slow bad.panics bad.panics bad.panics]")
+		s.want("log lines", s.log.count("a timer failed"), 6)
+		s.wantText("the failed task", s.timerTasks(p, client.TaskFailed)[0].Reason, `the timer "bad.panics" failed`)
+		s.wantAccount(`{"balance":0,"fired":["ring.good"]}`)
+		fixed.Store(true)
+		time.Sleep(30 * time.Second)
+		s.wantAccount(`{"balance":1,"fired":["ring.good"]}`)
+	})
+}
+
+func TestATimerThatKeepsSettingItselfDelaysNeitherMessagesNorAClose(t *testing.T) {
+	inScene(t, world.Options{}, func(s *scene) {
+		b, runs := newBank(), atomic.Int32{}
+		b.state.OnTimer("again", func(_ context.Context, tx *accountTx) error {
+			runs.Add(1)
+			time.Sleep(100 * time.Millisecond)
+			tx.SetTimer("again", time.Time{})
+			return nil
+		})
+		p := s.start(b.Agent)
+		s.request("alarm", alarm{"again", -time.Hour})
+		time.Sleep(3 * time.Second)
+		s.want("a deposit", s.request("deposit", 1), 1)
+		ctx, cancel := context.WithTimeout(s.t.Context(), time.Second)
+		defer cancel()
+		s.check(p.Close(ctx))
+		before := runs.Load()
+		s.start(b.Agent)
+		time.Sleep(3 * time.Second)
+		s.want("it ran in both processes", before > 1 && runs.Load() > before, true)
+	})
+}
+
+func TestOnlyTheAgentItselfFiresATimerEarly(t *testing.T) {
+	inScene(t, world.Options{}, func(s *scene) {
+		p := s.start(newBank().Agent)
+		s.request("alarm", alarm{"ring.once", 24 * time.Hour})
+		id, err := agent.CreateTask(s.t.Context(), s.sender, client.TaskSpec{For: ann, Type: "aether.timer"}, map[string]string{"fire": "ring.once"})
+		s.check(err)
+		time.Sleep(settled)
+		forged, err := s.sender.Task(s.t.Context(), id)
+		s.check(err)
+		s.wantText("the sender's task", forged.Reason, "only the agent's own task")
+		s.wantAccount(`{"balance":0}`)
+
+		s.check(agent.FireTimer(s.t.Context(), p.Client, "ring.once"))
+		s.wantAccount(`{"balance":0,"fired":["ring.once"]}`)
+		s.want("open tasks", s.timerTasks(p, client.TaskQueued), "[]")
+		err = agent.FireTimer(s.t.Context(), p.Client, "ring.once")
+		s.want("a second firing", err, `client: ERR_INVALID_ARGUMENT: the timer "ring.once" is not set`)
+	})
+}
+
+// Virtual time has one clock, so the record names a later time than its task has.
+func TestAnAgentWhoseClockIsBehindWaitsInsteadOfCreatingTasks(t *testing.T) {
+	inScene(t, world.Options{}, func(s *scene) {
+		p := s.start(agent.New())
+		id, err := agent.CreateTask(s.t.Context(), p.Client, client.TaskSpec{Type: "aether.timer", StartAt: time.Now().Add(time.Second)}, none{})
+		s.check(err)
+		at := time.Now().Add(6 * time.Second).UnixMilli()
+		stored := fmt.Sprintf(`{"version":1,"timers":{"ring.once":{"at":%d}},"task":{"id":%q,"at":%d}}`, at, id, at)
+		s.check(exclusiveKeys(p.Client).Put(s.t.Context(), stateKey, []byte(stored), 0))
+		s.check(p.Close(s.t.Context()))
+		p = s.start(newBank().Agent)
+		time.Sleep(5 * time.Second)
+		s.want("sends before the time", s.from(ann), "[]")
+		time.Sleep(5 * time.Second)
+		s.want("sends", s.from(ann), "[ring.once 0]")
+		s.want("completed tasks", len(s.timerTasks(p, client.TaskCompleted)), 1)
+	})
+}
