@@ -59,7 +59,7 @@ func runCrowd() error {
 				returned.Done()
 			}
 		}
-		setRecover(&o, p.Broadcasts > 0)
+		o.Recover = p.Broadcasts > 0
 		next := 0
 		o.Handler = func(_ context.Context, m *client.Message) error {
 			if m.Topic != "gu::"+workspace {

@@ -65,7 +65,7 @@ func (s *site) deploy(ctx context.Context, system string, settings ...string) (_
 		return d, nil
 	case nameRestate:
 		return d, d.startRestate(ctx)
-	case nameDBOS, nameCheckpointer:
+	case nameDBOS, nameCheckpointer, nameRiver:
 		d.services, err = startDurableServices(s.broker)
 		return d, err
 	case nameRabbitMQ:

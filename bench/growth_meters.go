@@ -20,6 +20,8 @@ type serverTraffic struct {
 	Statements, Commands, Scripted int64
 	ToBroker, FromBroker           int64 // bytes
 	Logins                         int64 // at the broker, one for each connection
+	// Only the cells of pools' tasks count the commits of PostgreSQL, and the round trips to it.
+	Commits, RoundTrips int64
 }
 
 func (t serverTraffic) since(before serverTraffic) serverTraffic {

@@ -28,15 +28,18 @@ const aboutLaunches = "`gateway run` starts one small Go program for each custom
 	"The counts of a mailing include the periodic work of the gateway; those of a report exclude it."
 
 // customerProgram builds the launched agent, on the SDK of the measured version.
-var customerProgram = sync.OnceValues(func() (string, error) {
+var customerProgram = sync.OnceValues(func() (string, error) { return buildAgent("customer") })
+
+// buildAgent builds the program in a folder of the benchmark, and returns its path.
+func buildAgent(name string) (string, error) {
 	root, err := productDir(context.Background())
 	if err != nil {
 		return "", err
 	}
-	path := filepath.Join(os.TempDir(), "customer")
-	_, err = goOutput(exec.Command(filepath.Join(root, "scripts", "go.sh"), "build", "-C", filepath.Join(root, "bench"), "-buildvcs=false", "-o", path, "./customer"))
+	path := filepath.Join(os.TempDir(), name)
+	_, err = goOutput(exec.Command(filepath.Join(root, "scripts", "go.sh"), "build", "-C", filepath.Join(root, "bench"), "-buildvcs=false", "-o", path, "./"+name))
 	return path, err
-})
+}
 
 // customerName has the length that the agent prints.
 func customerName(n int) string { return fmt.Sprintf("%06d", n) }

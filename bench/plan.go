@@ -20,6 +20,8 @@ type cell struct {
 	Isolated bool
 	// Shrunk reports that the cell runs below the size that its targets apply to.
 	Shrunk bool
+	// unreleased reports that the previous release lacks what the cell measures.
+	unreleased bool
 	// open prepares the cell's resources and its measurement; nil runs the load on each system. Setup
 	// and takes estimate the duration of that preparation and of one round of one system.
 	open         func(ctx context.Context, s *site, c cell, rounds int) (stage, error)
@@ -118,11 +120,11 @@ var usual = []string{cellOne, cellMany, cellPaced}
 // versusNames are the cells that compare the gateway with JetStream.
 var versusNames = []string{cellSmall, cellLarge, cellDialogue, cellLargeReplicated, cellDialogueReplicated, cellFleet, cellReturn, cellReturn10x}
 
-// launchNames are the cells of launchers and progress reports.
-var launchNames = []string{cellLaunch, cellReports, cellMailing, cellMailing10x}
+// launchNames are the cells of launchers, hosts and progress reports.
+var launchNames = []string{cellLaunch, cellReports, cellMailing, cellMailing10x, cellHostMemory, cellHostLaunch, cellHostState}
 
 // every lists all cells.
-var every = slices.Concat(durableNames, featureNames, []string{cellTool, cellToolLists}, namesOf(pythonWorks), versusNames, []string{cellOffline, cellOffline10x, cellExpiry, cellSleepers, cellIdle, cellVisits, cellGrowth}, coldReturnNames, jobsNames, launchNames, []string{cellSynced}, crowdNames, usual, []string{
+var every = slices.Concat(durableNames, featureNames, []string{cellTool, cellToolLists}, namesOf(pythonWorks), versusNames, []string{cellOffline, cellOffline10x, cellExpiry, cellSleepers, cellIdle, cellVisits, cellGrowth}, coldReturnNames, jobsNames, poolTaskNames, launchNames, []string{cellSynced}, turnoverNames, crowdNames, usual, []string{
 	cellFast, cellFanout, cellHTTP, cellTwo, cellForeign, cellReconnect, cellConnects, cellStrangers, cellGrants, cellTasks, cellCalls, cellAnswers, cellStarts, cellKeys,
 }, memoryNames)
 
@@ -155,8 +157,8 @@ func plan(o options) []cell {
 	}
 	// The timed isolated cells run first, while no shared server competes with them.
 	cells = slices.Concat(durableCells(o), featureCells(o), []cell{toolCell(o), toolListsCell(o)}, pythonCells(o, pythonWorks, nameRabbitMQ, nameEmbedded),
-		versusCells(o), offlineCells(o), []cell{expiryCell(o), sleepersCell(o), idleCell(o), visitsCell(o), growthCell(o)}, coldReturnCells(o), jobsCells(o),
-		[]cell{launchCell(o), reportsCell(o)}, mailingCells(o), []cell{syncedCell(o)}, crowdCells(o), cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
+		versusCells(o), offlineCells(o), []cell{expiryCell(o), sleepersCell(o), idleCell(o), visitsCell(o), growthCell(o)}, coldReturnCells(o), jobsCells(o), poolTaskCells(o),
+		[]cell{launchCell(o), reportsCell(o)}, mailingCells(o), hostCells(o), []cell{syncedCell(o)}, turnoverCells(o), crowdCells(o), cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
 	names := o.cells
 	all := o.everything() && len(names) == 0
 	if len(names) == 0 && !all {
@@ -181,11 +183,11 @@ func plan(o options) []cell {
 			c.rounds = 0 // except for memory, where an earlier round would distort the next
 		}
 		withRelease := slices.Contains(o.systems, nameRelease) || o.full && len(o.systems) == 0
-		if i := slices.Index(systems, c.subject()); i >= 0 && withRelease && c.Name != cellCrowdRecover {
+		if i := slices.Index(systems, c.subject()); i >= 0 && withRelease && !c.unreleased {
 			c.Systems = slices.Insert(systems, i+1, nameRelease)
 		}
 		for _, commit := range o.commits {
-			if c.Isolated && c.subject() == nameRabbitMQ {
+			if c.Isolated && c.subject() == nameRabbitMQ && !c.unreleased {
 				c.Systems = append(c.Systems, commitPrefix+commit)
 			}
 		}

@@ -12,8 +12,10 @@ import (
 const (
 	cellReports                              = "reports"
 	phaseSilent, phaseOneTask, phaseTenTasks = "no reports", "one task", "ten tasks"
+	phaseEachSecond                          = "each task once a second"
 
-	reportingTasks = 10
+	// reportingTasks is the number of tasks with which each reports once a second.
+	reportingTasks = int(time.Second / reportsEvery)
 	// The worker sends reportsSent reports in a phase, one every reportsEvery.
 	reportsSent, reportsEvery = 300, 10 * time.Millisecond
 )
@@ -22,7 +24,7 @@ const (
 func reportsCell(o options) cell {
 	return isolated(cell{
 		Name: cellReports, Title: "ten tasks of one worker report in turn", Systems: []string{nameRabbitMQ},
-		Shrunk: o.shrink > 1, rounds: 1, takes: 3*deployTime + 3*reportsSent*reportsEvery/time.Duration(o.shrink),
+		Shrunk: o.shrink > 1, rounds: 1, takes: 3*deployTime + 4*reportsSent*reportsEvery/time.Duration(o.shrink),
 	}, measureReports)
 }
 
@@ -37,11 +39,12 @@ func measureReports(ctx context.Context, d *deployment) (o outcome, err error) {
 	}
 	n := shrunk(reportsSent, d.options.shrink)
 	one, oneErr := m.during(ctx, n, func() error { return p.report(ctx, n, 1) })
-	ten, tenErr := m.during(ctx, n, func() error { return p.report(ctx, n, reportingTasks) })
+	ten, tenErr := m.during(ctx, n, func() error { return p.report(ctx, n, 10) })
+	all, allErr := m.during(ctx, n, func() error { return p.report(ctx, n, reportingTasks) })
 	time.Sleep(time.Second) // the gateway stores the last reports
 	silent, err := m.whileIdle(ctx, time.Duration(n)*reportsEvery)
-	o.Took, o.Phases = ten.Elapsed, map[string]outcome{phaseSilent: silent, phaseOneTask: one, phaseTenTasks: ten}
-	return o, errors.Join(oneErr, tenErr, err)
+	o.Took, o.Phases = ten.Elapsed, map[string]outcome{phaseSilent: silent, phaseOneTask: one, phaseTenTasks: ten, phaseEachSecond: all}
+	return o, errors.Join(oneErr, tenErr, allErr, err)
 }
 
 // reporter is a worker with running tasks. received has the summaries that reach their creator.
@@ -56,7 +59,7 @@ const reportedState = "rendering"
 func startReporter(ctx context.Context, d *deployment) (*reporter, error) {
 	connect := func(name string, notice func(client.Notice)) (*client.Client, error) {
 		c, err := client.Connect(ctx, client.Options{
-			Addr: d.gateways[d.system].addr, Token: d.token, Identity: client.Agent(workspace, implementation, name), OnNotice: notice,
+			Addr: d.gateways[d.system].addr, Token: d.token, Identity: client.Agent(workspace, implementation, name), OnNotice: notice, MaxTasks: reportingTasks,
 		})
 		if err == nil {
 			d.cleanups = append(d.cleanups, func() { _ = c.Close(ctx) }) // the measurement has ended
@@ -124,5 +127,7 @@ func (r *report) progressCosts() []row {
 	c, values := r.cell(cellReports), r.rounds(cellReports, nameRabbitMQ, statementsPerReport(phaseTenTasks))
 	w := compare(c.Title+": SQL statements for a report", "", values, phaseOneTask, r.rounds(cellReports, nameRabbitMQ, statementsPerReport(phaseOneTask)))
 	w.Target, w.known = c.judged(noMore(0.2)), len(values) > 0
-	return []row{w}
+	slow := compare("100 tasks report once a second each: SQL statements for a report", "", r.rounds(cellReports, nameRabbitMQ, statementsPerReport(phaseEachSecond)), "", nil)
+	slow.Target, slow.known = c.judged(noMore(0.1)), w.known
+	return []row{w, slow}
 }

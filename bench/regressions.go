@@ -54,10 +54,18 @@ func headlines(cell string) []headline {
 		return []headline{coldTime, coldBytes}
 	case cellJobs, cellJobs100:
 		return []headline{jobStatements, jobCPU}
+	case cellTaskSingle, cellTaskSingleTwo:
+		return []headline{taskTrips}
 	case cellReports:
 		return []headline{{"statements for a report", "", statementsPerReport(phaseTenTasks)}}
 	case cellStrangers, cellLaunch:
 		return []headline{{"first message, p50", "ms", firstAfter(0.5)}}
+	case cellHostMemory:
+		return []headline{{"memory of an agent", "KiB", hostedKiB}}
+	case cellHostLaunch:
+		return []headline{{"CPU of the gateway", "µs", perMessage("server")}}
+	case cellHostState:
+		return []headline{{"key writes for a message", "", keyWritesPerMessage}}
 	case cellTasks, cellCalls:
 		return []headline{{"rate", "/s", func(o *outcome) float64 { return o.Tasks }}}
 	case cellExpiry:

@@ -12,7 +12,7 @@ func TestFullRunHasThePreviousReleaseInEveryCellThatItCanRun(t *testing.T) {
 	t.Parallel()
 	cells, _ := planOf(t, "-full")
 	for _, c := range cells {
-		if want := c.Name != cellCrowdRecover; c.hasRelease() != want {
+		if c.hasRelease() == c.unreleased {
 			t.Errorf("%s has the systems %v", c.Name, c.Systems)
 		}
 	}

@@ -18,8 +18,8 @@ const (
 	// nameRelease is the previous release: its gateway and its SDKs. It is also the role of the
 	// process that measures it.
 	nameRelease    = "release"
-	releaseVersion = "0.7.0"
-	releaseCommit  = "63d713e03278b46f86d9020889e7d5045ef03b0e"
+	releaseVersion = "0.8.0"
+	releaseCommit  = "ad64a26920771fd5682a7991b33f33c04a2fc337"
 )
 
 // release measures the previous release. One program cannot link two versions of the Go SDK, so a

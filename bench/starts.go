@@ -56,7 +56,8 @@ func openStarting(ctx context.Context, s *site, systems []string) (*starting, er
 		return nil, err
 	}
 	for _, system := range systems {
-		if err := t.register(ctx, system, token); err != nil {
+		entry := &adminv1.Implementation{Implementation: startedImpl, Profile: startedProfile}
+		if err := register(ctx, s.systems[system].(*server).addr, token, entry); err != nil {
 			return nil, err
 		}
 	}
@@ -68,14 +69,15 @@ func (t *starting) token(c auth.Claims) (string, error) {
 	return auth.Mint(t.keys, c)
 }
 
-func (t *starting) register(ctx context.Context, system, token string) error {
-	conn, err := grpc.NewClient(t.site.systems[system].(*server).addr, grpc.WithTransportCredentials(insecure.NewCredentials()))
+// register registers an implementation, with an operator's token.
+func register(ctx context.Context, addr, token string, entry *adminv1.Implementation) error {
+	conn, err := grpc.NewClient(addr, grpc.WithTransportCredentials(insecure.NewCredentials()))
 	if err != nil {
 		return err
 	}
 	defer conn.Close() //nolint:errcheck // no request is in flight
 	_, err = adminv1.NewAdminClient(conn).RegisterImplementation(metadata.AppendToOutgoingContext(ctx, "authorization", "Bearer "+token),
-		&adminv1.RegisterImplementationRequest{Implementation: &adminv1.Implementation{Implementation: startedImpl, Profile: startedProfile}})
+		&adminv1.RegisterImplementationRequest{Implementation: entry})
 	return err
 }
 

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,14 +14,41 @@ import (
 const cellSynced = "synced"
 
 const aboutSynced = "Both systems sync a message before they confirm it: RabbitMQ as in the Compose file, and JetStream with `sync_interval: always`. " +
-	"The workloads are `fleet` and a shorter form of `small`. The ratio is JetStream's time divided by the gateway's, and depends on the disk."
+	"The workloads are `fleet`, a shorter form of `small`, and a sender that awaits each receipt. " +
+	"JetStream syncs each message alone, unless the sender publishes atomic batches. The rows for batches repeat the gateway's time for `small`. " +
+	"The ratio is JetStream's time divided by the gateway's, and depends on the disk."
 
-// syncedWorkloads are `small` and `fleet`. The first has fewer messages, because JetStream syncs each one alone.
-func syncedWorkloads(shrink int) []versus {
-	messages, pairs := shrunk(10_000, shrink), shrunk(fleetPairs, shrink)
-	return []versus{
-		{name: "synced-small", title: fmt.Sprintf("one pair, %d × 256 B, %d in flight", messages, inFlight), payload: 256, workload: onePair(messages)},
-		{name: "synced-fleet", title: fmt.Sprintf("fleet, %d pairs, %d turns of 1 KiB each", pairs, fleetTurns), payload: 1 << 10, workload: dialogues(pairs, fleetTurns)},
+// syncedWorkload is a comparison of the cell.
+type syncedWorkload struct {
+	versus
+	// inPlaceOf is set if only JetStream runs the workload. It names the gateway's workload to compare with.
+	inPlaceOf string
+}
+
+// syncedWorkloads returns the comparisons. `small` has fewer messages here, because JetStream syncs each one alone.
+func syncedWorkloads(shrink int) []syncedWorkload {
+	const small = "synced-small"
+	messages, singles, pairs := shrunk(10_000, shrink), shrunk(1000, shrink), shrunk(fleetPairs, shrink)
+	title := fmt.Sprintf("one pair, %d × 256 B, %d in flight", messages, inFlight)
+	batched := func(size int) syncedWorkload {
+		return syncedWorkload{inPlaceOf: small, versus: versus{
+			name: fmt.Sprintf("synced-batches-%d", size), title: fmt.Sprintf("%s, against atomic batches of %d", title, size),
+			payload: 256, workload: onePairInBatches(messages, size),
+		}}
+	}
+	return []syncedWorkload{
+		{versus: versus{name: small, title: title, payload: 256, workload: onePair(messages), target: 5}},
+		// One batch at a time has the fewest syncs. With two, the server does not wait for the sender.
+		batched(inFlight),
+		batched(inFlight / 2),
+		{versus: versus{
+			name: "synced-single", title: fmt.Sprintf("one pair, %d × 256 B, one at a time", singles),
+			payload: 256, workload: oneAtATime(singles),
+		}},
+		{versus: versus{
+			name: "synced-fleet", title: fmt.Sprintf("fleet, %d pairs, %d turns of 1 KiB each", pairs, fleetTurns),
+			payload: 1 << 10, workload: dialogues(pairs, fleetTurns), target: 5,
+		}},
 	}
 }
 
@@ -28,7 +56,7 @@ func syncedWorkloads(shrink int) []versus {
 func syncedCell(o options) cell {
 	return onOwnBroker(cell{
 		Name: cellSynced, Title: "messages that are synced to disk", Systems: []string{nameJetStreamSync, nameRabbitMQ},
-		Isolated: true, Shrunk: o.shrink > 1, rounds: fewRounds, setup: 5 * time.Second, takes: 2*deployTime + 10*time.Second/time.Duration(o.shrink),
+		Isolated: true, Shrunk: o.shrink > 1, rounds: fewRounds, setup: 5 * time.Second, takes: 4*deployTime + 12*time.Second/time.Duration(o.shrink),
 		open: func(_ context.Context, s *site, _ cell, _ int) (stage, error) { return stageFunc(s.measureSynced), nil },
 	}, &broker{synced: true})
 }
@@ -36,6 +64,9 @@ func syncedCell(o options) cell {
 func (s *site) measureSynced(ctx context.Context, system string) (outcome, error) {
 	all := outcome{Phases: map[string]outcome{}}
 	for _, v := range syncedWorkloads(s.options.shrink) {
+		if v.inPlaceOf != "" && system != nameJetStreamSync {
+			continue
+		}
 		d, err := s.deploy(ctx, system)
 		if err != nil {
 			return all, err
@@ -48,8 +79,10 @@ func (s *site) measureSynced(ctx context.Context, system string) (outcome, error
 			return all, fmt.Errorf("%s: %s: %w", system, v.title, err)
 		}
 		all.Phases[v.name] = o
-		all.Messages += o.Messages
-		all.Took += o.Took
+		if v.inPlaceOf == "" { // the totals of both systems cover the same work
+			all.Messages += o.Messages
+			all.Took += o.Took
+		}
 	}
 	return all, nil
 }
@@ -76,14 +109,14 @@ func syncEachWrite(dir string) error {
 func (r *report) syncedTimes() (rows []row) {
 	c := r.cell(cellSynced)
 	for _, v := range syncedWorkloads(1) {
-		took := ofPhase(v.name, tookMillis)
-		ours, theirs := r.rounds(cellSynced, nameRabbitMQ, took), r.rounds(cellSynced, nameJetStreamSync, took)
+		ours := r.rounds(cellSynced, nameRabbitMQ, ofPhase(cmp.Or(v.inPlaceOf, v.name), tookMillis))
+		theirs := r.rounds(cellSynced, nameJetStreamSync, ofPhase(v.name, tookMillis))
 		if c.Shrunk {
 			v.title = v.name
 		}
 		w := compare("RabbitMQ, sync: "+v.title, "ms", ours, "JetStream, sync", theirs)
 		w.divide(theirs, ours)
-		w.Target = c.judged(atLeast(5))
+		w.Target = c.judged(atLeast(v.target))
 		rows = append(rows, w)
 	}
 	return rows

@@ -70,6 +70,8 @@ type outcome struct {
 	Tokens []time.Duration
 	// Starts is launches per second. StartedAgain counts launches of agents without a backlog.
 	Starts, StartedAgain float64
+	// KeyWrites counts the changes of stored keys.
+	KeyWrites float64
 	// Keyed and Keyless are how long agents waited for their snapshots.
 	Keyed, Keyless []time.Duration
 	// Stored is what one call leaves in the storage.

@@ -32,29 +32,57 @@ func membersNamed(prefix string, n int) []*member {
 	return members
 }
 
-// onePair streams messages from one agent to another. It measures until the last
-// receipt and the last delivery.
-func onePair(messages int) workload {
+// betweenPair is a workload in which one agent sends messages to another. It measures from the start of
+// the function that prepare returns until the last receipt and the last delivery.
+func betweenPair(messages int, prepare func(t *team, sender, receiver *member) (sendAll func() error, err error)) workload {
 	return func(t *team, timed stopwatch) (o outcome, err error) {
 		sender, receiver := newMember("sender"), newMember("receiver")
 		if err := t.join(sender, receiver); err != nil {
 			return o, err
 		}
-		o.Messages = uint64(messages)
+		sendAll, err := prepare(t, sender, receiver)
+		if err != nil {
+			return o, err
+		}
 		o.Took, err = timed(func() error {
+			if err := sendAll(); err != nil {
+				return err
+			}
+			return t.await(receiver, uint64(messages))
+		})
+		o.Messages = receiver.handled.Load()
+		return o, err
+	}
+}
+
+// onePair streams messages from one agent to another, with inFlight sends at a time.
+func onePair(messages int) workload {
+	return betweenPair(messages, func(t *team, sender, receiver *member) (func() error, error) {
+		return func() error {
 			_, err := t.stream(sender, inFlight, func(i int) *member {
 				if i == messages {
 					return nil
 				}
 				return receiver
 			})
-			if err != nil {
-				return err
+			return err
+		}, nil
+	})
+}
+
+// oneAtATime sends messages from one agent to another, each after the receipt of the previous one.
+func oneAtATime(messages int) workload {
+	return betweenPair(messages, func(t *team, sender, receiver *member) (func() error, error) {
+		send := t.speaker(sender, receiver)
+		return func() error {
+			for range messages {
+				if err := send(); err != nil {
+					return err
+				}
 			}
-			return t.awaitAll(receiver)
-		})
-		return o, err
-	}
+			return nil
+		}, nil
+	})
 }
 
 // dialogues lets pairs of agents take turns, all pairs at once. A turn is one
