@@ -31,7 +31,7 @@ var (
 func TestNamedTestsExist(t *testing.T) {
 	t.Parallel()
 	s := newSources("..")
-	for _, file := range []string{"internals/testing.md", "internals/chaos.md", "guarantees.md", "failures.md"} {
+	for _, file := range []string{"internals/testing.md", "internals/simulation.md", "guarantees.md", "failures.md"} {
 		for line := range strings.Lines(read(t, file)) {
 			_, problems := check(line, s) // A single line is no table, so it need not name a test.
 			for _, p := range problems {

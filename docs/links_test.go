@@ -63,8 +63,8 @@ func TestSourcesCiteExistingPages(t *testing.T) {
 func TestDanglingCitationsAreReported(t *testing.T) {
 	t.Parallel()
 	const manual = "docs/" // Whole paths would be citations of this file.
-	good := []string{"install.md.", "install.md#with-pip", `install.md, "With pip"`}
-	bad := []string{"missing.md", "install.md#missing", `install.md, "Missing"`}
+	good := []string{"guide/install.md.", "guide/install.md#with-pip", `guide/install.md, "With pip"`}
+	bad := []string{"missing.md", "guide/install.md#missing", `guide/install.md, "Missing"`}
 	for _, target := range slices.Concat(good, bad) {
 		if got := danglingCitations(t, "See "+manual+target); (len(got) > 0) != slices.Contains(bad, target) {
 			t.Errorf("%s: reported %q", target, got)
@@ -74,13 +74,20 @@ func TestDanglingCitationsAreReported(t *testing.T) {
 
 func TestIndexListsEveryPage(t *testing.T) {
 	t.Parallel()
-	index := read(t, "README.md")
 	for _, page := range glob(t, "*.md", "*/*.md") {
-		// The site's navigation has only the pages that begin a list item.
-		item := regexp.MustCompile(`(?m)^- \[[^]]+\]\(` + regexp.QuoteMeta(page) + `\)`)
-		if page != "README.md" && !item.MatchString(index) {
-			t.Errorf("docs/README.md has no list item for %s", page)
+		index := "README.md"
+		target, internal := strings.CutPrefix(page, "internals/")
+		if internal {
+			index = "internals/README.md"
 		}
+		// The site's navigation has only the pages that begin a list item.
+		item := regexp.MustCompile(`(?m)^- \[[^]]+\]\(` + regexp.QuoteMeta(target) + `\)`)
+		if page != index && !item.MatchString(read(t, index)) {
+			t.Errorf("docs/%s has no list item for %s", index, page)
+		}
+	}
+	if !strings.Contains(read(t, "README.md"), "](internals/README.md)") {
+		t.Error("docs/README.md does not link to the index of the internals")
 	}
 	if !strings.Contains(read(t, "../README.md"), "](docs/README.md") {
 		t.Error("README.md does not link to docs/README.md")

@@ -77,7 +77,7 @@ func book(ctx context.Context, call *client.Call) error {
 
 func TestGoGuideShowsThisCode(t *testing.T) {
 	t.Parallel()
-	tested := read(t, "sdkgo_test.go") + read(t, "sdkgocalls_test.go") + read(t, "../examples/echo/main.go") + read(t, "../test/sdk/typed/guide_test.go")
+	tested := read(t, "sdkgo_test.go") + read(t, "../examples/echo/main.go") + read(t, "../test/sdk/typed/guide_test.go")
 	tested = strings.ReplaceAll(tested, "\t", "")
 	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(read(t, goGuide), -1)
 	if len(blocks) == 0 {
