@@ -204,7 +204,8 @@ func (d *appDeployment) killWorker(t *testing.T, identity string) {
 	t.Fatalf("no worker has the identity %s", identity)
 }
 
-// fillQuota sends ever smaller messages to an offline agent, until a gateway accepts none.
+// fillQuota leaves a gateway no room for new work, even after its next count. A count frees the room of the messages
+// that were finished since the last one, and of those that the last one counted twice because they arrived during it.
 func fillQuota(t *testing.T, g *testgateway.Gateway) {
 	ctx, cancel := context.WithTimeout(t.Context(), 2*testtier.HangGuard)
 	defer cancel()
@@ -214,6 +215,15 @@ func fillQuota(t *testing.T, g *testgateway.Gateway) {
 	})
 	must(t, err)
 	defer filler.Close(ctx)
+	for sendUntilRejected(ctx, t, filler) > 0 {
+		g.Operator(t).Run(t, "workspace", "usage", "live", "--timeout", "1m") // makes the gateway count
+	}
+	// A checkpoint may exceed the quota. This one outweighs the reports of the running jobs, which later counts free.
+	must(t, filler.SaveCheckpoint(ctx, "ballast "+g.GRPC, make([]byte, 64<<10), 0))
+}
+
+// sendUntilRejected sends ever smaller messages to an offline agent, and returns how many the gateway has accepted.
+func sendUntilRejected(ctx context.Context, t *testing.T, filler *client.Client) (accepted int) {
 	for size := 512 << 10; size > 0; {
 		_, err := filler.Send(ctx, "ag::live::archive::reader", make([]byte, size))
 		if client.CodeOf(err) == client.CodeQuotaExceeded {
@@ -221,5 +231,7 @@ func fillQuota(t *testing.T, g *testgateway.Gateway) {
 			continue
 		}
 		must(t, err)
+		accepted++
 	}
+	return accepted
 }

@@ -85,10 +85,14 @@ const days = {
     await ask('fill-quota');
     await hit();
     await each(async (customer) => {
-      const problem = await eventually('a rejected order', () => customer.order(titled(completing(2))));
+      const problem = await eventually('a rejected order', async () => {
+        const rejection = await customer.order(titled(completing(2)));
+        if (!rejection) await ask('fill-quota'); // on a slow machine, a late count has freed some room
+        return rejection;
+      });
       assert.match(problem, /storage quota/);
     });
-    await ask('fill-quota'); // the gateways have now exchanged their counts, which may have freed some room
+    await ask('fill-quota');
     await ask('start-agents');
     await ask('await-full-quota');
     const views = await each((customer) => customer.view());
