@@ -188,7 +188,8 @@ func orderAfterAFreeze(w *world) {
 	successor.do("close", Frame{})
 	old.wantNoTry(settle)
 
-	old.offline()
+	old.cut()
+	old.next("disconnected") // on a slow machine, the silence has ended the session before the cut
 	for _, proxy := range old.proxies {
 		proxy.Refuse(false)
 	}

@@ -245,10 +245,8 @@ func (p *peer) wantUnbrokenSession() {
 	}
 }
 
-// offline resets the connections, rejects new ones, and waits until the client has noticed.
-func (p *peer) offline() {
-	p.t.Helper()
-	p.taken["disconnected"] = len(p.all("disconnected"))
+// cut resets the connections, and rejects new ones.
+func (p *peer) cut() {
 	for _, proxy := range p.proxies {
 		proxy.Refuse(true) // before any cut, or the client could fail over
 	}
@@ -256,6 +254,13 @@ func (p *peer) offline() {
 		proxy.Cut()
 		proxy.HoldDown(false)
 	}
+}
+
+// offline cuts the connections, and waits until the client has noticed.
+func (p *peer) offline() {
+	p.t.Helper()
+	p.taken["disconnected"] = len(p.all("disconnected"))
+	p.cut()
 	p.next("disconnected")
 }
 
