@@ -22,6 +22,9 @@ func (r *reader) systemctl(t *testing.T, args []string) {
 		case "enable":
 			r.units[name] = &unit{text: r.here(read(t, r.here("/etc/systemd/system/"+name+".service"))), env: r.ports}
 			r.units[name].start(t)
+			if name == "app-desks" { // the guide's lookup follows at once, and a pool without a launcher keeps no request
+				r.units[name].awaitLaunchers(t)
+			}
 		case "start":
 			r.units[name].start(t)
 		case "stop":
@@ -65,6 +68,11 @@ func (u *unit) start(t *testing.T) {
 	u.Child = testservices.Background(t, testservices.Command(dir, env, strings.TrimPrefix(args[0], "/usr/bin/"), args[1:]...))
 }
 
+// awaitLaunchers waits until the gateway has accepted the unit's launchers of both workspaces.
+func (u *unit) awaitLaunchers(t *testing.T) {
+	must(t, u.Await("both launchers", func() bool { return strings.Count(u.Stdout(), "running tb::") == 2 }))
+}
+
 // stop sends SIGTERM to the unit's main process, and waits for its end.
 func (u *unit) stop(t *testing.T) {
 	u.Signal(syscall.SIGTERM)
@@ -96,7 +104,7 @@ func testDrain(t *testing.T, workers *unit, backend, addr string) {
 
 func testDeathOfALauncher(t *testing.T, workers *unit) {
 	workers.start(t)
-	must(t, workers.Await("both launchers", func() bool { return strings.Count(workers.Stdout(), "running tb::") == 2 }))
+	workers.awaitLaunchers(t)
 	group := strconv.Itoa(workers.PID())
 	launchers, _ := run(t, root, nil, "pgrep", "-x", "-g", group, "gateway")
 	pid, err := strconv.Atoi(strings.Fields(launchers)[0])
