@@ -85,9 +85,10 @@ func (x *Stragglers) blockTrigger() {
 // blockRoute fills the quota of the route's target with keys. The agent at its source acknowledges everything, so
 // only the route waits for those messages.
 func (x *Stragglers) blockRoute() {
+	const largestKey = 512_000
 	x.connect(agent(Quiet, "route"), client.Options{Handler: func(context.Context, *client.Message) error { return nil }})
 	keys := x.route.connect().Keys(client.KeySpace{})
-	for n, size := 0, 512_000; size >= payloadBytes/8; n++ {
+	for n, size := 0, largestKey; size >= payloadBytes/8; n++ {
 		err := keys.Put(x.bounded(), fmt.Sprint(n), make([]byte, size), 0)
 		if client.CodeOf(err) == client.CodeQuotaExceeded {
 			size /= 2
@@ -97,6 +98,15 @@ func (x *Stragglers) blockRoute() {
 	}
 	for i := range x.gateways {
 		probe := x.connect(agent(full, fmt.Sprint("probe", i)), client.Options{})
+		// A gateway reads the usage before it rejects a key. For a message it relies on its periodic read, which can be
+		// a minute old on a slow machine.
+		for n := 0; ; n++ {
+			err := probe.Keys(client.KeySpace{}).Put(x.bounded(), fmt.Sprint(n), make([]byte, largestKey), 0)
+			if client.CodeOf(err) == client.CodeQuotaExceeded {
+				break
+			}
+			must(x.t, err)
+		}
 		testwait.Eventually(x.t, "each gateway knows that the workspace is full", func() bool {
 			_, err := probe.Send(x.bounded(), agent(full, "absent").Address(), make([]byte, payloadBytes), client.WithTTL(time.Millisecond))
 			return client.CodeOf(err) == client.CodeQuotaExceeded
