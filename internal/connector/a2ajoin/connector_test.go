@@ -43,6 +43,10 @@ func TestMain(m *testing.M) {
 
 var ask, text = a2atest.Ask, a2atest.Text
 
+// shortPatience is for a test that waits until the connector's patience has run out. It also limits each poll of the
+// server, so it must outlast a stall of a busy machine.
+const shortPatience = 6 * time.Second
+
 // fixture is a gateway, and a server of the A2A library that has joined it.
 type fixture struct {
 	*a2atest.Gateway

@@ -77,7 +77,7 @@ func TestAReplyThatTheServerHasMissedIsAskedForAgain(t *testing.T) {
 			t.Error("the connector waits for events of a task that waits for its caller")
 		}
 		return []string{`{"task":` + taskJSON("INPUT_REQUIRED", "") + `}`}
-	}, func(f *fixture) { f.patience = 2 * time.Second })
+	}, func(f *fixture) { f.patience = shortPatience })
 	c := f.As("alice")
 	reply := ask("Savings", f.Send(c, ask("pay", "")).ID)
 	f.failOnce("Savings")

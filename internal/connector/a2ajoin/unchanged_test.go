@@ -110,13 +110,13 @@ func TestATaskThatNeverChangesFails(t *testing.T) {
 	}{
 		"crashed":          {[]string{working, "{"}, nil, time.Hour, "stream broke"},
 		"ended its stream": {[]string{working}, nil, time.Second, "--a2a-stall-timeout"},
-		"subscribed again": {[]string{working, "{"}, []string{working}, 3 * time.Second, "--a2a-stall-timeout"},
+		"subscribed again": {[]string{working, "{"}, []string{working}, shortPatience + time.Second, "--a2a-stall-timeout"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f := scripted(t, func(method string, _ []byte) []string {
 				return map[string][]string{"SendStreamingMessage": c.stream, "SubscribeToTask": c.subscription, "GetTask": {`"result":` + taskJSON("WORKING", "")}}[method]
-			}, func(f *fixture) { f.patience, f.stall = 2*time.Second, c.stall })
+			}, func(f *fixture) { f.patience, f.stall = shortPatience, c.stall })
 			want(t, f.Send(f.As("alice"), ask("hi", "")), a2a.TaskStateFailed, "", c.says)
 		})
 	}
