@@ -19,6 +19,8 @@ const (
 	hostedAgents   = 2000
 	hostedLaunches = 200
 	stateMessages  = 1000
+	// launchRounds gives a median, because the CPU time of one round varies by a fifth.
+	launchRounds = 5
 	// launchesAtOnce is the default limit of a pattern's launcher.
 	launchesAtOnce = 16
 	// The gateway checks a backlog again for lastCheck after the end of a session, which is part of a launch's cost.
@@ -32,15 +34,15 @@ var hostProgram = sync.OnceValues(func() (string, error) { return buildAgent("ho
 
 // hostCells measure agent.Host and agent.State. No launch budget applies, because one sender launches all agents.
 func hostCells(o options) []cell {
-	define := func(name, title string, takes time.Duration, measure func(context.Context, *deployment) (outcome, error)) cell {
+	define := func(name, title string, rounds int, takes time.Duration, measure func(context.Context, *deployment) (outcome, error)) cell {
 		return isolated(cell{
-			Name: name, Title: title, Systems: []string{nameRabbitMQ}, Shrunk: o.shrink > 1, unreleased: true, rounds: 1, takes: 3*deployTime + takes,
+			Name: name, Title: title, Systems: []string{nameRabbitMQ}, Shrunk: o.shrink > 1, unreleased: true, rounds: rounds, takes: 3*deployTime + takes,
 		}, measure, "AETHER_TASKS_STARTS_PER_SENDER=1000000")
 	}
 	return []cell{
-		define(cellHostMemory, fmt.Sprintf("%d live agents with a state", shrunk(hostedAgents, o.shrink)), 20*time.Second, measureHostMemory),
-		define(cellHostLaunch, "a hosted launch", 40*time.Second, measureHostLaunches),
-		define(cellHostState, "a busy agent with a state", 10*time.Second, measureStateWrites),
+		define(cellHostMemory, fmt.Sprintf("%d live agents with a state", shrunk(hostedAgents, o.shrink)), 1, 20*time.Second, measureHostMemory),
+		define(cellHostLaunch, "a hosted launch", launchRounds, 40*time.Second, measureHostLaunches),
+		define(cellHostState, "a busy agent with a state", 1, 10*time.Second, measureStateWrites),
 	}
 }
 
@@ -173,9 +175,13 @@ func measureHostLaunches(ctx context.Context, d *deployment) (o outcome, err err
 	if err != nil {
 		return o, err
 	}
+	endProfile, err := d.beginProfile(ctx, d.system, cellHostLaunch)
+	if err != nil {
+		return o, err
+	}
 	o, err = d.launchCost(ctx, sender, host, "h")
 	o.Phases = map[string]outcome{phaseLauncher: byLauncher}
-	return o, err
+	return o, errors.Join(err, endProfile())
 }
 
 // launchCost launches agents in waves, each for one message, and ends their runner. The cost reaches until the agents have
