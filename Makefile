@@ -237,11 +237,11 @@ bench-bounds:
 soak:
 	scripts/go.sh run -C bench . -soak $(or $(MINUTES),30)m
 
-# Serve ever new customers with the template app on two gateways, and check that only their own data grows: CUSTOMERS=12000 MINUTES=9
+# Serve ever new customers with the template app on two gateways, and check that only their own data grows: CUSTOMERS=12000 MINUTES=20
 .PHONY: year
 year:
 	@AETHER_TEST_STRICT=1 scripts/go.sh test -tags year -vet=off -ldflags=-w -count=1 -timeout 0 -v -run '^TestAppHasAGoodYear$$' ./test/packages \
-		-year.customers $(or $(CUSTOMERS),12000) -year.length $(or $(MINUTES),9)m
+		-year.customers $(or $(CUSTOMERS),12000) -year.length $(or $(MINUTES),20)m
 
 # Print and check the statements, rows, blocks and bytes that stored calls cost, with up to ten times CALLS calls
 .PHONY: storage-costs
