@@ -90,3 +90,55 @@ func TestBufferedPostsFailAfterTwoMinutes(t *testing.T) {
 		})
 	}
 }
+
+func TestEachExpiredPostIsReportedToASlowProgram(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		var failed atomic.Int32
+		o := g.options()
+		o.OnNotice = func(n Notice) {
+			if _, ok := n.(Refused); ok {
+				time.Sleep(10 * time.Microsecond)
+				failed.Add(1)
+			}
+		}
+		c, p := g.connect(o, g.welcomeFlow)
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		posts := p.postDuringOutage(ctx, c, time.Hour)
+		for range 2 * maxNotices {
+			if _, err := c.Post(ctx, "a", nil); err != nil {
+				t.Fatal(err)
+			}
+			posts++
+		}
+		pass(3 * time.Minute)
+		if int(failed.Load()) != posts {
+			t.Errorf("%d of %d posts were reported", failed.Load(), posts)
+		}
+		cancel()
+		_ = c.Close(ctx)
+	})
+}
+
+func TestAnOutageReleasesAPostThatWasAlreadyBlocked(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		c, p := g.connect(g.options(), g.welcomeFlow)
+		ctx, cancel := context.WithCancel(t.Context())
+		var returned atomic.Int32
+		go func() {
+			for i := range 1025 {
+				_, _ = c.Post(ctx, "a", []byte(strconv.Itoa(i)))
+				returned.Add(1)
+			}
+		}()
+		first := p.expectSend("0")
+		pass(time.Second)
+		before := returned.Load()
+		p.failLog(first, CodeUnavailable, time.Hour)
+		pass(time.Second)
+		if before != 1024 || returned.Load() != 1025 {
+			t.Errorf("%d posts returned before the outage and %d in all, want 1024 and 1025", before, returned.Load())
+		}
+		cancel()
+		_ = c.Close(ctx)
+	})
+}

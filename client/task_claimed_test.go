@@ -117,3 +117,16 @@ func TestTheDrainOfRunNamesItsTasksAndEndsAtCloseTimeout(t *testing.T) {
 		})
 	}
 }
+
+func TestTheDrainOfRunNamesNoTasksIfNoneIsClaimed(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		var log bytes.Buffer
+		o := g.options()
+		o.Logger = slog.New(slog.NewTextHandler(&log, nil))
+		c, p := g.connect(o, g.welcomeTaskWorker)
+		<-p.signalClient(c)
+		if strings.Contains(log.String(), "close_timeout=") {
+			t.Errorf("the log:\n%s", &log)
+		}
+	})
+}

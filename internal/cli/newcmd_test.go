@@ -88,3 +88,16 @@ func TestNewGoProjectHasTheWholeSDK(t *testing.T) {
 		t.Error("the archive has tests")
 	}
 }
+
+func TestNewTakesThePackagesOfTheNamedDirectory(t *testing.T) {
+	t.Parallel()
+	const archive = "aether-gateway-sdk-1.0.0.tgz"
+	packages, project := t.TempDir(), filepath.Join(t.TempDir(), "project")
+	if err := os.WriteFile(filepath.Join(packages, archive), []byte("the SDK"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	succeed(t, nil, "new", "--template", "typescript", "--packages", packages, project)
+	if copied, err := os.ReadFile(filepath.Join(project, "packages", archive)); string(copied) != "the SDK" {
+		t.Errorf("the project's package is %q: %v", copied, err)
+	}
+}

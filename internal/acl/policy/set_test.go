@@ -378,3 +378,15 @@ func BenchmarkNewSet(b *testing.B) {
 		NewSet(rules)
 	}
 }
+
+func (w world) BarredFromUser(string, string) bool { return false }
+
+func TestARemovalSeparatesAnAgentOnlyFromTheRemovedUser(t *testing.T) {
+	t.Parallel()
+	s, agent := &Set{removals: world{testWorld}}, principalOf(t, testSenders[0])
+	for to, want := range map[string]bool{"us::u-barred::win": true, "uw::u-barred::other": true, "us::u-other::win": false, "uw::u-other::other": false} {
+		if got := s.separates(agent, parse(t, to)); got != want {
+			t.Errorf("%s is separated from %s: %t", agent.Name(), to, got)
+		}
+	}
+}

@@ -112,3 +112,17 @@ func TestEndlessLineIsSplitBetweenCharacters(t *testing.T) {
 		t.Errorf("got %d of %d bytes", len(joined), len(text))
 	}
 }
+
+func TestAFinishedPipeLeavesNoDescriptorOpen(t *testing.T) {
+	t.Parallel()
+	p, err := newPipe(io.Discard)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.finish()
+	for name, end := range map[string]*os.File{"input": p.input, "output": p.output} {
+		if end.Close() == nil {
+			t.Errorf("the %s was still open", name)
+		}
+	}
+}

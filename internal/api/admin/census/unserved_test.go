@@ -2,6 +2,7 @@ package census
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"testing"
@@ -48,5 +49,19 @@ func TestInventedPoolsCostBoundedLookups(t *testing.T) {
 	}
 	if found := findUnserved(t.Context(), queues, nil, func(context.Context, address.Address) bool { return true }); len(found) != maxPoolLookups {
 		t.Errorf("%d pools were looked up", len(found))
+	}
+}
+
+func TestAFailedCountDoesNotReportThatAllWorkIsServed(t *testing.T) {
+	t.Parallel()
+	outage := errors.New("the store is away")
+	for name, errs := range map[string]struct{ queues, backlogs error }{"queues": {queues: outage}, "backlogs": {backlogs: outage}} {
+		c := New(Options{})
+		defer c.Close()
+		c.queues.count = func(context.Context) ([]store.TaskQueue, error) { return nil, errs.queues }
+		c.backlogs.count = func(context.Context) (*Ranking, error) { return &Ranking{}, errs.backlogs }
+		if _, _, err := c.Unserved(t.Context()); !errors.Is(err, outage) {
+			t.Errorf("after a failed count of the %s, the error is %v", name, err)
+		}
 	}
 }
