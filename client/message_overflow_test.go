@@ -102,20 +102,21 @@ func TestEachExpiredPostIsReportedToASlowProgram(t *testing.T) {
 			}
 		}
 		c, p := g.connect(o, g.welcomeFlow)
-		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-		posts := p.postDuringOutage(ctx, c, time.Hour)
+		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
+		posts := p.postDuringOutage(ctx, c, time.Hour) - 1024 // the first ones wait for an hour
 		for range 2 * maxNotices {
-			if _, err := c.Post(ctx, "a", nil); err != nil {
+			if _, err := c.Post(t.Context(), "a", nil); err != nil {
 				t.Fatal(err)
 			}
 			posts++
 		}
-		pass(3 * time.Minute)
+		pass(130 * time.Second)
 		if int(failed.Load()) != posts {
 			t.Errorf("%d of %d posts were reported", failed.Load(), posts)
 		}
 		cancel()
 		_ = c.Close(ctx)
+		pass(time.Second) // OnNotice gets the failures of the first posts
 	})
 }
 
