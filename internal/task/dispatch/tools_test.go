@@ -1,11 +1,14 @@
 package dispatch_test
 
 import (
+	"context"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
@@ -68,4 +71,58 @@ func TestAmbiguousRequestWaitsForALaunchedWorker(t *testing.T) {
 		connector.WantNone(time.Second)
 		d.server(d.b, "ag::w::echo::2", oneAtATime()).wantRun(request)
 	})
+}
+
+// saveStep stores a finished step of the call.
+func (c claimed) saveStep(name string) {
+	c.by.t.Helper()
+	r := &aetherv1.SaveStep{TaskId: c.GetTaskId(), Turn: c.GetTurn(), Step: &aetherv1.CallStep{Name: name}}
+	if err := c.by.Node.Tasks.Turns.SaveStep(c.by.t.Context(), &c.by.Caller, r); err != nil {
+		c.by.t.Fatal(err)
+	}
+}
+
+// faultySteps is a store whose reads of steps fail while down is set.
+type faultySteps struct {
+	healthyTasks
+	down *atomic.Bool
+}
+
+type healthyTasks = store.Tasks
+
+func (s faultySteps) CallSteps(ctx context.Context, q store.StepQuery) ([]store.CallStep, error) {
+	if s.down.Load() {
+		return nil, tasktest.ErrDown
+	}
+	return s.healthyTasks.CallSteps(ctx, q)
+}
+
+// Another kind of worker would ignore the steps, and repeat their effects.
+func TestAmbiguousRequestStaysWithTheConnectorThatStoredItsSteps(t *testing.T) {
+	const request = `{"name":"two"}`
+	for name, outage := range map[string]bool{"readable steps": false, "unreadable steps": true} {
+		t.Run(name, func(t *testing.T) {
+			var down atomic.Bool
+			withDispatching(t, func(o *task.Options) { o.Store = faultySteps{o.Store, &down} }, func(t *testing.T, d *dispatching) {
+				connector, call := d.connector(), callTo("tb::w::echo", request)
+				if err := d.a.Tasks.Turns.ServeCalls(&connector.Caller, resumableSlots(8)); err != nil {
+					t.Fatal(err)
+				}
+				call.RetryPolicy = &aetherv1.RetryPolicy{MaxAttempts: 2}
+				tasktest.CreateTask(t, d.caller(d.b, "ann").Session, call)
+				first := connector.start()
+				first.saveStep("check")
+				worker := d.server(d.b, "ag::w::echo::2", resumableSlots(1))
+				first.failWith("the server has restarted")
+				if outage {
+					down.Store(true)
+					worker.WantNone(sweeps)
+					down.Store(false)
+				}
+				if next := connector.Next(); next.GetTaskId() != first.GetTaskId() || len(worker.Assignments) > 0 {
+					t.Errorf("the connector got %v, and the other worker %d calls", next, len(worker.Assignments))
+				}
+			})
+		})
+	}
 }

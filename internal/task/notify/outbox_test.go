@@ -1,7 +1,10 @@
 package notify
 
 import (
+	"context"
+	"errors"
 	"log/slog"
+	"slices"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -50,5 +53,43 @@ func TestEndWithoutMessagesCostsNoWrite(t *testing.T) {
 	s.AnnounceEnd(&store.Task{ID: "task", State: store.TaskCompleted})
 	if len(s.settled.take()) != 0 {
 		t.Error("the next tick would delete an end that was never stored")
+	}
+}
+
+type otherMethods = store.Tasks
+
+// storedEnds holds the ends that a sweep would repeat.
+type storedEnds struct {
+	otherMethods
+	ends []store.TaskEnd
+	down bool
+}
+
+func (s *storedEnds) DeleteTaskEnds(_ context.Context, ends []store.TaskEnd) error {
+	if s.down {
+		return errors.New("the store is down")
+	}
+	s.ends = slices.DeleteFunc(s.ends, func(end store.TaskEnd) bool {
+		return slices.ContainsFunc(ends, func(e store.TaskEnd) bool { return e.TaskID == end.TaskID && e.Attempt == end.Attempt })
+	})
+	return nil
+}
+
+func TestSettledEndIsDeletedAfterAnOutageOfTheStore(t *testing.T) {
+	t.Parallel()
+	ended := &store.Task{ID: "task", Workspace: "w", Creator: "ag::w::boss::1", State: store.TaskCompleted, Attempt: 1, Spec: `{"notify":true}`}
+	stored := &storedEnds{ends: []store.TaskEnd{ended.End()}, down: true}
+	s := &Service{o: Options{
+		Store:      stored,
+		Errors:     taskwire.NewErrors(t.Context(), slog.New(slog.DiscardHandler), nil),
+		MaxPayload: func() int { return 1 << 20 },
+		Emit:       func(_ address.Address, _ *envelope.Envelope, done func(*wireerr.Error)) { done(nil) },
+	}}
+	s.AnnounceEnd(ended)
+	s.DeleteSettledEnds(t.Context())
+	stored.down = false
+	s.DeleteSettledEnds(t.Context())
+	if len(stored.ends) != 0 {
+		t.Error("a sweep would repeat a message that the log has confirmed")
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
@@ -43,6 +44,29 @@ func TestListHasOnlyTheCallersTasksPageByPage(t *testing.T) {
 			r := boss.Node.Tasks.Queries.Query(t.Context(), &boss.Caller, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id})
 			if info, _ := boss.Node.Tasks.Operator.Find(t.Context(), id); r.GetSuccess() != visible || info.GetTaskId() != id {
 				t.Errorf("the creator reads %v, and an operator %v", r, info)
+			}
+		}
+	})
+}
+
+func TestListWithoutAWorkspaceCoversThoseOfTheCaller(t *testing.T) {
+	tasktest.WithBoss(t, nil, func(t *testing.T, _ *tasktest.Cluster, boss *tasktest.Session) {
+		const identity = "sv::web::1"
+		a, _ := address.Parse(identity)
+		service := boss.Node.NewSession(identity)
+		service.Principal = acl.Principal{Kind: acl.Service, Address: a, Workspaces: acl.All()}
+		here, there := tasktest.CreateTask(t, service, &request{Workspace: "w"}), tasktest.CreateTask(t, service, &request{Workspace: "other"})
+		for name, c := range map[string]struct {
+			workspaces acl.WorkspaceSet
+			want       []string
+		}{
+			"all":  {acl.All(), []string{there, here}},
+			"one":  {acl.Workspaces("w"), []string{here}},
+			"none": {acl.Workspaces(), nil},
+		} {
+			service.Principal.Workspaces = c.workspaces
+			if ids, r := tasktest.List(t, service, &aetherv1.TaskFilter{}); !r.GetSuccess() || !slices.Equal(ids, c.want) {
+				t.Errorf("%s: got %v, want %v", name, r, c.want)
 			}
 		}
 	})
