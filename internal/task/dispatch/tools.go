@@ -30,17 +30,17 @@ func (d *Dispatcher) candidatesByPayload(ctx context.Context, t *store.Task, q *
 	if request.Explicit || invalid != nil {
 		return all, absent
 	}
-	forConnector := absent && !d.CanLaunchFor(t)
 	if !machine.NeverRan(t) {
 		steps, err := d.o.Store.CallSteps(ctx, store.StepQuery{TaskID: t.ID})
 		if d.o.LogFailure("reading the steps of a call failed", err); err != nil {
 			return nil, false
 		}
 		if len(steps) > 0 {
-			forConnector = slices.ContainsFunc(steps, func(s store.CallStep) bool { return journalid.ToolStepOf(s.Name) == journalid.ToolCheck })
+			q.OnlyTools = new(slices.ContainsFunc(steps, func(s store.CallStep) bool { return journalid.ToolStepOf(s.Name) == journalid.ToolCheck }))
+			return d.candidates(ctx, *q)
 		}
 	}
-	if forConnector {
+	if absent && !d.CanLaunchFor(t) {
 		if connectors := d.connectorsFor(ctx, request, *q, listed); len(connectors) > 0 {
 			q.OnlyTools = new(true)
 			return connectors, false

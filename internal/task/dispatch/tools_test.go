@@ -126,3 +126,25 @@ func TestAmbiguousRequestStaysWithTheConnectorThatStoredItsSteps(t *testing.T) {
 		})
 	}
 }
+
+func TestAmbiguousRequestWithStepsWaitsForItsBusyConnector(t *testing.T) {
+	withDispatching(t, nil, func(t *testing.T, d *dispatching) {
+		connector, call := d.connector(), callTo("tb::w::echo", `{"name":"two"}`)
+		if err := d.a.Tasks.Turns.ServeCalls(&connector.Caller, resumableSlots(1)); err != nil {
+			t.Fatal(err)
+		}
+		call.RetryPolicy = &aetherv1.RetryPolicy{MaxAttempts: 2}
+		tasktest.CreateTask(t, d.caller(d.b, "ann").Session, call)
+		first := connector.start()
+		first.saveStep("check")
+		worker := d.server(d.a, "ag::w::echo::2", resumableSlots(1))
+		first.failWith("the server has restarted")
+		d.caller(d.b, "bob").call("tb::w::echo", `{"name":"two","arguments":{}}`)
+		second := connector.start()
+		worker.WantNone(time.Minute)
+		second.complete()
+		if next := connector.Next(); next.GetTaskId() != first.GetTaskId() {
+			t.Errorf("the connector got %v", next)
+		}
+	})
+}
