@@ -28,6 +28,9 @@ const (
 	// settleDelay is how long after a session's end a message can still be stored by a gateway
 	// whose directory showed the receiver as online.
 	settleDelay = presence.MaxStaleness + 6*time.Second
+	// settleStep groups the second checks of the sessions that have ended within that time, so that they share
+	// their statements.
+	settleStep = time.Second
 )
 
 // Enabled reports whether any implementation is registered, or any launcher reports. It takes no lock.
@@ -62,7 +65,7 @@ func (s *Service) CheckBacklog(identity string) {
 		return
 	}
 	now := s.o.Now()
-	s.checks.add(identity, "", now.Add(endDelay), now.Add(settleDelay))
+	s.checks.add(identity, "", now.Add(endDelay), now.Add(settleDelay+settleStep).Truncate(settleStep))
 }
 
 // launchable parses an identity and returns its registry entry. ok is false if it cannot be

@@ -35,10 +35,22 @@ type Retry struct {
 	DoneAhead uint64
 }
 
+// Consumption is the stored progress of an exclusive address's own consumer.
+type Consumption struct {
+	// Position is the committed position. Known is false if there is none.
+	Position uint64
+	Known    bool
+	// HasRetries reports that [Retries.Retries] has rows for the address.
+	HasRetries bool
+}
+
 // Retries stores the retries of exclusive addresses and reads those of pools.
 type Retries interface {
 	// Retries returns the retries of an address, ordered by position.
 	Retries(ctx context.Context, address string) ([]Retry, error)
+	// Consumptions returns the consumption of each address, in one statement if the engine can. The fields of one
+	// consumption are from the same moment.
+	Consumptions(ctx context.Context, addresses []string) (map[string]Consumption, error)
 	// ChangeRetries stores put and deletes remove in one transaction. A stored retry
 	// replaces the one at its position. The call may be repeated. It may return [ErrOtherLog].
 	ChangeRetries(ctx context.Context, log LogRef, address string, put []Retry, remove []uint64) error

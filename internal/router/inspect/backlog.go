@@ -4,13 +4,10 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/router/history"
-	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -22,43 +19,6 @@ const (
 	// clockSkew is how far the clocks of gateways may differ.
 	clockSkew = 2 * time.Second
 )
-
-// ErrNoBacklog reports that an address is not exclusive, so it has no backlog of its own.
-var ErrNoBacklog = errors.New("inspect: the address has no backlog")
-
-// consumed is where an address's backlog begins, according to the store. A connected session may be
-// a second further.
-type consumed struct {
-	from    int64          // the first position that may be pending
-	retries []store.Retry  // the pending messages before from
-	done    map[int64]bool // by position: acknowledged beyond an open message
-}
-
-func (x *Inspector) consumed(ctx context.Context, a address.Address) (c consumed, err error) {
-	if a.Mode() != address.Exclusive {
-		return c, ErrNoBacklog
-	}
-	key := a.String()
-	mark, err := x.partitionOf(key).Index.Verify(ctx)
-	if err != nil {
-		return c, fmt.Errorf("backlog index of %s: %w", key, err)
-	}
-	position, known, err := x.CommittedUpTo(ctx, a)
-	if err != nil {
-		return c, fmt.Errorf("position of %s: %w", key, err)
-	}
-	c.from = backlog.ConsumedUpTo(position, known, mark.Generation) + 1
-	c.retries, err = x.o.Store.Retries(ctx, key)
-	if err != nil {
-		return c, fmt.Errorf("retries of %s: %w", key, err)
-	}
-	c.done = map[int64]bool{}
-	for _, row := range c.retries {
-		c.done[int64(row.Position)] = retry.MarksDone(&row, c.from-1)
-	}
-	c.retries = slices.DeleteFunc(c.retries, func(row store.Retry) bool { return int64(row.Position) >= c.from })
-	return c, nil
-}
 
 // Pending is a message in a backlog.
 type Pending struct {

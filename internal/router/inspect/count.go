@@ -45,12 +45,12 @@ func (x *Inspector) Backlogs(ctx context.Context, list []address.Address) (map[s
 func (x *Inspector) BacklogsUpTo(ctx context.Context, list []address.Address, limit uint64) (map[string]Backlog, error) {
 	x.awaitOwn(ctx, list)
 	found, deadline := map[string]Backlog{}, time.Now().Add(countTimeout)
-	for _, a := range list {
-		c, err := x.consumed(ctx, a)
-		if err != nil {
-			return nil, err
-		}
-		t := counter{Backlog: Backlog{Address: a.String()}, limit: limit, deadline: deadline}
+	all, err := x.consumedOfEach(ctx, list)
+	if err != nil {
+		return nil, err
+	}
+	for i, c := range all {
+		t := counter{Backlog: Backlog{Address: list[i].String()}, limit: limit, deadline: deadline}
 		if err := x.count(ctx, &t, c.from-1); err != nil {
 			return nil, err
 		}

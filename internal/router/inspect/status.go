@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/router/pool"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -31,18 +30,6 @@ const (
 // held is false if no session here reads its address.
 func (x *Inspector) Progress(topic string, position uint64) (s State, deliveries uint32, worker string, held bool) {
 	return x.o.Progress(topic, position)
-}
-
-// CommittedUpTo returns the committed position of an exclusive address. For an event address, that
-// of an engine for all workspaces counts too.
-func (x *Inspector) CommittedUpTo(ctx context.Context, a address.Address) (position uint64, ok bool, err error) {
-	key := a.String()
-	if position, ok, err = x.o.Store.Position(ctx, key, key); err != nil || !address.IsEvent(key) {
-		return position, ok, err
-	}
-	key = backlog.AllEventsKey(x.o.Placement.Of(key))
-	all, known, err := x.o.Store.Position(ctx, key, key)
-	return max(position, all), ok || known, err
 }
 
 // Retry returns the stored retry of the message at a position, or nil.

@@ -50,6 +50,18 @@ func (m *Memory) Retries(ctx context.Context, address string) ([]store.Retry, er
 	return query(ctx, m, "Retries", func() []store.Retry { return m.retries[address].where(nil) }, address)
 }
 
+// Consumptions implements [store.Retries].
+func (m *Memory) Consumptions(ctx context.Context, addresses []string) (map[string]store.Consumption, error) {
+	return query(ctx, m, "Consumptions", func() map[string]store.Consumption {
+		found := map[string]store.Consumption{}
+		for _, address := range addresses {
+			p, known := m.positions[consumerKey{address, address}]
+			found[address] = store.Consumption{Position: p.row.Position, Known: known, HasRetries: len(m.retries[address]) > 0}
+		}
+		return found
+	}, addresses...)
+}
+
 // ChangeRetries implements [store.Retries].
 func (m *Memory) ChangeRetries(ctx context.Context, log store.LogRef, address string, put []store.Retry, remove []uint64) error {
 	return m.call(ctx, "ChangeRetries", func() error { return m.changeRetries(log, address, put, remove) }, address)

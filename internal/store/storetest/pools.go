@@ -19,6 +19,7 @@ var poolTests = []test{
 	{"retries of a pool are selected by due time and holder", poolRetriesAreSelected},
 	{"retries are replaced, removed and expired", retriesAreKept},
 	{"a commit stores the retries that it passes", commitPastRetries},
+	{"consumptions have each address's own position and retries", consumptionsAreOwn},
 	{"only unused pools expire", onlyUnusedPoolsExpire},
 }
 
@@ -191,6 +192,25 @@ func retriesAreKept(t *testing.T, b *fixture) {
 		n, err := b.s.ExpireRetries(ctx, b.now().Add(-step.age))
 		succeeds(t, err)
 		equals(t, n, step.want)
+	}
+}
+
+func consumptionsAreOwn(t *testing.T, b *fixture) {
+	ctx := t.Context()
+	b.commit(at("zero", "zero", 0, 1), at("both", "both", 9, 1), at("other", "foreign", 5, 1))
+	for _, address := range []string{"both", "retries"} {
+		succeeds(t, b.s.ChangeRetries(ctx, store.LogRef{}, address, []store.Retry{{Position: 3}, {Position: 4}}, nil))
+	}
+	got, err := b.s.Consumptions(ctx, []string{"zero", "both", "retries", "foreign", "other", "both"})
+	succeeds(t, err)
+	equals(t, got, map[string]store.Consumption{
+		"zero": {Known: true}, "both": {Position: 9, Known: true, HasRetries: true}, "retries": {HasRetries: true}, "foreign": {}, "other": {},
+	})
+	if got, err := b.s.Consumptions(ctx, nil); len(got) > 0 || err != nil {
+		t.Errorf("no addresses: %v, %v", got, err)
+	}
+	if _, err := b.s.Consumptions(ctx, []string{"zero", "\x00"}); !errors.Is(err, store.ErrText) {
+		t.Errorf("a zero byte: %v, want ErrText", err)
 	}
 }
 

@@ -21,6 +21,10 @@ const (
 
 	selectPositionAndEpoch = `select position, epoch from positions where identity = $1 and address = $2`
 
+	// consumptionOf selects the fields of a [store.Consumption] for the address s.a.
+	consumptionOf = `select s.a, coalesce((select position from positions where identity = s.a and address = s.a), -1),
+		case when (select 1 from retries where address = s.a limit 1) is null then 0 else 1 end from `
+
 	summarizeRetries = `select count(*), count(case when due_at <= $2 then 1 end),
 		coalesce(min(case when due_at > $2 then due_at end), 0) from retries where address = $1`
 
@@ -38,6 +42,10 @@ const (
 )
 
 var (
+	selectConsumptions = &Bulk{
+		Row:  consumptionOf + `(select cast($1 as text) as a) as s`,
+		Rows: consumptionOf + `unnest($1::text[]) as s (a)`,
+	}
 	putRetries = &Bulk{
 		Row: insertRetry + `values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)` + replaceRetry,
 		Rows: insertRetry + `select $1::text, $2::bigint, r.* from unnest($3::bigint[], $4::bigint[], $5::bigint[], $6::bigint[],
@@ -59,6 +67,25 @@ func (t *Tables) Retries(ctx context.Context, address string) (list []store.Retr
 		return err
 	})
 	return list, err
+}
+
+// Consumptions implements [store.Retries].
+func (t *Tables) Consumptions(ctx context.Context, addresses []string) (map[string]store.Consumption, error) {
+	if err := checkTexts(addresses...); err != nil || len(addresses) == 0 {
+		return nil, err
+	}
+	found := make(map[string]store.Consumption, len(addresses))
+	err := t.db.Read(ctx, "read positions", func(r Reader) error {
+		_, err := r.Bulk(selectConsumptions, len(addresses), func(scan Scan) error {
+			var address string
+			var position, hasRetries int64
+			err := scan(&address, &position, &hasRetries)
+			found[address] = store.Consumption{Position: uint64(max(position, 0)), Known: position >= 0, HasRetries: hasRetries != 0}
+			return err
+		}, addresses)
+		return err
+	})
+	return found, err
 }
 
 // ChangeRetries implements [store.Retries].
