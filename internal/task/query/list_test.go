@@ -1,14 +1,18 @@
 package query_test
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -68,6 +72,27 @@ func TestListWithoutAWorkspaceCoversThoseOfTheCaller(t *testing.T) {
 			if ids, r := tasktest.List(t, service, &aetherv1.TaskFilter{}); !r.GetSuccess() || !slices.Equal(ids, c.want) {
 				t.Errorf("%s: got %v, want %v", name, r, c.want)
 			}
+		}
+	})
+}
+
+// unsearchable is a store whose searches fail.
+type unsearchable struct{ otherMethods }
+
+type otherMethods = store.Tasks
+
+func (unsearchable) SearchTasks(context.Context, store.TaskFilter, store.TaskPage, int, int) ([]store.Task, int, error) {
+	return nil, 0, tasktest.ErrDown
+}
+
+func TestListOfAClosingWorkerNeedsNoStore(t *testing.T) {
+	tasktest.WithBoss(t, func(o *task.Options) { o.Store = unsearchable{o.Store} }, func(t *testing.T, _ *tasktest.Cluster, boss *tasktest.Session) {
+		none, id := uuid.Nil.String(), tasktest.CreateTask(t, boss, &request{})
+		if ids, r := tasktest.List(t, boss, &aetherv1.TaskFilter{TaskIds: []string{none}}); !r.GetSuccess() || len(ids) > 0 {
+			t.Errorf("the list of no task is %v", r)
+		}
+		if _, r := tasktest.List(t, boss, &aetherv1.TaskFilter{TaskIds: []string{none, id}}); r.GetSuccess() {
+			t.Errorf("a list with a real id has not searched the store: %v", r)
 		}
 	})
 }

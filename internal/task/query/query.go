@@ -2,6 +2,7 @@ package query
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -24,6 +25,9 @@ const (
 	// MaxTotal is the number at which the count of matching tasks stops.
 	MaxTotal  = 10_000
 	maxFilter = 64 // entries of each list in a filter
+	// noTask is an id that no task has. Each launched worker lists it when it closes, only to get a response that
+	// follows its assignments.
+	noTask = "00000000-0000-0000-0000-000000000000"
 )
 
 // Query reads one task, or lists the tasks in which the caller has a role.
@@ -134,6 +138,9 @@ func (s *Service) page(ctx context.Context, c *access.Caller, explainer *dispatc
 	after, err := pagetoken.Decode(token, key)
 	if err != nil {
 		return nil, err
+	}
+	if slices.Equal(f.IDs, []string{noTask}) {
+		return &Page{}, nil
 	}
 	all, total, failed := s.o.Store.SearchTasks(ctx, f, after, offset+limit+1, MaxTotal)
 	if failed != nil {
