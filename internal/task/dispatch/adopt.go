@@ -172,7 +172,7 @@ func (d *Dispatcher) deliverLaunching(ctx context.Context, t *store.Task, w *Wor
 // so slow that the worker leaves meanwhile, and the identity's next session has the task. That one begins only
 // after [Worker.Leave], so a revision that was read before Leave cannot be its own.
 func (d *Dispatcher) takeOver(ctx context.Context, id string, w *Worker, in machine.Input) (store.Task, error) {
-	return d.tasks.Update(ctx, id, nil, func(*store.Task) machine.Input {
+	return d.tasks.Update(ctx, id, d.workers.launchRow(id), func(*store.Task) machine.Input {
 		if d.workers.hasLeft(w) {
 			return machine.Obsolete{}
 		}

@@ -133,6 +133,16 @@ func (d *Dispatcher) assignLaunches(ctx context.Context, f store.TaskFilter) (re
 	return len(queued), d.assignAll(ctx, reserved)
 }
 
+// launchRow returns the last revision that this gateway saw of a launch that one of its workers holds, or nil.
+func (ws *workers) launchRow(id string) *store.Task {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if w := ws.holders[id]; w != nil {
+		return w.slots[id].launchRow
+	}
+	return nil
+}
+
 // canLaunch reports whether a local orchestrator has room for a launch with a profile, or with any
 // profile if that is empty.
 func (ws *workers) canLaunch(profile string) bool {

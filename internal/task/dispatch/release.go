@@ -69,7 +69,7 @@ func (w *Worker) release(clean, cancelled bool) {
 	ctx, cancel := context.WithTimeout(d.ctx, releaseTimeout)
 	defer cancel()
 	for _, x := range slots {
-		if !d.release(ctx, x.id, end) {
+		if !d.releaseCached(ctx, x.id, x.launchRow, end) {
 			d.workers.mu.Lock()
 			d.workers.failedReleases.Put(w.Session, end)
 			d.workers.mu.Unlock()
@@ -101,7 +101,12 @@ func (ws *workers) failedRelease(session string) (sessionEnd, bool) {
 
 // release takes a task from a session that has ended. It returns false if the store failed.
 func (d *Dispatcher) release(ctx context.Context, id string, end sessionEnd) bool {
-	_, err := d.tasks.Update(ctx, id, nil, func(t *store.Task) machine.Input {
+	return d.releaseCached(ctx, id, nil, end)
+}
+
+// releaseCached is [Dispatcher.release] that first tries a known revision of the task, unless that is nil.
+func (d *Dispatcher) releaseCached(ctx context.Context, id string, cached *store.Task, end sessionEnd) bool {
+	_, err := d.tasks.Update(ctx, id, cached, func(t *store.Task) machine.Input {
 		in := machine.SessionEnded{
 			Session: end.session, Clean: end.clean, Cancelled: end.cancelled, Retrying: end.retrying,
 			HadToken: end.token == Token{id, t.Attempt}, GatewayDown: t.HolderGateway != d.o.Presence.Self().ID,

@@ -191,6 +191,9 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 	if t.IsCall() || (counts || x.own) && l == laneTasks && t.Launch == "" {
 		x.row = new(*t)
 		x.row.Payload = nil
+	} else if t.Mode == store.TaskStart {
+		x.launchRow = new(*t)
+		x.launchRow.Payload = nil
 	}
 	if x.counts == counts && x.lane == l {
 		return

@@ -126,6 +126,7 @@ type slot struct {
 	rev           int64       // the last revision seen; 0: reserved, not yet stored
 	stamp         uint64      // workers.clock when rev was set
 	row           *store.Task // of a call or an assigned task: the last revision seen, without payload; read-only
+	launchRow     *store.Task // like row, for a launch that carries no work
 	unstored      *unstored   // of a call that is delivered but not yet stored
 	sent          time.Time   // when the worker got the call's assignment
 	sentTurn      int64       // the turn of that assignment

@@ -55,6 +55,7 @@ type Database struct {
 	files   []*sqlitefile.File // all stay open: a call may still use the one before a restore
 	copies  int
 	links   map[*storeLink]struct{}
+	calls   map[string]int // by description
 }
 
 func newDatabase(tb testing.TB) *Database {
@@ -64,7 +65,7 @@ func newDatabase(tb testing.TB) *Database {
 	if err != nil {
 		dir = tb.TempDir()
 	}
-	d := &Database{tb: tb, dir: dir, links: map[*storeLink]struct{}{}}
+	d := &Database{tb: tb, dir: dir, links: map[*storeLink]struct{}{}, calls: map[string]int{}}
 	d.open(filepath.Join(dir, "first.db"))
 	return d
 }
@@ -88,6 +89,21 @@ func (d *Database) close() {
 // Store returns the current database, without faults or latency. It is for reading: the gateways
 // get no notice of its writes.
 func (d *Database) Store() store.Store { return d.engine() }
+
+// TakeCalls returns how often the gateways have made each call since the last TakeCalls, by its description.
+func (d *Database) TakeCalls() map[string]int {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	calls := d.calls
+	d.calls = map[string]int{}
+	return calls
+}
+
+func (d *Database) countCall(what string) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.calls[what]++
+}
 
 func (d *Database) engine() *sqlite.Store {
 	d.mu.Lock()
@@ -187,6 +203,7 @@ func (l *storeLink) call(ctx context.Context, what string, writes bool, run func
 	case fault == StoreRefuses || l.ctx.Err() != nil:
 		return fmt.Errorf("%s: %w", what, errStore)
 	}
+	l.d.countCall(what)
 	if err := run(ctx, l.d.engine().DB()); err != nil {
 		return err
 	}
