@@ -24,7 +24,7 @@ const (
 	// launchesAtOnce is the default limit of a pattern's launcher.
 	launchesAtOnce = 16
 	// The gateway checks a backlog again for lastCheck after the end of a session, which is part of a launch's cost.
-	lastCheck = 9 * time.Second
+	lastCheck = 13 * time.Second
 	// stateSettles is longer than the pause after which an agent clears its outbox.
 	stateSettles = 5 * time.Second
 	hostPatience = 2 * time.Minute
@@ -41,7 +41,7 @@ func hostCells(o options) []cell {
 	}
 	return []cell{
 		define(cellHostMemory, fmt.Sprintf("%d live agents with a state", shrunk(hostedAgents, o.shrink)), 1, 20*time.Second, measureHostMemory),
-		define(cellHostLaunch, "a hosted launch", launchRounds, 40*time.Second, measureHostLaunches),
+		define(cellHostLaunch, "a hosted launch", launchRounds, 60*time.Second, measureHostLaunches),
 		define(cellHostState, "a busy agent with a state", 1, 10*time.Second, measureStateWrites),
 	}
 }
