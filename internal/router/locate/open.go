@@ -73,7 +73,8 @@ func (f *Finder) addDetails(s *Status, d *inspect.Open) {
 	}
 	if d != nil {
 		age := (time.Duration(d.ForMS) * time.Millisecond).Truncate(time.Second)
-		s.addReason(fmt.Sprintf("its receiver has had it for %v: a handler is still running, or none has started on it", age))
+		s.addReason(fmt.Sprintf("its receiver has had it for %v: a handler is still running, or none has started on it; "+
+			"a receiver that keeps the order may also be retrying it, which only its own log shows", age))
 	}
 	switch {
 	case s.handlerError == "":
