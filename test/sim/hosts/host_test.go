@@ -1,6 +1,7 @@
 package hosts
 
 import (
+	"context"
 	"io"
 	"net/http"
 	"strings"
@@ -88,6 +89,23 @@ func TestWorkKeepsAnAgentOpenUntilItIsIdle(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestBroadcastsForTheHostsOwnHandlerAreActivity(t *testing.T) {
+	inScene(t, world.Options{}, func(s scene) {
+		var setup hostSetup
+		setup.Client.Handler = func(context.Context, *client.Message) error { return nil }
+		s.startHost("host", setup)
+		s.send("add", "ann")
+		for range 3 {
+			time.Sleep(idle / 2)
+			_, err := agent.Send(s.Context(), s.boss, "ga::"+world.Workspace, "not.typed", struct{}{})
+			s.check(err)
+		}
+		if !s.online("ann") {
+			s.Error("the agent has closed between broadcasts that it handles")
+		}
+	})
 }
 
 func TestOnlyAHandledBroadcastIsActivity(t *testing.T) {

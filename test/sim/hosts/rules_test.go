@@ -144,6 +144,9 @@ func TestFailedLaunchFailsNothingAndIsRetriedWithin30Seconds(t *testing.T) {
 		if reason := s.launches()[0].String(); strings.Contains(reason, "hunter2") {
 			s.Errorf("the gateway has stored the value of the panic: %s", reason)
 		}
+		if len(h.logged("hunter2")) == 0 {
+			s.Error("the host has not logged the value of the panic")
+		}
 		s.send("add", "bob")
 		s.within(atOnce, "another agent", h.handled.has(1))
 		repaired.Store(true)
@@ -221,6 +224,18 @@ func TestAgentsOfAnOfflineHostLoseTheirTokens(t *testing.T) {
 		time.Sleep(time.Minute)
 		s.check(host.Close(s.Context()))
 		s.between(grace, grace+8*time.Second, "the agent's session ends", s.offline("ann"))
+	})
+}
+
+// The gateway assigns launches only to orchestrators with a profile, so this host would wait in silence.
+func TestHostWithoutAProfileIsRejected(t *testing.T) {
+	inScene(t, world.Options{}, func(s scene) {
+		claims := auth.Claims{Kind: auth.KindOrchestrator, Subject: "plain", Workspaces: []string{world.Workspace}, Impl: "cart", Spec: "*"}
+		host := s.w.Host("plain").MustConnect(client.Options{Identity: client.Orchestrator("cart", "1"), Token: s.w.Token(claims)})
+		_, err := host.ReportReplicas(s.Context(), &aetherv1.LauncherReport{Host: &aetherv1.LauncherReport_Host{Free: 10}})
+		if client.CodeOf(err) != client.CodeInvalidArgument {
+			s.Errorf("the report: %v", err)
+		}
 	})
 }
 

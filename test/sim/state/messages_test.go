@@ -69,6 +69,24 @@ func TestABusyAgentWritesOnceForEachMessageAndOnceWhenQuiet(t *testing.T) {
 	})
 }
 
+// Such an agent reads its record before each message, and that record still lists the last reply.
+func TestAUsersAgentSendsEachReplyOnce(t *testing.T) {
+	inScene(t, world.Options{}, func(s *scene) {
+		var sends atomic.Int32
+		s.start(newBank(agent.ForUser("ann")).Agent, withTap(func(f *aetherv1.UpstreamMessage) bool {
+			if f.GetSend() != nil {
+				sends.Add(1)
+			}
+			return true
+		}))
+		for range 10 {
+			s.request("deposit", 1)
+			time.Sleep(100 * time.Millisecond)
+		}
+		s.want("sends", sends.Load(), 10)
+	})
+}
+
 func TestARedeliveryEndsAsItsFirstDeliveryDid(t *testing.T) {
 	inScene(t, world.Options{}, func(s *scene) {
 		p := s.start(newBank().Agent, losingAcks)
