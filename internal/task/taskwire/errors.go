@@ -27,7 +27,8 @@ func NewErrors(ctx context.Context, logger *slog.Logger, recorder *audit.Recorde
 }
 
 // StoreError converts a store error into an error for the client. Anything but a rejection by the
-// quota or by a conversation, or invalid text, is logged and returned as Unavailable.
+// quota or by a conversation, or invalid text, is returned as Unavailable. It is also logged, unless
+// the request was cancelled, as it is when a client disconnects.
 func (e *Errors) StoreError(err error) *wireerr.Error {
 	if rejected, ok := errors.AsType[*wireerr.Error](err); ok {
 		if entry, _ := wireerr.Lookup(rejected.Code); entry.Fault != wireerr.Server {
@@ -37,7 +38,7 @@ func (e *Errors) StoreError(err error) *wireerr.Error {
 	if errors.Is(err, store.ErrText) {
 		return wireerr.New(wireerr.InvalidArgument, "a string is not valid UTF-8 or contains a zero byte")
 	}
-	if e.ctx.Err() == nil {
+	if e.ctx.Err() == nil && !errors.Is(err, context.Canceled) {
 		e.logger.Warn("tasks are temporarily unavailable", "error", err)
 	}
 	return wireerr.New(wireerr.Unavailable, "tasks are temporarily unavailable").After(retryAfter).Because(err)
