@@ -71,8 +71,20 @@ func TestACrashAtAnyPointAfterAHandlerChangesNothing(t *testing.T) {
 	}
 }
 
+// points is the number of crash delays. The longest commit takes 21 to 28 ms from the handler's return to the ack,
+// depending on the order in which the accounts' goroutines run.
+const points = 65
+
+// crashDelay returns the delay of a point after the first. The last point lies far beyond the longest commit, so that
+// it follows the ack in any order of the goroutines.
+func crashDelay(point int) time.Duration {
+	if point == points-1 {
+		return settled / 4
+	}
+	return time.Duration(point)*world.Latency - world.Latency/2
+}
+
 func crashAtEachPoint(s *scene, orders []order) {
-	const points, step = 56, world.Latency
 	addressOf := func(point int) string { return fmt.Sprint("ag::", world.Workspace, "::account::", point) }
 	undisturbed := addressOf(-1)
 	s.keepRunning(undisturbed, func(*world.Host) client.Options { return s.options(undisturbed, newBank().Agent) })
@@ -94,7 +106,7 @@ func crashAtEachPoint(s *scene, orders []order) {
 				if point == 0 {
 					crash()
 				} else {
-					time.AfterFunc(time.Duration(point)*step-step/2, crash)
+					time.AfterFunc(crashDelay(point), crash)
 				}
 			}
 			return s.options(addressOf(point), b.Agent, withTap(func(f *aetherv1.UpstreamMessage) bool {
