@@ -71,8 +71,8 @@ func TestACrashAtAnyPointAfterAHandlerChangesNothing(t *testing.T) {
 	}
 }
 
-// points is the number of crash delays. The longest commit takes 21 to 28 ms from the handler's return to the ack,
-// depending on the order in which the accounts' goroutines run.
+// points is the number of crash delays. The longest commit usually takes 21 to 27 ms from the handler's return to
+// the ack, and sometimes more, depending on the order in which the accounts' goroutines run.
 const points = 65
 
 // crashDelay returns the delay of a point after the first. The last point lies far beyond the longest commit, so that
