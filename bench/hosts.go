@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
 )
 
@@ -61,7 +62,7 @@ func (d *deployment) startHost(ctx context.Context, flags ...string) (*child, er
 	if err != nil {
 		return nil, err
 	}
-	if err := register(ctx, addr, operator, hostedImplementation()); err != nil {
+	if err := register(ctx, addr, operator, &adminv1.Implementation{Implementation: implementation, Hosted: true}); err != nil {
 		return nil, err
 	}
 	token, err := auth.Mint(keys.First(), auth.Claims{Kind: auth.KindOrchestrator, Workspaces: []string{workspace}, Impl: implementation, Spec: "*", ExpiresAt: expiry})

@@ -18,8 +18,8 @@ const (
 	// nameRelease is the previous release: its gateway and its SDKs. It is also the role of the
 	// process that measures it.
 	nameRelease    = "release"
-	releaseVersion = "0.8.0"
-	releaseCommit  = "ad64a26920771fd5682a7991b33f33c04a2fc337"
+	releaseVersion = "0.9.0"
+	releaseCommit  = "3227523bc2bbb7559d1799c41650245c25aeb55b"
 )
 
 // release measures the previous release. One program cannot link two versions of the Go SDK, so a
