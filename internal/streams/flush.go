@@ -164,7 +164,7 @@ func (w *Writer[T]) send(s *writerConn, p Producer) {
 			timer.ResetAt(due)
 			select {
 			case <-timer.C():
-			case <-s.wake: // the entry is full, or the previous one is confirmed
+			case <-s.wake: // the entry is full or as large as the previous one, or that is confirmed
 			case <-s.stop:
 				return
 			}
@@ -229,10 +229,12 @@ func (w *Writer[T]) next(s *writerConn, pace *pacer) (id uint64, data []byte, du
 	}
 	now := w.o.Clock.Now()
 	// Pacing makes entries fuller. An entry with a successor cannot grow, so it does not wait.
-	if due := pace.due(len(w.unconfirmed)); due.After(now) && len(w.pending) == 1 {
-		w.wantRoom = len(w.unconfirmed) > 0
+	grows := len(w.pending) == 1 && !pace.complete(len(w.unconfirmed), len(w.pending[0].items))
+	if due := pace.due(len(w.unconfirmed)); grows && due.After(now) {
+		w.wantRoom, w.wantItems = len(w.unconfirmed) > 0, pace.envelopes
 		return 0, nil, due, false
 	}
+	w.wantItems = 0
 	b := w.pending[0]
 	copy(w.pending, w.pending[1:])
 	w.pending[len(w.pending)-1] = nil

@@ -22,6 +22,13 @@ func (p *pacer) due(unconfirmed int) time.Time {
 	return p.last.Add(p.maxDelay * time.Duration(max(p.envelopes-1, 0)) / time.Duration(p.busy))
 }
 
+// complete reports whether the next entry has nothing to wait for. That is so if all senders of the last entry have their
+// receipts, and as many envelopes have arrived again, because senders that await their receipts have then all sent.
+// The entry after a single envelope is left to [pacer.due].
+func (p *pacer) complete(unconfirmed, envelopes int) bool {
+	return unconfirmed == 0 && p.envelopes > 1 && envelopes >= p.envelopes
+}
+
 // paused reports whether the last entry is two paces old. Senders that take turns faster are
 // waiting for their receipts.
 func (p *pacer) paused(now time.Time) bool { return now.Sub(p.last) >= 2*p.maxDelay }

@@ -78,3 +78,45 @@ func TestPaceGrowsWithTheSizeOfTheLastEntry(t *testing.T) {
 		})
 	}
 }
+
+func TestSendersThatAwaitTheirReceiptsAreNotPacedOnceAllHaveSent(t *testing.T) {
+	t.Parallel()
+	for _, senders := range []int{2, 4, 32, 128} {
+		synctest.Test(t, func(t *testing.T) {
+			f := paced(t)
+			f.m.HoldConfirms(true)
+			f.append("a")
+			f.wantSends(1)
+			f.append("reply")
+			f.wantSends(2)
+			f.append(slices.Repeat([]string{"b"}, senders)...)
+			f.m.HoldConfirms(false)
+			for entries := 3; entries < 6; entries++ { // the clock stands still
+				f.wantSends(entries)
+				f.append(slices.Repeat([]string{"b"}, senders-1)...)
+				f.wantSends(entries)
+				f.append("last")
+			}
+			f.wantSends(6)
+		})
+	}
+}
+
+func TestEntryAsLargeAsTheLastWaitsForItsConfirm(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		f := paced(t)
+		f.m.HoldConfirms(true)
+		f.append("a")
+		f.wantSends(1)
+		f.append("reply")
+		f.wantSends(2)
+		f.append("a", "b")
+		f.clock.Advance(2 * time.Millisecond)
+		f.wantSends(3)
+		f.append("a", "b", "c")
+		f.wantSends(3)
+		f.m.HoldConfirms(false)
+		f.wantSends(4)
+	})
+}

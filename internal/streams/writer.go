@@ -136,6 +136,7 @@ type Writer[T any] struct {
 	downSince   time.Time
 	downReason  error        // why conn is nil
 	wantItem    bool         // the flusher waits for an Append
+	wantItems   int          // the flusher waits for the pace, or for a pending entry with this many items
 	wantRoom    bool         // the flusher waits for a confirm
 	armed       bool         // the janitor's timer is running
 	reporting   bool         // Settled is running for items that are in neither list
@@ -238,7 +239,8 @@ func (w *Writer[T]) Append(envelope []byte, item T) error {
 	}
 	s := w.conn
 	filled := len(w.pending) == 2 && len(b.items) == 1 // the previous batch need not wait for the pace
-	wake := (w.wantItem || filled) && s != nil
+	complete := len(b.items) == w.wantItems && len(w.unconfirmed) == 0
+	wake := (w.wantItem || filled || complete) && s != nil
 	w.wantItem = w.wantItem && !wake
 	w.mu.Unlock()
 
