@@ -103,6 +103,8 @@ const (
 	cellLarge      = "large"
 	cellDialogue   = "dialogue"
 	cellFleet      = "fleet"
+	cellSenders4   = "senders-4"
+	cellSenders32  = "senders-32"
 	cellReturn     = "return"
 	cellReturn10x  = "return-10x"
 	cellStalled    = "stalled"
@@ -118,7 +120,9 @@ const (
 var usual = []string{cellOne, cellMany, cellPaced}
 
 // versusNames are the cells that compare the gateway with JetStream.
-var versusNames = []string{cellSmall, cellLarge, cellDialogue, cellLargeReplicated, cellDialogueReplicated, cellFleet, cellReturn, cellReturn10x}
+var versusNames = []string{
+	cellSmall, cellLarge, cellDialogue, cellLargeReplicated, cellDialogueReplicated, cellFleet, cellSenders4, cellSenders32, cellReturn, cellReturn10x,
+}
 
 // launchNames are the cells of launchers, hosts and progress reports.
 var launchNames = []string{cellLaunch, cellReports, cellMailing, cellMailing10x, cellHostMemory, cellHostLaunch, cellHostState}

@@ -39,6 +39,13 @@ func comparisons(shrink int) []versus {
 			takes: takes,
 		}
 	}
+	awaiting := func(name string, senders, each int) versus {
+		messages := senders * shrunk(each, shrink)
+		return versus{
+			name: name, title: fmt.Sprintf("%d senders that await their receipts, %d × 256 B", senders, messages),
+			payload: 256, workload: awaitingSenders(senders, messages), takes: 1500 * time.Millisecond,
+		}
+	}
 	foreign := shrunk(100_000, shrink)
 	return []versus{
 		{
@@ -65,6 +72,8 @@ func comparisons(shrink int) []versus {
 			name: cellFleet, title: fmt.Sprintf("fleet, %d pairs, %d turns of 1 KiB each", pairs, fleetTurns),
 			payload: 1 << 10, workload: dialogues(pairs, fleetTurns), target: 3, takes: 3 * time.Second,
 		},
+		awaiting(cellSenders4, 4, 1500),
+		awaiting(cellSenders32, 32, 750),
 		back(cellReturn, foreign, 3*time.Second),
 		back(cellReturn10x, 10*foreign, 25*time.Second),
 	}

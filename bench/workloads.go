@@ -85,6 +85,39 @@ func oneAtATime(messages int) workload {
 	})
 }
 
+// awaitingSenders is a service with several senders on one connection, such as the handlers of a web server. Each
+// sends its next message when it has the receipt of its last one. messages is a multiple of senders.
+func awaitingSenders(senders, messages int) workload {
+	return betweenPair(messages, func(t *team, service, receiver *member) (func() error, error) {
+		var numbering sync.Mutex // the receiver checks the order, so the messages must leave in that of their numbers
+		sendShare := func() error {
+			var payload []byte
+			for range messages / senders {
+				numbering.Lock()
+				payload = t.payloadFor(receiver, payload)
+				wait, err := service.agent.sendAsync(t.ctx, receiver.name, payload)
+				numbering.Unlock()
+				if err == nil {
+					err = wait()
+				}
+				if err != nil {
+					return err
+				}
+			}
+			return nil
+		}
+		return func() error {
+			errs := make([]error, senders)
+			var all sync.WaitGroup
+			for i := range errs {
+				all.Go(func() { errs[i] = sendShare() })
+			}
+			all.Wait()
+			return errors.Join(errs...)
+		}, nil
+	})
+}
+
 // dialogues lets pairs of agents take turns, all pairs at once. A turn is one
 // message. Its sender awaits the receipt, and then acknowledges the message that it
 // answered. turns is even. The agents are new connections, and their first sends are timed too.
