@@ -15,11 +15,14 @@ var copyTests = []test{
 	{"copies are read in bounded pages", copiesAreReadInPages},
 	{"copies are released, expired and retired", copiesAreDeleted},
 	{"an erasure withdraws earlier and later copies", erasureWithdrawsCopies},
-	{"a reset and a purge drop copies", resetAndPurgeDropCopies},
+	{"a reset drops copies and listings", resetDropsCopies},
 	{"a copy mark records its losses once", copyMarkRecordsLossesOnce},
 	{"unfinished messages are found in all their places", unfinishedMessagesAreFound},
 	{"listings cover each position once", listingsCoverEachPositionOnce},
 }
+
+// copyPurgeTests need workspaces, which [Memory] lacks.
+var copyPurgeTests = []test{{"the purge of a workspace drops its copies", purgeDropsCopies}}
 
 // copyFixture is a store whose first partition has an index.
 type copyFixture struct {
@@ -128,11 +131,9 @@ func erasureWithdrawsCopies(_ *testing.T, b *fixture) {
 	c.prints("[1:0 2:0 3:1 4:0 5:1]")(c.read(store.CopyRange{}))
 }
 
-func resetAndPurgeDropCopies(t *testing.T, b *fixture) {
+func resetDropsCopies(t *testing.T, b *fixture) {
 	c := withIndex(b)
-	for i, to := range []string{"ag::w::a::1", "us::alice::1", "route::0::a", "ag::other::a::1", "ag::other::a::1"} {
-		c.add(store.Copy{Address: to, Workspace: "w"}, 1, int64(i+1))
-	}
+	c.add(store.Copy{Address: "a"}, 1, 1, 2, 3, 4, 5)
 	c.succeeds(c.s.AddListing(c.ctx, c.log, store.Segment{Address: "a", First: 1, Last: 9}))
 	reset := store.IndexMark{Generation: 2, Resetting: true, Position: 4, Gap: store.IndexGap{Reason: store.GapRecreated, First: 5, Last: 5}}
 	_, err := c.s.AdvanceIndex(c.ctx, c.mark, reset, nil, nil, -1)
@@ -143,8 +144,14 @@ func resetAndPurgeDropCopies(t *testing.T, b *fixture) {
 	}
 	c.prints("[1:1 2:1 3:1 4:1]")(c.read(store.CopyRange{}))
 	c.prints("[{5 9 false}]")(c.s.Unlisted(c.ctx, "a", store.Range{First: 1, Last: 9}))
+}
 
-	_, _, err = c.s.CreateWorkspace(c.ctx, "w", "test")
+func purgeDropsCopies(_ *testing.T, b *fixture) {
+	c := withIndex(b)
+	for i, to := range []string{"ag::w::a::1", "us::alice::1", "route::0::a", "ag::other::a::1"} {
+		c.add(store.Copy{Address: to, Workspace: "w"}, 1, int64(i+1))
+	}
+	_, _, err := c.s.CreateWorkspace(c.ctx, "w", "test")
 	c.succeeds(err)
 	c.prints("true")(c.s.DeleteWorkspace(c.ctx, "w"))
 	_, err = c.s.PurgeWorkspaces(c.ctx)

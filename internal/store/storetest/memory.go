@@ -36,6 +36,14 @@ type memoryRows struct {
 	ranges    map[string]stamped[rangeRow]
 	ids       []idRow
 	witnesses map[readerKey]store.Witness // the highest of each reader
+
+	listings       []stamped[segmentRow]
+	forwarders     map[string]store.Forwarder
+	copies         map[copyKey]store.Copy
+	copyMarks      map[int]store.CopyMark
+	erasures       map[string]int64          // the time of each user's erasure, in Unix milliseconds
+	losses         map[store.Loss]store.Loss // by kind and workspace
+	deadLetterMark store.DeadLetterMark
 }
 
 // stamped is a row with the time of its last write, in Unix milliseconds.
@@ -50,6 +58,8 @@ func NewMemory(now func() time.Time) *Memory {
 		positions: map[consumerKey]stamped[store.Position]{}, sessions: map[consumerKey]stamped[store.Session]{},
 		pools: map[string]store.PoolState{}, retries: map[string]retryRows{}, marks: map[int]store.IndexMark{},
 		segments: map[string]map[int64]stamped[segmentRow]{}, ranges: map[string]stamped[rangeRow]{}, witnesses: map[readerKey]store.Witness{},
+		forwarders: map[string]store.Forwarder{}, copies: map[copyKey]store.Copy{}, copyMarks: map[int]store.CopyMark{},
+		erasures: map[string]int64{}, losses: map[store.Loss]store.Loss{},
 	}}
 }
 
@@ -61,6 +71,8 @@ func (m *Memory) Backup() (restore func()) {
 	backup := memoryRows{
 		positions: maps.Clone(m.positions), sessions: maps.Clone(m.sessions), pools: maps.Clone(m.pools), retries: cloneNested(m.retries),
 		marks: maps.Clone(m.marks), segments: cloneNested(m.segments), ranges: maps.Clone(m.ranges), ids: slices.Clone(m.ids), witnesses: maps.Clone(m.witnesses),
+		listings: slices.Clone(m.listings), forwarders: maps.Clone(m.forwarders), copies: maps.Clone(m.copies), copyMarks: maps.Clone(m.copyMarks),
+		erasures: maps.Clone(m.erasures), losses: maps.Clone(m.losses), deadLetterMark: m.deadLetterMark,
 	}
 	return func() {
 		m.mu.Lock()

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -119,6 +120,7 @@ func (m *Memory) Backlog(ctx context.Context, partition int, address string, aft
 func (m *Memory) ReplayPosition(ctx context.Context, to store.Commit, workspace string) error {
 	return m.eachCommit(ctx, "ReplayPosition", []store.Commit{to}, func(store.Commit) {
 		if was := m.rewind(to); was != 0 {
+			m.cutListings(func(l *segmentRow) bool { return l.Address == to.Address }, int64(was)+1, math.MaxInt64)
 			m.widenRange(to.Address, workspace, int64(to.Position)+1, int64(was))
 		}
 	})
@@ -152,7 +154,9 @@ func (m *Memory) ExpireBacklogs(ctx context.Context, before time.Time) (int64, e
 		for _, rows := range m.segments {
 			n += expireRows(rows, before)
 		}
-		return n
+		listings := len(m.listings)
+		m.listings = slices.DeleteFunc(m.listings, func(l stamped[segmentRow]) bool { return l.at < before.UnixMilli() })
+		return n + int64(listings-len(m.listings))
 	})
 }
 
@@ -247,8 +251,10 @@ func (m *Memory) ResetIndex(ctx context.Context, mark store.IndexMark, owns func
 	})
 }
 
-// cutIndex drops the witnesses of a partition, and its ids and segments after a position.
+// cutIndex drops the witnesses of a partition, and its ids, segments, listings and copies after a position.
 func (m *Memory) cutIndex(partition int, valid int64) {
+	m.cutListings(func(l *segmentRow) bool { return l.partition == partition }, math.MinInt64, valid)
+	maps.DeleteFunc(m.copies, func(key copyKey, _ store.Copy) bool { return key.partition == partition && key.position > valid })
 	maps.DeleteFunc(m.witnesses, func(key readerKey, _ store.Witness) bool { return key.partition == partition })
 	m.ids = slices.DeleteFunc(m.ids, func(r idRow) bool { return r.partition == partition && r.First > valid })
 	for i := range m.ids {
