@@ -87,6 +87,12 @@ groups:
         annotations:
           summary: Retention has removed unfinished messages ({{ $labels.kind }}).
           description: "`gateway status` names the workspaces, and the gateway's log the addresses."
+      - alert: AetherCopyingIsLate
+        expr: max by (job, namespace) (max_over_time(aether_quota_fallback{reason="late"}[5m])) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: The copying of unread messages has fallen behind, so retention may soon remove them.
+          description: Check the database. The gateway's log names the partition and the error.
       - alert: AetherTasksQueued
         expr: max by (job, namespace) (aether_tasks_queued) > 10000
         for: 5m
@@ -253,6 +259,15 @@ groups:
         annotations:
           summary: A workspace uses {{ $value | humanizePercentage }} of its storage quota.
           description: "`gateway status` names it. Raise limits.stored_bytes_per_workspace, or make room."
+      - alert: AetherFinishedMessagesCount
+        expr: |
+          max by (job, namespace, reason) (aether_quota_fallback{reason!="late"}) > 0
+            and on (job, namespace) aether_storage_quota_bytes > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Finished messages count against the storage quota ({{ $labels.reason }}).
+          description: "`gateway status` says why, and what to change."
       - alert: AetherOpenTasksNearLimit
         expr: max by (job, namespace) (aether_tasks_open_fullest_workspace / aether_tasks_open_limit) >= 0.8
         for: 1m

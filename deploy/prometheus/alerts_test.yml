@@ -490,3 +490,29 @@ tests:
             exp_annotations:
               summary: Work waits for tb::w::broken, which has neither a worker nor a launcher.
               description: "`gateway status` names the address. Start its worker, or the launcher, host or orchestrator that runs it."
+  - interval: 1m
+    input_series:
+      - {series: 'aether_quota_fallback{job="a", instance="1", reason="late"}', values: 0x2 1 0x20}
+      - {series: 'aether_quota_fallback{job="a", instance="1", reason="starting"}', values: 1x2 0x20}
+      - {series: 'aether_quota_fallback{job="a", instance="2", reason="small_disk"}', values: 1x20}
+      - {series: 'aether_storage_quota_bytes{job="a", instance="1"}', values: 100x20}
+      - {series: 'aether_quota_fallback{job="unlimited", instance="3", reason="small_disk"}', values: 1x20}
+      - {series: 'aether_storage_quota_bytes{job="unlimited", instance="3"}', values: 0x20}
+    alert_rule_test:
+      - {alertname: AetherCopyingIsLate, eval_time: 2m}
+      - alertname: AetherCopyingIsLate
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: a}
+            exp_annotations:
+              summary: The copying of unread messages has fallen behind, so retention may soon remove them.
+              description: Check the database. The gateway's log names the partition and the error.
+      - {alertname: AetherCopyingIsLate, eval_time: 10m}
+      - {alertname: AetherFinishedMessagesCount, eval_time: 4m}
+      - alertname: AetherFinishedMessagesCount
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a, reason: small_disk}
+            exp_annotations:
+              summary: Finished messages count against the storage quota (small_disk).
+              description: "`gateway status` says why, and what to change."

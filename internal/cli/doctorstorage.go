@@ -4,22 +4,20 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
+	"log/slog"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
+	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/api/admin/census"
 	"github.com/aether-gateway/gateway/internal/app"
+	"github.com/aether-gateway/gateway/internal/auth/trust"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/router"
-	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/router/keeper"
 	"github.com/aether-gateway/gateway/internal/store"
 )
-
-// segmentPage bounds a read of the backlog index.
-const segmentPage = 1024
 
 // examineStorage reports the space that messages need, how the quota counts them, and the limits that are near.
 func examineStorage(ctx context.Context, r *report, configured *config.Config, s store.Store, x examined) {
@@ -33,20 +31,20 @@ func examineStorage(ctx context.Context, r *report, configured *config.Config, s
 	if r.failed(err) {
 		return
 	}
-	settings := keeper.Settings{SegmentBytes: gateway.SegmentBytes(cfg)}
+	keeping := keeperOptions(cfg, s)
 	ofLog, ofCopies := describeLogSize(cfg, copies)
 	if x.roomForLog != nil {
 		ofLog += "; the disk has room for " + byteSize(*x.roomForLog)
-		settings.SmallDisk = *x.roomForLog < app.LogSize(cfg)
+		keeping.SmallDisk = *x.roomForLog < app.LogSize(cfg)
 	}
 	hasQuota := cfg.Limits.StoredBytesPerWorkspace > 0
-	if settings.SmallDisk && !hasQuota {
+	if keeping.SmallDisk && !hasQuota {
 		r.add(levelWarning, ofLog, "lower streams.retention.max_bytes, or enlarge the disk")
 	} else {
 		r.ok("%s", ofLog)
 	}
 	r.ok("%s", ofCopies)
-	reason, err := storedFallback(ctx, cfg, s, settings)
+	reason, err := keeper.StoredFallback(ctx, keeping, gateway.Placement(cfg).Count())
 	if r.failed(err) {
 		return
 	}
@@ -60,39 +58,8 @@ func examineStorage(ctx context.Context, r *report, configured *config.Config, s
 	examineLimits(ctx, r, cfg, s, reason)
 }
 
-// storedFallback is [keeper.Keeper.Fallback], as far as the database shows it.
-func storedFallback(ctx context.Context, cfg *config.Config, s store.Store, settings keeper.Settings) (keeper.Fallback, error) {
-	maxBytes := int64(cfg.Streams.Retention.MaxBytes)
-	if reason := keeper.FallbackOf(maxBytes, settings); reason != "" {
-		return reason, nil
-	}
-	err := s.RequireFinal(ctx, store.CopiesSchema, "copying messages")
-	if _, upgrading := errors.AsType[*store.NotFinalError](err); upgrading {
-		return keeper.NotFinal, nil
-	}
-	if err != nil {
-		return "", err
-	}
-	lateAfter := maxBytes/2 + (maxBytes/2-settings.SegmentBytes)/2 // half of the copier's margin
-	for partition := range gateway.Placement(cfg).Count() {
-		indexed, err := s.IndexMark(ctx, partition)
-		if err != nil {
-			return "", err
-		}
-		mark, err := s.CopyMark(ctx, partition)
-		switch {
-		case err != nil:
-			return "", err
-		case mark.Copied.Grown < 0:
-			return keeper.Starting, nil
-		case indexed.Grown-mark.Copied.Grown > lateAfter:
-			return keeper.CopyingIsLate, nil
-		}
-	}
-	return "", nil
-}
-
-// examineLimits warns of the limits that are near. It reads only the database, which lacks the size of the dead letters.
+// examineLimits warns of the limits that are near. It reads only the database, which lacks the sizes of dead letters,
+// retries and running jobs.
 func examineLimits(ctx context.Context, r *report, cfg *config.Config, s store.Store, fallback keeper.Fallback) {
 	ctx, cancel := context.WithTimeout(ctx, scanTimeout)
 	defer cancel()
@@ -113,20 +80,19 @@ func findNearLimits(ctx context.Context, cfg *config.Config, s store.Store, fall
 	if err != nil {
 		return nil, err
 	}
-	measure := measureBacklogs
+	measure := measureUnfinished
 	if fallback != "" {
 		measure = measureLog
 	}
-	for partition := range gateway.Placement(cfg).Count() {
-		err := measure(ctx, s, partition, func(workspace string, bytes int64) {
-			if storage[workspace] == nil {
-				storage[workspace] = store.WorkspaceUsage{}
-			}
-			storage[workspace][quota.Messages] += bytes
-		})
-		if err != nil {
-			return nil, err
+	messages, err := measure(ctx, cfg, s)
+	if err != nil {
+		return nil, err
+	}
+	for name, bytes := range messages {
+		if storage[name] == nil {
+			storage[name] = store.WorkspaceUsage{}
 		}
+		storage[name][quota.Messages] += bytes
 	}
 	open, err := s.CountOpenTasks(ctx)
 	if err != nil {
@@ -141,49 +107,47 @@ func findNearLimits(ctx context.Context, cfg *config.Config, s store.Store, fall
 	return limits.Near(storage, open, uses), err
 }
 
-// measureLog adds the last saved size of all messages in a partition.
-func measureLog(ctx context.Context, s store.Store, partition int, add func(workspace string, bytes int64)) error {
-	saved, _, err := s.LoadStored(ctx, partition)
-	for _, row := range saved.Rows {
-		add(row.Workspace, row.Bytes)
+// measureLog returns the last saved size of each workspace's messages in the log.
+func measureLog(ctx context.Context, cfg *config.Config, s store.Store) (map[string]int64, error) {
+	sizes := map[string]int64{}
+	for partition := range gateway.Placement(cfg).Count() {
+		saved, _, err := s.LoadStored(ctx, partition)
+		if err != nil {
+			return nil, err
+		}
+		for _, row := range saved.Rows {
+			sizes[row.Workspace] += row.Bytes
+		}
 	}
-	return err
+	return sizes, nil
 }
 
-// measureBacklogs adds the unread messages that the index of a partition lists. A gateway also counts retries,
-// running jobs, replays and the backlogs of routes and triggers.
-func measureBacklogs(ctx context.Context, s store.Store, partition int, add func(workspace string, bytes int64)) error {
-	mark, err := s.CopyMark(ctx, partition)
+// measureUnfinished returns the size of each workspace's unfinished messages. It loads the deleted workspaces, the
+// members and the erased users, because the keeper's rule asks for them.
+func measureUnfinished(ctx context.Context, cfg *config.Config, s store.Store) (map[string]int64, error) {
+	registry := workspace.New(workspace.Options{Workspaces: s, Members: s})
+	err := errors.Join(registry.Refresh(ctx), registry.Members().Refresh(ctx))
 	if err != nil {
-		return err
+		return nil, err
 	}
-	nowMS := time.Now().UnixMilli()
-	for after := (store.Segment{First: backlog.None}); ; {
-		rows, err := s.SegmentsIn(ctx, partition, store.Range{Last: math.MaxInt64}, after, segmentPage)
-		if err != nil || len(rows) == 0 {
-			return err
-		}
-		addresses := make([]string, len(rows))
-		for i, row := range rows {
-			addresses[i] = row.Address
-		}
-		consumed, err := s.Consumed(ctx, partition, addresses)
-		if err != nil {
-			return err
-		}
-		for _, row := range rows {
-			messages, err := backlog.Decode(row.Data, row.Sizes)
-			if err != nil {
-				return fmt.Errorf("the backlog of %s: %w", row.Address, err)
-			}
-			for _, m := range messages {
-				gone := !m.Copied && m.Position < mark.RemovedBelow || m.ExpiresMS != 0 && nowMS > m.ExpiresMS
-				if !gone && !row.Listing && !m.Duplicate && m.Position > consumed[row.Address] {
-					add(m.Workspace, int64(m.Bytes))
-				}
-			}
-		}
-		after = rows[len(rows)-1]
+	credentials := trust.Keep(trust.Options{Store: s})
+	defer credentials.Close()
+	select {
+	case <-credentials.Known():
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+	registry.SetErased(credentials.Erased)
+	o := keeperOptions(cfg, s)
+	o.Workspaces = registry
+	return keeper.StoredBytes(ctx, o, gateway.Placement(cfg).Count())
+}
+
+func keeperOptions(cfg *config.Config, s store.Store) keeper.Options {
+	return keeper.Options{
+		Settings: keeper.Settings{Store: s, SegmentBytes: gateway.SegmentBytes(cfg)},
+		MaxAge:   cfg.Streams.Retention.MaxAge, MaxBytes: int64(cfg.Streams.Retention.MaxBytes),
+		Now: time.Now, Logger: slog.New(slog.DiscardHandler),
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/api/admin/census"
 	"github.com/aether-gateway/gateway/internal/router/delivery/fairqueue"
+	"github.com/aether-gateway/gateway/internal/router/keeper"
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
 )
 
@@ -50,6 +51,7 @@ func (g *Gateway) countMessages(c *metrics.Counts) {
 	for _, loss := range g.Router.Inspector().Losses() {
 		c.LastLogLoss = max(c.LastLogLoss, loss.FoundAt.Unix())
 	}
+	c.QuotaFallback = keeper.Fallback(g.Router.QuotaFallback()).Label()
 	ids := g.Router.MessageIDs()
 	c.MessageIDs, c.OldestMessageID, c.DedupWindow = int64(ids.IDs), ids.Oldest, ids.Window
 	c.Forwarded, c.ForwardsRefused = forwarded.Forwarded.Load(), forwarded.Rejected.Load()

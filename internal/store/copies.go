@@ -37,7 +37,8 @@ type CopyMark struct {
 	Partition int
 	// Generation is that of the [IndexMark] to which the positions refer. It is 0 if the partition has no mark.
 	Generation int64
-	// Noted becomes due next. Copied.Grown is negative until the first round has ended.
+	// Copied is the position up to which the unfinished messages have copies. Its Grown is negative until the first
+	// round has ended. Noted is where the log ended when Copied last moved, and the next move goes up to there.
 	Noted, Copied Milestone
 	// RemovedBelow is the first position of the log. The losses before it are recorded.
 	RemovedBelow int64

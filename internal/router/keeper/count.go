@@ -26,11 +26,13 @@ type count struct {
 	watched  int
 }
 
+// account is the part of a count that belongs to one workspace.
 type account struct {
 	// bytes includes forwarded, the messages for which a forwarder waits.
 	bytes, forwarded int64
-	// The account stays true until expiresMS, while the oldest message of each consumer stays unfinished. That says
-	// nothing about a volatile one.
+	// The other fields show cheaply whether the account has changed. It has not if the oldest message of each consumer
+	// is still unfinished, and no message has expired, which first happens after expiresMS. An account is volatile if
+	// it can change in other ways: it has retries, claims, a forwarder, or more consumers than a count remembers.
 	oldest    map[string]watchedMessage
 	expiresMS int64
 	volatile  bool
@@ -48,7 +50,7 @@ func (c *count) account(name string) *account {
 	return c.accounts[name]
 }
 
-// watch notes what can finish a listed message.
+// watch notes when a listed message expires, and whether it is the oldest one of its consumer.
 func (c *count) watch(a *account, partition int, of *consumer, m *backlog.Sized) {
 	if m.ExpiresMS != 0 {
 		a.expiresMS = min(a.expiresMS, m.ExpiresMS)
@@ -107,7 +109,7 @@ func (p *Partition) countOutstanding(ctx context.Context, c *count, log store.Lo
 				return err
 			}
 			m = backlog.Describe(&v, o.position)
-			m.Copied = true
+			m.Copied = true // the fetch has found it in the log or as a copy, so only its age can end it
 		}
 		measured[key] = m
 		if at.waits(o.consumer, &m) && at.exists(&m.Message) && counted.add(m.Position) {
@@ -136,34 +138,50 @@ func (p *Partition) fetch(ctx context.Context, fetcher *history.Fetcher, o outst
 	return envelope.View{}, err
 }
 
-func (p *Partition) countLists(ctx context.Context, c *count, log store.LogRef, counted positionSet) error {
-	at, forwarded := p.now(), positionSet{}
-	counts := func(l *list, m *backlog.Sized) bool {
-		return m.Position <= log.Position && at.exists(&m.Message) && at.waits(l.consumer, m)
-	}
-	return p.eachGroup(ctx, store.Range{Last: log.Position}, func(group []*list) error {
-		err := p.measure(ctx, log, group, counts)
-		if err != nil {
-			return err
-		}
-		counted.forgetBelow(group[0].row.First)
-		forwarded.forgetBelow(group[0].row.First)
-		for _, l := range group {
-			for m := range l.each {
-				if !counts(l, m) {
-					continue
-				}
-				a := c.account(m.Workspace)
-				c.watch(a, p.id, l.consumer, m)
-				if counted.add(m.Position) {
-					a.bytes += int64(m.Bytes)
-				}
-				if l.forwards && forwarded.add(m.Position) {
-					a.forwarded += int64(m.Bytes)
-				}
+// listCounter adds the lists of one partition to a count, up to the position last.
+type listCounter struct {
+	count     *count
+	partition int
+	at        moment
+	last      int64
+	// counted and forwarded have the messages that are already in an account's bytes, and in its forwarded bytes.
+	counted, forwarded positionSet
+}
+
+func (lc *listCounter) counts(l *list, m *backlog.Sized) bool {
+	return m.Position <= lc.last && lc.at.exists(&m.Message) && lc.at.waits(l.consumer, m)
+}
+
+// add takes the groups of [Partition.eachGroup], in their order.
+func (lc *listCounter) add(group []*list) {
+	lc.counted.forgetBelow(group[0].row.First)
+	lc.forwarded.forgetBelow(group[0].row.First)
+	for _, l := range group {
+		for m := range l.each {
+			if !lc.counts(l, m) {
+				continue
+			}
+			a := lc.count.account(m.Workspace)
+			lc.count.watch(a, lc.partition, l.consumer, m)
+			if lc.counted.add(m.Position) {
+				a.bytes += int64(m.Bytes)
+			}
+			if l.forwards && lc.forwarded.add(m.Position) {
+				a.forwarded += int64(m.Bytes)
 			}
 		}
-		return nil
+	}
+}
+
+// countLists counts the listed messages, apart from those that are already counted.
+func (p *Partition) countLists(ctx context.Context, c *count, log store.LogRef, counted positionSet) error {
+	lc := listCounter{count: c, partition: p.id, at: p.now(), last: log.Position, counted: counted, forwarded: positionSet{}}
+	return p.eachGroup(ctx, store.Range{Last: log.Position}, func(group []*list) error {
+		err := p.measure(ctx, log, group, lc.counts)
+		if err == nil {
+			lc.add(group)
+		}
+		return err
 	})
 }
 

@@ -13,9 +13,10 @@ import (
 )
 
 const (
-	// A workspace is counted again when it has sent this part of the quota. From the same size on, its backlog is
-	// checked for progress at each checkInterval.
-	recountShare  = 16
+	// A workspace's figure may include finished messages up to a sixteenth of the quota, or a quarter of the room that
+	// the workspace has left, whichever is less. These are the divisors.
+	quotaShare, roomShare = 16, 4
+	// checkInterval is how often the counter may ask the store whether receivers have made progress.
 	checkInterval = 5 * time.Second
 	// After a count, the counter rests for restFactor times its duration, but at most for maxRest.
 	restFactor, maxRest = 4, 15 * time.Second
@@ -27,7 +28,7 @@ const (
 type counter struct {
 	last atomic.Pointer[count] // nil before the first
 	wake chan struct{}
-	// outdated reports a change that the last count's own checks cannot find.
+	// outdated reports that the last count may be too low, for example after a replay.
 	outdated atomic.Bool
 
 	mu        sync.Mutex
@@ -69,7 +70,7 @@ func (k *Keeper) ForwardedBytes(name string) int64 {
 func (k *Keeper) AllBytes() map[string]int64 {
 	all := k.o.Usage.All()
 	if c := k.counter.last.Load(); c != nil {
-		for name := range c.accounts {
+		for name := range c.accounts { // a workspace may have only copies left
 			all[name] = 0
 		}
 	}
@@ -79,8 +80,8 @@ func (k *Keeper) AllBytes() map[string]int64 {
 	return all
 }
 
-// Refresh waits briefly for a current count. Otherwise a workspace that is far from its quota keeps finished messages
-// in its figure.
+// Refresh counts again for an operator's report, and waits briefly for the result. A report needs that, because the
+// figure of a workspace that is far from its quota may include finished messages for a long time.
 func (k *Keeper) Refresh(ctx context.Context) {
 	if !k.canCount() {
 		return
@@ -121,6 +122,7 @@ func (k *Keeper) canCount() bool {
 	})
 }
 
+// countIfDue makes the first count, and later ones for a report or if [Keeper.needsCount] says so.
 func (k *Keeper) countIfDue(ctx context.Context) error {
 	if rest := time.Until(k.counter.restUntil); rest > 0 && !delay.Sleep(ctx, rest) {
 		return nil
@@ -138,7 +140,7 @@ func (k *Keeper) countIfDue(ctx context.Context) error {
 	due := requested != nil || k.counter.last.Load() == nil
 	if !due && k.o.Quota > 0 {
 		var err error
-		due, err = k.countMatters(ctx)
+		due, err = k.needsCount(ctx)
 		if err != nil {
 			return err
 		}
@@ -154,44 +156,44 @@ func (k *Keeper) countIfDue(ctx context.Context) error {
 	return err
 }
 
-// countMatters reports whether a new count could give a workspace room that it may soon need.
-func (k *Keeper) countMatters(ctx context.Context) (bool, error) {
+// needsCount applies the rule for a new count: the last one may be too low, or a workspace's figure may include more
+// finished bytes than its tolerance. All bytes since the cut may be finished, and so may those of an account that has
+// changed. Only the bytes since the cut are known without I/O, so the rest waits for the next checkInterval.
+func (k *Keeper) needsCount(ctx context.Context) (bool, error) {
+	checks := time.Since(k.counter.checkedAt) >= checkInterval
+	var short map[string]bool
+	if checks {
+		k.counter.checkedAt = time.Now()
+		k.counter.mu.Lock()
+		short, k.counter.short = k.counter.short, nil
+		k.counter.mu.Unlock()
+		if k.counter.outdated.Load() {
+			return true, nil
+		}
+	}
 	c := k.counter.last.Load()
-	for name := range k.o.Usage.All() {
-		room := k.o.Quota - k.o.Beside(name) - c.bytesOf(name)
-		if k.o.Usage.Since(c.cut, name) > min(k.o.Quota/recountShare, max(room/4, 0)) {
+	for name := range k.AllBytes() {
+		counted, since := c.bytesOf(name), k.o.Usage.Since(c.cut, name)
+		room := k.o.Quota - k.o.Beside(name) - counted
+		tolerance := min(k.o.Quota/quotaShare, max(room/roomShare, 0))
+		if short[name] {
+			tolerance = 0
+		}
+		if since > tolerance {
 			return true, nil
 		}
-	}
-	if time.Since(k.counter.checkedAt) < checkInterval {
-		return false, nil
-	}
-	k.counter.checkedAt = time.Now()
-	k.counter.mu.Lock()
-	short := k.counter.short
-	k.counter.short = nil
-	k.counter.mu.Unlock()
-	if k.counter.outdated.Load() {
-		return true, nil
-	}
-	for name := range short {
-		if k.o.Usage.Since(c.cut, name) > 0 {
-			return true, nil
-		}
-	}
-	for name, a := range c.accounts {
-		if !short[name] && a.bytes < min(k.o.Quota/recountShare, (k.o.Quota-k.o.Beside(name))/4) {
-			continue
-		}
-		changed, err := k.hasChanged(ctx, a)
-		if changed || err != nil {
-			return changed, err
+		if checks && since+counted > tolerance {
+			changed, err := k.hasChanged(ctx, c.accounts[name])
+			if changed || err != nil {
+				return changed, err
+			}
 		}
 	}
 	return false, nil
 }
 
-// hasChanged reports whether a message of an account may be finished. It reads only the positions of its consumers.
+// hasChanged reports whether a message of an account may have been finished since the count. A consumer finishes its
+// oldest message first, so it is enough to read the positions of the account's consumers.
 func (k *Keeper) hasChanged(ctx context.Context, a *account) (bool, error) {
 	if a.volatile || k.o.Now().UnixMilli() > a.expiresMS {
 		return true, nil
@@ -216,10 +218,11 @@ func (k *Keeper) hasChanged(ctx context.Context, a *account) (bool, error) {
 	return false, nil
 }
 
-// recount publishes a new count. That is not complete if it may lack a replayed range, or the newest backlog of a
-// forwarder.
+// recount publishes a new count. complete is false if the count may lack a replayed range or the newest backlog of a
+// forwarder, because their listings were not ready in time.
 func (k *Keeper) recount(ctx context.Context) (complete bool, err error) {
-	cut := k.o.Usage.Cut() // first: a message between it and the positions counts twice, and not zero times
+	// The cut comes before the positions. A message that arrives in between then counts twice, and is never missed.
+	cut := k.o.Usage.Cut()
 	logs, positions := make([]store.LogRef, len(k.parts)), map[int]int64{}
 	for _, p := range k.parts {
 		positions[p.id] = p.Log.Tail()

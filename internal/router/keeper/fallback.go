@@ -25,6 +25,14 @@ const (
 	CopyingIsLate Fallback = "the copying of unread messages to the database has fallen behind"
 )
 
+// Label returns a short name of the reason, for a metric.
+func (f Fallback) Label() string {
+	return map[Fallback]string{
+		Unlimited: "unlimited", FewSegments: "few_segments", SmallDisk: "small_disk",
+		NotFinal: "not_final", Starting: "starting", CopyingIsLate: "late",
+	}[f]
+}
+
 // FallbackOf returns the reason that follows from a configuration alone.
 func FallbackOf(maxBytes int64, s Settings) Fallback {
 	switch {
@@ -54,11 +62,28 @@ func (k *Keeper) Fallback() Fallback {
 	return ""
 }
 
+// logFallback logs each change of the reason. Every gateway begins with [Starting], so that is news only if it lasts.
+func (k *Keeper) logFallback() {
+	reason := k.Fallback()
+	if k.o.Quota <= 0 || reason == Starting && time.Since(k.startedAt) < startWait {
+		return
+	}
+	previous := k.loggedFallback.Swap(reason)
+	switch reason {
+	case previous:
+	case "":
+		k.o.Logger.Info("finished messages no longer count against the storage quota")
+	default:
+		k.o.Logger.Warn("finished messages count against the storage quota", "reason", string(reason))
+	}
+}
+
 // startWait bounds [Keeper.AwaitCount].
 const startWait = 30 * time.Second
 
-// AwaitCount delays a starting gateway until its first count, if it would otherwise reject sends that the running
-// gateways accept.
+// AwaitCount delays a starting gateway until its first count. Before that count, finished messages take quota, so the
+// gateway could reject sends that the running gateways accept. It does not wait if all workspaces have ample room
+// anyway, or if a partition's first round is still to come, because no other gateway has a count then.
 func (k *Keeper) AwaitCount(ctx context.Context) {
 	needed := false
 	for name, size := range k.o.Usage.All() {

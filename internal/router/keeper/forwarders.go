@@ -17,7 +17,8 @@ const (
 	announceInterval = 20 * time.Second
 	// A round or a count waits for forwarderWait until the forwarders have passed or listed its last position.
 	forwarderWait, pollInterval = 4 * time.Second, 200 * time.Millisecond
-	// urgentWait replaces forwarderWait in a round that may have no margin. The next round copies the later listings.
+	// urgentWait replaces forwarderWait in a round that may have no margin left. If a forwarder is slower, that round
+	// leaves the copy mark where it is, and the next one copies what the forwarder has listed meanwhile.
 	urgentWait = time.Second
 )
 
@@ -42,6 +43,8 @@ func (k *Keeper) awaitForwarders(ctx context.Context, positions map[int]int64, w
 	}
 }
 
+// forwardersReach is one check of awaitForwarders. It ignores a forwarder that no gateway has announced lately, because
+// nothing would list its messages.
 func (k *Keeper) forwardersReach(ctx context.Context, positions map[int]int64) (bool, error) {
 	all, err := k.o.Store.Forwarders(ctx)
 	if err != nil {

@@ -66,16 +66,20 @@ type Options struct {
 type Keeper struct {
 	o     Options
 	parts []*Partition
+	// final reports that the upgrade which introduced copies is final, and notFinal that it was not at some time.
 	// Both are false until the schema's version has been read.
 	final, notFinal atomic.Bool
 	counter         counter
 	sweeper         sweeper
 	warnings        loglimit.Limiter
+	startedAt       time.Time
+	loggedFallback  atomic.Value // the [Fallback] that the gateway's log has named last
 }
 
 // New returns a keeper. The caller adds the partitions in order, and then runs [Keeper.Jobs].
 func New(o Options) *Keeper {
-	k := &Keeper{o: o}
+	k := &Keeper{o: o, startedAt: time.Now()}
+	k.loggedFallback.Store(Fallback(""))
 	k.counter.wake, k.counter.measured = make(chan struct{}, 1), map[place]backlog.Sized{}
 	return k
 }

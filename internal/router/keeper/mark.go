@@ -8,7 +8,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// loadMark reads the copy mark. It creates a missing one, and lowers one from before a reset of the index.
+// loadMark reads the copy mark. It creates a missing one. If the log has lost entries and the index has therefore begun
+// a new generation, it lowers the mark first, because new messages reuse the lost positions.
 func (p *Partition) loadMark(ctx context.Context) (*store.CopyMark, error) {
 	for {
 		stored, err := p.k.o.Store.CopyMark(ctx, p.id)
@@ -34,7 +35,8 @@ func (p *Partition) loadMark(ctx context.Context) (*store.CopyMark, error) {
 	}
 }
 
-// renewed returns the copy mark for a new generation of the index. A new mark does not report the losses before it.
+// renewed returns the copy mark for a new generation of the index. A partition's first mark begins at the first position
+// of the log, so the messages that were removed before it existed are not reported as losses.
 func renewed(m store.CopyMark, indexed store.IndexMark, first int64) store.CopyMark {
 	if m.Generation == 0 {
 		m.Noted.Position, m.Copied, m.RemovedBelow = backlog.None, store.Milestone{Position: backlog.None, Grown: -1}, first
@@ -46,6 +48,23 @@ func renewed(m store.CopyMark, indexed store.IndexMark, first int64) store.CopyM
 	m.Generation, m.RemovedBelow = indexed.Generation, min(m.RemovedBelow, first)
 	m.Noted.Position, m.Copied.Position = min(m.Noted.Position, valid), min(m.Copied.Position, valid)
 	return m
+}
+
+// moveMark stores the result of a round that began at the mark from. It does nothing if another gateway's round or a
+// reset has moved the mark meanwhile. Recording a loss changes the row too, but that only costs another attempt.
+func (p *Partition) moveMark(ctx context.Context, from *store.CopyMark, copied, noted store.Milestone) error {
+	for {
+		stored, err := p.loadMark(ctx)
+		if err != nil || stored.Generation != from.Generation || stored.Copied != from.Copied {
+			return err
+		}
+		moved := *stored
+		moved.Copied, moved.Noted = copied, noted
+		replaced, err := p.replaceMark(ctx, *stored, moved, nil)
+		if replaced || err != nil {
+			return err
+		}
+	}
 }
 
 // replaceMark reports false if the stored mark is no longer from.
@@ -60,15 +79,21 @@ func (p *Partition) replaceMark(ctx context.Context, from, to store.CopyMark, lo
 	return err == nil, err
 }
 
+// adopt remembers the stored mark.
 func (p *Partition) adopt(m *store.CopyMark) {
 	known := p.mark.Load()
+	if known == nil {
+		p.startedAt.Store(p.Index.Grown())
+	}
 	moved := known == nil || known.Copied != m.Copied || known.Generation != m.Generation
 	if moved {
-		p.guardedSince.Store(p.Index.Grown())
+		p.progressAt.Store(p.Index.Grown())
 	}
 	p.mark.Store(m)
 	p.checkMargin()
-	if moved { // package usage forgets the messages since the last count when the log removes them
+	// The log may now remove messages that were sent after the last count. Package usage then forgets their bytes,
+	// although some of them live on as copies.
+	if moved {
 		p.k.counter.outdated.Store(true)
 		signal(p.k.counter.wake)
 	}

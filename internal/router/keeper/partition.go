@@ -14,13 +14,14 @@ import (
 )
 
 const (
-	// A round runs whenever a stream has grown by this part of its limit, to find the messages that have become
-	// unfinished again. Only every fourth one has a new position that is due.
+	// A round runs whenever a stream has grown by a sixteenth of its limit. Only every fourth round moves the copy mark.
+	// The others look below the mark for messages that have become unfinished again, for example on another gateway.
 	roundShare = 16
-	// The tail wakes the copier after this part of the limit, but not for less than minWakeBytes.
+	// The tail wakes the copier whenever the stream has grown by a 64th of its limit, but by at least minWakeBytes.
 	wakeShare, minWakeBytes = 64, 16 << 10
-	// minGuardBytes is the least growth for which the embedded log waits for a copier that fails.
-	minGuardBytes = 64 << 20
+	// The embedded log waits for a copier that stores nothing while one more stream fills, and for one that makes
+	// progress until it holds maxGuardStreams. For both purposes, a stream has at least minGuardBytes.
+	maxGuardStreams, minGuardBytes = 10, 64 << 20
 )
 
 // PartitionOptions connect a [Partition] to the router. All are required.
@@ -47,10 +48,11 @@ type Partition struct {
 	revived atomic.Bool
 	// listingWanted reports that a replayed range lacks a listing.
 	listingWanted atomic.Bool
-	// guardedSince is the growth at which this gateway last saw the copy mark move.
-	guardedSince atomic.Int64
-	recording    store.Lock // admits one search for losses
-	unreadable   unreadableEntries
+	// startedAt is the growth at which this gateway first read the copy mark. progressAt is the growth at which it last
+	// stored a page of copies, or saw the mark move.
+	startedAt, progressAt atomic.Int64
+	recording             store.Lock // admits one search for losses
+	unreadable            unreadableEntries
 
 	unannounced int64 // the bytes since the tail last woke the copier; the tail owns it
 	roundAt     int64 // the growth at the last round; the copier owns it
@@ -80,28 +82,33 @@ func (p *Partition) Revive() {
 	signal(p.wake)
 }
 
-// hasUsed reports whether the copier has used more than one of some equal parts of its margin. The margin is the
-// growth between the moment at which a message is due at the latest, and the moment at which the broker may remove it.
-func (p *Partition) hasUsed(m *store.CopyMark, parts int64) bool {
-	half := p.k.o.MaxBytes / 2
-	margin := max(half-p.k.o.SegmentBytes, 0)
-	return m.Copied.Grown >= 0 && p.Index.Grown()-m.Copied.Grown > half+margin/parts
+// The shares of its margin, as divisors, after which a copier gets help from the other gateways, and counts as late.
+const helpShare, lateShare = 8, 2
+
+// exceedsMargin reports whether the copier has used more than a share of its margin at some growth. The margin begins
+// half a stream after the copied position, because the next message is due by then at the latest.
+func (o *Options) exceedsMargin(m *store.CopyMark, grown, share int64) bool {
+	half := o.MaxBytes / 2
+	margin := max(half-o.SegmentBytes, 0)
+	return m.Copied.Grown >= 0 && grown-m.Copied.Grown > half+margin/share
 }
 
+// checkMargin finds out whether the copier is late, and logs a change.
 func (p *Partition) checkMargin() {
 	m := p.mark.Load()
-	late := m != nil && p.k.Copying() && p.hasUsed(m, 2)
+	late := m != nil && p.k.Copying() && p.k.o.exceedsMargin(m, p.Index.Grown(), lateShare)
 	wasLate := p.late.Swap(late)
 	switch {
 	case late && !wasLate:
-		p.k.o.Logger.Warn("the copying of unread messages has fallen behind; finished messages count against the storage quota meanwhile", "partition", p.id)
+		p.k.o.Logger.Warn("the copying of unread messages has fallen behind", "partition", p.id)
 	case wasLate && !late:
 		p.k.o.Logger.Info("the copying of unread messages has caught up", "partition", p.id)
 	}
+	p.k.logFallback()
 }
 
-// KeepFrom returns the first offset that the size limit of a [streams.Guarded] log must spare. A copier that keeps
-// failing lets the log grow by only one more stream.
+// KeepFrom returns the first offset that the size limit of a [streams.Guarded] log must spare. The log waits for a slow
+// copier, but only within the bounds that maxGuardStreams describes.
 func (p *Partition) KeepFrom() uint64 {
 	m := p.mark.Load()
 	switch {
@@ -109,7 +116,12 @@ func (p *Partition) KeepFrom() uint64 {
 		return math.MaxUint64
 	case m == nil:
 		return 0
-	case p.Index.Grown()-p.guardedSince.Load() > max(p.k.o.MaxBytes, minGuardBytes):
+	}
+	grown, stream := p.Index.Grown(), max(p.k.o.MaxBytes, minGuardBytes)
+	stalled := grown-p.progressAt.Load() > stream
+	// What the log held at the start is exempt, so that the copier can catch up after an operator has lowered the limit.
+	overgrown := grown-max(m.Copied.Grown, p.startedAt.Load()) > maxGuardStreams*stream
+	if stalled || overgrown {
 		return math.MaxUint64
 	}
 	return streams.Position(m.Copied.Position + 1).Offset()
@@ -124,7 +136,8 @@ func (p *Partition) first() int64 {
 	return p.Log.First()
 }
 
-// due reports whether the copy mark must move (rule U1).
+// due reports whether the copy mark must move (rule U1). That is so before the first round, a quarter of a stream after
+// the noted position, and in any case half a stream after the copied one.
 func (p *Partition) due(m *store.CopyMark) bool {
 	grown, limit := p.Index.Grown(), p.k.o.MaxBytes
 	return p.k.Copying() && (m.Copied.Grown < 0 || grown-m.Noted.Grown >= limit/4 || grown-m.Copied.Grown >= limit/2)
@@ -138,7 +151,7 @@ func (p *Partition) step(ctx context.Context) (err error) {
 	}
 	p.checkMargin()
 	m, grown := p.mark.Load(), p.Index.Grown()
-	restored := m != nil && grown < m.Noted.Grown
+	restored := m != nil && grown < m.Noted.Grown // growth falls only if an operator has restored the store
 	if m == nil || m.Generation != indexed.Generation || restored || p.due(m) {
 		m, err = p.loadMark(ctx)
 		if err != nil {
@@ -146,7 +159,8 @@ func (p *Partition) step(ctx context.Context) (err error) {
 		}
 	}
 	wanted := p.due(m) || grown-p.roundAt >= p.k.o.MaxBytes/roundShare || grown < p.roundAt
-	if p.k.Copying() && (p.revived.Load() || wanted && (p.k.o.Elected() || p.hasUsed(m, 8))) {
+	responsible := p.k.o.Elected() || p.k.o.exceedsMargin(m, grown, helpShare)
+	if p.k.Copying() && (p.revived.Load() || wanted && responsible) {
 		revived := p.revived.Swap(false)
 		err = p.advance(ctx, m)
 		if err == nil {
@@ -180,19 +194,8 @@ func (p *Partition) advance(ctx context.Context, m *store.CopyMark) error {
 		return err
 	}
 	complete, err := p.copyUpTo(ctx, m.Generation, target.Position)
-	for err == nil && listed && complete {
-		var stored *store.CopyMark
-		stored, err = p.loadMark(ctx)
-		if err != nil || stored.Generation != m.Generation || stored.Copied != m.Copied {
-			break // another gateway, or a reset, has moved it
-		}
-		moved := *stored
-		moved.Copied, moved.Noted = target, present
-		var replaced bool
-		replaced, err = p.replaceMark(ctx, *stored, moved, nil)
-		if replaced {
-			break
-		}
+	if err != nil || !listed || !complete {
+		return err
 	}
-	return err
+	return p.moveMark(ctx, m, target, present)
 }

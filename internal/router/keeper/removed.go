@@ -35,7 +35,8 @@ func (p *Partition) Read(ctx context.Context, key string, after, first int64) (p
 	if key == backlog.AllEventsKey(p.id) {
 		selection.Address, selection.Prefix = "", address.EventPrefix
 	}
-	// The copies come first: one that is missing because it is finished is then no longer listed either.
+	// The copies are read before the lists. If a sweep has deleted a copy, its consumer had passed it before, so the
+	// lists that are read afterwards do not show the message as lost.
 	copies, err := p.k.o.Store.ReadCopies(ctx, selection)
 	if err != nil {
 		return page, err
@@ -145,7 +146,8 @@ type gapJudge struct {
 
 func (j *gapJudge) misses(ctx context.Context, m backlog.Sized) (bool, error) {
 	key := j.key
-	if strings.HasPrefix(key, address.AllEvents) { // the other kind of engine may have finished it
+	// The engine of all workspaces misses no event that the engine of the event's own workspace has finished.
+	if strings.HasPrefix(key, address.AllEvents) {
 		if m.Bytes == 0 {
 			return j.missesEvent(ctx, m.Position)
 		}
@@ -162,7 +164,9 @@ func (j *gapJudge) misses(ctx context.Context, m backlog.Sized) (bool, error) {
 }
 
 func (j *gapJudge) awaits(c *consumer, m backlog.Sized) bool {
-	if m.ByRetention || m.Bytes == 0 { // only the sender's own time to live ends in silence
+	// A message gets no gap notice if the time to live that its sender gave it has ended. It does get one if its expiry
+	// came from the retention, or if the list does not say which of the two it was.
+	if m.ByRetention || m.Bytes == 0 {
 		m.ExpiresMS = 0
 	}
 	return j.at.waits(c, &m)

@@ -55,7 +55,8 @@ func (p *Partition) unlistedReplays(ctx context.Context, within store.Range) (ma
 		if len(holes) == 0 {
 			continue
 		}
-		consumed, err := p.k.o.Store.Consumed(ctx, p.id, []string{key}) // last, because consumed listings are deleted
+		// The position is read after the listings. A sweep deletes consumed listings, which would look like holes otherwise.
+		consumed, err := p.k.o.Store.Consumed(ctx, p.id, []string{key})
 		if err != nil {
 			return nil, err
 		}
@@ -76,7 +77,7 @@ func (p *Partition) replaysToList(ctx context.Context) (map[string]store.Range, 
 	return p.unlistedReplays(ctx, store.Range{First: p.first(), Last: log.Position})
 }
 
-// awaitReplays has the replayed ranges listed, and reports whether that is done by a deadline.
+// awaitReplays asks [Partition.listReplays] to list the replayed ranges, and reports whether it has done so by a deadline.
 func (p *Partition) awaitReplays(ctx context.Context, deadline time.Time) (listed bool, err error) {
 	for asked := false; ; asked = true {
 		unlisted, err := p.replaysToList(ctx)

@@ -29,14 +29,15 @@ type round struct {
 	unwrittenBytes int
 }
 
-// copyUpTo copies the lists that begin at or before a position, and the retries and claims up to it. That is not
-// complete while a replayed range lacks a listing.
+// copyUpTo runs a round. It copies the lists that begin at or before a position, and the retries and claims up to it.
+// complete is false if a replayed range still lacks its listing, whose messages the round has therefore missed.
 func (p *Partition) copyUpTo(ctx context.Context, generation, last int64) (complete bool, err error) {
 	_, err = p.Log.FindFirst(ctx)
 	if err != nil {
 		return false, err
 	}
-	complete, listErr := p.awaitReplays(ctx, time.Now().Add(replayWait)) // its failure must not cost the other messages
+	// If this fails, the round still copies all other messages.
+	complete, listErr := p.awaitReplays(ctx, time.Now().Add(replayWait))
 	r := &round{p: p, at: p.now(), log: store.LogRef{Partition: p.id, Generation: generation}, room: map[string]int64{}}
 	due := store.Range{First: r.at.first, Last: last}
 	err = p.eachGroup(ctx, due, func(group []*list) error { return r.copyLists(ctx, group) })
@@ -52,12 +53,13 @@ func (p *Partition) copyUpTo(ctx context.Context, generation, last int64) (compl
 	return complete, errors.Join(listErr, err)
 }
 
-// copyLists reads only the messages that get a copy, and those whose size it needs for that decision.
+// copyLists copies the unfinished messages of some lists. If a list has a message's size, the round decides whether
+// there is room before it reads the log.
 func (r *round) copyLists(ctx context.Context, group []*list) error {
 	var needs []need
 	for _, l := range group {
 		for m := range l.each {
-			if m.Copied || m.Position < r.at.first || !r.at.waits(l.consumer, m) || r.at.aged(&m.Message) {
+			if m.Copied || m.Position < r.at.first || !r.at.waits(l.consumer, m) {
 				continue
 			}
 			if m.Bytes > 0 {
@@ -93,7 +95,8 @@ func (r *round) copyOutstanding(ctx context.Context, due store.Range) error {
 	return err
 }
 
-// copy stores copies. The messages whose size is known have been admitted.
+// copy reads messages from the log, and stores their copies. The caller has admitted those whose size it knew, and copy
+// admits the others once it has measured them.
 func (r *round) copy(ctx context.Context, needs []need) error {
 	err := r.p.read(ctx, needs, func(n need, v *envelope.View) error {
 		if n.message.Bytes == 0 {
@@ -117,12 +120,22 @@ func (r *round) copy(ctx context.Context, needs []need) error {
 	return r.write(ctx)
 }
 
+// write stores a page of copies. Each page shows the embedded log that the copier is worth waiting for.
 func (r *round) write(ctx context.Context) error {
 	page := r.unwritten
+	if len(page) == 0 {
+		return nil
+	}
 	r.unwritten, r.unwrittenBytes = nil, 0
-	return r.p.k.o.Store.AddCopies(ctx, r.log, page)
+	err := r.p.k.o.Store.AddCopies(ctx, r.log, page)
+	if err == nil {
+		r.p.progressAt.Store(r.p.Index.Grown())
+	}
+	return err
 }
 
+// copyOf returns a message's copy. That of an erased user's message has no content, and only keeps its reader from
+// reporting a gap.
 func (r *round) copyOf(n need, v *envelope.View) store.Copy {
 	c := store.Copy{
 		Address: string(v.Topic), Position: n.message.Position, Workspace: n.message.Workspace,
@@ -150,7 +163,8 @@ func userOf(name []byte) string {
 // admit reserves the room for a copy, and reports whether the message gets one.
 func (r *round) admit(ctx context.Context, c *consumer, m *backlog.Sized) (bool, error) {
 	k := r.p.k
-	if r.at.aged(&m.Message) || k.o.MaxAge == 0 && k.isClosedWindow(c) { // nothing would ever delete the window's copy
+	// Most closed windows never return. Without an age limit, their copies would stay for ever.
+	if r.at.aged(&m.Message) || k.o.MaxAge == 0 && k.isClosedWindow(c) {
 		return false, nil
 	}
 	account := m.Workspace
@@ -173,8 +187,9 @@ func (r *round) admit(ctx context.Context, c *consumer, m *backlog.Sized) (bool,
 
 func (k *Keeper) isClosedWindow(c *consumer) bool { return c.user != "" && !k.o.Online(c.key) }
 
-// roomOf returns the bytes that a workspace may add to its copies. Normally the quota ends a backlog long before
-// that. But it does not count the copies during a [Fallback], and a replay is never rejected.
+// roomOf returns the bytes that a workspace may add to its copies. The quota normally stops a workspace's senders long
+// before this limit. The limit is still needed, because the quota does not count the copies during a [Fallback], and
+// never rejects a replay.
 func (k *Keeper) roomOf(ctx context.Context, account string) (int64, error) {
 	if k.o.Quota <= 0 {
 		used, err := k.o.Store.CopyBytes(ctx)

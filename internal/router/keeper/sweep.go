@@ -12,7 +12,11 @@ import (
 
 const (
 	sweepInterval = 15 * time.Second
-	holderPage    = 1000
+	// A holder is a consumer that has copies or listings. A sweep reads them all, in pages of holderPage.
+	holderPage = 1000
+	// After a sweep, the job skips one interval for each holdersPerInterval, but at most maxSkippedSweeps. The average
+	// cost of sweeping therefore stays the same from 5,000 to 300,000 holders.
+	holdersPerInterval, maxSkippedSweeps = 5000, 60
 	// removalSweeps is the number of sweeps without an announcement after which a forwarder counts as removed. It is
 	// not a time, because no gateway can announce anything while the store is unavailable.
 	removalSweeps = 8
@@ -21,9 +25,10 @@ const (
 // sweeper is the state of the job that deletes copies.
 type sweeper struct {
 	silences map[string]silence // by forwarder
+	toSkip   int                // the intervals until the next sweep
 }
 
-// silence counts the sweeps that have found the same announcement.
+// silence counts the sweeps since a gateway last announced that it has a forwarder.
 type silence struct {
 	seenMS int64
 	sweeps int
@@ -31,7 +36,11 @@ type silence struct {
 
 // sweep deletes the copies and listings that are finished, expired or too old. Without any, it is one statement.
 func (k *Keeper) sweep(ctx context.Context) error {
-	holding := map[int]bool{}
+	if k.sweeper.toSkip > 0 {
+		k.sweeper.toSkip--
+		return nil
+	}
+	holding, total := map[int]bool{}, 0
 	for after, more := "", true; more; {
 		holders, err := k.o.Store.CopyHolders(ctx, after, holderPage)
 		if err != nil {
@@ -48,15 +57,16 @@ func (k *Keeper) sweep(ctx context.Context) error {
 				return err
 			}
 		}
-		more = len(holders) == holderPage
+		more, total = len(holders) == holderPage, total+len(holders)
 	}
+	k.sweeper.toSkip = min(total/holdersPerInterval, maxSkippedSweeps)
 	if len(holding) == 0 {
 		return nil
 	}
 	err := errors.Join(k.o.Store.ExpireCopies(ctx), k.removeForwarders(ctx))
 	for _, p := range k.parts {
 		if err == nil && holding[p.id] {
-			err = p.retire(ctx) // last: only the copies that are left are losses
+			err = p.retire(ctx) // this comes last, so that no finished or expired copy is reported as a loss
 		}
 	}
 	return err

@@ -28,12 +28,13 @@ type consumer struct {
 	key string
 	// workspace and user are those in its address, or empty.
 	workspace, user string
-	forwards        bool
+	// forwards is true for a route or a trigger.
+	forwards bool
 	// consumed is its stored position, or [backlog.None].
 	consumed int64
 }
 
-// consumerOf takes its position from a result of [store.Unfinished.Consumed].
+// consumerOf describes the consumer with a key. consumed is a result of [store.Unfinished.Consumed], or nil.
 func consumerOf(key string, consumed map[string]int64) *consumer {
 	c := &consumer{key: key, forwards: strings.HasPrefix(key, backlog.RoutePrefix), consumed: positionIn(consumed, key)}
 	if a, err := address.Parse(key); err == nil {
@@ -42,12 +43,13 @@ func consumerOf(key string, consumed map[string]int64) *consumer {
 	return c
 }
 
-// positionIn reads 0 as none, which is what a reset stores for none.
+// positionIn returns a consumer's position, or [backlog.None]. A reset of the index stores 0 for a consumer that has
+// finished nothing, so 0 counts as none.
 func positionIn(consumed map[string]int64, key string) int64 {
 	return cmp.Or(consumed[key], backlog.None)
 }
 
-// moment is the time and the beginning of the log by which one pass judges messages.
+// moment holds the time and the first position of the log, so that one pass judges all its messages by the same values.
 type moment struct {
 	k            *Keeper
 	nowMS, first int64
@@ -55,7 +57,8 @@ type moment struct {
 
 func (p *Partition) now() moment { return moment{p.k, p.k.o.Now().UnixMilli(), p.first()} }
 
-// waits reports whether a consumer would still receive a message, if that exists.
+// waits reports whether a consumer would still receive a message, provided that the message exists. It is the one rule
+// for an unfinished message: copies, counts, losses and gap notices all follow it.
 func (at moment) waits(c *consumer, m *backlog.Sized) bool {
 	expired := m.ExpiresMS != 0 && at.nowMS > m.ExpiresMS
 	if m.Position <= c.consumed || m.Duplicate || expired {
@@ -90,11 +93,11 @@ type list struct {
 	*consumer
 	row      store.Segment
 	messages []backlog.Sized
-	// changed reports that the row's sizes are outdated.
+	// changed reports that a message was measured or copied, so that the row must be stored again.
 	changed bool
 }
 
-// each yields the messages within the row's bounds.
+// each yields the messages within the row's bounds. A listing that was cut short still has the others in its data.
 func (l *list) each(yield func(*backlog.Sized) bool) {
 	for i := range l.messages {
 		m := &l.messages[i]
@@ -118,6 +121,7 @@ func (p *Partition) eachGroup(ctx context.Context, r store.Range, visit func([]*
 	}
 }
 
+// visitRows decodes the rows that their consumers have not passed, and passes them to visit in bounded groups.
 func (p *Partition) visitRows(ctx context.Context, rows []store.Segment, visit func([]*list) error) error {
 	consumers := map[string]*consumer{}
 	for i := range rows {
@@ -199,7 +203,8 @@ func (p *Partition) uncopiedOutstanding(ctx context.Context, r store.Range) (unc
 		}
 		copied := positionSet{}
 		for _, c := range copies {
-			if !strings.HasPrefix(c.Address, backlog.RoutePrefix) { // a forwarder's copy ends with its own position
+			// A retry cannot rely on a forwarder's copy, which is deleted as soon as the forwarder has passed it.
+			if !strings.HasPrefix(c.Address, backlog.RoutePrefix) {
 				copied.add(c.Position)
 			}
 		}

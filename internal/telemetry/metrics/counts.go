@@ -67,6 +67,8 @@ type Counts struct {
 	Triggers                                 []Trigger
 	DamagedEntries, DamagedEnvelopes         uint64
 	LastLogLoss                              int64 // in Unix seconds; 0 for none
+	// QuotaFallback is one of [FallbackReasons], or empty.
+	QuotaFallback string
 
 	// MessageIDs counts the remembered message ids, and OldestMessageID is the age of the oldest.
 	// DedupWindow is the shortest time for which any workspace's ids are remembered.
@@ -442,6 +444,21 @@ var gatewayTable = []metric{
 		},
 		gauge(func(c *Counts) int64 { return c.LastLogLoss }),
 	},
+	quotaFallback(),
+}
+
+// FallbackReasons are the reasons for which the storage quota counts finished messages too.
+var FallbackReasons = []string{"unlimited", "few_segments", "small_disk", "not_final", "starting", "late"}
+
+func quotaFallback() metric {
+	m := metric{Family: Family{
+		Name: "aether_quota_fallback", Type: "gauge", Label: "reason", Values: FallbackReasons,
+		Help: "1 while a storage quota counts finished messages too, for this reason; else 0. `late` also means that unread messages are at risk.",
+	}}
+	for _, reason := range FallbackReasons {
+		m.read = append(m.read, read(func(c *Counts) bool { return c.QuotaFallback == reason })...)
+	}
+	return m
 }
 
 // SenderClasses are the kinds of senders that fair queues distinguish.

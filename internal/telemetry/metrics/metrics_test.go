@@ -29,7 +29,7 @@ func TestHandler(t *testing.T) {
 	got := scrape(t, Counts{
 		Ready: true, Sessions: 2, Connects: 3, Refused: 1, Ended: 10, SlowReaders: 11, Stored: 5, Duplicates: 12, RefusedSends: 2, Failed: 13,
 		Live: 3, Shared: 14, Redelivered: 15, Expired: 16, GivenUp: 1, QueueDropped: 61, Polls: 62, CatchUps: 4, PositionsCommitted: 17, CommitFailures: 18,
-		LastLogLoss: 301, DamagedEntries: 9, DamagedEnvelopes: 19, Segments: 22, IndexFailures: 23, DeadLetters: 24, IndexLag: 63, BufferBytes: 64, BufferLimit: 65,
+		LastLogLoss: 301, QuotaFallback: "late", DamagedEntries: 9, DamagedEnvelopes: 19, Segments: 22, IndexFailures: 23, DeadLetters: 24, IndexLag: 63, BufferBytes: 64, BufferLimit: 65,
 		Refusals: map[string]uint64{"ERR_PERMISSION_DENIED": 25, "us::mallory::1": 1}, ActionsDone: 26, ActionsFailed: 27,
 		ProxyCompleted: 81, ProxyCancelled: 82, ProxyFailed: 83, ProxyCalls: 84, ProxyBytes: 85, ProxyConnections: 185,
 		AuditEvents: 28, AuditOverflowed: 29, AuditFailures: 30,
@@ -111,6 +111,8 @@ aether_notes_total 22
 aether_note_failures_total 23
 aether_backlog_index_lag_entries 63
 aether_log_loss_timestamp_seconds 301
+aether_quota_fallback{reason="late"} 1
+aether_quota_fallback{reason="small_disk"} 0
 aether_dedup_ids 201
 aether_dedup_oldest_id_age_seconds 202
 aether_dedup_window_seconds 203
