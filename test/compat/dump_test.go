@@ -7,8 +7,10 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -19,6 +21,7 @@ import (
 	_ "modernc.org/sqlite"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // This file saves and restores what a gateway has stored, without the gateway's
@@ -118,7 +121,8 @@ func (s *servers) dialBroker(t *testing.T) broker {
 	return broker{try(stream.NewEnvironment(options)).or(t)}
 }
 
-// readStream returns the entries of a stream. The index of each is its offset.
+// readStream returns the entries of a stream. The index of each is its offset, and those that retention has
+// removed are nil.
 func (b broker) readStream(t *testing.T, name string) (entries [][]byte) {
 	t.Helper()
 	// The broker does not report the last offset reliably, so a message marks it.
@@ -136,6 +140,9 @@ func (b broker) readStream(t *testing.T, name string) (entries [][]byte) {
 	for {
 		select {
 		case e := <-read:
+			if entries == nil {
+				entries = make([][]byte, e.offset)
+			}
 			if e.offset != int64(len(entries)) {
 				t.Fatalf("entry %d of %s has offset %d; publishing it again would change its offset", len(entries), name, e.offset)
 			}
@@ -147,6 +154,18 @@ func (b broker) readStream(t *testing.T, name string) (entries [][]byte) {
 			t.Fatalf("timed out reading %s", name)
 		}
 	}
+}
+
+// firstOffset returns the offset of the oldest entry of a stream that is not empty. RabbitMQ 3.10 has no request for it.
+func (b broker) firstOffset(t *testing.T, name string) int64 {
+	t.Helper()
+	var first atomic.Pointer[int64]
+	consumer := try(b.NewConsumer(name, func(c stream.ConsumerContext, _ *amqp.Message) {
+		first.CompareAndSwap(nil, new(c.Consumer.GetOffset()))
+	}, stream.NewConsumerOptions().SetOffset(stream.OffsetSpecification{}.First()))).or(t)
+	defer consumer.Close()
+	testwait.Eventually(t, "the first entry of "+name+" is read", func() bool { return first.Load() != nil })
+	return *first.Load()
 }
 
 func (b broker) publish(t *testing.T, name string, entries [][]byte) {
@@ -176,24 +195,49 @@ func (s *servers) dumpStreams(t *testing.T) map[string][][]byte {
 	defer b.Close()
 	dump := map[string][][]byte{}
 	for _, name := range streamNames {
-		dump[name] = b.readStream(t, name)
+		if try(b.StreamExists(name)).or(t) {
+			dump[name] = b.readStream(t, name)
+		}
 	}
 	return dump
 }
 
-// restoreStreams publishes into new streams, whose offsets count from 0.
-func (s *servers) restoreStreams(t *testing.T, dump map[string][][]byte, by shift) {
+const streamSizeVariable, segmentSizeVariable = "AETHER_STREAMS_RETENTION_MAX_BYTES", "AETHER_STREAMS_SEGMENT_BYTES"
+
+// sizeIn returns the number of bytes to which env sets a variable, or else the release's default.
+func sizeIn(t *testing.T, env []string, variable string, byDefault int64) int64 {
+	t.Helper()
+	for _, setting := range env {
+		if value, found := strings.CutPrefix(setting, variable+"="); found {
+			return try(strconv.ParseInt(value, 10, 64)).or(t)
+		}
+	}
+	return byDefault
+}
+
+// restoreStreams publishes into new streams, whose offsets count from 0. env has the gateway's settings.
+func (s *servers) restoreStreams(t *testing.T, dump map[string][][]byte, by shift, env []string) {
 	t.Helper()
 	b := s.dialBroker(t)
 	defer b.Close()
+	size, segment := sizeIn(t, env, streamSizeVariable, 20<<30), sizeIn(t, env, segmentSizeVariable, 16<<20)
 	for name, entries := range dump {
-		// The release's default retention.
 		check(t, b.DeclareStream(name, stream.NewStreamOptions().SetMaxAge(7*24*time.Hour).
-			SetMaxLengthBytes(stream.ByteCapacity{}.B(20<<30)).SetMaxSegmentSizeBytes(stream.ByteCapacity{}.B(16<<20))))
-		for _, entry := range entries {
+			SetMaxLengthBytes(stream.ByteCapacity{}.B(size)).SetMaxSegmentSizeBytes(stream.ByteCapacity{}.B(segment))))
+		removed := max(slices.IndexFunc(entries, func(entry []byte) bool { return entry != nil }), 0)
+		if removed > 0 {
+			// Fillers take the offsets of the removed entries. The last one exceeds the stream, so the broker
+			// removes them all when it begins the next segment.
+			b.publish(t, name, slices.Repeat([][]byte{{0}}, removed-1))
+			b.publish(t, name, [][]byte{make([]byte, size+1)})
+		}
+		for _, entry := range entries[removed:] {
 			by.entry(t, entry)
 		}
-		b.publish(t, name, entries)
+		b.publish(t, name, entries[removed:])
+		if removed > 0 {
+			testwait.Eventually(t, "the broker has removed the fillers", func() bool { return b.firstOffset(t, name) == int64(removed) })
+		}
 	}
 }
 

@@ -191,11 +191,7 @@ func (o *opened) expectBacklog(t *testing.T) {
 		try(o.user(t, "alice")).or(t): {"unread"},
 	} {
 		equal(t, "backlog of "+p.Address(), p.backlog(t, sender, p.Address()), want)
-		for len(p.notices) > 0 {
-			if gap, ok := (<-p.notices).(client.Gap); ok {
-				t.Errorf("%s got %+v", p.Address(), gap)
-			}
-		}
+		p.expectNoGap(t)
 	}
 }
 

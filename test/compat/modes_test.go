@@ -75,7 +75,7 @@ func recordServe(t *testing.T, r *release, fixture string, fill filler, env ...s
 func openServe(t *testing.T, r *release, fixture string, by shift, env ...string) *gateway {
 	t.Helper()
 	s := newServers(t)
-	s.restoreStreams(t, readJSON[map[string][][]byte](t, filepath.Join(fixture, "streams.json")), by)
+	s.restoreStreams(t, readJSON[map[string][][]byte](t, filepath.Join(fixture, "streams.json")), by, env)
 	s.restorePostgres(t, r, string(try(os.ReadFile(filepath.Join(fixture, "postgres.sql"))).or(t)), by)
 	s.restoreRedis(t, string(try(os.ReadFile(filepath.Join(fixture, "redis.txt"))).or(t)), by)
 	env = slices.Clone(env)

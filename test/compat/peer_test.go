@@ -103,6 +103,16 @@ func (p *peer) backlog(t *testing.T, sender *peer, address string) (payloads []s
 	return payloads
 }
 
+// expectNoGap discards the notices so far, of which none may report lost messages.
+func (p *peer) expectNoGap(t *testing.T) {
+	t.Helper()
+	for len(p.notices) > 0 {
+		if gap, ok := (<-p.notices).(client.Gap); ok {
+			t.Errorf("%s got %+v", p.Address(), gap)
+		}
+	}
+}
+
 // expectJobs has a new worker do the jobs of a pool, which must be exactly want.
 func (g *gateway) expectJobs(t *testing.T, impl string, want ...string) {
 	t.Helper()

@@ -15,11 +15,18 @@ import (
 func TestReleasedProjectBuildsAndPasses(t *testing.T) {
 	slow(t)
 	eachRecorded(t, appTemplate, func(t *testing.T, r *release) {
+		r.needPrograms(t)
 		if *update && r == newest() {
 			recordProject(t, r)
 		}
 		dir := unzip(t, r.file("app.zip"))
-		check(t, os.Symlink(try(filepath.Abs(root)).or(t), filepath.Join(dir, "packages/go-sdk")))
+		if r.has(sdkSource) {
+			check(t, copyPaths(dir, newProject(t, current), sdkArchive))
+			check(t, os.Mkdir(filepath.Join(dir, "bin"), 0o700))
+			check(t, os.Symlink(testservices.Gateway(t), filepath.Join(dir, "bin/gateway")))
+		} else {
+			check(t, os.Symlink(try(filepath.Abs(root)).or(t), filepath.Join(dir, "packages/go-sdk")))
+		}
 		cmd := exec.CommandContext(t.Context(), "make", "build", "test")
 		cmd.Dir = dir
 		cmd.Env = append(cmd.Environ(), "AETHER_TEST_GATEWAY="+testservices.Gateway(t), "MAKEFLAGS=", "GOPROXY=off", "GOSUMDB=off", "CGO_ENABLED=0",
@@ -31,11 +38,21 @@ func TestReleasedProjectBuildsAndPasses(t *testing.T) {
 	})
 }
 
-// recordProject saves a new project without its copy of the gateway.
+// sdkArchive is the source of the Go SDK in a project.
+const sdkArchive = "packages/aether-gateway-go-sdk.tar"
+
+func newProject(t *testing.T, v version) (dir string) {
+	t.Helper()
+	dir = t.TempDir()
+	try(command(t, try(v.gateway()).or(t), nil, "new", dir, "--template", "app")).or(t)
+	return dir
+}
+
+// recordProject saves a new project without its copies of the gateway and of the SDK.
 func recordProject(t *testing.T, r *release) {
 	t.Helper()
-	dir := t.TempDir()
-	try(command(t, try(r.gateway()).or(t), nil, "new", dir, "--template", "app")).or(t)
+	dir := newProject(t, r.version)
 	check(t, os.RemoveAll(filepath.Join(dir, "bin")))
+	check(t, os.Remove(filepath.Join(dir, sdkArchive)))
 	saveDirectory(t, r.file("app.zip"), dir)
 }

@@ -41,6 +41,8 @@ const (
 	appTemplate
 	// sdkSource: the program embeds the source of the Go SDK.
 	sdkSource
+	// hosts: copies of unread messages, delayed tasks, roles, and hosted agents with a state and timers.
+	hosts
 )
 
 // releases lists every release, oldest first.
@@ -53,6 +55,8 @@ var releases = []*release{
 	newRelease("0.6.0", "5f081fb814ab2bc77a352f09949b27c7f51ce488", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers|events),
 	newRelease("0.7.0", "63d713e03278b46f86d9020889e7d5045ef03b0e", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers|events|reports),
 	newRelease("0.8.0", "ad64a26920771fd5682a7991b33f33c04a2fc337", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers|events|reports|viewers|recovery|appTemplate).
+		storingUnchanged(applications | journals | strictHandlers | events | reports),
+	newRelease("0.9.0", "3227523bc2bbb7559d1799c41650245c25aeb55b", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers|events|reports|viewers|recovery|appTemplate|sdkSource|hosts).
 		storingUnchanged(applications | journals | strictHandlers | events | reports),
 }
 
@@ -69,6 +73,8 @@ type version struct {
 	tree, gateway func() (string, error)
 	// shop, depot and market build those directories of testdata with its SDKs.
 	shop, depot, market func() (shopCommands, error)
+	// lodge builds that directory of testdata with its Go SDK.
+	lodge func() (string, error)
 }
 
 var current = version{
@@ -77,6 +83,7 @@ var current = version{
 	shop:    currentApplication("shop"),
 	depot:   currentApplication("depot"),
 	market:  currentApplication("market"),
+	lodge:   sync.OnceValues(func() (string, error) { return build(root, "./test/compat/testdata/lodge", "lodge-current") }),
 }
 
 func currentApplication(name string) func() (shopCommands, error) {
@@ -112,6 +119,12 @@ func newRelease(name, commit string, features feature) *release {
 	r.gateway = inTree(func(tree string) (string, error) { return build(tree, "./cmd/gateway", "gateway-"+name) })
 	r.client = inTree(r.buildClient)
 	r.shop, r.depot, r.market = r.application("shop"), r.application("depot"), r.application("market")
+	r.lodge = inTree(func(tree string) (string, error) {
+		if err := copyPaths(tree, "testdata", "lodge"); err != nil {
+			return "", err
+		}
+		return build(tree, "./lodge", "lodge-"+name)
+	})
 	r.goAPI = inTree(func(tree string) (string, error) { return exportGoAPI(tree, filepath.Join(scratch, "public-"+name)) })
 	return r
 }

@@ -78,18 +78,26 @@ func (s shift) encodedTimes(t *testing.T, r *release, db *sql.DB) {
 	if r.has(viewers) {
 		s.privateReports(t, db)
 	}
+	if r.has(hosts) {
+		s.copies(t, db)
+		s.delays(t, db)
+	}
 }
 
 var jsonTime = regexp.MustCompile(`":\d{13}\b`)
+
+func (s shift) json(t *testing.T, document string) string {
+	t.Helper()
+	return jsonTime.ReplaceAllStringFunc(document, func(match string) string {
+		return fmt.Sprint(`":`, s.number(try(strconv.ParseInt(match[len(`":`):], 10, 64)).or(t)))
+	})
+}
 
 // waits shifts the ends of sleeps and questions, which a release stores in JSON.
 func (s shift) waits(t *testing.T, db *sql.DB) {
 	t.Helper()
 	for id, wait := range pairs[string, string](t, db, "select id, wait from tasks where wait <> ''") {
-		shifted := jsonTime.ReplaceAllStringFunc(wait, func(match string) string {
-			return fmt.Sprint(`":`, s.number(try(strconv.ParseInt(match[len(`":`):], 10, 64)).or(t)))
-		})
-		try(db.Exec("update tasks set wait = $1 where id = $2", shifted, id)).or(t)
+		try(db.Exec("update tasks set wait = $1 where id = $2", s.json(t, wait), id)).or(t)
 	}
 }
 
@@ -134,6 +142,31 @@ func (s shift) privateReports(t *testing.T, db *sql.DB) {
 	for id, report := range pairs[string, []byte](t, db, "select task_id, report from private_reports") {
 		s.message(report)
 		try(db.Exec("update private_reports set report = $1 where task_id = $2", report, id)).or(t)
+	}
+}
+
+// copies shifts the envelopes of the copied messages, and the listings, which have the format of segments.
+func (s shift) copies(t *testing.T, db *sql.DB) {
+	t.Helper()
+	for _, envelope := range pairs[int64, []byte](t, db, "select row_number() over (), envelope from message_copies") {
+		shifted := bytes.Clone(envelope)
+		s.message(shifted)
+		try(db.Exec("update message_copies set envelope = $1 where envelope = $2", shifted, envelope)).or(t)
+	}
+	s.segments(t, db, "listings")
+}
+
+// delays shifts the start times of tasks, which a release stores as text and in JSON, and the timers of agents.
+func (s shift) delays(t *testing.T, db *sql.DB) {
+	t.Helper()
+	for id, until := range pairs[string, int64](t, db, "select id, delayed_until from tasks where delayed_until <> ''") {
+		try(db.Exec("update tasks set delayed_until = $1 where id = $2", fmt.Sprint(s.number(until)), id)).or(t)
+	}
+	for id, spec := range pairs[string, string](t, db, "select id, spec from tasks where delayed_until <> ''") {
+		try(db.Exec("update tasks set spec = $1 where id = $2", s.json(t, spec), id)).or(t)
+	}
+	for _, record := range pairs[int64, []byte](t, db, "select row_number() over (), value from kv where key = 'aether.state'") {
+		try(db.Exec("update kv set value = $1 where value = $2", []byte(s.json(t, string(record))), record)).or(t)
 	}
 }
 
@@ -214,8 +247,7 @@ func (s shift) entry(t *testing.T, entry []byte) {
 	s.checksums[s.number(before)] = checksum() // A stored checksum may look like a time.
 }
 
-// index shifts the backlog index, after the tables and the log. A segment begins with
-// the position and the time of its first message, and later times are differences.
+// index shifts the backlog index, after the tables and the log.
 func (s shift) index(t *testing.T, db *sql.DB) {
 	t.Helper()
 	for part, stored := range pairs[int64, int64](t, db, "select part, checksum from index_marks where checksum <> 0") {
@@ -225,11 +257,18 @@ func (s shift) index(t *testing.T, db *sql.DB) {
 		}
 		try(db.Exec("update index_marks set checksum = $1 where part = $2", checksum, part)).or(t)
 	}
-	for _, data := range pairs[string, []byte](t, db, "select address || last_position, data from segments") {
+	s.segments(t, db, "segments")
+}
+
+// segments shifts a table of segments. Each begins with the position and the time of its first message, and later
+// times are differences.
+func (s shift) segments(t *testing.T, db *sql.DB, table string) {
+	t.Helper()
+	for _, data := range pairs[string, []byte](t, db, "select address || last_position, data from "+table+" where length(data) > 0") {
 		position, n := binary.Varint(data)
 		at, m := binary.Varint(data[n:])
 		shifted := append(binary.AppendVarint(binary.AppendVarint(nil, position), s.number(at)), data[n+m:]...)
-		try(db.Exec("update segments set data = $1 where data = $2", shifted, data)).or(t)
+		try(db.Exec("update "+table+" set data = $1 where data = $2", shifted, data)).or(t)
 	}
 }
 
