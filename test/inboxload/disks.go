@@ -70,6 +70,11 @@ func (d *Disks) First() uint64 {
 	return uint64(streams.At(first.Offset, 0))
 }
 
+// Last returns the first position of the newest entry in the log of one server.
+func (d *Disks) Last() uint64 {
+	return uint64(streams.At(uint64(d.number("select max(entry_offset) from log_entry_0")), 0))
+}
+
 // AwaitRemoval waits until retention has removed a position from the log.
 func (d *Disks) AwaitRemoval(position uint64) {
 	d.t.Helper()
