@@ -95,6 +95,9 @@ func (m *Memory) SetSizes(ctx context.Context, log store.LogRef, list []store.Se
 
 // Consumed implements [store.Unfinished].
 func (m *Memory) Consumed(ctx context.Context, partition int, addresses []string) (map[string]int64, error) {
+	if len(addresses) == 0 {
+		return nil, nil // a database is not asked either
+	}
 	return query(ctx, m, "Consumed", func() map[string]int64 {
 		all := map[string]int64{}
 		for _, address := range addresses {
