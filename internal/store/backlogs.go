@@ -73,6 +73,14 @@ type Segment struct {
 	Listing bool
 }
 
+// Pruning replaces a stored segment with the rest of its messages.
+type Pruning struct {
+	// Stored is as [Backlogs.Backlog] has returned it. Rest may have no messages.
+	Stored, Rest Segment
+	// Copied are the positions of the removed messages that have copies.
+	Copied []int64
+}
+
 // Range is a part of the log that may hold messages of an address which no segment
 // lists. Both ends are included.
 type Range struct {
@@ -131,8 +139,15 @@ type Backlogs interface {
 	// segments that end after a position.
 	Backlog(ctx context.Context, partition int, address string, after int64, limit int) (Backlog, error)
 	// ReplayPosition is [Positions.RewindPositions] for one address of an unchanged log. In
-	// the same transaction it adds the positions that it passes to the address's range.
+	// the same transaction it adds the positions after to to the address's range, up to the old position or the last
+	// pruned message. It never raises the position.
 	ReplayPosition(ctx context.Context, to Commit, workspace string) error
+	// PruneBacklog takes finished messages above the committed position out of the segments of an address, and deletes
+	// their copies, in one transaction. upTo has the position of the last one. It returns [ErrFenced] if a newer epoch
+	// has begun, and [ErrMarkMoved] if a segment has changed. It may return [ErrOtherLog].
+	PruneBacklog(ctx context.Context, upTo Commit, list []Pruning) error
+	// PrunedSince reports whether the backlog of one of some addresses may have been pruned at or after a time.
+	PrunedSince(ctx context.Context, addresses []string, since time.Time) (bool, error)
 	// CountBacklogs returns, by workspace, the number of exclusive addresses that have a
 	// segment or a range, and no record in [Sessions].
 	CountBacklogs(ctx context.Context) (map[string]int64, error)

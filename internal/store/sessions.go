@@ -31,6 +31,9 @@ type Sessions interface {
 	BeginSession(ctx context.Context, s Session) error
 	// ResumeSession is BeginSession that also returns the state after the session has begun.
 	ResumeSession(ctx context.Context, s Session) (Resumption, error)
+	// KeepUnread precedes the BeginSession of an operator. If no consumer has read the address, it records that this
+	// session is none either, until one with a newer epoch begins. It stores position 0 if there is no position.
+	KeepUnread(ctx context.Context, s Session) error
 	// TouchSessions renews the records and committed positions of running sessions, so
 	// that those of an idle one do not expire. It skips a session that has a successor.
 	TouchSessions(ctx context.Context, sessions []Session) error

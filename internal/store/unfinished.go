@@ -15,8 +15,8 @@ type Outstanding struct {
 // Unfinished finds the messages that a consumer still waits for.
 type Unfinished interface {
 	// SegmentsIn returns about limit segments and listings of a partition that overlap a range. They are ordered by
-	// First and Address, and follow after. It omits the events for which no engine has a position, and the second
-	// list of events for the engine of all workspaces.
+	// First and Address, and follow after. It omits the events that no engine has ever read (see [Sessions.KeepUnread]),
+	// and the second list of events for the engine of all workspaces.
 	SegmentsIn(ctx context.Context, partition int, r Range, after Segment, limit int) ([]Segment, error)
 	// SegmentsOf returns the first limit segments and listings of an address that may overlap a range, ordered by Last.
 	SegmentsOf(ctx context.Context, address string, r Range, limit int) ([]Segment, error)
@@ -28,7 +28,7 @@ type Unfinished interface {
 	// Outstanding returns a page of whole addresses between first and last. next is the first address of the next
 	// page, or empty.
 	Outstanding(ctx context.Context, first, last string) (page Outstanding, next string, err error)
-	// Ranges returns the replayed ranges by address.
+	// Ranges returns the replayed ranges by address. It omits the same events as SegmentsIn.
 	Ranges(ctx context.Context) (map[string]Range, error)
 }
 

@@ -18,6 +18,8 @@ var copyTests = []test{
 	{"a reset drops copies and listings", resetDropsCopies},
 	{"a copy mark records its losses once", copyMarkRecordsLossesOnce},
 	{"unfinished messages are found in all their places", unfinishedMessagesAreFound},
+	{"only an engine makes events unfinished", onlyAnEngineAwaitsEvents},
+	{"finished messages leave a backlog", finishedMessagesArePruned},
 	{"listings cover each position once", listingsCoverEachPositionOnce},
 }
 

@@ -28,14 +28,17 @@ type Memory struct {
 
 type memoryRows struct {
 	positions map[consumerKey]stamped[store.Position]
-	sessions  map[consumerKey]stamped[store.Session]
-	pools     map[string]store.PoolState
-	retries   map[string]retryRows
-	marks     map[int]store.IndexMark
-	segments  map[string]map[int64]stamped[segmentRow] // by address and last position
-	ranges    map[string]stamped[rangeRow]
-	ids       []idRow
-	witnesses map[readerKey]store.Witness // the highest of each reader
+	prunedTo  map[string]int64
+	// unreadEpochs has, by address, the epoch at which no consumer has read it.
+	unreadEpochs map[string]uint64
+	sessions     map[consumerKey]stamped[store.Session]
+	pools        map[string]store.PoolState
+	retries      map[string]retryRows
+	marks        map[int]store.IndexMark
+	segments     map[string]map[int64]stamped[segmentRow] // by address and last position
+	ranges       map[string]stamped[rangeRow]
+	ids          []idRow
+	witnesses    map[readerKey]store.Witness // the highest of each reader
 
 	listings       []stamped[segmentRow]
 	forwarders     map[string]store.Forwarder
@@ -55,6 +58,7 @@ type stamped[T any] struct {
 // NewMemory returns an empty store with a clock for the times of rows.
 func NewMemory(now func() time.Time) *Memory {
 	return &Memory{now: now, memoryRows: memoryRows{
+		prunedTo: map[string]int64{}, unreadEpochs: map[string]uint64{},
 		positions: map[consumerKey]stamped[store.Position]{}, sessions: map[consumerKey]stamped[store.Session]{},
 		pools: map[string]store.PoolState{}, retries: map[string]retryRows{}, marks: map[int]store.IndexMark{},
 		segments: map[string]map[int64]stamped[segmentRow]{}, ranges: map[string]stamped[rangeRow]{}, witnesses: map[readerKey]store.Witness{},
@@ -69,6 +73,7 @@ func (m *Memory) Backup() (restore func()) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	backup := memoryRows{
+		prunedTo: maps.Clone(m.prunedTo), unreadEpochs: maps.Clone(m.unreadEpochs),
 		positions: maps.Clone(m.positions), sessions: maps.Clone(m.sessions), pools: maps.Clone(m.pools), retries: cloneNested(m.retries),
 		marks: maps.Clone(m.marks), segments: cloneNested(m.segments), ranges: maps.Clone(m.ranges), ids: slices.Clone(m.ids), witnesses: maps.Clone(m.witnesses),
 		listings: slices.Clone(m.listings), forwarders: maps.Clone(m.forwarders), copies: maps.Clone(m.copies), copyMarks: maps.Clone(m.copyMarks),

@@ -119,11 +119,58 @@ func (m *Memory) Backlog(ctx context.Context, partition int, address string, aft
 // ReplayPosition implements [store.Backlogs].
 func (m *Memory) ReplayPosition(ctx context.Context, to store.Commit, workspace string) error {
 	return m.eachCommit(ctx, "ReplayPosition", []store.Commit{to}, func(store.Commit) {
-		if was := m.rewind(to); was != 0 {
-			m.cutListings(func(l *segmentRow) bool { return l.Address == to.Address }, int64(was)+1, math.MaxInt64)
-			m.widenRange(to.Address, workspace, int64(to.Position)+1, int64(was))
+		if m.positions[consumerKey{to.Identity, to.Address}].row.Epoch > to.Epoch {
+			return
+		}
+		was := int64(m.rewind(to))
+		if last := max(was, min(m.prunedTo[to.Address], to.Log.Position)); last > int64(to.Position) {
+			m.cutListings(func(l *segmentRow) bool { return l.Address == to.Address }, was+1, math.MaxInt64)
+			m.widenRange(to.Address, workspace, int64(to.Position)+1, last)
 		}
 	})
+}
+
+// PruneBacklog implements [store.Backlogs].
+func (m *Memory) PruneBacklog(ctx context.Context, upTo store.Commit, list []store.Pruning) error {
+	return m.call(ctx, "PruneBacklog", func() error {
+		p, found := m.positions[consumerKey{upTo.Identity, upTo.Address}]
+		if !found || p.row.Epoch > upTo.Epoch {
+			return store.ErrFenced
+		}
+		err := m.vouch(upTo.Log)
+		if err != nil {
+			return err
+		}
+		segments := maps.Clone(m.segments[upTo.Address])
+		for _, change := range list {
+			s, found := segments[change.Stored.Last]
+			if !found || !bytes.Equal(s.row.Sizes, change.Stored.Sizes) {
+				return store.ErrMarkMoved
+			}
+			delete(segments, change.Stored.Last)
+			if rest := change.Rest; rest.Messages > 0 {
+				rest.Workspace = s.row.Workspace
+				s.row.Segment = rest
+				segments[rest.Last] = s
+			}
+		}
+		maps.DeleteFunc(m.copies, func(key copyKey, _ store.Copy) bool {
+			return key.address == upTo.Address && slices.ContainsFunc(list, func(change store.Pruning) bool { return slices.Contains(change.Copied, key.position) })
+		})
+		m.segments[upTo.Address], m.prunedTo[upTo.Address] = segments, max(m.prunedTo[upTo.Address], int64(upTo.Position))
+		m.positions[consumerKey{upTo.Identity, upTo.Address}] = stamp(m, p.row)
+		return nil
+	}, upTo.Identity, upTo.Address)
+}
+
+// PrunedSince implements [store.Backlogs].
+func (m *Memory) PrunedSince(ctx context.Context, addresses []string, since time.Time) (bool, error) {
+	return query(ctx, m, "PrunedSince", func() bool {
+		return slices.ContainsFunc(addresses, func(address string) bool {
+			p := m.positions[consumerKey{address, address}]
+			return m.prunedTo[address] > int64(p.row.Position) && p.at >= since.UnixMilli()
+		})
+	}, addresses...)
 }
 
 // CountBacklogs implements [store.Backlogs].

@@ -108,6 +108,21 @@ func (m *Memory) ExpirePositions(ctx context.Context, before time.Time) (int64, 
 	return query(ctx, m, "ExpirePositions", func() int64 { return expireRows(m.positions, before) })
 }
 
+// KeepUnread implements [store.Sessions].
+func (m *Memory) KeepUnread(ctx context.Context, s store.Session) error {
+	return m.eachCommit(ctx, "KeepUnread", []store.Commit{{Identity: s.Identity, Address: s.Address, Epoch: s.Epoch}}, func(c store.Commit) {
+		if !m.wasRead(c.Address) && c.Epoch > m.unreadEpochs[c.Address] {
+			m.commit(c)
+			m.unreadEpochs[c.Address] = c.Epoch
+		}
+	})
+}
+
+func (m *Memory) wasRead(address string) bool {
+	p, found := m.positions[consumerKey{address, address}]
+	return found && (p.row.Epoch != m.unreadEpochs[address] || p.row.Epoch == 0 && p.row.Position > 0)
+}
+
 // BeginSession implements [store.Sessions].
 func (m *Memory) BeginSession(ctx context.Context, s store.Session) error {
 	_, err := m.ResumeSession(ctx, s)

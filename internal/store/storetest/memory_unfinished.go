@@ -50,8 +50,9 @@ func (m *Memory) SegmentsIn(ctx context.Context, partition int, r store.Range, a
 	return query(ctx, m, "SegmentsIn", func() []store.Segment {
 		list := m.listsWhere(func(s *segmentRow) bool {
 			if isEvent(s.Address) && !s.Listing {
-				consumed, known := m.consumed(partition, s.Address)
-				if s.Address == allEventsKey(partition) || !known || s.Last <= consumed {
+				consumed, _ := m.consumed(partition, s.Address)
+				awaited := m.wasRead(s.Address) || m.wasRead(allEventsKey(partition))
+				if s.Address == allEventsKey(partition) || !awaited || s.Last <= consumed {
 					return false
 				}
 			}
@@ -161,7 +162,7 @@ func (m *Memory) Ranges(ctx context.Context) (map[string]store.Range, error) {
 	return query(ctx, m, "Ranges", func() map[string]store.Range {
 		all := map[string]store.Range{}
 		for address, r := range m.ranges {
-			if !r.row.Pointer {
+			if !r.row.Pointer && (!isEvent(address) || m.wasRead(address) || m.wasRead(allEventsKey(0))) {
 				all[address] = r.row.Range
 			}
 		}

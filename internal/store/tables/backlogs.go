@@ -24,7 +24,7 @@ const (
 	widenRange  = ` on conflict (address) do update set written_at = excluded.written_at,
 		position = case when excluded.position < notes.position then excluded.position else notes.position end,
 		last_position = case when notes.last_position > excluded.last_position then notes.last_position else excluded.last_position end`
-	selectReplayed = `select position from positions where identity = $1 and address = $2 and epoch <= $4 and position > $3`
+	selectReplayed = `select position, pruned_to from positions where identity = $1 and address = $2 and epoch <= $3`
 
 	countBacklogs = `select workspace, count(*) from
 		(select address, workspace from segments where address not like 'tb::%' union select address, workspace from notes) b
@@ -82,9 +82,10 @@ func (t *Tables) ReplayPosition(ctx context.Context, to store.Commit, workspace 
 	}
 	position, epoch, now := int64(to.Position), int64(to.Epoch), t.now()
 	return t.db.Transact(ctx, "replay a position", func(w Writer) error {
-		var was int64
-		found, err := one(w, selectReplayed+t.o.ForUpdate, []any{to.Identity, to.Address, position, epoch}, &was)
-		if err != nil || !found {
+		var was, pruned int64
+		_, err := one(w, selectReplayed+t.o.ForUpdate, []any{to.Identity, to.Address, epoch}, &was, &pruned)
+		last := max(was, min(pruned, to.Log.Position)) // the log may have lost its end since
+		if err != nil || last <= position {
 			return err
 		}
 		if _, err := w.Exec(rewindPosition, to.Identity, to.Address, position, epoch, now); err != nil {
@@ -96,7 +97,7 @@ func (t *Tables) ReplayPosition(ctx context.Context, to store.Commit, workspace 
 				return err
 			}
 		}
-		_, err = w.Exec(insertRange+`values ($1, $2, $3, $4, $5)`+widenRange, to.Address, position+1, was, workspace, now)
+		_, err = w.Exec(insertRange+`values ($1, $2, $3, $4, $5)`+widenRange, to.Address, position+1, last, workspace, now)
 		return err
 	})
 }

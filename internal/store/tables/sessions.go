@@ -17,6 +17,10 @@ const (
 	countSessions  = `select workspace, count(*) from marks group by workspace`
 	expireSessions = `delete from marks where seen_at < $1 and (identity, address) in
 		(select identity, address from marks where seen_at < $1 limit $2)`
+	// A consumer's session raises only the epoch, also on a gateway that does not know unread_epoch.
+	keepUnread = `insert into positions (identity, address, position, epoch, unread_epoch, moved_at) values ($1, $2, 0, $3, $3, $4)
+		on conflict (identity, address) do update set epoch = excluded.epoch, unread_epoch = excluded.epoch
+		where positions.epoch < excluded.epoch and not ` + wasRead
 )
 
 var (
@@ -40,6 +44,18 @@ func touch(table, column string) *Bulk {
 }
 
 // Transactions lock marks before positions, to avoid deadlocks.
+
+// KeepUnread implements [store.Sessions].
+func (t *Tables) KeepUnread(ctx context.Context, s store.Session) error {
+	_, err := roundsOf([]store.Commit{{Identity: s.Identity, Address: s.Address, Epoch: s.Epoch}})
+	if err != nil {
+		return err
+	}
+	return t.db.Write(ctx, "begin an operator's session", func(w Writer) error {
+		_, err := w.Exec(keepUnread, s.Identity, s.Address, int64(s.Epoch), t.now())
+		return err
+	})
+}
 
 // TouchSessions implements [store.Sessions].
 func (t *Tables) TouchSessions(ctx context.Context, sessions []store.Session) error {

@@ -22,6 +22,13 @@ const (
 	// withoutEvents is the condition of the index segments_by_position.
 	withoutEvents = ` and substr(address, 1, 7) <> 'event::'`
 
+	// wasRead holds for a position unless only operators and resets have stored it. A reset stores 0 with epoch 0.
+	wasRead = `(positions.epoch <> positions.unread_epoch or positions.epoch = 0 and positions.position > 0)`
+	// selectRanges omits the events for which no engine waits. The engine of all workspaces reads every partition.
+	selectRanges = `select address, position, last_position from notes n where last_position is not null and (address not like 'event::%'
+		or exists (select 1 from positions where positions.identity = n.address and positions.address = n.address and ` + wasRead + `)
+		or exists (select 1 from positions where positions.address > 'event::*/' and positions.address < 'event::*0' and ` + wasRead + `))`
+
 	// Only a workspace's own engine deletes the segments of its events, so most of them may be finished.
 	// withAwaitedEvents steps through the event addresses in the primary key, and finds where the unfinished
 	// segments of each begin.
@@ -30,7 +37,8 @@ const (
 			union all select (select address from segments where address > name and address < 'event:;' order by address limit 1)
 				from event_addresses where name is not null),
 		engines as materialized (select name,
-				(select max(position) from positions where identity = name and address = name or identity = $7 and address = $7) as consumed
+				(select max(position) from positions where identity = name and address = name or identity = $7 and address = $7
+					having count(case when ` + wasRead + ` then 1 end) > 0) as consumed
 			from event_addresses where name <> $7 and (select part from segments where address = name order by last_position limit 1) = $1),
 		awaited as materialized (select name, case when consumed >= $2 then consumed + 1 else $2 end as low from engines where consumed is not null) `
 	ofAwaited = ` address = name and last_position >= low`
@@ -188,8 +196,7 @@ func (t *Tables) Outstanding(ctx context.Context, first, last string) (page stor
 
 // Ranges implements [store.Unfinished].
 func (t *Tables) Ranges(ctx context.Context) (map[string]store.Range, error) {
-	const query = `select address, position, last_position from notes where last_position is not null`
-	rows, err := readRows(ctx, t, "list ranges", query, nil, func(s *store.Segment) []any { return []any{&s.Address, &s.First, &s.Last} })
+	rows, err := readRows(ctx, t, "list ranges", selectRanges, nil, func(s *store.Segment) []any { return []any{&s.Address, &s.First, &s.Last} })
 	ranges := map[string]store.Range{}
 	for _, row := range rows {
 		ranges[row.Address] = store.Range{First: row.First, Last: row.Last}
