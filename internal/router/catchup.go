@@ -26,6 +26,8 @@ type follower interface {
 	addressHash() (address uint64, ok bool)
 	// take offers a message, which is own if this gateway wrote it. It reports false if the follower is full.
 	take(v *envelope.View, position uint64, own bool) bool
+	// pass reports a message that the feeder skips, and that the stored position must not stay behind.
+	pass(position int64)
 	// advance moves at over the messages of other addresses.
 	advance(position int64)
 	// fallBehind stops the follower at a position until it has room.
@@ -237,6 +239,9 @@ func (p *partition) replan(ctx context.Context, f follower) {
 	in, isInbox := f.(*feed)
 	if isInbox && page.Gap.Reason != store.GapRecreated { // the rewind reports that
 		in.reportGap(&page)
+	}
+	if isInbox {
+		p.locked(func() { page.AddUnindexed(in.pruning.unlisted) })
 	}
 	place.plan.Store(page.Plan(p.r.deletedAt(place.key)))
 	p.catchUp(f)

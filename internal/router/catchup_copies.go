@@ -46,7 +46,8 @@ func (p *partition) feedCopies(ctx context.Context, f follower, first int64) {
 func (p *partition) offerCopies(f follower, page *keeper.Page) (tookAll bool) {
 	var v envelope.View
 	for _, c := range page.Copies {
-		if len(c.Envelope) == 0 {
+		if len(c.Envelope) == 0 { // erased
+			f.pass(c.Position)
 			continue
 		}
 		if v.Parse(c.Envelope) != nil {

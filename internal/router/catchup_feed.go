@@ -47,6 +47,7 @@ func (f *feed) setFeeder(who delivery.Feeder) (ok bool) {
 	return ok
 }
 
+func (f *feed) pass(position int64)       { f.do(func() { f.Pass(position) }) }
 func (f *feed) advance(position int64)    { f.do(func() { f.Advance(position) }) }
 func (f *feed) fallBehind(position int64) { f.do(func() { f.Starve(position) }) }
 func (f *feed) skipRemoved(first int64)   { f.do(func() { f.inbox.skipRemoved(first) }) }

@@ -67,6 +67,7 @@ func (r *eager) wants([]byte) bool                  { return true }
 func (r *eager) setFeeder(who delivery.Feeder) bool { return true }
 func (r *eager) join()                              { close(r.fed) }
 func (r *eager) reportDamage(uint64)                {}
+func (r *eager) pass(int64)                         {}
 func (r *eager) skipRemoved(int64)                  {}
 
 // A full follower may return at once. The reader must not remove it afterwards (delivery rule C8).

@@ -59,9 +59,10 @@
 //   - S8: A nacked message becomes a stored retry, and a dead letter after its last attempt.
 //   - S9: A session that recovers gets each broadcast after its bookmark, or a gap. A bookmark passes only the
 //     frames that the pump has written.
+//   - S10: A finished message that the position cannot pass leaves the backlog index, and loses its copy.
 //   - C1: Positions are in the store, only rise, and are fenced by the epoch.
 //   - C2: A log that was recreated or lost its end is reported as a gap, also to receivers that were offline.
-//   - C3: The stored index lists every unconsumed message up to its mark. Both change in one transaction.
+//   - C3: The stored index lists every unfinished message up to its mark. Both change in one transaction.
 //   - C4: A receiver without a position starts at its first indexed message, or at the end of the log.
 //   - C5: A receiver reads the entries that the index lists, and those that it does not cover yet.
 //   - C6: A segment of the index is deleted when its messages are done. A message that retention has removed

@@ -99,6 +99,7 @@ func (p *partition) rolledBack() {
 		for _, in := range s.inboxes {
 			if in.p == p {
 				in.SetSaved(none)
+				in.pruning.changes.Store(0)
 				in.Renew()
 			}
 		}

@@ -182,5 +182,6 @@ func (rd *poolReader) skipRemoved(first int64) {
 	}
 }
 
+func (rd *poolReader) pass(position int64) { rd.pool.Pass(position) }
 func (rd *poolReader) join()               {}
 func (rd *poolReader) reportDamage(uint64) {}

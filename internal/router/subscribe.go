@@ -152,7 +152,7 @@ func (s *Subscription) add(p *partition, topic, key string, o startPoint) *inbox
 	in.feed.Store(newFeed(in))
 	in.intact.Store(math.MaxInt64)
 	in.Now, in.Expired = s.r.nowMS, p.expired
-	in.Void = s.r.workspaces.Obsolete(topic)
+	in.Void = in.noteWithheld(s.r.workspaces.Obsolete(topic))
 	in.Ballot = p.ballot
 	in.Done, in.Paused, in.fetcher = in.retryDone, in.retries.Full, p.history.NewFetcher()
 	in.Narrow(p.excluded(s.reads.Filters.Of(topic)))

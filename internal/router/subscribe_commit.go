@@ -73,6 +73,9 @@ func (s *Subscription) commits() []store.Commit {
 			continue
 		}
 		position, log := in.progress()
+		if in.FinishedBeyond(position) {
+			in.schedulePruning()
+		}
 		switch {
 		case log.Generation == 0:
 			in.Renew()

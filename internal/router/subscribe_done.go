@@ -18,7 +18,12 @@ func (in *inbox) putDone() {
 		return
 	}
 	done := in.DoneAhead(committed)
-	for _, position := range done[:min(len(done), retry.MaxDone)] {
+	rows := done[:min(len(done), retry.MaxDone)]
+	// Without a mark, the last message that was sent would become a retry, although the index may no longer list it.
+	if f, last := in.finished(), in.Handed(committed); last != none && (f.Has(last) || slices.Contains(done, uint64(last))) {
+		rows = append(rows, uint64(last))
+	}
+	for _, position := range rows {
 		if _, retrying := in.retries.Get(position); !retrying {
 			in.retries.Put(retry.Done(position, committed), nil)
 		}

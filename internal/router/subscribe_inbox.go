@@ -25,6 +25,7 @@ type inbox struct {
 	target target
 
 	retries retries
+	pruning pruning
 	fetcher history.Fetcher // owned by the subscription's retryQueue
 
 	replies *Replies // nil until the first request; under the partition's lock

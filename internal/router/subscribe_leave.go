@@ -51,6 +51,12 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 		}
 		s.awaitIndex(ctx)
 	}
+	beforeClose := make([]progressBeyond, len(s.inboxes))
+	if how.End == retry.Closed { // the client has read the copies of its replies
+		for i, in := range s.inboxes {
+			beforeClose[i] = in.finished()
+		}
+	}
 	s.box.Close()
 	s.retryQueue.Close()
 	s.saveQueue.Close()
@@ -86,6 +92,14 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	watermark := s.watermark().encode()
 	if how.Left != nil && !s.reads.Lease.Lost() {
 		how.Left(watermark)
+	}
+	for i, in := range s.inboxes {
+		if f := in.finished(); !how.Hurry && unsaved == nil {
+			if f.log.Reader == beforeClose[i].log.Reader {
+				f.Answered = beforeClose[i].Answered
+			}
+			defer in.prune(ctx, &f) // after the commit, which matters more
+		}
 	}
 	s.detach()
 	if len(finals.batch)+apart == 0 {

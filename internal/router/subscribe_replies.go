@@ -16,7 +16,8 @@ import (
 // A handler that waits for a reply acknowledges nothing, so the reply cannot wait for
 // room in the acknowledgement window. The session registers the correlation id, and the
 // tail copies the first match to the mailbox's reply lane. The copy moves no position:
-// the inbox delivers the original in its turn.
+// the inbox delivers the original in its turn. If an open message keeps that turn from
+// coming, the reply is pruned (subscribe_prune.go).
 //
 // The tail cannot copy a reply that was stored before the session began, or one for
 // which the mailbox has no room. A search of the log finds those.
@@ -189,6 +190,7 @@ func (w *Replies) copy(id string, v *envelope.View, position int64) bool {
 		return false
 	}
 	delete(w.awaited, id)
+	w.in.Answered(position)
 	return true
 }
 

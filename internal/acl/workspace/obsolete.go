@@ -28,6 +28,9 @@ func (r *Registry) ErasedSince(user string, t time.Time) bool {
 	return erased != nil && (*erased)([]byte(user), t.UnixMilli())
 }
 
+// Removed reports whether an operator has removed a user from a workspace.
+func (r *Registry) Removed(user, workspace string) bool { return r.members.Barred(user, workspace) }
+
 // Erased reports whether the sender or the receiver of a message is a user who has since been erased.
 func (r *Registry) Erased(v *envelope.View) bool {
 	erased := r.erased.Load()

@@ -125,6 +125,14 @@ func (x *Index) recent(address string, after int64) (recent, error) {
 	return r, nil
 }
 
+// AddUnindexed makes the page's plan read a further range. The zero range is none.
+func (p *Page) AddUnindexed(r store.Range) {
+	if r.Last > 0 {
+		p.Unindexed = clip(p.Unindexed, p.After, p.UpTo, r)
+		slices.SortFunc(p.Unindexed, byFirst)
+	}
+}
+
 // PrecedesGap reports whether the address had a message before the gap was found. That is the only
 // sign that the gap concerns an address without a position. It is not needed after a reset, which
 // stores a position for each address that loses messages.

@@ -189,7 +189,7 @@ func (m *Mailbox) done(id uint64) {
 	if r.inbox == nil {
 		return
 	}
-	r.inbox.markDue()
+	r.inbox.finish(r.position)
 	if r.flags&(recordReported|recordNacked) == recordReported {
 		r.inbox.Done(uint64(r.position))
 	}

@@ -27,9 +27,6 @@ func (in *Inbox) expired(v *envelope.View, position int64) bool {
 
 // reportAged queues one gap for a run of messages that retention has ended.
 func (in *Inbox) reportAged(position int64) {
-	if !in.Worker {
-		in.markDue() // commit, or the next session would get the gap again
-	}
 	if !in.inGap {
 		in.reportGap(store.GapRetention, position)
 	}

@@ -37,6 +37,7 @@ func (in *Inbox) Deliver(v *envelope.View, position uint64, h History) bool {
 	}
 	if in.obsolete(v, int64(position)) {
 		in.Done(position)
+		in.finish(int64(position))
 		return true
 	}
 	id, ok := m.queue(in, v, int64(position), h, recordReported|recordDetached)

@@ -1,6 +1,7 @@
 package delivery
 
 import (
+	"slices"
 	"sort"
 
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -82,6 +83,10 @@ type Inbox struct {
 	// which was the next id when the log last showed a message that had not been delivered live.
 	ahead     []ahead
 	overtaken uint64
+	// finishedTo is the highest position that is done or skipped, and finishes counts such messages.
+	finishedTo int64
+	finishes   uint64
+	answered   []int64 // ascending; see [Inbox.Answered]
 	// announced holds the seqs from [Inbox.Announce].
 	announced map[uint64]struct{}
 	held      []heldMessage // live messages that wait for a fence (S2)
@@ -112,7 +117,7 @@ type heldMessage struct {
 
 // NewInbox adds an inbox that starts after position, or at the start of the log if known is false.
 func (m *Mailbox) NewInbox(identity, address string, position uint64, known bool) *Inbox {
-	in := &Inbox{Identity: identity, Address: address, box: m, at: none, commit: none, saved: none, Repeats: none, sent: none}
+	in := &Inbox{Identity: identity, Address: address, box: m, at: none, commit: none, saved: none, Repeats: none, sent: none, finishedTo: none}
 	if known {
 		in.at, in.commit, in.saved = int64(position), int64(position), int64(position)
 	}
@@ -140,7 +145,7 @@ func (in *Inbox) At() (position int64) {
 // Advance raises At to a position that the feeder has passed.
 func (in *Inbox) Advance(position int64) {
 	in.box.mu.Lock()
-	in.at = max(in.at, position)
+	in.advance(position)
 	in.box.mu.Unlock()
 }
 
@@ -176,6 +181,8 @@ func (in *Inbox) VoidAfter(position int64) {
 func (in *Inbox) void(after int64) {
 	i, _ := in.findAhead(after + 1)
 	in.ahead = in.ahead[:i]
+	i, _ = slices.BinarySearch(in.answered, after+1)
+	in.answered, in.finishedTo = in.answered[:i], min(in.finishedTo, after)
 	l := &in.box.ledger
 	for id := l.first; id < l.next; id++ {
 		if r := l.at(id); r.inbox == in && r.position > after {
@@ -217,7 +224,7 @@ func (in *Inbox) StarveFor(size int) {
 func (in *Inbox) Starve(position int64) {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
-	in.at = max(in.at, position)
+	in.advance(position)
 	in.stall()
 }
 
@@ -246,7 +253,7 @@ func (in *Inbox) Stored(v *envelope.View, position uint64, own bool) bool {
 		return true // a reader ahead of the tail has already offered it (S1)
 	}
 	if i, found := in.findAhead(int64(position)); found && in.ahead[i].id == 0 {
-		in.markDue()
+		in.finish(int64(position))
 		return true
 	}
 	in.overtaken = m.ledger.next
@@ -255,22 +262,14 @@ func (in *Inbox) Stored(v *envelope.View, position uint64, own bool) bool {
 		in.cutAfter(int64(position) - 1)
 		return true
 	}
-	if in.Skip != nil && in.Skip(v.Topic, position) {
-		return true
-	}
-	if in.obsolete(v, int64(position)) {
-		return true
-	}
-	if in.unwanted != nil && in.unwanted(v) {
-		in.markDue() // commit, so that a later session with another filter does not get it
-		return true
-	}
 	var h History
-	if in.Earlier != nil {
-		var skip bool
-		if h, skip = in.Earlier(position); skip {
-			return true
-		}
+	skip := in.Skip != nil && in.Skip(v.Topic, position) || in.obsolete(v, int64(position)) || in.unwanted != nil && in.unwanted(v)
+	if !skip && in.Earlier != nil {
+		h, skip = in.Earlier(position)
+	}
+	if skip {
+		in.finish(int64(position)) // so a later session with another filter does not get it either
+		return true
 	}
 	var flags recordFlags
 	if h != (History{}) {
@@ -325,9 +324,12 @@ func (in *Inbox) place(id uint64, position int64) {
 			in.sent = max(in.sent, position)
 			in.box.markProgress()
 		}
+		if r.flags&recordDone != 0 {
+			in.finish(position)
+		}
 		return
 	}
-	in.markDue() // it was done before it had a position, so the watermark can advance now
+	in.finish(position) // it was done before it had a position, so the watermark can advance now
 	if id != 0 {
 		in.sent = max(in.sent, position)
 	}

@@ -1,11 +1,29 @@
 package delivery
 
+import "slices"
+
 // Watermark returns the highest position up to which all messages are done (S5). at is the
 // tail's position, which counts only while the tail feeds the inbox.
 func (in *Inbox) Watermark(at int64) (position int64) {
-	m := in.box
-	m.mu.Lock()
-	defer m.mu.Unlock()
+	in.box.mu.Lock()
+	defer in.box.mu.Unlock()
+	return in.watermark(at)
+}
+
+func (in *Inbox) watermark(at int64) int64 {
+	at = in.offeredUpTo(at)
+	if lowest, ok := in.box.ledger.lowest(in); ok && lowest-1 < at {
+		at = lowest - 1
+	}
+	passed, _ := in.findAhead(at + 1)
+	in.ahead = in.ahead[passed:]
+	passed, _ = slices.BinarySearch(in.answered, at+1)
+	in.answered = in.answered[passed:]
+	return at
+}
+
+// offeredUpTo returns what the watermark would be without open deliveries. The caller holds the mailbox's lock.
+func (in *Inbox) offeredUpTo(at int64) int64 {
 	if in.feeder != FedByTail || at < in.at {
 		at = in.at
 	}
@@ -15,11 +33,6 @@ func (in *Inbox) Watermark(at int64) (position int64) {
 	if in.notice != nil {
 		at = min(at, in.notice.hold)
 	}
-	if lowest, ok := m.ledger.lowest(in); ok && lowest-1 < at {
-		at = lowest - 1
-	}
-	passed, _ := in.findAhead(at + 1)
-	in.ahead = in.ahead[passed:]
 	return at
 }
 

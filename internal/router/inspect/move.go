@@ -90,7 +90,6 @@ func (x *Inspector) Replay(ctx context.Context, a address.Address, lease presenc
 	if err != nil {
 		return err
 	}
-	from = min(from, uint64(stored.from))
 	from = max(from, 1) // position 0 holds a barrier record
 	c := store.Commit{Identity: key, Address: key, Position: from - 1, Epoch: lease.Epoch, Log: log}
 	if kept := x.partitionOf(key).Keeper; kept != nil {
@@ -100,6 +99,7 @@ func (x *Inspector) Replay(ctx context.Context, a address.Address, lease presenc
 	if err := x.o.Store.ReplayPosition(ctx, c, a.Workspace()); err != nil {
 		return err
 	}
+	c.Position = min(c.Position, uint64(max(stored.from-1, 0)))
 	return x.o.Store.Commit(ctx, []store.Commit{c}) // creates a missing row
 }
 
@@ -124,7 +124,14 @@ func (x *Inspector) fence(ctx context.Context, a address.Address, lease presence
 		return ErrNoBacklog
 	}
 	key := a.String()
-	if err := x.o.Store.BeginSession(ctx, store.Session{Identity: key, Address: key, Workspace: a.Workspace(), Epoch: lease.Epoch}); err != nil {
+	session := store.Session{Identity: key, Address: key, Workspace: a.Workspace(), Epoch: lease.Epoch}
+	if address.IsEvent(key) { // an operator's position does not mean that an engine waits
+		err := x.o.Store.KeepUnread(ctx, session)
+		if err != nil {
+			return fmt.Errorf("begin a session on %s: %w", key, err)
+		}
+	}
+	if err := x.o.Store.BeginSession(ctx, session); err != nil {
 		return fmt.Errorf("begin a session on %s: %w", key, err)
 	}
 	if lease.Lost() {

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"math"
 	"strings"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl/limits/usage"
 	"github.com/aether-gateway/gateway/internal/router/backlog"
@@ -22,6 +23,7 @@ const maxWatched = 1 << 14
 // count has the unfinished bytes of each workspace before a cut (rule U5). It does not change once it is published.
 type count struct {
 	cut      usage.Cut
+	began    time.Time
 	accounts map[string]*account
 	watched  int
 }
@@ -77,7 +79,7 @@ func (k *Keeper) countUpTo(ctx context.Context, cut usage.Cut, logs []store.LogR
 	if err != nil {
 		return nil, err
 	}
-	c, measured := &count{cut: cut, accounts: map[string]*account{}}, map[place]backlog.Sized{}
+	c, measured := &count{cut: cut, began: k.o.Now(), accounts: map[string]*account{}}, map[place]backlog.Sized{}
 	for _, p := range k.parts {
 		counted := positionSet{}
 		err := p.countOutstanding(ctx, c, logs[p.id], open, counted, measured)
@@ -112,7 +114,7 @@ func (p *Partition) countOutstanding(ctx context.Context, c *count, log store.Lo
 			m.Copied = true // the fetch has found it in the log or as a copy, so only its age can end it
 		}
 		measured[key] = m
-		if at.waits(o.consumer, &m) && at.exists(&m.Message) && counted.add(m.Position) {
+		if at.charges(o.consumer, &m) && counted.add(m.Position) {
 			a := c.account(m.Workspace)
 			a.bytes, a.volatile = a.bytes+int64(m.Bytes), true
 		}
@@ -149,7 +151,7 @@ type listCounter struct {
 }
 
 func (lc *listCounter) counts(l *list, m *backlog.Sized) bool {
-	return m.Position <= lc.last && lc.at.exists(&m.Message) && lc.at.waits(l.consumer, m)
+	return m.Position <= lc.last && lc.at.charges(l.consumer, m)
 }
 
 // add takes the groups of [Partition.eachGroup], in their order.

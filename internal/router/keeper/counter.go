@@ -20,6 +20,8 @@ const (
 	checkInterval = 5 * time.Second
 	// After a count, the counter rests for restFactor times its duration, but at most for maxRest.
 	restFactor, maxRest = 4, 15 * time.Second
+	// pruneMargin covers the duration of a pruning, and the skew between the clocks of gateways.
+	pruneMargin = 10 * time.Second
 	// reportWait is how long a report waits for a count.
 	reportWait = 1500 * time.Millisecond
 )
@@ -192,8 +194,8 @@ func (k *Keeper) needsCount(ctx context.Context) (bool, error) {
 	return false, nil
 }
 
-// hasChanged reports whether a message of an account may have been finished since the count. A consumer finishes its
-// oldest message first, so it is enough to read the positions of the account's consumers.
+// hasChanged reports whether a message of an account may have been finished since the count. A consumer either finishes
+// its oldest message first, which moves its position, or prunes the later ones from the index.
 func (k *Keeper) hasChanged(ctx context.Context, a *account) (bool, error) {
 	if a.volatile || k.o.Now().UnixMilli() > a.expiresMS {
 		return true, nil
@@ -203,6 +205,10 @@ func (k *Keeper) hasChanged(ctx context.Context, a *account) (bool, error) {
 		byPartition[w.partition] = append(byPartition[w.partition], key)
 	}
 	for partition, keys := range byPartition {
+		pruned, err := k.o.Store.PrunedSince(ctx, keys, k.counter.last.Load().began.Add(-pruneMargin))
+		if pruned || err != nil {
+			return pruned, err
+		}
 		consumed, err := k.o.Store.Consumed(ctx, partition, keys)
 		if err != nil {
 			return false, err
@@ -210,7 +216,7 @@ func (k *Keeper) hasChanged(ctx context.Context, a *account) (bool, error) {
 		at := k.parts[partition].now()
 		for _, key := range keys {
 			m := a.oldest[key].message
-			if !at.exists(&m.Message) || !at.waits(consumerOf(key, consumed), &m) {
+			if !at.charges(consumerOf(key, consumed), &m) {
 				return true, nil
 			}
 		}

@@ -8,7 +8,8 @@
 //
 //  1. Stored. At a growth of 100 MB, a client sends a message to an agent that is offline. The agent's address is the
 //     message's *consumer*. The backlog index lists the message's position in a *segment*, which is a row in the store.
-//     The message is *unfinished* until the consumer's stored position has passed it.
+//     The message is *unfinished* until the consumer's stored position has passed it, or the consumer has *pruned* it
+//     from the segment because an older, open message holds that position back.
 //  2. Noted. At 250 MB, a quarter of the limit, the keeper writes the end of the log into the partition's *copy mark*,
 //     another row in the store. It copies nothing up to there yet, because most receivers finish their messages soon.
 //  3. Due. At 500 MB, a quarter later, the messages up to the noted position are *due*. The keeper runs a *round*: it

@@ -31,6 +31,7 @@ type Workspaces interface {
 	Deleted(name []byte, generation uint32) bool
 	Erased(v *envelope.View) bool
 	ErasedSince(user string, t time.Time) bool
+	Removed(user, workspace string) bool
 }
 
 // Settings are the options that come from outside the router.

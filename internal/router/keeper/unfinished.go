@@ -72,6 +72,12 @@ func (at moment) waits(c *consumer, m *backlog.Sized) bool {
 	return !erased && (owner == "" || !at.k.o.Workspaces.Deleted([]byte(owner), m.Era))
 }
 
+// charges reports whether an unfinished message counts against the quota. One to a removed member does not, because
+// her windows skip it. It keeps its copy, because she gets it if she is added again before the window connects.
+func (at moment) charges(c *consumer, m *backlog.Sized) bool {
+	return at.exists(&m.Message) && at.waits(c, m) && (c.user == "" || !at.k.o.Workspaces.Removed(c.user, m.Workspace))
+}
+
 // aged reports whether a message is older than the retention.
 func (at moment) aged(m *backlog.Message) bool {
 	return at.k.o.MaxAge > 0 && m.TimeMS < at.nowMS-at.k.o.MaxAge.Milliseconds()

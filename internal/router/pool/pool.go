@@ -44,6 +44,7 @@ type Pool struct {
 	stale     atomic.Bool  // the stored state may have changed
 	woken     atomic.Bool  // something has happened since the last round
 	rewinds   atomic.Int32 // posted and not yet applied
+	passed    atomic.Int64 // see [Pool.Pass]
 
 	mu     sync.Mutex // a leaf: mailboxes post with their lock held
 	events []event    // at most one for each job and two for each worker
@@ -103,6 +104,10 @@ func (p *Pool) Offer(v *envelope.View, position uint64) bool {
 	}
 	return admitted
 }
+
+// Pass reports a job that the reader has skipped. One of the next rounds raises the floor over it, even if nothing
+// else changes, because the job counts against the storage quota until then.
+func (p *Pool) Pass(position int64) { p.passed.Store(position) }
 
 // senderOf returns the hash of a job's sender, which is never 0.
 func senderOf(v *envelope.View) uint32 { return max(crc32.ChecksumIEEE(v.Source), 1) }

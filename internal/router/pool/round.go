@@ -300,7 +300,8 @@ func (r *round) claimQueued() error {
 	}
 	// A job that this gateway dropped may still be in the queue of another.
 	dropsAlone := !p.settings.DropNewest || p.elsewhere.Load() == 0
-	writes := p.changes.any() || state.Floor != r.before.Floor || r.now.UnixMilli()-state.WrittenMS > floorAge.Milliseconds()
+	outdated := state.Floor < p.passed.Load() || r.now.UnixMilli()-state.WrittenMS > floorAge.Milliseconds()
+	writes := p.changes.any() || state.Floor != r.before.Floor || outdated
 	if r.consumed == len(queued) && dropsAlone && writes {
 		state.Floor = max(state.Floor, offered)
 	}

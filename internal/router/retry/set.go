@@ -131,6 +131,19 @@ func (s *Set) RowsFor(position uint64) (rows []store.Retry) {
 	return rows
 }
 
+// Pending returns the positions of the retries, without the results of [Done].
+func (s *Set) Pending() map[uint64]bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	pending := map[uint64]bool{}
+	for at, r := range s.rows {
+		if _, done := AsDone(&r); !done {
+			pending[at] = true
+		}
+	}
+	return pending
+}
+
 // Removed returns the positions of the removed retries that the store may still have.
 func (s *Set) Removed() []uint64 {
 	s.mu.Lock()
