@@ -165,7 +165,7 @@ func TestAckOfTheOldestMessageAndExpiryOfAnyReturnRoom(t *testing.T) {
 		w.want("the figure after the ack", g.figure(), quota/2+500)
 		pass(time.Minute - checkInterval)
 		calls := w.callsDuring(func() { g.figure() })
-		w.want("the calls for a backlog that has not changed", calls, []string{"Consumed"})
+		w.want("the calls for a backlog that has not changed", calls, []string{"PrunedSince", "Consumed"})
 		pass(checkInterval)
 		w.want("the figure after the expiry", g.figure(), quota/2)
 	})

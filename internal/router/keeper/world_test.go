@@ -69,6 +69,7 @@ type world struct {
 	online    map[string]bool
 	deleted   map[string]bool      // workspaces whose generation 0 is deleted
 	erased    map[string]time.Time // by user
+	removed   map[string]bool      // workspaces that have removed the user of the window
 	// damaged entries end the connection of their reader, and garbled ones have lost their envelopes.
 	damaged, garbled map[uint64]bool
 }
