@@ -226,12 +226,20 @@ func newBroker(settings ...string) (*Broker, error) {
 	}
 }
 
+// rabbitMQVariable names the script rabbitmq-server of another installation than the machine's. The Erlang of that
+// installation must come first on the PATH.
+const rabbitMQVariable = "AETHER_TEST_RABBITMQ"
+
 func findRabbitMQ() (script, epmd string, err error) {
-	for _, pattern := range []string{
+	patterns := []string{
 		"/usr/lib/rabbitmq/bin/rabbitmq-server", // Debian
 		"/usr/lib/rabbitmq/lib/*/sbin/rabbitmq-server",
 		"/opt/rabbitmq/sbin/rabbitmq-server",
-	} {
+	}
+	if chosen := os.Getenv(rabbitMQVariable); chosen != "" {
+		patterns = []string{chosen}
+	}
+	for _, pattern := range patterns {
 		if found, _ := filepath.Glob(pattern); len(found) > 0 {
 			script = found[len(found)-1]
 			break
