@@ -21,6 +21,7 @@
 //     matching reply to a lane outside the window; after a reconnect, a goroutine searches the log instead.
 //   - catchup: reading the caches, the log and the copies for sessions that are behind.
 //   - pool: the log as package pool sees it.
+//   - upkeep: the periodic jobs, the expiry of rows, and the padding that lets a quiet stream expire.
 //   - recovery: a log that was recreated, lost its end, or has another placement.
 //   - deadletter, launch, keeper and inspector: the hooks for dead letters, launches, unfinished messages and operator queries.
 //
@@ -39,7 +40,8 @@
 //
 // Comments cite these by number, as in "delivery rule C3". A barrier record is one that a gateway writes and reads
 // back to find the end of the log. The mark is the position up to which the store has a partition's backlog index.
-//   - P1: Each process publishes under a producer name that was never used before.
+//   - P1: Each process publishes under a producer name that was never used before. Only the padding of
+//     streams shares one name, so that the broker discards a second one.
 //   - P2: One goroutine numbers and sends entries. After a break it resends all unconfirmed entries, in order.
 //   - P3: A gateway recognises its own envelopes by origin and sequence number.
 //   - P4: A send is stored, not stored, or unknown. The sends in flight behind a failed one fail too.

@@ -83,12 +83,13 @@ func (p *partition) onEntry(e streams.Entry) {
 	}
 	p.overtaken = false
 	it := streams.Open(e.Data)
-	malformed := 0
+	malformed, padding := 0, false
 	for it.Next() {
 		if p.tailView.Parse(it.Bytes()) != nil {
 			malformed++
 			continue
 		}
+		padding = p.tailView.Kind == envelope.Marker && len(p.tailView.Payload) > 0
 		p.dispatch(&p.tailView, int64(streams.At(e.Offset, it.Index())))
 	}
 	malformed += it.Skipped()
@@ -98,7 +99,11 @@ func (p *partition) onEntry(e streams.Entry) {
 		p.soundAt = p.tailAt
 		p.satisfy(&p.tailUp)
 	}
-	p.cache.Add(e)
+	if padding {
+		p.cache.AddPadding(e)
+	} else {
+		p.cache.Add(e)
+	}
 	p.offline.Grow(len(e.Data))
 	damaged := it.Damaged() || malformed > 0
 	p.contents.Damaged = damaged

@@ -15,6 +15,8 @@ const (
 	upkeepInterval = time.Minute
 	// touchInterval is how often it refreshes the rows of its sessions and removes old rows.
 	touchInterval = time.Hour
+	// expireTimeout bounds one removal of old rows.
+	expireTimeout = 5 * time.Minute
 	// clockSkew is how far the clocks of gateways may differ.
 	clockSkew = 2 * time.Second
 )
@@ -47,6 +49,7 @@ func (r *Router) jobs() []maintenance.Job {
 	if r.keeper != nil {
 		jobs = append(jobs, r.keeper.Jobs()...)
 	}
+	jobs = append(jobs, r.paddingJobs()...)
 	return append(jobs, r.dead.Jobs()...)
 }
 
@@ -88,35 +91,34 @@ func (r *Router) touch(ctx context.Context) error {
 }
 
 // expire removes the backlogs, sessions and positions that are older than every entry in the log.
-// The retention age alone is not enough: the broker removes only whole segments, and may keep an
-// open one indefinitely.
+// The retention age alone is not enough: the broker removes only closed segments, so an entry can
+// stay for twice that age, or longer if its stream cannot be padded.
 func (r *Router) expire(ctx context.Context) error {
 	if r.opts.Retention <= 0 {
 		return nil
 	}
+	ctx, cancel := context.WithTimeout(ctx, expireTimeout)
+	defer cancel()
 	before := r.now().Add(-r.opts.Retention)
 	for _, p := range r.parts {
-		bounded, cancel := context.WithTimeout(ctx, readerIdle)
-		e, err := r.opts.Driver.First(bounded, p.id)
-		cancel()
+		oldest, err := r.oldestTime(ctx, p.id)
+		if err == nil {
+			err = p.recordLosses(ctx)
+		}
 		if err != nil {
 			return err
 		}
-		if stamp := history.OldestTimestamp(e); e.Data != nil && time.UnixMilli(stamp).Before(before) {
-			before = time.UnixMilli(stamp)
-		}
+		before = earlier(before, oldest)
 	}
 	// A running session's row is as old as the last touch, or the one before if that failed.
 	before = before.Add(-2*touchInterval - clockSkew)
-	bounded, cancel := context.WithTimeout(ctx, upkeepInterval)
-	defer cancel()
 	var total int64
 	removals := []func(context.Context, time.Time) (int64, error){
 		r.store.ExpireBacklogs, r.store.ExpireSessions, r.store.ExpirePositions, r.store.ExpireRetries, r.store.ExpirePools,
-		r.workspaces.Expire,
+		r.expireWorkspaces,
 	}
 	for _, remove := range removals {
-		n, err := remove(bounded, before)
+		n, err := remove(ctx, before)
 		total += n
 		if err != nil {
 			return err
@@ -126,4 +128,47 @@ func (r *Router) expire(ctx context.Context) error {
 		r.log.Info("removed rows older than the log's retention", "rows", total, "before", before)
 	}
 	return nil
+}
+
+// recordLosses reports the unread messages that retention has just removed, while their rows still exist.
+func (p *partition) recordLosses(ctx context.Context) error {
+	if p.keeper == nil {
+		return nil
+	}
+	_, err := p.history.FindFirst(ctx)
+	if err != nil {
+		return err
+	}
+	return p.keeper.RecordLosses(ctx)
+}
+
+// expireWorkspaces removes the records of deleted workspaces. A record hides the workspace's dead letters, so it must
+// outlast those too.
+func (r *Router) expireWorkspaces(ctx context.Context, before time.Time) (int64, error) {
+	if deadLetters := len(r.parts); deadLetters < r.opts.Driver.Partitions() {
+		oldest, err := r.oldestTime(ctx, deadLetters)
+		if err != nil {
+			return 0, err
+		}
+		before = earlier(before, oldest.Add(-touchInterval))
+	}
+	return r.workspaces.Expire(ctx, before)
+}
+
+// oldestTime returns the time of a stream's first entry, or the present if the stream is empty.
+func (r *Router) oldestTime(ctx context.Context, stream int) (time.Time, error) {
+	ctx, cancel := context.WithTimeout(ctx, readerIdle)
+	defer cancel()
+	e, err := r.opts.Driver.First(ctx, stream)
+	if e.Data == nil {
+		return r.now(), err
+	}
+	return time.UnixMilli(history.OldestTimestamp(e)), err
+}
+
+func earlier(a, b time.Time) time.Time {
+	if b.Before(a) {
+		return b
+	}
+	return a
 }

@@ -75,9 +75,14 @@ func TestEventsOfAnOldGenerationAreNotDelivered(t *testing.T) {
 
 func openStore(t *testing.T) *sqlite.Store {
 	t.Helper()
+	return openStoreWith(t, sqlite.Options{})
+}
+
+func openStoreWith(t *testing.T, o sqlite.Options) *sqlite.Store {
+	t.Helper()
 	file := sqlitetest.Open(t, filepath.Join(t.TempDir(), "gateway.db"))
 	t.Cleanup(func() { _ = file.Close() })
-	s, err := sqlite.Open(context.Background(), file, sqlite.Options{})
+	s, err := sqlite.Open(context.Background(), file, o)
 	if err != nil {
 		t.Fatal(err)
 	}

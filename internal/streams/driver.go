@@ -109,6 +109,14 @@ type Guarded interface {
 	Guard(keepFrom func(partition int) (offset uint64))
 }
 
+// Segmented is implemented by a [Driver] whose server removes only whole segments of a partition, and closes a segment
+// only when that is full.
+type Segmented interface {
+	// SegmentBytes returns the size of a full segment. known is false if the partition has another retention or segment
+	// size than the driver was given. It does no I/O.
+	SegmentBytes(partition int) (bytes int64, known bool)
+}
+
 // Picker receives an entry from [Driver.Pick], and returns the offset of the next one to read.
 type Picker func(Entry) (next uint64, more bool)
 

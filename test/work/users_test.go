@@ -197,7 +197,7 @@ func exportAndErase(t *testing.T, d *deployment, files string) {
 	everywhere := []string{"call_failures", "call_journal", "call_state", "call_steps", "conversations", "task_events", "tasks", fileStore}
 	d.wantStored(files, "MARKa", append(everywhere, "files", "kv")...)
 
-	messagesUntil := map[string]string{dev: "about 2", cluster: ".*no time limit on a quiet stream"}[d.kind]
+	messagesUntil := map[string]string{dev: "about 2", cluster: ".*within twice streams.retention.max_age"}[d.kind]
 	messages := regexp.MustCompile("broker's log, undeliverable +" + messagesUntil)
 	if out := d.cli("users", "erase", annID, "--yes"); !strings.Contains(out, "calls: 5, files: 3, keys: 1, memberships: 1") || !messages.MatchString(out) {
 		t.Errorf("erase prints:\n%s", out)

@@ -244,8 +244,8 @@ func (s *Service) remaining(ctx context.Context, p person, keep store.Retention,
 	list := []*adminv1.RemainingData{retained("audit records that name the user", keep.Audit), retained("daily usage totals, without the user's name", usageRetention)}
 	if !p.endUser {
 		messages := retained("bytes of the user's messages in the broker's log, undeliverable", s.o.LogRetention)
-		if s.o.LogSegments {
-			messages.UntilMs, messages.Until = 0, "the broker's retention removes their segment; no time limit on a quiet stream"
+		if s.o.LogSegments && s.o.LogRetention > 0 {
+			messages.UntilMs, messages.Until = 0, "the broker removes their segment, normally within twice streams.retention.max_age and two hours"
 		}
 		list = append(list, messages,
 			retained("revoked API keys and grants", trust.KeepKeys), retained("the user id in the revocation, ended memberships, positions and rules", 0),

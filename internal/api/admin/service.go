@@ -88,7 +88,7 @@ type Options struct {
 	Store store.Store
 	Files *file.Service
 	// LogRetention is how long the log keeps messages; 0 is no limit. LogSegments reports that the log
-	// removes only whole, closed segments, so that a message can stay for any time beyond that.
+	// removes only whole, closed segments, so that a message can stay longer.
 	LogRetention time.Duration
 	LogSegments  bool
 	// DatabaseCopies lists the files with copies of the store, which an erasure does not reach. It may be nil.

@@ -162,6 +162,12 @@ func (q *Queue) remove(ctx context.Context, s span) error {
 	}
 }
 
+// End writes a barrier record and returns its position.
+func (q *Queue) End(ctx context.Context) (int64, error) {
+	end, err := q.findEnd(ctx)
+	return int64(end.position), err
+}
+
 // findEnd writes a barrier record and returns it (delivery rule M1).
 func (q *Queue) findEnd(ctx context.Context) (end stamp, err error) {
 	ctx, cancel := context.WithCancelCause(ctx)

@@ -1,6 +1,7 @@
 package history
 
 import (
+	"bytes"
 	"slices"
 	"sort"
 	"time"
@@ -26,17 +27,32 @@ type Cache struct {
 
 	entries   []streams.Entry
 	summaries []*LazySummary // by entry; nil until its first read
-	bytes     int
-	floor     int64 // the cache has everything after this position, unless it is empty
+	sizes     []int          // by entry; 0 for one that shares the data of an earlier one
+	bytes     int            // their sum
+	padding   []byte         // the data of the last entry of a padding
+	floor     int64          // the cache has everything after this position, unless it is empty
 }
 
 // Add appends the tail's next entry.
-func (c *Cache) Add(e streams.Entry) {
+func (c *Cache) Add(e streams.Entry) { c.add(e, len(e.Data)) }
+
+// AddPadding is [Cache.Add] for an entry that only fills a segment. The entries of one padding are equal, so they share
+// their memory, and evict no messages.
+func (c *Cache) AddPadding(e streams.Entry) {
+	size := len(e.Data)
+	if bytes.Equal(e.Data, c.padding) {
+		e.Data, size = c.padding, 0
+	}
+	c.padding = e.Data
+	c.add(e, size)
+}
+
+func (c *Cache) add(e streams.Entry, size int) {
 	if len(c.entries) == 0 {
 		c.floor = int64(streams.At(e.Offset, 0)) - 1
 	}
-	c.entries, c.summaries = append(c.entries, e), append(c.summaries, nil)
-	c.bytes += len(e.Data)
+	c.entries, c.summaries, c.sizes = append(c.entries, e), append(c.summaries, nil), append(c.sizes, size)
+	c.bytes += size
 	for c.bytes > c.Limit && len(c.entries) > 1 {
 		c.evictOldest()
 	}
@@ -52,20 +68,20 @@ func (c *Cache) expire(below int64, t time.Time) {
 }
 
 func (c *Cache) evictOldest() {
-	c.bytes -= len(c.entries[0].Data)
+	c.bytes -= c.sizes[0]
 	c.floor = max(c.floor, EndOf(c.entries[0].Offset))
 	c.entries[0], c.summaries[0] = streams.Entry{}, nil
-	c.entries, c.summaries = c.entries[1:], c.summaries[1:]
+	c.entries, c.summaries, c.sizes = c.entries[1:], c.summaries[1:], c.sizes[1:]
 }
 
 // Truncate keeps the oldest n entries.
 func (c *Cache) Truncate(n int) {
-	for _, e := range c.entries[n:] {
-		c.bytes -= len(e.Data)
+	for _, size := range c.sizes[n:] {
+		c.bytes -= size
 	}
 	clear(c.entries[n:])
 	clear(c.summaries[n:])
-	c.entries, c.summaries = c.entries[:n], c.summaries[:n]
+	c.entries, c.summaries, c.sizes = c.entries[:n], c.summaries[:n], c.sizes[:n]
 }
 
 // Entries returns the entries, oldest first. The slice is valid until the cache changes.

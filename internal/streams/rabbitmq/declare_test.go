@@ -14,6 +14,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // declaredAs tells whether the broker holds the stream with these arguments:
@@ -82,7 +83,9 @@ func TestExistingStreamIsKept(t *testing.T) {
 
 	same := new(lockedBuffer)
 	o.Logger = slog.New(slog.NewTextHandler(same, nil))
-	openDriver(t, o)
+	if size, known := openDriver(t, o).SegmentBytes(0); size != 16<<20 || !known {
+		t.Errorf("with the same options, the segment has %d bytes; known: %v", size, known)
+	}
 	if strings.Contains(same.String(), "WARN") || strings.Contains(same.String(), "ERROR") {
 		t.Errorf("opened with the same options: %s", same)
 	}
@@ -96,6 +99,58 @@ func TestExistingStreamIsKept(t *testing.T) {
 	}
 	_, entries := openConsumer(t, d, streams.First())
 	entries.wait(t, 3)
+}
+
+func TestSegmentsOfAStreamThatWasDeclaredOtherwiseAreUnknown(t *testing.T) {
+	t.Parallel()
+	declared := shared(t).opts
+	for name, change := range map[string]func(*Options){
+		"age":     func(o *Options) { o.MaxAge *= 2 },
+		"size":    func(o *Options) { o.MaxBytes *= 2 },
+		"segment": func(o *Options) { o.SegmentBytes *= 2 },
+	} {
+		for _, byPolicy := range []bool{false, true} {
+			o := declared
+			o.RetentionByPolicy = byPolicy
+			change(&o)
+			if _, known := openDriver(t, o).SegmentBytes(0); known != byPolicy {
+				t.Errorf("with another %s and RetentionByPolicy %v, the segments are known: %v", name, byPolicy, known)
+			}
+		}
+	}
+}
+
+// The padding of streams relies on this: two open producers share the ids of their name, and the broker remembers the
+// last one after retention has removed its entry.
+func TestProducersShareTheLastIDOfTheirName(t *testing.T) {
+	t.Parallel()
+	const segment, id = 10_000, 1 << 55
+	d := openDriver(t, Options{URLs: []string{testservices.RabbitMQ(t).URL()}, Streams: newStreams(1), MaxBytes: 3 * segment, SegmentBytes: segment})
+	first, firstConfirms := openProducer(t, d, "shared")
+	second, secondConfirms := openProducer(t, d, "shared")
+	send(t, first, id, "first")
+	firstConfirms.wait(t, 1)
+	send(t, second, id, "duplicate")
+	send(t, second, id+1, "second")
+	secondConfirms.wait(t, 2)
+	_, entries := openConsumer(t, d, streams.First())
+	stored := entries.wait(t, 2)
+	if got := strings.Join(data(stored), " "); got != "first second" {
+		t.Errorf("the stream holds %q", got)
+	}
+
+	filler, confirms := openProducer(t, d, "filler")
+	sent := 0
+	testwait.Eventually(t, "the removal of the entries", func() bool {
+		sent++
+		send(t, filler, uint64(sent), strings.Repeat("x", segment))
+		confirms.wait(t, sent)
+		oldest, err := d.First(testContext(t), 0)
+		return err == nil && oldest.Offset > stored[1].Offset
+	})
+	if later, _ := openProducer(t, d, "shared"); later.LastID() != id+1 {
+		t.Errorf("the last id is %d, want %d", later.LastID(), id+1)
+	}
 }
 
 // Retention removes whole segments from the front: reading from what is gone

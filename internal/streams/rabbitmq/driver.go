@@ -49,7 +49,8 @@ type Options struct {
 	MaxAge       time.Duration
 	MaxBytes     int64
 	SegmentBytes int64
-	// RetentionByPolicy suppresses the error that Open logs for streams that were declared otherwise.
+	// RetentionByPolicy asserts that streams which were declared otherwise have this retention now. Open then
+	// logs no error for them.
 	RetentionByPolicy bool
 
 	// TLS is used with rabbitmq-stream+tls; nil trusts the system's roots. The
@@ -95,8 +96,9 @@ type Driver struct {
 }
 
 var (
-	_ streams.Driver  = (*Driver)(nil)
-	_ streams.Limited = (*Driver)(nil)
+	_ streams.Driver    = (*Driver)(nil)
+	_ streams.Limited   = (*Driver)(nil)
+	_ streams.Segmented = (*Driver)(nil)
 )
 
 // Open connects to the broker and declares the missing streams. It retries until ctx ends, except

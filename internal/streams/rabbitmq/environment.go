@@ -181,6 +181,7 @@ func (d *Driver) declareOn(ctx context.Context, env *environment) ([]endpoint, e
 		if err != nil {
 			return nil, err
 		}
+		p.declaredOtherwise.Store(other)
 		if other {
 			others = append(others, p.name)
 		}

@@ -1,6 +1,9 @@
 package rabbitmq
 
-import "sync"
+import (
+	"sync"
+	"sync/atomic"
+)
 
 // partition is one stream. It is safe for concurrent use.
 //
@@ -10,6 +13,8 @@ import "sync"
 // generation are ignored.
 type partition struct {
 	name string
+	// declaredOtherwise reports that Open has found the stream with another retention or segment size.
+	declaredOtherwise atomic.Bool
 
 	mu         sync.Mutex
 	consumers  int

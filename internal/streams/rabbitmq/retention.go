@@ -25,6 +25,12 @@ func (d *Driver) declareStream(env *environment, name string) (other bool, err e
 	return false, wrapError("declare stream "+name, env.endpoint.address(), err)
 }
 
+// SegmentBytes implements [streams.Segmented]. The stream protocol does not show a policy, so the driver relies on
+// [Options].RetentionByPolicy.
+func (d *Driver) SegmentBytes(n int) (bytes int64, known bool) {
+	return d.opts.SegmentBytes, d.opts.RetentionByPolicy || !d.parts[n].declaredOtherwise.Load()
+}
+
 // policyCommand returns the shell command that gives the streams the configured retention. The
 // stream protocol cannot change it.
 func (d *Driver) policyCommand() string { return d.policyCommandFor(fmt.Sprint(d.opts.MaxBytes)) }
