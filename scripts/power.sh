@@ -12,16 +12,7 @@ fail() {
 
 [ "$(id -u)" = 0 ] || fail "needs root, to mount a disk image"
 
-version=$(sed -n 's/^ *image: rabbitmq:.*:-\(.*\)}$/\1/p' docker-compose.yml)
-version=${RABBITMQ_TAG:-$version}
-rabbitmq=${XDG_CACHE_HOME:-$HOME/.cache}/aether-gateway/rabbitmq-$version
-if ! [ -e "$rabbitmq/.installed" ]; then
-	command -v micromamba >/dev/null || fail "needs micromamba, which fetches RabbitMQ from conda-forge"
-	echo "scripts/power.sh: installing RabbitMQ into $rabbitmq" >&2
-	rm -rf "$rabbitmq"
-	micromamba create --quiet --yes --prefix "$rabbitmq" --override-channels --channel conda-forge "rabbitmq-server=$version" >&2
-	touch "$rabbitmq/.installed"
-fi
+rabbitmq=$(scripts/rabbitmq-prefix.sh)
 
 # The tests have no network, so they could not download the gateway's modules.
 if [ -z "${AETHER_TEST_GATEWAY:-}" ]; then

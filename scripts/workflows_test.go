@@ -26,7 +26,7 @@ var installers = map[string]string{
 }
 
 // optional are the programs that a script looks for, and either installs or can do without.
-var optional = []string{"debootstrap", "sha256sum"}
+var optional = []string{"sha256sum"}
 
 type workflowStep struct {
 	Uses string `yaml:"uses"`
