@@ -11,15 +11,24 @@ import (
 // Streams returns the number of the log's streams, including that of the dead letters.
 func Streams(cfg *config.Config) int64 { return int64(gateway.Placement(cfg).Count()) + 1 }
 
-// LogSize returns the size of the log when all its streams are full, or 0 if they have no limit.
-func LogSize(cfg *config.Config) int64 { return Streams(cfg) * int64(cfg.Streams.Retention.MaxBytes) }
+// LogSize returns the size that the log can reach although no workspace is full, or 0 if the streams have no limit.
+// The disk must hold that size before the storage quota may ignore finished messages. Dead letters always count
+// against a quota, so their stream is included only if there is none.
+func LogSize(cfg *config.Config) int64 {
+	streams := Streams(cfg)
+	if cfg.Limits.StoredBytesPerWorkspace > 0 {
+		streams--
+	}
+	return streams * int64(cfg.Streams.Retention.MaxBytes)
+}
 
-// RoomForLog returns the size that the directory's log can reach before the disk is full. File must be open.
+// RoomForLog returns the size that the directory's messages can reach before the disk is full. The space that dead
+// letters take is not available for that. File must be open.
 func (d *DataDirectory) RoomForLog(ctx context.Context) (int64, error) {
 	free, err := freeSpace(d.Path)
 	if err != nil {
 		return 0, err
 	}
-	stored, err := embedded.StoredBytes(ctx, d.File)
-	return free + stored, err
+	all, deadLetters, err := embedded.StoredBytes(ctx, d.File)
+	return free + all - deadLetters, err
 }

@@ -63,11 +63,12 @@ search:
   enabled: true
 streams:
   retention:
-    # The log has %d streams of up to this size. Together they should take at most half of the disk.
+    # The log has %d streams of up to this size. Keep them to about an eighth of the disk together,
+    # because each backup and each upgrade copies them.
     max_bytes: %s
 limits:
-  # At this size a workspace gets no new calls. Keep it well below the size of the disk, and at most
-  # half of max_bytes, so that one workspace's dead letters cannot push out another's.
+  # At this size a workspace gets no new calls. Each workspace can store this much, so lower it if you
+  # have many. It is independent of max_bytes, so one workspace's dead letters can push out another's.
   stored_bytes_per_workspace: %s
 workspaces:
   # The first credential that names a workspace creates it.

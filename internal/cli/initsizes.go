@@ -12,13 +12,15 @@ import (
 )
 
 const (
-	// streamStep is the unit of a stream's size. It is eight of RabbitMQ's segments, so the size also suits a later move.
-	streamStep      = 128 << 20
-	maxInitialQuota = 32 << 30
-	// quotasPerStream keeps one workspace's dead letters from filling their stream.
-	quotasPerStream = 2
-	// logShare is the part of the free disk that the log gets, as a divisor. The store and the files need the rest.
-	logShare = 2
+	// databaseCopies is how often the disk must hold the database: once for itself, for each of two backups, and
+	// for the copy that a backup or an upgrade makes.
+	databaseCopies = 4
+	// The log and one workspace's quota each get this part of the disk, as a divisor, but at most maxShare.
+	diskShares = 2 * databaseCopies
+	maxShare   = 32 << 30
+	// sizeStep is the unit of both sizes, and the smallest stream. After a move, RabbitMQ needs a segment of this size.
+	sizeStep        = 16 << 20
+	minInitialQuota = 64 << 20
 )
 
 // initialSizes are the sizes that init writes.
@@ -29,12 +31,13 @@ type initialSizes struct {
 }
 
 func fitSizes(room, streams int64) initialSizes {
-	stream := room / logShare / streams / streamStep * streamStep
-	stream = min(max(stream, streamStep), quotasPerStream*maxInitialQuota)
-	return initialSizes{room: room, streams: streams, stream: config.Size(stream), quota: config.Size(stream / quotasPerStream)}
+	share := min(room/diskShares, maxShare)
+	stream := max(share/streams/sizeStep*sizeStep, sizeStep)
+	quota := max(share/sizeStep*sizeStep, minInitialQuota)
+	return initialSizes{room: room, streams: streams, stream: config.Size(stream), quota: config.Size(quota)}
 }
 
-// chooseSizes fits the sizes to the disk of a directory. It never shrinks the streams that the directory has.
+// chooseSizes fits the sizes to the disk of a directory. Streams that the directory has keep their size.
 func chooseSizes(ctx context.Context, cfg *config.Config, dir *app.DataDirectory) (initialSizes, error) {
 	room, err := dir.RoomForLog(ctx)
 	if err != nil {
@@ -46,18 +49,18 @@ func chooseSizes(ctx context.Context, cfg *config.Config, dir *app.DataDirectory
 		return sizes, nil
 	}
 	former, found, err := binding.ReadStreamSize(ctx, dir.File.Read())
-	if err == nil && !found {
-		former, err = embedded.StoredBytes(ctx, dir.File)
+	if err == nil && !found { // an early release has not recorded the size, so keep all that is stored
+		former, _, err = embedded.StoredBytes(ctx, dir.File)
+		former = max(former, int64(sizes.stream))
 	}
-	if unlimited := found && former == 0; unlimited || config.Size(former) > sizes.stream {
-		sizes.stream = config.Size(former)
-	}
+	sizes.stream = config.Size(former)
 	return sizes, err
 }
 
 func (s initialSizes) print(p *program) {
 	fmt.Fprintf(p.stdout, "The disk has room for %s, so each workspace gets a storage quota of %s.\n", byteSize(s.room), byteSize(int64(s.quota)))
-	if size := s.streams * int64(s.stream); size > s.room {
-		fmt.Fprintf(p.stderr, "gateway: warning: the disk cannot hold a full log of %s; make room, or lower streams.retention.max_bytes\n", byteSize(size))
+	if size := s.streams * int64(s.stream); size > s.room/databaseCopies {
+		fmt.Fprintf(p.stderr, "gateway: warning: the disk cannot hold a full log of %s and its backups, which need %d times that size together; "+
+			"make room, or lower streams.retention.max_bytes\n", byteSize(size), databaseCopies)
 	}
 }

@@ -62,7 +62,7 @@ func describeLogSize(cfg *config.Config, copies int64) (ofLog, ofCopies string) 
 		where = "on its disk"
 	}
 	return fmt.Sprintf("the log can grow to %s %s: %d streams of %s (streams.retention.max_bytes)",
-		byteSize(app.LogSize(cfg)), where, app.Streams(cfg), byteSize(stream)), ofCopies
+		byteSize(app.Streams(cfg)*stream), where, app.Streams(cfg), byteSize(stream)), ofCopies
 }
 
 // warnOfRetention prints the lost messages, and why finished ones count against the quota.

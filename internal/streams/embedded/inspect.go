@@ -9,14 +9,16 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// StoredBytes returns about the size of all entries in a file, which may be read-only or have no log.
-func StoredBytes(ctx context.Context, file *sqlitefile.File) (bytes int64, err error) {
+// StoredBytes returns about the size of all entries in a file, and of those in its last partition. The file may be
+// read-only or have no log.
+func StoredBytes(ctx context.Context, file *sqlitefile.File) (all, last int64, err error) {
 	var hasLog bool
 	err = file.Read().QueryRowContext(ctx, "select count(*) from sqlite_schema where name = 'log_partition'").Scan(&hasLog)
 	if err == nil && hasLog {
-		err = file.Read().QueryRowContext(ctx, "select coalesce(sum(bytes), 0) from log_partition").Scan(&bytes)
+		const query = "select sum(bytes), (select bytes from log_partition order by partition desc limit 1) from log_partition"
+		err = file.Read().QueryRowContext(ctx, query).Scan(&all, &last)
 	}
-	return bytes, err
+	return all, last, err
 }
 
 // ReadFirst returns the oldest entry of a partition, or the zero value if it has none. The file may be read-only.
