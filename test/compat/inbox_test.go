@@ -10,7 +10,10 @@ import (
 	"github.com/aether-gateway/gateway/test/inboxload"
 )
 
-// The unread messages of the newest release outlast an upgrade under load, a rollback, a second upgrade, a
+// lastReleaseWithoutCopies is 0.8.0. After an upgrade from it, the copying begins with the finalisation.
+var lastReleaseWithoutCopies = releases[7]
+
+// The unread messages of that release outlast an upgrade under load, a rollback, a second upgrade, a
 // finalisation with a stream that is 95% full, and two turnovers of that stream.
 func TestUnreadMessagesOutlastTheUpgrade(t *testing.T) {
 	testtier.OnlyLong(t, "TestTwoReleasesSideBySide and test/work.TestUnreadMessagesOutlastANeighboursTraffic")
@@ -22,7 +25,7 @@ func TestUnreadMessagesOutlastTheUpgrade(t *testing.T) {
 		// At the gentle rate, the last 5% of this small stream last for 13 s.
 		brisk, gentle = 2_000_000, 250_000
 	)
-	s, previous, next := newServers(t), try(newest().gateway()).or(t), testservices.Gateway(t)
+	s, previous, next := newServers(t), try(lastReleaseWithoutCopies.gateway()).or(t), testservices.Gateway(t)
 	gateways := make([]*testgateway.Gateway, 2)
 	for i := range gateways {
 		gateways[i] = prepareGateway(t, previous, append(s.env(), inboxload.Settings(stream, quota)...), "serve", "--migrate")
