@@ -28,8 +28,10 @@ const pruneInterval = 5 * time.Second
 // pruning is the state of an inbox's pruning.
 type pruning struct {
 	scheduled atomic.Bool
-	changes   atomic.Uint64  // the [delivery.Finished].Changes that are pruned
-	before    progressBeyond // at the last look; the subscription's saveQueue owns it
+	// changes and last are those of the [delivery.Finished] that was pruned last.
+	changes atomic.Uint64
+	last    atomic.Int64
+	before  progressBeyond // at the last look; the subscription's saveQueue owns it
 	// unlisted covers the pruned replies that the inbox has not been offered. This session still delivers them in their
 	// turn, because its client reports those that came too late for their requests. Under the partition's lock.
 	unlisted store.Range
@@ -56,8 +58,8 @@ func (in *inbox) finished() progressBeyond {
 
 // needsPruning reports false for events, because each of them is also listed for the other kind of engine.
 func (in *inbox) needsPruning(f *progressBeyond) bool {
-	changed := len(f.Answered) > 0 || f.Last > f.Watermark && f.Changes != in.pruning.changes.Load()
-	return changed && !address.IsEvent(in.Address)
+	changed := f.Changes != in.pruning.changes.Load() || f.Last > in.pruning.last.Load()
+	return (len(f.Answered) > 0 || f.Last > f.Watermark && changed) && !address.IsEvent(in.Address)
 }
 
 // schedulePruning watches the position until no finished message lies behind it. It does not block.
@@ -106,6 +108,7 @@ func (in *inbox) prune(ctx context.Context, f *progressBeyond) {
 	}
 	if err == nil {
 		in.pruning.changes.Store(f.Changes)
+		in.pruning.last.Store(f.Last)
 		in.ForgetAnswered(f.Answered)
 	} else if !errors.Is(err, store.ErrMarkMoved) {
 		in.p.r.log.Warn("removing finished messages from the backlog index failed, so they still count against the storage quota", "address", in.Address, "error", err)

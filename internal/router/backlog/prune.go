@@ -8,8 +8,8 @@ import (
 )
 
 // Prune removes an address's finished messages in a range from the index, and deletes their copies. It serves a
-// consumer whose position cannot pass them, and by names that consumer and its log. It leaves the messages up to the
-// end of a replayed range, because readers find those without the index.
+// consumer whose position cannot pass them, and by names that consumer and its log. It leaves the messages in a
+// replayed range, because readers find those without the index.
 func (x *Index) Prune(ctx context.Context, by store.Commit, r store.Range, finished func(Sized) bool) error {
 	if mark, _ := x.Mark(); mark.Position < r.Last {
 		err := x.Flush(ctx)
@@ -22,15 +22,15 @@ func (x *Index) Prune(ctx context.Context, by store.Commit, r store.Range, finis
 		if err != nil || len(stored.Segments) == 0 {
 			return err
 		}
-		if stored.Range != nil {
-			r.First = max(r.First, stored.Range.Last+1)
+		holds := func(r *store.Range, position int64) bool {
+			return r != nil && r.First <= position && position <= r.Last
 		}
 		var list []store.Pruning
 		for _, s := range stored.Segments {
 			messages, _ := Decode(s.Data, s.Sizes) // a malformed segment has none, and stays
 			p := store.Pruning{Stored: s}
 			rest := slices.DeleteFunc(messages, func(m Sized) bool {
-				if m.Position < r.First || m.Position > r.Last || !finished(m) {
+				if !holds(&r, m.Position) || holds(stored.Range, m.Position) || !finished(m) {
 					return false
 				}
 				if m.Copied {

@@ -95,6 +95,10 @@ func (x *Inspector) Replay(ctx context.Context, a address.Address, lease presenc
 	if kept := x.partitionOf(key).Keeper; kept != nil {
 		kept.PrepareReplay(ctx)
 		defer kept.Revive()
+		err := kept.BridgeReplays(ctx, log, key, int64(from))
+		if err != nil {
+			return err
+		}
 	}
 	if err := x.o.Store.ReplayPosition(ctx, c, a.Workspace()); err != nil {
 		return err

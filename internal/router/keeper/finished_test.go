@@ -56,3 +56,29 @@ func TestPrunedMessagesReturnTheirRoomAtTheNextCheck(t *testing.T) {
 		w.want("the messages that are flagged as copied", flagged, positionsOf(open, last))
 	})
 }
+
+func TestOnlyTheRemovedPartBetweenTwoReplaysIsListedAsEmpty(t *testing.T) {
+	inVirtualTime(t, func(w *world) {
+		g := w.start()
+		w.writeBarrier(0)
+		replayed, removed, kept, next := w.send(alice), w.send(alice), w.send(alice), w.send(alice)
+		w.removeUpTo(removed)
+		g.findFirst()
+		bridge := func() { w.must(g.Partition(0).BridgeReplays(w.t.Context(), w.logRef(), alice, next.position)) }
+		wantUnlisted := func(want ...store.Range) {
+			w.t.Helper()
+			holes, err := w.store.Unlisted(w.t.Context(), alice, store.Range{First: replayed.position, Last: next.position})
+			w.must(err)
+			w.want("the unlisted parts", holes, want)
+		}
+		w.consume(alice, replayed.position)
+		bridge()
+		wantUnlisted(store.Range{First: replayed.position, Last: next.position})
+
+		w.replay(alice, replayed)
+		for range 2 {
+			bridge()
+			wantUnlisted(store.Range{First: replayed.position, Last: replayed.position}, store.Range{First: kept.position, Last: next.position})
+		}
+	})
+}

@@ -146,21 +146,24 @@ func TestLateReplyBehindAFullWindowIsStillReported(t *testing.T) {
 	})
 }
 
+// replayRepliesOf lets a program make n requests, and replays the address from before them.
+func (s *turnover) replayRepliesOf(n int) {
+	entries := s.Log.Entries(0)
+	start := &adminv1.ReplayMailRequest_FromPosition{FromPosition: uint64(streams.At(entries[len(entries)-1].Offset, 0))}
+	r := s.startRequester(client.Options{})
+	r.ask(n, 10_000)
+	time.Sleep(roomReturns)
+	r.close()
+	_, err := s.operator().ReplayMail(s.t.Context(), &adminv1.ReplayMailRequest{Address: sleeper.Address(), Start: start})
+	check(s.t, err)
+}
+
 func TestReplayRestoresRepliesBehindAnOpenMessage(t *testing.T) {
 	inTurnover(t, nil, func(s *turnover) {
 		s.startResponder()
 		s.send(sleeper.Address(), 1, 10_000)
 		s.turn()
-		entries := s.Log.Entries(0)
-		lastBefore := entries[len(entries)-1].Offset
-		r := s.startRequester(client.Options{})
-		r.ask(3, 10_000)
-		time.Sleep(roomReturns)
-		r.close()
-		s.wantUsage(world.Workspace, 1)
-		start := &adminv1.ReplayMailRequest_FromPosition{FromPosition: uint64(streams.At(lastBefore, 0))}
-		_, err := s.operator().ReplayMail(s.t.Context(), &adminv1.ReplayMailRequest{Address: sleeper.Address(), Start: start})
-		check(s.t, err)
+		s.replayRepliesOf(3)
 		s.wantUsage(world.Workspace, 4)
 		s.wantFirstAttempts("0" + strings.Repeat(" reply", 3))
 	})
@@ -202,4 +205,35 @@ func TestRoomReturnsForMessagesThatFinishBehindAnOpenOne(t *testing.T) {
 			})
 		})
 	}
+}
+
+// A gap notice holds the position, and the pruning, until it has arrived.
+func TestErasedMessagesBehindAGapNoticeStopCounting(t *testing.T) {
+	inTurnover(t, nil, func(s *turnover) {
+		s.send(sleeper.Address(), 1, 10_000)
+		s.floodAndErase(sleeper.Address(), false)
+		since := time.Now()
+		s.send(sleeper.Address(), 1, 10)
+		time.Sleep(10 * tick)
+		s.Log.LoseSince(0, since)
+		time.Sleep(time.Minute)
+		s.floodAndErase(sleeper.Address(), false)
+		var gaps inbox[client.Gap]
+		s.startRequester(client.Options{OnNotice: notices(&gaps)})
+		time.Sleep(time.Minute)
+		wantEqual(s.t, "the gap notices", len(gaps.all()), 1)
+		s.wantUsage(world.Workspace, 1)
+	})
+}
+
+func TestSecondReplayBehindAnOpenMessageReportsNoGap(t *testing.T) {
+	inTurnover(t, nil, func(s *turnover) {
+		s.startResponder()
+		s.send(sleeper.Address(), 1, 10_000)
+		for range 2 {
+			s.turn()
+			s.replayRepliesOf(1)
+		}
+		s.wantFirstAttempts("0 reply reply")
+	})
 }
