@@ -2,12 +2,10 @@ package sim
 
 import (
 	"context"
-	"fmt"
 	"math/rand/v2"
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
-	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -23,8 +21,13 @@ type inboxActor struct {
 	forwarder *inbox
 	to        string
 	options   client.Options
-	steps     []inboxStep
-	random    *rand.Rand
+	from      *client.Client
+	// It takes random steps, and then last, which may be nil. The usage is checked after that, and before undo.
+	steps      []inboxStep
+	last, undo inboxStep
+	// stays is how its consumer is connected during that check.
+	stays  attendance
+	random *rand.Rand
 	// users counts the users that it has played. The last one is its consumer, if that is a user.
 	users     int
 	userSince time.Time
@@ -32,13 +35,22 @@ type inboxActor struct {
 
 type inboxStep func(*inboxActor)
 
+type attendance int
+
+const (
+	offline attendance = iota
+	// withoutHandler leaves every message open.
+	withoutHandler
+	withHandler
+)
+
 // introduce gives the consumer a stored position, unless it takes no steps.
 func (a *inboxActor) introduce() {
-	if len(a.steps) == 0 {
+	if len(a.steps) == 0 || a.inbox.unread || a.from == nil {
 		return
 	}
 	a.session(a.options, func(c *client.Client) {
-		a.send(a.sender)
+		a.send(a.from)
 		a.read(c, true)
 	})
 }
@@ -46,25 +58,33 @@ func (a *inboxActor) introduce() {
 // act sends more than it reads, until ctx ends.
 func (a *inboxActor) act(ctx context.Context) {
 	for world.Sleep(ctx, upTo(a.random, 8*time.Second)) {
-		for range 1 + a.random.IntN(2) {
-			a.send(a.sender)
+		for i := a.random.IntN(2); i < 2 && a.from != nil; i++ {
+			a.send(a.from)
 		}
 		if len(a.steps) > 0 && a.random.IntN(3) == 0 {
 			oneOf(a.random, a.steps...)(a)
 		}
 	}
+	if a.last != nil {
+		a.last(a)
+	}
 }
 
-// send repeats a new message until it has a final answer.
 func (a *inboxActor) send(from *client.Client) *letter {
 	m := a.ledger.write(a.random.IntN(200), a.inbox, a.forwarder)
+	a.post(from, m, client.WithSubject("letter.key"))
+	return m
+}
+
+// post repeats a message until it has a final answer.
+func (a *inboxActor) post(from *client.Client, m *letter, option client.SendOption) {
 	for {
-		_, err := from.Send(a.ctx, a.to, []byte(m.payload), client.WithMessageID(m.id), client.WithSubject("letter.key"))
+		_, err := from.Send(a.ctx, a.to, []byte(m.payload), client.WithMessageID(m.id), option)
 		if client.SafeToRetry(err) && from.Err() == nil && world.Sleep(a.ctx, resendPause) {
 			continue
 		}
 		a.ledger.answer(m, err)
-		return m
+		return
 	}
 }
 
@@ -84,7 +104,11 @@ func (a *inboxActor) session(o client.Options, use func(*client.Client)) {
 		a.countFault("client crash")
 		return
 	}
-	closing, stop := context.WithTimeout(a.ctx, closeLimit)
+	a.leave(c)
+}
+
+func (l *inboxes) leave(c *client.Client) {
+	closing, stop := context.WithTimeout(l.ctx, closeLimit)
 	defer stop()
 	_ = c.Close(closing) // the ledger allows for lost acks
 	time.Sleep(time.Second)
@@ -128,93 +152,43 @@ func (a *inboxActor) visit() {
 }
 
 // drain connects a consumer that acknowledges everything.
-func (a *inboxActor) drain() {
+func (a *inboxActor) drain() { a.connect(withHandler) }
+
+func (a *inboxActor) connect(how attendance) *client.Client {
 	o := a.observed(a.options)
-	o.Handler = func(_ context.Context, m *client.Message) error {
-		a.ledger.deliver(a.inbox, string(m.Payload), true)
-		return nil
-	}
-	a.w.Host(a.inbox.name).MustConnect(o, oneOf(a.random, a.w.Gateways...))
-}
-
-// operate makes an operator's request. One that fails may still have had its effect.
-func (a *inboxActor) operate(what string, request func(context.Context, adminv1.AdminClient) error) (o operation) {
-	ctx, cancel := context.WithTimeout(a.ctx, stepLimit)
-	defer cancel()
-	o.began = time.Now()
-	err := request(ctx, oneOf(a.random, a.operators...))
-	o.ended, o.succeeded = time.Now(), err == nil
-	a.trace.note("%s: one of the %s ends: %v", a.inbox.name, what, err)
-	if o.succeeded {
-		a.tally.add("inboxes: "+what, 1)
-	}
-	return o
-}
-
-func (a *inboxActor) purge() {
-	time.Sleep(spreadLimit)
-	a.ledger.purge(a.inbox, a.operate("purges", func(ctx context.Context, operator adminv1.AdminClient) error {
-		_, err := operator.SkipMail(ctx, &adminv1.SkipMailRequest{Address: a.to, Extent: &adminv1.SkipMailRequest_All{All: true}})
-		return err
-	}))
-}
-
-// replay rewinds the address by up to 60% of the log, which reaches below the position that is already copied.
-func (a *inboxActor) replay() {
-	from := a.ledger.positionBefore(a.random.IntN(inboxStream * 6 / 10))
-	a.trace.note("%s: replays from %d", a.inbox.name, from)
-	a.ledger.replay(a.inbox, from, a.operate("replays", func(ctx context.Context, operator adminv1.AdminClient) error {
-		_, err := operator.ReplayMail(ctx, &adminv1.ReplayMailRequest{Address: a.to, Start: &adminv1.ReplayMailRequest_FromPosition{FromPosition: from}})
-		return err
-	}))
-}
-
-func (a *inboxActor) user() string { return fmt.Sprint(a.inbox.name, a.users) }
-
-func (a *inboxActor) becomeNewUser() {
-	a.users++
-	a.options.Identity = client.User(a.user(), "tab")
-	a.to, a.userSince = a.options.Identity.Address(), time.Now()
-}
-
-// eraseUser repeats an erasure until it succeeds, and once more after any restore that could undo it.
-func (a *inboxActor) eraseUser(user string) (o operation) {
-	request := func(ctx context.Context, operator adminv1.AdminClient) error {
-		_, err := operator.EraseUser(ctx, &adminv1.EraseUserRequest{User: user})
-		return err
-	}
-	for (!o.succeeded || a.timeline.rolledBack(o.began, o.ended)) && world.Sleep(a.ctx, time.Second) {
-		o = a.operate("erasures", request)
-		for o.succeeded && a.restoreIsComing() {
-			time.Sleep(time.Second)
+	if how == withHandler {
+		o.Handler = func(_ context.Context, m *client.Message) error {
+			a.ledger.deliver(a.inbox, string(m.Payload), true)
+			return nil
 		}
 	}
-	time.Sleep(spreadLimit)
-	return o
+	return a.w.Host(a.inbox.name).MustConnect(o, oneOf(a.random, a.w.Gateways...))
 }
 
-func (a *inboxActor) restoreIsComing() bool {
-	_, coming := a.occupied.Load(faultKinds["restore"].uses)
-	return coming
+// ask is a run of a program that only makes requests. It leaves every other message open, which may fill its window.
+func (a *inboxActor) ask() {
+	a.session(a.options, func(c *client.Client) {
+		for range 1 + a.random.IntN(4) {
+			ctx, cancel := context.WithTimeout(a.ctx, stepLimit)
+			_, err := c.Request(ctx, a.responder().Address(), nil)
+			cancel()
+			if err == nil {
+				a.tally.add("inboxes: replies", 1)
+			}
+			world.Sleep(a.ctx, upTo(a.random, oneOf(a.random, time.Millisecond, 8*time.Second)))
+		}
+	})
 }
 
-// erase erases the consumer once its oldest messages have copies, and continues as another user.
-func (a *inboxActor) erase() {
-	if time.Since(a.userSince) < time.Minute {
-		return
-	}
-	a.ledger.purge(a.inbox, a.eraseUser(a.user()))
-	a.becomeNewUser()
-	a.introduce()
-}
+func (a *inboxActor) responder() client.Identity { return client.Agent("w", "responder", a.inbox.name) }
 
-// hearFromErasedUser has a user send a message, and erases that user before or after the message is copied.
-func (a *inboxActor) hearFromErasedUser() {
-	a.users++
-	var m *letter
-	a.session(client.Options{Identity: client.User(a.user(), "tab")}, func(c *client.Client) { m = a.send(c) })
-	if m != nil {
-		world.Sleep(a.work, upTo(a.random, time.Minute))
-		a.ledger.eraseSender(m, a.eraseUser(a.user()))
-	}
+// respond connects the agent that answers the actor's requests.
+func (a *inboxActor) respond() {
+	host := a.w.Host(a.inbox.name + "'s responder")
+	from := host.MustConnect(client.Options{Identity: client.Agent("w", "replier", a.inbox.name)})
+	host.MustConnect(client.Options{Identity: a.responder(), Handler: func(_ context.Context, request *client.Message) error {
+		correlation := map[string]string{client.CorrelationID: request.Metadata[client.CorrelationID]}
+		a.post(from, a.ledger.writeReply(a.inbox), client.WithMetadata(correlation))
+		return nil
+	}})
 }

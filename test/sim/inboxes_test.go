@@ -20,6 +20,10 @@ const (
 	floodBytes, floodPause  = 10 << 10, 500 * time.Millisecond
 	// roomLimit is the calm time within which a finished message stops counting against the quota.
 	roomLimit = 30 * time.Second
+	// noticeLimit is the time for which a gap notice holds the position of a receiver that acknowledges nothing.
+	noticeLimit = 25 * time.Second
+	// No receiver ever waits for a message of these workspaces, once their operators' commands have ended.
+	enginelessWorkspace, recreatedWorkspace = "engineless", "recreated"
 )
 
 var inboxSettings = map[string]string{
@@ -67,13 +71,49 @@ func (l *inboxes) prepare() {
 		})
 	}
 	acting.Wait()
-	time.Sleep(roomLimit)
-	l.ledger.checkUsage("before the faults", l.usage("w"), l.ledger.owed())
+	counted, charged := l.settle("before the faults")
+	l.ledger.checkUsage("before the faults", counted, func(c *claim) bool { return charged(c) && l.ledger.owes(c) })
+}
+
+// settle returns each gateway's count of the workspace w after the actors' last steps, and the claims that it may include.
+// Only a connected receiver finds the messages of an erased sender, and it must not have to leave for their room to return.
+func (l *inboxes) settle(when string) (counted []int64, charged func(*claim) bool) {
+	var connected []*client.Client
+	for _, a := range l.actors {
+		if a.stays != offline {
+			connected = append(connected, a.connect(a.stays))
+		}
+	}
+	if l.timeline.lostData(time.Time{}, time.Now()) {
+		time.Sleep(noticeLimit)
+	}
+	time.Sleep(roomLimit - 10*time.Second) // the first report comes 10 s later
+	counted, charged = l.usage("w"), l.ledger.charged()
+	l.wantNoUsage(when, enginelessWorkspace, recreatedWorkspace)
+	for _, c := range connected {
+		l.leave(c)
+	}
+	for _, a := range l.actors {
+		if a.undo != nil {
+			a.undo(a)
+		}
+	}
+	return counted, charged
+}
+
+func (l *inboxes) wantNoUsage(when string, workspaces ...string) {
+	for _, workspace := range workspaces {
+		for i, bytes := range l.usage(workspace) {
+			if bytes != 0 {
+				l.violate("a finished message takes no quota", "%s, gateway %d counts %d bytes in %s", when, i, bytes, workspace)
+			}
+		}
+	}
 }
 
 func (l *inboxes) addActors(route, trigger *inbox) {
 	add := func(name, to string, o client.Options, steps ...inboxStep) *inboxActor {
-		a := &inboxActor{inboxes: l, inbox: l.ledger.newInbox(name), to: to, options: o, steps: steps, random: l.dice(name)}
+		a := &inboxActor{inboxes: l, inbox: l.ledger.newInbox(name), to: to, options: o, from: l.sender, steps: steps, random: l.dice(name)}
 		l.actors = append(l.actors, a)
 		return a
 	}
@@ -81,17 +121,46 @@ func (l *inboxes) addActors(route, trigger *inbox) {
 		id := client.Agent("w", "inbox", name)
 		return add(name, id.Address(), client.Options{Identity: id}, steps...)
 	}
-	visit, purge, replay := (*inboxActor).visit, (*inboxActor).purge, (*inboxActor).replay
+	pool := func(name string, steps ...inboxStep) *inboxActor {
+		a := add(name, "tb::w::"+name, client.Options{Identity: client.Task("w", name), Durable: true}, steps...)
+		a.inbox.unordered = true
+		return a
+	}
+	visit, purge, skip, replay := (*inboxActor).visit, (*inboxActor).purge, (*inboxActor).skip, (*inboxActor).replay
+	ask, hearFromErasedUser := (*inboxActor).ask, (*inboxActor).hearFromErasedUser
 	agent("offline")
-	agent("slow", visit, visit, (*inboxActor).hearFromErasedUser)
-	agent("purged", visit, visit, visit, visit, purge)
-	agent("replayed", visit, purge, replay, replay)
+	agent("slow", visit, visit, hearFromErasedUser).stays = withoutHandler
+	agent("purged", visit, visit, visit, visit, purge, skip).last = skip
+	agent("replayed", visit, purge, replay, replay).last = replay
 	agent("routed", visit, purge).forwarder = route
-	add("pool", "tb::w::jobs", client.Options{Identity: client.Task("w", "jobs"), Durable: true}, visit).inbox.unordered = true
+	pool("jobs", visit)
+	deleted := pool("deleted", visit)
+	deleted.last, deleted.undo = (*inboxActor).deletePool, (*inboxActor).introduce // its worker makes it durable again
+	for _, a := range []*inboxActor{agent("flooded", hearFromErasedUser), pool("swamped", hearFromErasedUser)} {
+		a.last, a.stays = (*inboxActor).endWithErasedUser, withHandler
+	}
+	requesters := []*inboxActor{agent("requester", ask, ask, ask, ask, visit, skip), agent("rewound", ask, ask, replay)}
+	for _, a := range requesters {
+		a.last, a.stays = ask, withoutHandler
+		a.respond()
+	}
+
 	add("user", "", client.Options{}, visit, (*inboxActor).erase).becomeNewUser()
-	covers := oneOf(l.dice("kind of engine"), "w", auth.AllWorkspaces)
+	member := add("member", "", client.Options{}, visit, (*inboxActor).suspendMember)
+	member.last, member.undo = (*inboxActor).removeMember, (*inboxActor).addMember
+	member.becomeNewUser()
+	id := client.Agent(recreatedWorkspace, "inbox", "1")
+	tenant := add("tenant", id.Address(), client.Options{Identity: id}, (*inboxActor).recreateWorkspace)
+	tenant.from, tenant.last = nil, (*inboxActor).recreateWorkspace
+
+	covers := []string{auth.AllWorkspaces, "w"}[l.seed%2]
 	token := l.w.Token(auth.Claims{Kind: auth.KindWorkflowEngine, Subject: "engine", Spec: "1", Workspaces: []string{covers}})
 	add("engine", "event::w", client.Options{Identity: client.WorkflowEngine("1"), Token: token}, visit).forwarder = trigger
+	if covers == "w" {
+		events := add("events", "event::"+enginelessWorkspace, client.Options{}, purge, skip, replay)
+		events.from = l.w.Host("publisher").MustConnect(client.Options{Identity: client.Agent(enginelessWorkspace, "sender", "1")})
+		events.inbox.unread, events.last = true, replay
+	}
 }
 
 // blockRoute fills the quota of the route's target with keys.
@@ -200,28 +269,25 @@ func (l *inboxes) check() {
 		return
 	}
 	l.endFlood()
-	counted, began := l.usage("w"), time.Now()
+	counted, charged := l.settle("after the faults")
+	began := time.Now()
 	l.tally.add("inboxes: unfinished messages that the log had removed", len(l.ledger.owed()))
 	for _, resume := range l.resumes {
 		l.must(resume())
 	}
 	for _, a := range l.actors {
-		a.drain()
+		if !a.inbox.unread {
+			a.drain()
+		}
 	}
 	time.Sleep(roomLimit)
 	for len(l.ledger.owed()) > 0 && time.Since(began) < poolRecovery+roomLimit {
 		time.Sleep(time.Second)
 	}
 	l.ledger.checkDeliveries()
-	l.ledger.checkUsage("after the faults", counted, l.ledger.deliveredSince(began))
+	l.ledger.checkUsage("after the faults", counted, func(c *claim) bool { return charged(c) && !c.delivered.Before(began) })
 
-	for _, workspace := range []string{"w", "busy", "full"} {
-		for i, bytes := range l.usage(workspace) {
-			if bytes != 0 {
-				l.violate("a finished message takes no quota", "at the end, gateway %d counts %d bytes in %s", i, bytes, workspace)
-			}
-		}
-	}
+	l.wantNoUsage("at the end", "w", "busy", "full")
 	copied, err := l.w.Database.Store().CopyBytes(l.ctx)
 	if err != nil || copied > 0 {
 		holders, _ := l.w.Database.Store().CopyHolders(l.ctx, "", 20)

@@ -3,6 +3,7 @@ package sim
 import (
 	"bytes"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"sync"
@@ -14,6 +15,9 @@ import (
 
 // spreadLimit is the calm time within which every gateway knows of a message or an erasure.
 const spreadLimit = 2 * time.Second
+
+// anyPosition is above every position.
+const anyPosition = math.MaxUint64
 
 // letter is a message of the workload of inboxes.
 type letter struct {
@@ -29,6 +33,8 @@ type letter struct {
 	cut bool
 	// senderErased reports that its consumer will skip it.
 	senderErased bool
+	// reply reports that it answers a request. It bypasses the order, and is owed only after a replay.
+	reply bool
 }
 
 // claim is one consumer's state of a letter.
@@ -40,13 +46,19 @@ type claim struct {
 	delivered time.Time // the last time
 	// withdrawal is the purge or erasure that forbids a delivery, and revival the replay that has undone done.
 	withdrawal, revival operation
+	// replayed reports that the letter may lie in a replayed range. An address has one range, which covers all its
+	// replays, so it can include earlier replies.
+	replayed bool
 }
 
 // inbox is an address, a pool, a route or a trigger.
 type inbox struct {
 	name                string
 	unordered, forwards bool
-	claims              []*claim
+	// unread marks an address for which no receiver waits. withheld marks that of a removed member, whose letters
+	// stay, but do not count.
+	unread, withheld bool
+	claims           []*claim
 }
 
 // operation is an operator's request.
@@ -83,6 +95,14 @@ func (l *inboxLedger) write(padding int, to ...*inbox) *letter {
 			m.claims, in.claims = append(m.claims, c), append(in.claims, c)
 		}
 	}
+	return m
+}
+
+func (l *inboxLedger) writeReply(to *inbox) *letter {
+	m := l.write(100, to)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	m.reply, m.claims[0].done = true, true
 	return m
 }
 
@@ -155,7 +175,7 @@ func (l *inboxLedger) holds(o operation) bool {
 
 // owes reports whether the gateways must still deliver a letter. The caller holds mu.
 func (l *inboxLedger) owes(c *claim) bool {
-	if c.done || c.cut || c.confirmed.IsZero() || c.revival.succeeded && !l.holds(c.revival) {
+	if c.inbox.unread || c.done || c.cut || c.confirmed.IsZero() || c.revival.succeeded && !l.holds(c.revival) {
 		return false
 	}
 	_, deadBytes := c.find(l.w.Log.Entries(1))
@@ -176,7 +196,7 @@ func (l *inboxLedger) deliver(in *inbox, payload string, ack bool) {
 		l.violate("a purged or erased message is not delivered", "%s got %s", in.name, c.id)
 	}
 	skipped := slices.IndexFunc(in.claims[:i], func(c *claim) bool { return c.delivered.IsZero() && !c.revival.succeeded && l.owes(c) })
-	if skipped >= 0 && !in.unordered {
+	if skipped >= 0 && !in.unordered && !c.reply {
 		l.violate("one sender's messages to one address arrive in order", "%s got %s before %s", in.name, c.id, in.claims[skipped].id)
 	}
 	c.delivered, c.done = time.Now(), c.done || ack
@@ -196,15 +216,26 @@ func (l *inboxLedger) noteGap(in *inbox, gap client.Gap) {
 }
 
 // purge records a purge, or the erasure of the consumer.
-func (l *inboxLedger) purge(in *inbox, o operation) {
+func (l *inboxLedger) purge(in *inbox, o operation) { l.skip(in, anyPosition, o) }
+
+func (l *inboxLedger) skip(in *inbox, upTo uint64, o operation) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, c := range in.claims {
+		if c.position > upTo {
+			continue
+		}
 		c.done = true
 		if !l.holds(c.withdrawal) && !c.confirmed.IsZero() && l.hasSpread(c.confirmed, o.began) {
 			c.withdrawal = o
 		}
 	}
+}
+
+func (l *inboxLedger) withhold(in *inbox, withheld bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	in.withheld = withheld
 }
 
 func (l *inboxLedger) eraseSender(m *letter, o operation) {
@@ -220,6 +251,7 @@ func (l *inboxLedger) replay(in *inbox, from uint64, o operation) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, c := range in.claims {
+		c.replayed = c.replayed || c.reply || c.position >= from
 		if c.position < from {
 			continue
 		}
@@ -244,24 +276,35 @@ func (l *inboxLedger) lettersWith(matches func(*claim) bool) (found []*letter) {
 
 func (l *inboxLedger) owed() []*letter { return l.lettersWith(l.owes) }
 
-func (l *inboxLedger) deliveredSince(t time.Time) []*letter {
-	return l.lettersWith(func(c *claim) bool { return !c.delivered.Before(t) })
+// charged returns a test for the claims that count against the quota now, if they are unfinished.
+func (l *inboxLedger) charged() func(*claim) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	withheld, now := map[*inbox]bool{}, time.Now()
+	for _, in := range l.inboxes {
+		withheld[in] = in.withheld
+	}
+	return func(c *claim) bool { return !withheld[c.inbox] && c.sent.Before(now) }
 }
 
-// checkUsage compares each gateway's count with the size of the unfinished letters. The letter of an erased sender
-// may count until its consumer has passed it.
-func (l *inboxLedger) checkUsage(when string, counted []int64, unfinished []*letter) {
+// checkUsage compares each gateway's count with the size of the letters that have an unfinished claim. A replayed letter
+// may count until the older ones are finished too.
+func (l *inboxLedger) checkUsage(when string, counted []int64, unfinished func(*claim) bool) {
 	var want, allowance int64
-	for _, m := range unfinished {
+	letters := l.lettersWith(unfinished)
+	for _, m := range letters {
 		want += m.bytes
 	}
-	for _, m := range l.lettersWith(func(c *claim) bool { return c.senderErased }) {
+	for _, m := range l.lettersWith(func(c *claim) bool {
+		older := c.inbox.claims[:slices.Index(c.inbox.claims, c)]
+		return c.replayed && !unfinished(c) && slices.ContainsFunc(older, unfinished)
+	}) {
 		allowance += m.bytes
 	}
 	for i, got := range counted {
 		if got < want || got > want+allowance {
-			l.violate("each unfinished message counts once", "%s, gateway %d counts %d bytes; %d messages have %d, and those of erased senders %d",
-				when, i, got, len(unfinished), want, allowance)
+			l.violate("each unfinished message counts once, and no other", "%s, gateway %d counts %d bytes; %d messages have %d, and the replayed ones %d",
+				when, i, got, len(letters), want, allowance)
 		}
 	}
 }
