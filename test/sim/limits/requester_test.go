@@ -137,6 +137,7 @@ func TestLateReplyBehindAFullWindowIsStillReported(t *testing.T) {
 		r := s.startRequester(client.Options{MaxUnacked: 1, OnNotice: notices(&late)})
 		r.askInVain()
 		time.Sleep(roomReturns)
+		check(s.t, s.churn(1_200_000)) // the cache holds 1 MiB, so the session must ask the index
 		for range 20 {
 			m, err := r.Receive(s.t.Context())
 			check(s.t, err)
