@@ -269,6 +269,7 @@ func (l *inboxes) check() {
 		return
 	}
 	l.endFlood()
+	time.Sleep(time.Minute) // until every gateway knows where the log begins, and reads the copies instead of its caches
 	counted, charged := l.settle("after the faults")
 	began := time.Now()
 	l.tally.add("inboxes: unfinished messages that the log had removed", len(l.ledger.owed()))
