@@ -5,6 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
@@ -194,4 +197,15 @@ func TestMessagesToARemovedMemberStopCountingButStay(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestOnlyAnEngineStoresThePositionOfAllEvents(t *testing.T) {
+	inTurnover(t, nil, func(s *turnover) {
+		s.send("event::w", 1, 10_000)
+		for _, address := range []string{"event::*", "event::*/0"} {
+			_, err := s.operator().SkipMail(s.t.Context(), &adminv1.SkipMailRequest{Address: address, Extent: &adminv1.SkipMailRequest_All{All: true}})
+			wantEqual(s.t, "a purge of "+address, status.Code(err), codes.InvalidArgument)
+		}
+		s.wantNothingLeft()
+	})
 }
