@@ -291,13 +291,15 @@ func (l *inboxLedger) charged() func(*claim) bool {
 // may count until the older ones are finished too.
 func (l *inboxLedger) checkUsage(when string, counted []int64, unfinished func(*claim) bool) {
 	var want, allowance int64
-	letters := l.lettersWith(unfinished)
+	// A finished reply between two replays may arrive again from a gateway's cache, although no log or copy has it.
+	repeated := func(c *claim) bool { return c.replayed && c.reply && !c.revival.succeeded }
+	letters := l.lettersWith(func(c *claim) bool { return unfinished(c) && !repeated(c) })
 	for _, m := range letters {
 		want += m.bytes
 	}
 	for _, m := range l.lettersWith(func(c *claim) bool {
 		older := c.inbox.claims[:slices.Index(c.inbox.claims, c)]
-		return c.replayed && !unfinished(c) && slices.ContainsFunc(older, unfinished)
+		return repeated(c) || c.replayed && !unfinished(c) && slices.ContainsFunc(older, unfinished)
 	}) {
 		allowance += m.bytes
 	}
