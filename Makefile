@@ -213,9 +213,17 @@ tidy-check:
 fuzz: ## Run each fuzz test for FUZZTIME (10s)
 	@scripts/fuzz.sh $(FUZZTIME)
 
+# The packages that decide whether confirmed work is kept, repeated or shown. docs/internals/mutation.md has their standard.
+GUARDED_CODE = internal/router/keeper
+
 .PHONY: mutate
+ifdef GUARDED
+mutate: ONLY = $(GUARDED_CODE)
+mutate: COUNT = 1000000
+else
 mutate: THEN = ./test/sim/...
-mutate: ## Plant faults in the Go code, and list those that no test catches: SINCE=commit ONLY="path file:line" COUNT=25 SEED=1 THEN=packages
+endif
+mutate: ## Plant faults in the Go code, and list those that no test catches: SINCE=commit ONLY="path file:line" COUNT=25 SEED=1 THEN=packages GUARDED=1
 	@scripts/go.sh run -ldflags=-w ./test/mutate -since '$(SINCE)' -then '$(THEN)' $(if $(COUNT),-count '$(COUNT)') $(if $(SEED),-seed '$(SEED)') $(ONLY)
 
 # Test rings, fair queues and tracked sends against their models: 5 seeds, a million steps each
