@@ -17,8 +17,9 @@ import (
 const (
 	// baselineLimit bounds a run without a fault.
 	baselineLimit = 20 * time.Minute
-	// limitMemory runs its arguments with 4 GiB, because a fault can make a loop allocate without end.
-	limitMemory = `ulimit -d 4194304 2>/dev/null; exec "$@"`
+	// withLimits runs a command with 4 GiB, and with the seconds of processor time in its first argument, because a
+	// fault can make a loop allocate or compute without end.
+	withLimits = `ulimit -d 4194304 2>/dev/null; ulimit -t "$1" 2>/dev/null; shift; exec "$@"`
 	// maxOutput bounds the bytes that a result keeps. The rest is dropped.
 	maxOutput = 1 << 20
 )
@@ -38,6 +39,8 @@ type suite struct {
 	module       *module
 	dir, program string
 	round        round
+	// mostCPU is the processor time of the costliest baseline. Unlike a duration, it does not depend on the machine's load.
+	mostCPU time.Duration
 }
 
 // A result is the outcome of one run of a suite.
@@ -45,7 +48,7 @@ type result struct {
 	passed bool
 	// failedTest is empty after a timeout, or a crash outside a test's own goroutine.
 	failedTest string
-	took       time.Duration
+	took, cpu  time.Duration
 	output     string
 }
 
@@ -98,6 +101,7 @@ func (s *suite) baseline(ctx context.Context, test string) (baseline, error) {
 	if err != nil || !r.passed {
 		return baseline{}, cmp.Or(err, fmt.Errorf("the tests of %s fail without a fault:\n%s", s.dir, r.output))
 	}
+	s.mostCPU = max(s.mostCPU, r.cpu)
 	b := baseline{suite: s, test: test, took: r.took}
 	files, err := os.ReadDir(s.module.reachedPath())
 	for _, file := range files {
@@ -129,7 +133,11 @@ func (s *suite) execute(ctx context.Context, limit time.Duration, faultID, selec
 	}
 	running, kill := context.WithTimeout(ctx, limit)
 	defer kill()
-	command := s.module.command(running, "sh", "-c", limitMemory, "sh", s.program,
+	cpuLimit := "unlimited"
+	if faultID != allOff {
+		cpuLimit = fmt.Sprint(int((5*time.Second + 5*s.mostCPU).Seconds()))
+	}
+	command := s.module.command(running, "sh", "-c", withLimits, "sh", cpuLimit, s.program,
 		fmt.Sprint("-test.short=", s.round.short), "-test.failfast", "-test.paniconexit0", selection)
 	command.Dir = filepath.Join(s.module.root, s.dir)
 	command.Env = append(command.Env, "TMPDIR="+temporary)
@@ -163,5 +171,6 @@ func (s *suite) execute(ctx context.Context, limit time.Duration, faultID, selec
 	}
 	r.passed = command.Wait() == nil
 	r.took, r.output = time.Since(began), output.String()
+	r.cpu = command.ProcessState.UserTime() + command.ProcessState.SystemTime()
 	return r, ctx.Err()
 }
