@@ -26,7 +26,7 @@ func TestDoctorCountsTheMessagesThatAGatewayCounts(t *testing.T) {
 	noError(t, s.Revoke(ctx, store.Revocation{What: store.RevokedErased, ID: "erased", Before: time.Now()}))
 
 	list := func(address, workspace string, position int64) store.Segment {
-		m := backlog.Message{Position: position, TimeMS: time.Now().Add(-time.Minute).UnixMilli(), Era: uint32(deleted.Generation)}
+		m := backlog.Message{Position: position, TimeMS: time.Now().Add(-time.Minute).UnixMilli(), Era: deleted.Generation}
 		return backlog.Encode(address, []backlog.Sized{{Message: m, Bytes: 100, Workspace: workspace}})
 	}
 	_, err = s.AdvanceIndex(ctx, store.IndexMark{}, store.IndexMark{Generation: 1, Position: 9}, []store.Segment{

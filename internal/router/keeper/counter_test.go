@@ -2,6 +2,7 @@ package keeper_test
 
 import (
 	"context"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -292,6 +293,7 @@ func TestRetryOfTheEngineOfAllWorkspacesCountsUntilItsAge(t *testing.T) {
 		w.nack(allEvents, m)
 		w.want("the count", g.recount(), m.size)
 		g.copyAll()
+		w.wantCopies(events, m)
 		w.removeAll()
 		w.want("the count of a gateway that reads the copy", w.start().recount(), m.size)
 		g.findFirst()
@@ -393,5 +395,42 @@ func TestMessagesOfOneSegmentCountAgainstTheirOwnWorkspaces(t *testing.T) {
 		w.removeAll()
 		g.recordLosses()
 		w.wantLosses("closed_window/other=1", "closed_window/w=1")
+	})
+}
+
+func TestEndOfARetryReturnsRoomBesideBacklogsThatStay(t *testing.T) {
+	inVirtualTime(t, func(w *world) {
+		g := w.start()
+		for _, name := range strings.Split("abcdefghijklmnopqrstuvwxyz", "") {
+			w.sendSized(envelope.Envelope{Topic: "ag::" + name + name + "::i::1", Workspace: name + name}, quota/8)
+		}
+		retried, unread := w.sendUnread(quota/2), w.send(bob)
+		w.nack(alice, retried)
+		g.recount()
+		w.finishRetry(alice, retried)
+		pass(checkInterval)
+		w.want("the figure", g.figure(), unread.size)
+	})
+}
+
+func TestJobThatIsClaimedAndARetryCountsOnce(t *testing.T) {
+	inVirtualTime(t, func(w *world) {
+		g := w.start()
+		m := w.send(jobs)
+		w.nack(jobs, m)
+		w.claim(m)
+		w.want("the count", g.recount(), m.size)
+	})
+}
+
+func TestCountFailsIfItCannotMeasureASegment(t *testing.T) {
+	inVirtualTime(t, func(w *world) {
+		g := w.start()
+		m := w.send(alice)
+		w.writeBarrier(0)
+		w.forgetSizes(alice)
+		w.log.Refuse(true)
+		w.want("whether the count fails", g.tryRecount() != nil, true)
+		w.want("the figure", g.Bytes("w"), m.size)
 	})
 }

@@ -130,7 +130,7 @@ func (d faultyLog) Pick(ctx context.Context, partition int, offset uint64, visit
 		}
 		if d.w.garbled[offset] {
 			picked.Data = slices.Clone(picked.Data)
-			picked.Data[len(picked.Data)-1]++
+			picked.Data[10]++
 		}
 		offset, more = visit(picked)
 	}

@@ -160,6 +160,9 @@ func TestRenamedRouteTakesOverTheBacklogOfItsFormerName(t *testing.T) {
 		g.list(old, broadcast)
 		g.copyAll()
 		w.must(g.Define(w.t.Context(), renamed))
+		stored, err := w.store.Forwarders(w.t.Context())
+		w.must(err)
+		w.want("the stored definition", stored[len(stored)-1].Definition, "filter")
 		holder, other := old, renamed
 		if c.takenOver {
 			holder, other = renamed, old

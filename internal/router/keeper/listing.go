@@ -99,11 +99,13 @@ func (p *Partition) listHole(ctx context.Context, log store.LogRef, key string, 
 			reached, skipped = min(history.EndOf(offset), hole.Last), e.Data == nil && p.unreadable.has(offset)
 		}
 	}
+	// No list has the messages of a skipped entry, so nothing else would report them. The loss is recorded first,
+	// because no scan returns to an entry that a listing covers.
+	if skipped {
+		err, failed = nil, p.k.o.Store.AddLosses(ctx, []store.Loss{{Kind: store.LostUnlisted, Messages: 1}})
+	}
 	if failed == nil && reached >= hole.First {
 		failed = save(reached)
-	}
-	if skipped && failed == nil { // no list has the entry's messages, so nothing else would report them
-		return hole.First, p.k.o.Store.AddLosses(ctx, []store.Loss{{Kind: store.LostUnlisted, Messages: 1}})
 	}
 	return hole.First, cmp.Or(err, failed)
 }

@@ -135,6 +135,22 @@ func TestListingPassesADamagedEntryAndReportsIt(t *testing.T) {
 	}
 }
 
+func TestDamagedEntryIsReportedAlthoughTheStoreFailsOnce(t *testing.T) {
+	for _, method := range []string{"AddLosses", "AddListing"} {
+		inVirtualTime(t, func(w *world) {
+			g := w.start()
+			damaged, kept := w.send(broadcast), w.send(broadcast)
+			w.damaged[damaged.offset()] = true
+			w.setFault(storetest.Only(method, storetest.FailNext(1, false)))
+			r := store.Range{First: damaged.position, Last: g.Log.Tail()}
+			w.wantError(g.List(w.t.Context(), route.Key, r, sentTo(broadcast)), storetest.ErrFault)
+			w.must(g.List(w.t.Context(), route.Key, r, sentTo(broadcast)))
+			w.wantListed(route.Key, kept)
+			w.want("whether a loss is recorded after a failure of "+method, len(w.losses()), 1)
+		})
+	}
+}
+
 func TestListingReadsSingleEntriesWhileScansFail(t *testing.T) {
 	inVirtualTime(t, func(w *world) {
 		g := w.start()
@@ -154,9 +170,11 @@ func TestListingCoversNothingDuringAnOutageOfTheLog(t *testing.T) {
 		m := w.send(broadcast)
 		w.writeBarrier(0)
 		w.log.Refuse(true)
-		err := g.List(w.t.Context(), route.Key, store.Range{First: m.position, Last: g.Log.Tail()}, sentTo(broadcast))
-		w.want("whether it fails", err != nil, true)
-		w.want("the listings", len(w.lists(route.Key)), 0)
+		calls := w.callsDuring(func() {
+			err := g.List(w.t.Context(), route.Key, store.Range{First: m.position, Last: g.Log.Tail()}, sentTo(broadcast))
+			w.want("whether it fails", err != nil, true)
+		})
+		w.want("the listings", countOf(calls, "AddListing"), 0)
 		w.wantLosses()
 	})
 }
@@ -172,6 +190,10 @@ func TestListingEndsWithItsContextAndNeedsAVerifiedIndex(t *testing.T) {
 		w.before(logScan, cancel)
 		w.wantError(g.List(ctx, route.Key, whole, sentTo(broadcast)), context.Canceled)
 		w.want("whether a message is covered", g.hasListed(route.Key, all[1].position), false)
+		g.list(route, broadcast) // it needs no copy mark
+		w.setFault(storetest.Unavailable)
+		listed, _ := g.HasListed(w.t.Context(), route.Key, all[1].position)
+		w.want("whether a failed lookup finds it covered", listed, false)
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
@@ -70,13 +71,9 @@ func TestLossesAtTheEdgesOfTheRemovedRange(t *testing.T) {
 	inVirtualTime(t, func(w *world) {
 		g := w.start()
 		w.removeAll()
-		full := make([]envelope.Envelope, 1024)
-		for i := range full {
-			full[i].Topic = alice
-		}
 		var entries [][]message
 		for range 6 { // the log leaves gaps between some offsets, and none between others
-			entries = append(entries, w.write(full...))
+			entries = append(entries, w.sendFullEntry(alice))
 		}
 		for i, entry := range entries[:5] {
 			w.removeUpTo(entry[0])
@@ -222,5 +219,21 @@ func TestConsumerWaitsForARunningSearchForLosses(t *testing.T) {
 		w.wantError(g.RecordLosses(brief), context.DeadlineExceeded)
 		w.must(g.RecordLosses(w.t.Context()))
 		w.wantLosses("unread/w=1")
+	})
+}
+
+func TestNothingIsDecidedFromAnIndexThatIsNotVerified(t *testing.T) {
+	inVirtualTime(t, func(w *world) {
+		g := w.open()
+		w.send(alice)
+		first := w.removeAll()
+		g.findFirst()
+		w.wantError(g.RecordLosses(w.t.Context()), backlog.ErrUnverified)
+
+		w.flush()
+		g.Index.Rewind(first, false)
+		w.setFault(storetest.Only("IndexMark", storetest.Unavailable))
+		_, err := g.Read(w.t.Context(), alice, backlog.None, first)
+		w.wantError(err, storetest.ErrFault)
 	})
 }

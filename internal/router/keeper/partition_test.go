@@ -274,6 +274,18 @@ func TestMarkFallsWhenTheLogLosesItsEnd(t *testing.T) {
 	}
 }
 
+func TestLaterGapDoesNotHideHowFarTheMarkMustFall(t *testing.T) {
+	inVirtualTime(t, func(w *world) {
+		g := w.start()
+		lost := w.send(alice)
+		g.copyAll()
+		w.loseFrom(lost)
+		w.setGap(store.IndexGap{Reason: store.GapDamaged, First: 1 << 30, Last: 1 << 30})
+		g.do(copyJob)
+		w.want("whether the log keeps the new entries", g.KeepFrom() <= lost.offset(), true)
+	})
+}
+
 func TestRoundDoesNotMoveTheMarkOfALogThatHasChanged(t *testing.T) {
 	inVirtualTime(t, func(w *world) {
 		g := w.start()
@@ -329,8 +341,10 @@ func TestCopyingContinuesAfterARestoreOfTheStore(t *testing.T) {
 		restore()
 		w.flush()
 		w.wantCopies(alice)
+		later := w.send(bob)
 		g.do(copyJob)
 		w.wantCopies(alice, m)
+		w.wantCopies(bob, later)
 	})
 }
 

@@ -83,16 +83,20 @@ func (r *round) copyLists(ctx context.Context, group []*list) error {
 
 func (r *round) copyOutstanding(ctx context.Context, due store.Range) error {
 	all, err := r.p.uncopiedOutstanding(ctx, due)
+	if err != nil {
+		return err
+	}
 	for page := range slices.Chunk(all, segmentPage) {
 		needs := make([]need, len(page))
 		for i, o := range page {
 			needs[i] = need{&list{consumer: o.consumer}, &backlog.Sized{Message: backlog.Message{Position: o.position}}}
 		}
-		if err == nil {
-			err = r.copy(ctx, needs)
+		err := r.copy(ctx, needs)
+		if err != nil {
+			return err
 		}
 	}
-	return err
+	return nil
 }
 
 // copy reads messages from the log, and stores their copies. The caller has admitted those whose size it knew, and copy

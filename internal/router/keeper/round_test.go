@@ -134,8 +134,8 @@ func TestRoomIsSharedWithinARound(t *testing.T) {
 		inVirtualTime(t, func(w *world) {
 			g := w.start(withStream(10_000), withQuota(0))
 			var all []message
-			for range 3 {
-				all = append(all, w.sendSized(envelope.Envelope{Topic: alice}, 5000))
+			for _, workspace := range []string{"a", "b", "c"} {
+				all = append(all, w.sendSized(envelope.Envelope{Topic: alice, Workspace: workspace}, 5000))
 			}
 			if !measured {
 				w.forgetSizes(alice)
@@ -168,6 +168,7 @@ func TestWithoutAnAgeLimitOnlyOpenWindowsGetCopies(t *testing.T) {
 		const open = "us::ulla::open"
 		w.online[open] = true
 		toOpen, toAgent := w.send(open), w.send(alice)
+		pass(time.Minute)
 		w.send(window)
 		g.copyAll()
 		w.wantCopies(open, toOpen)
@@ -194,7 +195,7 @@ func TestRoundCopiesTheRetriesThatAreDueAndStillInTheLog(t *testing.T) {
 	inVirtualTime(t, func(w *world) {
 		g := w.start()
 		removed, due := w.send(alice), w.sendMany(1024, only(broadcast))
-		atTheEnd := w.write(append(slices.Repeat([]envelope.Envelope{{Topic: broadcast}}, 1023), envelope.Envelope{Topic: alice})...)[1023]
+		atTheEnd := w.sendFullEntry(alice)[1023]
 		w.growTo(w.mark().Noted, stream/4)
 		g.do(copyJob)
 		later := w.send(alice)
@@ -344,5 +345,34 @@ func TestRoundReadsListsInTheOrderOfTheLog(t *testing.T) {
 		w.wantCopies(alice, sent["0"]...)
 		w.wantCopies(bob, sent["2"]...)
 		w.wantCopies(broadcast)
+	})
+}
+
+// The next envelope belongs to another receiver, who must be the only one to get it.
+func TestCorruptEnvelopeIsNotReplacedByItsNeighbour(t *testing.T) {
+	inVirtualTime(t, func(w *world) {
+		g := w.start()
+		both := w.write(envelope.Envelope{Topic: alice}, envelope.Envelope{Topic: bob})
+		w.writeBarrier(0)
+		w.garbled[both[0].offset()] = true
+		g.copyAll()
+		w.wantCopies(alice)
+		w.wantCopies(bob, both[1])
+	})
+}
+
+func TestLastMessageOfAFullEntryIsCountedCopiedOrReported(t *testing.T) {
+	inVirtualTime(t, func(w *world) {
+		g := w.start()
+		gone := w.sendFullEntry(alice)
+		kept := w.sendFullEntry(bob)
+		w.want("the count", g.recount(), sizeOf(gone...)+sizeOf(kept...))
+		w.grow(stream / 2)
+		w.before("SegmentsIn", func() { w.removeUpTo(gone[0]) })
+		g.do(copyJob)
+		w.wantCopies(bob, kept...)
+		w.wantLosses("unread/w=1024")
+		w.nack(bob, kept[1023])
+		w.want("the count of a retry", g.recount(), kept[1023].size)
 	})
 }

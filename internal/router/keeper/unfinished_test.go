@@ -250,9 +250,10 @@ func TestMessageExistsInTheLogOrAsACopyWithinTheRetention(t *testing.T) {
 		} {
 			w.want("whether it exists", []any{m, g.Existing()(m)}, []any{m, want})
 		}
+		g.recordLosses()
 		ageless := w.start(withMaxAge(0))
 		w.want("without an age limit", ageless.Existing()(backlog.Message{TimeMS: 1, Copied: true}), true)
-		w.want("what another gateway has found removed", ageless.Existing()(backlog.Message{Position: w.mark().RemovedBelow - 1}), false)
+		w.want("what another gateway has found removed", ageless.Existing()(backlog.Message{Position: first - 1}), false)
 	})
 }
 

@@ -1,9 +1,11 @@
 package keeper_test
 
 import (
+	"sync/atomic"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 )
 
 func TestMoreListsAndRetriesThanAPageHolds(t *testing.T) {
@@ -15,7 +17,16 @@ func TestMoreListsAndRetriesThanAPageHolds(t *testing.T) {
 		w.nack(bob, lastRetry)
 		total := sizeOf(unread...) + sizeOf(retries...) + lastRetry.size
 		w.want("the count", g.recount(), total)
-		g.copyAll()
+		w.grow(stream / 2)
+		before := w.mark()
+		for _, succeeding := range []int64{0, 4} { // the first page of the lists fails, and then that of the retries
+			var failed atomic.Value
+			w.setFault(storetest.Only("AddCopies", failCall(succeeding+1, false, &failed)))
+			w.wantError(g.run(copyJob), storetest.ErrFault)
+			w.want("the mark after a failed page", w.mark(), before)
+		}
+		w.setFault(nil)
+		g.do(copyJob)
 		copied, err := w.store.CopyBytes(w.t.Context())
 		w.must(err)
 		w.want("the size of the copies", copied, total)
@@ -55,5 +66,15 @@ func TestCountRemembersABoundedNumberOfConsumers(t *testing.T) {
 		calls := w.callsDuring(func() { figure = g.figure() })
 		w.want("the figure", figure, sizeOf(all...)-last.size)
 		w.want("the first call, which begins a count", calls[0], "Forwarders")
+	})
+}
+
+func TestListsAreHandledInBoundedGroups(t *testing.T) {
+	inVirtualTime(t, func(w *world) {
+		g := w.start()
+		all := w.sendMany(16<<10+2000, only(alice))
+		w.forgetSizes(alice)
+		calls := w.callsDuring(func() { w.want("the count", g.recount(), sizeOf(all...)) })
+		w.want("the groups", countOf(calls, "SetSizes"), 2)
 	})
 }

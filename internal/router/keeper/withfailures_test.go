@@ -69,8 +69,9 @@ var operations = map[string]func(w *world) operation{
 	},
 	"a round of several pages": func(w *world) operation {
 		g := w.start()
-		w.sendMany(502, only(alice))
-		w.send(alice)
+		w.send(bob)
+		w.sendMany(251, only(alice)) // the first page ends between the two copies of a message
+		g.list(route, alice)
 		w.grow(stream / 2)
 		return jobOf(g, copyJob)
 	},

@@ -70,7 +70,7 @@ type world struct {
 	deleted   map[string]bool      // workspaces whose generation 0 is deleted
 	erased    map[string]time.Time // by user
 	removed   map[string]bool      // workspaces that have removed the user of the window
-	// damaged entries end the connection of their reader, and garbled ones have lost their envelopes.
+	// damaged entries end the connection of their reader, and garbled ones have a corrupt first envelope.
 	damaged, garbled map[uint64]bool
 }
 
@@ -219,6 +219,11 @@ func (w *world) sendMany(count int, to func(i int) string) (all []message) {
 		all = append(all, w.write(entry...)...)
 	}
 	return all
+}
+
+// sendFullEntry sends the most messages that an entry can have, so the last one has the entry's last position.
+func (w *world) sendFullEntry(to string) []message {
+	return w.write(slices.Repeat([]envelope.Envelope{{Topic: to}}, 1024)...)
 }
 
 func only(address string) func(int) string { return func(int) string { return address } }
