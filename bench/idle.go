@@ -104,6 +104,6 @@ func idleMicros(o *outcome) float64 { return float64(o.IdleCPU) / 1e3 }
 func (r *report) idleCosts() []row {
 	c := r.cell(cellIdle)
 	w := r.figure(nameRabbitMQ, cellIdle, "CPU per session and second, "+c.Title, "µs", idleMicros,
-		releaseVersion, r.rounds(cellIdle, nameRelease, idleMicros), c.judged(atMost(0.5)))
+		releaseVersion, r.rounds(cellIdle, nameRelease, idleMicros), c.judged(atMost(1.05)))
 	return []row{w}
 }

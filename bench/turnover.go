@@ -46,7 +46,7 @@ func turnoverCells(o options) []cell {
 	sized := func(name string, count int) cell {
 		w := stragglers{count: count, streamBytes: shrunk(stragglerStream, o.shrink)}
 		return isolated(cell{
-			Name: name, Title: fmt.Sprintf("%d stragglers", count), Systems: []string{nameRabbitMQ}, unreleased: true,
+			Name: name, Title: fmt.Sprintf("%d stragglers", count), Systems: []string{nameRabbitMQ},
 			rounds: fewRounds, takes: 5*deployTime + 20*time.Second/time.Duration(o.shrink),
 		}, w.measure, smallStream(w.streamBytes)...)
 	}
