@@ -47,7 +47,7 @@ type Tail struct {
 	guard guard
 
 	// handling is held while a callback runs. It guards the next four fields.
-	handling sync.Mutex
+	handling handlerLock
 	recent   []handled // the last handled entries, oldest first; at most overlap
 	start    Start     // where to open while recent is empty
 	rewound  bool      // Rewind was called: handle nothing until the next connection
@@ -110,12 +110,13 @@ func NewTail(o TailOptions) *Tail {
 	}
 	o.Logger = o.Logger.With("partition", o.Partition)
 	t := &Tail{
-		o:       o,
-		guard:   guard{clock: o.Clock},
-		start:   o.Start,
-		reset:   make(chan struct{}, 1),
-		stop:    make(chan struct{}),
-		stopped: make(chan struct{}),
+		o:        o,
+		guard:    guard{clock: o.Clock},
+		start:    o.Start,
+		handling: make(handlerLock, 1),
+		reset:    make(chan struct{}, 1),
+		stop:     make(chan struct{}),
+		stopped:  make(chan struct{}),
 	}
 	t.joined.Store(new(make(chan struct{})))
 	t.setDownReason(errConnecting)
@@ -264,6 +265,13 @@ func (t *Tail) handle(o *tailConn, e Entry) {
 		t.o.Handle(e)
 	}
 }
+
+// handlerLock is a mutex whose waiters do not stop the virtual clock of testing/synctest. A handler may wait for the
+// store, so a sync.Mutex would hang the simulation. Its capacity is 1.
+type handlerLock chan struct{}
+
+func (l handlerLock) Lock()   { l <- struct{}{} }
+func (l handlerLock) Unlock() { <-l }
 
 // Rewind forgets the handled entries and reopens at start, after the log was rewritten (delivery
 // rule C2). It discards further entries of the current connection.
