@@ -67,11 +67,11 @@ var unguardedWrites = map[string]string{
 	"AddLosses": "one row for each workspace and kind",
 
 	"AddRule": byOperator, "SetSuccessor": byOperator, "CreateAPIKey": byOperator, "PutImplementation": byOperator, "Revoke": byOperator,
-	"RevokeAPIKey": byOperator, "OverrideMembership": byOperator, "ReplayPosition": byOperator, "ChangeAgentControl": byOperator,
+	"RevokeAPIKey": byOperator, "OverrideMembership": byOperator, "ReplayPosition": byOperator, "KeepUnread": byOperator, "ChangeAgentControl": byOperator,
 	"AddDeadLetterLosses": byTokens, "ReplacePlacement": byDeployment, "SettlePlacement": byDeployment, "RememberRetention": byDeployment, "ReplaceTriggerRecord": byOperator,
 	"BeginSession": byAddresses, "ResumeSession": byAddresses, "TouchSessions": byAddresses, "Commit": byAddresses,
 	"CommitPast": byAddresses, "RewindPositions": byAddresses, "ChangePool": byAddresses, "SwapPool": byAddresses,
-	"AdvanceIndex": byMessages, "ResetIndex": byMessages, "ChangeRetries": byMessages,
+	"AdvanceIndex": byMessages, "ResetIndex": byMessages, "PruneBacklog": byMessages, "ChangeRetries": byMessages,
 	"CreateWorkspace": byTokens, "LearnMembership": byTokens,
 	"RecordAudit":    byAudit,
 	"SetCallDefault": byDefaults, "RenameConversation": byTasks, "ReadState": byTasks, "ChangeThread": noGrowth, "TouchConversation": noGrowth,
