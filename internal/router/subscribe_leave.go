@@ -52,7 +52,9 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 		s.awaitIndex(ctx)
 	}
 	beforeClose := make([]progressBeyond, len(s.inboxes))
-	if how.End == retry.Closed { // the client has read the copies of its replies
+	// A client that closes has read the copies of its replies. If the gateway ends the session, the client reconnects,
+	// and a search of the log finds any reply that it lacks.
+	if how.End != retry.Lost {
 		for i, in := range s.inboxes {
 			beforeClose[i] = in.finished()
 		}

@@ -20,7 +20,7 @@ import (
 // keeps its place, and the next session reads what the index still lists.
 //
 // The original of a reply may never be delivered, because the window is full or the open message is delivered alone.
-// That reply is finished once the session has outlasted its copy by pruneInterval, or was closed by its client.
+// That reply is finished once the session has outlasted its copy by pruneInterval, or has ended without losing its client.
 
 // pruneInterval is how long a position must stand still before the messages behind it are pruned.
 const pruneInterval = 5 * time.Second

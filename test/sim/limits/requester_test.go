@@ -112,6 +112,24 @@ func TestRepliesBehindOpenMessagesNeverCount(t *testing.T) {
 	}
 }
 
+// After a crash, the open message is delivered alone, so the replies behind it get no acks.
+func TestRepliesJustBeforeADeployOfTheGatewaysNeverCount(t *testing.T) {
+	inTurnover(t, nil, func(s *turnover) {
+		s.startResponder()
+		s.send(sleeper.Address(), 1, 10_000)
+		r := s.startRequester(client.Options{})
+		time.Sleep(tick)
+		r.host.Crash()
+		r = s.startRequester(client.Options{})
+		r.ask(6, 10_000)
+		s.redeploy(func() {})
+		time.Sleep(roomReturns)
+		s.wantUsage(world.Workspace, 1)
+		r.close()
+		s.wantFirstAttempts(numbered(0, 1))
+	})
+}
+
 func TestReplyToAnEndedProcessStaysForAHandler(t *testing.T) {
 	inTurnover(t, nil, func(s *turnover) {
 		s.startResponder()
