@@ -188,7 +188,7 @@ func (f *Finder) status(ctx context.Context, m inspect.Found) Status {
 		return s
 	}
 	if m.Obsolete { // positions pass such a message without a delivery
-		s.State, s.Reason = inspect.StateExpired, "its workspace was deleted or its receiver was removed from it; whether it was delivered before is not kept"
+		s.State, s.Reason = inspect.StateExpired, "its workspace was deleted, its receiver was removed from it, or its sender or receiver was erased; whether it was delivered before is not kept"
 		return s
 	}
 	expired := m.ExpiresAtMS != 0 && f.now().UnixMilli() > m.ExpiresAtMS
