@@ -174,6 +174,22 @@ var operations = map[string]func(w *world) operation{
 		w.removeUpTo(removed)
 		return func() (string, error) { return "", g.Define(w.t.Context(), defined(route, "new")) }
 	},
+	"a bridge between two replays": func(w *world) operation {
+		g := w.start()
+		all := w.sendMany(4, only(broadcast))
+		w.consume(alice, all[0].position)
+		w.replay(alice, all[0])
+		w.must(g.List(w.t.Context(), alice, store.Range{First: all[2].position, Last: all[2].position}, sentTo(alice)))
+		first := w.removeAll()
+		g.findFirst()
+		return func() (string, error) {
+			err := g.BridgeReplays(w.t.Context(), w.logRef(), alice, first)
+			if err != nil {
+				return "", err
+			}
+			return printed(w.store.Unlisted(w.t.Context(), alice, store.Range{First: all[1].position, Last: first - 1}))
+		}
+	},
 	"a forwarder's jump": func(w *world) operation {
 		g := w.start()
 		w.send(alice)
