@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -143,6 +144,13 @@ func (g *gateway) background(prefix string) {
 		}
 	}
 	synctest.Wait()
+}
+
+// failed returns the errors of the jobs that have run in the background.
+func (g *gateway) failed() []error {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return slices.Clone(g.failures)
 }
 
 // copyAll makes all messages due, and runs a round.

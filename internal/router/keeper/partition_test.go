@@ -359,7 +359,7 @@ func TestRevivalIsRepeatedUntilItsRoundSucceeds(t *testing.T) {
 		w.setFault(storetest.Only("AddCopies", storetest.FailNext(1, false)))
 		g.Revive()
 		synctest.Wait()
-		w.want("the failed rounds", len(g.failures), 1)
+		w.want("the failed rounds", len(g.failed()), 1)
 		pass(time.Second)
 		w.wantCopies(events, m)
 		w.want("the later rounds", countOf(w.callsDuring(func() { pass(5 * time.Second) }), "SegmentsIn"), 0)

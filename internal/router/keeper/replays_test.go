@@ -49,7 +49,7 @@ func TestMarkWaitsForTheListingOfAReplayButOtherCopiesDoNot(t *testing.T) {
 		w.setFault(storetest.Only("AddListing", storetest.Unavailable))
 		g.copyAll()
 		w.want("the wait", time.Since(began), 600*time.Millisecond)
-		w.want("the failed listings", len(g.failures), 1)
+		w.want("the failed listings", len(g.failed()), 1)
 		w.want("the mark", w.mark(), before)
 		w.wantCopies(bob, unread)
 

@@ -293,10 +293,7 @@ func (w *world) failOnce(run operation, n int, commit bool, control outcome) {
 	w.setFault(nil)
 	method, _ := failed.Load().(string)
 	what := fmt.Sprintf("after the failure of call %d, %s", n, method)
-	g := w.gateways[0]
-	g.mu.Lock()
-	inBackground := errors.Join(g.failures...)
-	g.mu.Unlock()
+	inBackground := errors.Join(w.gateways[0].failed()...)
 	// The readers of the log make a second attempt by themselves.
 	if !errors.Is(errors.Join(err, inBackground), storetest.ErrFault) && method != logPick && method != "" {
 		w.t.Errorf("%s: got the error %v", what, err)
