@@ -98,3 +98,22 @@ func TestDeletedWorkspaceIsRememberedAsLongAsItsDeadLetters(t *testing.T) {
 		t.Error("the record has outlasted the dead letter")
 	}
 }
+
+func TestNoRowExpiresWhileTheBeginningOfTheLogIsUnknown(t *testing.T) {
+	t.Parallel()
+	kept, clock := openStore(t), newClock()
+	w := setup(t, func(o *Options) { o.Store, o.Now, o.Retention = kept, clock.now, time.Hour })
+	a := w.agent("a", client(0))
+	a.stores(absent, "unread")
+	a.leave()
+	w.flush()
+	clock.add(100 * time.Hour)
+	w.log.Refuse(true)
+	defer w.log.Refuse(false)
+	if err := w.r.expire(t.Context()); err == nil {
+		t.Error("the expiry has succeeded")
+	}
+	if backlogs, err := kept.CountBacklogs(t.Context()); len(backlogs) == 0 || err != nil {
+		t.Errorf("the backlog is gone, although the log has its message: %v", err)
+	}
+}

@@ -130,6 +130,29 @@ func TestRepliesJustBeforeADeployOfTheGatewaysNeverCount(t *testing.T) {
 	})
 }
 
+func TestMessagesBetweenRepliesThatGetNoAcksStay(t *testing.T) {
+	inTurnover(t, nil, func(s *turnover) {
+		s.startResponder()
+		s.send(sleeper.Address(), 1, 10_000)
+		r := s.startRequester(client.Options{})
+		time.Sleep(tick)
+		r.host.Crash()
+		r = s.startRequester(client.Options{})
+		const messages = 30
+		for i := 1; i < messages; i++ {
+			_, err := s.sender.Send(s.t.Context(), sleeper.Address(), fmt.Appendf(nil, "%-10000d", i))
+			check(s.t, err)
+			r.ask(1, 10_000)
+		}
+		time.Sleep(roomReturns)
+		s.wantUsage(world.Workspace, messages)
+		r.close()
+		s.turn()
+		s.redeploy(func() {})
+		s.wantFirstAttempts(numbered(0, messages))
+	})
+}
+
 func TestReplyToAnEndedProcessStaysForAHandler(t *testing.T) {
 	inTurnover(t, nil, func(s *turnover) {
 		s.startResponder()
