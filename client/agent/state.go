@@ -18,8 +18,8 @@ import (
 //
 // T is stored as JSON, and starts as its zero value. The state, the timers and one handler's sends may take 960 KiB.
 type State[T any] struct {
-	agent   *Agent
-	keepers *keepers
+	agent      *Agent
+	committers *committers
 }
 
 // A StateOption changes how [NewState] stores the state.
@@ -51,7 +51,7 @@ func NewState[T any](a *Agent, opts ...StateOption) *State[T] {
 	if a.configureState != nil {
 		panic("agent: the agent already has a state")
 	}
-	all := &keepers{byClient: map[*client.Client]*keeper{}}
+	all := &committers{byClient: map[*client.Client]*committer{}}
 	for _, opt := range opts {
 		opt(&all.config)
 	}
@@ -59,7 +59,7 @@ func NewState[T any](a *Agent, opts ...StateOption) *State[T] {
 	OnTask(a, timerTaskType, func(ctx context.Context, task *client.TaskRun, order timerOrder) error {
 		return all.of(task.Client()).runTimerTask(ctx, task, order)
 	})
-	return &State[T]{agent: a, keepers: all}
+	return &State[T]{agent: a, committers: all}
 }
 
 // OnTx is [OnMessage] for a handler that uses the state. If the message is a request, the handler's result is its
@@ -72,7 +72,7 @@ func OnTx[T, M, R any](s *State[T], pattern string, handler func(context.Context
 		if err := checkReplyTo(m); err != nil {
 			return err
 		}
-		return s.keepers.of(m.Client()).handleMessage(ctx, m, onDraft(func(ctx context.Context, tx *Tx[T]) error {
+		return s.committers.of(m.Client()).handleMessage(ctx, m, onDraft(func(ctx context.Context, tx *Tx[T]) error {
 			result, err := handler(ctx, tx, value)
 			if err == nil && m.Metadata[client.ReplyTo] != "" {
 				tx.draft.addReply(result)
@@ -91,7 +91,7 @@ func OnTx[T, M, R any](s *State[T], pattern string, handler func(context.Context
 //
 // Timers fire in a task, so they wait while the agent has [client.Options.MaxTasks] other tasks.
 func (s *State[T]) OnTimer(pattern string, handler func(context.Context, *Tx[T]) error) {
-	config := &s.keepers.config
+	config := &s.committers.config
 	for _, route := range config.timers {
 		if route.pattern == pattern {
 			panic(fmt.Sprintf("agent: the timer %q already has a handler", pattern))
@@ -137,33 +137,33 @@ func encodeState[T any](state *T) (json.RawMessage, error) {
 	return encoded, nil
 }
 
-// keepers has a keeper for each live client of an agent. It is safe for concurrent use.
-type keepers struct {
+// committers has a committer for each live client of an agent. It is safe for concurrent use.
+type committers struct {
 	config stateConfig
 
 	mu       sync.Mutex
-	byClient map[*client.Client]*keeper
+	byClient map[*client.Client]*committer
 }
 
-func (all *keepers) of(c *client.Client) *keeper {
+func (all *committers) of(c *client.Client) *committer {
 	all.mu.Lock()
 	defer all.mu.Unlock()
-	k := all.byClient[c]
-	if k == nil {
-		k = newKeeper(c, &all.config)
-		all.byClient[c] = k
+	cm := all.byClient[c]
+	if cm == nil {
+		cm = newCommitter(c, &all.config)
+		all.byClient[c] = cm
 		go func() {
-			k.clearWhenQuiet()
+			cm.clearWhenQuiet()
 			all.mu.Lock()
 			defer all.mu.Unlock()
 			delete(all.byClient, c)
 		}()
 	}
-	return k
+	return cm
 }
 
 // configure keeps the program's own hooks.
-func (all *keepers) configure(o *client.Options) {
+func (all *committers) configure(o *client.Options) {
 	onSession, onClose := o.OnSession, o.OnClose
 	o.InOrder = true
 	o.OnSession = func(ctx context.Context, c *client.Client) {

@@ -18,25 +18,25 @@ const (
 
 // flush sends the outbox, and waits out temporary failures. It fails only if ctx ends, the client closes, or the
 // record cannot be read.
-func (k *keeper) flush(ctx context.Context) error {
-	if len(k.unsent) == 0 {
+func (cm *committer) flush(ctx context.Context) error {
+	if len(cm.unsent) == 0 {
 		return nil
 	}
 	retrying := false
-	err := k.persist(ctx, "sending the outbox", func() error {
+	err := cm.persist(ctx, "sending the outbox", func() error {
 		if retrying { // the record may have been erased meanwhile, or a successor may have sent its outbox
-			if err := k.load(ctx); err != nil {
+			if err := cm.load(ctx); err != nil {
 				return err
 			}
 		}
 		retrying = true
-		return k.sendUnsent(ctx)
+		return cm.sendUnsent(ctx)
 	})
 	if err != nil {
 		return client.Postpone(err)
 	}
-	if len(k.record.Outbox) > 0 {
-		k.quiet.Reset(quietSpell)
+	if len(cm.record.Outbox) > 0 {
+		cm.quiet.Reset(quietSpell)
 	}
 	return nil
 }
@@ -51,14 +51,14 @@ type queuedSend struct {
 
 // sendUnsent tries each unsent message once, and returns a temporary failure. All addresses proceed together, but each
 // has one send in flight, because a later message could overtake one that the gateway rejects.
-func (k *keeper) sendUnsent(ctx context.Context) (failure error) {
+func (cm *committer) sendUnsent(ctx context.Context) (failure error) {
 	ctx = client.ContextWithTraceparent(ctx, "") // each send has the trace of the handler that has made it
 	finished := map[*outgoing]bool{}
 	queues := map[string][]*queuedSend{}
-	for _, entry := range k.unsent {
+	for _, entry := range cm.unsent {
 		send, err := client.ParseSend(entry.Send)
 		if err != nil {
-			k.skip(entry, err)
+			cm.skip(entry, err)
 			finished[entry] = true
 			continue
 		}
@@ -67,10 +67,10 @@ func (k *keeper) sendUnsent(ctx context.Context) (failure error) {
 	for len(queues) > 0 {
 		for to, queue := range queues {
 			first := queue[0]
-			first.pending, first.err = k.client.SendAsync(ctx, to, first.Payload, first.Option)
+			first.pending, first.err = cm.client.SendAsync(ctx, to, first.Payload, first.Option)
 		}
 		for to, queue := range queues {
-			err := k.awaitSend(ctx, queue[0])
+			err := cm.awaitSend(ctx, queue[0])
 			finished[queue[0].entry] = err == nil
 			queues[to] = queue[1:]
 			if err != nil {
@@ -81,38 +81,38 @@ func (k *keeper) sendUnsent(ctx context.Context) (failure error) {
 			}
 		}
 	}
-	k.unsent = slices.DeleteFunc(slices.Clone(k.unsent), func(entry *outgoing) bool { return finished[entry] })
+	cm.unsent = slices.DeleteFunc(slices.Clone(cm.unsent), func(entry *outgoing) bool { return finished[entry] })
 	return failure
 }
 
 // awaitSend returns nil if the message is stored, or has been skipped.
-func (k *keeper) awaitSend(ctx context.Context, send *queuedSend) error {
+func (cm *committer) awaitSend(ctx context.Context, send *queuedSend) error {
 	receipt, err := client.Receipt{}, send.err
 	if err == nil {
 		receipt, err = send.pending.Wait(ctx)
 	}
 	if receipt.NoConsumers {
-		k.client.Logger().Warn("no worker gets a message of the outbox, because its pool is empty and not durable", "identity", k.client.Address(), "to", send.To)
+		cm.client.Logger().Warn("no worker gets a message of the outbox, because its pool is empty and not durable", "identity", cm.client.Address(), "to", send.To)
 	}
-	if err == nil || temporary(err) || client.CodeOf(err) == client.CodeClosed || k.ended() || ctx.Err() != nil {
+	if err == nil || temporary(err) || client.CodeOf(err) == client.CodeClosed || cm.ended() || ctx.Err() != nil {
 		return err
 	}
-	k.skip(send.entry, err)
+	cm.skip(send.entry, err)
 	return nil
 }
 
-func (k *keeper) skip(entry *outgoing, cause error) {
+func (cm *committer) skip(entry *outgoing, cause error) {
 	entry.denial = cause
-	k.client.Logger().Error("a message of the outbox cannot be sent, and is skipped", "identity", k.client.Address(), "error", cause)
+	cm.client.Logger().Error("a message of the outbox cannot be sent, and is skipped", "identity", cm.client.Address(), "error", cause)
 }
 
 // clearWhenQuiet runs until the client has ended.
-func (k *keeper) clearWhenQuiet() {
+func (cm *committer) clearWhenQuiet() {
 	for {
 		select {
-		case <-k.quiet.C:
-			k.clearOutbox(context.Background())
-		case <-k.client.Done():
+		case <-cm.quiet.C:
+			cm.clearOutbox(context.Background())
+		case <-cm.client.Done():
 			return
 		}
 	}
@@ -120,17 +120,17 @@ func (k *keeper) clearWhenQuiet() {
 
 // clearOutbox removes an outbox that has been sent from the record. Otherwise the next process would send it again,
 // perhaps after the gateway has forgotten its message ids.
-func (k *keeper) clearOutbox(ctx context.Context) {
+func (cm *committer) clearOutbox(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, tidyTimeout)
 	defer cancel()
-	err := k.locked(ctx, func() error {
-		if len(k.record.Outbox) == 0 || len(k.unsent) > 0 {
+	err := cm.locked(ctx, func() error {
+		if len(cm.record.Outbox) == 0 || len(cm.unsent) > 0 {
 			return nil
 		}
-		_, err := k.swap(ctx, k.record.successor())
+		_, err := cm.swap(ctx, cm.record.successor())
 		return err
 	})
 	if err != nil && !errors.Is(err, errConflict) {
-		k.quiet.Reset(quietSpell)
+		cm.quiet.Reset(quietSpell)
 	}
 }

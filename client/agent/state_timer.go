@@ -83,7 +83,7 @@ func FireTimer(ctx context.Context, c *client.Client, name string) error {
 }
 
 // scheduleTask makes the record's task fit its timers. The task that it creates is surplus until the record is stored.
-func (k *keeper) scheduleTask(ctx context.Context, next *record, running string) error {
+func (cm *committer) scheduleTask(ctx context.Context, next *record, running string) error {
 	name, earliest := next.earliestTimer()
 	if name == "" {
 		next.Task = timerTask{}
@@ -94,32 +94,32 @@ func (k *keeper) scheduleTask(ctx context.Context, next *record, running string)
 	switch {
 	case next.Task.ID == "":
 	case next.Task.ID == running:
-		if earliest <= now.UnixMilli() && !k.closing() {
+		if earliest <= now.UnixMilli() && !cm.closing() {
 			return nil // it continues with that timer
 		}
 	case next.Task.At <= due:
-		open, err := k.isOpen(ctx, next.Task)
+		open, err := cm.isOpen(ctx, next.Task)
 		if open || err != nil {
 			return err
 		}
 	}
 	spec := client.TaskSpec{Type: timerTaskType, StartAt: time.UnixMilli(due), Attempts: timerTaskAttempts, Key: uuid.NewString()}
-	return k.persist(ctx, "creating the task for the timers", func() error {
-		id, err := CreateTask(ctx, k.client, spec, timerOrder{})
-		next.Task, k.openTask = timerTask{ID: id, At: due}, id
+	return cm.persist(ctx, "creating the task for the timers", func() error {
+		id, err := CreateTask(ctx, cm.client, spec, timerOrder{})
+		next.Task, cm.openTask = timerTask{ID: id, At: due}, id
 		return err
 	})
 }
 
 // isOpen asks the gateway once in each session, and each time while the task is overdue. The task may have been
 // cancelled, have used all its attempts, or have failed without a worker.
-func (k *keeper) isOpen(ctx context.Context, t timerTask) (bool, error) {
-	if t.ID == k.openTask && time.Since(time.UnixMilli(t.At)) < overdueAfter {
+func (cm *committer) isOpen(ctx context.Context, t timerTask) (bool, error) {
+	if t.ID == cm.openTask && time.Since(time.UnixMilli(t.At)) < overdueAfter {
 		return true, nil
 	}
 	var task *client.TaskInfo
-	err := k.persist(ctx, "reading the task for the timers", func() (err error) {
-		task, err = k.client.Task(ctx, t.ID)
+	err := cm.persist(ctx, "reading the task for the timers", func() (err error) {
+		task, err = cm.client.Task(ctx, t.ID)
 		return err
 	})
 	switch {
@@ -128,49 +128,49 @@ func (k *keeper) isOpen(ctx context.Context, t timerTask) (bool, error) {
 	case err != nil:
 		return false, err
 	}
-	k.openTask = t.ID
+	cm.openTask = t.ID
 	return true, nil
 }
 
 // repairTask replaces the record's task if that has ended.
-func (k *keeper) repairTask(ctx context.Context) error {
-	if k.record.Task.ID == "" {
+func (cm *committer) repairTask(ctx context.Context) error {
+	if cm.record.Task.ID == "" {
 		return nil
 	}
-	open, err := k.isOpen(ctx, k.record.Task)
+	open, err := cm.isOpen(ctx, cm.record.Task)
 	if open || err != nil {
 		return err
 	}
-	next := k.record.successor()
+	next := cm.record.successor()
 	next.Task = timerTask{}
-	return k.commit(ctx, next, "")
+	return cm.commit(ctx, next, "")
 }
 
 // cancelTask ignores a failure, which only leaves a surplus task. id may be "".
-func (k *keeper) cancelTask(ctx context.Context, id string) {
+func (cm *committer) cancelTask(ctx context.Context, id string) {
 	if id == "" {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, tidyTimeout)
 	defer cancel()
-	_, _ = k.client.CancelTask(ctx, id, "the agent's timers have changed")
+	_, _ = cm.client.CancelTask(ctx, id, "the agent's timers have changed")
 }
 
 // runTimerTask fires timers until the record no longer names the task. Messages get their turn between two timers.
-func (k *keeper) runTimerTask(ctx context.Context, task *client.TaskRun, order timerOrder) error {
-	if task.Creator != k.client.Address() {
+func (cm *committer) runTimerTask(ctx context.Context, task *client.TaskRun, order timerOrder) error {
+	if task.Creator != cm.client.Address() {
 		return client.Drop(errors.New("only the agent's own task fires its timers"))
 	}
-	run := &timerRun{keeper: k, task: task.ID}
+	run := &timerRun{committer: cm, task: task.ID}
 	if order.Fire != "" {
-		err := k.transact(ctx, func() error { return run.fire(ctx, order.Fire) })
+		err := cm.transact(ctx, func() error { return run.fire(ctx, order.Fire) })
 		return cmp.Or(err, run.failure)
 	}
 	for !run.finished {
-		if !k.sleep(ctx, time.Until(run.notBefore)) {
+		if !cm.sleep(ctx, time.Until(run.notBefore)) {
 			return errors.New("the agent closed before its own clock had reached the timer")
 		}
-		if err := k.transact(ctx, func() error { return run.step(ctx) }); err != nil {
+		if err := cm.transact(ctx, func() error { return run.step(ctx) }); err != nil {
 			return err
 		}
 	}
@@ -180,7 +180,7 @@ func (k *keeper) runTimerTask(ctx context.Context, task *client.TaskRun, order t
 
 // timerRun is one attempt of a timer task.
 type timerRun struct {
-	*keeper
+	*committer
 	task      string
 	notBefore time.Time // of the next step
 	failure   error     // of the first timer that has failed
@@ -210,7 +210,7 @@ func (r *timerRun) fire(ctx context.Context, name string) error {
 	if !set {
 		return fmt.Errorf("the timer %q is not set", name)
 	}
-	d := &draft{keeper: r.keeper, timer: name, key: "timer " + t.ID, next: r.record.successor(), trace: client.WithTraceOf(ctx)}
+	d := &draft{committer: r.committer, timer: name, key: "timer " + t.ID, next: r.record.successor(), trace: client.WithTraceOf(ctx)}
 	delete(d.next.Timers, name)
 	failure := r.callTimerHandler(ctx, d)
 	if failure != nil {
@@ -229,15 +229,15 @@ func (r *timerRun) fire(ctx context.Context, name string) error {
 }
 
 // callTimerHandler turns a panic into an error, because the other timers must still fire.
-func (k *keeper) callTimerHandler(ctx context.Context, d *draft) (err error) {
-	handle := k.config.timerHandler(d.timer)
+func (cm *committer) callTimerHandler(ctx context.Context, d *draft) (err error) {
+	handle := cm.config.timerHandler(d.timer)
 	if handle == nil {
 		return errNoTimerHandler(d.timer)
 	}
 	defer func() {
 		if recovered := recover(); recovered != nil {
 			// The value may hold secrets, so only the log gets it.
-			k.client.Logger().Error("a timer's handler panicked", "identity", k.client.Address(), "panic", fmt.Sprint(recovered), "stack", string(debug.Stack()))
+			cm.client.Logger().Error("a timer's handler panicked", "identity", cm.client.Address(), "panic", fmt.Sprint(recovered), "stack", string(debug.Stack()))
 			err = errors.New("the handler panicked")
 		}
 	}()

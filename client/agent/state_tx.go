@@ -32,7 +32,7 @@ type Tx[T any] struct {
 }
 
 // Client returns the agent's client. What the handler does with it happens at once, and again if the handler runs again.
-func (tx *Tx[T]) Client() *client.Client { return tx.draft.keeper.client }
+func (tx *Tx[T]) Client() *client.Client { return tx.draft.committer.client }
 
 // Key is an idempotency key, for example for [CreateTask]. It is the same in every run for one message, or for one
 // firing of a timer.
@@ -52,7 +52,7 @@ func (tx *Tx[T]) SetTimer(name string, at time.Time) {
 	switch {
 	case name == "" || len(name) > maxTimerName || !utf8.ValidString(name):
 		d.fail(invalid("a timer's name must have 1 to %d bytes of UTF-8", maxTimerName))
-	case d.keeper.config.timerHandler(name) == nil:
+	case d.committer.config.timerHandler(name) == nil:
 		d.fail(errNoTimerHandler(name))
 	default:
 		roundedUp := at.Add(time.Millisecond - 1).UnixMilli()
@@ -90,11 +90,11 @@ func (tx *Tx[T]) ReadOnly() { tx.draft.readOnly = true }
 
 // draft collects what one run of a handler wants to store.
 type draft struct {
-	keeper  *keeper
-	message *client.Message // or nil
-	timer   string          // or ""
-	key     string
-	next    record
+	committer *committer
+	message   *client.Message // or nil
+	timer     string          // or ""
+	key       string
+	next      record
 
 	reply         *outgoing // it is also in next.Outbox
 	readOnly      bool
@@ -117,7 +117,7 @@ func (d *draft) addSend(what, to string, value any, opts []client.SendOption) *o
 		d.fail(err)
 		return nil
 	}
-	encoded, err := d.keeper.client.PrepareSend(to, payload, append(slices.Clip(opts), d.trace)...)
+	encoded, err := d.committer.client.PrepareSend(to, payload, append(slices.Clip(opts), d.trace)...)
 	if err != nil {
 		d.fail(fmt.Errorf("the %s cannot be sent: %w", what, err))
 		return nil

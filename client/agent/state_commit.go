@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
-// Each handler of a State runs in these steps, under the keeper's lock:
+// Each handler of a State runs in these steps, under the committer's lock:
 //
 //  1. Read the record if the session is new, and send what remains of its outbox.
 //  2. Run the handler on a draft, unless the record has the message's digest.
@@ -33,8 +33,9 @@ var (
 	retryBackoff = delay.Exponential{First: 100 * time.Millisecond, Max: 10 * time.Second, Jitter: 0.5}
 )
 
-// keeper keeps the record of one client. Its fields below turn, and the methods that do not lock, need the lock.
-type keeper struct {
+// committer runs the handlers of one client, and commits their drafts to its record. Its fields below turn, and the
+// methods that do not lock, need the lock.
+type committer struct {
 	client *client.Client
 	config *stateConfig
 	keys   *client.Keys
@@ -51,23 +52,23 @@ type keeper struct {
 	openTask string
 }
 
-func newKeeper(c *client.Client, config *stateConfig) *keeper {
-	k := &keeper{client: c, config: config, key: stateKey, quiet: time.NewTimer(quietSpell), turn: make(chan struct{}, 1)}
-	k.quiet.Stop()
+func newCommitter(c *client.Client, config *stateConfig) *committer {
+	cm := &committer{client: c, config: config, key: stateKey, quiet: time.NewTimer(quietSpell), turn: make(chan struct{}, 1)}
+	cm.quiet.Stop()
 	space := client.KeySpace{Scope: client.ScopeExclusive}
 	if config.user != "" {
 		space = client.KeySpace{Scope: client.ScopeUserWorkspace, User: config.user}
-		k.key += "/" + c.Address()
+		cm.key += "/" + c.Address()
 	}
-	k.keys = c.Keys(space)
-	return k
+	cm.keys = c.Keys(space)
+	return cm
 }
 
 // locked runs a function under the lock.
-func (k *keeper) locked(ctx context.Context, run func() error) error {
+func (cm *committer) locked(ctx context.Context, run func() error) error {
 	select {
-	case k.turn <- struct{}{}:
-		defer func() { <-k.turn }()
+	case cm.turn <- struct{}{}:
+		defer func() { <-cm.turn }()
 		return run()
 	case <-ctx.Done():
 		return ctx.Err()
@@ -75,13 +76,13 @@ func (k *keeper) locked(ctx context.Context, run func() error) error {
 }
 
 // transact runs a function on the current record, whose outbox has been sent. It starts again after a conflict.
-func (k *keeper) transact(ctx context.Context, run func() error) error {
-	return k.locked(ctx, func() error {
+func (cm *committer) transact(ctx context.Context, run func() error) error {
+	return cm.locked(ctx, func() error {
 		for {
-			if err := k.load(ctx); err != nil {
+			if err := cm.load(ctx); err != nil {
 				return err
 			}
-			if err := k.flush(ctx); err != nil {
+			if err := cm.flush(ctx); err != nil {
 				return err
 			}
 			err := run()
@@ -93,32 +94,32 @@ func (k *keeper) transact(ctx context.Context, run func() error) error {
 }
 
 // resume finishes what an earlier process has left, even if no message arrives. ctx is that of a new session.
-func (k *keeper) resume(ctx context.Context) {
-	err := k.transact(ctx, func() error { return k.repairTask(ctx) })
-	if err != nil && ctx.Err() == nil && !k.closing() {
-		k.client.Logger().Error("the agent cannot resume its stored state", "identity", k.client.Address(), "error", err)
+func (cm *committer) resume(ctx context.Context) {
+	err := cm.transact(ctx, func() error { return cm.repairTask(ctx) })
+	if err != nil && ctx.Err() == nil && !cm.closing() {
+		cm.client.Logger().Error("the agent cannot resume its stored state", "identity", cm.client.Address(), "error", err)
 	}
 }
 
 // handleMessage returns the message's result.
-func (k *keeper) handleMessage(ctx context.Context, m *client.Message, handler draftHandler) error {
-	return k.transact(ctx, func() error {
+func (cm *committer) handleMessage(ctx context.Context, m *client.Message, handler draftHandler) error {
+	return cm.transact(ctx, func() error {
 		switch {
 		case m.SessionEnded() && !ParseAddress(m.Topic).isBroadcast():
 			// A successor may have handled it, and so many later messages that its digest has gone.
 			return client.Postpone(errSessionEnded)
-		case k.record.remembers(handled, m.Key()):
+		case cm.record.remembers(handled, m.Key()):
 			return nil
-		case k.record.remembers(dropped, m.Key()):
+		case cm.record.remembers(dropped, m.Key()):
 			return client.Drop(errors.New("the handler has dropped this message before"))
 		}
-		d := &draft{keeper: k, message: m, key: m.Key(), next: k.record.successor(), trace: client.WithTraceOf(ctx)}
+		d := &draft{committer: cm, message: m, key: m.Key(), next: cm.record.successor(), trace: client.WithTraceOf(ctx)}
 		err := handler(ctx, d)
 		switch {
 		case err == nil:
-			return k.finishMessage(ctx, d)
+			return cm.finishMessage(ctx, d)
 		case client.IsDrop(err) && !d.readOnly:
-			if failure := k.commitMessage(ctx, k.record.successor(), dropped, m); failure != nil {
+			if failure := cm.commitMessage(ctx, cm.record.successor(), dropped, m); failure != nil {
 				return failure
 			}
 		}
@@ -127,17 +128,17 @@ func (k *keeper) handleMessage(ctx context.Context, m *client.Message, handler d
 }
 
 // finishMessage stores and sends the draft of a handler that has succeeded.
-func (k *keeper) finishMessage(ctx context.Context, d *draft) error {
+func (cm *committer) finishMessage(ctx context.Context, d *draft) error {
 	if err := d.check(); err != nil {
 		// An encoder's error can quote the state. tasks.hide_errors hides a DeadLetter that is wrapped.
 		return fmt.Errorf("nothing is stored: %w", client.DeadLetter(err))
 	}
 	if d.readOnly {
-		k.unsent = d.next.Outbox
-	} else if err := k.commitMessage(ctx, d.next, handled, d.message); err != nil {
+		cm.unsent = d.next.Outbox
+	} else if err := cm.commitMessage(ctx, d.next, handled, d.message); err != nil {
 		return err
 	}
-	if err := k.flush(ctx); err != nil {
+	if err := cm.flush(ctx); err != nil {
 		return err
 	}
 	if d.reply != nil && d.reply.denial != nil {
@@ -146,67 +147,67 @@ func (k *keeper) finishMessage(ctx context.Context, d *draft) error {
 	return nil
 }
 
-func (k *keeper) commitMessage(ctx context.Context, next record, o outcome, m *client.Message) error {
+func (cm *committer) commitMessage(ctx context.Context, next record, o outcome, m *client.Message) error {
 	if m.ID != "" { // messages without an id cannot be told apart
-		next.remember(o, m.Key(), k.rate.digestLimit(time.Now()))
+		next.remember(o, m.Key(), cm.rate.digestLimit(time.Now()))
 	}
-	return k.commit(ctx, next, "")
+	return cm.commit(ctx, next, "")
 }
 
 // load reads the record, unless the copy in memory is current. A user's record can be erased at any time.
-func (k *keeper) load(ctx context.Context) error {
-	session := k.client.Session().ID
-	if session == k.session && k.config.user == "" {
+func (cm *committer) load(ctx context.Context) error {
+	session := cm.client.Session().ID
+	if session == cm.session && cm.config.user == "" {
 		return nil
 	}
-	if session != k.session {
-		k.session, k.openTask = "", ""
+	if session != cm.session {
+		cm.session, cm.openTask = "", ""
 	}
 	var stored []byte
-	err := k.persist(ctx, "reading the state", func() (err error) {
-		stored, err = k.keys.Get(ctx, k.key)
+	err := cm.persist(ctx, "reading the state", func() (err error) {
+		stored, err = cm.keys.Get(ctx, cm.key)
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	if !bytes.Equal(stored, k.stored) {
+	if !bytes.Equal(stored, cm.stored) {
 		r, err := parseRecord(stored)
 		if err != nil {
 			return err
 		}
-		k.stored, k.record, k.unsent = stored, r, r.Outbox
-		k.rate = messageRate{began: time.Now(), inherited: len(r.Digests) / digestSize}
+		cm.stored, cm.record, cm.unsent = stored, r, r.Outbox
+		cm.rate = messageRate{began: time.Now(), inherited: len(r.Digests) / digestSize}
 	}
-	k.session = session
+	cm.session = session
 	return nil
 }
 
 // commit stores the next record with a task for its timers. running is the timer task that makes the commit, or "".
-func (k *keeper) commit(ctx context.Context, next record, running string) error {
+func (cm *committer) commit(ctx context.Context, next record, running string) error {
 	former := next.Task
-	if err := k.scheduleTask(ctx, &next, running); err != nil {
+	if err := cm.scheduleTask(ctx, &next, running); err != nil {
 		return err
 	}
-	mayBeStored, err := k.swap(ctx, next)
+	mayBeStored, err := cm.swap(ctx, next)
 	switch {
 	case next.Task == former:
 	case !mayBeStored:
-		k.cancelTask(ctx, next.Task.ID)
+		cm.cancelTask(ctx, next.Task.ID)
 	case err == nil && former.ID != running: // the running task must stay open until the outbox is sent
-		k.cancelTask(ctx, former.ID)
+		cm.cancelTask(ctx, former.ID)
 	}
 	return err
 }
 
 // swap replaces the record. It repeats a write whose outcome is unknown, and recognises its own bytes.
-func (k *keeper) swap(ctx context.Context, next record) (mayBeStored bool, _ error) {
+func (cm *committer) swap(ctx context.Context, next record) (mayBeStored bool, _ error) {
 	value, err := json.Marshal(next)
 	if err != nil {
 		return false, err
 	}
-	err = k.persist(ctx, "storing the state", func() error {
-		swapped, found, err := k.keys.Swap(ctx, k.key, k.stored, value, next.ttl())
+	err = cm.persist(ctx, "storing the state", func() error {
+		swapped, found, err := cm.keys.Swap(ctx, cm.key, cm.stored, value, next.ttl())
 		if err == nil && !swapped && !bytes.Equal(found, value) {
 			return errConflict
 		}
@@ -214,16 +215,16 @@ func (k *keeper) swap(ctx context.Context, next record) (mayBeStored bool, _ err
 		return err
 	})
 	if err != nil {
-		k.session = ""
+		cm.session = ""
 		return mayBeStored, err
 	}
-	k.stored, k.record, k.unsent = value, next, next.Outbox
+	cm.stored, cm.record, cm.unsent = value, next, next.Outbox
 	return true, nil
 }
 
 // persist waits out the temporary failures of a request, such as an outage or a full workspace. If ctx ends or the
 // client closes first, its error costs the message no try.
-func (k *keeper) persist(ctx context.Context, what string, request func() error) error {
+func (cm *committer) persist(ctx context.Context, what string, request func() error) error {
 	for failures := 0; ; failures++ {
 		err := request()
 		if err == nil {
@@ -231,13 +232,13 @@ func (k *keeper) persist(ctx context.Context, what string, request func() error)
 		}
 		err = fmt.Errorf("%s: %w", what, err)
 		switch {
-		case ctx.Err() != nil || k.ended():
+		case ctx.Err() != nil || cm.ended():
 			return client.Postpone(err)
 		case !temporary(err):
 			return err
 		}
-		k.client.Logger().Warn("the agent waits, and retries a request", "identity", k.client.Address(), "error", err)
-		if !k.sleep(ctx, retryBackoff.Delay(failures)) {
+		cm.client.Logger().Warn("the agent waits, and retries a request", "identity", cm.client.Address(), "error", err)
+		if !cm.sleep(ctx, retryBackoff.Delay(failures)) {
 			return client.Postpone(err)
 		}
 	}
@@ -257,7 +258,7 @@ func temporary(err error) bool {
 }
 
 // sleep reports false if ctx ends or the client closes first.
-func (k *keeper) sleep(ctx context.Context, d time.Duration) bool {
+func (cm *committer) sleep(ctx context.Context, d time.Duration) bool {
 	if d <= 0 {
 		return true
 	}
@@ -265,15 +266,15 @@ func (k *keeper) sleep(ctx context.Context, d time.Duration) bool {
 	case <-time.After(d):
 		return true
 	case <-ctx.Done():
-	case <-k.client.Closing():
+	case <-cm.client.Closing():
 	}
 	return false
 }
 
-func (k *keeper) closing() bool { return isClosed(k.client.Closing()) }
+func (cm *committer) closing() bool { return isClosed(cm.client.Closing()) }
 
 // ended reports whether the client has ended. Its requests then fail with the cause of that end, whatever its code.
-func (k *keeper) ended() bool { return k.client.Err() != nil || isClosed(k.client.Done()) }
+func (cm *committer) ended() bool { return cm.client.Err() != nil || isClosed(cm.client.Done()) }
 
 func isClosed(signal <-chan struct{}) bool {
 	select {
