@@ -23,6 +23,7 @@ func TestMistakenRegistrationsPanic(t *testing.T) {
 		"a second state":     func() { NewState[string](a) },
 		"a repeated timer":   func() { state.OnTimer("a", nil) },
 		"an empty user":      func() { ForUser("") },
+		"an empty field":     func() { KeepUnknownFields("fax", "") },
 	} {
 		func() {
 			defer func() { recover() }()

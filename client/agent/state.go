@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"sync"
 
 	"github.com/aether-gateway/gateway/client"
@@ -17,6 +18,7 @@ import (
 // A handler can run more than once for a message, so its effects on other systems must be idempotent; see [Tx.Key].
 //
 // T is stored as JSON, and starts as its zero value. The state, the timers and one handler's sends may take 960 KiB.
+// Pass [KeepUnknownFields] to [NewState], so that a later release can add fields to T safely.
 type State[T any] struct {
 	agent      *Agent
 	committers *committers
@@ -29,6 +31,9 @@ type StateOption func(*stateConfig)
 type stateConfig struct {
 	user   string // "" if the state belongs to no user
 	timers []timerRoute
+	// keepsUnknown and retired are set by KeepUnknownFields.
+	keepsUnknown bool
+	retired      []string
 }
 
 // ForUser stores the state in that user's scope [client.ScopeUserWorkspace], so that `gateway users export` and
@@ -106,35 +111,48 @@ type draftHandler func(context.Context, *draft) error
 // onDraft gives a handler a fresh copy of the state, so that a failed run leaves nothing behind.
 func onDraft[T any](handler func(context.Context, *Tx[T]) error) draftHandler {
 	return func(ctx context.Context, d *draft) error {
-		tx := &Tx[T]{Message: d.message, Timer: d.timer, draft: d}
-		if d.next.State != nil {
-			var err error
-			tx.State, err = decode[T]("stored state", d.next.State)
-			if err != nil {
-				return err
-			}
+		state, known, err := decodeState[T](d.next.State)
+		if err != nil {
+			return err
 		}
-		err := handler(ctx, tx)
+		tx := &Tx[T]{State: state, Message: d.message, Timer: d.timer, draft: d}
+		err = handler(ctx, tx)
 		if err != nil || d.readOnly {
 			return err
 		}
-		d.next.State, err = encodeState(&tx.State)
+		encoded, err := encode("state", &tx.State)
 		d.fail(err)
+		if known != nil {
+			encoded = d.committer.withUnknownFields(reflect.TypeFor[T](), versions{stored: d.next.State, before: known, after: encoded})
+		}
+		d.next.State = encoded
+		if bytes.Equal(encoded, assemble(new(T))) { // the zero value needs no storage
+			d.next.State = nil
+		}
 		return nil
 	}
 }
 
-// encodeState returns nil for the zero value, which needs no storage.
-func encodeState[T any](state *T) (json.RawMessage, error) {
-	encoded, err := encode("state", state)
+// decodeState returns the zero value for nil. If the stored state has fields that T lacks, known is its encoding
+// without them. Otherwise it is nil.
+func decodeState[T any](stored json.RawMessage) (state T, known json.RawMessage, err error) {
+	if stored == nil {
+		return state, nil, nil
+	}
+	strict := json.NewDecoder(bytes.NewReader(stored))
+	strict.DisallowUnknownFields()
+	if strict.Decode(&state) == nil {
+		return state, nil, nil
+	}
+	state, err = decode[T]("stored state", stored)
 	if err != nil {
-		return nil, err
+		return state, nil, err
 	}
-	zero, _ := json.Marshal(new(T)) // if only the zero value cannot be encoded, the state differs from it
-	if bytes.Equal(encoded, zero) {
-		return nil, nil
+	known, err = json.Marshal(&state)
+	if err != nil {
+		known = json.RawMessage("null") // the handler may yet repair the value that the type cannot encode
 	}
-	return encoded, nil
+	return state, known, nil
 }
 
 // committers has a committer for each live client of an agent. It is safe for concurrent use.

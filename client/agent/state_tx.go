@@ -75,10 +75,10 @@ func (tx *Tx[T]) TimerTime(name string) (at time.Time, set bool) {
 	return time.UnixMilli(t.At), true
 }
 
-// Delete resets the state to its zero value, and stops all timers. The stored key of such a state expires after a
-// week. Until then, the agent still recognises a redelivered message.
+// Delete resets the state to its zero value, drops the fields that [KeepUnknownFields] has kept, and stops all timers.
+// The stored key of such a state expires after a week. Until then, the agent still recognises a redelivered message.
 func (tx *Tx[T]) Delete() {
-	tx.State = *new(T)
+	tx.State, tx.draft.next.State = *new(T), nil
 	clear(tx.draft.next.Timers)
 	tx.draft.changesTimers = true
 }

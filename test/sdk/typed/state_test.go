@@ -33,7 +33,7 @@ func newCart(self agent.Address) *agent.Agent {
 		}
 		return nil
 	}
-	cart := agent.NewState[Cart](a, agent.ForUser(customer))
+	cart := agent.NewState[Cart](a, agent.KeepUnknownFields(), agent.ForUser(customer))
 	agent.OnTx(cart, "item.add", func(ctx context.Context, tx *agent.Tx[Cart], item string) (int, error) {
 		tx.State.Items = append(tx.State.Items, item)
 		tx.SetTimer("abandoned", time.Now().Add(24*time.Hour)) // each item postpones it
@@ -113,7 +113,7 @@ func newRoom(self agent.Address) *agent.Agent {
 	const maxMembers, maxLines, maxText = 100, 50, 1000
 
 	a := agent.New()
-	room := agent.NewState[Room](a)
+	room := agent.NewState[Room](a, agent.KeepUnknownFields())
 	agent.OnTx(room, "room.join", func(ctx context.Context, tx *agent.Tx[Room], _ struct{}) ([]Line, error) {
 		switch user := agent.ParseAddress(tx.Message.Source).User; {
 		case slices.Contains(tx.State.Members, user):

@@ -1,0 +1,66 @@
+package agent
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"testing"
+)
+
+type (
+	Left struct {
+		Both, Hidden, OnlyLeft int
+		Tagged                 bool
+	}
+	right struct {
+		Both  int
+		Other int `json:"Tagged"`
+	}
+	Loop struct {
+		*Loop
+		Deep int
+	}
+	Number   int
+	number   int
+	Renamed  struct{ Inner int }
+	everyTag struct {
+		Left
+		right
+		*Loop
+		Number
+		number
+		Renamed `json:"outer"`
+		Named   Renamed
+		Hidden  string
+		Skipped int    `json:"-"`
+		Dash    int    `json:"-,"`
+		Option  int    `json:",omitempty"`
+		Invalid int    `json:"a'b"`
+		Signs   int    `json:"é 1.$"`
+		Lower   int    `json:"twin"`
+		Upper   string `json:"TWIN"`
+		private int
+	}
+)
+
+// encoding/json is the judge: it must know the same keys, and decode each into a field of the same type.
+func TestTheFieldsOfAStructAreThoseOfTheDecoder(t *testing.T) {
+	fields := jsonFieldsOf(reflect.TypeOf(everyTag{number: 1, private: 1}))
+	for _, key := range []string{
+		"Both", "Hidden", "onlyleft", "Tagged", "Other", "Deep", "Loop", "Left", "right", "Number", "outer", "Renamed", "Named", "Inner", "Skipped",
+		"-", "Dash", "Option", "a'b", "Invalid", "É 1.$", "Signs", "twin", "TWIN", "Twin", "private", "",
+	} {
+		field, known := fields.find(key)
+		value := json.RawMessage("null")
+		if known {
+			value = assemble(reflect.New(field.typ).Interface())
+		}
+		strict := json.NewDecoder(bytes.NewReader(fmt.Appendf(nil, `{%q:%s}`, key, value)))
+		strict.DisallowUnknownFields()
+		err := strict.Decode(&everyTag{})
+		if known != (err == nil) || field.behindPointer != (key == "Deep") {
+			t.Errorf("the key %q has the field %+v, but the decoder's error is %v", key, field, err)
+		}
+	}
+}
