@@ -110,6 +110,10 @@ func newCall(c *Client, t *callTurn, a *aetherv1.TaskAssignment) *Call {
 	return call
 }
 
+// Client returns the client that serves the call, for example to send a request. What a handler does with it is not
+// journalled, so in a resumable handler it belongs in a step; see [RunStep].
+func (call *Call) Client() *Client { return call.c }
+
 // Write appends UTF-8 text to the main output. A character may be split across
 // writes. CodeInvalidArgument: p is not valid UTF-8, and nothing was written.
 func (call *Call) Write(p []byte) (int, error) { return call.writeText("", p) }

@@ -49,7 +49,9 @@ func (config *stateConfig) timerHandler(name string) draftHandler {
 	return nil
 }
 
-func errNoTimerHandler(name string) error { return invalid("no handler takes the timer %q", name) }
+func errNoTimerHandler(name string) error {
+	return invalid(`no handler takes the timer %q; in a pattern of OnTimer, "*" is one segment between dots, and a final "#" is all the rest`, name)
+}
 
 // timerOrder is the payload of a timer task.
 type timerOrder struct {

@@ -129,15 +129,15 @@ func TestAReplayedDeadLetterRunsAgain(t *testing.T) {
 func TestAMistakeStoresAndSendsNothing(t *testing.T) {
 	inScene(t, world.Options{}, func(s *scene) {
 		mistakes := map[string]func(*accountTx){
-			"ERR_INVALID_TOPIC":        func(tx *accountTx) { tx.Send("ag::incomplete", "", 1) },
-			"non-empty segments":       func(tx *accountTx) { tx.Send(ann, "a..b", 1) },
-			"the payload has":          func(tx *accountTx) { tx.Send(ann, "", strings.Repeat("x", 5<<20)) },
-			"cannot be encoded":        func(tx *accountTx) { tx.Send(ann, "", math.NaN()) },
-			"cannot track":             func(tx *accountTx) { tx.Send(ann, "", 1, client.WithFirst(0)) },
-			"a timer's name":           func(tx *accountTx) { tx.SetTimer("ring.\xff", time.Now()) },
-			"no handler takes the tim": func(tx *accountTx) { tx.SetTimer("typo", time.Now()) },
-			"the limit is 983040":      func(tx *accountTx) { tx.State.Fired = []string{strings.Repeat("x", 1<<20)} },
-			"calls ReadOnly":           func(tx *accountTx) { tx.ReadOnly(); tx.Delete() },
+			"ERR_INVALID_TOPIC":   func(tx *accountTx) { tx.Send("ag::incomplete", "", 1) },
+			"non-empty segments":  func(tx *accountTx) { tx.Send(ann, "a..b", 1) },
+			"the payload has":     func(tx *accountTx) { tx.Send(ann, "", strings.Repeat("x", 5<<20)) },
+			"cannot be encoded":   func(tx *accountTx) { tx.Send(ann, "", math.NaN()) },
+			"cannot track":        func(tx *accountTx) { tx.Send(ann, "", 1, client.WithFirst(0)) },
+			"a timer's name":      func(tx *accountTx) { tx.SetTimer("ring.\xff", time.Now()) },
+			`"*" is one segment`:  func(tx *accountTx) { tx.SetTimer("ring.a.b", time.Now()) },
+			"the limit is 983040": func(tx *accountTx) { tx.State.Fired = []string{strings.Repeat("x", 1<<20)} },
+			"calls ReadOnly":      func(tx *accountTx) { tx.ReadOnly(); tx.Delete() },
 		}
 		b := newBank()
 		agent.OnTx(b.state, "try", func(_ context.Context, tx *accountTx, name string) (none, error) {
