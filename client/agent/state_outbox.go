@@ -35,7 +35,10 @@ func (cm *committer) flush(ctx context.Context) error {
 	if err != nil {
 		return client.Postpone(err)
 	}
-	if len(cm.record.Outbox) > 0 {
+	// A lone reply stays until the next commit or the close. Clearing it sooner would double the writes of an agent
+	// that gets occasional requests, and if a crash repeats a reply, its request has ended and does not take it.
+	cm.quiet.Stop()
+	if slices.ContainsFunc(cm.record.Outbox, func(entry *outgoing) bool { return !entry.isReply }) {
 		cm.quiet.Reset(quietSpell)
 	}
 	return nil

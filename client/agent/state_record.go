@@ -52,7 +52,8 @@ type outgoing struct {
 	// Send is the result of [client.Client.PrepareSend].
 	Send []byte `json:"send"`
 
-	denial error // why this process has skipped it
+	isReply bool  // this process has made it as the reply to a request
+	denial  error // why this process has skipped it
 }
 
 // parseRecord returns the zero record for a missing key.

@@ -136,6 +136,9 @@ func (d *draft) addReply(result any) {
 	}
 	correlation := client.WithMetadata(map[string]string{client.CorrelationID: id})
 	d.reply = d.addSend("reply", m.Source, result, []client.SendOption{client.WithType(m.Type), correlation})
+	if d.reply != nil {
+		d.reply.isReply = true
+	}
 }
 
 // check returns why the draft of a handler that has succeeded cannot be stored, or nil.

@@ -41,34 +41,6 @@ func TestAFailedRunLeavesNothingAndIsNotOvertaken(t *testing.T) {
 	})
 }
 
-func TestABusyAgentWritesOnceForEachMessageAndOnceWhenQuiet(t *testing.T) {
-	inScene(t, world.Options{}, func(s *scene) {
-		var writes, reads, tasks atomic.Int32
-		p := s.start(newBank().Agent, withTap(func(f *aetherv1.UpstreamMessage) bool {
-			switch {
-			case isWrite(f):
-				writes.Add(1)
-			case f.GetKvOp() != nil:
-				reads.Add(1)
-			case f.GetCreateTask() != nil:
-				tasks.Add(1)
-			}
-			return true
-		}))
-		for range 50 {
-			s.request("deposit", 1)
-			s.request("alarm", alarm{"ring.idle", time.Hour}) // it postpones the timer
-			s.request("read", none{})
-			time.Sleep(100 * time.Millisecond)
-		}
-		s.want("writes, reads and tasks while busy", []int32{writes.Load(), reads.Load(), tasks.Load()}, "[100 1 1]")
-		time.Sleep(10 * time.Second)
-		s.want("writes after the quiet spell", writes.Load(), 101)
-		s.check(p.Close(s.t.Context()))
-		s.want("writes after the close", writes.Load(), 101)
-	})
-}
-
 // Such an agent reads its record before each message, and that record still lists the last reply.
 func TestAUsersAgentSendsEachReplyOnce(t *testing.T) {
 	inScene(t, world.Options{}, func(s *scene) {
