@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/client/internal/giveway"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/delay"
 )
@@ -102,7 +103,6 @@ func (o *ordering) handle(m *Message) {
 			return
 		}
 		result, counts := o.runTry(m, l, tries)
-		o.retrying.Store(result.asksForRetry())
 		if !result.asksForRetry() {
 			return
 		}
@@ -133,7 +133,7 @@ func (o *ordering) runTry(m *Message, l *link, earlier failedTries) (result sett
 	copied.Redelivered = m.Redelivered || !earlier.due.IsZero()
 
 	var err error
-	postponed, returned := false, false
+	postponed, givesWay, returned := false, false, false
 	<-inBackground(func() { // the handler may end its goroutine
 		defer func() {
 			if !returned {
@@ -143,6 +143,7 @@ func (o *ordering) runTry(m *Message, l *link, earlier failedTries) (result sett
 		}()
 		result, err = c.callHandler(copied)
 		_, postponed = errors.AsType[*postponeError](err)
+		givesWay = errors.Is(err, giveway.Err)
 		returned = true
 	})
 
@@ -153,6 +154,7 @@ func (o *ordering) runTry(m *Message, l *link, earlier failedTries) (result sett
 	if err != nil {
 		c.reportFailure(copied, err)
 	}
+	o.retrying.Store(result.asksForRetry() && !givesWay)
 	outage := copied.SessionEnded() || l.draining.Load() || o.outages.Load() != outages || c.sends.inOutage()
 	return result, !postponed && !outage
 }

@@ -40,7 +40,7 @@ type Agent struct {
 	tasks  map[string]taskHandler
 	served served
 
-	configureState func(*client.Options) // nil without a State
+	committers *committers // nil without a State
 }
 
 type taskHandler = func(context.Context, *client.TaskRun) error
@@ -149,8 +149,8 @@ func (a *Agent) Configure(o *client.Options) {
 	otherMessages, otherTasks := o.Handler, o.TaskHandler
 	unknown := &unknownWork{log: o.Logger}
 	o.WaitForLog = true
-	if a.configureState != nil {
-		a.configureState(o)
+	if a.committers != nil {
+		a.committers.configure(o)
 	}
 	o.Handler = func(ctx context.Context, m *client.Message) error {
 		return a.handleMessage(ctx, m, otherMessages, unknown)

@@ -78,3 +78,15 @@ func (s *scene) wantAccount(want string) {
 	s.t.Helper()
 	s.want("the account", s.request("read", none{}), want)
 }
+
+// newTicker returns a bank whose timer "again" takes some time, and sets itself to a time in the past.
+func newTicker() *bank {
+	b := newBank()
+	b.state.OnTimer("again", func(_ context.Context, tx *accountTx) error {
+		time.Sleep(100 * time.Millisecond)
+		tx.Send(sender, "tick", nil)
+		tx.SetTimer("again", time.Time{})
+		return nil
+	})
+	return b
+}

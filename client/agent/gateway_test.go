@@ -52,8 +52,11 @@ type gateway struct {
 	// maxDelayed limits the tasks that wait for their start time.
 	maxDelayed int
 
-	// calls has the kind of each frame that the agent has written.
-	calls []string
+	// room is what the host has last reported, or nil.
+	room *aetherv1.LauncherReport_Host
+
+	// calls has the frames that the agent has written.
+	calls []*upstream
 	// faultOf decides what goes wrong with a frame. It runs under the lock.
 	faultOf func(kind string, frame *upstream) fault
 	// launch is called when an offline agent has work. It runs under the lock.
@@ -92,7 +95,8 @@ func (t *task) delayed() bool {
 // A process is one client, across its sessions. The gateway's lock guards ended.
 type process struct {
 	*client.Client
-	ended bool
+	connected chan struct{} // closed when Client is set
+	ended     bool
 }
 
 // session is the client's end of a stream.
@@ -104,6 +108,7 @@ type session struct {
 	frames  chan *downstream // it has room for all that a test sends
 	ended   chan struct{}
 	err     error
+	ofHost  bool
 }
 
 func (g *gateway) locked(run func()) {
@@ -136,7 +141,13 @@ func (s *session) RecvMsg(into any) error {
 }
 
 func (s *session) CloseSend() error {
-	s.g.locked(func() { s.g.endProcess(s.process, io.EOF) })
+	s.g.locked(func() {
+		if s.ofHost {
+			s.end(io.EOF)
+		} else {
+			s.g.endProcess(s.process, io.EOF)
+		}
+	})
 	return nil
 }
 
@@ -145,7 +156,10 @@ func (s *session) SendMsg(message any) error {
 	s.g.locked(func() {
 		switch {
 		case frame.GetInit() != nil:
+			s.ofHost = frame.GetInit().GetOrchestrator() != nil
 			s.g.accept(s)
+		case s.ofHost:
+			s.g.receiveFromHost(s, frame)
 		case s.g.session == s:
 			s.g.receive(frame)
 		}
@@ -165,10 +179,12 @@ func (g *gateway) accept(s *session) {
 		s.end(errCrash)
 		return
 	}
-	g.session = s
+	if !s.ofHost {
+		g.session = s
+	}
 	g.ids++
 	ack := &aetherv1.ConnectionAck{SessionId: fmt.Sprint("session-", g.ids), MaxPayloadBytes: 2 << 20}
-	for _, name := range []string{"jobs", "tasks", "delays"} {
+	for _, name := range []string{"jobs", "tasks", "delays", "launcher"} {
 		ack.NegotiatedExtensions = append(ack.NegotiatedExtensions, &aetherv1.NegotiatedExtension{Uri: "urn:aether:" + name, Supported: true})
 	}
 	s.frames <- &downstream{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: ack}}
@@ -245,7 +261,7 @@ func kindOf(frame *upstream) string {
 
 func (g *gateway) receive(frame *upstream) {
 	kind := kindOf(frame)
-	g.calls = append(g.calls, kind)
+	g.calls = append(g.calls, frame)
 	f := g.faultOf(kind, frame)
 	var response *downstream
 	if f == (fault{}) || f.applied {

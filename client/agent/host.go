@@ -39,7 +39,8 @@ type HostOptions struct {
 	// A broadcast counts only if a handler takes it.
 	Idle time.Duration
 	// Max is the number of agents that run at once; 0 means DefaultMaxAgents. At the maximum, the host closes the
-	// agent that has been idle longest. If all are busy, further agents wait for this host or another one.
+	// agent that has been idle longest. An agent whose [State] waits for a quota counts as idle for that, and
+	// returns later. If all are busy, further agents wait for this host or another one.
 	Max int
 	// Name is the specifier of the host's own identity, and must be unique. By default, the host generates one that
 	// its token covers. Set it only with an API key whose specifier is not "*".

@@ -21,6 +21,8 @@ import (
 const (
 	// firstTurn is how long a new agent keeps its place while it waits for the work that has launched it.
 	firstTurn = 5 * time.Second
+	// quotaTurn is how long an agent keeps its place after its start or its last work, if it waits for a quota.
+	quotaTurn = time.Second
 	// hostedIOBuffer replaces the client's large buffers, which thousands of connections cannot each have.
 	hostedIOBuffer = 16 << 10
 )
@@ -30,6 +32,7 @@ type hosted struct {
 	launch *client.Assignment
 	log    *slog.Logger
 	client atomic.Pointer[client.Client] // nil until it has connected
+	state  *committer                    // it is set before client, and stays nil without a State
 	err    error                         // why it has ended; the host reads it after that
 	// The host's goroutine owns stop, which makes the agent close, and closing.
 	stop    context.CancelFunc
@@ -63,6 +66,10 @@ func (h *host) runAgent(ctx context.Context, a *hosted) {
 	a.mu.Lock()
 	a.activeAt = time.Now()
 	a.mu.Unlock()
+	if agent.committers != nil {
+		a.state = agent.committers.of(c)
+		a.state.quota.hosted.Store(true)
+	}
 	a.client.Store(c)
 	a.err = c.Run(ctx, a.countCalls(agent.served.call), agent.served.options...)
 }
@@ -158,9 +165,19 @@ func (a *hosted) idleFor(now time.Time) (idle time.Duration, ok bool) {
 	return now.Sub(a.activeAt), a.running == 0
 }
 
-// hadItsTurn reports whether an idle agent may give its place to another one.
-func (a *hosted) hadItsTurn(idle time.Duration) bool {
+// replaceableFor returns the time since the agent's last work. ok is true if the agent may give its place to another
+// one, because it is idle or all its handlers wait for a quota, and it has had its turn.
+func (a *hosted) replaceableFor(now time.Time) (unused time.Duration, ok bool) {
+	_, isIdle := a.idleFor(now)
+	waiting := 0
+	if a.client.Load() != nil && !a.closing && a.state != nil {
+		waiting = a.state.quota.waitingHandlers()
+	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return a.worked || idle >= firstTurn
+	unused = now.Sub(a.activeAt)
+	if isIdle {
+		return unused, a.worked || unused >= firstTurn
+	}
+	return unused, waiting > 0 && waiting == a.running && unused >= quotaTurn
 }

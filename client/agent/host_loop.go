@@ -134,17 +134,17 @@ func (h *host) launch(ctx context.Context, launch *client.Assignment) {
 
 func (h *host) free() int { return h.Max - len(h.agents) + h.closing }
 
-// makeRoom closes the agent that has been idle longest, and reports whether there is one.
+// makeRoom closes the agent that has been idle or has waited for a quota longest, and reports whether there is one.
 func (h *host) makeRoom() bool {
 	var oldest *hosted
 	longest, now := time.Duration(-1), time.Now()
 	for a := range h.agents {
-		if idle, ok := a.idleFor(now); ok && a.hadItsTurn(idle) && idle > longest {
-			oldest, longest = a, idle
+		if unused, ok := a.replaceableFor(now); ok && unused > longest {
+			oldest, longest = a, unused
 		}
 	}
 	if oldest != nil {
-		h.closeAgent(oldest, "it is idle, and another agent needs its place")
+		h.closeAgent(oldest, "it is idle or waits for a quota, and another agent needs its place")
 	}
 	return oldest != nil
 }
@@ -186,8 +186,10 @@ func (h *host) review(ctx context.Context, c *client.Client) {
 			starting = append(starting, a.launch.TaskID)
 		case ok && idle >= h.Idle:
 			h.closeAgent(a, "it is idle")
-		case ok && idle >= quietTurn && a.hadItsTurn(idle):
-			replaceable++
+		default:
+			if unused, ok := a.replaceableFor(now); ok && unused >= quietTurn {
+				replaceable++
+			}
 		}
 	}
 	// The gateway needs the idle agents only if the free places may run out before the next report.

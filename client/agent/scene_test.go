@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"google.golang.org/grpc"
+	"google.golang.org/protobuf/proto"
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/client/agent"
@@ -106,13 +107,19 @@ func (s *scene) wantText(what string, got any, part string) {
 	}
 }
 
-func (s *scene) connect(p *process, a *agent.Agent, changes ...func(*client.Options)) (err error) {
+func (s *scene) options(p *process) client.Options {
 	noNetwork := grpc.WithContextDialer(func(context.Context, string) (net.Conn, error) { return nil, errors.New("the test has no network") })
-	o := client.Options{
-		Addr: "passthrough:///localhost:1", Token: "token", Identity: client.Agent("w", "account", "ann"),
+	return client.Options{
+		Addr: "passthrough:///localhost:1", Token: "token",
 		DialOptions: []grpc.DialOption{noNetwork, s.streamsOf(p)},
 		Logger:      slog.New(slog.NewTextHandler(&s.log, &slog.HandlerOptions{Level: slog.LevelWarn})),
 	}
+}
+
+func (s *scene) connect(p *process, a *agent.Agent, changes ...func(*client.Options)) (err error) {
+	defer close(p.connected)
+	o := s.options(p)
+	o.Identity = client.Agent("w", "account", "ann")
 	for _, change := range changes {
 		change(&o)
 	}
@@ -124,7 +131,7 @@ func (s *scene) connect(p *process, a *agent.Agent, changes ...func(*client.Opti
 // start runs a process, and waits until it has read its record.
 func (s *scene) start(a *agent.Agent, changes ...func(*client.Options)) *process {
 	s.t.Helper()
-	p := &process{}
+	p := &process{connected: make(chan struct{})}
 	s.locked(func() { s.processes = append(s.processes, p) })
 	s.check(s.connect(p, a, changes...))
 	time.Sleep(20 * latency)
@@ -137,7 +144,7 @@ func (s *scene) launchOnDemand(a *agent.Agent) {
 		if slices.ContainsFunc(s.processes, func(p *process) bool { return !p.ended }) {
 			return
 		}
-		p := &process{}
+		p := &process{connected: make(chan struct{})}
 		s.processes = append(s.processes, p)
 		go func() { _ = s.connect(p, a) }() // it may crash at once
 	}
@@ -264,8 +271,8 @@ func (s *scene) said() (texts []string) {
 func (s *scene) count(kinds ...string) []int {
 	counts := make([]int, len(kinds))
 	s.locked(func() {
-		for _, kind := range s.calls {
-			if i := slices.Index(kinds, kind); i >= 0 {
+		for _, frame := range s.calls {
+			if i := slices.Index(kinds, kindOf(frame)); i >= 0 {
 				counts[i]++
 			}
 		}
@@ -293,4 +300,45 @@ func (s *scene) part(name string) string {
 	var record map[string]json.RawMessage
 	s.check(json.Unmarshal([]byte(s.stored(agentsKey)), &record))
 	return string(record[name])
+}
+
+func (s *scene) latestProcess() (p *process) {
+	s.locked(func() { p = s.processes[len(s.processes)-1] })
+	<-p.connected
+	return p
+}
+
+func (s *scene) forgetMessageIDs() { s.locked(func() { clear(s.seen) }) }
+
+// addTask creates a task for the agent, and returns its id.
+func (s *scene) addTask(taskType, creator, payload string) (id string) {
+	s.locked(func() {
+		request := &aetherv1.CreateTaskRequest{TaskType: taskType, Payload: []byte(payload), IdempotencyKey: fmt.Sprint(s.ids)}
+		id = s.createTask(request, creator).GetTaskId()
+	})
+	return id
+}
+
+// tasksThatAre returns the tasks of one status, oldest first.
+func (s *scene) tasksThatAre(status aetherv1.TaskStatus) (found []*aetherv1.TaskInfo) {
+	s.locked(func() {
+		for _, t := range s.tasks {
+			if t.GetStatus() == status {
+				found = append(found, proto.CloneOf(t.TaskInfo))
+			}
+		}
+	})
+	return found
+}
+
+// openTasks returns in how many seconds each open task is due.
+func (s *scene) openTasks() (due []time.Duration) {
+	s.locked(func() {
+		for _, t := range s.tasks {
+			if t.open() {
+				due = append(due, max(time.Until(t.due), 0).Round(time.Second))
+			}
+		}
+	})
+	return due
 }

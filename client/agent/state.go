@@ -53,14 +53,14 @@ func ForUser(user string) StateOption {
 // NewState gives an agent a state, and turns [client.Options.InOrder] on for all its message handlers. So the agent
 // cannot be a pool's worker. NewState panics if the agent has a state already.
 func NewState[T any](a *Agent, opts ...StateOption) *State[T] {
-	if a.configureState != nil {
+	if a.committers != nil {
 		panic("agent: the agent already has a state")
 	}
 	all := &committers{byClient: map[*client.Client]*committer{}}
 	for _, opt := range opts {
 		opt(&all.config)
 	}
-	a.configureState = all.configure
+	a.committers = all
 	OnTask(a, timerTaskType, func(ctx context.Context, task *client.TaskRun, order timerOrder) error {
 		return all.of(task.Client()).runTimerTask(ctx, task, order)
 	})

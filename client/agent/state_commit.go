@@ -41,6 +41,9 @@ type committer struct {
 	keys   *client.Keys
 	key    string
 	quiet  *time.Timer // fires when the outbox should be cleared
+	quota  quotaWait
+	// hastened has room for one signal, which says that a commit has brought the earliest timer forward.
+	hastened chan struct{}
 
 	turn    chan struct{} // the lock; a wait for it can be cancelled
 	session string        // in which the record was read; "" if it must be read again
@@ -54,6 +57,7 @@ type committer struct {
 
 func newCommitter(c *client.Client, config *stateConfig) *committer {
 	cm := &committer{client: c, config: config, key: stateKey, quiet: time.NewTimer(quietSpell), turn: make(chan struct{}, 1)}
+	cm.hastened = make(chan struct{}, 1)
 	cm.quiet.Stop()
 	space := client.KeySpace{Scope: client.ScopeExclusive}
 	if config.user != "" {
@@ -95,7 +99,7 @@ func (cm *committer) transact(ctx context.Context, run func() error) error {
 
 // resume finishes what an earlier process has left, even if no message arrives. ctx is that of a new session.
 func (cm *committer) resume(ctx context.Context) {
-	err := cm.transact(ctx, func() error { return cm.repairTask(ctx) })
+	err := cm.transact(ctx, func() error { return cm.reschedule(ctx, nil) })
 	if err != nil && ctx.Err() == nil && !cm.closing() {
 		cm.client.Logger().Error("the agent cannot resume its stored state", "identity", cm.client.Address(), "error", err)
 	}
@@ -103,9 +107,13 @@ func (cm *committer) resume(ctx context.Context) {
 
 // handleMessage returns the message's result.
 func (cm *committer) handleMessage(ctx context.Context, m *client.Message, handler draftHandler) error {
+	redeliverable := !ParseAddress(m.Topic).isBroadcast()
+	if redeliverable {
+		defer count(&cm.quota.resumable)()
+	}
 	return cm.transact(ctx, func() error {
 		switch {
-		case m.SessionEnded() && !ParseAddress(m.Topic).isBroadcast():
+		case m.SessionEnded() && redeliverable:
 			// A successor may have handled it, and so many later messages that its digest has gone.
 			return client.Postpone(errSessionEnded)
 		case cm.record.remembers(handled, m.Key()):
@@ -151,7 +159,7 @@ func (cm *committer) commitMessage(ctx context.Context, next record, o outcome, 
 	if m.ID != "" { // messages without an id cannot be told apart
 		next.remember(o, m.Key(), cm.rate.digestLimit(time.Now()))
 	}
-	return cm.commit(ctx, next, "")
+	return cm.commit(ctx, next, nil)
 }
 
 // load reads the record, unless the copy in memory is current. A user's record can be erased at any time.
@@ -183,18 +191,27 @@ func (cm *committer) load(ctx context.Context) error {
 	return nil
 }
 
-// commit stores the next record with a task for its timers. running is the timer task that makes the commit, or "".
-func (cm *committer) commit(ctx context.Context, next record, running string) error {
-	former := next.Task
-	if err := cm.scheduleTask(ctx, &next, running); err != nil {
+// commit stores the next record with a task for its timers. run is the timer task that makes the commit, or nil.
+func (cm *committer) commit(ctx context.Context, next record, run *timerRun) error {
+	if err := cm.scheduleTask(ctx, &next, run); err != nil {
 		return err
 	}
+	return cm.store(ctx, next, run)
+}
+
+// store stores a record whose task is scheduled, and cancels the task that is surplus afterwards.
+func (cm *committer) store(ctx context.Context, next record, run *timerRun) error {
+	former := cm.record.Task
+	_, formerlyDue := cm.record.earliestTimer()
 	mayBeStored, err := cm.swap(ctx, next)
 	switch {
 	case next.Task == former:
+		if _, due := next.earliestTimer(); due < formerlyDue {
+			notify(cm.hastened)
+		}
 	case !mayBeStored:
 		cm.cancelTask(ctx, next.Task.ID)
-	case err == nil && former.ID != running: // the running task must stay open until the outbox is sent
+	case err == nil && !run.is(former): // the running task must stay open until the outbox is sent
 		cm.cancelTask(ctx, former.ID)
 	}
 	return err
@@ -211,7 +228,7 @@ func (cm *committer) swap(ctx context.Context, next record) (mayBeStored bool, _
 		if err == nil && !swapped && !bytes.Equal(found, value) {
 			return errConflict
 		}
-		mayBeStored = mayBeStored || err == nil || temporary(err)
+		mayBeStored = mayBeStored || err == nil || temporary(err) && !atQuota(err)
 		return err
 	})
 	if err != nil {
@@ -225,8 +242,10 @@ func (cm *committer) swap(ctx context.Context, next record) (mayBeStored bool, _
 // persist waits out the temporary failures of a request, such as an outage or a full workspace. If ctx ends or the
 // client closes first, its error costs the message no try.
 func (cm *committer) persist(ctx context.Context, what string, request func() error) error {
+	defer cm.quota.blocked.Store(false)
 	for failures := 0; ; failures++ {
 		err := request()
+		cm.quota.blocked.Store(atQuota(err))
 		if err == nil {
 			return nil
 		}
@@ -238,8 +257,8 @@ func (cm *committer) persist(ctx context.Context, what string, request func() er
 			return err
 		}
 		cm.client.Logger().Warn("the agent waits, and retries a request", "identity", cm.client.Address(), "error", err)
-		if !cm.sleep(ctx, retryBackoff.Delay(failures)) {
-			return client.Postpone(err)
+		if !cm.sleep(ctx, retryBackoff.Delay(failures), nil) {
+			return client.Postpone(cm.quota.giveUp(err))
 		}
 	}
 }
@@ -257,13 +276,15 @@ func temporary(err error) bool {
 	return e.Retryable
 }
 
-// sleep reports false if ctx ends or the client closes first.
-func (cm *committer) sleep(ctx context.Context, d time.Duration) bool {
+// sleep waits for d, or for a signal of wake, which may be nil. It reports false if ctx ends or the client closes first.
+func (cm *committer) sleep(ctx context.Context, d time.Duration, wake <-chan struct{}) bool {
 	if d <= 0 {
 		return true
 	}
 	select {
 	case <-time.After(d):
+		return true
+	case <-wake:
 		return true
 	case <-ctx.Done():
 	case <-cm.client.Closing():
@@ -282,5 +303,13 @@ func isClosed(signal <-chan struct{}) bool {
 		return true
 	default:
 		return false
+	}
+}
+
+// notify does nothing if a signal is already waiting.
+func notify(signal chan<- struct{}) {
+	select {
+	case signal <- struct{}{}:
+	default:
 	}
 }

@@ -121,16 +121,18 @@ func (cm *committer) clearWhenQuiet() {
 	}
 }
 
-// clearOutbox removes an outbox that has been sent from the record. Otherwise the next process would send it again,
-// perhaps after the gateway has forgotten its message ids.
+// clearOutbox removes the messages that have been sent from the record. Otherwise the next process would send them
+// again, perhaps after the gateway has forgotten their ids.
 func (cm *committer) clearOutbox(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, tidyTimeout)
 	defer cancel()
 	err := cm.locked(ctx, func() error {
-		if len(cm.record.Outbox) == 0 || len(cm.unsent) > 0 {
+		next := cm.record.successor()
+		next.Outbox = slices.DeleteFunc(slices.Clone(cm.record.Outbox), func(entry *outgoing) bool { return !slices.Contains(cm.unsent, entry) })
+		if len(next.Outbox) == len(cm.record.Outbox) {
 			return nil
 		}
-		_, err := cm.swap(ctx, cm.record.successor())
+		_, err := cm.swap(ctx, next)
 		return err
 	})
 	if err != nil && !errors.Is(err, errConflict) {

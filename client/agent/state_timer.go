@@ -8,27 +8,17 @@ import (
 	"runtime/debug"
 	"time"
 
-	"github.com/google/uuid"
-
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/wire/subject"
 )
 
-// One delayed task, which the record names, stands for all timers of an agent. It is due no later than the earliest
-// timer, so postponing a timer needs no new task. Its handler fires the due timers, and leaves a successor for the
-// others. Any other task of the type is surplus, and fires nothing.
-
 const (
-	timerTaskType = "aether.timer"
-	// timerTaskAttempts is the most that the gateway allows. A crash uses one, but a timer's failure does not.
-	timerTaskAttempts = 100
-	// maxTaskDelay is within the gateway's limit of a year. A later timer takes several tasks.
-	maxTaskDelay = 360 * 24 * time.Hour
-	// overdueAfter is how long after its time a timer task is assumed to be still open.
-	overdueAfter = time.Minute
 	// firePollEvery is how often FireTimer checks whether its task has ended.
 	firePollEvery = 10 * time.Millisecond
+	// maxStandInPause bounds the pause before the next attempt of a task that a close has found without a successor.
+	// A timer that is moved forward meanwhile can be that late.
+	maxStandInPause = 30 * time.Second
 )
 
 var timerBackoff = delay.Exponential{First: time.Second, Max: time.Hour}
@@ -84,93 +74,22 @@ func FireTimer(ctx context.Context, c *client.Client, name string) error {
 	}
 }
 
-// scheduleTask makes the record's task fit its timers. The task that it creates is surplus until the record is stored.
-func (cm *committer) scheduleTask(ctx context.Context, next *record, running string) error {
-	name, earliest := next.earliestTimer()
-	if name == "" {
-		next.Task = timerTask{}
-		return nil
-	}
-	now := time.Now()
-	due := min(max(earliest, now.UnixMilli()), now.Add(maxTaskDelay).UnixMilli())
-	switch {
-	case next.Task.ID == "":
-	case next.Task.ID == running:
-		if earliest <= now.UnixMilli() && !cm.closing() {
-			return nil // it continues with that timer
-		}
-	case next.Task.At <= due:
-		open, err := cm.isOpen(ctx, next.Task)
-		if open || err != nil {
-			return err
-		}
-	}
-	spec := client.TaskSpec{Type: timerTaskType, StartAt: time.UnixMilli(due), Attempts: timerTaskAttempts, Key: uuid.NewString()}
-	return cm.persist(ctx, "creating the task for the timers", func() error {
-		id, err := CreateTask(ctx, cm.client, spec, timerOrder{})
-		next.Task, cm.openTask = timerTask{ID: id, At: due}, id
-		return err
-	})
-}
-
-// isOpen asks the gateway once in each session, and each time while the task is overdue. The task may have been
-// cancelled, have used all its attempts, or have failed without a worker.
-func (cm *committer) isOpen(ctx context.Context, t timerTask) (bool, error) {
-	if t.ID == cm.openTask && time.Since(time.UnixMilli(t.At)) < overdueAfter {
-		return true, nil
-	}
-	var task *client.TaskInfo
-	err := cm.persist(ctx, "reading the task for the timers", func() (err error) {
-		task, err = cm.client.Task(ctx, t.ID)
-		return err
-	})
-	switch {
-	case client.CodeOf(err) == client.CodeNotFound, err == nil && task.Status.Over():
-		return false, nil
-	case err != nil:
-		return false, err
-	}
-	cm.openTask = t.ID
-	return true, nil
-}
-
-// repairTask replaces the record's task if that has ended.
-func (cm *committer) repairTask(ctx context.Context) error {
-	if cm.record.Task.ID == "" {
-		return nil
-	}
-	open, err := cm.isOpen(ctx, cm.record.Task)
-	if open || err != nil {
-		return err
-	}
-	next := cm.record.successor()
-	next.Task = timerTask{}
-	return cm.commit(ctx, next, "")
-}
-
-// cancelTask ignores a failure, which only leaves a surplus task. id may be "".
-func (cm *committer) cancelTask(ctx context.Context, id string) {
-	if id == "" {
-		return
-	}
-	ctx, cancel := context.WithTimeout(ctx, tidyTimeout)
-	defer cancel()
-	_, _ = cm.client.CancelTask(ctx, id, "the agent's timers have changed")
-}
-
 // runTimerTask fires timers until the record no longer names the task. Messages get their turn between two timers.
 func (cm *committer) runTimerTask(ctx context.Context, task *client.TaskRun, order timerOrder) error {
 	if task.Creator != cm.client.Address() {
 		return client.Drop(errors.New("only the agent's own task fires its timers"))
 	}
-	run := &timerRun{committer: cm, task: task.ID}
+	run := &timerRun{committer: cm, task: task.ID, worn: task.Attempt > timerTaskAttempts/2}
 	if order.Fire != "" {
 		err := cm.transact(ctx, func() error { return run.fire(ctx, order.Fire) })
 		return cmp.Or(err, run.failure)
 	}
+	if !run.worn {
+		defer count(&cm.quota.resumable)()
+	}
 	for !run.finished {
-		if !cm.sleep(ctx, time.Until(run.notBefore)) {
-			return errors.New("the agent closed before its own clock had reached the timer")
+		if err := run.pause(ctx); err != nil {
+			return err
 		}
 		if err := cm.transact(ctx, func() error { return run.step(ctx) }); err != nil {
 			return err
@@ -183,17 +102,53 @@ func (cm *committer) runTimerTask(ctx context.Context, task *client.TaskRun, ord
 // timerRun is one attempt of a timer task.
 type timerRun struct {
 	*committer
-	task      string
+	task string
+	// worn means that the task has used half of its attempts. It no longer spends any on giving way to other agents.
+	worn      bool
 	notBefore time.Time // of the next step
 	failure   error     // of the first timer that has failed
 	finished  bool
+
+	// refusal is set if a quota has denied the last step a successor, for a timer that is due at standsInUntil.
+	refusal       error
+	refusals      int
+	standsInUntil time.Time
+}
+
+// is reports whether r, which may be nil, runs a task.
+func (r *timerRun) is(t timerTask) bool { return r != nil && r.task == t.ID }
+
+// standIn keeps the running task in place of its successor. The next step asks again, or fires the timer that is due.
+func (r *timerRun) standIn(due time.Time, refusal error) {
+	if r.refusals == 0 {
+		r.client.Logger().Warn("the agent cannot create the next task for its timers, so the present one keeps running", "identity", r.client.Address(), "error", refusal)
+	}
+	r.notBefore = time.Now().Add(min(retryBackoff.Delay(r.refusals), time.Until(due)))
+	r.refusal, r.refusals, r.standsInUntil = refusal, r.refusals+1, due
+}
+
+// pause waits for the next step. It does not hold the lock, so the agent handles its messages meanwhile.
+func (r *timerRun) pause(ctx context.Context) error {
+	if r.refusal == nil {
+		if !r.sleep(ctx, time.Until(r.notBefore), nil) {
+			return errors.New("the agent closed before its own clock had reached the timer")
+		}
+		return nil
+	}
+	defer count(&r.quota.standIns)()
+	if r.closing() || !r.sleep(ctx, time.Until(r.notBefore), r.hastened) {
+		err := fmt.Errorf("the agent closed before it could create the next task for its timers: %w", r.refusal)
+		return client.RetryAfter(err, min(max(time.Until(r.standsInUntil), time.Second), maxStandInPause))
+	}
+	r.refusal, r.notBefore = nil, time.Time{}
+	return nil
 }
 
 // step fires the earliest timer if it is due, and otherwise hands the timers to a successor.
 func (r *timerRun) step(ctx context.Context) error {
 	name, at := r.record.earliestTimer()
 	switch now := time.Now().UnixMilli(); {
-	case r.record.Task.ID != r.task:
+	case !r.is(r.record.Task):
 		r.finished = true
 	case now < r.record.Task.At:
 		// This machine's clock is behind the gateway's, for which a successor would be due at once too.
@@ -201,7 +156,7 @@ func (r *timerRun) step(ctx context.Context) error {
 	case name != "" && at <= now:
 		return r.fire(ctx, name)
 	default:
-		return r.commit(ctx, r.record.successor(), r.task)
+		return r.reschedule(ctx, r)
 	}
 	return nil
 }
@@ -219,7 +174,7 @@ func (r *timerRun) fire(ctx context.Context, name string) error {
 		d.next = r.record.successor()
 		postpone(&d.next, name, failure)
 	}
-	if err := r.commit(ctx, d.next, r.task); err != nil {
+	if err := r.commit(ctx, d.next, r); err != nil {
 		return err
 	}
 	if failure != nil {
