@@ -1,9 +1,12 @@
 package agent_test
 
 import (
+	"context"
+	"slices"
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/client/agent"
 )
 
@@ -64,5 +67,129 @@ func TestAReplyThatACrashHasKeptBackIsInTheOutbox(t *testing.T) {
 		s.want("the replies", []any{len(s.sends()), string(s.sends()[0].GetPayload())}, "[1 5]")
 		time.Sleep(3 * time.Second)
 		s.want("the outbox, which a further crash must not repeat", s.part("outbox"), "")
+	})
+}
+
+func TestASendKeepsItsOptionsAndTheTraceOfItsHandler(t *testing.T) {
+	inScene(t, func(s *scene) {
+		const trace = "00-0123456789abcdef0123456789abcdef-0123456789abcdef-01"
+		traced := func(m *message) { m.Metadata = map[string]string{"traceparent": trace} }
+		b := newBank(agent.ForUser("ann"))
+		b.on("greet", func(tx *accountTx) error {
+			tx.Send(sender, "hello", tx.Client().Address(), client.WithMessageID("first"), client.WithType(client.Chat), client.WithMetadata(map[string]string{"a": "b"}))
+			return nil
+		})
+		s.start(b.Agent)
+		s.await(s.send("greet", none{}, traced))
+		s.want("messages, without a reply", len(s.sends()), 1)
+		m := s.sends()[0]
+		got := []any{m.GetSubject(), m.GetMessageId(), client.Type(m.GetMessageType()), m.GetMetadata(), string(m.GetPayload())}
+		s.want("the message", got, `[hello first chat map[a:b traceparent:`+trace+`] "`+ann+`"]`)
+
+		s.await(s.send("withdraw", 0))
+		s.forgetMessageIDs()
+		s.store(usersKey, s.stored(usersKey)+" ") // the next handler takes it for another process's, and sends its outbox
+		s.await(s.send("deposit", 1, traced))
+		s.want("the metadata of an earlier handler's send", s.sends()[3].GetMetadata(), "map[]")
+	})
+}
+
+// newSpreader returns a bank that sends a numbered message to each address in a list.
+func newSpreader() *bank {
+	b := newBank()
+	agent.OnTx(b.state, "spread", func(_ context.Context, tx *accountTx, addresses []string) (none, error) {
+		tx.State.Balance++
+		for i, to := range addresses {
+			tx.Send(to, "", i)
+		}
+		return none{}, nil
+	})
+	return b
+}
+
+const bob = "ag::w::account::bob"
+
+func isSendTo(address string) func(string, *upstream) bool {
+	return func(_ string, f *upstream) bool { return f.GetSend().GetTargetTopic() == address }
+}
+
+func TestARejectedSendHoldsBackOnlyTheLaterOnesToItsAddress(t *testing.T) {
+	inScene(t, func(s *scene) {
+		s.start(newSpreader().Agent)
+		mend := s.failIf(atQuota, func(_ string, f *upstream) bool { return string(f.GetSend().GetPayload()) == "0" })
+		spread := s.send("spread", []string{bob, sender, bob, sender, sender})
+		time.Sleep(10 * time.Minute) // that is longer than all tries of a message
+		s.want("the message and the sends", []any{s.resultOf(spread), s.said()}, "[ [1 3 4]]")
+		s.forgetMessageIDs()
+		mend()
+		s.want("the message and the sends", []any{s.await(spread), s.said()}, "[acked [1 3 4 0 2]]")
+	})
+}
+
+func TestASendThatCannotSucceedIsLoggedAndSkipped(t *testing.T) {
+	inScene(t, func(s *scene) {
+		s.store(agentsKey, `{"version":1,"outbox":[{"send":"/w=="}]}`)
+		s.start(newSpreader().Agent)
+		s.want("log lines for a damaged send", s.log.count("is skipped"), 1)
+		s.failIf(fault{code: client.CodePermissionDenied}, isSendTo(bob))
+		s.want("the reply", s.request("spread", []string{bob, "tb::w::empty", bob, sender}), "{}")
+		s.wantAccount(`{"balance":1}`)
+		s.want("sends", slices.Sorted(slices.Values(s.said())), "[1 3]")
+		s.want("log lines", []int{s.log.count("is skipped"), s.log.count("its pool is empty")}, "[3 1]")
+
+		s.failIf(fault{code: client.CodePermissionDenied}, isSendTo(sender))
+		s.wantText("a denied reply", s.request("deposit", 1), "dead: the request is handled, but the reply cannot be sent")
+		s.want("the state", s.part("state"), `{"balance":2}`)
+	})
+}
+
+func TestAStartSendsTheOutboxAndACloseClearsIt(t *testing.T) {
+	inScene(t, func(s *scene) {
+		s.failOnce("send", fault{crash: true})
+		s.start(newSpreader().Agent)
+		s.broadcast("spread", []string{sender})
+		time.Sleep(settled)
+		p := s.start(newSpreader().Agent)
+		s.want("sends", s.said(), "[0]")
+		s.wantText("the outbox", s.part("outbox"), "send")
+		s.stop(p)
+		s.want("the outbox and the state", s.part("outbox")+s.part("state"), `{"balance":1}`)
+	})
+}
+
+func TestASendWithoutAReceiptIsNeitherSkippedNorCleared(t *testing.T) {
+	for name, end := range map[string]func(*scene, *process){
+		"a crash": (*scene).crash,
+		"a close that gives up": func(s *scene, p *process) {
+			ctx, cancel := context.WithTimeout(s.t.Context(), time.Second)
+			defer cancel()
+			s.want("the close", client.CodeOf(p.Close(ctx)), client.CodeGaveUp)
+		},
+	} {
+		inScene(t, func(s *scene) {
+			p := s.start(newSpreader().Agent)
+			s.failOnce("send", fault{silent: true})
+			spread := s.send("spread", []string{sender, sender})
+			time.Sleep(settled)
+			end(s, p)
+			s.start(newSpreader().Agent)
+			s.want(name, []any{s.await(spread), s.said(), s.log.count("is skipped")}, "[acked [0 1] 0]")
+		})
+	}
+}
+
+func TestClearingTheOutboxIsRetriedUnlessAnotherProcessHasWritten(t *testing.T) {
+	inScene(t, func(s *scene) {
+		s.start(newBank().Agent)
+		s.request("withdraw", 0)
+		s.failOnce("write", fault{code: client.CodePermissionDenied})
+		time.Sleep(5 * time.Second)
+		s.want("the outbox and the writes", []any{s.part("outbox"), s.count("write")}, "[ [3]]")
+
+		const others = `{"version":1,"revision":9}`
+		s.request("withdraw", 0)
+		s.store(agentsKey, others)
+		time.Sleep(time.Minute)
+		s.want("the record and the writes", []any{s.stored(agentsKey), s.count("write")}, []any{others, "[5]"})
 	})
 }

@@ -1,35 +1,17 @@
 package state
 
 import (
-	"context"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/client/agent"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
-
-func TestASendKeepsItsOptions(t *testing.T) {
-	inScene(t, world.Options{}, func(s *scene) {
-		b := newBank()
-		b.on("greet", func(tx *accountTx) error {
-			tx.Send(senderAddress, "hello", 1, client.WithMessageID("first"), client.WithType(client.Chat), client.WithMetadata(map[string]string{"a": "b"}))
-			return nil
-		})
-		s.start(b.Agent)
-		s.send("greet", none{})
-		time.Sleep(settled)
-		s.want("messages, without a reply", len(s.received.all()), 1)
-		m := s.received.all()[0]
-		s.want("the message", []any{m.Subject, m.ID, m.Type, m.Metadata, string(m.Payload)}, "[hello first chat map[a:b] 1]")
-	})
-}
 
 func TestADeniedSendIsLoggedAndSkipped(t *testing.T) {
 	inScene(t, world.Options{}, func(s *scene) {
@@ -97,53 +79,5 @@ func TestAFullWorkspaceDelaysTheOutboxWithoutUsingTries(t *testing.T) {
 		time.Sleep(45 * time.Second)
 		s.want("sends", s.from(ann), "[paid 2 left 7 7 paid 3 left 4]")
 		s.want("dead letters", s.deadLetters(), "[]")
-	})
-}
-
-func TestAStartSendsTheOutboxAndACloseClearsIt(t *testing.T) {
-	inScene(t, world.Options{}, func(s *scene) {
-		b := newBank()
-		agent.OnTx(b.state, "news", func(_ context.Context, tx *accountTx, n int) (none, error) {
-			tx.Send(senderAddress, "heard", n)
-			return none{}, nil
-		})
-		p := s.start(b.Agent, withTap(func(f *aetherv1.UpstreamMessage) bool { return f.GetSend() == nil }))
-		_, err := agent.Send(s.t.Context(), s.sender, "ga::"+world.Workspace, "news", 1) // a broadcast is not redelivered
-		s.check(err)
-		time.Sleep(settled)
-		p.host.Crash()
-
-		p = s.start(b.Agent)
-		time.Sleep(settled)
-		s.want("sends", s.from(ann), "[heard 1]")
-		s.wantText("the record", s.storedRecord(p), "outbox")
-		s.check(p.Close(s.t.Context()))
-		s.want("an outbox remains", strings.Contains(s.storedRecord(s.start(agent.New())), "outbox"), false)
-	})
-}
-
-func TestTheProgramKeepsItsOwnHooks(t *testing.T) {
-	inScene(t, world.Options{}, func(s *scene) {
-		var calls list[string]
-		p := s.start(agent.New(), func(o *client.Options) {
-			o.OnSession = func(ctx context.Context, _ *client.Client) {
-				calls.add("began")
-				<-ctx.Done()
-				calls.add("ended")
-			}
-			o.OnClose = func(ctx context.Context, c *client.Client) {
-				_, _ = agent.Send(ctx, c, senderAddress, "goodbye", 1)
-				panic("a defect")
-			}
-			newBank().Configure(o)
-		})
-		time.Sleep(settled)
-		p.host.ResetConnections()
-		time.Sleep(5 * time.Second)
-		s.check(p.Close(s.t.Context()))
-		time.Sleep(settled)
-		s.want("the sessions", calls.all(), "[began ended began ended]")
-		s.want("sends", s.from(ann), "[goodbye 1]")
-		s.want("log lines", s.log.count("OnClose panicked"), 1)
 	})
 }

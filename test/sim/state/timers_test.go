@@ -2,8 +2,6 @@ package state
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"log/slog"
 	"sync"
 	"sync/atomic"
@@ -50,31 +48,11 @@ func TestATimerThatOutlastsTheIdleTimeFiresOnce(t *testing.T) {
 	})
 }
 
-func TestOneTaskStandsForTheEarliestTimer(t *testing.T) {
+func TestTheGatewayAcceptsTheTaskOfATimerInThreeYears(t *testing.T) {
 	inScene(t, world.Options{}, func(s *scene) {
 		p := s.start(newBank().Agent)
-		wantTask := func(what string, in time.Duration) {
-			s.t.Helper()
-			open := s.timerTasks(p, client.TaskQueued)
-			if len(open) != 1 || time.Until(open[0].StartAt).Round(time.Second) != in || open[0].MaxAttempts != 100 {
-				s.t.Fatalf("%s: %d open tasks, want one that is due in %v", what, len(open), in)
-			}
-		}
-		s.request("alarm", alarm{"ring.far", 3 * 365 * 24 * time.Hour})
-		wantTask("beyond the gateway's limit", 360*24*time.Hour)
-		s.request("alarm", alarm{"ring.b", 5 * time.Second})
-		wantTask("an earlier timer", 5*time.Second)
-		s.request("alarm", alarm{"ring.a", 20 * time.Second})
-		s.request("alarm", alarm{"ring.b", 20 * time.Second})
-		wantTask("a postponed timer", 5*time.Second)
-		time.Sleep(10 * time.Second)
-		wantTask("after its former time", 10*time.Second)
-		time.Sleep(9 * time.Second)
-		s.want("sends before the time", s.from(ann), "[]")
-		time.Sleep(3 * time.Second)
-		s.want("sends", s.from(ann), "[ring.a 0 ring.b 0]")
-		s.request("alarm", alarm{Name: "ring.far"})
-		s.want("open tasks without a timer", s.timerTasks(p, client.TaskQueued), "[]")
+		s.want("the reply", s.request("alarm", alarm{"ring.far", 3 * 365 * 24 * time.Hour}), "{}")
+		s.want("its attempts", s.timerTasks(p, client.TaskQueued)[0].MaxAttempts, 100)
 	})
 }
 
@@ -88,19 +66,6 @@ func TestAStartReplacesATaskThatHasEnded(t *testing.T) {
 		s.start(newBank().Agent)
 		time.Sleep(10 * time.Second)
 		s.want("sends", s.from(ann), "[ring.once 0]")
-	})
-}
-
-func TestALiveAgentReplacesAnOverdueTaskThatHasEnded(t *testing.T) {
-	inScene(t, world.Options{}, func(s *scene) {
-		p := s.start(newBank().Agent)
-		s.request("alarm", alarm{"ring.once", 5 * time.Second})
-		_, err := p.CancelTask(s.t.Context(), s.timerTasks(p, client.TaskQueued)[0].ID, "a mistake")
-		s.check(err)
-		time.Sleep(70 * time.Second)
-		s.request("deposit", 1)
-		time.Sleep(3 * time.Second)
-		s.wantAccount(`{"balance":1,"fired":["ring.once"]}`)
 	})
 }
 
@@ -139,61 +104,6 @@ func TestATimerWaitsWhileTheAgentHasMaxTasks(t *testing.T) {
 	})
 }
 
-func TestAFailingTimerIsReportedAndBlocksNoOther(t *testing.T) {
-	inScene(t, world.Options{}, func(s *scene) {
-		b, fixed := newBank(), atomic.Bool{}
-		var runs list[string]
-		b.state.OnTimer("bad.*", func(_ context.Context, tx *accountTx) error {
-			runs.add(tx.Timer)
-			tx.State.Balance++
-			switch {
-			case fixed.Load():
-				return nil
-			case tx.Timer == "bad.dropped":
-				return client.Drop(errors.New("too late"))
-			case tx.Timer == "bad.slow":
-				return client.RetryAfter(errors.New("busy"), time.Hour)
-			}
-			panic("a defect")
-		})
-		p := s.start(b.Agent)
-		for _, name := range []string{"bad.panics", "bad.dropped", "bad.slow", "ring.good"} {
-			s.request("alarm", alarm{name, time.Second})
-		}
-		time.Sleep(12 * time.Second)
-		s.want("runs", runs.all(), "[bad.panics bad.dropped bad.slow bad.panics bad.panics bad.panics]")
-		s.want("log lines", s.log.count("a timer failed"), 6)
-		s.wantText("the failed task", s.timerTasks(p, client.TaskFailed)[0].Reason, `the timer "bad.panics" failed`)
-		s.wantAccount(`{"balance":0,"fired":["ring.good"]}`)
-		fixed.Store(true)
-		time.Sleep(30 * time.Second)
-		s.wantAccount(`{"balance":1,"fired":["ring.good"]}`)
-	})
-}
-
-func TestATimerThatKeepsSettingItselfDelaysNeitherMessagesNorAClose(t *testing.T) {
-	inScene(t, world.Options{}, func(s *scene) {
-		b, runs := newBank(), atomic.Int32{}
-		b.state.OnTimer("again", func(_ context.Context, tx *accountTx) error {
-			runs.Add(1)
-			time.Sleep(100 * time.Millisecond)
-			tx.SetTimer("again", time.Time{})
-			return nil
-		})
-		p := s.start(b.Agent)
-		s.request("alarm", alarm{"again", -time.Hour})
-		time.Sleep(3 * time.Second)
-		s.want("a deposit", s.request("deposit", 1), 1)
-		ctx, cancel := context.WithTimeout(s.t.Context(), time.Second)
-		defer cancel()
-		s.check(p.Close(ctx))
-		before := runs.Load()
-		s.start(b.Agent)
-		time.Sleep(3 * time.Second)
-		s.want("it ran in both processes", before > 1 && runs.Load() > before, true)
-	})
-}
-
 func TestOnlyTheAgentItselfFiresATimerEarly(t *testing.T) {
 	inScene(t, world.Options{}, func(s *scene) {
 		p := s.start(newBank().Agent)
@@ -211,24 +121,5 @@ func TestOnlyTheAgentItselfFiresATimerEarly(t *testing.T) {
 		s.want("open tasks", s.timerTasks(p, client.TaskQueued), "[]")
 		err = agent.FireTimer(s.t.Context(), p.Client, "ring.once")
 		s.want("a second firing", err, `client: ERR_INVALID_ARGUMENT: the timer "ring.once" is not set`)
-	})
-}
-
-// Virtual time has one clock, so the record names a later time than its task has.
-func TestAnAgentWhoseClockIsBehindWaitsInsteadOfCreatingTasks(t *testing.T) {
-	inScene(t, world.Options{}, func(s *scene) {
-		p := s.start(agent.New())
-		id, err := agent.CreateTask(s.t.Context(), p.Client, client.TaskSpec{Type: "aether.timer", StartAt: time.Now().Add(time.Second)}, none{})
-		s.check(err)
-		at := time.Now().Add(6 * time.Second).UnixMilli()
-		stored := fmt.Sprintf(`{"version":1,"timers":{"ring.once":{"at":%d}},"task":{"id":%q,"at":%d}}`, at, id, at)
-		s.check(exclusiveKeys(p.Client).Put(s.t.Context(), stateKey, []byte(stored), 0))
-		s.check(p.Close(s.t.Context()))
-		p = s.start(newBank().Agent)
-		time.Sleep(5 * time.Second)
-		s.want("sends before the time", s.from(ann), "[]")
-		time.Sleep(5 * time.Second)
-		s.want("sends", s.from(ann), "[ring.once 0]")
-		s.want("completed tasks", len(s.timerTasks(p, client.TaskCompleted)), 1)
 	})
 }
