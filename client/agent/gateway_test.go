@@ -262,6 +262,9 @@ func kindOf(frame *upstream) string {
 func (g *gateway) receive(frame *upstream) {
 	kind := kindOf(frame)
 	g.calls = append(g.calls, frame)
+	if len(g.calls) > 10_000 {
+		panic("the agent repeats its requests without end")
+	}
 	f := g.faultOf(kind, frame)
 	var response *downstream
 	if f == (fault{}) || f.applied {

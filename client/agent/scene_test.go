@@ -71,6 +71,7 @@ func inScene(t *testing.T, test func(*scene)) {
 	t.Helper()
 	agent.ForgetFieldWarnings()
 	synctest.Test(t, func(t *testing.T) {
+		defer time.AfterFunc(4*time.Hour, func() { panic("the test hangs") }).Stop()
 		s := &scene{t: t}
 		s.keys, s.seen, s.maxDelayed = map[string]*aetherv1.KVOperation{}, map[string]bool{}, math.MaxInt
 		s.launch, s.faultOf = func() {}, func(string, *upstream) fault { return fault{} }

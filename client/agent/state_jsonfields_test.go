@@ -19,8 +19,9 @@ type (
 	}
 	Loop struct {
 		*Loop
-		Deep int
+		deep
 	}
+	deep     struct{ Deep int }
 	Number   int
 	number   int
 	Renamed  struct{ Inner int }

@@ -128,14 +128,14 @@ func TestARejectedSendHoldsBackOnlyTheLaterOnesToItsAddress(t *testing.T) {
 
 func TestASendThatCannotSucceedIsLoggedAndSkipped(t *testing.T) {
 	inScene(t, func(s *scene) {
-		s.store(agentsKey, `{"version":1,"outbox":[{"send":"/w=="}]}`)
+		s.store(agentsKey, `{"version":1,"outbox":[{"send":"/w=="},{"send":""}]}`)
 		s.start(newSpreader().Agent)
-		s.want("log lines for a damaged send", s.log.count("is skipped"), 1)
+		s.want("log lines for a damaged and an invalid send", s.log.count("is skipped"), 2)
 		s.failIf(fault{code: client.CodePermissionDenied}, isSendTo(bob))
 		s.want("the reply", s.request("spread", []string{bob, "tb::w::empty", bob, sender}), "{}")
 		s.wantAccount(`{"balance":1}`)
 		s.want("sends", slices.Sorted(slices.Values(s.said())), "[1 3]")
-		s.want("log lines", []int{s.log.count("is skipped"), s.log.count("its pool is empty")}, "[3 1]")
+		s.want("log lines", []int{s.log.count("is skipped"), s.log.count("its pool is empty")}, "[4 1]")
 
 		s.failIf(fault{code: client.CodePermissionDenied}, isSendTo(sender))
 		s.wantText("a denied reply", s.request("deposit", 1), "dead: the request is handled, but the reply cannot be sent")
@@ -145,10 +145,7 @@ func TestASendThatCannotSucceedIsLoggedAndSkipped(t *testing.T) {
 
 func TestAStartSendsTheOutboxAndACloseClearsIt(t *testing.T) {
 	inScene(t, func(s *scene) {
-		s.failOnce("send", fault{crash: true})
-		s.start(newSpreader().Agent)
-		s.broadcast("spread", []string{sender})
-		time.Sleep(settled)
+		s.leaveOutbox()
 		p := s.start(newSpreader().Agent)
 		s.want("sends", s.said(), "[0]")
 		s.wantText("the outbox", s.part("outbox"), "send")
@@ -191,5 +188,52 @@ func TestClearingTheOutboxIsRetriedUnlessAnotherProcessHasWritten(t *testing.T) 
 		s.store(agentsKey, others)
 		time.Sleep(time.Minute)
 		s.want("the record and the writes", []any{s.stored(agentsKey), s.count("write")}, []any{others, "[5]"})
+	})
+}
+
+// leaveOutbox lets a process crash before it has sent its outbox. No open message will launch the agent for it.
+func (s *scene) leaveOutbox() {
+	s.failOnce("send", fault{crash: true})
+	s.start(newSpreader().Agent)
+	s.broadcast("spread", []string{sender})
+	time.Sleep(settled)
+}
+
+func TestNoHandlerReplacesAnOutboxThatIsUnsent(t *testing.T) {
+	inScene(t, func(s *scene) {
+		s.leaveOutbox()
+		mend := s.failWith("send", atQuota)
+		p := s.start(newSpreader().Agent)
+		deposit := s.send("deposit", 1)
+		time.Sleep(time.Second)
+		s.stop(p)
+		s.want("the message and the state", s.resultOf(deposit)+s.part("state"), `{"balance":1}`)
+		mend()
+		s.start(newSpreader().Agent)
+		s.want("the message and the sends", []any{s.await(deposit), s.said()}, "[acked [0]]")
+	})
+}
+
+func TestTheEndOfASessionSkipsNoSend(t *testing.T) {
+	inScene(t, func(s *scene) {
+		s.leaveOutbox()
+		s.failOnce("send", fault{silent: true})
+		s.start(newSpreader().Agent)
+		s.locked(s.cut)
+		time.Sleep(5 * time.Second)
+		s.want("sends, and skipped ones", []any{s.said(), s.log.count("is skipped")}, "[[0] 0]")
+	})
+}
+
+func TestAUsersOutboxIsNotRetriedWhileItMayHaveBeenErased(t *testing.T) {
+	inScene(t, func(s *scene) {
+		s.start(newBank(agent.ForUser("ann")).Agent)
+		s.failOnce("send", fault{code: client.CodeInternal})
+		s.send("withdraw", 0)
+		time.Sleep(20 * latency)
+		s.failWith("read", fault{code: client.CodeInternal})
+		s.failOnce("read", fault{code: client.CodePermissionDenied})
+		time.Sleep(5 * time.Second)
+		s.want("sends", []any{s.said(), s.count("send")}, "[[] [1]]")
 	})
 }

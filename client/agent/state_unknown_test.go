@@ -114,7 +114,7 @@ func TestAnOlderTypeKeepsTheFieldsOfANewerOne(t *testing.T) {
 		"not a known field in another case": {
 			stored: `{"NAME":"a","Work":{"CITY":"b","n":1}}`, change: func(tx *profileTx) { tx.State.Name = "" }, want: `{"work":{"city":"b","n":1}}`,
 		},
-		"not those of a second spelling":    {stored: `{"WORK":{"m":1},"work":{"city":"a"}}`, want: `{"work":{"city":"a"}}`},
+		"not those of a second spelling":    {stored: `{"WORK":{"m":1},"Work":{"m":1},"wOrk":{"m":1},"woRk":{"m":1},"worK":{"m":1},"WOrk":{"m":1},"WORk":{"m":1},"work":{"city":"a"}}`, want: `{"work":{"city":"a"}}`},
 		"not in a type that decodes itself": {stored: `{"moved":{"town":"a"},"due":5}`, want: `{"moved":{"City":"a"},"due":5}`},
 		"not a key that the type no longer writes": {
 			stored: `{"summary":{"Count":1,"busy":true,"n":1}}`, change: func(tx *profileTx) { tx.State.Summary.Count = 0 }, want: `{"summary":{"Count":0,"n":1}}`,
@@ -129,6 +129,7 @@ func TestAnOlderTypeKeepsTheFieldsOfANewerOne(t *testing.T) {
 			stored:  `{"fax":1,"n":2,"work":{"fax":3,"n":4},"trips":[{"n":5}],"places":{"a":{"N":6}},"name":"a"}`,
 			retired: []string{"fax", "work.n", "trips.n", "places.n", "name"}, want: `{"n":2,"work":{"fax":3},"trips":[{}],"places":{"a":{}},"name":"a"}`,
 		},
+		"not the empty shell of a retired one": {stored: `{"home":{"n":1}}`, retired: []string{"home.n"}},
 		"not in a changed element": {
 			stored: aba, change: func(tx *profileTx) { tx.State.Trips[1].City = "c" }, want: `{"trips":[{"city":"a","n":1},{"city":"c"},{"city":"a","n":3}]}`,
 		},
@@ -149,7 +150,7 @@ func TestAnOlderTypeKeepsTheFieldsOfANewerOne(t *testing.T) {
 		"in elements that are equal in all fields": {stored: `{"trips":[{"n":1},{"n":1},{"n":1}]}`, change: without(1), want: `{"trips":[{"n":1},{"n":1}]}`},
 		"not where it would have to guess":         {stored: `{"trips":[{"n":1},{"n":2},{"n":1}]}`, change: func(tx *profileTx) { tx.State.Trips = tx.State.Trips[:1] }, want: `{"trips":[{}]}`},
 		"not where a new order hides which is gone": {
-			stored: `{"trips":[{"city":"b"},{"city":"a","n":1},{"city":"a","n":2}]}`, want: `{"trips":[{"city":"a"},{"city":"b"}]}`,
+			stored: `{"trips":[{"city":"b","n":0},{"city":"a","n":1},{"city":"a","n":2}]}`, want: `{"trips":[{"city":"a"},{"city":"b","n":0}]}`,
 			change: trips(func([]place) []place { return []place{{"a"}, {"b"}} }),
 		},
 		"in what remains of a longer array": {stored: `{"pair":[{"n":1},{"n":2},{"n":3}]}`, want: `{"pair":[{"n":1},{"n":2}]}`},
