@@ -98,7 +98,9 @@ func TestATaskWithoutASuccessorOutlastsMoreClosesThanItHasAttempts(t *testing.T)
 			s.stop(s.latestProcess())
 			time.Sleep(30*time.Second + settled)
 		}
-		s.want("processes and failed tasks", []int{len(s.processes), len(s.tasksThatAre(failed))}, "[106 0]")
+		var processes int
+		s.locked(func() { processes = len(s.processes) })
+		s.want("processes and failed tasks", []int{processes, len(s.tasksThatAre(failed))}, "[106 0]")
 		time.Sleep(time.Until(began.Add(time.Hour - 10*time.Second)))
 		s.stop(s.latestProcess())
 		time.Sleep(10*time.Second + settled)
