@@ -35,9 +35,9 @@ type (
 		Named   Renamed
 		Hidden  string
 		Skipped int    `json:"-"`
-		Dash    int    `json:"-,"`
+		Dash    int    `json:"-,"` //nolint:staticcheck // a program may have this tag, and the SDK must read it as encoding/json does
 		Option  int    `json:",omitempty"`
-		Invalid int    `json:"a'b"`
+		Invalid int    `json:"a'b"` //nolint:staticcheck // the same
 		Signs   int    `json:"é 1.$"`
 		Lower   int    `json:"twin"`
 		Upper   string `json:"TWIN"`
