@@ -21,6 +21,9 @@ const (
 type Leaving struct {
 	// End says whether the client closed its stream, was lost, or may reconnect.
 	End retry.End
+	// Disappeared reports that the client's connection was lost. End does not show that for every client: a user's
+	// closed window, for example, counts as no crash.
+	Disappeared bool
 	// Settle, if set, is called after the mailbox is closed and before the positions are read.
 	Settle func()
 	// Hurry reports that a successor waits.
@@ -54,7 +57,7 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	beforeClose := make([]progressBeyond, len(s.inboxes))
 	// A client that closes has read the copies of its replies. If the gateway ends the session, the client reconnects,
 	// and a search of the log finds any reply that it lacks.
-	if how.End != retry.Lost {
+	if !how.Disappeared {
 		for i, in := range s.inboxes {
 			beforeClose[i] = in.finished()
 		}

@@ -294,7 +294,7 @@ func (s *Session) tearDown(why cause) {
 	ctx, cancel := s.lastWrite()
 	defer cancel()
 	s.sub.Leave(ctx, router.Leaving{
-		Settle: func() { s.settleAutoMode(why) }, Hurry: why.hurry, End: s.retryEnd(why),
+		Settle: func() { s.settleAutoMode(why) }, Hurry: why.hurry, End: s.retryEnd(why), Disappeared: why.lost,
 		Left: func(watermark []byte) { s.finalWatermark.Store(&watermark) },
 	})
 	if !why.hurry {

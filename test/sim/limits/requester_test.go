@@ -153,6 +153,21 @@ func TestMessagesBetweenRepliesThatGetNoAcksStay(t *testing.T) {
 	})
 }
 
+// The gateway cannot know whether a window that disappears has read the copy of its last reply.
+func TestLastReplyToAWindowThatDisappearsStays(t *testing.T) {
+	inTurnover(t, nil, func(s *turnover) {
+		s.startResponder()
+		window, host := client.User("alice", "tab"), s.Host("window")
+		r := requester{host.MustConnect(client.Options{Identity: window, MaxUnacked: 1}), s, host}
+		s.send(window.Address(), 1, 10_000)
+		time.Sleep(roomReturns)
+		r.ask(1, 10_000)
+		host.Crash()
+		time.Sleep(roomReturns)
+		s.wantRead(s.read(client.Options{Identity: window, WaitForIdentity: time.Minute}), "0 reply", false)
+	})
+}
+
 func TestReplyToAnEndedProcessStaysForAHandler(t *testing.T) {
 	inTurnover(t, nil, func(s *turnover) {
 		s.startResponder()
