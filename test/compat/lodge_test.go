@@ -88,11 +88,10 @@ func TestReleasedCopiesDelaysHostsAndRolesContinue(t *testing.T) {
 
 // This is the control of readCopies: a gateway cannot have read those messages from the log.
 func TestRecordedCopiesHaveLeftTheLog(t *testing.T) {
-	if *update {
-		t.Skip("another test is recording the fixtures")
-	}
 	t.Parallel()
-	eachRecorded(t, hosts, func(t *testing.T, r *release) {
+	// With -update, another test is rewriting the newest release's files.
+	readable := func(r *release) bool { return r.has(hosts) && r.unchanged&hosts == 0 && (!*update || r != newest()) }
+	eachMatching(t, readable, func(t *testing.T, r *release) {
 		db := try(sql.Open("sqlite", filepath.Join(unzip(t, r.file("dev-lodge/data.zip")), "aether.db"))).or(t)
 		defer db.Close()
 		for mode, entries := range map[string][][]byte{
