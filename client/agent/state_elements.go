@@ -11,7 +11,7 @@ const forward, backward = 1, -1
 // originsOf maps the positions in a handler's list to those that the same elements had before the handler. It leaves
 // out the elements that are new or changed.
 //
-// Equal elements are told apart by their order and their neighbours. If the handler has removed some of them, that may
+// It distinguishes equal elements by their order and their neighbours. If the handler has removed some of them, that may
 // leave several candidates for an element. The element then has an origin only if those are interchangeable, and
 // otherwise certain is false.
 func originsOf(before, after []json.RawMessage, interchangeable func(i, j int) bool) (origins map[int]int, certain bool) {

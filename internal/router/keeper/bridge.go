@@ -9,7 +9,7 @@ import (
 
 // BridgeReplays precedes a replay from a position. An address has only one replayed range, so a replay of pruned
 // messages joins it to an earlier one. BridgeReplays lists the part in between as empty, as far as the log has removed
-// it. Otherwise the consumer would get a gap notice for messages that nobody has replayed.
+// it. Otherwise the consumer would get a gap notice for messages that no operator has replayed.
 func (p *Partition) BridgeReplays(ctx context.Context, log store.LogRef, key string, from int64) error {
 	stored, err := p.k.o.Store.Backlog(ctx, p.id, key, math.MaxInt64, 1)
 	if err != nil || stored.Range == nil {
