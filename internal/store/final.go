@@ -38,6 +38,10 @@ const RolesSchema = 56
 // any orchestrator that announces the profile.
 const HostsSchema = 62
 
+// StableSchema is the first schema version that release 0.9.0 lacks. A feature of release 1.0 waits for it if 0.9.0 would
+// undo the feature, or not enforce it.
+const StableSchema = 63
+
 // FinalSchema remembers which schema version is known to be final. The zero value knows none. It is safe for
 // concurrent use.
 type FinalSchema struct{ version atomic.Int64 }
