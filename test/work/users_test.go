@@ -90,6 +90,10 @@ func (d *deployment) wantScrubbed(marker string) {
 	}
 }
 
+// exportMarker names the places, because a letter or a digit can follow a marker: a journal's entry is a protobuf
+// message, which the export writes as text if its times happen to be valid UTF-8.
+var exportMarker = regexp.MustCompile(`MARK([a-z]-(?:child|detached|file|key|output|plain|question|state|step|upload))`)
+
 // wantExport checks which markers the archive of a user has.
 func (d *deployment) wantExport(want string, args ...string) {
 	d.t.Helper()
@@ -102,7 +106,7 @@ func (d *deployment) wantExport(want string, args ...string) {
 	for _, f := range archive.File {
 		content, err := fs.ReadFile(archive, f.Name) // this rejects a path with ".."
 		must(d.t, err)
-		for _, marker := range regexp.MustCompile(`MARK(\w+-\w+)`).FindAllSubmatch(content, -1) {
+		for _, marker := range exportMarker.FindAllSubmatch(content, -1) {
 			found[string(marker[1])] = true
 		}
 	}
