@@ -312,6 +312,7 @@ linters:
             - github.com/aether-gateway/gateway/gen
             - github.com/aether-gateway/gateway/internal/wire
             - github.com/aether-gateway/gateway/internal/router/topology
+            - github.com/aether-gateway/gateway/internal/task/tasksettings
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: config only reads settings

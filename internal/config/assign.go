@@ -120,6 +120,11 @@ func assign(k *Key, field, raw any) error {
 			*to = v
 		}
 		return err
+	case *int:
+		v := int64(*to)
+		err := assign(k, &v, raw)
+		*to = int(v)
+		return err
 	case *int64:
 		if k.Auto && Keyword(text) == auto {
 			*to = -1

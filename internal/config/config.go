@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/router/topology"
+	"github.com/aether-gateway/gateway/internal/task/tasksettings"
 )
 
 // Mode selects the gateway's backends.
@@ -186,8 +187,7 @@ type Config struct {
 	Tasks    struct {
 		StartDeadline, GraceWindow, Retention, MaxAge                               time.Duration
 		StartAttempts, StartsPerSender, StartsPerWorkspace, StartsPerImplementation int64
-		MaxOpen, MaxTreeDepth, MaxTreeCalls, MaxSteps                               int64
-		HideErrors, FairQueues                                                      bool
+		tasksettings.Settings
 	}
 	Conversations struct {
 		// Retention is negative for that of tasks; see [Config.ConversationRetention].

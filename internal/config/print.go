@@ -85,6 +85,8 @@ func (c *Config) text(k *Key) string {
 		return routesText(*v)
 	case *bool:
 		return strconv.FormatBool(*v)
+	case *int:
+		return strconv.Itoa(*v)
 	case *int64:
 		if k.Auto && *v < 0 {
 			return auto

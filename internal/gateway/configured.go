@@ -27,11 +27,8 @@ func Configured(cfg *config.Config) Options {
 		},
 		TaskGrace:     max(cfg.Tasks.GraceWindow, time.Millisecond), // 0 would select the default
 		StartDeadline: cfg.Tasks.StartDeadline, TaskRetention: cfg.Tasks.Retention, Keep: retentionOf(cfg),
-		MaxOpenTasks: int(cfg.Tasks.MaxOpen), MaxTreeDepth: int(cfg.Tasks.MaxTreeDepth), MaxTreeCalls: int(cfg.Tasks.MaxTreeCalls),
-		MaxSteps:      int(cfg.Tasks.MaxSteps),
+		Settings:      cfg.Tasks.Settings,
 		Search:        cfg.Search.Enabled,
-		HideErrors:    cfg.Tasks.HideErrors,
-		FairQueues:    cfg.Tasks.FairQueues,
 		StartAttempts: int32(cfg.Tasks.StartAttempts), StartBudgets: orchestrator.Budgets{
 			Sender: int(cfg.Tasks.StartsPerSender), Workspace: int(cfg.Tasks.StartsPerWorkspace), Implementation: int(cfg.Tasks.StartsPerImplementation),
 		},

@@ -55,6 +55,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/schedule"
+	"github.com/aether-gateway/gateway/internal/task/tasksettings"
 	"github.com/aether-gateway/gateway/internal/task/webhook"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
@@ -95,16 +96,7 @@ type Options struct {
 	TaskGrace, StartDeadline, TaskRetention time.Duration
 	// ClaimWait is [task.Options.ClaimWait].
 	ClaimWait time.Duration
-	// MaxOpenTasks is [task.Options.MaxOpen].
-	MaxOpenTasks int
-	// MaxTreeDepth and MaxTreeCalls limit a tree of calls; 0 selects the default.
-	MaxTreeDepth, MaxTreeCalls int
-	// MaxSteps limits the steps of a call; 0 selects the default.
-	MaxSteps int
-	// HideErrors is [task.Options.HideErrors] and [router.Options.HideErrors].
-	HideErrors bool
-	// FairQueues is [task.Options.FairQueues].
-	FairQueues bool
+	tasksettings.Settings
 	// Search keeps the full-text index of calls.
 	Search bool
 	// FileStore has the bytes of files; nil means no files. MaxFileSize limits one, in bytes.

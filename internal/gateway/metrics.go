@@ -240,7 +240,7 @@ func countLimitUses(ctx context.Context, from *census.Census) map[string]float64
 // AccumulatingLimits returns the configured limits whose use the gateway reports.
 func (o Options) AccumulatingLimits() census.Limits {
 	return census.Limits{
-		StoredBytes: o.ByteQuota, OpenTasks: int64(o.MaxOpenTasks), Addresses: int64(o.AddressQuota),
+		StoredBytes: o.ByteQuota, OpenTasks: int64(o.MaxOpen), Addresses: int64(o.AddressQuota),
 		Keys: o.Keys.Keys, KeyBytes: o.Keys.Bytes, Rules: int64(o.MaxRules), SubjectGrants: int64(o.GrantLimits.PerSubject),
 	}
 }

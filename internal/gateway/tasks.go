@@ -24,9 +24,9 @@ func (g *Gateway) startTasks(o Options) {
 		Exists: g.Router.Workspaces().Exists, Creator: creator, Removed: g.Router.Members().Removals, Grants: taskGrants{g.Grants}, Maintenance: g.Maintenance,
 		Accepting: g.accepting, Reserve: g.Quota.ReserveEvents, HasRoom: g.Quota.HasRoom, Emit: g.Router.Emit,
 		NewToken: auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention, Keep: retentionSource(o),
-		MaxOpen: o.MaxOpenTasks, MaxDepth: o.MaxTreeDepth, MaxTreeCalls: o.MaxTreeCalls, Files: g.Files, ClaimWait: o.ClaimWait, Shares: o.Store.Shares(),
-		Feed: o.Store, Tracer: o.Tracer, PendingTrace: g.Router.Inspector().FirstTraceparent, HideErrors: o.HideErrors, FairQueues: o.FairQueues, CallbackBase: o.Frontend.CallbackBase(),
-		MaxSteps: o.MaxSteps, Search: o.Search, RequireFinal: o.Store.RequireFinal, OnServe: whenBusyWarning(o),
+		Settings: o.Settings, Files: g.Files, ClaimWait: o.ClaimWait, Shares: o.Store.Shares(),
+		Feed: o.Store, Tracer: o.Tracer, PendingTrace: g.Router.Inspector().FirstTraceparent, CallbackBase: o.Frontend.CallbackBase(),
+		Search: o.Search, RequireFinal: o.Store.RequireFinal, OnServe: whenBusyWarning(o),
 	})
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/store/tables"
+	"github.com/aether-gateway/gateway/internal/task/tasksettings"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -28,7 +29,7 @@ func (c *callCosts) useConversation() float64 {
 	ctx, leases := c.t.Context(), local.New(nil)
 	net := rpc.NewPeers(leases, nil)
 	defer net.Close()
-	s := New(Options{Store: tables.New(c.meter, tables.Options{Now: time.Now, Lateral: c.lateral}), Router: &fakeRouter{}, Peers: net, Presence: leases, MaxOpen: 1 << 20})
+	s := New(Options{Store: tables.New(c.meter, tables.Options{Now: time.Now, Lateral: c.lateral}), Router: &fakeRouter{}, Peers: net, Presence: leases, Settings: tasksettings.Settings{MaxOpen: 1 << 20}})
 	defer s.Close()
 	c.read = 0
 	for _, r := range []*aetherv1.CreateTaskRequest{

@@ -29,7 +29,7 @@ func (s *Service) newParts() {
 	s.Access = access.New(access.Options{
 		Errors: s.errors, Writer: s.Writer,
 		Machine: &s.machine, Conversations: s.conversations, RoomWaits: s.RoomWaits,
-		Store: o.Store, Presence: o.Presence, Files: o.Files, Exists: o.Exists, RequireFinal: o.RequireFinal, MaxSteps: o.MaxSteps,
+		Store: o.Store, Presence: o.Presence, Files: o.Files, Exists: o.Exists, RequireFinal: o.RequireFinal, Settings: o.Settings,
 	})
 	s.Cascades = cascade.New(cascade.Options{
 		Errors: s.errors, Writer: s.Writer,
@@ -41,21 +41,21 @@ func (s *Service) newParts() {
 		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Journals: s.journals, Inputs: s.inputs, Chores: s.chores,
 		Stats: &s.stats,
 		Store: o.Store, Files: o.Files, Audit: o.Audit, Now: o.Now, MaxPayload: o.Router.MaxPayload, Exists: o.Exists,
-		CallbackBase: o.CallbackBase, MaxTreeCalls: o.MaxTreeCalls,
+		CallbackBase: o.CallbackBase, Settings: o.Settings,
 	})
 	s.Creation = create.New(create.Options{
 		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Waits: s.Waits,
 		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Conversations: s.conversations, Controls: s.controls, Index: s.index,
 		Traces: s.traces, Stats: &s.stats,
 		Store: o.Store, Files: o.Files, Grants: o.Grants, Rules: o.Rules, Shares: o.Shares, Audit: o.Audit, Logger: o.Logger,
-		Now: o.Now, Decide: o.Router.Decide, MaxPayload: o.Router.MaxPayload, Emit: o.Emit, NewToken: o.NewToken, MaxOpen: o.MaxOpen,
-		MaxDepth: o.MaxDepth, MaxTreeCalls: o.MaxTreeCalls, PendingTrace: o.PendingTrace,
+		Now: o.Now, Decide: o.Router.Decide, MaxPayload: o.Router.MaxPayload, Emit: o.Emit, NewToken: o.NewToken,
+		Settings: o.Settings, PendingTrace: o.PendingTrace,
 	})
 	s.Queries = query.New(query.Options{
 		Errors: s.errors, Writer: s.Writer, Access: s.Access, Waits: s.Waits,
 		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Conversations: s.conversations, Controls: s.controls, Index: s.index,
 		Traces: s.traces,
-		Store:  o.Store, Peers: o.Peers, Presence: o.Presence, Now: o.Now, Grace: o.Grace, MaxDepth: o.MaxDepth,
+		Store:  o.Store, Peers: o.Peers, Presence: o.Presence, Now: o.Now, Grace: o.Grace, Settings: o.Settings,
 	})
 	s.Turns = turn.New(s.ctx, turn.Options{
 		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Waits: s.Waits, Creation: s.Creation,

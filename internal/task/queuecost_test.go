@@ -26,6 +26,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/tables"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
+	"github.com/aether-gateway/gateway/internal/task/tasksettings"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -45,7 +46,7 @@ func (c *callCosts) createAndAssign() float64 {
 	ctx, leases := c.t.Context(), local.New(nil)
 	net := rpc.NewPeers(leases, nil)
 	defer net.Close()
-	s := New(Options{Store: tables.New(c.meter, tables.Options{Now: time.Now, Lateral: c.lateral}), Router: &fakeRouter{}, Peers: net, Presence: leases, MaxOpen: 1 << 20})
+	s := New(Options{Store: tables.New(c.meter, tables.Options{Now: time.Now, Lateral: c.lateral}), Router: &fakeRouter{}, Peers: net, Presence: leases, Settings: tasksettings.Settings{MaxOpen: 1 << 20}})
 	defer s.Close()
 	c.read = 0
 	for i, r := range []*aetherv1.CreateTaskRequest{

@@ -31,6 +31,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/roomwait"
 	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/tasksettings"
 	"github.com/aether-gateway/gateway/internal/task/taskstats"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/task/turn"
@@ -74,10 +75,7 @@ type Options struct {
 	Tracer *tracing.Tracer
 	// PendingTrace returns the traceparent of an address's oldest pending message, or "". It may be nil.
 	PendingTrace func(ctx context.Context, a address.Address) string
-	// HideErrors keeps the errors of handlers from users and end users.
-	HideErrors bool
-	// FairQueues makes the customers of a pool's tasks take turns.
-	FairQueues bool
+	tasksettings.Settings
 	// Search keeps the full-text index of calls.
 	Search bool
 	// Shares bounds the background work that uses the store at once.
@@ -120,14 +118,6 @@ type Options struct {
 	Retention time.Duration
 	// Keep says how long ended tasks are kept; default Retention, and up to 90 days in a conversation.
 	Keep store.RetentionSource
-	// MaxOpen limits the tasks of a workspace that have not ended; default 100,000. Callers with few
-	// calls may exceed it.
-	MaxOpen int
-	// MaxDepth limits the levels of a tree below its root; default 16. MaxTreeCalls limits its calls,
-	// with the root; default 1,000.
-	MaxDepth, MaxTreeCalls int
-	// MaxSteps limits the steps of a resumable call; default 10,000.
-	MaxSteps int
 	// RequireFinal rejects a feature until the schema is finalised; nil: calls keep the limits of release 0.4.0.
 	RequireFinal func(ctx context.Context, version int64, feature string) error
 	// OnServe gets the when_busy that a worker declares. It must not block.
@@ -149,7 +139,7 @@ func (o Options) withDefaults() Options {
 	setDefault(&o.Retention, 7*24*time.Hour, o.Retention <= 0)
 	setDefault(&o.Keep, store.Retention{Tasks: o.Retention, Conversations: o.Retention, MaxAge: 90 * 24 * time.Hour}.Fixed, o.Keep == nil)
 	setDefault(&o.MaxOpen, 100_000, o.MaxOpen <= 0)
-	setDefault(&o.MaxDepth, 16, o.MaxDepth <= 0)
+	setDefault(&o.MaxTreeDepth, 16, o.MaxTreeDepth <= 0)
 	setDefault(&o.MaxTreeCalls, 1000, o.MaxTreeCalls <= 0)
 	setDefault(&o.MaxSteps, 10_000, o.MaxSteps <= 0)
 	setDefault(&o.ClaimWait, 20*time.Millisecond, o.ClaimWait <= 0)
@@ -231,7 +221,7 @@ func New(o Options) *Service {
 		Store: o.Store, Machine: &s.machine, Peers: o.Peers, Presence: o.Presence, Chores: s.chores, Launches: &s.stats.Launches,
 		Accepting: s.o.Accepting, NewToken: o.NewToken, Logger: s.o.Logger, LogFailure: s.errors.LogFailure, Now: s.o.Now,
 		ClaimWait: s.o.ClaimWait, MaxAssigned: create.MostOpen(s.o.MaxOpen), Controls: s.controls, RoomWaits: s.RoomWaits,
-		FairQueues: o.FairQueues,
+		Settings: s.o.Settings,
 	})
 	// The parts do not exist yet, so their callbacks are closures. None runs before a worker or a reader has joined.
 	s.events = taskevent.New(taskevent.Options{

@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/roomwait"
+	"github.com/aether-gateway/gateway/internal/task/tasksettings"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
@@ -27,7 +28,7 @@ type Options struct {
 	Files        *file.Service
 	Exists       func(workspace string) bool
 	RequireFinal func(ctx context.Context, version int64, feature string) error
-	MaxSteps     int
+	tasksettings.Settings
 }
 
 // Service checks a caller's access to tasks, files and features. It is safe for concurrent use.

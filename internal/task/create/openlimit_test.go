@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/tasksettings"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -41,7 +42,7 @@ func TestOpenLimitIsExactAndFailsClosed(t *testing.T) {
 		"full":           {&countedStore{open: 10}, wireerr.QuotaExceeded, 1},
 		"no count":       {&countedStore{failure: errors.New("the store is down")}, wireerr.Unavailable, 0},
 	} {
-		s := &Service{o: Options{Store: c.db, MaxOpen: 10, Now: time.Now, Errors: taskwire.NewErrors(t.Context(), slog.New(slog.DiscardHandler), nil)}}
+		s := &Service{o: Options{Store: c.db, Settings: tasksettings.Settings{MaxOpen: 10}, Now: time.Now, Errors: taskwire.NewErrors(t.Context(), slog.New(slog.DiscardHandler), nil)}}
 		child := &store.Task{Workspace: "w"}
 		child.Link = store.LinkChild
 		var got wireerr.Code

@@ -24,6 +24,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/notify"
 	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/tasksettings"
 	"github.com/aether-gateway/gateway/internal/task/taskstats"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/task/wait"
@@ -70,9 +71,7 @@ type Options struct {
 	Emit         notify.Emit
 	NewToken     func() (token, hash string)
 	PendingTrace func(ctx context.Context, a address.Address) string
-	MaxOpen      int
-	MaxDepth     int
-	MaxTreeCalls int
+	tasksettings.Settings
 }
 
 // Service creates tasks and calls. It is safe for concurrent use.

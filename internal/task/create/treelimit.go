@@ -13,8 +13,8 @@ import (
 // admitChild checks a new child against the limits of its tree. The caller calls done when it has
 // stored the child or given up.
 func (s *Service) admitChild(ctx context.Context, t *store.Task) (done func(), rejected *wireerr.Error) {
-	if machine.SpecOf(t).Depth > s.o.MaxDepth {
-		return nil, wireerr.New(wireerr.CallLimit, "the tree has reached its limit of %d levels below the root (tasks.max_tree_depth)", s.o.MaxDepth)
+	if machine.SpecOf(t).Depth > s.o.MaxTreeDepth {
+		return nil, wireerr.New(wireerr.CallLimit, "the tree has reached its limit of %d levels below the root (tasks.max_tree_depth)", s.o.MaxTreeDepth)
 	}
 	return s.admit(ctx, t.TreeID, func() (int, *wireerr.Error) {
 		children, err := s.o.Store.CountChildren(ctx, t.TreeID, s.o.MaxTreeCalls)

@@ -48,8 +48,8 @@ func (s *Service) CheckTriggers(ctx context.Context) *wireerr.Error {
 // CreateTriggered stores a trigger's call, and returns its id. If the idempotency key is known, it returns the
 // first call, whatever request that has.
 func (s *Service) CreateTriggered(ctx context.Context, t *Triggered) (string, *wireerr.Error) {
-	if int(t.Hops) > s.o.MaxDepth {
-		return "", wireerr.New(wireerr.CallLimit, "the event is %d hops from the start of its chain of calls and events, which may be a loop; tasks.max_tree_depth is %d", t.Hops, s.o.MaxDepth)
+	if int(t.Hops) > s.o.MaxTreeDepth {
+		return "", wireerr.New(wireerr.CallLimit, "the event is %d hops from the start of its chain of calls and events, which may be a loop; tasks.max_tree_depth is %d", t.Hops, s.o.MaxTreeDepth)
 	}
 	if rejected := s.checkUser(t); rejected != nil {
 		return "", rejected

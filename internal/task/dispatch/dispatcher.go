@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/control"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/roomwait"
+	"github.com/aether-gateway/gateway/internal/task/tasksettings"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -96,8 +97,7 @@ type Options struct {
 	ClaimWait time.Duration
 	// MaxAssigned bounds the tasks that can be assigned to one identity.
 	MaxAssigned int
-	// FairQueues makes the customers of a pool's tasks take turns.
-	FairQueues bool
+	tasksettings.Settings
 }
 
 // Dispatcher gives tasks to the workers of one gateway. It is safe for concurrent use.

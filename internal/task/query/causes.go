@@ -18,7 +18,7 @@ var hiddenReason = regexp.MustCompile(`(?:` + machine.HiddenReason("") + `|` + m
 // RevealCauses replaces the hidden reasons of some calls with their causes, for an operator. A cause may in turn
 // quote the hidden reason of a child. The calls must not be written afterwards.
 func (s *Service) RevealCauses(ctx context.Context, calls []store.Task) error {
-	for range s.o.MaxDepth + 1 {
+	for range s.o.MaxTreeDepth + 1 {
 		quoting := map[string][]*store.Task{}
 		for i := range calls {
 			if match := hiddenReason.FindStringSubmatch(calls[i].Reason); match != nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/tasksettings"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/task/wait"
 	"github.com/aether-gateway/gateway/internal/task/writer"
@@ -37,7 +38,7 @@ type Options struct {
 	Presence dispatch.Presence
 	Now      func() time.Time
 	Grace    time.Duration
-	MaxDepth int
+	tasksettings.Settings
 }
 
 // Service serves the requests that read tasks. It is safe for concurrent use.

@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/tasksettings"
 	"github.com/aether-gateway/gateway/internal/task/taskstats"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/task/writer"
@@ -41,7 +42,7 @@ type Options struct {
 	MaxPayload   func() int
 	Exists       func(workspace string) bool
 	CallbackBase string
-	MaxTreeCalls int
+	tasksettings.Settings
 }
 
 // Service begins and ends the waits of tasks. It is safe for concurrent use.
