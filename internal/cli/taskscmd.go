@@ -19,8 +19,8 @@ type tasksCmd struct {
 	Queues tasksQueuesCmd `cmd:"" help:"Count the queued tasks by the workers that they wait for, the longest queue first."`
 	Show   tasksShowCmd   `cmd:"" help:"Show a task with its last report, attempts and output."`
 	Watch  tasksWatchCmd  `cmd:"" help:"Show a task's progress until it ends."`
-	Retry  tasksRetryCmd  `cmd:"" help:"Retry an ended task as a new attempt."`
-	Cancel tasksCancelCmd `cmd:"" help:"Cancel a task."`
+	Retry  tasksRetryCmd  `cmd:"" help:"Retry an ended task as a new attempt, or all failed tasks that match."`
+	Cancel tasksCancelCmd `cmd:"" help:"Cancel a task, or all open tasks that match."`
 }
 
 type tasksListCmd struct {
@@ -28,6 +28,7 @@ type tasksListCmd struct {
 	Status    []string `keyword:"" placeholder:"S" help:"Only tasks with this status, such as queued, running or failed; repeatable."`
 	User      string   `xor:"who" placeholder:"USER" help:"Only the tasks of the user with this id: those that she has created, works on or only views."`
 	Identity  string   `xor:"who" placeholder:"WHO" help:"Only tasks whose creator, worker or target is this identity; us::USER means all windows of the user."`
+	To        *string  `placeholder:"ADDRESS" help:"Only tasks for this identity or pool (tb), or for the workers of this name."`
 	Type      string   `placeholder:"T" help:"Only tasks of this type."`
 	Limit     int      `default:"100" placeholder:"N" help:"Maximum number of results; 0 means all."`
 	outputFlag
@@ -37,6 +38,10 @@ type tasksListCmd struct {
 func (c *tasksListCmd) Run(p *program) error {
 	if c.Limit < 0 {
 		return usagef("--limit must not be negative")
+	}
+	selection, err := (&taskSelectionFlags{To: c.To}).selection()
+	if err != nil {
+		return err
 	}
 	identity := c.Identity
 	if c.User != "" {
@@ -50,11 +55,19 @@ func (c *tasksListCmd) Run(p *program) error {
 		if limit == 0 {
 			limit = everything
 		}
+		var ignoresTarget bool
 		all, err := gather(ctx, o, o.ListTasks, &adminv1.ListTasksRequest{
 			Workspace: c.Workspace, Statuses: c.Status, Identity: identity, IncludeViewed: c.User != "", TaskType: c.Type,
-		}, limit, (*adminv1.ListTasksResponse).GetTasks)
+			Target: selection.GetTarget(), Implementation: selection.GetImplementation(),
+		}, limit, func(page *adminv1.ListTasksResponse) []*adminv1.Task {
+			ignoresTarget = page.GetTarget() != selection.GetTarget()
+			return page.GetTasks()
+		})
 		if err != nil {
 			return err
+		}
+		if ignoresTarget {
+			return errUnsupported("--to with an address")
 		}
 		return printTasks(p, c.Output, all)
 	})
@@ -78,38 +91,6 @@ func printTasks(p *program, output string, list []*adminv1.Task) error {
 			fmt.Sprintf("%d/%d", t.GetAttempt(), t.GetMaxAttempts()), time.Unix(t.GetCreatedAt(), 0).UTC().Format(time.RFC3339),
 			reasonOf(t),
 		}
-	})
-}
-
-type tasksRetryCmd struct {
-	moveTask
-}
-
-// Run retries a task.
-func (c *tasksRetryCmd) Run(p *program) error { return c.move(p, "retry") }
-
-type tasksCancelCmd struct {
-	moveTask
-}
-
-// Run cancels a task.
-func (c *tasksCancelCmd) Run(p *program) error { return c.move(p, "cancel") }
-
-type moveTask struct {
-	Task   string `arg:"" help:"The id of the task."`
-	Reason string `placeholder:"WHY" help:"The reason, which the task's creator receives."`
-	outputFlag
-	adminFlags
-}
-
-func (c *moveTask) move(p *program, action string) error {
-	return c.withID(p, "task", &c.Task, func(ctx context.Context, o *operator) error {
-		r, err := once(ctx, o, o.MoveTask, &adminv1.MoveTaskRequest{TaskId: c.Task, Action: action, Reason: c.Reason})
-		if err != nil {
-			return err
-		}
-		printWarnings(p, r.GetWarning())
-		return printTasks(p, c.Output, []*adminv1.Task{r.GetTask()})
 	})
 }
 

@@ -143,8 +143,8 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 		return nil, err
 	}
 	f := store.TaskFilter{Type: r.GetTaskType(), Around: query.AllWindows(r.GetIdentity()), ParentID: r.GetParentTaskId(), ContextID: r.GetContextId(), Implementation: r.GetImplementation()}
-	if r.GetWorkspace() != "" {
-		f.Workspaces = []string{r.GetWorkspace()}
+	if err := narrowToTarget(&f, r.GetWorkspace(), r.GetTarget()); err != nil {
+		return nil, err
 	}
 	if user, ok := address.ParseUser(strings.TrimSuffix(f.Around, "::")); ok && r.GetIncludeViewed() {
 		f.OrViewer = user
@@ -152,7 +152,6 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 	if r.GetWithoutReplicas() {
 		f.NotLaunchesOfType = machine.TypeReplica
 	}
-	f.ByID = len(f.Workspaces) == 0
 	if f.States, err = statesOf(r.GetStatuses()); err != nil {
 		return nil, err
 	}
@@ -163,7 +162,7 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 	if err := checkIdentityFilter(r.GetIdentity()); page.Total == 0 && len(page.Tasks) == 0 && err != nil {
 		return nil, err
 	}
-	answer := &adminv1.ListTasksResponse{NextPageToken: page.Next, Total: int64(page.Total), TotalExact: page.Total < query.MaxTotal}
+	answer := &adminv1.ListTasksResponse{NextPageToken: page.Next, Total: int64(page.Total), TotalExact: page.Total < query.MaxTotal, Target: r.GetTarget()}
 	for _, i := range page.Tasks {
 		answer.Tasks = append(answer.Tasks, taskMessage(i))
 	}

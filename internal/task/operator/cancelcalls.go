@@ -20,8 +20,8 @@ type Cancelled struct {
 	Warnings []string
 }
 
-// CancelCalls cancels a page of the open calls that match a filter, newest first, for an operator.
-// next is the token of the next page; empty after the last one.
+// CancelCalls cancels a page of the open calls that match a filter, newest first, for an operator. If the filter has
+// NoCalls, it cancels tasks instead. next is the token of the next page; empty after the last one.
 func (s *Service) CancelCalls(ctx context.Context, f store.TaskFilter, token, reason string) (cancelled Cancelled, next string, rejected *wireerr.Error) {
 	calls, next, rejected := s.openCalls(ctx, f, token)
 	if rejected != nil {
@@ -41,9 +41,15 @@ func (s *Service) CancelCalls(ctx context.Context, f store.TaskFilter, token, re
 	return cancelled, next, s.o.Errors.Rejection(err)
 }
 
-// openCalls returns a page of the open calls that match a filter, and the token of the next page.
+// CountOpen counts the page that [Service.CancelCalls] would read, and changes nothing.
+func (s *Service) CountOpen(ctx context.Context, f store.TaskFilter, token string) (count int, next string, rejected *wireerr.Error) {
+	open, next, rejected := s.openCalls(ctx, f, token)
+	return len(open), next, rejected
+}
+
+// openCalls returns a page of the open calls or tasks that match a filter, and the token of the next page.
 func (s *Service) openCalls(ctx context.Context, f store.TaskFilter, token string) (calls []store.Task, next string, rejected *wireerr.Error) {
-	f.Calls, f.Active = true, true
+	f.Calls, f.Active = !f.NoCalls, true
 	key := pagetoken.KeyOf(&f)
 	after, rejected := pagetoken.Decode(token, key)
 	if rejected != nil {

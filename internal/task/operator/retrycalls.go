@@ -25,7 +25,8 @@ const (
 )
 
 // BulkRetry selects failed root calls and clean-ups, and all held calls. It lists as skipped the other failed
-// calls that outlive their parents: detached children and plain calls.
+// calls that outlive their parents: detached children and plain calls. If its filter has NoCalls, it selects
+// failed tasks instead.
 type BulkRetry struct {
 	Filter store.TaskFilter
 	// Until omits the calls that failed later, unless it is zero. Cause omits those whose cause lacks this text.
@@ -38,7 +39,7 @@ type BulkRetry struct {
 	DryRun       bool
 }
 
-// Retried is the result of a [BulkRetry] for one call.
+// Retried is the result of a [BulkRetry] for one call or task.
 type Retried struct {
 	ID, Target string
 	// Skipped says why the call was not retried, or is empty.
@@ -48,11 +49,11 @@ type Retried struct {
 	Warning     string
 }
 
-// RetryCalls retries a page of calls, oldest first, for an operator. next is the token of the next page; empty
-// after the last one.
+// RetryCalls retries a page of calls or tasks, oldest first, for an operator. next is the token of the next page;
+// empty after the last one.
 func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (results []Retried, next string, rejected *wireerr.Error) {
 	f := r.Filter
-	f.Calls, f.ByID, f.OldestFirst = true, false, true
+	f.Calls, f.ByID, f.OldestFirst = !f.NoCalls, false, true
 	key := pagetoken.KeyOf(&f)
 	after, rejected := pagetoken.Decode(token, key)
 	if rejected != nil {
@@ -144,6 +145,9 @@ func (s *Service) retryCall(ctx context.Context, listed *store.Task, r *BulkRetr
 			return machine.RetryHeld{Reason: r.Reason}, nil
 		}
 		retry := machine.Command{Event: machine.Retry, Reason: r.Reason}
+		if !t.IsCall() { // it has neither steps nor a conversation, so each attempt runs its handler from the start
+			return retry, nil
+		}
 		err := s.checkSafeRetry(ctx, t, t, r.NonResumable)
 		if err == nil && machine.HasEventKey(t) { // the key's next retry must not begin while this one sleeps
 			retry.Exclusive, err = s.hasLater(ctx, t, store.TaskFailed)

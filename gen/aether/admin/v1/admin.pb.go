@@ -4973,6 +4973,8 @@ type ListTasksRequest struct {
 	WithoutReplicas bool `protobuf:"varint,10,opt,name=without_replicas,json=withoutReplicas,proto3" json:"without_replicas,omitempty"`
 	// If identity is us::USER, the list also has the tasks that name this user as their viewer.
 	IncludeViewed bool `protobuf:"varint,11,opt,name=include_viewed,json=includeViewed,proto3" json:"include_viewed,omitempty"`
+	// The address for which the task was created: an identity or a pool.
+	Target        string `protobuf:"bytes,12,opt,name=target,proto3" json:"target,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5084,14 +5086,23 @@ func (x *ListTasksRequest) GetIncludeViewed() bool {
 	return false
 }
 
+func (x *ListTasksRequest) GetTarget() string {
+	if x != nil {
+		return x.Target
+	}
+	return ""
+}
+
 // ListTasksResponse is a page of tasks.
 type ListTasksResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Tasks         []*Task                `protobuf:"bytes,1,rep,name=tasks,proto3" json:"tasks,omitempty"`
 	NextPageToken string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
 	// The number of tasks on all pages. It is a lower bound if it is not exact.
-	Total         int64 `protobuf:"varint,3,opt,name=total,proto3" json:"total,omitempty"`
-	TotalExact    bool  `protobuf:"varint,4,opt,name=total_exact,json=totalExact,proto3" json:"total_exact,omitempty"`
+	Total      int64 `protobuf:"varint,3,opt,name=total,proto3" json:"total,omitempty"`
+	TotalExact bool  `protobuf:"varint,4,opt,name=total_exact,json=totalExact,proto3" json:"total_exact,omitempty"`
+	// The request's target. It is empty if the gateway does not know that field, and has ignored it.
+	Target        string `protobuf:"bytes,5,opt,name=target,proto3" json:"target,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5152,6 +5163,13 @@ func (x *ListTasksResponse) GetTotalExact() bool {
 		return x.TotalExact
 	}
 	return false
+}
+
+func (x *ListTasksResponse) GetTarget() string {
+	if x != nil {
+		return x.Target
+	}
+	return ""
 }
 
 // GetTaskRequest names a task.
@@ -5823,7 +5841,7 @@ var File_aether_admin_v1_admin_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/events.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1faether/admin/v1/schedules.proto\x1a\x1caether/admin/v1/totals.proto\x1a\x1eaether/admin/v1/triggers.proto\x1a\x1baether/admin/v1/users.proto\x1a\x14aether/v1/task.proto\"\x13\n" +
+	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/events.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1faether/admin/v1/schedules.proto\x1a\x1baether/admin/v1/tasks.proto\x1a\x1caether/admin/v1/totals.proto\x1a\x1eaether/admin/v1/triggers.proto\x1a\x1baether/admin/v1/users.proto\x1a\x14aether/v1/task.proto\"\x13\n" +
 	"\x11ServerInfoRequest\"\x7f\n" +
 	"\x12ServerInfoResponse\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x1a\n" +
@@ -6233,7 +6251,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\vstart_at_ms\x18\x1d \x01(\x03R\tstartAtMs\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x80\x03\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x98\x03\n" +
 	"\x10ListTasksRequest\x12\x1c\n" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x1a\n" +
 	"\bstatuses\x18\x02 \x03(\tR\bstatuses\x12\x1a\n" +
@@ -6248,13 +6266,15 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x0eimplementation\x18\t \x01(\tR\x0eimplementation\x12)\n" +
 	"\x10without_replicas\x18\n" +
 	" \x01(\bR\x0fwithoutReplicas\x12%\n" +
-	"\x0einclude_viewed\x18\v \x01(\bR\rincludeViewed\"\x9f\x01\n" +
+	"\x0einclude_viewed\x18\v \x01(\bR\rincludeViewed\x12\x16\n" +
+	"\x06target\x18\f \x01(\tR\x06target\"\xb7\x01\n" +
 	"\x11ListTasksResponse\x12+\n" +
 	"\x05tasks\x18\x01 \x03(\v2\x15.aether.admin.v1.TaskR\x05tasks\x12&\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x14\n" +
 	"\x05total\x18\x03 \x01(\x03R\x05total\x12\x1f\n" +
 	"\vtotal_exact\x18\x04 \x01(\bR\n" +
-	"totalExact\"\x96\x01\n" +
+	"totalExact\x12\x16\n" +
+	"\x06target\x18\x05 \x01(\tR\x06target\"\x96\x01\n" +
 	"\x0eGetTaskRequest\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12%\n" +
 	"\x0einclude_events\x18\x02 \x01(\bR\rincludeEvents\x12\x1b\n" +
@@ -6315,7 +6335,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"stepNumber\x12\x1f\n" +
 	"\vtotal_steps\x18\n" +
 	" \x01(\x05R\n" +
-	"totalSteps2\xcb/\n" +
+	"totalSteps2\xfc0\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -6377,7 +6397,10 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\tListTasks\x12!.aether.admin.v1.ListTasksRequest\x1a\".aether.admin.v1.ListTasksResponse\x12a\n" +
 	"\x0eListTaskQueues\x12&.aether.admin.v1.ListTaskQueuesRequest\x1a'.aether.admin.v1.ListTaskQueuesResponse\x12L\n" +
 	"\aGetTask\x12\x1f.aether.admin.v1.GetTaskRequest\x1a .aether.admin.v1.GetTaskResponse\x12O\n" +
-	"\bMoveTask\x12 .aether.admin.v1.MoveTaskRequest\x1a!.aether.admin.v1.MoveTaskResponse\x12T\n" +
+	"\bMoveTask\x12 .aether.admin.v1.MoveTaskRequest\x1a!.aether.admin.v1.MoveTaskResponse\x12U\n" +
+	"\n" +
+	"RetryTasks\x12\".aether.admin.v1.RetryTasksRequest\x1a#.aether.admin.v1.RetryTasksResponse\x12X\n" +
+	"\vCancelTasks\x12#.aether.admin.v1.CancelTasksRequest\x1a$.aether.admin.v1.CancelTasksResponse\x12T\n" +
 	"\tWatchTask\x12!.aether.admin.v1.WatchTaskRequest\x1a\".aether.admin.v1.WatchTaskResponse0\x01\x12R\n" +
 	"\tListCalls\x12!.aether.admin.v1.ListCallsRequest\x1a\".aether.admin.v1.ListCallsResponse\x12X\n" +
 	"\vCancelCalls\x12#.aether.admin.v1.CancelCallsRequest\x1a$.aether.admin.v1.CancelCallsResponse\x12^\n" +
@@ -6515,57 +6538,61 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*RevokeGrantRequest)(nil),             // 101: aether.admin.v1.RevokeGrantRequest
 	(*IssueGrantRequest)(nil),              // 102: aether.admin.v1.IssueGrantRequest
 	(*ListTaskQueuesRequest)(nil),          // 103: aether.admin.v1.ListTaskQueuesRequest
-	(*ListCallsRequest)(nil),               // 104: aether.admin.v1.ListCallsRequest
-	(*CancelCallsRequest)(nil),             // 105: aether.admin.v1.CancelCallsRequest
-	(*ReassignCallsRequest)(nil),           // 106: aether.admin.v1.ReassignCallsRequest
-	(*RetryCallsRequest)(nil),              // 107: aether.admin.v1.RetryCallsRequest
-	(*GetTranscriptRequest)(nil),           // 108: aether.admin.v1.GetTranscriptRequest
-	(*ContinueCallRequest)(nil),            // 109: aether.admin.v1.ContinueCallRequest
-	(*ListCallFailuresRequest)(nil),        // 110: aether.admin.v1.ListCallFailuresRequest
-	(*ListCallStepsRequest)(nil),           // 111: aether.admin.v1.ListCallStepsRequest
-	(*LinkCallFileRequest)(nil),            // 112: aether.admin.v1.LinkCallFileRequest
-	(*ListReplicasRequest)(nil),            // 113: aether.admin.v1.ListReplicasRequest
-	(*ExportUserRequest)(nil),              // 114: aether.admin.v1.ExportUserRequest
-	(*EraseUserRequest)(nil),               // 115: aether.admin.v1.EraseUserRequest
-	(*ListUsageRequest)(nil),               // 116: aether.admin.v1.ListUsageRequest
-	(*OverviewRequest)(nil),                // 117: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 118: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 119: aether.admin.v1.ListBacklogsResponse
-	(*ExplainAddressResponse)(nil),         // 120: aether.admin.v1.ExplainAddressResponse
-	(*TotalsResponse)(nil),                 // 121: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 122: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 123: aether.admin.v1.DeletePoolResponse
-	(*ListTriggersResponse)(nil),           // 124: aether.admin.v1.ListTriggersResponse
-	(*ReplayTriggerResponse)(nil),          // 125: aether.admin.v1.ReplayTriggerResponse
-	(*ListSchedulesResponse)(nil),          // 126: aether.admin.v1.ListSchedulesResponse
-	(*DeleteScheduleResponse)(nil),         // 127: aether.admin.v1.DeleteScheduleResponse
-	(*RegisterImplementationResponse)(nil), // 128: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 129: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 130: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 131: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 132: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 133: aether.admin.v1.RemoveCardResponse
-	(*ControlAgentResponse)(nil),           // 134: aether.admin.v1.ControlAgentResponse
-	(*ListAgentControlsResponse)(nil),      // 135: aether.admin.v1.ListAgentControlsResponse
-	(*ListGrantsResponse)(nil),             // 136: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 137: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 138: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 139: aether.admin.v1.ListTaskQueuesResponse
-	(*ListCallsResponse)(nil),              // 140: aether.admin.v1.ListCallsResponse
-	(*CancelCallsResponse)(nil),            // 141: aether.admin.v1.CancelCallsResponse
-	(*ReassignCallsResponse)(nil),          // 142: aether.admin.v1.ReassignCallsResponse
-	(*RetryCallsResponse)(nil),             // 143: aether.admin.v1.RetryCallsResponse
-	(*GetTranscriptResponse)(nil),          // 144: aether.admin.v1.GetTranscriptResponse
-	(*ContinueCallResponse)(nil),           // 145: aether.admin.v1.ContinueCallResponse
-	(*ListCallFailuresResponse)(nil),       // 146: aether.admin.v1.ListCallFailuresResponse
-	(*ListCallStepsResponse)(nil),          // 147: aether.admin.v1.ListCallStepsResponse
-	(*LinkCallFileResponse)(nil),           // 148: aether.admin.v1.LinkCallFileResponse
-	(*ListReplicasResponse)(nil),           // 149: aether.admin.v1.ListReplicasResponse
-	(*ExportUserResponse)(nil),             // 150: aether.admin.v1.ExportUserResponse
-	(*EraseUserResponse)(nil),              // 151: aether.admin.v1.EraseUserResponse
-	(*ListUsageResponse)(nil),              // 152: aether.admin.v1.ListUsageResponse
-	(*OverviewResponse)(nil),               // 153: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 154: aether.admin.v1.OpenConsoleResponse
+	(*RetryTasksRequest)(nil),              // 104: aether.admin.v1.RetryTasksRequest
+	(*CancelTasksRequest)(nil),             // 105: aether.admin.v1.CancelTasksRequest
+	(*ListCallsRequest)(nil),               // 106: aether.admin.v1.ListCallsRequest
+	(*CancelCallsRequest)(nil),             // 107: aether.admin.v1.CancelCallsRequest
+	(*ReassignCallsRequest)(nil),           // 108: aether.admin.v1.ReassignCallsRequest
+	(*RetryCallsRequest)(nil),              // 109: aether.admin.v1.RetryCallsRequest
+	(*GetTranscriptRequest)(nil),           // 110: aether.admin.v1.GetTranscriptRequest
+	(*ContinueCallRequest)(nil),            // 111: aether.admin.v1.ContinueCallRequest
+	(*ListCallFailuresRequest)(nil),        // 112: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallStepsRequest)(nil),           // 113: aether.admin.v1.ListCallStepsRequest
+	(*LinkCallFileRequest)(nil),            // 114: aether.admin.v1.LinkCallFileRequest
+	(*ListReplicasRequest)(nil),            // 115: aether.admin.v1.ListReplicasRequest
+	(*ExportUserRequest)(nil),              // 116: aether.admin.v1.ExportUserRequest
+	(*EraseUserRequest)(nil),               // 117: aether.admin.v1.EraseUserRequest
+	(*ListUsageRequest)(nil),               // 118: aether.admin.v1.ListUsageRequest
+	(*OverviewRequest)(nil),                // 119: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 120: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 121: aether.admin.v1.ListBacklogsResponse
+	(*ExplainAddressResponse)(nil),         // 122: aether.admin.v1.ExplainAddressResponse
+	(*TotalsResponse)(nil),                 // 123: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 124: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 125: aether.admin.v1.DeletePoolResponse
+	(*ListTriggersResponse)(nil),           // 126: aether.admin.v1.ListTriggersResponse
+	(*ReplayTriggerResponse)(nil),          // 127: aether.admin.v1.ReplayTriggerResponse
+	(*ListSchedulesResponse)(nil),          // 128: aether.admin.v1.ListSchedulesResponse
+	(*DeleteScheduleResponse)(nil),         // 129: aether.admin.v1.DeleteScheduleResponse
+	(*RegisterImplementationResponse)(nil), // 130: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 131: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 132: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 133: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 134: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 135: aether.admin.v1.RemoveCardResponse
+	(*ControlAgentResponse)(nil),           // 136: aether.admin.v1.ControlAgentResponse
+	(*ListAgentControlsResponse)(nil),      // 137: aether.admin.v1.ListAgentControlsResponse
+	(*ListGrantsResponse)(nil),             // 138: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 139: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 140: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 141: aether.admin.v1.ListTaskQueuesResponse
+	(*RetryTasksResponse)(nil),             // 142: aether.admin.v1.RetryTasksResponse
+	(*CancelTasksResponse)(nil),            // 143: aether.admin.v1.CancelTasksResponse
+	(*ListCallsResponse)(nil),              // 144: aether.admin.v1.ListCallsResponse
+	(*CancelCallsResponse)(nil),            // 145: aether.admin.v1.CancelCallsResponse
+	(*ReassignCallsResponse)(nil),          // 146: aether.admin.v1.ReassignCallsResponse
+	(*RetryCallsResponse)(nil),             // 147: aether.admin.v1.RetryCallsResponse
+	(*GetTranscriptResponse)(nil),          // 148: aether.admin.v1.GetTranscriptResponse
+	(*ContinueCallResponse)(nil),           // 149: aether.admin.v1.ContinueCallResponse
+	(*ListCallFailuresResponse)(nil),       // 150: aether.admin.v1.ListCallFailuresResponse
+	(*ListCallStepsResponse)(nil),          // 151: aether.admin.v1.ListCallStepsResponse
+	(*LinkCallFileResponse)(nil),           // 152: aether.admin.v1.LinkCallFileResponse
+	(*ListReplicasResponse)(nil),           // 153: aether.admin.v1.ListReplicasResponse
+	(*ExportUserResponse)(nil),             // 154: aether.admin.v1.ExportUserResponse
+	(*EraseUserResponse)(nil),              // 155: aether.admin.v1.EraseUserResponse
+	(*ListUsageResponse)(nil),              // 156: aether.admin.v1.ListUsageResponse
+	(*OverviewResponse)(nil),               // 157: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 158: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -6658,91 +6685,95 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	103, // 87: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
 	70,  // 88: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
 	73,  // 89: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	75,  // 90: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	104, // 91: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
-	105, // 92: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
-	106, // 93: aether.admin.v1.Admin.ReassignCalls:input_type -> aether.admin.v1.ReassignCallsRequest
-	107, // 94: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
-	108, // 95: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
-	109, // 96: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
-	110, // 97: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
-	111, // 98: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
-	112, // 99: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
-	113, // 100: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
-	114, // 101: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
-	115, // 102: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
-	116, // 103: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
-	117, // 104: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	118, // 105: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 106: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 107: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 108: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 109: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 110: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	119, // 111: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	120, // 112: aether.admin.v1.Admin.ExplainAddress:output_type -> aether.admin.v1.ExplainAddressResponse
-	121, // 113: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 114: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 115: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 116: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 117: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 118: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 119: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 120: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 121: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	122, // 122: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	123, // 123: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	124, // 124: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
-	125, // 125: aether.admin.v1.Admin.ReplayTrigger:output_type -> aether.admin.v1.ReplayTriggerResponse
-	126, // 126: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
-	127, // 127: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
-	34,  // 128: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 129: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 130: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 131: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	44,  // 132: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	46,  // 133: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	48,  // 134: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	51,  // 135: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	53,  // 136: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	56,  // 137: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	59,  // 138: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	61,  // 139: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	63,  // 140: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	128, // 141: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	129, // 142: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	130, // 143: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	131, // 144: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	132, // 145: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	133, // 146: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	134, // 147: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
-	135, // 148: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
-	65,  // 149: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	136, // 150: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	137, // 151: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	138, // 152: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	69,  // 153: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	139, // 154: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	71,  // 155: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 156: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	76,  // 157: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	140, // 158: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
-	141, // 159: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
-	142, // 160: aether.admin.v1.Admin.ReassignCalls:output_type -> aether.admin.v1.ReassignCallsResponse
-	143, // 161: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
-	144, // 162: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
-	145, // 163: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
-	146, // 164: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
-	147, // 165: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
-	148, // 166: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
-	149, // 167: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
-	150, // 168: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
-	151, // 169: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
-	152, // 170: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
-	153, // 171: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	154, // 172: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	106, // [106:173] is the sub-list for method output_type
-	39,  // [39:106] is the sub-list for method input_type
+	104, // 90: aether.admin.v1.Admin.RetryTasks:input_type -> aether.admin.v1.RetryTasksRequest
+	105, // 91: aether.admin.v1.Admin.CancelTasks:input_type -> aether.admin.v1.CancelTasksRequest
+	75,  // 92: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	106, // 93: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
+	107, // 94: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
+	108, // 95: aether.admin.v1.Admin.ReassignCalls:input_type -> aether.admin.v1.ReassignCallsRequest
+	109, // 96: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
+	110, // 97: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
+	111, // 98: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
+	112, // 99: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
+	113, // 100: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
+	114, // 101: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
+	115, // 102: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
+	116, // 103: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
+	117, // 104: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
+	118, // 105: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
+	119, // 106: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	120, // 107: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 108: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 109: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 110: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 111: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 112: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	121, // 113: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	122, // 114: aether.admin.v1.Admin.ExplainAddress:output_type -> aether.admin.v1.ExplainAddressResponse
+	123, // 115: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 116: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 117: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 118: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 119: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 120: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 121: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 122: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 123: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	124, // 124: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	125, // 125: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	126, // 126: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
+	127, // 127: aether.admin.v1.Admin.ReplayTrigger:output_type -> aether.admin.v1.ReplayTriggerResponse
+	128, // 128: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
+	129, // 129: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
+	34,  // 130: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 131: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 132: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 133: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 134: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 135: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 136: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 137: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 138: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 139: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 140: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 141: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 142: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	130, // 143: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	131, // 144: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	132, // 145: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	133, // 146: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	134, // 147: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	135, // 148: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	136, // 149: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
+	137, // 150: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
+	65,  // 151: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	138, // 152: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	139, // 153: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	140, // 154: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 155: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	141, // 156: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 157: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 158: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	142, // 159: aether.admin.v1.Admin.RetryTasks:output_type -> aether.admin.v1.RetryTasksResponse
+	143, // 160: aether.admin.v1.Admin.CancelTasks:output_type -> aether.admin.v1.CancelTasksResponse
+	76,  // 161: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	144, // 162: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	145, // 163: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	146, // 164: aether.admin.v1.Admin.ReassignCalls:output_type -> aether.admin.v1.ReassignCallsResponse
+	147, // 165: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
+	148, // 166: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
+	149, // 167: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
+	150, // 168: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
+	151, // 169: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	152, // 170: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
+	153, // 171: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
+	154, // 172: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
+	155, // 173: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
+	156, // 174: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
+	157, // 175: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	158, // 176: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	108, // [108:177] is the sub-list for method output_type
+	39,  // [39:108] is the sub-list for method input_type
 	39,  // [39:39] is the sub-list for extension type_name
 	39,  // [39:39] is the sub-list for extension extendee
 	0,   // [0:39] is the sub-list for field type_name
@@ -6761,6 +6792,7 @@ func file_aether_admin_v1_admin_proto_init() {
 	file_aether_admin_v1_implementations_proto_init()
 	file_aether_admin_v1_pools_proto_init()
 	file_aether_admin_v1_schedules_proto_init()
+	file_aether_admin_v1_tasks_proto_init()
 	file_aether_admin_v1_totals_proto_init()
 	file_aether_admin_v1_triggers_proto_init()
 	file_aether_admin_v1_users_proto_init()

@@ -76,6 +76,8 @@ const (
 	Admin_ListTaskQueues_FullMethodName         = "/aether.admin.v1.Admin/ListTaskQueues"
 	Admin_GetTask_FullMethodName                = "/aether.admin.v1.Admin/GetTask"
 	Admin_MoveTask_FullMethodName               = "/aether.admin.v1.Admin/MoveTask"
+	Admin_RetryTasks_FullMethodName             = "/aether.admin.v1.Admin/RetryTasks"
+	Admin_CancelTasks_FullMethodName            = "/aether.admin.v1.Admin/CancelTasks"
 	Admin_WatchTask_FullMethodName              = "/aether.admin.v1.Admin/WatchTask"
 	Admin_ListCalls_FullMethodName              = "/aether.admin.v1.Admin/ListCalls"
 	Admin_CancelCalls_FullMethodName            = "/aether.admin.v1.Admin/CancelCalls"
@@ -221,6 +223,10 @@ type AdminClient interface {
 	GetTask(ctx context.Context, in *GetTaskRequest, opts ...grpc.CallOption) (*GetTaskResponse, error)
 	// MoveTask retries or cancels a task. INVALID_ARGUMENT: the task's state does not allow it.
 	MoveTask(ctx context.Context, in *MoveTaskRequest, opts ...grpc.CallOption) (*MoveTaskResponse, error)
+	// RetryTasks begins a new attempt for a page of failed tasks that are not calls.
+	RetryTasks(ctx context.Context, in *RetryTasksRequest, opts ...grpc.CallOption) (*RetryTasksResponse, error)
+	// CancelTasks cancels a page of open tasks that are not calls.
+	CancelTasks(ctx context.Context, in *CancelTasksRequest, opts ...grpc.CallOption) (*CancelTasksResponse, error)
 	// WatchTask streams a task's current state, then its changes and progress reports, until it ends.
 	WatchTask(ctx context.Context, in *WatchTaskRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[WatchTaskResponse], error)
 	// ListCalls lists calls, newest first.
@@ -784,6 +790,26 @@ func (c *adminClient) MoveTask(ctx context.Context, in *MoveTaskRequest, opts ..
 	return out, nil
 }
 
+func (c *adminClient) RetryTasks(ctx context.Context, in *RetryTasksRequest, opts ...grpc.CallOption) (*RetryTasksResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(RetryTasksResponse)
+	err := c.cc.Invoke(ctx, Admin_RetryTasks_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) CancelTasks(ctx context.Context, in *CancelTasksRequest, opts ...grpc.CallOption) (*CancelTasksResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(CancelTasksResponse)
+	err := c.cc.Invoke(ctx, Admin_CancelTasks_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminClient) WatchTask(ctx context.Context, in *WatchTaskRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[WatchTaskResponse], error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	stream, err := c.cc.NewStream(ctx, &Admin_ServiceDesc.Streams[1], Admin_WatchTask_FullMethodName, cOpts...)
@@ -1089,6 +1115,10 @@ type AdminServer interface {
 	GetTask(context.Context, *GetTaskRequest) (*GetTaskResponse, error)
 	// MoveTask retries or cancels a task. INVALID_ARGUMENT: the task's state does not allow it.
 	MoveTask(context.Context, *MoveTaskRequest) (*MoveTaskResponse, error)
+	// RetryTasks begins a new attempt for a page of failed tasks that are not calls.
+	RetryTasks(context.Context, *RetryTasksRequest) (*RetryTasksResponse, error)
+	// CancelTasks cancels a page of open tasks that are not calls.
+	CancelTasks(context.Context, *CancelTasksRequest) (*CancelTasksResponse, error)
 	// WatchTask streams a task's current state, then its changes and progress reports, until it ends.
 	WatchTask(*WatchTaskRequest, grpc.ServerStreamingServer[WatchTaskResponse]) error
 	// ListCalls lists calls, newest first.
@@ -1285,6 +1315,12 @@ func (UnimplementedAdminServer) GetTask(context.Context, *GetTaskRequest) (*GetT
 }
 func (UnimplementedAdminServer) MoveTask(context.Context, *MoveTaskRequest) (*MoveTaskResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method MoveTask not implemented")
+}
+func (UnimplementedAdminServer) RetryTasks(context.Context, *RetryTasksRequest) (*RetryTasksResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method RetryTasks not implemented")
+}
+func (UnimplementedAdminServer) CancelTasks(context.Context, *CancelTasksRequest) (*CancelTasksResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method CancelTasks not implemented")
 }
 func (UnimplementedAdminServer) WatchTask(*WatchTaskRequest, grpc.ServerStreamingServer[WatchTaskResponse]) error {
 	return status.Error(codes.Unimplemented, "method WatchTask not implemented")
@@ -2266,6 +2302,42 @@ func _Admin_MoveTask_Handler(srv interface{}, ctx context.Context, dec func(inte
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Admin_RetryTasks_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(RetryTasksRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).RetryTasks(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_RetryTasks_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).RetryTasks(ctx, req.(*RetryTasksRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_CancelTasks_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(CancelTasksRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).CancelTasks(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_CancelTasks_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).CancelTasks(ctx, req.(*CancelTasksRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _Admin_WatchTask_Handler(srv interface{}, stream grpc.ServerStream) error {
 	m := new(WatchTaskRequest)
 	if err := stream.RecvMsg(m); err != nil {
@@ -2746,6 +2818,14 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "MoveTask",
 			Handler:    _Admin_MoveTask_Handler,
+		},
+		{
+			MethodName: "RetryTasks",
+			Handler:    _Admin_RetryTasks_Handler,
+		},
+		{
+			MethodName: "CancelTasks",
+			Handler:    _Admin_CancelTasks_Handler,
 		},
 		{
 			MethodName: "ListCalls",

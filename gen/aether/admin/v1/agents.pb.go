@@ -481,8 +481,12 @@ type AgentControl struct {
 	// are made for it: for each root call, and for each caller and UTC day.
 	TokensPerCall      int64 `protobuf:"varint,8,opt,name=tokens_per_call,json=tokensPerCall,proto3" json:"tokens_per_call,omitempty"`
 	TokensPerCallerDay int64 `protobuf:"varint,9,opt,name=tokens_per_caller_day,json=tokensPerCallerDay,proto3" json:"tokens_per_caller_day,omitempty"`
-	unknownFields      protoimpl.UnknownFields
-	sizeCache          protoimpl.SizeCache
+	// The pause also holds back the tasks that are not calls.
+	PausesTasks bool `protobuf:"varint,10,opt,name=pauses_tasks,json=pausesTasks,proto3" json:"pauses_tasks,omitempty"`
+	// Those tasks count against running and per_caller too. A task's customer takes the place of the root caller.
+	LimitsTasks   bool `protobuf:"varint,11,opt,name=limits_tasks,json=limitsTasks,proto3" json:"limits_tasks,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *AgentControl) Reset() {
@@ -578,6 +582,20 @@ func (x *AgentControl) GetTokensPerCallerDay() int64 {
 	return 0
 }
 
+func (x *AgentControl) GetPausesTasks() bool {
+	if x != nil {
+		return x.PausesTasks
+	}
+	return false
+}
+
+func (x *AgentControl) GetLimitsTasks() bool {
+	if x != nil {
+		return x.LimitsTasks
+	}
+	return false
+}
+
 // ControlAgentRequest changes the fields that are set; see AgentControl.
 type ControlAgentRequest struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -589,8 +607,10 @@ type ControlAgentRequest struct {
 	PerCaller          *int32 `protobuf:"varint,5,opt,name=per_caller,json=perCaller,proto3,oneof" json:"per_caller,omitempty"`
 	TokensPerCall      *int64 `protobuf:"varint,6,opt,name=tokens_per_call,json=tokensPerCall,proto3,oneof" json:"tokens_per_call,omitempty"`
 	TokensPerCallerDay *int64 `protobuf:"varint,7,opt,name=tokens_per_caller_day,json=tokensPerCallerDay,proto3,oneof" json:"tokens_per_caller_day,omitempty"`
-	unknownFields      protoimpl.UnknownFields
-	sizeCache          protoimpl.SizeCache
+	// With paused, it sets pauses_tasks. With running or per_caller, it sets limits_tasks. True needs a finalised schema.
+	Tasks         *bool `protobuf:"varint,8,opt,name=tasks,proto3,oneof" json:"tasks,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ControlAgentRequest) Reset() {
@@ -670,6 +690,13 @@ func (x *ControlAgentRequest) GetTokensPerCallerDay() int64 {
 		return *x.TokensPerCallerDay
 	}
 	return 0
+}
+
+func (x *ControlAgentRequest) GetTasks() bool {
+	if x != nil && x.Tasks != nil {
+		return *x.Tasks
+	}
+	return false
 }
 
 // ControlAgentResponse is the control after the change.
@@ -774,8 +801,10 @@ func (x *ListAgentControlsRequest) GetWorkspace() string {
 
 // ListAgentControlsResponse has the controls, by workspace and implementation.
 type ListAgentControlsResponse struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Controls      []*AgentControl        `protobuf:"bytes,1,rep,name=controls,proto3" json:"controls,omitempty"`
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Controls []*AgentControl        `protobuf:"bytes,1,rep,name=controls,proto3" json:"controls,omitempty"`
+	// The gateway knows ControlAgentRequest.tasks. One that does not would ignore it.
+	SupportsTasks bool `protobuf:"varint,2,opt,name=supports_tasks,json=supportsTasks,proto3" json:"supports_tasks,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -817,6 +846,13 @@ func (x *ListAgentControlsResponse) GetControls() []*AgentControl {
 	return nil
 }
 
+func (x *ListAgentControlsResponse) GetSupportsTasks() bool {
+	if x != nil {
+		return x.SupportsTasks
+	}
+	return false
+}
+
 var File_aether_admin_v1_agents_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_agents_proto_rawDesc = "" +
@@ -852,7 +888,7 @@ const file_aether_admin_v1_agents_proto_rawDesc = "" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12&\n" +
 	"\x0eimplementation\x18\x02 \x01(\tR\x0eimplementation\x12\x1c\n" +
 	"\tspecifier\x18\x03 \x01(\tR\tspecifier\"\x14\n" +
-	"\x12RemoveCardResponse\"\xba\x02\n" +
+	"\x12RemoveCardResponse\"\x80\x03\n" +
 	"\fAgentControl\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x16\n" +
 	"\x06paused\x18\x02 \x01(\bR\x06paused\x12!\n" +
@@ -864,7 +900,10 @@ const file_aether_admin_v1_agents_proto_rawDesc = "" +
 	"updated_by\x18\x06 \x01(\tR\tupdatedBy\x12\"\n" +
 	"\rupdated_at_ms\x18\a \x01(\x03R\vupdatedAtMs\x12&\n" +
 	"\x0ftokens_per_call\x18\b \x01(\x03R\rtokensPerCall\x121\n" +
-	"\x15tokens_per_caller_day\x18\t \x01(\x03R\x12tokensPerCallerDay\"\xeb\x02\n" +
+	"\x15tokens_per_caller_day\x18\t \x01(\x03R\x12tokensPerCallerDay\x12!\n" +
+	"\fpauses_tasks\x18\n" +
+	" \x01(\bR\vpausesTasks\x12!\n" +
+	"\flimits_tasks\x18\v \x01(\bR\vlimitsTasks\"\x90\x03\n" +
 	"\x13ControlAgentRequest\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x1b\n" +
 	"\x06paused\x18\x02 \x01(\bH\x00R\x06paused\x88\x01\x01\x12!\n" +
@@ -873,20 +912,23 @@ const file_aether_admin_v1_agents_proto_rawDesc = "" +
 	"\n" +
 	"per_caller\x18\x05 \x01(\x05H\x02R\tperCaller\x88\x01\x01\x12+\n" +
 	"\x0ftokens_per_call\x18\x06 \x01(\x03H\x03R\rtokensPerCall\x88\x01\x01\x126\n" +
-	"\x15tokens_per_caller_day\x18\a \x01(\x03H\x04R\x12tokensPerCallerDay\x88\x01\x01B\t\n" +
+	"\x15tokens_per_caller_day\x18\a \x01(\x03H\x04R\x12tokensPerCallerDay\x88\x01\x01\x12\x19\n" +
+	"\x05tasks\x18\b \x01(\bH\x05R\x05tasks\x88\x01\x01B\t\n" +
 	"\a_pausedB\n" +
 	"\n" +
 	"\b_runningB\r\n" +
 	"\v_per_callerB\x12\n" +
 	"\x10_tokens_per_callB\x18\n" +
-	"\x16_tokens_per_caller_day\"i\n" +
+	"\x16_tokens_per_caller_dayB\b\n" +
+	"\x06_tasks\"i\n" +
 	"\x14ControlAgentResponse\x127\n" +
 	"\acontrol\x18\x01 \x01(\v2\x1d.aether.admin.v1.AgentControlR\acontrol\x12\x18\n" +
 	"\aunknown\x18\x02 \x01(\bR\aunknown\"8\n" +
 	"\x18ListAgentControlsRequest\x12\x1c\n" +
-	"\tworkspace\x18\x01 \x01(\tR\tworkspace\"V\n" +
+	"\tworkspace\x18\x01 \x01(\tR\tworkspace\"}\n" +
 	"\x19ListAgentControlsResponse\x129\n" +
-	"\bcontrols\x18\x01 \x03(\v2\x1d.aether.admin.v1.AgentControlR\bcontrolsB?Z=github.com/aether-gateway/gateway/gen/aether/admin/v1;adminv1b\x06proto3"
+	"\bcontrols\x18\x01 \x03(\v2\x1d.aether.admin.v1.AgentControlR\bcontrols\x12%\n" +
+	"\x0esupports_tasks\x18\x02 \x01(\bR\rsupportsTasksB?Z=github.com/aether-gateway/gateway/gen/aether/admin/v1;adminv1b\x06proto3"
 
 var (
 	file_aether_admin_v1_agents_proto_rawDescOnce sync.Once

@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/agents.proto.
  */
 export const file_aether_admin_v1_agents: GenFile = /*@__PURE__*/
-  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvYWdlbnRzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEivgEKBUFnZW50Eg8KB2FkZHJlc3MYASABKAkSEQoJd29ya3NwYWNlGAIgASgJEhYKDmltcGxlbWVudGF0aW9uGAMgASgJEiIKBGNhcmQYBCABKAsyFC5hZXRoZXIudjEuQWdlbnRDYXJkEgsKA3VybBgFIAEoCRIQCghvcGVyYXRvchgGIAEoCBISCgp1cGRhdGVkX2J5GAcgASgJEhIKCnVwZGF0ZWRfYXQYCCABKAMSDgoGcHVibGljGAkgASgIIk0KEUxpc3RBZ2VudHNSZXF1ZXN0EhEKCXdvcmtzcGFjZRgBIAEoCRIRCglwYWdlX3NpemUYAiABKAUSEgoKcGFnZV90b2tlbhgDIAEoCSJVChJMaXN0QWdlbnRzUmVzcG9uc2USJgoGYWdlbnRzGAEgAygLMhYuYWV0aGVyLmFkbWluLnYxLkFnZW50EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSJfCg5QdXRDYXJkUmVxdWVzdBIRCgl3b3Jrc3BhY2UYASABKAkSFgoOaW1wbGVtZW50YXRpb24YAiABKAkSIgoEY2FyZBgDIAEoCzIULmFldGhlci52MS5BZ2VudENhcmQiOAoPUHV0Q2FyZFJlc3BvbnNlEiUKBWFnZW50GAEgASgLMhYuYWV0aGVyLmFkbWluLnYxLkFnZW50IlEKEVJlbW92ZUNhcmRSZXF1ZXN0EhEKCXdvcmtzcGFjZRgBIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgCIAEoCRIRCglzcGVjaWZpZXIYAyABKAkiFAoSUmVtb3ZlQ2FyZFJlc3BvbnNlIs0BCgxBZ2VudENvbnRyb2wSDwoHYWRkcmVzcxgBIAEoCRIOCgZwYXVzZWQYAiABKAgSFAoMcGF1c2VfcmVhc29uGAMgASgJEg8KB3J1bm5pbmcYBCABKAUSEgoKcGVyX2NhbGxlchgFIAEoBRISCgp1cGRhdGVkX2J5GAYgASgJEhUKDXVwZGF0ZWRfYXRfbXMYByABKAMSFwoPdG9rZW5zX3Blcl9jYWxsGAggASgDEh0KFXRva2Vuc19wZXJfY2FsbGVyX2RheRgJIAEoAyKWAgoTQ29udHJvbEFnZW50UmVxdWVzdBIPCgdhZGRyZXNzGAEgASgJEhMKBnBhdXNlZBgCIAEoCEgAiAEBEhQKDHBhdXNlX3JlYXNvbhgDIAEoCRIUCgdydW5uaW5nGAQgASgFSAGIAQESFwoKcGVyX2NhbGxlchgFIAEoBUgCiAEBEhwKD3Rva2Vuc19wZXJfY2FsbBgGIAEoA0gDiAEBEiIKFXRva2Vuc19wZXJfY2FsbGVyX2RheRgHIAEoA0gEiAEBQgkKB19wYXVzZWRCCgoIX3J1bm5pbmdCDQoLX3Blcl9jYWxsZXJCEgoQX3Rva2Vuc19wZXJfY2FsbEIYChZfdG9rZW5zX3Blcl9jYWxsZXJfZGF5IlcKFENvbnRyb2xBZ2VudFJlc3BvbnNlEi4KB2NvbnRyb2wYASABKAsyHS5hZXRoZXIuYWRtaW4udjEuQWdlbnRDb250cm9sEg8KB3Vua25vd24YAiABKAgiLQoYTGlzdEFnZW50Q29udHJvbHNSZXF1ZXN0EhEKCXdvcmtzcGFjZRgBIAEoCSJMChlMaXN0QWdlbnRDb250cm9sc1Jlc3BvbnNlEi8KCGNvbnRyb2xzGAEgAygLMh0uYWV0aGVyLmFkbWluLnYxLkFnZW50Q29udHJvbEI/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM", [file_aether_v1_card]);
+  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvYWdlbnRzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEivgEKBUFnZW50Eg8KB2FkZHJlc3MYASABKAkSEQoJd29ya3NwYWNlGAIgASgJEhYKDmltcGxlbWVudGF0aW9uGAMgASgJEiIKBGNhcmQYBCABKAsyFC5hZXRoZXIudjEuQWdlbnRDYXJkEgsKA3VybBgFIAEoCRIQCghvcGVyYXRvchgGIAEoCBISCgp1cGRhdGVkX2J5GAcgASgJEhIKCnVwZGF0ZWRfYXQYCCABKAMSDgoGcHVibGljGAkgASgIIk0KEUxpc3RBZ2VudHNSZXF1ZXN0EhEKCXdvcmtzcGFjZRgBIAEoCRIRCglwYWdlX3NpemUYAiABKAUSEgoKcGFnZV90b2tlbhgDIAEoCSJVChJMaXN0QWdlbnRzUmVzcG9uc2USJgoGYWdlbnRzGAEgAygLMhYuYWV0aGVyLmFkbWluLnYxLkFnZW50EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSJfCg5QdXRDYXJkUmVxdWVzdBIRCgl3b3Jrc3BhY2UYASABKAkSFgoOaW1wbGVtZW50YXRpb24YAiABKAkSIgoEY2FyZBgDIAEoCzIULmFldGhlci52MS5BZ2VudENhcmQiOAoPUHV0Q2FyZFJlc3BvbnNlEiUKBWFnZW50GAEgASgLMhYuYWV0aGVyLmFkbWluLnYxLkFnZW50IlEKEVJlbW92ZUNhcmRSZXF1ZXN0EhEKCXdvcmtzcGFjZRgBIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgCIAEoCRIRCglzcGVjaWZpZXIYAyABKAkiFAoSUmVtb3ZlQ2FyZFJlc3BvbnNlIvkBCgxBZ2VudENvbnRyb2wSDwoHYWRkcmVzcxgBIAEoCRIOCgZwYXVzZWQYAiABKAgSFAoMcGF1c2VfcmVhc29uGAMgASgJEg8KB3J1bm5pbmcYBCABKAUSEgoKcGVyX2NhbGxlchgFIAEoBRISCgp1cGRhdGVkX2J5GAYgASgJEhUKDXVwZGF0ZWRfYXRfbXMYByABKAMSFwoPdG9rZW5zX3Blcl9jYWxsGAggASgDEh0KFXRva2Vuc19wZXJfY2FsbGVyX2RheRgJIAEoAxIUCgxwYXVzZXNfdGFza3MYCiABKAgSFAoMbGltaXRzX3Rhc2tzGAsgASgIIrQCChNDb250cm9sQWdlbnRSZXF1ZXN0Eg8KB2FkZHJlc3MYASABKAkSEwoGcGF1c2VkGAIgASgISACIAQESFAoMcGF1c2VfcmVhc29uGAMgASgJEhQKB3J1bm5pbmcYBCABKAVIAYgBARIXCgpwZXJfY2FsbGVyGAUgASgFSAKIAQESHAoPdG9rZW5zX3Blcl9jYWxsGAYgASgDSAOIAQESIgoVdG9rZW5zX3Blcl9jYWxsZXJfZGF5GAcgASgDSASIAQESEgoFdGFza3MYCCABKAhIBYgBAUIJCgdfcGF1c2VkQgoKCF9ydW5uaW5nQg0KC19wZXJfY2FsbGVyQhIKEF90b2tlbnNfcGVyX2NhbGxCGAoWX3Rva2Vuc19wZXJfY2FsbGVyX2RheUIICgZfdGFza3MiVwoUQ29udHJvbEFnZW50UmVzcG9uc2USLgoHY29udHJvbBgBIAEoCzIdLmFldGhlci5hZG1pbi52MS5BZ2VudENvbnRyb2wSDwoHdW5rbm93bhgCIAEoCCItChhMaXN0QWdlbnRDb250cm9sc1JlcXVlc3QSEQoJd29ya3NwYWNlGAEgASgJImQKGUxpc3RBZ2VudENvbnRyb2xzUmVzcG9uc2USLwoIY29udHJvbHMYASADKAsyHS5hZXRoZXIuYWRtaW4udjEuQWdlbnRDb250cm9sEhYKDnN1cHBvcnRzX3Rhc2tzGAIgASgIQj9aPWdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL2FkbWluL3YxO2FkbWludjFiBnByb3RvMw", [file_aether_v1_card]);
 
 /**
  * Agent is a stored card.
@@ -303,6 +303,20 @@ export type AgentControl = Message<"aether.admin.v1.AgentControl"> & {
    * @generated from field: int64 tokens_per_caller_day = 9;
    */
   tokensPerCallerDay: bigint;
+
+  /**
+   * The pause also holds back the tasks that are not calls.
+   *
+   * @generated from field: bool pauses_tasks = 10;
+   */
+  pausesTasks: boolean;
+
+  /**
+   * Those tasks count against running and per_caller too. A task's customer takes the place of the root caller.
+   *
+   * @generated from field: bool limits_tasks = 11;
+   */
+  limitsTasks: boolean;
 };
 
 /**
@@ -354,6 +368,13 @@ export type ControlAgentRequest = Message<"aether.admin.v1.ControlAgentRequest">
    * @generated from field: optional int64 tokens_per_caller_day = 7;
    */
   tokensPerCallerDay?: bigint | undefined;
+
+  /**
+   * With paused, it sets pauses_tasks. With running or per_caller, it sets limits_tasks. True needs a finalised schema.
+   *
+   * @generated from field: optional bool tasks = 8;
+   */
+  tasks?: boolean | undefined;
 };
 
 /**
@@ -420,6 +441,13 @@ export type ListAgentControlsResponse = Message<"aether.admin.v1.ListAgentContro
    * @generated from field: repeated aether.admin.v1.AgentControl controls = 1;
    */
   controls: AgentControl[];
+
+  /**
+   * The gateway knows ControlAgentRequest.tasks. One that does not would ignore it.
+   *
+   * @generated from field: bool supports_tasks = 2;
+   */
+  supportsTasks: boolean;
 };
 
 /**
