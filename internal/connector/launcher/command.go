@@ -75,6 +75,10 @@ func (c *Command) run(ctx context.Context, start *aetherv1.LauncherStatus_Start,
 		return err
 	}
 	group.CommandFirst = c.CommandFirst
+	group.OnLeftBehind = func() {
+		c.Logger.Warn("the command exited before the processes that it started, so --signal command did not let them finish; "+
+			"if it is a wrapper such as npm start or sh -c, run the program directly or with exec", "identity", start.GetIdentity())
+	}
 	stop := sync.OnceFunc(func() {
 		if group.Stop(c.StopTimeout) {
 			c.Logger.Warn("a replica did not exit in time and was killed", "identity", start.GetIdentity(), "after", c.StopTimeout)

@@ -14,10 +14,15 @@ const OrphanTimeout = 4 * time.Second
 
 const pollInterval = 20 * time.Millisecond
 
+// helperGrace is how long the helpers of a command that has exited get to notice that, before they count as left behind.
+const helperGrace = 200 * time.Millisecond
+
 // Group is a running command and the processes that it starts. It must be stopped.
 type Group struct {
 	// CommandFirst makes Stop send SIGTERM only to the command, and to the rest of the group once the command has exited.
 	CommandFirst bool
+	// OnLeftBehind, which may be nil, is called by Stop if the command exits at that signal before the rest of the group.
+	OnLeftBehind func()
 
 	cmd    *exec.Cmd
 	input  io.Closer
@@ -75,10 +80,7 @@ func (g *Group) Stop(patience time.Duration) (killed bool) {
 	deadline := time.Now().Add(patience)
 	g.terminate(patience)
 	// A wrapper, such as a shell, exits before the server that it has started.
-	for g.runs() && time.Now().Before(deadline) {
-		time.Sleep(pollInterval)
-	}
-	if killed = g.runs(); killed {
+	if killed = g.runsAfter(time.Until(deadline)); killed {
 		signalGroup(g.cmd.Process, true)
 	}
 	<-g.exited
@@ -88,22 +90,36 @@ func (g *Group) Stop(patience time.Duration) (killed bool) {
 // terminate sends SIGTERM to each process at most once, because many programs end at once at a second one.
 func (g *Group) terminate(patience time.Duration) {
 	g.guard.skipTerm()
-	if g.CommandFirst {
+	if g.CommandFirst && !g.hasExited() {
+		deadline := time.Now().Add(patience)
 		signalCommand(g.cmd.Process)
 		select {
 		case <-g.exited:
 		case <-time.After(patience):
 			return
 		}
+		if g.runsAfter(min(helperGrace, time.Until(deadline)/2)) && g.OnLeftBehind != nil {
+			g.OnLeftBehind()
+		}
 	}
 	signalGroup(g.cmd.Process, false)
 }
 
-func (g *Group) runs() bool {
+// runsAfter waits for some time for the whole group to end, and reports whether it still runs.
+func (g *Group) runsAfter(patience time.Duration) bool {
+	for deadline := time.Now().Add(patience); g.runs() && time.Now().Before(deadline); {
+		time.Sleep(pollInterval)
+	}
+	return g.runs()
+}
+
+func (g *Group) runs() bool { return !g.hasExited() || groupRuns(g.cmd.Process) }
+
+func (g *Group) hasExited() bool {
 	select {
 	case <-g.exited:
-		return groupRuns(g.cmd.Process)
-	default:
 		return true
+	default:
+		return false
 	}
 }
