@@ -12,7 +12,7 @@ import (
 
 // controlFlags are common to the commands that change the control of an address.
 type controlFlags struct {
-	Address string `arg:"" help:"A pool tb::w::i, which includes each of its agents, or an ag or tu address for only the calls to that address."`
+	Address string `arg:"" help:"A pool tb::w::i, which includes each of its agents, or an ag or tu address for only the work for that address."`
 	outputFlag
 	adminFlags
 }
@@ -20,6 +20,15 @@ type controlFlags struct {
 func (c *controlFlags) change(p *program, r *adminv1.ControlAgentRequest) error {
 	r.Address = c.Address
 	return c.with(p, func(ctx context.Context, o *operator) error {
+		if r.GetTasks() {
+			list, err := once(ctx, o, o.ListAgentControls, &adminv1.ListAgentControlsRequest{})
+			if err != nil {
+				return err
+			}
+			if !list.GetSupportsTasks() {
+				return errUnsupported("--tasks")
+			}
+		}
 		changed, err := once(ctx, o, o.ControlAgent, r)
 		if err != nil {
 			return err
@@ -32,8 +41,40 @@ func (c *controlFlags) change(p *program, r *adminv1.ControlAgentRequest) error 
 			fmt.Fprintf(p.stderr, "note: this changes neither the calls nor the pause and limits of the pool tb::%s::%s\n", to.Workspace(), to.Implementation())
 		}
 		warnOfOpenPool(ctx, p, o, to, changed.GetControl())
-		return printControls(p, c.Output, []*adminv1.AgentControl{changed.GetControl()})
+		err = printControls(p, c.Output, []*adminv1.AgentControl{changed.GetControl()})
+		if note := coverageNote(r, changed.GetControl()); note != "" {
+			fmt.Fprintln(p.stderr, "note:", note)
+		}
+		return err
 	})
+}
+
+// coverageNote says which work goes on despite the pause or the limit that a request has set. It may be empty.
+func coverageNote(r *adminv1.ControlAgentRequest, now *adminv1.AgentControl) string {
+	switch {
+	case r.GetPaused() && now.GetPausesTasks():
+		return "calls and tasks are paused; jobs and messages go on"
+	case r.GetPaused():
+		return "only calls are paused; tasks, jobs and messages go on. Add --tasks to pause tasks too"
+	case r.GetRunning() == 0 && r.GetPerCaller() == 0:
+		return ""
+	case now.GetLimitsTasks():
+		return "the limits count calls and tasks together"
+	}
+	return "only calls are limited; tasks go on. Add --tasks to limit them too"
+}
+
+// tasksCell says how a control treats the tasks that are not calls.
+func tasksCell(c *adminv1.AgentControl) string {
+	switch {
+	case c.GetPausesTasks() && c.GetLimitsTasks():
+		return "paused, limited"
+	case c.GetPausesTasks():
+		return "paused"
+	case c.GetLimitsTasks():
+		return "limited"
+	}
+	return "unaffected"
 }
 
 // openPoolWarning takes an address with a budget, and its pool.
@@ -77,6 +118,10 @@ func printControls(p *program, output string, controls []*adminv1.AgentControl) 
 	if withBudgets {
 		header = append(header, "TOKENS PER CALL", "TOKENS PER CALLER DAY")
 	}
+	withTasks := slices.ContainsFunc(controls, func(c *adminv1.AgentControl) bool { return c.GetPausesTasks() || c.GetLimitsTasks() })
+	if withTasks {
+		header = append(header, "TASKS")
+	}
 	return table(p, output, controls, append(header, "REASON"), func(c *adminv1.AgentControl) []string {
 		state := "active"
 		if c.GetPaused() {
@@ -86,24 +131,27 @@ func printControls(p *program, output string, controls []*adminv1.AgentControl) 
 		if withBudgets {
 			row = append(row, limit(c.GetTokensPerCall()), limit(c.GetTokensPerCallerDay()))
 		}
+		if withTasks {
+			row = append(row, tasksCell(c))
+		}
 		return append(row, c.GetPauseReason())
 	})
 }
 
 type agentsPauseCmd struct {
 	Reason string `placeholder:"WHY" help:"The reason, which the waiting callers receive."`
+	Tasks  *bool  `negatable:"" help:"Also pause the tasks that are not calls, until agents resume or --no-tasks."`
 	controlFlags
 }
 
 func (c *agentsPauseCmd) Run(p *program) error {
-	err := c.change(p, &adminv1.ControlAgentRequest{Paused: new(true), PauseReason: c.Reason})
-	if err == nil {
-		fmt.Fprintln(p.stderr, "note: only calls are paused; jobs and messages go on")
-	}
-	return err
+	return c.change(p, &adminv1.ControlAgentRequest{Paused: new(true), PauseReason: c.Reason, Tasks: c.Tasks})
 }
 
-type agentsResumeCmd struct{ controlFlags }
+type agentsResumeCmd struct {
+	Tasks bool `help:"Has no effect: the command always resumes both calls and tasks."`
+	controlFlags
+}
 
 func (c *agentsResumeCmd) Run(p *program) error {
 	return c.change(p, &adminv1.ControlAgentRequest{Paused: new(false)})
@@ -111,7 +159,8 @@ func (c *agentsResumeCmd) Run(p *program) error {
 
 type agentsLimitCmd struct {
 	Running   *int32 `placeholder:"N" help:"The most calls that run at once; 0 removes this limit."`
-	PerCaller *int32 `placeholder:"N" help:"The same for each user, end user or other caller at the root of a tree."`
+	PerCaller *int32 `placeholder:"N" help:"The same for each user, end user or other caller at the root of a tree. For tasks, the same for each customer."`
+	Tasks     *bool  `negatable:"" help:"Also count the tasks that are not calls, until the limits are removed or --no-tasks. It needs --running or --per-caller."`
 
 	TokensPerCall      *int64 `placeholder:"N" help:"The budget of model tokens for a root call and all calls that are made for it; 0 removes it."`
 	TokensPerCallerDay *int64 `placeholder:"N" help:"The budget for all such calls of one caller on a UTC day; 0 removes it."`
@@ -119,11 +168,14 @@ type agentsLimitCmd struct {
 }
 
 func (c *agentsLimitCmd) Run(p *program) error {
+	if c.Tasks != nil && c.Running == nil && c.PerCaller == nil {
+		return usagef("--tasks and --no-tasks need --running or --per-caller; a budget counts only calls")
+	}
 	if c.Running == nil && c.PerCaller == nil && c.TokensPerCall == nil && c.TokensPerCallerDay == nil {
 		return usagef("specify --running, --per-caller, --tokens-per-call or --tokens-per-caller-day; %s shows the limits", p.suggest(operatorFlags, "agents controls"))
 	}
 	return c.change(p, &adminv1.ControlAgentRequest{
-		Running: c.Running, PerCaller: c.PerCaller, TokensPerCall: c.TokensPerCall, TokensPerCallerDay: c.TokensPerCallerDay,
+		Running: c.Running, PerCaller: c.PerCaller, TokensPerCall: c.TokensPerCall, TokensPerCallerDay: c.TokensPerCallerDay, Tasks: c.Tasks,
 	})
 }
 

@@ -55,7 +55,7 @@ tasks:
   hide_errors: true
   # Customers take turns in a pool, so that one customer's many tasks do not delay the others.
   fair_queues: true
-conversations:
+%sconversations:
   # How long an idle conversation stays, such as 400d.
   retention: forever
 search:
@@ -82,6 +82,14 @@ workspaces:
 # To grow: stop the gateway, set this URL, and run "gateway move --config FILE".
 # postgres:
 #   url: postgres://aether@db.example.com/aether
+`
+
+// manyTasksConfig continues the section tasks. Only a new directory gets it, because it would delete existing tasks.
+const manyTasksConfig = `  # A completed task takes storage quota for this long. Its idempotency key expires with it.
+  completed_retention: 1d
+audit:
+  # Audit records count against no quota, so a task that completes gets none of its own.
+  completed_tasks: false
 `
 
 const initialSteps = `wrote %[2]s and %[3]s; the data is in %[4]s
@@ -133,7 +141,7 @@ func (c *initCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
-	err = writePrivate(file, initialText(cfg, dataSetting, filepath.Base(key), sizes))
+	err = writePrivate(file, c.initialText(cfg, dataSetting, filepath.Base(key), sizes))
 	if err != nil {
 		return errors.Join(err, os.Remove(key))
 	}
@@ -163,13 +171,17 @@ func (c *initCmd) configuration(data, key string) (*config.Config, error) {
 }
 
 // initialText returns the text of gateway.yaml.
-func initialText(cfg *config.Config, data, key string, sizes initialSizes) string {
+func (c *initCmd) initialText(cfg *config.Config, data, key string, sizes initialSizes) string {
 	origins := make([]string, len(cfg.HTTP.Origins))
 	for i, origin := range cfg.HTTP.Origins {
 		origins[i] = strconv.Quote(string(origin))
 	}
+	manyTasks := manyTasksConfig
+	if c.DataDir != "" {
+		manyTasks = ""
+	}
 	return fmt.Sprintf(initialConfig, yamlScalar(data), yamlScalar(key), yamlScalar(cfg.HTTP.PublicURL), strings.Join(origins, ", "),
-		userAgentsYAML(cfg.Auth.UserAgents), sizes.streams, sizes.stream, sizes.quota)
+		userAgentsYAML(cfg.Auth.UserAgents), manyTasks, sizes.streams, sizes.stream, sizes.quota)
 }
 
 // prepareData creates the database, so that serve can take a missing one for a mistake. It does not migrate that of dev.

@@ -102,6 +102,9 @@ func TestInitAdoptsAPilotWithSafeDefaults(t *testing.T) {
 
 	s := initSite(t, "--data-dir", data, "--origin", "https://app.example.com/")
 	s.expect(0, "the next start copies the database", "doctor")
+	if text, err := os.ReadFile(s.config()); err != nil || strings.Contains(string(text), "completed_") {
+		t.Errorf("the pilot's completed tasks would be deleted: %v\n%s", err, text)
+	}
 	g := s.serve()
 	for credential, want := range map[string]int{key: 0, token: 1} {
 		code, _, stderr := command([]string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + credential}, "", "send", "--as", "us::alice::cli", "--to", "ag::w::i::s", "--text", "x")

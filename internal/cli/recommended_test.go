@@ -99,7 +99,18 @@ func TestNewDeploymentsHaveTheSafeSettingsOfInit(t *testing.T) {
 	noError(t, yaml.Unmarshal([]byte(readFile(t, "deploy/helm/example-values.yaml")), &values))
 	helm := settingsOf(values.Config, "AETHER", map[string]string{})
 
-	for name, want := range safeSettingsOfInit(t) {
+	settings := safeSettingsOfInit(t)
+	if settings["AETHER_TASKS_COMPLETED_RETENTION"] != "1d" || settings["AETHER_AUDIT_COMPLETED_TASKS"] != "false" {
+		t.Errorf("init does not prepare a new directory for many tasks: %v", settings)
+	}
+	for name, want := range settings {
+		// Running deployments read that file too, and the previous release rejects these two keys.
+		if name == "AETHER_TASKS_COMPLETED_RETENTION" || name == "AETHER_AUDIT_COMPLETED_TASKS" {
+			if !strings.Contains(readFile(t, "deploy/recommended.env"), "\n# "+name+"="+want+"\n") || dotenv[name] != "" {
+				t.Errorf("deploy/recommended.env must name %s=%s, but only in a comment", name, want)
+			}
+			continue
+		}
 		if guided[name] != want || helm[name] != want || plain[name] != "" {
 			t.Errorf("init sets %s to %q, the Compose guide to %q, Helm's example to %q, and a plain stack to %q", name, want, guided[name], helm[name], plain[name])
 		}

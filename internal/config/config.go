@@ -187,6 +187,8 @@ type Config struct {
 	Tasks    struct {
 		StartDeadline, GraceWindow, Retention, MaxAge                               time.Duration
 		StartAttempts, StartsPerSender, StartsPerWorkspace, StartsPerImplementation int64
+		// CompletedRetention is negative for Retention.
+		CompletedRetention time.Duration
 		tasksettings.Settings
 	}
 	Conversations struct {
@@ -214,7 +216,8 @@ type Config struct {
 		Lifetime, MaxLifetime time.Duration
 	}
 	Audit struct {
-		Retention time.Duration
+		Retention      time.Duration
+		CompletedTasks bool
 	}
 	Shutdown struct {
 		Timeout time.Duration

@@ -119,6 +119,7 @@ func (r *reader) build(former func(key string) bool) (*Config, Problems) {
 	}
 	c.applyListenHost()
 	c.warnOfLiteralPlaceholders()
+	c.warnOfLongCompletedRetention()
 	problems = append(problems, c.readPasswords(problems)...)
 	return c, append(problems, c.check(problems)...)
 }

@@ -13,6 +13,16 @@ func (c *Config) ConversationRetention() time.Duration {
 	return c.Conversations.Retention
 }
 
+// warnOfLongCompletedRetention reports a value that has no effect. It is no error, because gateway init writes the
+// key, and its operator may lower tasks.retention alone.
+func (c *Config) warnOfLongCompletedRetention() {
+	const key = "tasks.completed_retention"
+	if c.Tasks.CompletedRetention > c.Tasks.Retention {
+		text := "it exceeds tasks.retention, so completed tasks are deleted after " + FormatDuration(c.Tasks.Retention) + "; raise tasks.retention to keep them longer"
+		c.warnings = append(c.warnings, Problem{Key: key, Source: c.sources[key], Text: text})
+	}
+}
+
 // RetentionValues returns the values of the [Key.Remembered] keys, in nanoseconds or bytes.
 func (c *Config) RetentionValues() map[string]int64 {
 	values := map[string]int64{}

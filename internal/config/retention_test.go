@@ -23,6 +23,9 @@ func TestRememberedRetention(t *testing.T) {
 		{"tasks.retention", "1d", "", "7d"},
 		{"tasks.retention", "400d", "30d", "400d"},
 		{"tasks.retention", "1d", "30d", "1d"},
+		{"tasks.completed_retention", "1d", "", "auto"},
+		{"tasks.completed_retention", "auto", "1d", "auto"},
+		{"tasks.completed_retention", "1d", "1d", "1d"},
 		{"tasks.max_age", "400d", "", "400d"},
 		{"conversations.retention", "Forever", "", "forever"},
 		{"conversations.retention", "8d", "", "8d"},
@@ -48,6 +51,16 @@ func TestBadConversationRetentionNamesForever(t *testing.T) {
 		_, err := Load(Options{Mode: Dev, Environ: []string{"AETHER_CONVERSATIONS_RETENTION=" + value}})
 		if err == nil || !strings.Contains(err.Error(), "or forever") {
 			t.Errorf("%s: %v", value, err)
+		}
+	}
+}
+
+func TestCompletedRetentionWithoutAnEffectGetsAWarning(t *testing.T) {
+	t.Parallel()
+	for value, warnings := range map[string]int{"auto": 0, "7d": 0, "8d": 1} {
+		c, err := Load(Options{Mode: Dev, Environ: []string{"AETHER_TASKS_COMPLETED_RETENTION=" + value}})
+		if err != nil || len(c.Warnings()) != warnings {
+			t.Errorf("%s: %v, %v", value, c.Warnings(), err)
 		}
 	}
 }

@@ -10,6 +10,12 @@ var operationKeys = []Key{
 		field: func(c *Config) any { return &c.Audit.Retention },
 	},
 	{
+		Name: "audit.completed_tasks", Type: TypeBool, Default: "true",
+		Doc: "Record the creation and the end of each task. If false, tasks are audited as calls are: only an unsuccessful end gets a record of its own, " +
+			"and the tasks that one creator sends to one address within a second share one.",
+		field: func(c *Config) any { return &c.Audit.CompletedTasks },
+	},
+	{
 		Name: "grpc.reflection", Type: TypeBool, Default: "false", DevDefault: "true",
 		Doc:   "Enable gRPC reflection, so that tools can list the service.",
 		field: func(c *Config) any { return &c.GRPC.Reflection },

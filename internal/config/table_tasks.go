@@ -32,13 +32,19 @@ var taskKeys = []Key{
 	{
 		Name: "tasks.max_open", Type: TypeInt, Default: "100000", Min: 1, Max: 100_000_000,
 		Doc: "Open tasks of one workspace. Beyond it, a caller can call while it has fewer queued or waiting calls than a hundredth of " +
-			"this number, until the workspace has twice the number. A trigger without when_busy: join waits from half of it on, not counting the calls that wait for a timer or a person.",
+			"this number, until the workspace has twice the number. The same holds for the tasks of a customer. A trigger without when_busy: join waits from half of it on, not counting the calls that wait for a timer or a person.",
 		field: func(c *Config) any { return &c.Tasks.MaxOpen },
 	},
 	{
 		Name: "tasks.retention", Type: TypeDuration, Default: "7d", Min: seconds(60), Max: int64(10 * 365 * day), Remembered: true,
 		Doc:   "How long ended tasks are kept, and how long a task waits for a worker before it fails.",
 		field: func(c *Config) any { return &c.Tasks.Retention },
+	},
+	{
+		Name: "tasks.completed_retention", Type: TypeDuration, Default: auto, Min: seconds(60), Max: int64(10 * 365 * day), Auto: true, Remembered: true,
+		Doc: "How long a completed task that is not a call is kept, with its idempotency key. `auto` is `tasks.retention`, which also takes precedence " +
+			"if it is shorter. See [many tasks](../build/tasks.md#many-tasks).",
+		field: func(c *Config) any { return &c.Tasks.CompletedRetention },
 	},
 	{
 		Name: "tasks.max_age", Type: TypeDuration, Default: "90d", Min: seconds(60), Max: int64(10 * 365 * day), Remembered: true,

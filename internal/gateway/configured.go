@@ -19,6 +19,8 @@ import (
 // Configured returns the options that a configuration sets. The caller adds the backends, the
 // verifier and the other parts that need I/O to open.
 func Configured(cfg *config.Config) Options {
+	tasks := cfg.Tasks.Settings
+	tasks.AuditOmitsCompleted = !cfg.Audit.CompletedTasks
 	return Options{
 		Placement: Placement(cfg), MaxRules: int(cfg.Rules.Max), Failures: failures(cfg), AutoCreate: cfg.Workspaces.AutoCreate, MemberGrace: cfg.Workspaces.MemberGrace,
 		UserAgents: cfg.Auth.UserAgents, ScopeMetrics: cfg.Auth.ScopeMetrics, Isolate: cfg.Workspaces.Isolate,
@@ -27,7 +29,7 @@ func Configured(cfg *config.Config) Options {
 		},
 		TaskGrace:     max(cfg.Tasks.GraceWindow, time.Millisecond), // 0 would select the default
 		StartDeadline: cfg.Tasks.StartDeadline, TaskRetention: cfg.Tasks.Retention, Keep: retentionOf(cfg),
-		Settings:      cfg.Tasks.Settings,
+		Settings:      tasks,
 		Search:        cfg.Search.Enabled,
 		StartAttempts: int32(cfg.Tasks.StartAttempts), StartBudgets: orchestrator.Budgets{
 			Sender: int(cfg.Tasks.StartsPerSender), Workspace: int(cfg.Tasks.StartsPerWorkspace), Implementation: int(cfg.Tasks.StartsPerImplementation),

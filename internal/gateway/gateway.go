@@ -314,7 +314,7 @@ func New(o Options) *Gateway {
 		Store: o.Store, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), HasTrigger: g.hasTrigger,
 		Storage: g.Quota.Report, EstimateStorage: g.Quota.Estimate,
 		Limits: accumulating, Addresses: g.Router.AddressCounts, Losses: o.Store.Losses, Holder: o.Presence.Holder,
-		Unserved: g.Tasks.Dispatcher().Unserved,
+		Unserved: g.Tasks.Dispatcher().Unserved, HeldBack: g.Tasks.Controls().HoldsAll,
 	})
 	g.Maintenance.Add(g.Census.LogNearLimits(o.Logger))
 	g.Admin = admin.New(admin.Options{

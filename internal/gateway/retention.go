@@ -13,7 +13,9 @@ func retentionOf(cfg *config.Config) func(map[string]int64) store.Retention {
 	return func(remembered map[string]int64) store.Retention {
 		c := configured
 		c.ApplyRetention(remembered)
-		return store.Retention{Tasks: c.Tasks.Retention, Conversations: c.ConversationRetention(), MaxAge: c.Tasks.MaxAge, Audit: c.Audit.Retention}
+		return store.Retention{
+			Tasks: c.Tasks.Retention, Completed: c.Tasks.CompletedRetention, Conversations: c.ConversationRetention(), MaxAge: c.Tasks.MaxAge, Audit: c.Audit.Retention,
+		}
 	}
 }
 

@@ -63,8 +63,8 @@ func (s *Service) queued(ctx context.Context, a address.Address, most int) (d De
 	if err != nil {
 		return d, err
 	}
-	room, err := s.o.Controls.Room(ctx, queue) // no further replica could take the calls beyond it
-	d.QueuedCalls, d.QueuedTasks = min(n.Calls, int64(room.Free())), n.Tasks
+	n, err = s.o.Controls.Runnable(ctx, queue, n, most)
+	d.QueuedCalls, d.QueuedTasks = n.Calls, n.Tasks
 	return d, err
 }
 
@@ -101,6 +101,9 @@ func (s *Service) named(ctx context.Context, kind address.Prefix, pool store.Poo
 	queued, err := s.o.Store.CountQueued(ctx, store.CallQueue{Target: prefix}, maxCounted)
 	if err != nil {
 		return 0, err
+	}
+	if s.o.Controls.Paused(store.CallQueue{Pool: pool}, false) { // a pause of tasks is also one of calls
+		queued = store.TaskCount{}
 	}
 	identities, err := s.o.Messages.Addresses(ctx, prefix, maxNamed)
 	if err != nil {

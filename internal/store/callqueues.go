@@ -78,6 +78,9 @@ type CallQueues interface {
 	NextCalls(ctx context.Context, s CallSelection) (CallHeads, error)
 	// IdleCalls counts the open calls of a root caller that are queued or wait, up to most.
 	IdleCalls(ctx context.Context, workspace, rootCaller string, most int) (int, error)
+	// IdleTasks is IdleCalls for the other tasks of a customer. It also counts those that their creator runs itself,
+	// because no worker's slots bound them.
+	IdleTasks(ctx context.Context, workspace, customer string, most int) (int, error)
 	// KnownWorker reports whether one of the identities has the record of a session, or was the worker
 	// of a task. An identity that ends in "::" is a prefix.
 	KnownWorker(ctx context.Context, identities []string) (bool, error)

@@ -9,10 +9,10 @@ import (
 // MaxAgentControls bounds the controls of all workspaces, because each gateway keeps them in memory.
 const MaxAgentControls = 4096
 
-// ErrHeldBack rejects the assignment of a call whose agent is paused or at a limit.
+// ErrHeldBack rejects the assignment of a call or task whose agent is paused or at a limit.
 var ErrHeldBack = errors.New("store: the call's agent is paused or at its limit")
 
-// AgentControl is an operator's pause and limits for calls.
+// AgentControl is an operator's pause and limits for calls, and optionally for the other tasks.
 type AgentControl struct {
 	Pool
 	// Target is an identity. If it is empty, the control covers the calls to the pool and to each of its agents.
@@ -21,20 +21,42 @@ type AgentControl struct {
 	PauseReason string
 	// Running limits the calls that have a worker, and PerCaller those of each root caller; 0 is no limit.
 	Running, PerCaller int32
+	// PausesTasks extends the pause to the tasks that are not calls. LimitsTasks makes them share the limits with
+	// the calls; a task's customer counts as its root caller.
+	PausesTasks, LimitsTasks bool
 	// TokensPerCall and TokensPerCallerDay are budgets of model tokens; 0 is none. See [Budget].
 	TokensPerCall, TokensPerCallerDay int64
 	UpdatedBy                         string
 	UpdatedMS                         int64
 }
 
-// RunningCall is a call that has a worker.
-type RunningCall struct{ ID, RootID, RootCaller, Target string }
+// RunningCall is a call that has a worker. If IsTask is set, it is another task, and RootCaller is its customer.
+type RunningCall struct {
+	ID, RootID, RootCaller, Target string
+	IsTask                         bool
+}
 
 // Pool returns the workspace and the implementation of a task's workers, also for a targeted task.
 func (t *Task) Pool() Pool { return Pool{t.Workspace, t.Implementation} }
 
 // Covers reports whether the control applies to the calls of its implementation with this [Task.Target].
 func (c *AgentControl) Covers(target string) bool { return c.Target == "" || c.Target == target }
+
+// For returns the pause and the limits that apply to calls, or else those that apply to the other tasks.
+func (c AgentControl) For(calls bool) AgentControl {
+	if !calls && !c.PausesTasks {
+		c.Paused = false
+	}
+	if !calls && !c.LimitsTasks {
+		c.Running, c.PerCaller = 0, 0
+	}
+	return c
+}
+
+// Counts reports whether running work counts against the control's limits.
+func (c *AgentControl) Counts(call RunningCall) bool {
+	return c.Covers(call.Target) && (!call.IsTask || c.LimitsTasks)
+}
 
 // HoldsBack reports whether the control can keep a queued call from running.
 func (c AgentControl) HoldsBack() bool { return c.Paused || c.Running > 0 || c.PerCaller > 0 }
@@ -47,7 +69,7 @@ func (c AgentControl) HasBudget() bool { return c.TokensPerCall > 0 || c.TokensP
 func (c *AgentControl) Blockers(rootCaller string, running []RunningCall, exempt []string) []RunningCall {
 	var all, own []RunningCall
 	for _, call := range running {
-		if c.Covers(call.Target) && !slices.Contains(exempt, call.ID) {
+		if c.Counts(call) && !slices.Contains(exempt, call.ID) {
 			all = append(all, call)
 			if call.RootCaller == rootCaller {
 				own = append(own, call)
@@ -63,7 +85,7 @@ func (c *AgentControl) Blockers(rootCaller string, running []RunningCall, exempt
 	return nil
 }
 
-// Admission makes the assignment of a call depend on the controls of its agent. The store checks and
+// Admission makes the assignment of a call or task depend on the controls of its agent. The store checks and
 // stores such assignments one at a time, so that a limit holds across gateways.
 type Admission struct {
 	// Exempt are the ids of running calls that do not count, because they wait for this one.
@@ -77,7 +99,7 @@ type AgentControls interface {
 	// ChangeAgentControl passes the stored control, or an empty one, to change, and stores the result. It deletes
 	// a control that neither pauses nor limits. It returns [ErrFull] beyond [MaxAgentControls].
 	ChangeAgentControl(ctx context.Context, pool Pool, target string, change func(*AgentControl)) (AgentControl, error)
-	// RunningCalls returns the calls to a pool and to its agents that have a worker. Its cost grows with the
-	// running tasks of all pools.
+	// RunningCalls returns the calls and tasks of a pool and of its agents that have a worker, and do not wait. Its
+	// cost grows with the running tasks of all pools.
 	RunningCalls(ctx context.Context, pool Pool) ([]RunningCall, error)
 }

@@ -9,6 +9,8 @@ import (
 type Retention struct {
 	// Tasks runs from the end of a task, and Conversations from the end of a conversation's last call.
 	Tasks, Conversations time.Duration
+	// Completed replaces Tasks for the completed tasks that are not calls, if it is positive and shorter.
+	Completed time.Duration
 	// MaxAge limits how long a conversation keeps a call after that call's own end. A longer
 	// Tasks or Conversations takes precedence.
 	MaxAge time.Duration

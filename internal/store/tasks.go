@@ -117,8 +117,9 @@ type Task struct {
 	// Priority from the normal one, or 0 for a call in the tree of a user or an end user. It orders
 	// a task among those of other customers in the same way.
 	Precedence int32
-	// Customer is the user, pool, service or identity whose turn a pool's task takes in a fair queue. It gives no
-	// permission. It is empty for calls, and for the tasks that release 0.8.0 has stored.
+	// Customer is the user, pool, service or identity whose turn a pool's task takes in a fair queue, and against whose
+	// limits any task counts. It gives no permission. It is empty for calls, for the tasks that release 0.8.0 has
+	// stored, and for the targeted ones of 0.9.0.
 	Customer string
 	// Owner is set only for a call. It is the creator, or the user, pool or service whose calls the
 	// creator shares; package machine lists the forms. It scopes the call's idempotency key.
@@ -183,8 +184,8 @@ type Task struct {
 	// SilentSince is when the clock of a report timeout began to run; a later HeartbeatAt replaces it. It is zero
 	// while that clock is stopped, and for a task without such a timeout.
 	SilentSince time.Time
-	// SilentWorkers lists the workers of a pool whose attempts had a report timeout, oldest first and separated by
-	// spaces. The next assignment prefers others.
+	// SilentWorkers lists the workers of a pool whose attempts have failed, oldest first and separated by spaces. The
+	// next assignment prefers others. Package machine marks those that had no report timeout.
 	SilentWorkers string
 	// DelayedUntil is the start time of an open task that has not become due yet, and otherwise zero.
 	DelayedUntil time.Time
@@ -300,6 +301,8 @@ type TaskFilter struct {
 	Attached   bool     `json:",omitempty"`
 	// Calls matches only calls, and NoCalls only other tasks.
 	Calls, NoCalls bool
+	// NotCustomers omits the tasks of these customers.
+	NotCustomers []string `json:",omitempty"`
 	// NotLaunchesOfType omits the tasks of the mode [TaskStart] that have this type.
 	NotLaunchesOfType string `json:",omitempty"`
 	// Launches matches the tasks that have Launch set, and LaunchOf those in which it is one of

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"sync/atomic"
 )
 
 // TaskWriter writes tasks. Its methods are safe to retry.
@@ -33,6 +34,8 @@ type TaskWrite struct {
 	Join *Join
 	// Viewer is the user id by which [TaskFilter.Viewer] finds a new task, or empty.
 	Viewer string
+	// Sequence has the new tasks that must be stored in their order, or is nil.
+	Sequence *Sequence
 
 	// Only an update can have the next six parts.
 
@@ -89,6 +92,21 @@ var ErrJournalGrew = errors.New("store: the journal has grown")
 
 // ErrSaveAlone rejects a write that would make its group wait. The writer passes it to [SaveAlone].
 var ErrSaveAlone = errors.New("store: the write needs a transaction of its own")
+
+// Sequence keeps one client's new tasks in order while they share transactions. Once one of them has got
+// [ErrSaveAlone], the later ones get it too, because they would otherwise be stored first. Its methods are safe for
+// concurrent use, and accept nil.
+type Sequence struct{ interrupted atomic.Bool }
+
+// Interrupt records that a task has got [ErrSaveAlone].
+func (s *Sequence) Interrupt() {
+	if s != nil {
+		s.interrupted.Store(true)
+	}
+}
+
+// Interrupted reports whether Interrupt has been called.
+func (s *Sequence) Interrupted() bool { return s != nil && s.interrupted.Load() }
 
 // IsActiveLaunch reports whether the task is a launch that has not ended.
 func (t *Task) IsActiveLaunch() bool { return t.Launch != "" && t.EndedAt.IsZero() }

@@ -88,7 +88,7 @@ func (s *Service) recordEnd(c *machine.Change, after *store.Task) {
 	if machine.MayLeaveEvents(after) {
 		s.logUnhandledLater(after.ID)
 	}
-	if after.IsCall() && after.State == store.TaskCompleted {
+	if (after.IsCall() || s.o.AuditOmitsCompleted) && after.State == store.TaskCompleted {
 		return // see recordStart
 	}
 	reason := machine.LoggedReason(after)

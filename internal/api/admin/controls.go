@@ -24,7 +24,7 @@ func controlMessage(c *store.AgentControl) *adminv1.AgentControl {
 	return &adminv1.AgentControl{
 		Address: cmp.Or(c.Target, "tb::"+c.Workspace+"::"+c.Implementation), Paused: c.Paused, PauseReason: c.PauseReason,
 		Running: c.Running, PerCaller: c.PerCaller, UpdatedBy: c.UpdatedBy, UpdatedAtMs: c.UpdatedMS,
-		TokensPerCall: c.TokensPerCall, TokensPerCallerDay: c.TokensPerCallerDay,
+		TokensPerCall: c.TokensPerCall, TokensPerCallerDay: c.TokensPerCallerDay, PausesTasks: c.PausesTasks, LimitsTasks: c.LimitsTasks,
 	}
 }
 
@@ -38,6 +38,8 @@ func controlledQueue(r *adminv1.ControlAgentRequest) (q store.CallQueue, err err
 		return q, status.Errorf(codes.InvalidArgument, "a limit must be 1 to %d, or 0 for none", maxLimit)
 	case min(r.GetTokensPerCall(), r.GetTokensPerCallerDay()) < 0:
 		return q, status.Error(codes.InvalidArgument, "a budget must be a positive number of tokens, or 0 for none")
+	case r.Tasks != nil && r.Paused == nil && r.Running == nil && r.PerCaller == nil:
+		return q, status.Error(codes.InvalidArgument, "tasks needs paused, running or per_caller; a budget counts only calls")
 	case len(r.GetPauseReason()) > machine.MaxText:
 		return q, status.Errorf(codes.InvalidArgument, "the reason has %d bytes; the limit is %d", len(r.GetPauseReason()), machine.MaxText)
 	case prefix == address.PrefixAgent, prefix == address.PrefixUniqueTask:
@@ -63,6 +65,12 @@ func (s *Service) ControlAgent(ctx context.Context, r *adminv1.ControlAgentReque
 	if r.TokensPerCall != nil || r.TokensPerCallerDay != nil {
 		detail += fmt.Sprintf(", tokens per call %d, tokens per caller and day %d", now.GetTokensPerCall(), now.GetTokensPerCallerDay())
 	}
+	if now.GetPausesTasks() {
+		detail += ", pauses tasks"
+	}
+	if now.GetLimitsTasks() {
+		detail += ", limits tasks"
+	}
 	s.recordActionDetail(ctx, audit.Operate, action, r.GetAddress(), detail, err)
 	return response, err
 }
@@ -82,27 +90,19 @@ func (s *Service) controlAgent(ctx context.Context, r *adminv1.ControlAgentReque
 			return nil, err
 		}
 	}
+	if r.GetTasks() {
+		err = s.requireSchema(ctx, store.StableSchema, "a pause or limit of tasks (--tasks)")
+		if err != nil {
+			return nil, err
+		}
+	}
 	known, err := s.o.Store.KnownWorker(ctx, dispatch.IdentitiesOf(q))
 	if err != nil {
 		return nil, s.storeError("look up the agent", err)
 	}
 	control, err := t.Controls().Change(ctx, q.Pool, q.Target, func(c *store.AgentControl) {
 		c.UpdatedBy = operatorOf(ctx).Name
-		if r.Paused != nil {
-			c.Paused, c.PauseReason = r.GetPaused(), r.GetPauseReason()
-		}
-		if r.Running != nil {
-			c.Running = r.GetRunning()
-		}
-		if r.PerCaller != nil {
-			c.PerCaller = r.GetPerCaller()
-		}
-		if r.TokensPerCall != nil {
-			c.TokensPerCall = r.GetTokensPerCall()
-		}
-		if r.TokensPerCallerDay != nil {
-			c.TokensPerCallerDay = r.GetTokensPerCallerDay()
-		}
+		applyControl(c, r)
 	})
 	if errors.Is(err, store.ErrFull) {
 		return nil, status.Errorf(codes.ResourceExhausted, "at most %d addresses can be paused or limited", store.MaxAgentControls)
@@ -111,6 +111,32 @@ func (s *Service) controlAgent(ctx context.Context, r *adminv1.ControlAgentReque
 		return nil, s.storeError("store the control", err)
 	}
 	return &adminv1.ControlAgentResponse{Control: controlMessage(&control), Unknown: !known}, nil
+}
+
+// applyControl changes the fields that a request sets. A pause or a limit that has ended forgets that it covered tasks.
+func applyControl(c *store.AgentControl, r *adminv1.ControlAgentRequest) {
+	if r.Paused != nil {
+		c.Paused, c.PauseReason = r.GetPaused(), r.GetPauseReason()
+	}
+	if r.Running != nil {
+		c.Running = r.GetRunning()
+	}
+	if r.PerCaller != nil {
+		c.PerCaller = r.GetPerCaller()
+	}
+	if r.TokensPerCall != nil {
+		c.TokensPerCall = r.GetTokensPerCall()
+	}
+	if r.TokensPerCallerDay != nil {
+		c.TokensPerCallerDay = r.GetTokensPerCallerDay()
+	}
+	if r.Tasks != nil && r.Paused != nil {
+		c.PausesTasks = r.GetTasks()
+	}
+	if r.Tasks != nil && (r.Running != nil || r.PerCaller != nil) {
+		c.LimitsTasks = r.GetTasks()
+	}
+	c.PausesTasks, c.LimitsTasks = c.PausesTasks && c.Paused, c.LimitsTasks && (c.Running > 0 || c.PerCaller > 0)
 }
 
 // ListAgentControls implements the service.
@@ -122,7 +148,7 @@ func (s *Service) ListAgentControls(ctx context.Context, r *adminv1.ListAgentCon
 	if err != nil {
 		return nil, s.storeError("read the controls", err)
 	}
-	response := &adminv1.ListAgentControlsResponse{}
+	response := &adminv1.ListAgentControlsResponse{SupportsTasks: true}
 	for i := range all {
 		if r.GetWorkspace() == "" || all[i].Workspace == r.GetWorkspace() {
 			response.Controls = append(response.Controls, controlMessage(&all[i]))

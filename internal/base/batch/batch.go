@@ -55,11 +55,12 @@ type entry[T any] struct {
 // of one key. If ctx ends before the item's turn, Do returns that error then, and
 // the item is not flushed.
 func (q *Queue[T]) Do(ctx context.Context, key string, size int, item T) error {
-	return <-q.add(ctx, key, size, item)
+	return <-q.Add(ctx, key, size, item)
 }
 
-// add queues an item, and returns the channel that receives the result of [Queue.Do].
-func (q *Queue[T]) add(ctx context.Context, key string, size int, item T) <-chan error {
+// Add is [Queue.Do] without the wait: it returns the channel that receives the result. Items with different keys are
+// flushed in the order of these calls.
+func (q *Queue[T]) Add(ctx context.Context, key string, size int, item T) <-chan error {
 	e := &entry[T]{ctx, key, size, item, make(chan error, 1)}
 	q.mu.Lock()
 	q.waiting = append(q.waiting, e)

@@ -31,7 +31,7 @@ func NewCalls[T any](gather int, run func(context.Context, []T) error) *Calls[T]
 func (c *Calls[T]) Do(ctx context.Context, key string, item T) error {
 	own := &call[T]{ctx: ctx, item: item}
 	select {
-	case err := <-c.queue.add(ctx, key, 0, own):
+	case err := <-c.queue.Add(ctx, key, 0, own):
 		if err == nil && own.err != nil {
 			return cmp.Or(ctx.Err(), own.err) // the caller's deadline may have cancelled the group
 		}

@@ -14,6 +14,7 @@ var callQueueTests = []test{
 	{"NextTasksOfCustomers", nextTasksOfCustomers},
 	{"SmallPayloads", smallPayloads},
 	{"IdleCalls", idleCalls},
+	{"TasksOfCustomers", tasksOfCustomers},
 	{"CallsOfTriggers", callsOfTriggers},
 	{"KnownWorker", knownWorker},
 }
@@ -128,5 +129,39 @@ func knownWorker(t *testing.T, b *fixture) {
 		if known, err := b.s.KnownWorker(t.Context(), []string{"ta::w::other::", identity}); known != want || err != nil {
 			t.Errorf("%s is known: %v, %v", identity, known, err)
 		}
+	}
+}
+
+func tasksOfCustomers(t *testing.T, b *fixture) {
+	for id, change := range map[string]func(*store.Task){
+		"queued":    func(*store.Task) {},
+		"second":    func(*store.Task) {},
+		"running":   func(x *store.Task) { x.State = store.TaskRunning },
+		"own":       func(x *store.Task) { x.State, x.Mode = store.TaskRunning, store.TaskSelf },
+		"asking":    func(x *store.Task) { x.State = store.TaskWaitingInput },
+		"ended":     func(x *store.Task) { x.State, x.EndedAt = store.TaskFailed, sec(1) },
+		"elsewhere": func(x *store.Task) { x.Workspace = "v" },
+		"other":     func(x *store.Task) { x.Customer = "b" },
+	} {
+		x := task(0, id)
+		x.Customer = "a"
+		change(&x)
+		b.createTask(x)
+	}
+	b.createTask(queuedCall(0, "call", "a"))
+	for most, want := range map[int]int{1: 1, 10: 4} {
+		if n, err := b.s.IdleTasks(t.Context(), "w", "a", most); n != want || err != nil {
+			t.Errorf("%d tasks of at most %d, %v", n, most, err)
+		}
+	}
+	for skip, want := range map[string]map[string]int64{"none": {"a": 2, "b": 1}, "a": {"b": 1}} {
+		got, err := b.s.CountQueuedByCustomer(t.Context(), workerPool, []string{skip}, 10)
+		if diff := cmp.Diff(want, got); diff != "" || err != nil {
+			t.Error(diff, err)
+		}
+	}
+	running, err := b.s.RunningCalls(t.Context(), workerPool.Pool)
+	if diff := cmp.Diff([]store.RunningCall{{ID: "running", RootID: "running", RootCaller: "a", IsTask: true}}, running); diff != "" || err != nil {
+		t.Error(diff, err)
 	}
 }

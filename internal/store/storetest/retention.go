@@ -3,6 +3,7 @@ package storetest
 import (
 	"maps"
 	"math"
+	"slices"
 	"testing"
 	"time"
 
@@ -82,4 +83,37 @@ func rememberRetention(t *testing.T, b *fixture) {
 	wantSpan(19 * time.Second)
 	b.wantAfterExpiry(20, store.Retention{MaxAge: time.Hour}, "child", "first", "last")
 	wantSpan(0) // a call that only its conversation keeps says nothing about the retention
+}
+
+func completedRetention(t *testing.T, b *fixture) {
+	b.createTask(task(0, "waiter"), task(0, "former waiter"), queuedCall(0, "call", "ann"))
+	end := func(id string, state store.TaskState, second int, change func(*store.Task)) {
+		b.change(id, func(x *store.Task) {
+			x.State, x.EndedAt, x.NotifiedRev = state, task(second, "").CreatedAt, x.Rev+1
+			change(x)
+		})
+	}
+	for id, change := range map[string]func(*store.Task){
+		"old": func(*store.Task) {}, "awaited": func(*store.Task) {}, "formerly awaited": func(*store.Task) {},
+		"recent":     func(x *store.Task) { x.EndedAt = task(16, "").CreatedAt },
+		"failed":     func(x *store.Task) { x.State = store.TaskFailed },
+		"cancelled":  func(x *store.Task) { x.State = store.TaskCancelled },
+		"unnotified": func(x *store.Task) { x.NotifiedRev = x.Rev },
+		"unsent":     func(x *store.Task) { x.AnnounceEnd = true },
+	} {
+		b.createTask(task(0, id))
+		end(id, store.TaskCompleted, 1, change)
+	}
+	end("call", store.TaskCompleted, 1, func(*store.Task) {})
+	end("former waiter", store.TaskFailed, 1, func(*store.Task) {})
+	b.succeeds(b.s.WaitTask(t.Context(), "waiter", []string{"awaited"}))
+	b.succeeds(b.s.WaitTask(t.Context(), "former waiter", []string{"formerly awaited"}))
+
+	keep := store.Retention{Tasks: time.Minute, Conversations: time.Minute}
+	kept := []string{"awaited", "call", "cancelled", "failed", "former waiter", "recent", "unnotified", "unsent", "waiter"}
+	b.wantAfterExpiry(20, keep, slices.Sorted(slices.Values(append([]string{"old", "formerly awaited"}, kept...)))...)
+	keep.Completed = 5 * time.Second
+	b.wantAfterExpiry(20, keep, kept...)
+	keep.Completed = time.Hour
+	b.wantAfterExpiry(100, keep, "waiter")
 }

@@ -38,6 +38,8 @@ const (
 
 	idleCalls = `select count(*) from (select 1 from tasks where workspace = $1 and root_caller = $2
 		and ended_at = 0 and owner <> '' and state <> 'assigned' and state <> 'running' limit $3) as counted`
+	idleTasks = `select count(*) from (select 1 from tasks where workspace = $1 and customer = $2 and ended_at = 0 and customer <> ''
+		and (mode = 'self' or nullif(nullif(state, 'assigned'), 'running') is not null) limit $3) as counted`
 )
 
 // queueForm selects a variant of the query of NextCalls, by [Options.Lateral] and [store.CallSelection.Tasks].
@@ -97,7 +99,11 @@ func (t *Tables) NextCalls(ctx context.Context, s store.CallSelection) (store.Ca
 		q.where = append(q.where, "losses < "+strconv.Itoa(store.SuspectLosses))
 	}
 	among(q, "id", " not in ", s.Skip)
-	among(q, "root_caller", " not in ", s.SkipCallers)
+	if s.Tasks {
+		among(q, "customer", " not in ", s.SkipCallers)
+	} else {
+		among(q, "root_caller", " not in ", s.SkipCallers)
+	}
 	if err := checkTexts(q.texts...); err != nil {
 		return store.CallHeads{}, err
 	}
@@ -133,12 +139,15 @@ func (t *Tables) IdleCalls(ctx context.Context, workspace, rootCaller string, mo
 	if err := checkTexts(workspace, rootCaller); err != nil {
 		return 0, err
 	}
-	var n int64
-	err := t.db.Read(ctx, "count the calls of a caller", func(r Reader) error {
-		_, err := one(r, idleCalls, []any{workspace, rootCaller, max(most, 1)}, &n)
-		return err
-	})
-	return int(n), err
+	return t.countTasks(ctx, idleCalls, []any{workspace, rootCaller, max(most, 1)})
+}
+
+// IdleTasks implements [store.CallQueues].
+func (t *Tables) IdleTasks(ctx context.Context, workspace, customer string, most int) (int, error) {
+	if err := checkTexts(workspace, customer); err != nil {
+		return 0, err
+	}
+	return t.countTasks(ctx, idleTasks, []any{workspace, customer, max(most, 1)})
 }
 
 // KnownWorker implements [store.CallQueues].

@@ -8,18 +8,20 @@ import (
 )
 
 const (
-	controlColumns = `workspace, implementation, target, paused, pause_reason, running, per_caller, updated_by, updated_at, tokens_per_call, tokens_per_caller_day`
+	controlColumns = `workspace, implementation, target, paused, pause_reason, running, per_caller, updated_by, updated_at, tokens_per_call, tokens_per_caller_day,
+		pauses_tasks, limits_tasks`
 	selectControls = `select ` + controlColumns + ` from agent_controls `
 	isControl      = `where workspace = $1 and implementation = $2 and target = $3`
 	controlsOfCall = selectControls + `where workspace = $1 and implementation = $2 and target in ('', $3) order by target `
-	putControl     = `insert into agent_controls (` + controlColumns + `) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)
+	putControl     = `insert into agent_controls (` + controlColumns + `) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
 		on conflict (workspace, implementation, target) do update set paused = excluded.paused, pause_reason = excluded.pause_reason,
 		running = excluded.running, per_caller = excluded.per_caller, updated_by = excluded.updated_by, updated_at = excluded.updated_at,
-		tokens_per_call = excluded.tokens_per_call, tokens_per_caller_day = excluded.tokens_per_caller_day`
+		tokens_per_call = excluded.tokens_per_call, tokens_per_caller_day = excluded.tokens_per_caller_day,
+		pauses_tasks = excluded.pauses_tasks, limits_tasks = excluded.limits_tasks`
 	// The first line of conditions selects the index tasks_by_state. The concatenation rules out those of the workspace.
-	runningCalls = `select id, root_id, root_caller, target from tasks
-		where state in ('assigned', 'running') and state <> 'completed' and created_at >= 0
-		and workspace || '' = $1 and implementation = $2 and owner <> ''`
+	runningCalls = `select id, root_id, case when owner = '' then customer else root_caller end, target, owner from tasks
+		where state in ('assigned', 'starting', 'running') and state <> 'completed' and created_at >= 0
+		and workspace || '' = $1 and implementation = $2 and mode in ('pool', 'targeted')`
 	// controlsCounter is the lock of the writers of controls.
 	controlsCounter = "controls"
 )
@@ -36,10 +38,10 @@ func (t *Tables) AgentControls(ctx context.Context) (all []store.AgentControl, e
 func readControls(r Reader, query string, args ...any) (all []store.AgentControl, err error) {
 	err = r.Query(query, args, func(scan Scan) error {
 		var c store.AgentControl
-		var paused int64
+		var paused, pausesTasks, limitsTasks int64
 		err := scan(&c.Workspace, &c.Implementation, &c.Target, &paused, &c.PauseReason, &c.Running, &c.PerCaller, &c.UpdatedBy, &c.UpdatedMS,
-			&c.TokensPerCall, &c.TokensPerCallerDay)
-		c.Paused = paused != 0
+			&c.TokensPerCall, &c.TokensPerCallerDay, &pausesTasks, &limitsTasks)
+		c.Paused, c.PausesTasks, c.LimitsTasks = paused != 0, pausesTasks != 0, limitsTasks != 0
 		all = append(all, c)
 		return err
 	})
@@ -79,7 +81,7 @@ func writeControl(w Writer, c *store.AgentControl) (changed int64, err error) {
 		return 0, err
 	}
 	changed, err = w.Exec(putControl, c.Workspace, c.Implementation, c.Target, flag(c.Paused), c.PauseReason,
-		int64(c.Running), int64(c.PerCaller), c.UpdatedBy, c.UpdatedMS, c.TokensPerCall, c.TokensPerCallerDay)
+		int64(c.Running), int64(c.PerCaller), c.UpdatedBy, c.UpdatedMS, c.TokensPerCall, c.TokensPerCallerDay, flag(c.PausesTasks), flag(c.LimitsTasks))
 	if err != nil {
 		return 0, err
 	}
@@ -112,7 +114,9 @@ func (t *Tables) RunningCalls(ctx context.Context, pool store.Pool) (calls []sto
 func readRunningCalls(r Reader, pool store.Pool) (calls []store.RunningCall, err error) {
 	err = r.Query(runningCalls, []any{pool.Workspace, pool.Implementation}, func(scan Scan) error {
 		var c store.RunningCall
-		err := scan(&c.ID, &c.RootID, &c.RootCaller, &c.Target)
+		var owner string
+		err := scan(&c.ID, &c.RootID, &c.RootCaller, &c.Target, &owner)
+		c.IsTask = owner == ""
 		calls = append(calls, c)
 		return err
 	})
@@ -139,7 +143,8 @@ func (t *Tables) checkAdmissions(w Writer, ws taskWrites) error {
 			continue // an earlier try or another gateway has assigned it, which the revision shows
 		}
 		for _, c := range controls {
-			if c.Paused || c.Blockers(call.RootCaller, running, write.Admission.Exempt) != nil {
+			c = c.For(call.IsCall())
+			if c.Paused || c.Blockers(call.QueuedFor(), running, write.Admission.Exempt) != nil {
 				return store.ErrHeldBack
 			}
 		}

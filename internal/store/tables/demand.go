@@ -13,15 +13,33 @@ const (
 		where ended_at = 0 and holder_gateway <> '' and holder_gateway > '' and mode = 'pool' and state <> 'hibernated' group by implementation, workspace`
 )
 
-// CountQueued implements [store.Demand].
-func (t *Tables) CountQueued(ctx context.Context, queue store.CallQueue, most int) (n store.TaskCount, err error) {
-	q, order := &taskQuery{}, "owner"
+// readyIn returns the conditions for the tasks of a queue that a worker could begin, and the order of their index.
+func readyIn(queue store.CallQueue) (q *taskQuery, order string) {
+	q, order = &taskQuery{}, "owner"
 	if queue.Target != "" {
 		q.where = []string{inTargetQueue, q.identity("target", queue.Target)}
 		order = "target, owner"
 	} else {
 		q.where = []string{inPoolQueue, "workspace = " + q.arg(queue.Pool.Workspace), "implementation = " + q.arg(queue.Pool.Implementation)}
 	}
+	return q, order
+}
+
+// CountQueuedByCustomer implements [store.Demand].
+func (t *Tables) CountQueuedByCustomer(ctx context.Context, queue store.CallQueue, skip []string, most int) (map[string]int64, error) {
+	q, order := readyIn(queue)
+	q.where = append(q.where, "owner = ''")
+	among(q, "customer", " not in ", skip)
+	if err := checkTexts(q.texts...); err != nil {
+		return nil, err
+	}
+	query := q.text("select customer, count(*) from (select customer from tasks ", " order by "+order+" limit "+q.arg(max(most, 1))+") as queued group by customer")
+	return t.counts(ctx, "count the customers of a queue", query, q.args...)
+}
+
+// CountQueued implements [store.Demand].
+func (t *Tables) CountQueued(ctx context.Context, queue store.CallQueue, most int) (n store.TaskCount, err error) {
+	q, order := readyIn(queue)
 	if err := checkTexts(q.texts...); err != nil {
 		return n, err
 	}

@@ -33,6 +33,14 @@ const (
 	expireWaits = `delete from task_waits where (task, awaited) in
 		(select w.task, w.awaited from task_waits w left join tasks t on t.id = w.task where t.id is null limit $1)`
 
+	// expireCompleted keeps a task whose notice or completion event is unsent, or for which an open task waits. The
+	// last condition skips a task that is retried meanwhile.
+	expireCompleted = `delete from tasks where id in (
+		select id from tasks c where owner = '' and nullif(state, 'completed') is null and ended_at < $1 and told >= rev
+			and not exists (select 1 from task_ends e where e.task_id = c.id)
+			and not exists (select 1 from task_waits w where w.awaited = c.id and (select o.ended_at from tasks o where o.id = w.task) = 0)
+		order by ended_at limit $2) and ended_at + 0 between 1 and $1`
+
 	// conversationEnd returns when the last call of conversation c ended, with $4 for an open one, and
 	// whether the conversation has state.
 	conversationEnd = `select c.workspace, c.owner, c.context_id,
@@ -101,6 +109,12 @@ func (x expiry) bandOf(e expiredTask) int64 {
 
 // ExpireTasks implements [store.Tasks].
 func (t *Tables) ExpireTasks(ctx context.Context, now time.Time, keep store.Retention) (total int64, err error) {
+	if keep.Completed > 0 && keep.Completed < keep.Tasks {
+		total, err = t.deleteInBatches(ctx, "expire completed tasks", expireCompleted, millis(now.Add(-keep.Completed)), int64(expireBatch))
+		if err != nil {
+			return total, err
+		}
+	}
 	x := newExpiry(now, keep)
 	for _, band := range []int64{conversationBand, taskBand, commonBand} { // released children are in the last
 		removed, err := t.expireBand(ctx, x, band)

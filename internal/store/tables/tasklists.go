@@ -160,6 +160,7 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	among(q, "state", " not in ", f.NotStates)
 	q.modes(f.Modes)
 	among(q, "class", " not in ", f.NotClasses)
+	among(q, "customer", " not in ", f.NotCustomers)
 	for _, column := range [...][2]string{ // a fixed order lets equal filters share a prepared statement
 		{"task_type", f.Type},
 		{"owner", f.Owner},

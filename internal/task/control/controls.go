@@ -1,5 +1,6 @@
 // Package control holds the operators' pauses and limits of agents, and decides which queued calls they let run.
-// It assigns no call: package dispatch asks it.
+// It assigns no call: package dispatch asks it. A control can also cover the other tasks, so most functions take
+// the parameter calls, which selects the calls of a queue or its other tasks.
 //
 // Each gateway keeps all controls in memory, so a call without one costs no statement. For any other call the
 // store counts the running calls in the transaction of the assignment, which makes a limit exact across gateways.
@@ -128,8 +129,12 @@ func (c *Controls) Change(ctx context.Context, pool store.Pool, target string, c
 }
 
 // of returns the controls that pause a queue or limit its running calls.
-func (c *Controls) of(q store.CallQueue) []store.AgentControl {
-	return c.matching(q, store.AgentControl.HoldsBack)
+func (c *Controls) of(q store.CallQueue, calls bool) []store.AgentControl {
+	controls := c.matching(q, func(control store.AgentControl) bool { return control.For(calls).HoldsBack() })
+	for i := range controls {
+		controls[i] = controls[i].For(calls)
+	}
+	return controls
 }
 
 // matching returns the wanted controls of a queue, with that of the whole pool first.
@@ -152,27 +157,45 @@ func (c *Controls) matching(q store.CallQueue, wanted func(store.AgentControl) b
 }
 
 // Restricts reports whether a queue is paused or limited, or may be.
-func (c *Controls) Restricts(q store.CallQueue) bool { return len(c.of(q)) > 0 || c.unknown() }
+func (c *Controls) Restricts(q store.CallQueue, calls bool) bool {
+	return len(c.of(q, calls)) > 0 || c.unknown()
+}
+
+// RestrictsTask is [Controls.Restricts] for the queue of a call or task. It is false for a task that has none.
+func (c *Controls) RestrictsTask(t *store.Task) bool {
+	return (t.Mode == store.TaskPool || t.Mode == store.TaskTargeted) && c.Restricts(t.Queue(), t.IsCall())
+}
+
+// LimitsTasks reports whether a pool or one of its agents has a limit that counts tasks.
+func (c *Controls) LimitsTasks(pool store.Pool) bool {
+	return slices.ContainsFunc((*c.byPool.Load())[pool], func(control store.AgentControl) bool { return control.LimitsTasks })
+}
 
 // Paused reports whether a queue is paused.
-func (c *Controls) Paused(q store.CallQueue) bool { return slices.ContainsFunc(c.of(q), isPaused) }
+func (c *Controls) Paused(q store.CallQueue, calls bool) bool {
+	return slices.ContainsFunc(c.of(q, calls), isPaused)
+}
 
 func isPaused(c store.AgentControl) bool { return c.Paused }
 
 // PausedPools returns the pools that are paused with all their agents.
 func (c *Controls) PausedPools() (pools []store.Pool) {
 	for pool := range *c.byPool.Load() {
-		if c.Paused(store.CallQueue{Pool: pool}) {
+		if c.Paused(store.CallQueue{Pool: pool}, true) {
 			pools = append(pools, pool)
 		}
 	}
 	return pools
 }
 
-// Reason returns the queue reason of a call that its controls hold back, or "" if it has none.
+// Reason returns the queue reason of a call or task that its controls hold back, or "" if it has none.
 func (c *Controls) Reason(t *store.Task) string {
+	work, each := "calls", "caller"
+	if !t.IsCall() {
+		work, each = "tasks", "customer"
+	}
 	var limits []string
-	for _, control := range c.of(t.Queue()) {
+	for _, control := range c.of(t.Queue(), t.IsCall()) {
 		switch {
 		case control.Paused && control.PauseReason != "":
 			return machine.QueueAddress(t) + " is paused: " + control.PauseReason
@@ -183,11 +206,11 @@ func (c *Controls) Reason(t *store.Task) string {
 			limits = append(limits, fmt.Sprintf("%d in all", control.Running))
 		}
 		if control.PerCaller > 0 {
-			limits = append(limits, fmt.Sprintf("%d per caller", control.PerCaller))
+			limits = append(limits, fmt.Sprintf("%d per %s", control.PerCaller, each))
 		}
 	}
 	if len(limits) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%s is at its limit of running calls (%s)", machine.QueueAddress(t), strings.Join(limits, ", "))
+	return fmt.Sprintf("%s is at its limit of running %s (%s)", machine.QueueAddress(t), work, strings.Join(limits, ", "))
 }

@@ -19,12 +19,12 @@ const (
 
 // MayDeadlock reports whether a queued call may be one for which the calls that fill its limit wait.
 func (c *Controls) MayDeadlock(t *store.Task) bool {
-	return t.Link != "" && c.Restricts(t.Queue()) && c.waitsForRoom(t)
+	return t.Link != "" && c.RestrictsTask(t) && c.waitsForRoom(t)
 }
 
 // waitsForRoom reports whether a call has been queued for a while, and waits neither for an operator nor for a backoff.
 func (c *Controls) waitsForRoom(t *store.Task) bool {
-	return c.o.Now().Sub(t.ChangedAt) >= stuckAfter && !c.Paused(t.Queue()) && (t.DueAt.IsZero() || t.Blocked())
+	return c.o.Now().Sub(t.ChangedAt) >= stuckAfter && !c.Paused(t.Queue(), true) && (t.DueAt.IsZero() || t.Blocked())
 }
 
 // saveIfDeadlocked repeats an assignment without counting the calls that wait for it in a cycle. That happens
@@ -87,11 +87,11 @@ func (s *search) decide(id string, isStuck func() bool) bool {
 
 func (s *search) queuedIsStuck(ctx context.Context, t *store.Task) bool {
 	return s.decide(t.ID, func() bool {
-		room := Room{controls: s.c.of(t.Queue()), running: s.running(ctx, t.Pool())}
+		room := Room{controls: s.c.of(t.Queue(), true), running: s.running(ctx, t.Pool())}
 		blockers := room.blockers(t)
 		if blockers == nil { // it waits for a slot, which any call that its workers can get may have
 			blockers = slices.DeleteFunc(slices.Clone(room.running), func(call store.RunningCall) bool {
-				return t.Target != "" && call.Target != "" && call.Target != t.Target
+				return call.IsTask || t.Target != "" && call.Target != "" && call.Target != t.Target
 			})
 		}
 		for _, call := range blockers {

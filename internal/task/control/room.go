@@ -20,8 +20,8 @@ type Room struct {
 }
 
 // Room reads the room of a queue. Only a limit costs a statement.
-func (c *Controls) Room(ctx context.Context, q store.CallQueue) (r *Room, err error) {
-	r = &Room{controls: c.of(q)}
+func (c *Controls) Room(ctx context.Context, q store.CallQueue, calls bool) (r *Room, err error) {
+	r = &Room{controls: c.of(q, calls)}
 	r.paused = slices.ContainsFunc(r.controls, isPaused)
 	if len(r.controls) > 0 && !r.paused {
 		r.running, err = c.o.Store.RunningCalls(ctx, r.controls[0].Pool)
@@ -41,7 +41,7 @@ func (r *Room) Free() int {
 		}
 		left := int(control.Running)
 		for _, call := range r.running {
-			if control.Covers(call.Target) {
+			if control.Counts(call) {
 				left--
 			}
 		}
@@ -55,7 +55,7 @@ func (r *Room) FullCallers() (callers []string) {
 	for _, control := range r.controls {
 		counts := map[string]int32{}
 		for _, call := range r.running {
-			if !control.Covers(call.Target) {
+			if !control.Counts(call) {
 				continue
 			}
 			counts[call.RootCaller]++
@@ -67,13 +67,16 @@ func (r *Room) FullCallers() (callers []string) {
 	return callers
 }
 
-// Take reports whether a call may run, and then counts it as running.
+// HoldsBack reports whether a pause or a full limit keeps a queued call or task from running.
+func (r *Room) HoldsBack(t *store.Task) bool { return r.paused || r.blockers(t) != nil }
+
+// Take reports whether a call or task may run, and then counts it as running.
 func (r *Room) Take(t *store.Task) bool {
 	counted := slices.ContainsFunc(r.running, func(call store.RunningCall) bool { return call.ID == t.ID })
-	if r.paused || counted || r.blockers(t) != nil {
+	if counted || r.HoldsBack(t) {
 		return false
 	}
-	r.running = append(r.running, store.RunningCall{ID: t.ID, RootID: t.RootID, RootCaller: t.RootCaller, Target: t.Target})
+	r.running = append(r.running, store.RunningCall{ID: t.ID, RootID: t.RootID, RootCaller: t.QueuedFor(), Target: t.Target, IsTask: !t.IsCall()})
 	return true
 }
 
@@ -81,7 +84,7 @@ func (r *Room) Take(t *store.Task) bool {
 func (r *Room) blockers(t *store.Task) []store.RunningCall {
 	ancestors := machine.SpecOf(t).Ancestors
 	for _, control := range r.controls {
-		if calls := control.Blockers(t.RootCaller, r.running, ancestors); calls != nil {
+		if calls := control.Blockers(t.QueuedFor(), r.running, ancestors); calls != nil {
 			return calls
 		}
 	}
@@ -121,18 +124,26 @@ func (c *Controls) queuedInTrees(ctx context.Context, calls []store.RunningCall,
 }
 
 func hasWorker(t *store.Task) bool {
-	return t.State == store.TaskAssigned || t.State == store.TaskRunning
+	return t.State == store.TaskAssigned || t.State == store.TaskStarting || t.State == store.TaskRunning
 }
 
-// Governs reports whether a change gives a worker to a restricted call, and so needs [Controls.SaveAssignment].
+// Governs reports whether a change gives a worker to a restricted call or task, and so needs [Controls.SaveAssignment].
+//
+// Two changes of a task cannot wait, and always pass. One ends a wait during which the task has kept its worker. The
+// other issues the token with which a creator starts the worker itself.
 func (c *Controls) Governs(before, after *store.Task) bool {
-	return after.IsCall() && !hasWorker(before) && hasWorker(after) && c.Restricts(after.Queue())
+	if hasWorker(before) || !hasWorker(after) || !c.RestrictsTask(after) {
+		return false
+	}
+	return after.IsCall() || before.State == store.TaskQueued && machine.SpecOf(after).TokenFor == ""
 }
 
-// Frees reports whether a change takes the worker from a restricted call, which may let another call run.
-func (c *Controls) Frees(before, after *store.Task) bool { return c.Governs(after, before) }
+// Frees reports whether a change takes the worker from a restricted call or task, which may let another one run.
+func (c *Controls) Frees(before, after *store.Task) bool {
+	return hasWorker(before) && !hasWorker(after) && c.RestrictsTask(before)
+}
 
-// SaveAssignment stores the assignment of a queued call if its controls allow it. Otherwise the error
+// SaveAssignment stores the assignment of a queued call or task if its controls allow it. Otherwise the error
 // wraps [machine.ErrInvalidTransition].
 func (c *Controls) SaveAssignment(ctx context.Context, queued *store.Task, w *store.TaskWrite) error {
 	w.Admission = &store.Admission{Exempt: machine.SpecOf(queued).Ancestors}

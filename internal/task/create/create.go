@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -63,6 +64,7 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 			return nil
 		}
 	}
+	ctx = s.enterSequence(ctx, n)
 	defer n.release()
 	if err := s.checkLimits(ctx, n); err != nil {
 		return err
@@ -105,7 +107,7 @@ func (s *Service) warnOfReusedKey(ctx context.Context, first, t *store.Task) {
 // caller must dispatch it.
 func (s *Service) startOrQueue(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (stored store.Task, created, assigned bool, err error) {
 	var started *dispatch.Started
-	if r.GetTargetIdentity() == "" && !machine.IsCleanup(t) && !t.Delayed() { // with an identity, the creator starts the worker itself
+	if r.GetTargetIdentity() == "" && !machine.IsCleanup(t) && !t.Delayed() && writer.PlaceOf(ctx) == nil { // with an identity, the creator starts the worker itself
 		started, err = s.o.Dispatcher.Start(ctx, c.Session, t)
 		if err != nil {
 			return store.Task{}, false, false, err
@@ -128,13 +130,17 @@ func describe(t *store.Task, response *aetherv1.CreateTaskResponse) {
 }
 
 // recordStart records a new task in the audit. Calls are as frequent as messages, and a record for
-// each would use up the audit's rate for tasks. A caller's calls to an address thus share one a second.
+// each would use up the audit's rate for tasks. A caller's calls to an address thus share one a second, and so do
+// its tasks if the audit omits the completed ones.
 func (s *Service) recordStart(ctx context.Context, c *access.Caller, t *store.Task, to address.Address, payload []byte) {
 	e := audit.Event{Kind: audit.Task, Actor: c.Identity, Outcome: audit.OK}
-	if t.IsCall() {
+	switch {
+	case t.IsCall():
 		e.Action, e.Target, e.Detail = "call", to.String(), t.ID
 		e.Tool = audit.ToolFor(card.RequestedTool(ctx, s.o.Store, t.Queue(), payload), machine.RootCallerOf(t))
-	} else {
+	case s.o.AuditOmitsCompleted:
+		e.Action, e.Target, e.Detail = "create task", cmp.Or(machine.QueueAddress(t), c.Identity), t.ID
+	default:
 		e.Action, e.Target, e.Detail = "create task", t.ID, string(t.Mode)+" "+cmp.Or(t.Target, t.Implementation)
 	}
 	s.o.Audit.Record(e)

@@ -6,10 +6,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
-// setCustomer gives a pool's task its place in a fair queue. It does so even if queues are not fair, so that
-// an operator can turn that on during a backlog.
+// setCustomer names the customer against whose limits a task counts, and gives it its place in a fair queue. It does
+// so even if queues are not fair, so that an operator can turn that on during a backlog.
 func (s *Service) setCustomer(c *access.Caller, t *store.Task) {
-	if t.IsCall() || t.Mode == store.TaskTargeted { // a creator's own task may go to its pool later
+	if t.IsCall() {
 		return
 	}
 	if viewer := machine.ViewerOf(t); viewer != "" {

@@ -11,7 +11,7 @@ import (
 // MaxOpen returns the limit on a workspace's open tasks.
 func (s *Service) MaxOpen() int { return s.o.MaxOpen }
 
-// fewCalls is how many queued or waiting calls a root caller may have in a full workspace.
+// fewCalls is how many queued or waiting calls a root caller may have in a full workspace, and tasks a customer.
 func (s *Service) fewCalls() int { return max(s.o.MaxOpen/100, 1) }
 
 // MostOpen bounds the open tasks of a workspace, including the children of triggers' calls and the calls of callers with few.
@@ -71,18 +71,22 @@ func (s *Service) errFull() *wireerr.Error {
 }
 
 // checkRoom rejects a new task if MaxOpen tasks are open. Up to twice as many, it admits the call of a
-// root caller with few, so that one caller cannot lock out the others.
+// root caller with few, and the task of a customer with few, so that one of them cannot lock out the others.
 func (s *Service) checkRoom(ctx context.Context, t *store.Task, open int) *wireerr.Error {
 	if open < s.o.MaxOpen {
 		return nil
 	}
-	if !t.IsCall() || open >= 2*s.o.MaxOpen {
+	if t.QueuedFor() == "" || open >= 2*s.o.MaxOpen {
 		return s.errFull()
 	}
+	countIdle, who, work := s.o.Store.IdleCalls, "caller", "calls"
+	if !t.IsCall() {
+		countIdle, who, work = s.o.Store.IdleTasks, "customer", "tasks"
+	}
 	// Only a count that rejects is cached, so a caller that keeps trying costs no further count.
-	key := t.Workspace + " " + t.RootCaller
+	key := t.Workspace + " " + work + " " + t.QueuedFor()
 	if !s.fullCallers.get(key).isRecent(s.o.Now()) {
-		own, err := s.o.Store.IdleCalls(ctx, t.Workspace, t.RootCaller, s.fewCalls())
+		own, err := countIdle(ctx, t.Workspace, t.QueuedFor(), s.fewCalls())
 		if err != nil {
 			return s.o.Errors.StoreError(err)
 		}
@@ -91,6 +95,6 @@ func (s *Service) checkRoom(ctx context.Context, t *store.Task, open int) *wiree
 		}
 		s.fullCallers.set(key, openCount{n: own, at: s.o.Now()})
 	}
-	return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks, and the caller has %d or more queued or waiting calls",
-		s.o.MaxOpen, s.fewCalls())
+	return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks, and the %s has %d or more queued or waiting %s",
+		s.o.MaxOpen, who, s.fewCalls(), work)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -163,6 +164,9 @@ func (s *Service) checkRetry(ctx context.Context, n *creation) *wireerr.Error {
 // announce reports the stored task to the audit, the search index, the part that starts it, and its parent.
 func (s *Service) announce(ctx context.Context, n *creation, response *aetherv1.CreateTaskResponse) {
 	t := &n.stored
+	if t.Mode == store.TaskTargeted && !t.Delayed() { // its target may have connected, and gets it directly
+		writer.PlaceOf(ctx).AwaitEarlier(ctx)
+	}
 	if n.created || t.ID == n.firstID { // the response to a delegation may be lost
 		s.recordStart(ctx, n.caller, t, n.to, n.request.GetPayload())
 		s.o.Index.Observe(t)

@@ -42,7 +42,7 @@ func (d *Dispatcher) findSlot(ctx context.Context, id string) error {
 		}
 		return err
 	}
-	if err != nil || !assignable(&t) || d.o.Controls.Paused(t.Queue()) {
+	if err != nil || !assignable(&t) || d.paused(&t) {
 		return err
 	}
 	if t.Mode == store.TaskPool {

@@ -44,7 +44,7 @@ type candidateRequest struct {
 	Pool   store.Pool `json:"pool"`
 	Missed []string   `json:"missed,omitempty"`
 	Calls  bool       `json:"calls,omitempty"`
-	// Silent is [store.Task.SilentWorkers].
+	// Silent are the identities whose attempts have failed, oldest first.
 	Silent []string `json:"silent,omitempty"`
 	needs
 	// Seats is the number of free slots to list.
@@ -90,6 +90,9 @@ func (ws *workers) bestOfPoolLocked(q candidateRequest) (best candidate, present
 			continue
 		}
 		present, best.HasTools = true, best.HasTools || w.OnlyTools
+		if !q.Calls && w.Principal.Kind == acl.Service && !w.takeTurn(q.Pool.Workspace) {
+			continue
+		}
 		if !q.Calls && !w.adopted {
 			continue // its earlier tasks may fill its slots, and later tasks would overtake the ones that it then declines
 		}

@@ -13,7 +13,7 @@ import (
 type later struct {
 	servePool       func(poolQueue)
 	serveTarget     func(targetQueue)
-	serveRestricted func(store.Pool)
+	serveRestricted func(restrictedPool)
 	offerHeld       func(store.Pool)
 	holdUnserved    func(demand)
 	announcePins    func()

@@ -141,7 +141,7 @@ func New(ctx context.Context, tasks Tasks, o Options) *Dispatcher {
 // dispatcher from their own start.
 func (d *Dispatcher) Open(readers Readers) {
 	d.readers = readers
-	d.o.Controls.Open(d.later.serveRestricted)
+	d.o.Controls.Open(d.controlsChanged)
 	d.o.Peers.HandleFrequent(kindCandidate, d.handleCandidate)
 	d.o.Peers.HandleFrequent(kindCreate, d.handleCreate)
 	d.o.Peers.HandleFrequent(kindAssign, d.handleAssign)

@@ -34,7 +34,7 @@
 //
 // A task that is not a call takes the same two ways, but keeps its order. A pool's queue is served in rounds
 // (taskqueue.go), whose assignments share a commit (group.go). Its customers take turns only with
-// [Options.FairQueues].
+// [Options.FairQueues]. The workspaces of a service always do (workspaceturns.go).
 //
 // # Trees
 //

@@ -145,7 +145,7 @@ func (p *poolHandlers) want(call *store.HeldCall) bool {
 // offerHeld queues the next held calls of a pool that a local handler has not tried.
 func (d *Dispatcher) offerHeld(ctx context.Context, pool store.Pool) error {
 	p, now := d.workers.handlersOf(pool), d.o.Now()
-	if len(p.handlers) == 0 || d.o.Controls.Paused(store.CallQueue{Pool: pool}) {
+	if len(p.handlers) == 0 || d.o.Controls.Paused(store.CallQueue{Pool: pool}, true) {
 		return nil
 	}
 	offered, err := d.o.Store.CountOfferedCalls(ctx, pool, now.Add(-offerPatience))

@@ -71,7 +71,7 @@ func (ws *workers) waitingParents() (parents map[*Worker][]waitingParent, blocki
 			continue
 		}
 		seen[w] = true
-		full := w.lanes[laneCalls].used >= w.lanes[laneCalls].limit || w.d.o.Controls.Restricts(store.CallQueue{Target: w.Identity})
+		full := w.lanes[laneCalls].used >= w.lanes[laneCalls].limit || w.d.o.Controls.Restricts(store.CallQueue{Target: w.Identity}, true)
 		for id, children := range w.d.readers.Awaited(w.Session) {
 			x := w.slots[id]
 			if x != nil && x.row != nil && (x.row.Gate != "" || x.row.IsChild()) {

@@ -119,7 +119,7 @@ func (d *Dispatcher) assignLaunches(ctx context.Context, f store.TaskFilter) (re
 	for i := range queued {
 		t := &queued[i]
 		switch entry := d.Launcher().Implementation(t.Workspace, t.Implementation); {
-		case entry == nil:
+		case entry == nil, d.paused(t):
 		case entry.Hosted != machine.IsHosted(t): // the registration has changed, so a new launch replaces this one
 			_, err := d.tasks.Change(ctx, t.ID, machine.YieldLaunch{})
 			d.o.LogFailure("withdrawing a launch failed", err)
@@ -210,7 +210,7 @@ func (d *Dispatcher) explainQueuedLaunches(ctx context.Context) error {
 		} else if entry != nil {
 			why = fmt.Sprintf("no orchestrator with profile %s has claimed it yet", entry.Profile)
 		}
-		if d.o.Now().Sub(t.ChangedAt) < explainAfter || t.Reason == why {
+		if d.o.Now().Sub(t.ChangedAt) < explainAfter || t.Reason == why || d.paused(t) {
 			continue
 		}
 		if stored, err := d.tasks.Change(ctx, t.ID, machine.Explain{Rev: t.Rev, Why: why}); err == nil && stored.Reason == why {

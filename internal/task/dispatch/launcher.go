@@ -87,8 +87,11 @@ func (d *Dispatcher) CanLaunchFor(t *store.Task) bool {
 // BeginsAsLaunch reports whether a new task must itself launch its offline target.
 func (d *Dispatcher) BeginsAsLaunch(t *store.Task) bool {
 	return t.Mode == store.TaskTargeted && d.launchable(t.Workspace, t.Implementation) && d.presenceOf(t.Target) == machine.Offline &&
-		!d.launchesSeparately(t) && !d.supervised(t)
+		!d.launchesSeparately(t) && !d.supervised(t) && !d.restricted(t)
 }
+
+// Offline reports whether an identity certainly has no session.
+func (d *Dispatcher) Offline(identity string) bool { return d.presenceOf(identity) == machine.Offline }
 
 // Unserved reports whether an identity or a pool certainly has neither a worker nor a launcher. For a pool, it
 // may ask the other gateways.

@@ -57,11 +57,13 @@ func TestOpenTasksStayBoundedWithManyCallers(t *testing.T) {
 	withDispatching(t, func(o *task.Options) { o.MaxOpen = limit }, func(_ *testing.T, d *dispatching) {
 		for i := range 2 * limit {
 			ann := d.caller(d.a, fmt.Sprint("user", i))
-			if i == limit {
-				ann.wantFull(&request{AssignmentMode: targeted, TargetAgentId: echo})
+			if i%2 == 0 {
+				ann.call(echo, "")
+			} else {
+				ann.queueTasks(echo, 1)
 			}
-			ann.call(echo, "")
 		}
+		d.caller(d.a, "last").wantFull(plainTask(echo, ""))
 		d.caller(d.a, "last").wantFull(callTo(echo, ""))
 	})
 }
@@ -92,5 +94,26 @@ func TestCallsThatEndOnAnotherGatewayLeaveRoomAtOnce(t *testing.T) {
 			ann.call(echo, "next")
 			w.wantRun("next")
 		}
+	})
+}
+
+func TestOneCustomersImportLocksOutNoOther(t *testing.T) {
+	const limit = 300
+	withDispatching(t, func(o *task.Options) { o.MaxOpen = limit }, func(t *testing.T, d *dispatching) {
+		backend := d.caller(d.a, backend)
+		d.repeatCall(backend.taskFor("ann", echoTasks, ""), limit-1)
+		time.Sleep(sweeps)
+		for _, r := range []*request{plainTask(echoTasks, ""), plainTask(echo, ""), {}} { // the last is its creator's own task
+			r.Viewer = "ann"
+			backend.wantFull(r)
+			r.Viewer = "customer" + fmt.Sprint(r.GetAssignmentMode())
+			for range limit / 100 {
+				tasktest.CreateTask(t, backend.Session, r)
+			}
+			backend.wantFull(r)
+		}
+		ann := d.caller(d.b, "ann")
+		ann.wantFull(plainTask(echo, ""))
+		ann.call(echo, "her calls have an allowance of their own")
 	})
 }

@@ -7,22 +7,28 @@ import (
 	"sync"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // assignPage is the number of queued tasks that one chore reads. Another chore continues.
 const assignPage = store.MaxCallsWanted
 
 // readQueue returns the next calls of a target or a pool, or its next other tasks. Of the selection,
-// only the queue and Wanted apply to the latter. more is false if the selection has no further tasks.
+// only the queue, Wanted and SkipCallers apply to the latter. more is false if the selection has no further tasks.
 func (d *Dispatcher) readQueue(ctx context.Context, q store.CallSelection, calls bool) (tasks []store.Task, more bool, err error) {
-	if calls && d.o.Controls.Restricts(q.CallQueue) {
-		return d.nextAllowedCalls(ctx, q)
+	q.Tasks = !calls
+	if d.o.Controls.Restricts(q.CallQueue, calls) {
+		return d.readAllowed(ctx, q)
 	}
-	if calls || d.o.FairQueues && q.Target == "" {
-		q.Tasks = !calls
+	return d.readFront(ctx, q)
+}
+
+// readFront is [Dispatcher.readQueue] without regard to pauses and limits.
+func (d *Dispatcher) readFront(ctx context.Context, q store.CallSelection) (tasks []store.Task, more bool, err error) {
+	if !q.Tasks || d.o.FairQueues && q.Target == "" {
 		return d.nextCalls(ctx, q)
 	}
-	f := store.TaskFilter{Target: q.Target, Modes: []store.TaskMode{store.TaskTargeted}, NoCalls: true}
+	f := store.TaskFilter{Target: q.Target, Modes: []store.TaskMode{store.TaskTargeted}, NoCalls: true, NotCustomers: q.SkipCallers}
 	if q.Target == "" {
 		f.Workspaces, f.Implementation, f.Modes[0] = []string{q.Pool.Workspace}, q.Pool.Implementation, store.TaskPool
 	}
@@ -90,7 +96,7 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 	listed := listedTools{}
 	for ; len(tasks) > 0 && (tasks[0].IsCall() || assigned < q.Wanted); known = nil {
 		t, alike := &tasks[0], countAlike(tasks)
-		need := candidateRequest{Pool: q.Pool, Missed: strings.Fields(t.Missed), Silent: strings.Fields(t.SilentWorkers), Calls: t.IsCall(), needs: needsOf(t)}
+		need := candidateRequest{Pool: q.Pool, Missed: strings.Fields(t.Missed), Silent: machine.FailedWorkers(t), Calls: t.IsCall(), needs: needsOf(t)}
 		need.Watcher = d.o.Presence.Self().ID
 		if need.omittedBy(q) {
 			tasks = tasks[alike:]
@@ -141,7 +147,7 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 // countAlike returns how many of the first tasks can be assigned at once, which is at least one.
 func countAlike(tasks []store.Task) int {
 	for i := range tasks {
-		if t := &tasks[i]; t.Missed != "" || t.SilentWorkers != "" && !t.IsCall() || t.Suspect() || needsOf(t) != needsOf(&tasks[0]) {
+		if t := &tasks[i]; t.Missed != "" || t.SilentWorkers != tasks[0].SilentWorkers && !t.IsCall() || t.Suspect() || needsOf(t) != needsOf(&tasks[0]) {
 			return max(i, 1)
 		}
 	}
@@ -194,8 +200,9 @@ func (d *Dispatcher) assignToFirst(ctx context.Context, t *store.Task, need cand
 // offline.
 func (d *Dispatcher) serveTarget(ctx context.Context, identity string, calls bool) {
 	q, w := store.CallSelection{CallQueue: store.CallQueue{Target: identity}}, d.workers.find(identity)
+	var passed uint64
 	if w != nil {
-		q = d.workers.selectionFor(w, calls)
+		q, passed = d.workers.selectionFor(w, calls)
 		if q.Wanted == 0 {
 			return
 		}
@@ -217,7 +224,11 @@ func (d *Dispatcher) serveTarget(ctx context.Context, identity string, calls boo
 		for i := range tasks {
 			group[i] = seatedTask{offerOf(&tasks[i]), identity}
 		}
-		progress = len(d.assignGroup(ctx, group)) > 0
+		assigned := len(d.assignGroup(ctx, group))
+		progress = assigned > 0
+		if assigned == len(group) && !more {
+			d.workers.endTaskBacklog(w, passed)
+		}
 	case w != nil && (d.workers.adopted(w) || d.adoptAll(ctx, []*Worker{w})):
 		progress = d.assignAll(ctx, d.workers.reserveCalls(w, tasks, !more)) > 0
 	default:

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/control"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
@@ -39,9 +40,6 @@ func hasReason(t *store.Task) bool {
 	hasQueue := t.Launch == "" && (t.Mode == store.TaskPool || t.Mode == store.TaskTargeted)
 	return hasQueue && (t.State == store.TaskQueued || t.State == store.TaskAssigned)
 }
-
-// paused reports whether an operator has paused a call's queue. A pause does not apply to other tasks.
-func (d *Dispatcher) paused(t *store.Task) bool { return t.IsCall() && d.o.Controls.Paused(t.Queue()) }
 
 // Reason returns why a call or a task has not started or does not continue, or "" if it does not
 // wait for a worker or for room in the storage quota. It does not block.
@@ -75,6 +73,8 @@ func (d *Dispatcher) reasonWithoutQueue(t *store.Task) string {
 	case t.IsCall():
 		return d.o.RoomWaits.Reason(t)
 	case machine.IsReplica(t):
+	case t.State == store.TaskQueued && d.paused(t):
+		return d.o.Controls.Reason(t)
 	case t.State == store.TaskRunning && !t.DisconnectedAt.IsZero():
 		return "its worker is offline, and the attempt fails unless it returns"
 	case t.State == store.TaskAssigned && t.Mode == store.TaskSelf:
@@ -124,7 +124,8 @@ type Explainer struct {
 	until     time.Time
 	reasons   map[demand]string
 	admitted  admittedCalls
-	processes map[string]string // the client instances of holders, by session
+	rooms     map[store.CallQueue]*control.Room // of tasks that are not calls
+	processes map[string]string                 // the client instances of holders, by session
 	// Operator reports that the reader may see the output of a replica that has failed.
 	Operator bool
 }
@@ -134,13 +135,13 @@ func (d *Dispatcher) Explainer(operator bool) *Explainer { return &Explainer{d: 
 
 // Reason is [Dispatcher.Reason] with what the store and the other gateways know.
 func (e *Explainer) Reason(ctx context.Context, t *store.Task) string {
+	if e.taskIsAtLimit(ctx, t) {
+		return e.d.o.Controls.Reason(t)
+	}
 	if !mayBeInherited(t) && (!hasReason(t) || !assignable(t) && !t.Blocked() || e.d.paused(t)) {
 		return e.d.Reason(t)
 	}
-	if e.reasons == nil {
-		e.reasons, e.admitted, e.until = map[demand]string{}, admittedCalls{}, time.Now().Add(explainTimeout)
-		e.processes = map[string]string{}
-	}
+	e.beginLookups()
 	if mayBeInherited(t) {
 		return e.inheritedReason(ctx, t)
 	}
@@ -161,6 +162,30 @@ func (e *Explainer) Reason(ctx context.Context, t *store.Task) string {
 		reason += "; a replica failed: " + failure
 	}
 	return reason
+}
+
+// beginLookups starts the request's explainTimeout, unless that is running.
+func (e *Explainer) beginLookups() {
+	if e.reasons == nil {
+		e.reasons, e.admitted, e.until = map[demand]string{}, admittedCalls{}, time.Now().Add(explainTimeout)
+		e.processes, e.rooms = map[string]string{}, map[store.CallQueue]*control.Room{}
+	}
+}
+
+// taskIsAtLimit reports whether a full limit holds back a task that is not a call.
+func (e *Explainer) taskIsAtLimit(ctx context.Context, t *store.Task) bool {
+	if t.IsCall() || !assignable(t) || !e.d.restricted(t) || e.d.paused(t) {
+		return false
+	}
+	e.beginLookups()
+	room, known := e.rooms[t.Queue()]
+	if !known && len(e.rooms) < maxExplained {
+		ctx, cancel := context.WithDeadline(ctx, e.until)
+		defer cancel()
+		room, _ = e.d.o.Controls.Room(ctx, t.Queue(), false) // the read succeeds without it
+		e.rooms[t.Queue()] = room
+	}
+	return room != nil && room.HoldsBack(t)
 }
 
 // mayBeInherited reports whether a task's connected holder may be another process than the one that began it.

@@ -7,31 +7,35 @@ import (
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
-// This file serves the queues that an operator has paused or limited; see package control. Their calls never
-// take the short way.
+// This file serves the queues that an operator has paused or limited; see package control. Their calls and
+// tasks never take the short way.
 
 // maxWoken bounds the agents of a pool whose queues are served when its limit has room again. They compete
 // for that room, so a sample is enough. [Dispatcher.sweepTargets] serves the others.
 const maxWoken = 8
 
-func (d *Dispatcher) restricted(t *store.Task) bool {
-	return t.IsCall() && d.o.Controls.Restricts(t.Queue())
+func (d *Dispatcher) restricted(t *store.Task) bool { return d.o.Controls.RestrictsTask(t) }
+
+// paused reports whether an operator has paused the queue of a call or task.
+func (d *Dispatcher) paused(t *store.Task) bool {
+	return d.restricted(t) && d.o.Controls.Paused(t.Queue(), t.IsCall())
 }
 
-// nextAllowedCalls is [Dispatcher.nextCalls] without the calls that a pause or a limit holds back.
-func (d *Dispatcher) nextAllowedCalls(ctx context.Context, q store.CallSelection) (allowed []store.Task, more bool, err error) {
-	room, err := d.o.Controls.Room(ctx, q.CallQueue)
+// readAllowed is [Dispatcher.readFront] without what a pause or a limit holds back.
+func (d *Dispatcher) readAllowed(ctx context.Context, q store.CallSelection) (allowed []store.Task, more bool, err error) {
+	room, err := d.o.Controls.Room(ctx, q.CallQueue, !q.Tasks)
 	if err != nil {
 		return nil, false, err
 	}
 	var relatives, front []store.Task
 	q.SkipCallers, q.Wanted = room.FullCallers(), min(q.Wanted, room.Free())
-	relatives, err = d.o.Controls.Relatives(ctx, q.CallQueue, room)
+	if !q.Tasks { // the parent of a task is only a guess, so the task cannot run in its place
+		relatives, err = d.o.Controls.Relatives(ctx, q.CallQueue, room)
+	}
 	if err == nil && room.Free() > 0 {
-		front, more, err = d.nextCalls(ctx, q)
+		front, more, err = d.readFront(ctx, q)
 	}
 	for _, t := range slices.Concat(front, relatives) {
 		if !assignable(&t) || needsOf(&t).omittedBy(&q) || slices.Contains(q.Skip, t.ID) {
@@ -46,27 +50,49 @@ func (d *Dispatcher) nextAllowedCalls(ctx context.Context, q store.CallSelection
 	return allowed, more && len(allowed) > 0, err
 }
 
-// serveRestricted serves the queues of a pool and of its agents, after their controls may have got room.
-func (d *Dispatcher) serveRestricted(ctx context.Context, pool store.Pool) {
-	queues := []store.CallQueue{{Pool: pool}}
-	for _, kind := range []address.Prefix{address.PrefixAgent, address.PrefixUniqueTask} {
-		prefix := identityPrefix(kind, pool)
+// restrictedPool is a pool whose controls may have got room for calls, and perhaps for other tasks too.
+type restrictedPool struct {
+	pool  store.Pool
+	tasks bool
+}
+
+// controlsChanged serves what a pool's earlier controls have held back.
+func (d *Dispatcher) controlsChanged(pool store.Pool) {
+	d.routes.of(pool).tasks.noteQueued() // a new task must not overtake those
+	d.later.serveRestricted(restrictedPool{pool: pool, tasks: true})
+}
+
+// serveRestricted serves the queues of a pool and of its agents.
+func (d *Dispatcher) serveRestricted(ctx context.Context, r restrictedPool) {
+	identities := []string{""} // the pool itself has none
+	for _, prefix := range IdentitiesOf(store.CallQueue{Pool: r.pool}) {
 		targets, err := d.o.Store.QueuedTargets(ctx, prefix, sweepPage)
 		d.o.LogFailure("listing the queues of a pool's agents failed", err)
 		for _, target := range targets {
 			if strings.HasPrefix(target, prefix) {
-				queues = append(queues, store.CallQueue{Target: target})
+				identities = append(identities, target)
 			}
 		}
 	}
-	rand.Shuffle(len(queues), func(i, j int) { queues[i], queues[j] = queues[j], queues[i] })
-	for i, q := range queues { // one at a time, so that the order decides who gets the room
-		if q.Target == "" {
-			d.servePool(ctx, pool, true)
-		} else if i < maxWoken {
-			d.serveTarget(ctx, q.Target, true)
+	lanes := []bool{true}
+	if r.tasks {
+		lanes = append(lanes, false)
+	}
+	shuffle(identities)
+	for i, identity := range identities { // one at a time, so that the order decides who gets the room
+		shuffle(lanes)
+		for _, calls := range lanes {
+			if identity == "" {
+				d.servePool(ctx, r.pool, calls)
+			} else if i < maxWoken {
+				d.serveTarget(ctx, identity, calls)
+			}
 		}
 	}
+}
+
+func shuffle[T any](list []T) {
+	rand.Shuffle(len(list), func(i, j int) { list[i], list[j] = list[j], list[i] })
 }
 
 // offerPastLimit offers a call to its workers although its limit seems full. The assignment succeeds if the

@@ -47,6 +47,7 @@ func (rs *routes) of(pool store.Pool) *route {
 	r, ok := rs.byPool.Get(pool)
 	if !ok {
 		r = &route{gateways: map[string]hosting{}, placed: map[string]placements{}, pins: map[string]pin{}, next: rand.IntN(1 << 16)}
+		r.tasks.serving = make(chan struct{}, 1)
 		rs.byPool.Put(pool, r)
 	}
 	return r

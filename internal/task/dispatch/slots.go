@@ -10,12 +10,15 @@ import (
 )
 
 // reserve takes a slot for a queued task. It returns nil if the worker is full, has left, cannot run
-// the task, or already has a slot for it. It also returns nil for a new call while the worker has a
-// backlog.
+// the task, or already has a slot for it. It also returns nil for a new call or task while the worker
+// has a backlog.
 func (ws *workers) reserve(w *Worker, o offer) *slot {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	if o.New && o.Call && w.backlog {
+	if o.New && w.hasBacklog(o.Call) {
+		if !o.Call {
+			w.taskBacklog.passed++
+		}
 		return nil
 	}
 	return w.reserve(o)
@@ -35,7 +38,7 @@ func (ws *workers) reserveNew(t *store.Task) (*Worker, *slot) {
 		}
 	}
 	switch {
-	case w == nil, !w.adopted, t.IsCall() && w.backlog, ws.busyThreads.mayHoldUp(t, w):
+	case w == nil, !w.adopted, (t.IsCall() || t.Mode == store.TaskTargeted) && w.hasBacklog(t.IsCall()), ws.busyThreads.mayHoldUp(t, w):
 		return nil, nil
 	case t.Mode == store.TaskPool && w.Principal.Kind == acl.Service: // the pools of its other workspaces may have a backlog
 		return nil, nil
@@ -245,7 +248,7 @@ func (ws *workers) remove(w *Worker, x *slot) {
 // declined a task of that lane.
 func (w *Worker) serveIfDeclined(x *slot) {
 	if c := &w.lanes[x.lane]; !w.left && c.declined {
-		c.declined = false
+		c.declined = x.lane == laneTasks && len(w.turns.waiting) > 0
 		w.serveQueues(x.workspace, x.lane)
 	}
 }
@@ -257,7 +260,9 @@ func (w *Worker) serveQueues(workspace string, l lane) {
 	}
 	calls := l == laneCalls
 	w.d.later.serveTarget(targetQueue{identity: w.Identity, calls: calls})
-	if w.Implementation != "" {
+	if !calls && len(w.turns.waiting) > 0 {
+		w.serveTurn()
+	} else if w.Implementation != "" {
 		w.d.later.servePool(poolQueue{pool: store.Pool{Workspace: workspace, Implementation: w.Implementation}, calls: calls})
 	}
 }

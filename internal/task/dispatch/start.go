@@ -138,7 +138,7 @@ func (d *Dispatcher) RunEffects(before, after *store.Task, effects machine.Effec
 		d.later.offerHeld(after.Pool())
 	}
 	if d.o.Controls.Frees(before, after) {
-		d.later.serveRestricted(after.Pool())
+		d.later.serveRestricted(restrictedPool{pool: after.Pool(), tasks: d.o.Controls.LimitsTasks(after.Pool())})
 	}
 	if effects.Has(machine.Dispatch) {
 		d.Dispatch(after)

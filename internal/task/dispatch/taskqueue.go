@@ -21,6 +21,9 @@ const slowRound = time.Second
 
 // taskQueue is what this gateway knows about the queue of a pool's tasks, without its calls. Its lock is a leaf.
 type taskQueue struct {
+	// serving has capacity 1. A round fills it, because two chores can begin one: servePool and serveRestricted.
+	serving chan struct{}
+
 	mu sync.Mutex
 	// queued counts the tasks that this gateway has queued. emptied is its value at the start of the last round
 	// that left the queue empty.
@@ -90,6 +93,13 @@ func (q *taskQueue) endRound(r *round) {
 // servePoolTasks runs one round, and schedules the next one if tasks remain.
 func (d *Dispatcher) servePoolTasks(ctx context.Context, pool store.Pool) {
 	state := &d.routes.of(pool).tasks
+	select {
+	case state.serving <- struct{}{}:
+		defer func() { <-state.serving }()
+	case <-ctx.Done():
+		return
+	}
+	defer d.workers.passTurn(pool)
 	r := state.beginRound()
 	defer state.endRound(r)
 	all, room := d.roomInPool(ctx, candidateRequest{Pool: pool, Seats: assignPage, Server: d.o.Presence.Self().ID})

@@ -81,13 +81,38 @@ type Worker struct {
 	taken            uint64 // counts the slots that it has had
 	adopted          bool   // slots include the tasks of the identity's earlier sessions
 	backlog          bool   // calls to its identity may be queued, and a new one must not overtake them
-	declinedSuspect  bool   // a suspect may be queued because the worker runs another
+	taskBacklog      taskBacklog
+	turns            workspaceTurns
+	declinedSuspect  bool // a suspect may be queued because the worker runs another
 	left             bool
 	host             *hostRoom // nil unless it has reported as a host
 	handler          handler
 	generation       uint64    // holds.generation when it began to serve its handler
 	deliveryFailedAt time.Time // when a delivery last failed
 	responsiveness
+}
+
+// taskBacklog tracks the queue of the tasks for a worker's identity, without its calls.
+type taskBacklog struct {
+	// passed counts the tasks that the worker has left in that queue. served is its value before the last read that
+	// emptied the queue.
+	passed, served uint64
+}
+
+// hasBacklog reports whether a new call or task for the worker's identity could overtake a queued one. The caller
+// holds workers.mu.
+func (w *Worker) hasBacklog(calls bool) bool {
+	if calls {
+		return w.backlog
+	}
+	return w.taskBacklog.passed != w.taskBacklog.served
+}
+
+// endTaskBacklog records that a worker has got all tasks that were queued when [workers.selectionFor] returned passed.
+func (ws *workers) endTaskBacklog(w *Worker, passed uint64) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	w.taskBacklog.served = max(w.taskBacklog.served, passed)
 }
 
 // lane is a kind of work. Each has its own queues, and its own capacity in a worker.
@@ -322,6 +347,9 @@ func (w *Worker) declines(mode store.TaskMode, l lane) bool {
 	}
 	w.lanes[l].declined = true
 	w.backlog = w.backlog || l == laneCalls && mode == store.TaskTargeted
+	if l == laneTasks && mode == store.TaskTargeted {
+		w.taskBacklog.passed++
+	}
 	w.lanes[l].poolBacklog = w.lanes[l].poolBacklog || mode == store.TaskPool
 	return true
 }
@@ -349,13 +377,13 @@ func (ws *workers) adopted(w *Worker) bool {
 }
 
 // selectionFor returns what to read from the queue of a worker's identity. Its Wanted is 0 if the worker is
-// full, and otherwise includes the tasks that are being assigned.
-func (ws *workers) selectionFor(w *Worker, calls bool) store.CallSelection {
+// full, and otherwise includes the tasks that are being assigned. passed is for [workers.endTaskBacklog].
+func (ws *workers) selectionFor(w *Worker, calls bool) (q store.CallSelection, passed uint64) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	q := store.CallSelection{CallQueue: store.CallQueue{Target: w.Identity}}
+	q.Target = w.Identity
 	if w.declines(store.TaskTargeted, laneOf(calls)) {
-		return q
+		return q, 0
 	}
 	n := w.room(store.TaskTargeted, laneOf(calls))
 	for _, x := range w.slots {
@@ -365,5 +393,5 @@ func (ws *workers) selectionFor(w *Worker, calls bool) store.CallSelection {
 	}
 	q.Wanted, q.Plain, q.NoSuspects = min(n, assignPage), !w.fits(needs{Resumable: true}), calls && w.declinesSuspect()
 	q.NoJournals = !q.Plain && !w.fits(anyJournal)
-	return q
+	return q, w.taskBacklog.passed
 }

@@ -105,9 +105,18 @@ func (r *Policy) Delay(attempt int32, draw float64) time.Duration {
 	return time.Duration(delay) * time.Millisecond
 }
 
-// failAttempt ends a failed attempt. If attempts remain, it queues the next one after the policy's
-// backoff. Otherwise the task fails.
+// failAttempt is endAttempt, after which a task prefers another worker. A call does not, because its version
+// decides its preference.
 func (c *Change) failAttempt(why string) error {
+	if !c.Task.IsCall() {
+		noteFailedWorker(&c.Task, notSilent)
+	}
+	return c.endAttempt(why)
+}
+
+// endAttempt ends a failed attempt. If attempts remain, it queues the next one after the policy's
+// backoff. Otherwise the task fails.
+func (c *Change) endAttempt(why string) error {
 	t := &c.Task
 	spec, err := DecodeSpec(t.Spec)
 	if err != nil || t.Attempt >= t.MaxAttempts {

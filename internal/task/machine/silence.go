@@ -23,8 +23,6 @@ const (
 const (
 	// reportDelay exceeds the time for which a gateway buffers a report.
 	reportDelay = 2 * time.Second
-	// maxSilentWorkers bounds [store.Task.SilentWorkers]. The oldest is dropped.
-	maxSilentWorkers = 8
 )
 
 // CheckReportTimeout validates CreateTaskRequest.report_timeout_ms.
@@ -123,15 +121,12 @@ func (c *Change) expireSilence(in Deadline) (handled bool, err error) {
 // failSilent fails an attempt for its report timeout.
 func (c *Change) failSilent() error {
 	t := &c.Task
-	if t.Mode == store.TaskPool {
-		others := slices.DeleteFunc(strings.Fields(t.SilentWorkers), func(w string) bool { return w == t.AssignedTo })
-		t.SilentWorkers = appendWord(strings.Join(others, " "), t.AssignedTo, maxSilentWorkers)
-	}
+	noteFailedWorker(t, "")
 	if t.HolderGateway != "" {
 		c.extra |= DoubtWorker
 	}
 	if t.AssignedTo != t.Creator { // the creator gets a notice anyway
 		c.extra |= StopWorker
 	}
-	return c.failAttempt(fmt.Sprintf("its worker reported no progress for %v (report_timeout)", reportTimeout(t)))
+	return c.endAttempt(fmt.Sprintf("its worker reported no progress for %v (report_timeout)", reportTimeout(t)))
 }

@@ -52,7 +52,7 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 // until the gateway has checked its conversation, so the reason does not claim that this is busy.
 func (s *Service) InfoAfterChange(t *store.Task) *aetherv1.TaskInfo {
 	info := s.Info(t)
-	if t.Blocked() && !s.o.Controls.Paused(t.Queue()) {
+	if t.Blocked() && !s.o.Controls.Paused(t.Queue(), true) {
 		info.QueueReason = "it starts unless another call of its conversation runs"
 	}
 	return info

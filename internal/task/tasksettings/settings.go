@@ -2,10 +2,10 @@
 // in, and the wiring passes them on whole.
 package tasksettings
 
-// Settings has one field for each key of the same name in the section tasks. A number of 0 selects the default.
+// Settings has one field for each key, mostly of the same name in the section tasks. A zero selects the default.
 type Settings struct {
-	// MaxOpen limits the tasks of a workspace that have not ended; default 100,000. Callers with few calls may
-	// exceed it.
+	// MaxOpen limits the tasks of a workspace that have not ended; default 100,000. Callers and customers with
+	// few may exceed it.
 	MaxOpen int
 	// MaxTreeDepth limits the levels of a tree below its root; default 16.
 	MaxTreeDepth int
@@ -17,4 +17,6 @@ type Settings struct {
 	HideErrors bool
 	// FairQueues makes the customers of a pool's tasks take turns.
 	FairQueues bool
+	// AuditOmitsCompleted is the opposite of the key audit.completed_tasks.
+	AuditOmitsCompleted bool
 }

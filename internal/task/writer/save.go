@@ -35,17 +35,22 @@ func (s *Service) write(ctx context.Context, c *machine.Change, events []store.T
 
 // Commit stores a write. Concurrent writes share a transaction, except for those that need their own.
 func (s *Service) Commit(ctx context.Context, w *store.TaskWrite) error {
+	var place *Place
+	if w.Create {
+		place = PlaceOf(ctx)
+	}
 	if w.Task.Launch == "" && w.Restart == nil && !w.Joins() {
-		err := s.saveTogether(ctx, w)
+		err := s.saveTogether(ctx, w, place)
 		exists := err == nil && w.Create && !w.Done
 		if !exists && !errors.Is(err, store.ErrSaveAlone) {
 			return err
 		}
 	}
+	place.AwaitEarlier(ctx)
 	return store.SaveAlone(ctx, s.o.Store, w)
 }
 
-func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite) error {
+func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite, place *Place) error {
 	defer permit.Yield(ctx)()
 	q, size := &s.updates, int64(len(w.Task.Payload)+len(w.Task.Spec)+len(w.Task.Reason)+len(w.Task.Wait))
 	switch {
@@ -69,7 +74,14 @@ func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite) error {
 	if w.Join != nil { // a group can add only one call to a conversation
 		key = w.Task.Workspace + " " + w.Task.ConversationOwner + " " + w.Task.ContextID
 	}
-	if err := q.Do(ctx, key, int(size), w); err != nil {
+	if place != nil {
+		w.Sequence = place.Sequence
+	}
+	flushed := q.Add(ctx, key, int(size), w)
+	if place != nil {
+		place.Joined()
+	}
+	if err := <-flushed; err != nil {
 		return err
 	}
 	return w.Err

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -38,5 +39,24 @@ func TestUnservedWorkIsReportedAfterFiveMinutes(t *testing.T) {
 		host.MustConnect(client.Options{Identity: agent("offline")}, w.Gateways[1])
 		time.Sleep(10 * time.Second)
 		wantEqual(t, "the addresses once the agent is online", unserved(), pool)
+	})
+}
+
+func TestPausedTasksAreNotUnserved(t *testing.T) {
+	inWorld(t, 1, func(t *testing.T, w *world.World) {
+		sender, operator := w.Host("clients").MustConnect(client.Options{Identity: agent("sender")}), w.Operator(w.Gateways[0])
+		pool := func(name string) string { return "tb::" + world.Workspace + "::" + name }
+		for address, tasks := range map[string]bool{pool("paused"): true, agent("paused").String(): true, pool("calls"): false} {
+			_, err := operator.ControlAgent(t.Context(), &adminv1.ControlAgentRequest{Address: address, Paused: new(true), Tasks: &tasks})
+			check(t, err)
+		}
+		for _, spec := range []client.TaskSpec{{Pool: "paused"}, {For: agent("paused").String()}, {Pool: "calls"}} {
+			_, err := sender.CreateTask(t.Context(), spec)
+			check(t, err)
+		}
+		time.Sleep(310 * time.Second)
+		if unserved := totalsWithWarnings(t, w).GetUnserved(); len(unserved) != 1 || unserved[0].GetAddress() != pool("calls") {
+			t.Errorf("the unserved addresses are %v", unserved)
+		}
 	})
 }

@@ -89,8 +89,13 @@ func (g guarded) WriteState(ctx context.Context, call *store.Task, w store.State
 func (g guarded) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error {
 	admitted := make([]*store.TaskWrite, 0, len(writes))
 	for _, w := range writes {
+		if !w.Alone && w.Sequence.Interrupted() {
+			w.Err = store.ErrSaveAlone
+			continue
+		}
 		done, err := g.admit(ctx, needOf(w), w.Alone)
 		if err != nil {
+			w.Sequence.Interrupt()
 			w.Err = g.unlessStored(ctx, w, err)
 			continue
 		}

@@ -43,6 +43,8 @@ type Options struct {
 	Holder func(address string) (sessionID string, held bool)
 	// Unserved reports whether an identity or a pool has neither a worker nor a launcher.
 	Unserved func(context.Context, address.Address) bool
+	// HeldBack reports whether an operator's pause or limit holds back all work of a queue.
+	HeldBack func(context.Context, store.CallQueue) bool
 	// HasTrigger reports whether a trigger reads an address. Its events are no backlog unless an engine reads them too.
 	HasTrigger func(address string) bool
 }
@@ -83,7 +85,7 @@ func New(o Options) *Census {
 	c.openTasks.count = func(ctx context.Context) ([]store.OpenTaskCount, error) { return o.Store.CountOpenTasks(ctx) }
 	c.webhooks.count = func(ctx context.Context) ([]store.WebhookCount, error) { return o.Store.CountWebhooks(ctx) }
 	c.calls.owner, c.failures.owner, c.unserved.owner = c, c, c
-	c.unserved.count = func(ctx context.Context) ([]Unserved, error) { return c.countUnserved(ctx, o.Unserved) }
+	c.unserved.count = func(ctx context.Context) ([]Unserved, error) { return c.countUnserved(ctx, &o) }
 	c.failures.count = func(ctx context.Context) (Failures, error) { return countFailures(ctx, o.Store) }
 	c.calls.count = func(ctx context.Context) ([]store.CallCount, error) {
 		return o.Store.CallCounts(ctx, time.Now().Add(-Recent))

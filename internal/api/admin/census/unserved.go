@@ -70,7 +70,7 @@ func findUnserved(ctx context.Context, queues []store.TaskQueue, backlogs []*Bac
 	return found
 }
 
-func (c *Census) countUnserved(ctx context.Context, isUnserved func(context.Context, address.Address) bool) ([]Unserved, error) {
+func (c *Census) countUnserved(ctx context.Context, o *Options) ([]Unserved, error) {
 	queues, _, err := c.TaskQueues(ctx)
 	if err != nil {
 		return nil, err
@@ -79,5 +79,8 @@ func (c *Census) countUnserved(ctx context.Context, isUnserved func(context.Cont
 	if err != nil {
 		return nil, err
 	}
-	return findUnserved(ctx, queues, ranking.ByAge, isUnserved), nil
+	queues = slices.DeleteFunc(slices.Clone(queues), func(q store.TaskQueue) bool {
+		return o.HeldBack(ctx, store.CallQueue{Target: q.Target, Pool: store.Pool{Workspace: q.Workspace, Implementation: q.Implementation}})
+	})
+	return findUnserved(ctx, queues, ranking.ByAge, o.Unserved), nil
 }

@@ -1,0 +1,37 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestPauseAndLimitSayWhetherTheyCoverTasks(t *testing.T) {
+	t.Parallel()
+	s := newBulkScene(t)
+	for _, step := range []struct{ command, note, tasks string }{
+		{"pause", "tasks, jobs and messages go on. Add --tasks", ""},
+		{"limit --running 5", "tasks go on. Add --tasks", ""},
+		{"pause --tasks", "calls and tasks are paused", "paused"},
+		{"pause --reason other", "calls and tasks are paused", "paused"}, // a new reason releases nothing
+		{"resume", "", ""}, // the limit has never covered tasks
+		{"pause", "only calls are paused", ""},
+		{"limit --per-caller 1 --tasks", "count calls and tasks together", "limited"},
+		{"pause --tasks", "calls and tasks are paused", "paused, limited"},
+		{"pause --no-tasks", "only calls are paused", "limited"},
+		{"resume --tasks", "", "limited"},
+		{"limit --running 7", "count calls and tasks together", "limited"},
+		{"limit --running 7 --no-tasks", "only calls are limited", ""},
+		{"limit --running 7 --tasks --tokens-per-call 100", "count calls and tasks together", "limited"},
+		{"limit --running 0 --per-caller 0", "", ""},
+		{"limit --running 1", "only calls are limited", ""},
+	} {
+		code, out, stderr := command(nil, "", s.args("agents "+step.command+" tb::demo::boss")...)
+		if code != 0 || !strings.Contains(stderr, step.note) || step.note == "" && strings.Contains(stderr, "note:") {
+			t.Errorf("%s: exit %d, %q", step.command, code, stderr)
+		}
+		if strings.Contains(out, "TASKS") != (step.tasks != "") || !strings.Contains(out, "  "+step.tasks+"  ") {
+			t.Errorf("%s printed:\n%s", step.command, out)
+		}
+	}
+	failing(t, 2, "--tasks and --no-tasks need --running or --per-caller", s.args("agents limit tb::demo::boss --tasks --tokens-per-call 5")...)
+}

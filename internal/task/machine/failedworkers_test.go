@@ -1,0 +1,36 @@
+package machine
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+func TestFailedWorkersAreListedOnceAndBounded(t *testing.T) {
+	t.Parallel()
+	task := &store.Task{Mode: store.TaskPool}
+	fail := func(worker, mark string) {
+		task.AssignedTo = worker
+		noteFailedWorker(task, mark)
+	}
+	fail("a", notSilent)
+	fail("b", "")
+	fail("", notSilent)
+	fail("c", notSilent)
+	fail("a", "")
+	if got := FailedWorkers(task); !slices.Equal(got, []string{"b", "c", "a"}) || task.SilentWorkers != "b !c a" {
+		t.Errorf("the workers are %q, stored as %q", got, task.SilentWorkers)
+	}
+	for i := range 2 * maxFailedWorkers {
+		fail(fmt.Sprint(i), notSilent)
+	}
+	if got := FailedWorkers(task); len(got) != maxFailedWorkers || got[0] != fmt.Sprint(maxFailedWorkers) {
+		t.Errorf("the last workers are %q", got)
+	}
+	task.Mode, task.SilentWorkers = store.TaskTargeted, ""
+	if fail("a", notSilent); task.SilentWorkers != "" {
+		t.Errorf("a targeted task avoids %q", task.SilentWorkers)
+	}
+}
