@@ -166,6 +166,8 @@ func (s *frameHandler) taskOp(m proto.Message, requestID string) {
 			defer respond()
 			do(ctx)
 		})
+	} else if r, ok := m.(*aetherv1.CreateTaskRequest); ok && !assignsItself(r) {
+		err = s.enqueueJob(job{size: size, do: do, respond: respond, task: r.GetIdempotencyKey(), creates: true, yields: true})
 	} else {
 		err = s.enqueueJob(job{size: size, do: do, respond: respond, task: s.onlyTaskOf(m), yields: writesTask(m)})
 	}
@@ -173,6 +175,11 @@ func (s *frameHandler) taskOp(m proto.Message, requestID string) {
 		s.reject(requestID, err)
 		done()
 	}
+}
+
+// assignsItself reports whether a creator gets its new task at once. That can be the parent of its next one.
+func assignsItself(r *aetherv1.CreateTaskRequest) bool {
+	return r.GetTargetIdentity() != "" || r.GetAssignmentMode() == aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_SELF_ASSIGN && r.GetStartAtMs() == 0
 }
 
 // onlyTaskOf returns the task whose attempt a worker's request begins or ends, or "" for any other request. A

@@ -33,6 +33,8 @@ type job struct {
 	respond func()
 	// task is set if the job affects only that task. Adjacent jobs of different tasks form a group; see workgroup.go.
 	task string
+	// creates is set if the job creates a task, whose key is then in task. Adjacent ones form a sequence; see workgroup.go.
+	creates bool
 	// yields lets do give its permit back while it waits for a shared statement; see [permit.Yield].
 	yields bool
 }
@@ -210,7 +212,7 @@ func (s *Session) runJobs(ctx context.Context) {
 			return
 		}
 		s.work.awaitRoom(ctx, s.box.Unread)
-		if j.task != "" {
+		if j.creates && s.work.createsNext() || !j.creates && j.task != "" {
 			s.runGroup(ctx, j)
 			continue
 		}

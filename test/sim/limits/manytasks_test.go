@@ -1,0 +1,225 @@
+package limits
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/test/sim/world"
+)
+
+const creationWindow = 64
+
+func poolTask(int) *newTask {
+	return &newTask{AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, TargetImplementation: "a"}
+}
+
+func targetedTask(int) *newTask {
+	return &newTask{AssignmentMode: gatewaytest.Targeted, TargetAgentId: agent("worker").String()}
+}
+
+// createAtOnce keeps creationWindow requests in flight, and returns the responses in the order of their arrival. The
+// type of each task is its number.
+func (p *peer) createAtOnce(n int, request func(i int) *newTask) (responses []*aetherv1.CreateTaskResponse) {
+	p.t.Helper()
+	read, deadline := len(p.frames.all()), time.Now().Add(time.Hour)
+	for sent := 0; len(responses) < n; time.Sleep(time.Millisecond) {
+		for ; sent < n && sent < len(responses)+creationWindow; sent++ {
+			r := request(sent)
+			r.RequestId, r.TaskType = strconv.Itoa(sent), strconv.Itoa(sent)
+			p.write(&up{Payload: &aetherv1.UpstreamMessage_CreateTask{CreateTask: r}})
+		}
+		for _, f := range p.frames.all()[read:] {
+			if read++; f.GetCreateTask() != nil {
+				responses = append(responses, f.GetCreateTask())
+			}
+		}
+		if time.Now().After(deadline) {
+			p.t.Fatalf("only %d of %d creations have a response", len(responses), n)
+		}
+	}
+	return responses
+}
+
+// startOrderedWorker connects a worker with one slot, and returns the numbers of the tasks that it starts.
+func startOrderedWorker(w *world.World, g *world.Gateway) *inbox[int] {
+	var started inbox[int]
+	w.Host("worker").MustConnect(client.Options{Identity: agent("worker"), MaxTasks: 1, TaskHandler: func(_ context.Context, task *client.TaskRun) error {
+		n, err := strconv.Atoi(task.Type)
+		started.add(n)
+		return err
+	}}, g)
+	return &started
+}
+
+func wantInOrder(t *testing.T, started *inbox[int], n int) {
+	t.Helper()
+	for deadline := time.Now().Add(time.Hour); len(started.all()) < n && time.Now().Before(deadline); {
+		time.Sleep(time.Second)
+	}
+	if got := started.all(); len(got) != n || !slices.IsSorted(got) {
+		t.Errorf("%d of %d tasks have started, in the order %v", len(got), n, got)
+	}
+}
+
+func TestCreationsOfOneSessionShareCommits(t *testing.T) {
+	for name, request := range map[string]func(int) *newTask{
+		"a pool": poolTask, "an offline target": targetedTask,
+		"keys": func(i int) *newTask {
+			r := poolTask(i)
+			r.IdempotencyKey = strconv.Itoa(i)
+			return r
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, 1, func(t *testing.T, w *world.World) {
+				const n = 3 * creationWindow
+				boss := connect(t, w, w.Gateways[0], client.Agent(world.Workspace, "boss", "1"))
+				boss.create(&newTask{}) // the first write of a workspace waits for its storage count
+				w.Gateways[0].SetLatency(5 * time.Millisecond)
+				w.Database.TakeCalls()
+				for i, response := range boss.createAtOnce(n, request) {
+					if !response.GetSuccess() || response.GetRequestId() != strconv.Itoa(i) {
+						t.Fatalf("response %d is %v", i, response)
+					}
+				}
+				if commits := w.Database.TakeCalls()["save tasks"]; commits == 0 || commits > n*15/100 {
+					t.Errorf("%d tasks took %d commits", n, commits)
+				}
+				wantInOrder(t, startOrderedWorker(w, w.Gateways[0]), n)
+			})
+		})
+	}
+}
+
+func TestTasksCreatedAtOnceStartInOrder(t *testing.T) {
+	for name, request := range map[string]func(int) *newTask{"a pool": poolTask, "a target": targetedTask} {
+		for gateways := 1; gateways <= 2; gateways++ {
+			t.Run(fmt.Sprint(name, ", gateways=", gateways), func(t *testing.T) {
+				inWorld(t, gateways, func(t *testing.T, w *world.World) {
+					const n = 2 * creationWindow
+					started := startOrderedWorker(w, w.Gateways[gateways-1])
+					boss := connect(t, w, w.Gateways[0], client.Agent(world.Workspace, "boss", "1"))
+					w.Gateways[0].SetLatency(5 * time.Millisecond)
+					boss.createAtOnce(n, request)
+					wantInOrder(t, started, n)
+				})
+			})
+		}
+	}
+}
+
+// A large task exceeds the bytes that the quota admits without a new count, so it leaves the shared commit.
+func TestTaskThatWaitsForTheQuotaIsNotOvertaken(t *testing.T) {
+	inWorldWith(t, world.Options{Settings: map[string]string{"limits.stored_bytes_per_workspace": "4MiB"}}, func(t *testing.T, w *world.World) {
+		const n = 20
+		started := startOrderedWorker(w, w.Gateways[0])
+		boss := connect(t, w, w.Gateways[0], client.Agent(world.Workspace, "boss", "1"))
+		boss.create(&newTask{})
+		w.Gateways[0].SetLatency(50 * time.Millisecond)
+		boss.createAtOnce(n, func(i int) *newTask {
+			r := poolTask(i)
+			if i%5 == 2 {
+				r.Payload = make([]byte, 300<<10)
+			}
+			return r
+		})
+		wantInOrder(t, started, n)
+	})
+}
+
+func TestCreationsAtOnceKeepTheLimitsAndTheirKeys(t *testing.T) {
+	for name, x := range map[string]struct {
+		change func(i int, r *newTask)
+		want   int
+	}{
+		"open tasks":    {func(int, *newTask) {}, 100},
+		"delayed tasks": {func(_ int, r *newTask) { r.StartAtMs = time.Now().Add(time.Hour).UnixMilli() }, 50},
+		"equal keys":    {func(i int, r *newTask) { r.IdempotencyKey = strconv.Itoa(i % 7) }, 7},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorldWith(t, world.Options{Settings: map[string]string{"tasks.max_open": "100"}}, func(t *testing.T, w *world.World) {
+				boss := connect(t, w, w.Gateways[0], agent("boss"), func(init *aetherv1.InitConnection) {
+					init.Extensions = append(init.Extensions, &aetherv1.ExtensionDeclaration{Uri: "urn:aether:delays"})
+				})
+				w.Gateways[0].SetLatency(5 * time.Millisecond)
+				created := map[string]bool{}
+				for _, response := range boss.createAtOnce(150, func(i int) *newTask {
+					r := poolTask(i)
+					r.TargetImplementation = "absent"
+					x.change(i, r)
+					return r
+				}) {
+					if response.GetSuccess() {
+						created[response.GetTaskId()] = true
+					}
+				}
+				wantEqual(t, "the tasks", len(created), x.want)
+			})
+		})
+	}
+}
+
+// endTasks completes one task and fails another, and returns their ids.
+func endTasks(t *testing.T, c *client.Client) (completed, failed string) {
+	t.Helper()
+	completed, err := c.CreateTask(t.Context(), client.TaskSpec{Key: "completed"})
+	check(t, err)
+	failed, err = c.CreateTask(t.Context(), client.TaskSpec{Key: "failed"})
+	check(t, err)
+	_, err = c.CompleteTask(t.Context(), completed)
+	check(t, err)
+	_, err = c.FailTask(t.Context(), failed, "broken")
+	check(t, err)
+	return completed, failed
+}
+
+func TestCompletedTaskAndItsKeyExpireEarly(t *testing.T) {
+	for retention, expires := range map[string]bool{"auto": false, "10m": true} {
+		t.Run(retention, func(t *testing.T) {
+			inWorldWith(t, world.Options{Settings: map[string]string{"tasks.completed_retention": retention}}, func(t *testing.T, w *world.World) {
+				boss := w.Host("app").MustConnect(client.Options{Identity: agent("boss")})
+				completed, failed := endTasks(t, boss)
+				exists := func(id string) bool {
+					_, err := boss.Task(t.Context(), id)
+					return err == nil
+				}
+				time.Sleep(9 * time.Minute)
+				wantEqual(t, "the completed task exists within its retention", exists(completed), true)
+				time.Sleep(7 * time.Minute)
+				wantEqual(t, "the completed task exists", exists(completed), !expires)
+				wantEqual(t, "the failed task exists", exists(failed), true)
+				again, err := boss.CreateTask(t.Context(), client.TaskSpec{Key: "completed"})
+				check(t, err)
+				wantEqual(t, "its key creates a new task", again != completed, expires)
+			})
+		})
+	}
+}
+
+func TestAuditCanOmitCompletedTasks(t *testing.T) {
+	for setting, want := range map[string]string{"true": "create task, create task, task completed, task failed", "false": "create task, task failed"} {
+		t.Run(setting, func(t *testing.T) {
+			inWorldWith(t, world.Options{Settings: map[string]string{"audit.completed_tasks": setting}}, func(t *testing.T, w *world.World) {
+				endTasks(t, w.Host("app").MustConnect(client.Options{Identity: agent("boss")}))
+				time.Sleep(5 * time.Second)
+				list, err := w.Operator(w.Gateways[0]).ListAudit(t.Context(), &adminv1.ListAuditRequest{Kind: "task"})
+				check(t, err)
+				var actions []string
+				for _, record := range list.GetRecords() {
+					actions = append(actions, record.GetAction())
+				}
+				slices.Sort(actions)
+				wantEqual(t, "the records", strings.Join(actions, ", "), want)
+			})
+		})
+	}
+}
