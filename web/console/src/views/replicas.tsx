@@ -17,8 +17,10 @@ function Control({ of: c }: { of: AgentControl }): JSX.Element {
   const facts = [
     !c.address.startsWith("tb::") && c.address,
     c.pauseReason,
+    c.paused && (c.pausesTasks ? "calls and tasks wait" : "only calls wait, and tasks go on"),
     c.running && `at most ${exact(c.running)} running`,
-    c.perCaller && `${exact(c.perCaller)} per caller`,
+    c.perCaller && `${exact(c.perCaller)} per ${c.limitsTasks ? "caller or customer" : "caller"}`,
+    (c.running || c.perCaller) && (c.limitsTasks ? "calls and tasks count" : "only calls count"),
     c.tokensPerCall && `${exact(c.tokensPerCall)} tokens per call`,
     c.tokensPerCallerDay && `${exact(c.tokensPerCallerDay)} tokens per caller and day`,
   ];
