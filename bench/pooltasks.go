@@ -25,7 +25,7 @@ const (
 	singleIdleFor = 6 * time.Second
 )
 
-var poolTaskNames = []string{cellTaskStream, cellTaskStreamTwo, cellTaskBacklog, cellTaskBacklogTwo, cellTaskSingle, cellTaskSingleTwo}
+var poolTaskNames = []string{cellTaskStream, cellTaskStreamTwo, cellTaskBacklog, cellTaskBacklogTwo, cellTaskSingle, cellTaskSingleTwo, cellTaskBurst}
 
 const aboutPoolTasks = "Empty tasks go to a pool whose workers have 16 slots each. River has as many slots, its shortest pause between fetches, and the same " +
 	"PostgreSQL with fsync. Its workers run in the producers' process. The time runs until the last handler has run, and the ratio is the gateway's figure divided by River's."
@@ -74,7 +74,7 @@ func poolTaskCells(o options) (cells []cell) {
 		}
 		cells = append(cells, isolated(c, measure))
 	}
-	return cells
+	return append(cells, taskBurstCell(o))
 }
 
 func (w poolTasks) open(ctx context.Context, d *deployment) (taskQueue, error) {
@@ -225,5 +225,5 @@ func (r *report) againstRiver() (rows []row) {
 			add(headline{"CPU for a task, " + role, "µs", perMessage(role)}, goal{})
 		}
 	}
-	return rows
+	return append(rows, r.taskBursts()...)
 }

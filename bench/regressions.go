@@ -55,7 +55,7 @@ func headlines(cell string) []headline {
 	case cellJobs, cellJobs100:
 		return []headline{jobStatements, jobCPU}
 	case cellTaskSingle, cellTaskSingleTwo:
-		return []headline{taskTrips}
+		return []headline{taskTrips, {"time", "ms", tookMillis}}
 	case cellReports:
 		return []headline{{"statements for a report", "", statementsPerReport(phaseTenTasks)}}
 	case cellStrangers, cellLaunch:
