@@ -311,6 +311,8 @@ func (s failingStore) ChangeKV(context.Context, store.KVSpace, string, store.KVA
 	return s.err
 }
 
+func (s failingStore) SwapKV(context.Context, store.KVSwap) (bool, error) { return false, s.err }
+
 func (s failingStore) GetKV(context.Context, store.KVSpace, string) (store.KVRow, bool, error) {
 	return store.KVRow{}, false, s.err
 }

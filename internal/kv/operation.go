@@ -178,6 +178,18 @@ func (o *Operation) run(ctx context.Context) (*aetherv1.KVResponse, *wireerr.Err
 	var answer *aetherv1.KVResponse
 	account := o.place.account
 	account.Keys, account.Bytes = o.s.o.Keys, o.s.o.Bytes
+	if o.op.GetOp() == aetherv1.KVOperation_OP_TYPE_COMPARE_AND_SET {
+		swapped, err := o.s.o.Store.SwapKV(ctx, store.KVSwap{
+			Space: o.place.space, Key: o.op.GetKey(), Account: account,
+			Expected: o.op.GetExpectedValue(), Value: o.op.GetValue(), TTL: time.Duration(o.op.GetTtl()) * time.Second,
+		})
+		if err != nil {
+			return nil, o.s.storeError(o.op.GetOp().String(), err, false)
+		}
+		if swapped {
+			return &aetherv1.KVResponse{Success: true, Applied: true}, nil
+		}
+	}
 	err := o.s.o.Store.ChangeKV(ctx, o.place.space, o.op.GetKey(), account, func(now time.Time, row *store.KVRow) (store.KVChange, error) {
 		answer = &aetherv1.KVResponse{Success: true}
 		c, rejected := o.change(now, row, answer)

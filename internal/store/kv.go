@@ -39,6 +39,17 @@ type KVChange struct {
 	ExpiresAt time.Time
 }
 
+// KVSwap is the argument of [KV.SwapKV].
+type KVSwap struct {
+	Space   KVSpace
+	Key     string
+	Account KVAccount
+	// Expected and Value are plain values, whose [KVRow.Form] is 0.
+	Expected, Value []byte
+	// TTL is 0 for a key that does not expire.
+	TTL time.Duration
+}
+
 // KVVerb is an operation on a key. The zero value leaves the key unchanged.
 type KVVerb uint8
 
@@ -85,6 +96,10 @@ type KV interface {
 	// outcome is unknown. After any other error nothing has changed.
 	ChangeKV(ctx context.Context, space KVSpace, key string, account KVAccount,
 		change func(now time.Time, current *KVRow) (KVChange, error)) error
+	// SwapKV is a shortcut for a ChangeKV that replaces an expected value: concurrent calls share one
+	// transaction. It only makes a change that leaves all accounts as they are. If swapped is false without
+	// an error, nothing has changed, for any reason, and the caller must use ChangeKV. Its errors are as there.
+	SwapKV(ctx context.Context, s KVSwap) (swapped bool, err error)
 	// ListKV returns, in order, up to limit keys that have the literal prefix and follow after.
 	// The keys and values total at most bytes, but there is at least one row. more reports that
 	// further keys follow.
@@ -102,6 +117,9 @@ type KV interface {
 	PurgeKVIn(ctx context.Context, owner, workspace string) (int64, error)
 	// ExpireKV deletes up to some thousands of expired keys, and returns their number.
 	ExpireKV(ctx context.Context) (int64, error)
+	// FindKV returns the most recently changed key of a name among all owners in a workspace's scope and
+	// implementation. It ignores the owner of space, and reads all keys of the others.
+	FindKV(ctx context.Context, space KVSpace, key string) (owner string, row KVRow, ok bool, err error)
 	// CountKV returns the totals of an account.
 	CountKV(ctx context.Context, account string) (keys, bytes int64, err error)
 }

@@ -32,7 +32,7 @@ func (s *frameHandler) kvOp(op *aetherv1.KVOperation) {
 		return
 	}
 	operation, rejection := s.m.o.KV.Prepare(s.kvCaller(), op)
-	err := s.enqueue(kv.Size(op), func(ctx context.Context) {
+	do := func(ctx context.Context) {
 		if rejection != nil {
 			s.rejectKV(id, "", rejection)
 			return
@@ -44,7 +44,8 @@ func (s *frameHandler) kvOp(op *aetherv1.KVOperation) {
 		}
 		response.RequestId = id
 		s.reply(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Kv{Kv: response}})
-	})
+	}
+	err := s.enqueueJob(job{size: kv.Size(op), do: do, respond: func() {}, yields: op.GetOp() == aetherv1.KVOperation_OP_TYPE_COMPARE_AND_SET})
 	if err != nil {
 		s.rejectKV(id, "", err)
 	}

@@ -303,6 +303,8 @@ func everyCall(s store.Store) map[string]error {
 	errs["ChangeKV"] = s.ChangeKV(ctx, store.KVSpace{Scope: 1}, "k", store.KVAccount{}, func(time.Time, *store.KVRow) (store.KVChange, error) {
 		return store.KVChange{Verb: store.KVPut, Value: []byte("v")}, nil
 	})
+	_, errs["SwapKV"] = s.SwapKV(ctx, store.KVSwap{Space: store.KVSpace{Scope: 1}, Key: "k", Expected: []byte("v"), Value: []byte("w")})
+	_, _, _, errs["FindKV"] = s.FindKV(ctx, store.KVSpace{Scope: 1}, "k")
 	_, _, errs["ListKV"] = s.ListKV(ctx, store.KVSpace{Scope: 1}, "", "", 1, 1)
 	_, _, errs["ListKVKeys"] = s.ListKVKeys(ctx, store.KVSpace{Scope: 1}, "", "", 1)
 	_, _, errs["SnapshotKV"] = s.SnapshotKV(ctx, store.KVSpace{Scope: 1}, store.KVSpace{Scope: 2}, 0, 1, 1)

@@ -142,6 +142,8 @@ type Tables struct {
 	beginnings *batch.Calls[*beginning]
 	commits    *batch.Calls[store.Commit]
 	learnings  *batch.Calls[[]store.Membership]
+	// swaps are those of stored keys. A caller must learn the outcome of a group that has begun, so it cannot leave early.
+	swaps batch.Queue[*pendingSwap]
 }
 
 // gatherSessions is the [batch.Queue.Gather] of the writes of sessions.
@@ -154,6 +156,7 @@ func New(db DB, o Options) *Tables {
 	t.beginnings = batch.NewCalls(gatherSessions, t.beginAll)
 	t.commits = batch.NewCalls(gatherSessions, t.commitAll)
 	t.learnings = batch.NewCalls(gatherSessions, t.learnAll)
+	t.swaps.Flush, t.swaps.Gather = t.swapAll, gatherSessions
 	return t
 }
 

@@ -19,6 +19,9 @@ const (
 		values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) on conflict (` + kvColumns + `) do nothing`
 	updateKV = `update kv set size = $6, form = $7, changed_at = $8, expires_at = $9, value = $10, charged_to = $11 where ` + kvKey
 	deleteKV = `delete from kv where ` + kvKey
+	findKV   = `select owner, form, changed_at, expires_at, value from kv
+		where workspace = $1 and scope = $2 and implementation = $3 and key = $4 and (expires_at is null or expires_at > $5)
+		order by changed_at desc, owner limit 1`
 
 	countKV   = `select keys, bytes from kv_accounts where account = $1`
 	accountKV = `insert into kv_accounts (account, keys, bytes) values ($1, $2, $3)
@@ -136,6 +139,21 @@ func (t *Tables) GetKV(ctx context.Context, space store.KVSpace, key string) (st
 		return store.KVRow{}, false, err
 	}
 	return row.KVRow, true, nil
+}
+
+// FindKV implements [store.KV].
+func (t *Tables) FindKV(ctx context.Context, space store.KVSpace, key string) (owner string, row store.KVRow, found bool, err error) {
+	if err := checkKV(space, key); err != nil {
+		return "", row, false, err
+	}
+	err = t.scans().db.Read(ctx, "find a key", func(r Reader) error {
+		found = false
+		return r.Query(findKV, []any{space.Workspace, int64(space.Scope), space.Implementation, key, t.now()}, func(scan Scan) error {
+			row, found = store.KVRow{Key: key}, true
+			return scanKV(scan, &row, &owner)
+		})
+	})
+	return owner, row, found && err == nil, err
 }
 
 // ChangeKV implements [store.KV].

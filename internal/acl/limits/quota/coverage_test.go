@@ -82,6 +82,7 @@ var unguardedWrites = map[string]string{
 	"LinkFile":      byFileRefs, "AdvanceFile": noGrowth, "TombstoneFile": noGrowth,
 	"SaveStored": byCounts, "ResetStored": byCounts,
 	"BeatTasks":    "two reports of at most 8 KiB per task, which count; the router checks the quota for each report",
+	"SwapKV":       "it changes only a key whose charge stays the same",
 	"MarkNotified": noGrowth, "MarkInputsRead": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
 	"DelegateGrants": noGrowth, "PackOutput": noGrowth, "ClaimWebhooks": noGrowth, "SettleWebhooks": noGrowth,
 	"RevokeGrants": byGrants, "RevokeGrantsOf": byGrants, "ClaimTaskEnds": noGrowth,
@@ -120,7 +121,7 @@ func TestEveryWriteIsGuardedOrBounded(t *testing.T) {
 		t.Fatal(err)
 	}
 	// A field with a batch stands for the method that writes its groups.
-	for _, match := range regexp.MustCompile(`t\.(\w+) = batch\.NewCalls\(\w+, t\.(\w+)\)`).FindAllStringSubmatch(string(source), -1) {
+	for _, match := range regexp.MustCompile(`t\.(\w+)(?: = batch\.NewCalls\(\w+, |\.Flush, \S+ = )t\.(\w+)`).FindAllStringSubmatch(string(source), -1) {
 		calls[match[1]] = match[2:]
 	}
 	var writes func(method string, seen map[string]bool) bool
