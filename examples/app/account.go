@@ -32,7 +32,8 @@ const maxLabelBytes = 32 << 10
 func newAccount(self agent.Address) *agent.Agent {
 	a := agent.New()
 	a.Accept = func(m *client.Message) error {
-		allowed := agent.ParseAddress(m.Source).User == self.Specifier // in case a gateway lacks the settings of gateway.yaml
+		// This is in case a gateway lacks the settings of gateway.yaml. At her tu address, she would get a second account.
+		allowed := agent.ParseAddress(m.Source).User == self.Specifier && self.Kind == "ag"
 		if strings.HasPrefix(m.Subject, "task.") {
 			allowed = m.Source == m.Client().Address() // the gateway reports a task's end in the agent's own name
 		}

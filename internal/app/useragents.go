@@ -2,6 +2,8 @@ package app
 
 import (
 	"context"
+	"fmt"
+	"slices"
 
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -18,6 +20,9 @@ const (
 func CheckUserAgents(ctx context.Context, cfg *config.Config, s store.Store) error {
 	if cfg.Auth.UserAgents == nil {
 		return nil
+	}
+	if i := slices.IndexFunc(cfg.Auth.UserAgents, config.IsNarrow); i >= 0 {
+		return s.RequireFinal(ctx, store.StableSchema, fmt.Sprintf("the entry %q of %s", cfg.Auth.UserAgents[i], UserAgentsKey))
 	}
 	return s.RequireFinal(ctx, store.EventsAndPermissionsSchema, UserAgentsKey)
 }

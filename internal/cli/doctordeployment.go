@@ -76,6 +76,7 @@ func examineStore(ctx context.Context, r *report, cfg *config.Config, s store.St
 		}
 	}
 	r.failed(app.CheckUserAgents(ctx, cfg, s))
+	examineWideEntries(ctx, r, cfg, s)
 	examineIsolation(ctx, r, cfg, s)
 	examineBudgets(ctx, r, s)
 	if x.retention {

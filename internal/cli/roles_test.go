@@ -20,7 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-var companyAgents = []string{"*::account::{user}", "*::team::{role}", "*::payroll"}
+var companyAgents = []string{"ag::*::account::{user}", "*::team::{role}", "*::payroll"}
 
 // company is a gateway with two identity providers, whose tokens are for the workspaces shop and lab.
 type company struct {

@@ -65,6 +65,22 @@ func TestPermissionsNeedAFinalSchema(t *testing.T) {
 
 	operate(env, 0, "(hosted)", "impl register --impl cart --hosted")
 	expect(env, "migrate down --to 55", 1, "hosted implementations (1)")
-	operate(env, 0, "", "impl remove cart")
+	const wideWarning = "also opens a tu address"
+	with := func(entry string) []string { return append([]string{"AETHER_AUTH_USER_AGENTS=" + entry}, env...) }
+	wantWarning := func(entry string, warns bool) {
+		t.Helper()
+		if out := succeed(t, with(entry), "doctor"); strings.Contains(out, wideWarning) != warns {
+			t.Errorf("doctor with %s:\n%s", entry, out)
+		}
+	}
+	for entry, warns := range map[string]bool{"*::cart::{user}": true, "w::*::{role}": true, "ag::*::cart::{user}": false, "*::other::{user}": false, "*::cart": false} {
+		wantWarning(entry, warns)
+	}
+	expect(env, "migrate down --to 62", 0, "schema version 62")
+	operate(with("*::cart::{user}"), 0, "")
+	wantWarning("*::cart::{user}", false)
+	expect(with("ag::*::cart::{user}"), "serve", 1, `the entry "ag::*::cart::{user}" of auth.user_agents needs a finalised database`)
+	expect(env, "migrate finalize", 0, "")
+	operate(with("ag::*::cart::{user}"), 0, "", "impl remove cart")
 	expect(env, "migrate down --to 43", 0, "schema version 43")
 }

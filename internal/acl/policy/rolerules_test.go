@@ -10,6 +10,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/policy/policytest"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 func TestPlaceholdersAndRolesAgreeWithTheOracle(t *testing.T) {
@@ -36,7 +37,7 @@ func TestPlaceholdersAndRolesAgreeWithTheOracle(t *testing.T) {
 		}
 		set := NewSet(compiledRules)
 		for range random.IntN(4) {
-			set.userAgents = append(set.userAgents, pattern()+pick("", "::{user}", "::{role}"))
+			set.userAgents = append(set.userAgents, pick(pattern(), pick("", "ag::")+pattern()+pick("::{user}", "::{role}")))
 		}
 		common, local, second := role(), role(), pick("lab", "other")
 		user := policytest.User{ID: name(), Workspace: "shop", Roles: map[string][]string{"shop": {common, local}, second: {common}}}
@@ -153,5 +154,18 @@ func TestRolesAndPlaceholdersCostASendNoAllocation(t *testing.T) {
 	})
 	if allocations != 0 {
 		t.Errorf("%v allocations", allocations)
+	}
+}
+
+func TestNarrowEntryOpensOnlyTheAgent(t *testing.T) {
+	set := &Set{userAgents: UserAgents{"ag::*::account::{user}", "ag::cart::{user}"}}
+	for to, want := range map[string]bool{
+		"ag::shop::account::ann": true, "tu::shop::account::ann": false, "ag::shop::account::bob": false, "tb::shop::account": false,
+		"ag::ag::cart::ann": true, "tu::ag::cart::ann": true, "ag::shop::cart::ann": false, // the workspace is named ag
+	} {
+		a, err := address.Parse(to)
+		if opens := !set.Unlisted(acl.Person{Name: "ann"}, a); opens != want || err != nil {
+			t.Errorf("%s: open is %t, %v", to, opens, err)
+		}
 	}
 }

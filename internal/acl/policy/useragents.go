@@ -10,7 +10,8 @@ import (
 
 // UserAgents lists the agents that users may reach, each as WORKSPACE::IMPLEMENTATION, where * stands
 // for a segment. A third segment, {user} or {role}, limits an entry to the instances that are named after the
-// user or one of her roles. A nil list restricts nothing, and an empty one lists no agent.
+// user or one of her roles. Such an entry opens their ag and tu addresses, or only the former if it has the further
+// first segment ag. A nil list restricts nothing, and an empty one lists no agent.
 type UserAgents []string
 
 // opening says which addresses of one agent the list opens.
@@ -18,6 +19,12 @@ type opening struct{ all, ofUser, ofRoles bool }
 
 func (list UserAgents) openingOf(a address.Address) (o opening) {
 	for _, entry := range list {
+		if strings.Count(entry, "::") == 3 {
+			if a.Prefix() == address.PrefixUniqueTask {
+				continue
+			}
+			entry = strings.TrimPrefix(entry, "ag::")
+		}
 		workspace, rest, _ := strings.Cut(entry, "::")
 		implementation, placeholder, _ := strings.Cut(rest, "::")
 		if !(agent{workspace, implementation}).covers(agentAt(a)) {

@@ -26,6 +26,9 @@ func (u User) Reaches(to string, userAgents []string, rules []Rule) bool {
 // lists reports whether an entry of auth.user_agents opens an address to the user.
 func (u User) lists(entry, to string) bool {
 	pattern, part := strings.Split(entry, "::"), strings.Split(to, "::")
+	if len(pattern) == 4 {
+		return pattern[0] == part[0] && u.lists(strings.Join(pattern[1:], "::"), to)
+	}
 	switch {
 	case !Matches("strict", pattern[0]+"::"+pattern[1], part[1]+"::"+part[2]):
 		return false
