@@ -4,13 +4,25 @@ import (
 	"context"
 
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // backlogs gives the launcher access to the backlog index.
 type backlogs struct {
 	router    *router.Router
-	mailboxes store.Mailboxes
+	mailboxes interface {
+		store.Mailboxes
+		store.Retries
+	}
+}
+
+func (m backlogs) Losses(ctx context.Context, identity string) (most int, err error) {
+	rows, err := m.mailboxes.Retries(ctx, identity)
+	for i := range rows {
+		most = max(most, retry.Losses(&rows[i]))
+	}
+	return most, err
 }
 
 func (m backlogs) Unread(ctx context.Context, addresses []string) (unread, unknown map[string]bool, err error) {

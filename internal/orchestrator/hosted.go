@@ -79,18 +79,25 @@ func (s *Service) needOfCheck(ctx context.Context, k check, a address.Address) (
 // createHostedLaunch queues a launch for the hosts. The sender does not become its creator, who could cancel it.
 func (s *Service) createHostedLaunch(ctx context.Context, n need) error {
 	w := s.firstWaiter(ctx, n)
-	if err := s.checkHostedBudgets(ctx, n.address, w); err != nil {
+	if err := s.checkHostedBudgets(ctx, s.budgets(n.delayed), n.address, w); err != nil {
 		return err
 	}
-	spec := machine.Spec{For: n.work}
-	_, err := s.storeLaunch(ctx, n.address, store.Task{Type: machine.TypeReplica, Spec: spec.Encode(), CorrelationID: w.correlationID()})
+	suspicion, err := s.suspicionOf(ctx, n)
+	if err != nil {
+		return err
+	}
+	spec := machine.Spec{For: n.work, Suspicion: suspicion}
+	launch := store.Task{Type: machine.TypeReplica, Spec: spec.Encode(), CorrelationID: w.correlationID()}
+	if suspicion != nil {
+		launch.Priority = suspectPriority(suspicion)
+	}
+	_, err = s.storeLaunch(ctx, n.address, launch)
 	return err
 }
 
 // checkHostedBudgets returns errBudget if a launch would exceed a budget. Each budget covers a part of the workspace's
 // launches, so one count suffices while those are within the smallest limit.
-func (s *Service) checkHostedBudgets(ctx context.Context, a address.Address, w waiter) error {
-	b := s.o.Budgets
+func (s *Service) checkHostedBudgets(ctx context.Context, b Budgets, a address.Address, w waiter) error {
 	limits := slices.DeleteFunc([]int{b.Sender, b.Workspace, b.Implementation}, func(limit int) bool { return limit <= 0 })
 	if len(limits) == 0 {
 		return nil
@@ -99,10 +106,10 @@ func (s *Service) checkHostedBudgets(ctx context.Context, a address.Address, w w
 	if !errors.Is(err, errBudget) {
 		return err
 	}
-	if err := s.checkSenderBudget(ctx, a.Workspace(), w); err != nil {
+	if err := s.checkSenderBudget(ctx, b, a.Workspace(), w); err != nil {
 		return err
 	}
-	return s.checkBudgets(ctx, a, "")
+	return s.checkBudgets(ctx, b, a, "")
 }
 
 // reportHost is [Service.Report] for a host. It applies the report even if the implementation is not registered, so

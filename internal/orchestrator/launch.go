@@ -17,11 +17,11 @@ import (
 
 // createLaunch stores a launch unless the identity has an active one. The sender becomes its
 // creator, and so gets its status notices. The launch of a pool has the pool as its identity.
-func (s *Service) createLaunch(ctx context.Context, a address.Address, sender string, spec machine.Spec) (created bool, err error) {
+func (s *Service) createLaunch(ctx context.Context, a address.Address, sender string, spec machine.Spec, budgets Budgets) (created bool, err error) {
 	if _, supervised := s.Supervised(a.String()); supervised {
 		return false, nil
 	}
-	if err := s.checkBudgets(ctx, a, sender); err != nil {
+	if err := s.checkBudgets(ctx, budgets, a, sender); err != nil {
 		return false, err
 	}
 	return s.storeLaunch(ctx, a, store.Task{Type: create.TypeStart, Creator: sender, MaxAttempts: s.o.MaxAttempts, Spec: spec.Encode()})
@@ -49,14 +49,14 @@ const budgetWindow = time.Minute
 
 // checkBudgets returns errBudget if another launch would exceed a budget. It counts in the
 // store, so the budgets cover all gateways. An empty creator has no budget.
-func (s *Service) checkBudgets(ctx context.Context, a address.Address, creator string) error {
+func (s *Service) checkBudgets(ctx context.Context, budgets Budgets, a address.Address, creator string) error {
 	for _, b := range []struct {
 		limit int
 		f     store.TaskFilter
 	}{
-		{s.o.Budgets.Sender, store.TaskFilter{Creator: creator}},
-		{s.o.Budgets.Workspace, store.TaskFilter{Workspaces: []string{a.Workspace()}}},
-		{s.o.Budgets.Implementation, store.TaskFilter{Workspaces: []string{a.Workspace()}, Implementation: a.Implementation()}},
+		{budgets.Sender, store.TaskFilter{Creator: creator}},
+		{budgets.Workspace, store.TaskFilter{Workspaces: []string{a.Workspace()}}},
+		{budgets.Implementation, store.TaskFilter{Workspaces: []string{a.Workspace()}, Implementation: a.Implementation()}},
 	} {
 		if b.f.Creator == "" && len(b.f.Workspaces) == 0 {
 			continue
@@ -70,8 +70,8 @@ func (s *Service) checkBudgets(ctx context.Context, a address.Address, creator s
 
 // checkSenderBudget checks the budget of a waiter's sender. A replica's creator is not that sender,
 // so the count needs the index of the workspace.
-func (s *Service) checkSenderBudget(ctx context.Context, workspace string, w waiter) error {
-	return s.checkBudget(ctx, store.TaskFilter{Workspaces: []string{workspace}, CorrelationID: w.correlationID()}, s.o.Budgets.Sender)
+func (s *Service) checkSenderBudget(ctx context.Context, budgets Budgets, workspace string, w waiter) error {
+	return s.checkBudget(ctx, store.TaskFilter{Workspaces: []string{workspace}, CorrelationID: w.correlationID()}, budgets.Sender)
 }
 
 // checkBudget returns errBudget if limit recent launches match a filter. A limit of 0 is none.
@@ -119,7 +119,7 @@ func (s *Service) LaunchFor(ctx context.Context, t store.Task) error {
 	if err != nil {
 		return err
 	}
-	if _, err = s.createLaunch(ctx, a, t.Creator, spec); errors.Is(err, errBudget) {
+	if _, err = s.createLaunch(ctx, a, t.Creator, spec, s.budgets(hasStartTime(&t))); errors.Is(err, errBudget) {
 		s.stats.OverBudget.Add(1)
 		return nil
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/base/delay"
@@ -20,6 +21,8 @@ var relaunchBackoff = delay.Exponential{First: 250 * time.Millisecond, Max: 30 *
 const (
 	// backoffLaunches is the number of fruitless launches after which relaunchBackoff stops growing.
 	backoffLaunches = 9
+	// firstTasks is the number of an identity's queued tasks that decide whether all its work is delayed.
+	firstTasks = 4
 	// maxCrashBackoff bounds the backoff after a process that had connected. A request may have crashed it,
 	// for which the next ones must not wait.
 	maxCrashBackoff = 2 * time.Second
@@ -28,8 +31,9 @@ const (
 // need says whether an identity of a pattern or a host needs a launch.
 type need struct {
 	address address.Address
-	// hosted means that hosts run the identity, and awaitsHost that its launch is queued for one.
-	hosted, awaitsHost bool
+	// hosted means that hosts run the identity. awaitsHost is its launch if that is queued for one.
+	hosted     bool
+	awaitsHost *store.Task
 	// vacant means that the identity is offline and has no launch, and that no other launcher takes precedence.
 	vacant bool
 	// work is empty if no stored work waits. It changes whenever a process makes progress, and a launch
@@ -40,7 +44,13 @@ type need struct {
 	// wait is the rest of its backoff, and failure the cause of that, if a process has failed.
 	wait    time.Duration
 	failure string
+	// failedLaunches counts the recent ones.
+	failedLaunches int
+	// delayed means that all its work is tasks with a start time.
+	delayed bool
 }
+
+func hasStartTime(t *store.Task) bool { return machine.SpecOf(t).StartAtMS != 0 }
 
 // awaitsPattern reports whether an identity is certainly offline, and the launcher of a pattern serves it.
 func (s *Service) awaitsPattern(identity string) bool {
@@ -63,7 +73,7 @@ func (s *Service) needOf(ctx context.Context, identity string) (n need, err erro
 		return n, err
 	}
 	if n.hosted && len(active) > 0 {
-		n.awaitsHost = true
+		n.awaitsHost = &active[0]
 		return n, nil
 	}
 	n.vacant = true
@@ -77,12 +87,14 @@ func (s *Service) needOf(ctx context.Context, identity string) (n need, err erro
 	}
 	n.work = fmt.Sprintf("%d+%d", progress, d.QueuedJobs)
 	if d.QueuedCalls+d.QueuedTasks > 0 {
-		first, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Target: identity, Modes: []store.TaskMode{store.TaskTargeted}}, 1)
+		first, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Target: identity, Modes: []store.TaskMode{store.TaskTargeted}}, firstTasks)
 		if err != nil {
 			return n, err
 		}
-		for _, t := range first {
+		if len(first) > 0 {
+			t := &first[0]
 			n.work, n.sender = fmt.Sprintf("%s/%d/%d/%d", t.ID, t.Attempt, t.Turn, progress), cmp.Or(t.RootCaller, t.Creator)
+			n.delayed = d.QueuedJobs+d.QueuedCalls == 0 && !slices.ContainsFunc(first, func(t store.Task) bool { return !hasStartTime(&t) })
 		}
 	}
 	recent, err := s.recentLaunches(ctx, identity, backoffLaunches)
@@ -95,6 +107,11 @@ func (s *Service) needOf(ctx context.Context, identity string) (n need, err erro
 // unless the agent is hosted: its launch costs too little to make its messages wait that long. An agent that was
 // closed during a retry has not ignored its messages.
 func (n *need) backOff(launches []store.Task, now time.Time) {
+	for i := range launches {
+		if launches[i].State == store.TaskFailed {
+			n.failedLaunches++
+		}
+	}
 	fruitless, ignored := 0, 0
 	for i := range launches {
 		t := &launches[i]
@@ -178,8 +195,8 @@ func (s *Service) WhyOffline(ctx context.Context, identity string) (string, erro
 	switch {
 	case err != nil:
 		return "", err
-	case n.awaitsHost:
-		return identity + " waits for its launch, because " + dispatch.NoHost, nil
+	case n.awaitsHost != nil:
+		return identity + " waits for its launch, because " + dispatch.WhyNoHost(n.awaitsHost), nil
 	case !n.vacant:
 		return identity + " is launching", nil
 	case n.wait > 0 && n.failure != "":
@@ -190,7 +207,8 @@ func (s *Service) WhyOffline(ctx context.Context, identity string) (string, erro
 	if crowded := s.Crowded(identity); crowded != "" {
 		return crowded, nil
 	}
-	err = errors.Join(s.checkSenderBudget(ctx, n.address.Workspace(), s.firstWaiter(ctx, n)), s.checkBudgets(ctx, n.address, ""))
+	budgets := s.budgets(n.delayed)
+	err = errors.Join(s.checkSenderBudget(ctx, budgets, n.address.Workspace(), s.firstWaiter(ctx, n)), s.checkBudgets(ctx, budgets, n.address, ""))
 	switch {
 	case errors.Is(err, errBudget):
 		return identity + " waits for its turn: a tasks.starts_per_* setting limits the rate of launches", nil

@@ -156,12 +156,16 @@ func (s *Service) sendWaiters() {
 }
 
 // Request implements [dispatch.Launcher].
-func (s *Service) Request(address, sender string) {
+func (s *Service) Request(address, sender string, delayed bool) {
 	if s.servedByPattern(address) {
 		s.offer(waiterOf(address, sender))
 	} else if s.hosted(address) {
-		s.checks.changeSender(address, sender)
-		s.checks.add(address, "", s.o.Now(), time.Time{}) // without a sender, the check looks up the task
+		due := s.o.Now()
+		if !delayed {
+			due = s.urgently()
+			s.checks.changeSender(address, sender) // this also ends the wait of a delayed task, which has a smaller budget
+		}
+		s.checks.add(address, "", due, time.Time{}) // without a sender, the check looks up the task
 	} else {
 		s.wakeFor(address)
 	}

@@ -152,7 +152,7 @@ func (s *Service) reportAddress(ctx context.Context, c *access.Caller, scope Sco
 	if err != nil || !r.GetStart() || active >= maxAllReplicas || scope.IsIdentity() && d.Workers+active > 0 {
 		return err
 	}
-	if err := s.checkBudgets(ctx, a, ""); err != nil { // the replica serves all senders
+	if err := s.checkBudgets(ctx, s.o.Budgets, a, ""); err != nil { // the replica serves all senders
 		return s.deferStart(err)
 	}
 	status.Start, err = s.startReplica(ctx, c, a, machine.Spec{}, "")

@@ -75,7 +75,7 @@ func (s *Service) reportPattern(ctx context.Context, c *access.Caller, scope Sco
 			s.CheckBacklog(w.Identity) // its message may not have reached this gateway's tail yet
 			continue
 		}
-		err = s.checkSenderBudget(ctx, n.address.Workspace(), w)
+		err = s.checkSenderBudget(ctx, s.budgets(n.delayed), n.address.Workspace(), w)
 		if errors.Is(err, errBudget) {
 			s.stats.OverBudget.Add(1)
 			q.dropSender(w.Sender) // a later scan finds its identities again
@@ -89,7 +89,7 @@ func (s *Service) reportPattern(ctx context.Context, c *access.Caller, scope Sco
 			status.QueuedTasks = uint32(min(q.identities(), maxReported))
 			return nil
 		}
-		err = s.checkBudgets(ctx, n.address, "")
+		err = s.checkBudgets(ctx, s.budgets(n.delayed), n.address, "")
 		if err != nil {
 			return s.deferStart(err)
 		}

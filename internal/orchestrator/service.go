@@ -47,6 +47,8 @@ type Backlog interface {
 	// ReadAt returns a number that changes when the consumers of an address settle or
 	// fail messages; ok is false if they never have.
 	ReadAt(ctx context.Context, identity string) (position uint64, ok bool, err error)
+	// Losses returns the highest number of consumers in a row that a pending message of the identity has lost.
+	Losses(ctx context.Context, identity string) (int, error)
 }
 
 // Budgets limit the launches per minute. 0 means no limit.
@@ -54,6 +56,16 @@ type Budgets struct {
 	// Sender applies to the launches that one identity causes, Workspace to those in one
 	// workspace, and Implementation to those of one implementation in one workspace.
 	Sender, Workspace, Implementation int
+}
+
+// budgets returns the limits for a launch. Thousands of delayed tasks can be due at once, so they leave a fifth of each
+// budget to the work for which a sender waits.
+func (s *Service) budgets(delayed bool) Budgets {
+	b := s.o.Budgets
+	if delayed {
+		b = Budgets{Sender: b.Sender - b.Sender/5, Workspace: b.Workspace - b.Workspace/5, Implementation: b.Implementation - b.Implementation/5}
+	}
+	return b
 }
 
 // Options configure a [Service]. Store, Writer, Creation, Dispatcher, Controls, Registry, Presence,

@@ -54,8 +54,12 @@ func (s *Service) Trigger(to, sender string) {
 	if ok && entry.Hosted {
 		s.checks.changeSender(to, sender)
 	}
-	s.checks.add(to, sender, s.o.Now(), time.Time{})
+	s.checks.add(to, sender, s.urgently(), time.Time{})
 }
+
+// urgently returns the due time of a check for which a sender waits. It precedes the checks of the delayed tasks that
+// have become due in the last minute, of which there can be thousands.
+func (s *Service) urgently() time.Time { return s.o.Now().Add(-budgetWindow) }
 
 // CheckBacklog implements [dispatch.Launcher]. Messages may have been stored while the identity still
 // counted as online (delivery rule L6). It therefore checks twice: at once for this gateway's
@@ -210,7 +214,7 @@ func (s *Service) runCheck(k check, found backlogs) time.Duration {
 			return remaining
 		}
 	}
-	_, err = s.createLaunch(ctx, a, k.sender, machine.Spec{ReadAt: read})
+	_, err = s.createLaunch(ctx, a, k.sender, machine.Spec{ReadAt: read}, s.o.Budgets)
 	return s.retryDelay(k, err)
 }
 

@@ -123,3 +123,5 @@ func (l *checkQueue) size() int {
 	defer l.mu.Unlock()
 	return len(l.by)
 }
+
+func (*world) Losses(context.Context, string) (int, error) { return 0, nil }

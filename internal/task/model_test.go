@@ -321,3 +321,5 @@ func (m *model) completeAll(s *modelSession) {
 		s.Node.Tasks.Turns.Operate(context.Background(), &s.Caller, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE, TaskId: s.Next().GetTaskId()})
 	}
 }
+
+func (noBacklog) Losses(context.Context, string) (int, error) { return 0, nil }

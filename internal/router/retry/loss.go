@@ -71,3 +71,14 @@ func Resolve(r *store.Retry, resumed bool) {
 
 // Suspect reports whether the message must be delivered alone.
 func Suspect(r *store.Retry) bool { return r.Suspicion >= suspect }
+
+// Losses returns the number of consumers that a suspect has lost, counting a loss that is not resolved yet. The
+// first one has made it a suspect, and each further one is a crash. It is 0 for a message that is no suspect.
+func Losses(r *store.Retry) int {
+	resolved := *r
+	Resolve(&resolved, false)
+	if !Suspect(&resolved) {
+		return 0
+	}
+	return 1 + resolved.Crashes
+}

@@ -96,7 +96,7 @@ func (d *Dispatcher) finishAssignment(ctx context.Context, r reservation, t *sto
 	}
 	d.workers.endBusy(w, r.slot, delivered)
 	if !delivered && r.offer.lane() == laneLaunches {
-		d.workers.returnHostRoom(w)
+		d.workers.returnHostRoom(w, r.offer.ID)
 	}
 	if machine.LostRace(err) {
 		d.workers.reservationUnused(w, r.slot)

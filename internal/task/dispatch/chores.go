@@ -26,6 +26,7 @@ type later struct {
 	requeue         func(ownedTurn)
 	checkTurn       func(ownedTurn)
 	acquit          func(store.CallQueue)
+	checkTrial      func(trial)
 	doubt           func(machine.Holder)
 	endSleep        func(sleeper)
 	signal          func(chan struct{}) // closes the channel
@@ -86,6 +87,7 @@ func (d *Dispatcher) defineChores() {
 		checkTurn:     chore.Define(q, func(ctx context.Context, x ownedTurn) { d.checkTurn(ctx, x.worker, x.id, x.turn) }),
 		requeue:       chore.Define(q, func(ctx context.Context, x ownedTurn) { d.requeue(ctx, x.worker, x.id) }),
 		acquit:        chore.Define(q, d.acquit),
+		checkTrial:    chore.Define(q, d.checkTrial),
 		doubt:         chore.Define(q, d.doubt),
 		endSleep:      chore.Define(q, d.endSleep),
 		signal:        chore.Define(q, func(_ context.Context, reached chan struct{}) { close(reached) }),

@@ -22,6 +22,9 @@ const (
 	// NoHost is the reason of a queued hosted launch.
 	NoHost = "no host has taken it: none is connected, has room, or has a credential that covers the agent"
 
+	// awaitsTrial is that of a suspect; see hostsuspect.go.
+	awaitsTrial = "no host has taken it: its work has lost several hosts in a row, and a host runs only one such agent at a time"
+
 	// kindHosts is the notice with the [hostOffer] of each host of a gateway that has room. It is repeated every
 	// second, and is valid for hostsTTL. It has at most maxOffers, and the other hosts only get their own gateway's launches.
 	kindHosts = "orchestrator.hosts"
@@ -30,6 +33,14 @@ const (
 	// hostPatience is how long a launch waits for a better host at another gateway.
 	hostPatience = 250 * time.Millisecond
 )
+
+// WhyNoHost returns the reason of a queued hosted launch.
+func WhyNoHost(launch *store.Task) string {
+	if lossesOf(launch) > 0 {
+		return awaitsTrial
+	}
+	return NoHost
+}
 
 // Coverage describes the agents that an orchestrator's credential lets it host.
 type Coverage struct {
@@ -92,11 +103,14 @@ func (w *Worker) ReportHost(capacity HostCapacity, received []string) {
 }
 
 // returnHostRoom undoes the count of a launch that has not reached its orchestrator.
-func (ws *workers) returnHostRoom(w *Worker) {
+func (ws *workers) returnHostRoom(w *Worker, launch string) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if w.host != nil {
 		w.host.given--
+	}
+	if onTrial := w.trials.current; onTrial != nil && onTrial.ID == launch {
+		w.trials.current = nil
 	}
 }
 
@@ -107,6 +121,7 @@ func (d *Dispatcher) reserveHost(t *store.Task, profile string) reservation {
 	if !ok {
 		return reservation{}
 	}
+	losses := lossesOf(t)
 	d.workers.mu.Lock()
 	defer d.workers.mu.Unlock()
 	var best *Worker
@@ -114,6 +129,9 @@ func (d *Dispatcher) reserveHost(t *store.Task, profile string) reservation {
 	for _, w := range d.workers.orchestrators {
 		takesPart := w.host != nil || w.announces(profile)
 		if !takesPart || w.Coverage.Includes == nil || !w.Coverage.Includes(agent) || w.declines(store.TaskStart, laneLaunches) {
+			continue
+		}
+		if w.trials.running() && w.trials.needsTrial(t, losses) {
 			continue
 		}
 		if o := w.hostOffer(); best == nil || o.precedes(bestOffer, t.ID) {
@@ -131,6 +149,9 @@ func (d *Dispatcher) reserveHost(t *store.Task, profile string) reservation {
 	r.slot = best.reserve(r.offer)
 	if r.slot != nil && best.host != nil {
 		best.host.given++
+	}
+	if r.slot != nil && best.trials.needsTrial(t, losses) {
+		best.beginTrial(t, losses)
 	}
 	return r
 }

@@ -43,7 +43,7 @@ func (d *Dispatcher) launchTarget(ctx context.Context, t *store.Task) {
 	var err error
 	switch {
 	case d.supervised(t), d.hosted(t):
-		d.Launcher().Request(t.Target, cmp.Or(t.RootCaller, t.Creator))
+		d.Launcher().Request(t.Target, cmp.Or(t.RootCaller, t.Creator), machine.SpecOf(t).StartAtMS != 0)
 	case t.Launch != "", !d.launchable(t.Workspace, t.Implementation):
 	case d.launchesSeparately(t):
 		err = d.Launcher().LaunchFor(ctx, *t)
@@ -56,7 +56,7 @@ func (d *Dispatcher) launchTarget(ctx context.Context, t *store.Task) {
 // launchPool asks the launcher of a pool without workers for one. It launches a registered one only for queued calls.
 func (d *Dispatcher) launchPool(ctx context.Context, pool store.Pool, forCalls bool) {
 	if a, err := address.TaskBroadcast(pool.Workspace, pool.Implementation); err == nil {
-		d.Launcher().Request(a.String(), "")
+		d.Launcher().Request(a.String(), "", false)
 	}
 	if entry := d.Launcher().Implementation(pool.Workspace, pool.Implementation); !forCalls || entry == nil || entry.Hosted {
 		return
@@ -206,7 +206,7 @@ func (d *Dispatcher) explainQueuedLaunches(ctx context.Context) error {
 		t := &queued[i]
 		why := unregistered(t)
 		if entry := d.Launcher().Implementation(t.Workspace, t.Implementation); entry != nil && entry.Hosted {
-			why = NoHost
+			why = WhyNoHost(t)
 		} else if entry != nil {
 			why = fmt.Sprintf("no orchestrator with profile %s has claimed it yet", entry.Profile)
 		}

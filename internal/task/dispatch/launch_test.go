@@ -27,7 +27,9 @@ type registry struct {
 	checks  atomic.Int32 // of the backlog of echo
 }
 
-func (*registry) Request(_, _ string) {}
+func (*registry) Request(_, _ string, _ bool) {}
+
+func (*registry) Suspected(context.Context, *store.Task) (bool, error) { return false, nil }
 
 func (r *registry) set(entries ...store.Implementation)         { r.entries.Store(&entries) }
 func (r *registry) Implementations() []store.Implementation     { return *r.entries.Load() }

@@ -28,7 +28,10 @@ type Launcher interface {
 	// launches. failure is the launcher's latest one, or empty.
 	Supervised(address string) (failure string, ok bool)
 	// Request asks for a process for an offline identity or a pool without workers, if a launcher or a host serves it.
-	Request(address, sender string)
+	// delayed means that the work is a task with a start time.
+	Request(address, sender string, delayed bool)
+	// Suspected reports whether a hosted launch is active, and its agent still has the work of its suspicion.
+	Suspected(ctx context.Context, launch *store.Task) (bool, error)
 	// WhyOffline returns why a supervised or hosted address has no worker yet, or "" if it is neither.
 	WhyOffline(ctx context.Context, address string) (string, error)
 	// Crowded returns the reason of an identity whose pattern's launchers have no room, or else "".
@@ -42,10 +45,13 @@ func (noLauncher) Implementation(_, _ string) *store.Implementation   { return n
 func (noLauncher) Implementations() []store.Implementation            { return nil }
 func (noLauncher) LaunchFor(context.Context, store.Task) error        { return nil }
 func (noLauncher) Supervised(string) (string, bool)                   { return "", false }
-func (noLauncher) Request(_, _ string)                                {}
+func (noLauncher) Request(_, _ string, _ bool)                        {}
 func (noLauncher) WhyOffline(context.Context, string) (string, error) { return "", nil }
 func (noLauncher) Crowded(string) string                              { return "" }
 func (noLauncher) CheckBacklog(string)                                {}
+
+func (noLauncher) Suspected(context.Context, *store.Task) (bool, error) { return false, nil }
+
 func (noLauncher) CheckOverrides(_, _ string, _ map[string]string) error {
 	return errors.New("this task launches no worker")
 }

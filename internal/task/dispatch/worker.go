@@ -86,6 +86,7 @@ type Worker struct {
 	declinedSuspect  bool // a suspect may be queued because the worker runs another
 	left             bool
 	host             *hostRoom // nil unless it has reported as a host
+	trials           trials
 	handler          handler
 	generation       uint64    // holds.generation when it began to serve its handler
 	deliveryFailedAt time.Time // when a delivery last failed

@@ -59,6 +59,8 @@ type Spec struct {
 	Hops    uint32   `json:"hops,omitempty"`
 	// For names the task and attempt that a separate launch was made for.
 	For string `json:"for,omitempty"`
+	// Suspicion is set for a hosted launch whose work may be what has crashed the agent's last hosts.
+	Suspicion *Suspicion `json:"suspicion,omitempty"`
 
 	// Ancestors are the ids of a call's nearest ancestors by checked links. The parent is the last.
 	Ancestors []string `json:"ancestors,omitempty"`
@@ -75,6 +77,13 @@ type Spec struct {
 	Traceparent string `json:"traceparent,omitempty"`
 	// DeadlineMS is the time that the caller has allowed, or 0.
 	DeadlineMS int64 `json:"deadline_ms,omitempty"`
+}
+
+// Suspicion describes the work with which an agent has lost several hosts in a row.
+type Suspicion struct {
+	Losses int `json:"losses"`
+	// Task is the id of a task or a call, or empty for a message.
+	Task string `json:"task,omitempty"`
 }
 
 // CompletionEvent is the request for an event at the end of a task.

@@ -1,6 +1,7 @@
 package hosts
 
 import (
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -268,4 +269,29 @@ func TestLaunchesWithoutAHostDoNotBlockOtherWorkspaces(t *testing.T) {
 		s.check(err)
 		s.within(atOnce, "the message", h.handled.has(1))
 	})
+}
+
+func TestDelayedTasksLeaveAFifthOfTheBudget(t *testing.T) {
+	for _, setting := range []string{"tasks.starts_per_workspace", "tasks.starts_per_implementation", "tasks.starts_per_sender"} {
+		t.Run(setting, func(t *testing.T) {
+			inScene(t, world.Options{Settings: map[string]string{setting: "50"}}, func(s scene) {
+				h, due := s.startHost("host", hostSetup{}), time.Now().Add(time.Minute)
+				for _, specifier := range numbered("monthly", 100) {
+					_, err := s.boss.CreateTask(s.Context(), client.TaskSpec{For: carts + specifier, Type: "work", StartAt: due})
+					s.check(err)
+				}
+				time.Sleep(time.Until(due) + 5*time.Second)
+				launched := h.created.count()
+				if launched < 40 || launched > 47 { // eight checks run at once
+					s.Fatalf("the delayed tasks have made %d launches, want 40", launched)
+				}
+				waiting := slices.DeleteFunc(numbered("monthly", 100), s.online)
+				s.send("add", "new", waiting[0])
+				s.within(atOnce, "the customers who write meanwhile", h.created.has(launched+2))
+				s.createTask(waiting[1])
+				s.within(10*time.Second, "a task behind a delayed one", h.created.has(launched+3))
+				s.within(3*time.Minute, "all delayed tasks", h.handled.has(103))
+			})
+		})
+	}
 }
