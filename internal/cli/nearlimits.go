@@ -21,6 +21,10 @@ var limitWords = map[string]struct{ items, rejected, fix string }{
 		"addresses", "messages to new offline addresses, and new durable pools",
 		"raise " + census.AddressesKey + "; an unused address, such as a closed window, expires with streams.retention.max_age",
 	},
+	store.LimitDelayedTasks: {
+		"delayed tasks", "new delayed tasks, and a message that sets an agent's first timer waits",
+		"raise " + census.OpenTasksKey + ", of which this limit is half; each agent with timers takes one delayed task",
+	},
 	store.LimitKeys:            {"stored keys", "new keys and checkpoints", "raise " + store.LimitKeys + ", or delete some"},
 	store.LimitKeyBytes:        {"", "new and larger values", "raise " + store.LimitKeyBytes + ", or delete some keys"},
 	store.LimitRules:           {"rules", "new rules", "raise " + store.LimitRules + ", or run `gateway rule remove`"},

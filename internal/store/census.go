@@ -82,7 +82,8 @@ type Census interface {
 	TaskCounts(ctx context.Context, failedSince time.Time) ([]CallCount, error)
 	// FailingLaunches returns the targets with a launch that has failed since a time, the latest first. It omits
 	// those with a later launch that began to run by startedBy, and has not failed. A task that was its own
-	// launch counts if its worker did not connect, until that worker has begun a later task.
+	// launch counts if its worker did not connect, until that worker has begun a later task. The idle agents of a
+	// crashed host get no later launch, so such a launch of any agent of their implementation counts for them all.
 	FailingLaunches(ctx context.Context, since, startedBy time.Time) ([]FailingLaunch, error)
 	// CountFailedRetries counts the retries with a failed attempt, the address with the most first.
 	CountFailedRetries(ctx context.Context) ([]RetryCount, error)

@@ -12,6 +12,7 @@ const (
 	LimitImplementations = "implementations"
 	LimitAgentControls   = "agent_controls"
 	LimitCards           = "cards"
+	LimitDelayedTasks    = "delayed_tasks"
 	LimitSchedules       = "schedules"
 )
 

@@ -18,7 +18,8 @@ const (
 	RevokedUser Revoked = "user"
 	// RevokedIdentity is all credentials, when they are used for one identity.
 	RevokedIdentity Revoked = "identity"
-	// RevokedErased is all credentials of an erased user. It also withdraws their earlier messages.
+	// RevokedErased is all credentials of an erased user. It also withdraws their earlier messages. If its ID is
+	// the address of an agent whose state was erased with a user, it withdraws only that agent's messages to itself.
 	RevokedErased Revoked = "erased"
 )
 

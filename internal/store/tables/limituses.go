@@ -27,6 +27,7 @@ var limitUses = []struct{ limit, query string }{
 	{store.LimitImplementations, ofDeployment + `implementations`},
 	{store.LimitAgentControls, ofDeployment + `agent_controls`},
 	{store.LimitCards, ofEachWorkspace + `cards group by workspace`},
+	{store.LimitDelayedTasks, ofEachWorkspace + `tasks where delayed_until <> '' group by workspace`},
 	{store.LimitSchedules, ofEachWorkspace + `schedules group by workspace`},
 }
 

@@ -50,8 +50,10 @@ func (s *Service) delay(ctx context.Context, r *aetherv1.CreateTaskRequest, t *s
 	return s.o.Errors.Rejection(err)
 }
 
-// maxDelayed limits a workspace's delayed tasks, so that they leave room for the work of today.
-func (s *Service) maxDelayed() int { return max(s.o.MaxOpen/2, 1) }
+// MaxDelayed limits a workspace's delayed tasks, so that they leave room for the work of today.
+func MaxDelayed(maxOpen int) int { return max(maxOpen/2, 1) }
+
+func (s *Service) maxDelayed() int { return MaxDelayed(s.o.MaxOpen) }
 
 // checkDelayLimits rejects a delayed task for which its workspace or its user has no room.
 func (s *Service) checkDelayLimits(ctx context.Context, c *access.Caller, t *store.Task) *wireerr.Error {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/schedule"
 )
 
@@ -24,6 +25,7 @@ func (l Limits) Sizes() map[string]int64 {
 		store.LimitImplementations: store.MaxImplementations,
 		store.LimitAgentControls:   store.MaxAgentControls,
 		store.LimitCards:           store.MaxCards,
+		store.LimitDelayedTasks:    int64(create.MaxDelayed(int(l.OpenTasks))),
 		store.LimitSchedules:       schedule.MaxPerWorkspace,
 	}
 }
