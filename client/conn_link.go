@@ -288,6 +288,8 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 		l.answer(f.TaskSubscriptionResponse.GetClientRequestId(), frame)
 	case *aetherv1.DownstreamMessage_ConnectionStatusResponse:
 		l.answer(f.ConnectionStatusResponse.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_InboxProgress:
+		l.answer(f.InboxProgress.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_ServeCalls:
 		l.answer(f.ServeCalls.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_AppendTaskEvents:

@@ -16,6 +16,14 @@ const (
 	ReplyTo       = "reply-to"
 )
 
+// RequestKey is the metadata key that [WithRequestKey] sets.
+const RequestKey = "x-aether-request-key"
+
+// WithRequestKey makes a request to an agent with a state safe to repeat, for example after a timeout. If the same
+// user or program has already used the key with this subject, the agent sends its first reply again, and runs no
+// handler. Any other receiver only finds the key in the metadata [RequestKey]. The key must not be empty.
+func WithRequestKey(key string) SendOption { return WithMetadata(map[string]string{RequestKey: key}) }
+
 // CodeNoReply: a Request ended before its reply arrived; the request itself may have
 // been stored and processed.
 const CodeNoReply Code = "CLIENT_NO_REPLY"

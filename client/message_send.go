@@ -313,6 +313,9 @@ func (c *Client) checkSend(msg *aetherv1.SendMessage, payload []byte) (int, *Err
 	if def := defaultType(msg.TargetTopic); def != Opaque && Type(msg.MessageType) != def {
 		return 0, refused(CodeInvalidArgument, "the type is %s, but this address accepts only %s", Type(msg.MessageType), def)
 	}
+	if key, set := msg.Metadata[RequestKey]; set && key == "" {
+		return 0, refused(CodeInvalidArgument, "the request key is empty")
+	}
 	if msg.TtlMs < 0 {
 		return 0, refused(CodeInvalidArgument, "the TTL is not positive")
 	}

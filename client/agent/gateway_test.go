@@ -51,6 +51,8 @@ type gateway struct {
 	tasks []*task
 	// maxDelayed limits the tasks that wait for their start time.
 	maxDelayed int
+	// isOld makes it a gateway of release 0.9.0.
+	isOld bool
 
 	// room is what the host has last reported, or nil.
 	room *aetherv1.LauncherReport_Host
@@ -184,8 +186,8 @@ func (g *gateway) accept(s *session) {
 	}
 	g.ids++
 	ack := &aetherv1.ConnectionAck{SessionId: fmt.Sprint("session-", g.ids), MaxPayloadBytes: 2 << 20}
-	for _, name := range []string{"jobs", "tasks", "delays", "launcher"} {
-		ack.NegotiatedExtensions = append(ack.NegotiatedExtensions, &aetherv1.NegotiatedExtension{Uri: "urn:aether:" + name, Supported: true})
+	for _, name := range []string{"jobs", "tasks", "delays", "launcher", "inbox"} {
+		ack.NegotiatedExtensions = append(ack.NegotiatedExtensions, &aetherv1.NegotiatedExtension{Uri: "urn:aether:" + name, Supported: name != "inbox" || !g.isOld})
 	}
 	s.frames <- &downstream{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: ack}}
 }
@@ -249,6 +251,8 @@ func kindOf(frame *upstream) string {
 		return "send"
 	case frame.GetAck() != nil:
 		return "ack"
+	case frame.GetInboxQuery() != nil:
+		return "inbox"
 	case frame.GetCreateTask() != nil:
 		return "create"
 	case frame.GetTaskQuery().GetOp() == aetherv1.TaskQuery_OP_TYPE_GET && frame.GetTaskQuery().GetTaskId() != "":
@@ -285,7 +289,7 @@ func (g *gateway) receive(frame *upstream) {
 func rejection(frame *upstream, code client.Code) *downstream {
 	id := cmp.Or(
 		frame.GetKvOp().GetRequestId(), frame.GetSend().GetRequestId(), frame.GetCreateTask().GetRequestId(),
-		frame.GetTaskQuery().GetRequestId(), frame.GetTaskOp().GetRequestId(),
+		frame.GetTaskQuery().GetRequestId(), frame.GetTaskOp().GetRequestId(), frame.GetInboxQuery().GetRequestId(),
 	)
 	response := &aetherv1.ErrorResponse{RequestId: id, Code: string(code), Message: "the test says so", Retryable: code == client.CodeRateLimited}
 	return &downstream{Payload: &aetherv1.DownstreamMessage_Error{Error: response}}
@@ -333,6 +337,12 @@ func (g *gateway) apply(frame *upstream) *downstream {
 		}
 		done := &aetherv1.TaskOperationResponse{RequestId: f.TaskOp.GetRequestId(), Success: true, Task: proto.CloneOf(t.TaskInfo)}
 		return &downstream{Payload: &aetherv1.DownstreamMessage_TaskOp{TaskOp: done}}
+	case *aetherv1.UpstreamMessage_InboxQuery:
+		progress := &aetherv1.InboxProgress{RequestId: f.InboxQuery.GetRequestId(), DoneBeforeMs: time.Now().UnixMilli()}
+		if i := slices.IndexFunc(g.inbox, func(d *delivery) bool { return d.result == "" }); i >= 0 {
+			progress.DoneBeforeMs = g.inbox[i].message.GetTimestampMs()
+		}
+		return &downstream{Payload: &aetherv1.DownstreamMessage_InboxProgress{InboxProgress: progress}}
 	case *aetherv1.UpstreamMessage_ConnectionStatusRequest:
 		connected := &aetherv1.ConnectionStatusResponse{RequestId: f.ConnectionStatusRequest.GetRequestId(), Ok: true, Connected: true}
 		return &downstream{Payload: &aetherv1.DownstreamMessage_ConnectionStatusResponse{ConnectionStatusResponse: connected}}

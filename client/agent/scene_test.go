@@ -199,7 +199,7 @@ func (s *scene) newMessage(subject string, value any, changes []func(*message)) 
 	payload, err := json.Marshal(value)
 	s.check(err)
 	s.ids++
-	m := &message{SourceTopic: sender, Topic: ann, MessageId: fmt.Sprint("message-", s.ids), Subject: subject, Payload: payload}
+	m := &message{SourceTopic: sender, Topic: ann, MessageId: fmt.Sprint("message-", s.ids), Subject: subject, Payload: payload, TimestampMs: time.Now().UnixMilli()}
 	for _, change := range changes {
 		change(m)
 	}
@@ -242,8 +242,8 @@ func (s *scene) await(d *delivery) string {
 }
 
 // request returns the reply, or the message's result if that is no ack.
-func (s *scene) request(subject string, value any) string {
-	d := s.send(subject, value, asRequest)
+func (s *scene) request(subject string, value any, changes ...func(*message)) string {
+	d := s.send(subject, value, append([]func(*message){asRequest}, changes...)...)
 	result := s.await(d)
 	for _, m := range s.sends() {
 		if result == "acked" && m.GetMetadata()[client.CorrelationID] == d.message.GetMessageId() {

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"fmt"
 	"reflect"
 	"sync"
 
@@ -72,6 +71,9 @@ func NewState[T any](a *Agent, opts ...StateOption) *State[T] {
 //
 // If the handler returns [client.Drop], the agent remembers that, and also drops a redelivery of the message. After
 // [client.DeadLetter] it remembers nothing, so that an operator can replay the message.
+//
+// If the request has a [client.WithRequestKey], the agent stores the reply with the state. For up to a day, a repeat of
+// the request gets that reply, and runs no handler.
 func OnTx[T, M, R any](s *State[T], pattern string, handler func(context.Context, *Tx[T], M) (R, error)) {
 	OnMessage(s.agent, pattern, func(ctx context.Context, m *client.Message, value M) error {
 		if err := checkReplyTo(m); err != nil {
@@ -79,10 +81,16 @@ func OnTx[T, M, R any](s *State[T], pattern string, handler func(context.Context
 		}
 		return s.committers.of(m.Client()).handleMessage(ctx, m, onDraft(func(ctx context.Context, tx *Tx[T]) error {
 			result, err := handler(ctx, tx, value)
-			if err == nil && m.Metadata[client.ReplyTo] != "" {
+			if err != nil {
+				return err
+			}
+			if isRequest(m) {
 				tx.draft.addReply(result)
 			}
-			return err
+			if key := replyKeyOf(m); key != nil {
+				tx.draft.saveReply(key, result)
+			}
+			return nil
 		}))
 	})
 }
@@ -95,14 +103,19 @@ func OnTx[T, M, R any](s *State[T], pattern string, handler func(context.Context
 // type "aether.timer", so that operators see it. Other timers and messages continue meanwhile.
 //
 // Timers fire in a task, so they wait while the agent has [client.Options.MaxTasks] other tasks.
+//
+// A timer does not wait for the agent's messages. If it must not overtake one, use [State.OnDeadline].
 func (s *State[T]) OnTimer(pattern string, handler func(context.Context, *Tx[T]) error) {
-	config := &s.committers.config
-	for _, route := range config.timers {
-		if route.pattern == pattern {
-			panic(fmt.Sprintf("agent: the timer %q already has a handler", pattern))
-		}
-	}
-	config.timers = append(config.timers, timerRoute{pattern, mustCompile(pattern), onDraft(handler)})
+	s.committers.config.addTimerRoute(timerRoute{pattern: pattern, handle: onDraft(handler)})
+}
+
+// OnDeadline is [State.OnTimer] for a timer that must not overtake a message, such as the expiry of an unpaid order.
+// It fires only after the agent has finished all messages that were stored before the timer's time, including one that
+// is being retried. Other timers continue meanwhile. A later message can still be handled first.
+//
+// [FireTimer] does not wait for messages. With a gateway before release 1.0, the timer fails, and is retried.
+func (s *State[T]) OnDeadline(pattern string, handler func(context.Context, *Tx[T]) error) {
+	s.committers.config.addTimerRoute(timerRoute{pattern: pattern, handle: onDraft(handler), isDeadline: true})
 }
 
 // draftHandler is a handler without the type of its state.

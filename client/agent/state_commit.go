@@ -122,7 +122,11 @@ func (cm *committer) handleMessage(ctx context.Context, m *client.Message, handl
 			return client.Drop(errors.New("the handler has dropped this message before"))
 		}
 		d := &draft{committer: cm, message: m, key: m.Key(), next: cm.record.successor(), trace: client.WithTraceOf(ctx)}
-		err := handler(ctx, d)
+		handle := handler
+		if saved := cm.record.savedReplyTo(m); saved != nil {
+			handle = saved.repeat
+		}
+		err := handle(ctx, d)
 		switch {
 		case err == nil:
 			return cm.finishMessage(ctx, d)
@@ -219,6 +223,7 @@ func (cm *committer) store(ctx context.Context, next record, run *timerRun) erro
 
 // swap replaces the record. It repeats a write whose outcome is unknown, and recognises its own bytes.
 func (cm *committer) swap(ctx context.Context, next record) (mayBeStored bool, _ error) {
+	next.trimReplies()
 	value, err := json.Marshal(next)
 	if err != nil {
 		return false, err

@@ -34,6 +34,8 @@ type record struct {
 	Task timerTask `json:"task,omitzero"`
 	// Outbox has the sends of the last commit, which may have been sent.
 	Outbox []*outgoing `json:"outbox,omitempty"`
+	// Replies are those to the latest requests with a key, oldest first. Release 0.9.0 drops them.
+	Replies []savedReply `json:"replies,omitempty"`
 }
 
 type timer struct {
@@ -41,6 +43,8 @@ type timer struct {
 	// ID is new each time that a handler sets the timer.
 	ID       string `json:"id"`
 	Failures int    `json:"failures,omitempty"`
+	// Crashes counts the runs of its handler that have begun as a suspect, and have not returned.
+	Crashes int `json:"crashes,omitempty"`
 }
 
 type timerTask struct {
@@ -78,7 +82,10 @@ func parseRecord(stored []byte) (record, error) {
 func (r *record) successor() record {
 	timers := make(map[string]timer, len(r.Timers))
 	maps.Copy(timers, r.Timers)
-	return record{Version: recordVersion, Revision: r.Revision + 1, State: r.State, Digests: r.Digests, Timers: timers, Task: r.Task}
+	return record{
+		Version: recordVersion, Revision: r.Revision + 1, State: r.State, Digests: r.Digests, Timers: timers, Task: r.Task,
+		Replies: slices.Clone(r.Replies),
+	}
 }
 
 // ttl is 0 for a record that must not expire.
@@ -89,7 +96,7 @@ func (r *record) ttl() time.Duration {
 	return 0
 }
 
-// contentSize estimates the encoded size of all that a handler can fill.
+// contentSize estimates the encoded size of all that a handler can fill, without the saved replies, which make room.
 func (r *record) contentSize() int {
 	const timerOverhead, sendOverhead = 96, 12
 	size := len(r.State)
@@ -104,8 +111,13 @@ func (r *record) contentSize() int {
 
 // earliestTimer breaks a tie by name. The name is "" if there is no timer.
 func (r *record) earliestTimer() (name string, at int64) {
+	return r.earliestOf(func(string, timer) bool { return true })
+}
+
+// earliestOf is earliestTimer for some of the timers.
+func (r *record) earliestOf(selects func(name string, t timer) bool) (name string, at int64) {
 	for other, t := range r.Timers {
-		if name == "" || t.At < at || t.At == at && other < name {
+		if (name == "" || t.At < at || t.At == at && other < name) && selects(other, t) {
 			name, at = other, t.At
 		}
 	}

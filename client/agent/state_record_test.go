@@ -33,7 +33,7 @@ func TestARecordOfVersion1KeepsItsMeaning(t *testing.T) {
 	var options aetherv1.SendMessage
 	send.Option(&options)
 	got := fmt.Sprintln(r.Revision, string(r.State), r.Timers, r.Task, send.To, string(send.Payload), options.GetMessageId(), options.GetSubject())
-	want := `7 {"items": ["tea"]} map[abandoned:{1800000000000 timer-1 2}] {task-1 1799999000000} uw::ann::shop ["tea"] id-1 cart.changed` + "\n"
+	want := `7 {"items": ["tea"]} map[abandoned:{1800000000000 timer-1 2 0}] {task-1 1799999000000} uw::ann::shop ["tea"] id-1 cart.changed` + "\n"
 	if got != want {
 		t.Errorf("got  %swant %s", got, want)
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"runtime/debug"
+	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
@@ -24,16 +25,25 @@ const (
 var timerBackoff = delay.Exponential{First: time.Second, Max: time.Hour}
 
 type timerRoute struct {
-	pattern string
-	filter  *subject.Filter
-	handle  draftHandler
+	pattern    string
+	filter     *subject.Filter
+	handle     draftHandler
+	isDeadline bool
 }
 
-// timerHandler returns nil if no pattern matches.
-func (config *stateConfig) timerHandler(name string) draftHandler {
-	for _, route := range config.timers {
-		if route.filter.Match([]byte(name)) {
-			return route.handle
+func (config *stateConfig) addTimerRoute(route timerRoute) {
+	if slices.ContainsFunc(config.timers, func(other timerRoute) bool { return other.pattern == route.pattern }) {
+		panic(fmt.Sprintf("agent: the timer %q already has a handler", route.pattern))
+	}
+	route.filter = mustCompile(route.pattern)
+	config.timers = append(config.timers, route)
+}
+
+// timerRoute returns nil if no pattern matches.
+func (config *stateConfig) timerRoute(name string) *timerRoute {
+	for i := range config.timers {
+		if route := &config.timers[i]; route.filter.Match([]byte(name)) {
+			return route
 		}
 	}
 	return nil
@@ -79,7 +89,7 @@ func (cm *committer) runTimerTask(ctx context.Context, task *client.TaskRun, ord
 	if task.Creator != cm.client.Address() {
 		return client.Drop(errors.New("only the agent's own task fires its timers"))
 	}
-	run := &timerRun{committer: cm, task: task.ID, worn: task.Attempt > timerTaskAttempts/2}
+	run := &timerRun{committer: cm, task: task.ID, worn: task.Attempt > timerTaskAttempts/2, suspect: task.Attempt >= suspectAttempt}
 	if order.Fire != "" {
 		err := cm.transact(ctx, func() error { return run.fire(ctx, order.Fire) })
 		return cmp.Or(err, run.failure)
@@ -105,6 +115,8 @@ type timerRun struct {
 	task string
 	// worn means that the task has used half of its attempts. It no longer spends any on giving way to other agents.
 	worn      bool
+	suspect   bool // earlier attempts may have ended with their process
+	inbox     inboxWatch
 	notBefore time.Time // of the next step
 	failure   error     // of the first timer that has failed
 	finished  bool
@@ -129,6 +141,10 @@ func (r *timerRun) standIn(due time.Time, refusal error) {
 
 // pause waits for the next step. It does not hold the lock, so the agent handles its messages meanwhile.
 func (r *timerRun) pause(ctx context.Context) error {
+	if r.inbox.wanted {
+		r.askInbox(ctx)
+		return ctx.Err()
+	}
 	if r.refusal == nil {
 		if !r.sleep(ctx, time.Until(r.notBefore), nil) {
 			return errors.New("the agent closed before its own clock had reached the timer")
@@ -144,15 +160,23 @@ func (r *timerRun) pause(ctx context.Context) error {
 	return nil
 }
 
-// step fires the earliest timer if it is due, and otherwise hands the timers to a successor.
+// nextTimer returns the earliest timer that needs only its time to fire.
+func (r *timerRun) nextTimer() (name string, at int64) {
+	return r.record.earliestOf(func(name string, t timer) bool { return !r.waitsForMessages(name, t) })
+}
+
+// step fires the next timer if it is due, waits for the messages before a deadline, or hands the timers to a successor.
 func (r *timerRun) step(ctx context.Context) error {
-	name, at := r.record.earliestTimer()
+	name, at := r.nextTimer()
+	first, firstAt := r.record.earliestTimer()
 	switch now := time.Now().UnixMilli(); {
 	case !r.is(r.record.Task):
 		r.finished = true
 	case now < r.record.Task.At:
 		// This machine's clock is behind the gateway's, for which a successor would be due at once too.
 		r.notBefore = time.UnixMilli(r.record.Task.At)
+	case first != name && firstAt <= now && !r.closing() && (name == "" || at > now || r.inbox.questions == 0):
+		r.awaitMessages() // the first question also precedes later timers, so that they keep their order without a backlog
 	case name != "" && at <= now:
 		return r.fire(ctx, name)
 	default:
@@ -167,9 +191,18 @@ func (r *timerRun) fire(ctx context.Context, name string) error {
 	if !set {
 		return fmt.Errorf("the timer %q is not set", name)
 	}
+	r.inbox.questions = 0
+	failure := r.obstacle(name, t)
+	if failure == nil {
+		if err := r.countCrash(ctx, name); err != nil {
+			return err
+		}
+	}
 	d := &draft{committer: r.committer, timer: name, key: "timer " + t.ID, next: r.record.successor(), trace: client.WithTraceOf(ctx)}
 	delete(d.next.Timers, name)
-	failure := r.callTimerHandler(ctx, d)
+	if failure == nil {
+		failure = r.callTimerHandler(ctx, d)
+	}
 	if failure != nil {
 		d.next = r.record.successor()
 		postpone(&d.next, name, failure)
@@ -185,12 +218,21 @@ func (r *timerRun) fire(ctx context.Context, name string) error {
 	return r.flush(ctx)
 }
 
+// obstacle returns why a timer fails without a run of its handler, or nil.
+func (r *timerRun) obstacle(name string, t timer) error {
+	switch route := r.config.timerRoute(name); {
+	case route == nil:
+		return errNoTimerHandler(name)
+	case t.Crashes >= maxCrashes:
+		return errCrashes
+	case route.isDeadline:
+		return r.inbox.err
+	}
+	return nil
+}
+
 // callTimerHandler turns a panic into an error, because the other timers must still fire.
 func (cm *committer) callTimerHandler(ctx context.Context, d *draft) (err error) {
-	handle := cm.config.timerHandler(d.timer)
-	if handle == nil {
-		return errNoTimerHandler(d.timer)
-	}
 	defer func() {
 		if recovered := recover(); recovered != nil {
 			// The value may hold secrets, so only the log gets it.
@@ -198,7 +240,7 @@ func (cm *committer) callTimerHandler(ctx context.Context, d *draft) (err error)
 			err = errors.New("the handler panicked")
 		}
 	}()
-	if err := handle(ctx, d); err != nil {
+	if err := cm.config.timerRoute(d.timer).handle(ctx, d); err != nil {
 		return err
 	}
 	return d.check()
@@ -211,6 +253,10 @@ func postpone(next *record, name string, failure error) {
 		return
 	}
 	t := next.Timers[name]
+	t.Crashes = 0
+	if errors.Is(failure, errCrashes) {
+		t.Crashes, t.Failures = maxCrashes-1, max(t.Failures, crashFailures)
+	}
 	t.At = time.Now().Add(cmp.Or(client.RetryAfterOf(failure), timerBackoff.Delay(t.Failures))).UnixMilli()
 	t.Failures++
 	next.Timers[name] = t

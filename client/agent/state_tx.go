@@ -45,14 +45,14 @@ func (tx *Tx[T]) Send(to, subject string, value any, opts ...client.SendOption) 
 	tx.draft.addSend("payload", to, value, append([]client.SendOption{client.WithSubject(subject)}, opts...))
 }
 
-// SetTimer sets or moves the timer of that name, which needs a handler from [State.OnTimer]. The timer launches an
-// agent that is offline. A time in the past means now.
+// SetTimer sets or moves the timer of that name, which needs a handler from [State.OnTimer] or [State.OnDeadline]. The
+// timer launches an agent that is offline. A time in the past means now.
 func (tx *Tx[T]) SetTimer(name string, at time.Time) {
 	d := tx.draft
 	switch {
 	case name == "" || len(name) > maxTimerName || !utf8.ValidString(name):
 		d.fail(invalid("a timer's name must have 1 to %d bytes of UTF-8", maxTimerName))
-	case d.committer.config.timerHandler(name) == nil:
+	case d.committer.config.timerRoute(name) == nil:
 		d.fail(errNoTimerHandler(name))
 	default:
 		roundedUp := at.Add(time.Millisecond - 1).UnixMilli()

@@ -64,6 +64,7 @@ type partition struct {
 	liveAllowed    bool
 	liveAfter      uint64
 	openingBarrier uint64 // its sequence number, since the tail last opened; 0: not written
+	barrierSeq     uint64 // of the last barrier record, which was written at barrierAt
 	barrierAt      time.Time
 	ready          bool // the tail has read an opening barrier at least once
 	// lookbacks counts the lookbacks that timed out.

@@ -84,7 +84,7 @@ func (p *partition) writeBarrier() bool {
 		return false
 	}
 	p.seq = e.Seq
-	p.barrierAt = p.r.now()
+	p.barrierSeq, p.barrierAt = e.Seq, p.r.now()
 	if p.openingBarrier == 0 {
 		p.openingBarrier = e.Seq
 	}

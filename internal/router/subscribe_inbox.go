@@ -28,6 +28,8 @@ type inbox struct {
 	pruning pruning
 	fetcher history.Fetcher // owned by the subscription's retryQueue
 
+	lastStamped atomic.Pointer[stampedMessage] // see timestampAt
+
 	replies *Replies // nil until the first request; under the partition's lock
 
 	liveAfter uint64 // the partition's seq when it joined the tail (delivery rule S2); under its lock

@@ -19,6 +19,7 @@ func (s *Service) newParts() {
 		Errors: s.errors,
 		Events: s.events, Traces: s.traces,
 		Store: o.Store, Presence: o.Presence, Now: o.Now, Notify: o.Router.Notify, MaxPayload: o.Router.MaxPayload, Emit: o.Emit,
+		ErasedSince: o.ErasedSince,
 	})
 	s.Writer = writer.New(s.ctx, writer.Options{
 		Notices: s.Notices,

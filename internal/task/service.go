@@ -104,6 +104,8 @@ type Options struct {
 	Grants Grants
 	// Emit publishes the messages about the end of a task; nil: tasks cannot ask for them.
 	Emit notify.Emit
+	// ErasedSince reports whether a user, or the state of an agent, was erased at or after a time; nil: none was.
+	ErasedSince func(name string, t time.Time) bool
 	// NewToken generates a task token and its hash; nil: task tokens and launches are not supported.
 	NewToken func() (token, hash string)
 	Audit    *audit.Recorder // nil records nothing

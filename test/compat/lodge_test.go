@@ -70,10 +70,10 @@ func roleClaims(user string, roles ...string) claims {
 }
 
 // startHost starts the host of the carts, built with the Go SDK of a version.
-func (g *gateway) startHost(t *testing.T, v version) *process {
+func (g *gateway) startHost(t *testing.T, v version, env ...string) *process {
 	t.Helper()
 	token := g.token(t, claims{"kind": "orchestrator", "workspaces": []string{workspace}, "impl": "cart", "spec": "*"})
-	return start(t, try(v.lodge()).or(t), []string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + token}, "host")
+	return start(t, try(v.lodge()).or(t), append([]string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + token}, env...), "host")
 }
 
 func TestReleasedCopiesDelaysHostsAndRolesContinue(t *testing.T) {

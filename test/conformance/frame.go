@@ -46,7 +46,8 @@ type Frame struct {
 	Metadata map[string]string `json:"metadata,omitempty"`
 	// Repeat is how often a driver repeats Text, which saves encoding megabytes.
 	Repeat int `json:"repeat,omitempty"`
-	// Key is a message id, an idempotency key, or the key of a value or checkpoint.
+	// Key is a message id, an idempotency key, or the key of a request, a value or a checkpoint. With the Kind
+	// "emptyKey", "request" passes an empty one.
 	Key         string `json:"key,omitempty"`
 	Track       bool   `json:"track,omitempty"`
 	Duplicate   bool   `json:"duplicate,omitempty"`

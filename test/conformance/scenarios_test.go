@@ -60,6 +60,7 @@ var scenarios = []scenario{
 	{run: tokenRenewal, shows: "Token renewal"},
 	{run: throttling, shows: "Throttled sends wait and keep their order", own: true, settings: []string{"AETHER_RATE_MESSAGES=20"}},
 	{run: requestBehindABacklog, shows: "Request and reply, also in a handler with a full window"},
+	{run: requestKey, shows: "A request that is repeated under its key gets the first reply of an agent with a state"},
 
 	{run: concurrency, shows: "Concurrent handlers, ordered per sender or unordered"},
 	{run: retries, shows: "Retries with a chosen delay; dead-letter notices"},

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"os"
+	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -29,7 +30,36 @@ type account struct {
 	Sent, Received map[string]int `json:",omitempty"`
 	Disorders      []string       `json:",omitempty"`
 	Firings        int
+	Orders         map[string]order `json:",omitempty"`
 }
+
+// An order expires at its deadline unless it is paid.
+type order struct {
+	Payments int
+	Expired  bool
+}
+
+// orderTerms is the payload that places or pays an order.
+type orderTerms struct {
+	ID  string
+	Due time.Time
+}
+
+// payment is the reply to a payment.
+type payment struct{ Accepted, HasReceipt bool }
+
+// stored is the state of a release. The second release has added receipts.
+type stored[A any] struct {
+	account
+	Archive A
+}
+
+type (
+	firstArchive  struct{}
+	secondArchive struct {
+		Receipts map[string]bool `json:",omitempty"`
+	}
+)
 
 // transfer is the payload of every message that changes an account.
 type transfer struct {
@@ -44,7 +74,7 @@ func accountAddress(i int) string { return fmt.Sprint("ag::", workspace, "::", a
 var failedKeys sync.Map
 
 // failOnce fails one handler in twenty, after it has made its changes.
-func failOnce(tx *agent.Tx[account]) error {
+func failOnce[T any](tx *agent.Tx[T]) error {
 	if crc32.ChecksumIEEE([]byte(tx.Key()))%20 != 0 {
 		return nil
 	}
@@ -54,11 +84,12 @@ func failOnce(tx *agent.Tx[account]) error {
 	return errors.New("a planned failure")
 }
 
-func newAccount(agent.Address) *agent.Agent {
+func newAccount[A any](agent.Address) *agent.Agent {
 	a := agent.New()
-	state := agent.NewState[account](a)
-	onTransfer := func(subject string, apply func(*agent.Tx[account], transfer)) {
-		agent.OnTx(state, subject, func(_ context.Context, tx *agent.Tx[account], t transfer) (struct{}, error) {
+	state := agent.NewState[stored[A]](a, agent.KeepUnknownFields())
+	handleOrders(state)
+	onTransfer := func(subject string, apply func(*agent.Tx[stored[A]], transfer)) {
+		agent.OnTx(state, subject, func(_ context.Context, tx *agent.Tx[stored[A]], t transfer) (struct{}, error) {
 			s, sender := &tx.State, tx.Message.Source
 			if s.Received == nil {
 				s.Received = map[string]int{}
@@ -74,14 +105,14 @@ func newAccount(agent.Address) *agent.Agent {
 			return struct{}{}, failOnce(tx)
 		})
 	}
-	onTransfer("pay", func(tx *agent.Tx[account], t transfer) {
+	onTransfer("pay", func(tx *agent.Tx[stored[A]], t transfer) {
 		tx.State.Balance -= t.Amount
 		tx.State.Sent[t.To]++
 		tx.Send(t.To, "credit", transfer{Sequence: tx.State.Sent[t.To], Amount: t.Amount})
 	})
-	onTransfer("credit", func(tx *agent.Tx[account], t transfer) { tx.State.Balance += t.Amount })
-	onTransfer("plan", func(tx *agent.Tx[account], t transfer) { tx.SetTimer("interest", t.Due) })
-	state.OnTimer("interest", func(_ context.Context, tx *agent.Tx[account]) error {
+	onTransfer("credit", func(tx *agent.Tx[stored[A]], t transfer) { tx.State.Balance += t.Amount })
+	onTransfer("plan", func(tx *agent.Tx[stored[A]], t transfer) { tx.SetTimer("interest", t.Due) })
+	state.OnTimer("interest", func(_ context.Context, tx *agent.Tx[stored[A]]) error {
 		if input.Exists(crashFile) {
 			_ = syscall.Kill(os.Getpid(), syscall.SIGKILL)
 		}
@@ -89,13 +120,54 @@ func newAccount(agent.Address) *agent.Agent {
 		tx.State.Firings++
 		return failOnce(tx)
 	})
-	agent.OnTx(state, "read", func(_ context.Context, tx *agent.Tx[account], _ struct{}) (account, error) {
+	agent.OnTx(state, "read", func(_ context.Context, tx *agent.Tx[stored[A]], _ struct{}) (stored[A], error) {
 		tx.ReadOnly()
 		return tx.State, nil
 	})
 	return a
 }
 
+func handleOrders[A any](state *agent.State[stored[A]]) {
+	change := func(tx *agent.Tx[stored[A]], id string, o order) {
+		if tx.State.Orders == nil {
+			tx.State.Orders = map[string]order{}
+		}
+		tx.State.Orders[id] = o
+	}
+	agent.OnTx(state, "order.place", func(_ context.Context, tx *agent.Tx[stored[A]], terms orderTerms) (struct{}, error) {
+		if tx.State.Orders[terms.ID].Payments == 0 { // the payment has another sender, so it can come first
+			tx.SetTimer("expire."+terms.ID, terms.Due)
+		}
+		return struct{}{}, failOnce(tx)
+	})
+	agent.OnTx(state, "order.pay", func(_ context.Context, tx *agent.Tx[stored[A]], terms orderTerms) (payment, error) {
+		o := tx.State.Orders[terms.ID]
+		if o.Expired {
+			return payment{}, nil
+		}
+		o.Payments++
+		change(tx, terms.ID, o)
+		tx.StopTimer("expire." + terms.ID)
+		archive, hasReceipts := any(&tx.State.Archive).(*secondArchive)
+		if hasReceipts {
+			if archive.Receipts == nil {
+				archive.Receipts = map[string]bool{}
+			}
+			archive.Receipts[terms.ID] = true
+		}
+		return payment{Accepted: true, HasReceipt: hasReceipts}, failOnce(tx)
+	})
+	state.OnDeadline("expire.*", func(_ context.Context, tx *agent.Tx[stored[A]]) error {
+		id := strings.TrimPrefix(tx.Timer, "expire.")
+		change(tx, id, order{Payments: tx.State.Orders[id].Payments, Expired: true})
+		return failOnce(tx)
+	})
+}
+
 func runAccounts() error {
-	return agent.Host(context.Background(), accounts, agent.HostOptions{}, newAccount)
+	create := newAccount[firstArchive]
+	if os.Getenv("RELEASE") == "2" {
+		create = newAccount[secondArchive]
+	}
+	return agent.Host(context.Background(), accounts, agent.HostOptions{}, create)
 }

@@ -42,6 +42,8 @@ type bank struct {
 	began    time.Time
 	gateways []*testgateway.Gateway
 	hosts    [2]*testservices.Child
+	releases [2]int // of the hosts
+	shop     shop
 	teller   *client.Client
 	random   *rand.Rand
 	// want has the accounts of an undisturbed run.
@@ -55,6 +57,8 @@ func TestAccountsKeepTheirMoneyOrderAndTimersThroughAllFaults(t *testing.T) {
 	broker, database, redis := testservices.NewBroker(t), testservices.NewPostgres(t), testservices.Redis(t)
 	b := newBank(t, "AETHER_RABBITMQ_STREAM_URL="+broker.URL(), "AETHER_POSTGRES_URL="+database.URL(), "AETHER_REDIS_URL="+redis.URL())
 	b.during("no fault", func() {})
+	b.during("a host gets the second release", func() { b.deploy(0, 2) })
+	b.during("the other host is deployed again", func() { b.deploy(1, 1) })
 	b.during("a host is killed", func() {
 		b.hosts[0].Kill()
 		b.startHost(0)
@@ -77,15 +81,19 @@ func TestAccountsKeepTheirMoneyOrderAndTimersThroughAllFaults(t *testing.T) {
 			server.start()
 		})
 	}
+	b.during("the second release is rolled back", func() { b.deploy(0, 1) })
 	b.during("both hosts crash five times", b.crashWhileTimersAreDue)
+	b.deploy(0, 2)
+	b.deploy(1, 2)
 	b.during("no fault", func() {})
+	b.shop.summarise(t)
 	if letters := b.gateways[0].Operator(t).Run(t, "dead-letters", "list", "--timeout", "1m"); strings.Contains(letters, "ag::") {
 		t.Errorf("there are dead letters:\n%s", letters)
 	}
 }
 
 func newBank(t *testing.T, servers ...string) *bank {
-	b := &bank{Deployment: testgateway.New(t, servers...), t: t, random: rand.New(rand.NewPCG(1, 2)), began: time.Now()}
+	b := &bank{Deployment: testgateway.New(t, servers...), t: t, random: rand.New(rand.NewPCG(1, 2)), began: time.Now(), releases: [2]int{1, 1}}
 	b.gateways = b.NewCluster(t)
 	testgateway.StartAll(t, b.gateways...)
 	operator := b.gateways[0].Operator(t)
@@ -113,8 +121,16 @@ func (b *bank) startHost(i int) {
 	program, err := os.Executable()
 	must(b.t, err)
 	token := b.Token(b.t, auth.Claims{Kind: auth.KindOrchestrator, Workspaces: []string{workspace}, Impl: accounts, Spec: "*"})
-	env := []string{"AETHER_TOKEN=" + token, "AETHER_ADDR=" + b.gateways[i].GRPC + "," + b.gateways[1-i].GRPC}
+	env := []string{"AETHER_TOKEN=" + token, "AETHER_ADDR=" + b.gateways[i].GRPC + "," + b.gateways[1-i].GRPC, fmt.Sprint("RELEASE=", b.releases[i])}
 	b.hosts[i] = testservices.Background(b.t, testservices.Command(b.Dir, env, program, accounts))
+}
+
+// deploy replaces a host with one of a release. Its agents continue on either host.
+func (b *bank) deploy(i, release int) {
+	b.hosts[i].Signal(syscall.SIGTERM)
+	<-b.hosts[i].Done()
+	b.releases[i] = release
+	b.startHost(i)
 }
 
 // during causes a fault while payments are in flight, and then checks every account.
@@ -123,8 +139,11 @@ func (b *bank) during(what string, fault func()) {
 		return
 	}
 	b.orderPayments(4 * time.Second)
+	orders := b.placeOrders(4 * time.Second)
 	time.Sleep(2 * time.Second)
 	fault()
+	b.sending.Wait()
+	b.repeatPayments(orders)
 	b.audit(what)
 }
 
@@ -191,16 +210,23 @@ func (b *bank) orderPayments(period time.Duration) {
 
 // send retries under one message id.
 func (b *bank) send(i int, subject string, t transfer) {
+	b.persist(func(ctx context.Context) error {
+		_, err := agent.Send(ctx, b.teller, accountAddress(i), subject, t, client.WithMessageID(fmt.Sprint(t.Sequence)))
+		return err
+	})
+}
+
+// persist repeats a request until it succeeds.
+func (b *bank) persist(request func(context.Context) error) {
 	ctx, cancel := context.WithTimeout(b.t.Context(), bankPatience)
 	defer cancel()
-	id := client.WithMessageID(fmt.Sprint(t.Sequence))
 	for {
-		_, err := agent.Send(ctx, b.teller, accountAddress(i), subject, t, id)
+		err := request(ctx)
 		if err == nil {
 			return
 		}
 		if !delay.Sleep(ctx, time.Second) {
-			b.t.Errorf("sending to account %d: %v", i, err)
+			b.t.Error(err)
 			return
 		}
 	}
@@ -208,15 +234,19 @@ func (b *bank) send(i int, subject string, t transfer) {
 
 // audit waits until each account equals that of an undisturbed run.
 func (b *bank) audit(after string) {
-	b.sending.Wait()
 	ctx, cancel := context.WithTimeout(b.t.Context(), bankPatience)
 	defer cancel()
 	var reading errgroup.Group
 	for i, want := range b.want {
 		reading.Go(func() error {
 			for {
-				got, err := agent.Request[account](ctx, b.teller, accountAddress(i), "read", nil)
-				if err == nil && got.Balance == want.Balance && got.Firings == want.Firings && got.Disorders == nil &&
+				got, err := agent.Request[stored[secondArchive]](ctx, b.teller, accountAddress(i), "read", nil)
+				settled, wrong := b.shop.check(i, &got, b.releases == [2]int{2, 2})
+				if err == nil && wrong != nil {
+					cancel()
+					return fmt.Errorf("%s: account %d: %w", after, i, wrong)
+				}
+				if err == nil && settled && got.Balance == want.Balance && got.Firings == want.Firings && got.Disorders == nil &&
 					got.Received[b.teller.Address()] == want.Received[b.teller.Address()] {
 					return nil
 				}

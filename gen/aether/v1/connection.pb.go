@@ -1246,6 +1246,7 @@ func (x *BuildInfo) GetOs() string {
 //	urn:aether:viewers  a task's viewer, the message about its end, and the attempt of a report
 //	urn:aether:drain  a closing client gets no further tasks
 //	urn:aether:delays  tasks that start later
+//	urn:aether:inbox  how far the session has finished its own messages
 //	urn:aether:outages  ordered throttling while the log is unavailable
 //	urn:aether:recovery  the broadcasts that a client has missed during a reconnect
 //	urn:aether:http   flow control and cancellation of HTTP calls

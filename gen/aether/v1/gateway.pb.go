@@ -212,6 +212,7 @@ type UpstreamMessage struct {
 	//	*UpstreamMessage_LiveOutput
 	//	*UpstreamMessage_LauncherReport
 	//	*UpstreamMessage_DrainTasks
+	//	*UpstreamMessage_InboxQuery
 	//	*UpstreamMessage_FileRequest
 	//	*UpstreamMessage_ProxyHttpControl
 	Payload          isUpstreamMessage_Payload `protobuf_oneof:"payload"`
@@ -791,6 +792,15 @@ func (x *UpstreamMessage) GetDrainTasks() *DrainTasks {
 	return nil
 }
 
+func (x *UpstreamMessage) GetInboxQuery() *InboxQuery {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_InboxQuery); ok {
+			return x.InboxQuery
+		}
+	}
+	return nil
+}
+
 func (x *UpstreamMessage) GetFileRequest() *FileRequest {
 	if x != nil {
 		if x, ok := x.Payload.(*UpstreamMessage_FileRequest); ok {
@@ -1070,6 +1080,11 @@ type UpstreamMessage_DrainTasks struct {
 	DrainTasks *DrainTasks `protobuf:"bytes,400,opt,name=drain_tasks,json=drainTasks,proto3,oneof"`
 }
 
+type UpstreamMessage_InboxQuery struct {
+	// Extension urn:aether:inbox.
+	InboxQuery *InboxQuery `protobuf:"bytes,460,opt,name=inbox_query,json=inboxQuery,proto3,oneof"`
+}
+
 type UpstreamMessage_FileRequest struct {
 	// Extension urn:aether:files.
 	FileRequest *FileRequest `protobuf:"bytes,161,opt,name=file_request,json=fileRequest,proto3,oneof"`
@@ -1198,6 +1213,8 @@ func (*UpstreamMessage_LauncherReport) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_DrainTasks) isUpstreamMessage_Payload() {}
 
+func (*UpstreamMessage_InboxQuery) isUpstreamMessage_Payload() {}
+
 func (*UpstreamMessage_FileRequest) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_ProxyHttpControl) isUpstreamMessage_Payload() {}
@@ -1274,6 +1291,7 @@ type DownstreamMessage struct {
 	//	*DownstreamMessage_ReaderJoined
 	//	*DownstreamMessage_LauncherStatus
 	//	*DownstreamMessage_LauncherWake
+	//	*DownstreamMessage_InboxProgress
 	//	*DownstreamMessage_File
 	//	*DownstreamMessage_ProxyHttpControl
 	Payload          isDownstreamMessage_Payload `protobuf_oneof:"payload"`
@@ -1906,6 +1924,15 @@ func (x *DownstreamMessage) GetLauncherWake() *LauncherWake {
 	return nil
 }
 
+func (x *DownstreamMessage) GetInboxProgress() *InboxProgress {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_InboxProgress); ok {
+			return x.InboxProgress
+		}
+	}
+	return nil
+}
+
 func (x *DownstreamMessage) GetFile() *FileResponse {
 	if x != nil {
 		if x, ok := x.Payload.(*DownstreamMessage_File); ok {
@@ -2212,6 +2239,11 @@ type DownstreamMessage_LauncherWake struct {
 	LauncherWake *LauncherWake `protobuf:"bytes,181,opt,name=launcher_wake,json=launcherWake,proto3,oneof"`
 }
 
+type DownstreamMessage_InboxProgress struct {
+	// Extension urn:aether:inbox.
+	InboxProgress *InboxProgress `protobuf:"bytes,460,opt,name=inbox_progress,json=inboxProgress,proto3,oneof"`
+}
+
 type DownstreamMessage_File struct {
 	// Extension urn:aether:files.
 	File *FileResponse `protobuf:"bytes,161,opt,name=file,proto3,oneof"`
@@ -2351,6 +2383,8 @@ func (*DownstreamMessage_ReaderJoined) isDownstreamMessage_Payload() {}
 func (*DownstreamMessage_LauncherStatus) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_LauncherWake) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_InboxProgress) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_File) isDownstreamMessage_Payload() {}
 
@@ -3039,7 +3073,7 @@ var File_aether_v1_gateway_proto protoreflect.FileDescriptor
 
 const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\n" +
-	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x1baether/v1/application.proto\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/call.proto\x1a\x1aaether/v1/connection.proto\x1a\x14aether/v1/file.proto\x1a\x15aether/v1/input.proto\x1a\x17aether/v1/journal.proto\x1a\x12aether/v1/kv.proto\x1a\x18aether/v1/launcher.proto\x1a\x14aether/v1/live.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\xdb \n" +
+	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x1baether/v1/application.proto\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/call.proto\x1a\x1aaether/v1/connection.proto\x1a\x14aether/v1/file.proto\x1a\x15aether/v1/input.proto\x1a\x17aether/v1/journal.proto\x1a\x12aether/v1/kv.proto\x1a\x18aether/v1/launcher.proto\x1a\x14aether/v1/live.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\x96!\n" +
 	"\x0fUpstreamMessage\x12/\n" +
 	"\x04init\x18\x01 \x01(\v2\x19.aether.v1.InitConnectionH\x00R\x04init\x12,\n" +
 	"\x04send\x18\x02 \x01(\v2\x16.aether.v1.SendMessageH\x00R\x04send\x12G\n" +
@@ -3116,12 +3150,14 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"liveOutput\x12E\n" +
 	"\x0flauncher_report\x18\xb4\x01 \x01(\v2\x19.aether.v1.LauncherReportH\x00R\x0elauncherReport\x129\n" +
 	"\vdrain_tasks\x18\x90\x03 \x01(\v2\x15.aether.v1.DrainTasksH\x00R\n" +
-	"drainTasks\x12<\n" +
+	"drainTasks\x129\n" +
+	"\vinbox_query\x18\xcc\x03 \x01(\v2\x15.aether.v1.InboxQueryH\x00R\n" +
+	"inboxQuery\x12<\n" +
 	"\ffile_request\x18\xa1\x01 \x01(\v2\x16.aether.v1.FileRequestH\x00R\vfileRequest\x12L\n" +
 	"\x12proxy_http_control\x18\x8c\x01 \x01(\v2\x1b.aether.v1.ProxyHttpControlH\x00R\x10proxyHttpControl\x12+\n" +
 	"\x11active_extensions\x18  \x03(\tR\x10activeExtensions\x120\n" +
 	"\x05batch\x18n \x03(\v2\x1a.aether.v1.UpstreamMessageR\x05batchB\t\n" +
-	"\apayload\"\xc4$\n" +
+	"\apayload\"\x88%\n" +
 	"\x11DownstreamMessage\x12.\n" +
 	"\x03msg\x18\x01 \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x03msg\x123\n" +
 	"\x06config\x18\x02 \x01(\v2\x19.aether.v1.ConfigSnapshotH\x00R\x06config\x12+\n" +
@@ -3201,7 +3237,8 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"input_page\x18\xe7\x01 \x01(\v2\x14.aether.v1.InputPageH\x00R\tinputPage\x12?\n" +
 	"\rreader_joined\x18\xaa\x01 \x01(\v2\x17.aether.v1.ReaderJoinedH\x00R\freaderJoined\x12E\n" +
 	"\x0flauncher_status\x18\xb4\x01 \x01(\v2\x19.aether.v1.LauncherStatusH\x00R\x0elauncherStatus\x12?\n" +
-	"\rlauncher_wake\x18\xb5\x01 \x01(\v2\x17.aether.v1.LauncherWakeH\x00R\flauncherWake\x12.\n" +
+	"\rlauncher_wake\x18\xb5\x01 \x01(\v2\x17.aether.v1.LauncherWakeH\x00R\flauncherWake\x12B\n" +
+	"\x0einbox_progress\x18\xcc\x03 \x01(\v2\x18.aether.v1.InboxProgressH\x00R\rinboxProgress\x12.\n" +
 	"\x04file\x18\xa1\x01 \x01(\v2\x17.aether.v1.FileResponseH\x00R\x04file\x12L\n" +
 	"\x12proxy_http_control\x18\x8c\x01 \x01(\v2\x1b.aether.v1.ProxyHttpControlH\x00R\x10proxyHttpControl\x12+\n" +
 	"\x11active_extensions\x18& \x03(\tR\x10activeExtensions\x122\n" +
@@ -3370,64 +3407,66 @@ var file_aether_v1_gateway_proto_goTypes = []any{
 	(*LiveOutput)(nil),                        // 64: aether.v1.LiveOutput
 	(*LauncherReport)(nil),                    // 65: aether.v1.LauncherReport
 	(*DrainTasks)(nil),                        // 66: aether.v1.DrainTasks
-	(*FileRequest)(nil),                       // 67: aether.v1.FileRequest
-	(*IncomingMessage)(nil),                   // 68: aether.v1.IncomingMessage
-	(*ConfigSnapshot)(nil),                    // 69: aether.v1.ConfigSnapshot
-	(*Signal)(nil),                            // 70: aether.v1.Signal
-	(*ErrorResponse)(nil),                     // 71: aether.v1.ErrorResponse
-	(*KVResponse)(nil),                        // 72: aether.v1.KVResponse
-	(*TaskAssignment)(nil),                    // 73: aether.v1.TaskAssignment
-	(*ConnectionAck)(nil),                     // 74: aether.v1.ConnectionAck
-	(*CheckpointResponse)(nil),                // 75: aether.v1.CheckpointResponse
-	(*AdminResponse)(nil),                     // 76: aether.v1.AdminResponse
-	(*SessionOperationResponse)(nil),          // 77: aether.v1.SessionOperationResponse
-	(*TaskQueryResponse)(nil),                 // 78: aether.v1.TaskQueryResponse
-	(*TaskOperationResponse)(nil),             // 79: aether.v1.TaskOperationResponse
-	(*WorkspaceResponse)(nil),                 // 80: aether.v1.WorkspaceResponse
-	(*AgentResponse)(nil),                     // 81: aether.v1.AgentResponse
-	(*ACLResponse)(nil),                       // 82: aether.v1.ACLResponse
-	(*ProgressUpdate)(nil),                    // 83: aether.v1.ProgressUpdate
-	(*TokenResponse)(nil),                     // 84: aether.v1.TokenResponse
-	(*AuditQueryResponse)(nil),                // 85: aether.v1.AuditQueryResponse
-	(*AuthorityGrantResponse)(nil),            // 86: aether.v1.AuthorityGrantResponse
-	(*CreateTaskResponse)(nil),                // 87: aether.v1.CreateTaskResponse
-	(*ResolveAuthorityResponse)(nil),          // 88: aether.v1.ResolveAuthorityResponse
-	(*ConnectionStatusResponse)(nil),          // 89: aether.v1.ConnectionStatusResponse
-	(*AuthorityGrantRevocation)(nil),          // 90: aether.v1.AuthorityGrantRevocation
-	(*SubmitAuditEventResponse)(nil),          // 91: aether.v1.SubmitAuditEventResponse
-	(*AuthorityRequestOperationResponse)(nil), // 92: aether.v1.AuthorityRequestOperationResponse
-	(*AuthorityRequestEvent)(nil),             // 93: aether.v1.AuthorityRequestEvent
-	(*TaskHibernated)(nil),                    // 94: aether.v1.TaskHibernated
-	(*TaskSubscriptionOperationResponse)(nil), // 95: aether.v1.TaskSubscriptionOperationResponse
-	(*TaskEvent)(nil),                         // 96: aether.v1.TaskEvent
-	(*SendReceipt)(nil),                       // 97: aether.v1.SendReceipt
-	(*HistoryGap)(nil),                        // 98: aether.v1.HistoryGap
-	(*CredentialExpiring)(nil),                // 99: aether.v1.CredentialExpiring
-	(*WorkspaceSwitched)(nil),                 // 100: aether.v1.WorkspaceSwitched
-	(*MessageStatus)(nil),                     // 101: aether.v1.MessageStatus
-	(*Reauthenticated)(nil),                   // 102: aether.v1.Reauthenticated
-	(*DeadLetterNotice)(nil),                  // 103: aether.v1.DeadLetterNotice
-	(*RunningTasks)(nil),                      // 104: aether.v1.RunningTasks
-	(*ServeCallsResponse)(nil),                // 105: aether.v1.ServeCallsResponse
-	(*AppendTaskEventsResponse)(nil),          // 106: aether.v1.AppendTaskEventsResponse
-	(*SubscribeTaskEventsResponse)(nil),       // 107: aether.v1.SubscribeTaskEventsResponse
-	(*TaskEventBatch)(nil),                    // 108: aether.v1.TaskEventBatch
-	(*ConversationResponse)(nil),              // 109: aether.v1.ConversationResponse
-	(*TurnEnded)(nil),                         // 110: aether.v1.TurnEnded
-	(*CallJournal)(nil),                       // 111: aether.v1.CallJournal
-	(*CallDone)(nil),                          // 112: aether.v1.CallDone
-	(*ReleaseCall)(nil),                       // 113: aether.v1.ReleaseCall
-	(*QuestionList)(nil),                      // 114: aether.v1.QuestionList
-	(*ConversationList)(nil),                  // 115: aether.v1.ConversationList
-	(*CallStateResponse)(nil),                 // 116: aether.v1.CallStateResponse
-	(*JournalPage)(nil),                       // 117: aether.v1.JournalPage
-	(*CallbackAddress)(nil),                   // 118: aether.v1.CallbackAddress
-	(*InputPage)(nil),                         // 119: aether.v1.InputPage
-	(*ReaderJoined)(nil),                      // 120: aether.v1.ReaderJoined
-	(*LauncherStatus)(nil),                    // 121: aether.v1.LauncherStatus
-	(*LauncherWake)(nil),                      // 122: aether.v1.LauncherWake
-	(*FileResponse)(nil),                      // 123: aether.v1.FileResponse
-	(*AuthorizationContext)(nil),              // 124: aether.v1.AuthorizationContext
+	(*InboxQuery)(nil),                        // 67: aether.v1.InboxQuery
+	(*FileRequest)(nil),                       // 68: aether.v1.FileRequest
+	(*IncomingMessage)(nil),                   // 69: aether.v1.IncomingMessage
+	(*ConfigSnapshot)(nil),                    // 70: aether.v1.ConfigSnapshot
+	(*Signal)(nil),                            // 71: aether.v1.Signal
+	(*ErrorResponse)(nil),                     // 72: aether.v1.ErrorResponse
+	(*KVResponse)(nil),                        // 73: aether.v1.KVResponse
+	(*TaskAssignment)(nil),                    // 74: aether.v1.TaskAssignment
+	(*ConnectionAck)(nil),                     // 75: aether.v1.ConnectionAck
+	(*CheckpointResponse)(nil),                // 76: aether.v1.CheckpointResponse
+	(*AdminResponse)(nil),                     // 77: aether.v1.AdminResponse
+	(*SessionOperationResponse)(nil),          // 78: aether.v1.SessionOperationResponse
+	(*TaskQueryResponse)(nil),                 // 79: aether.v1.TaskQueryResponse
+	(*TaskOperationResponse)(nil),             // 80: aether.v1.TaskOperationResponse
+	(*WorkspaceResponse)(nil),                 // 81: aether.v1.WorkspaceResponse
+	(*AgentResponse)(nil),                     // 82: aether.v1.AgentResponse
+	(*ACLResponse)(nil),                       // 83: aether.v1.ACLResponse
+	(*ProgressUpdate)(nil),                    // 84: aether.v1.ProgressUpdate
+	(*TokenResponse)(nil),                     // 85: aether.v1.TokenResponse
+	(*AuditQueryResponse)(nil),                // 86: aether.v1.AuditQueryResponse
+	(*AuthorityGrantResponse)(nil),            // 87: aether.v1.AuthorityGrantResponse
+	(*CreateTaskResponse)(nil),                // 88: aether.v1.CreateTaskResponse
+	(*ResolveAuthorityResponse)(nil),          // 89: aether.v1.ResolveAuthorityResponse
+	(*ConnectionStatusResponse)(nil),          // 90: aether.v1.ConnectionStatusResponse
+	(*AuthorityGrantRevocation)(nil),          // 91: aether.v1.AuthorityGrantRevocation
+	(*SubmitAuditEventResponse)(nil),          // 92: aether.v1.SubmitAuditEventResponse
+	(*AuthorityRequestOperationResponse)(nil), // 93: aether.v1.AuthorityRequestOperationResponse
+	(*AuthorityRequestEvent)(nil),             // 94: aether.v1.AuthorityRequestEvent
+	(*TaskHibernated)(nil),                    // 95: aether.v1.TaskHibernated
+	(*TaskSubscriptionOperationResponse)(nil), // 96: aether.v1.TaskSubscriptionOperationResponse
+	(*TaskEvent)(nil),                         // 97: aether.v1.TaskEvent
+	(*SendReceipt)(nil),                       // 98: aether.v1.SendReceipt
+	(*HistoryGap)(nil),                        // 99: aether.v1.HistoryGap
+	(*CredentialExpiring)(nil),                // 100: aether.v1.CredentialExpiring
+	(*WorkspaceSwitched)(nil),                 // 101: aether.v1.WorkspaceSwitched
+	(*MessageStatus)(nil),                     // 102: aether.v1.MessageStatus
+	(*Reauthenticated)(nil),                   // 103: aether.v1.Reauthenticated
+	(*DeadLetterNotice)(nil),                  // 104: aether.v1.DeadLetterNotice
+	(*RunningTasks)(nil),                      // 105: aether.v1.RunningTasks
+	(*ServeCallsResponse)(nil),                // 106: aether.v1.ServeCallsResponse
+	(*AppendTaskEventsResponse)(nil),          // 107: aether.v1.AppendTaskEventsResponse
+	(*SubscribeTaskEventsResponse)(nil),       // 108: aether.v1.SubscribeTaskEventsResponse
+	(*TaskEventBatch)(nil),                    // 109: aether.v1.TaskEventBatch
+	(*ConversationResponse)(nil),              // 110: aether.v1.ConversationResponse
+	(*TurnEnded)(nil),                         // 111: aether.v1.TurnEnded
+	(*CallJournal)(nil),                       // 112: aether.v1.CallJournal
+	(*CallDone)(nil),                          // 113: aether.v1.CallDone
+	(*ReleaseCall)(nil),                       // 114: aether.v1.ReleaseCall
+	(*QuestionList)(nil),                      // 115: aether.v1.QuestionList
+	(*ConversationList)(nil),                  // 116: aether.v1.ConversationList
+	(*CallStateResponse)(nil),                 // 117: aether.v1.CallStateResponse
+	(*JournalPage)(nil),                       // 118: aether.v1.JournalPage
+	(*CallbackAddress)(nil),                   // 119: aether.v1.CallbackAddress
+	(*InputPage)(nil),                         // 120: aether.v1.InputPage
+	(*ReaderJoined)(nil),                      // 121: aether.v1.ReaderJoined
+	(*LauncherStatus)(nil),                    // 122: aether.v1.LauncherStatus
+	(*LauncherWake)(nil),                      // 123: aether.v1.LauncherWake
+	(*InboxProgress)(nil),                     // 124: aether.v1.InboxProgress
+	(*FileResponse)(nil),                      // 125: aether.v1.FileResponse
+	(*AuthorizationContext)(nil),              // 126: aether.v1.AuthorizationContext
 }
 var file_aether_v1_gateway_proto_depIdxs = []int32{
 	15,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
@@ -3489,90 +3528,92 @@ var file_aether_v1_gateway_proto_depIdxs = []int32{
 	64,  // 56: aether.v1.UpstreamMessage.live_output:type_name -> aether.v1.LiveOutput
 	65,  // 57: aether.v1.UpstreamMessage.launcher_report:type_name -> aether.v1.LauncherReport
 	66,  // 58: aether.v1.UpstreamMessage.drain_tasks:type_name -> aether.v1.DrainTasks
-	67,  // 59: aether.v1.UpstreamMessage.file_request:type_name -> aether.v1.FileRequest
-	8,   // 60: aether.v1.UpstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	2,   // 61: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
-	68,  // 62: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
-	69,  // 63: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
-	70,  // 64: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
-	71,  // 65: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
-	72,  // 66: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
-	73,  // 67: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
-	74,  // 68: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
-	75,  // 69: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
-	76,  // 70: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
-	77,  // 71: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
-	78,  // 72: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
-	79,  // 73: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
-	80,  // 74: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
-	81,  // 75: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
-	82,  // 76: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
-	83,  // 77: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
-	30,  // 78: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
-	29,  // 79: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
-	84,  // 80: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
-	85,  // 81: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
-	86,  // 82: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
-	87,  // 83: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
-	6,   // 84: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
-	5,   // 85: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
-	12,  // 86: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
-	11,  // 87: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
-	10,  // 88: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
-	4,   // 89: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
-	88,  // 90: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
-	89,  // 91: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
-	90,  // 92: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
-	91,  // 93: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
-	92,  // 94: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
-	93,  // 95: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
-	94,  // 96: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
-	95,  // 97: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
-	96,  // 98: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
-	97,  // 99: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
-	98,  // 100: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
-	42,  // 101: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
-	99,  // 102: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
-	100, // 103: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
-	101, // 104: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
-	102, // 105: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
-	103, // 106: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
-	68,  // 107: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
-	104, // 108: aether.v1.DownstreamMessage.running_tasks:type_name -> aether.v1.RunningTasks
-	105, // 109: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
-	106, // 110: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
-	107, // 111: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
-	108, // 112: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
-	109, // 113: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
-	110, // 114: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
-	111, // 115: aether.v1.DownstreamMessage.journal:type_name -> aether.v1.CallJournal
-	112, // 116: aether.v1.DownstreamMessage.call_done:type_name -> aether.v1.CallDone
-	113, // 117: aether.v1.DownstreamMessage.release_call:type_name -> aether.v1.ReleaseCall
-	114, // 118: aether.v1.DownstreamMessage.question_list:type_name -> aether.v1.QuestionList
-	115, // 119: aether.v1.DownstreamMessage.conversation_list:type_name -> aether.v1.ConversationList
-	116, // 120: aether.v1.DownstreamMessage.call_state:type_name -> aether.v1.CallStateResponse
-	117, // 121: aether.v1.DownstreamMessage.journal_page:type_name -> aether.v1.JournalPage
-	118, // 122: aether.v1.DownstreamMessage.callback_address:type_name -> aether.v1.CallbackAddress
-	119, // 123: aether.v1.DownstreamMessage.input_page:type_name -> aether.v1.InputPage
-	120, // 124: aether.v1.DownstreamMessage.reader_joined:type_name -> aether.v1.ReaderJoined
-	121, // 125: aether.v1.DownstreamMessage.launcher_status:type_name -> aether.v1.LauncherStatus
-	122, // 126: aether.v1.DownstreamMessage.launcher_wake:type_name -> aether.v1.LauncherWake
-	123, // 127: aether.v1.DownstreamMessage.file:type_name -> aether.v1.FileResponse
-	8,   // 128: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	3,   // 129: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
-	13,  // 130: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
-	124, // 131: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
-	14,  // 132: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
-	7,   // 133: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
-	0,   // 134: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
-	1,   // 135: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
-	2,   // 136: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
-	3,   // 137: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
-	137, // [137:138] is the sub-list for method output_type
-	136, // [136:137] is the sub-list for method input_type
-	136, // [136:136] is the sub-list for extension type_name
-	136, // [136:136] is the sub-list for extension extendee
-	0,   // [0:136] is the sub-list for field type_name
+	67,  // 59: aether.v1.UpstreamMessage.inbox_query:type_name -> aether.v1.InboxQuery
+	68,  // 60: aether.v1.UpstreamMessage.file_request:type_name -> aether.v1.FileRequest
+	8,   // 61: aether.v1.UpstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	2,   // 62: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
+	69,  // 63: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
+	70,  // 64: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
+	71,  // 65: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
+	72,  // 66: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
+	73,  // 67: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
+	74,  // 68: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
+	75,  // 69: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
+	76,  // 70: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
+	77,  // 71: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
+	78,  // 72: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
+	79,  // 73: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
+	80,  // 74: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
+	81,  // 75: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
+	82,  // 76: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
+	83,  // 77: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
+	84,  // 78: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
+	30,  // 79: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
+	29,  // 80: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
+	85,  // 81: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
+	86,  // 82: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
+	87,  // 83: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
+	88,  // 84: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
+	6,   // 85: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
+	5,   // 86: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
+	12,  // 87: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
+	11,  // 88: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
+	10,  // 89: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
+	4,   // 90: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
+	89,  // 91: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
+	90,  // 92: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
+	91,  // 93: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
+	92,  // 94: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
+	93,  // 95: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
+	94,  // 96: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
+	95,  // 97: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
+	96,  // 98: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
+	97,  // 99: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
+	98,  // 100: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
+	99,  // 101: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
+	42,  // 102: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
+	100, // 103: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
+	101, // 104: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
+	102, // 105: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
+	103, // 106: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
+	104, // 107: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
+	69,  // 108: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
+	105, // 109: aether.v1.DownstreamMessage.running_tasks:type_name -> aether.v1.RunningTasks
+	106, // 110: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
+	107, // 111: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
+	108, // 112: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
+	109, // 113: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
+	110, // 114: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
+	111, // 115: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
+	112, // 116: aether.v1.DownstreamMessage.journal:type_name -> aether.v1.CallJournal
+	113, // 117: aether.v1.DownstreamMessage.call_done:type_name -> aether.v1.CallDone
+	114, // 118: aether.v1.DownstreamMessage.release_call:type_name -> aether.v1.ReleaseCall
+	115, // 119: aether.v1.DownstreamMessage.question_list:type_name -> aether.v1.QuestionList
+	116, // 120: aether.v1.DownstreamMessage.conversation_list:type_name -> aether.v1.ConversationList
+	117, // 121: aether.v1.DownstreamMessage.call_state:type_name -> aether.v1.CallStateResponse
+	118, // 122: aether.v1.DownstreamMessage.journal_page:type_name -> aether.v1.JournalPage
+	119, // 123: aether.v1.DownstreamMessage.callback_address:type_name -> aether.v1.CallbackAddress
+	120, // 124: aether.v1.DownstreamMessage.input_page:type_name -> aether.v1.InputPage
+	121, // 125: aether.v1.DownstreamMessage.reader_joined:type_name -> aether.v1.ReaderJoined
+	122, // 126: aether.v1.DownstreamMessage.launcher_status:type_name -> aether.v1.LauncherStatus
+	123, // 127: aether.v1.DownstreamMessage.launcher_wake:type_name -> aether.v1.LauncherWake
+	124, // 128: aether.v1.DownstreamMessage.inbox_progress:type_name -> aether.v1.InboxProgress
+	125, // 129: aether.v1.DownstreamMessage.file:type_name -> aether.v1.FileResponse
+	8,   // 130: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	3,   // 131: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
+	13,  // 132: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
+	126, // 133: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	14,  // 134: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
+	7,   // 135: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
+	0,   // 136: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
+	1,   // 137: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
+	2,   // 138: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
+	3,   // 139: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
+	139, // [139:140] is the sub-list for method output_type
+	138, // [138:139] is the sub-list for method input_type
+	138, // [138:138] is the sub-list for extension type_name
+	138, // [138:138] is the sub-list for extension extendee
+	0,   // [0:138] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_gateway_proto_init() }
@@ -3654,6 +3695,7 @@ func file_aether_v1_gateway_proto_init() {
 		(*UpstreamMessage_LiveOutput)(nil),
 		(*UpstreamMessage_LauncherReport)(nil),
 		(*UpstreamMessage_DrainTasks)(nil),
+		(*UpstreamMessage_InboxQuery)(nil),
 		(*UpstreamMessage_FileRequest)(nil),
 		(*UpstreamMessage_ProxyHttpControl)(nil),
 	}
@@ -3723,6 +3765,7 @@ func file_aether_v1_gateway_proto_init() {
 		(*DownstreamMessage_ReaderJoined)(nil),
 		(*DownstreamMessage_LauncherStatus)(nil),
 		(*DownstreamMessage_LauncherWake)(nil),
+		(*DownstreamMessage_InboxProgress)(nil),
 		(*DownstreamMessage_File)(nil),
 		(*DownstreamMessage_ProxyHttpControl)(nil),
 	}

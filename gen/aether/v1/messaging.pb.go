@@ -386,7 +386,7 @@ func (x MessageStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MessageStatus_State.Descriptor instead.
 func (MessageStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{13, 0}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{15, 0}
 }
 
 // SendMessage asks the gateway to store and deliver a payload.
@@ -1765,6 +1765,106 @@ func (x *HistoryGap) GetDroppedBytes() uint64 {
 	return 0
 }
 
+// InboxQuery asks how far the session has finished the messages to its own address. Extension urn:aether:inbox.
+type InboxQuery struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	RequestId     string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *InboxQuery) Reset() {
+	*x = InboxQuery{}
+	mi := &file_aether_v1_messaging_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *InboxQuery) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*InboxQuery) ProtoMessage() {}
+
+func (x *InboxQuery) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_messaging_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use InboxQuery.ProtoReflect.Descriptor instead.
+func (*InboxQuery) Descriptor() ([]byte, []int) {
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *InboxQuery) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+// InboxProgress answers an InboxQuery.
+type InboxProgress struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	RequestId string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	// Each message that was stored before this time is acknowledged, dropped, expired or a dead letter. It is in Unix
+	// milliseconds by the gateways' clocks, and 0 while the gateway is still reading the backlog.
+	DoneBeforeMs  int64 `protobuf:"varint,2,opt,name=done_before_ms,json=doneBeforeMs,proto3" json:"done_before_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *InboxProgress) Reset() {
+	*x = InboxProgress{}
+	mi := &file_aether_v1_messaging_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *InboxProgress) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*InboxProgress) ProtoMessage() {}
+
+func (x *InboxProgress) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_messaging_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use InboxProgress.ProtoReflect.Descriptor instead.
+func (*InboxProgress) Descriptor() ([]byte, []int) {
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *InboxProgress) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+func (x *InboxProgress) GetDoneBeforeMs() int64 {
+	if x != nil {
+		return x.DoneBeforeMs
+	}
+	return 0
+}
+
 // MessageStatusRequest asks for the status of a message. Its sender, its receiver and operators may
 // ask.
 type MessageStatusRequest struct {
@@ -1777,7 +1877,7 @@ type MessageStatusRequest struct {
 
 func (x *MessageStatusRequest) Reset() {
 	*x = MessageStatusRequest{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[12]
+	mi := &file_aether_v1_messaging_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1789,7 +1889,7 @@ func (x *MessageStatusRequest) String() string {
 func (*MessageStatusRequest) ProtoMessage() {}
 
 func (x *MessageStatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[12]
+	mi := &file_aether_v1_messaging_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1802,7 +1902,7 @@ func (x *MessageStatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageStatusRequest.ProtoReflect.Descriptor instead.
 func (*MessageStatusRequest) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{12}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *MessageStatusRequest) GetRequestId() string {
@@ -1835,7 +1935,7 @@ type MessageStatus struct {
 
 func (x *MessageStatus) Reset() {
 	*x = MessageStatus{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[13]
+	mi := &file_aether_v1_messaging_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1847,7 +1947,7 @@ func (x *MessageStatus) String() string {
 func (*MessageStatus) ProtoMessage() {}
 
 func (x *MessageStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[13]
+	mi := &file_aether_v1_messaging_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1860,7 +1960,7 @@ func (x *MessageStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageStatus.ProtoReflect.Descriptor instead.
 func (*MessageStatus) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{13}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *MessageStatus) GetRequestId() string {
@@ -2081,7 +2181,15 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\x0eREASON_DAMAGED\x10\x04\x12\x16\n" +
 	"\x12REASON_RECONNECTED\x10\x05B\x10\n" +
 	"\x0e_first_missingB\x12\n" +
-	"\x10_first_available\"T\n" +
+	"\x10_first_available\"+\n" +
+	"\n" +
+	"InboxQuery\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x01 \x01(\tR\trequestId\"T\n" +
+	"\rInboxProgress\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x01 \x01(\tR\trequestId\x12$\n" +
+	"\x0edone_before_ms\x18\x02 \x01(\x03R\fdoneBeforeMs\"T\n" +
 	"\x14MessageStatusRequest\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x1d\n" +
@@ -2134,7 +2242,7 @@ func file_aether_v1_messaging_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_messaging_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_aether_v1_messaging_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
+var file_aether_v1_messaging_proto_msgTypes = make([]protoimpl.MessageInfo, 20)
 var file_aether_v1_messaging_proto_goTypes = []any{
 	(MessageType)(0),             // 0: aether.v1.MessageType
 	(TrackingMode)(0),            // 1: aether.v1.TrackingMode
@@ -2154,35 +2262,37 @@ var file_aether_v1_messaging_proto_goTypes = []any{
 	(*Nack)(nil),                 // 15: aether.v1.Nack
 	(*DeadLetterNotice)(nil),     // 16: aether.v1.DeadLetterNotice
 	(*HistoryGap)(nil),           // 17: aether.v1.HistoryGap
-	(*MessageStatusRequest)(nil), // 18: aether.v1.MessageStatusRequest
-	(*MessageStatus)(nil),        // 19: aether.v1.MessageStatus
-	nil,                          // 20: aether.v1.SendMessage.MetadataEntry
-	nil,                          // 21: aether.v1.IncomingMessage.MetadataEntry
-	nil,                          // 22: aether.v1.MessageEnvelope.MetadataEntry
-	nil,                          // 23: aether.v1.Metric.MetadataEntry
-	(*AuthorizationContext)(nil), // 24: aether.v1.AuthorizationContext
-	(*PrincipalRef)(nil),         // 25: aether.v1.PrincipalRef
-	(*Prefetch)(nil),             // 26: aether.v1.Prefetch
+	(*InboxQuery)(nil),           // 18: aether.v1.InboxQuery
+	(*InboxProgress)(nil),        // 19: aether.v1.InboxProgress
+	(*MessageStatusRequest)(nil), // 20: aether.v1.MessageStatusRequest
+	(*MessageStatus)(nil),        // 21: aether.v1.MessageStatus
+	nil,                          // 22: aether.v1.SendMessage.MetadataEntry
+	nil,                          // 23: aether.v1.IncomingMessage.MetadataEntry
+	nil,                          // 24: aether.v1.MessageEnvelope.MetadataEntry
+	nil,                          // 25: aether.v1.Metric.MetadataEntry
+	(*AuthorizationContext)(nil), // 26: aether.v1.AuthorizationContext
+	(*PrincipalRef)(nil),         // 27: aether.v1.PrincipalRef
+	(*Prefetch)(nil),             // 28: aether.v1.Prefetch
 }
 var file_aether_v1_messaging_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.SendMessage.message_type:type_name -> aether.v1.MessageType
-	24, // 1: aether.v1.SendMessage.authorization:type_name -> aether.v1.AuthorizationContext
+	26, // 1: aether.v1.SendMessage.authorization:type_name -> aether.v1.AuthorizationContext
 	8,  // 2: aether.v1.SendMessage.tracking:type_name -> aether.v1.Tracking
-	20, // 3: aether.v1.SendMessage.metadata:type_name -> aether.v1.SendMessage.MetadataEntry
+	22, // 3: aether.v1.SendMessage.metadata:type_name -> aether.v1.SendMessage.MetadataEntry
 	1,  // 4: aether.v1.Tracking.mode:type_name -> aether.v1.TrackingMode
 	2,  // 5: aether.v1.SendReceipt.status:type_name -> aether.v1.SendReceipt.Status
 	0,  // 6: aether.v1.IncomingMessage.message_type:type_name -> aether.v1.MessageType
-	25, // 7: aether.v1.IncomingMessage.on_behalf_subject:type_name -> aether.v1.PrincipalRef
-	21, // 8: aether.v1.IncomingMessage.metadata:type_name -> aether.v1.IncomingMessage.MetadataEntry
+	27, // 7: aether.v1.IncomingMessage.on_behalf_subject:type_name -> aether.v1.PrincipalRef
+	23, // 8: aether.v1.IncomingMessage.metadata:type_name -> aether.v1.IncomingMessage.MetadataEntry
 	0,  // 9: aether.v1.MessageEnvelope.message_type:type_name -> aether.v1.MessageType
-	22, // 10: aether.v1.MessageEnvelope.metadata:type_name -> aether.v1.MessageEnvelope.MetadataEntry
-	25, // 11: aether.v1.MessageEnvelope.on_behalf_subject:type_name -> aether.v1.PrincipalRef
+	24, // 10: aether.v1.MessageEnvelope.metadata:type_name -> aether.v1.MessageEnvelope.MetadataEntry
+	27, // 11: aether.v1.MessageEnvelope.on_behalf_subject:type_name -> aether.v1.PrincipalRef
 	3,  // 12: aether.v1.MessageEnvelope.kind:type_name -> aether.v1.MessageEnvelope.Kind
 	1,  // 13: aether.v1.MessageEnvelope.tracking:type_name -> aether.v1.TrackingMode
 	13, // 14: aether.v1.Metric.entries:type_name -> aether.v1.MetricEntry
-	23, // 15: aether.v1.Metric.metadata:type_name -> aether.v1.Metric.MetadataEntry
+	25, // 15: aether.v1.Metric.metadata:type_name -> aether.v1.Metric.MetadataEntry
 	15, // 16: aether.v1.DeliveryAck.nack:type_name -> aether.v1.Nack
-	26, // 17: aether.v1.DeliveryAck.prefetch:type_name -> aether.v1.Prefetch
+	28, // 17: aether.v1.DeliveryAck.prefetch:type_name -> aether.v1.Prefetch
 	4,  // 18: aether.v1.HistoryGap.reason:type_name -> aether.v1.HistoryGap.Reason
 	5,  // 19: aether.v1.MessageStatus.state:type_name -> aether.v1.MessageStatus.State
 	20, // [20:20] is the sub-list for method output_type
@@ -2208,7 +2318,7 @@ func file_aether_v1_messaging_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_messaging_proto_rawDesc), len(file_aether_v1_messaging_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   18,
+			NumMessages:   20,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -22,7 +22,7 @@ func (r *Registry) Deleted(name []byte, generation uint32) bool {
 // SetErased sets the test whether a user was erased at or after a time. It may take only leaf locks.
 func (r *Registry) SetErased(erased func(user []byte, ms int64) bool) { r.erased.Store(&erased) }
 
-// ErasedSince reports whether a user was erased at or after a time.
+// ErasedSince reports whether a user, or the state of the agent with that address, was erased at or after a time.
 func (r *Registry) ErasedSince(user string, t time.Time) bool {
 	erased := r.erased.Load()
 	return erased != nil && (*erased)([]byte(user), t.UnixMilli())
@@ -31,9 +31,13 @@ func (r *Registry) ErasedSince(user string, t time.Time) bool {
 // Removed reports whether an operator has removed a user from a workspace.
 func (r *Registry) Removed(user, workspace string) bool { return r.members.Barred(user, workspace) }
 
-// Erased reports whether the sender or the receiver of a message is a user who has since been erased.
+// Erased reports whether the sender or the receiver of a message is a user who has since been erased, or whether
+// it is an agent's message to itself, and an erasure has since deleted that agent's state.
 func (r *Registry) Erased(v *envelope.View) bool {
 	erased := r.erased.Load()
+	if erased != nil && bytes.Equal(v.Source, v.Topic) && (*erased)(v.Topic, v.TimestampMS) {
+		return true
+	}
 	for _, name := range [...][]byte{v.Source, v.Topic} {
 		if rest, ok := bytes.CutPrefix(name, []byte("us::")); ok && erased != nil {
 			if user, _, _ := bytes.Cut(rest, []byte("::")); (*erased)(user, v.TimestampMS) {

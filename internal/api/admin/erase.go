@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/auth/trust"
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/kv/agentstate"
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -119,6 +120,13 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 	if erased.Files, err = s.countFiles(ctx, p); err != nil {
 		return err
 	}
+	agents, err := agentstate.AgentsOf(ctx, s.o.Store, store.KeyOwner(p.caller))
+	if err != nil {
+		return err
+	}
+	if err := s.withdrawOwnMessages(ctx, agents); err != nil {
+		return err
+	}
 	if err := s.eraseTasks(ctx, p, erased); err != nil {
 		return err
 	}
@@ -129,6 +137,10 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 		return err
 	}
 	if err := s.o.Store.ForgetRetryErrors(ctx); err != nil {
+		return err
+	}
+	// The second withdrawal covers the messages from the time in which the first one spread.
+	if err := errors.Join(s.withdrawOwnMessages(ctx, agents), s.eraseTimerTasks(ctx, agents)); err != nil {
 		return err
 	}
 	if erased.Keys, err = s.o.Store.PurgeKV(ctx, store.KeyOwner(p.caller)); err != nil {

@@ -38,7 +38,7 @@ type Sessions interface {
 	// whether there are more.
 	List(f session.Filter, limit int) (list []session.Info, more bool)
 	// Kick ends the sessions with an id or an identity, and returns them.
-	Kick(target, reason string) []session.Info
+	Kick(target, reason string, reconnect bool) []session.Info
 }
 
 // Router provides the message counters, the deliveries that take long, and the way in which the quota counts.

@@ -196,7 +196,7 @@ func (s *Service) serveKick(_ context.Context, request []byte) []byte {
 		return nil
 	}
 	part := &adminv1.KickSessionResponse{}
-	for _, i := range s.o.Sessions.Kick(r.GetTarget(), r.GetReason()) {
+	for _, i := range s.o.Sessions.Kick(r.GetTarget(), r.GetReason(), r.GetReconnect()) {
 		part.Sessions = append(part.Sessions, s.describe(i))
 	}
 	return encode(part)

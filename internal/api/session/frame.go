@@ -109,6 +109,8 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 		s.connectionStatus(p.ConnectionStatusRequest)
 	case *aetherv1.UpstreamMessage_WhereIs:
 		s.messageStatus(p.WhereIs)
+	case *aetherv1.UpstreamMessage_InboxQuery:
+		s.inboxQuery(p.InboxQuery)
 	case *aetherv1.UpstreamMessage_KvOp:
 		s.kvOp(p.KvOp)
 	case *aetherv1.UpstreamMessage_CheckpointOp:
@@ -129,7 +131,7 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 // fromProgram is false for the frames that an SDK sends by itself, also while its handlers hang.
 func fromProgram(frame *aetherv1.UpstreamMessage) bool {
 	switch p := frame.GetPayload().(type) {
-	case *aetherv1.UpstreamMessage_Heartbeat, *aetherv1.UpstreamMessage_Reauthenticate:
+	case *aetherv1.UpstreamMessage_Heartbeat, *aetherv1.UpstreamMessage_Reauthenticate, *aetherv1.UpstreamMessage_InboxQuery:
 		return false
 	case *aetherv1.UpstreamMessage_Ack:
 		return p.Ack.GetUpTo() > 0 || len(p.Ack.GetIds())+len(p.Ack.GetNack()) > 0

@@ -96,22 +96,26 @@ func (s *Session) hasEnded() bool {
 }
 
 // Kick evicts the local sessions with an id or an identity, for an operator, and returns them.
-// Their clients get a signal not to reconnect automatically.
-func (m *Manager) Kick(target, reason string) []Info {
+// Without reconnect, their clients get a signal not to reconnect automatically.
+func (m *Manager) Kick(target, reason string, reconnect bool) []Info {
 	var kicked []Info
 	windows := query.AllWindows(target)
 	for _, s := range m.all() {
-		if (s.id == target || s.identity == target || windows != target && strings.HasPrefix(s.identity, windows)) && s.kick(reason) {
+		if (s.id == target || s.identity == target || windows != target && strings.HasPrefix(s.identity, windows)) && s.kick(reason, reconnect) {
 			kicked = append(kicked, s.info())
 		}
 	}
 	return kicked
 }
 
-func (s *Session) kick(reason string) bool {
+func (s *Session) kick(reason string, reconnect bool) bool {
 	text := "an operator has ended the session"
 	if reason != "" {
 		text += ": " + reason
+	}
+	if reconnect {
+		s.end(cause{err: unavailable(0, "%s", text), flush: true, receipts: true})
+		return true
 	}
 	return s.evict(codes.Aborted, "KICKED", text)
 }

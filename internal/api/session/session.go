@@ -96,6 +96,7 @@ type Session struct {
 
 	// Any goroutine may use these.
 	statusBusy      atomic.Bool // a message status request is in flight
+	inboxQueried    atomic.Bool // an inbox query is in flight
 	closing         atomic.Bool // the client has announced the end of the session
 	heartbeatQueued atomic.Bool // a response to a heartbeat is in the mailbox
 	writeFailed     atomic.Bool // a write of the pump has failed

@@ -50,7 +50,7 @@ func (s *Service) messagesOf(t *store.Task, end store.TaskEnd) (messages []*enve
 	if traceparent := cmp.Or(s.o.Traces.TraceparentOfWhole(t), spec.Traceparent); traceparent != "" {
 		common.Metadata = map[string]string{"traceparent": traceparent}
 	}
-	if spec.Notify {
+	if spec.Notify && !s.erasedWithCreator(t, spec.Viewer) {
 		e := common
 		e.Topic, e.Subject, e.Metadata = t.Creator, "task."+status, map[string]string{"attempt": strconv.Itoa(int(end.Attempt))}
 		maps.Copy(e.Metadata, common.Metadata)
@@ -75,4 +75,10 @@ func (s *Service) messagesOf(t *store.Task, end store.TaskEnd) (messages []*enve
 		messages = append(messages, &e)
 	}
 	return messages
+}
+
+// erasedWithCreator reports whether an erasure has covered both a task's viewer and its creator's state. A message about
+// the task would begin a new state for the erased user.
+func (s *Service) erasedWithCreator(t *store.Task, viewer string) bool {
+	return viewer != "" && s.o.ErasedSince != nil && s.o.ErasedSince(viewer, t.CreatedAt) && s.o.ErasedSince(t.Creator, t.CreatedAt)
 }

@@ -24,6 +24,8 @@ type Options struct {
 	Notify     func(u *aetherv1.ProgressUpdate, stored func()) error
 	MaxPayload func() int
 	Emit       Emit
+
+	ErasedSince func(name string, t time.Time) bool
 }
 
 // Service publishes notices, progress reports and completion events. It is safe for concurrent use, and must be closed.

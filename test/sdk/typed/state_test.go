@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -28,7 +29,7 @@ func newCart(self agent.Address) *agent.Agent {
 
 	a := agent.New()
 	a.Accept = func(m *client.Message) error {
-		if agent.ParseAddress(m.Source).User != customer {
+		if agent.ParseAddress(m.Source).User != customer || self.Kind != "ag" { // her tu address would be a second cart
 			return client.Drop(errors.New("this is another customer's cart"))
 		}
 		return nil
@@ -94,6 +95,54 @@ func TestCartChecksOutForItsCustomerOnly(t *testing.T) {
 		t.Errorf("the order is %s, and the cart keeps %v: %v", order.Payload, left, err)
 	}
 	wantError(t, agent.FireTimer(ctx, cart, "abandoned"), client.CodeInvalidArgument, "is not set")
+}
+
+type Shop struct {
+	Unpaid map[string]bool `json:"unpaid"` // by the order's id
+}
+
+func handleOrders(shop *agent.State[Shop]) {
+	agent.OnTx(shop, "order.place", func(ctx context.Context, tx *agent.Tx[Shop], id string) (struct{}, error) {
+		if tx.State.Unpaid == nil {
+			tx.State.Unpaid = map[string]bool{}
+		}
+		tx.State.Unpaid[id] = true
+		tx.SetTimer("expire."+id, time.Now().Add(15*time.Minute))
+		return struct{}{}, nil
+	})
+	agent.OnTx(shop, "order.pay", func(ctx context.Context, tx *agent.Tx[Shop], id string) (bool, error) {
+		accepted := tx.State.Unpaid[id]
+		delete(tx.State.Unpaid, id)
+		tx.StopTimer("expire." + id)
+		return accepted, nil
+	})
+	shop.OnDeadline("expire.#", func(ctx context.Context, tx *agent.Tx[Shop]) error {
+		delete(tx.State.Unpaid, strings.TrimPrefix(tx.Timer, "expire."))
+		return nil
+	})
+}
+
+func TestOrderIsPaidOnceOrExpires(t *testing.T) {
+	g := start(t)
+	ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
+	defer cancel()
+	a := agent.New()
+	handleOrders(agent.NewState[Shop](a, agent.KeepUnknownFields()))
+	own, backend := g.Connect(t, client.Agent("demo", "shop", "1"), a.Configure), g.Connect(t, client.Agent("demo", "backend", "1"))
+	shop := own.Address()
+	pay := func(id, paymentID string) bool {
+		accepted, err := agent.Request[bool](ctx, backend, shop, "order.pay", id, client.WithRequestKey(paymentID))
+		must(t, err)
+		return accepted
+	}
+	for _, id := range []string{"a.1", "a.2"} {
+		_, err := agent.Request[struct{}](ctx, backend, shop, "order.place", id)
+		must(t, err)
+	}
+	must(t, agent.FireTimer(ctx, own, "expire.a.2"))
+	if got := fmt.Sprint(pay("a.1", "first"), pay("a.1", "first"), pay("a.1", "second"), pay("a.2", "late")); got != "true true false false" {
+		t.Errorf("the payments are accepted: %s", got)
+	}
 }
 
 type Room struct {

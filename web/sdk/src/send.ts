@@ -21,6 +21,11 @@ export interface SendOptions {
   messageId?: string;
   /** The id belongs to the agent and not to this process: all agents and workers of its implementation share it, and its first message counts. */
   agentScopedId?: boolean;
+  /**
+   * Makes a request to an agent with a state safe to repeat, for example after a timeout. If the same user or program has already
+   * used the key with this subject, the agent sends its first reply again, and runs no handler. Other receivers only find the key in the metadata.
+   */
+  requestKey?: string;
   /** @internal */
   hops?: number;
   /** The gateway does not deliver the message once it is older than this. */
@@ -126,7 +131,7 @@ export function outgoing(topic: string, payload: Uint8Array | string, o: SendOpt
     hops: o.hops ?? 0,
     requestId: newId(),
     subject: o.subject ?? "",
-    metadata: withTrace({ ...o.metadata }),
+    metadata: withTrace({ ...o.metadata, ...keyMetadata(o.requestKey) }),
     ttlMs: BigInt(Math.round(o.ttlMs ?? 0)),
   };
   const wait = o.wait ?? "stored";
@@ -197,4 +202,11 @@ export function receiptOf(r: SendReceipt): Receipt {
     ...(r.callsOnly && { callsOnly: true }),
     ...(r.dropped && { dropped: true }),
   };
+}
+
+/** Returns the metadata that carries a request's key, if there is one. */
+function keyMetadata(requestKey: string | undefined): Record<string, string> {
+  if (requestKey === undefined) return {};
+  if (typeof requestKey !== "string" || requestKey === "") throw invalid("requestKey must be a text that is not empty");
+  return { "x-aether-request-key": requestKey };
 }

@@ -392,7 +392,9 @@ type KickSessionRequest struct {
 	// A session id or an identity.
 	Target string `protobuf:"bytes,1,opt,name=target,proto3" json:"target,omitempty"`
 	// The reason, which the client receives; at most 256 bytes.
-	Reason        string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
+	Reason string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
+	// The client reconnects at once, and keeps its tasks and calls. Otherwise it must not reconnect by itself.
+	Reconnect     bool `protobuf:"varint,3,opt,name=reconnect,proto3" json:"reconnect,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -439,6 +441,13 @@ func (x *KickSessionRequest) GetReason() string {
 		return x.Reason
 	}
 	return ""
+}
+
+func (x *KickSessionRequest) GetReconnect() bool {
+	if x != nil {
+		return x.Reconnect
+	}
+	return false
 }
 
 // KickSessionResponse lists the sessions that ended.
@@ -5841,7 +5850,7 @@ var File_aether_admin_v1_admin_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/events.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1faether/admin/v1/schedules.proto\x1a\x1baether/admin/v1/tasks.proto\x1a\x1caether/admin/v1/totals.proto\x1a\x1eaether/admin/v1/triggers.proto\x1a\x1baether/admin/v1/users.proto\x1a\x14aether/v1/task.proto\"\x13\n" +
+	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/events.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1faether/admin/v1/schedules.proto\x1a\x1baether/admin/v1/state.proto\x1a\x1baether/admin/v1/tasks.proto\x1a\x1caether/admin/v1/totals.proto\x1a\x1eaether/admin/v1/triggers.proto\x1a\x1baether/admin/v1/users.proto\x1a\x14aether/v1/task.proto\"\x13\n" +
 	"\x11ServerInfoRequest\"\x7f\n" +
 	"\x12ServerInfoResponse\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x1a\n" +
@@ -5871,10 +5880,11 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x1e\n" +
 	"\n" +
 	"unanswered\x18\x03 \x03(\tR\n" +
-	"unanswered\"D\n" +
+	"unanswered\"b\n" +
 	"\x12KickSessionRequest\x12\x16\n" +
 	"\x06target\x18\x01 \x01(\tR\x06target\x12\x16\n" +
-	"\x06reason\x18\x02 \x01(\tR\x06reason\"k\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x1c\n" +
+	"\treconnect\x18\x03 \x01(\bR\treconnect\"k\n" +
 	"\x13KickSessionResponse\x124\n" +
 	"\bsessions\x18\x01 \x03(\v2\x18.aether.admin.v1.SessionR\bsessions\x12\x1e\n" +
 	"\n" +
@@ -6335,7 +6345,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"stepNumber\x12\x1f\n" +
 	"\vtotal_steps\x18\n" +
 	" \x01(\x05R\n" +
-	"totalSteps2\xfc0\n" +
+	"totalSteps2\xc82\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -6387,7 +6397,9 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
 	"RemoveCard\x12\".aether.admin.v1.RemoveCardRequest\x1a#.aether.admin.v1.RemoveCardResponse\x12[\n" +
 	"\fControlAgent\x12$.aether.admin.v1.ControlAgentRequest\x1a%.aether.admin.v1.ControlAgentResponse\x12j\n" +
-	"\x11ListAgentControls\x12).aether.admin.v1.ListAgentControlsRequest\x1a*.aether.admin.v1.ListAgentControlsResponse\x12R\n" +
+	"\x11ListAgentControls\x12).aether.admin.v1.ListAgentControlsRequest\x1a*.aether.admin.v1.ListAgentControlsResponse\x12^\n" +
+	"\rGetAgentState\x12%.aether.admin.v1.GetAgentStateRequest\x1a&.aether.admin.v1.GetAgentStateResponse\x12j\n" +
+	"\x11ReplaceAgentState\x12).aether.admin.v1.ReplaceAgentStateRequest\x1a*.aether.admin.v1.ReplaceAgentStateResponse\x12R\n" +
 	"\tListAudit\x12!.aether.admin.v1.ListAuditRequest\x1a\".aether.admin.v1.ListAuditResponse\x12U\n" +
 	"\n" +
 	"ListGrants\x12\".aether.admin.v1.ListGrantsRequest\x1a#.aether.admin.v1.ListGrantsResponse\x12X\n" +
@@ -6534,65 +6546,69 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*RemoveCardRequest)(nil),              // 97: aether.admin.v1.RemoveCardRequest
 	(*ControlAgentRequest)(nil),            // 98: aether.admin.v1.ControlAgentRequest
 	(*ListAgentControlsRequest)(nil),       // 99: aether.admin.v1.ListAgentControlsRequest
-	(*ListGrantsRequest)(nil),              // 100: aether.admin.v1.ListGrantsRequest
-	(*RevokeGrantRequest)(nil),             // 101: aether.admin.v1.RevokeGrantRequest
-	(*IssueGrantRequest)(nil),              // 102: aether.admin.v1.IssueGrantRequest
-	(*ListTaskQueuesRequest)(nil),          // 103: aether.admin.v1.ListTaskQueuesRequest
-	(*RetryTasksRequest)(nil),              // 104: aether.admin.v1.RetryTasksRequest
-	(*CancelTasksRequest)(nil),             // 105: aether.admin.v1.CancelTasksRequest
-	(*ListCallsRequest)(nil),               // 106: aether.admin.v1.ListCallsRequest
-	(*CancelCallsRequest)(nil),             // 107: aether.admin.v1.CancelCallsRequest
-	(*ReassignCallsRequest)(nil),           // 108: aether.admin.v1.ReassignCallsRequest
-	(*RetryCallsRequest)(nil),              // 109: aether.admin.v1.RetryCallsRequest
-	(*GetTranscriptRequest)(nil),           // 110: aether.admin.v1.GetTranscriptRequest
-	(*ContinueCallRequest)(nil),            // 111: aether.admin.v1.ContinueCallRequest
-	(*ListCallFailuresRequest)(nil),        // 112: aether.admin.v1.ListCallFailuresRequest
-	(*ListCallStepsRequest)(nil),           // 113: aether.admin.v1.ListCallStepsRequest
-	(*LinkCallFileRequest)(nil),            // 114: aether.admin.v1.LinkCallFileRequest
-	(*ListReplicasRequest)(nil),            // 115: aether.admin.v1.ListReplicasRequest
-	(*ExportUserRequest)(nil),              // 116: aether.admin.v1.ExportUserRequest
-	(*EraseUserRequest)(nil),               // 117: aether.admin.v1.EraseUserRequest
-	(*ListUsageRequest)(nil),               // 118: aether.admin.v1.ListUsageRequest
-	(*OverviewRequest)(nil),                // 119: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 120: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 121: aether.admin.v1.ListBacklogsResponse
-	(*ExplainAddressResponse)(nil),         // 122: aether.admin.v1.ExplainAddressResponse
-	(*TotalsResponse)(nil),                 // 123: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 124: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 125: aether.admin.v1.DeletePoolResponse
-	(*ListTriggersResponse)(nil),           // 126: aether.admin.v1.ListTriggersResponse
-	(*ReplayTriggerResponse)(nil),          // 127: aether.admin.v1.ReplayTriggerResponse
-	(*ListSchedulesResponse)(nil),          // 128: aether.admin.v1.ListSchedulesResponse
-	(*DeleteScheduleResponse)(nil),         // 129: aether.admin.v1.DeleteScheduleResponse
-	(*RegisterImplementationResponse)(nil), // 130: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 131: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 132: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 133: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 134: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 135: aether.admin.v1.RemoveCardResponse
-	(*ControlAgentResponse)(nil),           // 136: aether.admin.v1.ControlAgentResponse
-	(*ListAgentControlsResponse)(nil),      // 137: aether.admin.v1.ListAgentControlsResponse
-	(*ListGrantsResponse)(nil),             // 138: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 139: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 140: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 141: aether.admin.v1.ListTaskQueuesResponse
-	(*RetryTasksResponse)(nil),             // 142: aether.admin.v1.RetryTasksResponse
-	(*CancelTasksResponse)(nil),            // 143: aether.admin.v1.CancelTasksResponse
-	(*ListCallsResponse)(nil),              // 144: aether.admin.v1.ListCallsResponse
-	(*CancelCallsResponse)(nil),            // 145: aether.admin.v1.CancelCallsResponse
-	(*ReassignCallsResponse)(nil),          // 146: aether.admin.v1.ReassignCallsResponse
-	(*RetryCallsResponse)(nil),             // 147: aether.admin.v1.RetryCallsResponse
-	(*GetTranscriptResponse)(nil),          // 148: aether.admin.v1.GetTranscriptResponse
-	(*ContinueCallResponse)(nil),           // 149: aether.admin.v1.ContinueCallResponse
-	(*ListCallFailuresResponse)(nil),       // 150: aether.admin.v1.ListCallFailuresResponse
-	(*ListCallStepsResponse)(nil),          // 151: aether.admin.v1.ListCallStepsResponse
-	(*LinkCallFileResponse)(nil),           // 152: aether.admin.v1.LinkCallFileResponse
-	(*ListReplicasResponse)(nil),           // 153: aether.admin.v1.ListReplicasResponse
-	(*ExportUserResponse)(nil),             // 154: aether.admin.v1.ExportUserResponse
-	(*EraseUserResponse)(nil),              // 155: aether.admin.v1.EraseUserResponse
-	(*ListUsageResponse)(nil),              // 156: aether.admin.v1.ListUsageResponse
-	(*OverviewResponse)(nil),               // 157: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 158: aether.admin.v1.OpenConsoleResponse
+	(*GetAgentStateRequest)(nil),           // 100: aether.admin.v1.GetAgentStateRequest
+	(*ReplaceAgentStateRequest)(nil),       // 101: aether.admin.v1.ReplaceAgentStateRequest
+	(*ListGrantsRequest)(nil),              // 102: aether.admin.v1.ListGrantsRequest
+	(*RevokeGrantRequest)(nil),             // 103: aether.admin.v1.RevokeGrantRequest
+	(*IssueGrantRequest)(nil),              // 104: aether.admin.v1.IssueGrantRequest
+	(*ListTaskQueuesRequest)(nil),          // 105: aether.admin.v1.ListTaskQueuesRequest
+	(*RetryTasksRequest)(nil),              // 106: aether.admin.v1.RetryTasksRequest
+	(*CancelTasksRequest)(nil),             // 107: aether.admin.v1.CancelTasksRequest
+	(*ListCallsRequest)(nil),               // 108: aether.admin.v1.ListCallsRequest
+	(*CancelCallsRequest)(nil),             // 109: aether.admin.v1.CancelCallsRequest
+	(*ReassignCallsRequest)(nil),           // 110: aether.admin.v1.ReassignCallsRequest
+	(*RetryCallsRequest)(nil),              // 111: aether.admin.v1.RetryCallsRequest
+	(*GetTranscriptRequest)(nil),           // 112: aether.admin.v1.GetTranscriptRequest
+	(*ContinueCallRequest)(nil),            // 113: aether.admin.v1.ContinueCallRequest
+	(*ListCallFailuresRequest)(nil),        // 114: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallStepsRequest)(nil),           // 115: aether.admin.v1.ListCallStepsRequest
+	(*LinkCallFileRequest)(nil),            // 116: aether.admin.v1.LinkCallFileRequest
+	(*ListReplicasRequest)(nil),            // 117: aether.admin.v1.ListReplicasRequest
+	(*ExportUserRequest)(nil),              // 118: aether.admin.v1.ExportUserRequest
+	(*EraseUserRequest)(nil),               // 119: aether.admin.v1.EraseUserRequest
+	(*ListUsageRequest)(nil),               // 120: aether.admin.v1.ListUsageRequest
+	(*OverviewRequest)(nil),                // 121: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 122: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 123: aether.admin.v1.ListBacklogsResponse
+	(*ExplainAddressResponse)(nil),         // 124: aether.admin.v1.ExplainAddressResponse
+	(*TotalsResponse)(nil),                 // 125: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 126: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 127: aether.admin.v1.DeletePoolResponse
+	(*ListTriggersResponse)(nil),           // 128: aether.admin.v1.ListTriggersResponse
+	(*ReplayTriggerResponse)(nil),          // 129: aether.admin.v1.ReplayTriggerResponse
+	(*ListSchedulesResponse)(nil),          // 130: aether.admin.v1.ListSchedulesResponse
+	(*DeleteScheduleResponse)(nil),         // 131: aether.admin.v1.DeleteScheduleResponse
+	(*RegisterImplementationResponse)(nil), // 132: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 133: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 134: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 135: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 136: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 137: aether.admin.v1.RemoveCardResponse
+	(*ControlAgentResponse)(nil),           // 138: aether.admin.v1.ControlAgentResponse
+	(*ListAgentControlsResponse)(nil),      // 139: aether.admin.v1.ListAgentControlsResponse
+	(*GetAgentStateResponse)(nil),          // 140: aether.admin.v1.GetAgentStateResponse
+	(*ReplaceAgentStateResponse)(nil),      // 141: aether.admin.v1.ReplaceAgentStateResponse
+	(*ListGrantsResponse)(nil),             // 142: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 143: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 144: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 145: aether.admin.v1.ListTaskQueuesResponse
+	(*RetryTasksResponse)(nil),             // 146: aether.admin.v1.RetryTasksResponse
+	(*CancelTasksResponse)(nil),            // 147: aether.admin.v1.CancelTasksResponse
+	(*ListCallsResponse)(nil),              // 148: aether.admin.v1.ListCallsResponse
+	(*CancelCallsResponse)(nil),            // 149: aether.admin.v1.CancelCallsResponse
+	(*ReassignCallsResponse)(nil),          // 150: aether.admin.v1.ReassignCallsResponse
+	(*RetryCallsResponse)(nil),             // 151: aether.admin.v1.RetryCallsResponse
+	(*GetTranscriptResponse)(nil),          // 152: aether.admin.v1.GetTranscriptResponse
+	(*ContinueCallResponse)(nil),           // 153: aether.admin.v1.ContinueCallResponse
+	(*ListCallFailuresResponse)(nil),       // 154: aether.admin.v1.ListCallFailuresResponse
+	(*ListCallStepsResponse)(nil),          // 155: aether.admin.v1.ListCallStepsResponse
+	(*LinkCallFileResponse)(nil),           // 156: aether.admin.v1.LinkCallFileResponse
+	(*ListReplicasResponse)(nil),           // 157: aether.admin.v1.ListReplicasResponse
+	(*ExportUserResponse)(nil),             // 158: aether.admin.v1.ExportUserResponse
+	(*EraseUserResponse)(nil),              // 159: aether.admin.v1.EraseUserResponse
+	(*ListUsageResponse)(nil),              // 160: aether.admin.v1.ListUsageResponse
+	(*OverviewResponse)(nil),               // 161: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 162: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -6677,103 +6693,107 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	97,  // 79: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
 	98,  // 80: aether.admin.v1.Admin.ControlAgent:input_type -> aether.admin.v1.ControlAgentRequest
 	99,  // 81: aether.admin.v1.Admin.ListAgentControls:input_type -> aether.admin.v1.ListAgentControlsRequest
-	64,  // 82: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
-	100, // 83: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
-	101, // 84: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
-	102, // 85: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
-	68,  // 86: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
-	103, // 87: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
-	70,  // 88: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
-	73,  // 89: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	104, // 90: aether.admin.v1.Admin.RetryTasks:input_type -> aether.admin.v1.RetryTasksRequest
-	105, // 91: aether.admin.v1.Admin.CancelTasks:input_type -> aether.admin.v1.CancelTasksRequest
-	75,  // 92: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	106, // 93: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
-	107, // 94: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
-	108, // 95: aether.admin.v1.Admin.ReassignCalls:input_type -> aether.admin.v1.ReassignCallsRequest
-	109, // 96: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
-	110, // 97: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
-	111, // 98: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
-	112, // 99: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
-	113, // 100: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
-	114, // 101: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
-	115, // 102: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
-	116, // 103: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
-	117, // 104: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
-	118, // 105: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
-	119, // 106: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	120, // 107: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 108: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 109: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 110: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 111: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 112: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	121, // 113: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	122, // 114: aether.admin.v1.Admin.ExplainAddress:output_type -> aether.admin.v1.ExplainAddressResponse
-	123, // 115: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 116: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 117: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 118: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 119: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 120: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 121: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 122: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 123: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	124, // 124: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	125, // 125: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	126, // 126: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
-	127, // 127: aether.admin.v1.Admin.ReplayTrigger:output_type -> aether.admin.v1.ReplayTriggerResponse
-	128, // 128: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
-	129, // 129: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
-	34,  // 130: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 131: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 132: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 133: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	44,  // 134: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	46,  // 135: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	48,  // 136: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	51,  // 137: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	53,  // 138: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	56,  // 139: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	59,  // 140: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	61,  // 141: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	63,  // 142: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	130, // 143: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	131, // 144: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	132, // 145: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	133, // 146: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	134, // 147: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	135, // 148: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	136, // 149: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
-	137, // 150: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
-	65,  // 151: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	138, // 152: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	139, // 153: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	140, // 154: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	69,  // 155: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	141, // 156: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	71,  // 157: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 158: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	142, // 159: aether.admin.v1.Admin.RetryTasks:output_type -> aether.admin.v1.RetryTasksResponse
-	143, // 160: aether.admin.v1.Admin.CancelTasks:output_type -> aether.admin.v1.CancelTasksResponse
-	76,  // 161: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	144, // 162: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
-	145, // 163: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
-	146, // 164: aether.admin.v1.Admin.ReassignCalls:output_type -> aether.admin.v1.ReassignCallsResponse
-	147, // 165: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
-	148, // 166: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
-	149, // 167: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
-	150, // 168: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
-	151, // 169: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
-	152, // 170: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
-	153, // 171: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
-	154, // 172: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
-	155, // 173: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
-	156, // 174: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
-	157, // 175: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	158, // 176: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	108, // [108:177] is the sub-list for method output_type
-	39,  // [39:108] is the sub-list for method input_type
+	100, // 82: aether.admin.v1.Admin.GetAgentState:input_type -> aether.admin.v1.GetAgentStateRequest
+	101, // 83: aether.admin.v1.Admin.ReplaceAgentState:input_type -> aether.admin.v1.ReplaceAgentStateRequest
+	64,  // 84: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
+	102, // 85: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
+	103, // 86: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
+	104, // 87: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
+	68,  // 88: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
+	105, // 89: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
+	70,  // 90: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
+	73,  // 91: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
+	106, // 92: aether.admin.v1.Admin.RetryTasks:input_type -> aether.admin.v1.RetryTasksRequest
+	107, // 93: aether.admin.v1.Admin.CancelTasks:input_type -> aether.admin.v1.CancelTasksRequest
+	75,  // 94: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	108, // 95: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
+	109, // 96: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
+	110, // 97: aether.admin.v1.Admin.ReassignCalls:input_type -> aether.admin.v1.ReassignCallsRequest
+	111, // 98: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
+	112, // 99: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
+	113, // 100: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
+	114, // 101: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
+	115, // 102: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
+	116, // 103: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
+	117, // 104: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
+	118, // 105: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
+	119, // 106: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
+	120, // 107: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
+	121, // 108: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	122, // 109: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 110: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 111: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 112: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 113: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 114: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	123, // 115: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	124, // 116: aether.admin.v1.Admin.ExplainAddress:output_type -> aether.admin.v1.ExplainAddressResponse
+	125, // 117: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 118: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 119: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 120: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 121: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 122: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 123: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 124: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 125: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	126, // 126: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	127, // 127: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	128, // 128: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
+	129, // 129: aether.admin.v1.Admin.ReplayTrigger:output_type -> aether.admin.v1.ReplayTriggerResponse
+	130, // 130: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
+	131, // 131: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
+	34,  // 132: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 133: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 134: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 135: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 136: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 137: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 138: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 139: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 140: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 141: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 142: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 143: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 144: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	132, // 145: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	133, // 146: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	134, // 147: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	135, // 148: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	136, // 149: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	137, // 150: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	138, // 151: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
+	139, // 152: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
+	140, // 153: aether.admin.v1.Admin.GetAgentState:output_type -> aether.admin.v1.GetAgentStateResponse
+	141, // 154: aether.admin.v1.Admin.ReplaceAgentState:output_type -> aether.admin.v1.ReplaceAgentStateResponse
+	65,  // 155: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	142, // 156: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	143, // 157: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	144, // 158: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 159: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	145, // 160: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 161: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 162: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	146, // 163: aether.admin.v1.Admin.RetryTasks:output_type -> aether.admin.v1.RetryTasksResponse
+	147, // 164: aether.admin.v1.Admin.CancelTasks:output_type -> aether.admin.v1.CancelTasksResponse
+	76,  // 165: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	148, // 166: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	149, // 167: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	150, // 168: aether.admin.v1.Admin.ReassignCalls:output_type -> aether.admin.v1.ReassignCallsResponse
+	151, // 169: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
+	152, // 170: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
+	153, // 171: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
+	154, // 172: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
+	155, // 173: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	156, // 174: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
+	157, // 175: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
+	158, // 176: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
+	159, // 177: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
+	160, // 178: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
+	161, // 179: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	162, // 180: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	110, // [110:181] is the sub-list for method output_type
+	39,  // [39:110] is the sub-list for method input_type
 	39,  // [39:39] is the sub-list for extension type_name
 	39,  // [39:39] is the sub-list for extension extendee
 	0,   // [0:39] is the sub-list for field type_name
@@ -6792,6 +6812,7 @@ func file_aether_admin_v1_admin_proto_init() {
 	file_aether_admin_v1_implementations_proto_init()
 	file_aether_admin_v1_pools_proto_init()
 	file_aether_admin_v1_schedules_proto_init()
+	file_aether_admin_v1_state_proto_init()
 	file_aether_admin_v1_tasks_proto_init()
 	file_aether_admin_v1_totals_proto_init()
 	file_aether_admin_v1_triggers_proto_init()

@@ -68,6 +68,8 @@ const (
 	Admin_RemoveCard_FullMethodName             = "/aether.admin.v1.Admin/RemoveCard"
 	Admin_ControlAgent_FullMethodName           = "/aether.admin.v1.Admin/ControlAgent"
 	Admin_ListAgentControls_FullMethodName      = "/aether.admin.v1.Admin/ListAgentControls"
+	Admin_GetAgentState_FullMethodName          = "/aether.admin.v1.Admin/GetAgentState"
+	Admin_ReplaceAgentState_FullMethodName      = "/aether.admin.v1.Admin/ReplaceAgentState"
 	Admin_ListAudit_FullMethodName              = "/aether.admin.v1.Admin/ListAudit"
 	Admin_ListGrants_FullMethodName             = "/aether.admin.v1.Admin/ListGrants"
 	Admin_RevokeGrant_FullMethodName            = "/aether.admin.v1.Admin/RevokeGrant"
@@ -207,6 +209,11 @@ type AdminClient interface {
 	ControlAgent(ctx context.Context, in *ControlAgentRequest, opts ...grpc.CallOption) (*ControlAgentResponse, error)
 	// ListAgentControls lists the addresses that are paused or limited.
 	ListAgentControls(ctx context.Context, in *ListAgentControlsRequest, opts ...grpc.CallOption) (*ListAgentControlsResponse, error)
+	// GetAgentState returns the state and the timers that the Go SDK stores for an agent, and launches nothing. It
+	// returns NOT_FOUND if the agent has stored none.
+	GetAgentState(ctx context.Context, in *GetAgentStateRequest, opts ...grpc.CallOption) (*GetAgentStateResponse, error)
+	// ReplaceAgentState replaces that state, and makes the agent reconnect. It keeps the timers and the unsent messages.
+	ReplaceAgentState(ctx context.Context, in *ReplaceAgentStateRequest, opts ...grpc.CallOption) (*ReplaceAgentStateResponse, error)
 	// ListAudit lists the audit log, newest first.
 	ListAudit(ctx context.Context, in *ListAuditRequest, opts ...grpc.CallOption) (*ListAuditResponse, error)
 	// ListGrants lists authority grants.
@@ -710,6 +717,26 @@ func (c *adminClient) ListAgentControls(ctx context.Context, in *ListAgentContro
 	return out, nil
 }
 
+func (c *adminClient) GetAgentState(ctx context.Context, in *GetAgentStateRequest, opts ...grpc.CallOption) (*GetAgentStateResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(GetAgentStateResponse)
+	err := c.cc.Invoke(ctx, Admin_GetAgentState_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) ReplaceAgentState(ctx context.Context, in *ReplaceAgentStateRequest, opts ...grpc.CallOption) (*ReplaceAgentStateResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ReplaceAgentStateResponse)
+	err := c.cc.Invoke(ctx, Admin_ReplaceAgentState_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminClient) ListAudit(ctx context.Context, in *ListAuditRequest, opts ...grpc.CallOption) (*ListAuditResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(ListAuditResponse)
@@ -1099,6 +1126,11 @@ type AdminServer interface {
 	ControlAgent(context.Context, *ControlAgentRequest) (*ControlAgentResponse, error)
 	// ListAgentControls lists the addresses that are paused or limited.
 	ListAgentControls(context.Context, *ListAgentControlsRequest) (*ListAgentControlsResponse, error)
+	// GetAgentState returns the state and the timers that the Go SDK stores for an agent, and launches nothing. It
+	// returns NOT_FOUND if the agent has stored none.
+	GetAgentState(context.Context, *GetAgentStateRequest) (*GetAgentStateResponse, error)
+	// ReplaceAgentState replaces that state, and makes the agent reconnect. It keeps the timers and the unsent messages.
+	ReplaceAgentState(context.Context, *ReplaceAgentStateRequest) (*ReplaceAgentStateResponse, error)
 	// ListAudit lists the audit log, newest first.
 	ListAudit(context.Context, *ListAuditRequest) (*ListAuditResponse, error)
 	// ListGrants lists authority grants.
@@ -1291,6 +1323,12 @@ func (UnimplementedAdminServer) ControlAgent(context.Context, *ControlAgentReque
 }
 func (UnimplementedAdminServer) ListAgentControls(context.Context, *ListAgentControlsRequest) (*ListAgentControlsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListAgentControls not implemented")
+}
+func (UnimplementedAdminServer) GetAgentState(context.Context, *GetAgentStateRequest) (*GetAgentStateResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method GetAgentState not implemented")
+}
+func (UnimplementedAdminServer) ReplaceAgentState(context.Context, *ReplaceAgentStateRequest) (*ReplaceAgentStateResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ReplaceAgentState not implemented")
 }
 func (UnimplementedAdminServer) ListAudit(context.Context, *ListAuditRequest) (*ListAuditResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListAudit not implemented")
@@ -2158,6 +2196,42 @@ func _Admin_ListAgentControls_Handler(srv interface{}, ctx context.Context, dec 
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Admin_GetAgentState_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(GetAgentStateRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).GetAgentState(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_GetAgentState_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).GetAgentState(ctx, req.(*GetAgentStateRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_ReplaceAgentState_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ReplaceAgentStateRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ReplaceAgentState(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ReplaceAgentState_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ReplaceAgentState(ctx, req.(*ReplaceAgentStateRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _Admin_ListAudit_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(ListAuditRequest)
 	if err := dec(in); err != nil {
@@ -2786,6 +2860,14 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "ListAgentControls",
 			Handler:    _Admin_ListAgentControls_Handler,
+		},
+		{
+			MethodName: "GetAgentState",
+			Handler:    _Admin_GetAgentState_Handler,
+		},
+		{
+			MethodName: "ReplaceAgentState",
+			Handler:    _Admin_ReplaceAgentState_Handler,
 		},
 		{
 			MethodName: "ListAudit",

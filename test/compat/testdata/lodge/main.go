@@ -75,7 +75,29 @@ func newCart(agent.Address) *agent.Agent {
 			return nil
 		})
 	}
+	handleTicks(state)
 	return a
+}
+
+// handleTicks adds numbered timers, each of which tells the mailer how many have fired. With DEADLINES, they wait for
+// earlier messages if the SDK can do that.
+func handleTicks(state *agent.State[cart]) {
+	agent.OnTx(state, "ticks.set", func(_ context.Context, tx *agent.Tx[cart], after map[string]time.Duration) (int, error) {
+		for name, delay := range after {
+			tx.SetTimer("tick."+name, time.Now().Add(delay))
+		}
+		return len(tx.State.Items), nil
+	})
+	type handler = func(context.Context, *agent.Tx[cart]) error
+	register := state.OnTimer
+	if newer, ok := any(state).(interface{ OnDeadline(string, handler) }); ok && os.Getenv("DEADLINES") != "" {
+		register = newer.OnDeadline
+	}
+	register("tick.*", func(_ context.Context, tx *agent.Tx[cart]) error {
+		tx.State.Items = append(tx.State.Items, tx.Timer)
+		tx.Send(mailer, tx.Timer, len(tx.State.Items))
+		return nil
+	})
 }
 
 // begin prints the ids of the tasks as JSON.

@@ -43,6 +43,9 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 		if f.Track {
 			opts = append(opts, client.WithFirst(time.Hour))
 		}
+		if f.Key != "" || f.Kind == "emptyKey" {
+			opts = append(opts, client.WithRequestKey(f.Key))
+		}
 		reply, err := p.Request(ctx, f.To, []byte(f.Text), opts...)
 		if err != nil {
 			return frame{}, err

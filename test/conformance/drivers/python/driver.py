@@ -333,6 +333,8 @@ class Peer:
                 await asyncio.gather(*[await client.submit(f.to, text) for text in f.texts])
             case "request":
                 options = {"track": "first", "track_timeout": 3600} if f.track else {}
+                if f.key or f.kind == "emptyKey":
+                    options["request_key"] = f.key or ""
                 reply = await client.request(f.to, f.text, **options)
                 return {"text": reply.text, "source": reply.source}
             case "setFilter":

@@ -13,6 +13,7 @@ import { preview } from "../tail.tsx";
 import { Address, Empty, Panel, Time } from "../ui.tsx";
 import { AddressCauses } from "./addresscauses.tsx";
 import { consumerBadge } from "./addresses.tsx";
+import { StoredState } from "./agentstate.tsx";
 
 /** Matches the addresses that have a single consumer, and so a backlog of their own. */
 const exclusive = /^(ag|tu|ta|us|sv|br|event)::/;
@@ -68,6 +69,7 @@ export function AddressPage({ admin, route }: ViewProps): JSX.Element {
         </section>
       ) : null}
       {pool || exclusive.test(address) ? <AddressCauses admin={admin} address={address} hasBacklog={Boolean(topic?.backlog || pool?.backlog)} /> : null}
+      {/^(ag|tu)::/.test(address) ? <StoredState admin={admin} address={address} /> : null}
       {exclusive.test(address) && !isEngine ? <Pending key={purges} admin={admin} route={route} topic={topic} /> : null}
     </Page>
   );

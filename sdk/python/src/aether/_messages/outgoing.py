@@ -36,6 +36,10 @@ _OUTCOMES: dict[int, Outcome] = {
     pb.SendReceipt.STATUS_TIMED_OUT: "timed_out",
 }
 
+_REQUEST_KEY = "x-aether-request-key"
+_MAX_REQUEST_KEY = 16 << 10
+"""The limit of all metadata, in bytes."""
+
 
 class SendOptions(TypedDict, total=False):
     """The keyword arguments of a send. Durations are in seconds."""
@@ -46,6 +50,12 @@ class SendOptions(TypedDict, total=False):
     """An idempotency key; random by default. One above 64 bytes is replaced by its hex SHA-256."""
     agent_scoped_id: bool
     """All agents and tasks of this implementation share the id, and its first message counts."""
+    request_key: str
+    """Makes a request to an agent with a state safe to repeat, for example after a timeout.
+
+    If the same user or program has already used the key with this subject, the agent sends its
+    first reply again, and runs no handler. Other receivers only find the key in the metadata.
+    """
     subject: str
     """A dotted subject, which receivers can filter by."""
     metadata: Mapping[str, str] | None
@@ -130,6 +140,9 @@ def build_send(
     if any(key.startswith("aether-") for key in metadata):
         raise InvalidArgument("metadata keys that begin with aether- are reserved")
     send.metadata.update(metadata)
+    if "request_key" in options:
+        key = check.text("request_key", options["request_key"], _MAX_REQUEST_KEY, required=True)
+        send.metadata[_REQUEST_KEY] = key
     send.ttl_ms = check.milliseconds("ttl", options.get("ttl"))
     send.app_workspace = check.text("workspace", options.get("workspace", ""), check.MAX_ADDRESS)
     if grant := options.get("grant"):

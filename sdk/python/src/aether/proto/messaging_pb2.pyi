@@ -87,6 +87,20 @@ class HistoryGap(_message.Message):
     topic: str
     def __init__(self, topic: _Optional[str] = ..., first_missing: _Optional[int] = ..., first_available: _Optional[int] = ..., reason: _Optional[_Union[HistoryGap.Reason, str]] = ..., dropped: _Optional[int] = ..., dropped_bytes: _Optional[int] = ...) -> None: ...
 
+class InboxProgress(_message.Message):
+    __slots__ = ["done_before_ms", "request_id"]
+    DONE_BEFORE_MS_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    done_before_ms: int
+    request_id: str
+    def __init__(self, request_id: _Optional[str] = ..., done_before_ms: _Optional[int] = ...) -> None: ...
+
+class InboxQuery(_message.Message):
+    __slots__ = ["request_id"]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    request_id: str
+    def __init__(self, request_id: _Optional[str] = ...) -> None: ...
+
 class IncomingMessage(_message.Message):
     __slots__ = ["delivery_id", "failed_attempts", "key", "message_id", "message_type", "metadata", "on_behalf_subject", "payload", "position", "redelivered", "roles", "source_topic", "subject", "timestamp_ms", "topic", "workspace"]
     class MetadataEntry(_message.Message):

@@ -1,0 +1,132 @@
+package cli
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf16"
+	"unicode/utf8"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+)
+
+// maxStateFile allows for the indentation of the largest state.
+const maxStateFile = 64 << 20
+
+type agentsStateCmd struct {
+	Address    string  `arg:"" help:"The agent's ag or tu address."`
+	Replace    string  `placeholder:"FILE" help:"Replace the state with the JSON value in this file, or with - in standard input. The timers and unsent messages stay, and the agent reconnects."`
+	IfRevision *uint64 `placeholder:"N" help:"Replace it only if it still has this revision, so that no later change of the agent is lost."`
+	outputFlag
+	adminFlags
+}
+
+func (c *agentsStateCmd) Run(p *program) error {
+	if c.Replace != "" {
+		return c.replace(p)
+	}
+	if c.IfRevision != nil {
+		return usagef("--if-revision needs --replace")
+	}
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		r, err := once(ctx, o, o.GetAgentState, &adminv1.GetAgentStateRequest{Address: c.Address})
+		if err != nil {
+			return err
+		}
+		return printAgentState(p, c.Output, r.GetState())
+	})
+}
+
+func (c *agentsStateCmd) replace(p *program) error {
+	state, err := readState(p, c.Replace)
+	if err != nil {
+		return err
+	}
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		r, err := once(ctx, o, o.ReplaceAgentState, &adminv1.ReplaceAgentStateRequest{Address: c.Address, Json: state, IfRevision: c.IfRevision})
+		if err != nil {
+			return err
+		}
+		if r.GetWarning() != "" {
+			fmt.Fprintf(p.stderr, "gateway: warning: %s\n", printable(r.GetWarning()))
+		}
+		return printAgentState(p, c.Output, r.GetState())
+	})
+}
+
+// readState returns a file's JSON without its indentation, and without the byte order mark of some editors.
+func readState(p *program, path string) (string, error) {
+	from := p.stdin
+	if path != "-" {
+		file, err := os.Open(path)
+		if err != nil {
+			return "", err
+		}
+		defer file.Close()
+		from = file
+	}
+	content, err := io.ReadAll(io.LimitReader(from, maxStateFile))
+	if err != nil {
+		return "", err
+	}
+	if !utf8.Valid(content) {
+		return "", usagef("%s is not in UTF-8; nothing was changed", path)
+	}
+	var compact bytes.Buffer
+	if err := json.Compact(&compact, bytes.TrimPrefix(content, []byte("\uFEFF"))); err != nil {
+		return "", usagef("%s is not one JSON value: %v; nothing was changed", path, err)
+	}
+	return compact.String(), nil
+}
+
+func printAgentState(p *program, output string, s *adminv1.AgentState) error {
+	state := json.RawMessage(cmp.Or(s.GetJson(), "null"))
+	if output == "json" {
+		fields := object(s)
+		delete(fields, "json")
+		fields["state"] = state
+		return json.NewEncoder(p.stdout).Encode(fields)
+	}
+	fmt.Fprintf(p.stdout, "%s has revision %d, written at %s", printable(s.GetAddress()), s.GetRevision(), clock(s.GetChangedAtMs()))
+	if s.GetUser() != "" {
+		fmt.Fprintf(p.stdout, ", in the scope of the user %s", printable(s.GetUser()))
+	}
+	var indented bytes.Buffer
+	if err := json.Indent(&indented, state, "", "  "); err != nil {
+		return err
+	}
+	if s.GetJson() == "" {
+		fmt.Fprint(p.stdout, "\n\nThe state is the zero value.\n\n")
+	} else {
+		fmt.Fprintf(p.stdout, "\n\n%s\n\n", escapeUnprintable(indented.String()))
+	}
+	if len(s.GetTimers()) == 0 {
+		_, err := fmt.Fprintln(p.stdout, "It has no timers.")
+		return err
+	}
+	return table(p, output, s.GetTimers(), []string{"TIMER", "DUE", "FAILURES"}, func(t *adminv1.AgentTimer) []string {
+		return []string{t.GetName(), clock(t.GetAtMs()), strconv.Itoa(int(t.GetFailures()))}
+	})
+}
+
+// escapeUnprintable keeps a user's text from controlling the terminal. The result is the same JSON value.
+func escapeUnprintable(indented string) string {
+	var text strings.Builder
+	for _, c := range indented {
+		if c == '\n' || unicode.IsPrint(c) {
+			text.WriteRune(c)
+			continue
+		}
+		for _, unit := range utf16.AppendRune(nil, c) {
+			fmt.Fprintf(&text, `\u%04x`, unit)
+		}
+	}
+	return text.String()
+}

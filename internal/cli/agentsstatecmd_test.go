@@ -1,0 +1,51 @@
+//go:build !unit
+
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/api/a2a/a2atest"
+)
+
+func TestAgentsStatePrintsAndReplacesAState(t *testing.T) {
+	t.Parallel()
+	const ann = "ag::shop::cart::ann"
+	dir := t.TempDir()
+	g := launch(t, nil, "dev", "--data-dir", dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0")
+	token := strings.TrimSpace(succeed(t, nil, "token", "create", "--kind", "agent", "--spec", "*", "--workspace", "shop", "--impl", "cart", "--data-dir", dir))
+	cart := a2atest.Must(client.Connect(t.Context(), client.Options{Addr: g.grpc, Identity: client.Agent("shop", "cart", "ann"), Token: token}))(t)
+	defer cart.Close(t.Context())
+	expect := func(stdin, flags string, wantCode int, texts ...string) {
+		t.Helper()
+		code, stdout, stderr := command(nil, stdin, append([]string{"agents", "state", ann, "--data-dir", dir, "--timeout", "1m"}, strings.Fields(flags)...)...)
+		for _, text := range texts {
+			if code != wantCode || !strings.Contains(stdout+stderr, text) {
+				t.Errorf("%s: exit %d, want %q in\n%s%s", flags, code, text, stdout, stderr)
+			}
+		}
+	}
+	expect("", "", 1, "has stored no state")
+	record := `{"version":1,"revision":4,"state":{"note":"a` + "\u009b\u202e" + `b","cents":9007199254740993},"timers":{"expire.\u001b":{"at":1800000000000,"failures":2}}}`
+	if err := cart.Keys(client.KeySpace{Scope: client.ScopeExclusive}).Put(t.Context(), "aether.state", []byte(record), 0); err != nil {
+		t.Fatal(err)
+	}
+	expect("", "", 0, "revision 4", `"note": "a\u009b\u202eb",`, `"cents": 9007199254740993`, "2027-01-15T08:00:00.000Z  2")
+	expect("", "-o json", 0, `"cents":9007199254740993}`, `"revision":4`, `"at_ms":1800000000000`)
+
+	file := filepath.Join(t.TempDir(), "state.json")
+	if err := os.WriteFile(file, []byte("\uFEFF{\r\n  \"cents\": 1\r\n}\r\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	expect("", "--replace "+file+" --if-revision 3", 1, "has changed")
+	expect("", "--replace "+file+" --if-revision 4", 0, "revision 5", `"cents": 1`, "expire.")
+	expect(`{"cents":2}`, "--replace - -o json", 0, `"state":{"cents":2}`)
+	expect(`{"cents":`, "--replace -", 2, "not one JSON value")
+	expect("\xff\xfe{\x00}\x00", "--replace -", 2, "not in UTF-8")
+	expect("", "--if-revision 1", 2, "needs --replace")
+	expect("", "", 0, "revision 6")
+}

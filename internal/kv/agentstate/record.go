@@ -1,0 +1,77 @@
+// Package agentstate lets operators read and repair what the Go SDK's agent.State stores in a key. The SDK defines the
+// record in client/agent/state_record.go. This package knows only the members that it needs, and keeps all others.
+package agentstate
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strconv"
+
+	"github.com/aether-gateway/gateway/internal/kv"
+)
+
+const (
+	// TimerTask is the type of the task that stands for an agent's timers.
+	TimerTask = "aether.timer"
+
+	recordVersion = 1
+	// maxContent is the SDK's limit on the state, the timers and the outbox. With more, each handler would fail.
+	maxContent = 960 << 10
+)
+
+// ErrInvalid is wrapped by the errors about a new state, and ErrUnreadable by those about a stored record.
+var (
+	ErrInvalid    = errors.New("the new state is invalid")
+	ErrUnreadable = errors.New("the agent's stored key is no state that this gateway can read")
+)
+
+// Record is the stored value.
+type Record struct {
+	Version  int    `json:"version"`
+	Revision uint64 `json:"revision"`
+	// State is nil for the zero value.
+	State  json.RawMessage  `json:"state"`
+	Timers map[string]Timer `json:"timers"`
+}
+
+// Timer is a named timer. At is in Unix milliseconds.
+type Timer struct {
+	At       int64  `json:"at"`
+	Failures uint32 `json:"failures"`
+}
+
+// Parse decodes a record.
+func Parse(value []byte) (r Record, err error) {
+	if err := json.Unmarshal(value, &r); err != nil {
+		return Record{}, fmt.Errorf("%w: %w", ErrUnreadable, err)
+	}
+	if r.Version != recordVersion {
+		return Record{}, fmt.Errorf("%w: it has version %d", ErrUnreadable, r.Version)
+	}
+	return r, nil
+}
+
+// withState returns the next revision of a valid record, with another state.
+func withState(value []byte, revision uint64, state []byte) ([]byte, error) {
+	var compact bytes.Buffer
+	if err := json.Compact(&compact, state); err != nil {
+		return nil, fmt.Errorf("%w: it is not one JSON value: %w", ErrInvalid, err)
+	}
+	var members map[string]json.RawMessage
+	if err := json.Unmarshal(value, &members); err != nil {
+		return nil, err
+	}
+	members["state"], members["revision"] = compact.Bytes(), strconv.AppendUint(nil, revision+1, 10)
+	state, err := json.Marshal(members["state"]) // with the escapes that the SDK's encoder adds
+	if size := len(state) + len(members["timers"]) + len(members["outbox"]); size > maxContent {
+		return nil, fmt.Errorf("%w: with the timers and the unsent messages it takes %d bytes; the limit is %d", ErrInvalid, size, maxContent)
+	}
+	next, _ := json.Marshal(members) // the other members were valid JSON
+	if len(next) > kv.MaxValue {     // the saved replies make room, as they do for a handler
+		delete(members, "replies")
+		next, _ = json.Marshal(members)
+	}
+	return next, err
+}

@@ -1,0 +1,106 @@
+package agentstate
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+const (
+	// ownKey is in the agent's exclusive scope. With agent.ForUser, the key is userKeyPrefix and the agent's address,
+	// in that user's scope.
+	ownKey        = "aether.state"
+	userKeyPrefix = ownKey + "/"
+
+	exclusiveScope = uint8(aetherv1.KVOperation_SCOPE_GLOBAL_EXCLUSIVE)
+	userScope      = uint8(aetherv1.KVOperation_SCOPE_USER_WORKSPACE)
+	// ownedPage is small, because each key comes with its value.
+	ownedPage = 16
+)
+
+var (
+	// ErrNone reports that an agent has stored no state.
+	ErrNone = errors.New("the agent has stored no state")
+	// ErrChanged reports that the state does not have the expected revision.
+	ErrChanged = errors.New("the state has changed since that revision")
+)
+
+// Stored is an agent's key.
+type Stored struct {
+	store.KVRow
+	Space store.KVSpace
+}
+
+// User returns the user in whose scope the state is, or "".
+func (s *Stored) User() string {
+	if s.Space.Scope != userScope {
+		return ""
+	}
+	return s.Space.Owner
+}
+
+// Find returns the key of an agent's state, or [ErrNone]. If the agent's program has moved to another scope, the key
+// with the latest change counts.
+func Find(ctx context.Context, from store.KV, a address.Address) (Stored, error) {
+	own := Stored{Space: store.KVSpace{Workspace: a.Workspace(), Scope: exclusiveScope, Owner: a.String()}}
+	users := Stored{Space: store.KVSpace{Workspace: a.Workspace(), Scope: userScope, Implementation: a.Implementation()}}
+	var hasOwn, hasUsers bool
+	var err error
+	if own.KVRow, hasOwn, err = from.GetKV(ctx, own.Space, ownKey); err != nil {
+		return Stored{}, err
+	}
+	users.Space.Owner, users.KVRow, hasUsers, err = from.FindKV(ctx, users.Space, userKeyPrefix+a.String())
+	switch {
+	case err != nil:
+		return Stored{}, err
+	case hasUsers && users.ChangedAt.After(own.ChangedAt):
+		return users, nil
+	case hasOwn:
+		return own, nil
+	}
+	return Stored{}, ErrNone
+}
+
+// Replace gives a record another state, and returns the result. ifRevision may be nil.
+func Replace(ctx context.Context, in store.KV, s Stored, state []byte, ifRevision *uint64) (Stored, error) {
+	account := store.KVAccount{Name: store.KVWorkspaceAccount + s.Space.Workspace, Writer: s.Space.Workspace}
+	err := in.ChangeKV(ctx, s.Space, s.Key, account, func(now time.Time, current *store.KVRow) (store.KVChange, error) {
+		if current == nil {
+			return store.KVChange{}, ErrNone
+		}
+		r, err := Parse(current.Value)
+		if err != nil {
+			return store.KVChange{}, err
+		}
+		if ifRevision != nil && *ifRevision != r.Revision {
+			return store.KVChange{}, ErrChanged
+		}
+		s.ChangedAt = now
+		s.Value, err = withState(current.Value, r.Revision, state)
+		return store.KVChange{Verb: store.KVPut, Value: s.Value}, err
+	})
+	return s, err
+}
+
+// AgentsOf returns the agents that keep their state in an owner's scope. It ignores a key that names an agent which
+// cannot have written it.
+func AgentsOf(ctx context.Context, from store.Reports, owner string) (agents []address.Address, err error) {
+	for after := (store.OwnedKey{}); ; {
+		keys, err := from.OwnedKeys(ctx, owner, after, ownedPage)
+		for _, after = range keys {
+			identity, isState := strings.CutPrefix(after.Key, userKeyPrefix)
+			a, invalid := address.Parse(identity)
+			if isState && invalid == nil && uint8(after.Scope) == userScope && a.Workspace() == after.Workspace && a.Implementation() == after.Implementation {
+				agents = append(agents, a)
+			}
+		}
+		if len(keys) < ownedPage {
+			return agents, err
+		}
+	}
+}
