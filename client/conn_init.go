@@ -23,6 +23,8 @@ const (
 	extensionOutages = "urn:aether:outages"
 	extensionInbox   = "urn:aether:inbox"
 	extensionLive    = "urn:aether:live"
+
+	extensionWatchers = "urn:aether:watchers"
 )
 
 // init is the first frame of a stream.
@@ -31,7 +33,7 @@ func (c *Client) init(credential map[string]string, resume string) *aetherv1.Ini
 		Credentials: credential, ResumeSessionId: resume, Workspace: c.startIn(),
 		ClientSdk: "aether-go", ClientVersion: c.opts.Name, ClientBuildInfo: buildInfo(),
 		ClientInstance: c.instance, Card: c.opts.Card, Liveness: aetherv1.Liveness_LIVENESS_ENFORCED,
-		Extensions: []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}, {Uri: extensionCalls}, {Uri: extensionApps}, {Uri: extensionFiles}, {Uri: extensionLive}, {Uri: extensionJournal}, {Uri: extensionDeploys}, {Uri: extensionReports}, {Uri: extensionViewers}, {Uri: extensionOutages}, {Uri: extensionInbox}, {Uri: extensionDrain}, {Uri: extensionDelays}},
+		Extensions: []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}, {Uri: extensionCalls}, {Uri: extensionApps}, {Uri: extensionFiles}, {Uri: extensionLive}, {Uri: extensionJournal}, {Uri: extensionDeploys}, {Uri: extensionReports}, {Uri: extensionViewers}, {Uri: extensionOutages}, {Uri: extensionInbox}, {Uri: extensionDrain}, {Uri: extensionDelays}, {Uri: extensionWatchers}},
 		Delivery: &aetherv1.DeliveryOptions{
 			AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, MaxUnacked: uint32(c.opts.MaxUnacked), Echo: c.opts.Echo, Batch: true,
 			Filters: c.filters.proto(), Prefetch: c.recv.firstPrefetch(), Durable: c.opts.Durable,

@@ -84,7 +84,8 @@ func WithMessageID(id string) SendOption {
 }
 
 // WithAgentScopedID makes the message id belong to the agent and not to this process. All agents and tasks
-// of its implementation in its workspace share the id, and the first message with it counts.
+// of its implementation in its workspace share the id, and the first message with it counts. So do the processes of a
+// service, and the windows of a user.
 func WithAgentScopedID() SendOption {
 	return func(s *aetherv1.SendMessage) { s.AgentScopedId = true }
 }

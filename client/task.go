@@ -40,7 +40,10 @@ func (s TaskStatus) Over() bool {
 // waits reports whether a task of that status is paused or waits for something.
 func (s TaskStatus) waits() bool { return s != "" && s != TaskQueued && s != TaskRunning && !s.Over() }
 
-const maxReportTimeout = 7 * 24 * time.Hour
+const (
+	maxReportTimeout = 7 * 24 * time.Hour
+	maxWatchers      = 16
+)
 
 // TaskSpec describes a new task. Set at most one of For and Pool; with neither, the
 // creator runs the task itself.
@@ -55,7 +58,8 @@ type TaskSpec struct {
 	// Workspace is required if the creator has no workspace.
 	Workspace string
 	// Key is an idempotency key: a retry with the same key returns the original task. If
-	// it is empty, each call creates a task.
+	// it is empty, each call creates a task. An equal request from another window of the user, worker of
+	// the pool or replica of the service also returns that task, unless it has failed or was cancelled.
 	Key string
 	// Attempts is the maximum number of attempts, at least 1. Pause is the backoff before
 	// the second attempt and doubles after that; 0 means one second.
@@ -76,6 +80,10 @@ type TaskSpec struct {
 	// She gets its states and reports. The creator must be allowed to send to her, and a user may name only
 	// herself. It needs `gateway migrate finalize`.
 	Viewer string
+	// Watchers are up to 16 further user ids, or roles in the form "role::NAME". These users may get and follow the task
+	// by its id, and see what Viewer sees. They cannot list or cancel it, and get no notices. The task needs a Viewer, and a
+	// user may name no watchers. It needs `gateway migrate finalize`.
+	Watchers []string
 	// Notify sends the task's end to its creator as a stored message, which waits for an offline creator and
 	// launches it. The subject is task.completed, task.failed, task.cancelled or task.rejected, and the payload is
 	// JSON with task_id, task_type, status and reason. The gateway rejects a creator whose address ends with its
@@ -108,9 +116,11 @@ type TaskInfo struct {
 	// ParentID, User, EndUser, ConversationScope and Deadline are those of a [Call].
 	ParentID, User, EndUser, ConversationScope string
 	Deadline                                   time.Time
-	// ReportTimeout, Viewer, Notify and StartAt are those of the [TaskSpec].
+	// ReportTimeout, Viewer, Watchers, Notify and StartAt are those of the [TaskSpec]. The viewer and the watchers do
+	// not get Watchers.
 	ReportTimeout time.Duration
 	Viewer        string
+	Watchers      []string
 	Notify        bool
 	StartAt       time.Time
 	// LastReport is the last report without a recipient, of any attempt, or nil. If there is none, the worker and
@@ -157,6 +167,7 @@ func newTask(i *aetherv1.TaskInfo) *TaskInfo {
 		QueueReason: i.GetQueueReason(), ParentID: i.GetParentTaskId(), User: i.GetUser(), EndUser: i.GetEndUser(), Deadline: timeOfMS(i.GetDeadlineAtMs()),
 		ConversationScope: i.GetConversationScope(), Held: i.GetHeld(), Viewer: i.GetViewer(), Notify: i.GetNotify(), StartAt: timeOfMS(i.GetStartAtMs()),
 		ReportTimeout: time.Duration(i.GetReportTimeoutMs()) * time.Millisecond, LastReport: keptProgress(i.GetTaskId(), i.GetWorkspace(), i.GetLastReport()),
+		Watchers: i.GetWatchers(),
 	}
 }
 
@@ -207,13 +218,18 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 	); e != nil {
 		return "", e
 	}
+	for _, watcher := range s.Watchers {
+		if e := checkText("an item of Watchers", watcher, maxAddress); e != nil {
+			return "", e
+		}
+	}
 	// The gateway assigns a task with a start time like any other, also to its creator.
 	runsHere := c.opts.TaskHandler != nil && s.For == "" && s.Pool == "" && s.StartAt.IsZero()
 	r := &aetherv1.CreateTaskRequest{
 		TaskType: s.Type, Workspace: s.Workspace, Metadata: s.Metadata, Payload: s.Payload, IdempotencyKey: cmp.Or(s.Key, uuid.NewString()),
 		LaunchParamOverrides: s.LaunchParams, SeparateLaunch: s.SeparateLaunch, ReportTimeoutMs: s.ReportTimeout.Milliseconds(),
 		Viewer: s.Viewer, Notify: s.Notify, StartAtMs: startAtMS(s.StartAt), OutlivesProcess: runsHere,
-		Traceparent: TraceparentFromContext(ctx),
+		Traceparent: TraceparentFromContext(ctx), Watchers: s.Watchers, IdempotencyKeyDrawn: s.Key == "",
 	}
 	switch {
 	case s.For != "" && s.Pool != "":
@@ -222,6 +238,8 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 		return "", refused(CodeInvalidArgument, "attempts must be 0 to 100, and the backoff must not be negative")
 	case s.ReportTimeout != 0 && (s.ReportTimeout < time.Second || s.ReportTimeout > maxReportTimeout):
 		return "", refused(CodeInvalidArgument, "ReportTimeout is %v; expected 1 second to 7 days", s.ReportTimeout)
+	case len(s.Watchers) > maxWatchers:
+		return "", refused(CodeInvalidArgument, "Watchers has %d entries; the limit is %d", len(s.Watchers), maxWatchers)
 	case s.For != "":
 		r.AssignmentMode, r.TargetAgentId = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, s.For
 	case s.Pool != "":
@@ -243,6 +261,8 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 		idempotent: hasTaskExtension,
 	}
 	switch { // a gateway with one of these extensions has those below it too
+	case len(s.Watchers) > 0:
+		q.extension, q.option = extensionWatchers, "Watchers"
 	case !s.StartAt.IsZero():
 		q.extension, q.option = extensionDelays, "StartAt"
 	case s.Viewer != "":
@@ -260,7 +280,7 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 		return "", err
 	}
 	answer := frame.GetCreateTask()
-	if c.opts.OnNotice != nil && (s.Key == "" || !TaskStatus(answer.GetStatus()).Over()) {
+	if c.opts.OnNotice != nil && (s.Key == "" || answer.GetNoticeFollows() || !TaskStatus(answer.GetStatus()).Over()) {
 		c.tasks.create(answer.GetTaskId(), 1)
 		c.recheckTasks(session)
 	}
@@ -278,8 +298,8 @@ func rejectionOf(success bool, text string) *Error {
 	return taskError(text)
 }
 
-// Task returns a task that this client created, views or works on. CodeNotFound: the task
-// does not exist or belongs to another principal.
+// Task returns a task that this client created, views, watches or works on, or that another replica has
+// created. CodeNotFound: the task does not exist or belongs to another principal.
 func (c *Client) Task(ctx context.Context, id string) (*TaskInfo, error) {
 	answer, err := c.queryTasks(ctx, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id})
 	if err != nil {

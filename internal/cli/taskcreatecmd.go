@@ -24,6 +24,7 @@ type tasksCreateCmd struct {
 	ReportTimeout *string           `placeholder:"DURATION" help:"Fail a running attempt that reports no progress for this long, from 1s to 7d."`
 	StartAt       *string           `placeholder:"TIME" help:"Start the task at a time of the form YYYY-MM-DDThh:mm:ssZ, or after a duration such as 90m; at most a year ahead."`
 	Viewer        string            `placeholder:"USER" help:"The id of a user who may get, follow and cancel the task, but cannot read its payload or metadata."`
+	Watcher       []string          `sep:"none" placeholder:"USER" help:"The id of a further user, or role::NAME, who may get and follow the task; repeatable. It needs --viewer."`
 	Notify        bool              `help:"Send the task's end as a stored message to the identity that creates it."`
 	Output        string            `default:"text" enum:"text,json" help:"Output format: text (only the task id) or json."`
 	clientFlags
@@ -70,7 +71,7 @@ func (c *tasksCreateCmd) Run(p *program) error {
 	}()
 	id, err := conn.CreateTask(ctx, client.TaskSpec{
 		For: c.For, Pool: c.Pool, Type: c.Type, Payload: []byte(c.Text), Metadata: c.Meta, LaunchParams: c.Param, Key: c.Once, Attempts: c.Attempts,
-		ReportTimeout: reportTimeout, Viewer: c.Viewer, Notify: c.Notify, StartAt: startAt,
+		ReportTimeout: reportTimeout, Viewer: c.Viewer, Watchers: c.Watcher, Notify: c.Notify, StartAt: startAt,
 	})
 	if err != nil {
 		return to.explain(err)

@@ -58,6 +58,12 @@ func taskCommands(t *testing.T, dir, addr string) {
 		t.Errorf("the tasks of her windows: %v", rows)
 	}
 	succeed(t, nil, "tasks", "cancel", viewed, "--data-dir", dir)
+	watched := strings.TrimSpace(succeed(t, nil, "tasks", "create", "--data-dir", dir, "--as", "ag::demo::lab::1", "--pool", "lab",
+		"--viewer", "clerk", "--watcher", "clerk", "--watcher", "role::day,night"))
+	if shown := succeed(t, nil, "tasks", "show", watched, "--data-dir", dir); !strings.Contains(shown, "Viewer: clerk\nWatchers: clerk, role::day,night\n") {
+		t.Errorf("shown:\n%s", shown)
+	}
+	succeed(t, nil, "tasks", "cancel", watched, "--data-dir", dir)
 	failing(t, 2, "expected a user id", "tasks", "list", "--user", "us::clerk::cli", "--data-dir", dir)
 	failing(t, 2, "--for IDENTITY and --pool IMPLEMENTATION", "tasks", "create", "--data-dir", dir, "--as", "us::clerk::cli")
 	failing(t, 2, "--for:", "tasks", "create", "--data-dir", dir, "--as", "us::clerk::cli", "--for", "nonsense")

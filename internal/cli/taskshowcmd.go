@@ -128,6 +128,9 @@ func (h *taskHistory) print(p *program, output string, r *adminv1.GetTaskRespons
 	if viewer := task.GetViewer(); viewer != "" {
 		fmt.Fprintf(p.stdout, "\nViewer: %s\n", printable(viewer))
 	}
+	if watchers := task.GetWatchers(); len(watchers) > 0 {
+		fmt.Fprintf(p.stdout, "Watchers: %s\n", printable(strings.Join(watchers, ", ")))
+	}
 	if task.GetNotify() {
 		fmt.Fprintf(p.stdout, "\nNotifies: %s\n", printable(task.GetCreatorActorId()))
 	}

@@ -17,11 +17,19 @@ import (
 // A gateway of release 0.5.0 does not respect that scope. The check therefore rejects these sends until the schema is
 // final, after which that release cannot use the database. A send must not wait for the database, so a periodic job
 // reads the schema's version, and the check reads only that job's last result.
-func (g *Gateway) watchAgentScoped(o Options) func() *wireerr.Error {
+//
+// Release 0.9.0 accepts such an id from a service or a user, and leaves it with the process. The check does the same until
+// that release cannot use the database.
+func (g *Gateway) watchAgentScoped(o Options) func() (forAll bool, err *wireerr.Error) {
 	var final store.FinalSchema
 	var notFinal atomic.Pointer[store.NotFinalError] // the reason for the sender; nil until a poll has found one
 	poll := func(ctx context.Context) error {
-		err := final.Require(ctx, o.Store.RequireFinal, store.EventsAndPermissionsSchema, "call.send, like any send with an agent-scoped id,")
+		const feature = "call.send, like any send with an agent-scoped id,"
+		// The later version comes first, so that a new gateway admits no send with a narrower scope than the others.
+		err := final.Require(ctx, o.Store.RequireFinal, store.StableSchema, feature)
+		if errors.As(err, new(*store.NotFinalError)) {
+			err = final.Require(ctx, o.Store.RequireFinal, store.EventsAndPermissionsSchema, feature)
+		}
 		if notYet, ok := errors.AsType[*store.NotFinalError](err); ok {
 			notFinal.Store(notYet)
 			return nil // this is normal during an upgrade, and no failure of the job
@@ -29,13 +37,13 @@ func (g *Gateway) watchAgentScoped(o Options) func() *wireerr.Error {
 		return err
 	}
 	g.Maintenance.Add(maintenance.Job{Name: "check whether call.send is available", Every: time.Second, AtStart: true, Run: poll})
-	return func() *wireerr.Error {
+	return func() (bool, *wireerr.Error) {
 		if final.Has(store.EventsAndPermissionsSchema) {
-			return nil
+			return final.Has(store.StableSchema), nil
 		}
 		if notYet := notFinal.Load(); notYet != nil {
-			return wireerr.New(wireerr.NotImplemented, "%v", notYet)
+			return false, wireerr.New(wireerr.NotImplemented, "%v", notYet)
 		}
-		return wireerr.New(wireerr.Unavailable, "the gateway has not read the version of the schema yet; the message is not stored")
+		return false, wireerr.New(wireerr.Unavailable, "the gateway has not read the version of the schema yet; the message is not stored")
 	}
 }

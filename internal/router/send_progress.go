@@ -23,21 +23,27 @@ type Audience struct {
 	// Viewer is the user id of a task's viewer. If it is set, only her windows and the identity Creator get the report.
 	// Otherwise Creator gets it in addition to the listeners.
 	Viewer, Creator string
+	// OtherCreators are further identities that count as Creator, separated by spaces.
+	OtherCreators string
 }
 
 // metadata returns the audience as the metadata of an envelope.
 func (a Audience) metadata() map[string]string {
+	creators := a.Creator
+	if a.OtherCreators != "" {
+		creators += " " + a.OtherCreators
+	}
 	switch viewer := "us::" + a.Viewer; {
 	case a.Caller != "":
 		return map[string]string{broadcast.CallerKey: a.Caller}
 	case a.Viewer == "" && a.Creator == "":
 		return nil
 	case a.Viewer == "":
-		return map[string]string{broadcast.CreatorKey: a.Creator}
+		return map[string]string{broadcast.CreatorKey: creators}
 	case strings.HasPrefix(a.Creator, viewer+"::"):
 		return map[string]string{broadcast.ViewerKey: viewer}
 	default:
-		return map[string]string{broadcast.ViewerKey: viewer, broadcast.CreatorKey: a.Creator}
+		return map[string]string{broadcast.ViewerKey: viewer, broadcast.CreatorKey: creators}
 	}
 }
 

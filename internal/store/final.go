@@ -42,6 +42,10 @@ const HostsSchema = 62
 // undo the feature, or not enforce it.
 const StableSchema = 63
 
+// SharedKeysSchema is the schema version for which [Task.SharedKey] waits. Release 0.9.0 would send no notices to
+// [Task.OtherCreators], and would not free the key of a failed task.
+const SharedKeysSchema = 67
+
 // FinalSchema remembers which schema version is known to be final. The zero value knows none. It is safe for
 // concurrent use.
 type FinalSchema struct{ version atomic.Int64 }

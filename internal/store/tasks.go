@@ -187,6 +187,11 @@ type Task struct {
 	// SilentWorkers lists the workers of a pool whose attempts have failed, oldest first and separated by spaces. The
 	// next assignment prefers others. Package machine marks those that had no report timeout.
 	SilentWorkers string
+	// SharedKey is a digest of the request, its idempotency key and the user, pool or service that has made it. It is
+	// unique, unless it is empty. A task gives it up when it ends without success.
+	SharedKey string
+	// OtherCreators lists the further processes that have made the same request, oldest first and separated by spaces.
+	OtherCreators string
 	// DelayedUntil is the start time of an open task that has not become due yet, and otherwise zero.
 	DelayedUntil time.Time
 	// DeadlineAt is when a call fails unless it has ended, or zero.
@@ -236,7 +241,8 @@ type TaskFilter struct {
 	// SeenBy matches the tasks that one of these identities created or is assigned. An identity
 	// that ends in "::" is a prefix. Subjects adds the tasks whose grant has one of these
 	// subjects, each a type and an id. A child counts as created by its parent's worker; one that
-	// another identity has made matches only together with IDs, ParentID or RootID.
+	// another identity has made matches only together with IDs, ParentID or RootID. [Task.OtherCreators]
+	// count only together with IDs.
 	SeenBy   []string
 	Subjects [][2]string
 	// SharedBy adds the calls of these creators that belong to SharedOwner or to one of its end users.

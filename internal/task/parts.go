@@ -45,7 +45,7 @@ func (s *Service) newParts() {
 		CallbackBase: o.CallbackBase, Settings: o.Settings,
 	})
 	s.Creation = create.New(create.Options{
-		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Waits: s.Waits,
+		Errors: s.errors, Notices: s.Notices, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Waits: s.Waits,
 		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Conversations: s.conversations, Controls: s.controls, Index: s.index,
 		Traces: s.traces, Stats: &s.stats,
 		Store: o.Store, Files: o.Files, Grants: o.Grants, Rules: o.Rules, Shares: o.Shares, Audit: o.Audit, Logger: o.Logger,

@@ -71,11 +71,12 @@ type Frame struct {
 	TaskHandler bool `json:"taskHandler,omitempty"`
 	// LastReport is a report's summary. It is also the whole result of "lastReport", which gets a task.
 	LastReport string `json:"lastReport,omitempty"`
-	// The next four are options of "createTask", as is Kind, the type. All but the timeout are in a task's result too.
-	StartAtMs       int64  `json:"startAtMs,omitempty"`
-	ReportTimeoutMs int    `json:"reportTimeoutMs,omitempty"`
-	Viewer          string `json:"viewer,omitempty"`
-	Notify          bool   `json:"notify,omitempty"`
+	// The next five are options of "createTask", as is Kind, the type. All but the timeout are in a task's result too.
+	StartAtMs       int64    `json:"startAtMs,omitempty"`
+	ReportTimeoutMs int      `json:"reportTimeoutMs,omitempty"`
+	Viewer          string   `json:"viewer,omitempty"`
+	Notify          bool     `json:"notify,omitempty"`
+	Watchers        []string `json:"watchers,omitempty"`
 	// IncludeViewed is an option of "listTasks", which returns the ids as Texts. After "followTask", the client
 	// emits "changed" (Task, and either Status or a report's summary as Text).
 	IncludeViewed bool `json:"includeViewed,omitempty"`

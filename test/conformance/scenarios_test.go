@@ -107,6 +107,8 @@ var scenarios = []scenario{
 	{run: namedAttempts, shows: "An operation that names an ended attempt does not affect the next one"},
 	{run: keptReports, shows: "A task's newest report survives a network break"},
 	{run: followedTask, shows: "Following a task, also across a network break"},
+	{run: sharedKey, shows: "Another process's equal request gets the same task and its notices, even after the end"},
+	{run: watchedTask, shows: "A task's watcher may get and follow it, but not list or cancel it"},
 	{run: viewedTask, shows: "A task's viewer gets its reports, and may get, list and cancel it"},
 	{run: notifiedCreator, shows: "A task's end waits as a message for its offline creator"},
 	{run: progress, shows: "Progress reports"},

@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 	"syscall"
 
@@ -174,6 +175,36 @@ func followedTask(w *world) {
 	worker.do("completeTask", task)
 	creator.online()
 	awaitChange(Frame{Task: task.Task, Status: "completed"})
+}
+
+func sharedKey(w *world) {
+	first, second, worker := w.connect(w.worker()), w.connect(w.worker()), w.connect(withTaskHandler(w.agent("b")))
+	request := Frame{To: worker.address, Key: "order-7", Text: "march"}
+	task, run := runTask(first, worker, request)
+	second.want("createTask", request, task)
+	second.awaitProgress(task.Task, "running")
+	worker.finish(run)
+	second.awaitProgress(task.Task, "completed")
+	restarted := w.connect(w.worker())
+	restarted.want("createTask", request, task)
+	restarted.awaitProgress(task.Task, "completed")
+	worker.wantNoFurtherRun()
+}
+
+func watchedTask(w *world) {
+	creator, worker := w.connect(w.agent("a")), w.connect(withTaskHandler(w.agent("b")))
+	w.connect(w.user("ann", "tab"))
+	bob, viewer, watchers := w.connect(w.user("bob", "tab")), w.ws+"-ann", []string{w.ws + "-bob", "role::staff"}
+	creator.reject("createTask", Frame{Viewer: viewer, Watchers: slices.Repeat(watchers, 9)}, "ERR_INVALID_ARGUMENT")
+	task, run := runTask(creator, worker, Frame{Viewer: viewer, Watchers: watchers})
+	creator.want("getTask", task, Frame{Status: "running", Attempt: 1, Viewer: viewer, Watchers: watchers})
+	bob.want("getTask", task, Frame{Status: "running", Attempt: 1, Viewer: viewer})
+	bob.want("listTasks", Frame{IncludeViewed: true}, Frame{})
+	bob.reject("cancelTask", task, "ERR_PERMISSION_DENIED")
+	bob.do("followTask", task)
+	worker.finish(run)
+	equal(w.T, "the change that the watcher gets", bob.next("changed"), Frame{Task: task.Task, Status: "completed"})
+	equal(w.T, "the notices to the watcher", len(bob.all("progress")), 0)
 }
 
 func viewedTask(w *world) {

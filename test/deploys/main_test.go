@@ -23,6 +23,10 @@ func TestMain(m *testing.M) {
 		err = runReminder()
 	case len(os.Args) == 2 && os.Args[1] == accounts:
 		err = runAccounts()
+	case len(os.Args) == 2 && os.Args[1] == backends:
+		err = runBackend()
+	case len(os.Args) == 2 && os.Args[1] == sweepers:
+		err = runSweeper()
 	default:
 		testtier.Parallel(4)
 		os.Exit(testservices.Main(m))

@@ -1247,6 +1247,7 @@ func (x *BuildInfo) GetOs() string {
 //	urn:aether:drain  a closing client gets no further tasks
 //	urn:aether:delays  tasks that start later
 //	urn:aether:inbox  how far the session has finished its own messages
+//	urn:aether:watchers  further users who may follow a task
 //	urn:aether:outages  ordered throttling while the log is unavailable
 //	urn:aether:recovery  the broadcasts that a client has missed during a reconnect
 //	urn:aether:http   flow control and cancellation of HTTP calls

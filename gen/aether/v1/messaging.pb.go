@@ -435,7 +435,8 @@ type SendMessage struct {
 	ResumesFrom uint64 `protobuf:"varint,108,opt,name=resumes_from,json=resumesFrom,proto3" json:"resumes_from,omitempty"`
 	// message_id belongs to the agent and not to the process: all members of the sender's pool share
 	// it, and the first message with the id counts, whatever a later one contains. It needs a
-	// message_id, ConnectionAck.agent_scoped_ids and a finalised database.
+	// message_id, ConnectionAck.agent_scoped_ids and a finalised database. The processes of a service, and the
+	// windows of a user, share it too once `gateway migrate finalize` has run for release 1.0.0.
 	AgentScopedId bool `protobuf:"varint,270,opt,name=agent_scoped_id,json=agentScopedId,proto3" json:"agent_scoped_id,omitempty"`
 	// How many handlers in a row have sent a message to cause this one, including its own sender.
 	Hops          uint32 `protobuf:"varint,271,opt,name=hops,proto3" json:"hops,omitempty"`
@@ -1054,7 +1055,10 @@ type MessageEnvelope struct {
 	// Set only in a tracked send.
 	AwaitReply bool `protobuf:"varint,272,opt,name=await_reply,json=awaitReply,proto3" json:"await_reply,omitempty"`
 	// See IncomingMessage.
-	Roles         []string `protobuf:"bytes,390,rep,name=roles,proto3" json:"roles,omitempty"`
+	Roles []string `protobuf:"bytes,390,rep,name=roles,proto3" json:"roles,omitempty"`
+	// With agent_scoped_id: the source is a service or a user, and its processes or windows share the id. Without
+	// this mark, the id of such a source belongs to its whole address.
+	OwnerScopedId bool `protobuf:"varint,500,opt,name=owner_scoped_id,json=ownerScopedId,proto3" json:"owner_scoped_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1255,6 +1259,13 @@ func (x *MessageEnvelope) GetRoles() []string {
 		return x.Roles
 	}
 	return nil
+}
+
+func (x *MessageEnvelope) GetOwnerScopedId() bool {
+	if x != nil {
+		return x.OwnerScopedId
+	}
+	return false
 }
 
 // Metric is the payload of a METRIC message.
@@ -2090,7 +2101,7 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\v\n" +
-	"\t_position\"\xb4\b\n" +
+	"\t_position\"\xdd\b\n" +
 	"\x0fMessageEnvelope\x12\x16\n" +
 	"\x06source\x18\x01 \x01(\tR\x06source\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -2118,7 +2129,8 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\x04hops\x18\x8f\x02 \x01(\rR\x04hops\x12 \n" +
 	"\vawait_reply\x18\x90\x02 \x01(\bR\n" +
 	"awaitReply\x12\x15\n" +
-	"\x05roles\x18\x86\x03 \x03(\tR\x05roles\x1a;\n" +
+	"\x05roles\x18\x86\x03 \x03(\tR\x05roles\x12'\n" +
+	"\x0fowner_scoped_id\x18\xf4\x03 \x01(\bR\rownerScopedId\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"R\n" +

@@ -771,7 +771,10 @@ type CreateTaskRequest struct {
 	ContextId      string       `protobuf:"bytes,13,opt,name=context_id,json=contextId,proto3" json:"context_id,omitempty"`
 	RetryPolicy    *RetryPolicy `protobuf:"bytes,14,opt,name=retry_policy,json=retryPolicy,proto3" json:"retry_policy,omitempty"`
 	Priority       TaskPriority `protobuf:"varint,15,opt,name=priority,proto3,enum=aether.v1.TaskPriority" json:"priority,omitempty"`
-	// A retry with the same key returns the original task.
+	// A retry with the same key returns the original task. So does an equal request from another window of the user,
+	// worker of the pool or replica of the service, unless that task has ended without success. The sender then becomes
+	// a further creator of it. Such requests do not merge for a SELF_ASSIGN task, with target_identity or notify, or
+	// until `gateway migrate finalize` has run for release 1.0.0.
 	IdempotencyKey  string               `protobuf:"bytes,16,opt,name=idempotency_key,json=idempotencyKey,proto3" json:"idempotency_key,omitempty"`
 	CorrelationId   string               `protobuf:"bytes,17,opt,name=correlation_id,json=correlationId,proto3" json:"correlation_id,omitempty"`
 	RootTaskId      string               `protobuf:"bytes,18,opt,name=root_task_id,json=rootTaskId,proto3" json:"root_task_id,omitempty"`
@@ -809,9 +812,17 @@ type CreateTaskRequest struct {
 	StartAtMs int64 `protobuf:"varint,401,opt,name=start_at_ms,json=startAtMs,proto3" json:"start_at_ms,omitempty"`
 	// The W3C trace context of the handler that creates the task or call. CallRequest.traceparent and the metadata key
 	// "traceparent" take precedence. The gateway ignores an invalid one, and that of a task with start_at_ms.
-	Traceparent   string `protobuf:"bytes,450,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Traceparent string `protobuf:"bytes,450,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
+	// Extension urn:aether:watchers. Up to 16 user ids or role::NAME. These users may get and follow the task, and see
+	// what its viewer sees. They cannot list or cancel it, and get no notices. A role counts only in the task's workspace.
+	// The task needs a viewer, the creator must be allowed to send to each named user, and a user may name no watchers.
+	// It is ERR_NOT_IMPLEMENTED until `gateway migrate finalize` has run for release 1.0.0.
+	Watchers []string `protobuf:"bytes,500,rep,name=watchers,proto3" json:"watchers,omitempty"`
+	// idempotency_key is random, and serves only this client's retries. The gateway then saves the work of
+	// recognising the request from another process.
+	IdempotencyKeyDrawn bool `protobuf:"varint,501,opt,name=idempotency_key_drawn,json=idempotencyKeyDrawn,proto3" json:"idempotency_key_drawn,omitempty"`
+	unknownFields       protoimpl.UnknownFields
+	sizeCache           protoimpl.SizeCache
 }
 
 func (x *CreateTaskRequest) Reset() {
@@ -1031,6 +1042,20 @@ func (x *CreateTaskRequest) GetTraceparent() string {
 		return x.Traceparent
 	}
 	return ""
+}
+
+func (x *CreateTaskRequest) GetWatchers() []string {
+	if x != nil {
+		return x.Watchers
+	}
+	return nil
+}
+
+func (x *CreateTaskRequest) GetIdempotencyKeyDrawn() bool {
+	if x != nil {
+		return x.IdempotencyKeyDrawn
+	}
+	return false
 }
 
 // CallRequest describes the payload of a call.
@@ -1958,7 +1983,9 @@ type CreateTaskResponse struct {
 	TaskToken        string `protobuf:"bytes,8,opt,name=task_token,json=taskToken,proto3" json:"task_token,omitempty"`
 	AuthorityGrantId string `protobuf:"bytes,9,opt,name=authority_grant_id,json=authorityGrantId,proto3" json:"authority_grant_id,omitempty"`
 	// The subscription of CallRequest.subscribe has begun. Otherwise the client sends SubscribeTaskEvents.
-	Subscribed    bool `protobuf:"varint,170,opt,name=subscribed,proto3" json:"subscribed,omitempty"`
+	Subscribed bool `protobuf:"varint,170,opt,name=subscribed,proto3" json:"subscribed,omitempty"`
+	// The task existed already, and the sender gets a notice of its state, even if it has ended.
+	NoticeFollows bool `protobuf:"varint,500,opt,name=notice_follows,json=noticeFollows,proto3" json:"notice_follows,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2059,6 +2086,13 @@ func (x *CreateTaskResponse) GetAuthorityGrantId() string {
 func (x *CreateTaskResponse) GetSubscribed() bool {
 	if x != nil {
 		return x.Subscribed
+	}
+	return false
+}
+
+func (x *CreateTaskResponse) GetNoticeFollows() bool {
+	if x != nil {
+		return x.NoticeFollows
 	}
 	return false
 }
@@ -3275,7 +3309,9 @@ type TaskInfo struct {
 	// CreateTaskRequest.start_at_ms.
 	StartAtMs int64 `protobuf:"varint,401,opt,name=start_at_ms,json=startAtMs,proto3" json:"start_at_ms,omitempty"`
 	// Of a running task that is not a call: the W3C trace context that its handler continues, or empty.
-	Traceparent   string `protobuf:"bytes,450,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
+	Traceparent string `protobuf:"bytes,450,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
+	// As in CreateTaskRequest. The viewer and the watchers do not get it.
+	Watchers      []string `protobuf:"bytes,500,rep,name=watchers,proto3" json:"watchers,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3651,6 +3687,13 @@ func (x *TaskInfo) GetTraceparent() string {
 		return x.Traceparent
 	}
 	return ""
+}
+
+func (x *TaskInfo) GetWatchers() []string {
+	if x != nil {
+		return x.Watchers
+	}
+	return nil
 }
 
 // WaitSpec is what a task waits for, and for how long.
@@ -4913,8 +4956,7 @@ var File_aether_v1_task_proto protoreflect.FileDescriptor
 
 const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/file.proto\x1a\x14aether/v1/live.proto\x1a\x18aether/v1/progress.proto\"\xfd\n" +
-	"\n" +
+	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/file.proto\x1a\x14aether/v1/live.proto\x1a\x18aether/v1/progress.proto\"\xcf\v\n" +
 	"\x11CreateTaskRequest\x12\x1b\n" +
 	"\ttask_type\x18\x01 \x01(\tR\btaskType\x12\x1c\n" +
 	"\tworkspace\x18\x02 \x01(\tR\tworkspace\x12F\n" +
@@ -4947,7 +4989,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x06notify\x18\xe9\x02 \x01(\bR\x06notify\x12*\n" +
 	"\x10outlives_process\x18\x90\x03 \x01(\bR\x0foutlivesProcess\x12\x1f\n" +
 	"\vstart_at_ms\x18\x91\x03 \x01(\x03R\tstartAtMs\x12!\n" +
-	"\vtraceparent\x18\xc2\x03 \x01(\tR\vtraceparent\x1aG\n" +
+	"\vtraceparent\x18\xc2\x03 \x01(\tR\vtraceparent\x12\x1b\n" +
+	"\bwatchers\x18\xf4\x03 \x03(\tR\bwatchers\x123\n" +
+	"\x15idempotency_key_drawn\x18\xf5\x03 \x01(\bR\x13idempotencyKeyDrawn\x1aG\n" +
 	"\x19LaunchParamOverridesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
@@ -5061,7 +5105,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
 	"KIND_INPUT\x10\x04\x12\x0e\n" +
 	"\n" +
-	"KIND_RESET\x10\x05\"\xd1\x02\n" +
+	"KIND_RESET\x10\x05\"\xf9\x02\n" +
 	"\x12CreateTaskResponse\x12\x18\n" +
 	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x16\n" +
@@ -5078,7 +5122,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x12authority_grant_id\x18\t \x01(\tR\x10authorityGrantId\x12\x1f\n" +
 	"\n" +
 	"subscribed\x18\xaa\x01 \x01(\bR\n" +
-	"subscribed\"\xda\x02\n" +
+	"subscribed\x12&\n" +
+	"\x0enotice_follows\x18\xf4\x03 \x01(\bR\rnoticeFollows\"\xda\x02\n" +
 	"\vRetryPolicy\x12!\n" +
 	"\fmax_attempts\x18\x01 \x01(\x05R\vmaxAttempts\x124\n" +
 	"\abackoff\x18\x02 \x01(\x0e2\x1a.aether.v1.BackoffStrategyR\abackoff\x12(\n" +
@@ -5220,7 +5265,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05error\x18\x03 \x01(\tR\x05error\x12'\n" +
 	"\x04task\x18\x04 \x01(\v2\x13.aether.v1.TaskInfoR\x04task\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x05 \x01(\tR\trequestId\"\x89\x0f\n" +
+	"request_id\x18\x05 \x01(\tR\trequestId\"\xa6\x0f\n" +
 	"\bTaskInfo\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12-\n" +
@@ -5280,7 +5325,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x06viewer\x18\xe8\x02 \x01(\tR\x06viewer\x12\x17\n" +
 	"\x06notify\x18\xe9\x02 \x01(\bR\x06notify\x12\x1f\n" +
 	"\vstart_at_ms\x18\x91\x03 \x01(\x03R\tstartAtMs\x12!\n" +
-	"\vtraceparent\x18\xc2\x03 \x01(\tR\vtraceparent\x1a;\n" +
+	"\vtraceparent\x18\xc2\x03 \x01(\tR\vtraceparent\x12\x1b\n" +
+	"\bwatchers\x18\xf4\x03 \x03(\tR\bwatchers\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x87\a\n" +

@@ -197,6 +197,11 @@ func TestGrantsOfTasks(t *testing.T) {
 	id := s.mustGrant(t, u, exchangeOp(nil)).GetGrantId()
 	under := &aetherv1.AuthorizationContext{GrantId: id, AuthorityMode: "on_behalf_of"}
 	pool, _ := address.Parse("tb::w::i")
+	for grant, want := range map[string]string{id: "u", "unknown": ""} {
+		if subject, err := s.SubjectOf(ctx, &aetherv1.AuthorizationContext{GrantId: grant}); err != nil || subject.SubjectID != want {
+			t.Errorf("the subject of %s is %+v, %v", grant, subject, err)
+		}
+	}
 	made, err := s.ForTask(ctx, a, under, Task{ID: "t1", Workspace: "w", To: pool})
 	if err != nil || made.SubjectID != "u" || made.RootGrantID != id || made.ParentGrantID != id {
 		t.Fatalf("%+v, %v", made, err)

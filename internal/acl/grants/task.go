@@ -58,6 +58,20 @@ func (s *Service) ForTask(ctx context.Context, c *Caller, authorization *aetherv
 	}, nil
 }
 
+// SubjectOf returns only the subject of the grant that a request names. It checks nothing, and an unknown grant has none.
+func (s *Service) SubjectOf(ctx context.Context, authorization *aetherv1.AuthorizationContext) (store.TaskGrant, *wireerr.Error) {
+	e := s.find(authorization.GetGrantId())
+	if e == nil {
+		if err := s.Lookup(ctx); err != nil {
+			return store.TaskGrant{}, unavailable(err)
+		}
+		if e = s.find(authorization.GetGrantId()); e == nil {
+			return store.TaskGrant{}, nil
+		}
+	}
+	return store.TaskGrant{SubjectType: e.SubjectType, SubjectID: e.SubjectID}, nil
+}
+
 // deriveForTask derives a task's grant. A creator that runs the task itself needs no remaining hop.
 func (s *Service) deriveForTask(parent *entry, c *Caller, t Task) (store.Grant, *wireerr.Error) {
 	to := audience{kind: audienceTask, id: t.ID}

@@ -42,7 +42,7 @@ func taskMessage(i *aetherv1.TaskInfo) *adminv1.Task {
 		ParentTaskId: i.GetParentTaskId(), RootTaskId: i.GetRootTaskId(), DisconnectedAt: i.GetDisconnectedAt(), PausedAt: i.GetPausedAt(),
 		ContextId: i.GetContextId(), CorrelationId: i.GetCorrelationId(), QueueReason: cmp.Or(i.GetQueueReason(), waitReason(i)),
 		ReportTimeoutMs: i.GetReportTimeoutMs(), LastReport: reportMessage(i.GetLastReport()), Viewer: i.GetViewer(), Notify: i.GetNotify(),
-		StartAtMs: i.GetStartAtMs(),
+		StartAtMs: i.GetStartAtMs(), Watchers: i.GetWatchers(),
 	}
 }
 

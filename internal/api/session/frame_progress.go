@@ -163,7 +163,8 @@ func (s *frameHandler) reportLater(ctx context.Context, p *aetherv1.ProgressRepo
 // report publishes a report that has no task, or whose task the session holds. The caller holds
 // handling.
 func (s *frameHandler) report(p *aetherv1.ProgressReport, owned turn.Ownership) {
-	err := s.sender.Report(p, owned.Workspace, router.Audience{Caller: owned.Caller, Viewer: owned.Viewer, Creator: owned.Creator})
+	audience := router.Audience{Caller: owned.Caller, Viewer: owned.Viewer, Creator: owned.Creator, OtherCreators: owned.OtherCreators}
+	err := s.sender.Report(p, owned.Workspace, audience)
 	switch {
 	case p.GetTaskId() == "", !s.kind.Reports(): // no task was looked up
 	case err == nil, err.Code == wireerr.RateLimited, err.Code == wireerr.WorkspaceRateLimited, errors.Is(err, acl.ErrMembershipExpired),

@@ -154,6 +154,9 @@ func (s *frameHandler) replaceCredential(h *heldCredential, p *acl.Principal) er
 	}
 	s.principal.Workspaces, s.principal.Roles = p.Workspaces, p.Roles
 	s.http.SetWorkspaces(p.Workspaces)
+	if s.m.o.Tasks != nil {
+		s.m.o.Tasks.Queries.RecheckWatcher(s.taskCaller(nil))
+	}
 	s.lifetime.held.Store(h)
 	// A concurrent Recheck may have seen only the old credential.
 	if s.endIfRevoked() {

@@ -128,6 +128,8 @@ func (s *frameHandler) admitTask(m proto.Message, requestID string, size int) bo
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionJournal)
 	case creation.GetStartAtMs() != 0 && !s.negotiated(extensionDelays):
 		err = wireerr.New(wireerr.NotImplemented, "start_at needs the extension %s", extensionDelays)
+	case len(creation.GetWatchers()) > 0 && !s.negotiated(extensionWatchers):
+		err = wireerr.New(wireerr.NotImplemented, "watchers need the extension %s", extensionWatchers)
 	case needsFiles(m) && !s.negotiated(extensionFiles):
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionFiles)
 	default:

@@ -23,7 +23,8 @@ const (
 const CallerKey = "aether-caller"
 
 // ViewerKey and CreatorKey are in the metadata of the envelope of a report on a task. Unless the report names a
-// recipient, the creator gets it, and so does the viewer or else every listener. Each value has the form of a recipient.
+// recipient, the creators get it, and so does the viewer or else every listener. Each value has the form of a recipient,
+// and spaces separate several creators.
 const (
 	ViewerKey  = "aether-viewer"
 	CreatorKey = "aether-creator"
@@ -120,16 +121,18 @@ func (h *Hub) DeliverProgress(v *envelope.View, t *Topic) {
 		h.deliverTo(name, v, t)
 		return
 	}
-	creator, owedToCreator := v.Meta(CreatorKey)
-	switch viewer, viewed := v.Meta(ViewerKey); {
+	viewer, viewed := v.Meta(ViewerKey)
+	switch {
 	case viewed:
 		h.deliverTo(viewer, v, t)
 	case t != nil:
 		t.publishProgress(v)
-		owedToCreator = owedToCreator && !t.reaches(creator, v)
 	}
-	if owedToCreator {
-		h.deliverTo(creator, v, t)
+	creators, _ := v.Meta(CreatorKey)
+	for creator := range bytes.FieldsSeq(creators) {
+		if viewed || t == nil || !t.reaches(creator, v) {
+			h.deliverTo(creator, v, t)
+		}
 	}
 }
 

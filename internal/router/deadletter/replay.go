@@ -94,7 +94,7 @@ func (q *Queue) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id stri
 	e := envelope.Envelope{
 		Source: m.GetSource(), Payload: m.GetPayload(), Type: int32(m.GetMessageType()), Metadata: m.GetMetadata(), MessageID: id,
 		Workspace: m.GetWorkspace(), Subject: m.GetSubject(), AgentScoped: m.GetAgentScopedId(), Hops: m.GetHops(), TimestampMS: m.GetTimestampMs(),
-		Roles: m.GetRoles(),
+		Roles: m.GetRoles(), OwnerScoped: m.GetOwnerScopedId(),
 	}
 	if m.GetOnBehalfSubject() != nil {
 		e.OnBehalf, err = proto.Marshal(m.GetOnBehalfSubject())

@@ -22,12 +22,12 @@ var seed = maphash.MakeSeed()
 
 // KeyOf returns the key of a message that is being sent.
 func KeyOf(e *envelope.Envelope) Key {
-	owner := envelope.IDOwner(e.Source, e.AgentScoped)
+	owner := e.IDOwner()
 	return newKey(maphash.String(seed, owner), maphash.String(seed, e.Topic), maphash.String(seed, e.MessageID), e.Era)
 }
 
 func keyOfView(v *envelope.View) Key {
-	owner := envelope.IDOwner(v.Source, v.AgentScoped)
+	owner := v.IDOwner()
 	return newKey(maphash.Bytes(seed, owner), maphash.Bytes(seed, v.Topic), maphash.Bytes(seed, v.MessageID), v.Era)
 }
 

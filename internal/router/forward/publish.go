@@ -215,7 +215,7 @@ func (f *Forwarder) mayObserve(principal *acl.Principal, v *envelope.View) *wire
 func messageID(route string, v *envelope.View) string {
 	h := sha256.New()
 	var length []byte
-	for _, part := range [][]byte{[]byte(route), envelope.IDOwner(v.Source, v.AgentScoped), v.Topic, v.MessageID} {
+	for _, part := range [][]byte{[]byte(route), v.IDOwner(), v.Topic, v.MessageID} {
 		length = strconv.AppendInt(length[:0], int64(len(part)), 10)
 		h.Write(append(length, ':'))
 		h.Write(part)

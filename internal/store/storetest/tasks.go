@@ -35,6 +35,8 @@ var taskTests = []test{
 	{"Successors", successors},
 	{"BeatTasks", beatTasks},
 	{"TaskViewers", taskViewers},
+	{"SharedKeys", sharedKeys},
+	{"SharedKeysInConcurrentGroups", sharedKeysInConcurrentGroups},
 	{"PrivateReports", privateReports},
 	{"TaskEnds", taskEnds},
 	{"ExpireTasks", expireTasks},

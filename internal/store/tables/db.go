@@ -72,7 +72,7 @@ type Bulk struct {
 type Records [][]any
 
 // RecordTypes names the composite types of the PostgreSQL schema.
-var RecordTypes = []string{"task_insert_v4", "task_update_v3"}
+var RecordTypes = []string{"task_insert_v5", "task_update_v4"}
 
 // Step is the arguments of [Reader.Bulk]. A step without rows is skipped.
 type Step struct {

@@ -43,7 +43,7 @@ var insertJoining = &Bulk{
 	Rows: `with ready as (
 			select id, workspace, conversation_owner, context_id, created_at, ($2::bytea[])[ordinality] as title,
 				(` + findConversation + `) as seen
-			from unnest($1::task_insert_v4[]) with ordinality as n
+			from unnest($1::task_insert_v5[]) with ordinality as n
 			where ` + needsNoDecision + ` and (select 1 from tasks ` + withKeyOf + `) is null
 		), continued as (
 			update conversations c set last_id = n.id, last_at = n.created_at, used_at = greatest(c.used_at, n.created_at) from ready n
@@ -54,7 +54,7 @@ var insertJoining = &Bulk{
 			` + insertConversation + `select workspace, conversation_owner, context_id, title, 0, created_at, created_at, id, 0
 			from ready where seen is null order by 1, 2, 3 on conflict do nothing returning last_id
 		)
-		` + insertTaskInto + `select *, 0 from unnest($1::task_insert_v4[])
+		` + insertTaskInto + `select *, 0 from unnest($1::task_insert_v5[])
 		where id = any(array(select last_id from continued union all select last_id from begun)) on conflict do nothing returning id`,
 }
 

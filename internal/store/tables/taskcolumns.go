@@ -29,8 +29,8 @@ const (
 	mutable = true
 )
 
-// taskColumns are in the order of the PostgreSQL type task_insert_v4. A new column goes to the end of that
-// type, and a mutable one also of task_update_v3. A released type cannot change; see docs/internals/migrations.md.
+// taskColumns are in the order of the PostgreSQL type task_insert_v5. A new column goes to the end of that
+// type, and a mutable one also of task_update_v4. A released type cannot change; see docs/internals/migrations.md.
 var taskColumns = []taskColumn{
 	{"id", fixed, func(t *taskRow) any { return &t.ID }},
 	{"task_type", fixed, func(t *taskRow) any { return &t.Type }},
@@ -109,6 +109,8 @@ var taskColumns = []taskColumn{
 	{"silent_since", mutable, func(t *taskRow) any { return (*rareTime)(&t.SilentSince) }},
 	{"silent_workers", mutable, func(t *taskRow) any { return &t.SilentWorkers }},
 	{"customer", fixed, func(t *taskRow) any { return &t.Customer }},
+	{"shared_key", mutable, func(t *taskRow) any { return &t.SharedKey }},
+	{"other_creators", mutable, func(t *taskRow) any { return &t.OtherCreators }},
 }
 
 // readColumns omit the payload, which may be large.
@@ -121,7 +123,7 @@ var readColumns = append(
 	taskColumn{parentState, fixed, func(t *taskRow) any { return &t.parent }},
 )
 
-// updateColumns are in the order of the type task_update_v3: id, rev and the mutable columns.
+// updateColumns are in the order of the type task_update_v4: id, rev and the mutable columns.
 var updateColumns = slices.Concat(
 	columnsWhere(func(c taskColumn) bool { return c.name == "id" || c.name == "rev" }),
 	columnsWhere(func(c taskColumn) bool { return c.mutable }),

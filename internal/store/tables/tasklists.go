@@ -101,6 +101,9 @@ func (q *taskQuery) seen(f *store.TaskFilter) {
 	}
 	for _, who := range f.SeenBy {
 		any = append(any, q.identity("assigned_to", who))
+		if len(f.IDs) > 0 { // the column has no index
+			any = append(any, "length(replace(' ' || other_creators || ' ', "+q.arg(" "+who+" ")+", '')) < length(other_creators) + 2")
+		}
 	}
 	for _, s := range f.Subjects {
 		any = append(any, "subject_type = "+q.arg(s[0])+" and subject_id = "+q.arg(s[1])+" and subject_id <> ''")

@@ -13,7 +13,7 @@ import (
 var updateWithOutput = &Bulk{Rows: `with output as (
 		select * from ` + eventArrays + ` with ordinality as e (` + eventColumns + `, n)
 	), locked as (
-		select t.id from unnest($15::task_update_v3[]) as u, lateral (select id from tasks where id = u.id and rev = u.rev for update) as t
+		select t.id from unnest($15::task_update_v4[]) as u, lateral (select id from tasks where id = u.id and rev = u.rev for update) as t
 	), ` + insertOutputIf(`task_id = any(array(select id from locked))`) + `
 	` + updateTasksFrom("$15") + ` and array_position(array(select task_id from begun), u.id) > 0 returning t.id`}
 

@@ -91,6 +91,8 @@ func asCreated(task store.Task) store.Task {
 	return task
 }
 
+var selectBySharedKey = selectTasks + `where shared_key = $1 and shared_key <> ''`
+
 // ExistingTask implements [store.TaskWriter].
 func (t *Tables) ExistingTask(ctx context.Context, task *store.Task) (found store.Task, ok bool, err error) {
 	if task.ID != "" {
@@ -98,6 +100,9 @@ func (t *Tables) ExistingTask(ctx context.Context, task *store.Task) (found stor
 	}
 	if err == nil && !ok && task.IdempotencyKey != "" {
 		found, ok, err = t.taskByKey(ctx, keyOf(task))
+	}
+	if err == nil && !ok && task.SharedKey != "" {
+		found, ok, err = t.task(ctx, selectBySharedKey, task.SharedKey)
 	}
 	if err == nil && !ok && task.Launch != "" {
 		found, ok, err = t.task(ctx, selectLaunch, task.Launch)

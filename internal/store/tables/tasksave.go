@@ -21,12 +21,12 @@ var (
 // updateTasksFrom returns PostgreSQL's update of the tasks in a parameter.
 func updateTasksFrom(parameter string) string {
 	return `update tasks t set ` + listed(updateColumns[2:], "%[1]s = u.%[1]s", 0) + `, rev = u.rev + 1
-		from unnest(` + parameter + `::task_update_v3[]) as u where t.id = u.id and t.rev = u.rev`
+		from unnest(` + parameter + `::task_update_v4[]) as u where t.id = u.id and t.rev = u.rev`
 }
 
 var insertTasks = &Bulk{
 	Row:  insertTaskInto + `values (` + listed(taskColumns, "$%[2]d", 1) + `, 0) on conflict do nothing`,
-	Rows: insertTaskInto + `select *, 0 from unnest($1::task_insert_v4[]) on conflict do nothing returning id`,
+	Rows: insertTaskInto + `select *, 0 from unnest($1::task_insert_v5[]) on conflict do nothing returning id`,
 	Echo: true,
 }
 
@@ -84,7 +84,7 @@ type taskWrites map[string]*store.TaskWrite
 func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step {
 	var inserts, launches Records
 	var first, transitions []store.TaskEvent
-	var joining, updates, withOutput []*store.TaskWrite
+	var joining, creating, updates, withOutput []*store.TaskWrite
 	for _, id := range ids {
 		w := ws[id]
 		w.Done, w.Events = false, slices.Clone(w.Output)
@@ -94,7 +94,7 @@ func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step 
 			continue
 		case w.Create:
 			w.Events = task.FirstEvents()
-			inserts, first = append(inserts, argsOf(taskColumns, task, writeID)), append(first, w.Events...)
+			creating, first = append(creating, w), append(first, w.Events...)
 			continue
 		case len(w.Output) > 0:
 			withOutput = append(withOutput, w)
@@ -104,6 +104,11 @@ func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step 
 			updates = append(updates, w)
 		}
 		transitions = append(transitions, transitionOf(w)...)
+	}
+	// Two gateways may insert the same shared keys under different ids, and each waits for the other's uncommitted key.
+	slices.SortStableFunc(creating, func(a, b *store.TaskWrite) int { return cmp.Compare(a.Task.SharedKey, b.Task.SharedKey) })
+	for _, w := range creating {
+		inserts = append(inserts, argsOf(taskColumns, &w.Task, writeID))
 	}
 	return slices.Concat(
 		t.joinSteps(joining, writeID, ws.markDone),

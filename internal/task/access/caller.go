@@ -46,6 +46,12 @@ func (s *Service) Roles(c *Caller, t *store.Task) machine.Role {
 	return s.o.Machine.Roles(s.Actor(c), t)
 }
 
+// Offline reports whether an identity is certainly not connected to any gateway. It does not block.
+func (s *Service) Offline(identity string) bool {
+	online, certain := s.o.Presence.Held(identity)
+	return certain && !online
+}
+
 // Person returns the name by which a question can have the caller as an approver, or "".
 func (s *Service) Person(c *Caller) string { return s.Actor(c).Person() }
 

@@ -52,7 +52,7 @@ func (s *Service) ReadableBy(c *Caller) func(*store.Task) bool {
 	return func(t *store.Task) bool { return s.Roles(c, t) != 0 }
 }
 
-// Follows reports whether the caller has a role in a task, or is its viewer.
+// Follows reports whether the caller has a role in a task, or views it as its viewer, a sibling or a watcher.
 func (s *Service) Follows(c *Caller, t *store.Task) bool {
 	return s.o.Machine.RolesOrViewer(s.Actor(c), t) != 0
 }
@@ -62,9 +62,9 @@ func (s *Service) Followable(ctx context.Context, c *Caller, id string) (*store.
 	return s.readIf(ctx, id, func(t *store.Task) bool { return s.Follows(c, t) })
 }
 
-// OnlyViews reports whether the caller is a task's viewer, and has no other role in it.
+// OnlyViews reports whether the caller is a task's viewer, a sibling or a watcher, and has no other role in it.
 func (s *Service) OnlyViews(c *Caller, t *store.Task) bool {
-	return s.Actor(c).IsViewer(t) && s.Roles(c, t) == 0
+	return s.Actor(c).ViewingRole(t) != 0 && s.Roles(c, t) == 0
 }
 
 // Readable reads a task that the caller [Service.Follows]. Between two turns, it also shows a call to the workers that

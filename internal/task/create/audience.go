@@ -2,11 +2,13 @@ package create
 
 import (
 	"context"
+	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -20,12 +22,10 @@ func (s *Service) checkViewer(ctx context.Context, c *access.Caller, r *aetherv1
 	if viewer == "" {
 		return nil
 	}
-	window, badWindow := address.User(viewer, anyWindow)
-	windows, badWindows := address.UserWorkspace(viewer, workspace)
 	switch {
 	case r.GetCall() != nil:
 		return wireerr.New(wireerr.InvalidArgument, "viewer is only for tasks, not for calls")
-	case badWindow != nil || badWindows != nil:
+	case addressesOf(viewer, workspace) == nil:
 		return wireerr.New(wireerr.InvalidArgument, "viewer is %.64q; expected a user id, such as alice", viewer)
 	case p.Kind == acl.User && viewer != p.Address.UserID():
 		return wireerr.New(wireerr.PermissionDenied, "viewer: a user may name only herself")
@@ -34,13 +34,62 @@ func (s *Service) checkViewer(ctx context.Context, c *access.Caller, r *aetherv1
 	if err != nil || p.Kind == acl.User {
 		return err
 	}
-	// A rule may name either address, and only the first needs a membership.
-	for _, to := range []address.Address{window, windows} {
+	return s.mayShow(p, "viewer", addressesOf(viewer, workspace))
+}
+
+// addressesOf returns the addresses at which a user must be reachable to be shown a task, or nil if her id is invalid. A rule
+// may name either address, and only the first needs a membership.
+func addressesOf(user, workspace string) []address.Address {
+	window, badWindow := address.User(user, anyWindow)
+	windows, badWindows := address.UserWorkspace(user, workspace)
+	if badWindow != nil || badWindows != nil {
+		return nil
+	}
+	return []address.Address{window, windows}
+}
+
+// mayShow checks that a principal may send to the addresses of the users that an option names.
+func (s *Service) mayShow(p *acl.Principal, option string, users []address.Address) *wireerr.Error {
+	for _, to := range users {
 		if d := s.o.Decide(p, to); !d.Allowed {
-			return wireerr.New(wireerr.PermissionDenied, "viewer: %s", d.Message(p, to))
+			return wireerr.New(wireerr.PermissionDenied, "%s: %s", option, d.Message(p, to))
 		}
 	}
 	return nil
+}
+
+// maxWatchers is the number of users and roles that a task can name as its watchers.
+const maxWatchers = 16
+
+// checkWatchers checks that the caller may name the watchers of a request, if it has any. Its viewer is checked already.
+func (s *Service) checkWatchers(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, workspace string) *wireerr.Error {
+	switch watchers := r.GetWatchers(); {
+	case len(watchers) == 0:
+		return nil
+	case r.GetCall() != nil:
+		return wireerr.New(wireerr.InvalidArgument, "watchers are only for tasks, not for calls")
+	case c.Principal.Kind == acl.User:
+		return wireerr.New(wireerr.PermissionDenied, "watchers: a user may name none; let an agent create the task")
+	case r.GetViewer() == "":
+		return wireerr.New(wireerr.InvalidArgument, "watchers: the task needs a viewer too")
+	case len(watchers) > maxWatchers:
+		return wireerr.New(wireerr.InvalidArgument, "watchers has %d entries; the limit is %d", len(watchers), maxWatchers)
+	}
+	var users []address.Address
+	for _, name := range r.GetWatchers() {
+		if role, isRole := strings.CutPrefix(name, machine.RolePrefix); isRole && acl.ValidRole(role) {
+			continue
+		}
+		addresses := addressesOf(name, workspace)
+		if addresses == nil {
+			return wireerr.New(wireerr.InvalidArgument, "watchers has %.64q; expected a user id, such as alice, or a role, such as role::staff", name)
+		}
+		users = append(users, addresses...)
+	}
+	if err := s.o.Access.RequireSchema(ctx, store.StableSchema, "watchers"); err != nil {
+		return err
+	}
+	return s.mayShow(&c.Principal, "watchers", users)
 }
 
 // checkNotify checks that a stored message can reach the caller, if its request asks for one.

@@ -57,6 +57,50 @@ func TestRejectedViewerOrNotifyCreatesNothing(t *testing.T) {
 	})
 }
 
+// onlyAnnAndBob is a router in which no other user is a member of a workspace.
+type onlyAnnAndBob struct{ task.Router }
+
+func (onlyAnnAndBob) Decide(p *acl.Principal, to address.Address) acl.Decision {
+	if to.UserID() == "ann" || to.UserID() == "bob" {
+		return acl.Decision{Allowed: true}
+	}
+	return acl.Decide(p, to, nil)
+}
+
+func TestRejectedWatchersCreateNothing(t *testing.T) {
+	configure := func(o *task.Options) { o.Router = onlyAnnAndBob{o.Router} }
+	tasktest.WithBoss(t, configure, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
+		watchedBy := func(watchers ...string) *request { return &request{Viewer: "ann", Watchers: watchers} }
+		most := strings.Fields(strings.Repeat("bob role::staff ", 8))
+		for text, bad := range map[string]struct {
+			by   *access.Caller
+			r    *request
+			code wireerr.Code
+		}{
+			"watchers: the task needs a viewer": {&boss.Caller, &request{Watchers: []string{"bob"}}, wireerr.InvalidArgument},
+			"watchers are only for tasks":       {&boss.Caller, &request{Watchers: []string{"bob"}, Call: &aetherv1.CallRequest{}}, wireerr.InvalidArgument},
+			"watchers has 17 entries":           {&boss.Caller, watchedBy(append(most, "bob")...), wireerr.InvalidArgument},
+			`watchers has "us::bob"`:            {&boss.Caller, watchedBy("bob", "us::bob"), wireerr.InvalidArgument},
+			`watchers has ""`:                   {&boss.Caller, watchedBy(""), wireerr.InvalidArgument},
+			`watchers has "*"`:                  {&boss.Caller, watchedBy("*"), wireerr.InvalidArgument},
+			`watchers has "role::"`:             {&boss.Caller, watchedBy("role::"), wireerr.InvalidArgument},
+			`watchers has "role::a\n"`:          {&boss.Caller, watchedBy("role::a\n"), wireerr.InvalidArgument},
+			`watchers: user "eve" is not`:       {&boss.Caller, watchedBy("role::staff", "bob", "eve"), wireerr.PermissionDenied},
+			"watchers: a user may name none":    {tasktest.Person("ann"), watchedBy("role::staff"), wireerr.PermissionDenied},
+		} {
+			bad.r.AssignmentMode, bad.r.TargetAgentId = targeted, echo
+			_, err := boss.Node.Tasks.Creation.CreateFor(t.Context(), bad.by, bad.r)
+			if err == nil || err.Code != bad.code || !strings.HasPrefix(err.Message, text) {
+				t.Errorf("got %v, want %s", err, text)
+			}
+		}
+		if n, err := c.Store.CountTasks(t.Context(), store.TaskFilter{}, 10); n != 0 || err != nil {
+			t.Errorf("%d tasks, %v", n, err)
+		}
+		tasktest.CreateTask(t, boss, watchedBy(most...))
+	})
+}
+
 func TestViewerNotifyAndPrivateReportsWaitForTheFinalSchema(t *testing.T) {
 	var final atomic.Bool
 	configure := func(o *task.Options) {

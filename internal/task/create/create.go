@@ -82,6 +82,7 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 	}
 	s.announce(ctx, n, response)
 	describe(&n.stored, response)
+	response.NoticeFollows = n.noticeFollows
 	if t := &n.stored; t.Mode == store.TaskPool && !t.IsCall() && (n.created || t.ID == n.firstID) {
 		response.Status, response.AssignedTo = statusPool, "" // clients expect this even if a worker was idle
 	}
@@ -90,17 +91,30 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 
 // warnOfReusedKey logs a task that has the idempotency key of a different one. Unlike such a call, it is not rejected.
 func (s *Service) warnOfReusedKey(ctx context.Context, first, t *store.Task) {
+	var warning string
+	switch {
+	case s.differs(ctx, first, t):
+		warning = "a task is not created, because its idempotency key was used with another type, target or payload; give each task its own key"
+	case first.State.Over() && first.State != store.TaskCompleted && machine.SpecOf(first).StartAtMS != machine.SpecOf(t).StartAtMS:
+		warning = "a task is not created, because its idempotency key was used with another start time, for a task that was cancelled or has failed; put the time into the key"
+	}
+	if warning != "" && s.mayWarn(t.Workspace, t.Creator) {
+		s.o.Logger.Warn(warning, "creator", t.Creator, "workspace", t.Workspace, "first_task", first.ID)
+	}
+}
+
+// differs reports whether a stored task is known to have another type, target or payload than a drafted one.
+func (s *Service) differs(ctx context.Context, first, t *store.Task) bool {
+	if sameSharedKey(first, t) {
+		return false
+	}
 	bothOwn := t.Mode == store.TaskSelf && machine.SpecOf(first).Outlives != nil // the first may have moved to a queue
 	sameWorker := bothOwn || first.Target == t.Target && first.Implementation == t.Implementation
-	if !first.IsCall() && first.Type == t.Type && sameWorker {
-		if payload, err := s.o.Store.TaskPayload(ctx, first.ID); err != nil || bytes.Equal(payload, t.Payload) {
-			return
-		}
+	if first.IsCall() || first.Type != t.Type || !sameWorker {
+		return true
 	}
-	if s.mayWarn(t.Workspace, t.Creator) {
-		s.o.Logger.Warn("a task is not created, because its idempotency key was used with another type, target or payload; give each task its own key",
-			"creator", t.Creator, "workspace", t.Workspace, "first_task", first.ID)
-	}
+	payload, err := s.o.Store.TaskPayload(ctx, first.ID)
+	return err == nil && !bytes.Equal(payload, t.Payload)
 }
 
 // startOrQueue stores a client's task. If a worker has room, the task is stored as assigned to it. Otherwise the
@@ -160,8 +174,11 @@ func (s *Service) rejectedTool(ctx context.Context, c *access.Caller, r *aetherv
 
 // sameRequest reports whether two tasks have the same idempotency key.
 func sameRequest(a, b *store.Task) bool {
-	return a.IdempotencyKey != "" && a.IdempotencyKey == b.IdempotencyKey && cmp.Or(a.Owner, a.Creator) == cmp.Or(b.Owner, b.Creator)
+	sameOwner := cmp.Or(a.Owner, a.Creator) == cmp.Or(b.Owner, b.Creator)
+	return a.IdempotencyKey != "" && a.IdempotencyKey == b.IdempotencyKey && sameOwner || sameSharedKey(a, b)
 }
+
+func sameSharedKey(a, b *store.Task) bool { return a.SharedKey != "" && a.SharedKey == b.SharedKey }
 
 // statusOf returns CreateTaskResponse.status for a new task.
 func statusOf(t *store.Task) string {

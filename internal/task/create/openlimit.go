@@ -32,7 +32,8 @@ func (s *Service) unlessStored(ctx context.Context, t *store.Task, rejected *wir
 	if rejected == nil || t.IdempotencyKey == "" {
 		return rejected
 	}
-	_, exists, err := s.o.Store.ExistingTask(ctx, &store.Task{Owner: t.Owner, Creator: t.Creator, Workspace: t.Workspace, IdempotencyKey: t.IdempotencyKey})
+	keys := store.Task{Owner: t.Owner, Creator: t.Creator, Workspace: t.Workspace, IdempotencyKey: t.IdempotencyKey, SharedKey: t.SharedKey}
+	_, exists, err := s.o.Store.ExistingTask(ctx, &keys)
 	if err != nil || exists {
 		return s.o.Errors.Rejection(err)
 	}

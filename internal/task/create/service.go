@@ -37,6 +37,8 @@ import (
 type Grants interface {
 	// ForTask checks the grant that a request names, and derives the task's grant from it.
 	ForTask(ctx context.Context, c *access.Caller, a *aetherv1.AuthorizationContext, t *store.Task, to address.Address) (store.TaskGrant, *wireerr.Error)
+	// SubjectOf returns only the subject of the grant that a request names. It checks nothing, and an unknown grant has none.
+	SubjectOf(ctx context.Context, a *aetherv1.AuthorizationContext) (store.TaskGrant, *wireerr.Error)
 	// EndTask revokes a task's grant. It must be idempotent.
 	EndTask(ctx context.Context, task string) error
 }
@@ -44,6 +46,7 @@ type Grants interface {
 // Options configure a [Service].
 type Options struct {
 	Errors        *taskwire.Errors
+	Notices       *notify.Service
 	Writer        *writer.Service
 	Access        *access.Service
 	Cascades      *cascade.Service

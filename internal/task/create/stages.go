@@ -32,6 +32,9 @@ type creation struct {
 	stored   store.Task // the new task, or the earlier one with its idempotency key
 	created  bool
 	assigned bool
+
+	// Set by checkRetry.
+	noticeFollows bool
 }
 
 // release ends the reservations, once the task is stored or rejected.
@@ -62,6 +65,9 @@ func (s *Service) prepare(ctx context.Context, c *access.Caller, r *aetherv1.Cre
 	if err := s.checkViewer(ctx, c, r, t.Workspace); err != nil {
 		return nil, err
 	}
+	if err := s.checkWatchers(ctx, c, r, t.Workspace); err != nil {
+		return nil, err
+	}
 	if err := s.checkNotify(ctx, c, r); err != nil {
 		return nil, err
 	}
@@ -69,6 +75,9 @@ func (s *Service) prepare(ctx context.Context, c *access.Caller, r *aetherv1.Cre
 		return nil, err
 	}
 	if err := s.delay(ctx, r, t); err != nil {
+		return nil, err
+	}
+	if err := s.shareKey(ctx, c, r, t); err != nil {
 		return nil, err
 	}
 	parent, err := s.setParent(ctx, c, r, t)
@@ -157,6 +166,7 @@ func (s *Service) checkRetry(ctx context.Context, n *creation) *wireerr.Error {
 		return s.sameCall(ctx, first, t)
 	case first.ID != n.firstID:
 		s.warnOfReusedKey(ctx, first, t)
+		return s.joinCreators(ctx, n)
 	}
 	return nil
 }

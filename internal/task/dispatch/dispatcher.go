@@ -147,6 +147,7 @@ func (d *Dispatcher) Open(readers Readers) {
 	d.o.Peers.HandleFrequent(kindAssign, d.handleAssign)
 	d.o.Peers.HandleFrequent(kindAssignGroup, d.handleAssignGroup)
 	d.o.Peers.Handle(kindRecall, d.handleRecall)
+	d.o.Peers.Handle(kindRefresh, d.handleRefresh)
 	d.o.Peers.Handle(kindProcess, d.handleProcess)
 	d.o.Peers.Handle(kindLend, d.handleLend)
 	d.o.Peers.Handle(kindOccupancy, d.handleOccupancy)

@@ -18,6 +18,7 @@ func TestPeerMessages(t *testing.T) {
 		testpeer.JSON[[]seatedTask](kindAssignGroup, "request"),
 		testpeer.JSON[[]string](kindAssignGroup, "response"),
 		testpeer.JSON[assignRequest](kindRecall, "request"),
+		testpeer.Text(kindRefresh, "task-1"),
 		testpeer.Text(kindProcess, "task-1"),
 		testpeer.JSON[loanRequest](kindLend, "request"),
 		testpeer.Constants(kindLend, "response", loanRuns, loanWaits, loanMade),

@@ -290,6 +290,8 @@ func (ws *workers) compare(assignments []store.TaskAssignment, asOf uint64) (ado
 			unknown = append(unknown, h)
 		case w.slots[h.ID] == nil || !w.slots[h.ID].announced:
 			adopt[h.ID] = w
+		case w.slots[h.ID].rev < h.Rev && w.slots[h.ID].lane == laneTasks && !w.slots[h.ID].own:
+			w.slots[h.ID].running = false // its copy may lack a creator, so its reports read the store
 		}
 	}
 	for id, w := range ws.holders {

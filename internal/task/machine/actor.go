@@ -38,9 +38,16 @@ const (
 	Subject
 	// Manager is a principal that an access rule allows task:manage.
 	Manager
-	// Viewer is the user whom the creator has named. Only [Machine.RolesOrViewer] returns it, so that a request is
-	// closed to her unless it asks for this role.
+	// Viewer is the user whom the creator has named.
 	Viewer
+	// Sibling is another replica of the creator's pool or service. It may do what a viewer may, except list the task.
+	Sibling
+	// Watcher is a further user whom the creator has named, by her id or by one of her roles. She cannot cancel.
+	Watcher
+
+	// viewing are the roles that see only the state of a task. Only [Machine.RolesOrViewer] returns them, so that a
+	// request is closed to them unless it asks for them.
+	viewing = Viewer | Sibling | Watcher
 )
 
 // is reports whether an identity is the actor, or another window of the same user.
@@ -65,7 +72,7 @@ func (a Actor) made(t *store.Task) bool {
 	if t.IsChild() {
 		return a.is(t.Parent.Worker) || t.Link == store.LinkDetached && t.Parent.Ended && a.owns(t)
 	}
-	return a.is(t.Creator) || a.owns(t)
+	return a.is(t.Creator) || a.owns(t) || IsOtherCreator(t, a.Identity)
 }
 
 // Subjects returns the pairs of type and id by which a grant can name the actor.
@@ -84,9 +91,9 @@ func (a Actor) Subjects() [][2]string {
 // that denies task:manage removes all roles, and one that allows it adds Manager. An actor that
 // names an end user has roles only in that end user's calls. A service over HTTP that names none has no role
 // in the call of any end user.
-func (m *Machine) Roles(a Actor, t *store.Task) Role { return m.RolesOrViewer(a, t) &^ Viewer }
+func (m *Machine) Roles(a Actor, t *store.Task) Role { return m.RolesOrViewer(a, t) &^ viewing }
 
-// RolesOrViewer is [Machine.Roles] for the requests that a task's viewer may make too.
+// RolesOrViewer is [Machine.Roles] for the requests that a viewer, a sibling or a watcher may make too.
 func (m *Machine) RolesOrViewer(a Actor, t *store.Task) Role {
 	if (a.EndUser != "" || a.HTTPService) && a.EndUser != EndUserOf(t) {
 		return 0
@@ -102,8 +109,8 @@ func (m *Machine) RolesOrViewer(a Actor, t *store.Task) Role {
 		if t.Grant.SubjectID != "" && slices.Contains(a.Subjects(), [2]string{t.Grant.SubjectType, t.Grant.SubjectID}) {
 			r |= Subject
 		}
-		if a.IsViewer(t) {
-			r |= Viewer
+		if r == 0 { // any other role includes what these permit
+			r = a.ViewingRole(t)
 		}
 	}
 	at, ok := WorkerAddress(t)

@@ -187,6 +187,7 @@ func (d *dice) anyInput(t *store.Task) Input {
 		Explain{Rev: t.Rev, Why: "no worker"},
 		YieldLaunch{},
 		ForgetOutput{},
+		AddCreator{By: agentActor(d.holder(oneOf(d.Rand, creator, "ag::w::boss::2")))},
 		WorkerExited{Identity: oneOf(r, worker, worker, creator), Session: t.HolderSession},
 		QueueTimeout{BehindExclusive: d.flip()},
 		Lapse{},

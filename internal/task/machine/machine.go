@@ -60,9 +60,10 @@ type Change struct {
 	// OutOfAttempts reports that the task fails only because it has no attempt left.
 	OutOfAttempts bool
 
-	m     *Machine
-	now   time.Time
-	extra Effects // those that a comparison of Before and Task does not show
+	m        *Machine
+	now      time.Time
+	extra    Effects // those that a comparison of Before and Task does not show
+	needsKey bool    // see [Command.NeedsKey]
 }
 
 // Step applies an input to a task, which it does not modify. After an error nothing may be stored.
@@ -86,6 +87,7 @@ func (m *Machine) Step(t *store.Task, in Input, now time.Time) (*Change, error) 
 	c.ensureDeadline()
 	c.ensureReportDeadline()
 	c.ensureErasure()
+	c.freeSharedKey()
 	if c.Task.Mode == store.TaskStart && c.Task.State == store.TaskQueued {
 		c.Task.Launch = c.Task.Target // it may have released its identity while it waited
 	}

@@ -195,13 +195,15 @@ type Command struct {
 	Reason string
 	// Exclusive makes a retried call exclusive.
 	Exclusive bool
+	// NeedsKey rejects the retry of a task whose shared key another task now holds.
+	NeedsKey bool
 }
 
 func (in Command) apply(c *Change) (err error) {
 	why := diagnostic.Clean(in.Reason, diagnostic.MaxReason)
 	switch w := DecodeWait(c.Task.Wait); {
 	case in.Event == Retry:
-		c.Task.Exclusive = c.Task.Exclusive || in.Exclusive
+		c.Task.Exclusive, c.needsKey = c.Task.Exclusive || in.Exclusive, in.NeedsKey
 		err = c.retry(why)
 	case in.Event == Resume && (w.journaled() || QuestionOf(c.Task.Wait).Restricted()):
 		return wireerr.New(wireerr.InvalidArgument, "only a reply or its time ends the call's question or sleep")

@@ -27,7 +27,7 @@ var permissions = map[aetherv1.TaskOperation_OpType]permission{
 	aetherv1.TaskOperation_OP_TYPE_FAIL:     {Creator | Assignee | Subject | Manager, true}, // another attempt may follow
 	aetherv1.TaskOperation_OP_TYPE_WAIT_FOR: {Assignee | Manager, true},                     // the wait may end by itself
 	aetherv1.TaskOperation_OP_TYPE_REJECT:   {Assignee | Manager, true},                     // the task may be assigned again
-	aetherv1.TaskOperation_OP_TYPE_CANCEL:   {Creator | Assignee | Subject | Manager | Viewer, false},
+	aetherv1.TaskOperation_OP_TYPE_CANCEL:   {Creator | Assignee | Subject | Manager | Viewer | Sibling, false},
 	aetherv1.TaskOperation_OP_TYPE_COMPLETE: {Creator | Assignee | Subject | Manager, false},
 	aetherv1.TaskOperation_OP_TYPE_PAUSE:    {Creator | Assignee | Subject | Manager, false},
 }
@@ -41,6 +41,10 @@ func (r Role) Permits(op aetherv1.TaskOperation_OpType) *wireerr.Error {
 		return nil
 	case r == Viewer:
 		return wireerr.New(wireerr.PermissionDenied, "the task's viewer may only get, follow and cancel it")
+	case r == Sibling:
+		return wireerr.New(wireerr.PermissionDenied, "another replica has created the task, so this one may only get, follow and cancel it")
+	case r == Watcher:
+		return wireerr.New(wireerr.PermissionDenied, "the task's watchers may only get and follow it")
 	case op == aetherv1.TaskOperation_OP_TYPE_RETRY:
 		return wireerr.New(wireerr.PermissionDenied, "only the task's creator or an operator may retry it")
 	case op == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR:

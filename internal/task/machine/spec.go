@@ -30,6 +30,12 @@ type Spec struct {
 	Notify bool `json:"notify,omitempty"`
 	// Viewer is the id of the user who may get, follow and cancel the task, or empty.
 	Viewer string `json:"viewer,omitempty"`
+	// Watchers are user ids and role::NAME. These users may get and follow the task.
+	Watchers []string `json:"watchers,omitempty"`
+	// ByReplica lets the other replicas of the creator's pool or service get, follow and cancel the task.
+	ByReplica bool `json:"by_replica,omitempty"`
+	// SharedKey is the [store.Task.SharedKey] with which the task was created.
+	SharedKey string `json:"shared_key,omitempty"`
 	// BridgeWorkspaces are those that the credential of a bridge has named; see [BridgeWorkspaces].
 	BridgeWorkspaces []string `json:"bridge_workspaces,omitempty"`
 	// TokenFor is the identity for which the creator got a token.

@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -23,6 +24,41 @@ func (a Actor) IsViewer(t *store.Task) bool {
 	}
 	viewer := ViewerOf(t)
 	return viewer != "" && viewer == a.Principal.Address.UserID()
+}
+
+// RolePrefix begins a watcher that names a role.
+const RolePrefix = "role::"
+
+// WatchersOf returns [Spec.Watchers]. It decodes no spec without them.
+func WatchersOf(t *store.Task) []string {
+	if !strings.Contains(t.Spec, `"watchers":`) {
+		return nil
+	}
+	return SpecOf(t).Watchers
+}
+
+// isWatcher reports whether a task's watchers name the actor, or a role that she now has in the task's workspace.
+func (a Actor) isWatcher(t *store.Task) bool {
+	return a.Principal.Kind == acl.User && slices.ContainsFunc(WatchersOf(t), func(name string) bool {
+		if role, isRole := strings.CutPrefix(name, RolePrefix); isRole {
+			return slices.Contains(a.Principal.Roles.In(t.Workspace), role)
+		}
+		return name == a.Principal.Address.UserID()
+	})
+}
+
+// ViewingRole returns the first of [Viewer], [Sibling] and [Watcher] that the actor is, or 0. It checks neither the
+// workspace nor the rules.
+func (a Actor) ViewingRole(t *store.Task) Role {
+	switch {
+	case a.IsViewer(t):
+		return Viewer
+	case a.isSibling(t):
+		return Sibling
+	case a.isWatcher(t):
+		return Watcher
+	}
+	return 0
 }
 
 // StoredRecipient returns the valid recipient of a report as a [store.PrivateReport] has it.

@@ -36,7 +36,7 @@ func (s *Service) noticeOf(t *store.Task, recipient string) *aetherv1.ProgressUp
 	return u
 }
 
-// NotifyCreator sends a task's state to its creator and its viewer. before may be nil. A sweep repeats a
+// NotifyCreator sends a task's state to its creators and its viewer. before may be nil. A sweep repeats a
 // notice that the log does not confirm.
 func (s *Service) NotifyCreator(before, after *store.Task) {
 	id, rev, recipients := after.ID, after.Rev, recipientsOf(after)
@@ -56,14 +56,25 @@ func (s *Service) NotifyCreator(before, after *store.Task) {
 
 // recipientsOf returns who gets the notices of a task's states. It names no window twice.
 func recipientsOf(t *store.Task) []string {
+	creators := append([]string{t.Creator}, strings.Fields(t.OtherCreators)...)
 	switch viewer := machine.ViewerOf(t); {
 	case viewer == "":
-		return []string{t.Creator}
+		return creators
 	case strings.HasPrefix(t.Creator, machine.OwnerOfUser(viewer)):
 		return []string{"us::" + viewer}
 	default:
-		return []string{t.Creator, "us::" + viewer}
+		return append(creators, "us::"+viewer)
 	}
+}
+
+// NotifyRepeater sends the state of a task that runs or has ended to one creator, which has repeated the task's request.
+// It reports whether the task has such a state.
+func (s *Service) NotifyRepeater(t *store.Task, creator string) bool {
+	hasNews := t.State == store.TaskRunning || t.State.Over()
+	if hasNews {
+		s.sendStop(s.noticeOf(t, creator))
+	}
+	return hasNews
 }
 
 // afterAll returns a function whose nth call runs then. It is safe for concurrent use.

@@ -8,6 +8,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 const (
@@ -16,7 +17,8 @@ const (
 	maxStops        = 4096
 )
 
-// stops holds the notices to workers that the log has not confirmed, with the time of their last send.
+// stops holds the notices to workers that the log has not confirmed, with the time of their last send. It also holds
+// those of [Service.NotifyRepeater].
 type stops struct {
 	mu   sync.Mutex
 	sent map[*aetherv1.ProgressUpdate]time.Time // at most maxStops; further notices are sent only once
@@ -44,7 +46,7 @@ func (s *Service) sendStop(u *aetherv1.ProgressUpdate) {
 	s.o.Errors.LogFailure("notifying a task's worker failed", s.o.Notify(u, func() { s.stops.forget(u) }))
 }
 
-// RepeatStops repeats the notices to workers that the log has not confirmed. It drops one whose worker
+// RepeatStops repeats the notices to workers that the log has not confirmed. It drops one whose worker or creator
 // has the task in another state by now, as after a resume.
 func (s *Service) RepeatStops(ctx context.Context) error {
 	s.stops.mu.Lock()
@@ -57,11 +59,16 @@ func (s *Service) RepeatStops(ctx context.Context) error {
 		switch t, found, err := s.o.Store.Task(ctx, u.GetTaskId()); {
 		case err != nil:
 			return err
-		case !found, t.AssignedTo == u.GetRecipient() && string(t.State) != u.GetState():
+		case !found, string(t.State) != u.GetState() && knowsState(&t, u.GetRecipient()):
 			s.stops.forget(u)
 		default:
 			s.sendStop(u)
 		}
 	}
 	return nil
+}
+
+// knowsState reports whether an identity learns of a task's later states in another way.
+func knowsState(t *store.Task, identity string) bool {
+	return identity == t.AssignedTo || identity == t.Creator || machine.IsOtherCreator(t, identity)
 }

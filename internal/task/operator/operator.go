@@ -1,6 +1,7 @@
 package operator
 
 import (
+	"cmp"
 	"context"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -51,9 +52,19 @@ func (s *Service) Command(ctx context.Context, id string, command machine.Comman
 	}
 	moved := &Moved{s.o.Queries.InfoAfterChange(t), s.o.Waits.UnhandledEvents(ctx, t)}
 	if command.Event == machine.Retry {
-		moved.Warning = retryWarning(t)
+		moved.Warning = cmp.Or(s.keyWarning(ctx, t), retryWarning(t))
 	}
 	return moved, nil
+}
+
+// keyWarning returns the warning about a retried task that could not take its shared key back, or "".
+func (s *Service) keyWarning(ctx context.Context, t *store.Task) string {
+	key := machine.FreedKey(t)
+	if key == "" {
+		return ""
+	}
+	holder, _ := s.o.Writer.KeyHolder(ctx, key) // the retry is stored, so a failure only leaves the name out
+	return "its idempotency key now belongs to " + cmp.Or(holder, "another task") + ", which has the same request; the work may be done twice"
 }
 
 // Steps returns up to limit steps of any call, for an operator. They are ordered by name, and begin

@@ -8,8 +8,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/access"
 )
 
-// Redact returns as much of a task's description as the caller may read. A viewer gets only the fields that are
-// listed here, so a new field is hidden from her.
+// Redact returns as much of a task's description as the caller may read. A viewer, a sibling or a watcher
+// gets only the fields that are listed here, so a new field is hidden from them.
 func (s *Service) Redact(c *access.Caller, t *store.Task, i *aetherv1.TaskInfo) *aetherv1.TaskInfo {
 	if !s.o.Access.OnlyViews(c, t) {
 		return i

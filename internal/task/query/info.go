@@ -33,7 +33,7 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 	if spec, err := machine.DecodeSpec(t.Spec); err == nil {
 		info.Metadata, info.User, info.EndUser = spec.Metadata, spec.User, spec.EndUser
 		info.Trigger, info.ReportTimeoutMs = spec.Trigger.Wire(), spec.ReportTimeoutMS
-		info.Viewer, info.Notify, info.StartAtMs = spec.Viewer, spec.Notify, spec.StartAtMS
+		info.Viewer, info.Watchers, info.Notify, info.StartAtMs = spec.Viewer, spec.Watchers, spec.Notify, spec.StartAtMS
 		if t.State == store.TaskRunning && !t.IsCall() && t.Mode != store.TaskStart {
 			info.Traceparent = cmp.Or(s.o.Traces.Traceparent(t), spec.Traceparent)
 		}

@@ -93,7 +93,7 @@ func (s *Service) list(ctx context.Context, c *access.Caller, p *aetherv1.TaskFi
 	}
 	for i := range page.Rows {
 		// The filter knows no rules, and one may deny a viewer her task.
-		if t := &page.Rows[i]; !s.o.Access.OnlyViews(c, t) || s.o.Access.Follows(c, t) {
+		if t := &page.Rows[i]; !s.o.Access.Actor(c).IsViewer(t) || s.o.Access.Follows(c, t) {
 			response.Tasks = append(response.Tasks, s.Redact(c, t, page.Tasks[i]))
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -70,6 +71,9 @@ func (s *Service) subscribe(ctx context.Context, c *access.Caller, op *aetherv1.
 		return "", s.o.Errors.StoreError(failed)
 	}
 	sight := taskevent.Sight{Allowed: func(t *store.Task) bool { return s.o.Access.Follows(c, t) }, OnlyGuarded: s.o.Access.OnlyViews(c, t)}
+	if sight.OnlyGuarded && s.o.Access.Actor(c).ViewingRole(t) == machine.Watcher {
+		sight.Watched = t
+	}
 	if op.GetRecursive() {
 		below, err := s.o.Store.Tasks(ctx, store.TaskFilter{ParentID: t.ID, Descendants: true}, store.TaskPage{}, taskevent.MaxFollowed)
 		if err != nil {
@@ -94,6 +98,11 @@ func withoutHidden(sight taskevent.Sight, tasks []store.Task) []store.Task {
 		}
 		return id != ""
 	})
+}
+
+// RecheckWatcher ends the subscriptions for which a user has needed a role that her renewed credential lacks.
+func (s *Service) RecheckWatcher(c *access.Caller) {
+	s.o.Events.Unwatch(c.Session, func(t *store.Task) bool { return s.o.Access.Actor(c).ViewingRole(t) == 0 })
 }
 
 // Forget ends the subscriptions of a session.

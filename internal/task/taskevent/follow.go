@@ -35,8 +35,10 @@ type follower struct {
 type Sight struct {
 	// Allowed reports whether it sees a guarded task, which is one with a checked link or a viewer. It must not block.
 	Allowed func(*store.Task) bool
-	// OnlyGuarded hides all other tasks. It is set for a viewer.
+	// OnlyGuarded hides all other tasks. It is set for a viewer, a sibling and a watcher.
 	OnlyGuarded bool
+	// Watched is the follower's task if the follower is only its watcher, and otherwise nil.
+	Watched *store.Task
 }
 
 // Shows reports whether the follower sees a descendant.
@@ -99,6 +101,11 @@ func (s *Service) Unfollow(session string, op *aetherv1.TaskSubscriptionOperatio
 		return wireerr.New(wireerr.NotFound, "there is no such subscription")
 	}
 	return nil
+}
+
+// Unwatch ends those followers of a session that are only watchers, and whose task matches. match must not block.
+func (s *Service) Unwatch(session string, match func(*store.Task) bool) {
+	s.followers.remove(session, func(f *follower) bool { return f.sight.Watched != nil && match(f.sight.Watched) })
 }
 
 // add makes a follower follow a task, unless it does so or is full. The caller holds fs.mu.
@@ -176,7 +183,7 @@ func (f *follower) advance(c *Transition) {
 func (f *follower) sees(c *Transition) bool {
 	switch {
 	case c.Access == nil:
-		return !f.sight.OnlyGuarded
+		return c.ID == f.task || !f.sight.OnlyGuarded
 	case c.ID == f.task && c.Access.Link == "": // a worker must learn that it has lost the task
 		return true
 	}

@@ -26,7 +26,9 @@ type Access struct {
 	Creator, Owner, ParentWorker, AssignedTo string
 	Target, Implementation                   string
 	SubjectType, SubjectID                   string
-	Viewer                                   string `json:",omitempty"`
+	Viewer                                   string   `json:",omitempty"`
+	Watchers                                 []string `json:",omitempty"`
+	ByReplica                                bool     `json:",omitempty"`
 }
 
 // guarded reports whether the followers of a task's ancestors need a role in the task itself.
@@ -35,10 +37,11 @@ func guarded(t *store.Task) bool { return t.Link != "" || machine.ViewerOf(t) !=
 // task returns the task as far as the transition's Access describes it.
 func (c *Transition) task() *store.Task {
 	a := c.Access
+	spec := machine.Spec{Viewer: a.Viewer, Watchers: a.Watchers, ByReplica: a.ByReplica}
 	return &store.Task{
 		ID: c.ID, Workspace: c.Workspace, State: c.To, Link: a.Link, Mode: a.Mode, Creator: a.Creator, Owner: a.Owner, AssignedTo: a.AssignedTo,
 		Target: a.Target, Implementation: a.Implementation, Parent: store.TaskParent{Worker: a.ParentWorker},
-		Grant: store.TaskGrant{SubjectType: a.SubjectType, SubjectID: a.SubjectID}, Spec: (&machine.Spec{Viewer: a.Viewer}).Encode(),
+		Grant: store.TaskGrant{SubjectType: a.SubjectType, SubjectID: a.SubjectID}, Spec: spec.Encode(),
 	}
 }
 
@@ -48,7 +51,10 @@ func transitionTo(t *store.Task) *Transition {
 		c.Access = &Access{
 			Link: t.Link, Mode: t.Mode, Creator: t.Creator, Owner: t.Owner, ParentWorker: t.Parent.Worker, AssignedTo: t.AssignedTo,
 			Target: t.Target, Implementation: t.Implementation, SubjectType: t.Grant.SubjectType, SubjectID: t.Grant.SubjectID,
-			Viewer: machine.ViewerOf(t),
+		}
+		if !t.IsCall() {
+			spec := machine.SpecOf(t)
+			c.Access.Viewer, c.Access.Watchers, c.Access.ByReplica = spec.Viewer, spec.Watchers, spec.ByReplica
 		}
 	}
 	return c

@@ -43,3 +43,8 @@ func (g *Grants) CheckTask(context.Context, string, string, address.Address) *wi
 	}
 	return nil
 }
+
+// SubjectOf returns the subject that the request names.
+func (g *Grants) SubjectOf(_ context.Context, a *aetherv1.AuthorizationContext) (store.TaskGrant, *wireerr.Error) {
+	return store.TaskGrant{SubjectType: a.GetSubject().GetPrincipalType(), SubjectID: a.GetSubject().GetPrincipalId()}, nil
+}

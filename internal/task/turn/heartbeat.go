@@ -128,6 +128,8 @@ func (s *Service) storeBeats(ctx context.Context, beats []store.TaskBeat) error 
 // Ownership describes a task to the session of its worker.
 type Ownership struct {
 	Worker, Workspace, Creator string
+	// OtherCreators is that of [store.Task].
+	OtherCreators string
 	// Viewer is a user id, or empty.
 	Viewer string
 	// Caller is the root caller of a call, and "" for any other task.
@@ -164,7 +166,7 @@ func (s *Service) Running(task, identity string, attempt int32) (o Ownership, ok
 }
 
 func ownershipOf(t *store.Task, worker string) Ownership {
-	o := Ownership{Worker: worker, Workspace: t.Workspace, Creator: t.Creator, Viewer: machine.ViewerOf(t), Attempt: t.Attempt}
+	o := Ownership{Worker: worker, Workspace: t.Workspace, Creator: t.Creator, OtherCreators: t.OtherCreators, Viewer: machine.ViewerOf(t), Attempt: t.Attempt}
 	if t.IsCall() {
 		o.Caller = cmp.Or(t.RootCaller, t.Creator)
 	}

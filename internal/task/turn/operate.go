@@ -27,7 +27,11 @@ func (s *Service) Operate(ctx context.Context, c *access.Caller, op *aetherv1.Ta
 	response.Success = true
 	// An approver may reply without a role, and sees nothing of the call.
 	if !op.GetOmitTask() && (op.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME || s.o.Access.Roles(c, t) != 0) {
-		response.Task, response.Message = s.o.Queries.Redact(c, t, s.o.Queries.InfoAfterChange(t)), "the task is "+machine.StateText(t.State)
+		response.Task, response.Message = s.o.Queries.InfoAfterChange(t), "the task is "+machine.StateText(t.State)
+		// Any other operation has needed a role that sees the whole task, even if the operation has ended that role.
+		if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_CANCEL {
+			response.Task = s.o.Queries.Redact(c, t, response.Task)
+		}
 	}
 	return response
 }

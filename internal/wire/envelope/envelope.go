@@ -52,6 +52,7 @@ const (
 	fieldHops        = 271
 	fieldAwaitReply  = 272
 	fieldRoles       = 390
+	fieldOwnerScoped = 500
 )
 
 // ReplayOf is the metadata key that marks an operator's replay. Its value is the id of the
@@ -92,8 +93,11 @@ type Envelope struct {
 	ByRetention bool
 	// NoConsumers marks a message for a pool that had no consumers; workers skip it.
 	NoConsumers bool
-	// AgentScoped means that the message id belongs to the source's agent; see [IDOwner].
+	// AgentScoped means that the message id belongs to the source's agent; see [Envelope.IDOwner].
 	AgentScoped bool
+	// OwnerScoped extends AgentScoped to a source that is a service or a user. It is a mark of its own, so that the
+	// messages which were stored without it keep their [View.Key].
+	OwnerScoped bool
 	// Hops counts the handlers in a row that have sent a message to cause this one.
 	Hops uint32
 	// AwaitsReply marks a tracked request.
@@ -151,6 +155,9 @@ func (e *Envelope) Append(dst []byte) []byte {
 	for _, role := range e.Roles {
 		dst = appendBytes(dst, fieldRoles, role)
 	}
+	if e.OwnerScoped {
+		dst = appendVarint(dst, fieldOwnerScoped, 1)
+	}
 	return dst
 }
 
@@ -168,6 +175,7 @@ type View struct {
 	ByRetention bool
 	NoConsumers bool
 	AgentScoped bool
+	OwnerScoped bool
 	Hops        uint32
 	AwaitsReply bool
 	// Replayed marks an operator's replay of an earlier message.
@@ -284,6 +292,8 @@ func (v *View) setVarint(field uint32, val uint64) {
 		v.NoConsumers = val != 0
 	case fieldAgentScoped:
 		v.AgentScoped = val != 0
+	case fieldOwnerScoped:
+		v.OwnerScoped = val != 0
 	case fieldHops:
 		v.Hops = uint32(val)
 	case fieldAwaitReply:

@@ -2,10 +2,18 @@ package envelope
 
 import "github.com/aether-gateway/gateway/internal/wire/address"
 
-// IDOwner returns the name within which a message id is unique: the source, or for an agent-scoped
-// id the source's pool. It does not allocate.
-func IDOwner[T string | []byte](source T, agentScoped bool) T {
-	if agentScoped {
+// IDOwner returns the name within which the message id is unique: the source, or for an agent-scoped
+// id the source's pool, service or user. It does not allocate.
+func (e *Envelope) IDOwner() string { return idOwner(e.Source, e.AgentScoped, e.OwnerScoped) }
+
+// IDOwner is [Envelope.IDOwner] for a stored message.
+func (v *View) IDOwner() []byte { return idOwner(v.Source, v.AgentScoped, v.OwnerScoped) }
+
+func idOwner[T string | []byte](source T, agentScoped, ownerScoped bool) T {
+	switch {
+	case ownerScoped:
+		return address.OwnerPart(source)
+	case agentScoped:
 		return address.PoolPart(source)
 	}
 	return source
@@ -19,8 +27,8 @@ func (v *View) Key() string {
 	if v.Replayed {
 		id, _ = v.Meta(ReplayOf)
 	}
-	owner := string(IDOwner(v.Source, v.AgentScoped))
-	if len(owner) < len(v.Source) {
+	owner := string(v.IDOwner())
+	if len(owner) < len(v.Source) && !v.OwnerScoped {
 		owner = address.PrefixTaskBroadcast.String() + owner
 	}
 	return owner + " " + string(v.Topic) + " " + string(id)

@@ -21,6 +21,10 @@ func TestKeyIsTheSameInTheGatewayAndForTheReceiver(t *testing.T) {
 		{envelope.Envelope{Source: "ta::w::i::1", AgentScoped: true, Hops: 3}, "tb::w::i event::w id"},
 		{envelope.Envelope{Source: "ag::w::i::a:b", AgentScoped: true}, "tb::w::i event::w id"},
 		{envelope.Envelope{Source: "br::hook::a", AgentScoped: true, AwaitsReply: true}, "br::hook::a event::w id"},
+		{envelope.Envelope{Source: "sv::web::1", AgentScoped: true}, "sv::web::1 event::w id"}, // as release 0.9.0 has stored it
+		{envelope.Envelope{Source: "us::ann::1", AgentScoped: true}, "us::ann::1 event::w id"},
+		{envelope.Envelope{Source: "sv::web::a:b", AgentScoped: true, OwnerScoped: true}, "sv::web event::w id"},
+		{envelope.Envelope{Source: "us::ann::1", AgentScoped: true, OwnerScoped: true}, "us::ann event::w id"},
 		{envelope.Envelope{Source: "wfe::1", Metadata: map[string]string{envelope.ReplayOf: "first"}}, "wfe::1 event::w first"},
 	} {
 		c.Topic, c.MessageID = "event::w", "id"
@@ -33,7 +37,8 @@ func TestKeyIsTheSameInTheGatewayAndForTheReceiver(t *testing.T) {
 		if received := cmp.Or(frame.GetMsg().GetKey(), c.Source+" event::w id"); v.Key() != c.want || received != c.want {
 			t.Errorf("the gateway has the key %q, and the receiver %q; want %q", v.Key(), received, c.want)
 		}
-		if v.Hops != c.Hops || stored.GetHops() != c.Hops || stored.GetAgentScopedId() != c.AgentScoped || stored.GetAwaitReply() != c.AwaitsReply {
+		if v.Hops != c.Hops || stored.GetHops() != c.Hops || stored.GetAgentScopedId() != c.AgentScoped || stored.GetAwaitReply() != c.AwaitsReply ||
+			stored.GetOwnerScopedId() != c.OwnerScoped {
 			t.Errorf("%+v is stored as %v", c.Envelope, &stored)
 		}
 	}

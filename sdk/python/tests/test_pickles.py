@@ -22,6 +22,7 @@ ADDED_FIELDS: dict[str, dict[str, object]] = {
         "viewer": "",
         "notify": False,
         "start_at": None,
+        "watchers": (),
     },
     "aether.Trigger": {"id": "", "time_ms": 0},
 }

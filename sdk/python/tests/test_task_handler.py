@@ -253,12 +253,16 @@ async def test_a_clamped_completion_warns_once_and_nan_is_an_error(world, caplog
 
 
 async def test_without_the_extension_options_are_named_and_the_handler_works(world, monkeypatch):
-    newer = {session.VIEWERS, session.DRAIN, session.DELAYS}
+    newer = {session.VIEWERS, session.DRAIN, session.DELAYS, session.WATCHERS}
     monkeypatch.setattr(connection, "EXTENSIONS", set(session.EXTENSIONS) - newer)
     agent = await world.agent()
     for option, value in [("viewer", "alice"), ("notify", True), ("start_at", datetime.now(UTC))]:
         with pytest.raises(aether.Unsupported, match=f"which {option} needs"):
             await agent.tasks.create(**{option: value})
+    with pytest.raises(aether.Unsupported, match="which watchers needs"):
+        await agent.tasks.create(viewer="alice", watchers=["bob"])
+    with pytest.raises(aether.InvalidArgument, match="watchers must be a list"):
+        await agent.tasks.create(viewer="alice", watchers="bob")
     with pytest.raises(aether.Unsupported, match="include_viewed"):
         await anext(agent.tasks.list(include_viewed=True))
     assert [task async for task in agent.tasks.list()] == []

@@ -19,7 +19,7 @@ export interface SendOptions {
   metadata?: Readonly<Record<string, string>>;
   /** The idempotency key: the gateway deduplicates sends with the same id. Generated if absent. One above 64 bytes is replaced by its hex SHA-256. */
   messageId?: string;
-  /** The id belongs to the agent and not to this process: all agents and workers of its implementation share it, and its first message counts. */
+  /** The id belongs to the agent and not to this process: all agents and workers of its implementation share it, and its first message counts. So do the processes of a service, and the windows of a user. */
   agentScopedId?: boolean;
   /**
    * Makes a request to an agent with a state safe to repeat, for example after a timeout. If the same user or program has already

@@ -191,11 +191,13 @@ describe("tasks on a gateway", { concurrency: 3, timeout: hangGuardMs }, () => {
   });
 
   test("without the extension, an option is named and the handler works", async () => {
-    const older = withInit((init) => Object.assign(init, { extensions: init.extensions.filter(({ uri }) => !["urn:aether:viewers", "urn:aether:delays", "urn:aether:drain"].includes(uri)) }));
+    const older = withInit((init) => Object.assign(init, { extensions: init.extensions.filter(({ uri }) => !["urn:aether:viewers", "urn:aether:watchers", "urn:aether:delays", "urn:aether:drain"].includes(uri)) }));
     const agent: Session = await site.agent("older", intercepted(older));
     await assert.rejects(agent.createTask({ viewer: "alice" }), { code: "ERR_NOT_IMPLEMENTED", message: /which viewer needs/ });
     await assert.rejects(agent.createTask({ startAt: new Date() }), /which startAt needs/);
     await assert.rejects(agent.createTask({ notify: true }), /which notify needs/);
+    await assert.rejects(agent.createTask({ viewer: "alice", watchers: ["bob"] }), /which watchers needs/);
+    await assert.rejects(agent.createTask({ viewer: "alice", watchers: "bob" as unknown as string[] }), /watchers must be an array/);
     await assert.rejects(agent.tasks({ includeViewed: true }), /which includeViewed needs/);
     assert.deepEqual(await agent.tasks(), []);
     agent.serveTasks((task) => task.report({ completion: 1 }));

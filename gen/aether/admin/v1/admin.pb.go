@@ -4724,7 +4724,9 @@ type Task struct {
 	// The creator gets a stored message at each end of the task.
 	Notify bool `protobuf:"varint,28,opt,name=notify,proto3" json:"notify,omitempty"`
 	// The time before which the task does not start, in Unix ms, or 0.
-	StartAtMs     int64 `protobuf:"varint,29,opt,name=start_at_ms,json=startAtMs,proto3" json:"start_at_ms,omitempty"`
+	StartAtMs int64 `protobuf:"varint,29,opt,name=start_at_ms,json=startAtMs,proto3" json:"start_at_ms,omitempty"`
+	// The user ids and role::NAME that may get and follow the task.
+	Watchers      []string `protobuf:"bytes,50,rep,name=watchers,proto3" json:"watchers,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4960,6 +4962,13 @@ func (x *Task) GetStartAtMs() int64 {
 		return x.StartAtMs
 	}
 	return 0
+}
+
+func (x *Task) GetWatchers() []string {
+	if x != nil {
+		return x.Watchers
+	}
+	return nil
 }
 
 // ListTasksRequest selects tasks; empty fields match all.
@@ -6220,7 +6229,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x06reason\x18\b \x01(\tR\x06reason\x12\x16\n" +
 	"\x06detail\x18\t \x01(\tR\x06detail\x12\x14\n" +
 	"\x05count\x18\n" +
-	" \x01(\x03R\x05count\"\xb5\b\n" +
+	" \x01(\x03R\x05count\"\xd1\b\n" +
 	"\x04Task\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12\x16\n" +
@@ -6258,7 +6267,8 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"lastReport\x12\x16\n" +
 	"\x06viewer\x18\x1b \x01(\tR\x06viewer\x12\x16\n" +
 	"\x06notify\x18\x1c \x01(\bR\x06notify\x12\x1e\n" +
-	"\vstart_at_ms\x18\x1d \x01(\x03R\tstartAtMs\x1a;\n" +
+	"\vstart_at_ms\x18\x1d \x01(\x03R\tstartAtMs\x12\x1a\n" +
+	"\bwatchers\x182 \x03(\tR\bwatchers\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x98\x03\n" +

@@ -17,6 +17,7 @@ func (p *peer) executeTask(ctx context.Context, f frame) (frame, error) {
 		id, err := p.CreateTask(ctx, client.TaskSpec{
 			For: f.To, Pool: f.Pool, Type: f.Kind, Payload: []byte(f.Text), Metadata: f.Metadata, Key: f.Key, Attempts: f.Attempt,
 			ReportTimeout: time.Duration(f.ReportTimeoutMs) * time.Millisecond, Viewer: f.Viewer, Notify: f.Notify, StartAt: startAt,
+			Watchers: f.Watchers,
 		})
 		return frame{Task: id}, err
 	case "getTask":
@@ -81,7 +82,7 @@ func taskResult(info *client.TaskInfo, err error) (frame, error) {
 	}
 	return frame{
 		Status: string(info.Status), Attempt: info.Attempt, Reason: info.Reason, QueueReason: info.QueueReason, Held: info.Held,
-		Viewer: info.Viewer, Notify: info.Notify, StartAtMs: max(info.StartAt.UnixMilli(), 0),
+		Viewer: info.Viewer, Watchers: info.Watchers, Notify: info.Notify, StartAtMs: max(info.StartAt.UnixMilli(), 0),
 	}, nil
 }
 

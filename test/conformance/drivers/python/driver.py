@@ -396,7 +396,7 @@ class Peer:
             case "createTask":
                 options = f.options(target="to", pool="pool", type="kind", metadata="metadata")
                 options |= f.options(key="key", attempts="attempt")
-                options |= f.options(viewer="viewer", notify="notify")
+                options |= f.options(viewer="viewer", notify="notify", watchers="watchers")
                 if f.startAtMs:
                     options["start_at"] = datetime.fromtimestamp(f.startAtMs / 1000, UTC)
                 timeout = f.reportTimeoutMs / 1000 if f.reportTimeoutMs else None
@@ -487,7 +487,7 @@ def fail(end):
 
 def task_result(info):
     result = {"status": info.status, "attempt": info.attempt, "reason": info.reason}
-    result |= {"viewer": info.viewer, "notify": info.notify}
+    result |= {"viewer": info.viewer, "notify": info.notify, "watchers": info.watchers or None}
     result |= {"startAtMs": info.start_at and round(info.start_at.timestamp() * 1000)}
     return result | {"queueReason": info.queue_reason, "held": info.held}
 

@@ -40,6 +40,7 @@ export interface Command {
   startAtMs?: number;
   reportTimeoutMs?: number;
   viewer?: string;
+  watchers?: string[];
   notify?: boolean;
   includeViewed?: boolean;
   status: string;

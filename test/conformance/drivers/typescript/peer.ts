@@ -28,7 +28,7 @@ function statusName(status: TaskStatus): string {
 }
 
 function taskResult(info: TaskInfo): Result {
-  return { status: statusName(info.status), attempt: info.attempt, reason: info.error, queueReason: info.queueReason, held: info.held, viewer: info.viewer, notify: info.notify, startAtMs: Number(info.startAtMs) };
+  return { status: statusName(info.status), attempt: info.attempt, reason: info.error, queueReason: info.queueReason, held: info.held, viewer: info.viewer, ...(info.watchers.length > 0 && { watchers: info.watchers }), notify: info.notify, startAtMs: Number(info.startAtMs) };
 }
 
 function reportOf(c: Command): Report {
@@ -139,9 +139,9 @@ export class Peer {
     const attempt = given({ attempt: c.attempt });
     switch (c.op) {
       case "createTask": {
-        const { to, pool, metadata, key, reportTimeoutMs, viewer, notify } = c;
+        const { to, pool, metadata, key, reportTimeoutMs, viewer, watchers, notify } = c;
         const startAt: Date | undefined = c.startAtMs ? new Date(c.startAtMs) : undefined;
-        return { task: await session.createTask(given({ to, pool, type: c.kind, payload: c.text, metadata, key, attempts: c.attempt, reportTimeoutMs, viewer, notify, startAt })) };
+        return { task: await session.createTask(given({ to, pool, type: c.kind, payload: c.text, metadata, key, attempts: c.attempt, reportTimeoutMs, viewer, watchers, notify, startAt })) };
       }
       case "getTask":
         return taskResult(await session.task(c.task));

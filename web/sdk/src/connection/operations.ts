@@ -35,7 +35,8 @@ export function prepare(frame: Frame, maxPayload: number): Frame {
   switch (frame.case) {
     case "createTask": {
       const { requestId, idempotencyKey } = frame.value;
-      return { ...frame, value: { ...frame.value, requestId: requestId || randomId(), idempotencyKey: idempotencyKey || randomId() } };
+      const drawnKey = idempotencyKey ? {} : { idempotencyKey: randomId(), idempotencyKeyDrawn: true };
+      return { ...frame, value: { ...frame.value, requestId: requestId || randomId(), ...drawnKey } };
     }
     case "taskOp": {
       const { requestId, operationId, reason } = frame.value;

@@ -4,7 +4,7 @@ import type { CallOptions } from "../calls.js";
 import { bytesOf } from "../calls/content.js";
 import { unsupported } from "../calls/rpc.js";
 import type { Extension } from "../connection/extensions.js";
-import { delaysExtension, reportsExtension, viewersExtension } from "../connection/extensions.js";
+import { delaysExtension, reportsExtension, viewersExtension, watchersExtension } from "../connection/extensions.js";
 import type { Execute } from "../connection/responses.js";
 import { rejection, responseOf } from "../connection/responses.js";
 import type { TaskAssignment, TaskInfo, TaskOperation_OpType, TaskStatus } from "../gen/aether/v1/task_pb.js";
@@ -14,6 +14,7 @@ import { invalid } from "../options.js";
 import type { Frame } from "../uplink.js";
 
 const maxReportTimeoutMs: number = 7 * 24 * 3_600_000;
+const maxWatchers: number = 16;
 const maxInt32: number = 2 ** 31 - 1;
 
 /** A new task. Set at most one of `to` and `pool`; with neither, the creator runs the task itself. */
@@ -27,7 +28,10 @@ export interface TaskSpec {
   metadata?: Readonly<Record<string, string>>;
   /** Required if the creator has no workspace. */
   workspace?: string;
-  /** An idempotency key: a repeated call returns the first task. */
+  /**
+   * An idempotency key: a repeated call returns the first task. So does an equal request from another window of the user, worker of
+   * the pool or replica of the service, unless that task has failed or was cancelled.
+   */
   key?: string;
   /** The maximum number of attempts, 1 to 100; default 1. */
   attempts?: number;
@@ -50,6 +54,12 @@ export interface TaskSpec {
    * its reports. The creator must be allowed to send to her. It needs `gateway migrate finalize`.
    */
   viewer?: string;
+  /**
+   * Up to 16 further user ids, or roles in the form `role::NAME`. These users may get and follow the task by its id, and see what
+   * `viewer` sees. They cannot list or cancel it, and get no notices. The task needs a `viewer`, and a user may name no watchers.
+   * It needs `gateway migrate finalize`.
+   */
+  watchers?: readonly string[];
   /**
    * Sends the task's end to the creator as a stored message, at least once. Its subject is `task.completed`, `task.failed`,
    * `task.cancelled` or `task.rejected`, and its JSON has `task_id`, `task_type`, `status` and `reason`. The creator's address
@@ -85,6 +95,7 @@ export function requireOptions(frame: Frame, link: Link): void {
   };
   if (frame.case === "taskQuery") check("includeViewed", frame.value.filter?.includeViewed, viewersExtension);
   if (frame.case !== "createTask") return;
+  check("watchers", frame.value.watchers?.length, watchersExtension);
   check("startAt", frame.value.startAtMs, delaysExtension);
   check("viewer", frame.value.viewer, viewersExtension);
   check("notify", frame.value.notify, viewersExtension);
@@ -126,7 +137,7 @@ function startAtMs(at: Date | undefined): bigint {
 
 /** Creates a task, and returns its id. */
 export async function createTask(execute: Execute, spec: TaskSpec, { maxPayload, hasTaskHandler }: Creator, options: CallOptions): Promise<string> {
-  const { to, pool, attempts = 1, backoffMs = 0, reportTimeoutMs, viewer = "", notify = false } = spec;
+  const { to, pool, attempts = 1, backoffMs = 0, reportTimeoutMs, viewer = "", watchers = [], notify = false } = spec;
   if (to !== undefined && pool !== undefined) throw invalid("a task targets an identity or a pool, not both");
   if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 100)) throw invalid("attempts must be 1 to 100");
   if (!(Number.isFinite(backoffMs) && backoffMs >= 0)) throw invalid(`backoffMs is ${backoffMs}`);
@@ -134,6 +145,8 @@ export async function createTask(execute: Execute, spec: TaskSpec, { maxPayload,
     throw invalid(`reportTimeoutMs is ${reportTimeoutMs}; expected 1000 to ${maxReportTimeoutMs}`);
   }
   if (typeof viewer !== "string") throw invalid("viewer must be the id of a user");
+  if (!Array.isArray(watchers) || watchers.some((name: unknown): boolean => typeof name !== "string")) throw invalid("watchers must be an array of user ids or roles");
+  if (watchers.length > maxWatchers) throw invalid(`watchers has ${watchers.length} entries; the limit is ${maxWatchers}`);
   if (typeof notify !== "boolean") throw invalid("notify must be true or false");
   warnIfEmpty(execute, "a task", "viewer", spec.viewer);
   warnIfEmpty(execute, "a task", "key", spec.key);
@@ -150,6 +163,7 @@ export async function createTask(execute: Execute, spec: TaskSpec, { maxPayload,
     separateLaunch: spec.separateLaunch ?? false,
     reportTimeoutMs: BigInt(Math.ceil(reportTimeoutMs ?? 0)),
     viewer,
+    watchers: [...watchers],
     notify,
     startAtMs: startAtMs(spec.startAt),
     outlivesProcess: hasTaskHandler && to === undefined && pool === undefined && spec.startAt === undefined,

@@ -67,6 +67,7 @@ class TaskInfo:
         viewer: As in `Tasks.create`.
         notify: As in `Tasks.create`.
         start_at: As in `Tasks.create`.
+        watchers: As in `Tasks.create`. The viewer and the watchers do not get them.
     """
 
     id: str
@@ -93,6 +94,7 @@ class TaskInfo:
     viewer: str = ""
     notify: bool = False
     start_at: datetime | None = None
+    watchers: tuple[str, ...] = ()
 
     @property
     def terminal(self) -> bool:
@@ -129,4 +131,5 @@ class TaskInfo:
             viewer=info.viewer,
             notify=info.notify,
             start_at=from_milliseconds(info.start_at_ms),
+            watchers=tuple(info.watchers),
         )

@@ -25,6 +25,7 @@ VIEWERS = "urn:aether:viewers"
 OUTAGES = "urn:aether:outages"
 DRAIN = "urn:aether:drain"
 DELAYS = "urn:aether:delays"
+WATCHERS = "urn:aether:watchers"
 EXTENSIONS = (
     JOBS,
     FLOW,
@@ -40,6 +41,7 @@ EXTENSIONS = (
     OUTAGES,
     DRAIN,
     DELAYS,
+    WATCHERS,
 )
 
 _FRAME_OVERHEAD = 64 << 10

@@ -49,7 +49,8 @@ class SendOptions(TypedDict, total=False):
     message_id: str
     """An idempotency key; random by default. One above 64 bytes is replaced by its hex SHA-256."""
     agent_scoped_id: bool
-    """All agents and tasks of this implementation share the id, and its first message counts."""
+    """All agents and tasks of this implementation share the id, and its first message counts.
+    So do the processes of a service, and the windows of a user."""
     request_key: str
     """Makes a request to an agent with a state safe to repeat, for example after a timeout.
 

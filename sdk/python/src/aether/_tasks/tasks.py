@@ -13,7 +13,7 @@ from .._calls.enduser import OMITTED
 from .._calls.taskinfo import MAX_ATTEMPTS, STATUSES, TERMINAL, TaskInfo, TaskStatus
 from .._connection.connection import Connection
 from .._connection.query import query
-from .._connection.session import DELAYS, REPORTS, TASKS, VIEWERS
+from .._connection.session import DELAYS, REPORTS, TASKS, VIEWERS, WATCHERS
 from ..errors import InvalidArgument, NotFound
 from .follows import Follows
 from .progress import checked_attempt
@@ -22,6 +22,7 @@ from .tasknotices import TaskNotices
 
 _Operation = pb.TaskOperation
 _MAX_REPORT_TIMEOUT = 7 * 24 * 3600
+_MAX_WATCHERS = 16
 
 
 class Tasks:
@@ -56,6 +57,7 @@ class Tasks:
         viewer: str = OMITTED,
         notify: bool = False,
         start_at: datetime | None = None,
+        watchers: Iterable[str] = (),
     ) -> str:
         """Creates a task and returns its id. The creator gets `Progressed` notices about it.
 
@@ -63,7 +65,9 @@ class Tasks:
             target: The identity that runs the task.
             pool: The implementation whose workers run it. With neither, the creator runs it.
             workspace: Required if the creator has no workspace.
-            key: An idempotency key. A retry with the same key returns the first task.
+            key: An idempotency key. A retry with the same key returns the first task. So does an
+                equal request from another window of the user, worker of the pool or replica of the
+                service, unless that task has failed or was cancelled.
             backoff: The seconds before the second attempt, 1 by default. It then doubles.
             launch_params: Override the launch parameters of a target that is launched on demand.
             separate_launch: Launch an offline target with a task of its own, so that the end of
@@ -83,6 +87,10 @@ class Tasks:
                 and a past time means now. It implies `separate_launch`, and a task for oneself
                 launches its creator. The worker's address must outlast its process, so a replica
                 names its `pool`. It needs `gateway migrate finalize`.
+            watchers: Up to 16 further user ids, or roles in the form `role::NAME`. These users may
+                get and follow the task by its id, and see what `viewer` sees. They cannot list or
+                cancel it, and get no notices. The task needs a `viewer`, and a user may name no
+                watchers. It needs `gateway migrate finalize`.
         """
         warn_if_empty(self._connection, "tasks.create", key=key, viewer=viewer)
         if target and pool:
@@ -97,10 +105,12 @@ class Tasks:
             metadata=check.mapping("metadata", metadata),
             workspace=check.text("workspace", workspace, check.MAX_ADDRESS),
             idempotency_key=check.text("key", key, check.MAX_NAME) or str(uuid.uuid4()),
+            idempotency_key_drawn=not key,
             launch_param_overrides=check.mapping("launch_params", launch_params),
             separate_launch=bool(separate_launch),
             report_timeout_ms=_report_timeout_ms(report_timeout),
             viewer=check.text("viewer", viewer, check.MAX_NAME),
+            watchers=_watchers(watchers),
             notify=check.flag("notify", notify),
             start_at_ms=_start_at_ms(start_at),
             outlives_process=runs_here and self._served.handler is not None,
@@ -123,7 +133,7 @@ class Tasks:
             requires=extension,
             option=option,
         )
-        if not key or response.status not in TERMINAL:
+        if not key or response.notice_follows or response.status not in TERMINAL:
             self._tracker.created(response.task_id, 1)
             self._notices.recheck(session_id)
             if runs_here:
@@ -131,7 +141,7 @@ class Tasks:
         return response.task_id
 
     async def get(self, task_id: str) -> TaskInfo:
-        """Returns a task that this client created, works on or views, or raises `NotFound`."""
+        """Returns a task that this client may read, or raises `NotFound`."""
         request = pb.TaskQuery(op=pb.TaskQuery.OP_TYPE_GET, task_id=_checked(task_id))
         return TaskInfo._decode((await self._read(request)).task)
 
@@ -297,6 +307,8 @@ def _checked(task_id: str) -> str:
 
 def _newest_option(request: pb.CreateTaskRequest) -> tuple[str, str]:
     """Returns the option that needs the newest extension, and that extension."""
+    if request.watchers:
+        return "watchers", WATCHERS
     if request.start_at_ms:
         return "start_at", DELAYS
     if request.viewer or request.notify:
@@ -306,6 +318,13 @@ def _newest_option(request: pb.CreateTaskRequest) -> tuple[str, str]:
     if request.separate_launch:
         return "separate_launch", TASKS
     return "", ""
+
+
+def _watchers(watchers: Iterable[str]) -> list[str]:
+    names = check.texts("watchers", watchers, check.MAX_NAME)
+    if len(names) > _MAX_WATCHERS:
+        raise InvalidArgument(f"watchers has {len(names)} entries; the limit is {_MAX_WATCHERS}")
+    return names
 
 
 def _report_timeout_ms(seconds: float | None) -> int:

@@ -1,0 +1,124 @@
+package machine
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// The address of a user's window, a pool's worker or a service's replica ends with its process. Equal requests of
+// such processes merge into one task through [store.Task.SharedKey]. Unlike a call, that task does not belong to
+// the whole pool, because then a worker could complete a task that it has lost. It lists its creators instead.
+
+// The limits of [store.Task.OtherCreators], in bytes. They suffice for about a thousand replicas, or a hundred windows.
+const (
+	maxReplicaBytes = 64 << 10
+	maxWindowBytes  = 4 << 10
+)
+
+// IsReplica reports whether the actor is an interchangeable process of a pool or a service.
+func (a Actor) IsReplica() bool { return a.Apps && (a.Principal.Kind == acl.Task || a.Replica) }
+
+// KeyOwner returns the user, pool or service with whose other processes the actor shares the idempotency keys of
+// its tasks. It returns "" for a fixed identity.
+func (a Actor) KeyOwner() string {
+	switch {
+	case a.Principal.Kind == acl.User:
+		return a.self()
+	case a.IsReplica():
+		return a.group()
+	}
+	return ""
+}
+
+// isSibling reports whether another replica of the actor's pool or service has created a task.
+func (a Actor) isSibling(t *store.Task) bool {
+	if !a.IsReplica() || t.Creator == a.Identity || !strings.Contains(t.Spec, `"by_replica":`) {
+		return false
+	}
+	prefix := "sv::" + a.Implementation + "::"
+	if a.Principal.Kind == acl.Task {
+		prefix = "ta::" + a.Principal.Workspace + "::" + a.Implementation + "::"
+	}
+	return strings.HasPrefix(t.Creator, prefix) && SpecOf(t).ByReplica
+}
+
+// IsOtherCreator reports whether an identity is among a task's [store.Task.OtherCreators].
+func IsOtherCreator(t *store.Task, identity string) bool {
+	return t.OtherCreators != "" && slices.Contains(strings.Fields(t.OtherCreators), identity)
+}
+
+// AddCreator gives a creator's rights, notices and reports to a process that has repeated a task's request.
+type AddCreator struct {
+	By Actor
+	// Offline reports whether an identity is certainly not connected.
+	Offline func(identity string) bool
+}
+
+// apply forgets a creator only to make room, because one that is offline may be reconnecting.
+func (in AddCreator) apply(c *Change) error {
+	t := &c.Task
+	if t.Creator == in.By.Identity || IsOtherCreator(t, in.By.Identity) {
+		return ErrUnchanged
+	}
+	limit := maxReplicaBytes
+	if in.By.Principal.Kind == acl.User {
+		limit = maxWindowBytes
+	}
+	var kept []string
+	excess := len(t.OtherCreators) + len(" ") + len(in.By.Identity) - limit
+	for creator := range strings.FieldsSeq(t.OtherCreators) {
+		if excess > 0 && in.Offline(creator) {
+			excess -= len(creator) + len(" ")
+			continue
+		}
+		kept = append(kept, creator)
+	}
+	if excess > 0 {
+		return wireerr.New(wireerr.QuotaExceeded, "idempotency_key: the task %s exists, and has no room for more than its %d connected creators", t.ID, len(kept)+1)
+	}
+	t.OtherCreators = strings.Join(append(kept, in.By.Identity), " ")
+	return nil
+}
+
+// freeSharedKey lets another process ask again for work that was not done.
+func (c *Change) freeSharedKey() {
+	if t := &c.Task; t.State.Over() && t.State != store.TaskCompleted {
+		t.SharedKey = ""
+	}
+}
+
+// FreedKey returns the shared key that a task was created with and does not hold now, or "".
+func FreedKey(t *store.Task) string {
+	if t.SharedKey != "" || !strings.Contains(t.Spec, `"shared_key":`) {
+		return ""
+	}
+	return SpecOf(t).SharedKey
+}
+
+// WantedKey returns the shared key that a retry should take back, or "". The caller looks up the task that holds
+// it, and passes that to [Change.TakeKeyBack].
+func (c *Change) WantedKey() string {
+	if !c.Before.State.Over() || c.Task.State.Over() {
+		return ""
+	}
+	return FreedKey(&c.Task)
+}
+
+// TakeKeyBack gives a retried task its shared key. If holder, the id of another task with that key, is not empty,
+// the task runs without the key, unless its retry has [Command.NeedsKey].
+func (c *Change) TakeKeyBack(holder string) error {
+	switch {
+	case holder == "":
+		c.Task.SharedKey = c.WantedKey()
+	case c.needsKey:
+		return wireerr.New(wireerr.KeyReused, "the task %s now holds its idempotency key; `gateway tasks retry %s` runs it all the same", holder, c.Task.ID)
+	}
+	return nil
+}
+
+// TakesKeyBack reports whether the change gives the task a shared key, which a concurrent write may take first.
+func (c *Change) TakesKeyBack() bool { return c.Before.SharedKey == "" && c.Task.SharedKey != "" }

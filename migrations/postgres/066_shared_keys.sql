@@ -1,0 +1,32 @@
+-- +goose Up
+-- The columns are described with store.Task.
+alter table tasks add column shared_key text collate "C" not null default '';
+alter table tasks add column other_creators text not null default '';
+
+create type task_insert_v5 as (
+	id text, task_type text, workspace text, creator text, target text, implementation text, mode text, parent_id text, root_id text,
+	context_id text, correlation_id text, idempotency_key text, class bigint, priority bigint, max_attempts bigint, authority_mode text,
+	subject_type text, subject_id text, root_subject_type text, root_subject_id text, grant_id text, root_grant_id text, parent_grant_id text,
+	spec text, created_at bigint, owner text, state text, attempt bigint, assigned_to text, holder text, holder_session text,
+	holder_gateway text, launch text, token_hash text, profile text, reason text, wait text, resume_to text, missed text, changed_at bigint,
+	started_at bigint, ended_at bigint, disconnected_at bigint, paused_at bigint, due_at bigint, holder_instance text, operations text,
+	turn bigint, rev bigint, told bigint, write_id text, payload bytea, tree_id text, link text, root_caller text, conversation_owner text,
+	resumable bigint, needs_resumable bigint, plain bigint, steps bigint, losses bigint, repeated_bytes bigint, deadline_at bigint,
+	parent_attempt bigint, kept bigint, precedence bigint, gate text, needs_journal bigint, keeps_state bigint, version bigint, polling bigint,
+	held_below bigint, spared text, is_exclusive bigint, silent_since text, silent_workers text, customer text,
+	shared_key text, other_creators text
+);
+create type task_update_v4 as (
+	id text, rev bigint, max_attempts bigint, state text, attempt bigint, assigned_to text, holder text, holder_session text,
+	holder_gateway text, launch text, token_hash text, profile text, reason text, wait text, resume_to text, missed text, changed_at bigint,
+	started_at bigint, ended_at bigint, disconnected_at bigint, paused_at bigint, due_at bigint, holder_instance text, operations text,
+	turn bigint, told bigint, write_id text, resumable bigint, needs_resumable bigint, plain bigint, steps bigint, losses bigint,
+	repeated_bytes bigint, deadline_at bigint, parent_attempt bigint, gate text, needs_journal bigint, keeps_state bigint, version bigint,
+	polling bigint, held_below bigint, spared text, is_exclusive bigint, silent_since text, silent_workers text,
+	shared_key text, other_creators text
+);
+
+-- +goose Down
+drop type task_insert_v5, task_update_v4;
+alter table tasks drop column other_creators;
+alter table tasks drop column shared_key;
