@@ -40,7 +40,7 @@
 //     unless a step has failed.
 //   - K7: A question takes one reply, and a reply reaches only the question that it names.
 //   - K8: The calls that queue in a conversation run one at a time. A call that sleeps, asks, is held, or waits
-//     only for its descendants' callbacks lets the next one pass.
+//     only for its descendants' callbacks and long sleeps lets the next one pass.
 //   - K9: A call's events only grow. Output is withdrawn by a reset, which every reader gets.
 //   - K10: A child ends with its parent, unless it is detached or a clean-up.
 package task

@@ -41,7 +41,7 @@
 //	paused                      waiting_input with PausedAt                     store.Task.Paused
 //	retried under a late step   queued with AssignedTo                          AwaitsLingering
 //	ended under a late step     ended, not completed, with AssignedTo           MayLinger
-//	parked                      a flag or a callback in Wait                    Parked
+//	parked                      a flag, callback or sleep in Wait               Parked
 //	blocked by its thread       Gate; DueAt keeps it out of the queues          store.Task.Blocked
 //	past its backoff            queued without DueAt                            ready
 //	suspected of crashes        Replay.Losses                                   store.Task.Suspect

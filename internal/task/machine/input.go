@@ -15,6 +15,8 @@ const (
 	// Later ones only find a body whose sender got no response and has not tried again, so they become rare.
 	firstCallbackRecheck = 5 * time.Second
 	lastCallbackRecheck  = time.Hour
+	// longSleep is what remains of a minute's sleep at least. A worker reports only the time that is left at its release.
+	longSleep = 50 * time.Second
 )
 
 // CheckCallbackName validates the name of a callback.
@@ -67,10 +69,17 @@ func AwaitedInput(t *store.Task) string {
 	return "callback"
 }
 
-// Parked reports whether a call waits for another system: for a callback, or only for parked children.
+// Parked reports whether a call waits for long: for a callback, for the end of a long sleep, or only for parked children.
 func Parked(t *store.Task) bool {
 	w := DecodeWait(t.Wait)
-	return w != nil && w.Parked || AwaitedInput(t) == "callback"
+	if w == nil {
+		return false
+	}
+	if input := AwaitedInput(t); input != "" {
+		return input == "callback"
+	}
+	sleeps := t.IsCall() && t.State == store.TaskHibernated && !w.IsHold()
+	return w.Parked || sleeps && time.UnixMilli(w.WakeMS).Sub(t.ChangedAt) >= longSleep
 }
 
 // CallbackArrived wakes a call because one of its [AwaitedCallbacks] has a new body. A question stays open.
