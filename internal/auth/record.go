@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"cmp"
 	"encoding/json"
 	"time"
 )
@@ -38,6 +39,18 @@ func (c *Credential) Record(workspace string, roles []string) (json.RawMessage, 
 		r.ExpiresAt = c.ExpiresAt
 	}
 	return json.Marshal(r)
+}
+
+// RecordForCall returns the [Credential.Record] that a call stores, so that its handler can set a schedule. It is nil for
+// an anonymous credential, which an operator could not revoke. A specifier that is not empty replaces the credential's pattern.
+func (c *Credential) RecordForCall(workspace, specifier string, roles []string) json.RawMessage {
+	if c.Type == TypeAnonymous {
+		return nil
+	}
+	narrowed := *c
+	narrowed.Spec = cmp.Or(specifier, c.Spec)
+	encoded, _ := narrowed.Record(workspace, roles) // it is nil for a time beyond the year 9999, and the call still works
+	return encoded
 }
 
 // FromRecord returns the credential of a [Credential.Record]. It verifies nothing, so the record must come

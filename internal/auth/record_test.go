@@ -24,3 +24,17 @@ func TestTheRecordOfABridgeKeepsItsLimit(t *testing.T) {
 		}
 	}
 }
+
+func TestTheRecordOfACallLeavesTheCredentialAsItIs(t *testing.T) {
+	t.Parallel()
+	v := &Verifier{}
+	service := v.credential(&Claims{Kind: KindService, Workspaces: []string{"demo"}, Impl: "web", Spec: "*"}, TypeToken)
+	for specifier, want := range map[string]string{"": "*", "eu": "eu"} {
+		if c, err := v.FromRecord(service.RecordForCall("demo", specifier, nil)); err != nil || c.Spec != want || service.Spec != "*" {
+			t.Errorf("for the specifier %q, the record is %+v, and the credential has %q: %v", specifier, c, service.Spec, err)
+		}
+	}
+	if record := v.credential(&Claims{Kind: KindUser, User: "ann"}, TypeAnonymous).RecordForCall("demo", "", nil); record != nil {
+		t.Errorf("an anonymous caller has the record %s", record)
+	}
+}

@@ -35,7 +35,7 @@ var limitWords = map[string]struct{ items, rejected, fix string }{
 	store.LimitImplementations: {"registered implementations", "new ones", "remove the unused ones"},
 	store.LimitAgentControls:   {"pauses and limits of agents", "new ones", "remove some with `gateway agents resume` and `gateway agents limit`"},
 	store.LimitCards:           {"agent cards", "new cards", "remove some with `gateway agents remove`"},
-	store.LimitSchedules:       {"schedules", "new schedules", "delete some; `gateway schedules list` shows them"},
+	store.LimitSchedules:       {"schedules", "new schedules", "raise limits.schedules_per_workspace, or delete some; `gateway schedules list` shows them"},
 }
 
 // describeLimit words the warning of status and doctor about a limit that is near.

@@ -112,6 +112,8 @@ type Config struct {
 		KeysPerWorkspace     int64
 		KeyBytesPerWorkspace Size
 		RequestBytes         Size
+
+		SchedulesPerWorkspace int64
 	}
 	KV struct {
 		// CheckpointTTL is 0 for no expiry.

@@ -222,6 +222,12 @@ var accessKeys = []Key{
 		field: func(c *Config) any { return &c.Limits.AddressesPerWorkspace },
 	},
 	{
+		Name: "limits.schedules_per_workspace", Type: TypeInt, Default: "10000", Min: 1, Max: 1_000_000,
+		Doc: "The maximum number of schedules per workspace, including those that agents have set. Above it, the gateway rejects new schedules. " +
+			"Each takes up to 24 KiB, which does not count against the storage quota.",
+		field: func(c *Config) any { return &c.Limits.SchedulesPerWorkspace },
+	},
+	{
 		Name: "limits.keys_per_workspace", Type: TypeInt, Default: "100000", Min: 0, Max: 1_000_000_000,
 		Doc: "The maximum number of keys, including checkpoints, per workspace in the key-value store. It also applies to each " +
 			"implementation's keys that all workspaces share. Above it, the gateway rejects new keys. 0 is no limit.",

@@ -49,7 +49,7 @@ func Configured(cfg *config.Config) Options {
 		},
 		Tracked: outcome.Limits{MaxInFlight: int(cfg.Runtime.Tracked.MaxInFlight), Timeout: cfg.Runtime.Tracked.Timeout},
 		Limits:  limitsOf(cfg), ByteQuota: int64(cfg.Limits.StoredBytesPerWorkspace), AddressQuota: int(cfg.Limits.AddressesPerWorkspace),
-		Routes: cfg.Routes, Topics: cfg.Topics, Triggers: cfg.Triggers,
+		Routes: cfg.Routes, Topics: cfg.Topics, Triggers: cfg.Triggers, MaxSchedules: int(cfg.Limits.SchedulesPerWorkspace),
 		Keys: kv.Options{
 			Keys: cfg.Limits.KeysPerWorkspace, Bytes: int64(cfg.Limits.KeyBytesPerWorkspace), CheckpointTTL: cfg.KV.CheckpointTTL,
 			SharedScopes: cfg.KV.SharedScopes,

@@ -145,6 +145,8 @@ type Options struct {
 	// ByteQuota and AddressQuota bound each workspace; 0 means no limit.
 	ByteQuota    int64
 	AddressQuota int
+	// MaxSchedules bounds the schedules of each workspace; 0 selects the default.
+	MaxSchedules int
 	// Tracer traces calls, tasks, launches and messages. It may be nil. The caller closes it.
 	Tracer *tracing.Tracer
 	// Triggers, Routes and Topics are the declarations of the configuration.
@@ -302,7 +304,7 @@ func New(o Options) *Gateway {
 		Limits: o.Proxy, Network: o.Presence, Peers: g.Peers, Direct: o.Direct, Rules: g.Router.Rules(), Grants: g.Grants, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
 	})
 	g.Sessions = session.NewManager(session.Options{
-		Grants: g.Grants, Tasks: g.Tasks, Shares: o.Store.Shares(), Workers: o.Workers, Launchers: g.Orchestration, Cards: g.Cards, Proxy: g.Proxy, SharedSecret: o.Store.CallbackKey,
+		Grants: g.Grants, Tasks: g.Tasks, Schedules: g.Schedules, Shares: o.Store.Shares(), Workers: o.Workers, Launchers: g.Orchestration, Cards: g.Cards, Proxy: g.Proxy, SharedSecret: o.Store.CallbackKey,
 		Router: g.Router, Presence: o.Presence, Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Logger: o.Logger, Version: o.Version, Now: o.Now,
 		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval, ScopeMetrics: o.ScopeMetrics,
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow, TaskGrace: o.TaskGrace, Peers: g.Peers,

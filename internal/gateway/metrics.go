@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"sync/atomic"
@@ -9,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/admin/census"
 	"github.com/aether-gateway/gateway/internal/router/delivery/fairqueue"
 	"github.com/aether-gateway/gateway/internal/router/keeper"
+	"github.com/aether-gateway/gateway/internal/task/schedule"
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
 )
 
@@ -242,5 +244,6 @@ func (o Options) AccumulatingLimits() census.Limits {
 	return census.Limits{
 		StoredBytes: o.ByteQuota, OpenTasks: int64(o.MaxOpen), Addresses: int64(o.AddressQuota),
 		Keys: o.Keys.Keys, KeyBytes: o.Keys.Bytes, Rules: int64(o.MaxRules), SubjectGrants: int64(o.GrantLimits.PerSubject),
+		Schedules: int64(cmp.Or(o.MaxSchedules, schedule.DefaultMaxPerWorkspace)),
 	}
 }

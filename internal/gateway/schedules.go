@@ -7,6 +7,7 @@ func (g *Gateway) startSchedules(o Options) {
 	g.Schedules = schedule.New(schedule.Options{
 		Store: o.Store, Access: g.Tasks.Access, Creation: g.Tasks.Creation, Queries: g.Tasks.Queries,
 		Files: g.Files, Admit: g.behindFrontend.Readmit, Ready: g.accepting, Audit: g.Audit, Refusals: g.refusals, Now: o.Now,
+		MaxPerWorkspace: o.MaxSchedules,
 	})
 	g.behindFrontend.Schedules = g.Schedules
 	g.Maintenance.Add(g.Schedules.Jobs()...)

@@ -1,6 +1,6 @@
 package store
 
-// The limits that [Census.LimitUses] measures. Each is named by its configuration key, if it has one.
+// The limits that [Census.LimitUses] measures. Each is named by its configuration key, unless it was released without one.
 const (
 	LimitKeys            = "limits.keys_per_workspace"
 	LimitKeyBytes        = "limits.key_bytes_per_workspace"

@@ -1059,7 +1059,9 @@ type ConversationQuery struct {
 	// The next_page_token of the previous page.
 	PageToken string `protobuf:"bytes,6,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
 	// With context_id; as CallRequest.end_user.
-	EndUser       string `protobuf:"bytes,140,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
+	EndUser string `protobuf:"bytes,140,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
+	// With context_id: each entry has only its task and an empty request, which suits a poll. An older gateway ignores it.
+	OmitContent   bool `protobuf:"varint,500,opt,name=omit_content,json=omitContent,proto3" json:"omit_content,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1141,6 +1143,13 @@ func (x *ConversationQuery) GetEndUser() string {
 		return x.EndUser
 	}
 	return ""
+}
+
+func (x *ConversationQuery) GetOmitContent() bool {
+	if x != nil {
+		return x.OmitContent
+	}
+	return false
 }
 
 // ConversationResponse is a page of a conversation.
@@ -1375,7 +1384,7 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\n" +
 	"END_STORED\x10\x03\x12\r\n" +
 	"\tEND_LIMIT\x10\x04\x12\r\n" +
-	"\tEND_ERROR\x10\x05\"\xd9\x01\n" +
+	"\tEND_ERROR\x10\x05\"\xfd\x01\n" +
 	"\x11ConversationQuery\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x1d\n" +
@@ -1386,7 +1395,8 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\x05limit\x18\x05 \x01(\rR\x05limit\x12\x1d\n" +
 	"\n" +
 	"page_token\x18\x06 \x01(\tR\tpageToken\x12\x1a\n" +
-	"\bend_user\x18\x8c\x01 \x01(\tR\aendUser\"\x95\x01\n" +
+	"\bend_user\x18\x8c\x01 \x01(\tR\aendUser\x12\"\n" +
+	"\fomit_content\x18\xf4\x03 \x01(\bR\vomitContent\"\x95\x01\n" +
 	"\x14ConversationResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x126\n" +

@@ -213,6 +213,7 @@ type UpstreamMessage struct {
 	//	*UpstreamMessage_LauncherReport
 	//	*UpstreamMessage_DrainTasks
 	//	*UpstreamMessage_InboxQuery
+	//	*UpstreamMessage_ScheduleOp
 	//	*UpstreamMessage_FileRequest
 	//	*UpstreamMessage_ProxyHttpControl
 	Payload          isUpstreamMessage_Payload `protobuf_oneof:"payload"`
@@ -801,6 +802,15 @@ func (x *UpstreamMessage) GetInboxQuery() *InboxQuery {
 	return nil
 }
 
+func (x *UpstreamMessage) GetScheduleOp() *ScheduleOperation {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_ScheduleOp); ok {
+			return x.ScheduleOp
+		}
+	}
+	return nil
+}
+
 func (x *UpstreamMessage) GetFileRequest() *FileRequest {
 	if x != nil {
 		if x, ok := x.Payload.(*UpstreamMessage_FileRequest); ok {
@@ -1085,6 +1095,11 @@ type UpstreamMessage_InboxQuery struct {
 	InboxQuery *InboxQuery `protobuf:"bytes,460,opt,name=inbox_query,json=inboxQuery,proto3,oneof"`
 }
 
+type UpstreamMessage_ScheduleOp struct {
+	// Extension urn:aether:schedules.
+	ScheduleOp *ScheduleOperation `protobuf:"bytes,500,opt,name=schedule_op,json=scheduleOp,proto3,oneof"`
+}
+
 type UpstreamMessage_FileRequest struct {
 	// Extension urn:aether:files.
 	FileRequest *FileRequest `protobuf:"bytes,161,opt,name=file_request,json=fileRequest,proto3,oneof"`
@@ -1215,6 +1230,8 @@ func (*UpstreamMessage_DrainTasks) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_InboxQuery) isUpstreamMessage_Payload() {}
 
+func (*UpstreamMessage_ScheduleOp) isUpstreamMessage_Payload() {}
+
 func (*UpstreamMessage_FileRequest) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_ProxyHttpControl) isUpstreamMessage_Payload() {}
@@ -1288,6 +1305,7 @@ type DownstreamMessage struct {
 	//	*DownstreamMessage_JournalPage
 	//	*DownstreamMessage_CallbackAddress
 	//	*DownstreamMessage_InputPage
+	//	*DownstreamMessage_ScheduleList
 	//	*DownstreamMessage_ReaderJoined
 	//	*DownstreamMessage_LauncherStatus
 	//	*DownstreamMessage_LauncherWake
@@ -1897,6 +1915,15 @@ func (x *DownstreamMessage) GetInputPage() *InputPage {
 	return nil
 }
 
+func (x *DownstreamMessage) GetScheduleList() *ScheduleList {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_ScheduleList); ok {
+			return x.ScheduleList
+		}
+	}
+	return nil
+}
+
 func (x *DownstreamMessage) GetReaderJoined() *ReaderJoined {
 	if x != nil {
 		if x, ok := x.Payload.(*DownstreamMessage_ReaderJoined); ok {
@@ -2225,6 +2252,11 @@ type DownstreamMessage_InputPage struct {
 	InputPage *InputPage `protobuf:"bytes,231,opt,name=input_page,json=inputPage,proto3,oneof"`
 }
 
+type DownstreamMessage_ScheduleList struct {
+	// Extension urn:aether:schedules.
+	ScheduleList *ScheduleList `protobuf:"bytes,500,opt,name=schedule_list,json=scheduleList,proto3,oneof"`
+}
+
 type DownstreamMessage_ReaderJoined struct {
 	// Extension urn:aether:live.
 	ReaderJoined *ReaderJoined `protobuf:"bytes,170,opt,name=reader_joined,json=readerJoined,proto3,oneof"`
@@ -2377,6 +2409,8 @@ func (*DownstreamMessage_JournalPage) isDownstreamMessage_Payload() {}
 func (*DownstreamMessage_CallbackAddress) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_InputPage) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_ScheduleList) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_ReaderJoined) isDownstreamMessage_Payload() {}
 
@@ -3073,7 +3107,7 @@ var File_aether_v1_gateway_proto protoreflect.FileDescriptor
 
 const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\n" +
-	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x1baether/v1/application.proto\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/call.proto\x1a\x1aaether/v1/connection.proto\x1a\x14aether/v1/file.proto\x1a\x15aether/v1/input.proto\x1a\x17aether/v1/journal.proto\x1a\x12aether/v1/kv.proto\x1a\x18aether/v1/launcher.proto\x1a\x14aether/v1/live.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\x96!\n" +
+	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x1baether/v1/application.proto\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/call.proto\x1a\x1aaether/v1/connection.proto\x1a\x14aether/v1/file.proto\x1a\x15aether/v1/input.proto\x1a\x17aether/v1/journal.proto\x1a\x12aether/v1/kv.proto\x1a\x18aether/v1/launcher.proto\x1a\x14aether/v1/live.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x18aether/v1/schedule.proto\x1a\x14aether/v1/task.proto\"\xd8!\n" +
 	"\x0fUpstreamMessage\x12/\n" +
 	"\x04init\x18\x01 \x01(\v2\x19.aether.v1.InitConnectionH\x00R\x04init\x12,\n" +
 	"\x04send\x18\x02 \x01(\v2\x16.aether.v1.SendMessageH\x00R\x04send\x12G\n" +
@@ -3152,12 +3186,14 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\vdrain_tasks\x18\x90\x03 \x01(\v2\x15.aether.v1.DrainTasksH\x00R\n" +
 	"drainTasks\x129\n" +
 	"\vinbox_query\x18\xcc\x03 \x01(\v2\x15.aether.v1.InboxQueryH\x00R\n" +
-	"inboxQuery\x12<\n" +
+	"inboxQuery\x12@\n" +
+	"\vschedule_op\x18\xf4\x03 \x01(\v2\x1c.aether.v1.ScheduleOperationH\x00R\n" +
+	"scheduleOp\x12<\n" +
 	"\ffile_request\x18\xa1\x01 \x01(\v2\x16.aether.v1.FileRequestH\x00R\vfileRequest\x12L\n" +
 	"\x12proxy_http_control\x18\x8c\x01 \x01(\v2\x1b.aether.v1.ProxyHttpControlH\x00R\x10proxyHttpControl\x12+\n" +
 	"\x11active_extensions\x18  \x03(\tR\x10activeExtensions\x120\n" +
 	"\x05batch\x18n \x03(\v2\x1a.aether.v1.UpstreamMessageR\x05batchB\t\n" +
-	"\apayload\"\x88%\n" +
+	"\apayload\"\xc9%\n" +
 	"\x11DownstreamMessage\x12.\n" +
 	"\x03msg\x18\x01 \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x03msg\x123\n" +
 	"\x06config\x18\x02 \x01(\v2\x19.aether.v1.ConfigSnapshotH\x00R\x06config\x12+\n" +
@@ -3235,6 +3271,7 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x10callback_address\x18\xe6\x01 \x01(\v2\x1a.aether.v1.CallbackAddressH\x00R\x0fcallbackAddress\x126\n" +
 	"\n" +
 	"input_page\x18\xe7\x01 \x01(\v2\x14.aether.v1.InputPageH\x00R\tinputPage\x12?\n" +
+	"\rschedule_list\x18\xf4\x03 \x01(\v2\x17.aether.v1.ScheduleListH\x00R\fscheduleList\x12?\n" +
 	"\rreader_joined\x18\xaa\x01 \x01(\v2\x17.aether.v1.ReaderJoinedH\x00R\freaderJoined\x12E\n" +
 	"\x0flauncher_status\x18\xb4\x01 \x01(\v2\x19.aether.v1.LauncherStatusH\x00R\x0elauncherStatus\x12?\n" +
 	"\rlauncher_wake\x18\xb5\x01 \x01(\v2\x17.aether.v1.LauncherWakeH\x00R\flauncherWake\x12B\n" +
@@ -3408,65 +3445,67 @@ var file_aether_v1_gateway_proto_goTypes = []any{
 	(*LauncherReport)(nil),                    // 65: aether.v1.LauncherReport
 	(*DrainTasks)(nil),                        // 66: aether.v1.DrainTasks
 	(*InboxQuery)(nil),                        // 67: aether.v1.InboxQuery
-	(*FileRequest)(nil),                       // 68: aether.v1.FileRequest
-	(*IncomingMessage)(nil),                   // 69: aether.v1.IncomingMessage
-	(*ConfigSnapshot)(nil),                    // 70: aether.v1.ConfigSnapshot
-	(*Signal)(nil),                            // 71: aether.v1.Signal
-	(*ErrorResponse)(nil),                     // 72: aether.v1.ErrorResponse
-	(*KVResponse)(nil),                        // 73: aether.v1.KVResponse
-	(*TaskAssignment)(nil),                    // 74: aether.v1.TaskAssignment
-	(*ConnectionAck)(nil),                     // 75: aether.v1.ConnectionAck
-	(*CheckpointResponse)(nil),                // 76: aether.v1.CheckpointResponse
-	(*AdminResponse)(nil),                     // 77: aether.v1.AdminResponse
-	(*SessionOperationResponse)(nil),          // 78: aether.v1.SessionOperationResponse
-	(*TaskQueryResponse)(nil),                 // 79: aether.v1.TaskQueryResponse
-	(*TaskOperationResponse)(nil),             // 80: aether.v1.TaskOperationResponse
-	(*WorkspaceResponse)(nil),                 // 81: aether.v1.WorkspaceResponse
-	(*AgentResponse)(nil),                     // 82: aether.v1.AgentResponse
-	(*ACLResponse)(nil),                       // 83: aether.v1.ACLResponse
-	(*ProgressUpdate)(nil),                    // 84: aether.v1.ProgressUpdate
-	(*TokenResponse)(nil),                     // 85: aether.v1.TokenResponse
-	(*AuditQueryResponse)(nil),                // 86: aether.v1.AuditQueryResponse
-	(*AuthorityGrantResponse)(nil),            // 87: aether.v1.AuthorityGrantResponse
-	(*CreateTaskResponse)(nil),                // 88: aether.v1.CreateTaskResponse
-	(*ResolveAuthorityResponse)(nil),          // 89: aether.v1.ResolveAuthorityResponse
-	(*ConnectionStatusResponse)(nil),          // 90: aether.v1.ConnectionStatusResponse
-	(*AuthorityGrantRevocation)(nil),          // 91: aether.v1.AuthorityGrantRevocation
-	(*SubmitAuditEventResponse)(nil),          // 92: aether.v1.SubmitAuditEventResponse
-	(*AuthorityRequestOperationResponse)(nil), // 93: aether.v1.AuthorityRequestOperationResponse
-	(*AuthorityRequestEvent)(nil),             // 94: aether.v1.AuthorityRequestEvent
-	(*TaskHibernated)(nil),                    // 95: aether.v1.TaskHibernated
-	(*TaskSubscriptionOperationResponse)(nil), // 96: aether.v1.TaskSubscriptionOperationResponse
-	(*TaskEvent)(nil),                         // 97: aether.v1.TaskEvent
-	(*SendReceipt)(nil),                       // 98: aether.v1.SendReceipt
-	(*HistoryGap)(nil),                        // 99: aether.v1.HistoryGap
-	(*CredentialExpiring)(nil),                // 100: aether.v1.CredentialExpiring
-	(*WorkspaceSwitched)(nil),                 // 101: aether.v1.WorkspaceSwitched
-	(*MessageStatus)(nil),                     // 102: aether.v1.MessageStatus
-	(*Reauthenticated)(nil),                   // 103: aether.v1.Reauthenticated
-	(*DeadLetterNotice)(nil),                  // 104: aether.v1.DeadLetterNotice
-	(*RunningTasks)(nil),                      // 105: aether.v1.RunningTasks
-	(*ServeCallsResponse)(nil),                // 106: aether.v1.ServeCallsResponse
-	(*AppendTaskEventsResponse)(nil),          // 107: aether.v1.AppendTaskEventsResponse
-	(*SubscribeTaskEventsResponse)(nil),       // 108: aether.v1.SubscribeTaskEventsResponse
-	(*TaskEventBatch)(nil),                    // 109: aether.v1.TaskEventBatch
-	(*ConversationResponse)(nil),              // 110: aether.v1.ConversationResponse
-	(*TurnEnded)(nil),                         // 111: aether.v1.TurnEnded
-	(*CallJournal)(nil),                       // 112: aether.v1.CallJournal
-	(*CallDone)(nil),                          // 113: aether.v1.CallDone
-	(*ReleaseCall)(nil),                       // 114: aether.v1.ReleaseCall
-	(*QuestionList)(nil),                      // 115: aether.v1.QuestionList
-	(*ConversationList)(nil),                  // 116: aether.v1.ConversationList
-	(*CallStateResponse)(nil),                 // 117: aether.v1.CallStateResponse
-	(*JournalPage)(nil),                       // 118: aether.v1.JournalPage
-	(*CallbackAddress)(nil),                   // 119: aether.v1.CallbackAddress
-	(*InputPage)(nil),                         // 120: aether.v1.InputPage
-	(*ReaderJoined)(nil),                      // 121: aether.v1.ReaderJoined
-	(*LauncherStatus)(nil),                    // 122: aether.v1.LauncherStatus
-	(*LauncherWake)(nil),                      // 123: aether.v1.LauncherWake
-	(*InboxProgress)(nil),                     // 124: aether.v1.InboxProgress
-	(*FileResponse)(nil),                      // 125: aether.v1.FileResponse
-	(*AuthorizationContext)(nil),              // 126: aether.v1.AuthorizationContext
+	(*ScheduleOperation)(nil),                 // 68: aether.v1.ScheduleOperation
+	(*FileRequest)(nil),                       // 69: aether.v1.FileRequest
+	(*IncomingMessage)(nil),                   // 70: aether.v1.IncomingMessage
+	(*ConfigSnapshot)(nil),                    // 71: aether.v1.ConfigSnapshot
+	(*Signal)(nil),                            // 72: aether.v1.Signal
+	(*ErrorResponse)(nil),                     // 73: aether.v1.ErrorResponse
+	(*KVResponse)(nil),                        // 74: aether.v1.KVResponse
+	(*TaskAssignment)(nil),                    // 75: aether.v1.TaskAssignment
+	(*ConnectionAck)(nil),                     // 76: aether.v1.ConnectionAck
+	(*CheckpointResponse)(nil),                // 77: aether.v1.CheckpointResponse
+	(*AdminResponse)(nil),                     // 78: aether.v1.AdminResponse
+	(*SessionOperationResponse)(nil),          // 79: aether.v1.SessionOperationResponse
+	(*TaskQueryResponse)(nil),                 // 80: aether.v1.TaskQueryResponse
+	(*TaskOperationResponse)(nil),             // 81: aether.v1.TaskOperationResponse
+	(*WorkspaceResponse)(nil),                 // 82: aether.v1.WorkspaceResponse
+	(*AgentResponse)(nil),                     // 83: aether.v1.AgentResponse
+	(*ACLResponse)(nil),                       // 84: aether.v1.ACLResponse
+	(*ProgressUpdate)(nil),                    // 85: aether.v1.ProgressUpdate
+	(*TokenResponse)(nil),                     // 86: aether.v1.TokenResponse
+	(*AuditQueryResponse)(nil),                // 87: aether.v1.AuditQueryResponse
+	(*AuthorityGrantResponse)(nil),            // 88: aether.v1.AuthorityGrantResponse
+	(*CreateTaskResponse)(nil),                // 89: aether.v1.CreateTaskResponse
+	(*ResolveAuthorityResponse)(nil),          // 90: aether.v1.ResolveAuthorityResponse
+	(*ConnectionStatusResponse)(nil),          // 91: aether.v1.ConnectionStatusResponse
+	(*AuthorityGrantRevocation)(nil),          // 92: aether.v1.AuthorityGrantRevocation
+	(*SubmitAuditEventResponse)(nil),          // 93: aether.v1.SubmitAuditEventResponse
+	(*AuthorityRequestOperationResponse)(nil), // 94: aether.v1.AuthorityRequestOperationResponse
+	(*AuthorityRequestEvent)(nil),             // 95: aether.v1.AuthorityRequestEvent
+	(*TaskHibernated)(nil),                    // 96: aether.v1.TaskHibernated
+	(*TaskSubscriptionOperationResponse)(nil), // 97: aether.v1.TaskSubscriptionOperationResponse
+	(*TaskEvent)(nil),                         // 98: aether.v1.TaskEvent
+	(*SendReceipt)(nil),                       // 99: aether.v1.SendReceipt
+	(*HistoryGap)(nil),                        // 100: aether.v1.HistoryGap
+	(*CredentialExpiring)(nil),                // 101: aether.v1.CredentialExpiring
+	(*WorkspaceSwitched)(nil),                 // 102: aether.v1.WorkspaceSwitched
+	(*MessageStatus)(nil),                     // 103: aether.v1.MessageStatus
+	(*Reauthenticated)(nil),                   // 104: aether.v1.Reauthenticated
+	(*DeadLetterNotice)(nil),                  // 105: aether.v1.DeadLetterNotice
+	(*RunningTasks)(nil),                      // 106: aether.v1.RunningTasks
+	(*ServeCallsResponse)(nil),                // 107: aether.v1.ServeCallsResponse
+	(*AppendTaskEventsResponse)(nil),          // 108: aether.v1.AppendTaskEventsResponse
+	(*SubscribeTaskEventsResponse)(nil),       // 109: aether.v1.SubscribeTaskEventsResponse
+	(*TaskEventBatch)(nil),                    // 110: aether.v1.TaskEventBatch
+	(*ConversationResponse)(nil),              // 111: aether.v1.ConversationResponse
+	(*TurnEnded)(nil),                         // 112: aether.v1.TurnEnded
+	(*CallJournal)(nil),                       // 113: aether.v1.CallJournal
+	(*CallDone)(nil),                          // 114: aether.v1.CallDone
+	(*ReleaseCall)(nil),                       // 115: aether.v1.ReleaseCall
+	(*QuestionList)(nil),                      // 116: aether.v1.QuestionList
+	(*ConversationList)(nil),                  // 117: aether.v1.ConversationList
+	(*CallStateResponse)(nil),                 // 118: aether.v1.CallStateResponse
+	(*JournalPage)(nil),                       // 119: aether.v1.JournalPage
+	(*CallbackAddress)(nil),                   // 120: aether.v1.CallbackAddress
+	(*InputPage)(nil),                         // 121: aether.v1.InputPage
+	(*ScheduleList)(nil),                      // 122: aether.v1.ScheduleList
+	(*ReaderJoined)(nil),                      // 123: aether.v1.ReaderJoined
+	(*LauncherStatus)(nil),                    // 124: aether.v1.LauncherStatus
+	(*LauncherWake)(nil),                      // 125: aether.v1.LauncherWake
+	(*InboxProgress)(nil),                     // 126: aether.v1.InboxProgress
+	(*FileResponse)(nil),                      // 127: aether.v1.FileResponse
+	(*AuthorizationContext)(nil),              // 128: aether.v1.AuthorizationContext
 }
 var file_aether_v1_gateway_proto_depIdxs = []int32{
 	15,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
@@ -3529,91 +3568,93 @@ var file_aether_v1_gateway_proto_depIdxs = []int32{
 	65,  // 57: aether.v1.UpstreamMessage.launcher_report:type_name -> aether.v1.LauncherReport
 	66,  // 58: aether.v1.UpstreamMessage.drain_tasks:type_name -> aether.v1.DrainTasks
 	67,  // 59: aether.v1.UpstreamMessage.inbox_query:type_name -> aether.v1.InboxQuery
-	68,  // 60: aether.v1.UpstreamMessage.file_request:type_name -> aether.v1.FileRequest
-	8,   // 61: aether.v1.UpstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	2,   // 62: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
-	69,  // 63: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
-	70,  // 64: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
-	71,  // 65: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
-	72,  // 66: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
-	73,  // 67: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
-	74,  // 68: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
-	75,  // 69: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
-	76,  // 70: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
-	77,  // 71: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
-	78,  // 72: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
-	79,  // 73: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
-	80,  // 74: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
-	81,  // 75: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
-	82,  // 76: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
-	83,  // 77: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
-	84,  // 78: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
-	30,  // 79: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
-	29,  // 80: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
-	85,  // 81: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
-	86,  // 82: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
-	87,  // 83: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
-	88,  // 84: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
-	6,   // 85: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
-	5,   // 86: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
-	12,  // 87: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
-	11,  // 88: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
-	10,  // 89: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
-	4,   // 90: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
-	89,  // 91: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
-	90,  // 92: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
-	91,  // 93: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
-	92,  // 94: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
-	93,  // 95: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
-	94,  // 96: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
-	95,  // 97: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
-	96,  // 98: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
-	97,  // 99: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
-	98,  // 100: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
-	99,  // 101: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
-	42,  // 102: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
-	100, // 103: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
-	101, // 104: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
-	102, // 105: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
-	103, // 106: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
-	104, // 107: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
-	69,  // 108: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
-	105, // 109: aether.v1.DownstreamMessage.running_tasks:type_name -> aether.v1.RunningTasks
-	106, // 110: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
-	107, // 111: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
-	108, // 112: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
-	109, // 113: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
-	110, // 114: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
-	111, // 115: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
-	112, // 116: aether.v1.DownstreamMessage.journal:type_name -> aether.v1.CallJournal
-	113, // 117: aether.v1.DownstreamMessage.call_done:type_name -> aether.v1.CallDone
-	114, // 118: aether.v1.DownstreamMessage.release_call:type_name -> aether.v1.ReleaseCall
-	115, // 119: aether.v1.DownstreamMessage.question_list:type_name -> aether.v1.QuestionList
-	116, // 120: aether.v1.DownstreamMessage.conversation_list:type_name -> aether.v1.ConversationList
-	117, // 121: aether.v1.DownstreamMessage.call_state:type_name -> aether.v1.CallStateResponse
-	118, // 122: aether.v1.DownstreamMessage.journal_page:type_name -> aether.v1.JournalPage
-	119, // 123: aether.v1.DownstreamMessage.callback_address:type_name -> aether.v1.CallbackAddress
-	120, // 124: aether.v1.DownstreamMessage.input_page:type_name -> aether.v1.InputPage
-	121, // 125: aether.v1.DownstreamMessage.reader_joined:type_name -> aether.v1.ReaderJoined
-	122, // 126: aether.v1.DownstreamMessage.launcher_status:type_name -> aether.v1.LauncherStatus
-	123, // 127: aether.v1.DownstreamMessage.launcher_wake:type_name -> aether.v1.LauncherWake
-	124, // 128: aether.v1.DownstreamMessage.inbox_progress:type_name -> aether.v1.InboxProgress
-	125, // 129: aether.v1.DownstreamMessage.file:type_name -> aether.v1.FileResponse
-	8,   // 130: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	3,   // 131: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
-	13,  // 132: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
-	126, // 133: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
-	14,  // 134: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
-	7,   // 135: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
-	0,   // 136: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
-	1,   // 137: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
-	2,   // 138: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
-	3,   // 139: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
-	139, // [139:140] is the sub-list for method output_type
-	138, // [138:139] is the sub-list for method input_type
-	138, // [138:138] is the sub-list for extension type_name
-	138, // [138:138] is the sub-list for extension extendee
-	0,   // [0:138] is the sub-list for field type_name
+	68,  // 60: aether.v1.UpstreamMessage.schedule_op:type_name -> aether.v1.ScheduleOperation
+	69,  // 61: aether.v1.UpstreamMessage.file_request:type_name -> aether.v1.FileRequest
+	8,   // 62: aether.v1.UpstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	2,   // 63: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
+	70,  // 64: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
+	71,  // 65: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
+	72,  // 66: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
+	73,  // 67: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
+	74,  // 68: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
+	75,  // 69: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
+	76,  // 70: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
+	77,  // 71: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
+	78,  // 72: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
+	79,  // 73: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
+	80,  // 74: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
+	81,  // 75: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
+	82,  // 76: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
+	83,  // 77: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
+	84,  // 78: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
+	85,  // 79: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
+	30,  // 80: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
+	29,  // 81: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
+	86,  // 82: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
+	87,  // 83: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
+	88,  // 84: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
+	89,  // 85: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
+	6,   // 86: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
+	5,   // 87: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
+	12,  // 88: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
+	11,  // 89: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
+	10,  // 90: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
+	4,   // 91: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
+	90,  // 92: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
+	91,  // 93: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
+	92,  // 94: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
+	93,  // 95: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
+	94,  // 96: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
+	95,  // 97: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
+	96,  // 98: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
+	97,  // 99: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
+	98,  // 100: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
+	99,  // 101: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
+	100, // 102: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
+	42,  // 103: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
+	101, // 104: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
+	102, // 105: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
+	103, // 106: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
+	104, // 107: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
+	105, // 108: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
+	70,  // 109: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
+	106, // 110: aether.v1.DownstreamMessage.running_tasks:type_name -> aether.v1.RunningTasks
+	107, // 111: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
+	108, // 112: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
+	109, // 113: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
+	110, // 114: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
+	111, // 115: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
+	112, // 116: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
+	113, // 117: aether.v1.DownstreamMessage.journal:type_name -> aether.v1.CallJournal
+	114, // 118: aether.v1.DownstreamMessage.call_done:type_name -> aether.v1.CallDone
+	115, // 119: aether.v1.DownstreamMessage.release_call:type_name -> aether.v1.ReleaseCall
+	116, // 120: aether.v1.DownstreamMessage.question_list:type_name -> aether.v1.QuestionList
+	117, // 121: aether.v1.DownstreamMessage.conversation_list:type_name -> aether.v1.ConversationList
+	118, // 122: aether.v1.DownstreamMessage.call_state:type_name -> aether.v1.CallStateResponse
+	119, // 123: aether.v1.DownstreamMessage.journal_page:type_name -> aether.v1.JournalPage
+	120, // 124: aether.v1.DownstreamMessage.callback_address:type_name -> aether.v1.CallbackAddress
+	121, // 125: aether.v1.DownstreamMessage.input_page:type_name -> aether.v1.InputPage
+	122, // 126: aether.v1.DownstreamMessage.schedule_list:type_name -> aether.v1.ScheduleList
+	123, // 127: aether.v1.DownstreamMessage.reader_joined:type_name -> aether.v1.ReaderJoined
+	124, // 128: aether.v1.DownstreamMessage.launcher_status:type_name -> aether.v1.LauncherStatus
+	125, // 129: aether.v1.DownstreamMessage.launcher_wake:type_name -> aether.v1.LauncherWake
+	126, // 130: aether.v1.DownstreamMessage.inbox_progress:type_name -> aether.v1.InboxProgress
+	127, // 131: aether.v1.DownstreamMessage.file:type_name -> aether.v1.FileResponse
+	8,   // 132: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	3,   // 133: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
+	13,  // 134: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
+	128, // 135: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	14,  // 136: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
+	7,   // 137: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
+	0,   // 138: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
+	1,   // 139: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
+	2,   // 140: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
+	3,   // 141: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
+	141, // [141:142] is the sub-list for method output_type
+	140, // [140:141] is the sub-list for method input_type
+	140, // [140:140] is the sub-list for extension type_name
+	140, // [140:140] is the sub-list for extension extendee
+	0,   // [0:140] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_gateway_proto_init() }
@@ -3634,6 +3675,7 @@ func file_aether_v1_gateway_proto_init() {
 	file_aether_v1_live_proto_init()
 	file_aether_v1_messaging_proto_init()
 	file_aether_v1_progress_proto_init()
+	file_aether_v1_schedule_proto_init()
 	file_aether_v1_task_proto_init()
 	file_aether_v1_gateway_proto_msgTypes[0].OneofWrappers = []any{
 		(*UpstreamMessage_Init)(nil),
@@ -3696,6 +3738,7 @@ func file_aether_v1_gateway_proto_init() {
 		(*UpstreamMessage_LauncherReport)(nil),
 		(*UpstreamMessage_DrainTasks)(nil),
 		(*UpstreamMessage_InboxQuery)(nil),
+		(*UpstreamMessage_ScheduleOp)(nil),
 		(*UpstreamMessage_FileRequest)(nil),
 		(*UpstreamMessage_ProxyHttpControl)(nil),
 	}
@@ -3762,6 +3805,7 @@ func file_aether_v1_gateway_proto_init() {
 		(*DownstreamMessage_JournalPage)(nil),
 		(*DownstreamMessage_CallbackAddress)(nil),
 		(*DownstreamMessage_InputPage)(nil),
+		(*DownstreamMessage_ScheduleList)(nil),
 		(*DownstreamMessage_ReaderJoined)(nil),
 		(*DownstreamMessage_LauncherStatus)(nil),
 		(*DownstreamMessage_LauncherWake)(nil),

@@ -130,6 +130,10 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 	if err := s.eraseTasks(ctx, p, erased); err != nil {
 		return err
 	}
+	// The handler of an erased call may have set another schedule since the first deletion.
+	if _, err := s.o.Store.DeleteSchedules(ctx, store.ScheduleFilter{Owner: p.caller}); err != nil {
+		return err
+	}
 	if _, err := s.o.Files.Erase(ctx, p.caller); err != nil {
 		return err
 	}

@@ -93,6 +93,7 @@ func (c *Caller) asTaskCaller() *access.Caller {
 	return &access.Caller{
 		Identity: c.Identity, Session: uuid.NewString(), Principal: c.Principal, Implementation: c.credential.Impl,
 		HTTPService: c.Principal.Kind == acl.Service, Apps: isReplica, Replica: isReplica, EndUser: c.Principal.EndUser, Files: true,
+		Credential: c.credential,
 	}
 }
 

@@ -3,7 +3,6 @@ package httpapi
 import (
 	"context"
 	"errors"
-	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
@@ -46,7 +45,7 @@ func (c *Caller) PutSchedule(ctx context.Context, d schedule.Definition, call Re
 	err = c.withRequest(ctx, call, func(ctx context.Context, create *aetherv1.CreateTaskRequest) (err error) {
 		d.Call = create
 		stored, err = c.s.Schedules.Put(ctx, c.task, d)
-		return scheduleError(err)
+		return schedule.ClientError(err)
 	})
 	return stored, err
 }
@@ -61,7 +60,7 @@ func (c *Caller) Schedules(ctx context.Context, name string, p Page) (found []*s
 		for _, x := range found {
 			bytes += decodedCopies * int64(len(x.Document))
 		}
-		return bytes, scheduleError(err)
+		return bytes, schedule.ClientError(err)
 	})
 	return found, err
 }
@@ -71,20 +70,12 @@ func (c *Caller) RunSchedule(ctx context.Context, name, key string) (*schedule.S
 	ctx, cancel := forStore(ctx)
 	defer cancel()
 	stored, err := c.s.Schedules.Run(ctx, c.task, c.workspace, name, key)
-	return stored, scheduleError(err)
+	return stored, schedule.ClientError(err)
 }
 
 // DeleteSchedule removes the caller's schedule with a name, if it exists. The name must not be empty.
 func (c *Caller) DeleteSchedule(ctx context.Context, name string) error {
 	ctx, cancel := forStore(ctx)
 	defer cancel()
-	return scheduleError(c.s.Schedules.Delete(ctx, c.task, c.workspace, name))
-}
-
-// scheduleError converts an error of the store into one for the client. It keeps nil.
-func scheduleError(err error) error {
-	if _, forClient := errors.AsType[*wireerr.Error](err); forClient || err == nil {
-		return err
-	}
-	return wireerr.New(wireerr.Unavailable, "schedules are temporarily unavailable; retry").After(time.Second).Because(err)
+	return schedule.ClientError(c.s.Schedules.Delete(ctx, c.task, c.workspace, name))
 }

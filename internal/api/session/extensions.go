@@ -31,9 +31,11 @@ const (
 	extensionWatchers = "urn:aether:watchers"
 	extensionOutages  = "urn:aether:outages"
 	extensionRecovery = "urn:aether:recovery"
+
+	extensionSchedules = "urn:aether:schedules"
 )
 
-var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionLive, extensionFiles, extensionJournal, extensionDeploys, extensionReports, extensionViewers, extensionDrain, extensionDelays, extensionWatchers, extensionInbox, extensionOutages, extensionRecovery, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
+var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionLive, extensionFiles, extensionJournal, extensionDeploys, extensionReports, extensionViewers, extensionDrain, extensionDelays, extensionWatchers, extensionInbox, extensionOutages, extensionRecovery, extensionSchedules, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
 
 // negotiated reports whether the client declared a supported extension.
 func (s *Session) negotiated(uri string) bool {

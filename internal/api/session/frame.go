@@ -74,6 +74,8 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 		s.callOp(p.ReadSteps)
 	case *aetherv1.UpstreamMessage_RepairOutput:
 		s.callOp(p.RepairOutput)
+	case *aetherv1.UpstreamMessage_ScheduleOp:
+		s.callOp(p.ScheduleOp)
 	case *aetherv1.UpstreamMessage_OpenCallback:
 		s.callOp(p.OpenCallback)
 	case *aetherv1.UpstreamMessage_ReadInput:

@@ -72,7 +72,7 @@ func (s *frameHandler) callOp(r callRequest) {
 			err = s.concurrently(size, true, do)
 		}
 	case *aetherv1.ConversationQuery, *aetherv1.ReadJournal, *aetherv1.OpenJournal, *aetherv1.ReadSteps, *aetherv1.ReadInput,
-		*aetherv1.ListQuestions, *aetherv1.ListConversations:
+		*aetherv1.ListQuestions, *aetherv1.ListConversations, *aetherv1.ScheduleOperation:
 		err = s.enqueue(size, do) // that queue waits until the client has read large responses
 	case *aetherv1.AppendTaskEvents:
 		err = s.concurrently(size, false, do)
@@ -121,6 +121,10 @@ func (s *frameHandler) doCall(ctx context.Context, c *access.Caller, request cal
 	case *aetherv1.CallStateOperation:
 		p := &aetherv1.DownstreamMessage_CallState{}
 		p.CallState, err = tasks.Turns.CallState(ctx, c, r)
+		answer.Payload = p
+	case *aetherv1.ScheduleOperation:
+		p := &aetherv1.DownstreamMessage_ScheduleList{}
+		p.ScheduleList, err = s.m.o.Schedules.ForAgent(ctx, c, r)
 		answer.Payload = p
 	case *aetherv1.FileRequest:
 		p := &aetherv1.DownstreamMessage_File{}
@@ -176,6 +180,12 @@ func needsJournal(m proto.Message) bool {
 // needsFiles reports whether a request belongs to the extension urn:aether:files.
 func needsFiles(m proto.Message) bool {
 	_, ok := m.(*aetherv1.FileRequest)
+	return ok
+}
+
+// needsSchedules reports whether a request belongs to the extension urn:aether:schedules.
+func needsSchedules(m proto.Message) bool {
+	_, ok := m.(*aetherv1.ScheduleOperation)
 	return ok
 }
 

@@ -105,7 +105,7 @@ func (s *Session) taskCaller(request proto.Message) *access.Caller {
 	return &access.Caller{
 		Identity: s.identity, Session: s.id, Principal: principal, Implementation: s.claimedID.Implementation, Worker: s.worker,
 		Apps: s.negotiated(extensionApps), Replica: s.kind == acl.Service && s.claimedID.Replica, EndUser: principal.EndUser,
-		Files: s.negotiated(extensionFiles),
+		Files: s.negotiated(extensionFiles), Credential: s.lifetime.held.Load().credential,
 	}
 }
 
@@ -130,6 +130,8 @@ func (s *frameHandler) admitTask(m proto.Message, requestID string, size int) bo
 		err = wireerr.New(wireerr.NotImplemented, "start_at needs the extension %s", extensionDelays)
 	case len(creation.GetWatchers()) > 0 && !s.negotiated(extensionWatchers):
 		err = wireerr.New(wireerr.NotImplemented, "watchers need the extension %s", extensionWatchers)
+	case needsSchedules(m) && !s.negotiated(extensionSchedules):
+		err = wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionSchedules)
 	case needsFiles(m) && !s.negotiated(extensionFiles):
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionFiles)
 	default:

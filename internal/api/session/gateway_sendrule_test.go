@@ -33,6 +33,8 @@ var notSends = map[protoreflect.Name]string{
 
 	"drain_tasks": ownSession,
 
+	"schedule_op": "reaches only its own agent, and each firing is checked as a send of the person who has called",
+
 	"launcher_report": "starts and ends only the replicas of its own implementation",
 
 	"admin_query": unserved, "session_op": unserved, "workspace_op": unserved, "agent_op": unserved, "acl_op": unserved, "workflow_op": unserved,

@@ -22,6 +22,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/card"
+	"github.com/aether-gateway/gateway/internal/task/schedule"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -88,6 +89,8 @@ type Options struct {
 	Refusals wireerr.Counter
 	// Tasks serves task requests; nil rejects them.
 	Tasks *task.Service
+	// Schedules is required with Tasks.
+	Schedules *schedule.Service
 	// Shares bounds the requests that use the store at once.
 	Shares store.Shares
 	// Workers checks progress reports on tasks; nil rejects them.

@@ -1,6 +1,8 @@
 package access
 
 import (
+	"encoding/json"
+
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
@@ -8,6 +10,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
+
+// Credential is what a caller has presented. It is safe for concurrent use.
+type Credential interface {
+	// RecordForCall returns the form in which a call stores the credential, or nil for an anonymous caller. A specifier
+	// that is not empty replaces the credential's pattern.
+	RecordForCall(workspace, specifier string, roles []string) json.RawMessage
+}
 
 // Caller is the principal that makes a request, as it is at the time of the request.
 type Caller struct {
@@ -20,6 +29,8 @@ type Caller struct {
 	// Apps, Replica and EndUser are those of [machine.Actor].
 	Apps, Replica bool
 	EndUser       string
+	// Credential is nil for a trigger.
+	Credential Credential
 	// Files reports that the client can fetch files.
 	Files bool
 	// HTTPService and asFormer are those of [machine.Actor].

@@ -35,6 +35,9 @@ func Draft(r *aetherv1.CallRequest, t *store.Task) *wireerr.Error {
 func (s *Service) Create(ctx context.Context, t store.Task) (*store.TaskWrite, error) {
 	spec := machine.SpecOf(&t)
 	title := transcript.Title(spec.MediaType, t.Payload[:min(len(t.Payload), machine.MaxText)])
+	if machine.SetByAgent(&t) { // its text is not the owner's
+		title = nil
+	}
 	if t.State != store.TaskQueued && spec.Replaces == "" {
 		w := &store.TaskWrite{Task: t, Create: true, Join: &store.Join{Title: title}}
 		err := s.tasks.Commit(ctx, w)

@@ -88,7 +88,11 @@ func (s *Service) page(ctx context.Context, r Reader, f store.TaskFilter, newest
 			if !r.staff && s.Hidden(r.Actor, t) {
 				continue
 			}
-			entry, err = s.entry(ctx, reader, calls[i:min(limit, len(calls))], pin, room)
+			if q.GetOmitContent() {
+				entry = &aetherv1.ConversationEntry{Task: s.tasks.Info(t), Request: &aetherv1.StoredEvent{}}
+			} else {
+				entry, err = s.entry(ctx, reader, calls[i:min(limit, len(calls))], pin, room)
+			}
 			if errors.Is(err, store.ErrNotFound) {
 				continue // it was removed after the listing
 			}

@@ -141,7 +141,8 @@ func (s *Service) Change(ctx context.Context, a machine.Actor, key store.Convers
 // store deletes the conversation and its state with the last one. A repetition finds what a failure has left.
 func (s *Service) deleteConversation(ctx context.Context, a machine.Actor, key store.ConversationKey) error {
 	// A schedule would begin the conversation again.
-	_, err := s.o.Store.DeleteSchedules(ctx, store.ScheduleFilter{Workspace: key.Workspace, Owner: a.Owner(), ContextID: key.ContextID})
+	schedules := store.ScheduleFilter{Workspace: key.Workspace, Owner: a.Owner(), ContextID: key.ContextID}
+	_, err := s.o.Store.DeleteSchedules(ctx, schedules)
 	if err != nil {
 		return err
 	}
@@ -149,7 +150,11 @@ func (s *Service) deleteConversation(ctx context.Context, a machine.Actor, key s
 	f.NotReplaced = false
 	for {
 		calls, err := s.o.Store.Tasks(ctx, f, store.TaskPage{}, sweepPage)
-		if err != nil || len(calls) == 0 {
+		if err != nil {
+			return err
+		}
+		if len(calls) == 0 { // the handler of an erased call may have set another schedule meanwhile
+			_, err = s.o.Store.DeleteSchedules(ctx, schedules)
 			return err
 		}
 		ids := make([]string, len(calls))

@@ -101,11 +101,13 @@ func (s *Service) draft(c *access.Caller, r *aetherv1.CreateTaskRequest) (*store
 		Traceparent: traceparentOf(r), BridgeWorkspaces: machine.BridgeWorkspaces(&c.Principal, to),
 		Watchers: r.GetWatchers(), ByReplica: !t.IsCall() && !belongsToProcess(r) && s.o.Access.Actor(c).IsReplica(),
 	}
-	if roles := c.Principal.Roles.Kept(t.Workspace, to, s.o.Rules); len(roles) > 0 {
+	roles := c.Principal.Roles.Kept(t.Workspace, to, s.o.Rules)
+	if len(roles) > 0 {
 		spec.UserRoles = &machine.UserRoles{User: c.Principal.Address.UserID(), Names: roles}
 	}
 	if t.IsCall() {
 		s.stampRoot(c, r, t, spec)
+		spec.Credential = credentialOf(c, t, roles)
 	}
 	t.Spec = spec.Encode()
 	s.setCustomer(c, t)

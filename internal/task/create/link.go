@@ -107,6 +107,11 @@ func (s *Service) keepApart(c *access.Caller, parent, t *store.Task) {
 	}
 }
 
+// OwnedCall returns a call, if the caller owns that turn of it.
+func (s *Service) OwnedCall(ctx context.Context, c *access.Caller, id string, turn uint64) (*store.Task, *wireerr.Error) {
+	return s.ownedParent(ctx, c, &aetherv1.CallParent{TaskId: id, Turn: turn}, c.Principal.Workspace)
+}
+
 // ownedParent reads the parent of a new call in a workspace, and checks that the caller owns its turn. If the
 // parent exists, it is also returned with an error.
 func (s *Service) ownedParent(ctx context.Context, c *access.Caller, p *aetherv1.CallParent, workspace string) (*store.Task, *wireerr.Error) {

@@ -149,7 +149,7 @@ func (m *Machine) Arrange(view *store.ThreadView, now time.Time) ([]*Change, err
 	}
 	var calls thread
 	for i := range view.Open {
-		if t := &view.Open[i]; len(replaced) == 0 || precedes(t, replaced[0].call) {
+		if t := &view.Open[i]; len(replaced) == 0 || precedes(t, replaced[0].call) || outlastsReplacement(t, replaced[0].call) {
 			calls = append(calls, verdictOf(t, view.Default))
 		}
 	}
@@ -212,15 +212,23 @@ func replacedBy(view *store.ThreadView) ([]*verdict, error) {
 	case len(view.Below) > store.MaxReplacedBelow:
 		return nil, wireerr.New(wireerr.CallLimit, "replaces: the replaced calls can have at most %d descendants in conversations", store.MaxReplacedBelow)
 	}
-	all := make([]*verdict, len(view.Replaced))
+	var all []*verdict
 	for i := range view.Replaced {
 		t := &view.Replaced[i]
 		if slices.Contains(spec.Ancestors, t.ID) {
 			return nil, wireerr.New(wireerr.InvalidArgument, "replaces: a call cannot replace its own ancestor")
 		}
-		all[i] = &verdict{call: t, gate: store.GateReplaced, end: Cancel, why: "a later call replaced it"}
+		if !outlastsReplacement(t, &view.Replaced[0]) {
+			all = append(all, &verdict{call: t, gate: store.GateReplaced, end: Cancel, why: "a later call replaced it"})
+		}
 	}
 	return all, nil
+}
+
+// outlastsReplacement reports whether a call stays when its conversation is replaced from an earlier call on. The
+// owner has not yet seen the call of an agent's schedule that waits in the queue, and it would not come again.
+func outlastsReplacement(t, first *store.Task) bool {
+	return t.ID != first.ID && !t.State.Over() && NeverRan(t) && SetByAgent(t)
 }
 
 // replacedBelow returns the verdicts on the descendants of the replaced calls. A descendant stays if a later
@@ -238,7 +246,8 @@ func replacedBelow(view *store.ThreadView) (verdicts []*verdict) {
 
 // interrupt cancels the calls before each interrupting one, which then waits like any other. If the
 // view is partial, the call keeps its gate until a view has no more calls to cancel.
-// A target's default does not let a schedule cancel its owner's question.
+// A target's default does not let a schedule cancel its owner's question. The call of an agent's schedule is never
+// cancelled, because it would not come again.
 func (calls thread) interrupt(view *store.ThreadView) {
 	for i, v := range slices.Backward(calls) {
 		if v.gate != store.GateInterrupt || v.end != 0 {
@@ -246,7 +255,7 @@ func (calls thread) interrupt(view *store.ThreadView) {
 		}
 		v.gate = store.GateQueue
 		for _, earlier := range calls[:i] {
-			if earlier.end != 0 || v.descendsFrom(earlier) || view.Default == store.GateInterrupt && v.awaitsReplyTo(earlier) {
+			if earlier.end != 0 || v.descendsFrom(earlier) || SetByAgent(earlier.call) || view.Default == store.GateInterrupt && v.awaitsReplyTo(earlier) {
 				continue
 			}
 			earlier.end, earlier.why = Cancel, "a later call interrupted it"

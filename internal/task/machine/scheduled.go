@@ -15,3 +15,14 @@ var anyScheduleKey = regexp.MustCompile("^" + ScheduleKey("[0-9a-f-]{36}", ""))
 
 // Scheduled reports whether a schedule has made a call.
 func Scheduled(t *store.Task) bool { return anyScheduleKey.MatchString(t.IdempotencyKey) }
+
+// SetByKey is the metadata key that marks the calls of a schedule that an agent has set. Its value identifies the
+// agent's request. The mark is in the stored request, because release 0.9.0 drops the unknown members of a schedule.
+const SetByKey = "aether.schedule.set_by"
+
+// SetByAgent reports whether a schedule that an agent has set has made a call.
+func SetByAgent(t *store.Task) bool { return Scheduled(t) && SpecOf(t).Metadata[SetByKey] != "" }
+
+// IsPersonsChat reports whether a user or an end user has made a call in a conversation, and no handler has. Only the
+// handler of such a call can use schedules.
+func IsPersonsChat(t *store.Task) bool { return t.Link == "" && t.ContextID != "" && isPerson(t.Owner) }

@@ -18,6 +18,9 @@ type Spec struct {
 	MadeFor string `json:"made_for,omitempty"`
 	// UserRoles is nil unless a user with roles has created the task, or the call is made for one.
 	UserRoles *UserRoles `json:"user_roles,omitempty"`
+	// Credential is the record of the caller's credential, with which the call's handler can set a schedule. It is
+	// never shown, and no child inherits it.
+	Credential json.RawMessage `json:"credential,omitempty"`
 
 	Metadata map[string]string `json:"metadata,omitempty"`
 	// Overrides are the launch parameters that the creator has set. They may contain secrets,

@@ -17,6 +17,9 @@ func (s *Service) Conversation(ctx context.Context, c *access.Caller, q *aetherv
 	if (q.GetContextId() == "") == (q.GetTaskId() == "") {
 		return nil, wireerr.New(wireerr.InvalidArgument, "set either context_id or task_id")
 	}
+	if q.GetOmitContent() && q.GetTaskId() != "" {
+		return nil, wireerr.New(wireerr.InvalidArgument, "omit_content needs context_id")
+	}
 	reader := conversation.Reader{Actor: s.o.Access.Actor(c), Files: c.Files}
 	if q.GetTaskId() != "" {
 		call, rejected := s.o.Access.Visible(ctx, c, q.GetTaskId())

@@ -101,7 +101,8 @@ func (x *Schedule) setTimes(d Definition, isPerson bool, now time.Time) (err err
 		x.Expires = time.Time{}
 	}
 	if x.expiredAt(x.Next) && !d.Paused {
-		return wireerr.InvalidField(d.Timing.field(), "the schedule of a user or an end user expires after %d days, which is before its next time", personalLifetime/(24*time.Hour))
+		return wireerr.InvalidField(d.Timing.field(), "the schedule of a user or an end user expires after %d days, which is before its next time; write a time before %s",
+			personalLifetime/(24*time.Hour), x.Expires.Format(time.RFC3339))
 	}
 	x.Paused = ""
 	if d.Paused {
@@ -120,7 +121,7 @@ func (s *Service) checkRoom(ctx context.Context, x *Schedule, isPerson bool) err
 		}
 		return err
 	}
-	err := check(store.ScheduleFilter{Workspace: x.Workspace}, MaxPerWorkspace, "a workspace")
+	err := check(store.ScheduleFilter{Workspace: x.Workspace}, s.o.MaxPerWorkspace, "a workspace")
 	if err == nil && isPerson {
 		err = check(store.ScheduleFilter{Workspace: x.Workspace, Owner: x.Owner}, maxPerPerson, "a user or an end user")
 	}

@@ -2,6 +2,7 @@
 //
 // A firing is an ordinary call whose idempotency key names the schedule and the time. A gateway makes the call
 // first, and then stores the next time, so neither a crash nor a second gateway loses or repeats one (fire.go).
+// A handler can set a schedule in the name of the person whom it is answering (byagent.go).
 package schedule
 
 import (
@@ -20,6 +21,9 @@ const (
 	personalLifetime = 90 * 24 * time.Hour
 	// keepFinished is how long a schedule stays readable after its only time.
 	keepFinished = 7 * 24 * time.Hour
+	// keepFinishedOfAgent replaces it if an agent has set the schedule. That counts against the limits, and only a
+	// repetition of the agent's step still needs it.
+	keepFinishedOfAgent = time.Hour
 	// recheckEvery is how often the credential of a schedule is checked between its times. The gateway forgets the
 	// revocation of a token some time after that has expired, and a rare schedule must not miss it.
 	recheckEvery = 30 * time.Minute
@@ -76,7 +80,11 @@ func (x *Schedule) expiredAt(t time.Time) bool { return !x.Expires.IsZero() && !
 // advance passes all times up to now, so that an outage is followed by one call.
 func (x *Schedule) advance(now time.Time) {
 	x.Next = x.Timing.next(x.Next, now)
-	if x.Next.IsZero() {
+	switch {
+	case !x.Next.IsZero():
+	case x.setBy() != "":
+		x.Expires = now.Add(keepFinishedOfAgent)
+	default:
 		x.Expires = now.Add(keepFinished)
 	}
 }

@@ -1,6 +1,7 @@
 package schedule
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -20,14 +21,14 @@ const (
 	// MaxRequest bounds the call of a schedule without its files, in bytes.
 	MaxRequest = 16 << 10
 	// A further schedule beyond these numbers is rejected. Concurrent requests can exceed them by their own number.
-	MaxPerWorkspace, maxPerPerson = 10_000, 100
+	DefaultMaxPerWorkspace, maxPerPerson = 10_000, 100
 	// maxRaces is the number of concurrent changes after which a change fails.
 	maxRaces = 8
 	// NameKey is the metadata key by which a call names its schedule.
 	NameKey = "aether.schedule"
 )
 
-// Options configure a [Service]. All but Audit, Refusals and Now are required.
+// Options configure a [Service]. All but Audit, Refusals, MaxPerWorkspace and Now are required.
 type Options struct {
 	Store interface {
 		store.Schedules
@@ -41,6 +42,8 @@ type Options struct {
 	Admit func(*Schedule) (*access.Caller, *wireerr.Error)
 	// Ready reports whether the gateway has loaded its rules and members.
 	Ready func() bool
+	// MaxPerWorkspace bounds the schedules of each workspace; 0 selects [DefaultMaxPerWorkspace].
+	MaxPerWorkspace int
 	// Refusals counts each rejected try to fire.
 	Refusals wireerr.Counter
 	Audit    *audit.Recorder
@@ -56,6 +59,7 @@ func New(o Options) *Service {
 	if o.Now == nil {
 		o.Now = time.Now
 	}
+	o.MaxPerWorkspace = cmp.Or(o.MaxPerWorkspace, DefaultMaxPerWorkspace)
 	return &Service{o}
 }
 
@@ -88,6 +92,14 @@ func (s *Service) Delete(ctx context.Context, c *access.Caller, workspace, name 
 		s.o.Audit.Record(audit.Event{Kind: audit.Task, Actor: c.Identity, Action: "delete schedule", Target: name, Outcome: audit.OK})
 	}
 	return err
+}
+
+// ClientError converts an error of the store into one for the client. It keeps nil.
+func ClientError(err error) error {
+	if _, forClient := errors.AsType[*wireerr.Error](err); forClient || err == nil {
+		return err
+	}
+	return wireerr.New(wireerr.Unavailable, "schedules are temporarily unavailable; retry").After(time.Second).Because(err)
 }
 
 // errUnchanged ends a change without a write.

@@ -103,7 +103,7 @@ func (t Timing) first(now time.Time) (time.Time, error) {
 	case t.Every != 0 && (t.Every < minEvery || t.Every > maxEvery):
 		err = wireerr.InvalidField("every", "it must be %d to %d seconds", minEvery, maxEvery)
 	case t.AtMS != 0 && t.AtMS <= now.UnixMilli():
-		err = wireerr.InvalidField("at", "it has passed")
+		err = wireerr.InvalidField("at", "it has passed; write a time after %s", now.UTC().Format(time.RFC3339))
 	}
 	if err != nil {
 		return time.Time{}, err

@@ -29,7 +29,7 @@ const (
 	byCounts     = "a count per workspace, partition and 1/64 of the retention"
 	byDefaults   = "at most store.MaxCallDefaults small rows per workspace"
 	byFileRefs   = "a small row per reference to a file, which counts in its call"
-	bySchedules  = "at most 10,000 rows of about 24 KiB per workspace"
+	bySchedules  = "at most limits.schedules_per_workspace rows of about 24 KiB per workspace"
 	noGrowth     = "it adds no bytes that a client chooses"
 )
 

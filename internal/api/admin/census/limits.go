@@ -35,6 +35,7 @@ type Limits struct {
 	// At these two, a workspace rejects new calls.
 	StoredBytes, OpenTasks                          int64
 	Addresses, Keys, KeyBytes, Rules, SubjectGrants int64
+	Schedules                                       int64
 }
 
 // NearLimit is the use of a limit.

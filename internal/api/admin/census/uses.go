@@ -8,7 +8,6 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/create"
-	"github.com/aether-gateway/gateway/internal/task/schedule"
 )
 
 // Sizes returns the limits that [Limits.Uses] measures, by name.
@@ -26,7 +25,7 @@ func (l Limits) Sizes() map[string]int64 {
 		store.LimitAgentControls:   store.MaxAgentControls,
 		store.LimitCards:           store.MaxCards,
 		store.LimitDelayedTasks:    int64(create.MaxDelayed(int(l.OpenTasks))),
-		store.LimitSchedules:       schedule.MaxPerWorkspace,
+		store.LimitSchedules:       l.Schedules,
 	}
 }
 

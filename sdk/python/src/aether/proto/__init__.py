@@ -17,4 +17,5 @@ from .kv_pb2 import *
 from .live_pb2 import *
 from .messaging_pb2 import *
 from .progress_pb2 import *
+from .schedule_pb2 import *
 from .task_pb2 import *

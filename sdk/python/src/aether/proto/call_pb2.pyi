@@ -49,10 +49,11 @@ class ConversationEntry(_message.Message):
     def __init__(self, task: _Optional[_Union[_task_pb2.TaskInfo, _Mapping]] = ..., request: _Optional[_Union[_task_pb2.StoredEvent, _Mapping]] = ..., events: _Optional[_Iterable[_Union[_task_pb2.StoredEvent, _Mapping]]] = ..., last_seq: _Optional[int] = ..., truncated: bool = ...) -> None: ...
 
 class ConversationQuery(_message.Message):
-    __slots__ = ["context_id", "end_user", "limit", "page_token", "request_id", "task_id", "workspace"]
+    __slots__ = ["context_id", "end_user", "limit", "omit_content", "page_token", "request_id", "task_id", "workspace"]
     CONTEXT_ID_FIELD_NUMBER: _ClassVar[int]
     END_USER_FIELD_NUMBER: _ClassVar[int]
     LIMIT_FIELD_NUMBER: _ClassVar[int]
+    OMIT_CONTENT_FIELD_NUMBER: _ClassVar[int]
     PAGE_TOKEN_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
@@ -60,11 +61,12 @@ class ConversationQuery(_message.Message):
     context_id: str
     end_user: str
     limit: int
+    omit_content: bool
     page_token: str
     request_id: str
     task_id: str
     workspace: str
-    def __init__(self, request_id: _Optional[str] = ..., context_id: _Optional[str] = ..., workspace: _Optional[str] = ..., task_id: _Optional[str] = ..., limit: _Optional[int] = ..., page_token: _Optional[str] = ..., end_user: _Optional[str] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., context_id: _Optional[str] = ..., workspace: _Optional[str] = ..., task_id: _Optional[str] = ..., limit: _Optional[int] = ..., page_token: _Optional[str] = ..., end_user: _Optional[str] = ..., omit_content: bool = ...) -> None: ...
 
 class ConversationResponse(_message.Message):
     __slots__ = ["entries", "next_page_token", "request_id"]
