@@ -24,7 +24,8 @@ const (
 	extensionInbox   = "urn:aether:inbox"
 	extensionLive    = "urn:aether:live"
 
-	extensionWatchers = "urn:aether:watchers"
+	extensionWatchers  = "urn:aether:watchers"
+	extensionSchedules = "urn:aether:schedules"
 )
 
 // init is the first frame of a stream.
@@ -33,7 +34,7 @@ func (c *Client) init(credential map[string]string, resume string) *aetherv1.Ini
 		Credentials: credential, ResumeSessionId: resume, Workspace: c.startIn(),
 		ClientSdk: "aether-go", ClientVersion: c.opts.Name, ClientBuildInfo: buildInfo(),
 		ClientInstance: c.instance, Card: c.opts.Card, Liveness: aetherv1.Liveness_LIVENESS_ENFORCED,
-		Extensions: []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}, {Uri: extensionCalls}, {Uri: extensionApps}, {Uri: extensionFiles}, {Uri: extensionLive}, {Uri: extensionJournal}, {Uri: extensionDeploys}, {Uri: extensionReports}, {Uri: extensionViewers}, {Uri: extensionOutages}, {Uri: extensionInbox}, {Uri: extensionDrain}, {Uri: extensionDelays}, {Uri: extensionWatchers}},
+		Extensions: []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}, {Uri: extensionCalls}, {Uri: extensionApps}, {Uri: extensionFiles}, {Uri: extensionLive}, {Uri: extensionJournal}, {Uri: extensionDeploys}, {Uri: extensionReports}, {Uri: extensionViewers}, {Uri: extensionOutages}, {Uri: extensionInbox}, {Uri: extensionDrain}, {Uri: extensionDelays}, {Uri: extensionSchedules}, {Uri: extensionWatchers}},
 		Delivery: &aetherv1.DeliveryOptions{
 			AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, MaxUnacked: uint32(c.opts.MaxUnacked), Echo: c.opts.Echo, Batch: true,
 			Filters: c.filters.proto(), Prefetch: c.recv.firstPrefetch(), Durable: c.opts.Durable,

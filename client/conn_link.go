@@ -300,6 +300,8 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 		l.answer(f.Conversation.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_Journal:
 		l.answer(f.Journal.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_ScheduleList:
+		l.answer(f.ScheduleList.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_CallbackAddress:
 		l.answer(f.CallbackAddress.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_InputPage:

@@ -104,7 +104,7 @@ func newCall(c *Client, t *callTurn, a *aetherv1.TaskAssignment) *Call {
 	t.files = info.GetFiles()
 	if input := info.GetInput(); input != nil {
 		call.Resumed, call.Data, call.MediaType = true, input.GetData(), input.GetMediaType()
-		t.files = input.GetFiles()
+		t.files, t.replySeq = input.GetFiles(), input.GetSeq()
 	}
 	call.Text = textOf(call.MediaType, call.Data)
 	return call
@@ -171,14 +171,30 @@ func (call *Call) NeedsInput(question string) error {
 	if call.turn.resumption != nil {
 		return refused(CodeInvalidArgument, "a resumable handler asks with Call.Ask, not with NeedsInput")
 	}
-	return needsInput(question)
+	return needsInput{text: question}
+}
+
+// NeedsInputWithData is [Call.NeedsInput] for a question with data, as [AskData] describes it. If the data is
+// invalid or too large, the result is an [*Error] instead.
+func (call *Call) NeedsInputWithData(question string, data any) error {
+	if call.turn.resumption != nil {
+		return call.NeedsInput(question)
+	}
+	spec, e := (&asking{data: data}).waitSpec("")
+	if e != nil {
+		return e
+	}
+	return needsInput{text: question, details: spec.GetQuestion()}
 }
 
 // needsInput differs from CodeNeedsInput, so that a handler does not pass on the
 // question of a call that it made itself.
-type needsInput string
+type needsInput struct {
+	text    string
+	details *aetherv1.Question // nil without data
+}
 
-func (q needsInput) Error() string { return "the call needs input: " + string(q) }
+func (q needsInput) Error() string { return "the call needs input: " + q.text }
 
 // Fail returns the error with which a handler fails the call without a further attempt.
 func (call *Call) Fail(reason string) error { return &finalError{reason: reason} }
@@ -210,6 +226,8 @@ type callTurn struct {
 	resumption *resumption // nil unless the call is resumable
 	children   children
 	files      []*aetherv1.FileRef // of the request or reply
+	replySeq   uint64              // 0 unless the turn follows a reply to [Call.NeedsInput]
+	scheduled  tally               // the requests about schedules outside steps
 }
 
 func newCallTurn(c *Client, s *callServer, a *aetherv1.TaskAssignment) *callTurn {
@@ -291,8 +309,8 @@ func (s *callServer) outcomeOf(err error) *aetherv1.TaskOperation {
 		return &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE}
 	}
 	if question, asks := errors.AsType[needsInput](err); asks {
-		wait := &aetherv1.WaitSpec{Reason: aetherv1.WaitReason_WAIT_REASON_INPUT}
-		return &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, Reason: string(question), WaitSpec: wait}
+		wait := &aetherv1.WaitSpec{Reason: aetherv1.WaitReason_WAIT_REASON_INPUT, Question: question.details}
+		return &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, Reason: question.text, WaitSpec: wait}
 	}
 	// A connector polls its server without a journal entry. With a step's key, the gateway stores no event either.
 	if later, postponed := errors.AsType[*delay.PostponedError](err); postponed {

@@ -26,6 +26,9 @@ func (call *Call) Sleep(ctx context.Context, d time.Duration) error {
 // [Call.Sleep] describes the release.
 func (call *Call) SleepWithKey(ctx context.Context, key string, d time.Duration) (err error) {
 	r, e := call.resumable(ctx, "Sleep")
+	if e != nil && call.namedStep(ctx) != nil {
+		e.Message += "; to continue later, use Call.Schedule"
+	}
 	if e := cmp.Or(e, checkTimer(key, d)); e != nil {
 		return e
 	}

@@ -69,6 +69,7 @@ type stepOutput struct {
 	copy         *stepCopy
 	key          string   // see [Call.StepKey]
 	sent         sync.Map // the keys of [Call.Send] in this try
+	scheduled    tally    // the names of [Call.Schedule] in this try
 }
 
 func newOutput(c *Client, task string, turn uint64) *output {

@@ -49,7 +49,7 @@ func (call *Call) Send(ctx context.Context, key, to string, payload []byte, opts
 			return nil, m.try(ctx, step.StepKey)
 		})
 		if _, outage := errors.AsType[*retryError](err); !outage { // a strict step waits by itself
-			return m.refusalIn(err)
+			return refusalIn(err, to)
 		}
 		if err := call.SleepWithKey(ctx, key, sendRetry); err != nil {
 			return err
@@ -96,11 +96,11 @@ func (m callMessage) try(ctx context.Context, id string) error {
 	return err
 }
 
-// refusalIn gives a step's failure the code of the refusal that has caused it.
-func (m callMessage) refusalIn(err error) error {
+// refusalIn gives a step's failure the code of the refusal that has caused it. to is the receiver of a message, or "".
+func refusalIn(err error, to string) error {
 	found := storedRefusal.FindStringSubmatch(fmt.Sprint(err))
 	if CodeOf(err) != CodeStepFailed || found == nil {
 		return err
 	}
-	return &Error{Code: Code(found[1]), Message: found[2], To: m.to, cause: err}
+	return &Error{Code: Code(found[1]), Message: found[2], To: to, cause: err}
 }

@@ -17,6 +17,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -39,6 +40,7 @@ type Gateway struct {
 	Issuer *access.Issuer
 
 	program, dir string
+	credentials  sync.Map // the token or API key of each client
 }
 
 // Start runs a gateway until the test or its process ends. The flags are those of `gateway dev`, such as

@@ -30,11 +30,18 @@ type parking struct {
 	State  a2a.TaskState `json:"state"`
 	// Question is a digest of the question's text.
 	Question string `json:"question"`
+	// Data is a digest of the question's data. The record of an older connector lacks it.
+	Data string `json:"data,omitempty"`
+}
+
+func parkingAt(task a2a.TaskID, s a2a.TaskStatus) parking {
+	return parking{TaskID: task, State: s.State, Question: derivedID(transcript.Text(s.Message)), Data: dataDigest(s.Message)}
 }
 
 // leftFor reports whether a status is no longer the one at which the task was parked.
 func (p parking) leftFor(s a2a.TaskStatus) bool {
-	return s.State != p.State || s.Message != nil && derivedID(transcript.Text(s.Message)) != p.Question
+	now := parkingAt(p.TaskID, s)
+	return now.State != p.State || s.Message != nil && (now.Question != p.Question || p.Data != "" && now.Data != p.Data)
 }
 
 // pollDelay grows with the time since the last change.

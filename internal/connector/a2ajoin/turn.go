@@ -58,9 +58,8 @@ func (c *Connector) answer(ctx context.Context, call *client.Call) error {
 		t.reportUndelivered(unsent, "the task has ended or asked a question first")
 	}
 	if err == nil && transcript.Asks(t.outcome.State) {
-		question := transcript.Text(t.outcome.Message)
-		c.park(ctx, call.ID, parking{t.link.TaskID, t.outcome.State, derivedID(question)}, release)
-		return call.NeedsInput(t.notice + question)
+		c.park(ctx, call.ID, parkingAt(t.link.TaskID, *t.outcome), release)
+		return t.ask(t.outcome.Message)
 	}
 	defer release()
 	if err != nil {

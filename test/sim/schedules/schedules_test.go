@@ -35,29 +35,47 @@ type shop struct {
 	ahead atomic.Int64
 	// failSaves makes the store refuse to change a schedule.
 	failSaves atomic.Bool
+	// beforeSave and afterDelete run around the store's writes of schedules, if they are set.
+	beforeSave, afterDelete atomic.Pointer[func()]
 	// roles are those of the tokens of [shop.send].
 	roles []string
 }
 
 type faultyStore struct {
 	store.Store
-	failSaves *atomic.Bool
+	s *shop
 }
 
 func (f faultyStore) SaveSchedule(ctx context.Context, x store.Schedule, ifDocument string) (bool, error) {
-	if f.failSaves.Load() {
+	if hook := f.s.beforeSave.Swap(nil); hook != nil {
+		(*hook)()
+	}
+	if f.s.failSaves.Load() {
 		return false, errors.New("refused")
 	}
 	return f.Store.SaveSchedule(ctx, x, ifDocument)
 }
 
+func (f faultyStore) DeleteSchedules(ctx context.Context, filter store.ScheduleFilter) (int64, error) {
+	deleted, err := f.Store.DeleteSchedules(ctx, filter)
+	if hook := f.s.afterDelete.Swap(nil); hook != nil {
+		(*hook)()
+	}
+	return deleted, err
+}
+
 func inShop(t *testing.T, run func(*shop)) {
+	t.Helper()
+	inShopWith(t, nil, run)
+}
+
+func inShopWith(t *testing.T, settings map[string]string, run func(*shop)) {
 	t.Helper()
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		s := &shop{t: t}
-		s.World = world.New(t, world.Options{Gateways: 2, Tune: func(o *gateway.Options) {
-			o.Frontend, o.Store = httpapi.New(httpapi.Options{PublicURL: "http://localhost"}), faultyStore{o.Store, &s.failSaves}
+		s.World = world.New(t, world.Options{Gateways: 2, Settings: settings, Tune: func(o *gateway.Options) {
+			o.Frontend, o.Store = httpapi.New(httpapi.Options{PublicURL: "http://localhost"}), faultyStore{o.Store, s}
 			o.Now = func() time.Time { return time.Now().Add(time.Duration(s.ahead.Load())) }
 			s.frontend.Store(o.Frontend)
 		}})
