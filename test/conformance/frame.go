@@ -139,6 +139,13 @@ type Frame struct {
 	//	          is set, it writes "expired" after that time instead. Kind "repeats" keeps equal bodies.
 	//	messages  writes the new messages in brackets, with commas between them. Kind "wait" waits for one.
 	//
+	// The scenarios of schedules add these, which write the code of a refusal:
+	//
+	//	schedule    sets the schedule Name with Text, for StartAtMs or for the cron expression Kind in the zone Subject. It
+	//	            writes "(text next cron timezone context)", with the next time in Unix ms.
+	//	schedules   writes each pending schedule in that form, all in brackets.
+	//	unschedule  removes the schedule Name, and writes "true" or "false".
+	//
 	// The scenarios of deploys add:
 	//
 	//	raise       raises an ordinary error with Text.

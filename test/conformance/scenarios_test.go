@@ -149,6 +149,8 @@ var scenarios = []scenario{
 	{run: reportsSurviveCrashes, shows: "`call.report` is shown once, with a crash before and after it"},
 	{run: refusedSend, shows: "A replay repeats the refusal of `call.send`, with its code"},
 	{run: loopOfEvents, shows: "`call.send` counts hops, so that a loop through a trigger ends", own: true, settings: loopSettings},
+	{run: schedulesSurviveCrashes, shows: "`call.schedule`, `schedules` and `unschedule` take effect once, with a crash before and after each", scaled: true},
+	{run: refusedSchedules, shows: "A replay repeats the refusal of a schedule, with its code; a schedule with `cron`"},
 	{run: droppedRequest, shows: "A tracked request outlasts a failed attempt, and ends at a drop"},
 	{run: approvals, shows: "Questions with data, choices and approvers; the list of questions"},
 	{run: callbacks, shows: "Callbacks: early, equal and late bodies, and time limits"},

@@ -8,6 +8,7 @@ import uuid
 import pytest
 
 import aether
+from aether.testing._schedules import OwnedSchedules
 from gateway import ROOT, clean_environment
 from proxy import Proxy
 
@@ -48,6 +49,11 @@ class World:
 
     async def user(self, name="alice", **options):
         return await self.connect(**self.user_options(name) | options)
+
+    def schedules_of(self, user: aether.Client) -> OwnedSchedules:
+        name = user.address.split("::")[1]
+        token = self.gateway.token(kind="user", workspaces=[self.name], user=name)
+        return OwnedSchedules(f"http://{self.gateway.http_addr}/v1/ws/{self.name}", token, "")
 
     async def worker(self, **options):
         token = self.gateway.token(kind="task", workspaces=[self.name], impl="pool")

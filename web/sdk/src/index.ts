@@ -18,6 +18,7 @@ export type { Conversation, ConversationOptions, OpenQuestion } from "./calls/co
 export type { Callback, CallbackBody, CallbackWaitOptions, MessagesOptions } from "./worker/input.js";
 export { InputRequired, Reply } from "./calls/question.js";
 export type { Trigger } from "./calls/trigger.js";
+export type { Schedule, ScheduleOptions } from "./worker/schedules.js";
 export type { Question, QuestionOptions, WaitOptions } from "./calls/question.js";
 export { Call } from "./worker/call.js";
 export type { CallHandler } from "./worker/call.js";

@@ -628,10 +628,11 @@ export class Session {
   /**
    * Lists this principal's calls in a conversation, newest first. All windows of a user share their conversations.
    * `limit` is at most 100; default 20. `workspace` is that of the called agents, and defaults to this principal's.
+   * With `omitContent`, only the `task` of each call is valid, which makes a poll cheap.
    */
-  async conversation(contextId: string, options: ConversationOptions & { limit?: number; pageToken?: string } = {}): Promise<ConversationPage> {
-    const { limit = 0, pageToken = "", workspace = "" } = options;
-    return readConversation(this.#rpc, { contextId, limit, pageToken, workspace, endUser: endUserOf(options) }, options);
+  async conversation(contextId: string, options: ConversationOptions & { limit?: number; pageToken?: string; omitContent?: boolean } = {}): Promise<ConversationPage> {
+    const { limit = 0, pageToken = "", workspace = "", omitContent = false } = options;
+    return readConversation(this.#rpc, { contextId, limit, pageToken, workspace, omitContent, endUser: endUserOf(options) }, options);
   }
 
   /** Yields this principal's conversations, last used first. */

@@ -30,6 +30,7 @@ from ._connection.card import Card, Skill
 from ._connection.options import Filter, Options, TokenSource
 from ._connection.session import Config, Session
 from ._journal.inputs import Callback, CallbackBody
+from ._journal.schedules import Schedule
 from ._journal.state import CallState
 from ._journal.steps import StepOptions
 from ._main import run
@@ -148,6 +149,7 @@ __all__ = [
     "Reply",
     "Report",
     "RetryAfter",
+    "Schedule",
     "SendOptions",
     "ServeOptions",
     "Session",

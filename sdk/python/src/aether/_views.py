@@ -241,6 +241,9 @@ class Call(_call.CallFields, View[_call.Call]):
     usage = waits(_call.Call.usage)
     report = waits(_call.Call.report)
     send = waits(_call.Call.send)
+    schedule = waits(_call.Call.schedule)
+    schedules = waits(_call.Call.schedules)
+    unschedule = waits(_call.Call.unschedule)
     write_file = waits(_call.Call.write_file)
     sleep = waits(_call.Call.sleep)
 

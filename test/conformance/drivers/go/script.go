@@ -100,6 +100,12 @@ func (p *performer) act(ctx context.Context, call *client.Call, f frame) (string
 			return code, nil
 		}
 		return "", err
+	case "schedule", "schedules", "unschedule":
+		text, err := useSchedules(ctx, call, f)
+		if code := string(client.CodeOf(err)); strings.HasPrefix(code, "ERR_") {
+			return code, nil
+		}
+		return text, err
 	case "report":
 		return "", call.Report(f.Completion, f.Text)
 	case "remember":
@@ -163,6 +169,30 @@ func (p *performer) act(ctx context.Context, call *client.Call, f frame) (string
 		return p.try(ctx, call, f)
 	}
 	return "", fmt.Errorf("unknown action %q", f.Op)
+}
+
+func useSchedules(ctx context.Context, call *client.Call, f frame) (string, error) {
+	describe := func(x client.Schedule) string {
+		return fmt.Sprintf("(%s %d %s %s %s)", x.Text, x.Next.UnixMilli(), x.Cron, x.Timezone, x.ContextID)
+	}
+	switch f.Op {
+	case "schedule":
+		o := client.ScheduleOptions{Name: f.Name, Cron: f.Kind, Timezone: f.Subject}
+		if f.StartAtMs != 0 {
+			o.At = time.UnixMilli(f.StartAtMs)
+		}
+		stored, err := call.Schedule(ctx, f.Text, o)
+		return describe(stored), err
+	case "unschedule":
+		removed, err := call.Unschedule(ctx, f.Name)
+		return fmt.Sprint(removed), err
+	}
+	pending, err := call.Schedules(ctx)
+	var list strings.Builder
+	for _, x := range pending {
+		list.WriteString(describe(x))
+	}
+	return "[" + list.String() + "]", err
 }
 
 func (p *performer) receiveBody(ctx context.Context, call *client.Call, f frame) (string, error) {

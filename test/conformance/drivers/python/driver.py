@@ -81,6 +81,19 @@ class WiderRecord:
     currency: str
 
 
+async def use_schedules(call: aether.Call, f: Frame) -> str:
+    def describe(x: aether.Schedule) -> str:
+        return f"({x.text} {round(x.next.timestamp() * 1000)} {x.cron} {x.timezone} {x.context_id})"
+
+    if f.op == "schedules":
+        return f"[{''.join(map(describe, await call.schedules()))}]"
+    if f.op == "unschedule":
+        return json.dumps(await call.unschedule(f.name))
+    at = datetime.fromtimestamp(f.startAtMs / 1000, UTC) if f.startAtMs else None
+    options = f.options(name="name", cron="kind", timezone="subject")
+    return describe(await call.schedule(f.text, at=at, **options))
+
+
 class ScriptError(Exception):
     """The error of the action "raise"."""
 
@@ -246,6 +259,11 @@ class Peer:
                 try:
                     return await call.send(f.to, f.text, key=f.key, subject=f.subject)
                 except (aether.PermissionDenied, aether.InvalidArgument, aether.NotFound) as error:
+                    return error.code
+            case "schedule" | "schedules" | "unschedule":
+                try:
+                    return await use_schedules(call, f)
+                except (aether.PermissionDenied, aether.InvalidArgument) as error:
                     return error.code
             case "report":
                 return await call.report(f.completion, f.text)

@@ -1,4 +1,4 @@
-import type { Answer, Call, Callback, Session, Step } from "@aether-gateway/sdk";
+import type { Answer, Call, Callback, Schedule, Session, Step } from "@aether-gateway/sdk";
 import { AetherError } from "@aether-gateway/sdk";
 import type { Command, Result } from "./frame.js";
 import { callOptions, complete, decode, given } from "./frame.js";
@@ -49,10 +49,13 @@ async function act(call: Call, c: Command, stage: Stage): Promise<string> {
     case "call":
       return callFrom(call, c, stage.session);
     case "send":
-      return call.send(c.to, c.text, { key: c.key, subject: c.subject ?? "" }).then(
-        (): string => "",
-        (e: unknown): string | Promise<never> => (e instanceof AetherError && e.code.startsWith("ERR_") ? e.code : Promise.reject(e)),
-      );
+      return call.send(c.to, c.text, { key: c.key, subject: c.subject ?? "" }).then((): string => "", codeOfRefusal);
+    case "schedule":
+      return call.schedule(c.text, { name: c.name, cron: c.kind, timezone: c.subject, at: c.startAtMs ? new Date(c.startAtMs) : undefined }).then(describe, codeOfRefusal);
+    case "schedules":
+      return call.schedules().then((pending: Schedule[]): string => `[${pending.map(describe).join("")}]`, codeOfRefusal);
+    case "unschedule":
+      return call.unschedule(c.name).then(String, codeOfRefusal);
     case "report":
       await call.report(c.completion ?? 0, c.text);
       return "";
@@ -103,6 +106,15 @@ async function act(call: Call, c: Command, stage: Stage): Promise<string> {
     default:
       throw new Error(`unknown action ${c.op}`);
   }
+}
+
+function codeOfRefusal(e: unknown): string {
+  if (e instanceof AetherError && e.code.startsWith("ERR_")) return e.code;
+  throw e;
+}
+
+function describe({ text, next, cron, timezone, contextId }: Schedule): string {
+  return `(${text} ${next?.getTime()} ${cron} ${timezone} ${contextId})`;
 }
 
 async function compensate(call: Call, c: Command, stage: Stage): Promise<string> {

@@ -4,7 +4,7 @@ import { InputRequired } from "../calls/question.js";
 import { AetherError } from "../errors.js";
 import { linked } from "./fileparts.js";
 import { StreamFold } from "./fold.js";
-import type { CallMetadata } from "./parts.js";
+import { messageId } from "./parts.js";
 import { PartWriter } from "./writer.js";
 
 /** The part of a call that follows its request or a reply. */
@@ -12,6 +12,8 @@ export interface Turn {
   answer: Answer;
   /** The number of replies before it. */
   index: number;
+  /** The name of the agent's schedule that has made the call. */
+  schedule?: string | undefined;
 }
 
 const outcomes: readonly string[] = ["CLIENT_CALL_FAILED", "CLIENT_CALL_CANCELLED", "CLIENT_NEEDS_INPUT"];
@@ -54,10 +56,14 @@ async function* withQueueStatus(answer: Answer, signal: AbortSignal): AsyncGener
 
 /** Yields the assistant message of a turn from its start. If another window has begun a later turn, that one replaces it. */
 async function* chunksOf(turn: Promise<Turn>, address: string, signal: AbortSignal): AsyncGenerator<UIMessageChunk, void> {
-  const { answer, index } = await turn;
+  const { answer, index, schedule } = await turn;
   const fold: StreamFold = new StreamFold(answer.id, address);
   const writer: PartWriter = new PartWriter();
-  const start = (): UIMessageChunk => ({ type: "start", messageId: fold.answer("running").id, messageMetadata: { callId: answer.id, status: "running" } satisfies CallMetadata });
+  const start = (): UIMessageChunk => {
+    const { id } = fold.answer("running");
+    const marked: boolean = schedule !== undefined && id === messageId(answer.id, 0);
+    return { type: "start", messageId: id, messageMetadata: { callId: answer.id, status: "running", ...(marked && { schedule }) } };
+  };
   if (index === 0) yield start();
   let replies: number = 0;
   let reason: string = "";

@@ -1,5 +1,9 @@
 import type { ChatStatus, UIMessage } from "ai";
 import type { CallRecord } from "../calls/history.js";
+import { invalid } from "../options.js";
+import type { Session } from "../session.js";
+import type { Merged } from "./newcalls.js";
+import { NewCalls } from "./newcalls.js";
 import type { CallMessage, CallMetadata } from "./parts.js";
 import { metadataOf } from "./parts.js";
 import type { StoredChats } from "./stored.js";
@@ -12,38 +16,91 @@ export interface FollowedChat {
   resumeStream(): Promise<void>;
 }
 
-const intervalMs: number = 1000;
+/** The options of `follow`. */
+export interface FollowOptions {
+  /** The time between two polls for turns that began elsewhere; default 10,000. With 0, the chat gets no such turns. */
+  intervalMs?: number | undefined;
+}
+
+const defaultIntervalMs: number = 10_000;
+const questionIntervalMs: number = 1000;
 
 const isWorking = ({ status }: Partial<CallMetadata>): boolean => status === "running" || status === "queued";
 
-/** Updates a chat when a question is closed elsewhere. The chat has no open stream at a question, because it could not send then. */
+/** Updates a chat when a question is closed or a turn begins elsewhere. The chat has no open stream at a question, because it could not send then. */
 export class Follower {
   /** The version of each open call that the chat is known to show. */
   readonly #versions = new WeakMap<UIMessage, string>();
+  readonly #newCalls: NewCalls;
+  readonly #intervalMs: number;
+  readonly #stopping: AbortController = new AbortController();
+  /** It is undefined while a poll runs. */
   #timer: ReturnType<typeof setTimeout> | undefined;
-  #stopped: boolean = false;
+  /** When the next poll for new calls is due, on the clock of `performance`. */
+  #dueAt: number = 0;
+  /** The first poll finds out which calls are old, so a hidden page makes it too. */
+  #hasPolled: boolean = false;
 
-  constructor(private readonly chat: FollowedChat, private readonly stored: StoredChats) {}
+  constructor(private readonly chat: FollowedChat, private readonly stored: StoredChats, private readonly session: Session, { intervalMs = defaultIntervalMs }: FollowOptions) {
+    if (!(typeof intervalMs === "number" && intervalMs >= 0)) throw invalid(`intervalMs must be 0 or a positive number, not ${intervalMs}`);
+    this.#intervalMs = intervalMs;
+    this.#newCalls = new NewCalls(chat.id, stored);
+  }
 
   start(): void {
-    if (!this.#stopped) this.#timer = setTimeout((): void => void this.#poll(), intervalMs);
+    const { signal } = this.#stopping;
+    globalThis.document?.addEventListener("visibilitychange", (): void => this.#pollSoon(), { signal });
+    const unsubscribe = this.session.on("state", (): void => {
+      if (this.session.state === "connected") this.#pollSoon();
+    });
+    signal.addEventListener("abort", unsubscribe);
+    this.#pollAfter(0);
   }
 
   stop(): void {
-    this.#stopped = true;
+    this.#stopping.abort();
     clearTimeout(this.#timer);
   }
 
   get #idle(): boolean {
-    return !this.#stopped && (this.chat.status === "ready" || this.chat.status === "error");
+    return !this.#stopping.signal.aborted && (this.chat.status === "ready" || this.chat.status === "error");
   }
 
+  #pollSoon(): void {
+    this.#dueAt = 0;
+    if (this.#timer !== undefined) this.#pollAfter(0);
+  }
+
+  #pollAfter(ms: number): void {
+    clearTimeout(this.#timer);
+    if (!this.#stopping.signal.aborted) this.#timer = setTimeout((): void => void this.#poll(), ms);
+  }
+
+  /** It ignores errors: the session reports a lost connection, and the next poll tries again. */
   async #poll(): Promise<void> {
+    this.#timer = undefined;
     for (const [callId, message] of this.#idle ? this.#openCalls() : []) {
-      // The session reports a lost connection, and the next poll tries again.
       await this.#catchUp(callId, message).catch((): undefined => undefined);
     }
-    this.start();
+    const isWatched: boolean = !(this.#hasPolled && globalThis.document?.hidden);
+    if (this.#intervalMs > 0 && this.#idle && isWatched && performance.now() >= this.#dueAt) await this.#addNewCalls().catch((): undefined => undefined);
+    this.#pollAfter(Math.min(this.#intervalMs || questionIntervalMs, questionIntervalMs));
+  }
+
+  async #addNewCalls(): Promise<void> {
+    const { chat } = this;
+    const before: UIMessage[] = [...chat.messages];
+    this.#dueAt = performance.now() + this.#intervalMs;
+    const merged: Merged | undefined = await this.#newCalls.merge(before);
+    const isUnchanged: boolean = chat.messages.length === before.length && before.every((m: UIMessage, i: number): boolean => m.id === chat.messages[i]?.id);
+    if (!merged || !this.#idle || !isUnchanged) return;
+    merged.accept();
+    this.#hasPolled = true;
+    if (merged.messages.length === before.length) return;
+    const last: UIMessage | undefined = merged.messages.at(-1);
+    // An answer may have changed in place meanwhile.
+    chat.messages = merged.messages.map((m: UIMessage): UIMessage => chat.messages[before.indexOf(m)] ?? m);
+    if (last !== before.at(-1) && isWorking(metadataOf(last))) await chat.resumeStream();
   }
 
   /** Returns the last message of each open call. It omits a last answer that the user has stopped reading. */

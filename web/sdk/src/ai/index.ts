@@ -3,7 +3,7 @@
  *
  * @packageDocumentation
  */
-export type { FollowedChat } from "./follow.js";
+export type { FollowedChat, FollowOptions } from "./follow.js";
 export type { CallMessage, CallMetadata } from "./parts.js";
 export type { ChatTransportOptions, History } from "./transport.js";
 export { AetherChatTransport } from "./transport.js";

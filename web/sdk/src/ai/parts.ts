@@ -4,6 +4,7 @@ import { binaryString, bytesType, textOf } from "../calls/content.js";
 import type { CallRecord, ChatMessage } from "../calls/history.js";
 import type { Question } from "../calls/question.js";
 import { parsed } from "../calls/toolevents.js";
+import type { TaskInfo } from "../gen/aether/v1/task_pb.js";
 import { TaskStatus } from "../gen/aether/v1/task_pb.js";
 
 /** The metadata of an assistant message. */
@@ -31,6 +32,8 @@ export interface CallMetadata {
   questionData?: unknown;
   /** The users who may answer that question, if it names any. */
   approvers?: string[];
+  /** The name of the schedule that has caused this message, if the agent has set it. No user message precedes this one. */
+  schedule?: string;
   /** The sum of the token counts that the agent has reported for this message. */
   usage?: { inputTokens: number; outputTokens: number };
 }
@@ -89,6 +92,16 @@ export function dataPart({ name, mediaType, data, seq, originSeq }: AnswerEvent)
   if (json !== undefined) return { type: `data-${name || "json"}`, data: json };
   if (mediaType === "text/uri-list") return { type: "source-url", sourceId: String(originSeq ?? seq), url: textOf("", data).trim() };
   return { type: "file", mediaType, url: dataUrl(mediaType, data) };
+}
+
+/** The name of the schedule that has made a call, if the agent has set it. Such a call is a reminder. */
+export function scheduleOf({ metadata }: TaskInfo): string | undefined {
+  return metadata["aether.schedule.name"];
+}
+
+/** A reminder is no part of the chat until it starts or fails. Stop and a reply would otherwise go to it, and not to the answer before it. */
+export function isPending(task: TaskInfo): boolean {
+  return scheduleOf(task) !== undefined && !task.startedAt && task.attempt <= 1 && task.status !== TaskStatus.FAILED;
 }
 
 /** The status of a stored call, as in {@link CallMetadata}. */

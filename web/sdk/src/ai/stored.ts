@@ -2,11 +2,12 @@ import type { CallOptions } from "../calls.js";
 import type { Answer } from "../calls/answer.js";
 import type { EndUserOptions } from "../calls/create.js";
 import type { CallRecord, ConversationPage } from "../calls/history.js";
+import type { TaskInfo } from "../gen/aether/v1/task_pb.js";
 import type { Session } from "../session.js";
 import { linked } from "./fileparts.js";
 import { Fold } from "./fold.js";
-import type { CallMessage } from "./parts.js";
-import { statusOf } from "./parts.js";
+import type { CallMessage, CallMetadata } from "./parts.js";
+import { isPending, scheduleOf, statusOf } from "./parts.js";
 
 /** The largest page of a conversation. */
 const maxPage: number = 100;
@@ -15,17 +16,29 @@ const maxPage: number = 100;
 export class StoredChats {
   constructor(private readonly options: { session: Session; to: string; endUser?: string | undefined; live?: boolean }) {}
 
-  /** Returns the chat's last calls, or those before a cursor, newest first. */
-  async page(chatId: string, limit: number, options: CallOptions = {}, cursor: string = ""): Promise<ConversationPage> {
+  /** Returns the chat's last calls that `wanted` accepts, or those before a cursor, newest first. By default it omits the pending reminders. */
+  async page(chatId: string, limit: number, options: CallOptions & { omitContent?: boolean } = {}, cursor: string = "", wanted = (task: TaskInfo): boolean => !isPending(task)): Promise<ConversationPage> {
     const [, workspace = ""] = this.options.to.split("::");
     const calls: CallRecord[] = [];
     let pageToken: string = cursor;
     do {
       const page = await this.options.session.conversation(chatId, { ...this.#withEndUser(options), workspace, pageToken, limit: Math.min(limit - calls.length, maxPage) });
-      calls.push(...page.calls);
+      calls.push(...page.calls.filter((call: CallRecord): boolean => wanted(call.task)));
       pageToken = page.nextPageToken;
     } while (pageToken !== "" && calls.length < limit);
     return { calls, nextPageToken: pageToken };
+  }
+
+  /** Returns the chat's last calls without their content, newest first. It includes the pending reminders. */
+  async tasks(chatId: string, limit: number): Promise<TaskInfo[]> {
+    const { calls } = await this.page(chatId, limit, { omitContent: true }, "", (): boolean => true);
+    return calls.map((call: CallRecord): TaskInfo => call.task);
+  }
+
+  /** Returns the call that Stop means. A reminder may have come and gone while the call before it waits. */
+  async stoppable(chatId: string): Promise<CallRecord | undefined> {
+    const wanted = (task: TaskInfo): boolean => scheduleOf(task) === undefined || !(isPending(task) || task.completedAt);
+    return (await this.page(chatId, 1, { omitContent: true }, "", wanted)).calls[0];
   }
 
   async last(chatId: string, options: CallOptions = {}): Promise<CallRecord | undefined> {
@@ -59,7 +72,10 @@ export class StoredChats {
     if (metadata?.status === "queued") metadata.queueReason = call.task.queueReason;
     if (metadata?.status === "failed") metadata.reason = call.task.error;
     if (metadata && call.task.held) metadata.held = true;
-    return messages;
+    const schedule: string | undefined = scheduleOf(call.task);
+    if (schedule === undefined) return messages;
+    const [, answer, ...later] = messages as [CallMessage, CallMessage, ...CallMessage[]]; // the request is the agent's note to itself
+    return [{ ...answer, metadata: { ...(answer.metadata as CallMetadata), schedule } }, ...later];
   }
 
   #withEndUser(options: CallOptions): EndUserOptions {

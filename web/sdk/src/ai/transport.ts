@@ -14,10 +14,10 @@ import type { Session } from "../session.js";
 import type { Turn } from "./chunks.js";
 import { streamOf } from "./chunks.js";
 import { filesOf } from "./fileparts.js";
-import type { FollowedChat } from "./follow.js";
+import type { FollowedChat, FollowOptions } from "./follow.js";
 import { Follower } from "./follow.js";
 import type { CallMessage } from "./parts.js";
-import { metadataOf, repliesOf, requestedCall } from "./parts.js";
+import { metadataOf, repliesOf, requestedCall, scheduleOf } from "./parts.js";
 import { StoredChats } from "./stored.js";
 
 /** The options of {@link AetherChatTransport}. Those of `session.call` apply to each call. */
@@ -62,6 +62,12 @@ function extrasOf({ body, metadata }: ChatRequestOptions, message: UIMessage): R
   return Object.fromEntries(given.filter(([, value]): boolean => value !== undefined).map(([key, value]) => [key, JSON.stringify(value)]));
 }
 
+/** A reminder that asks nothing does not close the question before it. */
+function mayAwaitReply(message: UIMessage): boolean {
+  const { schedule, status } = metadataOf(message);
+  return message.role === "assistant" && (schedule === undefined || status === "waiting_input");
+}
+
 function openQuestion({ task, messages }: CallRecord): Question | undefined {
   return task.status === TaskStatus.WAITING_INPUT ? messages.at(-1)?.asked : undefined;
 }
@@ -98,6 +104,9 @@ function openQuestion({ task, messages }: CallRecord): Question | undefined {
  * | has asked a question | `waiting_input` |
  * | has failed | the agent's `reason`; the chat's own status is `error` |
  *
+ * The answer to a reminder, which the agent has set with `call.schedule`, has the schedule's name as `metadata.schedule`. The
+ * chat does not show its request.
+ *
  * If the user types a message at an open approval, an agent with a framework adapter gets the text as the reason for the
  * denial. Any other agent gets the text as a new call, unless its question's data contains `reads_note: true`.
  */
@@ -132,13 +141,13 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     await Promise.allSettled(this.#sending);
     const call: CallRecord | undefined = await this.#stored.last(chatId, options);
     if (!call) return null;
-    return streamOf(Promise.resolve({ answer: await this.#stored.attach(call, options), index: repliesOf(call) }), this.options.session.address, abortSignal);
+    return streamOf(Promise.resolve({ answer: await this.#stored.attach(call, options), index: repliesOf(call), schedule: scheduleOf(call.task) }), this.options.session.address, abortSignal);
   }
 
-  /** Cancels the chat's last call, from any window. Its handler's signal aborts, and its streams end with the status "cancelled". */
+  /** Cancels the chat's last call, from any window, but no reminder that has yet to start. Its handler's signal aborts, and its streams end with the status "cancelled". */
   async cancel(chatId: string): Promise<void> {
     await Promise.allSettled(this.#sending);
-    const call: CallRecord | undefined = await this.#stored.last(chatId);
+    const call: CallRecord | undefined = await this.#stored.stoppable(chatId);
     if (call) await (await this.#stored.attach(call)).cancel();
   }
 
@@ -153,11 +162,16 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   }
 
   /**
-   * Continues a chat's answer when an approver, another window, a timeout or a cancellation closes its question. It asks the
-   * gateway once a second while a question is open. Returns the function that stops it.
+   * Keeps an idle chat up to date, and returns the function that stops it.
+   *
+   * It adds the turns that began elsewhere: a reminder, a schedule's call, or a message from another window. It looks for them
+   * every ten seconds while the page is visible, and at once when the page becomes visible or the session reconnects.
+   *
+   * It also continues an answer when an approver, another window, a timeout or a cancellation closes its question. For that, it asks
+   * the gateway once a second while a question is open.
    */
-  follow(chat: FollowedChat): () => void {
-    const follower: Follower = new Follower(chat, this.#stored);
+  follow(chat: FollowedChat, options: FollowOptions = {}): () => void {
+    const follower: Follower = new Follower(chat, this.#stored, this.options.session, options);
     follower.start();
     return (): void => follower.stop();
   }
@@ -187,9 +201,9 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     const extras: Record<string, string> = extrasOf(request, message);
     const key: string = JSON.stringify([chatId, message.id]);
     const replaces: string | undefined = replace ? (this.#requests.get(key) ?? requestedCall(message.id)) : undefined;
-    const previous: M | undefined = messages.findLast((m: M): boolean => m.role === "assistant");
+    const previous: M | undefined = messages.findLast(mayAwaitReply);
     if (previous && !replaces && metadataOf(previous).status === "waiting_input") {
-      const followsFailure: boolean = previous !== messages.at(-2);
+      const followsFailure: boolean = messages.slice(messages.indexOf(previous), -1).some((m: M): boolean => m.role === "user");
       const replied: Turn | undefined = await this.reply(chatId, previous, content, files, followsFailure);
       if (replied && Object.keys(extras).length > 0) this.warn("a reply carries no body or metadata; the handler keeps those of its call");
       if (replied) return replied;

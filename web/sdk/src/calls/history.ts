@@ -59,12 +59,12 @@ export interface ConversationPage {
 /** Reads a page of a conversation. */
 export async function readConversation(
   rpc: Rpc,
-  query: { contextId?: string; workspace?: string; taskId?: string; limit?: number; pageToken?: string; endUser?: string },
+  query: { contextId?: string; workspace?: string; taskId?: string; limit?: number; pageToken?: string; endUser?: string; omitContent?: boolean },
   options: CallOptions,
 ): Promise<ConversationPage> {
   const { entries, nextPageToken } = await rpc.request({ case: "conversationQuery", value: query }, "conversation", { ...options, ...needsApps(query.endUser) });
   const files: Files = new Files(rpc, query.endUser);
-  let room: number = maxFetched;
+  let room: number = query.omitContent ? 0 : maxFetched; // an older gateway still sends the content
   for (const e of entries.flatMap((entry: ConversationEntry): StoredEvent[] => [entry.request as StoredEvent, ...entry.events])) {
     const [first] = e.files;
     if (!first?.content || first.size > room) continue;

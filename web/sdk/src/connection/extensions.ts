@@ -1,5 +1,5 @@
 /** The wire extensions that the SDK declares; aether.v1.ExtensionDeclaration describes them. */
-export type Extension = "urn:aether:jobs" | "urn:aether:flow" | "urn:aether:tasks" | "urn:aether:calls" | "urn:aether:apps" | "urn:aether:files" | "urn:aether:live" | "urn:aether:journal" | "urn:aether:deploys" | "urn:aether:reports" | "urn:aether:viewers" | "urn:aether:drain" | "urn:aether:delays" | "urn:aether:watchers" | "urn:aether:outages" | "urn:aether:recovery";
+export type Extension = "urn:aether:jobs" | "urn:aether:flow" | "urn:aether:tasks" | "urn:aether:calls" | "urn:aether:apps" | "urn:aether:files" | "urn:aether:live" | "urn:aether:journal" | "urn:aether:deploys" | "urn:aether:reports" | "urn:aether:viewers" | "urn:aether:drain" | "urn:aether:delays" | "urn:aether:watchers" | "urn:aether:outages" | "urn:aether:recovery" | "urn:aether:schedules";
 
 export const jobsExtension: Extension = "urn:aether:jobs";
 export const flowExtension: Extension = "urn:aether:flow";
@@ -18,5 +18,6 @@ export const drainExtension: Extension = "urn:aether:drain";
 export const delaysExtension: Extension = "urn:aether:delays";
 export const watchersExtension: Extension = "urn:aether:watchers";
 export const outagesExtension: Extension = "urn:aether:outages";
+export const schedulesExtension: Extension = "urn:aether:schedules";
 
-export const extensions: readonly Extension[] = [jobsExtension, flowExtension, tasksExtension, callsExtension, appsExtension, filesExtension, liveExtension, journalExtension, deploysExtension, reportsExtension, viewersExtension, outagesExtension, drainExtension, delaysExtension, watchersExtension];
+export const extensions: readonly Extension[] = [jobsExtension, flowExtension, tasksExtension, callsExtension, appsExtension, filesExtension, liveExtension, journalExtension, deploysExtension, reportsExtension, viewersExtension, outagesExtension, drainExtension, delaysExtension, watchersExtension, schedulesExtension];

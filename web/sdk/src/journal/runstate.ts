@@ -120,7 +120,7 @@ export abstract class RunState {
   /** Throws if the running code belongs to a running step. */
   outsideStep(what: string): void {
     const { step } = this;
-    if (step && !step.ended) throw invalid(`${what} cannot be used inside the step "${step.name}"`);
+    if (step && !step.ended) throw invalid(`${what} cannot be used inside the step "${step.name}"${what === "sleep" ? "; to continue later, use call.schedule" : ""}`);
   }
 
   /** Ends the turn with a wait, or returns the call to its queue. If the gateway rejects that, it throws, and the handler continues. */

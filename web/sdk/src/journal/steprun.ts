@@ -32,6 +32,8 @@ export class StepRun extends ActivityWriter implements Step {
   mayRetry: boolean = true;
   /** The keys of its `call.send`. */
   readonly sent: Set<string> = new Set();
+  /** How often its `call.schedule` has used each name. */
+  readonly scheduled: Map<string, number> = new Map();
   readonly #output: Output;
   #withheld: (() => Promise<void>)[] | undefined;
 

@@ -25,6 +25,8 @@ import { Inputs } from "./input.js";
 import type { McpTool, McpToolOptions, McpToolResult } from "./mcptool.js";
 import { toolRequest } from "./mcptool.js";
 import type { Run } from "./run.js";
+import type { Schedule, ScheduleOptions } from "./schedules.js";
+import { Schedules } from "./schedules.js";
 
 /**
  * Answers a call. Returning completes the call, and throwing fails the attempt; the caller sees the error's message.
@@ -86,6 +88,7 @@ export class Call extends ActivityWriter {
   /** Aborts when the call is cancelled, when this worker loses or releases it, or when its output is rejected. */
   readonly signal: AbortSignal;
   readonly #run: Run;
+  readonly #schedules: Schedules;
   #children: Children | undefined;
   #inputs: Inputs | undefined;
 
@@ -115,6 +118,7 @@ export class Call extends ActivityWriter {
     this.traceparent = a.call?.traceparent ?? "";
     this.deadline = a.call?.deadlineAtMs ? new Date(Number(a.call.deadlineAtMs)) : undefined;
     this.state = new CallState(run);
+    this.#schedules = new Schedules(run);
   }
 
   /** The turn has ended only to wait, and the call continues in a new run. A listener of `signal` can tell that from a cancellation. */
@@ -185,6 +189,30 @@ export class Call extends ActivityWriter {
    */
   send(to: string, content: string | object, options: CallSendOptions): Promise<void> {
     return sendFromCall(this.#run, to, content, options);
+  }
+
+  /**
+   * Makes the gateway call this agent later, in this conversation and for the same person. `text` is a note to the agent
+   * itself, and must make sense without the history. The later call gets it after a line that names its author, and has the
+   * schedule's name in `metadata["aether.schedule.name"]`.
+   *
+   * It works inside a step or a tool, and a repeat after a crash changes nothing. Outside a step of a resumable handler, it is a step.
+   *
+   * It throws ERR_INVALID_ARGUMENT for a time that has passed, is too far ahead or has no zone, and the message says what to write.
+   * It throws ERR_PERMISSION_DENIED unless a user or an end user has made this call in a conversation, and if a schedule has made it.
+   */
+  schedule(text: string, options: ScheduleOptions): Promise<Schedule> {
+    return this.#schedules.put(text, options);
+  }
+
+  /** Returns the pending schedules that this agent has set for this person in any conversation, the earliest first. Outside a step of a resumable handler, it is a step. */
+  schedules(): Promise<Schedule[]> {
+    return this.#schedules.list();
+  }
+
+  /** Removes one of {@link schedules}, and returns whether there was one. If the worker dies just after the removal, the repeat returns false. Outside a step of a resumable handler, it is a step. */
+  unschedule(name: string): Promise<boolean> {
+    return this.#schedules.delete(name);
   }
 
   /**

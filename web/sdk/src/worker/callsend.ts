@@ -75,7 +75,7 @@ async function sendInStep(run: Run, step: StepRun, key: string, once: Try): Prom
 }
 
 /** Gives a step's failure the code of the refusal that has caused it, whichever SDK has stored that. */
-function refusalIn(error: unknown): unknown {
+export function refusalIn(error: unknown): unknown {
   if (!is(error, AetherError) || error.code !== "CLIENT_STEP_FAILED") return error;
   const [, code, message = ""] = /(ERR_[A-Z_]+): (.*)/s.exec(error.message) ?? [];
   return code ? new AetherError(code, message, { cause: error }) : error;

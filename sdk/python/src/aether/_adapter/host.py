@@ -21,6 +21,7 @@ from .._journal.clock import Clock
 from .._journal.log import StateChange as StateChange
 from .._journal.run import Run
 from .._journal.scope import Step as Step
+from .._journal.scope import alternative_to as alternative_to
 from .._journal.steps import MAX_STEPS as MAX_STEPS
 from .._journal.values import Codec as Codec
 from .._worker.call import Call

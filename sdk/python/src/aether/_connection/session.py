@@ -26,6 +26,7 @@ OUTAGES = "urn:aether:outages"
 DRAIN = "urn:aether:drain"
 DELAYS = "urn:aether:delays"
 WATCHERS = "urn:aether:watchers"
+SCHEDULES = "urn:aether:schedules"
 EXTENSIONS = (
     JOBS,
     FLOW,
@@ -42,6 +43,7 @@ EXTENSIONS = (
     DRAIN,
     DELAYS,
     WATCHERS,
+    SCHEDULES,
 )
 
 _FRAME_OVERHEAD = 64 << 10

@@ -1,6 +1,7 @@
 """Tells the SDK in which step its caller runs."""
 
 import asyncio
+import collections
 import contextvars
 
 from .._calls.output import Source
@@ -19,6 +20,8 @@ class Step:
         self.may_retry = True
         self.sent: set[str] = set()
         """The keys of its `call.send`."""
+        self.scheduled = collections.Counter[str]()
+        """How often its `call.schedule` has used each name."""
         self.settling: asyncio.Task[None] | None = None
         """The task that stores its result, if the handler has given it up after it returned."""
 
@@ -40,4 +43,10 @@ def require_outside_step(turn: OwnedTurn, operation: str) -> None:
     if step := current_step(turn):
         raise InvalidArgument(
             f"{operation} cannot be used inside the step {step.name!r}, which a replay skips"
+            + alternative_to(operation)
         )
+
+
+def alternative_to(operation: str) -> str:
+    """Ends the error for an operation that a step or a tool cannot use."""
+    return "; to continue later, use call.schedule" if operation == "call.sleep" else ""

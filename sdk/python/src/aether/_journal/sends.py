@@ -2,6 +2,7 @@
 
 import asyncio
 import re
+from typing import NoReturn
 
 from .._base.threads import Function
 from .._connection import status
@@ -21,6 +22,13 @@ _REFUSAL = re.compile(r"(ERR_[A-Z_]+): (.*)", re.DOTALL)
 """Finds a refusal in a step's failure, whichever SDK has stored it."""
 
 
+def raise_refusal(failure: StepFailed) -> NoReturn:
+    """Raises the gateway's refusal that has made a step of the SDK fail, or else the failure."""
+    if refusal := _REFUSAL.search(failure.reason):
+        raise status.from_code(refusal[1], refusal[2]) from failure
+    raise failure
+
+
 class Send:
     """One `Call.send`."""
 
@@ -37,9 +45,7 @@ class Send:
                 await steps.run(StepOptions(key, attempts=1), function)
                 return
             except StepFailed as failure:
-                if refusal := _REFUSAL.search(failure.reason):
-                    raise status.from_code(refusal[1], refusal[2]) from failure
-                raise
+                raise_refusal(failure)
             except RetryAfter:  # A strict step waits by itself.
                 pass
             await pauses.sleep(self._run, RETRY, key)

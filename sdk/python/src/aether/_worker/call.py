@@ -27,6 +27,7 @@ from .._journal import pauses
 from .._journal.children import Children
 from .._journal.inputs import Callback, Inputs
 from .._journal.run import Run
+from .._journal.schedules import Schedule, Schedules, build_put
 from .._journal.scope import Step, current_step, require_outside_step
 from .._journal.sends import Send
 from .._journal.state import CallState
@@ -127,6 +128,7 @@ class Call(CallFields):
         self._run = run
         self._inputs: Inputs | None = None
         self._steps = Steps(run, assignment.call.max_steps) if run else None
+        self._schedules = Schedules(turn, self._steps, assignment.call.input.seq)
 
     @property
     def version(self) -> int:
@@ -243,6 +245,56 @@ class Call(CallFields):
         assert self._steps is not None
         send = Send(run, self._assignment.call.hops + 1, to, payload, options)
         await (send.in_step(step, key) if step else send.as_step(self._steps, key))
+
+    async def schedule(
+        self,
+        text: str,
+        *,
+        at: datetime | str | None = None,
+        cron: str = "",
+        timezone: str = "",
+        name: str = "",
+    ) -> Schedule:
+        """Makes the gateway call this agent later, in this conversation and for the same person.
+
+        It works inside a step or a framework's tool, and a repeat after a crash changes nothing.
+        Outside a step of a resumable handler, it is a step. The later call has the schedule's name
+        in `metadata["aether.schedule.name"]`.
+
+        Args:
+            text: A note to the agent itself, which must make sense without the history. The later
+                call gets it after a line that names its author.
+            at: The time of a single call, within the next 90 days. A text is in ISO 8601.
+            cron: In place of `at`, the five fields of a crontab. The calls end after 90 days.
+            timezone: The IANA zone of `cron` (default UTC), or of an `at` that has no offset.
+            name: Replaces the schedule that has this name. By default the schedule gets a new one.
+
+        Raises:
+            InvalidArgument: The time has passed, is too far ahead or has no zone. The message says
+                what to write, so a tool can pass it to the model.
+            PermissionDenied: No user or end user has made this call in a conversation, or a
+                schedule has made it.
+            QuotaExceeded: The person or the workspace has too many schedules.
+        """
+        return (await self._operate_schedules(build_put(text, at, cron, timezone, name)))[0]
+
+    async def schedules(self) -> list[Schedule]:
+        """Returns the pending schedules that this agent has set for this person, earliest first.
+
+        They may belong to any of the person's conversations. Outside a step of a resumable
+        handler, it is a step.
+        """
+        return await self._operate_schedules(pb.ScheduleOperation(op="OP_TYPE_LIST"))
+
+    async def unschedule(self, name: str) -> bool:
+        """Removes one of `schedules`, and returns whether there was one.
+
+        If the worker dies just after the removal, the repeat returns False. Outside a step of a
+        resumable handler, it is a step.
+        """
+        check.utf8("name", name)
+        request = pb.ScheduleOperation(op="OP_TYPE_DELETE", name=name)
+        return bool(await self._operate_schedules(request))
 
     async def history(self, *, finished: bool = False) -> list[ChatMessage]:
         """Returns the messages before the one that the handler is answering, oldest first.
@@ -432,6 +484,9 @@ class Call(CallFields):
             Unsupported: With `wait`, the gateway's upgrade to release 0.5.0 is not final.
         """
         return await self._require_inputs("call.messages").messages(wait=wait)
+
+    async def _operate_schedules(self, request: pb.ScheduleOperation) -> list[Schedule]:
+        return await self._schedules.perform(request, self._current_step())
 
     def _require_inputs(self, operation: str) -> Inputs:
         run = self._require_replay(operation)

@@ -37,7 +37,8 @@ class NodeCall(host.StepCall):
         raise InvalidArgument("a node calls an agent with aether.langgraph.tool")
 
     def reject_operation(self, operation: str) -> NoReturn:
-        raise InvalidArgument(f"{operation} cannot be used in a graph; use a node or interrupt()")
+        reason = f"{operation} cannot be used in a graph; use a node or interrupt()"
+        raise InvalidArgument(reason + host.alternative_to(operation))
 
     def writing_step(self) -> Step:
         return self._node().step

@@ -16,6 +16,7 @@ from .._calls.answer import Answer
 from .._calls.event import Content
 from .._client import Client, connect
 from .._journal.order import describe
+from .._journal.schedules import Schedule
 from .._messages.message import Drop
 from .._worker.call import Call, CallFields
 from .._worker.server import ServeOptions
@@ -26,6 +27,7 @@ from ._clock import SkippingClock
 from ._deploy import Deploy
 from ._gateway import DevGateway
 from ._rehearsal import Rehearsal
+from ._schedules import NAME_KEY, OwnedSchedules
 from ._sent import Sent
 
 
@@ -81,6 +83,8 @@ class Script(TypedDict, total=False):
     attempts: int
     context_id: str
     """Calls with the same id share their conversation, also across tests."""
+    fire: str
+    """In place of a request: the name of a pending schedule of the caller, which fires at once."""
     user: str
     """The caller's id; "tester" by default. An approver replies to a question that has any."""
     roles: Sequence[str]
@@ -105,6 +109,8 @@ class Outcome:
         runs: How often the handler has begun.
         skipped: The seconds of waiting that the test has skipped.
         sent: The messages of `call.send`, in order, including those of the children.
+        schedules: The caller's pending schedules after a call with `context_id` or `fire`. They
+            last across tests, so give each test its own `user`.
     """
 
     text: str = ""
@@ -115,6 +121,7 @@ class Outcome:
     runs: int = 0
     skipped: float = 0
     sent: list[Sent] = dataclasses.field(default_factory=list)
+    schedules: list[Schedule] = dataclasses.field(default_factory=list)
 
 
 class AgentTester:
@@ -167,6 +174,8 @@ class AgentTester:
             raise TypeError(f"unexpected keyword argument {min(unknown)!r}")
         if adapter and (script.get("messages") or script.get("later_messages")):
             raise InvalidArgument("an adapter reads no messages; call again with the context_id")
+        if "fire" in script and (request or script.keys() & {"attempts", "begun_by"}):
+            raise InvalidArgument("fire takes neither a request, attempts nor begun_by")
         implying = _STRICT_OPTIONS & script.keys()
         strict = script.setdefault("strict", bool(implying))
         if implying and not strict:
@@ -247,14 +256,14 @@ class _Play:
         self._clients = clients
         self._outcome = Outcome()
         self._ended: set[str] = set()
+        self._tokens: dict[Client, str] = {}
 
     async def run(self, handler: object, request: Content, options: dict[str, Any]) -> Outcome:
         outcome, address = self._outcome, f"ag::{self._workspace}::tested::1"
         runs = await self._serve(address, handler, options, self._deploy)
         children = {to: await self._serve(to, child, {}) for to, child in self._children.items()}
         caller = await self._caller()
-        passed: Any = {k: v for k, v in self._script.items() if k in _CALL_OPTIONS}
-        answer = self._answer = await caller.call(address, request, **passed)
+        answer = self._answer = await self._begin(caller, address, request)
         conversation = asyncio.create_task(self._converse(answer))
         try:
             async with asyncio.timeout(self._script.get("timeout", 60)):
@@ -290,7 +299,21 @@ class _Play:
         outcome.skipped = self._skipped_ms.get(answer.id, 0) / 1000
         for to, calls in children.items():
             outcome.children[to] = list({call.id: call for call in calls}.values())
+        if self._script.keys() & {"context_id", "fire"}:
+            outcome.schedules = await self._schedules_of(caller).pending()
         return outcome
+
+    async def _begin(self, caller: Client, address: str, request: Content) -> Answer:
+        if "fire" not in self._script:
+            passed: Any = {k: v for k, v in self._script.items() if k in _CALL_OPTIONS}
+            return await caller.call(address, request, **passed)
+        call_id = await self._schedules_of(caller).fire(self._script["fire"])
+        passed = {k: v for k, v in self._script.items() if k == "end_user"}
+        return await caller.attach(call_id, **passed)
+
+    def _schedules_of(self, caller: Client) -> OwnedSchedules:
+        url = f"{self._gateway._url}/v1/ws/{self._workspace}"
+        return OwnedSchedules(url, self._tokens[caller], self._script.get("end_user", ""))
 
     def _warn_of_changes(self) -> None:
         for (_, _, step_id), arguments in self._rehearsal.arguments.items():
@@ -388,6 +411,8 @@ class _Play:
                 raise Drop("an earlier test has left this call behind")
             self._skipped_ms.setdefault(call.id, 0)
             await self._messages_sent.wait()
+            if NAME_KEY in call.metadata and self._answer and call.id != self._answer.id:
+                raise Drop("a schedule has fired by itself during a test")
             if deploy and runs:
                 deploy.note_wait(len(runs))
             current = old if deploy and not deploy.done else handler
@@ -445,4 +470,5 @@ class _Play:
         token = await asyncio.to_thread(self._gateway.token, workspace=self._workspace, **claims)
         client = await connect(addr=self._gateway.addr, token=token, **identity)
         self._clients.push_async_callback(client.close, 1)
+        self._tokens[client] = token
         return client

@@ -1,0 +1,82 @@
+import type { UIMessage } from "ai";
+import type { CallRecord } from "../calls/history.js";
+import type { TaskInfo } from "../gen/aether/v1/task_pb.js";
+import { isPending, metadataOf, scheduleOf } from "./parts.js";
+import type { StoredChats } from "./stored.js";
+
+/** How far back the search for a known call goes, first and at most. */
+const depths: readonly number[] = [5, 100];
+
+/** A chat's messages with the calls that began elsewhere. */
+export interface Merged {
+  messages: UIMessage[];
+  /** Records that the chat shows these messages, so that a call which she then edits away does not return. */
+  accept(): void;
+}
+
+/** The position of a call's first message, or -1. */
+function startOf(messages: readonly UIMessage[], { taskId }: TaskInfo): number {
+  const answer: number = messages.findIndex((m: UIMessage): boolean => metadataOf(m).callId === taskId);
+  return answer > 0 && messages[answer - 1]?.role === "user" ? answer - 1 : answer;
+}
+
+/** Finds the calls of one conversation that a schedule or another window has made. */
+export class NewCalls {
+  /** The calls that earlier merges have dealt with. It is undefined before the first. */
+  #known: Set<string> | undefined;
+  /** The newest call at the last merge, unless a reminder had yet to start then. */
+  #settledAt: string | undefined;
+
+  constructor(private readonly chatId: string, private readonly stored: StoredChats) {}
+
+  /** Returns undefined if the conversation has no new call. That costs one small request. */
+  async merge(shown: readonly UIMessage[]): Promise<Merged | undefined> {
+    if (this.#settledAt !== undefined && this.#settledAt === ((await this.stored.tasks(this.chatId, 1))[0]?.taskId ?? "")) return undefined;
+    const isOld = (task: TaskInfo): boolean => startOf(shown, task) >= 0 || this.#known?.has(task.taskId) === true;
+    const tasks: TaskInfo[] = await this.#recent(isOld);
+    const started: TaskInfo[] = tasks.filter((task: TaskInfo): boolean => !isPending(task));
+    // A page may have loaded little history or none. What precedes its messages is not new.
+    const oldest: number = started.findLastIndex(isOld);
+    const messages: UIMessage[] = await this.#insert(oldest < 0 && this.#known ? started : started.slice(0, oldest + 1), shown);
+    const accept = (): void => {
+      const ids: string[] = [...started.map((task: TaskInfo): string => task.taskId), ...shown.map((m: UIMessage): string => metadataOf(m).callId ?? "")];
+      this.#known = new Set([...(this.#known ?? []), ...ids]);
+      this.#settledAt = started.length === tasks.length ? (tasks[0]?.taskId ?? "") : undefined;
+    };
+    return { messages, accept };
+  }
+
+  /** Returns the last calls, newest first, back to one that an earlier merge or the history has dealt with. */
+  async #recent(isOld: (task: TaskInfo) => boolean): Promise<TaskInfo[]> {
+    let tasks: TaskInfo[] = [];
+    for (const depth of depths) {
+      tasks = await this.stored.tasks(this.chatId, depth);
+      const last: TaskInfo | undefined = tasks[depth - 1];
+      if (!last || (this.#known ? this.#known.has(last.taskId) : isOld(last))) break;
+    }
+    return tasks;
+  }
+
+  /** Adds the missing ones of some calls, which come newest first. */
+  async #insert(tasks: readonly TaskInfo[], shown: readonly UIMessage[]): Promise<UIMessage[]> {
+    // A last message of her own has failed, or she has stopped reading its call. It stays the last one, so that she can retry it.
+    const unanswered: boolean = shown.at(-1)?.role === "user";
+    const end: number = shown.length - (unanswered ? 1 : 0);
+    const missing: { taskId: string; position: number; depth: number }[] = [];
+    let position: number = end;
+    for (const [depth, task] of tasks.entries()) {
+      const start: number = startOf(shown, task);
+      if (start >= 0) position = start;
+      // Her next message can overtake a reminder. Any other call before a message of hers is one that she has edited away.
+      else if (!this.#known?.has(task.taskId) && (position === shown.length || scheduleOf(task) !== undefined)) missing.push({ taskId: task.taskId, position, depth });
+    }
+    const messages: UIMessage[] = [...shown];
+    const calls: CallRecord[] = missing.length > 0 ? (await this.stored.page(this.chatId, (missing.at(-1)?.depth ?? 0) + 1)).calls : [];
+    for (const { taskId, position } of missing) {
+      const call: CallRecord | undefined = calls.find(({ task }: CallRecord): boolean => task.taskId === taskId);
+      if (!call) throw new Error("the conversation has changed meanwhile");
+      messages.splice(position, 0, ...(await this.stored.messagesOf(call)));
+    }
+    return messages;
+  }
+}
