@@ -66,7 +66,7 @@ func (r *report) sections() []section {
 		{"One to eight gateways", aboutGrowth, r.grown()},
 		{"Fan-out", "One agent sends to all agents of its workspace. `prepared` is a relay that encodes each message once, as a gRPC PreparedMsg, and sends it to every receiver in a loop.", r.fanouts()},
 		{"Reconnecting", "An offline agent reconnects and receives its backlog. First-time clients connect to a log full of unrelated messages.", append(r.returns(), r.arrivals()...)},
-		{"Sessions", "", slices.Concat(r.memories(), r.idleCosts(), r.stalledMemory(), r.connected(), r.visited(), r.moved(), r.churnRows())},
+		{"Sessions", "", slices.Concat(r.memories(), r.idleCosts(), r.pageCosts(), r.stalledMemory(), r.connected(), r.visited(), r.moved(), r.churnRows())},
 		{"Synced messages", aboutSynced, r.syncedTimes()},
 		{"Launchers and progress reports", aboutLaunches, slices.Concat(r.launchTimes(), r.mailings(), r.hostCosts(), r.progressCosts())},
 		{"HTTP proxy", "", r.proxied()},
