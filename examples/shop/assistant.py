@@ -11,6 +11,7 @@ from pydantic_ai.models import Model
 from pydantic_ai.toolsets import AbstractToolset, ToolsetTool
 
 import product
+import reminders
 import scripted_model
 import settings
 
@@ -20,20 +21,25 @@ TOOLS = {
 }
 
 
-class CompanyTools(AbstractToolset[str]):
-    """Offers the model only the tools of the user's company, which is the run's `deps`."""
+def company_of_caller(call: aether.Call) -> str:
+    """The page calls as a user. A backend that calls for a person names an end user."""
+    return settings.company_of(call.end_user or call.user)
+
+
+class CompanyTools(AbstractToolset[aether.Call]):
+    """Offers the model only the tools of the user's company. The run's `deps` is the call."""
 
     @property
     def id(self) -> None:
         return None
 
-    async def get_tools(self, ctx: RunContext[str]) -> dict[str, ToolsetTool[str]]:
-        return await TOOLS[ctx.deps].get_tools(ctx)
+    async def get_tools(self, ctx: RunContext[aether.Call]) -> dict[str, ToolsetTool[Any]]:
+        return await TOOLS[company_of_caller(ctx.deps)].get_tools(ctx)
 
     async def call_tool(
-        self, name: str, tool_args: dict[str, Any], ctx: RunContext[str], tool: ToolsetTool[str]
+        self, name: str, tool_args: dict[str, Any], ctx: RunContext[aether.Call], tool: Any
     ) -> Any:
-        return await TOOLS[ctx.deps].call_tool(name, tool_args, ctx, tool)
+        return await TOOLS[company_of_caller(ctx.deps)].call_tool(name, tool_args, ctx, tool)
 
 
 def choose_model() -> Model | str:
@@ -49,17 +55,15 @@ def choose_model() -> Model | str:
     return scripted_model.model
 
 
-def company_of_caller(call: aether.Call) -> str:
-    """The page calls as a user. A backend that calls for a person names an end user."""
-    return settings.company_of(call.end_user or call.user)
-
-
 agent = Agent(
-    choose_model(), deps_type=str, instructions=product.INSTRUCTIONS, toolsets=[CompanyTools()]
+    choose_model(),
+    deps_type=aether.Call,
+    instructions=[product.INSTRUCTIONS, reminders.clock],
+    toolsets=[CompanyTools(), reminders.tools],
 )
 
 if __name__ == "__main__":
     # The attempts outlast a restart of the model. They repeat no finished tool.
     aether.pydantic_ai.run(
-        agent, deps=company_of_caller, strict=True, attempts=6, wait_for_log=True
+        agent, deps=lambda call: call, strict=True, attempts=6, wait_for_log=True
     )

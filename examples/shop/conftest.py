@@ -48,6 +48,12 @@ class Person:
     def api(self, path: str, **body: str) -> Any:
         return self.request(f"{self.gateway_url}/v1/ws/app/{path}", **body)
 
+    def post(self, path: str) -> Any:
+        """Makes a request that has no body."""
+        request = Request(f"{self.gateway_url}/v1/ws/app/{path}", b"", self.headers)
+        with self._http.open(request, timeout=180) as response:
+            return json.load(response)
+
     def say(self, text: str, to: str = "assistant") -> Any:
         """Returns the call when it has ended or asks."""
         return self.api("calls?wait=120", to=to, text=text, context_id="test")

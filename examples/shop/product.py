@@ -5,7 +5,7 @@ Look up an order before you refund it. Write a payment link as a Markdown link."
 
 # An empty chat shows these.
 GREETING = "Ask about an order, a payment or a refund."
-SUGGESTIONS = ["Show my orders"]
+SUGGESTIONS = ["Show my orders", "Remind me in 1 minute to call the bank"]
 
 # The functions of tools.py that run only after a manager's approval.
 NEEDS_APPROVAL = ["refund"]

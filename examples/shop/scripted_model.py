@@ -3,9 +3,13 @@
 import json
 import re
 from collections.abc import AsyncIterator
+from datetime import UTC, datetime, timedelta
 
 from pydantic_ai.messages import ModelMessage, ToolCallPart, ToolReturnPart, UserPromptPart
 from pydantic_ai.models.function import AgentInfo, DeltaToolCall, DeltaToolCalls, FunctionModel
+
+# The gateway begins the request of a reminder with these words.
+NOTE = "[The assistant scheduled"
 
 
 def describe(order: dict[str, str]) -> str:
@@ -60,11 +64,38 @@ def respond(messages: list[ModelMessage]) -> str | DeltaToolCall:
     return f'Which order do you mean? Write "Refund" and one of these numbers:\n\n{listing}'
 
 
+def respond_about_reminders(messages: list[ModelMessage]) -> str | DeltaToolCall | None:
+    """Sets, delivers or recalls a reminder. Returns None for any other request."""
+    parts = [part for message in messages for part in message.parts]
+    if isinstance(parts[-1], ToolReturnPart):
+        return str(parts[-1].content) if parts[-1].tool_name == "set_reminder" else None
+    requests = [str(part.content) for part in parts if isinstance(part, UserPromptPart)]
+    notes = [text.partition("\n")[2] for text in requests if text.startswith(NOTE)]
+    if requests[-1].startswith(NOTE):
+        return f"Time to {notes[-1]}."
+    if wish := re.search(
+        r"remind me in (\d{1,4}) (second|minute|hour|day)s? to (.+)", requests[-1], re.I
+    ):
+        at = datetime.now(UTC) + timedelta(**{f"{wish[2].lower()}s": int(wish[1])})
+        note = wish[3].rstrip(".")
+        arguments = {"name": note[:40], "note": note, "at": at.isoformat()}
+        return DeltaToolCall("set_reminder", json.dumps(arguments))
+    if "remind" not in requests[-1].lower():
+        return None
+    if notes and "did you" in requests[-1].lower():
+        return f"I reminded you to {notes[-1]}."
+    return 'Write, for example, "Remind me in 1 minute to call the bank".'
+
+
 async def stream(
     messages: list[ModelMessage], info: AgentInfo
 ) -> AsyncIterator[str | DeltaToolCalls]:
     is_shop = any(tool.name == "list_orders" for tool in info.function_tools)
-    response = respond(messages) if is_shop else "I have no script for these tools. Set a model."
+    response = respond_about_reminders(messages)
+    if response is None:
+        response = (
+            respond(messages) if is_shop else "I have no script for these tools. Set a model."
+        )
     yield response if isinstance(response, str) else {0: response}
 
 

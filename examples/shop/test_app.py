@@ -1,6 +1,7 @@
-"""Tests what every product has: sign-in, closed agents and the budget."""
+"""Tests what every product has: sign-in, closed agents, reminders and the budget."""
 
 from urllib.error import HTTPError
+from urllib.parse import quote
 
 import pytest
 
@@ -18,6 +19,14 @@ def test_the_assistant_answers(app: str) -> None:
 def test_internal_agents_are_closed_to_users(app: str, agent: str) -> None:
     with pytest.raises(HTTPError, match="403"):
         Person(app, "acme/ann").say("{}", to=agent)
+
+
+def test_a_reminder_arrives_in_the_chat(app: str) -> None:
+    user = Person(app, "acme/eva")
+    assert "The reminder is set" in user.say("Remind me in 1 hour to call the bank")["text"]
+    [reminder] = user.api("schedules")["schedules"]
+    call_id = user.post(f"schedules/{quote(reminder['name'], safe='')}/run")["last_call_id"]
+    assert user.api(f"calls/{call_id}?wait=120")["text"] == "Time to call the bank."
 
 
 def test_the_budget_stops_a_user(app: str) -> None:

@@ -43,6 +43,8 @@ function explain(reason: string): { text: string; remedy?: "retry" | "new chat" 
 /** A retry is a new message. After `regenerate()`, the agent would forget the tools that have run, and run them again. */
 function retryText(messages: CallMessage[]): string {
   const firstAnswer = messages.findIndex(({ metadata }) => metadata?.callId === messages.at(-1)?.metadata?.callId);
+  const reminder = messages[firstAnswer]?.metadata?.schedule;
+  if (reminder) return `${retryPrefix}deliver the reminder "${reminder}".`;
   const request = messages[firstAnswer - 1]?.parts.find((part) => part.type === "text")?.text ?? "";
   return request.startsWith(retryPrefix) ? request : retryPrefix + request;
 }
@@ -55,6 +57,7 @@ export function ChatPage({ chat, transport, firstCursor, recent, account }: Open
   const [problem, setProblem] = useState<Error>();
   const input = useRef<HTMLTextAreaElement>(null);
   // The answer continues when a manager, another tab or a timeout closes its question.
+  // The chat also gets the reminders, and the messages from her other tabs.
   useEffect(() => transport.follow(chat), [transport, chat]);
 
   async function showEarlier(): Promise<void> {
@@ -64,7 +67,7 @@ export function ChatPage({ chat, transport, firstCursor, recent, account }: Open
     setCursor(earlier.cursor);
   }
   // The handler finds the body in call.metadata["ai.body"].
-  const send = (text: string): void => void sendMessage({ text }, { body: { language: navigator.language } });
+  const send = (text: string): void => void sendMessage({ text }, { body: { language: navigator.language, timezone: Intl.DateTimeFormat().resolvedOptions().timeZone } });
   const busy = status === "submitted" || status === "streaming";
   const last = messages.at(-1)?.metadata;
   const canStop = busy || last?.status === "waiting_input";
@@ -85,7 +88,7 @@ export function ChatPage({ chat, transport, firstCursor, recent, account }: Open
       <nav className="row" aria-label="Chats">
         <select aria-label="Chat" value={chat.id} onChange={(event) => switchTo(event.target.value)}>
           {!recent.some(({ contextId }) => contextId === chat.id) && <option value={chat.id}>This chat</option>}
-          {recent.map(({ contextId, title }) => <option key={contextId} value={contextId}>{title}</option>)}
+          {recent.map(({ contextId, title }) => <option key={contextId} value={contextId}>{title || "Untitled chat"}</option>)}
         </select>
         <button type="button" onClick={() => switchTo(chat.generateId())}>New chat</button>
       </nav>

@@ -24,7 +24,7 @@ function authorOf(message: CallMessage, previous: CallMessage | undefined, user:
 
 export function Message({ message, previous, chat, user, busy }: MessageProps): ReactNode {
   const author = authorOf(message, previous, user);
-  const { status, held, approvers, choices, callId } = message.metadata ?? {};
+  const { status, held, approvers, choices, callId, schedule } = message.metadata ?? {};
   // An answered question keeps its status, so only the last message of its call can be open.
   const asks = status === "waiting_input" && message.id === chat.messages.findLast(({ metadata }) => metadata?.callId === callId)?.id;
   function edit(): void {
@@ -34,6 +34,7 @@ export function Message({ message, previous, chat, user, busy }: MessageProps): 
   return (
     <article className={author}>
       {author === "manager" && <p className="note">The manager writes:</p>}
+      {schedule && <p className="note">Reminder</p>}
       {message.parts.map((part, i) => <Part key={i} part={part} chat={chat} isMarkdown={message.role === "assistant"} />)}
       {status === "queued" && <p className="note">Waiting for the assistant.</p>}
       {held && <p className="waiting">We are fixing a problem, and will then continue with your request.</p>}
