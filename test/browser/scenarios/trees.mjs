@@ -94,5 +94,5 @@ scenario('operator: a conversation leads to a traceback, and a pause shows', asy
   await alone.run('agents', 'pause', `tb::${name}::agent`, '--reason', 'no provider', '--tasks');
   await alone.run('agents', 'limit', `tb::${name}::agent`, '--per-caller', '1', '--tasks');
   await c.says('replicas', /calls and tasks wait · 1 per caller or customer · calls and tasks count/);
-  await usable(page);
+  await usableEverywhere(page, 'controls');
 });
