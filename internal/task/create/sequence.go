@@ -18,7 +18,7 @@ func (s *Service) enterSequence(ctx context.Context, n *creation) context.Contex
 	if place == nil {
 		return ctx
 	}
-	waits := t.Mode == store.TaskPool || t.Delayed() || t.Mode == store.TaskTargeted && s.o.Dispatcher.Offline(t.Target)
+	waits := t.Mode == store.TaskPool || t.Delayed() || t.Mode == store.TaskTargeted && s.o.Dispatcher.MustQueue(t.Target)
 	if waits && !s.mayReachLimit(n) {
 		return ctx
 	}

@@ -174,7 +174,7 @@ func (s *Service) checkRetry(ctx context.Context, n *creation) *wireerr.Error {
 // announce reports the stored task to the audit, the search index, the part that starts it, and its parent.
 func (s *Service) announce(ctx context.Context, n *creation, response *aetherv1.CreateTaskResponse) {
 	t := &n.stored
-	if t.Mode == store.TaskTargeted && !t.Delayed() { // its target may have connected, and gets it directly
+	if t.Mode == store.TaskTargeted && !t.Delayed() { // its target may have room by now, and gets it directly
 		writer.PlaceOf(ctx).AwaitEarlier(ctx)
 	}
 	if n.created || t.ID == n.firstID { // the response to a delegation may be lost

@@ -96,9 +96,6 @@ func (d *Dispatcher) BeginsAsLaunch(t *store.Task) bool {
 		!d.launchesSeparately(t) && !d.supervised(t) && !d.restricted(t)
 }
 
-// Offline reports whether an identity certainly has no session.
-func (d *Dispatcher) Offline(identity string) bool { return d.presenceOf(identity) == machine.Offline }
-
 // Unserved reports whether an identity or a pool certainly has neither a worker nor a launcher. For a pool, it
 // may ask the other gateways.
 func (d *Dispatcher) Unserved(ctx context.Context, a address.Address) bool {

@@ -51,6 +51,17 @@ func startsQueued(t *store.Task) bool {
 	return !t.IsCall() && (t.Mode != store.TaskTargeted && t.Mode != store.TaskPool || t.Launch != "" || t.ParentID != "")
 }
 
+// MustQueue reports whether this gateway knows that a new task for an identity cannot start at once.
+func (d *Dispatcher) MustQueue(identity string) bool {
+	w := d.workers.find(identity)
+	if w == nil {
+		return d.presenceOf(identity) == machine.Offline
+	}
+	d.workers.mu.Lock()
+	defer d.workers.mu.Unlock()
+	return w.hasBacklog(false) || w.room(store.TaskTargeted, laneTasks) <= 0
+}
+
 // gatewayFor is [Dispatcher.placeInPool] for any new task.
 func (d *Dispatcher) gatewayFor(ctx context.Context, t *store.Task) (gateway string, done func()) {
 	if t.Mode == store.TaskPool {

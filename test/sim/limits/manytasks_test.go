@@ -100,6 +100,22 @@ func TestCreationsOfOneSessionShareCommits(t *testing.T) {
 	}
 }
 
+func TestCreationsForAFullTargetShareCommits(t *testing.T) {
+	inWorld(t, 1, func(t *testing.T, w *world.World) {
+		const n = 3 * creationWindow
+		w.Host("worker").MustConnect(client.Options{Identity: agent("worker"), MaxTasks: 1})
+		boss := connect(t, w, w.Gateways[0], client.Agent(world.Workspace, "boss", "1"))
+		boss.create(&newTask{})
+		w.Gateways[0].SetLatency(5 * time.Millisecond)
+		w.Database.TakeCalls()
+		responses := boss.createAtOnce(n, targetedTask)
+		wantEqual(t, "the status of the first task", responses[0].GetStatus(), "assigned")
+		if commits := w.Database.TakeCalls()["save tasks"]; commits > n*15/100 {
+			t.Errorf("%d tasks took %d commits", n, commits)
+		}
+	})
+}
+
 func TestTasksCreatedAtOnceStartInOrder(t *testing.T) {
 	for name, request := range map[string]func(int) *newTask{"a pool": poolTask, "a target": targetedTask} {
 		for gateways := 1; gateways <= 2; gateways++ {

@@ -1,0 +1,79 @@
+package compat
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"sync/atomic"
+	"syscall"
+	"testing"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
+)
+
+// The newest release would run paused tasks, and would ignore a target in a list. So the operator gets an error
+// from either release until the upgrade is final. A bulk retry works at once, also with a worker of that release.
+func TestControlsOfTasksBesideTheNewestRelease(t *testing.T) {
+	slow(t)
+	const pool = "tb::w::render"
+	next := testgateway.New(t, newServers(t).env()...).With("AETHER_STREAMS_PARTITIONS=2")
+	previous := next.With()
+	previous.Program = try(newest().gateway()).or(t)
+	gateways := previous.NewCluster(t)
+	testgateway.StartAll(t, gateways...)
+	old, upgraded := gateways[0], gateways[1]
+	next.Run(t, "migrate", "up")
+	upgraded.Program = next.Program
+	check(t, upgraded.Restart(syscall.SIGTERM))
+
+	operate := func(g *testgateway.Gateway, code int, line, want string) {
+		t.Helper()
+		operator := g.Operator(t)
+		operator.Program = next.Program
+		stdout, stderr, got, err := operator.Try(append(strings.Fields(line), "--timeout", "1m")...)
+		if err != nil || got != code || !strings.Contains(stdout+stderr, want) {
+			t.Errorf("%s: exit %d, %v, without %q:\n%s%s", line, got, err, want, stdout, stderr)
+		}
+	}
+	operate(upgraded, 0, "workspace create w", "")
+	operate(upgraded, 1, "agents pause --tasks "+pool, remedy)
+	operate(upgraded, 1, "agents limit --tasks --running 1 "+pool, remedy)
+	operate(old, 1, "agents pause --tasks "+pool, "does not support --tasks")
+	operate(old, 1, "tasks list --to "+pool, "does not support --to")
+	operate(old, 1, "tasks cancel --yes --to "+pool, "does not support this command")
+	operate(upgraded, 0, "agents controls --output json", "[]")
+
+	connect := func(g *testgateway.Gateway, o client.Options, claims auth.Claims) *client.Client {
+		claims.Workspaces = []string{"w"}
+		o.Addr, o.Token = g.GRPC, next.Token(t, claims)
+		c := try(client.Connect(t.Context(), o)).or(t)
+		t.Cleanup(func() { _ = c.Close(t.Context()) })
+		return c
+	}
+	var runs atomic.Int32
+	failOnce := func(context.Context, *client.TaskRun) error {
+		if runs.Add(1) == 1 {
+			return errors.New("the provider is down")
+		}
+		return nil
+	}
+	worker, workerClaims := client.Options{Identity: client.Task("w", "render"), TaskHandler: failOnce}, auth.Claims{Kind: auth.KindTask, Impl: "render"}
+	first := connect(upgraded, worker, workerClaims)
+	boss := connect(old, client.Options{Identity: client.Agent("w", "boss", "1")}, auth.Claims{Kind: auth.KindAgent, Impl: "boss", Spec: "1"})
+	id := try(boss.CreateTask(t.Context(), client.TaskSpec{Pool: "render"})).or(t)
+	await := func(status client.TaskStatus) {
+		testwait.Eventually(t, "the task is "+string(status), func() bool { return try(boss.Task(t.Context(), id)).or(t).Status == status })
+	}
+	await(client.TaskFailed)
+	check(t, first.Close(t.Context()))
+	connect(old, worker, workerClaims)
+	operate(upgraded, 0, "tasks retry --yes --to "+pool, "retried 1 task")
+	await(client.TaskCompleted)
+
+	check(t, old.Stop(syscall.SIGTERM))
+	next.Run(t, "migrate", "finalize")
+	operate(upgraded, 0, "agents pause --tasks "+pool, "calls and tasks are paused")
+}
