@@ -11,13 +11,17 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // The newest release would run paused tasks, and would ignore a target in a list. So the operator gets an error
 // from either release until the upgrade is final. A bulk retry works at once, also with a worker of that release.
 func TestControlsOfTasksBesideTheNewestRelease(t *testing.T) {
-	slow(t)
+	testtier.SkipShort(t)
+	testservices.Need(t, "tar")
+	t.Parallel()
 	const pool = "tb::w::render"
 	next := testgateway.New(t, newServers(t).env()...).With("AETHER_STREAMS_PARTITIONS=2")
 	previous := next.With()
