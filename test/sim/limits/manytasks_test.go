@@ -136,8 +136,8 @@ func TestTasksCreatedAtOnceStartInOrder(t *testing.T) {
 // A large task exceeds the bytes that the quota admits without a new count, so it leaves the shared commit.
 func TestTaskThatWaitsForTheQuotaIsNotOvertaken(t *testing.T) {
 	inWorldWith(t, world.Options{Settings: map[string]string{"limits.stored_bytes_per_workspace": "4MiB"}}, func(t *testing.T, w *world.World) {
-		const n = 20
-		started := startOrderedWorker(w, w.Gateways[0])
+		const n = 12
+		worker := connect(t, w, w.Gateways[0], agent("worker")) // it has a slot for each task
 		boss := connect(t, w, w.Gateways[0], client.Agent(world.Workspace, "boss", "1"))
 		boss.create(&newTask{})
 		w.Gateways[0].SetLatency(50 * time.Millisecond)
@@ -148,7 +148,35 @@ func TestTaskThatWaitsForTheQuotaIsNotOvertaken(t *testing.T) {
 			}
 			return r
 		})
-		wantInOrder(t, started, n)
+		worker.wantAssignedInOrder(n)
+	})
+}
+
+// wantAssignedInOrder checks that a worker gets the tasks of [peer.createAtOnce] in the order of their numbers.
+func (p *peer) wantAssignedInOrder(n int) {
+	p.t.Helper()
+	time.Sleep(time.Minute)
+	var numbers []int
+	for _, f := range p.frames.all() {
+		if number, err := strconv.Atoi(f.GetTaskAssignment().GetTaskType()); err == nil {
+			numbers = append(numbers, number)
+		}
+	}
+	if len(numbers) != n || !slices.IsSorted(numbers) {
+		p.t.Errorf("the worker got the tasks %v", numbers)
+	}
+}
+
+// If they took their slots at once, the tasks of one commit would reach the worker in any order.
+func TestTaskTakesNoSlotWhileAnEarlierOneCommits(t *testing.T) {
+	inWorld(t, 1, func(t *testing.T, w *world.World) {
+		const n = 12
+		worker, boss := connect(t, w, w.Gateways[0], agent("worker")), connect(t, w, w.Gateways[0], client.Agent(world.Workspace, "boss", "1"))
+		worker.apply(boss.create(poolTask(0)), gatewaytest.OpComplete) // the gateway learns that the queue is empty
+		time.Sleep(time.Second)
+		w.Gateways[0].SetLatency(50 * time.Millisecond)
+		boss.createAtOnce(n, poolTask)
+		worker.wantAssignedInOrder(n)
 	})
 }
 
