@@ -29,7 +29,7 @@ func (d database) Write(ctx context.Context, what string, fn func(tables.Writer)
 // Transact implements [tables.DB].
 func (d database) Transact(ctx context.Context, what string, fn func(tables.Writer) error) error {
 	return d.s.call(ctx, what, func(ctx context.Context) error {
-		return pgx.BeginTxFunc(ctx, d.s.pool, d.s.begin, func(tx pgx.Tx) error { return markCallbackErr(fn(conn{ctx, tx})) })
+		return d.s.inTransaction(ctx, func(tx querier) error { return markCallbackErr(fn(conn{ctx, tx})) })
 	})
 }
 
