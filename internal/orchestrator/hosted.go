@@ -3,7 +3,6 @@ package orchestrator
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -102,8 +101,7 @@ func (s *Service) checkHostedBudgets(ctx context.Context, b Budgets, a address.A
 	if len(limits) == 0 {
 		return nil
 	}
-	err := s.checkBudget(ctx, store.TaskFilter{Workspaces: []string{a.Workspace()}}, slices.Min(limits))
-	if !errors.Is(err, errBudget) {
+	if below, err := s.launchesAreBelow(ctx, a.Workspace(), slices.Min(limits)); below || err != nil {
 		return err
 	}
 	if err := s.checkSenderBudget(ctx, b, a.Workspace(), w); err != nil {

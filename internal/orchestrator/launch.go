@@ -79,12 +79,17 @@ func (s *Service) checkBudget(ctx context.Context, f store.TaskFilter, limit int
 	if limit <= 0 {
 		return nil
 	}
-	f.Modes, f.CreatedAfter = []store.TaskMode{store.TaskStart}, s.o.Now().Add(-budgetWindow)
-	n, err := s.o.Store.CountTasks(ctx, f, limit)
+	n, err := s.countLaunches(ctx, f, limit)
 	if err == nil && n >= limit {
 		return errBudget
 	}
 	return err
+}
+
+// countLaunches counts up to most launches in the budget's window.
+func (s *Service) countLaunches(ctx context.Context, f store.TaskFilter, most int) (int, error) {
+	f.Modes, f.CreatedAfter = []store.TaskMode{store.TaskStart}, s.o.Now().Add(-budgetWindow)
+	return s.o.Store.CountTasks(ctx, f, most)
 }
 
 // LaunchFor creates a separate launch for the target of a queued task. It implements

@@ -108,6 +108,8 @@ type Service struct {
 	checks checkQueue
 	sweeps sweeps
 
+	launchCounts launchCounts
+
 	launchers launchers
 	patterns  patterns
 	final     store.FinalSchema

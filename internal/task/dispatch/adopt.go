@@ -42,7 +42,7 @@ func (d *Dispatcher) adoptNew(ctx context.Context) {
 		d.later.serveBothQueues(target)
 	}
 	for _, w := range fresh {
-		if w.Implementation != "" && w.Principal.Workspace != "" {
+		if w.Implementation != "" && w.Principal.Workspace != "" && !d.isHostedAgent(w) {
 			d.later.servePool(poolQueue{pool: store.Pool{Workspace: w.Principal.Workspace, Implementation: w.Implementation}})
 		}
 	}

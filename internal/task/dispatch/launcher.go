@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -71,6 +72,12 @@ func (d *Dispatcher) launchable(workspace, implementation string) bool {
 func (d *Dispatcher) hosted(t *store.Task) bool {
 	entry := d.Launcher().Implementation(t.Workspace, t.Implementation)
 	return entry != nil && entry.Hosted && t.Mode == store.TaskTargeted
+}
+
+// isHostedAgent reports whether a host has connected a worker. It has come for its own work, and not for its pool's.
+func (d *Dispatcher) isHostedAgent(w *Worker) bool {
+	entry := d.Launcher().Implementation(w.Principal.Workspace, w.Implementation)
+	return entry != nil && entry.Hosted && w.Token.Task != "" && w.Principal.Kind != acl.Task
 }
 
 // registered reports whether the registry has an entry that launches a worker for a task. Hosts run no pools.

@@ -27,6 +27,7 @@ func TestLaunchRepeatsNoRead(t *testing.T) {
 			"read a task":    {launches, launches},                   // only by its token
 			"read positions": {launches + 1, launches + seconds + 1}, // the second checks of one second share a read
 			"read retries":   {},
+			"count tasks":    {1, seconds + 1}, // the launches of one second share the count for their budgets
 		} {
 			if n := calls[what]; n < bounds.least || n > bounds.most {
 				s.Errorf("%d launches made the call %q %d times, want %d to %d", launches, what, n, bounds.least, bounds.most)

@@ -295,3 +295,20 @@ func TestDelayedTasksLeaveAFifthOfTheBudget(t *testing.T) {
 		})
 	}
 }
+
+func TestReusedCountsKeepTheBudgetOnTwoGateways(t *testing.T) {
+	inScene(t, world.Options{Gateways: 2, Settings: map[string]string{"tasks.starts_per_workspace": "64"}}, func(s scene) {
+		h := s.startHost("host", hostSetup{})
+		other := s.w.Host("other").MustConnect(client.Options{Identity: client.Agent(world.Workspace, "boss", "2")}, s.w.Gateways[1])
+		for _, specifier := range numbered("c", 40) {
+			s.send("add", specifier)
+			_, err := agent.Send(s.Context(), other, carts+specifier+"b", "add", struct{}{})
+			s.check(err)
+			time.Sleep(20 * time.Millisecond)
+		}
+		time.Sleep(5 * time.Second)
+		if n := h.created.count(); n < 64 || n > 65 { // both gateways can take the last place
+			s.Errorf("%d launches, want 64", n)
+		}
+	})
+}
