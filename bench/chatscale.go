@@ -25,7 +25,7 @@ func chatScaleCells(o options) []cell {
 		Name: cellFarTurns, Title: fmt.Sprintf(turns.title+", PostgreSQL %v away", turns.size, databaseDelay),
 		Systems: []string{nameRabbitMQ}, Shrunk: o.shrink > 1, rounds: someRounds, takes: 3 * time.Second,
 	}, func(ctx context.Context, d *deployment) (roundFunc, error) {
-		if err := d.delayDatabase(ctx); err != nil {
+		if err := d.delayDatabase(ctx, databaseDelay); err != nil {
 			return nil, err
 		}
 		return turns.prepare(ctx, d)
@@ -41,15 +41,15 @@ func chatScaleCells(o options) []cell {
 	return []cell{far, around(cellEarlyTurn, 20), around(cellLateTurn, 200, nameCheckpointer)}
 }
 
-// delayDatabase restarts the gateway with a proxy that adds databaseDelay on its way to PostgreSQL.
-func (d *deployment) delayDatabase(ctx context.Context) error {
+// delayDatabase restarts the gateway with a proxy that adds a delay on its way to PostgreSQL.
+func (d *deployment) delayDatabase(ctx context.Context, delay time.Duration) error {
 	database := d.services.database
 	direct := fmt.Sprintf("127.0.0.1:%d", database.Port())
 	var proxy *faultproxy.Proxy
 	if err := caught(func() { proxy = faultproxy.New(&d.services.host, direct) }); err != nil {
 		return err
 	}
-	proxy.DelayUp(databaseDelay)
+	proxy.DelayUp(delay)
 	return d.restart(ctx, nameRabbitMQ, "AETHER_POSTGRES_URL="+strings.Replace(database.URL(), direct, proxy.Addr(), 1))
 }
 

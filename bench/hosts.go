@@ -29,6 +29,8 @@ const (
 	// stateSettles is longer than the pause after which an agent clears its outbox.
 	stateSettles = 5 * time.Second
 	hostPatience = 2 * time.Minute
+
+	noSenderBudget = "AETHER_TASKS_STARTS_PER_SENDER=1000000"
 )
 
 var hostProgram = sync.OnceValues(func() (string, error) { return buildAgent("host") })
@@ -37,8 +39,8 @@ var hostProgram = sync.OnceValues(func() (string, error) { return buildAgent("ho
 func hostCells(o options) []cell {
 	define := func(name, title string, rounds int, takes time.Duration, measure func(context.Context, *deployment) (outcome, error)) cell {
 		return isolated(cell{
-			Name: name, Title: title, Systems: []string{nameRabbitMQ}, Shrunk: o.shrink > 1, unreleased: true, rounds: rounds, takes: 3*deployTime + takes,
-		}, measure, "AETHER_TASKS_STARTS_PER_SENDER=1000000")
+			Name: name, Title: title, Systems: []string{nameRabbitMQ}, Shrunk: o.shrink > 1, rounds: rounds, takes: 3*deployTime + takes,
+		}, measure, noSenderBudget)
 	}
 	return []cell{
 		define(cellHostMemory, fmt.Sprintf("%d live agents with a state", shrunk(hostedAgents, o.shrink)), 1, 20*time.Second, measureHostMemory),

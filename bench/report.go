@@ -69,6 +69,7 @@ func (r *report) sections() []section {
 		{"Sessions", "", slices.Concat(r.memories(), r.idleCosts(), r.pageCosts(), r.stalledMemory(), r.connected(), r.visited(), r.moved(), r.churnRows())},
 		{"Synced messages", aboutSynced, r.syncedTimes()},
 		{"Launchers and progress reports", aboutLaunches, slices.Concat(r.launchTimes(), r.mailings(), r.hostCosts(), r.progressCosts())},
+		{"Agents with a state", aboutObjects, r.objects()},
 		{"HTTP proxy", "", r.proxied()},
 		{"Keys, grants, tasks, calls from Go, launches", "", slices.Concat(r.snapshots(), r.onBehalf(), r.tasked(), r.called(), r.wakeUps(), r.expired(), r.begun())},
 	}

@@ -2,10 +2,16 @@ package main
 
 import (
 	"context"
+	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
+	"net/http"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"sync"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
@@ -45,4 +51,66 @@ func (s *site) startRestate(ctx context.Context) error {
 	_, err = s.childUntil(ctx, setAddress, nameRestate, environ, program, "--no-logo", "--log-filter", "warn", "--base-dir", s.dir,
 		"--listen-mode", "tcp", "--bind-ip", "127.0.0.1", "--advertised-host", "127.0.0.1", "--bind-address", node, "--advertised-address", "http://"+node)
 	return err
+}
+
+var restateObjectProgram = sync.OnceValues(func() (string, error) { return buildAgent("restateobject") })
+
+// restateCounters starts the service of the counters, and waits until each of the server's partitions answers.
+func restateCounters(ctx context.Context, d *deployment) (counters, error) {
+	program, err := restateObjectProgram()
+	if err != nil {
+		return nil, err
+	}
+	addrs := strings.Split(d.children[0].addr, ",")
+	ingress, admin, service := addrs[0], addrs[1], addrs[2]
+	object, err := d.childUntil(ctx, awaitLine("running "), "restateobject", nil, program, service)
+	if err != nil {
+		return nil, err
+	}
+	transport := &http.Transport{MaxIdleConnsPerHost: 64}
+	d.cleanups = append(d.cleanups, object.kill, transport.CloseIdleConnections)
+	post := func(ctx context.Context, url, body string, result any) error {
+		request, err := http.NewRequestWithContext(ctx, http.MethodPost, url, strings.NewReader(body))
+		if err != nil {
+			return err
+		}
+		if body != "" {
+			request.Header.Set("Content-Type", "application/json")
+		}
+		response, err := transport.RoundTrip(request)
+		if err != nil {
+			return err
+		}
+		defer response.Body.Close()
+		text, err := io.ReadAll(response.Body)
+		if err != nil || response.StatusCode >= http.StatusMultipleChoices {
+			return errors.Join(err, fmt.Errorf("%s: %s: %s", url, response.Status, text))
+		}
+		return json.Unmarshal(text, result)
+	}
+	add := func(ctx context.Context, name string) (count int, err error) {
+		err = post(ctx, "http://"+ingress+"/Counter/"+name+"/add", "", &count)
+		return count, err
+	}
+	err = untilAccepted(ctx, func() error {
+		return post(ctx, "http://"+admin+"/deployments", `{"uri":"http://`+service+`"}`, new(any))
+	})
+	for i := 0; i < restateWarmKeys && err == nil; i++ {
+		err = untilAccepted(ctx, func() error {
+			_, err := add(ctx, fmt.Sprint("warm", i))
+			return err
+		})
+	}
+	return add, err
+}
+
+// restateWarmKeys is enough to reach each partition.
+const restateWarmKeys = 256
+
+func untilAccepted(ctx context.Context, request func() error) error {
+	for began := time.Now(); ; time.Sleep(200 * time.Millisecond) {
+		if err := request(); err == nil || ctx.Err() != nil || time.Since(began) > hostPatience {
+			return err
+		}
+	}
 }

@@ -1,5 +1,6 @@
 // Host runs the benchmark's hosted agents. Like the program customer, it links only the Go SDK, and prints a line for
-// each message. With -state, an agent instead counts its messages in a stored state, and sends each count back.
+// each message. With -state, an agent instead counts its messages in a stored state, and sends each count back, as a reply
+// for the subject "add".
 package main
 
 import (
@@ -34,7 +35,12 @@ func main() {
 func newAgent(self agent.Address) *agent.Agent {
 	a := agent.New()
 	if *stateful {
-		agent.OnTx(agent.NewState[int](a), "count", func(_ context.Context, tx *agent.Tx[int], _ struct{}) (int, error) {
+		state := agent.NewState[int](a)
+		agent.OnTx(state, "add", func(_ context.Context, tx *agent.Tx[int], _ struct{}) (int, error) {
+			tx.State++
+			return tx.State, nil
+		})
+		agent.OnTx(state, "count", func(_ context.Context, tx *agent.Tx[int], _ struct{}) (int, error) {
 			tx.State++
 			tx.Send(tx.Message.Source, "counted", tx.State)
 			return tx.State, nil
