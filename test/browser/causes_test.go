@@ -50,6 +50,9 @@ func TestANewOperatorFindsEachCause(t *testing.T) {
 		return err
 	}})
 	backend := connect("backend", client.Options{})
+	record := `{"version":1,"revision":12,"state":{"customer":"<img src=x onerror=alert(1)>","cents":9007199254740993,"orders":[{"id":"a, \"b\": {c}"}],"tags":[]},
+		"timers":{"expire.<b>1042</b>":{"at":1900000000000,"failures":2}}}`
+	check(t, backend.Keys(client.KeySpace{Scope: client.ScopeExclusive}).Put(ctx, "aether.state", []byte(record), 0))
 	for _, to := range []string{"tax", "parser", "mailer", "improter"} {
 		_, err := backend.Send(ctx, "ag::shop::"+to+"::north-wind-traders", []byte("{"), client.WithSubject("invoice.uploaded"))
 		check(t, err)

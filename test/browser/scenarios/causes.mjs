@@ -73,5 +73,9 @@ scenario('operator: each cause is at most three clicks from the first page', { g
     await link('tasks', /^export/).click();
     await c.says('view-task', '400 of 1,000 invoices');
     await looksRight('running-task');
+
+    await c.open(`addresses/${encodeURIComponent('ag::shop::backend::north-wind-traders')}`);
+    for (const text of ['"customer": "<img src=x onerror=alert(1)>"', '"cents": 9007199254740993', '"id": "a, \\"b\\": {c}"', 'expire.<b>1042</b>']) await c.says('view-address', text);
+    await looksRight('state');
   });
 });
