@@ -2,6 +2,7 @@ package create_test
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -198,6 +199,25 @@ func TestEqualRequestFindsItsTaskAtTheLimits(t *testing.T) {
 			if got := createAs(t, boss.Node, second, r("k")); got != first {
 				t.Errorf("%s gets %s, want %s", second, got, first)
 			}
+		}
+	})
+}
+
+// A request that succeeded without a place among the creators would wait for its notices for ever.
+func TestRequestIsRejectedUntilAConnectedCreatorMakesRoom(t *testing.T) {
+	tasktest.WithBoss(t, nil, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
+		window := func(n int) string { return fmt.Sprintf("us::ann::%0119d", n) }
+		var id string
+		for n := range 32 {
+			c.SetOnline(window(n), boss.Node)
+			id = createAs(t, boss.Node, window(n), keyed("k"))
+		}
+		if _, err := boss.Node.Tasks.Creation.CreateFor(t.Context(), process(window(32)), keyed("k")); err == nil || err.Code != wireerr.QuotaExceeded {
+			t.Fatalf("while all creators are connected: %v", err)
+		}
+		c.SetOnline(window(7), nil)
+		if got := createAs(t, boss.Node, window(32), keyed("k")); got != id {
+			t.Errorf("the request gets %s, want %s", got, id)
 		}
 	})
 }
