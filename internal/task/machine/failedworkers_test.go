@@ -34,3 +34,14 @@ func TestFailedWorkersAreListedOnceAndBounded(t *testing.T) {
 		t.Errorf("a targeted task avoids %q", task.SilentWorkers)
 	}
 }
+
+func TestOnlyATaskAvoidsTheWorkerOfItsFailedAttempt(t *testing.T) {
+	t.Parallel()
+	for owner, want := range map[string]string{"": notSilent + "a", "us::ann::": ""} {
+		task := store.Task{Mode: store.TaskPool, State: store.TaskRunning, AssignedTo: "a", Owner: owner, Spec: "{}", Attempt: 1, MaxAttempts: 1}
+		c := &Change{Before: &task, Task: task, m: &Machine{}}
+		if err := c.failAttempt("why"); err != nil || c.Task.SilentWorkers != want {
+			t.Errorf("with the owner %q, it avoids %q: %v", owner, c.Task.SilentWorkers, err)
+		}
+	}
+}
