@@ -45,3 +45,12 @@ func TestOnlyATaskAvoidsTheWorkerOfItsFailedAttempt(t *testing.T) {
 		}
 	}
 }
+
+func TestReportTimeoutListsItsWorkerAsSilent(t *testing.T) {
+	t.Parallel()
+	task := store.Task{Mode: store.TaskPool, State: store.TaskRunning, AssignedTo: "a", Spec: "{}", Attempt: 1, MaxAttempts: 1}
+	c := &Change{Before: &task, Task: task, m: &Machine{}}
+	if err := c.failSilent(); err != nil || c.Task.SilentWorkers != "a" {
+		t.Errorf("the silent workers are %q: %v", c.Task.SilentWorkers, err)
+	}
+}
