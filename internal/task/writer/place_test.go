@@ -2,6 +2,7 @@ package writer
 
 import (
 	"context"
+	"errors"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -45,7 +46,11 @@ func TestCreationThatLeavesItsGroupWaitsForTheEarlierOnes(t *testing.T) {
 					yielded.Store(true)
 					return func() { yielded.Store(false) }
 				})
-				go func() { stored.Store(s.Commit(ctx, &store.TaskWrite{Create: x.create}) == nil) }()
+				go func() {
+					w := &store.TaskWrite{Create: x.create}
+					err := s.Commit(ctx, w)
+					stored.Store(err == nil && w.Done)
+				}()
 				if synctest.Wait(); joined.Load() != x.create {
 					t.Errorf("during the shared commit, the next creation may begin: %v", joined.Load())
 				}
@@ -70,5 +75,15 @@ func TestCreationWithoutAPlaceWaitsForNoOther(t *testing.T) {
 	defer s.Close()
 	if err := s.Commit(WithPlace(t.Context(), nil), &store.TaskWrite{Create: true}); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestWriteWhoseContextHasEndedIsNotConfirmed(t *testing.T) {
+	s := New(t.Context(), Options{Store: &refusingGroups{}})
+	defer s.Close()
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if err := s.Commit(ctx, &store.TaskWrite{}); !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v", err)
 	}
 }
