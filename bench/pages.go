@@ -11,6 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"google.golang.org/protobuf/encoding/prototext"
+
 	"github.com/aether-gateway/gateway/client"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
@@ -78,6 +80,9 @@ func (d *deployment) measurePages(ctx context.Context, pages int, window time.Du
 		err = fmt.Errorf("%d pages have made only %d polls in three intervals", pages, made)
 	}
 	o.IdleCPU = (busy - empty) / time.Duration(pages)
+	if err != nil { // a page that has failed has ended the measurement
+		err = cmp.Or(context.Cause(ctx), err)
+	}
 	return o, err
 }
 
@@ -107,13 +112,18 @@ func (d *deployment) keepPageOpen(ctx context.Context, user, token string, inter
 	defer connections.CloseIdleConnections()
 	stream := grpcweb.Connect(ctx, &grpcweb.Client{Base: "http://" + d.gateways[d.system].http, Token: token, HTTP: &http.Client{Transport: connections}})
 	init := &aetherv1.InitConnection{
-		ClientType: &aetherv1.InitConnection_User{User: &aetherv1.UserIdentity{UserId: user, WindowId: "page"}}, Workspace: workspace,
+		Identity: &aetherv1.InitConnection_User{User: &aetherv1.UserIdentity{UserId: user, WindowId: "page"}}, Workspace: workspace,
 		Extensions: []*aetherv1.ExtensionDeclaration{{Uri: "urn:aether:tasks"}, {Uri: "urn:aether:calls"}, {Uri: "urn:aether:apps"}},
+		Delivery:   &aetherv1.DeliveryOptions{AckMode: aetherv1.AckMode_ACK_MODE_CLIENT},
 	}
 	if err := stream.Send(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Init{Init: init}}); err != nil {
 		return err
 	}
-	query := &aetherv1.ConversationQuery{RequestId: "poll", ContextId: "chat", Limit: 1, OmitContent: true}
+	// The query is in text form, because this file also compiles with the previous release, which lacks a field.
+	query := &aetherv1.ConversationQuery{}
+	if err := prototext.Unmarshal([]byte(`request_id: "poll" context_id: "chat" limit: 1 omit_content: true`), query); err != nil {
+		return err
+	}
 	for ticks := time.Tick(interval); ; {
 		err := stream.Send(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ConversationQuery{ConversationQuery: query}})
 		var response *aetherv1.DownstreamMessage
