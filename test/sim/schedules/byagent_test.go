@@ -465,7 +465,9 @@ func TestASleepingChildFreesTheChatOfItsAncestors(t *testing.T) {
 				}
 				ann, began := d.user("ann"), time.Now()
 				first := d.start(ann, handler)
-				d.must(d.start(ann, nil).Text(d.ctx))
+				patient, stop := context.WithTimeout(d.ctx, 90*time.Second)
+				defer stop()
+				d.must(d.start(ann, nil).Text(patient))
 				if waited := time.Since(began); (waited < 40*time.Second) != c.frees {
 					d.t.Errorf("her next message has waited for %s", waited)
 				}
