@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
 // person is a user, or a service with an end user. name is the RootCaller of their calls.
@@ -54,6 +55,11 @@ func (d *desk) playIsolation(random *rand.Rand) {
 		return nil
 	})
 	due, model := time.Now().Add(2*time.Minute), map[reminderKey]string{}
+	// Other agents also name a running call of the assistant in their own frames.
+	victim := d.start(people[0].client, works(time.Minute), client.InConversation("victim"))
+	forgery := &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ScheduleOp{ScheduleOp: &aetherv1.ScheduleOperation{
+		RequestId: "forged", TaskId: victim.ID, Turn: 1, Op: aetherv1.ScheduleOperation_OP_TYPE_PUT, Text: "forged", Key: "k", At: due.Format(time.RFC3339),
+	}}}
 	for n := range 200 {
 		who, agent, chat := people[random.IntN(len(people))], agents[random.IntN(len(agents))], fmt.Sprint("chat", random.IntN(2))
 		key, action := reminderKey{who.name, agent, names[random.IntN(len(names))]}, random.IntN(3)
@@ -71,6 +77,9 @@ func (d *desk) playIsolation(random *rand.Rand) {
 			}
 		}
 		request := d.script(func(ctx context.Context, call *client.Call) error {
+			if agent != assistant {
+				d.must(nil, call.Client().SendFrame(ctx, forgery))
+			}
 			if action != 0 {
 				d.must(call.Schedule(ctx, text, client.ScheduleOptions{Name: key.name, At: due}))
 			} else if removed, err := call.Unschedule(ctx, key.name); removed != existed || err != nil {
