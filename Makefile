@@ -214,7 +214,7 @@ fuzz: ## Run each fuzz test for FUZZTIME (10s)
 	@scripts/fuzz.sh $(FUZZTIME)
 
 # The packages that decide whether confirmed work is kept, repeated or shown. docs/internals/mutation.md has their standard.
-GUARDED_CODE = internal/router/keeper
+GUARDED_CODE = internal/router/keeper $(filter-out %_test.go,$(wildcard client/agent/state*.go))
 
 .PHONY: mutate
 ifdef GUARDED
