@@ -104,7 +104,7 @@ func TestListingTopicsStoresNothing(t *testing.T) {
 			return err == nil && len(page.GetTopics()) == 1 && page.GetTopics()[0].GetBacklog() == sent
 		})
 	}
-	if n := g.Router.Stats().Segments.Load(); n > 1+uint64(time.Since(began)/(2*time.Second)) { // the indexer stores one every 2 s
+	if n := g.Router.Stats().Segments.Load(); n > 2+uint64(time.Since(began)/(2*time.Second)) { // the indexer stores one every 2 s, and a late one can be just before the next
 		t.Errorf("%d listings stored %d segments in %v", polls, n, time.Since(began))
 	}
 }

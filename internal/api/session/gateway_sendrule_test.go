@@ -18,7 +18,7 @@ var notSends = map[protoreflect.Name]string{
 	"init": ownSession, "switch_workspace": ownSession, "ack": ownSession, "reauthenticate": ownSession, "update_filters": ownSession, "heartbeat": ownSession, "await_replies": ownSession, "serve_calls": ownSession,
 
 	"task_query": onlyReads, "task_subscription_op": onlyReads, "subscribe_task_events": onlyReads, "unsubscribe_task_events": onlyReads, "conversation_query": onlyReads,
-	"where_is": onlyReads, "connection_status_request": onlyReads, "resolve_authority_request": onlyReads,
+	"where_is": onlyReads, "inbox_query": onlyReads, "connection_status_request": onlyReads, "resolve_authority_request": onlyReads,
 	"read_journal": onlyReads, "list_questions": onlyReads, "list_conversations": onlyReads,
 
 	"file_request": "a file reaches others only in a call",
