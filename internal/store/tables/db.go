@@ -144,6 +144,8 @@ type Tables struct {
 	learnings  *batch.Calls[[]store.Membership]
 	// swaps are those of stored keys. A caller must learn the outcome of a group that has begun, so it cannot leave early.
 	swaps batch.Queue[*pendingSwap]
+	// earlierSwaps is closed when the transaction of the last group has ended. Only the goroutine of swaps uses it.
+	earlierSwaps <-chan struct{}
 }
 
 // gatherSessions is the [batch.Queue.Gather] of the writes of sessions.
@@ -156,7 +158,7 @@ func New(db DB, o Options) *Tables {
 	t.beginnings = batch.NewCalls(gatherSessions, t.beginAll)
 	t.commits = batch.NewCalls(gatherSessions, t.commitAll)
 	t.learnings = batch.NewCalls(gatherSessions, t.learnAll)
-	t.swaps.Flush, t.swaps.Gather = t.swapAll, gatherSessions
+	t.swaps.Flush, t.swaps.Gather = t.startSwaps, gatherSessions
 	return t
 }
 

@@ -39,6 +39,8 @@ type pendingSwap struct {
 	store.KVSwap
 	swapped bool
 	err     error
+	// finished is closed when the group's transaction has ended, and the result is set.
+	finished <-chan struct{}
 }
 
 // SwapKV implements [store.KV].
@@ -57,11 +59,34 @@ func (t *Tables) SwapKV(ctx context.Context, s store.KVSwap) (bool, error) {
 	if err := t.swaps.Do(ctx, id, 2*int(size), pending); err != nil {
 		return false, err
 	}
+	<-pending.finished
 	return pending.swapped, pending.err
 }
 
+// startSwaps begins a group's transaction. It returns when only that transaction's commit is outstanding, so that
+// the next group's statement travels to the database meanwhile.
+func (t *Tables) startSwaps(group []*pendingSwap) {
+	executed, finished := make(chan struct{}), make(chan struct{})
+	for _, s := range group {
+		s.finished = finished
+	}
+	go func() {
+		defer close(finished)
+		t.swapAll(group, executed)
+	}()
+	select {
+	case <-executed:
+	case <-finished:
+	}
+	if t.earlierSwaps != nil {
+		<-t.earlierSwaps
+	}
+	t.earlierSwaps = finished
+}
+
 // swapAll uses a transaction for its one statement, so that only a lost response to the commit leaves the outcome unknown.
-func (t *Tables) swapAll(group []*pendingSwap) {
+// It closes executed if the statement succeeds.
+func (t *Tables) swapAll(group []*pendingSwap, executed chan<- struct{}) {
 	committing := false
 	swapped := make([]bool, len(group))
 	err := t.db.Transact(context.Background(), "swap keys", func(w Writer) error {
@@ -78,7 +103,10 @@ func (t *Tables) swapAll(group []*pendingSwap) {
 			swapped[i] = err == nil
 			return err
 		}})
-		committing = err == nil
+		if err == nil {
+			committing = true
+			close(executed)
+		}
 		return err
 	})
 	for i, s := range group {

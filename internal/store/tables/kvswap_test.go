@@ -5,6 +5,7 @@ import (
 	"errors"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -78,6 +79,42 @@ func TestConcurrentSwapsShareAStatementAndALoneOneDoesNotWait(t *testing.T) {
 		if db.statements > 320/8 {
 			t.Errorf("320 swaps took %d statements", db.statements)
 		}
+	})
+}
+
+// distantDatabase takes 5 ms for a statement, and a second for a commit.
+type distantDatabase struct {
+	swapDatabase
+	open atomic.Int32
+}
+
+func (d *distantDatabase) Transact(_ context.Context, _ string, fn func(Writer) error) error {
+	d.open.Add(1)
+	defer d.open.Add(-1)
+	time.Sleep(5 * time.Millisecond)
+	err := fn(d)
+	time.Sleep(time.Second)
+	return err
+}
+
+func TestTheNextSwapsBeginDuringACommitAndEachWaitsForItsOwn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		db := &distantDatabase{}
+		in := New(db, Options{Now: time.Now})
+		var agents sync.WaitGroup
+		for i, want := range []int32{1, 2, 2, 2} {
+			agents.Go(func() {
+				began := time.Now()
+				if swapped, err := swap(t, in, strconv.Itoa(i)); !swapped || err != nil || time.Since(began) < time.Second {
+					t.Errorf("swap %d returned %t, %v after %v", i, swapped, err, time.Since(began))
+				}
+			})
+			time.Sleep(100 * time.Millisecond)
+			if open := db.open.Load(); open != want {
+				t.Errorf("after swap %d, %d transactions are open, want %d", i, open, want)
+			}
+		}
+		agents.Wait()
 	})
 }
 
