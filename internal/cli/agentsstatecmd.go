@@ -49,6 +49,9 @@ func (c *agentsStateCmd) replace(p *program) error {
 	if err != nil {
 		return err
 	}
+	if isPrintedState(state) {
+		return usagef("%s is the whole output of this command; pass only the value of its member \"state\"; nothing was changed", c.Replace)
+	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		r, err := once(ctx, o, o.ReplaceAgentState, &adminv1.ReplaceAgentStateRequest{Address: c.Address, Json: state, IfRevision: c.IfRevision})
 		if err != nil {
@@ -59,6 +62,16 @@ func (c *agentsStateCmd) replace(p *program) error {
 		}
 		return printAgentState(p, c.Output, r.GetState())
 	})
+}
+
+// isPrintedState reports whether a JSON value has the members that [printAgentState] writes. An agent would decode it
+// as its zero state, without an error.
+func isPrintedState(value string) bool {
+	var members map[string]json.RawMessage
+	if json.Unmarshal([]byte(value), &members) != nil {
+		return false
+	}
+	return members["address"] != nil && members["revision"] != nil && members["changed_at_ms"] != nil && members["state"] != nil
 }
 
 // readState returns a file's JSON without its indentation, and without the byte order mark of some editors.

@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"encoding/json"
 	"os"
 	"path/filepath"
 	"strings"
@@ -34,18 +35,25 @@ func TestAgentsStatePrintsAndReplacesAState(t *testing.T) {
 	if err := cart.Keys(client.KeySpace{Scope: client.ScopeExclusive}).Put(t.Context(), "aether.state", []byte(record), 0); err != nil {
 		t.Fatal(err)
 	}
-	expect("", "", 0, "revision 4", `"note": "a\u009b\u202eb",`, `"cents": 9007199254740993`, "2027-01-15T08:00:00.000Z  2")
-	expect("", "-o json", 0, `"cents":9007199254740993}`, `"revision":4`, `"at_ms":1800000000000`)
+	expect("", "", 0, "has revision", `"note": "a\u009b\u202eb",`, `"cents": 9007199254740993`, "2027-01-15T08:00:00.000Z  2")
+	expect("", "-o json", 0, `"cents":9007199254740993}`, `"at_ms":1800000000000`)
+
+	saved := succeed(t, nil, "agents", "state", ann, "--data-dir", dir, "--timeout", "1m", "-o", "json")
+	var printed struct{ Revision json.Number }
+	if err := json.Unmarshal([]byte(saved), &printed); err != nil {
+		t.Fatal(err)
+	}
+	expect(saved, "--replace -", 2, `only the value of its member "state"`)
 
 	file := filepath.Join(t.TempDir(), "state.json")
 	if err := os.WriteFile(file, []byte("\uFEFF{\r\n  \"cents\": 1\r\n}\r\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	expect("", "--replace "+file+" --if-revision 3", 1, "has changed")
-	expect("", "--replace "+file+" --if-revision 4", 0, "revision 5", `"cents": 1`, "expire.")
+	expect("", "--replace "+file+" --if-revision "+printed.Revision.String(), 0, `"cents": 1`, "expire.")
 	expect(`{"cents":2}`, "--replace - -o json", 0, `"state":{"cents":2}`)
 	expect(`{"cents":`, "--replace -", 2, "not one JSON value")
 	expect("\xff\xfe{\x00}\x00", "--replace -", 2, "not in UTF-8")
 	expect("", "--if-revision 1", 2, "needs --replace")
-	expect("", "", 0, "revision 6")
+	expect("", "", 0, `"cents": 2`)
 }

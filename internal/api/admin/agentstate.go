@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -33,7 +32,7 @@ func (s *Service) GetAgentState(ctx context.Context, r *adminv1.GetAgentStateReq
 // ReplaceAgentState implements the service.
 func (s *Service) ReplaceAgentState(ctx context.Context, r *adminv1.ReplaceAgentStateRequest) (*adminv1.ReplaceAgentStateResponse, error) {
 	state, err := s.replaceState(ctx, r)
-	s.recordActionDetail(ctx, audit.Operate, "agents state replace", r.GetAddress(), fmt.Sprint("revision ", state.GetRevision()), err)
+	s.recordAction(ctx, audit.Operate, "agents state replace", r.GetAddress(), err)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +77,7 @@ func (s *Service) describeState(a address.Address, stored *agentstate.Stored) (*
 		return nil, s.stateError(a, err)
 	}
 	state := &adminv1.AgentState{
-		Address: a.String(), Json: strings.ToValidUTF8(string(r.State), "\uFFFD"), Revision: r.Revision, ChangedAtMs: stored.ChangedAt.UnixMilli(), User: stored.User(),
+		Address: a.String(), Json: strings.ToValidUTF8(string(r.State), "\uFFFD"), Revision: r.Revision(), ChangedAtMs: stored.ChangedAt.UnixMilli(), User: stored.User(),
 	}
 	for name, t := range r.Timers {
 		state.Timers = append(state.Timers, &adminv1.AgentTimer{Name: name, AtMs: t.At, Failures: t.Failures})

@@ -267,6 +267,7 @@ func (s *Service) remaining(ctx context.Context, p person, keep store.Retention,
 			retained("revoked API keys and grants", trust.KeepKeys), retained("the user id in the revocation, ended memberships, positions and rules", 0),
 			&adminv1.RemainingData{What: "active launches that the user triggered", Until: "they end, and expire or you repeat the erasure"},
 			retained("ended launches of agents whose address has the user id", keep.Tasks),
+			&adminv1.RemainingData{What: "tasks that agents have created without the user as their viewer", Until: "those tasks expire"},
 			&adminv1.RemainingData{What: "the user id among the watchers of other people's tasks", Until: "those tasks expire or are erased"},
 			&adminv1.RemainingData{What: "notices of the ends of the user's tasks, with their errors", Until: "the log's retention removes them"})
 	}

@@ -4,6 +4,8 @@ package agentstate
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -29,11 +31,19 @@ var (
 
 // Record is the stored value.
 type Record struct {
-	Version  int    `json:"version"`
-	Revision uint64 `json:"revision"`
+	Version int `json:"version"`
+	// Writes makes each stored value differ from the earlier ones. It starts again after an erasure.
+	Writes uint64 `json:"revision"`
 	// State is nil for the zero value.
 	State  json.RawMessage  `json:"state"`
 	Timers map[string]Timer `json:"timers"`
+}
+
+// Revision identifies the state by its content, so it survives a change of the timers, and a state that has begun
+// again after an erasure does not repeat it. It has 48 bits, which any reader of JSON keeps exactly.
+func (r *Record) Revision() uint64 {
+	sum := sha256.Sum256(r.State)
+	return binary.BigEndian.Uint64(sum[:]) >> 16
 }
 
 // Timer is a named timer. At is in Unix milliseconds.
@@ -53,8 +63,8 @@ func Parse(value []byte) (r Record, err error) {
 	return r, nil
 }
 
-// withState returns the next revision of a valid record, with another state.
-func withState(value []byte, revision uint64, state []byte) ([]byte, error) {
+// withState returns the successor of a valid record, with another state.
+func withState(value []byte, writes uint64, state []byte) ([]byte, error) {
 	var compact bytes.Buffer
 	if err := json.Compact(&compact, state); err != nil {
 		return nil, fmt.Errorf("%w: it is not one JSON value: %w", ErrInvalid, err)
@@ -63,7 +73,7 @@ func withState(value []byte, revision uint64, state []byte) ([]byte, error) {
 	if err := json.Unmarshal(value, &members); err != nil {
 		return nil, err
 	}
-	members["state"], members["revision"] = compact.Bytes(), strconv.AppendUint(nil, revision+1, 10)
+	members["state"], members["revision"] = compact.Bytes(), strconv.AppendUint(nil, writes+1, 10)
 	state, err := json.Marshal(members["state"]) // with the escapes that the SDK's encoder adds
 	if size := len(state) + len(members["timers"]) + len(members["outbox"]); size > maxContent {
 		return nil, fmt.Errorf("%w: with the timers and the unsent messages it takes %d bytes; the limit is %d", ErrInvalid, size, maxContent)

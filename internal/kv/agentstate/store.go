@@ -77,11 +77,11 @@ func Replace(ctx context.Context, in store.KV, s Stored, state []byte, ifRevisio
 		if err != nil {
 			return store.KVChange{}, err
 		}
-		if ifRevision != nil && *ifRevision != r.Revision {
+		if ifRevision != nil && *ifRevision != r.Revision() {
 			return store.KVChange{}, ErrChanged
 		}
 		s.ChangedAt = now
-		s.Value, err = withState(current.Value, r.Revision, state)
+		s.Value, err = withState(current.Value, r.Writes, state)
 		return store.KVChange{Verb: store.KVPut, Value: s.Value}, err
 	})
 	return s, err

@@ -51,7 +51,7 @@ func TestAnOperatorReadsAndReplacesAStateInEitherScope(t *testing.T) {
 				before, session := s.stateOf(ann), p.Session().ID
 				s.want("the state", []any{before.GetJson(), before.GetUser(), before.GetTimers()[0].GetName(), len(before.GetTimers())}, []any{`{"balance":5}`, user, "ring.first", 2})
 
-				s.want("an older revision", s.replace("{}", new(before.GetRevision()-1)), codes.Aborted)
+				s.want("another revision", s.replace("{}", new(before.GetRevision()-1)), codes.Aborted)
 				for _, invalid := range []string{"", "{", "1 2", `"` + strings.Repeat("<", 200<<10) + `"`} {
 					s.want("an invalid state", s.replace(invalid, nil), codes.InvalidArgument)
 				}
@@ -67,11 +67,29 @@ func TestAnOperatorReadsAndReplacesAStateInEitherScope(t *testing.T) {
 
 				log, err := s.operator().ListAudit(s.t.Context(), &adminv1.ListAuditRequest{})
 				s.check(err)
-				s.wantText("the audit log", fmt.Sprint(log), fmt.Sprint("revision ", before.GetRevision()+1))
+				s.wantText("the audit log", fmt.Sprint(log), "agents state replace")
 				s.want("states in the audit log", strings.Contains(fmt.Sprint(log), "9007199254740993"), false)
 			})
 		})
 	}
+}
+
+func TestARevisionOutlastsATimerButNotAnErasure(t *testing.T) {
+	inScene(t, world.Options{}, func(s *scene) {
+		s.start(newBank(agent.ForUser("maria")).Agent)
+		s.request("deposit", 1)
+		saved := s.stateOf(ann).GetRevision()
+		s.request("alarm", alarm{"ring.later", time.Hour})
+		s.want("the revision after a new timer", s.stateOf(ann).GetRevision(), saved)
+
+		_, err := s.operator().EraseUser(s.t.Context(), &adminv1.EraseUserRequest{User: "maria"})
+		s.check(err)
+		for range 3 {
+			s.request("deposit", 5)
+			s.want("a revision from before the erasure", s.replace(`{"balance":1}`, &saved), codes.Aborted)
+		}
+		s.wantAccount(`{"balance":15}`)
+	})
 }
 
 func TestAReplacementRepairsAStateThatTheAgentCannotDecodeAndKeepsItsRecord(t *testing.T) {

@@ -31,7 +31,7 @@ type AgentState struct {
 	Json string `protobuf:"bytes,2,opt,name=json,proto3" json:"json,omitempty"`
 	// The earliest timer is first.
 	Timers []*AgentTimer `protobuf:"bytes,3,rep,name=timers,proto3" json:"timers,omitempty"`
-	// It rises with each write.
+	// It identifies the content of the state. Revisions have no order.
 	Revision    uint64 `protobuf:"varint,4,opt,name=revision,proto3" json:"revision,omitempty"`
 	ChangedAtMs int64  `protobuf:"varint,5,opt,name=changed_at_ms,json=changedAtMs,proto3" json:"changed_at_ms,omitempty"`
 	// The user in whose scope the state is stored, or empty.

@@ -40,7 +40,7 @@ export type AgentState = Message<"aether.admin.v1.AgentState"> & {
   timers: AgentTimer[];
 
   /**
-   * It rises with each write.
+   * It identifies the content of the state. Revisions have no order.
    *
    * @generated from field: uint64 revision = 4;
    */
