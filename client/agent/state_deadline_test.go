@@ -131,6 +131,7 @@ func TestADeadlineWaitsWhileTheGatewayCannotTell(t *testing.T) {
 			mend()
 			time.Sleep(5 * time.Second)
 			s.want("afterwards", s.said(), "[ring.other 0 expire.order 0]")
+			s.want("failed timers", s.log.count("a timer failed"), 0)
 		})
 	}
 }
@@ -173,7 +174,11 @@ func TestADeadlineFailsAndStaysWithAnOlderGateway(t *testing.T) {
 		s.start(newShop().Agent)
 		s.request("alarm", alarm{"expire.order", time.Second})
 		s.request("alarm", alarm{"ring.other", time.Second})
-		time.Sleep(5 * time.Second)
+		p := s.latestProcess()
+		s.stop(p)
+		time.Sleep(2 * time.Second) // so that one task finds both timers due
+		s.start(newShop().Agent)
+		time.Sleep(500 * time.Millisecond)
 		s.want("sends", s.said(), "[ring.other 0]")
 		s.wantText("the report", s.tasksThatAre(failed)[0].GetError(), "needs a gateway of release 1.0")
 		s.locked(func() {
