@@ -102,7 +102,7 @@ func (s *Service) checkNotify(ctx context.Context, c *access.Caller, r *aetherv1
 	case c.Principal.Address.IsZero():
 		return wireerr.New(wireerr.InvalidArgument, "notify: %s has no address that receives messages", c.Identity)
 	case c.Principal.Kind == acl.Task, c.Replica:
-		return wireerr.New(wireerr.InvalidArgument, "notify: the address %s ends with its process; create the task as an agent or a unique task", c.Identity)
+		return wireerr.New(wireerr.InvalidArgument, "notify: the address %s ends with its process; create the task as an agent with a specifier, or as a unique task", c.Identity)
 	case s.o.Emit == nil:
 		return wireerr.New(wireerr.NotImplemented, "notify is not supported")
 	}
