@@ -86,6 +86,7 @@ class Desk {
   readonly gate = deferred<void>();
   readonly meter: Meter = new Meter();
   readonly #stops: (() => void)[] = [];
+  reminderGate: Promise<void> = Promise.resolve();
   agent!: Session;
   session!: Session;
 
@@ -105,7 +106,7 @@ class Desk {
   }
 
   async #answer(call: Call): Promise<void> {
-    if (call.metadata["aether.schedule.name"]) return call.write("Tea!");
+    if (call.metadata["aether.schedule.name"]) return this.reminderGate.then(() => call.write("Tea!"));
     if (call.text === "remind") await call.schedule("note", { at: inAnHour(), name: "tea" });
     if (call.text === "work") await this.gate.promise;
     if (call.text === "sleep") await call.sleep(3_600_000);
@@ -116,8 +117,8 @@ class Desk {
     this.session = await site.open({ url, token: site.gateway.user(this.name), user: this.name, workspace: "demo", ...intercepted(this.meter.interceptor) });
   }
 
-  async open(): Promise<Chat> {
-    const transport = new AetherChatTransport({ session: this.session, to: this.agent.address });
+  async open(options: { replace?: boolean } = {}): Promise<Chat> {
+    const transport = new AetherChatTransport({ session: this.session, to: this.agent.address, ...options });
     return new Chat(transport, await transport.history("chat"));
   }
 
@@ -198,6 +199,30 @@ describe("an open chat", { concurrency: 4, timeout: hangGuardMs }, () => {
       await desk.afterPolls();
       assert.deepEqual(chat.lines, [...reminded, "again", "re again (completed)"]);
     }));
+
+  for (const state of ["finished", "running"]) {
+    test(`shows a ${state} reminder once that a regenerated answer removes before the next poll`, () =>
+      Desk.play(`regenerated-${state}`, {}, async (desk) => {
+        const chat: Chat = await desk.open({ replace: true });
+        await chat.sendMessage({ text: "remind" });
+        await (await desk.open()).sendMessage({ text: "hello" });
+        desk.follow(chat, { intervalMs: 3_600_000 });
+        await until(() => chat.lines.length === 4);
+        if (state === "running") desk.reminderGate = desk.gate.promise;
+        const reminder: string = await desk.fire();
+        await until(async () => Boolean((await desk.session.task(reminder))[state === "running" ? "startedAt" : "completedAt"]));
+        const polls: number = desk.polls;
+        const regenerating: Promise<void> = chat.regenerate();
+        if (state === "running") await until(() => desk.polls > polls + 1);
+        desk.gate.resolve();
+        await regenerating;
+        await until(() => chat.lines.length > 4);
+        assert.deepEqual(chat.lines, [...reminded, tea, "hello", "re hello (completed)"]);
+        await chat.regenerate();
+        await chat.sendMessage({ text: "next" });
+        assert.deepEqual(chat.lines, [...reminded, tea, "hello", "re hello (completed)", "next", "re next (completed)"]);
+      }));
+  }
 
   test("adds no old call to a page that has loaded no history, and keeps an unsent message last", () =>
     Desk.play("bare", {}, async (desk) => {

@@ -62,6 +62,13 @@ export class Follower {
     clearTimeout(this.#timer);
   }
 
+  /** Keeps the reminders that a chat has yet to show, before an edit removes them from its conversation. */
+  async prepareEdit(chatId: string): Promise<void> {
+    if (chatId !== this.chat.id) return;
+    await this.#newCalls.saveUnseenReminders();
+    this.#dueAt = 0;
+  }
+
   get #idle(): boolean {
     return !this.#stopping.signal.aborted && (this.chat.status === "ready" || this.chat.status === "error");
   }

@@ -1,11 +1,15 @@
 import type { UIMessage } from "ai";
 import type { CallRecord } from "../calls/history.js";
 import type { TaskInfo } from "../gen/aether/v1/task_pb.js";
+import type { CallMessage, CallMetadata } from "./parts.js";
 import { isPending, metadataOf, scheduleOf } from "./parts.js";
 import type { StoredChats } from "./stored.js";
 
 /** How far back the search for a known call goes, first and at most. */
 const depths: readonly number[] = [5, 100];
+
+/** An edit waits for a running reminder in at most this many pauses. */
+const [maxPauses, pauseMs] = [60, 500];
 
 /** A chat's messages with the calls that began elsewhere. */
 export interface Merged {
@@ -26,24 +30,55 @@ export class NewCalls {
   #known: Set<string> | undefined;
   /** The newest call at the last merge, unless a reminder had yet to start then. */
   #settledAt: string | undefined;
+  /** The reminders that an edit may have removed from the conversation before the chat has shown them, by their calls. */
+  readonly #unseen = new Map<string, CallMessage[]>();
 
   constructor(private readonly chatId: string, private readonly stored: StoredChats) {}
 
   /** Returns undefined if the conversation has no new call. That costs one small request. */
   async merge(shown: readonly UIMessage[]): Promise<Merged | undefined> {
-    if (this.#settledAt !== undefined && this.#settledAt === ((await this.stored.tasks(this.chatId, 1))[0]?.taskId ?? "")) return undefined;
+    if (this.#unseen.size === 0 && this.#settledAt !== undefined && this.#settledAt === ((await this.stored.tasks(this.chatId, 1))[0]?.taskId ?? "")) return undefined;
     const isOld = (task: TaskInfo): boolean => startOf(shown, task) >= 0 || this.#known?.has(task.taskId) === true;
     const tasks: TaskInfo[] = await this.#recent(isOld);
     const started: TaskInfo[] = tasks.filter((task: TaskInfo): boolean => !isPending(task));
     // A page may have loaded little history or none. What precedes its messages is not new.
     const oldest: number = started.findLastIndex(isOld);
     const messages: UIMessage[] = await this.#insert(oldest < 0 && this.#known ? started : started.slice(0, oldest + 1), shown);
+    const unseen: string[] = [...this.#unseen.keys()];
+    const removed: string[] = unseen.filter((id: string): boolean => !messages.some((m: UIMessage): boolean => metadataOf(m).callId === id));
+    const edit: number = messages.findLastIndex((m: UIMessage): boolean => m.role === "user");
+    messages.splice(Math.max(edit, 0), 0, ...removed.flatMap((id: string): CallMessage[] => this.#unseen.get(id) ?? []));
     const accept = (): void => {
+      for (const id of unseen) this.#unseen.delete(id);
       const ids: string[] = [...started.map((task: TaskInfo): string => task.taskId), ...shown.map((m: UIMessage): string => metadataOf(m).callId ?? "")];
       this.#known = new Set([...(this.#known ?? []), ...ids]);
       this.#settledAt = started.length === tasks.length ? (tasks[0]?.taskId ?? "") : undefined;
     };
     return { messages, accept };
+  }
+
+  /** Reads the reminders that no merge has seen, for the next merge. An edit removes all later calls, and they would not come again. */
+  async saveUnseenReminders(): Promise<void> {
+    const known: Set<string> | undefined = this.#known;
+    if (!known) return;
+    const isUnseen = (task: TaskInfo): boolean => scheduleOf(task) !== undefined && !isPending(task) && !known.has(task.taskId);
+    const findUnseen = async (): Promise<TaskInfo[]> => {
+      const tasks: TaskInfo[] = await this.#recent((): boolean => false);
+      const oldest: number = tasks.findLastIndex((task: TaskInfo): boolean => known.has(task.taskId));
+      return (oldest < 0 ? tasks : tasks.slice(0, oldest)).filter(isUnseen);
+    };
+    let unseen: TaskInfo[] = await findUnseen();
+    for (let pauses: number = 0; pauses < maxPauses && unseen.some((task: TaskInfo): boolean => !task.completedAt); pauses++) {
+      await new Promise((resolve) => setTimeout(resolve, pauseMs));
+      unseen = await findUnseen();
+    }
+    for (const { taskId, completedAt } of unseen.toReversed()) {
+      const call: CallRecord | undefined = await this.stored.find(this.chatId, taskId);
+      const messages: CallMessage[] = call ? await this.stored.messagesOf(call) : [];
+      const last: CallMetadata | undefined = messages.at(-1)?.metadata;
+      if (last && !completedAt) last.status = "cancelled"; // by the edit
+      this.#unseen.set(taskId, messages);
+    }
   }
 
   /** Returns the last calls, newest first, back to one that an earlier merge or the history has dealt with. */

@@ -115,6 +115,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   readonly #sending = new Set<Promise<unknown>>(); // calls and replies that the gateway has not confirmed
   readonly #requests = new Map<string, string>(); // the call of each user message, by the ids of chat and message
   readonly #stored: StoredChats;
+  readonly #followers = new Set<Follower>();
   readonly #warnings = new Set<string>();
 
   constructor(private readonly options: ChatTransportOptions<M>) {
@@ -173,12 +174,16 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   follow(chat: FollowedChat, options: FollowOptions = {}): () => void {
     const follower: Follower = new Follower(chat, this.#stored, this.options.session, options);
     follower.start();
-    return (): void => follower.stop();
+    this.#followers.add(follower);
+    return (): void => {
+      this.#followers.delete(follower);
+      follower.stop();
+    };
   }
 
   private async approve(chatId: string, message: M | undefined): Promise<Turn> {
     const [approval] = message?.parts.flatMap((part) => ("toolCallId" in part && part.state === "approval-responded" ? [part.approval] : [])) ?? [];
-    if (!message || !approval) throw invalid("the last message is not a user message, and has no response to an approval");
+    if (!message || !approval) throw invalid("the last message is not a user message, and has no response to an approval; a reminder cannot be regenerated");
     const { callId, questionToken } = metadataOf(message);
     const call: CallRecord | undefined = await this.#stored.find(chatId, callId);
     if (!call) throw invalid("the call of this approval is not among the chat's last calls");
@@ -211,6 +216,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     if (replace === undefined && (trigger === "regenerate-message" || messageId !== undefined)) {
       this.warn("the agent still remembers the message that was edited or regenerated; set the option replace: true");
     }
+    if (replaces) for (const follower of this.#followers) await follower.prepareEdit(chatId);
     const metadata: Record<string, string> = { ...options.metadata, ...extras };
     const answer: Answer = await session.call(to, content, { ...options, metadata, live: options.live ?? true, contextId: chatId, files, ...(replaces && { replaces }) });
     if (replace && this.#requests.set(key, answer.id).size > maxRemembered) this.#requests.delete(this.#requests.keys().next().value as string);
