@@ -35,7 +35,7 @@ var lossKinds = []string{"unread", "closed_window", "dead_letter", "unlisted"}
 // Limits are the limits on data that accumulates, apart from those with metrics of their own.
 var Limits = []string{
 	"limits.addresses_per_workspace", "limits.keys_per_workspace", "limits.key_bytes_per_workspace", "rules.max", "grants.max_per_subject",
-	"grants", "api_keys", "revocations", "implementations", "agent_controls", "cards", "schedules",
+	"grants", "api_keys", "revocations", "implementations", "agent_controls", "cards", "schedules", "delayed_tasks",
 }
 
 const wholeDeployment = " Every gateway reports the whole deployment: aggregate with max."
