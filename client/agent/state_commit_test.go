@@ -296,6 +296,8 @@ func TestAUsersAgentNoticesAnErasureAtOnce(t *testing.T) {
 		s.send("withdraw", 0)
 		time.Sleep(time.Second)
 		s.store(usersKey, "") // before the outbox is sent, and before the timer
+		// A retry may have read the key just before that, and must fail too.
+		time.Sleep(10 * latency)
 		mend()
 		time.Sleep(10 * time.Second)
 		s.stop(p)

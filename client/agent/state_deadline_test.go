@@ -95,6 +95,16 @@ func TestADeadlineWaitsForAMessageThatIsRetriedWhileOtherTimersFire(t *testing.T
 	})
 }
 
+func TestADistantTimerDoesNotDelayADeadline(t *testing.T) {
+	inScene(t, func(s *scene) {
+		s.start(newShop().Agent)
+		s.request("alarm", alarm{"ring.distant", time.Hour})
+		s.request("alarm", alarm{"expire.order", time.Second})
+		time.Sleep(2 * time.Second)
+		s.want("sends", s.said(), "[expire.order 0]")
+	})
+}
+
 func TestDeadlinesAndTimersKeepTheirOrderWithoutABacklog(t *testing.T) {
 	inScene(t, func(s *scene) {
 		p := s.start(newShop().Agent)

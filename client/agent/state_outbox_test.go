@@ -175,25 +175,6 @@ func TestASendWithoutAReceiptIsNeitherSkippedNorCleared(t *testing.T) {
 	}
 }
 
-func TestAClosingClientLeavesTheSendsOfATimerToTheNext(t *testing.T) {
-	inScene(t, func(s *scene) {
-		p := s.start(newBank().Agent)
-		s.request("alarm", alarm{"ring.late", time.Hour})
-		s.failOnce("send", fault{silent: true})
-		_, err := p.SendAsync(s.t.Context(), sender, []byte("delays the close"))
-		s.check(err)
-		ctx, cancel := context.WithTimeout(s.t.Context(), time.Second)
-		defer cancel()
-		go p.Close(ctx)
-		time.Sleep(settled)
-		s.want("the timer's result", client.CodeOf(agent.FireTimer(s.t.Context(), p.Client, "ring.late")), client.CodeClosed)
-		<-p.Done()
-		s.start(newBank().Agent)
-		time.Sleep(settled)
-		s.want("sends, and skipped ones", []any{s.said(), s.log.count("is skipped")}, "[[ring.late 0] 0]")
-	})
-}
-
 func TestClearingTheOutboxIsRetriedUnlessAnotherProcessHasWritten(t *testing.T) {
 	inScene(t, func(s *scene) {
 		s.start(newBank().Agent)

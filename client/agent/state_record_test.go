@@ -100,3 +100,14 @@ func TestTheDigestsCoverTheLastSecondsAtAnyRate(t *testing.T) {
 	handle(2, time.Minute)
 	want("after the burst", 512, 512)
 }
+
+func TestAnAgentCannotHaveASecondState(t *testing.T) {
+	a := New()
+	NewState[int](a)
+	defer func() {
+		if got := recover(); got != "agent: the agent already has a state" {
+			t.Errorf("the second state causes the panic %v", got)
+		}
+	}()
+	NewState[string](a)
+}
