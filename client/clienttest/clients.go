@@ -36,7 +36,9 @@ func (g *Gateway) Connect(tb testing.TB, id client.Identity, configure ...func(*
 	}
 	c, err := client.Connect(tb.Context(), o)
 	check(tb, err)
-	g.credentials.Store(c, cmp.Or(o.Token, o.APIKey))
+	if g.credentials != nil { // a test may have filled the struct itself
+		g.credentials.Store(c, cmp.Or(o.Token, o.APIKey))
+	}
 	tb.Cleanup(func() {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(tb.Context()), time.Second)
 		defer cancel()

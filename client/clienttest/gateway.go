@@ -40,7 +40,7 @@ type Gateway struct {
 	Issuer *access.Issuer
 
 	program, dir string
-	credentials  sync.Map // the token or API key of each client
+	credentials  *sync.Map // the token or API key of each client; a pointer keeps the struct comparable
 }
 
 // Start runs a gateway until the test or its process ends. The flags are those of `gateway dev`, such as
@@ -56,7 +56,7 @@ func Start(tb testing.TB, flags ...string) *Gateway {
 	dir, err := os.MkdirTemp("", "aether-") //nolint:usetesting // a data directory needs a short path
 	check(tb, err)
 	tb.Cleanup(func() { os.RemoveAll(dir) })
-	g := &Gateway{program: program, dir: dir}
+	g := &Gateway{program: program, dir: dir, credentials: new(sync.Map)}
 	g.start(tb, flags)
 	g.Issuer, err = access.New(access.Options{Addr: g.Addr, KeyFile: filepath.Join(dir, "aether-dev.hs256")})
 	check(tb, err)

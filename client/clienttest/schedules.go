@@ -34,6 +34,9 @@ func (g *Gateway) Fire(tb testing.TB, owner *client.Client, name string) (callID
 // FireFor is [Gateway.Fire] for the schedule of an end user. owner is the service that has made the call.
 func (g *Gateway) FireFor(tb testing.TB, owner *client.Client, endUser, name string) (callID string) {
 	tb.Helper()
+	if g.credentials == nil {
+		tb.Fatal("clienttest: only a gateway from Start can fire a schedule")
+	}
 	credential, _ := g.credentials.Load(owner)
 	bearer, _ := credential.(string)
 	if bearer == "" {
