@@ -10,8 +10,6 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
-
-	"github.com/aether-gateway/gateway/internal/kv"
 )
 
 const (
@@ -21,6 +19,8 @@ const (
 	recordVersion = 1
 	// maxContent is the SDK's limit on the state, the timers and the outbox. With more, each handler would fail.
 	maxContent = 960 << 10
+	// maxRecord is the size of the largest value of a stored key.
+	maxRecord = 1 << 20
 )
 
 // ErrInvalid is wrapped by the errors about a new state, and ErrUnreadable by those about a stored record.
@@ -79,7 +79,7 @@ func withState(value []byte, writes uint64, state []byte) ([]byte, error) {
 		return nil, fmt.Errorf("%w: with the timers and the unsent messages it takes %d bytes; the limit is %d", ErrInvalid, size, maxContent)
 	}
 	next, _ := json.Marshal(members) // the other members were valid JSON
-	if len(next) > kv.MaxValue {     // the saved replies make room, as they do for a handler
+	if len(next) > maxRecord {       // the saved replies make room, as they do for a handler
 		delete(members, "replies")
 		next, _ = json.Marshal(members)
 	}

@@ -95,7 +95,7 @@ func AgentsOf(ctx context.Context, from store.Reports, owner string) (agents []a
 		for _, after = range keys {
 			identity, isState := strings.CutPrefix(after.Key, userKeyPrefix)
 			a, invalid := address.Parse(identity)
-			if isState && invalid == nil && uint8(after.Scope) == userScope && a.Workspace() == after.Workspace && a.Implementation() == after.Implementation {
+			if isState && invalid == nil && after.Scope == userScope && a.Workspace() == after.Workspace && a.Implementation() == after.Implementation {
 				agents = append(agents, a)
 			}
 		}
