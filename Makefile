@@ -214,7 +214,9 @@ fuzz: ## Run each fuzz test for FUZZTIME (10s)
 	@scripts/fuzz.sh $(FUZZTIME)
 
 # The packages that decide whether confirmed work is kept, repeated or shown. docs/internals/mutation.md has their standard.
-GUARDED_CODE = internal/router/keeper $(filter-out %_test.go,$(wildcard client/agent/state*.go))
+GUARDED_PACKAGES = $(addprefix internal/,router/keeper router/deadletter router/retry router/dedup router/backlog \
+	task/writer task/access task/machine acl acl/policy)
+GUARDED_CODE = $(filter-out %_test.go,$(wildcard $(addsuffix /*.go,$(GUARDED_PACKAGES)) client/agent/state*.go))
 
 .PHONY: mutate
 ifdef GUARDED
@@ -224,7 +226,7 @@ else
 mutate: THEN = ./test/sim/...
 endif
 mutate: ## Plant faults in the Go code, and list those that no test catches: SINCE=commit ONLY="path file:line" COUNT=25 SEED=1 THEN=packages GUARDED=1
-	@scripts/go.sh run -ldflags=-w ./test/mutate -since '$(SINCE)' -then '$(THEN)' $(if $(COUNT),-count '$(COUNT)') $(if $(SEED),-seed '$(SEED)') $(ONLY)
+	@scripts/go.sh run -ldflags=-w ./test/mutate -since '$(SINCE)' -then '$(THEN)' $(if $(GUARDED),-guarded) $(if $(COUNT),-count '$(COUNT)') $(if $(SEED),-seed '$(SEED)') $(ONLY)
 
 # Test rings, fair queues and tracked sends against their models: 5 seeds, a million steps each
 .PHONY: model

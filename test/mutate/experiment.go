@@ -40,8 +40,11 @@ type experiment struct {
 	findings []*finding
 }
 
+// suitesElsewhere names the package that runs the shared test suite of another one.
+var suitesElsewhere = map[string]string{"internal/store/tables": "internal/store/sqlite"}
+
 // testOwnPackages runs the tests of each fault's package, or of the nearest one above it that has tests.
-func (e *experiment) testOwnPackages(ctx context.Context) error {
+func (e *experiment) testOwnPackages(ctx context.Context, r round) error {
 	tested, err := e.module.testedPackages(ctx, "./...")
 	if err != nil {
 		return err
@@ -55,9 +58,12 @@ func (e *experiment) testOwnPackages(ctx context.Context) error {
 		if slices.Contains(tested, dir) {
 			byPackage[dir] = append(byPackage[dir], f)
 		}
+		if other := suitesElsewhere[dir]; slices.Contains(tested, other) {
+			byPackage[other] = append(byPackage[other], f)
+		}
 	}
 	for _, dir := range slices.Sorted(maps.Keys(byPackage)) {
-		err := e.testPackage(ctx, dir, ownRound, byPackage[dir])
+		err := e.testPackage(ctx, dir, r, byPackage[dir])
 		if err != nil {
 			return err
 		}
@@ -95,7 +101,7 @@ func (e *experiment) testPackage(ctx context.Context, dir string, r round, findi
 			if f.verdict == caught || !slices.Contains(b.reached, f.fault.id()) {
 				continue
 			}
-			v, failedTest, err := judge(b, func(test string, faultOn bool, limit time.Duration) (result, error) {
+			v, failedTest, err := r.judge(b, func(test string, faultOn bool, limit time.Duration) (result, error) {
 				id := allOff
 				if faultOn {
 					id = f.fault.id()

@@ -23,6 +23,7 @@ type options struct {
 	paths       []string
 	count       int
 	seed        uint64
+	guarded     bool
 }
 
 func main() {
@@ -31,6 +32,7 @@ func main() {
 	flag.IntVar(&o.count, "count", 25, "the number of faults")
 	flag.Uint64Var(&o.seed, "seed", 1, "the seed of the sample")
 	flag.StringVar(&o.then, "then", "", "the packages whose tests run after those of a fault's own package, separated by spaces")
+	flag.BoolVar(&o.guarded, "guarded", false, "run only the unit tests of a fault's own package, and of those only the ones that reach the fault")
 	flag.Parse()
 	o.paths = flag.Args()
 
@@ -84,7 +86,11 @@ func run(ctx context.Context, root string, o options, out io.Writer) error {
 	for _, f := range faults {
 		e.findings = append(e.findings, &finding{fault: f})
 	}
-	err = e.testOwnPackages(ctx)
+	own := ownRound
+	if o.guarded {
+		own = guardedRound
+	}
+	err = e.testOwnPackages(ctx, own)
 	if err == nil {
 		err = e.testFurther(ctx, further)
 	}

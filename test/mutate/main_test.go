@@ -95,6 +95,42 @@ func TestListsExactlyTheFaultsThatNoTestCatches(t *testing.T) {
 	}
 }
 
+func TestGuardedCodeMustBeCaughtByItsUnitTests(t *testing.T) {
+	t.Parallel()
+	testtier.SkipShort(t)
+	root := sampleModule(t)
+	write(t, root, "door/door_test.go", testOfDoor("door.Opens(17, false)"))
+	wholeGateway := strings.Replace(testOfDoor("!door.Opens(18, false)"), "TestDoor", "TestWhole", 1)
+	write(t, root, "door/gateway_test.go", "//go:build !unit\n\n"+wholeGateway)
+	for guarded, want := range map[bool]string{
+		false: "caught    door/door.go:7: `age >= 18` uses > (door TestWhole)\n",
+		true:  "SURVIVED  door/door.go:7: `age >= 18` uses > (no test reaches this case)\n",
+	} {
+		var out strings.Builder
+		check(t, run(t.Context(), root, options{paths: []string{"door/door.go:7"}, count: 25, guarded: guarded}, &out))
+		if !strings.Contains(out.String(), want) || !strings.Contains(out.String(), "is always true (door TestDoor)\n") {
+			t.Errorf("guarded is %t, and the output lacks %q or the unit test's catch:\n%s", guarded, want, &out)
+		}
+	}
+}
+
+func TestTheConformanceSuiteRunsAgainstAFaultInTheTables(t *testing.T) {
+	t.Parallel()
+	testtier.SkipShort(t)
+	root := sampleModule(t)
+	write(t, root, "internal/store/tables/tables.go", "package tables\nfunc Stored(rows int) bool { return rows == 1 }\n")
+	write(t, root, "internal/store/tables/tables_test.go", "package tables\n")
+	write(t, root, "internal/store/sqlite/store_test.go", `package sqlite
+import ("testing"; "sample/internal/store/tables")
+func TestConformance(t *testing.T) { if tables.Stored(0) { t.Fail() } }
+`)
+	var out strings.Builder
+	check(t, run(t.Context(), root, options{paths: []string{"internal/store/tables"}, count: 25}, &out))
+	if want := "`rows == 1` is always true (internal/store/sqlite TestConformance)"; !strings.Contains(out.String(), want) {
+		t.Errorf("the output lacks %q:\n%s", want, &out)
+	}
+}
+
 func TestErrorsNameTheirCause(t *testing.T) {
 	t.Parallel()
 	testtier.SkipShort(t)

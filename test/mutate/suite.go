@@ -25,13 +25,25 @@ const (
 )
 
 // A round says how the tests of a package run.
-type round struct{ short, oneByOne bool }
+type round struct {
+	short, oneByOne bool
+	// tags are the build tags of the test program.
+	tags string
+	// patience is the time that a test with a fault may take beyond five times its usual time.
+	patience time.Duration
+}
+
+// reportsHang leaves a test the minute in which it reports a hang itself.
+const reportsHang = 90 * time.Second
 
 var (
 	// A package's own tests run together, because they may share servers and wait in parallel.
-	ownRound = round{}
+	ownRound = round{patience: reportsHang}
+	// A guarded package has many faults, and many quick tests that need neither a server nor real time.
+	// So only the tests that reach a fault run against it, and the tests that start whole gateways are left out.
+	guardedRound = round{oneByOne: true, tags: "unit", patience: 10 * time.Second}
 	// Further tests run one by one, because few of them reach any one fault.
-	furtherRound = round{short: true, oneByOne: true}
+	furtherRound = round{short: true, oneByOne: true, patience: reportsHang}
 )
 
 // A suite is the test program of one package, with all planted faults.
@@ -62,10 +74,15 @@ type baseline struct {
 	reached []string
 }
 
+// timeLimit returns when a run counts as hung.
+func (r round) timeLimit(withoutFault time.Duration) time.Duration {
+	return r.patience + 5*withoutFault
+}
+
 // baselines builds a package's tests, and runs them with all faults off. The quickest baseline comes first.
 func (m *module) baselines(ctx context.Context, dir string, r round) ([]baseline, error) {
 	s := &suite{module: m, dir: dir, round: r, program: filepath.Join(m.scratch, "programs", dir, "suite.test")}
-	_, err := m.output(ctx, "go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-o", s.program, "./"+dir)
+	_, err := m.output(ctx, "go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-tags", r.tags, "-o", s.program, "./"+dir)
 	if err != nil {
 		return nil, err
 	}

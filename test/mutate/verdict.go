@@ -21,17 +21,14 @@ const maxAttempts = 3
 // A trial runs one test of a suite, or all if test is empty, with a fault on or off.
 type trial func(test string, faultOn bool, limit time.Duration) (result, error)
 
-// timeLimit returns when a run counts as hung. It leaves a test the minute in which it reports a hang itself.
-func timeLimit(withoutFault time.Duration) time.Duration { return 90*time.Second + 5*withoutFault }
-
 // judge runs the tests of a baseline with a fault, and names the test that has failed, if it is known.
 //
 // A loaded machine can fail a test too. So a failure is a catch only if the test then passes without the fault, and
 // fails with it again. The second time limit follows from the run in between, and thus from the present load.
-func judge(b baseline, try trial) (v verdict, failedTest string, err error) {
+func (r round) judge(b baseline, try trial) (v verdict, failedTest string, err error) {
 	v = survived
 	for range maxAttempts {
-		first, err := try(b.test, true, timeLimit(b.took))
+		first, err := try(b.test, true, r.timeLimit(b.took))
 		if err != nil || first.passed {
 			return v, failedTest, err
 		}
@@ -43,7 +40,7 @@ func judge(b baseline, try trial) (v verdict, failedTest string, err error) {
 		if !control.passed {
 			continue
 		}
-		second, err := try(failedTest, true, timeLimit(control.took))
+		second, err := try(failedTest, true, r.timeLimit(control.took))
 		if err != nil {
 			return v, failedTest, err
 		}

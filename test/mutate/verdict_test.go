@@ -16,7 +16,7 @@ func TestOnlyARepeatedFailureIsACatch(t *testing.T) {
 		"FfFpF":  caught,
 	} {
 		left := runs
-		got, _, err := judge(baseline{}, func(_ string, faultOn bool, _ time.Duration) (result, error) {
+		got, _, err := ownRound.judge(baseline{}, func(_ string, faultOn bool, _ time.Duration) (result, error) {
 			if left == "" || faultOn != (left[0] < 'a') {
 				t.Fatalf("%s: an unexpected run before %q", runs, left)
 			}
@@ -33,7 +33,7 @@ func TestOnlyARepeatedFailureIsACatch(t *testing.T) {
 func TestTimeoutOnASlowedMachineIsNoCatch(t *testing.T) {
 	t.Parallel()
 	const underLoad = 10 * time.Minute
-	got, _, err := judge(baseline{took: time.Second}, func(_ string, _ bool, limit time.Duration) (result, error) {
+	got, _, err := ownRound.judge(baseline{took: time.Second}, func(_ string, _ bool, limit time.Duration) (result, error) {
 		return result{passed: underLoad < limit, took: min(underLoad, limit)}, nil
 	})
 	if got != uncertain || err != nil {
