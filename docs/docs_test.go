@@ -20,7 +20,7 @@ const notTested = "not tested"
 var (
 	code = regexp.MustCompile("`[^`]+`")
 	// A page names a test function as `internal/router.TestShared`. It names a test case by its
-	// package and its name in the source, as `test/e2e "no consumers"`.
+	// package and its name in the source, as `test/e2e/rawgrpc "no consumers"`.
 	function = regexp.MustCompile(`^([\w/]+)\.(Test\w+)$`)
 	scenario = regexp.MustCompile(`^([\w/]+) "([^"]+)"$`)
 	mention  = regexp.MustCompile(`\bTest[A-Z]\w*`)
@@ -92,18 +92,18 @@ func TestMissingTestsAreReported(t *testing.T) {
 	t.Parallel()
 	s := newSources("..")
 	for line, want := range map[string]int{
-		"| a | `docs.TestNamedTestsExist` |":                0,
-		"| a | `test/e2e \"no consumers\"` |":               0,
-		"| a | " + notTested + " |":                         0,
-		"no row":                                            0,
-		"| a | b |":                                         1,
-		"| a | `docs.TestNothing` |":                        1,
-		"| a | `nowhere.TestNamedTestsExist` |":             1,
-		"| a | `TestNamedTestsExist` |":                     2, // without a package; so it names none
-		"| a | TestNamedTestsExist, " + notTested + " |":    1, // without backticks
-		"| a | `test/e2e \"nobody ever listens\"` |":        1,
-		"| a | `test/e2e \"of another\"` |":                 1, // a string, but no case
-		"A sentence that names `internal/router.TestVoid`.": 1,
+		"| a | `docs.TestNamedTestsExist` |":                 0,
+		"| a | `test/e2e/rawgrpc \"no consumers\"` |":        0,
+		"| a | " + notTested + " |":                          0,
+		"no row":                                             0,
+		"| a | b |":                                          1,
+		"| a | `docs.TestNothing` |":                         1,
+		"| a | `nowhere.TestNamedTestsExist` |":              1,
+		"| a | `TestNamedTestsExist` |":                      2, // without a package; so it names none
+		"| a | TestNamedTestsExist, " + notTested + " |":     1, // without backticks
+		"| a | `test/e2e/rawgrpc \"nobody ever listens\"` |": 1,
+		"| a | `test/e2e/rawgrpc \"of another\"` |":          1, // a string, but no case
+		"A sentence that names `internal/router.TestVoid`.":  1,
 	} {
 		if _, problems := check("| head | shown by |\n| --- | --- |\n"+line+"\n", s); len(problems) != want {
 			t.Errorf("%s: %q, want %d problems", line, problems, want)

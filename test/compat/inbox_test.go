@@ -16,7 +16,7 @@ var lastReleaseWithoutCopies = releases[7]
 // The unread messages of that release outlast an upgrade under load, a rollback, a second upgrade, a
 // finalisation with a stream that is 95% full, and two turnovers of that stream.
 func TestUnreadMessagesOutlastTheUpgrade(t *testing.T) {
-	testtier.OnlyLong(t, "TestTwoReleasesSideBySide and test/work.TestUnreadMessagesOutlastANeighboursTraffic")
+	testtier.OnlyLong(t, "TestTwoReleasesSideBySide and test/e2e/jobs.TestUnreadMessagesOutlastANeighboursTraffic")
 	testservices.Need(t, "tar")
 	t.Parallel()
 	const (

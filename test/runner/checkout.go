@@ -20,8 +20,8 @@ var serverless = []string{
 
 // slowPatterns name the slow suites, longest first. Only the long tier runs them with the race detector.
 var slowPatterns = slices.Concat([]string{
-	"./test/browser", "./test/e2e", "./internal/streams/rabbitmq", "./test/compat", "./test/conformance", "./internal/gateway",
-	"./internal/cli", "./test/work", "./internal/store/postgres", "./internal/testutil/testservices", "./test/...", "./scripts",
+	"./test/browser", "./test/e2e/rawgrpc", "./internal/streams/rabbitmq", "./test/compat", "./test/conformance", "./internal/gateway",
+	"./internal/cli", "./test/e2e/jobs", "./internal/store/postgres", "./internal/testutil/testservices", "./test/...", "./scripts",
 	"./internal/store/migrate", "./internal/store/tables", "./internal/app", "./internal/cluster/presence/redis",
 }, serverless, []string{"./docs"})
 

@@ -52,7 +52,7 @@ func quickTier(c *checkout) tier {
 		target:   "test",
 		inMemory: true,
 		phases: []phase{inOrder(
-			goTest{flags: "-count=1"}.stage("main job", "./test/smoke").with(roomy, "AETHER_TEST_GATEWAY="+filepath.Join(c.root, "bin/gateway")),
+			goTest{flags: "-count=1"}.stage("main job", "./test/e2e/mainjob").with(roomy, "AETHER_TEST_GATEWAY="+filepath.Join(c.root, "bin/gateway")),
 			goTest{build: "-short -tags unit", flags: "-p 4"}.stage("packages", slices.Concat(serverless, c.quick.except(heavy))...).with(roomy),
 		)},
 		leftOut: `Left out: RabbitMQ, PostgreSQL and Redis; the Python and TypeScript SDKs; browsers; the HTTP APIs and most commands;
@@ -74,9 +74,9 @@ func essentialsTier(c *checkout) tier {
 				"TestLinksResolve", "TestSourcesCiteExistingPages", "TestIndexListsEveryPage", "TestIndexListsEveryExample", "TestNamedTestsExist"),
 			namedTests("released interfaces", "./test/compat",
 				"TestGoAPIIsCompatible", "TestProtocolIsCompatible", "TestReleasedNamesRemain", "TestReleasedConfigurationFileIsAccepted"),
-			namedTests("messages on two gateways", "./test/e2e", "TestTwoGateways", "TestServeWorkersOfTwoGateways"),
+			namedTests("messages on two gateways", "./test/e2e/rawgrpc", "TestTwoGateways", "TestServeWorkersOfTwoGateways"),
 			namedTests("launches on two gateways", "./internal/gateway", "TestLaunchOnRealServices"),
-			namedTests("tasks and calls on two gateways", "./test/work",
+			namedTests("tasks and calls on two gateways", "./test/e2e/jobs",
 				"TestBoundLaunchEndsWithItsTaskAndItsWorker", "TestPoolWorkerKeepsItsAddressAndTaskAcrossRestarts", "TestCallsWaitForServeAndDoNotBlockOtherTasks"),
 			goTest{}.stage("limits in virtual time", "./test/sim/limits"),
 		)},
@@ -184,7 +184,7 @@ func longTier(c *checkout) tier {
 	const moveTest = "^TestMoveSurvivesKills$"
 	sized := c.mentioning(c.quick, `testtier\.(Size|Long|OnlyLong)\(|AETHER_TEST_LONG`)
 	inner := slices.Concat(c.slow.except(`/(test/|scripts$|docs$)`), sized)
-	suites := c.slow.matching("/test/").except("/test/(e2e|packages|sim)")
+	suites := c.slow.matching("/test/").except("/test/(e2e/rawgrpc|packages|sim)")
 	return tier{
 		target:       "test-long",
 		env:          []string{gateway, "AETHER_TEST_LONG=1"},
@@ -192,7 +192,7 @@ func longTier(c *checkout) tier {
 		phases: []phase{inOrder(
 			goTest{build: "-race", flags: "-p 2 " + long}.stage("packages", inner...),
 			// The gateway has the race detector; the clients of these tests need none.
-			goTest{flags: long}.stage("e2e", "./test/e2e"),
+			goTest{flags: long}.stage("raw gRPC", "./test/e2e/rawgrpc"),
 			goTest{build: "-race", flags: "-p 2 -skip " + moveTest + " " + long}.stage("suites", suites...),
 			nodeTest("TypeScript"),
 			pytest("Python", "test"),
@@ -218,10 +218,10 @@ func boundsTier(c *checkout) tier {
 		env:          []string{gateway, "AETHER_TEST_BOUNDS=1"},
 		preparations: []stage{build},
 		phases: []phase{inOrder(
-			measure("broker", "./test/e2e", "^(TestBrokerOutages|TestLeaderKilled)$"),
+			measure("broker", "./test/e2e/rawgrpc", "^(TestBrokerOutages|TestLeaderKilled)$"),
 			measure("upgrade", "./test/compat", "^TestTwoReleasesSideBySide$"),
-			measure("live delivery", "./test/e2e", "^TestServeFaults$/^held_confirms$"),
-			measure("slow reader", "./test/e2e", "^TestOneSlowReader$"),
+			measure("live delivery", "./test/e2e/rawgrpc", "^TestServeFaults$/^held_confirms$"),
+			measure("slow reader", "./test/e2e/rawgrpc", "^TestOneSlowReader$"),
 			measure("driver", "./internal/streams/rabbitmq", "^(TestBlackHole|TestCutConnections|TestFullConnection)$"),
 			measure("revocation", "./internal/gateway", "^TestRevocationThroughPostgres$"),
 			measure("token renewal", "./test/conformance", "^TestConformance$/^cluster$/^tokenRenewal$"),

@@ -13,7 +13,7 @@ import (
 // When a stream's leader is lost, another node takes over and keeps the stored messages. The lost
 // node rejoins as a replica.
 func TestRabbitCluster(t *testing.T) {
-	testtier.OnlyLong(t, "test/e2e.TestLeaderKilled")
+	testtier.OnlyLong(t, "test/e2e/rawgrpc.TestLeaderKilled")
 	t.Parallel()
 	began := time.Now()
 	c := NewRabbitCluster(t, nil)
