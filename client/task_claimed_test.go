@@ -2,6 +2,7 @@ package client
 
 import (
 	"bytes"
+	"context"
 	"log/slog"
 	"strings"
 	"testing"
@@ -67,6 +68,29 @@ func TestTheDrainOfRunOffersNoFurtherTask(t *testing.T) {
 		close(release)
 		p.wantCloseAfterCompletion(c, closed)
 	})
+}
+
+// A program without a task handler may be working on a task that it has never claimed.
+func TestAClosingClientReturnsUnclaimedTasksOnlyIfItHasATaskHandler(t *testing.T) {
+	for name, handler := range map[string]func(context.Context, *TaskRun) error{
+		"with a handler":    func(context.Context, *TaskRun) error { return nil },
+		"without a handler": nil,
+	} {
+		t.Run(name, func(t *testing.T) {
+			bubble(t, func(t *testing.T, g *gateway) {
+				o := g.options()
+				o.TaskHandler = handler
+				c, p := g.connect(o, g.welcomeWith(extensionTasks, extensionDrain))
+				p.operateByHand(c, claimOp)
+				closed := p.signalClient(c)
+				drain := p.next().GetDrainTasks()
+				if drain == nil || drain.GetReturnUnclaimed() != (handler != nil) {
+					t.Errorf("the client has announced %v", drain)
+				}
+				p.wantCloseAfterCompletion(c, closed)
+			})
+		})
+	}
 }
 
 func TestTheDrainOfRunWaitsForAClaimInFlight(t *testing.T) {

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"database/sql"
+	"errors"
 	"maps"
 	"os"
 	"path/filepath"
@@ -10,6 +12,7 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/api/admin/census"
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/router/keeper"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -111,6 +114,19 @@ func TestCommandsCoverAMessageThatExistsOnlyAsACopy(t *testing.T) {
 	s.expect(1, "(1, for example for ag::w::i::s)", down...)
 	s.with("AETHER_DATA_DIR="+t.TempDir()).expect(1, "cannot check", down...)
 	s.expectData("first")
+}
+
+func TestRollbackKeepsTheCopiesOfALogWhoseEntriesAreAllGone(t *testing.T) {
+	t.Parallel()
+	url := testservices.Postgres(t).URL()
+	s := initSite(t).with("AETHER_POSTGRES_URL="+url, "AETHER_STREAMS_PARTITIONS=1")
+	s.serve("--migrate").stop(t)
+	inPostgres(t, url, `insert into message_copies values (0, 1, 0, 0, 0, 1, 'ag::w::i::s', 'w', '', '', 'x')`)
+	log, err := sql.Open("sqlite", filepath.Join(s.data, app.DevStateFile))
+	noError(t, err)
+	_, err = log.ExecContext(t.Context(), "delete from log_entry_0")
+	noError(t, errors.Join(err, log.Close()))
+	s.expect(1, "(1, for example for ag::w::i::s)", "migrate", "down", "--to", "55", "--yes")
 }
 
 func TestRollbackDropsTheCopiesOfMessagesThatTheBrokerHas(t *testing.T) {
