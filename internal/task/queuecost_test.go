@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
@@ -226,7 +227,7 @@ func TestCallsOfAnEarlierReleaseTakeTurns(t *testing.T) {
 		}
 		steps, err := migrate.Status(ctx, migrate.SQLite, db)
 		for range len(steps) - secondRelease {
-			errs = append(errs, migrate.Down(ctx, migrate.SQLite, db))
+			errs = append(errs, migratetest.Down(ctx, migrate.SQLite, db))
 		}
 		return errors.Join(append(errs, err, migrate.Up(ctx, migrate.SQLite, db))...)
 	})

@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
@@ -44,7 +45,7 @@ func TestUpgradeRecoversStrandedTasksAndCountsOpenOnes(t *testing.T) {
 		steps, err := migrate.Status(ctx, migrate.SQLite, db)
 		for i := 0; i < len(steps) && err == nil; i++ {
 			if steps[i].Version >= recovery {
-				err = migrate.Down(ctx, migrate.SQLite, db)
+				err = migratetest.Down(ctx, migrate.SQLite, db)
 			}
 		}
 		return err

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 )
 
 func TestConversationsOfAnEarlierReleaseAreListed(t *testing.T) {
@@ -24,7 +25,7 @@ func TestConversationsOfAnEarlierReleaseAreListed(t *testing.T) {
 		steps, err := migrate.Status(ctx, engine, db)
 		must(err)
 		for range len(steps) - secondRelease {
-			must(migrate.Down(ctx, engine, db))
+			must(migratetest.Down(ctx, engine, db))
 		}
 		empty := func(n int) string { return strings.Repeat("'', ", n) }
 		for i, call := range []struct{ owner, context, spec, payload string }{

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 )
 
 // Release 0.2.0 leaves status events to triggers, so it must not write to a schema without them.
@@ -27,7 +28,7 @@ func TestEarlierReleaseStoresATransitionWithItsEventOrFails(t *testing.T) {
 		steps, err := migrate.Status(ctx, engine, db)
 		must(err)
 		for range len(steps) - secondRelease {
-			must(migrate.Down(ctx, engine, db))
+			must(migratetest.Down(ctx, engine, db))
 		}
 		empty := func(n int) string { return strings.Repeat("'', ", n) }
 		_, err = db.ExecContext(ctx, `insert into tasks values ('a', '', 'w', 'us::u::1', '', 'i', 'pool', `+empty(5)+`0, 0, 1, `+empty(8)+`'{}', $1, 1,

@@ -46,16 +46,6 @@ func Up(ctx context.Context, engine Engine, db *sql.DB) error {
 	return nil
 }
 
-// Down reverts the newest applied migration, and drops the data that the older schema cannot
-// hold. It does nothing if none is applied.
-func Down(ctx context.Context, engine Engine, db *sql.DB) error {
-	versions, err := ReadVersions(ctx, engine, getter(db))
-	if err != nil {
-		return err
-	}
-	return To(ctx, engine, db, versions.Applied-1, silent)
-}
-
 // To applies or reverts migrations until the schema has a version, and logs each before it begins.
 // After an error, the earlier steps stay. It does not finalise. Gateways may serve only while it
 // applies additive migrations; otherwise the caller keeps them out.

@@ -14,6 +14,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/migrations"
@@ -130,7 +131,7 @@ func TestUpDownUp(t *testing.T) {
 		}
 		must(migrate.Up(ctx, engine, db)) // nothing to do
 		for range steps + 1 {             // the last one has nothing to do
-			must(migrate.Down(ctx, engine, db))
+			must(migratetest.Down(ctx, engine, db))
 		}
 		status(false)
 		if left := schema(t, engine, db); len(left) != 0 {
@@ -193,7 +194,7 @@ func TestFromTheFirstRelease(t *testing.T) {
 			if got := version(); got != v {
 				t.Fatalf("version %d, want %d", got, v)
 			}
-			must(migrate.Down(ctx, engine, db))
+			must(migratetest.Down(ctx, engine, db))
 		}
 		_, err := db.ExecContext(ctx, "insert into positions (identity, address, position, epoch, moved_at) values ('i', 'a', 7, 1, 1)")
 		must(err)
@@ -271,7 +272,7 @@ func TestBacklogPointersAreMigrated(t *testing.T) {
 			steps, err := migrate.Status(ctx, engine, db)
 			must(err)
 			for range steps[len(steps)-1].Version - 16 {
-				must(migrate.Down(ctx, engine, db))
+				must(migratetest.Down(ctx, engine, db))
 			}
 		}
 		pointers := func(want string) {

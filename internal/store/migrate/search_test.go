@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 )
 
 // fifthRelease is the schema version of release 0.5.0.
@@ -44,7 +45,7 @@ func TestSearchEntriesOfAnEarlierReleaseStayAndCountOnceRenewed(t *testing.T) {
 		must(err)
 		rollBack := func() {
 			for range len(steps) - fifthRelease {
-				must(migrate.Down(ctx, engine, db))
+				must(migratetest.Down(ctx, engine, db))
 			}
 		}
 		rollBack()

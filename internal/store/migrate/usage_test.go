@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 )
 
 // secondRelease is the schema version of release 0.2.0.
@@ -39,7 +40,7 @@ func TestDataOfAnEarlierReleaseCountsAgainstTheQuota(t *testing.T) {
 		steps, err := migrate.Status(ctx, engine, db)
 		must(err)
 		for range len(steps) - secondRelease {
-			must(migrate.Down(ctx, engine, db))
+			must(migratetest.Down(ctx, engine, db))
 		}
 		empty := func(n int) string { return strings.Repeat("'', ", n) }
 		exec(`insert into tasks values ('a', '', 'w', 'us::u::1', '', 'i', 'pool', `+empty(5)+`0, 0, 1, `+empty(8)+`'{}', $1, 1,

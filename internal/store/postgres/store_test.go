@@ -14,6 +14,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
@@ -118,7 +119,7 @@ func TestSchemaVersions(t *testing.T) {
 	}
 	exec(func(ctx context.Context, db *sql.DB) error {
 		_, err := db.ExecContext(ctx, "delete from gateway_schema_version where version_id = 9999")
-		return errors.Join(err, migrate.Down(ctx, migrate.Postgres, db))
+		return errors.Join(err, migratetest.Down(ctx, migrate.Postgres, db))
 	})
 	_, err = postgres.Open(ctx, url, postgres.Options{})
 	if !errors.As(err, &schema) || schema.Have >= schema.Want {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
@@ -169,7 +170,7 @@ func TestSchemaVersions(t *testing.T) {
 		if _, err := db.Exec("delete from gateway_schema_version where version_id = 9999"); err != nil {
 			return err
 		}
-		return migrate.Down(ctx, migrate.SQLite, db)
+		return migratetest.Down(ctx, migrate.SQLite, db)
 	})
 	if err != nil {
 		t.Fatal(err)

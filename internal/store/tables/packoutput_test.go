@@ -12,6 +12,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 )
 
 // pages reads a call's events after a seq, and checks the bounds of the pages.
@@ -59,7 +60,7 @@ func TestPackedOutputKeepsEverySeq(t *testing.T) {
 		}
 		kind := map[bool]migrate.Engine{true: migrate.Postgres, false: migrate.SQLite}[e.postgres]
 		for e.number("select count(*) from task_events where kind = 'pack'") > 0 {
-			e.must(migrate.Down(t.Context(), kind, e.db))
+			e.must(migratetest.Down(t.Context(), kind, e.db))
 		}
 		same := cmp.Comparer(func(a, b store.TaskEvent) bool {
 			return a.Seq == b.Seq && a.Kind == b.Kind && a.Written == b.Written && string(a.Data) == string(b.Data)
