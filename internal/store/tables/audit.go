@@ -80,22 +80,12 @@ func (t *Tables) AuditRecords(ctx context.Context, f store.AuditFilter, limit in
 		since = f.Since.UnixMilli()
 	}
 	args := []any{since, before.At.UnixMilli(), before.Origin, int64(before.Seq), f.Kind, f.Actor, max(limit, 1)}
-	var all []store.AuditRecord
-	err := t.db.Read(ctx, "read the audit log", func(r Reader) error {
-		all = nil
-		return r.Query(selectAudit, args, func(scan Scan) error {
-			var x store.AuditRecord
-			var seq, at int64
-			err := scan(&x.Origin, &seq, &at, &x.Gateway, &x.Kind, &x.Actor, &x.Action, &x.Target, &x.Outcome, &x.Reason, &x.Detail, &x.Count)
-			x.Seq, x.At = uint64(seq), time.UnixMilli(at)
-			all = append(all, x)
-			return err
-		})
+	return readEach(ctx, t, "read the audit log", selectAudit, args, func(scan Scan) (x store.AuditRecord, err error) {
+		var seq, at int64
+		err = scan(&x.Origin, &seq, &at, &x.Gateway, &x.Kind, &x.Actor, &x.Action, &x.Target, &x.Outcome, &x.Reason, &x.Detail, &x.Count)
+		x.Seq, x.At = uint64(seq), time.UnixMilli(at)
+		return x, err
 	})
-	if err != nil {
-		return nil, err
-	}
-	return all, nil
 }
 
 // ExpireAudit implements [store.Audit].

@@ -75,10 +75,7 @@ func (t *Tables) CountUnreadBodies(ctx context.Context, id string) (map[string]i
 
 // MarkInputsRead implements [store.CallInputs].
 func (t *Tables) MarkInputsRead(ctx context.Context, id, list string, count int64) error {
-	return t.db.Write(ctx, "mark the input of a call as read", func(w Writer) error {
-		_, err := w.Exec(markInputsRead, id, list, count)
-		return err
-	})
+	return t.write(ctx, "mark the input of a call as read", markInputsRead, id, list, count)
 }
 
 // ReadsMessages implements [store.CallInputs].

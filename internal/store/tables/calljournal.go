@@ -247,16 +247,9 @@ func (t *Tables) LastJournalRecord(ctx context.Context, id string, upTo int64) (
 
 // JournalRecords implements [store.CallJournals].
 func (t *Tables) JournalRecords(ctx context.Context, id string, after store.JournalRecord, maxBytes int64) (records []store.JournalRecord, err error) {
-	err = t.db.Read(ctx, "read a call's journal", func(r Reader) error {
-		records = nil
-		return r.Query(nextRecords, []any{id, after.Seq + 1, after.Bytes + maxBytes}, func(scan Scan) error {
-			var next store.JournalRecord
-			err := scan(&next.Seq, &next.Digest, &next.Showing, &next.Steps, &next.Bytes, &next.Data)
-			records = append(records, next)
-			return err
-		})
+	return readRows(ctx, t, "read a call's journal", nextRecords, []any{id, after.Seq + 1, after.Bytes + maxBytes}, func(next *store.JournalRecord) []any {
+		return []any{&next.Seq, &next.Digest, &next.Showing, &next.Steps, &next.Bytes, &next.Data}
 	})
-	return records, err
 }
 
 // DivergedRecords implements [store.CallJournals].

@@ -314,11 +314,11 @@ func (t *Tables) HasDraftState(ctx context.Context, id string) (bool, error) {
 	return len(keys) > 0, err
 }
 
-const selectKeeper = `select id from tasks where ` + ofConversation + ` and implementation = $4 and target = $5 and keeps_state = 1
+const selectCallWithKeptState = `select id from tasks where ` + ofConversation + ` and implementation = $4 and target = $5 and keeps_state = 1
 	and (select 1 from call_state where task_id = tasks.id limit 1) is not null order by created_at desc, id desc limit 1`
 
 // HasKeptState implements [store.CallState].
 func (t *Tables) HasKeptState(ctx context.Context, th store.Thread) (bool, error) {
-	ids, err := readRows(ctx, t, "look for kept state", selectKeeper, threadArgs(th), func(id *string) []any { return []any{id} })
+	ids, err := readRows(ctx, t, "look for kept state", selectCallWithKeptState, threadArgs(th), func(id *string) []any { return []any{id} })
 	return len(ids) > 0, err
 }

@@ -106,19 +106,10 @@ func (t *Tables) Cards(ctx context.Context, workspace string, after store.CardKe
 }
 
 func (t *Tables) readCards(ctx context.Context, query string, args []any) (all []store.Card, err error) {
-	err = t.db.Read(ctx, "read cards", func(r Reader) error {
-		all = nil
-		return r.Query(query, args, func(scan Scan) error {
-			var c store.Card
-			var operator, at int64
-			err := scan(&c.Workspace, &c.Implementation, &c.Specifier, &operator, &c.Summary, &c.UpdatedBy, &at, &c.Document)
-			c.Operator, c.UpdatedAt = operator != 0, time.UnixMilli(at)
-			all = append(all, c)
-			return err
-		})
+	return readEach(ctx, t, "read cards", query, args, func(scan Scan) (c store.Card, err error) {
+		var operator, at int64
+		err = scan(&c.Workspace, &c.Implementation, &c.Specifier, &operator, &c.Summary, &c.UpdatedBy, &at, &c.Document)
+		c.Operator, c.UpdatedAt = operator != 0, time.UnixMilli(at)
+		return c, err
 	})
-	if err != nil {
-		return nil, err
-	}
-	return all, nil
 }

@@ -24,25 +24,6 @@ const (
 		where ` + isWaiting + ` group by workspace, target, implementation, mode`
 )
 
-// readRows returns the rows of a query. columns returns the scan targets of a row.
-func readRows[T any](ctx context.Context, t *Tables, what, query string, args []any, columns func(*T) []any) (list []T, err error) {
-	err = t.db.Read(ctx, what, func(r Reader) error {
-		list = nil
-		var row T
-		targets := columns(&row)
-		return r.Query(query, args, func(scan Scan) error {
-			row = *new(T)
-			err := scan(targets...)
-			list = append(list, row)
-			return err
-		})
-	})
-	if err != nil {
-		return nil, err
-	}
-	return list, nil
-}
-
 // PendingSegments implements [store.Census].
 func (t *Tables) PendingSegments(ctx context.Context, after store.PendingSegment, limit int) ([]store.PendingSegment, error) {
 	if err := checkTexts(after.Address); err != nil {

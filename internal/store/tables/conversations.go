@@ -80,11 +80,7 @@ func (t *Tables) RenameConversation(ctx context.Context, key store.ConversationK
 	if err := checkTexts(key.Workspace, key.Owner, key.ContextID, title); err != nil {
 		return err
 	}
-	var changed int64
-	err := t.db.Write(ctx, "rename a conversation", func(w Writer) (err error) {
-		changed, err = w.Exec(t.updateOf(renameConversation), keyArgs(key, append([]byte{}, title...))...)
-		return err
-	})
+	changed, err := t.change(ctx, "rename a conversation", t.updateOf(renameConversation), keyArgs(key, append([]byte{}, title...))...)
 	if err == nil && changed == 0 {
 		return store.ErrNotFound
 	}
@@ -93,10 +89,7 @@ func (t *Tables) RenameConversation(ctx context.Context, key store.ConversationK
 
 // TouchConversation implements [store.Conversations].
 func (t *Tables) TouchConversation(ctx context.Context, key store.ConversationKey) error {
-	return t.db.Write(ctx, "record the use of a conversation", func(w Writer) error {
-		_, err := w.Exec(t.updateOf(touchConversation), keyArgs(key, t.now())...)
-		return err
-	})
+	return t.write(ctx, "record the use of a conversation", t.updateOf(touchConversation), keyArgs(key, t.now())...)
 }
 
 // PinHistory implements [store.Conversations].

@@ -198,11 +198,7 @@ func (t *Tables) expire(ctx context.Context, what, query string, before time.Tim
 // deleteInBatches repeats a statement that deletes up to expireBatch rows, until it finds fewer.
 func (t *Tables) deleteInBatches(ctx context.Context, what, query string, args ...any) (int64, error) {
 	for total := int64(0); ; {
-		var removed int64
-		err := t.db.Write(ctx, what, func(w Writer) (err error) {
-			removed, err = w.Exec(query, args...)
-			return err
-		})
+		removed, err := t.change(ctx, what, query, args...)
 		if err != nil {
 			return total, err
 		}
@@ -211,46 +207,6 @@ func (t *Tables) deleteInBatches(ctx context.Context, what, query string, args .
 			return total, nil
 		}
 	}
-}
-
-// one reads at most one row; found is false if there is none.
-func one(r Reader, query string, args []any, dest ...any) (found bool, err error) {
-	err = r.Query(query, args, func(scan Scan) error {
-		found = true
-		return scan(dest...)
-	})
-	return found, err
-}
-
-// bulk runs a statement for n rows that has no result rows.
-func (t *Tables) bulk(ctx context.Context, what string, b *Bulk, n int, args ...any) (changed int64, err error) {
-	err = t.db.Write(ctx, what, func(w Writer) (err error) {
-		changed, err = w.Bulk(b, n, nil, args...)
-		return err
-	})
-	if err != nil {
-		return 0, err
-	}
-	return changed, nil
-}
-
-// counts reads rows of a name and a number into a map.
-func (t *Tables) counts(ctx context.Context, what, query string, args ...any) (map[string]int64, error) {
-	var counts map[string]int64
-	err := t.db.Read(ctx, what, func(r Reader) error {
-		counts = map[string]int64{}
-		return r.Query(query, args, func(scan Scan) error {
-			var text string
-			var n int64
-			err := scan(&text, &n)
-			counts[text] = n
-			return err
-		})
-	})
-	if err != nil {
-		return nil, err
-	}
-	return counts, nil
 }
 
 // signalIfChanged signals a subject if a statement has changed rows. It passes on the

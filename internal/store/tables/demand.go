@@ -44,10 +44,7 @@ func (t *Tables) CountQueued(ctx context.Context, queue store.CallQueue, most in
 		return n, err
 	}
 	query := q.text("select "+callsAndTasks+" from (select owner from tasks ", " order by "+order+" limit "+q.arg(max(most, 1))+") as queued")
-	err = t.db.Read(ctx, "count a queue", func(r Reader) error {
-		_, err := one(r, query, q.args, &n.Calls, &n.Tasks)
-		return err
-	})
+	_, err = t.readRow(ctx, "count a queue", query, q.args, &n.Calls, &n.Tasks)
 	return n, err
 }
 

@@ -19,8 +19,8 @@ const (
 	advanceFile = `update files set state = $2, sha256 = $3, due_at = $4 where id = $1 and state = $5 and due_at > $6`
 	fileState   = `select state from files where id = $1`
 
-	// fileKeepers returns whether a stored call contains a file, whether a schedule does, and the time of its newest link.
-	fileKeepers = `select
+	// fileReferences returns whether a stored call contains a file, whether a schedule does, and the time of its newest link.
+	fileReferences = `select
 		coalesce((select 1 from file_links l join tasks t on t.id = l.task_id where l.file_id = $1 and l.role <> 'handler' limit 1), 0),
 		coalesce((select 1 from file_links l join schedules s on s.version = l.task_id where l.file_id = $1 limit 1), 0),
 		coalesce((select max(linked_at) from file_links where file_id = $1 and role <> 'handler'), 0)`
@@ -55,18 +55,12 @@ func (t *Tables) Files(ctx context.Context, q store.FileQuery) (files []store.Fi
 		return nil, err
 	}
 	query, args := selectFiles(q)
-	err = t.db.Read(ctx, "read files", func(r Reader) error {
-		files = nil
-		return r.Query(query, args, func(scan Scan) error {
-			var f store.File
-			var created, due, tombstone int64
-			err := scan(&f.ID, &f.Workspace, &f.Uploader, &f.Name, &f.MediaType, &f.Size, &f.SHA256, &f.Secret, (*string)(&f.State), &created, &due, &tombstone)
-			f.CreatedAt, f.DueAt, f.Tombstone = timeOf(created), timeOf(due), tombstone != 0
-			files = append(files, f)
-			return err
-		})
+	return readEach(ctx, t, "read files", query, args, func(scan Scan) (f store.File, err error) {
+		var created, due, tombstone int64
+		err = scan(&f.ID, &f.Workspace, &f.Uploader, &f.Name, &f.MediaType, &f.Size, &f.SHA256, &f.Secret, (*string)(&f.State), &created, &due, &tombstone)
+		f.CreatedAt, f.DueAt, f.Tombstone = timeOf(created), timeOf(due), tombstone != 0
+		return f, err
 	})
-	return files, err
 }
 
 func selectFiles(q store.FileQuery) (query string, args []any) {
@@ -98,11 +92,7 @@ func selectFiles(q store.FileQuery) (query string, args []any) {
 
 // AdvanceFile implements [store.Files].
 func (t *Tables) AdvanceFile(ctx context.Context, f store.File, from store.FileState, now time.Time) error {
-	var changed int64
-	err := t.db.Write(ctx, "update a file", func(w Writer) (err error) {
-		changed, err = w.Exec(advanceFile, f.ID, string(f.State), f.SHA256, millis(f.DueAt), string(from), millis(now))
-		return err
-	})
+	changed, err := t.change(ctx, "update a file", advanceFile, f.ID, string(f.State), f.SHA256, millis(f.DueAt), string(from), millis(now))
 	if err == nil && changed == 0 {
 		return store.ErrNotFound
 	}
@@ -134,10 +124,7 @@ func (t *Tables) lockFile(w Writer, id string) (state store.FileState, err error
 
 // RemoveFileLinks implements [store.Files].
 func (t *Tables) RemoveFileLinks(ctx context.Context, taskID string) error {
-	return t.db.Write(ctx, "unlink files", func(w Writer) error {
-		_, err := w.Exec(`delete from file_links where task_id = $1 and not exists (select 1 from tasks where id = $1)`, taskID)
-		return err
-	})
+	return t.write(ctx, "unlink files", `delete from file_links where task_id = $1 and not exists (select 1 from tasks where id = $1)`, taskID)
 }
 
 // ExpireFile implements [store.Files].
@@ -149,7 +136,7 @@ func (t *Tables) ExpireFile(ctx context.Context, id string, force bool, now time
 		}
 		var contained, scheduled, linkedAt int64
 		if !force {
-			if _, err := one(w, fileKeepers, []any{id}, &contained, &scheduled, &linkedAt); err != nil {
+			if _, err := one(w, fileReferences, []any{id}, &contained, &scheduled, &linkedAt); err != nil {
 				return err
 			}
 		}
@@ -182,8 +169,5 @@ func (t *Tables) TombstoneFile(ctx context.Context, id string, createdAt, dueAt 
 
 // RemoveFile implements [store.Files].
 func (t *Tables) RemoveFile(ctx context.Context, id string) error {
-	return t.db.Write(ctx, "remove a file", func(w Writer) error {
-		_, err := w.Exec(`delete from files where id = $1`, id)
-		return err
-	})
+	return t.write(ctx, "remove a file", `delete from files where id = $1`, id)
 }

@@ -46,9 +46,6 @@ func (t *Tables) CountOfferedCalls(ctx context.Context, pool store.Pool, since t
 
 // LastHold implements [store.HeldCalls].
 func (t *Tables) LastHold(ctx context.Context, id string) (report store.CallFailure, err error) {
-	err = t.db.Read(ctx, "read why a call is held", func(r Reader) error {
-		_, err := one(r, selectLastHold, []any{id}, &report.AtMS, &report.Cause, &report.Traceback)
-		return err
-	})
+	_, err = t.readRow(ctx, "read why a call is held", selectLastHold, []any{id}, &report.AtMS, &report.Cause, &report.Traceback)
 	return report, err
 }

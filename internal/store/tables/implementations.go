@@ -132,11 +132,7 @@ func (t *Tables) Implementations(ctx context.Context) ([]store.Implementation, i
 
 // ImplementationsVersion implements [store.Implementations].
 func (t *Tables) ImplementationsVersion(ctx context.Context) (version int64, err error) {
-	err = t.db.Read(ctx, "read the version of implementations", func(r Reader) error {
-		version = 0
-		_, err := one(r, selectCounter, []any{implementationsCounter}, &version)
-		return err
-	})
+	_, err = t.readRow(ctx, "read the version of implementations", selectCounter, []any{implementationsCounter}, &version)
 	return version, err
 }
 

@@ -359,10 +359,6 @@ func (t *Tables) CountKV(ctx context.Context, account string) (keys, bytes int64
 	if err := checkTexts(account); err != nil {
 		return 0, 0, err
 	}
-	err = t.db.Read(ctx, "count keys", func(r Reader) error {
-		keys, bytes = 0, 0
-		_, err := one(r, countKV, []any{account}, &keys, &bytes)
-		return err
-	})
+	_, err = t.readRow(ctx, "count keys", countKV, []any{account}, &keys, &bytes)
 	return keys, bytes, err
 }

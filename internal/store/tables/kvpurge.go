@@ -121,8 +121,5 @@ func (t *Tables) ExpireKV(ctx context.Context) (total int64, err error) {
 			break
 		}
 	}
-	return total, t.db.Write(ctx, "drop empty accounts", func(w Writer) error {
-		_, err := w.Exec(dropKVAccounts)
-		return err
-	})
+	return total, t.write(ctx, "drop empty accounts", dropKVAccounts)
 }

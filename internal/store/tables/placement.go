@@ -42,10 +42,6 @@ func (t *Tables) ReplacePlacement(ctx context.Context, from, to string) (bool, e
 		return false, err
 	}
 	now := t.now()
-	var changed int64
-	err := t.db.Write(ctx, "replace the placement", func(w Writer) (err error) {
-		changed, err = w.Exec(replace, placementSetting, from, to, now)
-		return err
-	})
+	changed, err := t.change(ctx, "replace the placement", replace, placementSetting, from, to, now)
 	return err == nil && changed > 0, err
 }

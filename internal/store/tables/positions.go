@@ -51,11 +51,7 @@ func (t *Tables) Position(ctx context.Context, identity, address string) (uint64
 		return 0, false, err
 	}
 	var position int64
-	var found bool
-	err := t.db.Read(ctx, "read a position", func(r Reader) (err error) {
-		found, err = one(r, selectPosition, []any{identity, address}, &position)
-		return err
-	})
+	found, err := t.readRow(ctx, "read a position", selectPosition, []any{identity, address}, &position)
 	if err != nil || !found {
 		return 0, false, err
 	}
@@ -82,22 +78,12 @@ func (t *Tables) PositionsUnder(ctx context.Context, prefix string) ([]store.Pos
 }
 
 func (t *Tables) positions(ctx context.Context, query string, args ...any) ([]store.Position, error) {
-	var all []store.Position
-	err := t.db.Read(ctx, "list positions", func(r Reader) error {
-		all = nil
-		return r.Query(query, args, func(scan Scan) error {
-			var p store.Position
-			var position, epoch int64
-			err := scan(&p.Identity, &p.Address, &position, &epoch)
-			p.Position, p.Epoch = uint64(position), uint64(epoch)
-			all = append(all, p)
-			return err
-		})
+	return readEach(ctx, t, "list positions", query, args, func(scan Scan) (p store.Position, err error) {
+		var position, epoch int64
+		err = scan(&p.Identity, &p.Address, &position, &epoch)
+		p.Position, p.Epoch = uint64(position), uint64(epoch)
+		return p, err
 	})
-	if err != nil {
-		return nil, err
-	}
-	return all, nil
 }
 
 // Commit implements [store.Positions]. Concurrent calls with one position each, as at the ends of

@@ -51,16 +51,7 @@ func rangesOf(workspace string) []rowRange {
 
 // PurgeWorkspaces implements [store.Workspaces].
 func (t *Tables) PurgeWorkspaces(ctx context.Context) (int64, error) {
-	var names []string
-	err := t.db.Read(ctx, "list deleted workspaces", func(r Reader) error {
-		names = nil
-		return r.Query(selectUnpurged, nil, func(scan Scan) error {
-			var name string
-			err := scan(&name)
-			names = append(names, name)
-			return err
-		})
-	})
+	names, err := t.texts(ctx, "list deleted workspaces", selectUnpurged)
 	if err != nil {
 		return 0, err
 	}
@@ -104,20 +95,13 @@ func (t *Tables) purge(ctx context.Context, name string) (total int64, err error
 	if total += n; err != nil {
 		return total, err
 	}
-	err = t.db.Write(ctx, "purge a workspace", func(w Writer) error {
-		_, err := w.Exec(setPurged, name, cooledDown)
-		return err
-	})
+	err = t.write(ctx, "purge a workspace", setPurged, name, cooledDown)
 	return total, err
 }
 
 func (t *Tables) purgeRange(ctx context.Context, query string, r rowRange, name string) (int64, error) {
 	for total := int64(0); ; {
-		var removed int64
-		err := t.db.Write(ctx, "purge a workspace", func(w Writer) (err error) {
-			removed, err = w.Exec(query, r.from, r.below, expireBatch, name)
-			return err
-		})
+		removed, err := t.change(ctx, "purge a workspace", query, r.from, r.below, expireBatch, name)
 		if err != nil {
 			return total, err
 		}

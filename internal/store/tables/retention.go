@@ -34,18 +34,12 @@ func (t *Tables) RememberRetention(ctx context.Context, key string, value int64,
 	if overwrite {
 		onConflict = `update set value = excluded.value, changed_at = excluded.changed_at`
 	}
-	return t.db.Write(ctx, "remember the retention", func(w Writer) error {
-		_, err := w.Exec(insertSetting+onConflict, retentionPrefix+key, strconv.FormatInt(value, 10), t.now())
-		return err
-	})
+	return t.write(ctx, "remember the retention", insertSetting+onConflict, retentionPrefix+key, strconv.FormatInt(value, 10), t.now())
 }
 
 // RetainedTaskSpan implements [store.Retentions].
 func (t *Tables) RetainedTaskSpan(ctx context.Context) (time.Duration, error) {
 	var span int64
-	err := t.db.Read(ctx, "read the ages of ended tasks", func(r Reader) error {
-		_, err := one(r, retainedSpan, []any{commonBand, conversationBand}, &span)
-		return err
-	})
+	_, err := t.readRow(ctx, "read the ages of ended tasks", retainedSpan, []any{commonBand, conversationBand}, &span)
 	return time.Duration(span) * time.Millisecond, err
 }

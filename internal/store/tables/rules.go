@@ -117,11 +117,7 @@ func (t *Tables) Rules(ctx context.Context) ([]store.Rule, int64, error) {
 
 // RulesVersion implements [store.Rules].
 func (t *Tables) RulesVersion(ctx context.Context) (version int64, err error) {
-	err = t.db.Read(ctx, "read the version of the rules", func(r Reader) error {
-		version = 0
-		_, err := one(r, selectCounter, []any{rulesCounter}, &version)
-		return err
-	})
+	_, err = t.readRow(ctx, "read the version of the rules", selectCounter, []any{rulesCounter}, &version)
 	return version, err
 }
 

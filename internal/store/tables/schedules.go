@@ -61,10 +61,7 @@ func (t *Tables) CountSchedules(ctx context.Context, f store.ScheduleFilter) (in
 		return 0, err
 	}
 	var count int64
-	err = t.db.Read(ctx, "count schedules", func(r Reader) error {
-		_, err := one(r, "select count(*)"+clauses, args, &count)
-		return err
-	})
+	_, err = t.readRow(ctx, "count schedules", "select count(*)"+clauses, args, &count)
 	return int(count), err
 }
 

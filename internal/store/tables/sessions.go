@@ -51,10 +51,7 @@ func (t *Tables) KeepUnread(ctx context.Context, s store.Session) error {
 	if err != nil {
 		return err
 	}
-	return t.db.Write(ctx, "begin an operator's session", func(w Writer) error {
-		_, err := w.Exec(keepUnread, s.Identity, s.Address, int64(s.Epoch), t.now())
-		return err
-	})
+	return t.write(ctx, "begin an operator's session", keepUnread, s.Identity, s.Address, int64(s.Epoch), t.now())
 }
 
 // TouchSessions implements [store.Sessions].

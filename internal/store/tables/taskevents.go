@@ -221,14 +221,7 @@ func (t *Tables) LastTransitions(ctx context.Context, id string) (events []store
 	if err := checkTexts(id); err != nil {
 		return nil, err
 	}
-	err = t.db.Read(ctx, "read a task's last transitions", func(r Reader) error {
-		events = nil
-		return r.Query(lastTransitions, []any{id}, func(scan Scan) error {
-			var e store.TaskEvent
-			err := scan(&e.Seq, (*string)(&e.Kind), &e.Name)
-			events = append(events, e)
-			return err
-		})
+	return readRows(ctx, t, "read a task's last transitions", lastTransitions, []any{id}, func(e *store.TaskEvent) []any {
+		return []any{&e.Seq, (*string)(&e.Kind), &e.Name}
 	})
-	return events, err
 }

@@ -364,20 +364,9 @@ func (t *Tables) TaskAssignments(ctx context.Context, gateway string) ([]store.T
 	if err := checkTexts(gateway); err != nil {
 		return nil, err
 	}
-	var all []store.TaskAssignment
-	err := t.db.Read(ctx, "list the tasks of a gateway", func(r Reader) error {
-		all = nil
-		return r.Query(taskHolds, []any{gateway}, func(scan Scan) error {
-			var h store.TaskAssignment
-			err := scan(&h.ID, &h.Session, &h.Rev, &h.RunningTurn)
-			all = append(all, h)
-			return err
-		})
+	return readRows(ctx, t, "list the tasks of a gateway", taskHolds, []any{gateway}, func(h *store.TaskAssignment) []any {
+		return []any{&h.ID, &h.Session, &h.Rev, &h.RunningTurn}
 	})
-	if err != nil {
-		return nil, err
-	}
-	return all, nil
 }
 
 // TasksQueuedBefore implements [store.Tasks].
@@ -391,10 +380,7 @@ func (t *Tables) OpenTasks(ctx context.Context, workspace string) (int, error) {
 		return 0, err
 	}
 	var n int64
-	err := t.db.Read(ctx, "count open tasks", func(r Reader) error {
-		_, err := one(r, openTasks, []any{workspace}, &n)
-		return err
-	})
+	_, err := t.readRow(ctx, "count open tasks", openTasks, []any{workspace}, &n)
 	return int(n), err
 }
 
@@ -410,10 +396,7 @@ func (t *Tables) CountTasks(ctx context.Context, f store.TaskFilter, most int) (
 
 func (t *Tables) countTasks(ctx context.Context, query string, args []any) (int, error) {
 	var n int64
-	err := t.db.Read(ctx, "count tasks", func(r Reader) error {
-		_, err := one(r, query, args, &n)
-		return err
-	})
+	_, err := t.readRow(ctx, "count tasks", query, args, &n)
 	return int(n), err
 }
 
@@ -495,22 +478,4 @@ func (t *Tables) listPools(ctx context.Context, what, query string, after store.
 // TaskGateways implements [store.Tasks].
 func (t *Tables) TaskGateways(ctx context.Context) ([]string, error) {
 	return t.texts(ctx, "list gateways that hold tasks", taskGateways)
-}
-
-// texts reads the rows of a query with one text column.
-func (t *Tables) texts(ctx context.Context, what, query string, args ...any) ([]string, error) {
-	var all []string
-	err := t.db.Read(ctx, what, func(r Reader) error {
-		all = nil
-		return r.Query(query, args, func(scan Scan) error {
-			var text string
-			err := scan(&text)
-			all = append(all, text)
-			return err
-		})
-	})
-	if err != nil {
-		return nil, err
-	}
-	return all, nil
 }

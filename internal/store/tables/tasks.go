@@ -136,11 +136,7 @@ func (t *Tables) TaskPayload(ctx context.Context, id string) (payload []byte, er
 	if err := checkTexts(id); err != nil {
 		return nil, err
 	}
-	var found bool
-	err = t.db.Read(ctx, "read the payload of a task", func(r Reader) (err error) {
-		found, err = one(r, selectPayload, []any{id}, &payload)
-		return err
-	})
+	found, err := t.readRow(ctx, "read the payload of a task", selectPayload, []any{id}, &payload)
 	if err == nil && !found {
 		return nil, store.ErrNotFound
 	}
@@ -278,20 +274,7 @@ func (t *Tables) TaskWaiters(ctx context.Context, on, after string, limit int) (
 	if err := checkTexts(on, after); err != nil {
 		return nil, err
 	}
-	var all []string
-	err := t.db.Read(ctx, "list a task's dependents", func(r Reader) error {
-		all = nil
-		return r.Query(selectWaiters, []any{on, after, max(limit, 1)}, func(scan Scan) error {
-			var id string
-			err := scan(&id)
-			all = append(all, id)
-			return err
-		})
-	})
-	if err != nil {
-		return nil, err
-	}
-	return all, nil
+	return t.texts(ctx, "list a task's dependents", selectWaiters, on, after, max(limit, 1))
 }
 
 // AwaitedTasks implements [store.Tasks].
@@ -343,11 +326,7 @@ func (t *Tables) BeatTasks(ctx context.Context, beats []store.TaskBeat) error {
 // purgeTasks removes the tasks of a deleted workspace.
 func (t *Tables) purgeTasks(ctx context.Context, workspace string) (int64, error) {
 	for total := int64(0); ; {
-		var removed int64
-		err := t.db.Write(ctx, "purge a workspace", func(w Writer) (err error) {
-			removed, err = w.Exec(purgedTasks, workspace, expireBatch)
-			return err
-		})
+		removed, err := t.change(ctx, "purge a workspace", purgedTasks, workspace, expireBatch)
 		total += removed
 		if err != nil {
 			return total, err

@@ -188,11 +188,7 @@ func (t *Tables) readForNewCall(w Writer, view *store.ThreadView, replaces strin
 // ChangeThread implements [store.Conversations].
 func (t *Tables) ChangeThread(ctx context.Context, th store.Thread, decide store.ThreadDecision) (writes []*store.TaskWrite, err error) {
 	const what = "admit the calls of a conversation"
-	var blocked bool
-	err = t.db.Read(ctx, what, func(r Reader) (err error) {
-		blocked, err = one(r, anyBlocked, threadArgs(th), new(int64))
-		return err
-	})
+	blocked, err := t.readRow(ctx, what, anyBlocked, threadArgs(th), new(int64))
 	if err != nil || !blocked {
 		return nil, err
 	}
@@ -281,14 +277,8 @@ func (t *Tables) AdmittedCalls(ctx context.Context, th store.Thread) ([]store.Ta
 
 // BlockedThreads implements [store.Conversations].
 func (t *Tables) BlockedThreads(ctx context.Context, after store.Thread, limit int) (threads []store.Thread, more bool, err error) {
-	err = t.db.Read(ctx, "list conversations with blocked calls", func(r Reader) error {
-		threads = nil
-		return r.Query(blockedThreads, threadArgs(after, max(limit, 1)), func(scan Scan) error {
-			var th store.Thread
-			err := scan(&th.Workspace, &th.Owner, &th.ContextID, &th.Implementation, &th.Target)
-			threads = append(threads, th)
-			return err
-		})
+	threads, err = readRows(ctx, t, "list conversations with blocked calls", blockedThreads, threadArgs(after, max(limit, 1)), func(th *store.Thread) []any {
+		return []any{&th.Workspace, &th.Owner, &th.ContextID, &th.Implementation, &th.Target}
 	})
 	if err != nil {
 		return nil, false, err

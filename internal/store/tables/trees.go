@@ -93,10 +93,7 @@ func (t *Tables) CountChildren(ctx context.Context, tree string, most int) (int,
 		return n, err
 	}
 	var n int64
-	err := t.db.Read(ctx, "count the calls of a tree", func(r Reader) error {
-		_, err := one(r, countChildren, []any{tree, max(most, 1)}, &n)
-		return err
-	})
+	_, err := t.readRow(ctx, "count the calls of a tree", countChildren, []any{tree, max(most, 1)}, &n)
 	return int(n), err
 }
 

@@ -11,10 +11,7 @@ func (t *Tables) TriggerRecord(ctx context.Context, id string) (record string, e
 	if err := checkTexts(id); err != nil {
 		return "", err
 	}
-	err = t.db.Read(ctx, "read a trigger's record", func(r Reader) error {
-		_, err := one(r, `select value from settings where name = $1`, []any{store.TriggerPrefix + id}, &record)
-		return err
-	})
+	_, err = t.readRow(ctx, "read a trigger's record", `select value from settings where name = $1`, []any{store.TriggerPrefix + id}, &record)
 	return record, err
 }
 
@@ -24,10 +21,6 @@ func (t *Tables) ReplaceTriggerRecord(ctx context.Context, id, from, to string) 
 	if err := checkTexts(id, from, to); err != nil {
 		return false, err
 	}
-	var changed int64
-	err := t.db.Write(ctx, "replace a trigger's record", func(w Writer) (err error) {
-		changed, err = w.Exec(statement, store.TriggerPrefix+id, to, t.now(), from)
-		return err
-	})
+	changed, err := t.change(ctx, "replace a trigger's record", statement, store.TriggerPrefix+id, to, t.now(), from)
 	return err == nil && changed > 0, err
 }

@@ -9,10 +9,7 @@ import (
 // RequireFinal implements [store.Store].
 func (t *Tables) RequireFinal(ctx context.Context, version int64, feature string) error {
 	var final int64
-	err := t.db.Read(ctx, "read the schema version", func(r Reader) error {
-		_, err := one(r, "select max(version_id) from gateway_schema_version", nil, &final)
-		return err
-	})
+	_, err := t.readRow(ctx, "read the schema version", "select max(version_id) from gateway_schema_version", nil, &final)
 	if err != nil || final >= version {
 		return err
 	}

@@ -70,10 +70,7 @@ func (t *Tables) webhookStep(ws taskWrites, ids []string, writeID string) Step {
 
 // WebhookBacklog implements [store.Webhooks].
 func (t *Tables) WebhookBacklog(ctx context.Context, endpoint string) (oldestMS, dueMS int64, err error) {
-	err = t.db.Read(ctx, "read the backlog of a webhook", func(r Reader) error {
-		_, err := one(r, selectWebhookBacklog, []any{endpoint}, &oldestMS, &dueMS)
-		return err
-	})
+	_, err = t.readRow(ctx, "read the backlog of a webhook", selectWebhookBacklog, []any{endpoint}, &oldestMS, &dueMS)
 	return oldestMS, dueMS, err
 }
 

@@ -59,16 +59,9 @@ func witnessSteps(commits []store.Commit) (steps []Step) {
 
 // Witnesses implements [store.Backlogs].
 func (t *Tables) Witnesses(ctx context.Context, partition int) (list []store.Witness, err error) {
-	err = t.db.Read(ctx, "read the witnesses of a log", func(r Reader) error {
-		list = nil
-		return r.Query(selectWitnesses, []any{int64(partition)}, func(scan Scan) error {
-			var w store.Witness
-			err := scan(&w.Reader, &w.Position, &w.Checksum, &w.Base)
-			list = append(list, w)
-			return err
-		})
+	return readRows(ctx, t, "read the witnesses of a log", selectWitnesses, []any{int64(partition)}, func(w *store.Witness) []any {
+		return []any{&w.Reader, &w.Position, &w.Checksum, &w.Base}
 	})
-	return list, err
 }
 
 // TrimWitnesses implements [store.Backlogs].
