@@ -1,8 +1,7 @@
 package client
 
 import (
-	"slices"
-	"sync"
+	"math"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -53,7 +52,7 @@ func (o *output) show(e *aetherv1.StoredEvent, data []byte) {
 		signalOnce(o.wake)
 		return
 	}
-	o.c.serving.pieces.put(o.c, &aetherv1.LivePiece{
+	o.c.queuePiece(&aetherv1.LivePiece{
 		TaskId: o.task, Turn: o.turn, Event: o.added, Name: e.GetName(), Text: data,
 		Offset: live.lastBytes - uint64(len(data)), PreviousBytes: previousBytes,
 	})
@@ -93,40 +92,17 @@ func (sv *serving) readerJoined(r *aetherv1.ReaderJoined) {
 	}
 }
 
-// pieceQueue batches the pieces of all turns, whose budgets bound it. Its goroutine runs only while
-// pieces are queued.
-type pieceQueue struct {
-	mu      sync.Mutex
-	pieces  []*aetherv1.LivePiece
-	sending bool
+// queuePiece sends a piece in one frame with those that other turns have queued meanwhile.
+// The turns' budgets bound the queue, so it needs no limit of its own, and Put cannot fail.
+func (c *Client) queuePiece(p *aetherv1.LivePiece) {
+	_ = c.serving.pieces.Put(p, math.MaxInt, func() { go c.sendPieces() })
 }
 
-func (q *pieceQueue) put(c *Client, p *aetherv1.LivePiece) {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	q.pieces = append(q.pieces, p)
-	if !q.sending {
-		q.sending = true
-		go q.send(c)
-	}
-}
-
-// take empties the queue. If it returns nothing, the sending goroutine must end.
-func (q *pieceQueue) take() []*aetherv1.LivePiece {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	pieces := q.pieces
-	q.pieces, q.sending = nil, len(pieces) > 0
-	return pieces
-}
-
-func (q *pieceQueue) send(c *Client) {
-	for all := q.take(); len(all) > 0; all = q.take() {
-		for pieces := range slices.Chunk(all, maxPieces) {
-			if l, err := c.connected(); err == nil && l.supports(extensionLive) {
-				payload := &aetherv1.UpstreamMessage_LiveOutput{LiveOutput: &aetherv1.LiveOutput{Pieces: pieces}}
-				_ = l.postFrame(l.ctx, &aetherv1.UpstreamMessage{Payload: payload}) // the text follows in an append
-			}
+func (c *Client) sendPieces() {
+	for pieces := range c.serving.pieces.Batches(maxPieces) {
+		if l, err := c.connected(); err == nil && l.supports(extensionLive) {
+			payload := &aetherv1.UpstreamMessage_LiveOutput{LiveOutput: &aetherv1.LiveOutput{Pieces: pieces}}
+			_ = l.postFrame(l.ctx, &aetherv1.UpstreamMessage{Payload: payload}) // the text follows in an append
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client/internal/journal"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/fifo"
 )
 
 // ServeOption changes how [Client.Serve] takes calls.
@@ -72,7 +73,7 @@ type callServer struct {
 
 // serving is a client's part as a worker for calls.
 type serving struct {
-	pieces   pieceQueue
+	pieces   fifo.Queue[*aetherv1.LivePiece]
 	journals journal.Cache
 
 	announcing chan struct{} // a lock, so that no announcement overtakes a newer one
