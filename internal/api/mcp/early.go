@@ -47,12 +47,12 @@ const (
 func keepAlive(w http.ResponseWriter, r *http.Request, body []byte, mediaType string) *earlyStream {
 	s := &earlyStream{ResponseWriter: w, request: body, mediaType: mediaType, header: w.Header().Clone()}
 	answered := make(chan struct{})
-	var keeper sync.WaitGroup
+	var keepAlive sync.WaitGroup
 	s.stop = sync.OnceFunc(func() {
 		close(answered)
-		keeper.Wait()
+		keepAlive.Wait()
 	})
-	keeper.Go(func() {
+	keepAlive.Go(func() {
 		for wait := headPatience; ; wait = httpapi.KeepAlive {
 			select {
 			case <-answered:

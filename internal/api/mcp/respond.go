@@ -68,8 +68,8 @@ func copyEvents(ctx context.Context, w http.ResponseWriter, request []byte, even
 	out := &eventWriter{w: w, tail: []byte("\n\n")}
 	_, _ = out.Write(nil) // sends the head; a failure recurs at the next write
 	done := make(chan struct{})
-	var keeper sync.WaitGroup
-	keeper.Go(func() {
+	var keepAlive sync.WaitGroup
+	keepAlive.Go(func() {
 		tick := time.NewTicker(httpapi.KeepAlive)
 		defer tick.Stop()
 		for {
@@ -83,7 +83,7 @@ func copyEvents(ctx context.Context, w http.ResponseWriter, request []byte, even
 	})
 	_, err := io.Copy(out, events)
 	close(done)
-	keeper.Wait()
+	keepAlive.Wait()
 	if err == nil {
 		return true
 	}

@@ -162,7 +162,7 @@ func (d *Dispatcher) handleCandidate(_ context.Context, request []byte) []byte {
 		return encode(candidate{Serving: true})
 	}
 	best, present := d.workers.bestOfPool(q)
-	if q.Watcher != "" && best.Identity == "" { // a vacant gateway will send kindHosting
+	if q.Watcher != "" && best.Identity == "" { // a vacant gateway will send kindFirstWorker
 		best.Watched, best.Vacant = !present || d.routes.of(q.Pool).addWatcher(q.Watcher), !present
 	}
 	if present || best.Watched {
@@ -171,13 +171,13 @@ func (d *Dispatcher) handleCandidate(_ context.Context, request []byte) []byte {
 	return nil
 }
 
-// announceHosting notifies the other gateways of the first local worker of a pool.
-func (d *Dispatcher) announceHosting(w *Worker) {
+// announceFirstWorker notifies the other gateways of the first local worker of a pool.
+func (d *Dispatcher) announceFirstWorker(w *Worker) {
 	pool := store.Pool{Workspace: w.Principal.Workspace, Implementation: w.Implementation}
 	if w.Principal.Kind == acl.Service {
 		pool.Workspace = ""
 	}
-	_ = d.o.Presence.Send("", kindHosting, encode(pool)) // vacancyTTL replaces a lost notice
+	_ = d.o.Presence.Send("", kindFirstWorker, encode(pool)) // vacancyTTL replaces a lost notice
 }
 
 // otherGateways returns the sorted ids of the live gateways, without this one.
@@ -244,13 +244,13 @@ func (d *Dispatcher) askGateways(ctx context.Context, v *survey, gateways []stri
 			response, err := d.o.Peers.Call(ctx, gateway, kindCandidate, encode(v.request))
 			c := candidate{gateway: gateway}
 			decoded := err == nil && json.Unmarshal(response, &c) == nil
-			isHost := err != nil || len(response) > 0 && !c.Vacant
+			hasWorkers := err != nil || len(response) > 0 && !c.Vacant
 			if !v.request.narrowed() {
-				v.route.learn(&v.search, gateway, isHost, &c)
+				v.route.learn(&v.search, gateway, hasWorkers, &c)
 			}
 			mu.Lock()
 			defer mu.Unlock()
-			v.present = v.present || isHost
+			v.present = v.present || hasWorkers
 			if decoded && (c.Identity != "" || c.Serving) {
 				v.found = append(v.found, c)
 			}

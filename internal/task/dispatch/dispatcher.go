@@ -159,7 +159,7 @@ func (d *Dispatcher) Open(readers Readers) {
 	d.o.Peers.Handle(kindActivity, d.handleActivity)
 	d.o.Peers.Handle(kindExited, d.handleExited)
 	d.stops = []func(){
-		d.o.Presence.Listen(kindHosting, d.routes.onHosting),
+		d.o.Presence.Listen(kindFirstWorker, d.routes.onFirstWorker),
 		d.o.Presence.Listen(kindWanted, d.onWanted),
 		d.o.Presence.Listen(kindRoom, d.onRoom),
 		d.o.Presence.Listen(kindPin, d.routes.onPin),

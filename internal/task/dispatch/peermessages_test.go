@@ -35,7 +35,7 @@ func TestPeerMessages(t *testing.T) {
 		testpeer.JSON[[]string](kindActivity, "request"),
 		testpeer.JSON[map[string]Activity](kindActivity, "response"),
 		testpeer.Text(kindExited, "session-1"),
-		testpeer.JSON[store.Pool](kindHosting, "notice"),
+		testpeer.JSON[store.Pool](kindFirstWorker, "notice"),
 		testpeer.JSON[wantedNotice](kindWanted, "notice"),
 		testpeer.JSON[roomNotice](kindRoom, "notice"),
 		testpeer.JSON[pin](kindPin, "notice"),

@@ -15,16 +15,16 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// A gateway remembers which gateways have workers of a pool, its hosts. It compares a few of them for each
+// A gateway remembers which gateways have workers of a pool. It compares a few of them for each
 // call, and asks the remaining gateways only if those have no room. An outdated route therefore affects
 // only the balance of the load.
 
 const (
-	// kindHosting is the notice that a gateway has its first worker of a pool. An empty workspace means all.
-	kindHosting = "task.hosting"
+	// kindFirstWorker is the notice that a gateway has its first worker of a pool. An empty workspace means all.
+	kindFirstWorker = "task.hosting"
 	// maxRoutes bounds the routes. A forgotten one is learned again.
 	maxRoutes = 4096
-	// maxCompared is the number of other hosts that are compared for a call.
+	// maxCompared is the number of other gateways with workers that are compared for a call.
 	maxCompared = 3
 	// These are multiplied by the number of gateways, so that the rate of requests does not depend on it.
 	// vacancyTTL is how long a gateway without workers or a watched one is not asked, and searchBackoff
@@ -46,7 +46,7 @@ func (rs *routes) of(pool store.Pool) *route {
 	defer rs.mu.Unlock()
 	r, ok := rs.byPool.Get(pool)
 	if !ok {
-		r = &route{gateways: map[string]hosting{}, placed: map[string]placements{}, pins: map[string]pin{}, next: rand.IntN(1 << 16)}
+		r = &route{gateways: map[string]lastResponse{}, placed: map[string]placements{}, pins: map[string]pin{}, next: rand.IntN(1 << 16)}
 		r.tasks.serving = make(chan struct{}, 1)
 		rs.byPool.Put(pool, r)
 	}
@@ -66,7 +66,7 @@ func (rs *routes) matching(pool store.Pool) []*route {
 	return nil
 }
 
-func (rs *routes) onHosting(n presence.Notice) {
+func (rs *routes) onFirstWorker(n presence.Notice) {
 	var pool store.Pool
 	if json.Unmarshal(n.Payload, &pool) != nil {
 		return
@@ -87,20 +87,20 @@ type route struct {
 	tasks taskQueue
 
 	mu       sync.Mutex
-	gateways map[string]hosting // the other gateways; a missing one must be asked
+	gateways map[string]lastResponse // the other gateways; a missing one must be asked
 	placed   map[string]placements
 	pins     map[string]pin // by gateway
 	watchers []string       // the gateways that wait for kindRoom from this one
-	notices  int            // counts those of kindHosting and kindRoom
-	next     int            // rotates the hosts that are compared
+	notices  int            // counts those of kindFirstWorker and kindRoom
+	next     int            // rotates the gateways that are compared
 	searchAt time.Time      // the end of the searchBackoff
 	retrying bool           // a timer runs until searchAt
 }
 
-// hosting is a gateway's last response. The zero value is that of a host that is not watched.
-type hosting struct{ vacantUntil, watchedUntil time.Time }
+// lastResponse is what a gateway has last said about the pool. In the zero value, it has workers and is not watched.
+type lastResponse struct{ vacantUntil, watchedUntil time.Time }
 
-// placements counts the new calls that this gateway has passed to a host.
+// placements counts the new calls that this gateway has passed to another one.
 type placements struct{ begun, ended int }
 
 // search is the plan of one search for a worker.
@@ -115,7 +115,7 @@ func (x *search) gateways() time.Duration {
 	return time.Duration(1 + len(x.first) + len(x.rest) + len(x.full) + len(x.vacant))
 }
 
-// plan puts the unknown gateways and up to limit hosts first. others must be sorted.
+// plan puts the unknown gateways and up to limit of those with workers first. others must be sorted.
 func (r *route) plan(others []string, limit int, watches bool) (x search) {
 	x.watches = watches
 	r.mu.Lock()
@@ -124,7 +124,7 @@ func (r *route) plan(others []string, limit int, watches bool) (x search) {
 		clear(r.gateways)
 		maps.DeleteFunc(r.placed, func(_ string, p placements) bool { return p.begun == p.ended })
 	}
-	var hosts []string
+	var withWorkers []string
 	now := time.Now()
 	r.expirePins(now)
 	for _, gateway := range others {
@@ -135,7 +135,7 @@ func (r *route) plan(others []string, limit int, watches bool) (x search) {
 		case skip:
 			x.vacant = append(x.vacant, gateway)
 		case known && h.vacantUntil.IsZero():
-			hosts = append(hosts, gateway)
+			withWorkers = append(withWorkers, gateway)
 		case now.Before(h.vacantUntil):
 			x.rest = append(x.rest, gateway)
 		default:
@@ -143,14 +143,14 @@ func (r *route) plan(others []string, limit int, watches bool) (x search) {
 		}
 	}
 	r.next++
-	first := r.next % max(len(hosts), 1)
-	hosts = slices.Concat(hosts[first:], hosts[:first])
-	slices.SortStableFunc(hosts, func(a, b string) int { return cmp.Compare(r.pins[b].Oldest, r.pins[a].Oldest) })
-	for i, host := range hosts {
+	first := r.next % max(len(withWorkers), 1)
+	withWorkers = slices.Concat(withWorkers[first:], withWorkers[:first])
+	slices.SortStableFunc(withWorkers, func(a, b string) int { return cmp.Compare(r.pins[b].Oldest, r.pins[a].Oldest) })
+	for i, gateway := range withWorkers {
 		if i < limit {
-			x.first = append(x.first, host)
+			x.first = append(x.first, gateway)
 		} else {
-			x.rest = append(x.rest, host)
+			x.rest = append(x.rest, gateway)
 		}
 	}
 	x.notices = r.notices
@@ -158,11 +158,11 @@ func (r *route) plan(others []string, limit int, watches bool) (x search) {
 }
 
 // learn records a gateway's response in a search.
-func (r *route) learn(x *search, gateway string, isHost bool, c *candidate) {
+func (r *route) learn(x *search, gateway string, hasWorkers bool, c *candidate) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	var h hosting
-	if old := r.gateways[gateway]; !x.watches && c.Identity == "" && isHost == old.vacantUntil.IsZero() {
+	var h lastResponse
+	if old := r.gateways[gateway]; !x.watches && c.Identity == "" && hasWorkers == old.vacantUntil.IsZero() {
 		h.watchedUntil = old.watchedUntil // the response says nothing about the watch
 	}
 	until := time.Now().Add(x.gateways() * vacancyTTL)
@@ -170,10 +170,10 @@ func (r *route) learn(x *search, gateway string, isHost bool, c *candidate) {
 	if c.Watched && current {
 		h.watchedUntil = until
 	}
-	if !isHost {
+	if !hasWorkers {
 		h.vacantUntil = until
 	}
-	if isHost || current {
+	if hasWorkers || current {
 		r.gateways[gateway] = h
 	}
 }

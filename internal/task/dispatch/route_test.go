@@ -34,7 +34,7 @@ func (c claimedCall) operate(t *testing.T, op aetherv1.TaskOperation_OpType) boo
 }
 
 // newSpreadPool puts the workers on the last gateways. Each has served a call.
-func newSpreadPool(t *testing.T, gateways, hosts int, slots uint32, changes ...func(*task.Options)) *spreadPool {
+func newSpreadPool(t *testing.T, gateways, withWorkers int, slots uint32, changes ...func(*task.Options)) *spreadPool {
 	p := &spreadPool{Cluster: tasktest.NewCluster(t), t: t, claimed: make(chan claimedCall, 1000)}
 	p.Configure = func(o *task.Options) {
 		o.Store, o.Maintenance = tap{tappedTasks: o.Store, queries: &p.queries}, nil // no sweep repairs a missed call
@@ -46,7 +46,7 @@ func newSpreadPool(t *testing.T, gateways, hosts int, slots uint32, changes ...f
 		p.nodes = append(p.nodes, p.Start(fmt.Sprint("g", i), 0))
 	}
 	p.caller = p.nodes[0].Connect("ag::w::boss::1")
-	for _, n := range p.nodes[gateways-hosts:] {
+	for _, n := range p.nodes[gateways-withWorkers:] {
 		w := p.serve(n, &aetherv1.ServeCalls{Concurrency: slots})
 		p.call(toAgent(w.Identity))
 		p.complete(p.next())
@@ -119,10 +119,10 @@ func (p *spreadPool) complete(c claimedCall) {
 
 func TestNoticesOfACallDoNotGrowWithTheGateways(t *testing.T) {
 	const calls = 10
-	for _, c := range []struct{ gateways, hosts, notices int }{{2, 1, 4}, {10, 1, 4}, {50, 1, 4}, {10, 9, 10}, {50, 20, 10}} {
-		t.Run(fmt.Sprintf("%d gateways, %d with workers", c.gateways, c.hosts), func(t *testing.T) {
+	for _, c := range []struct{ gateways, withWorkers, notices int }{{2, 1, 4}, {10, 1, 4}, {50, 1, 4}, {10, 9, 10}, {50, 20, 10}} {
+		t.Run(fmt.Sprintf("%d gateways, %d with workers", c.gateways, c.withWorkers), func(t *testing.T) {
 			tasktest.Virtual(t, func(t *testing.T) {
-				p := newSpreadPool(t, c.gateways, c.hosts, 1)
+				p := newSpreadPool(t, c.gateways, c.withWorkers, 1)
 				want := func(what string, notices int, changes ...func(*aetherv1.CreateTaskRequest)) {
 					for range calls {
 						p.call(changes...)
@@ -189,10 +189,10 @@ func TestLinkedCallsAcrossGatewaysStartWithOneWrite(t *testing.T) {
 
 func TestFullPoolIsSearchedAtABoundedRateAndMissesNoSlot(t *testing.T) {
 	tasktest.Virtual(t, func(t *testing.T) {
-		const hosts, calls = 15, 10
-		p := newSpreadPool(t, hosts+1, hosts, 1)
+		const withWorkers, calls = 15, 10
+		p := newSpreadPool(t, withWorkers+1, withWorkers, 1)
 		var last claimedCall
-		for range hosts {
+		for range withWorkers {
 			p.call()
 			last = p.next()
 		}
@@ -202,7 +202,7 @@ func TestFullPoolIsSearchedAtABoundedRateAndMissesNoSlot(t *testing.T) {
 			queued = append(queued, p.call())
 			time.Sleep(time.Millisecond)
 		}
-		if n := p.Notices.Load(); n > 6*calls+2*hosts {
+		if n := p.Notices.Load(); n > 6*calls+2*withWorkers {
 			t.Errorf("%d queued calls took %d notices", calls, n)
 		}
 		for _, id := range queued {

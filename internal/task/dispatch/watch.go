@@ -22,7 +22,7 @@ const (
 	maxWatchers = 1024
 )
 
-// wantedNotice is the payload of kindWanted. Full are the gateways that the sender takes for hosts without room.
+// wantedNotice is the payload of kindWanted. Full are the gateways that the sender believes to have workers, but no room.
 type wantedNotice struct {
 	Pool store.Pool `json:"pool"`
 	Full []string   `json:"full,omitempty"`
@@ -87,7 +87,7 @@ func (d *Dispatcher) onRoom(n presence.Notice) {
 	r := d.routes.of(room.Pool)
 	r.mu.Lock()
 	r.notices++
-	r.gateways[n.From] = hosting{}
+	r.gateways[n.From] = lastResponse{}
 	waiting := room.Wanted || r.retrying
 	if waiting {
 		delete(r.gateways, n.From) // the next search asks it first

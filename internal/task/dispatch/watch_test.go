@@ -61,16 +61,16 @@ func (q queueReads) NextCalls(ctx context.Context, s store.CallSelection) (store
 
 func TestCostOfACallToAFullPoolDoesNotGrowWithTheGateways(t *testing.T) {
 	const calls, slots = 16, 2
-	for _, c := range []struct{ gateways, hosts, waiting int }{{2, 2, 2}, {8, 8, 0}, {8, 8, 2}, {8, 1, 2}} {
+	for _, c := range []struct{ gateways, withWorkers, waiting int }{{2, 2, 2}, {8, 8, 0}, {8, 8, 2}, {8, 1, 2}} {
 		t.Run(fmt.Sprintf("%+v", c), func(t *testing.T) {
 			tasktest.Virtual(t, func(t *testing.T) {
 				var reads atomic.Int64
-				p := newSpreadPool(t, c.gateways, c.hosts, slots, func(o *task.Options) { o.Store = queueReads{o.Store, &reads} })
+				p := newSpreadPool(t, c.gateways, c.withWorkers, slots, func(o *task.Options) { o.Store = queueReads{o.Store, &reads} })
 				var callers []*tasktest.Session
 				for i, n := range p.nodes {
 					callers = append(callers, n.Connect(fmt.Sprint("ag::w::caller::", i)))
 				}
-				running := p.fill(slots * c.hosts)
+				running := p.fill(slots * c.withWorkers)
 				for range c.waiting {
 					p.call()
 				}

@@ -239,7 +239,7 @@ func (d *Dispatcher) Join(w *Worker) {
 	d.workers.toAdopt = append(d.workers.toAdopt, w)
 	d.workers.mu.Unlock()
 	if first {
-		d.announceHosting(w)
+		d.announceFirstWorker(w)
 	}
 	d.later.adoptNew()
 }
