@@ -48,8 +48,13 @@ async function manual({ page }) {
   await page.goto(app);
   await say(page, 'Hello.');
   await page.getByText('in Asia/Tokyo').waitFor();
+  const regenerate = page.getByRole('button', { name: 'Regenerate' });
+  await regenerate.click();
+  await regenerate.waitFor();
   await say(page, 'Remind me soon');
   await page.getByText('reminder: Your tea is ready.').waitFor();
+  assert.equal(await page.getByText('in Asia/Tokyo').count(), 1);
+  assert.equal(await regenerate.count(), 0);
 }
 
 scenario(`a reminder appears in the page of the ${subject}`, options, { template, manual }[subject]);
