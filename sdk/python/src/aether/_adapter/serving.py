@@ -28,29 +28,40 @@ _MAX_REPORT = 64 << 10
 
 
 class AdapterOptions(TypedDict, total=False):
-    """The options of all adapters. A function may be async, and runs again on a replay."""
+    """The options of all adapters. A function may be async, and runs again on a replay.
+
+    Attributes:
+        input: Returns the framework's input. The default is a user message with the text and the
+            files.
+        history: Returns the text of an earlier message that the caller has supplied, or None to
+            drop it.
+        approvers: Who may reply to questions: user ids, end users such as "sv::web#maria", or
+            `aether.CALLER`. A function gets the call, and the tool call or None. Its result is
+            stored with the question. The tool call is a dict with `id`, `name` and `arguments`.
+        approval_text: Gets the call and a tool call. Returns the text of its approval, or None for
+            the default.
+        question_timeout: The seconds after which an unanswered question fails the call.
+        strict: Holds a call that the agent no longer fits, or whose agent raises after a question.
+        version: As in `Client.serve`. It needs `strict`.
+        oldest: As in `Client.serve`. It needs `strict`.
+        stream: False asks for no stream, and shows no text or reasoning before the guards have seen
+            it.
+        concurrency: The number of calls that this process runs at once.
+        attempts: As in `Client.serve`. With `strict`, they are the tries of each model request and
+            tool.
+        when_busy: What a call does while its conversation has a queued or running call, as in
+            `Client.serve`.
+    """
 
     input: Callable[[Call], Any]
-    """Returns the framework's input. The default is a user message with the text and the files."""
     history: Callable[[ChatMessage], Any]
-    """Returns the text of an earlier message that the caller has supplied, or None to drop it."""
     approvers: Approvers | Callable[[Call, Any], Approvers | Awaitable[Approvers]]
-    """Who may reply to questions: user ids, end users such as "sv::web#maria", or `aether.CALLER`.
-
-    A function gets the call, and the tool call or None. Its result is stored with the question.
-    The tool call is a dict with `id`, `name` and `arguments`.
-    """
     approval_text: Callable[[Call, dict[str, Any]], Any]
-    """Gets the call and a tool call. Returns the text of its approval, or None for the default."""
     question_timeout: float
-    """The seconds after which an unanswered question fails the call."""
     strict: bool
-    """Holds a call that the agent no longer fits, or whose agent raises after a question."""
     version: int
     oldest: int
-    """As in `Client.serve`, like `version`. Both need `strict`."""
     stream: bool
-    """False asks for no stream, and shows no text or reasoning before the guards have seen it."""
     concurrency: int
     attempts: int
     when_busy: WhenBusy | None

@@ -45,37 +45,41 @@ _APPS_OPTIONS = ("deadline", "when_busy", "replaces", "end_user", "traceparent")
 
 
 class CallOptions(TypedDict, total=False):
-    """The keyword arguments of `Client.call` and `Call.call`."""
+    """The keyword arguments of `Client.call` and `Call.call`.
+
+    Attributes:
+        context_id: Adds the call to the caller's conversation with that id.
+        key: An idempotency key. A repeated call returns the first call's answer.
+        attempts: The maximum number of attempts. The default is the agent's, usually 1.
+        metadata: Text values that the handler reads in `Call.metadata`.
+        media_type: The default is plain text for a str, and JSON for a dict or list.
+        files: Files to upload, and files of other calls.
+        deadline: The seconds after which the call fails, whether it is queued, running or waiting.
+        when_busy: Overrides the agent's default, but cannot loosen it to `parallel`.
+        replaces: The id of a call that leaves the conversation, together with all later ones. Their
+            calls to other agents leave too, unless they are detached or the other agent's
+            conversation has since moved on.
+        end_user: The person for whom a service calls. It gives no rights.
+        priority: Orders queued calls. That of a user orders only the user's own calls.
+        live: Yields text before it is stored, with `seq` 0. If it is never stored, a `reset`
+            follows.
+        traceparent: The W3C trace context. The default is OpenTelemetry's current span, then the
+            parent's.
+    """
 
     context_id: str
-    """Adds the call to the caller's conversation with that id."""
     key: str
-    """An idempotency key. A repeated call returns the first call's answer."""
     attempts: int | None
-    """The maximum number of attempts. The default is the agent's, usually 1."""
     metadata: Mapping[str, str] | None
     media_type: str
-    """The default is plain text for a str, and JSON for a dict or list."""
     files: Iterable[Attachment] | None
-    """Files to upload, and files of other calls."""
     deadline: float | None
-    """The seconds after which the call fails, whether it is queued, running or waiting."""
     when_busy: WhenBusy | None
-    """Overrides the agent's default, but cannot loosen it to `parallel`."""
     replaces: str
-    """The id of a call that leaves the conversation, together with all later ones.
-
-    Their calls to other agents leave too, unless they are detached or the other agent's
-    conversation has since moved on.
-    """
     end_user: str
-    """The person for whom a service calls. It gives no rights."""
     priority: Priority | None
-    """Orders queued calls. That of a user orders only the user's own calls."""
     live: bool
-    """Yields text before it is stored, with `seq` 0. If it is never stored, a `reset` follows."""
     traceparent: str
-    """The W3C trace context. The default is OpenTelemetry's current span, then the parent's."""
 
 
 async def make_call(

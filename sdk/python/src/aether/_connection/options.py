@@ -69,120 +69,121 @@ class Options:
     """The keyword arguments of `aether.connect`. Set at most one identity.
 
     The default identity is AETHER_IDENTITY, which `gateway run` sets. Durations are in seconds.
+
+    Attributes:
+        agent: An agent: `workspace/implementation/specifier`. Without a specifier it is a `worker`.
+        unique_task: A named task: `workspace/implementation/specifier`.
+        worker: A worker of the pool `tb::workspace::implementation`: `workspace/implementation`.
+        user: A user id; see `window` and `workspace`.
+        service: A service: `implementation/specifier`. Replicas without a specifier share their
+            calls.
+        bridge: A bridge: `implementation/specifier`.
+        orchestrator: An orchestrator: `implementation/specifier`; see `profiles`.
+        workflow_engine: The instance id of a subscriber of events.
+        metrics_bridge: The instance id of a subscriber of metrics.
+        identity: Any identity in the gateway's form, such as `ag::shop::billing::1`.
+        window: A user's window. The default is random, so name it to receive its backlog later.
+        workspace: A user's first workspace. The default is the credential's only workspace.
+        profiles: The profiles that an orchestrator can launch; `*` means all.
+        card: The card of an agent or a task, announced at each connect.
+        addr: `host:port`, or several for failover. The default is AETHER_ADDR, then
+            127.0.0.1:50051.
+        token: A JWT, or a function that returns one for each session and each renewal. Without any
+            credential, the client reads AETHER_TASK_TOKEN, then AETHER_TOKEN.
+        api_key: An API key, in place of a token.
+        task_token: The token of an on-demand launch.
+        tls: For a private authority or a client certificate. The default is TLS except to loopback.
+        allow_plaintext: Permits sending the credential and all messages unencrypted to a remote
+            host.
+        channel_options: Further arguments of the gRPC channel.
+        filters: Limit the messages that the client receives by their subjects; see `Filter`.
+        echo: Also deliver this client's own broadcasts.
+        recover: After a reconnect, deliver the `uw`, `gu`, `ga` and `metric` messages that were
+            missed. If the gateway cannot supply them all, the client reports a `Gap` with the
+            reason `reconnected`.
+        durable: Makes a worker's pool keep its jobs while it has no worker.
+        in_order: Keeps the order of messages across a retry. The client retries a failed message
+            itself, with backoff, and handles no later one meanwhile. After 20 tries the message
+            becomes a dead letter. A try during an outage of the gateway does not count, and
+            broadcasts are not retried. Closing does not wait for a backoff; the next process begins
+            with that message. It is rejected for a pool's worker, with `receive` or
+            `explicit_acks`, and with a `concurrency` above 1.
+        max_unacked: The number of unacknowledged messages at which delivery pauses.
+        max_tasks: The number of tasks, other than calls, that the gateway assigns at once. It also
+            bounds the running handlers of `Client.serve_tasks`.
+        shared_buffer: The number of buffered broadcasts. A full buffer drops the oldest and reports
+            a `Gap`.
+        dedupe_window: The number of processed messages that the client remembers; 0 disables
+            deduplication. The default is 65,536, or more if `max_unacked` requires it.
+        max_pending: The number of sends in flight at which further sends wait; 1,024 by default.
+            Unless you set it, only `pending_bytes` blocks a `post` while the gateway reports that
+            its log is unavailable. The further posts wait in memory, in order.
+        pending_bytes: The size of the sends in flight at which further sends wait.
+        fail_fast: Raise `Throttled` at once instead of waiting and retrying.
+        wait_for_log: Sends, requests and replies wait while the gateway's log is unavailable, as a
+            `post` does. They keep their order, and are stored once. The wait ends at a send's
+            `timeout`, or after two minutes without one. Set it in a program whose handlers send,
+            because a handler that fails runs again. Without it, with `fail_fast`, or with a gateway
+            that lacks the extension `urn:aether:outages`, a send fails within 6 s.
+        connect_timeout: Limits each connection attempt, and the first connection with all its
+            attempts.
+        wait_for_identity: How long the first connection waits for an identity that another session
+            holds.
+        proof_of_life: Lets the gateway end a worker's session when its whole process is frozen for
+            about 20 s. A blocked event loop does not count. Turn it off if native code holds the
+            GIL for that long.
+        min_backoff: The first pause between attempts to reconnect.
+        max_backoff: The longest pause between attempts to reconnect.
+        close_timeout: How long closing waits for handlers and pending sends, and SIGTERM for
+            claimed tasks.
+        name: Shown to operators beside the SDK's name, such as `billing-agent/1.4`.
     """
 
     agent: str | None = None
-    """An agent: `workspace/implementation/specifier`. Without a specifier it is a `worker`."""
     unique_task: str | None = None
-    """A named task: `workspace/implementation/specifier`."""
     worker: str | None = None
-    """A worker of the pool `tb::workspace::implementation`: `workspace/implementation`."""
     user: str | None = None
-    """A user id; see `window` and `workspace`."""
     service: str | None = None
-    """A service: `implementation/specifier`. Replicas without a specifier share their calls."""
     bridge: str | None = None
-    """A bridge: `implementation/specifier`."""
     orchestrator: str | None = None
-    """An orchestrator: `implementation/specifier`; see `profiles`."""
     workflow_engine: str | None = None
-    """The instance id of a subscriber of events."""
     metrics_bridge: str | None = None
-    """The instance id of a subscriber of metrics."""
     identity: str | None = None
-    """Any identity in the gateway's form, such as `ag::shop::billing::1`."""
 
     window: str | None = None
-    """A user's window. The default is random, so name it to receive its backlog later."""
     workspace: str = ""
-    """A user's first workspace. The default is the credential's only workspace."""
     profiles: Sequence[str] = ()
-    """The profiles that an orchestrator can launch; `*` means all."""
     card: Card | None = None
-    """The card of an agent or a task, announced at each connect."""
 
     addr: str | Sequence[str] | None = None
-    """`host:port`, or several for failover. The default is AETHER_ADDR, then 127.0.0.1:50051."""
     token: str | TokenSource | None = field(default=None, repr=False)
-    """A JWT, or a function that returns one for each session and each renewal.
-
-    Without any credential, the client reads AETHER_TASK_TOKEN, then AETHER_TOKEN.
-    """
     api_key: str | None = field(default=None, repr=False)
     task_token: str | None = field(default=None, repr=False)
-    """The token of an on-demand launch."""
     tls: grpc.ChannelCredentials | None = None
-    """For a private authority or a client certificate. The default is TLS except to loopback."""
     allow_plaintext: bool = False
-    """Permits sending the credential and all messages unencrypted to a remote host."""
     channel_options: Sequence[tuple[str, str | int]] = ()
-    """Further arguments of the gRPC channel."""
 
     filters: Sequence[Filter] = ()
     echo: bool = False
-    """Also deliver this client's own broadcasts."""
     recover: bool = False
-    """After a reconnect, deliver the `uw`, `gu`, `ga` and `metric` messages that were missed.
-
-    If the gateway cannot supply them all, the client reports a `Gap` with the reason `reconnected`.
-    """
     durable: bool = False
-    """Makes a worker's pool keep its jobs while it has no worker."""
     in_order: bool = False
-    """Keeps the order of messages across a retry.
-
-    The client retries a failed message itself, with backoff, and handles no later one meanwhile.
-    After 20 tries the message becomes a dead letter. A try during an outage of the gateway does not
-    count, and broadcasts are not retried. Closing does not wait for a backoff; the next process
-    begins with that message. It is rejected for a pool's worker, with `receive` or `explicit_acks`,
-    and with a `concurrency` above 1.
-    """
     max_unacked: int = 256
-    """The number of unacknowledged messages at which delivery pauses."""
     max_tasks: int = 16
-    """The number of tasks, other than calls, that the gateway assigns at once. It also bounds the
-    running handlers of `Client.serve_tasks`."""
     shared_buffer: int = 1024
-    """The number of buffered broadcasts. A full buffer drops the oldest and reports a `Gap`."""
     dedupe_window: int | None = None
-    """The number of processed messages that the client remembers; 0 disables deduplication.
-
-    The default is 65,536, or more if `max_unacked` requires it.
-    """
     max_pending: int = _MAX_PENDING
-    """The number of sends in flight at which further sends wait; 1,024 by default.
-
-    Unless you set it, only `pending_bytes` blocks a `post` while the gateway reports that its log
-    is unavailable. The further posts wait in memory, in order.
-    """
     pending_bytes: int = 16 << 20
-    """The size of the sends in flight at which further sends wait."""
     fail_fast: bool = False
-    """Raise `Throttled` at once instead of waiting and retrying."""
     wait_for_log: bool = False
-    """Sends, requests and replies wait while the gateway's log is unavailable, as a `post` does.
-
-    They keep their order, and are stored once. The wait ends at a send's `timeout`, or after two
-    minutes without one. Set it in a program whose handlers send, because a handler that fails runs
-    again. Without it, with `fail_fast`, or with a gateway that lacks the extension
-    `urn:aether:outages`, a send fails within 6 s.
-    """
 
     connect_timeout: float = 10
-    """Limits each connection attempt, and the first connection with all its attempts."""
     wait_for_identity: float = 0
-    """How long the first connection waits for an identity that another session holds."""
     proof_of_life: bool = True
-    """Lets the gateway end a worker's session when its whole process is frozen for about 20 s.
-
-    A blocked event loop does not count. Turn it off if native code holds the GIL for that long.
-    """
     min_backoff: float = 0.2
     max_backoff: float = 10
     close_timeout: float = 30
-    """How long closing waits for handlers and pending sends, and SIGTERM for claimed tasks."""
     name: str = ""
-    """Shown to operators beside the SDK's name, such as `billing-agent/1.4`."""
 
 
 def resolve_identity(options: Options) -> Identity:

@@ -42,39 +42,44 @@ _MAX_REQUEST_KEY = 16 << 10
 
 
 class SendOptions(TypedDict, total=False):
-    """The keyword arguments of a send. Durations are in seconds."""
+    """The keyword arguments of a send. Durations are in seconds.
+
+    Attributes:
+        type: The default is `opaque`, or the only type that an `event` or `metric` address accepts.
+        message_id: An idempotency key; random by default. One above 64 bytes is replaced by its hex
+            SHA-256.
+        agent_scoped_id: All agents and tasks of this implementation share the id, and its first
+            message counts. So do the processes of a service, and the windows of a user.
+        request_key: Makes a request to an agent with a state safe to repeat, for example after a
+            timeout. If the same user or program has already used the key with this subject, the
+            agent sends its first reply again, and runs no handler. Other receivers only find the
+            key in the metadata.
+        subject: A dotted subject, which receivers can filter by.
+        metadata: At most 64 keys and 16 KiB. No key may begin with `aether-`.
+        ttl: The time after which the gateway no longer delivers the message.
+        track: Wait for the first receiver, for all, or as the operators declared for the address.
+        track_timeout: The time until the outcome is `timed_out`: 30 s by default, and at most an
+            hour.
+        workspace: The message's workspace, for a sender that has none.
+        grant: The id of a grant, to send on behalf of its subject.
+        fail_fast: Raise `Throttled` at once. The send may overtake earlier ones that wait.
+        timeout: Bounds the send across reconnects. Its error says whether the message may be
+            stored.
+    """
 
     type: MessageType
-    """The default is `opaque`, or the only type that an `event` or `metric` address accepts."""
     message_id: str
-    """An idempotency key; random by default. One above 64 bytes is replaced by its hex SHA-256."""
     agent_scoped_id: bool
-    """All agents and tasks of this implementation share the id, and its first message counts.
-    So do the processes of a service, and the windows of a user."""
     request_key: str
-    """Makes a request to an agent with a state safe to repeat, for example after a timeout.
-
-    If the same user or program has already used the key with this subject, the agent sends its
-    first reply again, and runs no handler. Other receivers only find the key in the metadata.
-    """
     subject: str
-    """A dotted subject, which receivers can filter by."""
     metadata: Mapping[str, str] | None
-    """At most 64 keys and 16 KiB. No key may begin with `aether-`."""
     ttl: float | None
-    """The time after which the gateway no longer delivers the message."""
     track: Literal["first", "all", "declared"] | None
-    """Wait for the first receiver, for all, or as the operators declared for the address."""
     track_timeout: float | None
-    """The time until the outcome is `timed_out`: 30 s by default, and at most an hour."""
     workspace: str
-    """The message's workspace, for a sender that has none."""
     grant: str
-    """The id of a grant, to send on behalf of its subject."""
     fail_fast: bool
-    """Raise `Throttled` at once. The send may overtake earlier ones that wait."""
     timeout: float | None
-    """Bounds the send across reconnects. Its error says whether the message may be stored."""
 
 
 @dataclass(frozen=True, slots=True)

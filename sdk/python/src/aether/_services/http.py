@@ -40,13 +40,17 @@ HTTPBody: TypeAlias = check.Payload | Iterable[bytes] | AsyncIterable[bytes]
 
 
 class HTTPOptions(TypedDict, total=False):
-    """The options of `Client.http_request`."""
+    """The options of `Client.http_request`.
+
+    Attributes:
+        headers: The request's headers.
+        body: Bytes, text, or an iterable that the client reads as fast as the target does.
+        grant: The id of a grant, to call on behalf of its subject.
+    """
 
     headers: Mapping[str, str]
     body: HTTPBody
-    """Bytes, text, or an iterable that the client reads as fast as the target does."""
     grant: str
-    """The id of a grant, to call on behalf of its subject."""
 
 
 class HTTPResponse:

@@ -5,6 +5,7 @@ from typing import Literal, TypedDict
 
 from .. import proto as pb
 from .._base import checks as check
+from .._base.help import inherit_options
 from .._calls.completion import checked_completion
 from .._calls.progress import Progress, ProgressKind, Step
 from ..errors import InvalidArgument
@@ -20,29 +21,43 @@ _KINDS = {
 
 
 class ReportContent(TypedDict, total=False):
-    """The keyword arguments of `TaskRun.report`."""
+    """The keyword arguments of `TaskRun.report`.
+
+    Attributes:
+        state: A word for the task's present phase.
+        summary: A line of text for the people who watch the task.
+        completion: From 0 to 1.
+        step: The step that the task has reached.
+        recipient: One agent, task or window, or `us::USER`. The default is the whole workspace, or
+            the viewer and the creator of a task that has a viewer.
+        request_id: Passed on to the receivers.
+        metadata: Text values that the receivers get with the report.
+        kind: Marks the report as one for a chat or for an application's page.
+    """
 
     state: str
     summary: str
     completion: float
-    """From 0 to 1."""
     step: Step | None
     recipient: str
-    """One agent, task or window, or `us::USER`. The default is the whole workspace, or the viewer
-    and the creator of a task that has a viewer."""
     request_id: str
-    """Passed on to the receivers."""
     metadata: Mapping[str, str] | None
     kind: Literal["", "chat", "app"]
 
 
 class Report(ReportContent, total=False):
-    """The keyword arguments of `Client.report`."""
+    """The keyword arguments of `Client.report`.
+
+    Attributes:
+        task_id: A task that this principal works on.
+        attempt: The attempt of that task. The gateway rejects the report if this attempt has ended.
+    """
 
     task_id: str
-    """A task that this principal works on."""
     attempt: int | None
-    """The attempt of that task. The gateway rejects the report if this attempt has ended."""
+
+
+inherit_options(Report, ReportContent)
 
 
 def checked_attempt(attempt: int | None) -> int:

@@ -27,7 +27,20 @@ log = logging.getLogger("aether")
 
 
 class ServeOptions(TypedDict, total=False):
-    """The keyword arguments of `Client.serve`."""
+    """The keyword arguments of `Client.serve`, which has their details and defaults.
+
+    Attributes:
+        concurrency: The number of handlers at once.
+        attempts: The attempts of a call whose caller has set none.
+        resumable: The handler's side effects are in steps, so any replica can run it again.
+        when_busy: What a call does while its conversation has a queued or running call.
+        keep_state: Later calls see a call's state even if it waits, fails or is cancelled.
+        messages: The handler reads the caller's further messages.
+        strict: A call whose journal the handler does not repeat is held until a handler does.
+        version: The version of the calls that this strict handler begins.
+        oldest: The lowest version that this strict handler takes.
+        on_error: Whether an exception fails a strict call that has waited, or holds it.
+    """
 
     concurrency: int
     attempts: int

@@ -12,6 +12,7 @@ from langgraph.graph.state import CompiledStateGraph
 from langgraph.pregel import Pregel
 
 from .._adapter.serving import AdapterOptions
+from .._base.help import inherit_options
 from .._worker.call import Call
 from ..errors import InvalidArgument
 from ._compat import require_private_names
@@ -23,22 +24,30 @@ GraphSource: TypeAlias = Graph | Callable[[], Any] | Callable[[RunnableConfig], 
 
 
 class Options(AdapterOptions, total=False):
-    """The keyword arguments of `run` and `serve`."""
+    """The keyword arguments of `run` and `serve`.
+
+    Attributes:
+        context: The graph's runtime context, or a function of the call that returns it.
+        config: Further configuration, such as `recursion_limit`, or a function of the call.
+        input_keys: The keys of the state that a JSON request may set. `messages` takes only user
+            messages.
+        nodes: The nodes whose text is the answer, with their subgraphs. The default is all nodes.
+        output: Returns the end of the answer from the graph's output. Then only `nodes` stream.
+        output_key: As an `output` that returns this key of the graph's output.
+        shared_store: All callers in the workspace share the store that the adapter gives a graph
+            without one.
+    """
 
     context: Any
-    """The graph's runtime context, or a function of the call that returns it."""
     config: RunnableConfig | Callable[[Call], Any]
-    """Further configuration, such as `recursion_limit`, or a function of the call."""
     input_keys: Collection[str]
-    """The keys of the state that a JSON request may set. `messages` takes only user messages."""
     nodes: Collection[str]
-    """The nodes whose text is the answer, with their subgraphs. The default is all nodes."""
     output: Callable[[Any], Any]
-    """Returns the end of the answer from the graph's output. Then only `nodes` stream."""
     output_key: str
-    """As an `output` that returns this key of the graph's output."""
     shared_store: bool
-    """All callers in the workspace share the store that the adapter gives a graph without one."""
+
+
+inherit_options(Options, AdapterOptions)
 
 
 def check_source(source: GraphSource, options: Options) -> None:

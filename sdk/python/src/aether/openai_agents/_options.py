@@ -6,30 +6,40 @@ from typing import Any
 from agents import Agent, FunctionTool, RunConfig, RunHooks
 
 from .._adapter.serving import AdapterOptions
+from .._base.help import inherit_options
 from ..errors import InvalidArgument
 from . import _compat
 from ._context import describe_objects
 
 
 class Options(AdapterOptions, total=False):
-    """The keyword arguments of `run` and `serve`."""
+    """The keyword arguments of `run` and `serve`.
+
+    Attributes:
+        context: A context that each conversation copies, or a function of the call that returns a
+            new one.
+        keep_context: Later calls of a conversation get the changes of `context`. The default for a
+            value.
+        keep_agent: A call starts at the `last_agent` of the conversation's previous answer.
+        output: Returns the answer from `final_output`. The model's text then does not stream.
+        run_config: As in `Runner.run`, or a function of the call that returns it. The default
+            `group_id` stands for the conversation, whose requests share a `prompt_cache_key`.
+        hooks: As in `Runner.run`, or a function of the call that returns them.
+        max_turns: As in `Runner.run`, or a function of the call that returns it.
+        error_handlers: As in `Runner.run`, or a function of the call that returns them.
+    """
 
     context: Any
-    """A context that each conversation copies, or a function of the call that returns a new one."""
     keep_context: bool
-    """Later calls of a conversation get the changes of `context`. The default for a value."""
     keep_agent: bool
-    """A call starts at the `last_agent` of the conversation's previous answer."""
     output: Callable[[Any], Any]
-    """Returns the answer from `final_output`. The model's text then does not stream."""
     run_config: RunConfig | Callable[..., Any]
-    """As in `Runner.run`, like the next options. Each may also be a function of the call.
-
-    The default `group_id` stands for the conversation, whose requests share a `prompt_cache_key`.
-    """
     hooks: RunHooks[Any] | Callable[..., Any]
     max_turns: int | Callable[..., Any] | None
     error_handlers: Mapping[str, Any] | Callable[..., Any]
+
+
+inherit_options(Options, AdapterOptions)
 
 
 def check(agent: Agent[Any], options: Options) -> None:

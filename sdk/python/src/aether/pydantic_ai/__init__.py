@@ -10,6 +10,7 @@ from types import UnionType
 from typing import Any, Union, Unpack, get_args, get_origin
 
 from .._adapter.versions import PYDANTIC_AI
+from .._base.help import inherit_options
 
 try:
     PYDANTIC_AI.require_version()
@@ -57,16 +58,22 @@ __all__ = ["Options", "run", "serve", "tool", "tools"]
 
 
 class Options(AdapterOptions, total=False):
-    """The keyword arguments of `run` and `serve`."""
+    """The keyword arguments of `run` and `serve`.
+
+    Attributes:
+        deps: The agent's dependencies, or a function of the call that returns them.
+        output: Returns the answer from the agent's output. The model's text then does not stream.
+        models: Further model objects that the agent selects while it runs, by name.
+        usage_limits: The limits of one call.
+    """
 
     deps: Any
-    """The agent's dependencies, or a function of the call that returns them."""
     output: Callable[[Any], Any]
-    """Returns the answer from the agent's output. The model's text then does not stream."""
     models: Mapping[str, Model]
-    """Further model objects that the agent selects while it runs, by name."""
     usage_limits: UsageLimits
-    """The limits of one call."""
+
+
+inherit_options(Options, AdapterOptions)
 
 
 def run(

@@ -59,42 +59,55 @@ class ArgumentChanged(UserWarning):
 
 
 class Script(TypedDict, total=False):
-    """The keyword arguments of `AgentTester.call`."""
+    """The keyword arguments of `AgentTester.call`.
+
+    Attributes:
+        replies: In the order of the questions, or by their texts. With None, a question's time runs
+            out.
+        children: By address: the answer of each call, the exception that fails it, or a resumable
+            handler.
+        callbacks: By name: the body that is posted, or a list of one per wait. With None, its time
+            runs out.
+        messages: What the user sends after the request. The handler's first `call.messages()`
+            returns it.
+        later_messages: One for each `call.messages(wait=True)` that finds none. With None, its time
+            runs out.
+        strict: As in `serve`, also for the children's handlers. `version`, `step_attempts`,
+            `begun_by` and `begun_version` imply it.
+        version: The `version` of a strict `serve`.
+        step_attempts: The `attempts` of a strict `serve`.
+        begun_by: The handler before a deploy. For each of its waits, a call changes its handler
+            there.
+        begun_version: The version of `begun_by`. The default is the one before `version`, or 1.
+        attempts: The attempts of the call.
+        context_id: Calls with the same id share their conversation, also across tests.
+        fire: In place of a request: the name of a pending schedule of the caller, which fires at
+            once.
+        user: The caller's id; "tester" by default. An approver replies to a question that has any.
+        roles: The roles of `user`.
+        end_user: A service makes the call for this person, in place of `user`.
+        replay: False runs the handler again only after its waits, and not after each operation.
+        timeout: The real seconds after which the test fails; 60 by default.
+    """
 
     replies: Sequence[Content | _Action] | Mapping[str, Content | _Action | None]
-    """In the order of the questions, or by their texts. With None, a question's time runs out."""
     children: Mapping[str, Content | Exception | Handler]
-    """By address: the answer of each call, the exception that fails it, or a resumable handler."""
     callbacks: Mapping[str, Content | None]
-    """By name: the body that is posted, or a list of one per wait. With None, its time runs out."""
     messages: Sequence[Content]
-    """What the user sends after the request. The handler's first `call.messages()` returns it."""
     later_messages: Sequence[Content | None]
-    """One for each `call.messages(wait=True)` that finds none. With None, its time runs out."""
     strict: bool
-    """As in `serve`, also for the children's handlers. Each of the next four implies it."""
     version: int
     step_attempts: int
-    """The `attempts` of a strict `serve`."""
     begun_by: Handler
-    """The handler before a deploy. For each of its waits, a call changes its handler there."""
     begun_version: int
-    """The version of `begun_by`. The default is the one before `version`, or 1."""
     attempts: int
     context_id: str
-    """Calls with the same id share their conversation, also across tests."""
     fire: str
-    """In place of a request: the name of a pending schedule of the caller, which fires at once."""
     user: str
-    """The caller's id; "tester" by default. An approver replies to a question that has any."""
     roles: Sequence[str]
-    """The roles of `user`."""
     end_user: str
-    """A service makes the call for this person, in place of `user`."""
     replay: bool
-    """False runs the handler again only after its waits, and not after each operation."""
     timeout: float
-    """The real seconds after which the test fails; 60 by default."""
 
 
 @dataclasses.dataclass(slots=True)
