@@ -30,6 +30,18 @@ func TestUserAgentsDistinguishNoListFromAnEmptyOne(t *testing.T) {
 	}
 }
 
+func TestAnUnquotedPlaceholderIsNamedByItsLine(t *testing.T) {
+	t.Parallel()
+	const before = "data_dir: ${DIR:-data}\nauth:\n  # as in w::a::{role}\n"
+	_, err := parseYAML([]byte(before + "  user_agents: [shop::account::{user}]\n"))
+	if err == nil || !strings.Contains(err.Error(), "line 4 has an address with braces") || !strings.Contains(err.Error(), "in quotes") {
+		t.Errorf("without quotes: %v", err)
+	}
+	if _, err := parseYAML([]byte(before + "  user_agents:\n    - shop::account::{user}\n")); err != nil {
+		t.Errorf("a list in lines needs no quotes: %v", err)
+	}
+}
+
 func TestPlaceholdersOfUserAgents(t *testing.T) {
 	t.Parallel()
 	read := func(value string) (*Config, error) {

@@ -22,10 +22,12 @@ const (
 )
 
 var (
-	errTooDeep      = fmt.Errorf("is nested more than %d levels deep, which is the limit", maxDepth)
-	errTooMany      = fmt.Errorf("has more than %d values after its aliases are expanded", maxNodes)
-	leadingZero     = regexp.MustCompile(`^[+-]?0[0-9_]+$`)
-	braced          = regexp.MustCompile(`\$\{\w+(:-[^}\n]*)?\}`)
+	errTooDeep  = fmt.Errorf("is nested more than %d levels deep, which is the limit", maxDepth)
+	errTooMany  = fmt.Errorf("has more than %d values after its aliases are expanded", maxNodes)
+	leadingZero = regexp.MustCompile(`^[+-]?0[0-9_]+$`)
+	braced      = regexp.MustCompile(`\$\{\w+(:-[^}\n]*)?\}`)
+	// bracedWord also matches the placeholders of auth.user_agents.
+	bracedWord      = regexp.MustCompile(`\$\{\w+(:-[^}\n]*)?\}|::\{\w+\}`)
 	errorLine       = regexp.MustCompile(`^yaml: line (\d+):`)
 	commentedFilter = regexp.MustCompile(`\bfilter: +#[.*]\S`)
 )
@@ -105,8 +107,11 @@ func syntaxError(err error, text string) error {
 	if strings.Contains(err.Error(), "exceeded max depth") {
 		return errTooDeep
 	}
-	if n := bareReference(text); n > 0 {
+	switch n, word := bareBraces(text); {
+	case strings.HasPrefix(word, "$"):
 		return fmt.Errorf(`is not valid YAML: line %d has a ${...} reference inside { } or [ ]; put that value in quotes, as in "${NAME}"`, n)
+	case word != "":
+		return fmt.Errorf(`is not valid YAML: line %d has an address with braces inside { } or [ ]; put that value in quotes, as in "ag::shop::account::{user}"`, n)
 	}
 	from := 1 // the parser does not name the first line
 	if m := errorLine.FindStringSubmatch(err.Error()); m != nil {
@@ -135,25 +140,26 @@ func syntaxError(err error, text string) error {
 	return errors.New("is not valid YAML: " + reason)
 }
 
-// bareReference returns the first line on which the braces of a reference to a
-// variable make a text invalid, or 0 if they are not the cause.
-func bareReference(text string) int {
-	references := braced.FindAllStringIndex(text, -1)
+// bareBraces returns the first reference to a variable or placeholder of an address whose braces make a text
+// invalid, and its line. The word is empty if no such braces are the cause.
+func bareBraces(text string) (line int, word string) {
+	references := bracedWord.FindAllStringIndex(text, -1)
 	failsWith := func(kept int) bool { // the later references become plain text
 		at := len(text)
 		if kept < len(references) {
 			at = references[kept][0]
 		}
-		return yamlv3.Unmarshal([]byte(text[:at]+braced.ReplaceAllString(text[at:], "x")), new(yamlv3.Node)) != nil
+		return yamlv3.Unmarshal([]byte(text[:at]+bracedWord.ReplaceAllString(text[at:], "x")), new(yamlv3.Node)) != nil
 	}
 	if len(references) == 0 || failsWith(0) {
-		return 0
+		return 0, ""
 	}
 	i := sort.Search(len(references), func(i int) bool { return failsWith(i + 1) })
 	if i == len(references) {
-		return 0
+		return 0, ""
 	}
-	return 1 + strings.Count(text[:references[i][0]], "\n")
+	start, end := references[i][0], references[i][1]
+	return 1 + strings.Count(text[:start], "\n"), text[start:end]
 }
 
 // checker bounds a document and finds its repeated keys.
