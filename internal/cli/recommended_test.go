@@ -57,6 +57,7 @@ func followGuides(t *testing.T) (file string, dotenv map[string]string) {
 		noError(t, os.MkdirAll(filepath.Dir(filepath.Join(checkout, name)), 0o700))
 		write(t, filepath.Join(checkout, name), readFile(t, name))
 	}
+	write(t, filepath.Join(checkout, ".env"), "COMPOSE_PROJECT_NAME=shop") // an editor has left out the last line break
 	appends := regexp.MustCompile(`(?m)^(echo|cat) .* >> (\.env|\S*deploy/gateway/gateway\.yaml)$`)
 	for _, guide := range []struct{ page, dir string }{{"docs/operate/deployment.md", "."}, {"docs/guide/deploy.md", "examples/app"}} {
 		commands := appends.FindAllString(readFile(t, guide.page), -1)
@@ -72,6 +73,10 @@ func followGuides(t *testing.T) (file string, dotenv map[string]string) {
 	for _, m := range regexp.MustCompile(`(?m)^(\w+)=(.*)$`).FindAllStringSubmatch(string(text), -1) {
 		dotenv[m[1]] = m[2]
 	}
+	if name := dotenv["COMPOSE_PROJECT_NAME"]; name != "shop" {
+		t.Errorf("the earlier last line of .env now has the value %q", name)
+	}
+	delete(dotenv, "COMPOSE_PROJECT_NAME")
 	return filepath.Join(checkout, "deploy/gateway/gateway.yaml"), dotenv
 }
 
