@@ -2,7 +2,10 @@
 SHELL = bash
 MAKEFLAGS += --no-print-directory
 
-export WORKSPACES ?= live sandbox
+WORKSPACES ?= live sandbox
+comma := ,
+override WORKSPACES := $(subst $(comma), ,$(WORKSPACES))
+export WORKSPACES
 FLAGS = --timeout 1m $(if $(filter true,$(AETHER_PLAINTEXT)),--plaintext)
 
 # Runs everything until Ctrl-C. It starts a gateway too, unless AETHER_ADDR names one.

@@ -42,8 +42,8 @@ func runBackend(ctx context.Context) (err error) {
 	if b.issuer, err = access.FromEnvironment(); err != nil {
 		return err
 	}
-	if b.tokenTTL, err = time.ParseDuration(cmp.Or(os.Getenv("TOKEN_TTL"), "15m")); err != nil {
-		return err
+	if b.tokenTTL, err = time.ParseDuration(cmp.Or(os.Getenv("TOKEN_TTL"), "15m")); err != nil || b.tokenTTL < time.Second {
+		return fmt.Errorf("TOKEN_TTL is %q; write a duration in seconds, minutes or hours, such as 15m or 24h", os.Getenv("TOKEN_TTL"))
 	}
 	page, _ := fs.Sub(files, "web") // the name is valid
 	routes := http.NewServeMux()
