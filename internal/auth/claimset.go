@@ -64,6 +64,12 @@ func (s claimSet) values(name string) (values []string) {
 	return values
 }
 
+// keys returns the sorted keys of a claim that is an object.
+func (s claimSet) keys(name string) []string {
+	object, _ := s.find(name).(map[string]any)
+	return slices.Sorted(maps.Keys(object))
+}
+
 // value returns a claim that has exactly one value, or else "".
 func (s claimSet) value(name string) string {
 	if values := s.values(name); len(values) == 1 {

@@ -17,7 +17,7 @@ type Mapping struct {
 	Rules []int
 	// Ignored are the values of the workspaces claim that name no workspace.
 	Ignored []string
-	// ClaimedRoles are the values of the roles claim.
+	// ClaimedRoles are the values of the roles claim, and the keys of the claim that [ClaimNames.RoleKeys] names.
 	ClaimedRoles []string
 }
 
@@ -62,7 +62,7 @@ func (p *Provider) Map(payload []byte) (m Mapping, err error) {
 	default:
 		c.Workspaces = sortedSet(p.claimedWorkspaces(set, &m))
 	}
-	m.ClaimedRoles = set.values(p.o.Claims.Roles)
+	m.ClaimedRoles = append(set.values(p.o.Claims.Roles), set.keys(p.o.Claims.RoleKeys)...)
 	c.Roles = sortedSet(append(c.Roles, m.ClaimedRoles...))
 	switch c.Kind {
 	case KindUser:

@@ -34,12 +34,12 @@ type ProviderOptions struct {
 	Rules   []Rule
 }
 
-// ClaimNames names the claims that hold the parts of an identity. Workspaces and
-// Roles have no default, because users may control a claim that the operator has
+// ClaimNames names the claims that hold the parts of an identity. RoleKeys names an object whose keys are roles.
+// Workspaces, Roles and RoleKeys have no default, because users may control a claim that the operator has
 // not chosen. User defaults to sub, and each of the others to its own name in lower
 // case. Kind has no default if a rule sets a kind, so that a token cannot bypass the rules.
 type ClaimNames struct {
-	User, Workspaces, Roles, Kind, Impl, Spec string
+	User, Workspaces, Roles, RoleKeys, Kind, Impl, Spec string
 }
 
 // Rule adds workspaces and roles to the tokens that meet its conditions. Of the

@@ -31,6 +31,7 @@ func (c *keyCreateCmd) Run(p *program) error {
 	if err := c.check(); err != nil {
 		return err
 	}
+	c.warnOfRepeats(p)
 	c.warnOfRoles(p, c.Role)
 	c.warnOfWorkspaces(p)
 	claims := c.claims()

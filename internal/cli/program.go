@@ -34,6 +34,8 @@ type program struct {
 	path string
 	// given has the flags that [program.suggest] may repeat.
 	given map[string]string
+	// timesGiven counts each flag of the command line by its name.
+	timesGiven map[string]int
 	// config is what [configFlag] has loaded. Without a file, all its settings are empty.
 	config config.Config
 	// defaultTimeout replaces reachTimeout in tests.
@@ -165,12 +167,22 @@ func run(args []string, p *program) (code int) {
 			return p.fail(err, parsed.Selected())
 		}
 	}
-	p.given = givenFlags(parsed)
+	p.given, p.timesGiven = givenFlags(parsed), countFlags(parsed)
 	parsed.BindTo(context.Background(), (*context.Context)(nil))
 	if err := parsed.Run(p); err != nil {
 		return p.fail(err, parsed.Selected())
 	}
 	return exitOK
+}
+
+func countFlags(parsed *kong.Context) map[string]int {
+	counts := map[string]int{}
+	for _, element := range parsed.Path {
+		if element.Flag != nil {
+			counts[element.Flag.Name]++
+		}
+	}
+	return counts
 }
 
 // flagConventions gives every --output flag the short form -o and both names of the format for

@@ -94,6 +94,7 @@ type ruleExplainCmd struct {
 }
 
 func (c *ruleExplainCmd) Run(p *program) error {
+	warnOfRoleNames(p, c.Role)
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		e, err := once(ctx, o, o.ExplainSend, &adminv1.ExplainSendRequest{Identity: c.Identity, Address: c.Address, Workspaces: c.Workspace, Roles: c.Role})
 		if err != nil {

@@ -8,6 +8,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/base/input"
@@ -71,8 +72,32 @@ func (f *identityFlags) check() error {
 	return nil
 }
 
-// warnOfRoles warns of roles that look like a limit, and are none.
+// warnOfRepeats warns that a credential has only the last value of a flag that was given several times.
+func (f *identityFlags) warnOfRepeats(p *program) {
+	for _, flag := range []struct{ name, value string }{{"kind", f.Kind}, {"impl", f.Impl}, {"spec", f.Spec}, {"user", f.User}} {
+		if p.timesGiven[flag.name] > 1 {
+			fmt.Fprintf(p.stderr, "warning: --%s takes one value, so only the last one counts: %s; create a credential for each\n", flag.name, printable(flag.value))
+		}
+	}
+}
+
+// warnOfRoleNames warns of each value of --role that is not the role or the roles that it seems to be.
+func warnOfRoleNames(p *program, roles []string) {
+	for _, role := range roles {
+		switch {
+		case !acl.ValidRole(role):
+			fmt.Fprintf(p.stderr, "warning: the role %.40q will not count, because a role is one line of 1 to %d bytes\n", role, acl.MaxRoleBytes)
+		case strings.Contains(role, ","):
+			fmt.Fprintf(p.stderr, "warning: %q is one role with a comma in its name; for several roles, repeat --role\n", role)
+		}
+	}
+}
+
+// warnOfRoles warns of a user's roles that will not count as written, and of roles that look like a limit and are none.
 func (f *identityFlags) warnOfRoles(p *program, roles []string) {
+	if f.Kind == auth.KindUser {
+		warnOfRoleNames(p, roles)
+	}
 	if f.Kind == auth.KindOperator && slices.ContainsFunc(roles, func(role string) bool { return strings.EqualFold(role, auth.KindViewer) }) {
 		fmt.Fprintln(p.stderr, "warning: a role does not limit an operator, who may also erase users; for read-only access, use --kind viewer --workspace W")
 	}
@@ -124,6 +149,7 @@ func (c *tokenCreateCmd) Run(p *program) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", c.source(p), err)
 	}
+	c.warnOfRepeats(p)
 	c.warnOfRoles(p, c.Role)
 	c.warnOfWorkspaces(p)
 	claims := c.claims()

@@ -80,6 +80,9 @@ func inspectionObject(in *auth.Inspection, verdict, reason string) map[string]an
 	if in.Provider != nil {
 		o["provider"] = map[string]any{"issuer": in.Provider.Issuer(), "rules": append([]int{}, in.Mapping.Rules...), "ignored": list(in.Mapping.Ignored)}
 	}
+	if len(in.Warnings) > 0 {
+		o["warnings"] = in.Warnings
+	}
 	if in.ClaimsErr != nil {
 		o["claims_error"] = in.ClaimsErr.Error()
 	} else {
@@ -176,6 +179,9 @@ func printMapping(p *program, in *auth.Inspection) {
 		}
 	}
 	line("ignored", in.Mapping.Ignored...)
+	for _, warning := range in.Warnings {
+		line("warning", warning)
+	}
 }
 
 func indent(raw json.RawMessage) string {

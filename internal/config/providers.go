@@ -44,7 +44,7 @@ type Provider struct {
 
 // ProviderClaims names the claims that hold the parts of an identity.
 type ProviderClaims struct {
-	User, Workspaces, Roles, Kind, Impl, Spec string
+	User, Workspaces, Roles, RoleKeys, Kind, Impl, Spec string
 }
 
 // ProviderRule applies to the tokens whose claims match When.
@@ -92,7 +92,15 @@ func (p *Provider) options() []option {
 }
 
 func (c *ProviderClaims) options() []option {
-	return []option{{"user", &c.User}, {"workspaces", &c.Workspaces}, {"roles", &c.Roles}, {"kind", &c.Kind}, {"impl", &c.Impl}, {"spec", &c.Spec}}
+	return []option{
+		{"user", &c.User},
+		{"workspaces", &c.Workspaces},
+		{"roles", &c.Roles},
+		{"role_keys", &c.RoleKeys},
+		{"kind", &c.Kind},
+		{"impl", &c.Impl},
+		{"spec", &c.Spec},
+	}
 }
 
 func (r *ProviderRule) options() []option {
@@ -120,7 +128,7 @@ func parseProvider(f *fields) (p Provider) {
 	if s, ok := f.text("user_namespace", "a name"); ok {
 		p.UserNamespace = &s
 	}
-	if claims := f.section("claims", "user, workspaces, roles, kind, impl, spec"); claims != nil {
+	if claims := f.section("claims", "user, workspaces, roles, role_keys, kind, impl, spec"); claims != nil {
 		claims.read(p.Claims.options())
 		claims.end()
 	}
