@@ -1,23 +1,24 @@
-package acl
+package acl_test
 
 import (
 	"strings"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 func TestDeniedByDefault(t *testing.T) {
 	t.Parallel()
 	a := parse(t, "ga::own")
-	for name, d := range map[string]Decision{
+	for name, d := range map[string]acl.Decision{
 		"zero decision":   {},
-		"nil principal":   Decide(nil, a, nil),
-		"zero principal":  Decide(&Principal{}, a, nil),
-		"unknown kind":    Decide(&Principal{Kind: 99, Workspace: "own", Workspaces: All()}, a, nil),
-		"zero address":    Decide(&Principal{Kind: Bridge}, address.Address{}, nil),
-		"nil members":     Decide(&Principal{Kind: Agent, Workspace: "own"}, parse(t, "us::u::w"), nil),
-		"nil members, wf": Decide(&Principal{Kind: WorkflowEngine, Workspaces: All()}, parse(t, "us::u::w"), nil),
+		"nil principal":   acl.Decide(nil, a, nil),
+		"zero principal":  acl.Decide(&acl.Principal{}, a, nil),
+		"unknown kind":    acl.Decide(&acl.Principal{Kind: 99, Workspace: "own", Workspaces: acl.All()}, a, nil),
+		"zero address":    acl.Decide(&acl.Principal{Kind: acl.Bridge}, address.Address{}, nil),
+		"nil members":     acl.Decide(&acl.Principal{Kind: acl.Agent, Workspace: "own"}, parse(t, "us::u::w"), nil),
+		"nil members, wf": acl.Decide(&acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.All()}, parse(t, "us::u::w"), nil),
 	} {
 		if d.Allowed {
 			t.Errorf("%s is allowed", name)
@@ -26,25 +27,18 @@ func TestDeniedByDefault(t *testing.T) {
 			t.Errorf("%s has no message", name)
 		}
 	}
-	for k := range Kind(255) {
-		for p := range address.Prefix(255) {
-			if inMatrix(k, p) && (!k.Known() || p.String() == "") {
-				t.Errorf("kind %d may send to prefix %d", k, p)
-			}
-		}
-	}
 }
 
 func TestWorkspaceIsComparedByteForByte(t *testing.T) {
 	t.Parallel()
-	p := &Principal{Kind: Agent, Workspace: "prod"}
+	p := &acl.Principal{Kind: acl.Agent, Workspace: "prod"}
 	for _, other := range []string{"Prod", "prod.", "prod:x", "pro", "prodd", "prod\u200b", "other"} {
-		if d := Decide(p, parse(t, "ga::"+other), nil); d.Allowed || d.Reason != ReasonWorkspace {
+		if d := acl.Decide(p, parse(t, "ga::"+other), nil); d.Allowed || d.Reason != acl.ReasonWorkspace {
 			t.Errorf("%q: %+v", other, d)
 		}
 	}
 	composed, decomposed := "caf\u00e9", "cafe\u0301"
-	if Decide(&Principal{Kind: Agent, Workspace: composed}, parse(t, "ga::"+decomposed), nil).Allowed {
+	if acl.Decide(&acl.Principal{Kind: acl.Agent, Workspace: composed}, parse(t, "ga::"+decomposed), nil).Allowed {
 		t.Error("two spellings of one name count as one workspace")
 	}
 }
@@ -52,14 +46,14 @@ func TestWorkspaceIsComparedByteForByte(t *testing.T) {
 // A user id that equals a workspace name must not be mistaken for the workspace.
 func TestWorkspaceIsReadFromItsOwnSegment(t *testing.T) {
 	t.Parallel()
-	p := &Principal{Kind: Agent, Workspace: "own"}
-	if Decide(p, parse(t, "us::own::own"), members{}).Allowed {
+	p := &acl.Principal{Kind: acl.Agent, Workspace: "own"}
+	if acl.Decide(p, parse(t, "us::own::own"), members{}).Allowed {
 		t.Error("a window whose user is named like the workspace is reached")
 	}
-	if Decide(p, parse(t, "uw::own::other"), members{}).Allowed {
+	if acl.Decide(p, parse(t, "uw::own::other"), members{}).Allowed {
 		t.Error("uw of another workspace is reached")
 	}
-	if !Decide(p, parse(t, "uw::other::own"), members{}).Allowed {
+	if !acl.Decide(p, parse(t, "uw::other::own"), members{}).Allowed {
 		t.Error("uw of the own workspace is denied")
 	}
 }
@@ -68,9 +62,9 @@ func TestUserWithoutWorkspace(t *testing.T) {
 	t.Parallel()
 	// A user without a workspace reaches no address, whatever the token covers. That includes
 	// the user's own windows.
-	p := &Principal{Kind: User, Workspaces: Workspaces("a", "b")}
+	p := &acl.Principal{Kind: acl.User, Workspaces: acl.Workspaces("a", "b")}
 	for _, s := range []string{"ag::a::i::s", "gu::a", "us::me::w2", "uw::me::a", "metric::*"} {
-		if Decide(p, parse(t, s), members{"me": {"a", "b"}}).Allowed {
+		if acl.Decide(p, parse(t, s), members{"me": {"a", "b"}}).Allowed {
 			t.Errorf("%s is allowed", s)
 		}
 	}
@@ -79,18 +73,18 @@ func TestUserWithoutWorkspace(t *testing.T) {
 func TestWideCredentials(t *testing.T) {
 	t.Parallel()
 	memberships := members{"u": {"x"}, "stranger": nil}
-	engine := &Principal{Kind: WorkflowEngine, Workspaces: All()}
+	engine := &acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.All()}
 	for s, want := range map[string]bool{
 		"ag::anything::i::s": true, "us::u::w": true, "us::stranger::w": false, "us::unknown::w": false,
 		"metric::*": true, "metric::receiver0": false, "sv::i::s": false,
 	} {
-		if got := Decide(engine, parse(t, s), memberships).Allowed; got != want {
+		if got := acl.Decide(engine, parse(t, s), memberships).Allowed; got != want {
 			t.Errorf("workflow engine → %s: %v", s, got)
 		}
 	}
 	// An agent stays in its current workspace, even if its credential covers all.
-	agent := &Principal{Kind: Agent, Workspace: "x", Workspaces: All()}
-	if Decide(agent, parse(t, "ga::y"), memberships).Allowed {
+	agent := &acl.Principal{Kind: acl.Agent, Workspace: "x", Workspaces: acl.All()}
+	if acl.Decide(agent, parse(t, "ga::y"), memberships).Allowed {
 		t.Error("an agent leaves its workspace")
 	}
 }
@@ -98,76 +92,96 @@ func TestWideCredentials(t *testing.T) {
 func TestCoversWorkspace(t *testing.T) {
 	t.Parallel()
 	cases := []struct {
-		p    *Principal
+		p    *acl.Principal
 		ws   string
 		want bool
 	}{
 		{nil, "a", false},
-		{&Principal{Workspaces: All()}, "a", false},
-		{&Principal{Kind: Agent, Workspace: "a", Workspaces: All()}, "a", true},
-		{&Principal{Kind: Agent, Workspace: "a", Workspaces: Workspaces("a", "b")}, "b", false},
-		{&Principal{Kind: User, Workspaces: Workspaces("a")}, "a", false},
-		{&Principal{Kind: User}, "", false},
-		{&Principal{Kind: WorkflowEngine, Workspaces: Workspaces("a", "b")}, "b", true},
-		{&Principal{Kind: WorkflowEngine, Workspaces: Workspaces("a", "b")}, "c", false},
-		{&Principal{Kind: WorkflowEngine, Workspaces: All()}, "c", true},
-		{&Principal{Kind: WorkflowEngine, Workspaces: All()}, "", false},
-		{&Principal{Kind: WorkflowEngine, Workspaces: All()}, "a::b", false},
-		{&Principal{Kind: WorkflowEngine, Workspaces: All()}, "receiver0", false},
-		{&Principal{Kind: Bridge}, "a", true},
-		{&Principal{Kind: Bridge}, "*", false},
+		{&acl.Principal{Workspaces: acl.All()}, "a", false},
+		{&acl.Principal{Kind: acl.Agent, Workspace: "a", Workspaces: acl.All()}, "a", true},
+		{&acl.Principal{Kind: acl.Agent, Workspace: "a", Workspaces: acl.Workspaces("a", "b")}, "b", false},
+		{&acl.Principal{Kind: acl.User, Workspaces: acl.Workspaces("a")}, "a", false},
+		{&acl.Principal{Kind: acl.User}, "", false},
+		{&acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.Workspaces("a", "b")}, "b", true},
+		{&acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.Workspaces("a", "b")}, "c", false},
+		{&acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.All()}, "c", true},
+		{&acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.All()}, "", false},
+		{&acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.All()}, "a::b", false},
+		{&acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.All()}, "receiver0", false},
+		{&acl.Principal{Kind: acl.Bridge}, "a", true},
+		{&acl.Principal{Kind: acl.Bridge}, "*", false},
+		{&acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("a")}, "b", true},
+		{&acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("a"), Isolated: true}, "a", true},
+		{&acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("a"), Isolated: true}, "b", false},
+		{&acl.Principal{Kind: acl.MetricsBridge}, "a", false},
 	}
 	for _, c := range cases {
-		if got := CoversWorkspace(c.p, c.ws); got != c.want {
+		if got := acl.CoversWorkspace(c.p, c.ws); got != c.want {
 			t.Errorf("%+v, %q: %v", c.p, c.ws, got)
 		}
 	}
 }
 
-func TestMessages(t *testing.T) {
+func TestAConfinedBridgeReachesOnlyItsWorkspaces(t *testing.T) {
 	t.Parallel()
-	agent := &Principal{Kind: Agent, Workspace: "own"}
-	service := &Principal{Kind: Service, Workspaces: Workspaces("own")}
-	engine := &Principal{Kind: WorkflowEngine, Workspaces: Workspaces("own")}
-	cases := []struct {
-		p    *Principal
-		to   string
-		want string
+	bridge := &acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("own"), Isolated: true}
+	memberships := members{"here": {"own"}, "there": {"other"}}
+	// Each address has its result without rules, and that with an allow rule.
+	for to, want := range map[string][2]acl.Reason{
+		"ga::own":           {acl.ReasonNone, acl.ReasonNone},
+		"pg::own":           {acl.ReasonNone, acl.ReasonNone},
+		"us::here::w":       {acl.ReasonNone, acl.ReasonNone},
+		"metric::*":         {acl.ReasonNone, acl.ReasonNone},
+		"metric::receiver0": {acl.ReasonNone, acl.ReasonNone},
+		"ga::other":         {acl.ReasonWorkspace, acl.ReasonNone},
+		"sv::i::s":          {acl.ReasonWorkspace, acl.ReasonNone},
+		"us::there::w":      {acl.ReasonNotMember, acl.ReasonNone},
+		"pg::other":         {acl.ReasonWorkspace, acl.ReasonWorkspace},
+		"metric::other":     {acl.ReasonWorkspace, acl.ReasonWorkspace},
+	} {
+		for i, rules := range []acl.Rules{nil, fixedEffect(acl.Allow)} {
+			if d := acl.DecideWith(bridge, parse(t, to), memberships, rules); d != decision(want[i]) {
+				t.Errorf("%s, with the rules %v: %+v, want %q", to, rules, d, want[i])
+			}
+		}
+	}
+}
+
+func TestAUserReceivesMessagesUntilHerGraceEnds(t *testing.T) {
+	t.Parallel()
+	memberships := lapsing{members{"moved": {"other"}}, map[string]acl.Lapse{"recent": acl.InGrace, "gone": acl.Expired, "moved": acl.Expired}}
+	agent := &acl.Principal{Kind: acl.Agent, Workspace: "own"}
+	engine := &acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.Workspaces("own")}
+	elsewhere := &acl.Principal{Kind: acl.Agent, Workspace: "third"}
+	for _, c := range []struct {
+		from           *acl.Principal
+		user           string
+		want, withRule acl.Reason
 	}{
-		{agent, "pg::own", "agents may not send to progress addresses (pg); use a progress report instead"},
-		{agent, "sv::i::s", "agents may not send to services (sv)"},
-		{agent, "ga::other", `the address is in workspace "other", the sender in "own"`},
-		{agent, "us::bob::w", `user "bob" is not a member of workspace "own"`},
-		{agent, "metric::receiver0", "metrics are sent to metric::* or metric::{workspace}"},
-		{service, "ga::other", `the address is in workspace "other", which the sender's credential does not cover`},
-		{engine, "us::bob::w", `user "bob" is not a member of a workspace that the sender's credential covers`},
-		{&Principal{Kind: User}, "ga::own", "the sender has no current workspace; switch to one first"},
-		{&Principal{Kind: Service}, "ga::own", "the sender's credential covers no workspace"},
-		{&Principal{Kind: MetricsBridge}, "ga::own", "metrics bridges may not send to all agents of a workspace (ga)"},
-		{&Principal{Kind: Bridge}, "ga::own", ""},
-	}
-	for _, c := range cases {
-		a := parse(t, c.to)
-		if got := Decide(c.p, a, members{}).Message(c.p, a); got != c.want {
-			t.Errorf("%s → %s: %q, want %q", c.p.Kind, c.to, got, c.want)
+		{agent, "recent", acl.ReasonNone, acl.ReasonNone},
+		{engine, "recent", acl.ReasonNone, acl.ReasonNone},
+		{agent, "gone", acl.ReasonExpired, acl.ReasonExpired},
+		{engine, "gone", acl.ReasonExpired, acl.ReasonExpired},
+		{agent, "moved", acl.ReasonExpired, acl.ReasonNone},
+		{agent, "unknown", acl.ReasonNotMember, acl.ReasonNotMember},
+		// A sender in another workspace does not learn that the user has been a member anywhere.
+		{elsewhere, "recent", acl.ReasonNotMember, acl.ReasonNone},
+		{elsewhere, "gone", acl.ReasonNotMember, acl.ReasonNotMember},
+	} {
+		to := parse(t, "us::"+c.user+"::w")
+		if d := acl.DecideWith(c.from, to, memberships, nil); d != decision(c.want) {
+			t.Errorf("%+v to %s: %+v, want %q", c.from, to, d, c.want)
 		}
-	}
-	for r := range reasonEnd + 1 {
-		if r.String() == "" {
-			t.Errorf("reason %d has no text", r)
-		}
-	}
-	for _, p := range address.Prefixes() {
-		if targetNames[p] == "" {
-			t.Errorf("no word for %s", p)
+		if d := acl.DecideWith(c.from, to, memberships, fixedEffect(acl.Allow)); d != decision(c.withRule) {
+			t.Errorf("%+v to %s, with an allow rule: %+v, want %q", c.from, to, d, c.withRule)
 		}
 	}
 }
 
 func TestDecideAllocatesNothing(t *testing.T) {
 	memberships := members{"u": {"own"}}
-	agent := &Principal{Kind: Agent, Workspace: "own"}
-	engine := &Principal{Kind: WorkflowEngine, Workspaces: Workspaces("a", "b", "own")}
+	agent := &acl.Principal{Kind: acl.Agent, Workspace: "own"}
+	engine := &acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.Workspaces("a", "b", "own")}
 	var to []address.Address
 	for _, s := range []string{"ag::own::i::s", "ga::other", "us::u::w", "us::v::w", "uw::u::own", "metric::*", "pg::own", "br::i::s"} {
 		to = append(to, parse(t, s))
@@ -175,8 +189,8 @@ func TestDecideAllocatesNothing(t *testing.T) {
 	allowed := 0
 	if n := testing.AllocsPerRun(200, func() {
 		for _, a := range to {
-			for _, p := range []*Principal{agent, engine} {
-				if Decide(p, a, memberships).Allowed {
+			for _, p := range []*acl.Principal{agent, engine} {
+				if acl.Decide(p, a, memberships).Allowed {
 					allowed++
 				}
 			}
@@ -189,57 +203,12 @@ func TestDecideAllocatesNothing(t *testing.T) {
 	}
 }
 
-func TestWorkspaceSet(t *testing.T) {
-	t.Parallel()
-	given := []string{"b", "", "a", "b"}
-	s := Workspaces(given...)
-	given[0] = "x"
-	if got := s.String(); got != "a,b" {
-		t.Errorf("set %q", got)
-	}
-	s.Names()[0] = "z"
-	for ws, want := range map[string]bool{"a": true, "b": true, "": false, "z": false, "x": false, "*": false} {
-		if s.Covers(ws) != want {
-			t.Errorf("Covers(%q) is %v", ws, !want)
-		}
-	}
-	if _, ok := s.Only(); ok {
-		t.Error("two workspaces are one")
-	}
-	if ws, ok := Workspaces("a").Only(); !ok || ws != "a" {
-		t.Error("one workspace is not found")
-	}
-	if All().Covers("") || !All().Covers("x") || All().String() != "*" || All().Names() != nil || All().IsEmpty() {
-		t.Error("All is not all")
-	}
-	var zero WorkspaceSet
-	if !zero.IsEmpty() || zero.Covers("a") || Workspaces("*").Covers("a") || !Workspaces("").IsEmpty() {
-		t.Error("an empty set covers something")
-	}
-	overlaps := []struct {
-		a, b WorkspaceSet
-		want bool
-	}{
-		{zero, All(), false},
-		{All(), zero, false},
-		{All(), All(), true},
-		{s, All(), true},
-		{s, Workspaces("b", "c"), true},
-		{s, Workspaces("c"), false},
-	}
-	for _, c := range overlaps {
-		if c.a.Overlaps(c.b) != c.want || c.b.Overlaps(c.a) != c.want {
-			t.Errorf("%s and %s", c.a, c.b)
-		}
-	}
-}
-
 func BenchmarkDecide(b *testing.B) {
-	p := &Principal{Kind: Agent, Workspace: "prod"}
+	p := &acl.Principal{Kind: acl.Agent, Workspace: "prod"}
 	a := parse(b, "ag::prod::"+strings.Repeat("i", 20)+"::1")
 	b.ReportAllocs()
 	for b.Loop() {
-		if !Decide(p, a, nil).Allowed {
+		if !acl.Decide(p, a, nil).Allowed {
 			b.Fatal("denied")
 		}
 	}

@@ -12,7 +12,7 @@ func prefixes(list ...address.Prefix) (s prefixSet) {
 	return s
 }
 
-func (s prefixSet) has(p address.Prefix) bool { return p != 0 && s&(1<<p) != 0 }
+func (s prefixSet) has(p address.Prefix) bool { return s&(1<<p) != 0 }
 
 var (
 	tasks  = prefixes(address.PrefixUniqueTask, address.PrefixTask, address.PrefixTaskBroadcast)

@@ -1,76 +1,41 @@
-package acl
+package acl_test
 
 import (
 	"os"
 	"strings"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
-// members is a fixed membership list: user → workspaces.
-type members map[string][]string
-
-func (m members) InWorkspace(user, ws string) bool {
-	for _, w := range m[user] {
-		if w == ws {
-			return true
-		}
-	}
-	return false
-}
-
-func (m members) Lapse(_, _ string) Lapse { return NoLapse }
-
-func (m members) LapseInAny(string, WorkspaceSet) Lapse { return NoLapse }
-
-func (m members) InAny(user string, set WorkspaceSet) bool {
-	for _, w := range m[user] {
-		if set.Covers(w) {
-			return true
-		}
-	}
-	return false
-}
-
-func (m members) Barred(string, string) bool { return false }
-
-func parse(t testing.TB, s string) address.Address {
-	t.Helper()
-	a, err := address.Parse(s)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return a
-}
-
 // senderIn returns a principal of the named kind that is in, or covers, the workspace. An
 // empty ws means no workspace.
-func senderIn(t testing.TB, kind, ws string) *Principal {
+func senderIn(t testing.TB, kind, ws string) *acl.Principal {
 	t.Helper()
-	set := Workspaces()
+	set := acl.Workspaces()
 	if ws != "" {
-		set = Workspaces(ws, "third")
+		set = acl.Workspaces(ws, "third")
 	}
 	switch kind {
 	case "agent":
-		return &Principal{Kind: Agent, Address: parse(t, "ag::own::i::s"), Workspace: ws, Workspaces: set}
+		return &acl.Principal{Kind: acl.Agent, Address: parse(t, "ag::own::i::s"), Workspace: ws, Workspaces: set}
 	case "unique_task":
-		return &Principal{Kind: UniqueTask, Address: parse(t, "tu::own::i::s"), Workspace: ws, Workspaces: set}
+		return &acl.Principal{Kind: acl.UniqueTask, Address: parse(t, "tu::own::i::s"), Workspace: ws, Workspaces: set}
 	case "non_unique_task":
-		return &Principal{Kind: Task, Address: parse(t, "ta::own::i::s"), Workspace: ws, Workspaces: set}
+		return &acl.Principal{Kind: acl.Task, Address: parse(t, "ta::own::i::s"), Workspace: ws, Workspaces: set}
 	case "user":
-		return &Principal{Kind: User, Address: parse(t, "us::me::win"), Workspace: ws, Workspaces: set}
+		return &acl.Principal{Kind: acl.User, Address: parse(t, "us::me::win"), Workspace: ws, Workspaces: set}
 	case "workflow_engine":
-		return &Principal{Kind: WorkflowEngine, Workspaces: set}
+		return &acl.Principal{Kind: acl.WorkflowEngine, Workspaces: set}
 	case "metrics_bridge":
-		return &Principal{Kind: MetricsBridge, Workspaces: set}
+		return &acl.Principal{Kind: acl.MetricsBridge, Workspaces: set}
 	case "orchestrator":
-		return &Principal{Kind: Orchestrator, Workspaces: set}
+		return &acl.Principal{Kind: acl.Orchestrator, Workspaces: set}
 	case "service":
-		return &Principal{Kind: Service, Address: parse(t, "sv::i::s"), Workspaces: set}
+		return &acl.Principal{Kind: acl.Service, Address: parse(t, "sv::i::s"), Workspaces: set}
 	case "bridge":
-		return &Principal{Kind: Bridge, Address: parse(t, "br::i::s"), Workspaces: set}
+		return &acl.Principal{Kind: acl.Bridge, Address: parse(t, "br::i::s"), Workspaces: set}
 	}
 	t.Fatalf("no such sender: %s", kind)
 	return nil
@@ -84,8 +49,8 @@ var targets = map[string]string{
 	"sv": "sv::i::s", "br": "br::i::s",
 }
 
-var letters = map[Reason]string{
-	ReasonNone: "+", ReasonKind: "k", ReasonStoredForm: "s", ReasonWorkspace: "w", ReasonNotMember: "u", ReasonNoWorkspace: "n",
+var letters = map[acl.Reason]string{
+	acl.ReasonNone: "+", acl.ReasonKind: "k", acl.ReasonStoredForm: "s", acl.ReasonWorkspace: "w", acl.ReasonNotMember: "u", acl.ReasonNoWorkspace: "n",
 }
 
 func TestMatrix(t *testing.T) {
@@ -129,7 +94,7 @@ func TestMatrix(t *testing.T) {
 		}
 		for i, want := range fields[1:] {
 			a := parse(t, strings.ReplaceAll(targets[columns[i]], "WS", theirs))
-			d := Decide(p, a, memberships)
+			d := acl.Decide(p, a, memberships)
 			got := letters[d.Reason]
 			if d.Allowed != (got == "+") {
 				t.Errorf("%s: allowed %v with reason %q", fields[0], d.Allowed, d.Reason)
@@ -145,7 +110,7 @@ func TestMatrix(t *testing.T) {
 		t.Errorf("%d cells, want %d", cells, want)
 	}
 	for _, relation := range []string{"own", "other", "none"} {
-		for _, k := range Kinds() {
+		for _, k := range acl.Kinds() {
 			for _, p := range address.Prefixes() {
 				if !tested[relation+" "+k.String()+" "+p.String()] {
 					t.Errorf("no cell for %s, %s, %s", relation, k, p)

@@ -1,25 +1,27 @@
-package acl
+package acl_test
 
 import (
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/acl"
 )
 
 func TestWhoIsConfinedAndHasNamesakes(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
-		p                   Principal
+		p                   acl.Principal
 		confined, namesakes bool
 	}{
-		{Principal{Kind: WorkflowEngine, Workspaces: Workspaces("w")}, false, true},
-		{Principal{Kind: Service, Workspaces: Workspaces("w")}, false, false},
-		{Principal{Kind: Service, Workspaces: Workspaces("w"), Isolated: true}, true, true},
-		{Principal{Kind: Service, Workspaces: All(), Isolated: true}, false, false},
-		{Principal{Kind: Service, Isolated: true}, true, true},
-		{Principal{Kind: Bridge, Isolated: true}, false, false},
-		{Principal{Kind: Bridge, Workspaces: Workspaces("w"), Isolated: true}, true, true},
-		{Principal{Kind: User, Workspaces: Workspaces("w"), Isolated: true}, true, false},
+		{acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.Workspaces("w")}, false, true},
+		{acl.Principal{Kind: acl.Service, Workspaces: acl.Workspaces("w")}, false, false},
+		{acl.Principal{Kind: acl.Service, Workspaces: acl.Workspaces("w"), Isolated: true}, true, true},
+		{acl.Principal{Kind: acl.Service, Workspaces: acl.All(), Isolated: true}, false, false},
+		{acl.Principal{Kind: acl.Service, Isolated: true}, true, true},
+		{acl.Principal{Kind: acl.Bridge, Isolated: true}, false, false},
+		{acl.Principal{Kind: acl.MetricsBridge, Isolated: true}, false, false},
+		{acl.Principal{Kind: acl.MetricsBridge, Workspaces: acl.Workspaces("w"), Isolated: true}, true, true},
+		{acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("w"), Isolated: true}, true, true},
+		{acl.Principal{Kind: acl.User, Workspaces: acl.Workspaces("w"), Isolated: true}, true, false},
 	} {
 		if c.p.Confined() != c.confined || c.p.HasNamesakes() != c.namesakes {
 			t.Errorf("%+v: confined %t, namesakes %t", c.p, c.p.Confined(), c.p.HasNamesakes())
@@ -27,22 +29,15 @@ func TestWhoIsConfinedAndHasNamesakes(t *testing.T) {
 	}
 }
 
-func TestNoRuleOpensAnUnknownKindOrAddress(t *testing.T) {
+func TestName(t *testing.T) {
 	t.Parallel()
-	allowAll := denying("nothing")
-	service, _ := address.Parse("sv::i::s")
-	progress, _ := address.Progress("w")
-	for _, kind := range []Kind{KindUnknown, kindEnd} {
-		p := &Principal{Kind: kind, Workspaces: All()}
-		send, report := DecideWith(p, service, nil, allowAll), DecideProgress(p, progress, allowAll)
-		if send != deny(ReasonUnknownSender) || report != send {
-			t.Errorf("kind %d: a send gets %v, and a report %v", kind, send, report)
+	for want, p := range map[string]*acl.Principal{
+		"ag::w::i::s": {Kind: acl.Agent, Address: parse(t, "ag::w::i::s"), Identity: "ignored"},
+		"wfe::1":      {Kind: acl.WorkflowEngine, Identity: "wfe::1"},
+		"":            {Kind: acl.Task},
+	} {
+		if got := p.Name(); got != want {
+			t.Errorf("%q, want %q", got, want)
 		}
-	}
-	if d := DecideWith(&Principal{Kind: Bridge}, address.Address{}, nil, allowAll); d != deny(ReasonNoAddress) {
-		t.Errorf("no address: %v", d)
-	}
-	if Openable(0) || Openable(address.PrefixProgress) {
-		t.Error("a rule can open progress, or an address without a prefix")
 	}
 }

@@ -1,75 +1,72 @@
-package acl
+package acl_test
 
 import (
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/acl"
 )
 
-// denying denies sending to one address.
-type denying string
-
-func (denying) Unlisted(Person, address.Address) bool { return false }
-
-func (denying) NamesRole(string, address.Address) bool { return false }
-
-func (denying) DecideCall(Person, address.Address) Decision { return Decision{Allowed: true} }
-
-func (d denying) Effect(_ *Principal, action Action, a address.Address) Effect {
-	if action == ActionSend && a.String() == string(d) {
-		return Deny
+func TestOnlyAgentsTasksAndServicesReportProgress(t *testing.T) {
+	t.Parallel()
+	reporters := map[acl.Kind]bool{acl.Agent: true, acl.UniqueTask: true, acl.Task: true, acl.Service: true}
+	for _, kind := range acl.Kinds() {
+		want := acl.ReasonKind
+		if reporters[kind] {
+			want = acl.ReasonNone
+		}
+		for _, rules := range []acl.Rules{nil, fixedEffect(acl.NoEffect), fixedEffect(acl.Allow)} {
+			if d := acl.DecideProgress(senderIn(t, kind.String(), "own"), parse(t, "pg::own"), rules); d != decision(want) {
+				t.Errorf("%s, with the rules %v: %+v", kind, rules, d)
+			}
+		}
 	}
-	return Allow // an allow rule opens nothing for progress
 }
 
-type inW struct{}
-
-func (inW) InWorkspace(user, workspace string) bool { return user == "u" && workspace == "w" }
-func (inW) Lapse(_, _ string) Lapse                 { return NoLapse }
-
-func (inW) LapseInAny(string, WorkspaceSet) Lapse { return NoLapse }
-
-func (inW) InAny(string, WorkspaceSet) bool { return false }
-func (inW) Barred(string, string) bool      { return false }
-
-func TestDecideProgress(t *testing.T) {
+func TestProgressStaysInTheWorkspaceAndObeysDenyRules(t *testing.T) {
 	t.Parallel()
-	parse := func(s string) address.Address {
-		a, err := address.Parse(s)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return a
-	}
-	pg, elsewhere := parse("pg::w"), parse("pg::v")
-	for _, k := range append(Kinds(), KindUnknown) {
-		p := &Principal{Kind: k, Workspace: "w", Workspaces: Workspaces("w")}
-		reports := k == Agent || k == UniqueTask || k == Task || k == Service
-		for _, rules := range []Rules{nil, denying("x")} {
-			if d := DecideProgress(p, pg, rules); d.Allowed != reports {
-				t.Errorf("%s: %v", k, d)
-			}
-			if d := DecideProgress(p, elsewhere, rules); d.Allowed {
-				t.Errorf("%s reports elsewhere", k)
+	for _, kind := range []string{"agent", "unique_task", "non_unique_task", "service"} {
+		for to, want := range map[string]acl.Reason{"pg::own": acl.ReasonRule, "pg::other": acl.ReasonWorkspace, "ga::own": acl.ReasonNoAddress} {
+			if d := acl.DecideProgress(senderIn(t, kind, "own"), parse(t, to), denying("pg::own")); d != decision(want) {
+				t.Errorf("%s to %s: %+v, want %q", kind, to, d, want)
 			}
 		}
-		if DecideProgress(p, pg, denying("pg::w")).Allowed || DecideProgress(p, parse("ga::w"), nil).Allowed {
-			t.Errorf("%s passes", k)
-		}
 	}
-	p := &Principal{Kind: Agent, Workspace: "w"}
-	for to, want := range map[string]bool{
-		"ag::w::i::s": true, "tu::w::i::s": true, "ta::w::i::s": true, "us::u::1": true, "uw::u::w": true,
-		"ag::v::i::s": false, "us::v::1": false, "uw::v::w": false, "sv::i::s": false, "br::i::s": false, "ga::w": false, "tb::w::i": false,
+	if d := acl.DecideProgress(nil, parse(t, "pg::own"), nil); d != decision(acl.ReasonUnknownSender) {
+		t.Errorf("no principal: %+v", d)
+	}
+}
+
+func TestTheRecipientOfProgressIsInTheWorkspace(t *testing.T) {
+	t.Parallel()
+	p := senderIn(t, "agent", "own")
+	memberships := lapsing{members{"here": {"own"}, "there": {"other"}}, map[string]acl.Lapse{"recent": acl.InGrace, "gone": acl.Expired}}
+	// Each recipient has its result without a deny rule, and that with one.
+	for to, want := range map[string][2]acl.Reason{
+		"ag::own::i::s":   {acl.ReasonNone, acl.ReasonRule},
+		"tu::own::i::s":   {acl.ReasonNone, acl.ReasonRule},
+		"ta::own::i::s":   {acl.ReasonNone, acl.ReasonRule},
+		"us::here::1":     {acl.ReasonNone, acl.ReasonRule},
+		"uw::here::own":   {acl.ReasonNone, acl.ReasonRule},
+		"us::recent::1":   {acl.ReasonNone, acl.ReasonRule},
+		"us::gone::1":     {acl.ReasonExpired, acl.ReasonRule},
+		"ag::other::i::s": {acl.ReasonWorkspace, acl.ReasonWorkspace},
+		"us::there::1":    {acl.ReasonNotMember, acl.ReasonNotMember},
+		"uw::there::own":  {acl.ReasonNotMember, acl.ReasonNotMember},
+		"sv::i::s":        {acl.ReasonKind, acl.ReasonKind},
+		"br::i::s":        {acl.ReasonKind, acl.ReasonKind},
+		"ga::own":         {acl.ReasonKind, acl.ReasonKind},
+		"tb::own::i":      {acl.ReasonKind, acl.ReasonKind},
 	} {
-		if d := DecideRecipient(p, parse(to), "w", inW{}, denying("x")); d.Allowed != want {
-			t.Errorf("%s: %v", to, d)
+		for _, rules := range []acl.Rules{nil, fixedEffect(acl.NoEffect), fixedEffect(acl.Allow)} {
+			if d := acl.DecideRecipient(p, parse(t, to), "own", memberships, rules); d != decision(want[0]) {
+				t.Errorf("%s, with the rules %v: %+v, want %q", to, rules, d, want[0])
+			}
 		}
-		if DecideRecipient(p, parse(to), "w", inW{}, denying(to)).Allowed {
-			t.Errorf("%s: the deny rule is ignored", to)
+		if d := acl.DecideRecipient(p, parse(t, to), "own", memberships, denying(to)); d != decision(want[1]) {
+			t.Errorf("%s, with a deny rule: %+v, want %q", to, d, want[1])
 		}
 	}
-	if DecideProgress(nil, pg, nil).Allowed || DecideRecipient(p, parse("us::u::1"), "w", nil, nil).Allowed {
-		t.Error("a nil principal or nil members are allowed")
+	if acl.DecideRecipient(p, parse(t, "us::here::1"), "own", nil, nil).Allowed {
+		t.Error("a user is reached without any memberships")
 	}
 }

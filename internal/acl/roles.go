@@ -99,7 +99,4 @@ func (r *Roles) Kept(workspace string, to address.Address, rules Rules) []string
 }
 
 // ReachesUsers reports whether users receive what is sent to a. They do not get the sender's roles.
-func ReachesUsers(a address.Address) bool {
-	p := a.Prefix()
-	return p == address.PrefixUser || p == address.PrefixUserWorkspace || p == address.PrefixAllUsers
-}
+func ReachesUsers(a address.Address) bool { return users.has(a.Prefix()) }

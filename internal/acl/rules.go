@@ -50,7 +50,7 @@ func openable(p *Principal, a address.Address, r Reason, m Members) bool {
 		return a.Prefix() != address.PrefixUser || memberSomewhere(a.UserID(), m)
 	case ReasonNotMember, ReasonExpired:
 		// A user who is barred from the sender's workspace stays unreachable from it.
-		return memberSomewhere(a.UserID(), m) && (p.Workspace == "" || !m.Barred(a.UserID(), p.Workspace))
+		return memberSomewhere(a.UserID(), m) && !m.Barred(a.UserID(), p.Workspace)
 	}
 	return false
 }

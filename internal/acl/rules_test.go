@@ -1,39 +1,22 @@
-package acl
+package acl_test
 
 import (
+	"strings"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
-
-// fixedEffect is a rule set that always has the same effect.
-type fixedEffect Effect
-
-func (fixedEffect) Unlisted(Person, address.Address) bool { return false }
-
-func (fixedEffect) NamesRole(string, address.Address) bool { return false }
-
-func (fixedEffect) DecideCall(Person, address.Address) Decision { return Decision{Allowed: true} }
-
-func (r fixedEffect) Effect(*Principal, Action, address.Address) Effect { return Effect(r) }
-
-// barring is a membership list in which one user is barred from one workspace.
-type barring struct {
-	members
-	user, ws string
-}
-
-func (b barring) Barred(user, ws string) bool { return user == b.user && ws == b.ws }
 
 // A deny rule wins even where the matrix allows the send.
 func TestDenyRuleWins(t *testing.T) {
 	t.Parallel()
 	memberships := members{"u": {"own"}}
-	for _, p := range []*Principal{
-		{Kind: Agent, Workspace: "own"}, {Kind: Bridge}, {Kind: Service, Workspaces: All()}, {Kind: WorkflowEngine, Workspaces: All()},
+	for _, p := range []*acl.Principal{
+		{Kind: acl.Agent, Workspace: "own"}, {Kind: acl.Bridge}, {Kind: acl.Service, Workspaces: acl.All()}, {Kind: acl.WorkflowEngine, Workspaces: acl.All()},
 	} {
 		for _, s := range []string{"ga::own", "us::u::w", "metric::*", "br::i::s", "pg::own"} {
-			if d := DecideWith(p, parse(t, s), memberships, fixedEffect(Deny)); d.Allowed || d.Reason != ReasonRule {
+			if d := acl.DecideWith(p, parse(t, s), memberships, fixedEffect(acl.Deny)); d.Allowed || d.Reason != acl.ReasonRule {
 				t.Errorf("%s to %s: %+v", p.Kind, s, d)
 			}
 		}
@@ -43,15 +26,15 @@ func TestDenyRuleWins(t *testing.T) {
 func TestAllowRuleOpens(t *testing.T) {
 	t.Parallel()
 	memberships := barring{members{"here": {"own"}, "there": {"other"}, "barred": {"other"}}, "barred", "own"}
-	agent := &Principal{Kind: Agent, Workspace: "own"}
-	user := &Principal{Kind: User, Workspace: "own"}
-	noWorkspace := &Principal{Kind: User, Workspaces: Workspaces("own")}
-	service := &Principal{Kind: Service, Workspaces: Workspaces("own")}
-	engine := &Principal{Kind: WorkflowEngine, Workspaces: Workspaces("own")}
-	uncovered := &Principal{Kind: WorkflowEngine}
-	metrics := &Principal{Kind: MetricsBridge}
+	agent := &acl.Principal{Kind: acl.Agent, Workspace: "own"}
+	user := &acl.Principal{Kind: acl.User, Workspace: "own"}
+	noWorkspace := &acl.Principal{Kind: acl.User, Workspaces: acl.Workspaces("own")}
+	service := &acl.Principal{Kind: acl.Service, Workspaces: acl.Workspaces("own")}
+	engine := &acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.Workspaces("own")}
+	uncovered := &acl.Principal{Kind: acl.WorkflowEngine}
+	metrics := &acl.Principal{Kind: acl.MetricsBridge}
 	cases := []struct {
-		p    *Principal
+		p    *acl.Principal
 		to   string
 		want bool
 	}{
@@ -68,6 +51,7 @@ func TestAllowRuleOpens(t *testing.T) {
 		{service, "ga::other", true},
 		{engine, "us::there::w", true},
 		{uncovered, "ga::other", true},
+		{uncovered, "uw::unknown::other", true},
 		{uncovered, "us::there::w", true},
 		// No rule can open these.
 		{agent, "pg::own", false},
@@ -88,51 +72,51 @@ func TestAllowRuleOpens(t *testing.T) {
 		{metrics, "ga::own", false},
 		// These need no rule.
 		{agent, "ga::own", true},
-		{&Principal{Kind: Bridge}, "pg::other", true},
+		{&acl.Principal{Kind: acl.Bridge}, "pg::other", true},
 	}
 	for _, c := range cases {
-		d := DecideWith(c.p, parse(t, c.to), memberships, fixedEffect(Allow))
+		d := acl.DecideWith(c.p, parse(t, c.to), memberships, fixedEffect(acl.Allow))
 		if d.Allowed != c.want {
 			t.Errorf("%s to %s: %+v", c.p.Kind, c.to, d)
 		}
-		if before := Decide(c.p, parse(t, c.to), memberships); !c.want && d != before {
+		if before := acl.Decide(c.p, parse(t, c.to), memberships); !c.want && d != before {
 			t.Errorf("%s to %s: the denial changed from %+v to %+v", c.p.Kind, c.to, before, d)
 		}
 	}
-	if DecideWith(&Principal{}, parse(t, "ga::own"), memberships, fixedEffect(Allow)).Allowed ||
-		DecideWith(nil, parse(t, "ga::own"), memberships, fixedEffect(Allow)).Allowed ||
-		DecideWith(agent, address.Address{}, memberships, fixedEffect(Allow)).Allowed ||
-		DecideWith(agent, parse(t, "us::there::w"), nil, fixedEffect(Allow)).Allowed {
+	if acl.DecideWith(&acl.Principal{}, parse(t, "ga::own"), memberships, fixedEffect(acl.Allow)).Allowed ||
+		acl.DecideWith(nil, parse(t, "ga::own"), memberships, fixedEffect(acl.Allow)).Allowed ||
+		acl.DecideWith(agent, address.Address{}, memberships, fixedEffect(acl.Allow)).Allowed ||
+		acl.DecideWith(agent, parse(t, "us::there::w"), nil, fixedEffect(acl.Allow)).Allowed {
 		t.Error("a rule allowed an unknown sender, address or user")
 	}
 }
 
 func TestPermit(t *testing.T) {
 	t.Parallel()
-	agent, a := &Principal{Kind: Agent, Workspace: "own"}, parse(t, "ga::own")
-	for _, action := range Actions() {
-		for _, base := range []Decision{{}, {Allowed: true}} {
-			if d := Permit(agent, action, a, base, nil); d != base {
+	agent, a := &acl.Principal{Kind: acl.Agent, Workspace: "own"}, parse(t, "ga::own")
+	for _, action := range acl.Actions() {
+		for _, base := range []acl.Decision{{}, {Allowed: true}} {
+			if d := acl.Permit(agent, action, a, base, nil); d != base {
 				t.Errorf("%s without rules: %+v", action, d)
 			}
-			if d := Permit(agent, action, a, base, fixedEffect(NoEffect)); d != base {
+			if d := acl.Permit(agent, action, a, base, fixedEffect(acl.NoEffect)); d != base {
 				t.Errorf("%s with other rules: %+v", action, d)
 			}
-			if d := Permit(agent, action, a, base, fixedEffect(Deny)); d.Allowed || d.Reason != ReasonRule {
+			if d := acl.Permit(agent, action, a, base, fixedEffect(acl.Deny)); d.Allowed || d.Reason != acl.ReasonRule {
 				t.Errorf("%s denied: %+v", action, d)
 			}
-			if d := Permit(agent, action, a, base, fixedEffect(Allow)); !d.Allowed {
+			if d := acl.Permit(agent, action, a, base, fixedEffect(acl.Allow)); !d.Allowed {
 				t.Errorf("%s allowed: %+v", action, d)
 			}
 		}
 	}
-	for _, p := range []*Principal{nil, {}} {
-		if Permit(p, ActionSend, a, Decision{Allowed: true}, nil).Allowed {
+	for _, p := range []*acl.Principal{nil, {}} {
+		if acl.Permit(p, acl.ActionSend, a, acl.Decision{Allowed: true}, nil).Allowed {
 			t.Error("an unknown principal is permitted")
 		}
 	}
-	for _, action := range []Action{ActionUnknown, actionEnd, 255} {
-		if Permit(agent, action, a, Decision{Allowed: true}, fixedEffect(Allow)).Allowed || action.Known() || action.String() != "unknown" {
+	for _, action := range []acl.Action{acl.ActionUnknown, acl.ActionCall + 1, 255} {
+		if acl.Permit(agent, action, a, acl.Decision{Allowed: true}, fixedEffect(acl.Allow)).Allowed || action.Known() || action.String() != "unknown" {
 			t.Errorf("action %d is permitted", action)
 		}
 	}
@@ -140,46 +124,70 @@ func TestPermit(t *testing.T) {
 
 func TestDecideMetrics(t *testing.T) {
 	t.Parallel()
-	bridge := &Principal{Kind: Bridge}
-	if !DecideMetrics(bridge, "w", nil).Allowed || !DecideMetrics(bridge, "w", fixedEffect(Allow)).Allowed || !DecideMetrics(bridge, "w", fixedEffect(NoEffect)).Allowed {
+	bridge := &acl.Principal{Kind: acl.Bridge}
+	if !acl.DecideMetrics(bridge, "w", nil).Allowed || !acl.DecideMetrics(bridge, "w", fixedEffect(acl.Allow)).Allowed || !acl.DecideMetrics(bridge, "w", fixedEffect(acl.NoEffect)).Allowed {
 		t.Error("metrics are denied")
 	}
-	if DecideMetrics(bridge, "w", fixedEffect(Deny)).Allowed || DecideMetrics(bridge, "", fixedEffect(Allow)).Allowed {
+	if acl.DecideMetrics(bridge, "w", fixedEffect(acl.Deny)).Allowed || acl.DecideMetrics(bridge, "", fixedEffect(acl.Allow)).Allowed {
 		t.Error("metrics are allowed")
 	}
 }
 
-func TestNamesOfActions(t *testing.T) {
+func TestNoRuleOpensAnUnknownKindOrAddress(t *testing.T) {
 	t.Parallel()
-	for _, a := range Actions() {
-		if got, ok := ParseAction(a.String()); !ok || got != a || !a.Known() {
-			t.Errorf("%s: %v, %v", a, got, ok)
+	allowAll := denying("nothing")
+	service, _ := address.Parse("sv::i::s")
+	progress, _ := address.Progress("w")
+	for _, kind := range []acl.Kind{acl.KindUnknown, acl.Bridge + 1} {
+		p := &acl.Principal{Kind: kind, Workspaces: acl.All()}
+		send, report := acl.DecideWith(p, service, nil, allowAll), acl.DecideProgress(p, progress, allowAll)
+		if send != decision(acl.ReasonUnknownSender) || report != send {
+			t.Errorf("kind %d: a send gets %v, and a report %v", kind, send, report)
 		}
 	}
-	for _, s := range []string{"", "unknown", "SEND", "send ", "kv"} {
-		if a, ok := ParseAction(s); ok || a != ActionUnknown {
-			t.Errorf("%q is action %s", s, a)
-		}
+	if d := acl.DecideWith(&acl.Principal{Kind: acl.Bridge}, address.Address{}, nil, allowAll); d != decision(acl.ReasonNoAddress) {
+		t.Errorf("no address: %v", d)
 	}
-	for _, e := range []Effect{Allow, Deny} {
-		if got, ok := ParseEffect(e.String()); !ok || got != e {
-			t.Errorf("%s: %v, %v", e, got, ok)
-		}
-	}
-	if e, ok := ParseEffect("none"); ok || e != NoEffect || NoEffect.String() != "none" {
-		t.Error("none is an effect")
+	if acl.Openable(0) || acl.Openable(address.PrefixProgress) {
+		t.Error("a rule can open progress, or an address without a prefix")
 	}
 }
 
-func TestName(t *testing.T) {
+// Warnings about a new rule rely on CanOpen, so it must agree with the decisions.
+func TestCanOpenAgreesWithTheDecisions(t *testing.T) {
 	t.Parallel()
-	for want, p := range map[string]*Principal{
-		"ag::w::i::s": {Kind: Agent, Address: parse(t, "ag::w::i::s"), Identity: "ignored"},
-		"wfe::1":      {Kind: WorkflowEngine, Identity: "wfe::1"},
-		"":            {Kind: Task},
-	} {
-		if got := p.Name(); got != want {
-			t.Errorf("%q, want %q", got, want)
+	memberships := members{"user-of-other": {"other"}}
+	for _, kind := range acl.Kinds() {
+		p := senderIn(t, kind.String(), "own")
+		p.Isolated = true // a bridge would otherwise need no rule
+		for _, prefix := range address.Prefixes() {
+			to := parse(t, strings.ReplaceAll(targets[prefix.String()], "WS", "other"))
+			opened := acl.DecideWith(p, to, memberships, fixedEffect(acl.Allow)).Allowed
+			if acl.CanOpen(kind, prefix) != opened {
+				t.Errorf("%s to %s: a rule opens it: %t, but CanOpen disagrees", kind, to, opened)
+			}
+		}
+	}
+	for _, kind := range []acl.Kind{acl.KindUnknown, acl.Bridge + 1, 255} {
+		if acl.CanOpen(kind, address.PrefixAgent) {
+			t.Errorf("a rule can open agents to kind %d", kind)
+		}
+	}
+}
+
+func TestRulesThatDoNotMatchChangeNothing(t *testing.T) {
+	t.Parallel()
+	memberships := members{"user-of-own": {"own"}, "user-of-other": {"other"}}
+	for _, kind := range acl.Kinds() {
+		p := senderIn(t, kind.String(), "own")
+		for _, target := range targets {
+			for _, ws := range []string{"own", "other"} {
+				to := parse(t, strings.ReplaceAll(target, "WS", ws))
+				want := acl.DecideWith(p, to, memberships, nil)
+				if d := acl.DecideWith(p, to, memberships, fixedEffect(acl.NoEffect)); d != want {
+					t.Errorf("%s to %s: %+v, want %+v", kind, to, d, want)
+				}
+			}
 		}
 	}
 }

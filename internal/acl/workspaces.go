@@ -9,7 +9,7 @@ import (
 // immutable and safe for concurrent use; the zero value is the empty set.
 type WorkspaceSet struct {
 	all   bool
-	names []string // sorted, without duplicates
+	names []string // sorted, without duplicates; empty if all is set
 }
 
 // All returns the set of all workspaces, including future ones.
@@ -50,7 +50,7 @@ func (s WorkspaceSet) Names() []string { return slices.Clone(s.names) }
 
 // Only returns the workspace of a set that has exactly one.
 func (s WorkspaceSet) Only() (ws string, ok bool) {
-	if s.all || len(s.names) != 1 {
+	if len(s.names) != 1 {
 		return "", false
 	}
 	return s.names[0], true
@@ -58,18 +58,10 @@ func (s WorkspaceSet) Only() (ws string, ok bool) {
 
 // Overlaps reports whether the sets share a workspace. It does not allocate.
 func (s WorkspaceSet) Overlaps(other WorkspaceSet) bool {
-	switch {
-	case s.all:
+	if s.all {
 		return !other.IsEmpty()
-	case other.all:
-		return !s.IsEmpty()
 	}
-	for _, ws := range s.names {
-		if other.Covers(ws) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(s.names, other.Covers)
 }
 
 // String returns "*" or the comma-separated names, for logs.
