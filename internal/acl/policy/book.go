@@ -101,7 +101,7 @@ func (b *Book) MightAllow(p *acl.Principal, action acl.Action, addresses *subjec
 	}
 	name := p.Name()
 	for _, r := range s.rules {
-		if r.effect == acl.Allow && r.action == action && r.principal.Match(name) && r.address.Overlaps(addresses) {
+		if r.effect == acl.Allow && r.action == action && matches(r.principal, name) && r.address.Overlaps(addresses) {
 			return true
 		}
 	}

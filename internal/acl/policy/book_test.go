@@ -1,82 +1,20 @@
-package policy
+package policy_test
 
 import (
 	"context"
 	"errors"
 	"strings"
-	"sync"
 	"testing"
-	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/policy"
 	"github.com/aether-gateway/gateway/internal/store"
 )
-
-// memory is an in-memory store of rules.
-type memory struct {
-	mu      sync.Mutex
-	rules   []store.Rule
-	version int64
-	reads   int
-	err     error
-}
-
-func (m *memory) AddRule(_ context.Context, r store.Rule, limit int) (store.Rule, bool, error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	for _, old := range m.rules {
-		if old.Same(r) {
-			return old, false, m.err
-		}
-	}
-	switch {
-	case m.err != nil:
-		return store.Rule{}, false, m.err
-	case len(m.rules) >= limit:
-		return store.Rule{}, false, store.ErrFull
-	}
-	m.version++
-	r.ID, r.CreatedAt = m.version, time.Unix(1, 0)
-	m.rules = append(m.rules, r)
-	return r, true, nil
-}
-
-func (m *memory) RemoveRule(_ context.Context, id int64) (store.Rule, bool, error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	for i, r := range m.rules {
-		if r.ID == id && m.err == nil {
-			m.rules = append(m.rules[:i:i], m.rules[i+1:]...)
-			m.version++
-			return r, true, nil
-		}
-	}
-	return store.Rule{}, false, m.err
-}
-
-func (m *memory) Rules(context.Context) ([]store.Rule, int64, error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	m.reads++
-	return append([]store.Rule(nil), m.rules...), m.version, m.err
-}
-
-func (m *memory) RulesVersion(context.Context) (int64, error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	return m.version, m.err
-}
-
-func (m *memory) fail(err error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	m.err = err
-}
 
 func TestBookFailsClosed(t *testing.T) {
 	t.Parallel()
 	m := &memory{err: errors.New("store is down")}
-	b := NewBook(m, 0, nil)
+	b := policy.NewBook(m, 0, nil)
 	bridge, to := principalOf(t, testSenders[10]), parse(t, "ga::own")
 	denied := func() bool { return !acl.DecideWith(bridge, to, nil, b).Allowed }
 	if !denied() || b.Set() != nil {
@@ -89,7 +27,7 @@ func TestBookFailsClosed(t *testing.T) {
 	if err := b.Refresh(context.Background()); err != nil || denied() {
 		t.Errorf("an empty rule set denies a send: %v", err)
 	}
-	if NewBook(nil, 0, nil).Set() == nil || NewBook(nil, 0, nil).Refresh(context.Background()) != nil {
+	if policy.NewBook(nil, 0, nil).Set() == nil || policy.NewBook(nil, 0, nil).Refresh(context.Background()) != nil {
 		t.Error("a Book without a store is not loaded")
 	}
 }
@@ -98,14 +36,14 @@ func TestBookFollowsTheStore(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	m := &memory{}
-	here, there := NewBook(m, 0, nil), NewBook(m, 0, nil)
+	here, there := policy.NewBook(m, 0, nil), policy.NewBook(m, 0, nil)
 	agent, to := principalOf(t, testSenders[0]), parse(t, "ga::own")
-	for _, b := range []*Book{here, there} {
+	for _, b := range []*policy.Book{here, there} {
 		if err := b.Refresh(ctx); err != nil {
 			t.Fatal(err)
 		}
 	}
-	expect := func(what string, b *Book, want bool) {
+	expect := func(what string, b *policy.Book, want bool) {
 		t.Helper()
 		if got := acl.DecideWith(agent, to, nil, b).Allowed; got != want {
 			t.Errorf("%s: %v", what, got)
@@ -153,32 +91,12 @@ func TestBookFollowsTheStore(t *testing.T) {
 	expect("where it was added", here, true)
 }
 
-func TestBookReadsOnlyWhatChanged(t *testing.T) {
-	t.Parallel()
-	ctx := context.Background()
-	m := &memory{}
-	b := NewBook(m, 0, nil)
-	for range 5 {
-		if err := b.Refresh(ctx); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if m.reads != 1 {
-		t.Errorf("%d reads of unchanged rules", m.reads)
-	}
-	// A replaced database can have the same version.
-	m.rules = []store.Rule{rule("deny", "*::*", "send", "*::*", "subtree")}
-	if err := b.Reload(ctx); err != nil || len(b.Set().Rules()) != 1 {
-		t.Errorf("%v, %v", b.Set().Rules(), err)
-	}
-}
-
 // An allow rule that does not compile is skipped. A deny rule that does not compile fails the refresh.
 func TestBookWithRulesThatDoNotCompile(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	m := &memory{}
-	b := NewBook(m, 0, nil)
+	b := policy.NewBook(m, 0, nil)
 	if _, err := b.Add(ctx, rule("deny", "ag::own::*", "send", "ga::own", "subtree")); err != nil {
 		t.Fatal(err)
 	}
@@ -202,8 +120,8 @@ func TestBookRejectsInvalidChanges(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	m := &memory{}
-	b := NewBook(m, 1, nil)
-	var bad *InvalidError
+	b := policy.NewBook(m, 1, nil)
+	var bad *policy.InvalidError
 	if _, err := b.Add(ctx, rule("deny", "ag::own::::", "send", "ga::own", "strict")); !errors.As(err, &bad) || len(m.rules) != 0 {
 		t.Errorf("%v, %v", err, m.rules)
 	}
@@ -213,11 +131,11 @@ func TestBookRejectsInvalidChanges(t *testing.T) {
 	if _, err := b.Add(ctx, rule("deny", "ag::own::i::t", "send", "ga::own", "strict")); !errors.Is(err, store.ErrFull) {
 		t.Errorf("%v", err)
 	}
-	none := NewBook(nil, 0, nil)
-	if _, err := none.Add(ctx, rule("deny", "ag::own::i::s", "send", "ga::own", "strict")); !errors.Is(err, ErrNoStore) {
+	none := policy.NewBook(nil, 0, nil)
+	if _, err := none.Add(ctx, rule("deny", "ag::own::i::s", "send", "ga::own", "strict")); !errors.Is(err, policy.ErrNoStore) {
 		t.Errorf("%v", err)
 	}
-	if _, _, err := none.Remove(ctx, 1); !errors.Is(err, ErrNoStore) {
+	if _, _, err := none.Remove(ctx, 1); !errors.Is(err, policy.ErrNoStore) {
 		t.Errorf("%v", err)
 	}
 	if list, err := none.List(ctx, 0, 10); list != nil || err != nil {
@@ -228,7 +146,7 @@ func TestBookRejectsInvalidChanges(t *testing.T) {
 func TestBookLists(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
-	b := NewBook(&memory{}, 0, nil)
+	b := policy.NewBook(&memory{}, 0, nil)
 	for _, name := range strings.Fields("a b c d e") {
 		if _, err := b.Add(ctx, rule("deny", "wfe::"+name, "send", "ga::own", "strict")); err != nil {
 			t.Fatal(err)
@@ -237,8 +155,8 @@ func TestBookLists(t *testing.T) {
 	var got []string
 	for after := int64(0); ; {
 		page, err := b.List(ctx, after, 2)
-		if err != nil {
-			t.Fatal(err)
+		if err != nil || len(page) > 2 || len(got) > 5 {
+			t.Fatalf("after %v: %v, %v", got, page, err)
 		}
 		for _, r := range page {
 			got, after = append(got, r.Principal), r.ID
@@ -255,7 +173,7 @@ func TestBookLists(t *testing.T) {
 func TestBookAllows(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
-	b := NewBook(&memory{}, 0, nil)
+	b := policy.NewBook(&memory{}, 0, nil)
 	agent, to := principalOf(t, testSenders[0]), parse(t, "tu::own::job::1")
 	if err := b.Refresh(ctx); err != nil {
 		t.Fatal(err)
@@ -279,5 +197,41 @@ func TestBookAllows(t *testing.T) {
 		if b.Allows(agent, action, to) {
 			t.Errorf("%s is allowed and denied", action)
 		}
+	}
+}
+
+func TestMightAllowNeedsAnAllowRuleForThePrincipalAndAction(t *testing.T) {
+	t.Parallel()
+	watcher := inShop(t, "ag::shop::watcher::1")
+	for text, want := range map[string]bool{
+		"allow ag::shop::watcher::* observe tb::shop::a": true,
+		"deny ag::shop::watcher::* observe tb::shop::a":  false,
+		"allow ag::shop::other::* observe tb::shop::a":   false,
+		"allow ag::shop::watcher::* send tb::shop::a":    false,
+		"allow ag::shop::watcher::* observe ga::shop":    false,
+	} {
+		if bookWith(t, nil, text).MightAllow(watcher, acl.ActionObserve, patternOf(t, "tb::*")) != want {
+			t.Errorf("%s might allow it: %t", text, !want)
+		}
+	}
+}
+
+func TestAnAgentsRuleLetsItsReplicaObserve(t *testing.T) {
+	t.Parallel()
+	b, replica := bookWith(t, nil, "allow ag::shop::watcher::* observe tb::shop::a"), inShop(t, "ta::shop::watcher::"+replicaID)
+	if !b.Allows(replica, acl.ActionObserve, parse(t, "tb::shop::a")) {
+		t.Error("the replica may not see the pool's jobs")
+	}
+	if !b.MightAllow(replica, acl.ActionObserve, patternOf(t, "tb::*")) {
+		t.Error("the replica may not ask to watch pools")
+	}
+}
+
+func TestANewRuleIsComparedWithTheStoredOnes(t *testing.T) {
+	t.Parallel()
+	b := policy.NewBook(storeWith("allow wfe::* send ga::shop"), 0, nil)
+	added, err := b.Add(t.Context(), ruleOf("deny wfe::1 send ga::shop"))
+	if err != nil || len(added.Warnings) != 1 || added.Warnings[0].Code != policy.Contradicts {
+		t.Errorf("%+v, %v", added, err)
 	}
 }

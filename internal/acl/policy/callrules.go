@@ -78,6 +78,7 @@ func (r *Rule) parseCallRule() (principal string, err error) {
 }
 
 // DecideCall implements [acl.Rules]. It denies a broadcast if it denies any agent of that workspace.
+// If a deny rule closes one agent and another is reserved, the deny rule is the reason.
 func (s *Set) DecideCall(who acl.Person, a address.Address) acl.Decision {
 	if len(s.reserved) == 0 {
 		return acl.Decision{Allowed: true}
@@ -86,13 +87,16 @@ func (s *Set) DecideCall(who acl.Person, a address.Address) acl.Decision {
 	if a.Prefix() != address.PrefixAllAgents {
 		return s.decideAgent(person[:], who.Roles, agentAt(a))
 	}
+	result := acl.Decision{Allowed: true}
 	for named := range s.reserved {
-		d := s.decideAgent(person[:], who.Roles, agent{a.Workspace(), named.implementation})
-		if !d.Allowed {
+		switch d := s.decideAgent(person[:], who.Roles, agent{a.Workspace(), named.implementation}); d.Reason {
+		case acl.ReasonCallRule:
 			return d
+		case acl.ReasonReserved:
+			result = d
 		}
 	}
-	return acl.Decision{Allowed: true}
+	return result
 }
 
 func (s *Set) decideAgent(person []string, roles *acl.Roles, to agent) acl.Decision {

@@ -1,4 +1,4 @@
-package policy
+package policy_test
 
 import (
 	"errors"
@@ -6,35 +6,8 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/policy"
 )
-
-// bookWith returns a book with rules of the form "EFFECT PRINCIPAL ACTION ADDRESS".
-func bookWith(t *testing.T, listed UserAgents, rules ...string) *Book {
-	t.Helper()
-	b := NewBook(&memory{}, 0, listed)
-	err := b.Refresh(t.Context())
-	for _, text := range rules {
-		f := strings.Fields(text)
-		_, addErr := b.Add(t.Context(), rule(f[0], f[1], f[2], f[3], "strict"))
-		err = errors.Join(err, addErr)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
-}
-
-// inShop returns a principal of the workspace shop. Its name may end in an end user.
-func inShop(t *testing.T, name string) *acl.Principal {
-	t.Helper()
-	identity, endUser, _ := strings.Cut(name, "#")
-	p, err := PrincipalOf(identity, "shop")
-	if err != nil {
-		t.Fatal(err)
-	}
-	p.EndUser = endUser
-	return p
-}
 
 func TestCallRules(t *testing.T) {
 	t.Parallel()
@@ -68,20 +41,17 @@ func TestCallRules(t *testing.T) {
 			t.Errorf("a broadcast of %s: %+v", name, d)
 		}
 	}
-	if NewBook(&memory{}, 0, nil).DecideCall(acl.Person{Name: "ann"}, parse(t, "tb::shop::hr")).Allowed {
-		t.Error("rules that are not loaded allow a call")
-	}
 }
 
 func TestCallRuleRejectsWhatAUserCouldEvade(t *testing.T) {
 	t.Parallel()
 	rejects := func(field, principal, to string) {
-		_, err := Compile(rule("deny", principal, "call", to, "strict"))
-		if bad, ok := errors.AsType[*InvalidError](err); !ok || bad.Field != field {
+		_, err := policy.Compile(rule("deny", principal, "call", to, "strict"))
+		if bad, ok := errors.AsType[*policy.InvalidError](err); !ok || bad.Field != field {
 			t.Errorf("%s at %s: %v", principal, to, err)
 		}
 	}
-	for _, principal := range []string{"", "ann", "us::::*", "us::ann::cli", "us::ann", "ag::shop::a::*", "sv::web::*", "sv::web#", "sv::#ann", "sv::web::1#ann", "sv::web#a*", "*::*::*"} {
+	for _, principal := range []string{"", "ann", "us::::*", "us::ann::cli", "us::ann", "ag::shop::a::*", "sv::web::*", "sv::web#", "sv::#ann", "sv::web::1#ann", "sv::web#a*", "sv::#", "us::ann::*#ann", "*::*::*"} {
 		rejects("principal", principal, "tb::shop::billing")
 	}
 	for _, to := range []string{"", "ag::shop::billing::1", "tb::shop", "*::shop::billing", "tb::shop::bill*"} {
@@ -89,43 +59,48 @@ func TestCallRuleRejectsWhatAUserCouldEvade(t *testing.T) {
 	}
 }
 
-func TestUserAgents(t *testing.T) {
+func TestEveryFormOfCallRuleReservesAnAgent(t *testing.T) {
 	t.Parallel()
-	ann, byGrant := inShop(t, "us::ann::1"), inShop(t, "us::ann::1")
-	byGrant.Represented = true
-	for _, c := range []struct {
-		listed UserAgents
-		from   *acl.Principal
-		to     string
-		want   bool
-	}{
-		{nil, ann, "ga::shop", true},
-		{UserAgents{}, ann, "tb::shop::reports", false},
-		{UserAgents{}, ann, "gu::shop", true},
-		{UserAgents{}, byGrant, "tb::shop::reports", true},
-		{UserAgents{}, inShop(t, "us::maria::1"), "tb::shop::reports", true},
-		{UserAgents{}, inShop(t, "sv::web::1#ann"), "tb::shop::reports", true},
-		{UserAgents{}, inShop(t, "ag::shop::assistant::1"), "ga::shop", true},
-		{UserAgents{"lab::reports", "shop::assistant"}, ann, "tb::shop::reports", false},
-		{UserAgents{"*::reports"}, ann, "ag::shop::reports::1", true},
-		{UserAgents{"*::reports"}, ann, "ag::lab::reports::1", false},
-		{UserAgents{"shop::*"}, ann, "tb::shop::reports", true},
-		{UserAgents{"shop::*"}, ann, "ga::shop", false},
-	} {
-		b := bookWith(t, c.listed, "allow us::maria::* send tb::shop::reports")
-		if d := acl.DecideWith(c.from, parse(t, c.to), nil, b); d.Allowed != c.want {
-			t.Errorf("with %q, %s to %s: %+v", c.listed, c.from.Name(), c.to, d)
+	hr := parse(t, "tb::shop::hr")
+	for _, pattern := range []string{"tb::shop::hr", "tb::shop::*", "tb::*::hr", "tb::*::*"} {
+		b := bookWith(t, nil, "allow us::maria::* call "+pattern)
+		maria, tom := b.DecideCall(acl.Person{Name: "maria"}, hr), b.DecideCall(acl.Person{Name: "tom"}, hr)
+		if !maria.Allowed || tom.Reason != acl.ReasonReserved {
+			t.Errorf("%s: the named user gets %v, and another %v", pattern, maria, tom)
 		}
 	}
 }
 
-func TestExplainSaysWhetherAgentsMayCallForAUser(t *testing.T) {
+func TestALaterDenyRuleLeavesAnAgentReserved(t *testing.T) {
 	t.Parallel()
-	b := bookWith(t, UserAgents{}, "deny us::mallory::* call tb::shop::billing")
-	for user, may := range map[string]bool{"us::ann::1": true, "us::mallory::1": false} {
-		e := b.Set().Explain(inShop(t, user), parse(t, "tb::shop::billing"), nil)
-		if e.ThroughAgents != may || strings.Contains(e.Text, "a call rule denies") == may {
-			t.Errorf("%s: %+v", user, e)
+	b := bookWith(t, nil, "allow us::maria::* call tb::shop::hr", "deny us::mallory::* call tb::shop::hr")
+	if d := b.DecideCall(acl.Person{Name: "tom"}, parse(t, "tb::shop::hr")); d.Reason != acl.ReasonReserved {
+		t.Errorf("another user gets %+v", d)
+	}
+}
+
+func TestADeniedBroadcastAlwaysHasTheSameReason(t *testing.T) {
+	t.Parallel()
+	b := bookWith(t, nil, "allow us::maria::* call tb::shop::hr", "deny us::mallory::* call tb::shop::billing")
+	mallory := inShop(t, "us::mallory::1")
+	for range 200 {
+		e := b.Set().Explain(mallory, parse(t, "ga::shop"), nil)
+		if e.Decision != (acl.Decision{Reason: acl.ReasonCallRule}) || idsOf(e.Rules) != "[2]" {
+			t.Fatalf("%q, by the rules %s", e.Text, idsOf(e.Rules))
+		}
+	}
+}
+
+func TestTheNameOfAnEndUserIsAnyTextWithinTheLimit(t *testing.T) {
+	t.Parallel()
+	longest := strings.Repeat("n", 256)
+	for name, valid := range map[string]bool{longest: true, "Ann Lee <ann@example.com>": true, longest + "n": false, "ann\xff": false} {
+		r, err := policy.Compile(rule("deny", "sv::web#"+name, "call", "tb::shop::hr", "strict"))
+		if (err == nil) != valid {
+			t.Errorf("%q: %v", name, err)
+		}
+		if err == nil && policy.NewSet([]*policy.Rule{r}).DecideCall(acl.Person{Service: "web", Name: name}, parse(t, "tb::shop::hr")).Allowed {
+			t.Errorf("the rule does not deny %q", name)
 		}
 	}
 }

@@ -1,14 +1,13 @@
-package policy
+package policy_test
 
 import (
 	"errors"
-	"fmt"
 	"math/rand/v2"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/policy"
 	"github.com/aether-gateway/gateway/internal/acl/policy/policytest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
@@ -23,8 +22,8 @@ func TestPlaceholdersAndRolesAgreeWithTheOracle(t *testing.T) {
 	outcomes := map[acl.Reason]int{}
 	for range 2000 {
 		var rules []policytest.Rule
-		var compiledRules []*Rule
-		for id := range random.Int64N(4) {
+		stored := &memory{}
+		for range random.Int64N(4) {
 			r := policytest.Rule{Effect: pick("allow", "deny"), Principal: "us::" + pick(name(), "*") + "::*", Action: "call", Address: "tb::" + pattern(), Grammar: "strict"}
 			switch random.IntN(4) {
 			case 0:
@@ -33,12 +32,13 @@ func TestPlaceholdersAndRolesAgreeWithTheOracle(t *testing.T) {
 				r.Effect, r.Principal = "allow", "role::"+pick(name(), name(), "ann hr")
 			}
 			rules = append(rules, r)
-			compiledRules = append(compiledRules, compiled(t, id, rule(r.Effect, r.Principal, r.Action, r.Address, r.Grammar)))
+			stored.rules = append(stored.rules, rule(r.Effect, r.Principal, r.Action, r.Address, r.Grammar))
 		}
-		set := NewSet(compiledRules)
+		var listed policy.UserAgents
 		for range random.IntN(4) {
-			set.userAgents = append(set.userAgents, pick(pattern(), pick("", "ag::")+pattern()+pick("::{user}", "::{role}")))
+			listed = append(listed, pick(pattern(), pick("", "ag::")+pattern()+pick("::{user}", "::{role}")))
 		}
+		set := load(t, policy.NewBook(stored, 0, listed))
 		common, local, second := role(), role(), pick("lab", "other")
 		user := policytest.User{ID: name(), Workspace: "shop", Roles: map[string][]string{"shop": {common, local}, second: {common}}}
 		p := inShop(t, "us::"+user.ID+"::win")
@@ -49,8 +49,8 @@ func TestPlaceholdersAndRolesAgreeWithTheOracle(t *testing.T) {
 				to += "::" + name()
 			}
 			d := acl.DecideWith(p, parse(t, to), nil, set)
-			if d.Allowed != user.Reaches(to, set.userAgents, rules) {
-				t.Fatalf("%+v to %s, with %q and %v: %v", user, to, set.userAgents, rules, d.Reason)
+			if d.Allowed != user.Reaches(to, listed, rules) {
+				t.Fatalf("%+v to %s, with %q and %v: %v", user, to, listed, rules, d.Reason)
 			}
 			outcomes[d.Reason]++
 		}
@@ -70,13 +70,13 @@ func TestARoleAppearsOnlyInAllowRulesForCall(t *testing.T) {
 		"allow role::" + strings.Repeat("r", 129) + " call": "principal",
 	} {
 		f := strings.Fields(text)
-		_, err := Compile(rule(f[0], f[1], f[2], "tb::shop::payroll", "strict"))
-		if bad, ok := errors.AsType[*InvalidError](err); !ok || bad.Field != field {
+		_, err := policy.Compile(rule(f[0], f[1], f[2], "tb::shop::payroll", "strict"))
+		if bad, ok := errors.AsType[*policy.InvalidError](err); !ok || bad.Field != field {
 			t.Errorf("%s: %v", text, err)
 		}
 	}
 	rules := bookWith(t, nil, "allow role::hr call tb::shop::payroll", "allow role::boss call tb::shop::payroll").Set().Rules()
-	if warnings := Warnings(rules[1], rules); len(warnings) > 0 {
+	if warnings := policy.Warnings(rules[1], rules); len(warnings) > 0 {
 		t.Errorf("the rule for a second role has %v", warnings)
 	}
 }
@@ -92,59 +92,8 @@ func TestABroadcastNeedsEveryReservedAgentsRole(t *testing.T) {
 	}
 }
 
-func TestWorkKeepsTheRolesThatItNeeds(t *testing.T) {
-	t.Parallel()
-	var names, rules []string
-	for i := range 200 {
-		names = append(names, fmt.Sprint("r", i))
-		if i >= 100 && i < 190 {
-			rules = append(rules, fmt.Sprintf("allow role::r%d call tb::shop::other", i))
-		}
-	}
-	b := bookWith(t, nil, append(rules, "allow role::r198 call tb::shop::team")...)
-	kept := acl.RolesIn("shop", names).Kept("shop", parse(t, "ag::shop::team::r199"), b)
-	if want := append([]string{"r199", "r198"}, names[100:162]...); !slices.Equal(kept, want) {
-		t.Errorf("the work keeps %q", kept)
-	}
-}
-
-func TestABookNamesNoRoleBeforeItsFirstLoad(t *testing.T) {
-	t.Parallel()
-	var names []string
-	for i := range acl.MaxRoles + 1 {
-		names = append(names, fmt.Sprint("r", i))
-	}
-	unloaded := NewBook(&memory{}, 0, nil)
-	kept := acl.RolesIn("shop", names).Kept("shop", parse(t, "tb::shop::team"), unloaded)
-	if !slices.Equal(kept, names[:acl.MaxRoles]) {
-		t.Errorf("the work keeps %q", kept)
-	}
-}
-
-func TestOnlyAUserHasOwnInstances(t *testing.T) {
-	t.Parallel()
-	b, bot := bookWith(t, UserAgents{"shop::a::{user}", "shop::a::{role}"}), inShop(t, "ag::shop::bot::1")
-	bot.Roles = acl.RolesIn("shop", []string{"hr"})
-	if got := b.OwnInstances(bot, parse(t, "tb::shop::a")); len(got) > 0 {
-		t.Errorf("an agent has %v", got)
-	}
-}
-
-func TestOwnInstances(t *testing.T) {
-	t.Parallel()
-	b, ann := bookWith(t, UserAgents{"shop::a::{user}", "shop::*::{role}"}), inShop(t, "us::ann::1")
-	ann.Roles = acl.RolesIn("shop", []string{"hr", "*", "a::b", "ann"})
-	for of, want := range map[string]string{
-		"tb::shop::a": "[ag::shop::a::ann ag::shop::a::hr]", "tu::shop::b::1": "[tu::shop::b::hr tu::shop::b::ann]", "tb::lab::a": "[]",
-	} {
-		if got := fmt.Sprint(b.OwnInstances(ann, parse(t, of))); got != want {
-			t.Errorf("of %s: %s", of, got)
-		}
-	}
-}
-
 func TestRolesAndPlaceholdersCostASendNoAllocation(t *testing.T) {
-	b, ann := bookWith(t, UserAgents{"shop::team::{role}"}, "allow role::hr call tb::shop::team"), inShop(t, "us::ann::1")
+	b, ann := bookWith(t, policy.UserAgents{"shop::team::{role}"}, "allow role::hr call tb::shop::team"), inShop(t, "us::ann::1")
 	ann.Roles = acl.RolesIn("shop", []string{"staff", "hr"})
 	to := parse(t, "ag::shop::team::hr")
 	allocations := testing.AllocsPerRun(100, func() {
@@ -157,15 +106,24 @@ func TestRolesAndPlaceholdersCostASendNoAllocation(t *testing.T) {
 	}
 }
 
-func TestNarrowEntryOpensOnlyTheAgent(t *testing.T) {
-	set := &Set{userAgents: UserAgents{"ag::*::account::{user}", "ag::cart::{user}"}}
-	for to, want := range map[string]bool{
-		"ag::shop::account::ann": true, "tu::shop::account::ann": false, "ag::shop::account::bob": false, "tb::shop::account": false,
-		"ag::ag::cart::ann": true, "tu::ag::cart::ann": true, "ag::shop::cart::ann": false, // the workspace is named ag
+func TestNamesRoleFindsTheRulesOfARole(t *testing.T) {
+	t.Parallel()
+	b := bookWith(t, nil, "allow role::hr call tb::shop::payroll", "allow role::hr call tb::*::leave", "allow us::ann::* call tb::shop::payroll")
+	for _, c := range []struct {
+		role string
+		to   address.Address
+		want bool
+	}{
+		{"hr", parse(t, "ag::shop::payroll::1"), true},
+		{"hr", parse(t, "tb::lab::leave"), true},
+		{"hr", parse(t, "tb::lab::payroll"), false},
+		{"hr", address.Address{}, true},
+		{"ann", parse(t, "tb::shop::payroll"), false},
+		{"ann", address.Address{}, false},
+		{"", address.Address{}, false},
 	} {
-		a, err := address.Parse(to)
-		if opens := !set.Unlisted(acl.Person{Name: "ann"}, a); opens != want || err != nil {
-			t.Errorf("%s: open is %t, %v", to, opens, err)
+		if b.NamesRole(c.role, c.to) != c.want {
+			t.Errorf("a rule allows %q the address %q: %t", c.role, c.to, !c.want)
 		}
 	}
 }

@@ -211,6 +211,7 @@ func (r *Rule) Matches(principal string, action acl.Action, target string) bool 
 	return r.action == action && matches(r.principal, principal) && matches(r.address, target)
 }
 
+// matches reports whether a pattern matches a name. The name of a replica also counts as that of an agent.
 func matches(p *subject.Pattern, name string) bool {
 	return p.Match(name) || isReplica(strings.Split(name, "::")) && p.Match("ag"+strings.TrimPrefix(name, "ta"))
 }

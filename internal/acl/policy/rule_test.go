@@ -1,34 +1,19 @@
-package policy
+package policy_test
 
 import (
 	"errors"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/policy"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/wire/subject"
 )
-
-func rule(effect, principal, action, address, grammar string) store.Rule {
-	return store.Rule{Effect: effect, Principal: principal, Action: action, Address: address, Grammar: grammar}
-}
-
-func compiled(t testing.TB, id int64, r store.Rule) *Rule {
-	t.Helper()
-	r.ID = id
-	c, err := Compile(r)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return c
-}
 
 func TestCompileRejectsInvalidRules(t *testing.T) {
 	t.Parallel()
 	good := rule("deny", "ag::w::i::s", "send", "ga::w", "strict")
-	if _, err := Compile(good); err != nil {
+	if _, err := policy.Compile(good); err != nil {
 		t.Fatal(err)
 	}
 	deep := strings.Repeat("a::", 20) + "a"
@@ -63,15 +48,16 @@ func TestCompileRejectsInvalidRules(t *testing.T) {
 		{"address", func(r *store.Rule) { r.Address = "/etc/passwd" }},
 		{"address", func(r *store.Rule) { r.Address = "ga::w; drop table rules" }},
 		{"address", func(r *store.Rule) { r.Address = "ga.w" }},
-		{"note", func(r *store.Rule) { r.Note = strings.Repeat("x", MaxNote+1) }},
+		{"note", func(r *store.Rule) { r.Note = strings.Repeat("x", policy.MaxNote+1) }},
 		{"note", func(r *store.Rule) { r.Note = "two\nlines" }},
+		{"note", func(r *store.Rule) { r.Note = "a\x7f" }},
 		{"created_by", func(r *store.Rule) { r.CreatedBy = "\xff" }},
 	}
 	for _, c := range cases {
 		r := good
 		c.change(&r)
-		_, err := Compile(r)
-		var bad *InvalidError
+		_, err := policy.Compile(r)
+		var bad *policy.InvalidError
 		if !errors.As(err, &bad) || bad.Field != c.field {
 			t.Errorf("%+v: %v, want the %s rejected", r, err, c.field)
 			continue
@@ -100,99 +86,42 @@ func TestCompileAcceptsOddNames(t *testing.T) {
 	compiled(t, 1, rule("deny", "*::*", "kv:read", "workspace::prod::secrets", "subtree"))
 }
 
-func TestDenyRuleWarnsOfABypass(t *testing.T) {
+func TestCompileAcceptsTextsAtTheirLimits(t *testing.T) {
 	t.Parallel()
-	others := []*Rule{
-		compiled(t, 1, rule("deny", "us::*::*", "send", "tb::closed::*", "strict")),
-		compiled(t, 2, rule("deny", "us::dave::tab", "send", "tb::w::*", "strict")),
-		compiled(t, 3, rule("deny", "us::dave::*", "observe", "tb::w::*", "strict")),
-		compiled(t, 4, rule("allow", "us::dave::*", "send", "tb::w::*", "strict")),
-	}
-	for _, c := range []struct{ address, grammar, want string }{
-		{"ag::w::*::*", "strict", "'tb::w::*'"},
-		{"tu::w::ops::1", "strict", "'tb::w::ops'"},
-		{"*::w::ops::*", "strict", "'tb::w::ops'"},
-		{"ta::*", "subtree", "'tb::*::*' --grammar subtree"},
-		{"*::w::*", "subtree", ""},
-		{"ag::closed::ops::*", "strict", ""},
-		{"sv::w::*", "subtree", ""},
-		{"tb::w::ops", "strict", "'ag::w::ops::*'"},
-		{"tb::*", "subtree", "'ag::*::*::*' --grammar subtree"},
-	} {
-		var got string
-		for _, w := range Warnings(compiled(t, 99, rule("deny", "us::dave::*", "send", c.address, c.grammar)), others) {
-			if w.Code == Bypass {
-				got = w.Text
-			}
-		}
-		if (got == "") != (c.want == "") || got != "" && !strings.HasSuffix(got, "rule add deny --principal 'us::dave::*' --address "+c.want+"`") {
-			t.Errorf("%s: the warning is %q, want the address %s", c.address, got, c.want)
-		}
-	}
-	w := Warnings(compiled(t, 99, rule("deny", "us::dave::tab", "send", "sv::i::*", "strict")), others)
-	if len(w) != 1 || !strings.HasSuffix(w[0].Text, "--principal 'us::dave::*' --address 'sv::i::*'`") {
-		t.Errorf("a rule for one window: %v", w)
+	segment := strings.Repeat("x", 126)
+	longest := "::" + segment + "::" + segment
+	r := rule("deny", "wfe::1", "kv:read", "k"+longest[:policy.MaxPattern-1], "strict")
+	r.Note, r.CreatedBy = strings.Repeat("n", policy.MaxNote), "Ann Lee"
+	compiled(t, 1, r)
+	r.Address += "x"
+	if _, err := policy.Compile(r); err == nil {
+		t.Errorf("a pattern of %d characters is accepted", len(r.Address))
 	}
 }
 
-func TestWarnings(t *testing.T) {
+func TestARejectionSaysWhatIsExpected(t *testing.T) {
 	t.Parallel()
-	others := []*Rule{
-		compiled(t, 1, rule("deny", "ag::w::i::*", "send", "ag::w::*", "subtree")),
-		compiled(t, 2, rule("allow", "ag::w::i::1", "send", "br::*::*", "strict")),
-		compiled(t, 3, rule("deny", "ag::*", "observe", "*::*", "subtree")),
-		compiled(t, 4, rule("allow", "us::u::*", "send", "sv::*", "subtree")),
-	}
-	cases := []struct {
-		r     store.Rule
-		codes []string
-		about []int64
-	}{
-		{rule("allow", "ag::w::i::2", "send", "sv::i::s", "strict"), nil, nil},
-		{rule("deny", "ag::w::*::*", "send", "ga::*", "strict"), nil, nil},
-		{rule("deny", "*::*", "send", "*::*", "subtree"), []string{Contradicts}, []int64{2, 4}},
-		{rule("deny", "ag::w::*", "send", "ga::w", "strict"), []string{MeantAsSubtree, MatchesNothing}, nil},
-		{rule("deny", "wfe::*", "send", "ag::w::*", "strict"), []string{MeantAsSubtree, MatchesNothing}, nil},
-		{rule("deny", "wfe::*", "send", "*::w::*", "strict"), []string{MeantAsSubtree, Bypass}, nil},
-		{rule("deny", "*", "send", "ga::w", "strict"), []string{MatchesNothing}, nil},
-		{rule("deny", "*", "send", "ga::w", "subtree"), []string{MatchesNothing}, nil},
-		{rule("deny", "wfe::*", "send", "ga", "subtree"), []string{MatchesNothing}, nil},
-		{rule("deny", "wfe::*", "send", "ga::w::x", "subtree"), []string{MatchesNothing}, nil},
-		{rule("deny", "wfe::*", "kv:read", "w::*", "strict"), []string{MeantAsSubtree}, nil},
-		{rule("allow", "ag::w::i::1", "send", "pg::w", "strict"), []string{OpensNothing}, nil},
-		{rule("allow", "ag::w::j::1", "send", "metric::*", "subtree"), []string{OpensNothing}, nil},
-		{rule("allow", "us::v::*", "send", "event::w", "strict"), []string{OpensNothing}, nil},
-		{rule("allow", "*::v::*", "send", "event::w", "subtree"), nil, nil},
-		{rule("allow", "wfe::1", "send", "event::w", "strict"), nil, nil},
-		{rule("allow", "metrics::1", "send", "sv::i::s", "strict"), nil, nil},
-		{rule("allow", "ag::w::i::1", "send", "ag::w::i::s", "strict"), []string{Contradicts}, []int64{1}},
-		{rule("deny", "ag::w::i::1", "send", "br::slack::1", "strict"), []string{Contradicts}, []int64{2}},
-		{rule("deny", "ag::w::i::1", "send", "ag::w::i::s", "strict"), []string{Covered, Bypass}, []int64{1}},
-		{rule("deny", "ag::w::i::1", "observe", "br::slack::1", "strict"), []string{Covered}, []int64{3}},
-	}
-	for _, c := range cases {
-		var codes []string
-		var about []int64
-		for _, w := range Warnings(compiled(t, 99, c.r), others) {
-			codes, about = append(codes, w.Code), append(about, w.Rules...)
-			if w.Text == "" {
-				t.Errorf("%s has no text", w.Code)
-			}
-		}
-		if !slices.Equal(codes, c.codes) || !slices.Equal(about, c.about) {
-			t.Errorf("%+v: %v about %v, want %v about %v", c.r, codes, about, c.codes, c.about)
+	for text, want := range map[string]string{
+		"deny wfe::1 publish ga::w":     `the rule's action is "publish"; expected one of send, observe, kv:read,`,
+		"deny agent::w send ga::w":      `the rule's principal begins with "agent"; expected ag, tu, ta, us, sv, br, orc, wfe, metrics or *`,
+		"deny wfe::1 observe pool::w":   `the rule's address begins with "pool"; expected ag,`,
+		"deny wfe::\xff send ga::w":     "the rule's principal is not valid UTF-8",
+		"deny us::ann::1 call tb::w::i": `the rule's principal is "us::ann::1"; a call rule names all windows of a user`,
+	} {
+		if _, err := policy.Compile(ruleOf(text)); err == nil || !strings.HasPrefix(err.Error(), want) {
+			t.Errorf("%q: %v", text, err)
 		}
 	}
-	if w := Warnings(others[2], others); len(w) != 0 {
-		t.Errorf("a rule beside itself: %v", w)
+}
+
+func TestAnAddressPatternCoversASubtreeOfAddresses(t *testing.T) {
+	t.Parallel()
+	if p := patternOf(t, "ag::shop::*"); !p.Match("ag::shop::a::1") || p.Match("ag::lab::a::1") {
+		t.Errorf("%s matches other addresses than those of its workspace", p)
 	}
-	var many []*Rule
-	for id := range int64(50) {
-		many = append(many, compiled(t, id+1, rule("allow", "*::*", "send", "sv::*", "subtree")))
-	}
-	if w := Warnings(compiled(t, 99, rule("deny", "us::u::*", "send", "sv::i::s", "strict")), many); len(w) != 1 || len(w[0].Rules) != maxWarningIDs ||
-		!strings.Contains(w[0].Text, "50 other rules") {
-		t.Errorf("many contradictions: %v", w)
+	_, err := policy.AddressPattern("scope", "orc::*")
+	if bad, ok := errors.AsType[*policy.InvalidError](err); !ok || bad.Field != "scope" {
+		t.Errorf("the error is %v", err)
 	}
 }
 
@@ -200,21 +129,22 @@ func FuzzCompile(f *testing.F) {
 	f.Add("deny", "ag::w::i::*", "send", "ga::w", "strict")
 	f.Add("allow", "*::*", "kv:read", "x::y", "subtree")
 	f.Fuzz(func(t *testing.T, effect, principal, action, address, grammar string) {
-		r, err := Compile(rule(effect, principal, action, address, grammar))
+		r, err := policy.Compile(rule(effect, principal, action, address, grammar))
 		if err != nil {
-			var bad *InvalidError
+			var bad *policy.InvalidError
 			if !errors.As(err, &bad) || r != nil {
 				t.Fatalf("%v, %v", r, err)
 			}
 			return
 		}
-		Warnings(r, []*Rule{r})
-		s := NewSet([]*Rule{r})
-		if got, want := s.EffectOn(principal, r.action, address) != acl.NoEffect, r.Matches(principal, r.action, address); got != want {
+		policy.Warnings(r, []*policy.Rule{r})
+		s := policy.NewSet([]*policy.Rule{r})
+		parsed, _ := acl.ParseAction(action)
+		if got, want := s.EffectOn(principal, parsed, address) != acl.NoEffect, r.Matches(principal, parsed, address); got != want {
 			t.Fatalf("the tree says %v, the patterns %v", got, want)
 		}
-		if g := r.principal.Grammar(); g != subject.Strict && g != subject.Subtree {
-			t.Fatalf("grammar %s", g)
+		if grammar != "strict" && grammar != "subtree" {
+			t.Fatalf("the grammar %q is accepted", grammar)
 		}
 	})
 }

@@ -1,4 +1,4 @@
-package policy
+package policy_test
 
 import (
 	"fmt"
@@ -7,95 +7,13 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/policy"
 	"github.com/aether-gateway/gateway/internal/acl/policy/policytest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
-func parse(t testing.TB, s string) address.Address {
-	t.Helper()
-	a, err := address.Parse(s)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return a
-}
-
-// world implements [acl.Members] for a [policytest.World].
-type world struct{ w policytest.World }
-
-func (w world) InWorkspace(user, ws string) bool {
-	return slices.Contains(w.w.Members[user], ws) && !w.Barred(user, ws)
-}
-
-func (w world) Lapse(_, _ string) acl.Lapse { return acl.NoLapse }
-
-func (w world) LapseInAny(string, acl.WorkspaceSet) acl.Lapse { return acl.NoLapse }
-
-func (w world) InAny(user string, set acl.WorkspaceSet) bool {
-	return slices.ContainsFunc(w.w.Members[user], func(ws string) bool { return set.Covers(ws) && w.InWorkspace(user, ws) })
-}
-
-func (w world) Barred(user, ws string) bool { return slices.Contains(w.w.Barred[user], ws) }
-
-var testWorld = policytest.World{
-	Members: map[string][]string{"u-own": {"own"}, "u-other": {"other"}, "u-barred": {"own", "other"}},
-	Barred:  map[string][]string{"u-barred": {"own"}},
-}
-
-var (
-	testUsers      = []string{"u-own", "u-other", "u-barred", "u-unknown"}
-	testWorkspaces = []string{"own", "other"}
-)
-
-// testSenders covers all kinds, with and without a workspace.
-var testSenders = []policytest.Sender{
-	{Kind: "agent", Identity: "ag::own::impl::1", Workspace: "own"},
-	{Kind: "unique_task", Identity: "tu::own::impl::1", Workspace: "own"},
-	{Kind: "non_unique_task", Identity: "ta::own::impl::7", Workspace: "own"},
-	{Kind: "user", Identity: "us::u-own::win", Workspace: "own"},
-	{Kind: "user", Identity: "us::u-nowhere::win"},
-	{Kind: "workflow_engine", Identity: "wfe::1", Covers: []string{"own", "third"}, App: "own"},
-	{Kind: "workflow_engine", Identity: "wfe::2"},
-	{Kind: "metrics_bridge", Identity: "metrics::1", Covers: []string{"own"}, App: "own"},
-	{Kind: "orchestrator", Identity: "orc::impl::1", Covers: []string{"own"}, App: "own"},
-	{Kind: "service", Identity: "sv::impl::1", Covers: []string{"own"}, App: "own"},
-	{Kind: "bridge", Identity: "br::impl::1", Covers: []string{"own"}, App: "own"},
-}
-
-func principalOf(t testing.TB, s policytest.Sender) *acl.Principal {
-	t.Helper()
-	workspaces := s.Covers
-	if s.Workspace != "" {
-		workspaces = []string{s.Workspace}
-	}
-	p, err := PrincipalOf(s.Identity, workspaces...)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if p.Kind.String() != s.Kind || p.Name() != s.Identity || p.Workspace != s.Workspace {
-		t.Fatalf("%+v became %+v", s, p)
-	}
-	return p
-}
-
-func identities(senders []policytest.Sender) (list []string) {
-	for _, s := range senders {
-		list = append(list, s.Identity)
-	}
-	return list
-}
-
-func setOf(t testing.TB, rules []policytest.Rule) *Set {
-	t.Helper()
-	var list []*Rule
-	for i, r := range rules {
-		list = append(list, compiled(t, int64(i+1), rule(r.Effect, r.Principal, r.Action, r.Address, r.Grammar)))
-	}
-	return NewSet(list)
-}
-
 // decide makes the same checks as the router's send path.
-func decide(p *acl.Principal, to, app string, m acl.Members, s *Set) string {
+func decide(p *acl.Principal, to, app string, m acl.Members, s *policy.Set) string {
 	a, err := address.Parse(to)
 	if err != nil {
 		return policytest.BadName
@@ -169,7 +87,7 @@ func TestSetAgainstRules(t *testing.T) {
 			want := acl.NoEffect
 			for _, m := range s.Matching(identity, action, to) {
 				if want != acl.Deny {
-					want = m.effect
+					want, _ = acl.ParseEffect(m.Effect)
 				}
 			}
 			if got := s.EffectOn(identity, action, to); got != want {
@@ -197,7 +115,7 @@ func TestSetFailsClosed(t *testing.T) {
 			t.Errorf("action %d has rules", action)
 		}
 	}
-	if new(Set).Effect(agent, acl.ActionSend, parse(t, "br::i::s")) != acl.NoEffect {
+	if new(policy.Set).Effect(agent, acl.ActionSend, parse(t, "br::i::s")) != acl.NoEffect {
 		t.Error("no rules have an effect")
 	}
 }
@@ -228,165 +146,71 @@ func TestWildcardsInNames(t *testing.T) {
 
 func TestAReplicaMatchesAsATaskAndAsAnAgent(t *testing.T) {
 	t.Parallel()
-	const replica = "ta::w::p::" + address.ReplicaMark + "00000000-0000-8000-8000-000000000000"
-	for _, principal := range []string{"ag::w::p::*", "ta::w::p::*"} {
-		s := setOf(t, []policytest.Rule{{Effect: "deny", Principal: principal, Action: "kv:read", Address: "global::*", Grammar: "subtree"}})
-		if s.EffectOn(replica, acl.ActionKVRead, "global::p::k") != acl.Deny || len(s.Matching(replica, acl.ActionKVRead, "global::p::k")) != 1 {
-			t.Errorf("the rule for %s does not match", principal)
-		}
-	}
-}
-
-func TestExplain(t *testing.T) {
-	t.Parallel()
-	s := setOf(t, []policytest.Rule{
-		{Effect: "allow", Principal: "ag::own::*", Action: "send", Address: "br::*", Grammar: "subtree"},
-		{Effect: "deny", Principal: "ag::own::impl::1", Action: "send", Address: "br::slack::1", Grammar: "strict"},
-		{Effect: "deny", Principal: "ag::own::impl::1", Action: "send", Address: "metric::own", Grammar: "strict"},
-		{Effect: "deny", Principal: "ag::own::impl::1", Action: "observe", Address: "br::slack::1", Grammar: "strict"},
-	})
-	agent := principalOf(t, testSenders[0])
-	explain := func(to string) (Explanation, string) {
-		e := s.Explain(agent, parse(t, to), world{testWorld})
-		var ids []int64
-		for _, r := range e.Rules {
-			ids = append(ids, r.ID)
-		}
-		return e, fmt.Sprint(ids)
-	}
-	if e, ids := explain("br::slack::1"); e.Decision.Allowed || e.Decision.Reason != acl.ReasonRule || e.Before.Reason != acl.ReasonKind || ids != "[1 2]" ||
-		e.Text == "" || e.BeforeText == "" {
-		t.Errorf("%+v, rules %s", e, ids)
-	}
-	if e, ids := explain("br::slack::2"); !e.Decision.Allowed || e.Before.Allowed || e.Text != "" || ids != "[1]" {
-		t.Errorf("%+v, rules %s", e, ids)
-	}
-	if e, ids := explain("metric::*"); e.Decision.Allowed || !e.Before.Allowed || ids != "[3]" {
-		t.Errorf("%+v, rules %s", e, ids)
-	}
-	if e, ids := explain("ga::other"); e.Decision.Reason != acl.ReasonWorkspace || e.Text != e.BeforeText || ids != "[]" {
-		t.Errorf("%+v, rules %s", e, ids)
-	}
-}
-
-func TestPrincipalOfRejectsInvalidInput(t *testing.T) {
-	t.Parallel()
-	for _, c := range []struct {
-		identity   string
-		workspaces []string
-	}{
-		{"", nil},
-		{"ga::w", nil},
-		{"ag::w::i", nil},
-		{"ag::w::i::*", nil},
-		{"orc::i", nil},
-		{"orc::i::s::t", nil},
-		{"orc::i::*", nil},
-		{"wfe::", nil},
-		{"metrics::a b", nil},
-		{"sv::i::s", []string{"a b"}},
-		{"sv::i::s", []string{"receiver1"}},
-		{"br::i::s", []string{""}},
+	// Each name lists the prefixes under which rules match it.
+	for name, matchedAs := range map[string][]string{
+		"ta::shop::p::" + replicaID: {"ag", "ta"},
+		"ta::shop::p::1":            {"ta"},
+		"tu::shop::p::" + replicaID: {"tu"},
+		"ag::shop::p::" + replicaID: {"ag"},
 	} {
-		if p, err := PrincipalOf(c.identity, c.workspaces...); err == nil {
-			t.Errorf("%q in %q is %+v", c.identity, c.workspaces, p)
-		}
-	}
-	if p, err := PrincipalOf("sv::i::s", "*"); err != nil || !p.Workspaces.IsAll() {
-		t.Errorf("%+v, %v", p, err)
-	}
-	if p, err := PrincipalOf("us::u::w", "a", "b"); err != nil || p.Workspace != "a" || !p.Workspaces.Covers("b") {
-		t.Errorf("%+v, %v", p, err)
-	}
-}
-
-func TestEffectAllocatesNothing(t *testing.T) {
-	s := NewSet(manyRules(t, 10_000))
-	p := principalOf(t, testSenders[0])
-	orc := principalOf(t, testSenders[8])
-	var to []address.Address
-	for _, a := range policytest.Addresses(testWorkspaces, testUsers) {
-		to = append(to, parse(t, a))
-	}
-	if n := testing.AllocsPerRun(50, func() {
-		for _, a := range to {
-			acl.DecideWith(p, a, nil, s)
-			acl.DecideWith(orc, a, nil, s)
-		}
-	}); n != 0 {
-		t.Errorf("%v allocations", n)
-	}
-}
-
-// manyRules returns n rules in a realistic mix, which does not change with n. They name
-// agents, implementations and workspaces, and target services, bridges, other workspaces and
-// single addresses.
-func manyRules(t testing.TB, n int) []*Rule {
-	t.Helper()
-	shapes := []struct{ effect, principal, address, grammar string }{
-		{"allow", "ag::own::impl::%d", "br::slack::%d", "strict"},
-		{"deny", "ag::own::impl::%d", "ag::own::secret::%d", "strict"},
-		{"allow", "ag::w%d::*::*", "sv::billing::%d", "strict"},
-		{"deny", "us::user%d::*", "ag::own::impl%d::*", "strict"},
-		{"allow", "ag::own::impl%d::*", "ag::other%d::*", "subtree"},
-		{"deny", "*::w%d::*", "ga::w%d", "subtree"},
-		{"allow", "sv::svc%d::*", "ag::x%d::impl::*", "strict"},
-		{"deny", "ta::own::job%d::*", "*::own::impl::%d", "strict"},
-		{"allow", "wfe::%d", "event::w%d", "strict"},
-		{"deny", "orc::impl::%d", "tu::own::*::%d", "strict"},
-	}
-	var list []*Rule
-	for i := range n {
-		s := shapes[i%len(shapes)]
-		k := i / len(shapes)
-		list = append(list, compiled(t, int64(i+1), rule(s.effect, fmt.Sprintf(s.principal, k), "send", fmt.Sprintf(s.address, k), s.grammar)))
-	}
-	return list
-}
-
-// BenchmarkDecide makes the same decisions with up to 10,000 rules. Each decision matches a
-// rule that all the sets share, or none.
-func BenchmarkDecide(b *testing.B) {
-	agent, err := PrincipalOf("ag::own::impl::0")
-	if err != nil {
-		b.Fatal(err)
-	}
-	var to []address.Address
-	for _, s := range []string{"br::slack::0", "ag::own::secret::0", "ag::own::impl::0", "ga::own", "sv::billing::0", "ag::other0::i::s", "br::none::x", "tb::own::impl"} {
-		to = append(to, parse(b, s))
-	}
-	for _, n := range []int{0, 10, 100, 1000, 10_000} {
-		var s acl.Rules
-		if n > 0 {
-			s = NewSet(manyRules(b, n))
-		}
-		b.Run(fmt.Sprintf("%d rules", n), func(b *testing.B) {
-			b.ReportAllocs()
-			i := 0
-			for b.Loop() {
-				acl.DecideWith(agent, to[i%len(to)], nil, s)
-				i++
+		for _, prefix := range []string{"ag", "ta", "tu"} {
+			pattern, want := prefix+"::shop::p::*", slices.Contains(matchedAs, prefix)
+			s := bookWith(t, nil, "deny "+pattern+" send sv::i::s", "deny wfe::1 send "+pattern).Set()
+			for from, to := range map[string]string{name: "sv::i::s", "wfe::1": name} {
+				byAddress := s.Effect(inShop(t, from), acl.ActionSend, parse(t, to)) == acl.Deny
+				byText := s.EffectOn(from, acl.ActionSend, to) == acl.Deny
+				listed := len(s.Matching(from, acl.ActionSend, to)) == 1
+				if byAddress != want || byText != want || listed != want {
+					t.Errorf("%s to %s, with rules for %s: %t, %t and %t, want %t", from, to, pattern, byAddress, byText, listed, want)
+				}
 			}
-		})
+		}
 	}
 }
 
-func BenchmarkNewSet(b *testing.B) {
-	rules := manyRules(b, 10_000)
-	b.ReportAllocs()
-	for b.Loop() {
-		NewSet(rules)
-	}
-}
-
-func (w world) BarredFromUser(string, string) bool { return false }
-
-func TestARemovalSeparatesAnAgentOnlyFromTheRemovedUser(t *testing.T) {
+func TestAShortOrLongNameIsNoReplica(t *testing.T) {
 	t.Parallel()
-	s, agent := &Set{removals: world{testWorld}}, principalOf(t, testSenders[0])
-	for to, want := range map[string]bool{"us::u-barred::win": true, "uw::u-barred::other": true, "us::u-other::win": false, "uw::u-other::other": false} {
-		if got := s.separates(agent, parse(t, to)); got != want {
-			t.Errorf("%s is separated from %s: %t", agent.Name(), to, got)
+	b := bookWith(t, nil, "allow wfe::1 kv:read ag::* subtree")
+	for _, key := range []string{"ta::shop", "ta::shop::p::" + replicaID + "::key"} {
+		if b.EffectOn("wfe::1", acl.ActionKVRead, key) != acl.NoEffect || len(b.Set().Matching("wfe::1", acl.ActionKVRead, key)) > 0 {
+			t.Errorf("the rule matches %s", key)
+		}
+	}
+}
+
+func TestEveryRuleCountsAmongManySiblings(t *testing.T) {
+	t.Parallel()
+	var rules []string
+	for n := range 12 {
+		rules = append(rules, fmt.Sprintf("deny wfe::1 send ga::w%d", n), fmt.Sprintf("deny wfe::2 send ga::w%d", n))
+		b := bookWith(t, nil, rules...)
+		for i := range n + 2 {
+			for _, engine := range []string{"wfe::1", "wfe::2"} {
+				if denied := b.EffectOn(engine, acl.ActionSend, fmt.Sprint("ga::w", i)) == acl.Deny; denied != (i <= n) {
+					t.Errorf("with rules up to w%d, %s is denied w%d: %t", n, engine, i, denied)
+				}
+			}
+		}
+	}
+}
+
+func TestMetricAnyMeansTheSendersWorkspace(t *testing.T) {
+	t.Parallel()
+	b := bookWith(t, nil, "deny *::* send metric::shop subtree", "deny wfe::all send metric::*")
+	for _, c := range []struct {
+		from, to string
+		want     acl.Effect
+		rules    string
+	}{
+		{"ag::shop::a::1", "metric::*", acl.Deny, "[1]"},
+		{"ag::shop::a::1", "metric::lab", acl.NoEffect, "[]"},
+		{"ag::lab::a::1", "metric::*", acl.NoEffect, "[]"},
+		{"wfe::1", "metric::*", acl.NoEffect, "[]"},
+		{"wfe::all", "metric::*", acl.Deny, "[2]"},
+	} {
+		p, to := inShop(t, c.from), parse(t, c.to)
+		if got, ids := b.Effect(p, acl.ActionSend, to), idsOf(b.Set().Explain(p, to, nil).Rules); got != c.want || ids != c.rules {
+			t.Errorf("%s to %s: %s by the rules %s", c.from, c.to, got, ids)
 		}
 	}
 }
