@@ -38,8 +38,8 @@ func (p *Principal) Confined() bool {
 // Exempt reports whether the principal is a bridge to which the workspace rule does not apply.
 func (p *Principal) Exempt() bool { return p.Kind == Bridge && !p.Confined() }
 
-// HasNamesakes reports whether the tasks and sends of the principal's identity in other workspaces count as
-// those of another client.
+// HasNamesakes reports whether a client in another workspace can have the same identity string as the principal.
+// If so, the tasks and sends of that identity in other workspaces do not count as the principal's own.
 func (p *Principal) HasNamesakes() bool {
 	return p.Kind == WorkflowEngine || p.Confined() && !p.Kind.WorkspaceScoped()
 }
@@ -59,7 +59,7 @@ type Members interface {
 	InWorkspace(userID, workspace string) bool
 	// InAny reports whether the user is a member of any workspace in the set.
 	InAny(userID string, set WorkspaceSet) bool
-	// Barred reports whether an operator has removed the user from the workspace.
+	// Barred reports whether an operator has removed the user from the workspace. It is false for "".
 	Barred(userID, workspace string) bool
 	// Lapse describes the former membership of a user who is not in the workspace.
 	Lapse(userID, workspace string) Lapse

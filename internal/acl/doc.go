@@ -1,7 +1,7 @@
 // Package acl decides who may send where. It applies the matrix of sender kinds and address
 // prefixes, and then the workspace rule. The default is to deny.
 //
-// Every path that publishes calls [Decide] or [DecideWith] before it stores anything. A
+// Every path that publishes calls [DecideWith] before it stores anything. A
 // decision needs no lock, I/O or allocation; the caller supplies the memberships from memory,
 // through [Members]. A denial carries a [Reason], and [Decision.Message] formats the client's
 // text on demand.

@@ -7,7 +7,7 @@ type Lapse uint8
 
 // The lapses. A greater one permits more.
 const (
-	// NoLapse is that of an unknown user, and of one whom an operator has removed or revoked.
+	// NoLapse means that the user was never a member, or that an operator has removed or revoked her.
 	NoLapse Lapse = iota
 	// Expired means that workspaces.member_grace has passed too.
 	Expired

@@ -32,7 +32,8 @@ func DecideProgress(p *Principal, a address.Address, rules Rules) Decision {
 
 // DecideRecipient checks whether p may address a progress report to one recipient, or with
 // uw::{user}::{workspace} to all windows of a user. The recipient must be in the workspace,
-// and no rule may deny p sending to it. [ReasonExpired] means that no rule does.
+// and no rule may deny p sending to it. A deny rule is checked before [ReasonExpired] is returned,
+// so that reason means that the expired membership is the only obstacle.
 func DecideRecipient(p *Principal, to address.Address, workspace string, m Members, rules Rules) Decision {
 	d := allow()
 	switch to.Prefix() {

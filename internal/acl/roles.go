@@ -12,12 +12,12 @@ import (
 const (
 	// MaxRoles is the number of roles that a message, a task or a schedule keeps. [Roles.Kept] drops the others.
 	MaxRoles = 64
-	// MaxRoleBytes is the length of a role's name, including a provider's namespace.
+	// MaxRoleBytes is the maximum length of a role's name, including a provider's namespace.
 	MaxRoleBytes = address.MaxSegmentBytes
 )
 
-// Roles are the roles of a user's credential, with the workspaces in which each counts. The size of a credential
-// bounds them. They are immutable, and a nil pointer has none.
+// Roles are the roles of a user's credential, with the workspaces in which each counts. Only the size of the
+// credential limits their number. They are immutable, and a nil pointer has none.
 type Roles struct {
 	scope       WorkspaceSet
 	common      []string
@@ -74,8 +74,9 @@ func (r *Roles) In(workspace string) []string {
 	return r.common
 }
 
-// Kept returns the roles of a workspace that work for an address keeps. Of more than [MaxRoles], it prefers those
-// that open the address, and then those that any rule names, which the work's child calls may need. The address
+// Kept returns the roles of a workspace that a message, a task or a schedule for an address stores. If there are
+// more than [MaxRoles], it prefers the role after which the address is named, then those that a call rule allows
+// the address, and then those that any call rule names, because the work's child calls may need them. The address
 // may be zero, and rules may be nil. The caller must not modify the result.
 func (r *Roles) Kept(workspace string, to address.Address, rules Rules) []string {
 	all := r.In(workspace)

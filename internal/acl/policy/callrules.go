@@ -11,11 +11,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
-// A rule with the action call names people and pools. It shares the trie of the other rules, in which a
-// user is us::ID::*, and an end user sv::SERVICE::DIGEST. An end user's name can have any character, so
-// only its digest is a valid segment. The same holds for a role's name.
+// A call rule is a rule with the action call. Its principal is a person or a role, and its address is a pool,
+// which stands for all addresses of one agent. Call rules use the same kind of trie as the other rules. There, a
+// user is us::ID::*, and an end user sv::SERVICE::DIGEST. The name of an end user can have any character, so
+// only its digest is a valid segment. The same holds for the name of a role.
 
-// maxEndUser is the length of an end user's name, in bytes.
+// maxEndUser is the maximum length of an end user's name, in bytes.
 const maxEndUser = 256
 
 // agent is a workspace and an implementation. In a rule, each may be *.
@@ -52,7 +53,8 @@ func digestOf(name string) string {
 }
 
 // parseCallRule checks the forms of a call rule's patterns, and returns its principal as the trie has it.
-// It rejects a narrower form, because a user could evade that with another window or address.
+// It rejects a rule for one window or for one instance of an agent, because a user could evade that rule by
+// using another window or address.
 func (r *Rule) parseCallRule() (principal string, err error) {
 	pool := strings.Split(r.Address, "::")
 	if len(pool) != 3 || pool[0] != "tb" {
@@ -111,7 +113,7 @@ func (s *Set) decideAgent(person []string, roles *acl.Roles, to agent) acl.Decis
 }
 
 // callRulesFor lists the call rules that match a person and an address. If the agent is reserved for
-// others, it also lists the rules that name those.
+// other people, it also lists the allow rules that reserve it.
 func (s *Set) callRulesFor(who acl.Person, a address.Address) (list []*Rule) {
 	if who == (acl.Person{}) || !acl.ReachesAgents(a) {
 		return nil

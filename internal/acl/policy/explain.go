@@ -1,6 +1,7 @@
 package policy
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -32,9 +33,10 @@ func (s *Set) Explain(p *acl.Principal, a address.Address, m acl.Members) Explan
 	}
 	who := p.Person()
 	e.Rules = append(s.Matching(p.Name(), acl.ActionSend, target), s.callRulesFor(who, a)...)
-	oneHop := e.Decision.Reason == acl.ReasonRule || e.Decision.Reason == acl.ReasonUnlisted
+	// Rules for sends and auth.user_agents check only the direct sender, so an agent could still make the call.
+	onlyDirect := e.Decision.Reason == acl.ReasonRule || e.Decision.Reason == acl.ReasonUnlisted
 	isAgent := acl.ReachesAgents(a) && a.Prefix() != address.PrefixAllAgents
-	if oneHop && isAgent && who != (acl.Person{}) {
+	if onlyDirect && isAgent && who != (acl.Person{}) {
 		indirect := s.DecideCall(who, a)
 		e.ThroughAgents = indirect.Allowed
 		if !indirect.Allowed {
@@ -54,7 +56,7 @@ func (s *Set) Matching(principal string, action acl.Action, target string) (list
 			list = append(list, r)
 		}
 	}
-	slices.SortFunc(list, func(a, b *Rule) int { return int(min(max(a.ID-b.ID, -1), 1)) })
+	slices.SortFunc(list, func(a, b *Rule) int { return cmp.Compare(a.ID, b.ID) })
 	return list
 }
 
@@ -73,8 +75,7 @@ func PrincipalOf(identity string, workspaces ...string) (*acl.Principal, error) 
 	}
 	var parts [maxSegments]string
 	n := split(identity, &parts)
-	kind, named := unaddressed[parts[0]]
-	if named && n == kind.segments {
+	if kind, ok := unaddressed[parts[0]]; ok && n == kind.segments {
 		for _, part := range parts[1:n] {
 			if err := address.ValidSegment(part); err != nil {
 				return nil, fmt.Errorf("identity %.64q: %w", identity, err)

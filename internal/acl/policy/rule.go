@@ -94,7 +94,8 @@ func Compile(r store.Rule) (*Rule, error) {
 	return c, nil
 }
 
-// principalForms returns the forms of the names that the rule's principal can match. A role is no identity.
+// principalForms returns the forms of the names that the rule's principal can match. It returns nil for a
+// role, whose name has none of the forms of an identity.
 func (r *Rule) principalForms() []form {
 	if r.role != "" {
 		return nil

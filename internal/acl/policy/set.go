@@ -18,9 +18,10 @@ import (
 type Set struct {
 	rules   []*Rule
 	actions [256]*node // by action
-	// agentsOfRole has the pools that call rules allow to each role.
+	// agentsOfRole has the agents that call rules allow to each role.
 	agentsOfRole map[string]agentPatterns
-	// reserved has the pool of each call rule, and whether an allow rule is among those.
+	// reserved has a key for the agent of each call rule. The value is true if an allow rule names that
+	// agent, which closes it to all people whom no allow rule names.
 	reserved   agentPatterns
 	userAgents UserAgents
 	removals   Removals // see [Book.Isolate]; may be nil

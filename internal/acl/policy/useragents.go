@@ -10,8 +10,9 @@ import (
 
 // UserAgents lists the agents that users may reach, each as WORKSPACE::IMPLEMENTATION, where * stands
 // for a segment. A third segment, {user} or {role}, limits an entry to the instances that are named after the
-// user or one of her roles. Such an entry opens their ag and tu addresses, or only the former if it has the further
-// first segment ag. A nil list restricts nothing, and an empty one lists no agent.
+// user or one of her roles. Such an entry opens the ag and tu addresses of those instances. With a fourth segment, as
+// in ag::shop::account::{user}, it opens only the ag addresses. A nil list restricts nothing, and an empty one lists
+// no agent.
 type UserAgents []string
 
 // opening says which addresses of one agent the list opens.
@@ -42,7 +43,7 @@ func (list UserAgents) openingOf(a address.Address) (o opening) {
 	return o
 }
 
-// Unlisted implements [acl.Rules]. No list covers a broadcast.
+// Unlisted implements [acl.Rules]. If there is a list, a broadcast to agents is always unlisted.
 func (s *Set) Unlisted(who acl.Person, a address.Address) bool {
 	if s.userAgents == nil {
 		return false
@@ -59,8 +60,8 @@ func (s *Set) Unlisted(who acl.Person, a address.Address) bool {
 	return !isInstance || !isOwn
 }
 
-// OwnInstances returns the addresses that placeholders open to p, of the agent that has the address a. They are
-// those of unique tasks if a is one. The caller must still check the rules for each.
+// OwnInstances returns the instances of the agent at a that {user} and {role} entries open to p. They are tu
+// addresses if a is one, and otherwise ag addresses. The caller must still check the rules for each.
 func (b *Book) OwnInstances(p *acl.Principal, a address.Address) (list []address.Address) {
 	if p.Kind != acl.User {
 		return nil

@@ -88,7 +88,8 @@ func Warnings(r *Rule, others []*Rule) (list []Warning) {
 }
 
 // bypassWarnings checks that a deny rule for sends leaves no other way from the same sender to the same
-// workers. Each way is also a valid setup, such as agents that take calls only through their pool.
+// workers. An open way is only a warning, because an operator may intend it: agents can be set up to take
+// calls only through their pool.
 func bypassWarnings(r *Rule, others []*Rule) (list []Warning) {
 	deniesSend := func(x *Rule) bool { return x.effect == acl.Deny && x.action == acl.ActionSend }
 	if !deniesSend(r) {
