@@ -21,7 +21,7 @@ type Rules interface {
 // all other checks have passed.
 func refine(p *Principal, a address.Address, d Decision, m Members, rules Rules) Decision {
 	effect := rules.Effect(p, ActionSend, a)
-	opened := effect == Allow && !d.Allowed && openable(p, a, d.Reason, m)
+	opened := effect == Allow && openable(p, a, d.Reason, m)
 	switch {
 	case effect == Deny:
 		return deny(ReasonRule)

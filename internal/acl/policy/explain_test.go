@@ -50,6 +50,7 @@ func TestPrincipalOfRejectsInvalidInput(t *testing.T) {
 		{"ga::w", nil},
 		{"ag::w::i", nil},
 		{"ag::w::i::*", nil},
+		{"ag::w::i::s::t", nil},
 		{"orc::i", nil},
 		{"orc::i::s::t", nil},
 		{"orc::i::*", nil},

@@ -203,8 +203,8 @@ func (f form) fits(p *subject.Pattern) bool {
 	if !p.TakesDepth(f.segments) {
 		return false
 	}
-	s := p.Segments()
-	return len(s) == 0 || s[0].Any || s[0].Text == f.prefix
+	first := p.Segments()[0] // in both grammars of rules, a pattern has at least one segment
+	return first.Any || first.Text == f.prefix
 }
 
 // Matches reports whether the rule applies to a principal, an action and a target.

@@ -67,8 +67,9 @@ func (s *Set) Effect(p *acl.Principal, action acl.Action, a address.Address) acl
 	for i := 1; i < n; i++ {
 		target[i] = a.Segment(i - 1)
 	}
-	// metric::* means the metrics of the sender's workspace, so the same rules apply to both.
-	if a.IsMetricAny() && p.Workspace != "" {
+	// metric::* means the metrics of the sender's workspace, so the same rules apply to both. If the
+	// sender is in no workspace, the segment is empty, and only a wildcard matches it.
+	if a.IsMetricAny() {
 		target[1] = p.Workspace
 	}
 	var identity [maxSegments]string

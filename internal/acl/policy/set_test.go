@@ -214,3 +214,20 @@ func TestMetricAnyMeansTheSendersWorkspace(t *testing.T) {
 		}
 	}
 }
+
+// A task has no name until the gateway assigns one.
+func TestAnActionWithoutRulesNeedsNoNameOrAddress(t *testing.T) {
+	t.Parallel()
+	b := bookWith(t, nil, "deny *::* observe *::* subtree")
+	if got := b.Effect(&acl.Principal{Kind: acl.Task}, acl.ActionSend, address.Address{}); got != acl.NoEffect {
+		t.Errorf("the effect is %s", got)
+	}
+}
+
+func TestAnEmptySegmentDoesNotShortenAName(t *testing.T) {
+	t.Parallel()
+	b := bookWith(t, nil, "allow wfe::* send sv::i::s")
+	if b.Allows(&acl.Principal{Kind: acl.WorkflowEngine, Identity: "wfe::::1"}, acl.ActionSend, parse(t, "sv::i::s")) {
+		t.Error("a pattern of two segments matches a name of three")
+	}
+}

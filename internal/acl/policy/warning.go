@@ -96,10 +96,11 @@ func bypassWarnings(r *Rule, others []*Rule) (list []Warning) {
 		return nil
 	}
 	check := func(way, principal, target string) {
-		from, badPrincipal := subject.CompileAddress(r.principal.Grammar(), principal)
-		to, badTarget := subject.CompileAddress(r.address.Grammar(), target)
+		// Both patterns consist of the rule's own segments and wildcards, so they compile.
+		from, _ := subject.CompileAddress(r.principal.Grammar(), principal)
+		to, _ := subject.CompileAddress(r.address.Grammar(), target)
 		closes := func(x *Rule) bool { return deniesSend(x) && x.principal.Covers(from) && x.address.Covers(to) }
-		if badPrincipal != nil || badTarget != nil || closes(r) || slices.ContainsFunc(others, closes) {
+		if closes(r) || slices.ContainsFunc(others, closes) {
 			return
 		}
 		command := acl.RuleCommand(acl.Deny, principal, target)
