@@ -82,14 +82,9 @@ func allowIf(ok bool, r Reason) Decision {
 	return deny(r)
 }
 
-// Decide checks whether p may send to a, by the matrix and then the workspace rule. With nil
-// Members, no user is a member of any workspace. Decide is safe for concurrent use, and does
+// DecideWith checks whether p may send to a, by the matrix, the workspace rule, and then the access rules, which
+// may be nil. With nil Members, no user is a member of any workspace. It is safe for concurrent use, and does
 // not block or allocate.
-func Decide(p *Principal, a address.Address, m Members) Decision {
-	return DecideWith(p, a, m, nil)
-}
-
-// DecideWith is Decide with access rules, which may be nil.
 func DecideWith(p *Principal, a address.Address, m Members, rules Rules) Decision {
 	switch {
 	case p == nil || !p.Kind.Known():

@@ -13,12 +13,12 @@ func TestDeniedByDefault(t *testing.T) {
 	a := parse(t, "ga::own")
 	for name, d := range map[string]acl.Decision{
 		"zero decision":   {},
-		"nil principal":   acl.Decide(nil, a, nil),
-		"zero principal":  acl.Decide(&acl.Principal{}, a, nil),
-		"unknown kind":    acl.Decide(&acl.Principal{Kind: 99, Workspace: "own", Workspaces: acl.All()}, a, nil),
-		"zero address":    acl.Decide(&acl.Principal{Kind: acl.Bridge}, address.Address{}, nil),
-		"nil members":     acl.Decide(&acl.Principal{Kind: acl.Agent, Workspace: "own"}, parse(t, "us::u::w"), nil),
-		"nil members, wf": acl.Decide(&acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.All()}, parse(t, "us::u::w"), nil),
+		"nil principal":   acl.DecideWith(nil, a, nil, nil),
+		"zero principal":  acl.DecideWith(&acl.Principal{}, a, nil, nil),
+		"unknown kind":    acl.DecideWith(&acl.Principal{Kind: 99, Workspace: "own", Workspaces: acl.All()}, a, nil, nil),
+		"zero address":    acl.DecideWith(&acl.Principal{Kind: acl.Bridge}, address.Address{}, nil, nil),
+		"nil members":     acl.DecideWith(&acl.Principal{Kind: acl.Agent, Workspace: "own"}, parse(t, "us::u::w"), nil, nil),
+		"nil members, wf": acl.DecideWith(&acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.All()}, parse(t, "us::u::w"), nil, nil),
 	} {
 		if d.Allowed {
 			t.Errorf("%s is allowed", name)
@@ -33,12 +33,12 @@ func TestWorkspaceIsComparedByteForByte(t *testing.T) {
 	t.Parallel()
 	p := &acl.Principal{Kind: acl.Agent, Workspace: "prod"}
 	for _, other := range []string{"Prod", "prod.", "prod:x", "pro", "prodd", "prod\u200b", "other"} {
-		if d := acl.Decide(p, parse(t, "ga::"+other), nil); d.Allowed || d.Reason != acl.ReasonWorkspace {
+		if d := acl.DecideWith(p, parse(t, "ga::"+other), nil, nil); d.Allowed || d.Reason != acl.ReasonWorkspace {
 			t.Errorf("%q: %+v", other, d)
 		}
 	}
 	composed, decomposed := "caf\u00e9", "cafe\u0301"
-	if acl.Decide(&acl.Principal{Kind: acl.Agent, Workspace: composed}, parse(t, "ga::"+decomposed), nil).Allowed {
+	if acl.DecideWith(&acl.Principal{Kind: acl.Agent, Workspace: composed}, parse(t, "ga::"+decomposed), nil, nil).Allowed {
 		t.Error("two spellings of one name count as one workspace")
 	}
 }
@@ -47,13 +47,13 @@ func TestWorkspaceIsComparedByteForByte(t *testing.T) {
 func TestWorkspaceIsReadFromItsOwnSegment(t *testing.T) {
 	t.Parallel()
 	p := &acl.Principal{Kind: acl.Agent, Workspace: "own"}
-	if acl.Decide(p, parse(t, "us::own::own"), members{}).Allowed {
+	if acl.DecideWith(p, parse(t, "us::own::own"), members{}, nil).Allowed {
 		t.Error("a window whose user is named like the workspace is reached")
 	}
-	if acl.Decide(p, parse(t, "uw::own::other"), members{}).Allowed {
+	if acl.DecideWith(p, parse(t, "uw::own::other"), members{}, nil).Allowed {
 		t.Error("uw of another workspace is reached")
 	}
-	if !acl.Decide(p, parse(t, "uw::other::own"), members{}).Allowed {
+	if !acl.DecideWith(p, parse(t, "uw::other::own"), members{}, nil).Allowed {
 		t.Error("uw of the own workspace is denied")
 	}
 }
@@ -64,7 +64,7 @@ func TestUserWithoutWorkspace(t *testing.T) {
 	// the user's own windows.
 	p := &acl.Principal{Kind: acl.User, Workspaces: acl.Workspaces("a", "b")}
 	for _, s := range []string{"ag::a::i::s", "gu::a", "us::me::w2", "uw::me::a", "metric::*"} {
-		if acl.Decide(p, parse(t, s), members{"me": {"a", "b"}}).Allowed {
+		if acl.DecideWith(p, parse(t, s), members{"me": {"a", "b"}}, nil).Allowed {
 			t.Errorf("%s is allowed", s)
 		}
 	}
@@ -78,13 +78,13 @@ func TestWideCredentials(t *testing.T) {
 		"ag::anything::i::s": true, "us::u::w": true, "us::stranger::w": false, "us::unknown::w": false,
 		"metric::*": true, "metric::receiver0": false, "sv::i::s": false,
 	} {
-		if got := acl.Decide(engine, parse(t, s), memberships).Allowed; got != want {
+		if got := acl.DecideWith(engine, parse(t, s), memberships, nil).Allowed; got != want {
 			t.Errorf("workflow engine → %s: %v", s, got)
 		}
 	}
 	// An agent stays in its current workspace, even if its credential covers all.
 	agent := &acl.Principal{Kind: acl.Agent, Workspace: "x", Workspaces: acl.All()}
-	if acl.Decide(agent, parse(t, "ga::y"), memberships).Allowed {
+	if acl.DecideWith(agent, parse(t, "ga::y"), memberships, nil).Allowed {
 		t.Error("an agent leaves its workspace")
 	}
 }
@@ -190,7 +190,7 @@ func TestDecideAllocatesNothing(t *testing.T) {
 	if n := testing.AllocsPerRun(200, func() {
 		for _, a := range to {
 			for _, p := range []*acl.Principal{agent, engine} {
-				if acl.Decide(p, a, memberships).Allowed {
+				if acl.DecideWith(p, a, memberships, nil).Allowed {
 					allowed++
 				}
 			}
@@ -208,7 +208,7 @@ func BenchmarkDecide(b *testing.B) {
 	a := parse(b, "ag::prod::"+strings.Repeat("i", 20)+"::1")
 	b.ReportAllocs()
 	for b.Loop() {
-		if !acl.Decide(p, a, nil).Allowed {
+		if !acl.DecideWith(p, a, nil, nil).Allowed {
 			b.Fatal("denied")
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/acltest"
 	"github.com/aether-gateway/gateway/internal/acl/policy/policytest"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/api/rest"
@@ -103,7 +104,7 @@ func (g tenants) keyCrosses(t *testing.T, kind acl.Kind, scope aetherv1.KVOperat
 
 func TestIsolationOfEveryKeyScopeAndKind(t *testing.T) {
 	withAndWithoutIsolation(t, func(t *testing.T, g tenants) {
-		for _, kind := range acl.Kinds() {
+		for _, kind := range acltest.Kinds() {
 			hasKeys := !slices.Contains([]acl.Kind{acl.User, acl.Orchestrator, acl.Bridge}, kind)
 			eachScope := func(workspace string, try func(*gatewaytest.Peer, *aetherv1.KVOperation)) {
 				p := g.connect(t, kind, "1", workspace)
@@ -202,7 +203,7 @@ func (g tenants) tryDemo(t *testing.T, credential string, init *aetherv1.InitCon
 func TestIsolationOfTheRequestsOfEveryKind(t *testing.T) {
 	withAndWithoutIsolation(t, func(t *testing.T, g tenants) {
 		operator := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
-		for _, kind := range acl.Kinds() {
+		for _, kind := range acltest.Kinds() {
 			c, init := clientOf(t, kind, "1", "other")
 			key, err := operator.CreateKey(t.Context(), &adminv1.CreateKeyRequest{Key: &adminv1.Key{
 				Name: kind.String(), Kind: c.Kind, Workspaces: c.Workspaces, Implementation: c.Impl, Specifier: c.Spec, User: c.User, ExpiresAt: time.Now().Add(time.Hour).Unix(),

@@ -46,15 +46,6 @@ var plurals = [kindEnd]string{
 	Bridge:         "bridges",
 }
 
-// Kinds lists the nine kinds. The caller owns the slice.
-func Kinds() []Kind {
-	all := make([]Kind, 0, kindEnd-1)
-	for k := Agent; k < kindEnd; k++ {
-		all = append(all, k)
-	}
-	return all
-}
-
 // String returns the kind's name on the wire, in logs and in metric labels, or "unknown".
 func (k Kind) String() string {
 	if k >= kindEnd {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/acltest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -94,7 +95,7 @@ func TestMatrix(t *testing.T) {
 		}
 		for i, want := range fields[1:] {
 			a := parse(t, strings.ReplaceAll(targets[columns[i]], "WS", theirs))
-			d := acl.Decide(p, a, memberships)
+			d := acl.DecideWith(p, a, memberships, nil)
 			got := letters[d.Reason]
 			if d.Allowed != (got == "+") {
 				t.Errorf("%s: allowed %v with reason %q", fields[0], d.Allowed, d.Reason)
@@ -110,7 +111,7 @@ func TestMatrix(t *testing.T) {
 		t.Errorf("%d cells, want %d", cells, want)
 	}
 	for _, relation := range []string{"own", "other", "none"} {
-		for _, k := range acl.Kinds() {
+		for _, k := range acltest.Kinds() {
 			for _, p := range address.Prefixes() {
 				if !tested[relation+" "+k.String()+" "+p.String()] {
 					t.Errorf("no cell for %s, %s, %s", relation, k, p)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/acltest"
 )
 
 func TestNamesOfActions(t *testing.T) {
@@ -41,7 +42,7 @@ func TestActionsListsEveryAction(t *testing.T) {
 func TestKindsListsEveryKind(t *testing.T) {
 	t.Parallel()
 	const want = "[agent unique_task non_unique_task user workflow_engine metrics_bridge orchestrator service bridge]"
-	if got := fmt.Sprint(acl.Kinds()); got != want {
+	if got := fmt.Sprint(acltest.Kinds()); got != want {
 		t.Errorf("the kinds are %s", got)
 	}
 	for _, k := range []acl.Kind{acl.KindUnknown, acl.Bridge + 1, 255} {

@@ -4,12 +4,13 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/acltest"
 )
 
 func TestOnlyAgentsTasksAndServicesReportProgress(t *testing.T) {
 	t.Parallel()
 	reporters := map[acl.Kind]bool{acl.Agent: true, acl.UniqueTask: true, acl.Task: true, acl.Service: true}
-	for _, kind := range acl.Kinds() {
+	for _, kind := range acltest.Kinds() {
 		want := acl.ReasonKind
 		if reporters[kind] {
 			want = acl.ReasonNone

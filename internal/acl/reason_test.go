@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/acltest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -56,7 +57,7 @@ func TestADenialOfAPersonNamesOnlyTheAddress(t *testing.T) {
 func TestADenialHasWordsForEverySenderAndPrefix(t *testing.T) {
 	t.Parallel()
 	senders := []*acl.Principal{nil, {Kind: acl.Bridge + 1}}
-	for _, kind := range acl.Kinds() {
+	for _, kind := range acltest.Kinds() {
 		senders = append(senders, &acl.Principal{Kind: kind})
 	}
 	for _, p := range senders {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/acltest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -79,7 +80,7 @@ func TestAllowRuleOpens(t *testing.T) {
 		if d.Allowed != c.want {
 			t.Errorf("%s to %s: %+v", c.p.Kind, c.to, d)
 		}
-		if before := acl.Decide(c.p, parse(t, c.to), memberships); !c.want && d != before {
+		if before := acl.DecideWith(c.p, parse(t, c.to), memberships, nil); !c.want && d != before {
 			t.Errorf("%s to %s: the denial changed from %+v to %+v", c.p.Kind, c.to, before, d)
 		}
 	}
@@ -157,7 +158,7 @@ func TestNoRuleOpensAnUnknownKindOrAddress(t *testing.T) {
 func TestCanOpenAgreesWithTheDecisions(t *testing.T) {
 	t.Parallel()
 	memberships := members{"user-of-other": {"other"}}
-	for _, kind := range acl.Kinds() {
+	for _, kind := range acltest.Kinds() {
 		p := senderIn(t, kind.String(), "own")
 		p.Isolated = true // a bridge would otherwise need no rule
 		for _, prefix := range address.Prefixes() {
@@ -178,7 +179,7 @@ func TestCanOpenAgreesWithTheDecisions(t *testing.T) {
 func TestRulesThatDoNotMatchChangeNothing(t *testing.T) {
 	t.Parallel()
 	memberships := members{"user-of-own": {"own"}, "user-of-other": {"other"}}
-	for _, kind := range acl.Kinds() {
+	for _, kind := range acltest.Kinds() {
 		p := senderIn(t, kind.String(), "own")
 		for _, target := range targets {
 			for _, ws := range []string{"own", "other"} {

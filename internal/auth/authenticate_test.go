@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/acltest"
 )
 
 // certificate returns a chain as if a handshake had verified it. change edits the template.
@@ -140,7 +141,7 @@ func TestAnonymous(t *testing.T) {
 	on, key := setup(t, func(o *Options) { o.Anonymous = true })
 	off, _ := setup(t)
 	may := map[acl.Kind]bool{acl.Agent: true, acl.UniqueTask: true, acl.Task: true, acl.User: true}
-	for _, k := range acl.Kinds() {
+	for _, k := range acltest.Kinds() {
 		id := Identity{Kind: k, Workspace: "w", Implementation: "i", Specifier: "s", UserID: "u", Window: "x"}
 		for peer, local := range map[string]bool{"127.0.0.1": true, "127.9.9.9": true, "::1": true, "::ffff:127.0.0.1": true, "10.0.0.1": false, "fe80::1": false} {
 			for _, forwarded := range []bool{false, true} {

@@ -10,6 +10,7 @@ import (
 	"google.golang.org/grpc/codes"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/acltest"
 )
 
 // verified mints a token with the claims and returns its verified credential.
@@ -181,7 +182,7 @@ func TestBindGenerated(t *testing.T) {
 				continue
 			}
 			cred := verified(t, claims)
-			for _, k := range acl.Kinds() {
+			for _, k := range acltest.Kinds() {
 				for part, change := range changes {
 					id := base
 					id.Kind = k

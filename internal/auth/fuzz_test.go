@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/acltest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -72,7 +72,7 @@ func FuzzClaims(f *testing.F) {
 				t.Fatalf("workspace %q", ws)
 			}
 		}
-		for _, k := range acl.Kinds() {
+		for _, k := range acltest.Kinds() {
 			id := Identity{Kind: k, Workspace: "prod", Implementation: cred.Impl, Specifier: cred.Spec, UserID: cred.User, Window: "w"}
 			if p, err := cred.Bind(id); err == nil && p.Kind.WorkspaceScoped() && p.Workspace != "prod" {
 				t.Fatalf("%+v", p)

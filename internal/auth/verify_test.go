@@ -19,7 +19,7 @@ import (
 
 	"google.golang.org/grpc/codes"
 
-	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/acltest"
 )
 
 func TestMintedTokenIsValid(t *testing.T) {
@@ -389,7 +389,7 @@ func TestOperatorBindsToNothing(t *testing.T) {
 	if err != nil || !c.IsOperator() || !slices.Contains(c.Roles, "admin") {
 		t.Fatalf("%v, %v", c, err)
 	}
-	for _, k := range acl.Kinds() {
+	for _, k := range acltest.Kinds() {
 		id := Identity{Kind: k, Workspace: "w", Implementation: "i", Specifier: "s", UserID: "u", Window: "w"}
 		if _, err := c.Bind(id); !errors.Is(err, ErrNotCovered) {
 			t.Errorf("an operator connects as %s: %v", k, err)

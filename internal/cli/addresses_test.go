@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/acltest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -54,7 +55,7 @@ func TestAddressesPage(t *testing.T) {
 	}
 	names := map[acl.Kind]string{acl.UniqueTask: "unique task", acl.Task: "worker", acl.WorkflowEngine: "workflow engine", acl.MetricsBridge: "metrics bridge"}
 	header := rows["sender"]
-	for _, kind := range acl.Kinds() {
+	for _, kind := range acltest.Kinds() {
 		name := first(names[kind], kind.String())
 		row := rows[name]
 		if len(row) != len(address.Prefixes()) || len(header) != len(row) {
@@ -67,7 +68,7 @@ func TestAddressesPage(t *testing.T) {
 		}
 		for i, p := range address.Prefixes() {
 			want := "–"
-			if acl.Decide(&sender, example(t, p), allMembers{}).Allowed {
+			if acl.DecideWith(&sender, example(t, p), allMembers{}, nil).Allowed {
 				want = "yes"
 			}
 			if header[i] != "`"+p.String()+"`" || row[i] != want {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/acltest"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
@@ -215,7 +216,7 @@ func TestScopes(t *testing.T) {
 func TestKeyPermissions(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t, nil)
-	for _, kind := range acl.Kinds() {
+	for _, kind := range acltest.Kinds() {
 		c := &Caller{Principal: acl.Principal{Kind: kind, Workspace: "w", Workspaces: acl.Workspaces("w")}, Identity: "x::" + kind.String(), Implementation: "i"}
 		switch kind {
 		case acl.User, acl.Orchestrator, acl.Bridge:

@@ -163,7 +163,7 @@ func subjectAllows(p *acl.Principal, to address.Address, workspace string, w *wo
 	} else if own.Kind.WorkspaceScoped() && own.Workspace != workspace {
 		return false
 	}
-	return acl.Decide(&own, to, w).Allowed
+	return acl.DecideWith(&own, to, w, nil).Allowed
 }
 
 // FuzzOperation checks that no request panics, and that every grant built from one compiles.

@@ -77,7 +77,7 @@ func (w *world) advance(d time.Duration) {
 }
 
 func (w *world) decide(p *acl.Principal, to address.Address) acl.Decision {
-	return acl.Decide(p, to, w)
+	return acl.DecideWith(p, to, w, nil)
 }
 
 func (w *world) revoked(p *Proof, _ string) bool {

@@ -35,7 +35,7 @@ func TestGraceOnlyLetsOthersReachAUser(t *testing.T) {
 	} {
 		to, _ := address.User(user, "tab")
 		for _, p := range []*acl.Principal{{Kind: acl.Agent, Workspace: "w"}, {Kind: acl.WorkflowEngine, Workspaces: acl.Workspaces("w")}} {
-			if send, report := acl.Decide(p, to, members), acl.DecideRecipient(p, to, "w", members, nil); send.Reason != want || report != send {
+			if send, report := acl.DecideWith(p, to, members, nil), acl.DecideRecipient(p, to, "w", members, nil); send.Reason != want || report != send {
 				t.Errorf("%s: a send gets %q and a report %q, want %q", user, send.Reason, report.Reason, want)
 			}
 			if d := acl.DecideRecipient(p, to, "w", members, denyAll{}); d.Allowed || d.Reason == acl.ReasonExpired {

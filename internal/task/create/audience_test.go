@@ -22,7 +22,7 @@ import (
 type noMembers struct{ task.Router }
 
 func (noMembers) Decide(p *acl.Principal, to address.Address) acl.Decision {
-	return acl.Decide(p, to, nil)
+	return acl.DecideWith(p, to, nil, nil)
 }
 
 func TestRejectedViewerOrNotifyCreatesNothing(t *testing.T) {
@@ -64,7 +64,7 @@ func (onlyAnnAndBob) Decide(p *acl.Principal, to address.Address) acl.Decision {
 	if to.UserID() == "ann" || to.UserID() == "bob" {
 		return acl.Decision{Allowed: true}
 	}
-	return acl.Decide(p, to, nil)
+	return acl.DecideWith(p, to, nil, nil)
 }
 
 func TestRejectedWatchersCreateNothing(t *testing.T) {
