@@ -63,7 +63,7 @@ func TestSourcesCiteExistingPages(t *testing.T) {
 func TestDanglingCitationsAreReported(t *testing.T) {
 	t.Parallel()
 	const manual = "docs/" // Whole paths would be citations of this file.
-	good := []string{"guide/install.md.", "guide/install.md#with-pip", `guide/install.md, "With pip"`}
+	good := []string{"guide/install.md.", "build/sdks.md#with-pip", `build/sdks.md, "With pip"`}
 	bad := []string{"missing.md", "guide/install.md#missing", `guide/install.md, "Missing"`}
 	for _, target := range slices.Concat(good, bad) {
 		if got := danglingCitations(t, "See "+manual+target); (len(got) > 0) != slices.Contains(bad, target) {

@@ -27,7 +27,13 @@ func codeBlocks(t *testing.T, path, language string) []string {
 // The Python SDK's tests run the sections on approver functions and on the backend.
 func shopBlocks(t *testing.T, heading, language string) []string {
 	t.Helper()
-	_, section, _ := strings.Cut(read(t, shopGuide), "\n## "+heading+"\n")
+	return sectionBlocks(t, shopGuide, heading, language)
+}
+
+// sectionBlocks returns the blocks of one language in a section of a page.
+func sectionBlocks(t *testing.T, path, heading, language string) []string {
+	t.Helper()
+	_, section, _ := strings.Cut(read(t, path), "\n## "+heading+"\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	return blocksIn(t, heading, section, language)
 }
@@ -43,20 +49,27 @@ func blocksIn(t *testing.T, name, page, language string) (blocks []string) {
 	return blocks
 }
 
+// words returns a text with one space for each run of white space.
+func words(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+func checkListingsAreIn(t *testing.T, file string, listings []string) {
+	t.Helper()
+	for _, listing := range listings {
+		if !strings.Contains(words(read(t, file)), words(listing)) {
+			t.Errorf("%s lacks this listing:\n%s", file, listing)
+		}
+	}
+}
+
 func TestGuidesQuoteTheShop(t *testing.T) {
 	t.Parallel()
-	words := func(text string) string { return strings.Join(strings.Fields(text), " ") }
 	for _, quote := range []struct{ heading, language, file string }{
 		{"How it works", "python", "assistant.py"},
 		{"How it works", "yaml", "gateway.yaml"},
 		{"The chat page", "tsx", "web/chat.tsx"},
 		{"Companies and people", "toml", "companies.toml"},
 	} {
-		for _, block := range shopBlocks(t, quote.heading, quote.language) {
-			if !strings.Contains(words(read(t, root+"/examples/shop/"+quote.file)), words(block)) {
-				t.Errorf("%s lacks this block of %s:\n%s", quote.file, quote.heading, block)
-			}
-		}
+		checkListingsAreIn(t, root+"/examples/shop/"+quote.file, shopBlocks(t, quote.heading, quote.language))
 	}
 }
 

@@ -19,7 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
-// docs/guide/tasks.md shows this table and the next three functions.
+// docs/build/tasks.md shows this table and the next three functions.
 const outboxTable = `CREATE TABLE outbox (id text PRIMARY KEY, customer text NOT NULL, payload text NOT NULL, tries integer NOT NULL DEFAULT 0)`
 
 // enqueue asks for an import, which starts only if tx commits.
@@ -52,6 +52,14 @@ func relayOne(ctx context.Context, db *sql.DB, c *client.Client) error {
 	}
 	_, err := db.ExecContext(ctx, "DELETE FROM outbox WHERE id = $1", spec.Key)
 	return err
+}
+
+func TestTheManualShowsThisOutbox(t *testing.T) {
+	t.Parallel()
+	const heading = "Creating a task from a database transaction"
+	for _, language := range []string{"sql", "go"} {
+		checkListingsAreIn(t, "outbox_test.go", sectionBlocks(t, root+"/docs/build/tasks.md", heading, language))
+	}
 }
 
 // testOutbox runs the recipe against the gateway and the workers of the project in dir.

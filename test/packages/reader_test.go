@@ -19,12 +19,13 @@ import (
 //
 //   - If its paragraph says "Save ... as `FILE`", it becomes that file.
 //   - A diff changes the first file of the project that its paragraph names.
-//   - The command make run restarts the project in the first terminal.
+//   - The command gateway dev or make run replaces what runs in the first terminal.
+//   - The command gateway run starts in the third terminal.
 //   - Another sh block must succeed in the second terminal, which keeps its directory and variables.
 //   - The $ lines of a console block run there too, and must print the other lines.
-//   - Any other listing must be an excerpt of a file of the project, or of outbox_test.go.
+//   - Any other listing must be an excerpt of a file of the project.
 //
-// A temporary directory stands for the root of the server, and free ports for the default ones.
+// A temporary directory stands for the root of the server, free ports for the default ones, and startModel for a model.
 type reader struct {
 	project
 	backend string   // its URL
@@ -33,16 +34,17 @@ type reader struct {
 	// afterSection has what the reader does at the end of "PAGE: HEADING". follow deletes the entries that it has run.
 	afterSection map[string]func()
 
-	makeRun *testservices.Child
-	units   map[string]*unit
-	realIDs map[string]string // by the ids that the guide shows
+	terminals []*testservices.Child // what runs in the first terminal, and then in the third
+	units     map[string]*unit
+	realIDs   map[string]string // by the ids that the guide shows
 }
 
 var (
-	codeBlock = regexp.MustCompile("(?ms)([^\n]*)\n\n^```(\\w+)\n(.*?)^```$")
-	savedAs   = regexp.MustCompile("Save \\w+ as `(\\S+)`")
-	quoted    = regexp.MustCompile("`([^`]+)`")
-	anyID     = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`)
+	codeBlock       = regexp.MustCompile("(?ms)([^\n]*)\n\n^```(\\w+)\n(.*?)^```$")
+	savedAs         = regexp.MustCompile("Save \\w+ as `(\\S+)`")
+	quoted          = regexp.MustCompile("`([^`]+)`")
+	anyID           = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`)
+	launcherIsReady = regexp.MustCompile(`running (tb|ag)::`)
 	// The output of such a command may lag behind the command before it.
 	onlyReads = regexp.MustCompile(`gateway (status|\S+ list)$`)
 	// Whether a command prints these lines depends on how fast it connects, and on how fast the agent starts.
@@ -60,11 +62,16 @@ func newReader(t *testing.T) *reader {
 	}
 	must(t, os.CopyFS(checkout+"/deploy/gateway", os.DirFS(root+"/deploy/gateway")))
 	must(t, os.CopyFS(checkout+"/deploy/systemd", os.DirFS(root+"/deploy/systemd")))
+	for _, name := range []string{"go.mod", "go.sum", "client", "gen", "internal"} { // the first agent's SDK
+		source, err := filepath.Abs(filepath.Join(root, name))
+		must(t, err)
+		must(t, os.Symlink(source, filepath.Join(checkout, name)))
+	}
 	must(t, os.MkdirAll(server+"/etc/systemd/system", 0o700))
 	r.here = strings.NewReplacer(
 		// The long form of TestInstalledPackagesRunACall runs go install.
 		"go install ./cmd/gateway", "cp "+testservices.Gateway(t)+" "+programs+"/gateway",
-		"/path/to/checkout", checkout, "127.0.0.1:50051", r.grpcAddr, "127.0.0.1:8080", r.httpAddr,
+		"/path/to/checkout", checkout, "127.0.0.1:50051", r.grpcAddr, "127.0.0.1:8080", r.httpAddr, "127.0.0.1:11434", startModel(t),
 		server+"/var/", server+"/var/", // a unit can have a path that a command has put there
 		"/etc/", server+"/etc/", "/opt/", server+"/opt/", "/var/", server+"/var/", "/usr/local/", server+"/usr/local/",
 	).Replace
@@ -72,9 +79,7 @@ func newReader(t *testing.T) *reader {
 }
 
 func (r *reader) follow(t *testing.T, page string) {
-	// The tests of make dist cover the end of install.md.
-	text, _, _ := strings.Cut(read(t, root+"/docs/guide/"+page), "\n## Building the packages\n")
-	for section := range strings.SplitSeq(text, "\n## ") {
+	for section := range strings.SplitSeq(read(t, root+"/docs/guide/"+page), "\n## ") {
 		heading, _, _ := strings.Cut(section, "\n")
 		name := page + ": " + heading
 		t.Log(name)
@@ -101,6 +106,11 @@ func (r *reader) followBlock(t *testing.T, paragraph, language, code string) {
 		r.edit(t, paragraph, code)
 	case language == "sh" && code == "make run\n":
 		r.restart(t)
+	case language == "sh" && code == "gateway dev\n":
+		r.pressCtrlC(t)
+		r.startInTerminal(t, code, func(printed string) bool { return strings.Contains(printed, "ready grpc=") })
+	case language == "sh" && strings.HasPrefix(code, "gateway run "):
+		r.startInTerminal(t, code, launcherIsReady.MatchString)
 	case language == "sh":
 		r.runScript(t, code)
 	case language == "console":
@@ -139,13 +149,9 @@ func (r *reader) edit(t *testing.T, paragraph, diff string) {
 }
 
 func (r *reader) findExcerpt(t *testing.T, code string) {
-	files := []string{"outbox_test.go", r.dir + "/Makefile"}
-	for _, pattern := range []string{"/*.go", "/web/*.js"} {
-		matches, err := filepath.Glob(r.dir + pattern)
-		must(t, err)
-		files = append(files, matches...)
-	}
-	words := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	files, err := filepath.Glob(r.dir + "/*.go")
+	must(t, err)
+	files = append(files, r.dir+"/Makefile")
 	if !slices.ContainsFunc(files, func(file string) bool { return strings.Contains(words(read(t, file)), words(code)) }) {
 		t.Errorf("no file has this listing:\n%s", code)
 	}
@@ -158,17 +164,24 @@ func (r *reader) restart(t *testing.T) {
 	if _, err := os.Stat(r.dir + "/bin/app"); err != nil {
 		run(t, r.dir, r.env, "make", "build") // the first build can take longer than Await waits
 	}
-	r.makeRun = testservices.Background(t, command(context.WithoutCancel(t.Context()), r.dir, r.env, "make", "run"))
-	t.Cleanup(func() { r.pressCtrlC(t) })
-	must(t, r.makeRun.Await("all parts", func() bool {
-		printed := r.makeRun.Stdout()
-		return strings.Contains(printed, appIsReady) && strings.Count(printed, "running tb::") == launchers
-	}))
+	r.startInTerminal(t, "make run", func(printed string) bool {
+		return strings.Contains(printed, appIsReady) && len(launcherIsReady.FindAllString(printed, -1)) == launchers
+	})
 }
 
+// startInTerminal starts a command that runs until Ctrl-C, and waits until its output says that it is ready.
+func (r *reader) startInTerminal(t *testing.T, line string, ready func(printed string) bool) {
+	child := testservices.Background(t, command(context.WithoutCancel(t.Context()), r.dir, r.env, "bash", "-c", "exec "+line))
+	r.terminals = append(r.terminals, child)
+	t.Cleanup(func() { r.pressCtrlC(t) })
+	must(t, child.Await("the start of "+line, func() bool { return ready(child.Stdout()) }))
+}
+
+// pressCtrlC ends what runs in the third terminal, and then what runs in the first.
 func (r *reader) pressCtrlC(t *testing.T) {
-	if child := r.makeRun; child != nil {
-		r.makeRun = nil
+	running := r.terminals
+	r.terminals = nil
+	for _, child := range slices.Backward(running) {
 		must(t, syscall.Kill(-child.PID(), syscall.SIGINT))
 		must(t, child.Await("the end", child.Ended))
 	}

@@ -19,14 +19,21 @@ func TestTheGuideLeadsToProduction(t *testing.T) {
 	testservices.Need(t, "make", "git", "pgrep")
 	t.Parallel()
 	r := newReader(t)
+	inBrowser := func(scenario string) {
+		env := []string{"APP=" + r.backend, "GATEWAY_URL=http://" + r.httpAddr, "SHOTS=" + t.ArtifactDir(), "PATIENCE=120000"}
+		run(t, root+"/test/browser", env, "node", "scenarios/"+scenario)
+	}
 	r.afterSection = map[string]func(){
-		"install.md: Run the project":                           func() { completeAnImport(t, r.backend, r.grpcAddr) },
-		"tasks.md: Creating a task from a database transaction": func() { testOutbox(t, r.dir, r.grpcAddr) },
-		"approval.md: Ask for a refund": func() {
-			env := []string{"APP=" + r.backend, "GATEWAY_URL=http://" + r.httpAddr, "SHOTS=" + t.ArtifactDir(), "PATIENCE=120000"}
-			run(t, root+"/test/browser", env, "node", "scenarios/desk.mjs")
+		"first.md: Be denied":         func() { r.pressCtrlC(t) },
+		"install.md: Run the project": func() { completeAnImport(t, r.backend, r.grpcAddr) },
+		"tasks.md: Several people watch a task": func() {
+			r.checkImportWithAnAbsentMember(t)
+			testOutbox(t, r.dir, r.grpcAddr)
 		},
-		"test.md: Make it yours": func() { r.pressCtrlC(t) },
+		"page.md: Watch an import together": func() { inBrowser("folder.mjs") },
+		"approval.md: Ask for a refund":     func() { inBrowser("desk.mjs") },
+		"model.md: Cap the bill":            func() { r.checkTheBudgetApplies(t) },
+		"test.md: Make it yours":            func() { r.pressCtrlC(t) },
 		"deploy.md: Start the gateway": func() {
 			completeAnImport(t, r.backend, r.grpcAddr)
 			checkHostLacksTheKey(t, r.project)
@@ -49,6 +56,21 @@ func TestTheGuideLeadsToProduction(t *testing.T) {
 	must(t, err)
 	testDrain(t, r.units["app-workers"], r.backend, r.grpcAddr)
 	testDeathOfALauncher(t, r.units["app-workers"])
+}
+
+// checkImportWithAnAbsentMember shares a folder with a user who has never connected, and so cannot be a watcher.
+func (r *reader) checkImportWithAnAbsentMember(t *testing.T) {
+	const send = "bin/gateway send --as us::carol::cli --to ag::live::folder::travel --wait --subject "
+	r.check(t, send+`folder.share --text '"erin"'`, `…"members":["carol","erin"]}`)
+	r.check(t, send+`folder.import --text '{"invoices": 1}'`, `…"task":"…"}`)
+}
+
+// checkTheBudgetApplies lowers the guide's budget, so that one more chat message uses it up.
+func (r *reader) checkTheBudgetApplies(t *testing.T) {
+	r.runScript(t, "bin/gateway agents limit tb::live::account --tokens-per-caller-day 1\n")
+	const ask = "bin/gateway call --as us::alice::cli --to ag::live::account::alice --text Again 2>&1 | tail -1"
+	r.check(t, ask, "That was May.")
+	r.check(t, ask, "…ERR_BUDGET_EXCEEDED…")
 }
 
 // replaceWithAClone leaves only what a colleague gets from git.

@@ -70,7 +70,7 @@ func (u *unit) start(t *testing.T) {
 
 // awaitLaunchers waits until the gateway has accepted the unit's launchers of both workspaces.
 func (u *unit) awaitLaunchers(t *testing.T) {
-	must(t, u.Await("both launchers", func() bool { return strings.Count(u.Stdout(), "running tb::") == 2 }))
+	must(t, u.Await("both launchers", func() bool { return len(launcherIsReady.FindAllString(u.Stdout(), -1)) == 2 }))
 }
 
 // stop sends SIGTERM to the unit's main process, and waits for its end.

@@ -13,11 +13,14 @@ async function lookUp(page, user, shown) {
 
 const gateways = [app, gateway].map((url) => ({ origin: () => url }));
 
-scenario('desk: only staff look up a customer, and approve her refund', { gateways }, async ({ page }) => {
-  await lookUp(page, 'bob', /only staff may look up a customer/);
+scenario('desk: only staff look up a customer, approve her refund, and watch her import', { gateways }, async ({ page }) => {
+  await lookUp(page, 'bob', /only staff may ask the desk/);
   await lookUp(page, 'sam', /^5 EUR$/);
 
   const question = page.getByText('Refund 5 EUR to alice? The import failed.');
   await question.getByRole('button', { name: 'yes' }).click();
   await question.waitFor({ state: 'detached' });
+
+  await page.getByRole('link', { name: 'taxes: alice, bob' }).click();
+  await page.getByRole('status').getByText('Imported 20 of 20 invoices').waitFor();
 });
