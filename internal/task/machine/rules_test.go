@@ -24,6 +24,16 @@ var (
 	byBystander = agentActor(Holder{Identity: "ag::w::other::1"})
 )
 
+const (
+	opClaim    = aetherv1.TaskOperation_OP_TYPE_CLAIM
+	opComplete = aetherv1.TaskOperation_OP_TYPE_COMPLETE
+	opFail     = aetherv1.TaskOperation_OP_TYPE_FAIL
+	opReject   = aetherv1.TaskOperation_OP_TYPE_REJECT
+	opCancel   = aetherv1.TaskOperation_OP_TYPE_CANCEL
+	opRetry    = aetherv1.TaskOperation_OP_TYPE_RETRY
+	opPause    = aetherv1.TaskOperation_OP_TYPE_PAUSE
+)
+
 func agentActor(h Holder) Actor {
 	at, err := address.Parse(h.Identity)
 	if err != nil {

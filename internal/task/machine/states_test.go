@@ -1,4 +1,4 @@
-package machine
+package machine_test
 
 import (
 	"errors"
@@ -8,10 +8,11 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // wantTransitions specifies the state machine: a row for each event, and a column for each
-// state in the order of [States]. A cell has the first letters of the next state, or a dash for
+// state in the order of [machine.States]. A cell has the first letters of the next state, or a dash for
 // an invalid transition.
 const wantTransitions = `
 event      queued assigned starting running w_input w_auth w_dep hibern compl failed canc rejec
@@ -38,129 +39,121 @@ joined     compl  -        -        -       compl   -      -     -      -     - 
 func TestEveryEventInEveryState(t *testing.T) {
 	t.Parallel()
 	rows := strings.Split(strings.TrimSpace(wantTransitions), "\n")[1:]
-	if len(rows) != int(eventEnd)-1 {
-		t.Fatalf("%d rows for %d events", len(rows), eventEnd-1)
+	if next := machine.Event(len(rows) + 1); next.String() != "" {
+		t.Fatalf("the event %q has no row", next)
 	}
-	now := time.UnixMilli(1000)
+	f := fixtureAtStepTime(t)
 	for i, row := range rows {
-		e := Event(i + 1)
-		cells := strings.Fields(row)[1:]
-		if len(cells) != len(States()) {
-			t.Fatalf("%s: %d columns", e, len(cells))
+		event, cells := machine.Event(i+1), strings.Fields(row)[1:]
+		if len(cells) != len(machine.States()) {
+			t.Fatalf("%s: %d columns", event, len(cells))
 		}
-		for j, from := range States() {
-			before := store.Task{ID: "t", State: from, Attempt: 1, AssignedTo: "w", Holder: "w", TokenHash: "h", ResumeTo: store.TaskRunning}
-			after := before
-			err := move(&after, e, "why", now)
-			if want := cells[j]; want == "-" {
-				if !errors.Is(err, ErrInvalidTransition) || fmt.Sprint(after) != fmt.Sprint(before) {
-					t.Errorf("%s of a task that is %s: %v, %+v", e, from, err, after)
-				}
+		for j, from := range machine.States() {
+			task, command := newTask(heldBy(theWorker, from), hasToken), machine.Command{Event: event, Reason: "why"}
+			task.ResumeTo = store.TaskRunning
+			if cells[j] == "-" {
+				f.fails(task, command, machine.ErrInvalidTransition)
 				continue
 			}
-			if err != nil || !strings.HasPrefix(string(after.State), cells[j]) {
-				t.Errorf("%s of a task that is %s: %v, it is %s, want %s", e, from, err, after.State, cells[j])
-				continue
+			after := f.after(task, command)
+			if !strings.HasPrefix(string(after.State), cells[j]) {
+				t.Errorf("%s of a task that is %s: it is %s, want %s", event, from, after.State, cells[j])
 			}
-			checkInvariants(t, e, &before, &after, now)
+			checkTransition(t, event, task, after)
 		}
 	}
 }
 
-// checkInvariants checks the properties that hold after every transition.
-func checkInvariants(t *testing.T, e Event, before, after *store.Task, now time.Time) {
+// checkTransition checks the properties that hold after every transition.
+func checkTransition(t *testing.T, event machine.Event, before, after *store.Task) {
 	t.Helper()
 	over := after.State.Over()
-	if over != !after.EndedAt.IsZero() {
-		t.Errorf("%s: %s, ended at %v", e, after.State, after.EndedAt)
+	if over == after.EndedAt.IsZero() {
+		t.Errorf("%s: %s, ended at %v", event, after.State, after.EndedAt)
 	}
 	if (over || after.State == store.TaskQueued) && (after.TokenHash != "" || after.Holder != "") {
-		t.Errorf("%s: %s, but it still has a holder or a token: %+v", e, after.State, after)
+		t.Errorf("%s: %s, but it still has a holder or a token: %+v", event, after.State, after)
 	}
 	if after.State == store.TaskQueued && after.AssignedTo != "" {
-		t.Errorf("%s: the queued task is still assigned to %s", e, after.AssignedTo)
+		t.Errorf("%s: the queued task is still assigned to %s", event, after.AssignedTo)
 	}
-	more := int32(0)
-	if e == NextAttempt || e == Retry {
-		more = 1
+	wantAttempt := before.Attempt
+	if event == machine.NextAttempt || event == machine.Retry {
+		wantAttempt++
 	}
-	if after.Attempt != before.Attempt+more {
-		t.Errorf("%s: attempt %d", e, after.Attempt)
+	if after.Attempt != wantAttempt {
+		t.Errorf("%s: attempt %d", event, after.Attempt)
 	}
 	if after.State == store.TaskRunning && after.StartedAt.IsZero() {
-		t.Errorf("%s: the running task has no start time", e)
+		t.Errorf("%s: the running task has no start time", event)
 	}
-	if !after.ChangedAt.Equal(now) || after.Reason != "why" {
-		t.Errorf("%s: %+v", e, after)
-	}
-}
-
-func TestResumeRestoresThePausedState(t *testing.T) {
-	t.Parallel()
-	now := time.UnixMilli(1000)
-	for _, from := range []store.TaskState{store.TaskQueued, store.TaskAssigned, store.TaskRunning} {
-		x := store.Task{State: from, Attempt: 1, AssignedTo: "w", Holder: "w"}
-		if err := errors.Join(move(&x, Pause, "", now)); err != nil || x.PausedAt.IsZero() {
-			t.Fatal(err, x)
-		}
-		if err := move(&x, Resume, "", now); err != nil || x.State != from || !x.PausedAt.IsZero() || x.ResumeTo != "" {
-			t.Errorf("%s: %v, %+v", from, err, x)
-		}
-		if from != store.TaskQueued && x.AssignedTo != "w" {
-			t.Errorf("%s: the task is assigned to %q", from, x.AssignedTo)
-		}
+	if !after.ChangedAt.Equal(stepTime) || after.Reason != "why" {
+		t.Errorf("%s: %+v", event, after)
 	}
 }
 
-// A failed attempt is retried until MaxAttempts is reached.
-func TestFailedAttemptIsRetried(t *testing.T) {
+func TestAnInvalidTransitionNamesTheStateAndTheEvent(t *testing.T) {
 	t.Parallel()
-	now := time.UnixMilli(1_000_000)
-	spec := Spec{Retry: &Policy{Backoff: 3, ScheduleMS: []int64{10, 0}}}
-	x := store.Task{State: store.TaskRunning, Attempt: 1, MaxAttempts: 3, Spec: spec.Encode()}
-	failAttempt := func() error {
-		c := Change{Task: x, m: &Machine{Random: func() float64 { return 0 }}, now: now}
-		err := c.failAttempt("why")
-		x = c.Task
-		return err
-	}
-	for attempt, want := range []struct {
-		state store.TaskState
-		due   time.Time
-	}{{store.TaskQueued, now.Add(10 * time.Millisecond)}, {store.TaskQueued, time.Time{}}, {store.TaskFailed, time.Time{}}} {
-		if err := failAttempt(); err != nil || x.State != want.state || !x.DueAt.Equal(want.due) || x.Reason != "why" {
-			t.Fatalf("attempt %d: %v, %+v", attempt, err, x)
-		}
-		if x.State == store.TaskQueued {
-			x.State = store.TaskRunning
-		}
-	}
-	if err := failAttempt(); !errors.Is(err, ErrInvalidTransition) {
-		t.Error(err)
-	}
-}
-
-func TestDelay(t *testing.T) {
-	t.Parallel()
-	for _, x := range []struct {
-		name    string
-		p       *Policy
-		attempt int32
-		draw    float64
-		want    time.Duration
-	}{
-		{"none", nil, 1, 0, time.Second},
-		{"doubles", nil, 3, 0, 4 * time.Second},
-		{"bounded", nil, 1000, 0, time.Minute},
-		{"fixed", &Policy{Backoff: 1, InitialMS: 500}, 9, 0, 500 * time.Millisecond},
-		{"longest", &Policy{Backoff: 2, InitialMS: 500, MaxMS: 700}, 2, 0, 700 * time.Millisecond},
-		{"jitter", &Policy{Backoff: 1, InitialMS: 1000, Jitter: 0.5}, 1, 0.5, 750 * time.Millisecond},
-		{"schedule", &Policy{Backoff: 3, ScheduleMS: []int64{5, 7}}, 2, 0, 7 * time.Millisecond},
-		{"beyond the schedule", &Policy{Backoff: 3, ScheduleMS: []int64{5, 7}}, 9, 0, 7 * time.Millisecond},
-		{"initial delay above the default maximum", &Policy{Backoff: 1, InitialMS: 120_000}, 1, 0, 2 * time.Minute},
+	for state, want := range map[store.TaskState]string{
+		store.TaskRunning:           "a task that is running cannot be assigned",
+		store.TaskWaitingInput:      "a task that is waiting for input cannot be assigned",
+		store.TaskWaitingAuthority:  "a task that is waiting for authority cannot be assigned",
+		store.TaskWaitingDependency: "a task that is waiting for other tasks cannot be assigned",
+		store.TaskFailed:            "the task is failed: it has already ended",
 	} {
-		if got := x.p.Delay(x.attempt, x.draw); got != x.want {
-			t.Errorf("%s: %v, want %v", x.name, got, x.want)
+		_, err := newFixture(t).Step(newTask(inState(state)), machine.Command{Event: machine.Assign}, epoch)
+		if !strings.HasSuffix(fmt.Sprint(err), want) || !errors.Is(err, machine.ErrInvalidTransition) {
+			t.Errorf("%v, want %q", err, want)
 		}
 	}
+}
+
+func TestResumeRestoresTheStateIfTheHolderIsStillThere(t *testing.T) {
+	t.Parallel()
+	resume := machine.Command{Event: machine.Resume}
+	pausedFrom := func(state store.TaskState) taskOption {
+		return func(task *store.Task) {
+			task.State, task.ResumeTo, task.PausedAt = store.TaskWaitingInput, state, epoch
+		}
+	}
+	checkSteps(t, []stepCase{
+		{"queued", newTask(pausedFrom(store.TaskQueued)), resume, resultsIn(returnsToQueue)},
+		{"assigned", newTask(assignedToWorker, pausedFrom(store.TaskAssigned)), resume, resultsIn(movesTo(store.TaskAssigned), waitCleared)},
+		{"running", newTask(runningOnWorker, pausedFrom(store.TaskRunning)), resume, resultsIn(movesTo(store.TaskRunning), waitCleared)},
+		{"the holder is absent", newTask(runningOnWorker, holderAbsentFor(time.Second), pausedFrom(store.TaskRunning)), resume, resultsIn(returnsToQueue)},
+		{"the state is missing", newTask(runningOnWorker, pausedFrom("")), resume, resultsIn(returnsToQueue)},
+		{"a resumption never ends a task", newTask(runningOnWorker, pausedFrom(store.TaskCompleted)), resume, resultsIn(returnsToQueue)},
+	})
+}
+
+func TestWhatANewAttemptForgets(t *testing.T) {
+	t.Parallel()
+	retry, next := machine.Command{Event: machine.Retry}, machine.Command{Event: machine.NextAttempt}
+	polling := func(on bool) taskOption { return func(task *store.Task) { task.Polling = on } }
+	cancelled := endedOnWorker(store.TaskCancelled)
+	checkSteps(t, []stepCase{
+		{"its polls and lost workers", newCall(runningOnWorker, polling(true), workersLost(2)), next, resultsIn(beginsNextAttempt, polling(false), workersLost(0))},
+		{"its wait", newTask(suspendedOnWorker(machine.Wait{})), next, resultsIn(beginsNextAttempt)},
+		{"not its limit", newCall(runningOnWorker, atAttempt(3)), next, resultsIn(beginsNextAttempt)},
+		{"the cancelled attempt of a resumable call", newCall(cancelled, begunResumable), retry, resultsIn(beginsNextAttempt, allowedAttempts(4))},
+		{"not its failed attempt", newCall(endedOnWorker(store.TaskFailed), begunResumable), retry, resultsIn(beginsNextAttempt)},
+		{"nor the cancelled attempt of a plain call", newCall(cancelled), retry, resultsIn(beginsNextAttempt)},
+	})
+}
+
+func TestWhatATransitionRecords(t *testing.T) {
+	t.Parallel()
+	cancel, announced := machine.Command{Event: machine.Cancel}, withSpec(machine.Spec{Notify: true})
+	gate := func(gate store.Gate) taskOption {
+		return func(task *store.Task) { task.ContextID, task.Gate = "chat", gate }
+	}
+	toResumable := func(task *store.Task) { task.Replay.Resumable = true }
+	checkSteps(t, []stepCase{
+		{"an end is announced on request", newTask(announced), cancel, resultsIn(endsIn(store.TaskCancelled), func(task *store.Task) { task.AnnounceEnd = true })},
+		{"no other transition is", newTask(announced, assignedToWorker), machine.Command{Event: machine.Run}, resultsIn(movesTo(store.TaskRunning))},
+		{"an end frees the conversation", newCall(runningOnWorker, gate(store.GateAdmitted)), cancel, resultsIn(endsIn(store.TaskCancelled), gate(store.GateReleased))},
+		{"an end leaves no wait", newTask(suspendedOnWorker(machine.Wait{}), avoiding(thePeer.Identity)), cancel, resultsIn(endsIn(store.TaskCancelled))},
+		{"a completed task has begun", newTask(assignedToWorker), machine.Command{Event: machine.Complete}, resultsIn(endsIn(store.TaskCompleted))},
+		{"a claim binds a call to its kind of handler", newCall(assignedToWorker, toResumable), operationBy(theWorker, doClaim), resultsIn(movesTo(store.TaskRunning), begunResumable)},
+	})
 }
