@@ -238,5 +238,5 @@ func (c *Change) Relaunches() bool {
 
 // CancelRelaunch makes the change cancel the launch instead of queuing it.
 func (c *Change) CancelRelaunch() error {
-	return c.move(Cancel, "another launch of the identity is active")
+	return c.endInstead(Cancel, "another launch of the identity is active")
 }

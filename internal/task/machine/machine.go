@@ -82,6 +82,12 @@ func (m *Machine) Step(t *store.Task, in Input, now time.Time) (*Change, error) 
 	if err := c.ensureGate(); err != nil {
 		return nil, err
 	}
+	c.settle()
+	return c, nil
+}
+
+// settle derives the deadlines and the keys of a task from the state that the change has given it.
+func (c *Change) settle() {
 	c.ensureDelay()
 	c.ensureLingerDeadline()
 	c.ensureDeadline()
@@ -91,8 +97,14 @@ func (m *Machine) Step(t *store.Task, in Input, now time.Time) (*Change, error) 
 	if c.Task.Mode == store.TaskStart && c.Task.State == store.TaskQueued {
 		c.Task.Launch = c.Task.Target // it may have released its identity while it waited
 	}
-	c.Task.QueueChanged = c.Task.Mode != t.Mode || c.Task.Delayed() != t.Delayed()
-	return c, nil
+	c.Task.QueueChanged = c.Task.Mode != c.Before.Mode || c.Task.Delayed() != c.Before.Delayed()
+}
+
+// endInstead ends the task of a change that [Machine.Step] has returned, and that cannot be stored as it is.
+func (c *Change) endInstead(e Event, why string) error {
+	err := c.move(e, why)
+	c.settle()
+	return err
 }
 
 func (c *Change) move(e Event, why string) error { return move(&c.Task, e, why, c.now) }

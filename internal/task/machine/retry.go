@@ -172,5 +172,5 @@ func (c *Change) FailRestart(cause error) error {
 	why, operations := c.Task.Reason+"; the call cannot be retried: "+cause.Error(), c.Task.Operations
 	c.Task = *c.Before
 	c.Task.Operations = operations
-	return c.move(Fail, why)
+	return c.endInstead(Fail, why)
 }
