@@ -65,6 +65,7 @@ func TestARepeatedClaimSucceedsOnlyWhileItHolds(t *testing.T) {
 	claimedAgain := allOptions(movesTo(store.TaskRunning), atTurn(1), takenBy(theWorker))
 	checkSteps(t, []stepCase{
 		{"the task runs", newTask(runningOnWorker, claimed), claim, isUnchanged},
+		{"even without a holder", newTask(runningOnWorker, holderCleared, claimed), claim, isUnchanged},
 		{"the task waits", newTask(suspendedOnWorker(machine.Wait{}), claimed), claim, isUnchanged},
 		{"the launch is starting", newTask(starting, hasRecorded(confirm)), confirm, isUnchanged},
 		{"the task is queued again", newTask(claimed), claim, resultsIn(claimedAgain)},

@@ -15,6 +15,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -42,6 +43,14 @@ func declaredInputs(t *testing.T) (names []string) {
 }
 
 func oneOf[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
+
+func agentActor(h Holder) Actor {
+	at, err := address.Parse(h.Identity)
+	if err != nil {
+		panic(err)
+	}
+	return Actor{Holder: h, Principal: &acl.Principal{Kind: acl.Agent, Address: at, Workspace: "w"}}
+}
 
 // dice makes random tasks and inputs.
 type dice struct {

@@ -145,6 +145,10 @@ func TestDeadlinesOfALaunch(t *testing.T) {
 			resultsIn(retriesAfterBackoff, avoiding(theOrchestrator.Identity)).because("the worker did not connect in time"),
 		},
 		{"it is online without having arrived", starting, due(machine.Online), resultsIn(movesTo(store.TaskRunning), unconfirmed, dueAfter(grace))},
+		{
+			"it becomes the worker of a launch that names none", newTask(launchingWorker, inState(store.TaskAssigned)), due(machine.Online),
+			resultsIn(movesTo(store.TaskRunning), lastWorkerWas(theWorker), unconfirmed, dueAfter(grace)),
+		},
 		{"it still is", newTask(running, unconfirmed, holderAbsentFor(grace)), due(machine.Online), resultsIn(unconfirmed, dueAfter(grace))},
 		{
 			"then it goes offline", newTask(running, unconfirmed, holderAbsentFor(grace)), due(machine.Offline),

@@ -121,8 +121,13 @@ func TestAWaitWithAReportHoldsTheCall(t *testing.T) {
 		r.WaitSpec = &aetherv1.WaitSpec{Hold: &aetherv1.HoldReport{Version: 1}}
 	})
 	hold.Version = 2
-	if call := newFixture(t).after(newCall(runningOnWorker, begunResumable), hold); !call.Held() || call.Replay.Version != 2 {
+	f := newFixture(t)
+	if call := f.after(newCall(runningOnWorker, begunResumable), hold); !call.Held() || call.Replay.Version != 2 {
 		t.Errorf("the call is held: %t, and has the version %d", call.Held(), call.Replay.Version)
+	}
+	triedAgain := newCall(runningOnWorker, begunResumable, avoiding(store.HeldPrefix+"1"), statusIsStored)
+	if call := f.after(triedAgain, hold); call.Status() != call.StoredStatus {
+		t.Errorf("a further hold adds the status event %q", call.Status())
 	}
 }
 

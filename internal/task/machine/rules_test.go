@@ -34,14 +34,6 @@ const (
 	opPause    = aetherv1.TaskOperation_OP_TYPE_PAUSE
 )
 
-func agentActor(h Holder) Actor {
-	at, err := address.Parse(h.Identity)
-	if err != nil {
-		panic(err)
-	}
-	return Actor{Holder: h, Principal: &acl.Principal{Kind: acl.Agent, Address: at, Workspace: "w"}}
-}
-
 // request returns an actor's operation. A worker names the first turn, as the SDKs do.
 func request(by Actor, op aetherv1.TaskOperation_OpType, changes ...func(*aetherv1.TaskOperation)) *Operation {
 	r := &aetherv1.TaskOperation{Op: op}

@@ -229,8 +229,8 @@ func checkingCreators(m *machine.Machine) {
 	m.Creator = func(identity, _ string) (*acl.Principal, *wireerr.Error) { return actorOf(identity).Principal, nil }
 }
 
+var errCreatorRemoved = wireerr.New(wireerr.PermissionDenied, "removed")
+
 func creatorsRemoved(m *machine.Machine) {
-	m.Creator = func(string, string) (*acl.Principal, *wireerr.Error) {
-		return nil, wireerr.New(wireerr.PermissionDenied, "removed")
-	}
+	m.Creator = func(string, string) (*acl.Principal, *wireerr.Error) { return nil, errCreatorRemoved }
 }

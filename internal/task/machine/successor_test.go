@@ -1,6 +1,7 @@
 package machine_test
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -88,11 +89,14 @@ func TestAReassignmentNeedsWhatTheQuestionHasNeeded(t *testing.T) {
 		{"the worker that has asked may not reach the successor", denying(thePeer).MayReassign(call, askedByPeer, "maria", "gus"), wireerr.PermissionDenied},
 		{"only that worker counts", denying(theWorker).MayReassign(call, askedByPeer, "maria", "gus"), ""},
 		{"if it is unknown, the target does", denying(theWorker).MayReassign(call, approvalBy("maria", false), "maria", "gus"), wireerr.PermissionDenied},
-		{"the worker is removed", fixtureAtStepTime(t, creatorsRemoved).MayReassign(call, askedByPeer, "maria", "gus"), wireerr.PermissionDenied},
 	} {
 		if got := wireCodeOf(c.err); got != c.want {
 			t.Errorf("%s: %v, want %q", c.name, c.err, c.want)
 		}
+	}
+	err := fixtureAtStepTime(t, creatorsRemoved).MayReassign(call, askedByPeer, "maria", "gus")
+	if !errors.Is(err, errCreatorRemoved) {
+		t.Errorf("the worker is removed: %v", err)
 	}
 }
 
