@@ -114,7 +114,7 @@ func (m *Machine) RolesOrViewer(a Actor, t *store.Task) Role {
 		}
 	}
 	at, ok := WorkerAddress(t)
-	if !ok || m.Rules == nil {
+	if !ok {
 		return r
 	}
 	// Permit returns the default if no rule matches, so each default reveals one kind of rule.

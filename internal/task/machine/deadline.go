@@ -31,8 +31,8 @@ func (c *Change) ensureDeadline() {
 	}
 	switch {
 	case Suspended(t.State):
-		if end := t.DisconnectedAt.Add(grace); t.Launch != "" && (t.DueAt.IsZero() || end.Before(t.DueAt) && end.After(now)) {
-			t.DueAt = end
+		if t.Launch != "" {
+			c.dueBy(t.DisconnectedAt.Add(grace))
 		}
 	case !t.DueAt.IsZero():
 	case t.State != store.TaskAssigned:
@@ -43,6 +43,14 @@ func (c *Change) ensureDeadline() {
 		t.DueAt = now.Add(c.m.Retention)
 	default:
 		t.DueAt = now.Add(min(ReconnectHold, grace))
+	}
+}
+
+// dueBy makes the task due at a time, unless it is due earlier. A time that has passed replaces no deadline: the
+// sweep has already handled it, and would otherwise find the task due again at once.
+func (c *Change) dueBy(at time.Time) {
+	if t := &c.Task; t.DueAt.IsZero() || at.Before(t.DueAt) && at.After(c.now) {
+		t.DueAt = at
 	}
 }
 

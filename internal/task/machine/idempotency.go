@@ -27,7 +27,7 @@ func (o *Operation) Digest() string {
 func (o *Operation) AppliedTo(t *store.Task) bool { return recorded(t, o.Digest()) }
 
 func recorded(t *store.Task, digest string) bool {
-	return digest != "" && slices.Contains(strings.Fields(t.Operations), digest)
+	return slices.Contains(strings.Fields(t.Operations), digest)
 }
 
 // checkFences returns [ErrUnchanged] for a retry, and rejects an operation for another turn or

@@ -53,9 +53,7 @@ func (o *Operation) apply(c *Change) error {
 	if err := c.checkFences(o, digest); err != nil {
 		return err
 	}
-	if digest != "" {
-		c.Task.Operations = appendWord(c.Task.Operations, digest, maxOperations)
-	}
+	c.Task.Operations = appendWord(c.Task.Operations, digest, maxOperations)
 	op := o.Request.GetOp()
 	if op == aetherv1.TaskOperation_OP_TYPE_CLAIM {
 		return c.claim(o.By)

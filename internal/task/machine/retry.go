@@ -136,7 +136,7 @@ func (c *Change) endAttempt(why string) error {
 // failAttemptAfter is failAttempt with a delay that replaces the policy's if it is positive.
 func (c *Change) failAttemptAfter(why string, delayMS int64) error {
 	err := c.failAttempt(why)
-	if err == nil && delayMS > 0 && c.Task.State == store.TaskQueued {
+	if delayMS > 0 && c.Task.State == store.TaskQueued {
 		c.Task.DueAt = c.now.Add(time.Duration(min(delayMS, maxRetryAfter.Milliseconds())) * time.Millisecond)
 	}
 	return err

@@ -20,10 +20,8 @@ const (
 	MaxReportTimeout = 7 * 24 * time.Hour
 )
 
-const (
-	// reportDelay exceeds the time for which a gateway buffers a report.
-	reportDelay = 2 * time.Second
-)
+// reportDelay exceeds the time for which a gateway buffers a report.
+const reportDelay = 2 * time.Second
 
 // CheckReportTimeout validates CreateTaskRequest.report_timeout_ms.
 func CheckReportTimeout(ms int64, isCall bool) *wireerr.Error {
@@ -74,9 +72,7 @@ func (c *Change) ensureReportDeadline() {
 	if t.SilentSince.IsZero() && t.State == store.TaskRunning && t.HolderGateway != "" {
 		t.SilentSince = c.now
 	}
-	if end := SilenceEnds(t); !end.IsZero() && (t.DueAt.IsZero() || end.Before(t.DueAt) && end.After(c.now)) {
-		t.DueAt = end
-	}
+	c.dueBy(SilenceEnds(t))
 }
 
 // leaveSilent follows the end of the worker's session, and makes room for the deadline of its absence. After

@@ -183,7 +183,7 @@ func move(t *store.Task, e Event, why string, now time.Time) error {
 	case NextAttempt, Retry:
 		t.Attempt++
 		t.Polling = false
-		if e == Retry && from == store.TaskCancelled && t.Replay.Resumable {
+		if from == store.TaskCancelled && t.Replay.Resumable {
 			t.MaxAttempts++ // the cancelled attempt has not failed
 		}
 		if e == Retry {
