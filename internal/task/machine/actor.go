@@ -117,7 +117,7 @@ func (m *Machine) RolesOrViewer(a Actor, t *store.Task) Role {
 	if !ok {
 		return r
 	}
-	// Permit returns the default if no rule matches, so each default reveals one kind of rule.
+	// Permit returns the given default if no rule matches. So the first call finds a deny rule, and the second an allow rule.
 	if !acl.Permit(a.Principal, acl.ActionTaskManage, at, acl.Decision{Allowed: true}, m.Rules).Allowed {
 		return 0
 	}

@@ -13,8 +13,9 @@ const ReconnectHold = 5 * time.Second
 // ensureDeadline gives a deadline to a task whose holder is absent, which it is while
 // HolderGateway is empty.
 //
-// A waiting task needs no deadline, because [Resume] queues it. It only releases its launch, which
-// would block every other launch of the identity.
+// A waiting task does not fail without its holder, because [Resume] then queues it. But if it is a launch, it blocks
+// every other launch of its identity. It therefore releases the identity: at once if it has no holder, and otherwise
+// after the grace window.
 func (c *Change) ensureDeadline() {
 	t, now, grace := &c.Task, c.now, c.m.Grace
 	if t.State.Over() || t.State == store.TaskQueued || t.HolderGateway != "" {

@@ -74,8 +74,9 @@ func (c *Change) endDelay() error {
 	return nil
 }
 
-// decideDelayed corrects the decision on a delayed task's send. A membership lapses whenever its user stays offline,
-// so that denies nothing. A task for oneself has needed no permission to be created either.
+// decideDelayed corrects the decision on whether a delayed task may be sent, in two cases. A creator needs no
+// permission to create a task for itself, so it needs none when that task starts. And the membership of a target user
+// expires merely because she stays offline, so only a rule can then deny the task.
 func (c *Change) decideDelayed(p *acl.Principal, d acl.Decision) acl.Decision {
 	allowed := acl.Decision{Allowed: true}
 	switch t := &c.Task; {

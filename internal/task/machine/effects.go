@@ -20,8 +20,8 @@ const (
 	Ended
 	// LaunchFailed reports that the last attempt to launch an identity has failed.
 	LaunchFailed
-	// CheckBacklog launches the identity again if it has unread messages, which the active launch
-	// has kept from doing so.
+	// CheckBacklog launches the identity again if it has unread messages. They could not cause a launch
+	// of their own while this one was active.
 	CheckBacklog
 	// FailQueued fails the tasks that are queued for the task's target.
 	FailQueued
@@ -49,7 +49,8 @@ func (c *Change) Effects() Effects {
 		}
 	}
 	moved := c.moved()
-	add(Dispatch, after.State == store.TaskQueued && after.DueAt.IsZero() && (moved || !before.DueAt.IsZero() || before.Launch != after.Launch || before.Mode != after.Mode))
+	changesQueue := before.Launch != after.Launch || before.Mode != after.Mode
+	add(Dispatch, ready(after) && (moved || !before.DueAt.IsZero() || changesQueue))
 	add(ArrangeThread, c.changesThread())
 	add(NotifyCreator, moved && Notifiable(after))
 	add(StopWorker, c.hadWorker() && before.AssignedTo != after.Creator &&

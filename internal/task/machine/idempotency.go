@@ -30,9 +30,10 @@ func recorded(t *store.Task, digest string) bool {
 	return slices.Contains(strings.Fields(t.Operations), digest)
 }
 
-// checkFences returns [ErrUnchanged] for a retry, and rejects an operation for another turn or
-// attempt. A successful claim starts the actor's work, so the retry of a claim that has lapsed is
-// a new claim.
+// checkFences returns [ErrUnchanged] for a retry, and rejects an operation for another turn or attempt.
+//
+// A worker starts its handler when its claim succeeds. If it has lost the task since its first claim, a success of
+// the retry would make it run a task that another worker may have. Such a retry is therefore decided as a new claim.
 func (c *Change) checkFences(o *Operation, digest string) error {
 	t, r := c.Before, o.Request
 	switch {

@@ -184,8 +184,8 @@ func (c *Change) expireLaunch(worker Presence) error {
 	return c.failLaunch("the worker disconnected and did not reconnect")
 }
 
-// untracked reports whether no session will report the end of a running launch's worker: only presence has seen
-// that worker, or it has cancelled its stream.
+// untracked reports whether a running launch has no session that will report its worker's end. Either the worker was
+// found online without having [Arrived], or it has cancelled its stream.
 func untracked(t *store.Task) bool { return t.State == store.TaskRunning && t.HolderSession == "" }
 
 // runUnconfirmed marks a launch as running because its identity is online, although no session has

@@ -71,8 +71,8 @@ func (o *Operation) apply(c *Change) error {
 	}
 	c.Task.Replay.Version = cmp.Or(o.Version, before.Replay.Version)
 	err := c.transition(o, has)
-	works := has&Assignee != 0 && !before.State.Over() // a worker sends nothing to itself
-	if permissions[op].sends && !works && c.staysOpen(err) {
+	isWorker := has&Assignee != 0 && !before.State.Over() // a worker needs no permission to send to itself
+	if permissions[op].sends && !isWorker && c.staysOpen(err) {
 		if denied := c.maySend(o.By.Principal, has&Creator != 0); denied != nil {
 			return denied
 		}
@@ -163,7 +163,7 @@ func (c *Change) retry(why string) error {
 // task again.
 const maxMissed = 32
 
-// reject handles REJECT. A worker returns a call to its queue, or rejects it for good. A launch
+// reject handles REJECT. A worker returns a call to its queue, or ends it as rejected. A launch
 // that its orchestrator declines is retried, and a pool task goes to another worker. Any other
 // task ends as rejected, as does every such task that a manager rejects.
 func (c *Change) reject(o *Operation, has Role, why string) error {

@@ -86,7 +86,8 @@ func (c *Change) maySend(p *acl.Principal, isCreator bool) *wireerr.Error {
 	if t.Delayed() {
 		d = c.decideDelayed(p, d)
 	}
-	goesOn := d.ByCallRule() && t.IsCall() && !c.Before.State.Over() // a call rule leaves open calls their replies
+	// A call rule keeps a user from making calls. One that she has made already may go on, and take her replies.
+	goesOn := d.ByCallRule() && t.IsCall() && !c.Before.State.Over()
 	if !d.Allowed && !goesOn {
 		return wireerr.New(wireerr.PermissionDenied, "%s", d.Message(p, worker))
 	}
@@ -96,8 +97,9 @@ func (c *Change) maySend(p *acl.Principal, isCreator bool) *wireerr.Error {
 	return nil
 }
 
-// creatorMaySend checks an operator's change, which runs a task in its creator's name like the replay
-// of a dead letter. A launch carries no request.
+// creatorMaySend checks a change that makes a task run without a request of its creator, such as an operator's retry.
+// The task runs in the creator's name, so the creator must still be allowed to send to its worker. A launch without
+// work sends nothing, and needs no check.
 func (c *Change) creatorMaySend() *wireerr.Error {
 	t := &c.Task
 	if t.Mode == store.TaskStart || c.m.Creator == nil {

@@ -51,7 +51,7 @@ func SilenceEnds(t *store.Task) time.Time {
 		return time.Time{}
 	}
 	end := latest(t.SilentSince, t.HeartbeatAt).Add(reportTimeout(t))
-	if !t.DisconnectedAt.IsZero() { // the gateway that has the worker's last report is no longer known
+	if !t.DisconnectedAt.IsZero() { // the worker's last gateway can no longer be asked, so it gets time to store a report
 		return latest(end, t.DisconnectedAt.Add(reportDelay))
 	}
 	return end
@@ -75,8 +75,9 @@ func (c *Change) ensureReportDeadline() {
 	c.dueBy(SilenceEnds(t))
 }
 
-// leaveSilent follows the end of the worker's session, and makes room for the deadline of its absence. After
-// an outage, the clock waits for the worker's reconnect.
+// leaveSilent follows the end of the worker's session. It clears the deadline of the report timeout, so that the task
+// can become due at the end of the grace window if that is earlier. In an outage the worker cannot report, so the
+// clock then stops until it has reconnected.
 func (c *Change) leaveSilent(outage bool) {
 	if t := &c.Task; !t.SilentSince.IsZero() {
 		t.DueAt = time.Time{}

@@ -7,6 +7,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
+// When a conversation is deleted, a clean-up of one of its calls may not have run yet. That clean-up is spared: it
+// remembers how its parent has ended, gets a limited time to run, and is erased at the end of that time.
+
 // spareFor is how long a clean-up outlives the deletion of its parent's conversation.
 const spareFor = time.Hour
 

@@ -8,8 +8,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// Successors has whom a call's questions ask in place of each approver that an operator has replaced. The approvers
-// are part of a question's identity, so each replay of the handler names the former ones again.
+// Successors maps each approver that an operator has replaced in a call to the person who is asked instead. The call
+// keeps this map, because the approvers are part of a question's identity, so each replay of the handler names the
+// former ones again.
 type Successors map[string]string
 
 // excludes reports whether a reassignment must not make a person an approver of the wait's question.
