@@ -79,7 +79,8 @@ func TestAFailedDeliveryCostsNoAttempt(t *testing.T) {
 		{"to a worker", newTask(assignedToWorker), undelivered, requeued.because("its worker could not be reached")},
 		{"to a worker that drains", newTask(assignedToWorker), machine.Undelivered{Session: theWorker.Session, Closing: true}, requeued.because("its worker is closing")},
 		{
-			"to an orchestrator", newTask(launchingWorker, atOrchestrator(store.TaskAssigned)), machine.Undelivered{Session: theOrchestrator.Session},
+			"to an orchestrator", newTask(launchingWorker, atOrchestrator(store.TaskAssigned)),
+			machine.Undelivered{Session: theOrchestrator.Session},
 			requeued.because("its orchestrator disconnected"),
 		},
 		{"a claim overtakes the report", newTask(runningOnWorker), undelivered, isUnchanged},

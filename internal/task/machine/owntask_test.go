@@ -48,7 +48,8 @@ func TestAnOwnTaskWaitsForItsProcessUntilThatHasExited(t *testing.T) {
 	withoutAddress := allOptions(outlivesWorker, createdBy(theOrchestrator.Identity))
 	checkSteps(t, []stepCase{
 		{
-			"it returns to the process", newTask(outlivesWorker), machine.AssignCreator{},
+			"it returns to the process", newTask(outlivesWorker),
+			machine.AssignCreator{},
 			resultsIn(movesTo(store.TaskAssigned), atTurn(1), lastWorkerWas(theWorker), holderAbsentFor(0), nextCheck),
 		},
 		{"it checks again and again", newTask(outlivesWorker, assignedToWorker, absent), due, resultsIn(nextCheck)},

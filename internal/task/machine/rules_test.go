@@ -67,13 +67,6 @@ func given(changes ...func(*store.Task)) []func(*store.Task) { return changes }
 
 func resumable(t *store.Task) { t.Replay.Resumable, t.Replay.Required = true, true }
 
-func lastAttempt(t *store.Task) { t.MaxAttempts = t.Attempt }
-
-// workerAbsent gives a call whose grace window ends now.
-func workerAbsent(t *store.Task) {
-	t.HolderGateway, t.DisconnectedAt, t.DueAt = "", ruleTime.Add(-time.Minute), ruleTime
-}
-
 func checkRules(t *testing.T, rules []rule) {
 	t.Helper()
 	m := &Machine{Grace: time.Minute, Retention: time.Hour, Random: func() float64 { return 0 }}

@@ -52,15 +52,18 @@ func TestTheClockOfAReportTimeoutRunsWhileAConnectedWorkerRunsTheTask(t *testing
 		{"unless the last gateway has failed", running, machine.Reconnected{Holder: moved.Holder}, resultsIn(inSessionOf(moved), silentFor(0))},
 		{
 			"which it has not if it has recorded the disconnect", newTask(hasReportTimeout, runningOnWorker, silentFor(time.Minute), inGrace),
-			machine.Reconnected{Holder: moved.Holder}, resultsIn(takenBy(moved), silentFor(time.Minute)),
+			machine.Reconnected{Holder: moved.Holder},
+			resultsIn(takenBy(moved), silentFor(time.Minute)),
 		},
 		{
 			"it can expire within the grace window", newTask(hasReportTimeout, runningOnWorker, silentFor(allowedSilence-10*time.Second)),
-			machine.SessionEnded{Session: session}, resultsIn(holderAbsentFor(0)),
+			machine.SessionEnded{Session: session},
+			resultsIn(holderAbsentFor(0)),
 		},
 		{
 			"but not before the last report is stored", newTask(hasReportTimeout, runningOnWorker, silentFor(allowedSilence)),
-			machine.SessionEnded{Session: session}, resultsIn(holderAbsentFor(0), dueAfter(2*time.Second)),
+			machine.SessionEnded{Session: session},
+			resultsIn(holderAbsentFor(0), dueAfter(2*time.Second)),
 		},
 	})
 }

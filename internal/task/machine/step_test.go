@@ -23,7 +23,8 @@ func TestRulesThatFollowEveryInput(t *testing.T) {
 		{"a hold stays", newCall(oldHold), assign, resultsIn(goesToWorker)},
 		{
 			"the marks of one that release 0.4.0 has ended do not", newCall(oldHold, inState(store.TaskWaitingInput), havingWait(machine.Wait{})),
-			machine.Command{Event: machine.Resume}, resultsIn(returnsToQueue, avoiding("")),
+			machine.Command{Event: machine.Resume},
+			resultsIn(returnsToQueue, avoiding("")),
 		},
 	})
 }
