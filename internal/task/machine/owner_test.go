@@ -1,6 +1,9 @@
 package machine_test
 
 import (
+	"reflect"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl/policy"
@@ -69,6 +72,133 @@ func TestOnlyAPoolsWorkersShareItsCalls(t *testing.T) {
 	for _, a := range []machine.Actor{released, appActor(t, "ta::w::q::1"), appActor(t, "ta::v::p::1"), appActor(t, "sv::p::1"), appActor(t, "us::u::1")} {
 		if m.Roles(a, call) != 0 {
 			t.Errorf("%s sees the call", a.Identity)
+		}
+	}
+}
+
+func TestOwnersOfALinkedCallKeepItsRootCallersApart(t *testing.T) {
+	t.Parallel()
+	agent := appActor(t, "ag::w::p::1")
+	parent := &store.Task{Mode: store.TaskPool, RootCaller: "us::ann::", ContextID: "chat"}
+	single := &store.Task{Mode: store.TaskPool, RootCaller: "us::ann::"}
+	for name, c := range map[string]struct {
+		actor               machine.Actor
+		parent              *store.Task
+		contextID           string
+		owner, conversation string
+	}{
+		"its parent's context id": {agent, parent, "chat", "tb::w::p", "tb::w::p us::ann::"},
+		"its own context id":      {agent, parent, "notes", "tb::w::p", "ag::w::p::1"},
+		"no context id":           {agent, single, "", "tb::w::p", "ag::w::p::1"},
+		"a worker without apps":   {withoutApps(agent), parent, "chat", "ag::w::p::1", "ag::w::p::1 us::ann::"},
+		"a service":               {serviceReplica(t, "sv::web::1"), parent, "chat", "sv::web", "sv::web"},
+	} {
+		call := &store.Task{Link: store.LinkPlain, ContextID: c.contextID}
+		c.actor.Own(call, c.parent)
+		if call.Owner != c.owner || call.ConversationOwner != c.conversation || call.RootCaller != "us::ann::" {
+			t.Errorf("%s: owner %q, conversation %q, root caller %q", name, call.Owner, call.ConversationOwner, call.RootCaller)
+		}
+	}
+	root := &store.Task{}
+	if agent.Own(root, nil); root.RootCaller != agent.Identity {
+		t.Errorf("a call without a link has the root caller %q", root.RootCaller)
+	}
+}
+
+func TestCallWithoutALinkStaysOutOfOtherCallersConversations(t *testing.T) {
+	t.Parallel()
+	agent := appActor(t, "ag::w::p::1")
+	parent := new(chatCall("parent", ""))
+	for name, c := range map[string]struct {
+		actor           machine.Actor
+		parent          *store.Task
+		contextID, want string
+	}{
+		"its parent's context id": {agent, parent, "chat", "ag::w::p::1 us::ann::"},
+		"its own context id":      {agent, parent, "notes", "unchanged"},
+		"its parent is no call":   {agent, &store.Task{ContextID: "chat"}, "chat", "unchanged"},
+		"a worker without apps":   {withoutApps(agent), parent, "chat", "unchanged"},
+		"a service":               {serviceReplica(t, "sv::web::1"), parent, "chat", "unchanged"},
+	} {
+		call := &store.Task{ContextID: c.contextID, ConversationOwner: "unchanged"}
+		if c.actor.KeepApart(call, c.parent); call.ConversationOwner != c.want {
+			t.Errorf("%s: the conversation belongs to %q", name, call.ConversationOwner)
+		}
+	}
+}
+
+func TestServiceOverHTTPAlsoOwnsTheCallsOfItsIdentity(t *testing.T) {
+	t.Parallel()
+	service := func(change func(*machine.Actor)) machine.Actor {
+		actor := serviceReplica(t, "sv::web::http")
+		actor.HTTPService = true
+		change(&actor)
+		return actor
+	}
+	asFormer := service(func(a *machine.Actor) { a.AsFormer = true })
+	for name, c := range map[string]struct {
+		actor machine.Actor
+		want  []string
+	}{
+		"a replica":           {service(func(*machine.Actor) {}), []string{"sv::web", "sv::web::http"}},
+		"as its former owner": {asFormer, []string{"sv::web", "sv::web::http"}},
+		"with a session":      {service(func(a *machine.Actor) { a.HTTPService = false }), []string{"sv::web"}},
+		"a fixed identity":    {service(func(a *machine.Actor) { a.Replica = false }), []string{"sv::web::http"}},
+		"for an end user":     {service(func(a *machine.Actor) { a.EndUser = "ann" }), []string{"sv::web#ann"}},
+	} {
+		if got := c.actor.Owners(); !slices.Equal(got, c.want) {
+			t.Errorf("%s has the owners %q", name, got)
+		}
+	}
+	if got := asFormer.Owner(); got != "sv::web::http" {
+		t.Errorf("a new call of the former owner belongs to %q", got)
+	}
+}
+
+func TestConversationScopeSeparatesWhatTheCreatorDoesNot(t *testing.T) {
+	t.Parallel()
+	scopeOf := func(owner string) string {
+		return machine.ConversationScope(&store.Task{Creator: "sv::web::1", ConversationOwner: owner})
+	}
+	for _, owner := range []string{"", "sv::web::1", "us::ann::"} {
+		if scope := scopeOf(owner); scope != "" {
+			t.Errorf("%q has the scope %q", owner, scope)
+		}
+	}
+	if ann, bob := scopeOf("sv::web#ann"), scopeOf("sv::web#bob"); ann == bob || strings.Contains(ann, "ann") {
+		t.Errorf("two end users have the scopes %q and %q", ann, bob)
+	}
+}
+
+func TestActorWithoutAPoolSharesNoTask(t *testing.T) {
+	t.Parallel()
+	fixedService, user := appActor(t, "sv::web::2"), appActor(t, "us::ann::tab")
+	user.Implementation, user.Replica = "web", true
+	ofReplicas := newCall(func(call *store.Task) { call.Owner = "sv::web" })
+	for _, actor := range []machine.Actor{fixedService, user} {
+		for _, task := range []*store.Task{newTask(), ofReplicas} {
+			if roles := newFixture(t).Roles(actor, task); roles != 0 {
+				t.Errorf("%s has the roles %b in a task of %q", actor.Identity, roles, task.Owner)
+			}
+		}
+	}
+}
+
+func TestListIsRestrictedToAnActorsOwnAndSharedTasks(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		actor machine.Actor
+		want  store.TaskFilter
+	}{
+		{appActor(t, "us::ann::tab"), store.TaskFilter{SeenBy: []string{"us::ann::"}}},
+		{withoutApps(appActor(t, "ag::w::p::1")), store.TaskFilter{SeenBy: []string{"ag::w::p::1"}}},
+		{appActor(t, "ag::w::p::1"), store.TaskFilter{SeenBy: []string{"ag::w::p::1"}, SharedOwner: "tb::w::p", SharedBy: []string{"ag::w::p::", "tu::w::p::", "ta::w::p::"}}},
+		{serviceReplica(t, "sv::web::1"), store.TaskFilter{SeenBy: []string{"sv::web::1"}, SharedOwner: "sv::web", SharedBy: []string{"sv::web::"}}},
+	} {
+		var got store.TaskFilter
+		c.actor.Restrict(&got)
+		if c.want.Subjects = c.actor.Subjects(); !reflect.DeepEqual(got, c.want) {
+			t.Errorf("%s: %+v", c.actor.Identity, got)
 		}
 	}
 }

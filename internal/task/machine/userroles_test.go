@@ -1,36 +1,25 @@
-package machine
+package machine_test
 
 import (
+	"strings"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
-func TestKeptRolesCountForOneUserInOneWorkspace(t *testing.T) {
+func TestHandlerSeesOnlyTheRolesOfItsOwnCaller(t *testing.T) {
 	t.Parallel()
-	roles := &UserRoles{User: "ann", Names: []string{"hr"}}
-	parent := &store.Task{Workspace: "w", RootCaller: OwnerOfUser("ann"), Spec: (&Spec{UserRoles: roles}).Encode()}
-	for _, workspace := range []string{"w", "other"} {
-		call, spec := &store.Task{Workspace: workspace}, &Spec{}
-		spec.Inherit(call, parent)
-		call.Spec = spec.Encode()
-		for _, person := range []string{"us::ann::", "us::bob::", "sv::web#ann", ""} {
-			got := keptRoles(call, acl.PersonOf(person)).In(workspace)
-			if (len(got) > 0) != (workspace == "w" && person == "us::ann::") {
-				t.Errorf("%q has %q in %s", person, got, workspace)
-			}
-		}
+	anns := newTask(keptRoleOf("ann"), func(task *store.Task) { task.Creator = "us::ann::tab" })
+	rootCaller := func(owner string) taskOption {
+		return func(call *store.Task) { call.RootCaller = owner }
 	}
-}
-
-func TestAUserWhoRunsATaskSeesNoRoles(t *testing.T) {
-	t.Parallel()
-	spec := (&Spec{UserRoles: &UserRoles{User: "ann", Names: []string{"hr"}}}).Encode()
-	for target, want := range map[string]int{"ag::w::payroll::1": 1, "us::bob::tab": 0} {
-		task := &store.Task{Workspace: "w", Creator: "us::ann::tab", Mode: store.TaskTargeted, Target: target, Spec: spec}
-		if got := RolesForWorker(task); len(got) != want {
-			t.Errorf("%s sees the roles %q", target, got)
-		}
-	}
+	taskCases[string]{
+		"her task":             {anns, "staff"},
+		"a call below hers":    {newCall(keptRoleOf("ann"), rootCaller("us::ann::")), "staff"},
+		"another user's call":  {newCall(keptRoleOf("ann"), rootCaller("us::bob::")), ""},
+		"an end user's call":   {newCall(keptRoleOf("ann"), rootCaller("sv::web#ann")), ""},
+		"a call without roles": {newCall(ownedByUser("ann")), ""},
+		"a user runs her task": {changedCopy(anns, func(task *store.Task) { task.Mode, task.Target = store.TaskTargeted, "us::bob::tab" }), ""},
+	}.check(t, func(task *store.Task) string { return strings.Join(machine.RolesForWorker(task), " ") })
 }
