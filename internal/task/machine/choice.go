@@ -68,7 +68,7 @@ func (q *Question) selectByJSON(data []byte) Selection {
 		return Selection{Choice: q.Decisions[cmp.Or(texts["type"], texts["kind"])], Decision: string(data)}
 	}
 	delete(members, "note")
-	if len(members) > 1 { // it may be meant as an edit, which nobody would apply
+	if len(members) > 1 { // it may be meant as an edit, which the handler would not apply
 		return Selection{}
 	}
 	return Selection{Choice: texts["choice"], Note: texts["note"]}

@@ -10,9 +10,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// The calls of a thread run one at a time, unless they have no gate. Only [Machine.Arrange] and [AssignNew]
-// admit a call, and the store writes both under the lock of the conversation. Every other input can only
-// release a call or block it again, which needs no lock.
+// A thread is the calls of one conversation to one target. They run one at a time, and the [store.Gate] of each
+// says whether it is blocked, admitted or released. A call without a gate runs in parallel with the others.
+//
+// Only [Machine.Arrange] and [AssignNew] admit a call, and the store writes both under the lock of the
+// conversation. Every other input can only release a call or block it again, which needs no lock.
 
 // AssignNew is [AssignWorker] for a task that is not stored yet. It admits a call on the assumption that its
 // thread has no open call, which the call's first write must check; see [store.Join].
@@ -79,18 +81,19 @@ func (c *Change) changesThread() bool {
 	return t.InConversation() && (t.Blocked() && !before.Blocked() || contends(before) && !contends(t) || t.State.Over() && c.moved())
 }
 
-// contends reports whether a call is queued or has a worker. A resumable call that has released its
-// worker to wait for its children is still at work, until it is [Parked]. An exclusive call is until its end.
+// contends reports whether a call needs its thread now, which it does while it is queued or has a worker. A
+// resumable call that has given up its worker to wait for its children still needs the thread, until it is [Parked].
+// An exclusive call needs it from its admission to its end.
 func contends(t *store.Task) bool {
 	if t.Exclusive && t.Gate == store.GateAdmitted {
 		return !t.State.Over()
 	}
-	released := t.State == store.TaskWaitingDependency && t.Replay.Required && t.Gate == store.GateAdmitted && !Parked(t)
-	return released || !t.State.Over() && !Suspended(t.State)
+	awaitsChildren := t.State == store.TaskWaitingDependency && t.Replay.Required && t.Gate == store.GateAdmitted && !Parked(t)
+	return awaitsChildren || !t.State.Over() && !Suspended(t.State)
 }
 
 // lateGate returns the gate of a queued call that was created before its target had the default
-// whenBusy, or "" if it needs none. A call that has run before only waits.
+// whenBusy, or "" if it needs none. A call that has run before waits for the others, whatever the default is.
 func lateGate(t *store.Task, whenBusy store.Gate) store.Gate {
 	switch {
 	case whenBusy == "" || t.Gate != "" || !t.InConversation() || !ready(t):
@@ -225,8 +228,9 @@ func replacedBy(view *store.ThreadView) ([]*verdict, error) {
 	return all, nil
 }
 
-// outlastsReplacement reports whether a call stays when its conversation is replaced from an earlier call on. The
-// owner has not yet seen the call of an agent's schedule that waits in the queue, and it would not come again.
+// outlastsReplacement reports whether the call t stays when a new call replaces first and all later calls. Only a
+// queued call of a schedule that an agent has set stays, such as a reminder. The conversation's owner has not seen it
+// yet, and the schedule would not make it again.
 func outlastsReplacement(t, first *store.Task) bool {
 	return t.ID != first.ID && !t.State.Over() && NeverRan(t) && SetByAgent(t)
 }
@@ -246,8 +250,11 @@ func replacedBelow(view *store.ThreadView) (verdicts []*verdict) {
 
 // interrupt cancels the calls before each interrupting one, which then waits like any other. If the
 // view is partial, the call keeps its gate until a view has no more calls to cancel.
-// A target's default does not let a schedule cancel its owner's question. The call of an agent's schedule is never
-// cancelled, because it would not come again.
+//
+// Three kinds of earlier call stay:
+//   - an ancestor of the interrupting call;
+//   - a call of a schedule that an agent has set, because the schedule would not make it again;
+//   - a call with a question for a schedule's owner, if the schedule's call interrupts only by its target's default.
 func (calls thread) interrupt(view *store.ThreadView) {
 	for i, v := range slices.Backward(calls) {
 		if v.gate != store.GateInterrupt || v.end != 0 {
@@ -271,7 +278,7 @@ func (calls thread) admit() {
 	for i, v := range calls {
 		switch {
 		case v.end != 0, v.gate != store.GateQueue && v.gate != store.GateReject:
-		case !calls.holdUp(i):
+		case !calls.mustWait(i):
 			v.gate = store.GateAdmitted
 		case v.gate == store.GateReject:
 			v.end, v.why = Reject, busyReason
@@ -279,10 +286,10 @@ func (calls thread) admit() {
 	}
 }
 
-// holdUp reports whether call i must wait: for a call that occupies the thread, or for an earlier one
+// mustWait reports whether call i waits for a call that occupies the thread, or for an earlier one
 // that is queued. Ancestors and descendants do not wait for each other. A schedule's new call also waits
-// for the question that its owner's own message would cancel.
-func (calls thread) holdUp(i int) bool {
+// for an earlier call that has a question for the schedule's owner; see [thread.supersede].
+func (calls thread) mustWait(i int) bool {
 	v := calls[i]
 	for k, other := range calls {
 		switch {

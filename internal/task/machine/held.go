@@ -16,16 +16,19 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// A strict handler holds a call whose journal it does not fit. The hold is a hibernation, and the call stays
-// [store.Task.Held] while other handlers try it. Its Missed has the number of holds, and then a mark of each handler
-// that has held it. Release 0.4.0 keeps that column, and takes those words for identities that no worker has.
+// After a deploy, a strict handler may find that its code does not fit the journal of a call. It then holds the call
+// instead of failing it. The hold is stored as a hibernation, and the call stays [store.Task.Held] while other
+// handlers try it.
+//
+// The column Missed of such a call has the number of its holds, and then a mark of each handler that has held it.
+// Release 0.4.0 reads that column as a list of workers to avoid. No worker has such an identity, so it does no harm.
 
 // HeldReason is all that the caller of a held call learns about the cause.
 const HeldReason = "The call waits for a fix of the agent, and will then continue."
 
 const (
 	heldKey = store.HeldKey
-	// These marks stand for HoldReport.until_retry and has_failure. Each [HandlerMark] is longer.
+	// These marks stand for HoldReport.until_retry and has_failure. No [HandlerMark] equals them, because it is longer.
 	markUntilRetry, markFailure = "retry", "failure"
 	// maxMarks bounds the handlers that a call remembers. It forgets the oldest.
 	maxMarks = 64
@@ -84,8 +87,9 @@ func HandlerMark(identity, handlerID string) string {
 	return base64.RawURLEncoding.EncodeToString(sum[:6])
 }
 
-// Untried reports whether a handler that has served since a time has certainly not held a call. It is
-// false for a call that waits for an operator.
+// Untried reports whether a handler that has served since a time has certainly not held a call. A call with the most
+// marks may have forgotten some, so only a handler that began after its last hold is certain. The result is false for
+// a call that waits for an operator.
 func Untried(call *store.HeldCall, mark string, since time.Time) bool {
 	_, marks := splitHolds(call.Missed)
 	return !slices.Contains(marks, mark) && !slices.Contains(marks, markUntilRetry) && (len(marks) < maxMarks || since.UnixMilli() > call.ChangedMS)
@@ -144,9 +148,7 @@ func (c *Change) hold(o *Operation) error {
 		return c.move(Interrupt, "")
 	}
 	sent := o.Request.GetWaitSpec().GetHold()
-	if err := c.storeReport(reportOf(sent, o.By.Identity)); err != nil {
-		return err
-	}
+	c.storeReport(reportOf(sent, o.By.Identity))
 	wait := c.countHold(o.OthersHeld)
 	c.avoid(o.Handler)
 	if sent.GetHasFailure() {
@@ -175,10 +177,9 @@ func reportOf(sent *aetherv1.HoldReport, worker string) HoldReport {
 	return report
 }
 
-func (c *Change) storeReport(report HoldReport) error {
-	cause, err := json.Marshal(report)
+func (c *Change) storeReport(report HoldReport) {
+	cause, _ := json.Marshal(report) // it has only strings and numbers, which always encode
 	c.Failure = &store.CallFailure{Attempt: store.HoldAttempt, AtMS: c.now.UnixMilli(), Cause: string(cause), Traceback: report.Traceback}
-	return err
 }
 
 // countHold marks the call as held, and returns the wait until its next try.
@@ -201,7 +202,8 @@ func (c *Change) spacing(held int) time.Duration {
 	return time.Duration((0.5 + c.m.Random()) * float64(held) * float64(holdSpacing))
 }
 
-// endHold records that a run has got further. The next write adds a status event, even that of a sleep.
+// endHold removes the marks of a hold, because a handler has got further. A hold and a sleep have the same status, so
+// it also clears the stored status. The next write then adds a status event even if the call goes on to sleep.
 func (c *Change) endHold() {
 	if c.Task.Held() {
 		c.Task.StoredStatus = ""

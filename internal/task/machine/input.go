@@ -11,11 +11,13 @@ import (
 const (
 	// maxCallbacks bounds the callbacks of one wait.
 	maxCallbacks = 1000
-	// A gateway may die between the write of a wait and its check for bodies, so the check is repeated soon.
-	// Later ones only find a body whose sender got no response and has not tried again, so they become rare.
+	// After it has stored a wait, a gateway checks whether a callback has arrived already. It may die in between,
+	// so the first recheck comes soon. A later recheck can only find a callback whose sender got no response and has
+	// not tried again, so the rechecks become rare.
 	firstCallbackRecheck = 5 * time.Second
 	lastCallbackRecheck  = time.Hour
-	// longSleep is what remains of a minute's sleep at least. A worker reports only the time that is left at its release.
+	// longSleep lets a sleep of a minute count as long. It is less than a minute, because a worker reports only the
+	// time that is left when it gives up the call.
 	longSleep = 50 * time.Second
 )
 

@@ -24,8 +24,9 @@ func (in UnreadableState) apply(c *Change) error {
 	return c.move(Interrupt, UnreadableStateReason)
 }
 
-// supersede cancels the calls whose question the sender of a new root call has left unanswered. A schedule's owner
-// has not chosen the moment of its call, so that one finds the conversation busy instead; see [thread.holdUp].
+// supersede cancels the calls that wait at a question, if the caller sends the new call next in place of a reply.
+// The call of a schedule cancels nothing, because its owner has not chosen its moment and may still want to reply.
+// It finds the conversation busy instead; see [thread.mustWait].
 func (calls thread) supersede(next *store.Task) {
 	for _, v := range calls {
 		if asksSenderOf(v.call, next) && !Scheduled(next) {

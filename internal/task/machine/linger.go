@@ -37,7 +37,8 @@ func (m *Machine) MayStoreLate(a Actor, t *store.Task, turn uint64, now time.Tim
 	return m.turnEnded(a, t, turn)
 }
 
-// delayRetry follows the move of a retry. A worker that has itself failed the call has no step left.
+// delayRetry makes a retried call wait for its last worker, if Stop, a deadline or a budget has ended the call under
+// that worker. A worker that has itself failed the call runs no step any more.
 func (c *Change) delayRetry() {
 	ended := c.Before
 	stopped := ended.State == store.TaskCancelled || !ended.DeadlineAt.IsZero() && !ended.EndedAt.Before(ended.DeadlineAt)
@@ -47,14 +48,15 @@ func (c *Change) delayRetry() {
 	}
 }
 
-// ensureLingerDeadline gives such a call a deadline, which keeps it out of the queues as a backoff does.
+// ensureLingerDeadline gives a call that [AwaitsLingering] a deadline, which keeps it out of the queues as a backoff does.
 func (c *Change) ensureLingerDeadline() {
 	if t := &c.Task; AwaitsLingering(t) && t.DueAt.IsZero() {
 		t.DueAt = c.now.Add(LingerNotice)
 	}
 }
 
-// endBackoff applies the deadline of a queued task. ensureLingerDeadline renews that of a call that waits on.
+// endBackoff applies the deadline of a queued task. A call whose last worker still lingers goes on waiting, and
+// [Change.ensureLingerDeadline] gives it a new deadline.
 func (c *Change) endBackoff(workerLingers bool) {
 	t := &c.Task
 	t.DueAt = time.Time{}
@@ -64,8 +66,9 @@ func (c *Change) endBackoff(workerLingers bool) {
 	if !workerLingers || c.now.Sub(t.ChangedAt) >= maxLinger {
 		t.AssignedTo = ""
 	}
-	// Only now does it wait for a worker; see [QueueTimeout]. A mere launch has a short backoff, which counts
-	// towards the time for which it avoids its last orchestrator. A blocked call's deadline is that timeout itself.
+	// The task only now begins to wait for a worker, so its [QueueTimeout] counts from here. There are two exceptions.
+	// The short backoff of a mere launch counts towards the time for which it avoids its last orchestrator. And the
+	// deadline of a blocked call is no backoff, but that timeout itself.
 	if !AwaitsLingering(t) && t.Mode != store.TaskStart && !t.Blocked() {
 		t.ChangedAt = c.now
 	}

@@ -9,9 +9,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// The address of a user's window, a pool's worker or a service's replica ends with its process. Equal requests of
-// such processes merge into one task through [store.Task.SharedKey]. Unlike a call, that task does not belong to
-// the whole pool, because then a worker could complete a task that it has lost. It lists its creators instead.
+// A user's window, a pool's worker and a service's replica get a new address with each process, so an idempotency
+// key of that address would not survive a restart. Equal requests of such processes therefore merge into one task
+// through [store.Task.SharedKey].
+//
+// Unlike a call, that task does not belong to the whole pool. A creator may complete its task, so a worker could then
+// complete a task that it has lost to another. The task lists its creators instead.
 
 // The limits of [store.Task.OtherCreators], in bytes. They suffice for about a thousand replicas, or a hundred windows.
 const (

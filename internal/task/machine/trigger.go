@@ -34,8 +34,9 @@ func Triggered(t *store.Task) bool { return strings.Contains(t.Spec, store.Trigg
 // HasEventKey reports whether a trigger with a key has made a call.
 func HasEventKey(t *store.Task) bool { return t.InConversation() && Triggered(t) }
 
-// MayStartAgain reports whether the change retries a trigger's call whose row shows no work that must stay. Kept
-// state has counted already, a lingering step may yet finish, and only an ordered journal lists the questions.
+// MayStartAgain reports whether the change retries a trigger's call that may discard its earlier attempts, as far as
+// its row shows. It may not if it keeps state, which the conversation has taken over already, or if one of its steps
+// may still run. Nor may it after work outside an ordered journal, because only that shows whether it has asked a question.
 func (c *Change) MayStartAgain() bool {
 	t, r := c.Before, c.Before.Replay
 	retried := t.State.Over() && t.State != store.TaskCompleted && c.RestartsCall()

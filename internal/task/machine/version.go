@@ -42,9 +42,6 @@ func (in VersionUnserved) apply(c *Change) error {
 		return nil
 	}
 	description := fmt.Sprintf("the call has version %d, which no connected handler takes", in.Version)
-	err := c.storeReport(HoldReport{Description: description, Version: uint32(in.Newest)})
-	if err != nil {
-		return err
-	}
+	c.storeReport(HoldReport{Description: description, Version: uint32(in.Newest)})
 	return c.holdQueued(in.OthersHeld)
 }

@@ -163,8 +163,8 @@ func WaitOf(p *aetherv1.WaitSpec, treeCalls int, now time.Time) (*Wait, *wireerr
 	return w, nil
 }
 
-// recheckEvery is the time between two checks of a task's dependencies. They cover a missed
-// end.
+// recheckEvery is the time between two checks of a task's dependencies. The checks resume the task even if the
+// gateway that has ended a dependency died before it could do so.
 const recheckEvery = time.Minute
 
 // wakeAt returns the next deadline of a waiting task: its timeout, its wake time or the next
