@@ -261,10 +261,12 @@ func (c *Change) expireWait() error {
 	return nil
 }
 
-// Dependencies returns the tasks whose end resumes a task, or nil if it does not wait for any.
+// Dependencies returns the tasks whose end resumes a task, or nil if it does not wait for any. It lists each of them
+// once, because [DependenciesRead] compares their number with that of the open ones.
 func Dependencies(t *store.Task) []string {
 	if w := DecodeWait(t.Wait); w != nil && (t.State == store.TaskWaitingDependency || t.State == store.TaskHibernated || w.Showing != "") {
-		return w.DependsOn
+		slices.Sort(w.DependsOn)
+		return slices.Compact(w.DependsOn)
 	}
 	return nil
 }

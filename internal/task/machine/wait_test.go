@@ -170,6 +170,19 @@ func TestTaskResumesWhenItsDependenciesHaveEnded(t *testing.T) {
 	}
 }
 
+func TestDependencyThatIsNamedTwiceCountsOnce(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	task := f.waitingFor(newTask(atWork), &aetherv1.WaitSpec{Reason: forTasks, DependsOn: []string{"a", "b", "a"}, WakeOnAny: true})
+	if got := machine.Dependencies(task); !slices.Equal(got, []string{"a", "b"}) {
+		t.Errorf("the dependencies are %q", got)
+	}
+	f.checkSteps(stepCases{
+		"both are open": {task, machine.DependenciesRead{Open: 2}, machine.ErrUnchanged},
+		"one has ended": {task, machine.DependenciesRead{Open: 1}, store.TaskRunning},
+	})
+}
+
 func TestParentOfParkedChildrenFreesItsConversation(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
