@@ -184,7 +184,6 @@ func (c *Change) storeReport(report HoldReport) {
 
 // countHold marks the call as held, and returns the wait until its next try.
 func (c *Change) countHold(othersHeld int) *Wait {
-	c.endPolling()
 	holds, marks := splitHolds(c.Task.Missed)
 	c.Task.Missed = joinHolds(holds+1, marks)
 	backoff := max(delay.Exponential{First: firstHoldBackoff, Max: lastHoldBackoff}.Delay(holds), c.spacing(othersHeld))

@@ -152,7 +152,7 @@ func ConversationScope(t *store.Task) string {
 // owns reports whether a call belongs to the actor's pool or service.
 func (a Actor) owns(t *store.Task) bool {
 	name, _, _ := strings.Cut(t.Owner, store.EndUserMark)
-	return a.Apps && name != "" && name == a.group()
+	return name != "" && name == a.group()
 }
 
 // Restrict limits a filter to the tasks in which the actor has a role without a rule.

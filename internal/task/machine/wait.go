@@ -171,7 +171,7 @@ const recheckEvery = time.Minute
 // recheck. It returns zero if there is none.
 func wakeAt(t *store.Task, now time.Time) time.Time {
 	w := DecodeWait(t.Wait)
-	if w == nil || t.State == store.TaskQueued {
+	if w == nil {
 		return time.Time{}
 	}
 	var first time.Time
