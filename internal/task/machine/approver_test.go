@@ -70,10 +70,12 @@ func TestWorkerAsksOnlyApproversToWhomItMaySend(t *testing.T) {
 	}
 	passUp := f.waitRequest(&aetherv1.WaitSpec{Reason: forInput, ChildId: "child", ChildQuestion: 1})
 	passUp.Wait.Question = &machine.Question{Approvers: []string{"bob"}}
+	resumable := f.waitRequest(&aetherv1.WaitSpec{Reason: forInput, Key: "k", Question: &aetherv1.Question{Approvers: []string{"bob"}}})
 	f.checkSteps(stepCases{
 		"a user":                       {callInTurn(), ask("dan"), store.TaskWaitingInput},
 		"denied in the workspace":      {callInTurn(), ask("bob"), wireerr.PermissionDenied},
 		"denied in all windows":        {callInTurn(), ask("cy"), wireerr.PermissionDenied},
+		"by a resumable handler":       {callInTurn(replayable), resumable, wireerr.PermissionDenied},
 		"an end user":                  {callInTurn(), ask("sv::web#bob"), store.TaskWaitingInput},
 		"one of a denied service":      {callInTurn(), ask("sv::crm#bob"), wireerr.PermissionDenied},
 		"one whom its child has asked": {callInTurn(replayable), passUp, store.TaskWaitingInput},

@@ -207,6 +207,18 @@ func TestAdmissionDispatchesACallAndRestartsTheTimeOfAnExclusiveOne(t *testing.T
 	}
 }
 
+func TestCallThatStaysBlockedKeepsItsDeadline(t *testing.T) {
+	t.Parallel()
+	view := threadOf(nil, chatCall("a", store.GateAdmitted, atWork, agentsReminder), chatCall("b", store.GateInterrupt))
+	changes, err := newFixture(t).Arrange(&view, epoch.Add(time.Minute))
+	if err != nil || len(changes) != 1 {
+		t.Fatalf("%d changes, %v", len(changes), err)
+	}
+	if got := changes[0].Task; got.Gate != store.GateQueue || !got.DueAt.Equal(epoch.Add(retention)) {
+		t.Errorf("it has the gate %q, and is due at %v", got.Gate, got.DueAt)
+	}
+}
+
 func TestCallsThatEndForAnotherSayWhy(t *testing.T) {
 	t.Parallel()
 	running := chatCall("a", store.GateAdmitted, atWork)
@@ -278,6 +290,7 @@ func TestOnlyAnAdmittedCallCanStart(t *testing.T) {
 	f.checkSteps(stepCases{
 		"an admitted call": {new(chatCall("a", store.GateAdmitted)), claim, store.TaskRunning},
 		"a blocked call":   {new(chatCall("a", store.GateQueue)), claim, wireerr.ConversationBusy},
+		"a blocked event":  {new(chatCall("a", store.GateQueue, joiningEvents)), claim, wireerr.ConversationBusy},
 		"a replaced call":  {&replaced, retry, wireerr.InvalidArgument},
 	})
 	for want, call := range map[string]*store.Task{"was replaced": &replaced, "retry that call": changedCopy(&replaced, joiningEvents)} {

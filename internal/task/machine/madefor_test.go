@@ -2,6 +2,7 @@ package machine_test
 
 import (
 	"reflect"
+	"strings"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -117,8 +118,10 @@ func TestOpenCallIsDeniedOnceARuleOrARemovalStopsItsCaller(t *testing.T) {
 	cases.check(t, check)
 	f.removeFromWorkspace("us::dan::tab")
 	cases.check(t, check)
-	taskCases[wireerr.Code]{
-		"a send rule": {newCall(ownedByUser("cy")), wireerr.PermissionDenied},
-		"a removal":   {newCall(ownedByUser("dan")), wireerr.PermissionDenied},
-	}.check(t, check)
+	if code := check(newCall(ownedByUser("cy"))); code != wireerr.PermissionDenied {
+		t.Errorf("after a send rule: %q", code)
+	}
+	if denied := f.CheckOpenCall(newCall(ownedByUser("dan"))); denied == nil || !strings.Contains(denied.Message, "was removed") {
+		t.Errorf("after a removal: %v", denied)
+	}
 }

@@ -34,6 +34,7 @@ func TestCallRunsAsResumableOnlyIfSuchAHandlerBeginsIt(t *testing.T) {
 		"an assignment did not bind": {f.after(newCall(), newest, machine.Undelivered{Session: theWorker.Session}), plain, store.Replay{}},
 		"it keeps its version":       {newCall(withJournal, journalVersion(1)), ordered, store.Replay{Resumable: true, Required: true, Journal: true, Steps: 1, Version: 1}},
 		"unless it starts again":     {newCall(withJournal, journalVersion(store.AnyVersion)), ordered, store.Replay{Resumable: true, Required: true, Journal: true, Steps: 1, Version: 2}},
+		"a call that needs one":      {newCall(func(call *store.Task) { call.Replay.Required = true }), unordered, store.Replay{Resumable: true, Required: true}},
 		"it goes on keeping state":   {newCall(keepingState), ordered, store.Replay{Resumable: true, Required: true, KeepsState: true}},
 	} {
 		if got := f.after(c.task, c.worker, operationBy(theWorker, aetherv1.TaskOperation_OP_TYPE_CLAIM)).Replay; got != c.want {
@@ -73,6 +74,15 @@ func TestResumableCallSurvivesFourLostWorkersInOneAttempt(t *testing.T) {
 	}
 	if got := f.after(callInTurn(), newProcess); got.Attempt != 2 {
 		t.Errorf("a plain call is %s in attempt %d", got.State, got.Attempt)
+	}
+}
+
+func TestResumableCallThatIsLostBeforeItsClaimUsesAnAttempt(t *testing.T) {
+	t.Parallel()
+	notRunning := operationBy(theWorker, aetherv1.TaskOperation_OP_TYPE_FAIL, func(r *aetherv1.TaskOperation) { r.Reason = "its worker no longer runs it" })
+	got := newFixture(t).after(newCall(replayable, heldBy(theWorker, store.TaskAssigned)), notRunning)
+	if got.State != store.TaskQueued || got.Attempt != 2 || got.Replay.Losses != 0 {
+		t.Errorf("it is %s in attempt %d, after %d losses", got.State, got.Attempt, got.Replay.Losses)
 	}
 }
 

@@ -27,6 +27,8 @@ func TestWaitIsAcceptedUpToEachLimit(t *testing.T) {
 	t.Parallel()
 	for excess, want := range []wireerr.Code{"", wireerr.InvalidArgument} {
 		text, year := textOfSize(machine.MaxText+excess), int64(yearInMS+excess)
+		callbacks := mapOfSize(999, uint32(0))
+		callbacks[text] = 0
 		asking := func(question *aetherv1.Question) *aetherv1.WaitSpec {
 			return &aetherv1.WaitSpec{Reason: forInput, Question: question}
 		}
@@ -44,7 +46,7 @@ func TestWaitIsAcceptedUpToEachLimit(t *testing.T) {
 			"key":          {Reason: forInput, Key: textOfSize(128 + excess)},
 			"showing":      {Reason: forInput, Key: "k", Ordered: true, Showing: textOfSize(128 + excess)},
 			"child":        {Reason: forInput, ChildId: text, ChildQuestion: 1},
-			"a callback":   {Reason: forWakeUp, Ordered: true, Callbacks: map[string]uint32{text: 0}},
+			"a callback":   {Reason: forWakeUp, Ordered: true, Callbacks: callbacks},
 			"choices":      asking(&aetherv1.Question{Choices: distinctTexts(64 + excess)}),
 			"a choice":     asking(&aetherv1.Question{Choices: []string{text}}),
 			"approvers":    asking(&aetherv1.Question{Approvers: distinctTexts(64 + excess)}),
