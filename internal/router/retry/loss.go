@@ -5,9 +5,9 @@ import "github.com/aether-gateway/gateway/internal/store"
 // The values of [store.Retry].Suspicion and Loss. They are stored.
 const (
 	none    uint8 = iota
-	watched       // a client without the jobs extension lost one session with it
-	suspect       // it is delivered alone
-	crashed       // Loss only: the lost session held it alone, as a suspect
+	watched       // a client without the jobs extension lost one session while it held the message
+	suspect       // the message may crash its consumer, so it is delivered alone
+	crashed       // only in Loss: the message was a suspect, and the lost session held no other
 )
 
 // End is the way in which a consumer's session ended.
@@ -34,6 +34,9 @@ type Client struct {
 // Lose records that a client's session was lost while it held the messages in open.
 // The loss takes effect with [Resolve], when it is known whether the client
 // reconnected.
+//
+// A client without the jobs extension cannot show that it has reconnected. Its messages therefore become suspects
+// only if the oldest of them was also open in an earlier loss.
 func Lose(open []*store.Retry, c Client) {
 	if len(open) == 0 {
 		return

@@ -55,7 +55,7 @@ type Nack struct {
 	Chosen bool
 	// After replaces the backoff if it is positive.
 	After time.Duration
-	// DeadLetter gives up the remaining attempts.
+	// DeadLetter dead-letters the message at once, without its remaining attempts.
 	DeadLetter bool
 }
 

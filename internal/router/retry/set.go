@@ -14,13 +14,13 @@ import (
 // store with [Set.Save]. The zero value is empty. A Set is safe for concurrent use,
 // and calls nothing while it holds its lock.
 type Set struct {
-	saving  store.Lock // orders calls of Save and Commit
-	delayed atomic.Int32
+	saving  store.Lock   // orders calls of Save and Commit
+	delayed atomic.Int32 // counts the rows that have a nack
 
 	mu       sync.Mutex
 	rows     map[uint64]store.Retry
-	changed  map[uint64]struct{}
-	waiting  map[uint64][]func() // see Put
+	changed  map[uint64]struct{} // the positions that the next Save stores or removes
+	waiting  map[uint64][]func() // the callbacks of Put that Save has not called yet
 	removing []uint64            // the removals of the last Save, which may still run
 }
 
@@ -103,7 +103,8 @@ func (s *Set) PassedBy(position int64) bool {
 // Commit stores a position together with the retries that it passes. They were saved before,
 // but the store may have lost its newest commits since.
 func (s *Set) Commit(ctx context.Context, to store.Retries, c store.Commit) error {
-	if err := s.saving.Acquire(ctx); err != nil { // a later Save removes what is done meanwhile
+	// If a message is finished during the commit, the Save that removes its retry must run after the commit.
+	if err := s.saving.Acquire(ctx); err != nil {
 		return err
 	}
 	defer s.saving.Release()
@@ -158,7 +159,8 @@ func (s *Set) Removed() []uint64 {
 func (s *Set) Full() bool { return s.delayed.Load() >= MaxPending }
 
 // Save writes the changes to the store. After an error they stay unsaved. log returns the log
-// that their positions belong to.
+// that their positions belong to. If that log is replaced while Save collects the changes, they may
+// belong to either log, and Save fails with [store.ErrOtherLog].
 func (s *Set) Save(ctx context.Context, to store.Retries, address string, log func() (store.LogRef, error)) error {
 	if err := s.saving.Acquire(ctx); err != nil {
 		return err
