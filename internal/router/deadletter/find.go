@@ -49,13 +49,13 @@ func (q *Queue) Find(ctx context.Context, messageID string, stale time.Duration)
 // positionsOf returns the last maxFound indexed positions that may have a message id, in order.
 func (q *Queue) positionsOf(messageID string) (positions []uint64) {
 	wanted := hashOfID(messageID)
-	for _, letters := range [][]held{q.index.former, q.index.held} {
-		for _, h := range letters {
-			if h.idHash == wanted && q.candidate(h, &Filter{}) {
-				positions = append(positions, h.position)
+	for _, letters := range [][]indexed{q.index.former, q.index.letters} {
+		for _, l := range letters {
+			if l.idHash == wanted && !q.inDeletedWorkspace(l) {
+				positions = append(positions, l.position)
 			}
 		}
 	}
 	slices.Sort(positions)
-	return positions[max(0, len(positions)-maxFound):]
+	return lastOf(positions, maxFound)
 }

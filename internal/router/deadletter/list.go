@@ -63,6 +63,42 @@ func (f *Filter) matches(r *Record) bool {
 		strings.HasPrefix(r.Message.GetTopic(), f.Prefix) && strings.HasPrefix(r.Message.GetSource(), f.Source)
 }
 
+// candidate reports whether an indexed dead letter may match a filter.
+func (q *Queue) candidate(l indexed, f *Filter) bool {
+	return (f.Original == nil || l.original == *f.Original) && !q.inDeletedWorkspace(l)
+}
+
+// match is a dead letter that a filter has selected, with its stored size.
+type match struct {
+	Record
+	size int
+}
+
+// matchOf returns an envelope as a match, if it is a listed dead letter that a filter selects. It changes e.
+func (q *Queue) matchOf(position uint64, e *aetherv1.MessageEnvelope, f *Filter) (m match, ok bool) {
+	if !q.listed(position, e) {
+		return m, false
+	}
+	m.size = proto.Size(e)
+	m.Record = recordOf(position, e)
+	return m, f.matches(&m.Record)
+}
+
+// page collects the result of a listing.
+type page struct {
+	records     []Record
+	limit, size int
+}
+
+// add adds a dead letter, and reports false if the page has no room for it.
+func (p *page) add(m match) bool {
+	if len(p.records) >= p.limit || len(p.records) > 0 && p.size+m.size > maxPageBytes {
+		return false
+	}
+	p.records, p.size = append(p.records, m.Record), p.size+m.size
+	return true
+}
+
 // List returns up to limit dead letters from a position on, in order. next is the position of the
 // following page, or 0. If ctx ends during the read, List returns the page so far. A gateway's
 // first call reads the whole queue.
@@ -72,33 +108,27 @@ func (q *Queue) List(ctx context.Context, from uint64, limit int, f Filter) (lis
 		return nil, 0, err
 	}
 	defer done()
-	if x := &q.index; from >= x.heldFrom { // skip to the first candidate
-		rest := x.held[x.search(from):]
-		i := slices.IndexFunc(rest, func(h held) bool { return q.candidate(h, &f) })
+	if x := &q.index; from >= x.completeFrom { // skip to the first candidate
+		rest := x.letters[search(x.letters, from):]
+		i := slices.IndexFunc(rest, func(l indexed) bool { return q.candidate(l, &f) })
 		if i < 0 {
 			return nil, 0, nil
 		}
 		from = rest[i].position
 	}
-	size, last := 0, uint64(0)
+	p, last := page{limit: limit}, uint64(0)
 	err = q.read(ctx, from, end, func(position uint64, e *aetherv1.MessageEnvelope) bool {
-		if q.listed(position, e) {
-			stored := proto.Size(e)
-			if r := recordOf(position, e); f.matches(&r) {
-				if size += stored; len(list) >= limit || len(list) > 0 && size > maxPageBytes {
-					next = position
-					return false
-				}
-				list = append(list, r)
-			}
+		if m, ok := q.matchOf(position, e, &f); ok && !p.add(m) {
+			next = position
+			return false
 		}
 		last = position
 		return true
 	})
 	if err != nil && last > from {
-		return list, last + 1, nil
+		return p.records, last + 1, nil
 	}
-	return list, next, err
+	return p.records, next, err
 }
 
 // newestChunk bounds the dead letters that [Queue.ListNewest] reads at once.
@@ -106,48 +136,51 @@ const newestChunk = 2048
 
 // ListNewest is [Queue.List] in reverse order, for the dead letters below a position.
 func (q *Queue) ListNewest(ctx context.Context, below uint64, limit int, f Filter) (list []Record, next uint64, err error) {
-	end, done, err := q.begin(ctx, f.Stale)
+	_, done, err := q.begin(ctx, f.Stale)
 	if err != nil {
 		return nil, 0, err
 	}
 	defer done()
-	size, rest := 0, q.index.held[:q.index.search(below)]
-	for want := limit + 1; len(rest) > 0; want = min(4*want, newestChunk) {
-		// The log reads forward, so each chunk is read from its oldest record.
-		last, first, n, bytes := rest[len(rest)-1].position, uint64(0), 0, 0
-		for len(rest) > 0 && n < want && bytes < maxPageBytes {
-			h := rest[len(rest)-1]
-			if rest = rest[:len(rest)-1]; q.candidate(h, &f) {
-				first, n, bytes = h.position, n+1, bytes+int(h.size)
-			}
+	// The log reads only forward, so each round reads a chunk of dead letters and reverses it. If the filter rejects
+	// too many of them, the next chunk is larger.
+	p, rest := page{limit: limit}, q.index.letters[:search(q.index.letters, below)]
+	for want := limit + 1; ; want = min(4*want, newestChunk) {
+		start, found := q.chunkStart(rest, want, &f)
+		if !found {
+			return p.records, 0, nil
 		}
-		if n == 0 {
-			break
-		}
-		var chunk []Record
-		var sizes []int
-		err := q.read(ctx, first, end, func(position uint64, e *aetherv1.MessageEnvelope) bool {
-			if position <= last && q.listed(position, e) {
-				stored := proto.Size(e)
-				if r := recordOf(position, e); f.matches(&r) {
-					chunk, sizes = append(chunk, r), append(sizes, stored)
-				}
+		last := rest[len(rest)-1].position
+		var chunk []match
+		err := q.read(ctx, rest[start].position, last+1, func(position uint64, e *aetherv1.MessageEnvelope) bool {
+			if m, ok := q.matchOf(position, e, &f); ok {
+				chunk = append(chunk, m)
 			}
 			return position < last
 		})
 		if err != nil && want > limit+1 { // earlier chunks were read
-			return list, last + 1, nil
+			return p.records, last + 1, nil
 		} else if err != nil {
 			return nil, 0, err
 		}
-		for i, r := range slices.Backward(chunk) {
-			if size += sizes[i]; len(list) >= limit || len(list) > 0 && size > maxPageBytes {
-				return list, r.Position + 1, nil
+		for _, m := range slices.Backward(chunk) {
+			if !p.add(m) {
+				return p.records, m.Position + 1, nil
 			}
-			list = append(list, r)
+		}
+		rest = rest[:start]
+	}
+}
+
+// chunkStart returns the index at which the last n candidates of a list begin. It takes fewer if they fill a page.
+func (q *Queue) chunkStart(letters []indexed, n int, f *Filter) (start int, found bool) {
+	size := 0
+	for i := len(letters) - 1; i >= 0 && n > 0 && size < maxPageBytes; i-- {
+		if q.candidate(letters[i], f) {
+			start, found = i, true
+			n, size = n-1, size+int(letters[i].size)
 		}
 	}
-	return list, 0, nil
+	return start, found
 }
 
 // Get returns the dead letter at a position. It fails with [ErrReplayed] or [ErrNotFound].
@@ -184,12 +217,12 @@ func (q *Queue) Removed(ctx context.Context, topic string, original uint64, stal
 		return false, err
 	}
 	defer done()
-	for _, h := range q.index.former {
-		if h.original != original {
+	for _, l := range q.index.former {
+		if l.original != original {
 			continue
 		}
-		err = q.read(ctx, h.position, end, func(at uint64, e *aetherv1.MessageEnvelope) bool {
-			found = at == h.position && e.GetTopic() == topic && recordOf(at, e).Reason != Trigger
+		err = q.read(ctx, l.position, end, func(at uint64, e *aetherv1.MessageEnvelope) bool {
+			found = at == l.position && e.GetTopic() == topic && recordOf(at, e).Reason != Trigger
 			return false
 		})
 		if err != nil || found {

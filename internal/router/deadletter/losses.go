@@ -10,18 +10,18 @@ import (
 )
 
 const (
-	// A gateway looks for losses at each lossInterval, and whenever it has appended a wakeShare of the stream's size.
-	// So it has normally indexed a dead letter before the size limit removes that.
+	// A gateway updates its index and reports losses once in each lossInterval, and also whenever it has appended
+	// 1/wakeShare of the stream's size limit. So it has normally indexed a dead letter before the limit removes that.
 	lossInterval = time.Minute
 	wakeShare    = 16
-	// A dead letter that is removed within the last ageShare of its retention has expired, by the broker's clock.
+	// The broker's clock may be ahead, so a dead letter counts as expired within the last 1/ageShare of its retention.
 	ageShare = 100
 )
 
-// lostLetters are the dead letters that the size limit has removed, until the store has counted them. Beyond maxHeld,
-// further ones are not counted.
+// lostLetters are the dead letters that the size limit has removed, until the store has counted them. Beyond
+// [Options].MaxIndexed, further ones are not counted.
 type lostLetters struct {
-	letters []held
+	letters []indexed
 	mark    store.DeadLetterMark // covers all of them
 }
 
@@ -35,7 +35,7 @@ func (q *Queue) Jobs() []maintenance.Job {
 	return []maintenance.Job{{Name: "report lost dead letters", Every: lossInterval, AtStart: true, Wake: q.wake, Timeout: lossInterval, Run: q.reportLosses}}
 }
 
-// grew takes the size of each dead letter that this gateway appends.
+// grew counts the bytes that this gateway appends, and starts the report of losses when that is due.
 func (q *Queue) grew(size int) {
 	if q.o.MaxBytes > 0 && q.untilWake.Add(-int64(size)) < 0 {
 		q.untilWake.Store(q.o.MaxBytes / wakeShare)
@@ -50,23 +50,25 @@ func (q *Queue) signal() {
 	}
 }
 
-// releaseRemoved forgets the dead letters before the first position of the stream.
-func (q *Queue) releaseRemoved(first uint64) {
-	for _, h := range q.index.held[:q.index.search(first)] {
-		q.noteLost(h, first)
+// forgetBefore drops the dead letters before the first position of the stream, and notes the losses among them.
+func (q *Queue) forgetBefore(first uint64) {
+	for _, letters := range [][]indexed{q.index.samples, q.index.letters} {
+		for _, l := range letters[:search(letters, first)] {
+			q.noteLost(l, first)
+		}
 	}
-	q.index.release(0, first)
+	q.index.forget(0, first)
 }
 
-// noteLost keeps a removed dead letter for the report, unless it has expired or its workspace is deleted.
-func (q *Queue) noteLost(h held, first uint64) {
+// noteLost keeps a dead letter that retention has removed for the report, unless it has expired or its workspace is deleted.
+func (q *Queue) noteLost(l indexed, first uint64) {
 	now := q.o.Now()
-	expired := q.o.MaxAge > 0 && now.Sub(time.UnixMilli(h.atMS)) >= q.o.MaxAge-q.o.MaxAge/ageShare
-	if expired || !q.reportsLosses() || !q.candidate(h, &Filter{}) || len(q.lost.letters) == maxHeld {
+	expired := q.o.MaxAge > 0 && now.Sub(time.UnixMilli(l.atMS)) >= q.o.MaxAge-q.o.MaxAge/ageShare
+	if expired || !q.reportsLosses() || q.inDeletedWorkspace(l) || len(q.lost.letters) == q.o.MaxIndexed {
 		return
 	}
-	q.lost.letters = append(q.lost.letters, h)
-	q.lost.mark = store.DeadLetterMark{Below: first, AtMS: max(now.UnixMilli(), h.atMS, q.lost.mark.AtMS)}
+	q.lost.letters = append(q.lost.letters, l)
+	q.lost.mark = store.DeadLetterMark{Below: first, AtMS: max(now.UnixMilli(), l.atMS, q.lost.mark.AtMS)}
 	q.signal()
 }
 
@@ -81,7 +83,7 @@ func (q *Queue) reportLosses(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	lost := q.lost // others only append
+	lost := q.lost // other operations only append to its list, so this copy stays valid
 	done()
 	if len(lost.letters) == 0 {
 		return nil
@@ -110,9 +112,9 @@ func (q *Queue) reportLosses(ctx context.Context) error {
 // after adds up the dead letters that a mark does not cover.
 func (l lostLetters) after(counted store.DeadLetterMark) (losses []store.Loss) {
 	byWorkspace := map[string]int64{}
-	for _, h := range l.letters {
-		if h.position >= counted.Below || h.atMS > counted.AtMS {
-			byWorkspace[h.workspace.Value()]++
+	for _, letter := range l.letters {
+		if letter.position >= counted.Below || letter.atMS > counted.AtMS {
+			byWorkspace[letter.workspace.Value()]++
 		}
 	}
 	for workspace, n := range byWorkspace {

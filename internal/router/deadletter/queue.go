@@ -2,10 +2,12 @@
 // partitions, which all gateways share.
 //
 // A stream cannot be changed, so a purge or a replay appends a tombstone that hides a range of
-// records. The package does not decide when a message becomes a dead letter.
+// records. A barrier record is an empty marker: a gateway appends one and reads up to it, to find the
+// end of the stream. The package does not decide when a message becomes a dead letter.
 package deadletter
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -76,6 +78,9 @@ type Options struct {
 	// MaxAge and MaxBytes are the retention of the stream; 0 is no limit.
 	MaxAge   time.Duration
 	MaxBytes int64
+	// MaxIndexed bounds the dead letters that this gateway indexes, at 48 bytes each. Beyond it, only [Queue.List]
+	// lists the oldest ones, and they are not counted. The default is 1,048,576, and the minimum is 8.
+	MaxIndexed int
 	// Losses counts the dead letters that MaxBytes removes. It may be nil.
 	Losses store.Losses
 	// Republish serves [Queue.Replay].
@@ -105,8 +110,9 @@ type Queue struct {
 	closed bool
 }
 
-// New returns a log. It connects on first use.
+// New returns a queue. It connects on first use.
 func New(o Options) *Queue {
+	o.MaxIndexed = cmp.Or(o.MaxIndexed, 1<<20)
 	return &Queue{o: o, operation: make(chan struct{}, 1), wake: make(chan struct{}, 1)}
 }
 

@@ -3,6 +3,7 @@ package deadletter
 import (
 	"cmp"
 	"context"
+	"iter"
 	"math"
 	"time"
 	"unique"
@@ -16,29 +17,6 @@ import (
 
 // readIdle bounds the wait for each record, for a caller without an earlier deadline.
 const readIdle = time.Minute
-
-// index holds the tombstones and the dead letters that this gateway has read.
-type index struct {
-	read      uint64    // every record before this position has been read
-	readAt    time.Time // when that was the end; zero after this gateway wrote a tombstone
-	barrierMS int64     // when this gateway wrote the barrier record of its last update
-	// last is the newest record that has been read. A stream without it has lost its end, or was
-	// recreated (delivery rule C2).
-	last    stamp
-	removed spans
-	// held lists the dead letters from heldFrom on, in order.
-	held     []held
-	heldFrom uint64
-	// former lists the last maxFormer of those that tombstones have removed.
-	former []held
-}
-
-// stamp identifies a record.
-type stamp struct{ position, origin, seq uint64 }
-
-func stampOf(position uint64, e *aetherv1.MessageEnvelope) stamp {
-	return stamp{position, e.GetOrigin(), e.GetOriginSeq()}
-}
 
 // admit waits for the running operation. Unless it fails, the caller calls done.
 func (q *Queue) admit(ctx context.Context) (done func(), err error) {
@@ -56,9 +34,9 @@ func (q *Queue) admit(ctx context.Context) (done func(), err error) {
 // reread makes [Queue.begin] update the index in any case, as an operation that changes the queue must.
 const reread time.Duration = math.MinInt64
 
-// begin waits for the running operation, updates the index unless it was newer than stale at the
-// call, and returns the end of the queue. Callers that wait together therefore share one update.
-// Unless it fails, the caller calls done.
+// begin waits for the running operation, updates the index unless it is younger than stale, and
+// returns the end of the queue. The age counts from the call, so callers that wait together share
+// one update. Unless begin fails, the caller calls done.
 func (q *Queue) begin(ctx context.Context, stale time.Duration) (end uint64, done func(), err error) {
 	called := q.o.Now()
 	if done, err = q.admit(ctx); err != nil {
@@ -74,7 +52,7 @@ func (q *Queue) begin(ctx context.Context, stale time.Duration) (end uint64, don
 	return q.index.read, done, nil
 }
 
-// refresh reads the new records.
+// refresh adds the new records to the index.
 func (q *Queue) refresh(ctx context.Context) error {
 	barrierMS := q.o.Now().UnixMilli()
 	end, err := q.findEnd(ctx)
@@ -82,7 +60,7 @@ func (q *Queue) refresh(ctx context.Context) error {
 		return err
 	}
 	x := &q.index
-	if x.read > 0 {
+	if x.hasRead() {
 		intact := false
 		err = q.read(ctx, x.last.position, end.position, func(position uint64, e *aetherv1.MessageEnvelope) bool {
 			intact = stampOf(position, e) == x.last
@@ -95,19 +73,12 @@ func (q *Queue) refresh(ctx context.Context) error {
 			return err
 		}
 	}
-	first := x.read == 0
 	err = q.read(ctx, x.read, end.position, func(position uint64, e *aetherv1.MessageEnvelope) bool {
-		if first {
-			first = false
-			x.removed.forgetBelow(position)
-		}
-		if s, ok := spanOf(e); ok && position > 0 {
+		if s, ok := spanOf(e); ok && s.first < position {
 			s.last = min(s.last, position-1) // a tombstone hides only earlier records
-			x.removed.add(s)
-			x.remember(s)
-			x.release(s.first, s.last+1)
+			x.applyTombstone(s, q.o.MaxIndexed/4)
 		} else if e.GetKind() == aetherv1.MessageEnvelope_KIND_DEAD_LETTER {
-			x.hold(position, e)
+			x.add(position, e, q.o.MaxIndexed)
 		}
 		x.read, x.last = position+1, stampOf(position, e)
 		return true
@@ -118,25 +89,33 @@ func (q *Queue) refresh(ctx context.Context) error {
 	return err
 }
 
-// resume prepares the index for a stream that lacks the last record that was read. If retention has removed that, the
-// index keeps its dead letters for the count of losses, because a later tombstone may show that they were finished.
+// resume prepares the index for a stream that lacks the last record that was read. If the stream has lost its end or
+// was recreated, the index starts again. If retention has removed the record, the indexed dead letters are gone too.
+// The index keeps them for now, because a tombstone that is still unread may show that they are no loss.
 func (q *Queue) resume(ctx context.Context) error {
-	oldest, err := q.o.Driver.First(ctx, q.o.Partition)
+	first, err := q.firstPosition(ctx)
 	if err != nil {
 		return err
 	}
-	x, first := &q.index, uint64(streams.At(oldest.Offset, 0))
+	x := &q.index
 	if first <= x.last.position {
 		*x = index{}
 		return nil
 	}
-	if next := uint64(streams.At(streams.Position(x.last.position).Offset()+1, 0)); next < first {
-		// The records between were never read. They count as one dead letter.
-		q.noteLost(held{position: next, atMS: x.barrierMS, workspace: unique.Make("")}, first)
+	nextEntry := uint64(streams.At(streams.Position(x.last.position).Offset()+1, 0))
+	if unread := max(nextEntry, x.read); unread < first {
+		// Retention has also removed records that were never read. They count as one dead letter.
+		q.noteLost(indexed{position: unread, atMS: x.barrierMS, workspace: unique.Make("")}, first)
 	}
 	x.read, x.former = first, nil
 	x.removed.forgetBelow(first)
 	return nil
+}
+
+// firstPosition returns the position before which retention has removed all records.
+func (q *Queue) firstPosition(ctx context.Context) (uint64, error) {
+	oldest, err := q.o.Driver.First(ctx, q.o.Partition)
+	return uint64(streams.At(oldest.Offset, 0)), err
 }
 
 // remove writes a tombstone and waits until it is stored.
@@ -208,16 +187,27 @@ func (q *Queue) read(ctx context.Context, from, end uint64, visit func(uint64, *
 		return nil
 	}
 	return q.reading(streams.From(streams.Position(from).Offset())).Each(ctx, func(e streams.Entry) bool {
-		for it := streams.Open(e.Data); it.Next(); {
-			position := uint64(streams.At(e.Offset, it.Index()))
-			m := new(aetherv1.MessageEnvelope)
-			if position < from || position < end && proto.Unmarshal(it.Bytes(), m) != nil {
-				continue
-			}
+		for position, m := range records(e, from) {
 			if position >= end || !visit(position, m) {
 				return false
 			}
 		}
 		return true
 	})
+}
+
+// records returns the envelopes of an entry from a position on. It skips those that cannot be decoded.
+func records(e streams.Entry, from uint64) iter.Seq2[uint64, *aetherv1.MessageEnvelope] {
+	return func(yield func(uint64, *aetherv1.MessageEnvelope) bool) {
+		for it := streams.Open(e.Data); it.Next(); {
+			position := uint64(streams.At(e.Offset, it.Index()))
+			m := new(aetherv1.MessageEnvelope)
+			if position < from || proto.Unmarshal(it.Bytes(), m) != nil {
+				continue
+			}
+			if !yield(position, m) {
+				return
+			}
+		}
+	}
 }

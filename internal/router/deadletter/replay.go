@@ -21,7 +21,7 @@ import (
 // stored. duplicate reports that its message id was already stored. The envelope has the time of the earlier send.
 type Republisher func(ctx context.Context, p *acl.Principal, to address.Address, e *envelope.Envelope) (duplicate bool, err error)
 
-// Triggers has the trigger with a name make the call of an event, and returns the call's id.
+// Triggers passes an event to the trigger with a name, and returns the id of the call that the trigger makes.
 type Triggers func(ctx context.Context, name string, event *envelope.View) (callID string, rejected *wireerr.Error)
 
 // SetTriggers must precede the first [Queue.Replay].
@@ -59,7 +59,7 @@ func (q *Queue) Replay(ctx context.Context, position uint64) (messageID, origina
 		return "", "", err
 	}
 	if duplicate {
-		return "", "", ErrReplayed // concurrently, on another gateway
+		return "", "", ErrReplayed // by another gateway, or by an earlier call whose tombstone failed
 	}
 	return id, r.Message.GetMessageId(), nil
 }
@@ -135,7 +135,7 @@ func (q *Queue) senderOf(m *aetherv1.MessageEnvelope, to address.Address) (*acl.
 	if err != nil {
 		return nil, wireerr.New(wireerr.InvalidPrincipal, "its sender: %v", err)
 	}
-	if p.Kind == acl.User && p.Workspace != "" && q.o.Workspaces.Members().Barred(p.Address.UserID(), p.Workspace) {
+	if p.Kind == acl.User && q.o.Workspaces.Members().Barred(p.Address.UserID(), p.Workspace) {
 		return nil, wireerr.New(wireerr.PermissionDenied, "its sender%s is no longer a member of workspace %q: an operator removed them", forSubject(m), p.Workspace)
 	}
 	p.Roles = acl.RolesIn(to.Workspace(), m.GetRoles())
