@@ -155,7 +155,7 @@ func (q *Queue) ListNewest(ctx context.Context, below uint64, limit int, f Filte
 			if m, ok := q.matchOf(position, e, &f); ok {
 				chunk = append(chunk, m)
 			}
-			return position < last
+			return true
 		})
 		if err != nil && want > limit+1 { // earlier chunks were read
 			return p.records, last + 1, nil
@@ -194,7 +194,7 @@ func (q *Queue) Get(ctx context.Context, position uint64) (Record, error) {
 }
 
 func (q *Queue) get(ctx context.Context, position, end uint64) (r Record, err error) {
-	if s, removed := q.index.removed.at(position); removed && s.replayed {
+	if s, _ := q.index.removed.at(position); s.replayed {
 		return r, ErrReplayed
 	}
 	err = q.read(ctx, position, end, func(at uint64, e *aetherv1.MessageEnvelope) bool {
@@ -248,11 +248,11 @@ func (q *Queue) Purge(ctx context.Context, from, to uint64) (n int, err error) {
 	}
 	defer done()
 	to = min(to, end)
-	err = q.read(ctx, from, end, func(position uint64, e *aetherv1.MessageEnvelope) bool {
-		if position <= to && q.listed(position, e) {
+	err = q.read(ctx, from, min(to+1, end), func(position uint64, e *aetherv1.MessageEnvelope) bool {
+		if q.listed(position, e) {
 			n++
 		}
-		return position <= to
+		return true
 	})
 	if err != nil || n == 0 {
 		return 0, err

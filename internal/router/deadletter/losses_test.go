@@ -218,20 +218,40 @@ func TestLossDuringAReportIsLeftForTheNext(t *testing.T) {
 }
 
 func TestReportEndsWithItsContextWhileTheQueueIsBusy(t *testing.T) {
-	inVirtualTime(t, func(w *world, g *gateway) {
+	eachCase(t, map[string]func(w *world, g *gateway, occupy func()){
+		"before it calls the store": func(_ *world, g *gateway, occupy func()) {
+			g.log.beforeRead = func() {
+				g.log.beforeRead = nil
+				occupy()
+			}
+		},
+		"after it has called the store": func(w *world, _ *gateway, occupy func()) {
+			w.store.SetFault(func(_ string, run func() error) error {
+				w.store.SetFault(nil)
+				occupy()
+				return run()
+			})
+		},
+	}, func(w *world, g *gateway, arrange func(*world, *gateway, func())) {
 		at := w.add("lost", "slow")
 		g.count()
 		w.trim(at[1])
 		g.afterSend = func() { time.Sleep(time.Hour) }
-		w.store.SetFault(func(_ string, run func() error) error {
-			w.store.SetFault(nil)
+		arrange(w, g, func() {
 			go g.replay(at[1])
 			pass(time.Second)
-			return run()
 		})
 		w.wantError(g.report(w.within(time.Minute)), context.DeadlineExceeded)
 		pass(2 * time.Hour)
 		w.want("the losses", g.losses(), totals{"w": 1})
+	})
+}
+
+func TestNewGatewayReportsNothingThatWasRemovedBeforeItsStart(t *testing.T) {
+	inVirtualTime(t, func(w *world, _ *gateway) {
+		w.trim(w.add("a", "b", "c")[2])
+		g := w.start(func(o *deadletter.Options) { o.MaxAge = 0 })
+		w.want("the losses", g.losses(), totals{})
 	})
 }
 

@@ -164,3 +164,15 @@ func TestRecreatedStreamIsNoticedAtItsFirstRecord(t *testing.T) {
 		w.want("the purged dead letters", g.purge(0, math.MaxUint64), 1)
 	})
 }
+
+func TestRecreatedStreamIsNoticedAfterAnInterruptedUpdate(t *testing.T) {
+	inVirtualTime(t, func(w *world, g *gateway) {
+		w.add("lost")
+		g.log.failRead(2, 1)
+		_, _, err := g.List(w.t.Context(), 0, 10, deadletter.Filter{})
+		w.wantError(err, streams.ErrClosed)
+		w.log.Lose(stream, 0)
+		w.add("new")
+		w.want("the count", g.count(), 1)
+	})
+}

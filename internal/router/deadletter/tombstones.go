@@ -64,48 +64,34 @@ func (g spans) has(position uint64) bool {
 	return ok
 }
 
-// add adds a span. Positions that were already removed keep their reason.
+// add adds a span. Positions that were already removed keep their reason. A tombstone follows its span, so no span in
+// the list ends at the highest position.
 func (g *spans) add(s span) {
 	list := *g
 	from, _ := slices.BinarySearchFunc(list, s.first, func(x span, p uint64) int { return cmp.Compare(x.last, p) })
-	to := from
+	// merged replaces list[from:to]. It has the spans that overlap s, and the parts of s around them.
 	var merged []span
-	for next := s.first; ; to++ {
-		if to == len(list) || list[to].first > s.last {
-			if next <= s.last {
-				merged = append(merged, span{next, s.last, s.replayed})
-			}
-			break
+	to, next := from, s.first
+	for ; to < len(list) && list[to].first <= s.last; to++ {
+		old := list[to]
+		if next < old.first {
+			merged = extend(merged, span{next, old.first - 1, s.replayed})
 		}
-		x := list[to]
-		if x.first > next {
-			merged = append(merged, span{next, x.first - 1, s.replayed})
-		}
-		merged = append(merged, x)
-		if x.last >= s.last {
-			to++
-			break
-		}
-		next = x.last + 1
+		merged, next = extend(merged, old), old.last+1
 	}
-	list = slices.Replace(list, from, to, joined(merged)...)
-	if extra := len(list) - maxSpans; extra > 0 {
-		list = slices.Delete(list, 0, extra)
+	if next <= s.last {
+		merged = extend(merged, span{next, s.last, s.replayed})
 	}
-	*g = list
+	*g = lastOf(slices.Replace(list, from, to, merged...), maxSpans)
 }
 
-// joined merges adjacent spans with the same reason.
-func joined(list []span) []span {
-	out := list[:0]
-	for _, s := range list {
-		if n := len(out); n > 0 && out[n-1].replayed == s.replayed && out[n-1].last+1 == s.first {
-			out[n-1].last = s.last
-			continue
-		}
-		out = append(out, s)
+// extend appends a span that begins directly behind the last one of a list. It joins the two if they have the same reason.
+func extend(list []span, s span) []span {
+	if n := len(list); n > 0 && list[n-1].replayed == s.replayed {
+		list[n-1].last = s.last
+		return list
 	}
-	return out
+	return append(list, s)
 }
 
 // forgetBelow drops the spans that retention has removed.

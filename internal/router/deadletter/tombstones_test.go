@@ -50,6 +50,25 @@ func TestSpansModel(t *testing.T) {
 	}
 }
 
+// A forgotten span would show its dead letters again, so the limit must take as few as possible.
+func TestOnlyTheOldestSpanBeyondTheLimitIsForgotten(t *testing.T) {
+	t.Parallel()
+	g := make(spans, 0, maxSpans+3)
+	for i := range uint64(maxSpans) {
+		g = append(g, span{first: 2 * i, last: 2 * i})
+	}
+	const end = 2 * maxSpans
+	g.add(span{first: 10, last: 12}) // joins two spans, which makes room for one
+	g.add(span{first: end, last: end})
+	if !g.has(0) {
+		t.Error("the oldest span is forgotten within the limit")
+	}
+	g.add(span{first: end + 2, last: end + 2})
+	if g.has(0) || !g.has(2) || !g.has(end+2) {
+		t.Errorf("beyond the limit, the spans reach from %+v to %+v", g[0], g[len(g)-1])
+	}
+}
+
 // A tombstone round-trips, and invalid metadata is no tombstone.
 func TestSpanRecord(t *testing.T) {
 	t.Parallel()
@@ -58,7 +77,13 @@ func TestSpanRecord(t *testing.T) {
 			t.Errorf("%+v is read as %+v, %v", s, got, ok)
 		}
 	}
-	for _, m := range []map[string]string{nil, {metaPurgeFrom: "1"}, {metaPurgeFrom: "2", metaPurgeTo: "1"}, {metaPurgeFrom: "-1", metaPurgeTo: "1"}} {
+	for _, m := range []map[string]string{
+		nil,
+		{metaPurgeFrom: "0"},
+		{metaPurgeFrom: "2", metaPurgeTo: "1"},
+		{metaPurgeFrom: "-1", metaPurgeTo: "1"},
+		{metaPurgeFrom: "1", metaPurgeTo: "99999999999999999999"},
+	} {
 		if s, ok := spanOf(control(m)); ok {
 			t.Errorf("%v is read as %+v", m, s)
 		}

@@ -171,7 +171,7 @@ func (w *world) write(records ...*message) (positions []uint64) {
 	w.writers++
 	entry := streams.BeginEntry(nil)
 	for i, m := range records {
-		raw := []byte{0xff}
+		raw := append(w.encode(letter("undecodable")), 0xff)
 		if m != nil {
 			m.Origin, m.OriginSeq = w.writers, uint64(i+1)
 			raw = w.encode(m)
