@@ -42,6 +42,7 @@ type world struct {
 	store      *storetest.Memory
 	members    *removedMembers
 	workspaces *workspace.Registry
+	logger     *slog.Logger // all gateways share it, and so its lock on lines
 	lines      bytes.Buffer // what the gateways have logged as errors
 	writers    uint64       // counts the gateways and the calls of write
 	sends      []send       // what the gateways have republished
@@ -67,6 +68,7 @@ func inVirtualTime(t *testing.T, test func(w *world, g *gateway)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{t: t, log: streamstest.NewMemory(stream + 1), store: storetest.NewMemory(time.Now), members: new(removedMembers)}
+		w.logger = slog.New(slog.NewTextHandler(&w.lines, &slog.HandlerOptions{Level: slog.LevelError}))
 		w.workspaces = workspace.New(workspace.Options{Workspaces: noWorkspaces{}, Members: w.members})
 		w.workspaces.Apply(store.Workspace{Name: "w"})
 		w.workspaces.Apply(store.Workspace{Name: "other"})
@@ -226,7 +228,7 @@ func (w *world) start(changes ...func(*deadletter.Options)) *gateway {
 	o := deadletter.Options{
 		Driver: g.log, Partition: stream, Producer: fmt.Sprint(w.writers), Origin: w.writers, Timeout: confirmTimeout,
 		Workspaces: w.workspaces, MaxAge: maxAge, Losses: w.store, Republish: g.republish, Now: time.Now,
-		Logger: slog.New(slog.NewTextHandler(&w.lines, &slog.HandlerOptions{Level: slog.LevelError})),
+		Logger: w.logger,
 	}
 	for _, change := range changes {
 		change(&o)
