@@ -67,7 +67,8 @@ func (t *Table[W]) Classify(v *envelope.View, position int64, own bool) Verdict 
 	}
 	r := &t.slots[i]
 	sum := r.Digest
-	if !own || v.Seq != r.Seq { // else the record is of this very send
+	isRecordedSend := own && v.Seq == r.Seq
+	if !isRecordedSend { // the digest of the recorded send is known
 		sum = digestOfView(v)
 	}
 	inLog := r.Position != noPosition
@@ -89,7 +90,7 @@ func (t *Table[W]) Classify(v *envelope.View, position int64, own bool) Verdict 
 	if r.Outcome == streams.Unknown {
 		r.Outcome = streams.Stored
 	}
-	if own && v.Seq == r.Seq {
+	if isRecordedSend {
 		return Verdict{}
 	}
 	return t.verdicts.put(position, Verdict{Twin: r.Seq})
@@ -103,7 +104,7 @@ func (t *Table[W]) addStored(key Key, sum uint64, v *envelope.View, position int
 	}
 }
 
-// scanIDs bounds each half of a [Scanner].
+// scanIDs bounds each of the two maps of a [Scanner]. When the young map is full, it replaces the old one.
 const scanIDs = 4 * PerPair
 
 // Scanner recognises duplicates in a part of the log that this gateway's tail never read. It

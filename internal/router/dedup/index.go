@@ -22,8 +22,9 @@ func (t *Table[W]) lookup(key Key) slot {
 	return i
 }
 
-// index adds a new record to the index. It keeps at least two chains per record. A full table
-// trades its spare slots for four, because each id then costs two searches of a chain.
+// index adds a new record to the index. It keeps at least two chains per record. In a full table,
+// each new id also evicts one, which costs a second search of a chain. Such a table therefore keeps
+// four chains per record, and releases the spare capacity of its slots to make up for that memory.
 func (t *Table[W]) index(i slot) {
 	t.count++
 	switch {

@@ -31,7 +31,7 @@ func keyOfView(v *envelope.View) Key {
 	return newKey(maphash.Bytes(seed, owner), maphash.Bytes(seed, v.Topic), maphash.Bytes(seed, v.MessageID), v.Era)
 }
 
-// newKey includes the generation, so that a recreated workspace may reuse ids.
+// newKey includes the workspace's generation, so that a recreated workspace may reuse ids.
 func newKey(source, address, id uint64, generation uint32) Key {
 	return Key{source ^ bits.RotateLeft64(address*0x9e3779b97f4a7c15, 29), id + uint64(generation)}
 }

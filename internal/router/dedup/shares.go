@@ -59,7 +59,7 @@ func (ss *shares) of(workspace []byte) *share {
 func (ss *shares) used() []*share { return ss.ranked[:len(ss.byName)] }
 
 // largest returns the share with the most records, if s gets one more. In a tie it prefers s, so that
-// a workspace does not evict from its equals.
+// a workspace does not evict the ids of another one of the same size.
 func (ss *shares) largest(s *share) *share {
 	if s.count > 0 && s.count+1 >= ss.ranked[0].count {
 		return s
@@ -67,7 +67,7 @@ func (ss *shares) largest(s *share) *share {
 	return ss.ranked[0]
 }
 
-// move counts a record for to instead of from. nil means that the record is new.
+// move counts one more record in the share to, and one less in the share from, which may be nil.
 func (ss *shares) move(from, to *share) {
 	if from == to {
 		return
@@ -78,7 +78,8 @@ func (ss *shares) move(from, to *share) {
 	ss.grow(to)
 }
 
-// grow counts one more record. The share first moves to the front of its equals, which keeps the order.
+// grow counts one more record. The share first swaps places with the first share of the same size, so that
+// ranked stays in order.
 func (ss *shares) grow(s *share) {
 	if s.rank > 0 && ss.ranked[s.rank-1].count == s.count {
 		ss.swap(s, sort.Search(s.rank, func(i int) bool { return ss.ranked[i].count == s.count }))

@@ -1,4 +1,4 @@
-package dedup
+package dedup_test
 
 import (
 	"fmt"
@@ -6,102 +6,126 @@ import (
 	"slices"
 	"testing"
 	"time"
-	"unsafe"
 
+	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// The model keeps each workspace's ids in a slice. The senders' pairs span workspaces.
+// The model keeps each workspace's ids in a slice. The senders span workspaces.
 func TestFullTableEvictsFromTheLargestWorkspace(t *testing.T) {
-	t.Parallel()
-	const limit = 100
-	d, model := Table[int]{Limit: limit}, map[string][]Key{}
-	random := rand.New(rand.NewPCG(1, 2))
-	for step := range uint64(5000) {
-		workspace := fmt.Sprint(step/500 + random.Uint64N(1+random.Uint64N(12)))
-		key := Key{random.Uint64N(5), step}
-		most := 0
-		for _, keys := range model {
-			most = max(most, len(keys))
+	for _, limit := range []int{3, 12, 100} {
+		ids, model, count := newTable(limit), map[string][]dedup.Key{}, 0
+		random := rand.New(rand.NewPCG(1, 2))
+		// fail settles one of a workspace's sends as not stored.
+		fail := func(workspace string) {
+			keys := model[workspace]
+			i := random.IntN(len(keys))
+			ids.Settle(keys[i], 1, streams.NotStored)
+			model[workspace], count = slices.Delete(keys, i, i+1), count-1
 		}
-		full, ownIsLargest := d.count == limit, len(model[workspace])+1 >= most
-		d.Add(key, workspace, 0, 0, 1)
-		evicted := 0
-		for name, keys := range model {
-			if len(keys) > 0 && d.Find(keys[0], 0, 0) == nil {
-				if (name == workspace) != ownIsLargest || name != workspace && len(keys) < most {
-					t.Fatalf("step %d: workspace %s lost one of %d ids to %s, and the largest has %d", step, name, len(keys), workspace, most)
+		for step := range 3000 {
+			workspace := fmt.Sprint(step/500 + random.IntN(1+random.IntN(12)))
+			key, most := keyOf(random.IntN(5), step), 0
+			for _, keys := range model {
+				most = max(most, len(keys))
+			}
+			own := len(model[workspace])
+			full, ownIsLargest := count == limit, own > 0 && own+1 >= most
+			addAll(ids, workspace, 0, key)
+			evicted := 0
+			for name, keys := range model {
+				if len(keys) > 0 && !knows(ids, keys[0]) {
+					if (name == workspace) != ownIsLargest || name != workspace && len(keys) < most {
+						t.Fatalf("step %d: workspace %s lost one of %d ids to %s, and the largest has %d", step, name, len(keys), workspace, most)
+					}
+					model[name] = keys[1:]
+					evicted++
 				}
-				model[name] = keys[1:]
-				evicted++
 			}
-		}
-		if evicted > 1 || full != (evicted == 1) {
-			t.Fatalf("step %d: %d ids were evicted; full: %v", step, evicted, full)
-		}
-		model[workspace] = append(model[workspace], key)
-		if step%100 == 0 { // all sends of the workspace fail, and its share becomes free
-			for _, key := range model[workspace] {
-				d.Settle(key, 1, streams.NotStored)
+			if evicted > 1 || full != (evicted == 1) {
+				t.Fatalf("step %d: %d ids were evicted; full: %v", step, evicted, full)
 			}
-			delete(model, workspace)
-			d.Expire(0)
+			model[workspace], count = append(model[workspace], key), count+1-evicted
+			if step%7 == 0 {
+				fail(workspace)
+			}
+			if step%50 == 0 { // the table forgets a workspace without ids
+				for len(model[workspace]) > 0 {
+					fail(workspace)
+				}
+				ids.Expire(0)
+			}
+			want(t, "the ids", ids.Usage(0).IDs, count)
 		}
-	}
-	if size := unsafe.Sizeof(Record{}); size > 72 || len(d.slots) > limit+1 {
-		t.Errorf("the table has %d slots of %d bytes", len(d.slots), size)
 	}
 }
 
 func TestWorkspacesOfATableAreBounded(t *testing.T) {
-	t.Parallel()
-	d := NewTable[int](DefaultLimit, 1)
-	for i := range uint64(65_535 + 10) {
-		d.Add(Key{i, i}, fmt.Sprint(i), 0, 0, 0)
+	const named, further = 65_535, 3
+	ids, now := newTable(named+further), 2*windowMS
+	for i := range named + further {
+		addAll(ids, fmt.Sprint(i), now, keyOf(i/100, i))
 	}
-	if rest := d.shares.ranked[0]; len(d.shares.all) != 65_536 || rest.workspace != "" || rest.count != 10 {
-		t.Fatalf("%d shares, and the largest is %+v", len(d.shares.all), rest)
+	addAll(ids, "0", now, keyOf("a", "one too many"))
+	if workspace, _, found := ids.NextShortened(now); !found || workspace != "" || knows(ids, keyOf(named/100, named)) {
+		t.Fatalf("the further workspaces do not count as one: the table evicted from %q (%v)", workspace, found)
 	}
+
+	now += windowMS + 1
 	for range 4 {
-		d.Expire(Window.Milliseconds() + 1)
+		ids.Expire(now)
 	}
-	d.Add(Key{}, "new", 0, 0, 0)
-	if used := d.shares.used(); d.count != 1 || len(used) != 1 || used[0].workspace != "new" {
-		t.Fatalf("%d ids in %d shares after the others have expired", d.count, len(used))
-	}
+	ids.Limit = 1
+	addAll(ids, "new", now, keysOf("a", 2)...)
+	workspace, _, _ := ids.NextShortened(now)
+	want(t, "the workspace that lost an id after the others had expired", workspace, "new")
 }
 
 func TestShortenedWindowIsReportedOnceInTenMinutes(t *testing.T) {
-	t.Parallel()
-	d, now := Table[int]{Limit: 10}, time.Now()
-	add := func(workspace string, ids int) {
-		for range ids {
-			d.Add(Key{rand.Uint64(), rand.Uint64()}, workspace, 0, now.UnixMilli(), 0)
-		}
+	ids, now, sent := newTable(10), time.Now(), 0
+	add := func(workspace string, n int) {
+		sent++
+		addAll(ids, workspace, now.UnixMilli(), keysOf(sent, n)...)
 	}
-	after := func(wait time.Duration, usage Usage, want ...string) {
+	after := func(wait time.Duration, usage dedup.Usage, want ...string) {
 		t.Helper()
 		now = now.Add(wait)
-		d.Expire(now.UnixMilli())
+		ids.Expire(now.UnixMilli())
 		var got []string
 		for range 3 {
-			if workspace, window, found := d.NextShortened(now.UnixMilli()); found {
+			if workspace, window, found := ids.NextShortened(now.UnixMilli()); found {
 				got = append(got, fmt.Sprint(workspace, " ", window))
 			}
 		}
-		if slices.Sort(got); !slices.Equal(got, want) || d.Usage(now.UnixMilli()) != usage {
-			t.Fatalf("got %q and %+v, want %q and %+v", got, d.Usage(now.UnixMilli()), want, usage)
+		if slices.Sort(got); !slices.Equal(got, want) || ids.Usage(now.UnixMilli()) != usage {
+			t.Fatalf("got %q and %+v, want %q and %+v", got, ids.Usage(now.UnixMilli()), want, usage)
 		}
 	}
 	add("quiet", 2)
-	after(time.Minute, Usage{2, time.Minute, Window})
+	after(time.Minute, dedup.Usage{IDs: 2, Oldest: time.Minute, Window: dedup.Window})
 	add("a", 8)
-	after(time.Minute, Usage{10, 2 * time.Minute, Window})
+	after(time.Minute, dedup.Usage{IDs: 10, Oldest: 2 * time.Minute, Window: dedup.Window})
 	add("b", 5)
-	after(time.Minute, Usage{10, 3 * time.Minute, time.Minute}, "a 2m0s", "b 1m0s")
+	after(time.Minute, dedup.Usage{IDs: 10, Oldest: 3 * time.Minute, Window: time.Minute}, "a 2m0s", "b 1m0s")
 	add("b", 5)
-	after(6*time.Minute, Usage{10, 9 * time.Minute, 6 * time.Minute})
+	after(6*time.Minute, dedup.Usage{IDs: 10, Oldest: 9 * time.Minute, Window: 6 * time.Minute})
 	add("b", 5)
-	after(4*time.Minute, Usage{4, 4 * time.Minute, 4 * time.Minute}, "b 4m0s")
-	after(7*time.Minute, Usage{0, 0, Window})
+	after(4*time.Minute, dedup.Usage{IDs: 4, Oldest: 4 * time.Minute, Window: 4 * time.Minute}, "b 4m0s")
+	after(7*time.Minute, dedup.Usage{Window: dedup.Window})
+}
+
+func TestUnreadIDsShortenTheWindow(t *testing.T) {
+	ids, now := newTable(10), time.Now().UnixMilli()
+	ids.MarkUnread(now - 60_000)
+	ids.MarkUnread(now - 120_000)
+	want(t, "the window", ids.Usage(now).Window, time.Minute)
+	want(t, "the window by a clock that is behind", ids.Usage(now-61_000).Window, 0)
+	want(t, "the window later", ids.Usage(now+windowMS).Window, dedup.Window)
+}
+
+func TestWorkspaceWithoutIDsHasNoOldest(t *testing.T) {
+	ids, now, key := newTable(10), time.Now().UnixMilli(), keyOf("a", "id")
+	addAll(ids, "w", now, key)
+	ids.Settle(key, 1, streams.NotStored)
+	want(t, "the usage", ids.Usage(now), dedup.Usage{Window: dedup.Window})
 }

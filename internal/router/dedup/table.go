@@ -30,7 +30,7 @@ const (
 // an unconfirmed send. The cost of an id does not grow with the number of ids. A Table is not safe
 // for concurrent use: the partition's lock guards it.
 type Table[W any] struct {
-	// Limit bounds the ids. The workspace that has the most loses its oldest.
+	// Limit bounds the ids. A full table evicts the oldest id of the workspace that has the most.
 	Limit int
 
 	chains   []slot // the index; its length is a power of two
@@ -61,7 +61,7 @@ type Record struct {
 	// Outcome is 0 while the send is unconfirmed.
 	Outcome streams.Outcome
 
-	share                    uint16 // its index; it fits into the padding
+	share                    uint16 // the index in shares.all; 16 bits fit into the padding after Outcome
 	nextInChain              slot
 	key                      Key
 	sentMS                   int64
@@ -88,7 +88,8 @@ func (t *Table[W]) Find(key Key, nowMS int64, tailSeq uint64) *Record {
 		return nil
 	}
 	r := &t.slots[i]
-	absent := r.Outcome != 0 && tailSeq > r.Seq && r.Position == noPosition // never stored, or lost
+	// If the tail has passed a settled send without reading it, the log never stored it or has lost it.
+	absent := r.Outcome != 0 && tailSeq > r.Seq && r.Position == noPosition
 	if absent || nowMS-r.sentMS > Window.Milliseconds() {
 		return nil
 	}
@@ -96,8 +97,8 @@ func (t *Table[W]) Find(key Key, nowMS int64, tailSeq uint64) *Record {
 }
 
 // Add records an unconfirmed send. It replaces an older record of the id.
-func (t *Table[W]) Add(key Key, workspace string, digest uint64, sentMS int64, seq uint64) *Record {
-	return t.add(key, t.shares.of([]byte(workspace)), digest, sentMS, seq)
+func (t *Table[W]) Add(key Key, workspace string, digest uint64, sentMS int64, seq uint64) {
+	t.add(key, t.shares.of([]byte(workspace)), digest, sentMS, seq)
 }
 
 func (t *Table[W]) add(key Key, s *share, digest uint64, sentMS int64, seq uint64) *Record {
@@ -109,7 +110,7 @@ func (t *Table[W]) add(key Key, s *share, digest uint64, sentMS int64, seq uint6
 		t.remove(i)
 	}
 	pair := t.pairs[key.pair]
-	var from *share // loses a record
+	var from *share // the share that loses a record to make room, if any
 	switch {
 	case pair.n >= PerPair:
 		from = t.unlink(pair.oldest, &pair)
@@ -203,7 +204,7 @@ func (t *Table[W]) Rewind(to int64) {
 			next = t.slots[i].newer
 			switch r := &t.slots[i]; {
 			case r.Position <= to:
-			case r.Outcome == 0: // the writer resends it
+			case r.Outcome == 0: // the send is unconfirmed, so the writer sends it again
 				r.Position = noPosition
 			default:
 				t.remove(i)
@@ -225,7 +226,7 @@ func (t *Table[W]) Expire(nowMS int64) {
 	}
 	t.shares.freeEmpty()
 	if t.count == 0 && len(t.slots) > 1<<12 {
-		t.chains, t.pairs, t.slots, t.free = nil, nil, nil, nil // they never shrink otherwise
+		t.chains, t.pairs, t.slots, t.free = nil, nil, nil, nil // releases the memory of a past burst
 	}
 }
 

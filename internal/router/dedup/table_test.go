@@ -1,103 +1,137 @@
-package dedup
+package dedup_test
 
 import (
-	"fmt"
+	"slices"
 	"testing"
-	"time"
 
+	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/streams"
-	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
-// Eviction runs under the partition's lock, so it must not scan the table.
-func TestFullTableStaysCheap(t *testing.T) {
-	t.Parallel()
-	const limit, n = 20_000, 5000
-	d := Table[int]{Limit: limit}
-	// add returns the cost of one id in the fastest batch: other work on the
-	// machine slows down some batches, but a scan would slow down all.
-	add := func(from, to int) time.Duration {
-		const batch = 50
-		best := time.Hour
-		for ; from < to; from += batch {
-			began := time.Now()
-			for i := from; i < from+batch; i++ {
-				d.Add(keyOf("a", fmt.Sprint(i), "id"), "w", 1, 0, 0)
+// state is what a retry learns from a record. The zero value stands for a free id.
+type state struct {
+	position int64
+	seq      uint64
+	outcome  streams.Outcome
+}
+
+func stateOf(ids *table, key dedup.Key, tailSeq uint64) state {
+	r := ids.Find(key, 0, tailSeq)
+	if r == nil {
+		return state{}
+	}
+	return state{r.Position, r.Seq, r.Outcome}
+}
+
+// Delivery rule P6.
+func TestRetryLearnsTheStateOfItsSend(t *testing.T) {
+	const seq, position, unread = 5, 70, -1
+	type step func(ids *table)
+	m := message("a", "id")
+	key := dedup.KeyOf(&m)
+	settled := func(seq uint64, outcome streams.Outcome) step {
+		return func(ids *table) { ids.Settle(key, seq, outcome) }
+	}
+	rewound := func(to int64) step { return func(ids *table) { ids.Rewind(to) } }
+	read := func(ids *table) { ids.Classify(stored(t, numbered(m, seq)), position, true) }
+	readTwin := func(ids *table) { ids.Classify(stored(t, m), position, false) }
+	sentAgain := func(ids *table) { send(ids, numbered(m, seq+1)) }
+	confirmed, rejected, unknown := settled(seq, streams.Stored), settled(seq, streams.NotStored), settled(seq, streams.Unknown)
+
+	for name, c := range map[string]struct {
+		steps   []step
+		tailSeq uint64
+		want    state
+	}{
+		"unconfirmed":                      {nil, 0, state{unread, seq, 0}},
+		"unconfirmed, passed by the tail":  {nil, seq + 1, state{unread, seq, 0}},
+		"confirmed":                        {[]step{confirmed}, seq, state{unread, seq, streams.Stored}},
+		"confirmed, but not in the log":    {[]step{confirmed}, seq + 1, state{}},
+		"confirmed and read":               {[]step{confirmed, read}, seq + 1, state{position, seq, streams.Stored}},
+		"read before its confirm":          {[]step{read}, seq + 1, state{position, seq, 0}},
+		"rejected":                         {[]step{rejected}, 0, state{}},
+		"rejected, but stored by another":  {[]step{readTwin, rejected}, seq + 1, state{position, seq, streams.Stored}},
+		"unknown":                          {[]step{unknown}, 0, state{unread, seq, streams.Unknown}},
+		"unknown, and not in the log":      {[]step{unknown}, seq + 1, state{}},
+		"unknown, and then read":           {[]step{unknown, read}, seq + 1, state{position, seq, streams.Stored}},
+		"read, and then unknown":           {[]step{read, unknown}, seq + 1, state{position, seq, streams.Stored}},
+		"a late confirm of an older send":  {[]step{sentAgain, confirmed}, 0, state{unread, seq + 1, 0}},
+		"a late failure of an older send":  {[]step{sentAgain, rejected}, 0, state{unread, seq + 1, 0}},
+		"a second send that fails":         {[]step{confirmed, sentAgain, settled(seq+1, streams.NotStored)}, 0, state{}},
+		"the last that the log keeps":      {[]step{confirmed, read, rewound(position)}, 0, state{position, seq, streams.Stored}},
+		"lost by the log":                  {[]step{confirmed, read, rewound(position - 1)}, 0, state{}},
+		"lost before its confirm":          {[]step{read, rewound(position - 1)}, 0, state{unread, seq, 0}},
+		"still unread at a loss of others": {[]step{confirmed, rewound(-1)}, 0, state{unread, seq, streams.Stored}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			ids := newTable(100)
+			want(t, "before the send", stateOf(ids, key, 0), state{})
+			send(ids, numbered(m, seq))
+			for _, step := range c.steps {
+				step(ids)
 			}
-			best = min(best, time.Since(began)/batch)
-		}
-		return best
-	}
-	filling := add(0, limit)
-	full := add(limit, limit+n)
-	if full > 20*filling+10*time.Microsecond {
-		t.Fatalf("an id costs %v when the memory is full, and %v before", full, filling)
-	}
-	if d.count != limit || len(d.pairs) != limit {
-		t.Fatalf("%d ids of %d pairs are kept", d.count, len(d.pairs))
-	}
-	if d.Find(keyOf("a", fmt.Sprint(n-1), "id"), 0, 0) != nil || d.Find(keyOf("a", fmt.Sprint(n), "id"), 0, 0) == nil {
-		t.Fatal("the table did not evict its oldest ids")
+			want(t, "the state", stateOf(ids, key, c.tailSeq), c.want)
+		})
 	}
 }
 
-// Failed sends must not evict the ids of stored ones.
-func TestUnstoredIDIsForgotten(t *testing.T) {
-	t.Parallel()
-	d := NewTable[int](DefaultLimit, 1)
-	add := func(id string, seq uint64, outcome streams.Outcome) {
-		key := keyOf("a", "b", id)
-		d.Add(key, "w", 1, 0, seq)
-		d.Settle(key, seq, outcome)
+func TestOutcomeOfAForgottenIDChangesNothing(t *testing.T) {
+	ids := newTable(100)
+	ids.Settle(keyOf("a", "forgotten"), 1, streams.Stored)
+	key := send(ids, numbered(message("a", "id"), 1))
+	ids.Settle(keyOf("a", "forgotten"), 1, streams.NotStored)
+	want(t, "the other send", stateOf(ids, key, 0), state{-1, 1, 0})
+}
+
+func TestIDIsKnownForTheWindow(t *testing.T) {
+	ids, key := newTable(100), keyOf("a", "id")
+	ids.Add(key, "w", 7, 1000, 1)
+	ids.Expire(1000 + windowMS)
+	if r := ids.Find(key, 1000+windowMS, 0); r == nil || r.Digest != 7 {
+		t.Errorf("at the end of the window, the record is %+v", r)
 	}
-	add("stored", 1, streams.Stored)
-	for i := range PerPair {
-		add("rejected", uint64(i+2), streams.NotStored)
-	}
-	if d.Find(keyOf("a", "b", "stored"), 0, 0) == nil || d.Find(keyOf("a", "b", "rejected"), 0, 0) != nil || d.count != 1 {
-		t.Fatalf("%d are kept", d.count)
-	}
-	d.Settle(keyOf("a", "b", "stored"), 1, streams.NotStored)
-	if d.count != 0 || len(d.pairs) != 0 || d.shares.all[0].oldest != 0 || d.shares.all[0].newest != 0 {
-		t.Fatalf("%d ids of %d pairs are left", d.count, len(d.pairs))
+	want(t, "after the window", ids.Find(key, 1001+windowMS, 0), nil)
+	ids.Expire(1001 + windowMS)
+	want(t, "the ids after the window", ids.Usage(0).IDs, 0)
+}
+
+func wantRetries(t *testing.T, got []int, want ...int) {
+	t.Helper()
+	if !slices.Equal(got, want) {
+		t.Errorf("the retries %v are answered, want %v", got, want)
 	}
 }
 
-// Each sender and address keeps its newest ids for ten minutes (delivery rule P6).
-func TestTableIsBounded(t *testing.T) {
-	t.Parallel()
-	d := NewTable[int](DefaultLimit, 1)
-	for s := range 70 {
-		for i := range PerPair + 10 {
-			d.Add(keyOf(fmt.Sprint(s), "to", fmt.Sprint(i)), "w", 1, 0, 0)
+func TestWaitingRetriesAreAnsweredOnce(t *testing.T) {
+	for _, outcome := range []streams.Outcome{streams.Stored, streams.NotStored, streams.Unknown} {
+		ids := newTable(100)
+		first, second := send(ids, numbered(message("a", 1), 1)), send(ids, numbered(message("a", 2), 2))
+		for retry, key := range []dedup.Key{first, second, first} {
+			want(t, "the retry waits", ids.Wait(ids.Find(key, 0, 0), retry), true)
 		}
-	}
-	for _, pair := range d.pairs {
-		inOrder := 0
-		for i := pair.oldest; i != 0; i = d.slots[i].newerInPair {
-			inOrder++
-		}
-		if pair.n != PerPair || inOrder != PerPair {
-			t.Fatalf("%d records of a pair, %d in order", pair.n, inOrder)
-		}
-	}
-	if d.count != 70*PerPair || len(d.slots) > 70*PerPair+2 {
-		t.Fatalf("%d records in %d slots", d.count, len(d.slots))
-	}
-	if d.Find(keyOf("69", "to", "9"), 0, 0) != nil || d.Find(keyOf("69", "to", "4105"), 0, 0) == nil {
-		t.Fatal("the table evicted the wrong ids")
-	}
-	if d.Find(keyOf("69", "to", "4105"), Window.Milliseconds()+1, 0) != nil {
-		t.Fatal("an id is known after its time")
-	}
-	for range 70*PerPair/expireBatch + 1 {
-		d.Expire(Window.Milliseconds() + 1)
-	}
-	if d.count != 0 || len(d.pairs) != 0 || len(d.slots) != 0 {
-		t.Fatalf("%d left after their time, in %d slots", d.count, len(d.slots))
+		wantRetries(t, ids.Settle(first, 1, outcome), 0, 2)
+		wantRetries(t, ids.Settle(first, 1, outcome))
+		wantRetries(t, ids.Settle(second, 2, outcome), 1)
 	}
 }
 
-func keyOf(source, topic, id string) Key {
-	return KeyOf(&envelope.Envelope{Source: source, Topic: topic, MessageID: id})
+func TestWaitingRetriesAreBounded(t *testing.T) {
+	ids := newTable(100)
+	key := send(ids, numbered(message("a", "id"), 1))
+	for retry := range 65 {
+		want(t, "the retry waits", ids.Wait(ids.Find(key, 0, 0), retry), retry < 64)
+	}
+	want(t, "the answered retries", len(ids.Settle(key, 1, streams.Stored)), 64)
+}
+
+// The table can evict the id of an unconfirmed send, and a second send can then take that id.
+func TestRetryGetsOnlyTheOutcomeOfItsOwnSend(t *testing.T) {
+	ids := newTable(1)
+	key := send(ids, numbered(message("a", "id"), 1))
+	ids.Wait(ids.Find(key, 0, 0), 10)
+	send(ids, numbered(message("a", "other"), 2))
+	send(ids, numbered(message("a", "id"), 3))
+	want(t, "a retry of the second send waits", ids.Wait(ids.Find(key, 0, 0), 30), false)
+	wantRetries(t, ids.Settle(key, 3, streams.NotStored))
+	wantRetries(t, ids.Settle(key, 1, streams.Stored), 10)
 }
