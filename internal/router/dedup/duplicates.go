@@ -126,9 +126,6 @@ func (s *Scanner) Duplicate(v *envelope.View, position int64) bool {
 	if !known {
 		first, known = s.old[key]
 	}
-	if known && first.position == position {
-		return false
-	}
 	if known && first.position < position && first.digest == sum && v.TimestampMS-first.sentMS <= Window.Milliseconds() {
 		return true
 	}

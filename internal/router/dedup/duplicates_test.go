@@ -138,7 +138,7 @@ func TestScannerMayReadAPartAgain(t *testing.T) {
 	for _, c := range []struct {
 		position  int64
 		duplicate bool
-	}{{20, false}, {20, false}, {30, true}, {30, true}, {10, false}, {20, true}, {10, false}} {
+	}{{20, false}, {20, false}, {30, true}, {30, true}, {0, false}, {20, true}, {0, false}} {
 		want(t, "the message is a duplicate", scanner.Duplicate(v, c.position), c.duplicate)
 	}
 }

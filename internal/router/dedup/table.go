@@ -191,7 +191,6 @@ func (t *Table[W]) unlink(i slot, pair *pairList) *share {
 	}
 	pair.n--
 	t.unindex(i)
-	*r = Record{}
 	t.free = append(t.free, i)
 	return s
 }
