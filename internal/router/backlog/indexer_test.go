@@ -1,18 +1,14 @@
 package backlog_test
 
 import (
-	"errors"
-	"fmt"
+	"log/slog"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/router/backlog"
-	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
-	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // A connected consumer commits within the delay, so its messages cost no segment (delivery rule C3).
@@ -40,6 +36,9 @@ func TestUnconsumedMessagesAreStoredAfterADelay(t *testing.T) {
 		if lag, unstored := g.Lag(), g.AppendUnstored(nil); lag != 0 || len(unstored) > 0 || !g.Complete() {
 			t.Errorf("afterwards: lag %d, unstored %q, complete %v", lag, unstored, g.Complete())
 		}
+		if g.wantLogged(); g.rolledBack > 0 || len(g.recovered) > 0 {
+			t.Errorf("%d rollbacks, recovered %q", g.rolledBack, g.recovered)
+		}
 	})
 }
 
@@ -62,6 +61,9 @@ func TestFailedTransactionsLoseAndRepeatNoMessage(t *testing.T) {
 				w.wantStored(alice, sent...)
 				if n := g.failures.Load(); n != 3 {
 					t.Errorf("%d failures were counted, want 3", n)
+				}
+				if !commit {
+					g.wantLogged(slog.LevelWarn, slog.LevelInfo)
 				}
 			})
 		})
@@ -102,128 +104,9 @@ func TestIndexerThatLosesTheRaceStoresTheRest(t *testing.T) {
 		first := w.send(alice)
 		a.read()
 		second := w.send(alice)
-		w.store.SetFault(storetest.Only("AdvanceIndex", func(_ string, run func() error) error {
-			w.store.SetFault(nil)
-			w.must(a.Flush(t.Context()))
-			return run()
-		}))
+		w.beforeStoreCall("AdvanceIndex", func() { w.must(a.Flush(t.Context())) })
 		b.flush()
 		w.wantStored(alice, first, second)
-	})
-}
-
-// Delivery rules C3 and C5.
-func TestRestoredStoreIsRebuiltFromTheLog(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		g := w.start()
-		kept := w.send(alice)
-		g.flush()
-		restore := w.store.Backup()
-		lost, again := w.write(envelope.Envelope{Topic: alice, MessageID: "id"}), w.write(envelope.Envelope{Topic: alice, MessageID: "id"})
-		g.flush()
-		restore()
-		g.wantRead(alice, kept, lost, again)
-
-		g.run()
-		g.wantListed(alice, kept, lost, again)
-		if page := g.page(alice, backlog.None); !page.Plan(keepAll).Duplicate(again) || page.Gap != (store.IndexGap{}) {
-			t.Errorf("the page is %+v", page)
-		}
-		if g.rolledBack != 1 || !slices.Equal(g.recovered, []string{alice}) || len(g.rewound) > 0 {
-			t.Errorf("%d rollbacks, recovered %q, rewound %v", g.rolledBack, g.recovered, g.rewound)
-		}
-	})
-}
-
-// Delivery rules C3 and C5.
-func TestNewIndexCoversTheOlderLog(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		removed, old := w.send(alice), w.send(alice)
-		w.log.Trim(0, streams.Position(removed).Offset()+1)
-		g := w.start()
-		recent := w.send(alice)
-		g.read()
-		g.wantRead(alice, old, recent)
-		if g.Complete() {
-			t.Error("the index is complete before it has read the log")
-		}
-		g.flush()
-		g.wantListed(alice, old, recent)
-		if mark := w.mark(); mark.Origin < old || mark.Origin >= recent || mark.Gap != (store.IndexGap{}) || !g.Complete() {
-			t.Errorf("mark %+v, complete %v", mark, g.Complete())
-		}
-	})
-}
-
-func TestRebuildFailsWhileTheLogIsUnavailable(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		w.start().flush()
-		sent, before := w.send(alice), w.mark()
-		g := w.unverified()
-		for _, fault := range []func(bool){w.log.Refuse, w.log.Stall} {
-			fault(true)
-			if err := g.Flush(t.Context()); err == nil || w.mark() != before {
-				t.Errorf("error %v, mark %+v", err, w.mark())
-			}
-			fault(false)
-		}
-		g.flush()
-		w.wantStored(alice, sent)
-	})
-}
-
-// flood writes a message each to 1,100 long addresses, which takes more than 8 MiB to index.
-func flood(g *gateway) (addresses []string, positions []int64) {
-	for range 11 {
-		var list []envelope.Envelope
-		for range 100 {
-			addresses = append(addresses, fmt.Sprint("ag::w::i::", len(addresses), strings.Repeat("x", 8000)))
-			list = append(list, envelope.Envelope{Topic: addresses[len(addresses)-1]})
-		}
-		first := g.w.write(list...)
-		for i := range list {
-			positions = append(positions, first+int64(i))
-		}
-		g.read()
-		pass(0)
-	}
-	return addresses, positions
-}
-
-// Delivery rules C3 and C5.
-func TestMemoryIsBoundedWhileTheStoreIsUnavailable(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		g := w.start()
-		w.store.SetFault(storetest.Unavailable)
-		addresses, positions := flood(g)
-		last := len(addresses) - 1
-		if n := len(g.AppendUnstored(nil)); n*8000 > 8<<20 || g.Complete() {
-			t.Errorf("%d addresses are in memory, complete %v", n, g.Complete())
-		}
-		if _, err := g.Lookup(t.Context(), addresses[0], backlog.None); !errors.Is(err, storetest.ErrFault) {
-			t.Errorf("a lookup below the part in memory: %v", err)
-		}
-		if page := g.page(addresses[last], positions[last]-1); !page.Lists(positions[last]) {
-			t.Errorf("a lookup within the part in memory: %+v", page)
-		}
-		w.store.SetFault(nil)
-		g.wantRead(addresses[0], positions[0])
-		g.flush()
-		for i, address := range addresses {
-			g.wantListed(address, positions[i])
-		}
-	})
-}
-
-func TestBurstIsStoredBeforeItFillsTheMemory(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		g := w.start()
-		g.run()
-		addresses, positions := flood(g)
-		w.wantStored(addresses[0], positions[0])
-		if len(g.recovered) > 0 {
-			t.Errorf("the indexer read %d addresses from the log", len(g.recovered))
-		}
 	})
 }
 
@@ -243,96 +126,104 @@ func TestSegmentIsDeletedWhenAllItsMessagesAreDone(t *testing.T) {
 	})
 }
 
-// Delivery rule C6.
-func TestRetentionBeforeTheIndexerIsAGap(t *testing.T) {
-	for name, resume := range map[string]func(*gateway) *gateway{
-		"after a restart": func(g *gateway) *gateway { return g.w.start() },
-		"after an outage of the tail": func(g *gateway) *gateway {
-			g.Reopened(false)
-			return g
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			inVirtualTime(t, func(t *testing.T, w *world) {
-				g := w.start()
-				g.flush()
-				indexed := w.mark().Position
-				w.send(alice)
-				kept := w.send(alice)
-				w.log.Trim(0, streams.Position(kept).Offset())
-				g = resume(g)
-				g.flush()
-				time.Sleep(time.Second)
-				w.send(bob)
-				g.flush()
-
-				g.wantListed(alice, kept)
-				page, newcomer := g.page(alice, backlog.None), g.page(bob, backlog.None)
-				if gap := page.Gap; gap.Reason != store.GapRetention || gap.First != indexed+1 || gap.Last != kept-1 {
-					t.Errorf("the gap is %+v, want retention from %d to %d", gap, indexed+1, kept-1)
-				}
-				if !page.PrecedesGap() || newcomer.PrecedesGap() {
-					t.Errorf("the gap concerns the old address: %v, and the new one: %v", page.PrecedesGap(), newcomer.PrecedesGap())
-				}
-			})
-		})
-	}
-}
-
-// A broker may leave offsets unused.
-func TestUnusedOffsetsAreNoGap(t *testing.T) {
+func TestBatchThatAnotherGatewayStoredInPartIsCut(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {
+		a, b := w.start(), w.start()
+		other, first := w.send(bob), w.send(alice)
+		a.flush()
 		g := w.start()
-		var sent []int64
-		for range 3 {
-			sent = append(sent, w.send(alice))
-			g.Reopened(false)
-			g.flush()
-		}
-		if sent[2] == endOf(sent[1])+1 && sent[1] == endOf(sent[0])+1 {
-			t.Fatal("the log has used every offset")
-		}
-		if g.wantListed(alice, sent...); w.mark().Gap != (store.IndexGap{}) {
-			t.Errorf("the gap is %+v", w.mark().Gap)
-		}
+		second := w.sendAtEnd(alice)
+		a.flush()
+		third := w.send(alice)
+		g.flush() // its segment for alice begins exactly at the mark
+		w.wantStored(alice, first, second, third)
+		last := w.sendAtEnd(bob)
+		a.flush()
+		fourth := w.send(alice)
+		b.flush() // its segment for bob ends exactly at the mark
+		w.wantStored(alice, first, second, third, fourth)
+		w.wantStored(bob, other, last)
+		w.want("the segments that the last gateway stored", b.segments.Load(), uint64(1))
+
+		b.consume(alice, third)
+		b.consume(bob, last)
+		counts, err := w.store.CountBacklogs(t.Context())
+		w.must(err)
+		w.want("the backlogs by workspace", counts, map[string]int64{"w": 1})
 	})
 }
 
-func TestDamagedEntryIsAGap(t *testing.T) {
-	for name, fromLog := range map[string]bool{"read by the tail": false, "read by the indexer": true} {
-		t.Run(name, func(t *testing.T) {
-			inVirtualTime(t, func(t *testing.T, w *world) {
-				g := w.start()
-				before, damaged, after := w.send(alice), w.writeRaw([]byte{0xff}), w.send(alice)
-				if g.read(); fromLog {
-					g = w.start()
-				}
-				if g.wantRead(alice, before, damaged, after); g.Complete() {
-					t.Error("the index is complete")
-				}
-				g.flush()
-				g.wantListed(alice, before, after)
-				if gap := g.page(alice, backlog.None).Gap; gap.Reason != store.GapDamaged || gap.First != damaged || gap.Last != endOf(damaged) {
-					t.Errorf("the gap is %+v, want damage at %d", gap, damaged)
-				}
-			})
-		})
-	}
+func TestMessageThatArrivesWhileItsBatchIsStoredIsListedOnce(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		g := w.start()
+		g.Reopened(false) // with unused offsets, the indexer asks the log before it stores the batch
+		sent := []int64{w.send(alice)}
+		arrive := func() {
+			sent = append(sent, w.send(alice))
+			g.read()
+		}
+		w.beforeLogCall("OpenConsumer", arrive)
+		w.beforeStoreCall("AdvanceIndex", arrive)
+		g.flush()
+		w.wantStored(alice, sent[0])
+		g.flush()
+		w.want("the sent messages", len(sent), 3)
+		w.wantStored(alice, sent...)
+	})
 }
 
-// With a short retention, even the barrier of a start can expire before the index is verified.
-func TestAnEmptiedLogIsVerified(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		first := w.start()
-		w.send(alice)
-		first.flush()
-		generation := w.mark().Generation
-		g := w.unverified()
-		last := w.writeBarrier()
-		g.read()
-		w.log.Trim(0, streams.Position(last).Offset()+1)
-		if mark, err := g.Verify(t.Context()); err != nil || mark.Generation != generation {
-			t.Errorf("got %+v, %v; want generation %d", mark, err, generation)
+func TestStandbyGatewayStoresOnlyWhatTheOtherLeavesForLong(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		slow, standby := w.start(), w.start()
+		var sent []int64
+		for range 8 {
+			sent = append(sent, w.send(alice))
 		}
+		standby.read()
+		standby.run()
+		pass(time.Second)
+		for i := range 4 {
+			slow.flushUpTo(sent[i])
+			w.wantStored(alice, sent[:i+1]...)
+			pass(2 * time.Second)
+		}
+		w.wantStored(alice, sent...)
+	})
+}
+
+func TestIndexerPausesAfterAFailure(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		g := w.start()
+		w.store.SetFault(storetest.Unavailable)
+		g.run()
+		g.Rewind(backlog.None, false) // wakes the indexer
+		pass(249 * time.Millisecond)
+		w.want("the failures during the pause", g.failures.Load(), uint64(1))
+		pass(time.Millisecond)
+		w.want("the failures after the pause", g.failures.Load(), uint64(2))
+	})
+}
+
+func TestStoppedIndexerReportsNoFailure(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		g := w.start()
+		w.beforeStoreCall("IndexMark", g.run())
+		pass(time.Minute)
+		w.want("the failures", g.failures.Load(), uint64(0))
+	})
+}
+
+func TestLagCountsTheOffsetsAboveTheMark(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		g := w.unverified()
+		w.send(alice)
+		g.read()
+		w.want("the lag before the first verification", g.Lag(), uint64(0))
+		g.flush()
+		mark, last := w.mark().Position, w.send(alice)
+		g.read()
+		w.want("the lag", g.Lag(), streams.Position(last).Offset()-streams.Position(mark).Offset())
+		g.Rewind(backlog.None, true)
+		w.want("the lag of a tail below the mark", g.Lag(), uint64(0))
 	})
 }

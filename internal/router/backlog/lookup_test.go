@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
+	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
@@ -30,8 +31,10 @@ func TestOnlyDurableAddressesHaveABacklog(t *testing.T) {
 		w.write(
 			envelope.Envelope{Topic: "ga::w"}, envelope.Envelope{Topic: jobs, NoConsumers: true},
 			envelope.Envelope{Topic: alice, Kind: envelope.DeadLetter}, envelope.Envelope{Topic: "ag::\xff"},
+			envelope.Envelope{Topic: "ag::\x00"}, envelope.Envelope{Topic: "ag::w::i::other", Workspace: "\x00"},
 		)
 		want["ga::w"] = nil
+		want[bob] = []int64{w.write(envelope.Envelope{Topic: bob, Kind: envelope.Progress})}
 		g.inMemoryAndStored(func() {
 			for address, positions := range want {
 				g.wantListed(address, positions...)
@@ -106,81 +109,73 @@ func TestFullSegmentIsContinued(t *testing.T) {
 	})
 }
 
-// Delivery rules C4 and C5.
-func TestPlanSkipsToTheNextMessageOrTheEnd(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
+func TestPageBeginsAfterItsPosition(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
 		g := w.start()
-		w.send(bob)
-		first := w.write(envelope.Envelope{Topic: alice}, envelope.Envelope{Topic: bob}, envelope.Envelope{Topic: alice})
-		w.write(envelope.Envelope{Topic: alice, Era: 1})
-		last, end := w.send(alice), endOf(w.send(bob))
+		first := w.write(slices.Repeat([]envelope.Envelope{{Topic: alice}}, 3)...)
+		last := w.sendAtEnd(alice)
 		g.inMemoryAndStored(func() {
-			page, idle, later := g.page(alice, backlog.None), g.page(jobs, backlog.None), g.page(alice, last)
-			plan := page.Plan(func(m backlog.Message) bool { return m.Era == 1 })
-			for name, c := range map[string]struct {
-				plan   *backlog.Plan
-				at, to int64
-				read   bool
-			}{
-				"to the first message":      {plan, backlog.None, first - 1, true},
-				"not within an entry":       {plan, first, first, true},
-				"past an omitted message":   {plan, first + 2, last - 1, true},
-				"to the end after the last": {plan, last, end, false},
-				"never backwards":           {plan, end + 5, end + 5, false},
-				"to the end without any":    {idle.Plan(keepAll), backlog.None, end, false},
-				"not before the page":       {later.Plan(keepAll), first, first, false},
-				"not without a plan":        {nil, first, first, false},
-				"not in a scan":             {g.Scan(first), last, last, true},
-			} {
-				if to, read := c.plan.Skip(c.at); to != c.to || read != c.read {
-					t.Errorf("%s: Skip(%d) = %d, %v; want %d, %v", name, c.at, to, read, c.to, c.read)
-				}
-			}
+			w.want("the page", positionsOf(g.page(alice, first+1).Messages), []int64{first + 2, last})
+			w.want("the page before the last", positionsOf(g.page(alice, last-1).Messages), []int64{last})
+			w.want("the page after the last", len(g.page(alice, last).Messages), 0)
 		})
 	})
 }
 
-// The index has dropped consumed messages, so the plan reads the whole replayed part (delivery rule C5).
-func TestPlanCoversAReplay(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		g := w.start()
-		first, second := w.send(alice), w.send(alice)
-		g.consume(alice, second)
-		g.flush()
-		third := w.send(alice)
-		g.flush()
-		w.must(w.store.ReplayPosition(t.Context(), store.Commit{Identity: alice, Address: alice, Position: uint64(first - 1), Epoch: 1}, "w"))
-		g.wantRead(alice, first, second, third)
+// Another gateway has stored messages that this one still has in memory, or has not read yet.
+func TestMessageInTheStoreAndInMemoryIsListedOnce(t *testing.T) {
+	inCases(t, map[string]int{"a few segments": 3, "a full page of segments": 64}, func(_ *testing.T, w *world, n int) {
+		a, b := w.start(), w.start()
+		sent := []int64{w.send(alice)}
+		a.flush()
+		b.flush()
+		for range n - 1 {
+			sent = append(sent, w.send(alice))
+			a.flush()
+		}
+		b.readUpTo(sent[1])
+		page := b.page(alice, backlog.None)
+		w.want("the page", []any{positionsOf(page.Messages), page.UpTo, page.More}, []any{sent[:2], endOf(sent[1]), false})
 	})
 }
 
-func TestFindIDReturnsOnlyThePartsThatMayHoldIt(t *testing.T) {
+func TestLookupAtTheStoredMarkNeedsNoStore(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		g := w.start()
+		g.flush()
+		mark, sent := w.mark(), w.send(alice)
+		g.read()
+		w.store.SetFault(storetest.Unavailable)
+		w.want("the page", positionsOf(g.page(alice, mark.Position).Messages), []int64{sent})
+	})
+}
+
+func TestMalformedStoredSegmentFailsTheLookup(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {
 		g := w.start()
-		indexed := func(to, id string) int64 {
-			defer g.flush()
-			return w.write(envelope.Envelope{Topic: to, MessageID: id})
+		g.flush()
+		w.storeSegment(store.Segment{Address: alice, First: 1, Last: 1, Data: []byte{2}})
+		w.storeSegment(backlog.Encode(alice, []backlog.Sized{{Message: backlog.Message{Position: 2}}}))
+		if page, err := g.Lookup(t.Context(), alice, backlog.None); err == nil {
+			t.Errorf("got the page %+v", page)
 		}
-		old := indexed(alice, "id")
-		time.Sleep(time.Hour)
-		restore := w.store.Backup()
-		other, broadcast, later := indexed(alice, "other"), indexed("ga::w", "id"), indexed(alice, "later")
-		unstored := w.write(envelope.Envelope{Topic: alice, MessageID: "id"})
-		g.read()
-		want := func(since time.Time, unknown bool, want ...int64) {
-			t.Helper()
-			parts, err := g.FindID(t.Context(), "id", since)
-			w.must(err)
-			got := slices.DeleteFunc([]int64{old, other, broadcast, later, unstored}, func(position int64) bool {
-				return !slices.ContainsFunc(parts, func(r store.IDRange) bool { return r.First <= position && position <= r.Last })
-			})
-			if !slices.Equal(got, want) || parts[len(parts)-1].Unknown != unknown {
-				t.Errorf("the parts %v hold %v, want %v", parts, got, want)
-			}
-		}
-		want(time.Time{}, false, old, broadcast, unstored)
-		want(time.Now().Add(-time.Minute), false, broadcast, unstored)
-		restore()
-		want(time.Time{}, true, old, other, broadcast, later, unstored)
+	})
+}
+
+// The index may cover the rest by the time of the next lookup.
+func TestPageLeavesABoundedPartToTheLog(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		g := w.start()
+		g.flush()
+		mark, far := w.mark().Position, streams.At(5000, 0)
+		g.Reopened(true)
+		g.Append(streams.Entry{Offset: far.Offset()}, &backlog.Contents{})
+
+		first := g.page(alice, backlog.None)
+		w.want("the first part", first.Unindexed, []store.Range{{First: mark + 1, Last: first.UpTo}})
+		w.want("the first page ends early", first.More && first.UpTo < int64(far)-1, true)
+		second := g.page(alice, first.UpTo)
+		w.want("the second part", second.Unindexed, []store.Range{{First: first.UpTo + 1, Last: int64(far) - 1}})
+		w.want("the second page's end", []any{second.UpTo, second.More}, []any{endOf(int64(far)), false})
 	})
 }

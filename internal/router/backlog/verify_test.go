@@ -2,7 +2,7 @@ package backlog_test
 
 import (
 	"errors"
-	"slices"
+	"log/slog"
 	"testing"
 	"time"
 
@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // outgrow writes more entries than any test has lost, and returns their positions.
@@ -138,107 +139,6 @@ func TestLostEndVoidsOnlyTheLaterPositions(t *testing.T) {
 	})
 }
 
-// The mark's entry has survived, so only the witness shows the loss (delivery rule C11).
-func TestLostWitnessVoidsThePositionsAboveTheMark(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		g := w.start()
-		kept := w.send(alice)
-		g.flush()
-		lost := w.send(alice)
-		g.consume(alice, lost)
-		witness := g.ref().Witness
-		w.loseFrom(lost)
-		sent := w.outgrow(alice)
-
-		g = w.start()
-		g.flush()
-		w.wantReset(2, endOf(kept))
-		g.wantListed(alice, sent...)
-		for witness, want := range map[store.Witness]bool{witness: false, g.ref().Witness: true} {
-			if has, err := g.Has(t.Context(), witness); has != want || err != nil {
-				t.Errorf("Has(%+v) = %v, %v", witness, has, err)
-			}
-		}
-	})
-}
-
-// Delivery rules C11 and C12.
-func TestRewindVoidsPlansAndReferences(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		g := w.start()
-		kept := w.send(alice)
-		g.flush()
-		lost := w.send(bob) // only in memory
-		g.read()
-		page, old := g.page(alice, kept), g.ref()
-		w.loseFrom(lost)
-		sent := w.outgrow(alice)
-		g.rewind(endOf(kept))
-		if to, _ := page.Plan(keepAll).Skip(kept); to != kept {
-			t.Errorf("a plan of the old log skips to %d", to)
-		}
-		if _, err := g.Log(); !errors.Is(err, backlog.ErrUnverified) {
-			t.Errorf("Log before the reset: %v", err)
-		}
-
-		if ref := g.ref(); ref.Reader == old.Reader || ref.Generation != 2 || len(g.rewound) > 0 {
-			t.Errorf("the reference was %+v and is %+v; rewound to %v", old, ref, g.rewound)
-		}
-		w.wantReset(2, endOf(kept))
-		w.wantGap(bob, true)
-		w.commitIn(old, alice, lost)
-		g.flush()
-		g.wantListed(alice, append([]int64{kept}, sent...)...)
-	})
-}
-
-// Delivery rule C11.
-func TestGatewayLearnsOfAnothersReset(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		a, b := w.start(), w.start()
-		kept := w.send(alice)
-		a.flush()
-		b.flush()
-		lost := w.send(alice)
-		a.consume(alice, lost)
-		old := b.ref()
-		w.loseFrom(lost)
-		sent := w.outgrow(alice)
-		a.rewind(endOf(kept))
-		a.flush()
-
-		_, lookup := b.Lookup(t.Context(), alice, backlog.None)
-		_, find := b.FindID(t.Context(), "id", time.Time{})
-		if !errors.Is(lookup, backlog.ErrUnverified) || !errors.Is(find, backlog.ErrUnverified) {
-			t.Errorf("before it has learned: Lookup: %v; FindID: %v", lookup, find)
-		}
-		b.flush()
-		if ref := b.ref(); !slices.Equal(b.rewound, []int64{endOf(kept)}) || b.rolledBack != 1 || ref.Reader == old.Reader {
-			t.Errorf("rewound to %v, %d rollbacks, reference %+v", b.rewound, b.rolledBack, ref)
-		}
-		w.wantReset(2, endOf(kept))
-		b.wantListed(alice, sent...)
-	})
-}
-
-func TestGatewaysThatSeeOneLossResetOnce(t *testing.T) {
-	inVirtualTime(t, func(_ *testing.T, w *world) {
-		both := []*gateway{w.start(), w.start()}
-		lost := w.send(alice)
-		for _, g := range both {
-			g.flush()
-		}
-		w.loseFrom(lost)
-		sent := w.outgrow(alice)
-		for _, g := range both {
-			g.rewind(lost - 1)
-			g.flush()
-			g.wantListed(alice, sent...)
-		}
-		w.wantReset(2, lost-1)
-	})
-}
-
 // Delivery rule C11.
 func TestResetIsFinishedByTheNextGateway(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {
@@ -258,22 +158,148 @@ func TestResetIsFinishedByTheNextGateway(t *testing.T) {
 	})
 }
 
-// The backup's mark matches the log, and its position belongs to the lost part (delivery rule C11).
-func TestRestoreThatUndoesAResetBeginsAnother(t *testing.T) {
+// With a short retention, even the barrier of a start can expire before the index is verified.
+func TestAnEmptiedLogIsVerified(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		first := w.start()
+		w.send(alice)
+		first.flush()
+		generation := w.mark().Generation
+		g := w.unverified()
+		last := w.writeBarrier()
+		g.read()
+		w.log.Trim(0, streams.Position(last).Offset()+1)
+		if mark, err := g.Verify(t.Context()); err != nil || mark.Generation != generation {
+			t.Errorf("got %+v, %v; want generation %d", mark, err, generation)
+		}
+	})
+}
+
+func TestGatewayThatIsBehindTheMarkCatchesUp(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		behind := w.unverified()
+		g := w.start()
+		w.send(alice)
+		g.flush()
+		w.failLog("End")
+		w.wantError(behind.verify(), errLog)
+		w.failLog()
+		w.must(behind.verify())
+		w.want("the generation", w.mark().Generation, int64(1))
+		w.want("the reported rollbacks", behind.rolledBack, 0)
+	})
+}
+
+func TestRestartNeedsNoSecondBarrier(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		w.start().flush()
+		w.failLog("End")
+		w.start()
+	})
+}
+
+func TestGatewaysThatCreateTheIndexAtOnceShareIt(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		a, b := w.unverified(), w.unverified()
+		w.beforeStoreCall("AdvanceIndex", func() { w.must(a.verify()) })
+		mark, err := b.Verify(w.t.Context())
+		w.must(err)
+		w.want("the mark", mark, w.mark())
+	})
+}
+
+// The log has lost the entry of the mark. An entry counts as kept only if it is clearly older than that one.
+func TestResetKeepsOnlyEntriesThatAreOlderThanTheLostMark(t *testing.T) {
+	type entry struct {
+		write func(w *world) int64
+		kept  bool
+	}
+	aged := func(age time.Duration) func(*world) int64 {
+		return func(w *world) int64 {
+			return w.write(envelope.Envelope{Topic: alice, TimestampMS: time.Now().Add(-age).UnixMilli()})
+		}
+	}
+	inCases(t, map[string]entry{
+		"older than the clocks' skew": {aged(2001 * time.Millisecond), true},
+		"within the clocks' skew":     {aged(2 * time.Second), false},
+		"broken framing":              {damagedEntries["broken framing"], false},
+		"a malformed envelope":        {damagedEntries["a malformed envelope"], false},
+	}, func(_ *testing.T, w *world, c entry) {
+		g := w.start()
+		time.Sleep(time.Hour)
+		doubtful := c.write(w)
+		lost := w.send(alice)
+		g.flush()
+		w.loseFrom(lost)
+		w.outgrow(alice)
+		g = w.start()
+		if c.kept {
+			w.wantReset(2, lost-1)
+		} else {
+			w.wantReset(2, doubtful-1)
+		}
+		g.wantLogged(slog.LevelError)
+	})
+}
+
+// A gateway's clock may be behind, so that all new entries look old.
+func TestResetNeverKeepsThePositionOfTheLostMark(t *testing.T) {
+	inCases(t, map[string]int{"a shorter log": 0, "a longer log": 6}, func(_ *testing.T, w *world, written int) {
+		g := w.start()
+		lost := w.send(alice)
+		for range 3 {
+			w.send(alice)
+		}
+		marked := w.write(envelope.Envelope{Topic: alice, TimestampMS: time.Now().Add(time.Minute).UnixMilli()})
+		g.flush()
+		w.loseFrom(lost)
+		for range written {
+			w.send(alice)
+		}
+		w.start()
+		entries := w.log.Entries(0)
+		w.wantReset(2, min(marked, int64(streams.At(entries[len(entries)-1].Offset, 0)))-1)
+	})
+}
+
+// A mark that a reset has lowered has no time.
+func TestLossBelowALoweredMarkVoidsAllPositions(t *testing.T) {
 	inVirtualTime(t, func(_ *testing.T, w *world) {
 		g := w.start()
-		kept := w.send(alice)
-		g.flush()
-		lost := w.send(alice)
-		w.commitIn(store.LogRef{}, alice, lost)
-		restore := w.store.Backup()
-		w.loseFrom(lost)
 		sent := w.outgrow(alice)
-		g.rewind(endOf(kept))
 		g.flush()
-		restore()
+		g.reset(endOf(sent[6]))
+		w.loseFrom(sent[1])
+		w.trimBefore(sent[0])
+		w.start()
+		w.wantReset(3, backlog.None)
+	})
+}
+
+func TestResetWaitsUntilTheLogCanBeRead(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		g := w.start()
+		lost := w.outgrow(alice)[0]
 		g.flush()
-		w.wantReset(3, endOf(kept))
-		g.wantListed(alice, sent...)
+		before := w.mark()
+		w.loseFrom(lost)
+		g = w.unverified()
+		w.failLog("OpenConsumer")
+		w.wantError(g.verify(), errLog)
+		w.want("the mark", w.mark(), before)
+	})
+}
+
+func TestMessageMayRepeatIfItWasSentBeforeTheReset(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		g, now := w.start(), time.Now()
+		damaged := w.writeDamaged()
+		first := w.send(alice)
+		g.flush()
+		w.want("after damage", g.SentBeforeReset(damaged, now), false)
+		g.reset(first - 1)
+		w.want("the first voided position", g.SentBeforeReset(first, now.Add(2*time.Second-1)), true)
+		w.want("a kept position", g.SentBeforeReset(first-1, now), false)
+		w.want("a later message", g.SentBeforeReset(first, now.Add(2*time.Second)), false)
 	})
 }
