@@ -36,7 +36,7 @@ type batch struct {
 	ids      []byte // the hashes of the message ids
 	segments []*segment
 	newest   map[string]*segment // by address
-	// damaged are entries that cannot be read. skipped are offsets that the log passed over,
+	// damaged are entries that cannot be read. skipped are offsets at which the log had no entry,
 	// either because they never existed or because retention had removed them.
 	damaged, skipped []store.Range
 

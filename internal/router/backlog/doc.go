@@ -16,8 +16,12 @@
 // end. The indexer then begins a new generation: it lowers the positions that refer to the lost
 // part, and records a gap.
 //
-// The same transaction stores a hash of each message id, so that a search by id reads only the
-// parts of the log that may hold it.
+// A rewind and a reset are the two halves of that. A rewind concerns one gateway: it voids the
+// positions that the gateway has in memory. A reset concerns the store: it begins the new generation
+// for all gateways.
+//
+// The transaction that moves the mark also stores a hash of each message id, so that a search by id
+// reads only the parts of the log that may hold it.
 //
 // The package delivers nothing and is not on the path of a send.
 package backlog

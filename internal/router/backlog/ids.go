@@ -25,8 +25,9 @@ func (x *Index) FindID(ctx context.Context, id string, since time.Time) ([]store
 	if _, err := x.Verify(ctx); err != nil {
 		return nil, err
 	}
-	// The indexer raises the stored mark before it drops a batch, and the rows cover the log up to that
-	// mark. The verified mark would be too high after the store has lost commits.
+	// The stored ids cover the log up to the stored mark. FindID reads that mark again, because the verified one
+	// is too high if the store has lost commits since. It reads x.after first: the indexer raises the stored mark
+	// before it drops a batch, so a mark below x.after shows that a part of the log is not indexed.
 	x.mu.Lock()
 	after := x.after
 	x.mu.Unlock()

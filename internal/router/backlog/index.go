@@ -59,7 +59,8 @@ type Index struct {
 	turn    chan struct{} // held while the stored mark is verified or moved
 	wake    chan struct{} // capacity 1
 	rewinds atomic.Int64  // changes under mu
-	// resetAgain reports that a restore has brought back a finished reset. The turn guards it.
+	// resetAgain reports that the store was restored to the middle of a reset which this gateway had seen finish.
+	// The index then needs another reset. The turn guards it.
 	resetAgain bool
 
 	mu sync.Mutex
@@ -78,8 +79,8 @@ type Index struct {
 	rewound   bool
 	rewoundTo int64
 	lost      []*batch // the batches at the time of that change
-	// rewoundAt is the time of the last rewind. Only a reset that begins after coveredAfter accounts
-	// for its loss; an earlier one may belong to an earlier loss.
+	// rewoundAt is the time of the last rewind. A reset by another gateway accounts for that rewind's loss only
+	// if it begins after coveredAfter. An earlier reset may belong to an earlier loss.
 	rewoundAt, coveredAfter time.Time
 }
 
@@ -152,8 +153,10 @@ func (x *Index) Rewind(to int64, reread bool) {
 		}
 		x.batches, x.bytes, x.after, x.tail, x.checksum, x.reopened = nil, 0, to, to, 0, true
 	}
-	// The loss has happened by now. If it has ended the log that the mark was verified in, it
-	// followed the tail's last entry at once, and every gateway finds the same loss.
+	// lostAt is the time after which a reset is taken to account for this loss. In general that is the
+	// present, because the gateway knows only that the loss has happened by now. But a first rewind with
+	// reread concerns the log that the tail was reading. That loss came right after the tail's last
+	// entry, and another gateway may have found it sooner and reset the index already.
 	x.rewoundAt = x.o.Now()
 	lostAt := x.rewoundAt
 	if x.rewound {
@@ -204,8 +207,8 @@ func (x *Index) Lag() uint64 {
 	return offsetOf(x.tail+1) - offsetOf(x.mark.Position+1)
 }
 
-// Complete reports whether the stored index and the part in memory list every message of the log
-// between them. That is not so while the index is rebuilt, or after entries that it could not read.
+// Complete reports whether the stored index and the part in memory together list every message of
+// the log. That is not so while the index is rebuilt, or after entries that it could not read.
 func (x *Index) Complete() bool {
 	x.mu.Lock()
 	defer x.mu.Unlock()

@@ -70,7 +70,8 @@ func (x *Index) Flush(ctx context.Context) error {
 }
 
 // step stores the batches that are due, and all that begin before the position upTo. The caller
-// has the turn, here and below.
+// has the turn, here and below. If another gateway has moved the mark since the last step, this one
+// stands by: it lets its batches wait longer, and leaves a rebuild to the other.
 func (x *Index) step(ctx context.Context, upTo int64) error {
 	for {
 		known, _ := x.Mark()

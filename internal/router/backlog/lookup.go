@@ -36,7 +36,8 @@ type Page struct {
 // Lookup returns the next page of an address's backlog. after must not be below the address's
 // consumed position. Lookup reads the store at most once, and never reads the log.
 func (x *Index) Lookup(ctx context.Context, address string, after int64) (Page, error) {
-	// Memory comes first: the stored mark has passed a batch before memory drops it.
+	// Lookup reads the memory before the store. The indexer stores a batch before it drops it from memory,
+	// so in this order a batch cannot be missing from both.
 	r, err := x.recent(address, after)
 	if err != nil {
 		return Page{}, err

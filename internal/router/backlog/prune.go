@@ -8,8 +8,8 @@ import (
 )
 
 // Prune removes an address's finished messages in a range from the index, and deletes their copies. It serves a
-// consumer whose position cannot pass them, and by names that consumer and its log. It leaves the messages in a
-// replayed range, because readers find those without the index.
+// consumer whose position stays below them, because an earlier message is unfinished. The argument by names that
+// consumer and its log. Prune leaves the messages in a replayed range, because readers find those without the index.
 func (x *Index) Prune(ctx context.Context, by store.Commit, r store.Range, finished func(Sized) bool) error {
 	if mark, _ := x.Mark(); mark.Position < r.Last {
 		err := x.Flush(ctx)

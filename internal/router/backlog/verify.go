@@ -49,8 +49,9 @@ func (x *Index) Verify(ctx context.Context) (store.IndexMark, error) {
 	}
 }
 
-// verify reads the stored mark and changes it until it matches the log. The caller has the
-// turn, here and below.
+// verify reads the stored mark and changes it until it matches the log. After a rewind it begins a
+// reset, unless the stored mark shows one that is late enough and keeps no more than the rewind. The
+// caller has the turn, here and below.
 func (x *Index) verify(ctx context.Context) (verified, error) {
 	for {
 		x.mu.Lock()
@@ -103,7 +104,8 @@ func (x *Index) SentBeforeReset(position int64, sent time.Time) bool {
 	return mark.Gap.Reason == store.GapRecreated && position >= mark.Gap.First && sent.Before(resetAt(mark).Add(clockSkew))
 }
 
-// cover records that this gateway has begun a reset after a number of rewinds.
+// cover records that this gateway has begun a reset for its rewinds, so that verify accepts that reset
+// whatever its time. It does nothing if another rewind has happened meanwhile.
 func (x *Index) cover(rewinds int64) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -112,8 +114,8 @@ func (x *Index) cover(rewinds int64) {
 	}
 }
 
-// validInRestored lowers the end of the valid positions to that of a known reset which the stored
-// mark may lack.
+// validInRestored returns the last position that a new reset may keep. That is valid, unless a restore
+// of the store has undone a reset which this gateway knows, and that reset had kept less.
 func (x *Index) validInRestored(known, mark store.IndexMark, valid int64) int64 {
 	if (mark.Generation < known.Generation || x.resetAgain) && known.Gap.Reason == store.GapRecreated {
 		return min(valid, known.Gap.First-1)
@@ -130,7 +132,7 @@ func resetSince(known, mark store.IndexMark) (valid int64, reset bool) {
 		return 0, false
 	case missed == 0: // after a restore, another gateway may have used the number again
 		return valid, recorded && mark.Gap.AtMS > known.Gap.AtMS
-	case missed > 1 || !recorded: // the mark has only the last gap
+	case missed > 1 || !recorded: // a later gap has replaced the record of what the first reset kept
 		return min(valid, known.Position), true
 	}
 	return valid, true
@@ -142,7 +144,8 @@ func (x *Index) adopt(at verified) (verified, error) {
 	x.mu.Lock()
 	known := x.mark
 	valid, reset := resetSince(known, at.mark)
-	// A rewind of the tail accounts for one reset. Another one, or a late one, may stand for a second loss.
+	// After a rewind of the tail, the router has lowered its positions already. That suffices for one reset
+	// which follows promptly and keeps at least as much. Any other reset may stand for a second loss.
 	reported := x.rewound && valid >= x.rewoundTo && at.mark.Generation <= known.Generation+1 &&
 		resetAt(at.mark).Before(x.rewoundAt.Add(resetDelay))
 	if reset && !reported && x.rewinds.Load() == at.rewinds {

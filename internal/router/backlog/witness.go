@@ -56,7 +56,7 @@ func (x *Index) audit(ctx context.Context, at verified) (matches bool, err error
 	x.mu.Unlock()
 	valid, matches := at.mark.Position, true
 	for i, w := range list {
-		list[i].Position = min(w.Position, at.mark.Position) // from there on the mark is the witness
+		list[i].Position = min(w.Position, at.mark.Position) // the mark replaces the witnesses up to its position
 		if w.Reader == own {
 			continue
 		}
