@@ -62,10 +62,27 @@ func (d faultyDriver) First(ctx context.Context, partition int) (streams.Entry, 
 	return d.Driver.First(ctx, partition)
 }
 
-// scriptedStore applies [world].idParts to a store.
+// scriptedStore applies [world].idParts to a store, and detects a caller that never stops reading.
 type scriptedStore struct {
 	store.Backlogs
 	w *world
+}
+
+// countRead panics in an endless loop, which would never let the virtual time pass.
+func (s scriptedStore) countRead() {
+	if s.w.reads.Add(1) > 2000 {
+		panic("the index reads the store in an endless loop")
+	}
+}
+
+func (s scriptedStore) IndexMark(ctx context.Context, partition int) (store.IndexMark, error) {
+	s.countRead()
+	return s.Backlogs.IndexMark(ctx, partition)
+}
+
+func (s scriptedStore) Backlog(ctx context.Context, partition int, address string, after int64, limit int) (store.Backlog, error) {
+	s.countRead()
+	return s.Backlogs.Backlog(ctx, partition, address, after, limit)
 }
 
 func (s scriptedStore) FindID(ctx context.Context, partition int, hash []byte, since time.Time) ([]store.IDRange, error) {

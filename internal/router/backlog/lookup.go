@@ -57,10 +57,7 @@ func (x *Index) Lookup(ctx context.Context, address string, after int64) (Page, 
 		}
 	}
 	for _, data := range r.data {
-		p.Messages, err = decode(p.Messages, data, p.UpTo, r.upTo)
-		if err != nil {
-			return Page{}, err
-		}
+		p.Messages, _ = decode(p.Messages, data, p.UpTo, r.upTo) // this process encoded the data
 	}
 	p.Unindexed = clip(p.Unindexed, p.UpTo, r.upTo, r.unindexed...)
 	p.UpTo, p.More = r.upTo, r.more
@@ -84,7 +81,7 @@ func (p *Page) addStored(stored *store.Backlog, upTo int64) (err error) {
 		p.Unindexed = clip(nil, p.After, indexed, *stored.Range)
 	}
 	p.Gap, p.UpTo = stored.Mark.Gap, max(p.After, indexed)
-	if !limited && p.UpTo < upTo {
+	if !limited { // the part between the stored mark and upTo, if there is one, is left to the log
 		rest := unindexed(p.UpTo)
 		p.Unindexed, p.UpTo = clip(p.Unindexed, p.UpTo, upTo, rest), min(rest.Last, upTo)
 	}

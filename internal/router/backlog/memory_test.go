@@ -73,7 +73,7 @@ func TestTransactionsAreBounded(t *testing.T) {
 	inCases(t, map[string]bool{"from memory": false, "from the log": true}, func(t *testing.T, w *world, fromLog bool) {
 		g := w.start()
 		for i := range 3 { // each entry takes more than 1 MiB to index
-			w.write(envelope.Envelope{Topic: alice, Workspace: strings.Repeat(fmt.Sprint(i), 1<<20)})
+			w.write(envelope.Envelope{Topic: alice}, envelope.Envelope{Topic: alice, Workspace: strings.Repeat(fmt.Sprint(i), 1<<20)})
 		}
 		if fromLog {
 			g = w.start()
@@ -86,10 +86,11 @@ func TestTransactionsAreBounded(t *testing.T) {
 	})
 }
 
-func TestManySmallMessagesStayInMemoryUntilTheyAreDue(t *testing.T) {
+func TestBatchThatFitsStaysInMemoryUntilItIsDue(t *testing.T) {
 	inVirtualTime(t, func(_ *testing.T, w *world) {
 		g := w.start()
 		g.run()
+		w.write(envelope.Envelope{Topic: alice, Workspace: strings.Repeat("w", 300_000)})
 		for range 20 {
 			w.write(slices.Repeat([]envelope.Envelope{{Topic: alice}}, 200)...)
 		}
@@ -130,15 +131,34 @@ func TestGrownCountsEachEntryOnce(t *testing.T) {
 }
 
 func TestGrownCountsTheEntriesThatLeftTheMemory(t *testing.T) {
+	inCases(t, map[string]bool{"which the log keeps": false, "unless the log loses them": true}, func(_ *testing.T, w *world, lose bool) {
+		g := w.start()
+		w.send(alice)
+		last := w.send(alice)
+		g.flush()
+		_, positions := flood(g)
+		w.want("after the flood", g.Grown(), w.size())
+		if lose {
+			w.loseFrom(positions[0])
+			g.rewind(endOf(last))
+			w.must(g.verify())
+		} else {
+			g.flush()
+		}
+		w.want("afterwards", g.Grown(), w.size())
+	})
+}
+
+func TestGrownDoesNotFallWhenTheStoreLosesCommits(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {
 		g := w.start()
-		flood(g)
-		w.want("before the rebuild", g.Grown(), w.size())
-		w.beforeStoreCall("AdvanceIndex", func() { // the first step of the rebuild succeeds, and the second fails
-			w.failOnce("AdvanceIndex")
-		})
+		restore := w.store.Backup()
+		w.send(alice)
+		g.flush()
+		restore()
+		w.failOnce("AdvanceIndex")
 		w.wantError(g.Flush(t.Context()), storetest.ErrFault)
-		w.want("during the rebuild", g.Grown(), w.size())
+		w.want("before the rebuild", g.Grown(), w.size())
 		g.flush()
 		w.want("after the rebuild", g.Grown(), w.size())
 	})

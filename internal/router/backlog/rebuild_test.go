@@ -62,12 +62,15 @@ func TestRebuildFailsWhileTheLogIsUnavailable(t *testing.T) {
 		w.start().flush()
 		sent, before := w.send(alice), w.mark()
 		g := w.unverified()
-		for _, fault := range []func(bool){w.log.Refuse, w.log.Stall} {
-			fault(true)
-			if err := g.Flush(t.Context()); err == nil || w.mark() != before {
-				t.Errorf("error %v, mark %+v", err, w.mark())
+		for range 2 { // the verification fails in the first round, and the rebuild in the second
+			for _, fault := range []func(bool){w.log.Refuse, w.log.Stall} {
+				fault(true)
+				if err := g.Flush(t.Context()); err == nil || w.mark() != before {
+					t.Errorf("error %v, mark %+v", err, w.mark())
+				}
+				fault(false)
 			}
-			fault(false)
+			w.must(g.verify())
 		}
 		g.flush()
 		w.wantStored(alice, sent)

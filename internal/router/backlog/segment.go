@@ -72,7 +72,11 @@ func decode(list []Message, data []byte, after, upTo int64) ([]Message, error) {
 	malformed := false
 	next := func() int64 {
 		v, n := binary.Varint(data)
-		malformed, data = malformed || n <= 0, data[max(n, 0):]
+		if n <= 0 {
+			malformed = true
+			return 0
+		}
+		data = data[n:]
 		return v
 	}
 	for m := (Message{}); len(data) > 0; {
@@ -97,7 +101,7 @@ func (s *segment) above(position int64) store.Segment {
 	if s.First > position {
 		return s.Segment
 	}
-	messages, _ := Decode(s.Data, s.Sizes) // add wrote them
+	messages, _ := Decode(s.Data, s.Sizes) // this process encoded the data
 	rest := Encode(s.Address, slices.DeleteFunc(messages, func(m Sized) bool { return m.Position <= position }))
 	rest.Workspace = s.Workspace
 	return rest

@@ -45,6 +45,7 @@ func FuzzSizes(f *testing.F) {
 	f.Add([]byte{4, 3, 'a', 'b'})
 	f.Add([]byte{4})
 	f.Add([]byte{0x80})
+	f.Add(append([]byte{4}, bytes.Repeat([]byte{0xff}, 11)...))
 	f.Add([]byte{4, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1})
 	data := backlog.Encode("a", sizedMessages).Data
 	f.Fuzz(func(t *testing.T, sizes []byte) {

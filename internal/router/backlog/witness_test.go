@@ -79,6 +79,7 @@ func TestLogHasOnlyTheWitnessOfItsOwnEntry(t *testing.T) {
 		w.failLog("OpenConsumer", "Pick", "First", "End")
 		g.wantHas("the mark's entry, without the log", w.witnessAt(atMark), true)
 		g.wantHas("one in memory, without the log", w.witnessAt(inMemory), true)
+		g.wantHas("the tail's entry, without the log", g.ref().Witness, true)
 		g.wantHas("an entry without a checksum", store.Witness{Position: endOf(old)}, true)
 		g.wantHasFails(w.witnessAt(old), errLog)
 		g.wantHasFails(w.witnessAt(w.send(alice)), errLog)
@@ -87,6 +88,7 @@ func TestLogHasOnlyTheWitnessOfItsOwnEntry(t *testing.T) {
 
 func TestFailedReadIsNoProofOfALoss(t *testing.T) {
 	inVirtualTime(t, func(_ *testing.T, w *world) {
+		w.send(alice)
 		old := w.witnessAt(w.send(alice))
 		g := w.start()
 		w.failLog("OpenConsumer")
@@ -95,6 +97,14 @@ func TestFailedReadIsNoProofOfALoss(t *testing.T) {
 		w.failLog("OpenConsumer", "Pick")
 		g.wantHasFails(old, errLog)
 		g.wantHasFails(store.Witness{Position: old.Position, Checksum: streams.Entry{}.Checksum()}, errLog)
+
+		w.onLog = func(call string) error {
+			if call == "Pick" {
+				w.failLog() // the log recovers right after this call
+			}
+			return errLog
+		}
+		g.wantHasFails(old, errLog)
 	})
 }
 
@@ -127,6 +137,16 @@ func TestSilentLogIsNotTakenForAnEmptiedOne(t *testing.T) {
 			w.failLog(call)
 			g.wantHasFails(removed, streams.ErrNoEntry)
 		}
+	})
+}
+
+// The log's first entry shows what retention has removed, and a new log has none yet.
+func TestNewEmptyLogIsNotTakenForAnEmptiedOne(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		lost := w.witnessAt(w.send(alice))
+		g := w.start()
+		w.log.Lose(0, 0)
+		g.wantHasFails(lost, streams.ErrNoEntry)
 	})
 }
 
@@ -176,13 +196,15 @@ func TestResetKeepsOnlyWhatTheLostWitnessHadVerified(t *testing.T) {
 	})
 }
 
-func TestAuditThatFailsVerifiesNothing(t *testing.T) {
+func TestFailedCallVerifiesNothing(t *testing.T) {
 	inVirtualTime(t, func(_ *testing.T, w *world) {
 		g := w.start()
 		g.consume(alice, w.send(alice))
 		g = w.unverified()
-		w.failOnce("Witnesses")
-		w.wantError(g.verify(), storetest.ErrFault)
+		for _, method := range []string{"IndexMark", "Witnesses"} {
+			w.failOnce(method)
+			w.wantError(g.verify(), storetest.ErrFault)
+		}
 		w.failLog("OpenConsumer", "Pick")
 		w.wantError(g.verify(), errLog)
 		w.failLog()

@@ -35,6 +35,8 @@ type world struct {
 	log   *streamstest.Memory
 	store *storetest.Memory
 	seq   atomic.Uint64
+	// reads counts how often the indexes have read the mark or a backlog.
+	reads atomic.Int64
 	// onLog runs before each call of the log by an index, and may fail it. The calls are OpenConsumer, Pick,
 	// First and End.
 	onLog func(call string) error
