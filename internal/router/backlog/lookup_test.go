@@ -92,6 +92,31 @@ func TestLongBacklogIsPaged(t *testing.T) {
 	}
 }
 
+func TestPageContinuesAfterABatchThatFillsIt(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		g := w.start()
+		w.store.SetFault(storetest.Only("AdvanceIndex", storetest.Unavailable))
+		g.run()
+		var v envelope.View
+		w.must(v.Parse((&envelope.Envelope{Topic: alice}).Append(nil)))
+		appendEntry := func(offset uint64, messages int) {
+			var c backlog.Contents
+			for i := range messages {
+				c.Add(&v, int64(streams.At(offset, i)), false)
+			}
+			g.Append(streams.Entry{Offset: offset}, &c)
+		}
+		for offset := range uint64(64) {
+			appendEntry(1+offset, 1024)
+		}
+		pass(2 * time.Second) // ends the batch
+		appendEntry(65, 1)
+		first := g.page(alice, backlog.None)
+		w.want("the first page's length", len(first.Messages), 64*1024)
+		w.want("the second page", positionsOf(g.page(alice, first.UpTo).Messages), []int64{int64(streams.At(65, 0))})
+	})
+}
+
 func TestFullSegmentIsContinued(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {
 		g := w.start()

@@ -31,13 +31,17 @@ func TestRestoreThatUndoesAResetBeginsAnother(t *testing.T) {
 
 // Sessions may have begun at the restored positions, so the gateway resets the index again (delivery rule C11).
 func TestRestoredStoreKeepsNoMoreThanTheKnownReset(t *testing.T) {
-	type restore struct{ duringReset, rewind, fail bool }
+	type restore struct {
+		duringReset, rewind bool
+		failing             string // a method of the store
+	}
 	inCases(t, map[string]restore{
 		"from before the reset":                       {},
 		"from before the reset, with a later loss":    {rewind: true},
 		"from during the reset":                       {duringReset: true},
 		"from during the reset, with a later loss":    {duringReset: true, rewind: true},
-		"from during the reset, with a failing write": {duringReset: true, fail: true},
+		"from during the reset, with a failing write": {duringReset: true, failing: "AdvanceIndex"},
+		"from during the reset, with a failing audit": {duringReset: true, failing: "Witnesses"},
 	}, func(t *testing.T, w *world, c restore) {
 		g := w.start()
 		low, middle, _ := w.storeThree(g)
@@ -56,8 +60,8 @@ func TestRestoredStoreKeepsNoMoreThanTheKnownReset(t *testing.T) {
 		if c.rewind {
 			g.rewind(middle)
 		}
-		if c.fail {
-			w.failOnce("AdvanceIndex")
+		if c.failing != "" {
+			w.failOnce(c.failing)
 			w.wantError(g.Flush(t.Context()), storetest.ErrFault)
 		}
 		g.flush()

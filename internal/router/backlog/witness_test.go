@@ -202,8 +202,10 @@ func TestFailedCallVerifiesNothing(t *testing.T) {
 		g.consume(alice, w.send(alice))
 		g = w.unverified()
 		for _, method := range []string{"IndexMark", "Witnesses"} {
-			w.failOnce(method)
-			w.wantError(g.verify(), storetest.ErrFault)
+			for _, withRows := range []bool{false, true} {
+				w.store.SetFault(storetest.Only(method, storetest.FailNext(1, withRows)))
+				w.wantError(g.verify(), storetest.ErrFault)
+			}
 		}
 		w.failLog("OpenConsumer", "Pick")
 		w.wantError(g.verify(), errLog)
