@@ -110,9 +110,11 @@ type Queue struct {
 	closed bool
 }
 
+const defaultMaxIndexed = 1 << 20
+
 // New returns a queue. It connects on first use.
 func New(o Options) *Queue {
-	o.MaxIndexed = cmp.Or(o.MaxIndexed, 1<<20)
+	o.MaxIndexed = cmp.Or(o.MaxIndexed, defaultMaxIndexed)
 	return &Queue{o: o, operation: make(chan struct{}, 1), wake: make(chan struct{}, 1)}
 }
 
