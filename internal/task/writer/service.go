@@ -8,18 +8,23 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/batch"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/control"
-	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/notify"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskstats"
 )
 
+// Dispatcher is the part of package dispatch that tracks the tasks of this gateway's workers.
+type Dispatcher interface {
+	Assigned(id string) *store.Task
+	Observe(t *store.Task)
+}
+
 // Options configure a [Service].
 type Options struct {
 	Notices    *notify.Service
 	Machine    *machine.Machine
-	Dispatcher *dispatch.Dispatcher
+	Dispatcher Dispatcher
 	Events     *taskevent.Service
 	Controls   *control.Controls
 	Stats      *taskstats.Stats
