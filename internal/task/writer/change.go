@@ -74,9 +74,6 @@ func (s *Service) Update(ctx context.Context, id string, u Update) (store.Task, 
 		case err != nil:
 			return *before, err
 		}
-		if c.Rejection != nil {
-			u.Step, u.Record = nil, nil
-		}
 		w, err := s.write(ctx, c, events, u)
 		if err != nil {
 			return *before, err

@@ -16,6 +16,9 @@ const gatherSaves = 16
 
 // write stores a change, unless the task has a later revision.
 func (s *Service) write(ctx context.Context, c *machine.Change, events []store.TaskEvent, u Update) (*store.TaskWrite, error) {
+	if c.Rejection != nil { // the change replaces the update, which has come too late
+		u.Step, u.Record = nil, nil
+	}
 	if c.RestartsCall() {
 		if w, err := s.restart(ctx, c, events, u.Record); w != nil || err != nil {
 			return w, err
