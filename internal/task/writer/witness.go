@@ -135,9 +135,12 @@ func (s *Service) NoteChild(parent, child *store.Task) {
 	}
 	ws, at := &s.witnesses, callTurn{parent.ID, parent.Turn}
 	ws.change(parent.ID, func(w *witness) {
+		if !w.enter(at.turn) {
+			return
+		}
 		known, _ := ws.parents.Get(child.ID)
 		ws.parents.Put(child.ID, at)
-		if w.enter(at.turn) && known != at && child.Link == store.LinkDetached {
+		if known != at && child.Link == store.LinkDetached {
 			w.detached = append(w.detached, child.ID)
 		}
 	})
