@@ -15,11 +15,11 @@ import (
 // cancelsAtOnce is the number of concurrent cancellations, which share their statements.
 const cancelsAtOnce = 128
 
-// CancelAll cancels those of the calls that are still open, and in one of the states if any are given.
-// It also counts a call that its parent's cancellation has reached first.
+// CancelAll cancels those of the calls that are still open, and in one of the states if any are given. It returns
+// how many are now cancelled. That includes a call which the cancellation of its parent has reached first.
 func (s *Service) CancelAll(ctx context.Context, calls []store.Task, states []store.TaskState, reason string) (int, error) {
 	input := func(t *store.Task) (machine.Input, error) {
-		if t.State.Over() || len(states) > 0 && !slices.Contains(states, t.State) {
+		if len(states) > 0 && !slices.Contains(states, t.State) {
 			return nil, machine.ErrUnchanged
 		}
 		return machine.Command{Event: machine.Cancel, Reason: reason}, nil

@@ -25,12 +25,12 @@ type Update struct {
 	Step *store.CallStep
 	// Record is appended to the journal in the same transaction; it may be nil.
 	Record *store.JournalRecord
-	// Cached is a recent revision that saves a read, or nil. Current rules out its use.
+	// Cached is a recent revision that saves the first read, or nil. Current makes the update ignore it.
 	Cached  *store.Task
 	Current bool
-	// Written is the number of events that the task's turn must have.
+	// Written is the number of events that the task's turn must have. If it has fewer, the database has lost some.
 	Written int64
-	// repairs marks the change that repairs lost commits.
+	// repairs marks the update that repairs lost commits. Its read must not begin another repair.
 	repairs bool
 }
 
@@ -61,12 +61,14 @@ func (s *Service) Update(ctx context.Context, id string, u Update) (store.Task, 
 			before = &t
 		}
 		c, events, err := s.Decide(ctx, before, u)
-		if err == nil && u.Written > 0 && (try > 0 || c.RestartsCall()) { // otherwise the write checks it
+		// An ordinary write checks Written itself, but its failure looks like a lost race. So each later try reads the
+		// history. The write of a restart has no such check.
+		if err == nil && u.Written > 0 && (try > 0 || c.RestartsCall()) {
 			err = s.CheckWritten(ctx, before, u.Written)
 		}
 		switch {
 		case err != nil && cached:
-			continue // the revision guards a write, but a rejection needs the current task
+			continue // the cached revision may be outdated, and only a write would show that
 		case errors.Is(err, machine.ErrUnchanged):
 			return *before, nil
 		case err != nil && before.Replay.Resumable:
@@ -80,7 +82,7 @@ func (s *Service) Update(ctx context.Context, id string, u Update) (store.Task, 
 		}
 		if w.Done {
 			if len(events) > 0 && before.State == w.Task.State {
-				s.o.Events.Announce(id)
+				s.o.Events.Announce(id) // the effects publish only the events of a transition
 			}
 			s.AfterWrite(c, w)
 			return w.Task, c.Rejection

@@ -55,7 +55,8 @@ func (s *Service) repairLoss(ctx context.Context, id string, lost Loss) error {
 		lost.seq = max(lost.seq, known.seq)
 	}
 	if assigned := s.o.Dispatcher.Assigned(id); assigned != nil && assigned.Turn <= lost.Turn {
-		// The slot would take the lower revisions that follow for outdated ones.
+		// The worker's slot may know a lost revision. The next writes reuse lower numbers, which the slot would ignore
+		// as outdated. So this frees the slot first.
 		s.o.Dispatcher.Observe(&store.Task{ID: id, Rev: assigned.Rev, State: store.TaskQueued})
 	}
 	var events []store.TaskEvent
@@ -68,7 +69,7 @@ func (s *Service) repairLoss(ctx context.Context, id string, lost Loss) error {
 				events, err = s.superseding(ctx, t, lost.seq, &in)
 			}
 			if err != nil && taskwire.IsRejection(err) {
-				return machine.LostCommits{Turn: lost.Turn}, nil // only its readers fail
+				return machine.LostCommits{Turn: lost.Turn}, nil // a limit leaves no room for the reset, but the turn must still end
 			}
 			return in, err
 		},
@@ -160,8 +161,8 @@ func (s *Service) CheckDetached(ctx context.Context, id string) error {
 	return err
 }
 
-// WrittenBefore returns how many events a turn must have for its worker's next write. offset is that
-// number as the worker has given it, or 0.
+// WrittenBefore returns how many events a turn must have for its worker's next write. That is the higher of the
+// gateway's count and offset, which is the worker's count or 0.
 func (s *Service) WrittenBefore(r TurnRequest, offset uint64) int64 {
 	written := int64(min(offset, 1<<60))
 	if known := s.witnesses.of(r.GetTaskId()); uint64(known.turn) == r.GetTurn() {
@@ -186,14 +187,15 @@ func (s *Service) WrittenBeforeEnd(op *aetherv1.TaskOperation) int64 {
 // CheckWritten returns a [*taskevent.HoleError] if the current turn of a task has fewer events.
 func (s *Service) CheckWritten(ctx context.Context, t *store.Task, written int64) error {
 	last, err := s.o.Events.Last(ctx, t.ID)
-	if err != nil || last.Turn > t.Turn { // the task is outdated, so its write fails
+	if err != nil || last.Turn > t.Turn { // a later turn has written, so t is outdated and its update loses the race
 		return err
 	}
 	return taskevent.CheckWritten(&last, uint64(t.Turn), uint64(written))
 }
 
-// CheckRecords ends a turn instead of its last operation if the database has lost records that this gateway
-// has stored for it. A call that completes needs only those that have changed the state.
+// CheckRecords precedes the operation that ends a turn. If the database has lost journal records that this gateway has
+// stored for the turn, it queues the call again, and returns the error for the worker. A wait always needs the records,
+// because a replay follows. A completion needs them only if one has changed the call's state.
 func (s *Service) CheckRecords(ctx context.Context, op *aetherv1.TaskOperation) error {
 	known := s.witnesses.of(op.GetTaskId())
 	waits, completes := op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE

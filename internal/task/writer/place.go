@@ -10,8 +10,8 @@ import (
 // MaxSequence bounds the creations of one session that are in flight at once.
 const MaxSequence = 64
 
-// Place is that of a new task among those that one session creates at once. Each creation begins when the one before
-// it has joined a shared commit or has ended, so their tasks are stored in the order of the requests.
+// Place is the position of a new task among those that one session creates at once. Each creation begins when
+// the one before it has joined a shared commit or has ended, so their tasks are stored in the order of the requests.
 type Place struct {
 	Sequence *store.Sequence
 	// Earlier is closed when all earlier creations have ended. It is nil for the first.
@@ -22,7 +22,8 @@ type Place struct {
 
 type placeKey struct{}
 
-// WithPlace returns the context of a creation. Without a place, which nil means, the next one waits for its end.
+// WithPlace returns the context of a creation. If p is nil, the creation has no place, and the session's next
+// creation waits until this one has ended.
 func WithPlace(ctx context.Context, p *Place) context.Context {
 	return context.WithValue(ctx, placeKey{}, p)
 }

@@ -68,11 +68,8 @@ const SweepPage = 200
 // ReadPage is the number of ids in one query.
 const ReadPage = 500
 
-// ReadAll returns those of some tasks that exist, by id.
+// ReadAll returns those of some tasks that exist, by id. It passes the other ids to [Service.NoteMissing].
 func (s *Service) ReadAll(ctx context.Context, ids []string) (map[string]*store.Task, error) {
-	if len(ids) == 0 {
-		return nil, nil
-	}
 	found := make(map[string]*store.Task, len(ids))
 	for page := range slices.Chunk(ids, ReadPage) {
 		tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: page}, store.TaskPage{}, len(page))

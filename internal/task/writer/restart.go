@@ -22,8 +22,8 @@ func (s *Service) journalLength(ctx context.Context, t *store.Task) (length *int
 	return &last.Seq, err
 }
 
-// keptOutput returns the output that the next attempt of a resumable call repeats. last are the
-// numbered events that end the attempt.
+// keptOutput returns the output that the next attempt of a resumable call repeats. last are the attempt's last
+// events, which are numbered and will be stored with the change.
 func (s *Service) keptOutput(ctx context.Context, c *machine.Change, last []store.TaskEvent) ([]store.TaskEvent, error) {
 	t := c.Before
 	steps, err := s.o.Store.CallSteps(ctx, store.StepQuery{TaskID: t.ID})
@@ -75,7 +75,7 @@ func (s *Service) commitRestart(ctx context.Context, c *machine.Change, events [
 	w := &store.TaskWrite{Task: c.Task, Output: events, Record: record, Restart: r, Failure: c.Failure}
 	err := s.Commit(ctx, w)
 	if errors.Is(err, store.ErrJournalGrew) {
-		return w, nil // it is not done, as after a new revision
+		return w, nil // the write is not done, so Update decides again, as after a lost race
 	}
 	return w, err
 }

@@ -48,7 +48,7 @@ func (s *Service) Commit(ctx context.Context, w *store.TaskWrite) error {
 	}
 	if w.Task.Launch == "" && w.Restart == nil && !w.Joins() {
 		err := s.saveTogether(ctx, w, place)
-		exists := err == nil && w.Create && !w.Done
+		exists := err == nil && w.Create && !w.Done // SaveAlone then finds the existing task
 		if !exists && !errors.Is(err, store.ErrSaveAlone) {
 			return err
 		}

@@ -17,13 +17,15 @@ import (
 const longRun = time.Minute
 
 // startAgain makes the retry of a trigger's call begin with an empty journal, if the call has no finished step, no
-// child and no question. A send is a step. The journal would replay reads from before the key's other retries.
+// child and no question. A sent message counts as a step. Other calls with the same event key may have changed the
+// state since the call failed, and its old journal would replay the values that it read before.
 func (s *Service) startAgain(ctx context.Context, c *machine.Change) error {
 	if !c.MayStartAgain() {
 		return nil
 	}
 	id := c.Before.ID
-	last, err := s.o.Store.LastJournalRecord(ctx, id, math.MaxInt64) // first, so that the write notices a late step
+	// This read comes first. If a step finishes after it, the journal grows beyond last, which fails the write.
+	last, err := s.o.Store.LastJournalRecord(ctx, id, math.MaxInt64)
 	if err != nil {
 		return err
 	}
@@ -41,7 +43,8 @@ func (s *Service) startAgain(ctx context.Context, c *machine.Change) error {
 		slept = slept || journalid.IsSleep(e.GetId())
 		usedState = usedState || journalid.IsStateAccess(e.GetId())
 	})
-	// A reminder must not sleep for another week if its journal has no read to replace.
+	// A call that has slept for long, such as a reminder, would sleep as long again. If it has not used the state, its
+	// journal has no outdated value, and so stays.
 	onlyDelays := slept && !usedState && c.Before.EndedAt.Sub(c.Before.StartedAt) > longRun
 	if err == nil && !asked && !onlyDelays {
 		c.StartAgain(last.Seq)

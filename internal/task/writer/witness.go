@@ -48,7 +48,7 @@ type callTurn struct {
 	turn int64
 }
 
-// witnesses remembers this gateway's recent writes of resumable calls. Its lock is a leaf.
+// witnesses remembers this gateway's recent writes of resumable calls. No other lock is taken under its own.
 type witnesses struct {
 	mu      sync.Mutex
 	calls   fifo.Map[string, witness]
@@ -82,7 +82,9 @@ func (ws *witnesses) noteWrite(write *store.TaskWrite) {
 	}
 	ws.change(t.ID, func(w *witness) {
 		if t.ChangedAt.After(w.changedAt) && (t.Rev <= w.rev || t.State != store.TaskRunning) {
-			*w = witness{} // its turn is over, and after a loss another one may get that number
+			// A later write with no higher revision follows a loss, and a call that does not run has ended its turn.
+			// In both cases the counts must go, because another turn may get the same number after a loss.
+			*w = witness{}
 		}
 		if t.Rev <= w.rev {
 			return
