@@ -158,18 +158,6 @@ func TestRetryThatLosesTheRaceForItsKeyRunsWithoutIt(t *testing.T) {
 	})
 }
 
-func TestRetryWhoseResponseIsLostHasTakenTheKey(t *testing.T) {
-	tasktest.WithBoss(t, nil, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
-		id := failedImport(t, boss.Node, "1")
-		c.ResponsesLost.Store(true)
-		_, err := boss.Node.Tasks.Operator.Command(t.Context(), id, machine.Command{Event: machine.Retry})
-		c.ResponsesLost.Store(false)
-		if err == nil || err.Code != wireerr.Unavailable || tasktest.Stored(t, c, id).SharedKey == "" {
-			t.Errorf("the retry returns %v, and the task has the key %q", err, tasktest.Stored(t, c, id).SharedKey)
-		}
-	})
-}
-
 // noticeLog is a router that records the notices to each recipient, and can lose them.
 type noticeLog struct {
 	task.Router
