@@ -27,6 +27,8 @@ type database struct {
 	controls []store.AgentControl
 	// intercept runs before each call. Its error fails that call.
 	intercept func(method string) error
+	// resultsWithErrors makes a failed read return its results too, as a query does that fails after some rows.
+	resultsWithErrors bool
 	// methods lists the calls so far.
 	methods []string
 }
@@ -73,10 +75,13 @@ func (db *database) call(ctx context.Context, method string, f func() error) err
 
 // read is call for a method that only the test can fail.
 func (db *database) read(ctx context.Context, method string, f func()) error {
-	return db.call(ctx, method, func() error {
+	err := db.call(ctx, method, func() error { return nil })
+	db.mu.Lock()
+	defer db.mu.Unlock()
+	if err == nil || db.resultsWithErrors {
 		f()
-		return nil
-	})
+	}
+	return err
 }
 
 func (db *database) setIntercept(intercept func(method string) error) {
@@ -146,6 +151,7 @@ func (db *database) SaveTasks(ctx context.Context, writes []*store.TaskWrite) er
 }
 
 func (db *database) save(w *store.TaskWrite) error {
+	w.Done, w.Err = false, nil
 	t := &w.Task
 	r := db.rows[t.ID]
 	_, conflicts := db.existing(t, !w.Create)
@@ -230,7 +236,10 @@ func (db *database) existing(t *store.Task, onlyOthers bool) (store.Task, bool) 
 }
 
 func (db *database) ExistingTask(ctx context.Context, t *store.Task) (found store.Task, ok bool, err error) {
-	err = db.read(ctx, "ExistingTask", func() { found, ok = db.existing(t, false) })
+	err = db.call(ctx, "ExistingTask", func() error {
+		found, ok = db.existing(t, false)
+		return nil
+	})
 	return found, ok, err
 }
 

@@ -115,26 +115,37 @@ func (f *fixture) runEffects(_ *machine.Change, w *store.TaskWrite) {
 // the action must report it, and a second try must succeed. verify then checks the result.
 func failEachCall(t *testing.T, scenario func(*fixture) (action func() error, verify func())) {
 	t.Helper()
-	for failing, reached := 1, true; reached && !t.Failed(); failing++ {
-		withWriter(t, func(f *fixture) {
-			action, verify := scenario(f)
-			calls := 0
-			f.db.setIntercept(func(string) error {
-				if calls++; calls == failing {
-					return errDown
-				}
-				return nil
+	for _, withResults := range []bool{false, true} {
+		for failing, reached := 1, true; reached && !t.Failed(); failing++ {
+			withWriter(t, func(f *fixture) {
+				action, verify := scenario(f)
+				f.db.resultsWithErrors = withResults
+				reached = f.runWithFailure(failing, action)
+				verify()
 			})
-			err := action()
-			f.db.setIntercept(nil)
-			if reached = calls >= failing; reached {
-				f.wantError(err, errDown)
-				err = action()
-			}
-			f.must(err)
-			verify()
-		})
+		}
 	}
+}
+
+// runWithFailure fails one call of an action, counted from 1, and then repeats the action. It reports false if the
+// action has succeeded with fewer calls.
+func (f *fixture) runWithFailure(failing int, action func() error) (reached bool) {
+	f.t.Helper()
+	calls := 0
+	f.db.setIntercept(func(string) error {
+		if calls++; calls == failing {
+			return errDown
+		}
+		return nil
+	})
+	err := action()
+	f.db.setIntercept(nil)
+	if reached = calls >= failing; reached {
+		f.wantError(err, errDown)
+		err = action()
+	}
+	f.must(err)
+	return reached
 }
 
 // slots is a dispatcher with the last revisions of the assigned tasks. Like the real one, it ignores older ones.

@@ -79,6 +79,7 @@ func TestQuestionIsOpenOnlyWhileTheCallWaitsAtIt(t *testing.T) {
 		wantQuestion(0)
 		f.change(id, ask)
 		wantQuestion(3)
+		f.db.resultsWithErrors = true
 		f.db.beforeNext("LastTaskEvent", func() error { return errDown })
 		_, err := f.OpenQuestion(f.ctx, id)
 		f.wantError(err, errDown)

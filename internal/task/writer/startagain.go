@@ -43,11 +43,14 @@ func (s *Service) startAgain(ctx context.Context, c *machine.Change) error {
 		slept = slept || journalid.IsSleep(e.GetId())
 		usedState = usedState || journalid.IsStateAccess(e.GetId())
 	})
+	if err != nil {
+		return err
+	}
 	// A call that has slept for long, such as a reminder, would sleep as long again. If it has not used the state, its
 	// journal has no outdated value, and so stays.
 	onlyDelays := slept && !usedState && c.Before.EndedAt.Sub(c.Before.StartedAt) > longRun
-	if err == nil && !asked && !onlyDelays {
+	if !asked && !onlyDelays {
 		c.StartAgain(last.Seq)
 	}
-	return err
+	return nil
 }

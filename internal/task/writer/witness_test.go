@@ -56,6 +56,7 @@ func TestReadRepairsACallOnlyIfItIsOlderThanTheGatewaysWrite(t *testing.T) {
 		"a call that has continued elsewhere":   {[]revision{{5, running, 10}}, revision{4, running, 11}, false},
 		"writes that are reported out of order": {[]revision{{5, running, 10}, {4, running, 10}}, revision{4, running, 10}, true},
 		"a write after an earlier loss":         {[]revision{{9, running, 10}, {5, running, 11}}, revision{4, running, 11}, true},
+		"a lost write that is reported late":    {[]revision{{5, running, 11}, {5, running, 10}}, revision{4, running, 11}, true},
 		"a write that has reused a number":      {[]revision{{5, running, 10}, {5, running, 11}}, revision{4, running, 11}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
