@@ -133,20 +133,17 @@ func (s *Service) readableFile(ctx context.Context, a machine.Actor, ref *aether
 	return s.earlierFile(ctx, a, &t, ref.GetId())
 }
 
-// earlierFile returns a file of a call before t in its conversation, unless rules hide all such calls.
+// earlierFile returns a file of a call before t in its conversation, unless rules hide every such call that has the file.
 func (s *Service) earlierFile(ctx context.Context, a machine.Actor, t *store.Task, id string) (*store.File, error) {
 	f, err := s.o.Files.Find(ctx, store.FileQuery{ID: id, TaskID: t.ID, Earlier: true})
 	if f == nil {
 		return nil, err
 	}
-	all := conversation.CallsOf(t.Thread().ConversationKey)
-	own := all
-	own.Owner = a.Owner()
 	// Most conversations have no hidden call, and need no query for each call.
-	denied, err := s.anyBefore(ctx, own, t, func(call *store.Task) (bool, error) { return s.o.Conversations.Hidden(a, call), nil })
+	denied, err := s.hasHiddenCall(ctx, a, t)
 	if denied {
 		var shown bool
-		shown, err = s.anyBefore(ctx, all, t, func(call *store.Task) (bool, error) {
+		shown, err = s.anyBefore(ctx, conversation.CallsOf(t.Thread().ConversationKey), t, func(call *store.Task) (bool, error) {
 			if s.o.Conversations.Hidden(a, call) {
 				return false, nil
 			}
@@ -161,17 +158,32 @@ func (s *Service) earlierFile(ctx context.Context, a machine.Actor, t *store.Tas
 	return f, nil
 }
 
+// hasHiddenCall reports whether a rule hides a call before t in its conversation. A rule hides only the actor's own calls.
+func (s *Service) hasHiddenCall(ctx context.Context, a machine.Actor, t *store.Task) (bool, error) {
+	own := conversation.CallsOf(t.Thread().ConversationKey)
+	for _, own.Owner = range a.Owners() {
+		hidden, err := s.anyBefore(ctx, own, t, func(call *store.Task) (bool, error) { return s.o.Conversations.Hidden(a, call), nil })
+		if hidden || err != nil {
+			return hidden, err
+		}
+	}
+	return false, nil
+}
+
 // anyBefore reports whether one of a filter's tasks is older than t and matches.
 func (s *Service) anyBefore(ctx context.Context, f store.TaskFilter, t *store.Task, matches func(*store.Task) (bool, error)) (bool, error) {
 	for after := (store.TaskPage{CreatedAt: t.CreatedAt, ID: t.ID}); ; {
 		tasks, err := s.o.Store.Tasks(ctx, f, after, writer.SweepPage)
+		if err != nil {
+			return false, err
+		}
 		for i := range tasks {
 			if ok, err := matches(&tasks[i]); ok || err != nil {
 				return ok, err
 			}
 		}
-		if err != nil || len(tasks) < writer.SweepPage {
-			return false, err
+		if len(tasks) < writer.SweepPage {
+			return false, nil
 		}
 		after = writer.PageAfter(tasks)
 	}
