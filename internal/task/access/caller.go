@@ -77,8 +77,8 @@ func (s *Service) Workspace(c *Caller, named string, to address.Address) (string
 	if ws == "" {
 		ws = to.Workspace()
 	}
-	if only, one := p.Workspaces.Only(); ws == "" && one && !p.Kind.WorkspaceScoped() {
-		ws = only
+	if ws == "" && !p.Kind.WorkspaceScoped() {
+		ws, _ = p.Workspaces.Only()
 	}
 	switch {
 	case ws == "":

@@ -75,8 +75,9 @@ func (s *Service) announceFile(ctx context.Context, c *Caller, r *aetherv1.FileR
 		if err != nil {
 			return nil, err
 		}
-		if named = cmp.Or(named, t.Workspace); !s.runs(s.Actor(c), t) || !t.IsCall() {
-			ref.TaskId = ""
+		named = cmp.Or(named, t.Workspace)
+		if !s.runs(s.Actor(c), t) || !t.IsCall() {
+			ref.TaskId = "" // the upload names a call only if that call's handler makes it
 		}
 	}
 	workspace, err := s.Workspace(c, named, address.Address{})
@@ -189,8 +190,8 @@ func (s *Service) anyBefore(ctx context.Context, f store.TaskFilter, t *store.Ta
 	}
 }
 
-// ResolveFiles resolves the files of content for a call of a workspace. It makes the content a placeholder
-// if a file stands for it.
+// ResolveFiles checks that the actor may add the files of an event to a call of a workspace, and replaces each reference
+// with the stored description. If a file holds the event's content, the event's data becomes a placeholder.
 func (s *Service) ResolveFiles(ctx context.Context, a machine.Actor, workspace string, e *aetherv1.StoredEvent) *wireerr.Error {
 	refs, isInput := e.GetFiles(), e.GetKind() == aetherv1.StoredEvent_KIND_INPUT
 	switch {

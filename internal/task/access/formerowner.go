@@ -7,20 +7,20 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// Continuing finds the owner under which a service over HTTP goes on with earlier work. Older releases stored its
-// calls under another owner, the [machine.Actor.FormerOwner]. If that has the idempotency key or the conversation,
-// the result acts as that owner. Otherwise, and with an error, it is the caller itself. key and contextID may be
-// empty.
+// Continuing returns the caller as which a service over HTTP continues earlier work. Older releases stored its calls
+// under another owner, the [machine.Actor.FormerOwner]. If that owner has the idempotency key or the conversation, the
+// result is a copy of c that acts as that owner. Otherwise, and with an error, it is c. key and contextID may be empty.
 func (s *Service) Continuing(ctx context.Context, c *Caller, workspace, key, contextID string) (*Caller, *wireerr.Error) {
-	if !c.HTTPService {
+	owner := s.Actor(c).FormerOwner()
+	if owner == "" {
 		return c, nil
 	}
-	owner, found := s.Actor(c).FormerOwner(), false
+	var found bool
 	var err error
-	if owner != "" && key != "" {
+	if key != "" {
 		_, found, err = s.o.Store.ExistingTask(ctx, &store.Task{Owner: owner, Workspace: workspace, IdempotencyKey: key})
 	}
-	if owner != "" && contextID != "" && !found && err == nil {
+	if contextID != "" && !found && err == nil {
 		found, err = s.o.Conversations.Exists(ctx, store.ConversationKey{Workspace: workspace, Owner: owner, ContextID: contextID})
 	}
 	if !found || err != nil {

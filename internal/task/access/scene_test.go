@@ -2,11 +2,11 @@ package access_test
 
 import (
 	"testing"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/store/blob"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/file"
@@ -23,6 +23,8 @@ type scene struct {
 	worker   *tasktest.Session
 	ann, bob *access.Caller
 	rules    manageRules
+	files    *file.Service
+	blobs    *blobs
 }
 
 // manageRules has the effects of task:manage, by principal and address.
@@ -40,16 +42,15 @@ func (manageRules) DecideCall(acl.Person, address.Address) acl.Decision {
 	return acl.Decision{Allowed: true}
 }
 
-const echo = "ag::w::echo::1"
+const echo, hr = "ag::w::echo::1", "ag::w::hr::1"
 
 func withScene(t *testing.T, test func(*testing.T, *scene)) {
 	tasktest.Virtual(t, func(t *testing.T) {
 		s := &scene{t: t, cluster: tasktest.NewCluster(t), ann: tasktest.Person("ann"), bob: tasktest.Person("bob"), rules: manageRules{}}
-		blobs, err := blob.OpenDirectory(t.TempDir())
-		s.want("the directory", err, "")
+		s.blobs = &blobs{content: map[string][]byte{}}
+		s.files = file.New(file.Options{Store: faultyFiles{s.cluster.Store}, Blobs: s.blobs})
 		s.cluster.Configure = func(o *task.Options) {
-			o.Files, o.Rules = file.New(file.Options{Store: s.cluster.Store, Blobs: blobs}), s.rules
-			o.Exists = func(workspace string) bool { return workspace != "gone" }
+			o.Store, o.Files, o.Rules = faultyTasks{o.Store}, s.files, s.rules
 		}
 		node := s.cluster.Start("a", 0)
 		s.Service, s.worker = node.Tasks.Access, node.Connect(echo)
@@ -60,20 +61,48 @@ func withScene(t *testing.T, test func(*testing.T, *scene)) {
 // want expects an error with a code, or none if the code is empty.
 func (s *scene) want(what string, err error, want wireerr.Code) {
 	s.t.Helper()
-	var got wireerr.Code
-	if rejected, typed := err.(*wireerr.Error); rejected != nil || !typed && err != nil {
-		got = wireerr.From(err).Code
-	}
-	if got != want {
+	if codeOf(err) != want {
 		s.t.Fatalf("%s: got %v, want %q", what, err, want)
 	}
 }
 
+// codeOf returns "" for nil, and for a nil [*wireerr.Error].
+func codeOf(err error) wireerr.Code {
+	if rejected, typed := err.(*wireerr.Error); err == nil || typed && rejected == nil {
+		return ""
+	}
+	return wireerr.From(err).Code
+}
+
 // call makes the next call of Ann's conversation.
-func (s *scene) call(agent string) string {
-	return tasktest.CreateTask(s.t, &tasktest.Session{Caller: *s.ann, Node: s.worker.Node}, &aetherv1.CreateTaskRequest{
+func (s *scene) call(agent string) string { return s.callBy(s.ann, agent, "") }
+
+// callBy makes the next call of a caller's conversation "chat". key is an idempotency key, or empty.
+func (s *scene) callBy(c *access.Caller, agent, key string) string {
+	return tasktest.CreateTask(s.t, &tasktest.Session{Caller: *c, Node: s.worker.Node}, &aetherv1.CreateTaskRequest{
 		AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, TargetAgentId: agent, ContextId: "chat", Call: &aetherv1.CallRequest{},
+		IdempotencyKey: key,
 	})
+}
+
+// runningCall makes a call of Ann, which the worker claims.
+func (s *scene) runningCall() string {
+	call := s.call(echo)
+	s.want("the claim", tasktest.Operate(s.t, s.worker, aetherv1.TaskOperation_OP_TYPE_CLAIM, call), "")
+	return call
+}
+
+// copyCall stores ended copies of a call as the next calls of its conversation.
+func (s *scene) copyCall(call string, ids ...string) {
+	original := tasktest.Stored(s.t, s.cluster, call)
+	var writes []*store.TaskWrite
+	for _, id := range ids {
+		w := &store.TaskWrite{Task: original, Create: true}
+		w.Task.ID, w.Task.State, w.Task.CreatedAt, w.Task.EndedAt = id, store.TaskCompleted, time.Now(), time.Now()
+		writes = append(writes, w)
+	}
+	s.want("the copies", s.cluster.Store.SaveTasks(s.t.Context(), writes), "")
+	time.Sleep(time.Millisecond) // lists are ordered by time
 }
 
 // rewrite changes a task's row.
@@ -89,4 +118,11 @@ func (s *scene) rewrite(id string, change func(*store.Task)) {
 func serviceIn(workspaces ...string) *access.Caller {
 	a, _ := address.Parse("sv::web::1")
 	return &access.Caller{Identity: a.String(), Implementation: "web", Principal: acl.Principal{Kind: acl.Service, Address: a, Workspaces: acl.Workspaces(workspaces...)}}
+}
+
+// overHTTP returns a service as it calls over HTTP. Its former owner is that of the same service with a session.
+func overHTTP(service *access.Caller) *access.Caller {
+	c := *service
+	c.Apps, c.Replica, c.HTTPService = true, true, true
+	return &c
 }

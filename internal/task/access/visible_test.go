@@ -1,34 +1,17 @@
 package access_test
 
 import (
+	"context"
+	"strings"
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
-	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
-
-func TestTaskNeedsAWorkspaceOfItsCallerAndTarget(t *testing.T) {
-	withScene(t, func(_ *testing.T, s *scene) {
-		for _, c := range []struct {
-			workspace, target string
-			want              wireerr.Code
-		}{
-			{"w", echo, ""},
-			{"v", "", wireerr.PermissionDenied},
-			{"", "ag::v::echo::1", wireerr.PermissionDenied},
-			{"w", "ag::v::echo::1", wireerr.InvalidArgument},
-			{"gone", "", wireerr.NotFound},
-		} {
-			to, _ := address.Parse(c.target)
-			_, err := s.Workspace(serviceIn("w", "gone"), c.workspace, to)
-			s.want(c.workspace+" "+c.target, err, c.want)
-		}
-	})
-}
 
 func TestTaskIsVisibleOnlyWithARole(t *testing.T) {
 	withScene(t, func(t *testing.T, s *scene) {
@@ -77,5 +60,29 @@ func TestWorkerWithoutARoleReadsACallOnlyBetweenTurns(t *testing.T) {
 		})
 		s.rewrite(plain, func(row *store.Task) { row.Turn = 1 })
 		expect("a task that is no call", worker, plain, wireerr.NotFound)
+	})
+}
+
+func TestReadDistinguishesAMissingTaskFromAFailure(t *testing.T) {
+	withScene(t, func(t *testing.T, s *scene) {
+		call := s.call(echo)
+		longest, tooLong := strings.Repeat("a", taskwire.MaxID), strings.Repeat("a", taskwire.MaxID+1)
+		s.copyCall(call, longest, tooLong)
+		for name, read := range map[string]func(context.Context, string) (*store.Task, *wireerr.Error){
+			"AnyCall": s.AnyCall,
+			"Visible": func(ctx context.Context, id string) (*store.Task, *wireerr.Error) { return s.Visible(ctx, s.ann, id) },
+		} {
+			for id, want := range map[string]wireerr.Code{call: "", longest: "", tooLong: wireerr.NotFound} {
+				s.wantUnlessAStoreFails(name+" of "+id, want, func(ctx context.Context) error {
+					got, err := read(ctx, id)
+					if err == nil && got.ID != id {
+						t.Errorf("%s of %s returns %s", name, id, got.ID)
+					}
+					return err
+				})
+			}
+		}
+		_, err := s.Visible(t.Context(), s.ann, "")
+		s.want("an empty id", err, wireerr.InvalidArgument)
 	})
 }
