@@ -225,8 +225,14 @@ func newCluster() (*cluster, error) {
 	}
 }
 
-// findPostgres returns the directory of the newest installed server's programs.
+// postgresVariable names the directory of initdb in another installation than the machine's.
+const postgresVariable = "AETHER_TEST_POSTGRES"
+
+// findPostgres returns the directory of the programs of the chosen server, or else of the newest installed one.
 func findPostgres() (string, error) {
+	if chosen := os.Getenv(postgresVariable); chosen != "" {
+		return chosen, nil
+	}
 	found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
 	newest, bin := -1, ""
 	for _, path := range found {
