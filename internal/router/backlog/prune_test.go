@@ -117,3 +117,16 @@ func TestPruneWritesNothingIfNothingIsFinished(t *testing.T) {
 		w.want("the mark", w.mark(), before)
 	})
 }
+
+// The rows of a read that has failed may lack the replayed range.
+func TestPruneUsesNoRowsOfAFailedRead(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		g := w.start()
+		sent := w.send(alice)
+		g.flush()
+		by := consumerOf(g)
+		w.store.SetFault(storetest.Only("Backlog", storetest.FailNext(1, true)))
+		w.wantError(g.Prune(t.Context(), by, store.Range{First: sent, Last: sent}, allFinished), storetest.ErrFault)
+		g.wantListed(alice, sent)
+	})
+}

@@ -383,3 +383,17 @@ func TestLossThatTheBarrierRevealsIsResetOnce(t *testing.T) {
 		w.wantReset(2, endOf(kept))
 	})
 }
+
+// The overtaken mark would move the sessions back further than the tail has, and they would get messages again.
+func TestResetThatARewindHasOvertakenMovesNoSession(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		g, other := w.start(), w.start()
+		low, middle, _ := w.storeThree(g, other)
+		other.reset(low)
+		w.beforeStoreCall("Witnesses", func() { g.rewind(middle) })
+		w.wantError(g.Flush(t.Context()), backlog.ErrUnverified)
+		g.flush()
+		w.wantReset(3, middle)
+		g.wantRewound(middle)
+	})
+}
