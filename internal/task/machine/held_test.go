@@ -3,6 +3,7 @@ package machine_test
 import (
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -177,6 +178,17 @@ func TestWorkersThatHaveRejectedACallDoNotCountAsItsHolds(t *testing.T) {
 	}
 	if call := f.waitingFor(changedCopy(rejected, atWork), &aetherv1.WaitSpec{Reason: forInput}); call.Missed != theWorker.Identity {
 		t.Errorf("after a question, the call avoids %q", call.Missed)
+	}
+}
+
+// Such a worker may be the one that gets the fixed handler.
+func TestFirstHoldForgetsTheWorkersThatHaveRejectedTheCall(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	rejectedTwice := func(call *store.Task) { call.Missed = "ta::w::pool::first ta::w::pool::second" }
+	held := f.after(callInTurn(withJournal, rejectedTwice), f.holdRequest("old", &aetherv1.HoldReport{Version: 1}))
+	if !held.Held() || strings.Contains(held.Missed, "ta::w::pool::") {
+		t.Errorf("the held call avoids %q", held.Missed)
 	}
 }
 
