@@ -79,6 +79,14 @@ func runGateway(t *testing.T, g *testgateway.Gateway, keyFile string) *gateway {
 	return &gateway{process: &process{Child: g.Child}, program: g.Program, grpc: g.GRPC, http: g.HTTP, keyFile: keyFile, host: g}
 }
 
+// replaceWith stops the gateway, and starts another program on its ports and with its settings.
+func (g *gateway) replaceWith(t *testing.T, program string) *gateway {
+	t.Helper()
+	g.terminate(t)
+	g.host.Program = program
+	return runGateway(t, g.host, g.keyFile)
+}
+
 func startDev(t *testing.T, program, dir string, env ...string) *gateway {
 	t.Helper()
 	return startGateway(t, program, filepath.Join(dir, "aether-dev.hs256"), env, "dev", "--data-dir", dir)
@@ -87,8 +95,14 @@ func startDev(t *testing.T, program, dir string, env ...string) *gateway {
 // operate runs an operator command, given as words, and returns its output.
 func (g *gateway) operate(t *testing.T, line string) string {
 	t.Helper()
+	return try(g.tryOperate(t, line)).or(t)
+}
+
+// tryOperate is operate for a command that may fail.
+func (g *gateway) tryOperate(t *testing.T, line string) (string, error) {
+	t.Helper()
 	env := []string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + g.token(t, claims{"kind": "operator"})}
-	return try(command(t, g.program, env, append(strings.Fields(line), "--timeout", timeout.String())...)).or(t)
+	return command(t, g.program, env, append(strings.Fields(line), "--timeout", timeout.String())...)
 }
 
 // list returns the rows that an operator command prints.

@@ -11,13 +11,15 @@ import (
 type servers struct {
 	postgres, rabbitmq, redis string // URLs
 	keyFile                   string
+	broker                    *testservices.VirtualHost
 }
 
 func newServers(t *testing.T) *servers {
 	t.Helper()
+	broker := testservices.NewVirtualHost(t)
 	s := &servers{
-		rabbitmq: testservices.NewVirtualHost(t).URL(), postgres: testservices.Postgres(t).URL(), redis: testservices.Redis(t).URL(),
-		keyFile: testkey.File(t, testkey.New()),
+		rabbitmq: broker.URL(), postgres: testservices.Postgres(t).URL(), redis: testservices.Redis(t).URL(),
+		keyFile: testkey.File(t, testkey.New()), broker: broker,
 	}
 	return s
 }

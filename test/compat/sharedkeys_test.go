@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
@@ -81,16 +80,10 @@ func TestTasksBesideTheLastReleaseAndAfterARollback(t *testing.T) {
 	slow(t)
 	previous, next, servers := try(newest().gateway()).or(t), testservices.Gateway(t), newServers(t)
 	var gateways [2]*gateway
-	var hosts [2]*testgateway.Gateway
-	for i := range hosts {
-		hosts[i] = prepareGateway(t, previous, servers.env(), "serve", "--migrate")
-		gateways[i] = runGateway(t, hosts[i], servers.keyFile)
+	for i := range gateways {
+		gateways[i] = servers.serve(t, previous)
 	}
-	replace := func(i int, program string) {
-		gateways[i].terminate(t)
-		hosts[i].Program = program
-		gateways[i] = runGateway(t, hosts[i], servers.keyFile)
-	}
+	replace := func(i int, program string) { gateways[i] = gateways[i].replaceWith(t, program) }
 	separate := func(on [2]*gateway, key string) []order {
 		orders := orderTwice(t, on, key)
 		if orders[0].id == orders[1].id {
