@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -141,6 +143,9 @@ func TestTaskThatWaitsForTheQuotaIsNotOvertaken(t *testing.T) {
 		boss := connect(t, w, w.Gateways[0], client.Agent(world.Workspace, "boss", "1"))
 		boss.create(&newTask{})
 		w.Gateways[0].SetLatency(50 * time.Millisecond)
+		var watching sync.WaitGroup
+		defer watching.Wait()
+		watching.Go(func() { wantStoredInOrder(t, w, n) })
 		boss.createAtOnce(n, func(i int) *newTask {
 			r := poolTask(i)
 			if i%5 == 2 {
@@ -150,6 +155,27 @@ func TestTaskThatWaitsForTheQuotaIsNotOvertaken(t *testing.T) {
 		})
 		worker.wantAssignedInOrder(n)
 	})
+}
+
+// wantStoredInOrder watches the pool's tasks of [peer.createAtOnce] arrive in the store. A dispatcher may read the
+// queue at any of these moments, and would start a task whose predecessor is missing.
+func wantStoredInOrder(t *testing.T, w *world.World, n int) {
+	var tasks []store.Task
+	for deadline := time.Now().Add(time.Minute); len(tasks) < n && time.Now().Before(deadline); time.Sleep(10 * time.Millisecond) {
+		var err error
+		tasks, err = w.Database.Store().Tasks(t.Context(), store.TaskFilter{Modes: []store.TaskMode{store.TaskPool}}, store.TaskPage{}, n)
+		if err != nil {
+			t.Error(err)
+			return
+		}
+		for i := range tasks {
+			if number, _ := strconv.Atoi(tasks[i].Type); number >= len(tasks) {
+				t.Errorf("task %d is among the first %d in the store", number, len(tasks))
+				return
+			}
+		}
+	}
+	wantEqual(t, "the stored tasks", len(tasks), n)
 }
 
 // wantAssignedInOrder checks that a worker gets the tasks of [peer.createAtOnce] in the order of their numbers.

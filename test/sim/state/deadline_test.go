@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -88,12 +87,14 @@ func TestADeadlineFiresOnTimeInAFullWorkspace(t *testing.T) {
 		s.start(b.Agent)
 		s.request("alarm", alarm{"expire", time.Minute})
 		filler := s.Host("filler").MustConnect(client.Options{Identity: client.Agent(world.Workspace, "filler", "1")})
-		var err error
-		for i := 0; err == nil && i < 100; i++ {
-			_, err = filler.Send(s.t.Context(), "ag::"+world.Workspace+"::absent::1", []byte(strings.Repeat("x", 100<<10)))
-			time.Sleep(settled)
+		for _, size := range []int{100 << 10, 10 << 10, 1 << 10, 0} { // until not even an empty message fits
+			var err error
+			for i := 0; err == nil && i < 100; i++ {
+				_, err = filler.Send(s.t.Context(), "ag::"+world.Workspace+"::absent::1", make([]byte, size))
+				time.Sleep(settled)
+			}
+			s.want("the filler's error", client.CodeOf(err), client.CodeQuotaExceeded)
 		}
-		s.want("the filler's error", client.CodeOf(err), client.CodeQuotaExceeded)
 		s.want("before its time", fired.Load(), false)
 		time.Sleep(time.Minute)
 		s.want("after its time", fired.Load(), true)
