@@ -22,11 +22,14 @@ func (p *peer) chat(to string, actions ...Frame) Frame {
 
 func schedulesSurviveCrashes(w *world) {
 	caller, worker := w.connect(w.user("ann", "tab")), w.strictScripts(w.driver, w.replica())
-	crashAt := func(label string, next *driver) {
-		worker.held(label)
+	replay := func(label string, next *driver) {
 		worker.crash()
 		worker = w.strictScripts(next, w.replica())
 		worker.finish(worker.held(label))
+	}
+	crashAt := func(label string, next *driver) {
+		worker.held(label)
+		replay(label, next)
 	}
 	at := time.Now().Add(time.Hour)
 	once := func(text string) string { return fmt.Sprintf("(%s %d   chat)", text, at.UnixMilli()) }
@@ -36,12 +39,17 @@ func schedulesSurviveCrashes(w *world) {
 	for i, action := range []Frame{remind("tea", "first", at), listSchedules, unschedule("tea"), unschedule("tea")} {
 		actions = append(actions, step(fmt.Sprint(i), hold(fmt.Sprint(i))), action)
 	}
-	call := caller.chat(w.pool(), append(actions, step("end", hold("end")), listSchedules)...)
+	call := caller.chat(w.pool(), append(actions, step("end", hold("end")), listSchedules, unschedule("tea"))...)
 	for i := range 4 {
 		crashAt(fmt.Sprint(i), w.driver)
 	}
-	crashAt("end", w.drivers[golang])
-	caller.want("read", call, Frame{Text: "0 " + once("first") + "1 [" + once("first") + "]2 true3 falseend []"})
+	// Another chat uses the name meanwhile. A replay that sent its requests again would replace and remove that schedule.
+	worker.held("end")
+	neighbour, second := w.strictScripts(w.driver, w.replica()), fmt.Sprintf("(second %d   other)", at.UnixMilli())
+	caller.want("read", caller.do("call", Frame{To: w.pool(), Context: "other", Text: script(remind("tea", "second", at))}), Frame{Text: second})
+	neighbour.crash()
+	replay("end", w.drivers[golang])
+	caller.want("read", call, Frame{Text: "0 " + once("first") + "1 [" + once("first") + "]2 true3 falseend [" + second + "]true"})
 	worker.crash()
 
 	// A step is repeated as a whole, here by Go, which must derive the same keys.

@@ -52,7 +52,7 @@ describe("the schedules of a handler", { concurrency: 4, timeout: hangGuardMs },
       const paying = await user.call(to, "Pay.", { contextId: "chat" });
       await assert.rejects(paying.text(), InputRequired);
       const reminder = await user.attach(await fire(name, to));
-      await until(async () => (await user.task(reminder.id)).queueReason.includes("conversation"));
+      assert.match((await user.task(reminder.id)).queueReason, /conversation/);
       await paying.reply("approve");
       assert.deepEqual([await paying.text(), await reminder.text(), bank.paid], ["Wait.\n\nPaid.", "Your tea!", [500]]);
       assert.match(JSON.stringify(bank.prompts.at(-1)), /Remind me.*Paid.*The user did not write it.*Tea is ready/);
