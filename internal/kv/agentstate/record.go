@@ -79,9 +79,23 @@ func withState(value []byte, writes uint64, state []byte) ([]byte, error) {
 		return nil, fmt.Errorf("%w: with the timers and the unsent messages it takes %d bytes; the limit is %d", ErrInvalid, size, maxContent)
 	}
 	next, _ := json.Marshal(members) // the other members were valid JSON
-	if len(next) > maxRecord {       // the saved replies make room, as they do for a handler
-		delete(members, "replies")
+	if len(next) > maxRecord {
+		members["replies"] = withoutPayloads(members["replies"])
 		next, _ = json.Marshal(members)
 	}
 	return next, err
+}
+
+// withoutPayloads makes the saved replies give up their room, as they do for a handler. Their keys stay, so that a
+// repeated request still runs no handler.
+func withoutPayloads(replies json.RawMessage) json.RawMessage {
+	var list []map[string]json.RawMessage
+	if err := json.Unmarshal(replies, &list); err != nil {
+		return nil // the agent could not read them either
+	}
+	for _, reply := range list {
+		delete(reply, "payload")
+	}
+	trimmed, _ := json.Marshal(list) // it was valid JSON
+	return trimmed
 }
