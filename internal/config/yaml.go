@@ -25,8 +25,7 @@ var (
 	errTooDeep  = fmt.Errorf("is nested more than %d levels deep, which is the limit", maxDepth)
 	errTooMany  = fmt.Errorf("has more than %d values after its aliases are expanded", maxNodes)
 	leadingZero = regexp.MustCompile(`^[+-]?0[0-9_]+$`)
-	braced      = regexp.MustCompile(`\$\{\w+(:-[^}\n]*)?\}`)
-	// bracedWord also matches the placeholders of auth.user_agents.
+	// bracedWord matches a reference to a variable, or a placeholder of auth.user_agents.
 	bracedWord      = regexp.MustCompile(`\$\{\w+(:-[^}\n]*)?\}|::\{\w+\}`)
 	errorLine       = regexp.MustCompile(`^yaml: line (\d+):`)
 	commentedFilter = regexp.MustCompile(`\bfilter: +#[.*]\S`)
