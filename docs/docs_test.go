@@ -92,18 +92,18 @@ func TestMissingTestsAreReported(t *testing.T) {
 	t.Parallel()
 	s := newSources("..")
 	for line, want := range map[string]int{
-		"| a | `docs.TestNamedTestsExist` |":                 0,
-		"| a | `test/e2e/rawgrpc \"no consumers\"` |":        0,
-		"| a | " + notTested + " |":                          0,
-		"no row":                                             0,
-		"| a | b |":                                          1,
-		"| a | `docs.TestNothing` |":                         1,
-		"| a | `nowhere.TestNamedTestsExist` |":              1,
-		"| a | `TestNamedTestsExist` |":                      2, // without a package; so it names none
-		"| a | TestNamedTestsExist, " + notTested + " |":     1, // without backticks
-		"| a | `test/e2e/rawgrpc \"nobody ever listens\"` |": 1,
-		"| a | `test/e2e/rawgrpc \"of another\"` |":          1, // a string, but no case
-		"A sentence that names `internal/router.TestVoid`.":  1,
+		"| a | `docs.TestNamedTestsExist` |":                0,
+		"| a | `test/e2e/rawgrpc \"no consumers\"` |":       0,
+		"| a | " + notTested + " |":                         0,
+		"no row":                                            0,
+		"| a | b |":                                         1,
+		"| a | `docs.TestNothing` |":                        1,
+		"| a | `nowhere.TestNamedTestsExist` |":             1,
+		"| a | `TestNamedTestsExist` |":                     2, // without a package; so it names none
+		"| a | TestNamedTestsExist, " + notTested + " |":    1, // without backticks
+		"| a | `test/e2e/rawgrpc \"no such scenario\"` |":   1,
+		"| a | `test/e2e/rawgrpc \"of another\"` |":         1, // a string, but no case
+		"A sentence that names `internal/router.TestVoid`.": 1,
 	} {
 		if _, problems := check("| head | shown by |\n| --- | --- |\n"+line+"\n", s); len(problems) != want {
 			t.Errorf("%s: %q, want %d problems", line, problems, want)

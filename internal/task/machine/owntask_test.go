@@ -55,6 +55,6 @@ func TestAnOwnTaskWaitsForItsProcessUntilThatHasExited(t *testing.T) {
 		{"it checks again and again", newTask(outlivesWorker, assignedToWorker, absent), due, resultsIn(nextCheck)},
 		{"a running one has only the grace window", newTask(outlivesWorker, runningOnWorker, absent), due, resultsIn(retriesAfterBackoff)},
 		{"a creator without an address has no queue", newTask(withoutAddress, assignedToWorker, absent), machine.Deadline{Rev: 1, Exited: true}, isUnchanged},
-		{"whoever reports its exit", newTask(withoutAddress, runningOnWorker, absent), machine.WorkerExited{Identity: theWorker.Identity}, isUnchanged},
+		{"the reported exit of its worker", newTask(withoutAddress, runningOnWorker, absent), machine.WorkerExited{Identity: theWorker.Identity}, isUnchanged},
 	})
 }
