@@ -114,10 +114,14 @@ func TestOnlyTheMessageThatEndsTheHostBecomesADeadLetter(t *testing.T) {
 func TestTheGuiltySuspectAcquitsTheOthers(t *testing.T) {
 	inScene(t, world.Options{}, func(s scene) {
 		f := s.startFragile(8 * time.Second)
+		// Suspects with the same number of losses start in any order, so the guilty one loses a host before the others begin.
 		s.send("bomb", "guilty")
-		time.Sleep(100 * time.Millisecond)
+		s.within(grace+10*time.Second, "the guilty one's second run", f.began.has(2))
 		s.send("slow", numbered("n", 60)...) // one at a time, they would take eight minutes
-		s.within(8*time.Minute, "the last crash", func() bool { return f.crashes.Load() == 4 })
+		s.within(3*time.Minute, "the last crash", func() bool { return f.crashes.Load() == 4 })
+		if finished := f.finished.count(); finished > 2 {
+			s.Fatalf("%d neighbours have had their turn before the likeliest suspect", finished)
+		}
 		s.within(grace+25*time.Second, "the neighbours' messages", f.finished.has(60))
 		if dead := fmt.Sprint(s.deadLetters()); dead != "[guilty]" {
 			s.Errorf("the dead letters are %s", dead)
