@@ -70,8 +70,8 @@ func (l *link) taskEvent(e *aetherv1.TaskEvent, frame *aetherv1.DownstreamMessag
 	}
 }
 
-// FollowTask subscribes to [TaskChanged] notices for a task that this client created
-// or works on and, with descendants, for all its descendants. The subscription
+// FollowTask subscribes to [TaskChanged] notices for a task that this client created, works on,
+// or sees as its viewer or a watcher and, with descendants, for all its descendants. The subscription
 // survives reconnects until [Client.UnfollowTask]. After a reconnect the client gets
 // the task's latest change with Before empty, unless it has already received that change.
 // If the task can no longer be followed, it gets [Refused]. CodeNotFound: the task does not

@@ -2,10 +2,12 @@ package agent
 
 import (
 	"cmp"
+	"encoding/json"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
-	"unicode"
+	"sync"
 )
 
 // jsonField is a field that encoding/json reads and writes. That package does not export its list of them.
@@ -21,8 +23,15 @@ type jsonField struct {
 // jsonFields are in the order of their declaration.
 type jsonFields []jsonField
 
+// fieldsByType holds the jsonFields of each reflect.Type that a state has contained.
+var fieldsByType sync.Map
+
 // jsonFieldsOf returns the fields of a struct, with those of its embedded structs.
 func jsonFieldsOf(t reflect.Type) jsonFields {
+	cached, _ := fieldsByType.Load(t)
+	if fields, found := cached.(jsonFields); found {
+		return fields
+	}
 	all := declaredFields([]reflect.Type{t}, false)
 	visible := jsonFields{}
 	for _, field := range all {
@@ -36,6 +45,7 @@ func jsonFieldsOf(t reflect.Type) jsonFields {
 			visible = append(visible, field)
 		}
 	}
+	fieldsByType.Store(t, visible)
 	return visible
 }
 
@@ -47,7 +57,8 @@ func declaredFields(chain []reflect.Type, behindPointer bool) (fields jsonFields
 			target = target.Elem()
 		}
 		tag := declared.Tag.Get("json")
-		name, embedsStruct := nameInTag(tag), declared.Anonymous && target.Kind() == reflect.Struct
+		name, embeds := readTag(tag)
+		embedsStruct := (declared.Anonymous || embeds && declared.IsExported()) && target.Kind() == reflect.Struct
 		switch {
 		case tag == "-", !declared.IsExported() && !embedsStruct:
 		case name != "" || !embedsStruct:
@@ -63,15 +74,23 @@ func declaredFields(chain []reflect.Type, behindPointer bool) (fields jsonFields
 	return fields
 }
 
-// nameInTag returns "" if the tag has no name that encoding/json accepts.
-func nameInTag(tag string) string {
-	name, _, _ := strings.Cut(tag, ",")
-	for _, r := range name {
-		if !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("!#$%&()*+-./:;<=>?@[]^_{|}~ ", r) {
-			return ""
+// readTag lets encoding/json encode a field with the tag, because its rules depend on the Go release: since 1.27, it
+// accepts more names, and has the option embed. name is "" if the tag has no name that it accepts.
+func readTag(tag string) (name string, embeds bool) {
+	// These names are longer than the tag, so they differ from any name in it.
+	outer, inner := "Outer"+strings.Repeat("X", len(tag)), "Inner"+strings.Repeat("X", len(tag))
+	content := reflect.StructOf([]reflect.StructField{{Name: inner, Type: reflect.TypeFor[bool]()}})
+	probe := reflect.New(reflect.StructOf([]reflect.StructField{{Name: outer, Type: content, Tag: reflect.StructTag("json:" + strconv.Quote(tag))}}))
+	probe.Elem().Field(0).Field(0).SetBool(true) // the tag may omit a zero value
+	for key := range parts[map[string]json.RawMessage](assemble(probe.Interface())) {
+		if key == inner {
+			return "", true
+		}
+		if key != outer {
+			return key, false
 		}
 	}
-	return name
+	return "", false
 }
 
 // find returns the field into which a key is decoded.

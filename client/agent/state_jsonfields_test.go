@@ -22,6 +22,7 @@ type (
 		deep
 	}
 	deep     struct{ Deep int }
+	flat     struct{ Lifted int }
 	Number   int
 	number   int
 	Renamed  struct{ Inner int }
@@ -41,6 +42,9 @@ type (
 		Signs   int    `json:"é 1.$"`
 		Lower   int    `json:"twin"`
 		Upper   string `json:"TWIN"`
+		Euros   int    `json:"€"` //nolint:staticcheck // Go 1.27 accepts this name, and 1.26 does not
+		Zero    int    `json:"zero,omitzero"`
+		Flat    flat   `json:",embed"` //nolint:staticcheck // Go 1.27 has this option, and 1.26 ignores it
 		private int
 	}
 )
@@ -51,6 +55,7 @@ func TestTheFieldsOfAStructAreThoseOfTheDecoder(t *testing.T) {
 	for _, key := range []string{
 		"Both", "Hidden", "onlyleft", "Tagged", "Other", "Deep", "Loop", "Left", "right", "Number", "outer", "Renamed", "Named", "Inner", "Skipped",
 		"-", "Dash", "Option", "a'b", "Invalid", "É 1.$", "Signs", "twin", "TWIN", "Twin", "private", "",
+		"a", "€", "Euros", "zero", "Flat", "Lifted",
 	} {
 		field, known := fields.find(key)
 		value := json.RawMessage("null")

@@ -76,14 +76,13 @@ func (cm *committer) withUnknownFields(t reflect.Type, v versions) json.RawMessa
 // A merger adds the unknown fields of a stored state to a handler's result. Its paths have the form of a retired field.
 type merger struct {
 	retired []string
-	fields  map[reflect.Type]jsonFields
 	// unknown has the paths of the unknown fields that it has met, and ambiguous those of the lists whose
 	// elements it could not tell apart.
 	unknown, ambiguous map[string]bool
 }
 
 func newMerger(retired []string) *merger {
-	return &merger{retired: retired, fields: map[reflect.Type]jsonFields{}, unknown: map[string]bool{}, ambiguous: map[string]bool{}}
+	return &merger{retired: retired, unknown: map[string]bool{}, ambiguous: map[string]bool{}}
 }
 
 // merge returns v.after with the unknown fields of v.stored, or nil if it has none to add. t is the value's type.
@@ -115,7 +114,7 @@ func (m *merger) mergeObject(t reflect.Type, path string, v versions) json.RawMe
 			added[key] = m.merge(t.Elem(), path, versions{value, before[key], after[key]})
 			continue
 		}
-		switch field, known := m.fieldsOf(t).find(key); {
+		switch field, known := jsonFieldsOf(t).find(key); {
 		case !known && before[key] == nil && after[key] == nil: // a MarshalJSON method can write keys that no field has
 			added[key] = m.keep(join(path, key), value)
 		case known && (key == field.name || stored[field.name] == nil):
@@ -174,13 +173,6 @@ func (m *merger) mergeList(element reflect.Type, path string, v versions) json.R
 		return nil
 	}
 	return assemble(after)
-}
-
-func (m *merger) fieldsOf(t reflect.Type) jsonFields {
-	if m.fields[t] == nil {
-		m.fields[t] = jsonFieldsOf(t)
-	}
-	return m.fields[t]
 }
 
 // parts splits an object or a list. It returns nil for any other value.
