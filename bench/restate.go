@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -48,9 +49,30 @@ func (s *site) startRestate(ctx context.Context) error {
 		c.addr = ingress + "," + admin + "," + service
 		return nil
 	}
-	_, err = s.childUntil(ctx, setAddress, nameRestate, environ, program, "--no-logo", "--log-filter", "warn", "--base-dir", s.dir,
+	command, err := withoutGitHub(ctx, s.dir, program, "--no-logo", "--log-filter", "warn", "--base-dir", s.dir,
 		"--listen-mode", "tcp", "--bind-ip", "127.0.0.1", "--advertised-host", "127.0.0.1", "--bind-address", node, "--advertised-address", "http://"+node)
+	if err != nil {
+		return fmt.Errorf("keep Restate's look-up of its latest release on this machine: %w", err)
+	}
+	_, err = s.childUntil(ctx, setAddress, nameRestate, environ, command[0], command[1:]...)
 	return err
+}
+
+// withoutGitHub wraps a command, so that it cannot reach GitHub's API. Restate asks there for its latest release at each
+// start, and has no setting against that. The command keeps its pid, and gets a hosts file of its own, in which the
+// API has the broadcast address. The kernel refuses a TCP connection to that address without sending a packet.
+func withoutGitHub(ctx context.Context, dir string, command ...string) ([]string, error) {
+	hosts := filepath.Join(dir, "hosts")
+	err := os.WriteFile(hosts, []byte("127.0.0.1 localhost\n255.255.255.255 api.github.com\n"), 0o600)
+	if err != nil {
+		return nil, err
+	}
+	wrapper := []string{"unshare", "--map-root-user", "--mount", "sh", "-c", `mount --bind "$0" /etc/hosts && exec "$@"`, hosts}
+	output, err := exec.CommandContext(ctx, wrapper[0], append(wrapper[1:], "true")...).CombinedOutput()
+	if err != nil {
+		return nil, fmt.Errorf("that needs unshare and user namespaces: %w: %s", err, output)
+	}
+	return append(wrapper, command...), nil
 }
 
 var restateObjectProgram = sync.OnceValues(func() (string, error) { return buildAgent("restateobject") })
