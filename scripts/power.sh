@@ -20,4 +20,5 @@ if [ -z "${AETHER_TEST_GATEWAY:-}" ]; then
 	export AETHER_TEST_GATEWAY="$PWD/bin/gateway"
 fi
 export AETHER_TEST_STRICT=1
-exec scripts/go.sh test -tags power -vet=off -ldflags=-w -count=1 -timeout 1h -v ./test/power -rabbitmq "$rabbitmq" "$@"
+exec scripts/go.sh test -tags power -vet=off -ldflags=-w -count=1 -timeout 1h -v ./test/power \
+	-rabbitmq "$rabbitmq" -next-rabbitmq "${NEXT_RABBITMQ_PREFIX:-}" "$@"

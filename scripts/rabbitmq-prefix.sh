@@ -1,8 +1,14 @@
 #!/bin/sh
 # Prints the directory of the RabbitMQ release that docker-compose.yml names, or RABBITMQ_TAG. The first
-# run installs conda-forge's build into the user's cache with micromamba.
+# run installs conda-forge's build into the user's cache with micromamba. For a release that conda-forge lacks,
+# set RABBITMQ_PREFIX to a directory with Erlang in bin, and RabbitMQ in lib/rabbitmq.
 set -eu
 cd "$(dirname "$0")/.."
+
+if [ -n "${RABBITMQ_PREFIX:-}" ]; then
+	echo "$RABBITMQ_PREFIX"
+	exit
+fi
 
 version=$(sed -n 's/^ *image: rabbitmq:.*:-\(.*\)}$/\1/p' docker-compose.yml)
 version=${RABBITMQ_TAG:-$version}

@@ -24,7 +24,9 @@ const (
 
 var (
 	cuts     = flag.Int("cuts", 10, "the number of power failures of each deployment")
-	rabbitMQ = flag.String("rabbitmq", "", "the conda environment that contains RabbitMQ")
+	rabbitMQ = flag.String("rabbitmq", "", "the directory with Erlang in bin, and RabbitMQ in lib/rabbitmq")
+
+	nextRabbitMQ = flag.String("next-rabbitmq", "", "such a directory with the next minor release of RabbitMQ")
 
 	// patience covers the broker's start on a busy machine.
 	patience = testwait.Patience{Limit: 5 * time.Minute}

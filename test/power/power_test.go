@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"syscall"
 	"testing"
@@ -92,8 +91,7 @@ func (m *machine) cutWhenCreated(path string) {
 // It freezes the broker when it sees that state, and waits for the next segment if it was too late.
 func (s *stack) cutAtNewSegment() {
 	t := s.t
-	broker, err := strconv.Atoi(run(t, "pgrep", "--pgroup", strconv.Itoa(s.broker.PID()), "beam"))
-	must(t, err)
+	broker := s.brokerProcess()
 	streams, err := filepath.Glob(s.volume("rabbitmq") + "/mnesia/*/stream/*")
 	must(t, err)
 	for wait := patience.Begin(); !wait.Expired(); time.Sleep(200 * time.Microsecond) {

@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -33,6 +34,7 @@ type stack struct {
 	*machine
 	services map[string]service
 	postgres string // the directory of PostgreSQL's programs
+	rabbitMQ string // the directory of the broker's release
 	broker   *testservices.Child
 	migrated bool
 }
@@ -47,7 +49,7 @@ func newStack(t *testing.T, shell map[string]string) *stack {
 	if len(versions) == 0 {
 		t.Fatal("PostgreSQL is missing; run make deps")
 	}
-	s := &stack{machine: newMachine(t), services: readServices(t, shell), postgres: filepath.Dir(versions[len(versions)-1])}
+	s := &stack{machine: newMachine(t), services: readServices(t, shell), postgres: filepath.Dir(versions[len(versions)-1]), rabbitMQ: *rabbitMQ}
 
 	hosts := filepath.Join(t.TempDir(), "hosts")
 	must(t, os.WriteFile(hosts, []byte("127.0.0.1 localhost rabbitmq postgres redis "+run(t, "uname", "-n")+"\n"), 0o644))
@@ -164,8 +166,24 @@ func (s *stack) startServers() {
 	// With these options, a killed PostgreSQL leaves no file outside the disk.
 	s.start(s.asPostgres("postgres", "-c", "unix_socket_directories=", "-c", "dynamic_shared_memory_type=sysv"))
 	s.start(s.command("redis", nil, s.services["redis"].Command...))
+	s.startBroker()
+}
+
+func (s *stack) startBroker() {
+	s.broker = s.start(s.brokerCommand(s.services["rabbitmq"].Command...))
+}
+
+// brokerProcess returns the pid of the broker's Erlang machine.
+func (s *stack) brokerProcess() int {
+	pid, err := strconv.Atoi(run(s.t, "pgrep", "--pgroup", strconv.Itoa(s.broker.PID()), "beam"))
+	must(s.t, err)
+	return pid
+}
+
+// brokerCommand prepares a program as the broker's container would run it.
+func (s *stack) brokerCommand(words ...string) *exec.Cmd {
 	image := []string{
-		fmt.Sprintf("PATH=%s/lib/rabbitmq/sbin:%[1]s/bin:%s", *rabbitMQ, os.Getenv("PATH")),
+		fmt.Sprintf("PATH=%s/lib/rabbitmq/sbin:%[1]s/bin:%s", s.rabbitMQ, os.Getenv("PATH")),
 		"LANG=C.UTF-8",
 		"HOME=/var/lib/rabbitmq",
 		"RABBITMQ_NODENAME=rabbit@rabbitmq",
@@ -175,18 +193,21 @@ func (s *stack) startServers() {
 		"RABBITMQ_LOGS=-",
 		"RABBITMQ_LOG_BASE=" + s.logs,
 	}
-	s.broker = s.start(s.command("rabbitmq", image, s.services["rabbitmq"].Command...))
+	return s.command("rabbitmq", image, words...)
+}
+
+func (s *stack) awaitHealth(name string) {
+	s.await("the health of "+name, func() bool {
+		time.Sleep(200 * time.Millisecond) // each check starts a process
+		return s.command(name, nil, s.services[name].Healthcheck.Test[1:]...).Run() == nil
+	})
 }
 
 // boot starts the stack. As in an engine after a reboot, a service that has completed does not run again.
 func (s *stack) boot() {
 	s.startServers()
-	for _, name := range []string{"postgres", "rabbitmq"} {
-		s.await("the health of "+name, func() bool {
-			time.Sleep(200 * time.Millisecond) // each check starts a process
-			return s.command(name, nil, s.services[name].Healthcheck.Test[1:]...).Run() == nil
-		})
-	}
+	s.awaitHealth("postgres")
+	s.awaitHealth("rabbitmq")
 	if !s.migrated {
 		output(s.t, s.gatewayOf("migrate", s.services["migrate"].Command...))
 		s.migrated = true
