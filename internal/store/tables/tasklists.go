@@ -139,7 +139,7 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 		q.where = append(q.where, q.viewedBy(f.Viewer))
 	}
 	if f.Awaits != "" {
-		q.where = append(q.where, q.awaits(f))
+		q.where = append(q.where, "id in ("+q.awaiting(f)+")")
 	}
 	if f.Creator != "" {
 		q.where = append(q.where, q.identity("creator", f.Creator))
@@ -296,7 +296,7 @@ func (t *Tables) Tasks(ctx context.Context, f store.TaskFilter, after store.Task
 		order = "changed_at"
 	}
 	if f.ByID {
-		q.fromQuestions(&f)
+		t.fromQuestions(q, &f)
 		if after.ID != "" {
 			q.where = append(q.where, "id < "+q.arg(after.ID))
 		}

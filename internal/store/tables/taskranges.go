@@ -34,24 +34,24 @@ func (q *taskQuery) ranges(f *store.TaskFilter) (ranges []string) {
 	return ranges
 }
 
-// awaits returns the condition that a task has the dependency or the successor of a filter.
-func (q *taskQuery) awaits(f *store.TaskFilter) string {
+// awaiting returns a query for the ids of the tasks that have the dependency or the successor of a filter.
+func (q *taskQuery) awaiting(f *store.TaskFilter) string {
 	ids := "select task from task_waits where awaited = " + q.arg(f.Awaits)
 	if f.OrSuccessor != "" {
 		ids += " union all select task from call_successors where successor = " + q.arg(f.OrSuccessor)
 	}
-	return "id in (" + ids + ")"
+	return ids
 }
 
 // fromQuestions makes a list of questions start from those of its owner or its approver. The engines could
 // otherwise read all tasks of the workspace, or all open ones.
-func (q *taskQuery) fromQuestions(f *store.TaskFilter) {
+func (t *Tables) fromQuestions(q *taskQuery, f *store.TaskFilter) {
 	switch {
 	case f.Phase != store.PhaseAsking:
 	case f.Owner != "":
 		q.where = []string{"owner = " + q.arg(f.Owner), "owner <> ''", isAsking, unplanned(q.where...)}
 	case f.Awaits != "":
-		q.where = []string{q.awaits(f), unplanned(q.where...)}
+		q.where = []string{t.inResult("id", q.awaiting(f)), unplanned(q.where...)}
 	}
 }
 
