@@ -51,6 +51,12 @@ func (h *heartbeats) add(b store.TaskBeat) {
 	h.bytes += len(b.Report) + len(b.Private) - len(earlier.Report) - len(earlier.Private)
 }
 
+func (h *heartbeats) of(task string) store.TaskBeat {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.by[task]
+}
+
 func (h *heartbeats) all() []store.TaskBeat {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -89,11 +95,7 @@ func (s *Service) Report(p *aetherv1.ProgressReport, o Ownership) {
 }
 
 // BufferedBeat returns the time of a task's heartbeat that is not stored yet, or zero.
-func (s *Service) BufferedBeat(task string) time.Time {
-	s.heartbeats.mu.Lock()
-	defer s.heartbeats.mu.Unlock()
-	return s.heartbeats.by[task].At
-}
+func (s *Service) BufferedBeat(task string) time.Time { return s.heartbeats.of(task).At }
 
 // WriteHeartbeats stores the buffered heartbeats. After a failure it keeps them for the next call, because a
 // worker that hangs sends no other.
@@ -106,6 +108,21 @@ func (s *Service) WriteHeartbeats(ctx context.Context) {
 		}
 		s.heartbeats.remove(beats)
 	}
+}
+
+// writeLastReport stores a task's buffered report before its result, so that a reader of the result does not get an
+// older one. After a failure, the next tick stores the report.
+func (s *Service) writeLastReport(ctx context.Context, task string) {
+	beat := s.heartbeats.of(task)
+	if beat.Report == nil && beat.Private == nil {
+		return
+	}
+	beats := []store.TaskBeat{beat}
+	if err := s.storeBeats(ctx, beats); err != nil {
+		s.o.Errors.LogFailure("writing a task's last report failed", err)
+		return
+	}
+	s.heartbeats.remove(beats)
 }
 
 // storeBeats writes heartbeats. It omits their private reports until the schema is finalised.

@@ -107,3 +107,37 @@ func TestReportCountsBeforeItIsStored(t *testing.T) {
 		}
 	})
 }
+
+// Followers get no report after the end, so one who begins then depends on the stored report.
+func TestLastReportIsStoredBeforeTheResult(t *testing.T) {
+	for _, result := range []aetherv1.TaskOperation_OpType{aetherv1.TaskOperation_OP_TYPE_COMPLETE, aetherv1.TaskOperation_OP_TYPE_FAIL} {
+		t.Run(result.String(), func(t *testing.T) {
+			tasktest.WithBoss(t, nil, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
+				id := reportAndEnd(t, boss, result)
+				if stored := taskevent.DecodeProgress(tasktest.Stored(t, c, id).LastReport, time.Now()); stored.GetMessage() != "page 6" {
+					t.Errorf("the stored report is %v", stored)
+				}
+			})
+		})
+	}
+}
+
+func TestResultCountsIfItsReportCannotBeStored(t *testing.T) {
+	configure := func(o *task.Options) { o.Store = unwrittenBeats{o.Store} }
+	tasktest.WithBoss(t, configure, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
+		id := reportAndEnd(t, boss, aetherv1.TaskOperation_OP_TYPE_COMPLETE)
+		if state := tasktest.Stored(t, c, id).State; state != store.TaskCompleted {
+			t.Errorf("the task is %s", state)
+		}
+	})
+}
+
+func reportAndEnd(t *testing.T, worker *tasktest.Session, result aetherv1.TaskOperation_OpType) (id string) {
+	id = tasktest.CreateTask(t, worker, &aetherv1.CreateTaskRequest{})
+	owned, _, _ := worker.Node.Tasks.Turns.Owned(t.Context(), id, worker.Identity, 0)
+	worker.Node.Tasks.Turns.Report(&aetherv1.ProgressReport{TaskId: id, Summary: "page 6"}, owned)
+	if err := tasktest.Operate(t, worker, result, id); err != nil {
+		t.Fatal(err)
+	}
+	return id
+}

@@ -94,6 +94,9 @@ func (s *Service) operateWith(ctx context.Context, c *access.Caller, op *aetherv
 			return nil, s.o.Errors.Rejection(err)
 		}
 	}
+	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE || op.GetOp() == aetherv1.TaskOperation_OP_TYPE_FAIL {
+		s.writeLastReport(ctx, op.GetTaskId())
+	}
 	t, rejected := s.Request(ctx, op.GetTaskId(), writer.Update{
 		Record:  record,
 		Written: s.o.Writer.WrittenBeforeEnd(op),
