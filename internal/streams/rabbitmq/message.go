@@ -42,9 +42,6 @@ func newOutgoing(id uint64, data []byte) *outgoing {
 	return &outgoing{id: int64(id), encoded: append(b, data...)}
 }
 
-// recycle frees the buffer of a confirmed message, which the library has written whole.
-func (m *outgoing) recycle() { bufpool.Frames.Put(new(m.encoded)) }
-
 func (m *outgoing) MarshalBinary() ([]byte, error) { return m.encoded, nil }
 func (m *outgoing) UnmarshalBinary([]byte) error {
 	return errors.New("rabbitmq: an outgoing message cannot be decoded")
