@@ -37,7 +37,7 @@ func TestGrpcurl(t *testing.T) {
 	r.prepare()
 	r.check()
 
-	withoutReflection := regexp.MustCompile("Without it, add `(.+?)`").FindStringSubmatch(r.section)
+	withoutReflection := regexp.MustCompile("If it is off, add `(.+?)`").FindStringSubmatch(r.section)
 	if withoutReflection == nil {
 		t.Fatal("the page does not say what to do without reflection")
 	}
