@@ -15,6 +15,7 @@ from test_memory import every
 
 import aether
 from aether._adapter import streams
+from versions import LOWEST
 
 SCRIPT = [Response(tools=[("pay", {"amount": 1250}), ("pay", {"amount": 7})]), Response("1 250")]
 
@@ -96,7 +97,9 @@ async def test_stream_lacks_members(stage: Stage, framework: str, api: str) -> N
     agent = bank(stage, framework)
     control = await stage.play_alone(agent, respond, "Pay.")
     played = await stage.serve_and_play(agent, respond, "Pay.")
-    tokens = 30 if api == "responses" else 20  # The discarded stream of the tool call counts.
+    # The discarded stream of the tool call counts. The lowest LangChain can use that stream.
+    is_discarded = api == "responses" and not (LOWEST and framework == "langgraph")
+    tokens = 30 if is_discarded else 20
     assert (played.text, stage.paid, input_tokens(played)) == (*control, tokens)
 
 

@@ -28,6 +28,7 @@ from aether import proto as pb
 from aether._adapter import host
 from aether._adapter.records import digest
 from aether._adapter.toolserver import ToolServer
+from versions import LOWEST
 from world import World, asked, until
 
 LONG = bool(os.environ.get("AETHER_TEST_LONG"))
@@ -77,11 +78,15 @@ def results(shop: Shop) -> list[str]:
 
 
 async def run_without_gateway(shop: Shop, framework: str) -> None:
-    """Two of the MCP clients need fastmcp. Without it, that of the OpenAI Agents SDK stands in."""
+    """The MCP client of the OpenAI Agents SDK stands in if a framework has none.
+
+    Two of them need fastmcp, and the lowest LangChain has no client at all.
+    """
     args = [str(Path(__file__).with_name("shop_server.py")), str(shop.ledger)]
     command: Any = {"command": sys.executable, "args": args}
     async with AsyncOpenAI(base_url=shop.model.url, api_key="none") as openai:
-        if framework != "openai_agents" and importlib.util.find_spec("fastmcp"):
+        has_client = framework == "pydantic_ai" or (framework == "langgraph" and not LOWEST)
+        if has_client and importlib.util.find_spec("fastmcp"):
             await run_with_fastmcp(shop, framework, openai, command)
             return
         async with MCPServerStdio(command, client_session_timeout_seconds=60) as server:
@@ -93,7 +98,6 @@ async def run_without_gateway(shop: Shop, framework: str) -> None:
 
 async def run_with_fastmcp(shop: Shop, framework: str, openai: AsyncOpenAI, command: Any) -> None:
     from fastmcp.client.transports import StdioTransport
-    from langchain.mcp import MCPAdapter
     from pydantic_ai.mcp import MCPToolset
 
     transport = StdioTransport(**command, keep_alive=False)
@@ -101,6 +105,8 @@ async def run_with_fastmcp(shop: Shop, framework: str, openai: AsyncOpenAI, comm
         model = OpenAIChatModel("main", provider=OpenAIProvider(openai_client=openai))
         await Agent(model, toolsets=[MCPToolset(transport, init_timeout=60)]).run("Go.")
         return
+    from langchain.mcp import MCPAdapter
+
     clients = {"root_async_client": openai, "async_client": openai.chat.completions}
     chat = ChatOpenAI(model="main", base_url=shop.model.url, api_key="none", **clients)
     async with MCPAdapter(transport) as server:
