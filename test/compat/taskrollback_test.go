@@ -62,12 +62,15 @@ func TestControlsOfTasksStrandNothingAfterARollback(t *testing.T) {
 	broker.Blackhole(true)
 	equal(t, "retried tasks", len(g.list(t, "tasks retry --yes --to "+pool)), 2)
 	equal(t, "the bulk cancellation", g.operate(t, "tasks cancel --yes --type obsolete"), "cancelled 2 tasks\n")
+	lostSession := online.Session().ID
 	g.Kill()
 	broker.Cut()
 	broker.Blackhole(false)
 
 	g.host.Program = previous
 	g = runGateway(t, g.host, servers.keyFile)
+	// A client catches up only on its open tasks, so it gets the second end of a retried task only while it is connected.
+	testwait.Eventually(t, "the creator has reconnected", func() bool { return !slices.Contains([]string{"", lostSession}, online.Session().ID) })
 	worker := startWorker(nil)
 	go worker.Serve(t.Context(), func(context.Context, *client.Call) error { return nil })
 	online.awaitNoticesOfEnds(t, "completed "+retried[0], "completed "+queued, "cancelled "+cancelled)
