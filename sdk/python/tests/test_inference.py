@@ -10,16 +10,20 @@ import textwrap
 import uuid
 from collections.abc import Callable, Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 
+import aether
 from aether import proto as pb
 from aether._inference.accesses import Accesses
 from aether._journal.log import Log, StateChange
 from aether._journal.order import RESULT, Entry, Order
+from aether._worker.onerror import HoldCall
 from gateway import ROOT
 from test_journal import replying, start
-from world import asked
+from test_strict import Shop
+from world import World, asked
 
 
 @pytest.fixture
@@ -176,6 +180,36 @@ async def test_serve_recommends_strict_unless_the_author_has_chosen(world, caplo
     assert "strict=True" not in caplog.text
     await world.serving(print)
     assert caplog.text.count("strict=True") == 1
+
+
+async def test_handler_without_an_order_has_a_version_and_can_hold(world: World) -> None:
+    """Such a handler is an adapter's. Its calls are not strict, so they load the inference."""
+    shop = Shop(world)
+
+    async def handle(call: aether.Call) -> str:
+        await call.ask("Pay?")
+        try:
+            await call.step("pay", lambda: 1 / (call.attempt - 1))
+        except aether.StepFailed as error:
+            raise HoldCall("the tool has failed", until_retry=True) from error
+        return f"version {call.version}"
+
+    async def deploy(**options: Any) -> None:
+        await shop.deploy(handle, keep_state=True, **options)
+        shop.agent._server.shared.ordered = False
+
+    await deploy(version=2)
+    user = await shop.world.user()
+    answer = await user.call(shop.world.agent_address(), "")
+    await asked(answer)
+    await deploy(version=3, oldest=3)
+    await answer.reply("yes")
+    await anext(event async for event in answer if event.held)
+    assert answer.id in await shop.world.command("calls", "list", "--version", "2")
+    await deploy(version=3)
+    await anext(event async for event in answer if event.held)
+    await shop.world.command("calls", "retry", answer.id)
+    assert await answer.text() == "version 2"
 
 
 def test_the_strict_tests_pass_without_the_inference(tmp_path: Path) -> None:

@@ -18,7 +18,6 @@ from aether._journal import replay
 from aether._journal.fit import Fit
 from aether._journal.log import Log
 from aether._journal.run import Run
-from aether._worker.onerror import HoldCall
 from world import World, asked, crash, forever, kinds
 
 
@@ -543,33 +542,6 @@ async def test_handler_holds_a_call_below_its_oldest(shop: Shop) -> None:
     await shop.approve_on(code, code, version=2, oldest=2)
     assert "version 1, and the handler takes none below 2" in (await shop.holds.get()).description
     assert shop.effects == ["charge"]
-
-
-async def test_handler_without_an_order_has_a_version_and_can_hold(shop: Shop) -> None:
-    async def handle(call: aether.Call) -> str:
-        await call.ask("Pay?")
-        try:
-            await call.step("pay", lambda: 1 / (call.attempt - 1))
-        except aether.StepFailed as error:
-            raise HoldCall("the tool has failed", until_retry=True) from error
-        return f"version {call.version}"
-
-    async def deploy(**options: Any) -> None:
-        await shop.deploy(handle, keep_state=True, **options)
-        shop.agent._server.shared.ordered = False
-
-    await deploy(version=2)
-    user = await shop.world.user()
-    answer = await user.call(shop.world.agent_address(), "")
-    await asked(answer)
-    await deploy(version=3, oldest=3)
-    await answer.reply("yes")
-    await anext(event async for event in answer if event.held)
-    assert answer.id in await shop.world.command("calls", "list", "--version", "2")
-    await deploy(version=3)
-    await anext(event async for event in answer if event.held)
-    await shop.world.command("calls", "retry", answer.id)
-    assert await answer.text() == "version 2"
 
 
 async def test_run_holds_errors_and_ends_at_sigterm(world: World) -> None:
