@@ -99,30 +99,30 @@ func TestManyCustomersTakeTurns(t *testing.T) {
 	})
 }
 
-// losingPeers lose the first assignment to another gateway.
+// losingPeers lose both tries of the first assignment to another gateway.
 type losingPeers struct {
 	dispatch.Peers
-	lost *atomic.Bool
+	tries *atomic.Int64
 }
 
 func (p losingPeers) Call(ctx context.Context, to, kind string, request []byte) ([]byte, error) {
-	if kind == "task.hand" && p.lost.CompareAndSwap(false, true) {
+	if kind == "task.hand" && p.tries.Add(1) <= 2 {
 		return nil, context.DeadlineExceeded
 	}
 	return p.Peers.Call(ctx, to, kind, request)
 }
 
 func TestFailedAssignmentCostsACustomerNoTurn(t *testing.T) {
-	var lost atomic.Bool
+	var tries atomic.Int64
 	withDispatching(t, func(o *task.Options) {
-		o.FairQueues, o.Peers = true, losingPeers{o.Peers, &lost}
+		o.FairQueues, o.Peers = true, losingPeers{o.Peers, &tries}
 		tasktest.NoSweeps(o)
 	}, func(t *testing.T, d *dispatching) {
 		w := d.slotWorker(d.b, echo, 1)
 		time.Sleep(time.Second)
 		ofAlice := d.storeBacklog(1, "us::alice::")
 		d.a.Tasks.Dispatcher().Dispatch(&ofAlice)
-		if got := received(w); len(got) > 0 || !lost.Load() {
+		if got := received(w); len(got) > 0 || tries.Load() != 2 {
 			t.Fatalf("the assignment was not lost, and the worker has %v", got)
 		}
 		tasktest.CreateTask(t, d.caller(d.a, "bob").Session, plainTask(echoTasks, "bob"))

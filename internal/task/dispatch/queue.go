@@ -88,12 +88,13 @@ func (d *Dispatcher) servePoolCalls(ctx context.Context, pool store.Pool) {
 // candidates for a first task without requirements. It narrows q to omit the tasks that stay queued.
 //
 // For tasks that are not calls, known must have seats. Their assignment ends after q.Wanted, because slots that
-// have become free since the read may be due to a later task.
+// have become free since the read may be due to a later task. If such an assignment fails, the task gets a second
+// try before the next one may pass it, because another gateway's round may have held the slot only for a moment.
 func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known []candidate, q *store.CallSelection) (assigned int, full bool) {
 	if len(q.Skip) > 0 {
 		known = nil
 	}
-	listed := listedTools{}
+	listed, triedOnce := listedTools{}, map[string]bool{}
 	for ; len(tasks) > 0 && (tasks[0].IsCall() || assigned < q.Wanted); known = nil {
 		t, alike := &tasks[0], countAlike(tasks)
 		need := candidateRequest{Pool: q.Pool, Missed: strings.Fields(t.Missed), Silent: machine.FailedWorkers(t), Calls: t.IsCall(), needs: needsOf(t)}
@@ -132,14 +133,21 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 			continue
 		}
 		results := d.assignAlike(ctx, tasks[:alike], need, all)
+		var again []store.Task
 		for i, succeeded := range results {
-			if succeeded {
+			switch id := tasks[i].ID; {
+			case succeeded:
 				assigned++
-			} else {
-				q.Skip = append(q.Skip, tasks[i].ID)
+			case ordinary && !need.Calls && !triedOnce[id]:
+				triedOnce[id], again = true, append(again, tasks[i])
+			default:
+				q.Skip = append(q.Skip, id)
 			}
 		}
 		tasks = tasks[len(results):]
+		if len(again) > 0 {
+			tasks = append(again, tasks...)
+		}
 	}
 	return assigned, false
 }

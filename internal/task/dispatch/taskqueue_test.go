@@ -2,6 +2,7 @@ package dispatch_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -277,6 +278,36 @@ func TestNewTaskOvertakesNoQueuedOne(t *testing.T) {
 			t.Errorf("the worker has %v", got)
 		}
 	})
+}
+
+// failingQueue is a store that fails to assign the first task of [dispatching.storeBacklog] a number of times.
+type failingQueue struct {
+	tappedTasks
+	failures *atomic.Int64
+}
+
+func (s failingQueue) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error {
+	assignsFirst := func(w *store.TaskWrite) bool { return w.Task.ID == "00000" && w.Task.State == store.TaskAssigned }
+	if slices.ContainsFunc(writes, assignsFirst) && s.failures.Add(-1) >= 0 {
+		return errors.New("the store has refused the write")
+	}
+	return s.tappedTasks.SaveTasks(ctx, writes)
+}
+
+func TestOnlyATaskThatKeepsFailingIsOvertaken(t *testing.T) {
+	for failures, want := range map[int64][]string{1: {"00000", "00001"}, 1000: {"00001", "00002"}} {
+		t.Run(fmt.Sprint(failures, " failures"), func(t *testing.T) {
+			var left atomic.Int64
+			left.Store(failures)
+			withDispatching(t, func(o *task.Options) { o.Store = failingQueue{o.Store, &left} }, func(t *testing.T, d *dispatching) {
+				d.storeBacklog(3, "")
+				w := d.slotWorker(d.a, echo, 1)
+				if got := []string{d.runNext(w), d.runNext(w)}; !slices.Equal(got, want) {
+					t.Errorf("the order is %q, want %q", got, want)
+				}
+			})
+		})
+	}
 }
 
 // hungQueue is a store whose reads of queues time out.
