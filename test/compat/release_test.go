@@ -58,6 +58,8 @@ var releases = []*release{
 		storingUnchanged(applications | journals | strictHandlers | events | reports),
 	newRelease("0.9.0", "3227523bc2bbb7559d1799c41650245c25aeb55b", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers|events|reports|viewers|recovery|appTemplate|sdkSource|hosts).
 		storingUnchanged(applications | journals | strictHandlers | events | reports),
+	newRelease("1.0.0", "5731106532cdece19d622b4e8e5074de56703eca", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers|events|reports|viewers|recovery|appTemplate|sdkSource|hosts).
+		storingUnchanged(applications | journals | strictHandlers | events | reports | viewers | hosts),
 }
 
 // newest is the release whose files -update records. Those of the others never change.
