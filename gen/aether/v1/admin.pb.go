@@ -28,7 +28,7 @@ const (
 
 // OpType selects the operation.
 //
-// Zero is a valid operation, because older clients send it.
+// Zero is a valid operation, because clients of the base protocol send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type TokenOperation_OpType int32
 
@@ -87,7 +87,7 @@ func (TokenOperation_OpType) EnumDescriptor() ([]byte, []int) {
 
 // OpType selects the operation.
 //
-// Zero is a valid operation, because older clients send it.
+// Zero is a valid operation, because clients of the base protocol send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type SessionOperation_OpType int32
 

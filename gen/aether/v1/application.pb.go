@@ -638,7 +638,6 @@ type VoidOutput struct {
 	Step    string `protobuf:"bytes,4,opt,name=step,proto3" json:"step,omitempty"`
 	ChildId string `protobuf:"bytes,5,opt,name=child_id,json=childId,proto3" json:"child_id,omitempty"`
 	// Withdraws only the main text of these steps, also if they have results; at most 1,000 names.
-	// Release 0.3.0 rejects it with ERR_INVALID_ARGUMENT.
 	TextOfSteps   []string `protobuf:"bytes,20,rep,name=text_of_steps,json=textOfSteps,proto3" json:"text_of_steps,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -775,8 +774,7 @@ type ReleaseCall struct {
 	// field cannot make that check, and ignores the request because it holds no turn 0.
 	OptionalTurn uint64 `protobuf:"varint,3,opt,name=optional_turn,json=optionalTurn,proto3" json:"optional_turn,omitempty"`
 	// Set instead of both if the children wait for callbacks, so that the release frees the call's
-	// conversation. The worker also declines if its next turn would repeat finished work. A worker
-	// of release 0.4.0 cannot make that check, and ignores the request.
+	// conversation. The worker also declines if its next turn would repeat finished work.
 	ParkedTurn    uint64 `protobuf:"varint,4,opt,name=parked_turn,json=parkedTurn,proto3" json:"parked_turn,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

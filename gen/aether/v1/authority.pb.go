@@ -96,7 +96,7 @@ func (PrincipalType) EnumDescriptor() ([]byte, []int) {
 
 // OpType selects the operation.
 //
-// Zero is a valid operation, because older clients send it.
+// Zero is a valid operation, because clients of the base protocol send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type AuthorityGrantOperation_OpType int32
 

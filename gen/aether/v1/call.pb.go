@@ -1060,7 +1060,7 @@ type ConversationQuery struct {
 	PageToken string `protobuf:"bytes,6,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
 	// With context_id; as CallRequest.end_user.
 	EndUser string `protobuf:"bytes,140,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
-	// With context_id: each entry has only its task and an empty request, which suits a poll. An older gateway ignores it.
+	// With context_id: each entry has only its task and an empty request, which suits a poll.
 	OmitContent   bool `protobuf:"varint,500,opt,name=omit_content,json=omitContent,proto3" json:"omit_content,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -138,7 +138,7 @@ func (AckMode) EnumDescriptor() ([]byte, []int) {
 
 // SignalType is the requested action.
 //
-// Zero is a valid action, because older clients read it as one.
+// Zero is a valid action, because clients of the base protocol read it as one.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type Signal_SignalType int32
 

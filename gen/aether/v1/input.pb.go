@@ -37,8 +37,7 @@ type OpenCallback struct {
 	Turn      uint64                 `protobuf:"varint,3,opt,name=turn,proto3" json:"turn,omitempty"`
 	// 1 to 256 bytes.
 	Name string `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`
-	// Asks for a second URL of the callback, which also stores a body that equals an earlier one. It
-	// needs a finalised schema, because a gateway of release 0.4.0 does not serve that URL.
+	// Asks for a second URL of the callback, which also stores a body that equals an earlier one.
 	Repeats       bool `protobuf:"varint,5,opt,name=repeats,proto3" json:"repeats,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -115,7 +114,7 @@ type CallbackAddress struct {
 	RequestId string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	// Its path is a credential. Never logged.
 	Url string `protobuf:"bytes,2,opt,name=url,proto3" json:"url,omitempty"`
-	// Confirms OpenCallback.repeats, which an older gateway ignores.
+	// Confirms OpenCallback.repeats.
 	Repeats       bool `protobuf:"varint,3,opt,name=repeats,proto3" json:"repeats,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -1445,7 +1445,7 @@ type IncludedChanges_Access struct {
 	Read *JournalChange_StateChange `protobuf:"bytes,1,opt,name=read,proto3" json:"read,omitempty"`
 	// Of a change: the CRC-32 of the first 4 KiB of its value.
 	Checksum uint32 `protobuf:"fixed32,2,opt,name=checksum,proto3" json:"checksum,omitempty"`
-	// Of a change: the CRC-32 of its whole value. SDKs before 0.5.0 do not set it.
+	// Of a change: the CRC-32 of its whole value. A stored entry may lack it.
 	WholeChecksum *uint32 `protobuf:"fixed32,3,opt,name=whole_checksum,json=wholeChecksum,proto3,oneof" json:"whole_checksum,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

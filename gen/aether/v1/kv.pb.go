@@ -25,7 +25,7 @@ const (
 
 // OpType selects the operation.
 //
-// Zero is a valid operation, because older clients send it.
+// Zero is a valid operation, because clients of the base protocol send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type KVOperation_OpType int32
 
@@ -197,7 +197,7 @@ func (KVOperation_Scope) EnumDescriptor() ([]byte, []int) {
 
 // OpType selects the operation.
 //
-// Zero is a valid operation, because older clients send it.
+// Zero is a valid operation, because clients of the base protocol send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type CheckpointOperation_OpType int32
 

@@ -30,7 +30,7 @@ type LauncherReport struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	RequestId string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	// A tb, ag or tu address, or a pattern: an ag or tu address whose specifier is "*". The gateway chooses
-	// the identity of each replica of a pattern, and rejects a pattern until its database is finalised.
+	// the identity of each replica of a pattern.
 	Address string `protobuf:"bytes,2,opt,name=address,proto3" json:"address,omitempty"`
 	// The ids of the replicas that have not exited. The gateway ends the launcher's other replicas.
 	Running []string `protobuf:"bytes,3,rep,name=running,proto3" json:"running,omitempty"`

@@ -435,8 +435,8 @@ type SendMessage struct {
 	ResumesFrom uint64 `protobuf:"varint,108,opt,name=resumes_from,json=resumesFrom,proto3" json:"resumes_from,omitempty"`
 	// message_id belongs to the agent and not to the process: all members of the sender's pool share
 	// it, and the first message with the id counts, whatever a later one contains. It needs a
-	// message_id, ConnectionAck.agent_scoped_ids and a finalised database. The processes of a service, and the
-	// windows of a user, share it too once `gateway migrate finalize` has run for release 1.0.0.
+	// message_id and ConnectionAck.agent_scoped_ids. The processes of a service, and the
+	// windows of a user, share it too.
 	AgentScopedId bool `protobuf:"varint,270,opt,name=agent_scoped_id,json=agentScopedId,proto3" json:"agent_scoped_id,omitempty"`
 	// How many handlers in a row have sent a message to cause this one, including its own sender.
 	Hops          uint32 `protobuf:"varint,271,opt,name=hops,proto3" json:"hops,omitempty"`
@@ -1033,8 +1033,8 @@ type MessageEnvelope struct {
 	// Unix milliseconds; 0 means never.
 	ExpiresAtMs int64                `protobuf:"varint,105,opt,name=expires_at_ms,json=expiresAtMs,proto3" json:"expires_at_ms,omitempty"`
 	Kind        MessageEnvelope_Kind `protobuf:"varint,106,opt,name=kind,proto3,enum=aether.v1.MessageEnvelope_Kind" json:"kind,omitempty"`
-	// The gateway generated the message id, so it has no duplicates. Never set in envelopes from
-	// older versions.
+	// The gateway generated the message id, so it has no duplicates. A stored envelope may lack the
+	// field although its id was generated.
 	MessageIdDrawn bool `protobuf:"varint,107,opt,name=message_id_drawn,json=messageIdDrawn,proto3" json:"message_id_drawn,omitempty"`
 	// The workspace generation at acceptance: how often the address's workspace, or else the
 	// message's, had been recreated.

@@ -39,7 +39,7 @@ const (
 
 // TaskAssignmentMode says how a worker is found.
 //
-// Zero is a valid mode, because older clients send it.
+// Zero is a valid mode, because clients of the base protocol send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type TaskAssignmentMode int32
 
@@ -403,7 +403,6 @@ const (
 	// ERR_CONVERSATION_BUSY.
 	WhenBusy_WHEN_BUSY_REJECT WhenBusy = 4
 	// As QUEUE, but once the call has begun, the later calls also wait while it sleeps, asks or is held.
-	// It is ERR_NOT_IMPLEMENTED until `gateway migrate finalize` has run for release 0.6.0.
 	WhenBusy_WHEN_BUSY_EXCLUSIVE WhenBusy = 5
 )
 
@@ -579,7 +578,7 @@ func (StoredEvent_Kind) EnumDescriptor() ([]byte, []int) {
 
 // OpType selects the query.
 //
-// Zero is a valid operation, because older clients send it.
+// Zero is a valid operation, because clients of the base protocol send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type TaskQuery_OpType int32
 
@@ -629,7 +628,7 @@ func (TaskQuery_OpType) EnumDescriptor() ([]byte, []int) {
 
 // OpType selects the transition.
 //
-// Zero is a valid operation, because older clients send it.
+// Zero is a valid operation, because clients of the base protocol send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type TaskOperation_OpType int32
 
@@ -773,8 +772,7 @@ type CreateTaskRequest struct {
 	Priority       TaskPriority `protobuf:"varint,15,opt,name=priority,proto3,enum=aether.v1.TaskPriority" json:"priority,omitempty"`
 	// A retry with the same key returns the original task. So does an equal request from another window of the user,
 	// worker of the pool or replica of the service, unless that task has ended without success. The sender then becomes
-	// a further creator of it. Such requests do not merge for a SELF_ASSIGN task, with target_identity or notify, or
-	// until `gateway migrate finalize` has run for release 1.0.0.
+	// a further creator of it. Such requests do not merge for a SELF_ASSIGN task, or with target_identity or notify.
 	IdempotencyKey  string               `protobuf:"bytes,16,opt,name=idempotency_key,json=idempotencyKey,proto3" json:"idempotency_key,omitempty"`
 	CorrelationId   string               `protobuf:"bytes,17,opt,name=correlation_id,json=correlationId,proto3" json:"correlation_id,omitempty"`
 	RootTaskId      string               `protobuf:"bytes,18,opt,name=root_task_id,json=rootTaskId,proto3" json:"root_task_id,omitempty"`
@@ -790,7 +788,6 @@ type CreateTaskRequest struct {
 	Call *CallRequest `protobuf:"bytes,110,opt,name=call,proto3" json:"call,omitempty"`
 	// Extension urn:aether:reports. A running attempt fails if its worker sends no ProgressReport on the
 	// task for this long. It is 1,000 to 604,800,000 (7 days), or 0 for no limit. A call cannot have it.
-	// It is ERR_NOT_IMPLEMENTED until `gateway migrate finalize` has run for release 0.7.0.
 	ReportTimeoutMs int64 `protobuf:"varint,320,opt,name=report_timeout_ms,json=reportTimeoutMs,proto3" json:"report_timeout_ms,omitempty"`
 	// The id of a user whose windows in the task's workspace may get, follow and cancel the task. She cannot
 	// read its payload or metadata. She gets the notices of its states, and a report without a recipient goes
@@ -802,13 +799,12 @@ type CreateTaskRequest struct {
 	Notify bool `protobuf:"varint,361,opt,name=notify,proto3" json:"notify,omitempty"`
 	// For a SELF_ASSIGN task: any process of the creator's program can run it, because that has a task handler. If the
 	// creator has a task token, and its process exits while the task has an attempt left, the task becomes a TARGETED one
-	// for the creator's identity, or a POOL one if the creator was a pool's worker. The gateway ignores the field until
-	// `gateway migrate finalize` has run for release 0.9.0.
+	// for the creator's identity, or a POOL one if the creator was a pool's worker.
 	OutlivesProcess bool `protobuf:"varint,400,opt,name=outlives_process,json=outlivesProcess,proto3" json:"outlives_process,omitempty"`
 	// Extension urn:aether:delays. The task stays queued until this time, which is at most 366 days ahead. A past time
 	// means now, and 0 means that the field is not set. It implies separate_launch, and makes a SELF_ASSIGN task a TARGETED
 	// one for its creator. The gateway rejects it for a call, with target_identity, and for a target whose address ends with
-	// its process. It is ERR_NOT_IMPLEMENTED until `gateway migrate finalize` has run for release 0.9.0.
+	// its process.
 	StartAtMs int64 `protobuf:"varint,401,opt,name=start_at_ms,json=startAtMs,proto3" json:"start_at_ms,omitempty"`
 	// The W3C trace context of the handler that creates the task or call. CallRequest.traceparent and the metadata key
 	// "traceparent" take precedence. The gateway ignores an invalid one, and that of a task with start_at_ms.
@@ -816,7 +812,6 @@ type CreateTaskRequest struct {
 	// Extension urn:aether:watchers. Up to 16 user ids or role::NAME. These users may get and follow the task, and see
 	// what its viewer sees. They cannot list or cancel it, and get no notices. A role counts only in the task's workspace.
 	// The task needs a viewer, the creator must be allowed to send to each named user, and a user may name no watchers.
-	// It is ERR_NOT_IMPLEMENTED until `gateway migrate finalize` has run for release 1.0.0.
 	Watchers []string `protobuf:"bytes,500,rep,name=watchers,proto3" json:"watchers,omitempty"`
 	// idempotency_key is random, and serves only this client's retries. The gateway then saves the work of
 	// recognising the request from another process.
@@ -1268,7 +1263,7 @@ type CallTrigger struct {
 	// The verified sender of the event, and its subject.
 	Source  string `protobuf:"bytes,2,opt,name=source,proto3" json:"source,omitempty"`
 	Subject string `protobuf:"bytes,3,opt,name=subject,proto3" json:"subject,omitempty"`
-	// The event's message id, and when the gateway accepted it. A call that release 0.6.0 has made has neither.
+	// The event's message id, and when the gateway accepted it. A stored call may lack both.
 	EventId       string `protobuf:"bytes,4,opt,name=event_id,json=eventId,proto3" json:"event_id,omitempty"`
 	AtMs          int64  `protobuf:"varint,5,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -1728,8 +1723,8 @@ type StoredEvent struct {
 	OriginSeq uint64 `protobuf:"varint,10,opt,name=origin_seq,json=originSeq,proto3" json:"origin_seq,omitempty"`
 	// Of a STATUS event with WAITING_INPUT, if the question has more than a text.
 	Question *Question `protobuf:"bytes,140,opt,name=question,proto3" json:"question,omitempty"`
-	// Of a STATUS event with which a call asks: a random text for TaskOperation.question_token. It is empty
-	// if a gateway of release 0.3.0 or earlier stored the question.
+	// Of a STATUS event with which a call asks: a random text for TaskOperation.question_token. A stored
+	// question may lack it.
 	QuestionToken string `protobuf:"bytes,200,opt,name=question_token,json=questionToken,proto3" json:"question_token,omitempty"`
 	// Of an INPUT event: the user id of the user who replied, or the identity of another principal.
 	By string `protobuf:"bytes,141,opt,name=by,proto3" json:"by,omitempty"`

@@ -38,7 +38,7 @@ type Implementation struct {
 	CreatedBy   string   `protobuf:"bytes,6,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"`
 	CreatedAt   int64    `protobuf:"varint,7,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
 	// Hosts run its agents: orchestrators whose credential covers the implementation, the workspace and the specifier.
-	// The profile defaults to the implementation. The gateway rejects this field until its database is finalised.
+	// The profile defaults to the implementation.
 	Hosted        bool `protobuf:"varint,8,opt,name=hosted,proto3" json:"hosted,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

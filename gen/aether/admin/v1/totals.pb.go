@@ -118,7 +118,6 @@ type TotalsResponse struct {
 	// The part of backlog_messages that is for users' windows that are offline.
 	ClosedWindowMessages int64 `protobuf:"varint,32,opt,name=closed_window_messages,json=closedWindowMessages,proto3" json:"closed_window_messages,omitempty"`
 	// oldest_message_ms without those windows, and without the events that no workflow engine reads.
-	// Gateways before 0.9.0 omit it.
 	OldestAwaitedMessageMs *int64 `protobuf:"varint,33,opt,name=oldest_awaited_message_ms,json=oldestAwaitedMessageMs,proto3,oneof" json:"oldest_awaited_message_ms,omitempty"`
 	// The tasks that are neither calls nor launches. It has no oldest_queued_ms, and is absent if failures is.
 	Tasks *CallCounts `protobuf:"bytes,40,opt,name=tasks,proto3" json:"tasks,omitempty"`

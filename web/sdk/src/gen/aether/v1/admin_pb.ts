@@ -62,7 +62,7 @@ export const TokenOperationSchema: GenMessage<TokenOperation> = /*@__PURE__*/
 /**
  * OpType selects the operation.
  *
- * Zero is a valid operation, because older clients send it.
+ * Zero is a valid operation, because clients of the base protocol send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.TokenOperation.OpType
@@ -356,7 +356,7 @@ export const SessionOperationSchema: GenMessage<SessionOperation> = /*@__PURE__*
 /**
  * OpType selects the operation.
  *
- * Zero is a valid operation, because older clients send it.
+ * Zero is a valid operation, because clients of the base protocol send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.SessionOperation.OpType

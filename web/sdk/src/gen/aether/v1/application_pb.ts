@@ -340,7 +340,6 @@ export type VoidOutput = Message<"aether.v1.VoidOutput"> & {
 
   /**
    * Withdraws only the main text of these steps, also if they have results; at most 1,000 names.
-   * Release 0.3.0 rejects it with ERR_INVALID_ARGUMENT.
    *
    * @generated from field: repeated string text_of_steps = 20;
    */
@@ -405,8 +404,7 @@ export type ReleaseCall = Message<"aether.v1.ReleaseCall"> & {
 
   /**
    * Set instead of both if the children wait for callbacks, so that the release frees the call's
-   * conversation. The worker also declines if its next turn would repeat finished work. A worker
-   * of release 0.4.0 cannot make that check, and ignores the request.
+   * conversation. The worker also declines if its next turn would repeat finished work.
    *
    * @generated from field: uint64 parked_turn = 4;
    */

@@ -199,7 +199,7 @@ export const AuthorityGrantOperationSchema: GenMessage<AuthorityGrantOperation> 
 /**
  * OpType selects the operation.
  *
- * Zero is a valid operation, because older clients send it.
+ * Zero is a valid operation, because clients of the base protocol send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.AuthorityGrantOperation.OpType

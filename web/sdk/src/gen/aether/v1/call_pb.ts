@@ -716,7 +716,7 @@ export type ConversationQuery = Message<"aether.v1.ConversationQuery"> & {
   endUser: string;
 
   /**
-   * With context_id: each entry has only its task and an empty request, which suits a poll. An older gateway ignores it.
+   * With context_id: each entry has only its task and an empty request, which suits a poll.
    *
    * @generated from field: bool omit_content = 500;
    */

@@ -1011,7 +1011,7 @@ export const SignalSchema: GenMessage<Signal> = /*@__PURE__*/
 /**
  * SignalType is the requested action.
  *
- * Zero is a valid action, because older clients read it as one.
+ * Zero is a valid action, because clients of the base protocol read it as one.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.Signal.SignalType

@@ -51,8 +51,7 @@ export type OpenCallback = Message<"aether.v1.OpenCallback"> & {
   name: string;
 
   /**
-   * Asks for a second URL of the callback, which also stores a body that equals an earlier one. It
-   * needs a finalised schema, because a gateway of release 0.4.0 does not serve that URL.
+   * Asks for a second URL of the callback, which also stores a body that equals an earlier one.
    *
    * @generated from field: bool repeats = 5;
    */
@@ -85,7 +84,7 @@ export type CallbackAddress = Message<"aether.v1.CallbackAddress"> & {
   url: string;
 
   /**
-   * Confirms OpenCallback.repeats, which an older gateway ignores.
+   * Confirms OpenCallback.repeats.
    *
    * @generated from field: bool repeats = 3;
    */

@@ -372,7 +372,7 @@ export type IncludedChanges_Access = Message<"aether.v1.IncludedChanges.Access">
   checksum: number;
 
   /**
-   * Of a change: the CRC-32 of its whole value. SDKs before 0.5.0 do not set it.
+   * Of a change: the CRC-32 of its whole value. A stored entry may lack it.
    *
    * @generated from field: optional fixed32 whole_checksum = 3;
    */

@@ -118,7 +118,7 @@ export const KVOperationSchema: GenMessage<KVOperation> = /*@__PURE__*/
 /**
  * OpType selects the operation.
  *
- * Zero is a valid operation, because older clients send it.
+ * Zero is a valid operation, because clients of the base protocol send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.KVOperation.OpType
@@ -401,7 +401,7 @@ export const CheckpointOperationSchema: GenMessage<CheckpointOperation> = /*@__P
 /**
  * OpType selects the operation.
  *
- * Zero is a valid operation, because older clients send it.
+ * Zero is a valid operation, because clients of the base protocol send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.CheckpointOperation.OpType

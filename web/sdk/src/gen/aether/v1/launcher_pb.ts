@@ -29,7 +29,7 @@ export type LauncherReport = Message<"aether.v1.LauncherReport"> & {
 
   /**
    * A tb, ag or tu address, or a pattern: an ag or tu address whose specifier is "*". The gateway chooses
-   * the identity of each replica of a pattern, and rejects a pattern until its database is finalised.
+   * the identity of each replica of a pattern.
    *
    * @generated from field: string address = 2;
    */

@@ -139,8 +139,8 @@ export type SendMessage = Message<"aether.v1.SendMessage"> & {
   /**
    * message_id belongs to the agent and not to the process: all members of the sender's pool share
    * it, and the first message with the id counts, whatever a later one contains. It needs a
-   * message_id, ConnectionAck.agent_scoped_ids and a finalised database. The processes of a service, and the
-   * windows of a user, share it too once `gateway migrate finalize` has run for release 1.0.0.
+   * message_id and ConnectionAck.agent_scoped_ids. The processes of a service, and the
+   * windows of a user, share it too.
    *
    * @generated from field: bool agent_scoped_id = 270;
    */
@@ -547,8 +547,8 @@ export type MessageEnvelope = Message<"aether.v1.MessageEnvelope"> & {
   kind: MessageEnvelope_Kind;
 
   /**
-   * The gateway generated the message id, so it has no duplicates. Never set in envelopes from
-   * older versions.
+   * The gateway generated the message id, so it has no duplicates. A stored envelope may lack the
+   * field although its id was generated.
    *
    * @generated from field: bool message_id_drawn = 107;
    */

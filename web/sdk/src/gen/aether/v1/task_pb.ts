@@ -129,8 +129,7 @@ export type CreateTaskRequest = Message<"aether.v1.CreateTaskRequest"> & {
   /**
    * A retry with the same key returns the original task. So does an equal request from another window of the user,
    * worker of the pool or replica of the service, unless that task has ended without success. The sender then becomes
-   * a further creator of it. Such requests do not merge for a SELF_ASSIGN task, with target_identity or notify, or
-   * until `gateway migrate finalize` has run for release 1.0.0.
+   * a further creator of it. Such requests do not merge for a SELF_ASSIGN task, or with target_identity or notify.
    *
    * @generated from field: string idempotency_key = 16;
    */
@@ -173,7 +172,6 @@ export type CreateTaskRequest = Message<"aether.v1.CreateTaskRequest"> & {
   /**
    * Extension urn:aether:reports. A running attempt fails if its worker sends no ProgressReport on the
    * task for this long. It is 1,000 to 604,800,000 (7 days), or 0 for no limit. A call cannot have it.
-   * It is ERR_NOT_IMPLEMENTED until `gateway migrate finalize` has run for release 0.7.0.
    *
    * @generated from field: int64 report_timeout_ms = 320;
    */
@@ -200,8 +198,7 @@ export type CreateTaskRequest = Message<"aether.v1.CreateTaskRequest"> & {
   /**
    * For a SELF_ASSIGN task: any process of the creator's program can run it, because that has a task handler. If the
    * creator has a task token, and its process exits while the task has an attempt left, the task becomes a TARGETED one
-   * for the creator's identity, or a POOL one if the creator was a pool's worker. The gateway ignores the field until
-   * `gateway migrate finalize` has run for release 0.9.0.
+   * for the creator's identity, or a POOL one if the creator was a pool's worker.
    *
    * @generated from field: bool outlives_process = 400;
    */
@@ -211,7 +208,7 @@ export type CreateTaskRequest = Message<"aether.v1.CreateTaskRequest"> & {
    * Extension urn:aether:delays. The task stays queued until this time, which is at most 366 days ahead. A past time
    * means now, and 0 means that the field is not set. It implies separate_launch, and makes a SELF_ASSIGN task a TARGETED
    * one for its creator. The gateway rejects it for a call, with target_identity, and for a target whose address ends with
-   * its process. It is ERR_NOT_IMPLEMENTED until `gateway migrate finalize` has run for release 0.9.0.
+   * its process.
    *
    * @generated from field: int64 start_at_ms = 401;
    */
@@ -229,7 +226,6 @@ export type CreateTaskRequest = Message<"aether.v1.CreateTaskRequest"> & {
    * Extension urn:aether:watchers. Up to 16 user ids or role::NAME. These users may get and follow the task, and see
    * what its viewer sees. They cannot list or cancel it, and get no notices. A role counts only in the task's workspace.
    * The task needs a viewer, the creator must be allowed to send to each named user, and a user may name no watchers.
-   * It is ERR_NOT_IMPLEMENTED until `gateway migrate finalize` has run for release 1.0.0.
    *
    * @generated from field: repeated string watchers = 500;
    */
@@ -439,7 +435,7 @@ export type CallTrigger = Message<"aether.v1.CallTrigger"> & {
   subject: string;
 
   /**
-   * The event's message id, and when the gateway accepted it. A call that release 0.6.0 has made has neither.
+   * The event's message id, and when the gateway accepted it. A stored call may lack both.
    *
    * @generated from field: string event_id = 4;
    */
@@ -791,8 +787,8 @@ export type StoredEvent = Message<"aether.v1.StoredEvent"> & {
   question?: Question | undefined;
 
   /**
-   * Of a STATUS event with which a call asks: a random text for TaskOperation.question_token. It is empty
-   * if a gateway of release 0.3.0 or earlier stored the question.
+   * Of a STATUS event with which a call asks: a random text for TaskOperation.question_token. A stored
+   * question may lack it.
    *
    * @generated from field: string question_token = 200;
    */
@@ -1299,7 +1295,7 @@ export const TaskQuerySchema: GenMessage<TaskQuery> = /*@__PURE__*/
 /**
  * OpType selects the query.
  *
- * Zero is a valid operation, because older clients send it.
+ * Zero is a valid operation, because clients of the base protocol send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.TaskQuery.OpType
@@ -1681,7 +1677,7 @@ export const TaskOperationSchema: GenMessage<TaskOperation> = /*@__PURE__*/
 /**
  * OpType selects the transition.
  *
- * Zero is a valid operation, because older clients send it.
+ * Zero is a valid operation, because clients of the base protocol send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.TaskOperation.OpType
@@ -2796,7 +2792,7 @@ export const CallSubscriptionSchema: GenMessage<CallSubscription> = /*@__PURE__*
 /**
  * TaskAssignmentMode says how a worker is found.
  *
- * Zero is a valid mode, because older clients send it.
+ * Zero is a valid mode, because clients of the base protocol send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.TaskAssignmentMode
@@ -3086,7 +3082,6 @@ export enum WhenBusy {
 
   /**
    * As QUEUE, but once the call has begun, the later calls also wait while it sleeps, asks or is held.
-   * It is ERR_NOT_IMPLEMENTED until `gateway migrate finalize` has run for release 0.6.0.
    *
    * @generated from enum value: WHEN_BUSY_EXCLUSIVE = 5;
    */

@@ -370,7 +370,7 @@ export type ControlAgentRequest = Message<"aether.admin.v1.ControlAgentRequest">
   tokensPerCallerDay?: bigint | undefined;
 
   /**
-   * With paused, it sets pauses_tasks. With running or per_caller, it sets limits_tasks. True needs a finalised schema.
+   * With paused, it sets pauses_tasks. With running or per_caller, it sets limits_tasks.
    *
    * @generated from field: optional bool tasks = 8;
    */

@@ -64,7 +64,7 @@ export type Implementation = Message<"aether.admin.v1.Implementation"> & {
 
   /**
    * Hosts run its agents: orchestrators whose credential covers the implementation, the workspace and the specifier.
-   * The profile defaults to the implementation. The gateway rejects this field until its database is finalised.
+   * The profile defaults to the implementation.
    *
    * @generated from field: bool hosted = 8;
    */

@@ -185,7 +185,6 @@ export type TotalsResponse = Message<"aether.admin.v1.TotalsResponse"> & {
 
   /**
    * oldest_message_ms without those windows, and without the events that no workflow engine reads.
-   * Gateways before 0.9.0 omit it.
    *
    * @generated from field: optional int64 oldest_awaited_message_ms = 33;
    */
