@@ -19,7 +19,11 @@ func TestReleasedProjectBuildsAndPasses(t *testing.T) {
 		if *update && r == newest() {
 			recordProject(t, r)
 		}
-		dir := unzip(t, r.file("app.zip"))
+		file := "app.zip"
+		if r == newest() {
+			file = "projects/app.zip"
+		}
+		dir := unzip(t, r.file(file))
 		if r.has(sdkSource) {
 			check(t, copyPaths(dir, newProject(t, current), sdkArchive))
 			check(t, os.Mkdir(filepath.Join(dir, "bin"), 0o700))
@@ -51,8 +55,12 @@ func newProject(t *testing.T, v version) (dir string) {
 // recordProject saves a new project without its copies of the gateway and of the SDK.
 func recordProject(t *testing.T, r *release) {
 	t.Helper()
-	dir := newProject(t, r.version)
-	check(t, os.RemoveAll(filepath.Join(dir, "bin")))
-	check(t, os.Remove(filepath.Join(dir, sdkArchive)))
-	saveDirectory(t, r.file("app.zip"), dir)
+	check(t, os.MkdirAll(r.file("projects"), 0o755))
+	for _, template := range []string{"app", "go", "python", "typescript"} {
+		dir := t.TempDir()
+		try(command(t, try(r.gateway()).or(t), nil, "new", dir, "--template", template)).or(t)
+		check(t, os.RemoveAll(filepath.Join(dir, "bin")))
+		check(t, os.RemoveAll(filepath.Join(dir, "packages")))
+		saveDirectory(t, r.file("projects/"+template+".zip"), dir)
+	}
 }
