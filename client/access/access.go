@@ -51,12 +51,9 @@ type Issuer struct {
 // New reads the signing key.
 func New(o Options) (*Issuer, error) {
 	o.Issuer, o.Audience, o.Addr = cmp.Or(o.Issuer, "aether"), cmp.Or(o.Audience, "aether"), cmp.Or(o.Addr, "127.0.0.1:50051")
-	secret, err := input.ReadFile(cmp.Or(o.KeyFile, ".aether/aether-dev.hs256"), maxKeyFile)
+	secret, err := input.ReadSecret(cmp.Or(o.KeyFile, ".aether/aether-dev.hs256"), maxKeyFile)
 	if err != nil {
 		return nil, invalid("cannot read the signing key (KeyFile or AETHER_JWT_KEY_FILE): %v", input.SecretError(err))
-	}
-	if text, ok := input.Secret(secret); ok {
-		secret = []byte(text)
 	}
 	if len(secret) < minSecret || bytes.Contains(secret, []byte("-----BEGIN")) {
 		return nil, invalid("the signing key must be an HS256 secret of at least %d bytes; for a key pair, use a JWT library", minSecret)

@@ -107,7 +107,7 @@ func (b *Backend) openEmbedded(ctx context.Context, cfg *config.Config, log *slo
 
 // openOwnStore opens the store in a directory for serving. It migrates only a directory that fits cfg.
 func (b *Backend) openOwnStore(ctx context.Context, cfg *config.Config, log *slog.Logger, dir *DataDirectory) error {
-	err := cmp.Or(CheckBinding(cfg, dir.Record, binding.Record{}), AdoptPlacement(cfg, log, dir.Record.Placement))
+	err := cmp.Or(CheckBinding(cfg, dir.Record, binding.Record{}), AdoptPlacement(cfg, dir.Record.Placement))
 	if err != nil {
 		return err
 	}
@@ -141,7 +141,7 @@ func (b *Backend) settle(ctx context.Context, cfg *config.Config, log *slog.Logg
 	if err != nil {
 		return err
 	}
-	err = settlePlacement(ctx, cfg, log, b.Store)
+	err = settlePlacement(ctx, cfg, b.Store)
 	if err != nil {
 		return err
 	}
@@ -150,16 +150,12 @@ func (b *Backend) settle(ctx context.Context, cfg *config.Config, log *slog.Logg
 
 // openPostgres opens and locks the store in PostgreSQL. It writes nothing to a database that belongs to another log.
 func (b *Backend) openPostgres(ctx context.Context, cfg *config.Config, log *slog.Logger, w *waits, dir *DataDirectory) error {
-	err := settlePasswords(ctx, cfg, log, w)
-	if err != nil {
-		return err
-	}
 	var s *postgres.Store
-	check := func() error { return checkDatabase(ctx, cfg, log, dir.Record) }
+	check := func() error { return checkDatabase(ctx, cfg, dir.Record) }
 	open := func() (err error) {
 		s, err = openDatabase(ctx, cfg, b.boot.String(), log)
 		if err == nil {
-			b.Store, b.checks[OnPostgres.check] = s, s.Ping
+			b.Store, b.checks[onPostgres.check] = s, s.Ping
 			b.Closers = append(b.Closers, s.Close)
 		}
 		return err
@@ -175,7 +171,7 @@ func (b *Backend) openPostgres(ctx context.Context, cfg *config.Config, log *slo
 		steps = append(steps, func() error { return Pair(ctx, cfg, log, dir) })
 	}
 	steps = append(steps, func() error { return b.settle(ctx, cfg, log) })
-	return w.until(ctx, OnPostgres, func() error {
+	return w.until(ctx, onPostgres, func() error {
 		for ; len(steps) > 0; steps = steps[1:] { // a retry begins at the step that failed
 			err := steps[0]()
 			if err != nil {

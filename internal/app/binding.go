@@ -96,7 +96,7 @@ func Pair(ctx context.Context, cfg *config.Config, log *slog.Logger, dir *DataDi
 }
 
 // checkDatabase checks that PostgreSQL fits a directory's record and the configured placement. It stores nothing.
-func checkDatabase(ctx context.Context, cfg *config.Config, log *slog.Logger, dir binding.Record) error {
+func checkDatabase(ctx context.Context, cfg *config.Config, dir binding.Record) error {
 	ctx, cancel := context.WithTimeout(ctx, RecordTimeout)
 	defer cancel()
 	db, err := ReadRecord(ctx, cfg)
@@ -107,7 +107,7 @@ func checkDatabase(ctx context.Context, cfg *config.Config, log *slog.Logger, di
 	if err != nil {
 		return err
 	}
-	return AdoptPlacement(cfg, log, db.Placement)
+	return AdoptPlacement(cfg, db.Placement)
 }
 
 // ReadRecord returns the record in PostgreSQL. It waits while a move is copying.

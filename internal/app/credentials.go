@@ -1,7 +1,6 @@
 package app
 
 import (
-	"cmp"
 	"context"
 	"crypto/x509"
 	"errors"
@@ -84,11 +83,9 @@ func OpenCredentials(cfg *config.Config, log *slog.Logger, t *tlsfile.Server, fi
 	if leeway == 0 {
 		leeway = -1 // 0 would select the default
 	}
-	old := cmp.Or(cfg.Former("auth.issuer", "auth.audience"), cfg)
 	c.Verifier, err = auth.NewVerifier(auth.Options{
 		Keys: sources, Providers: providers, Certificates: certificates, Anonymous: cfg.Auth.Anonymous,
 		Issuer: cfg.Auth.Issuer, Audience: cfg.Auth.Audience, Leeway: leeway,
-		FormerIssuer: old.Auth.Issuer, FormerAudience: old.Auth.Audience,
 	})
 	return c, err
 }
@@ -171,20 +168,6 @@ func WithCredentialProblems(cfg *config.Config, err error) error {
 		return nil
 	}
 	return problems
-}
-
-// KeyNotes returns what an operator should change in the key files.
-func KeyNotes(cfg *config.Config) (notes config.Problems) {
-	keys, _ := auth.LoadKeys(KeyFiles(cfg)...) // WithCredentialProblems reports the error
-	if keys == nil {
-		return nil
-	}
-	for _, k := range keys.All() {
-		if k.Warning() != "" {
-			notes = append(notes, config.Problem{Key: "jwt.key_file", Source: cfg.Source("jwt.key_file"), Text: k.String() + ": " + k.Warning()})
-		}
-	}
-	return notes
 }
 
 // AnyKindWarning warns of an issuer whose tokens no rule limits.

@@ -58,17 +58,17 @@ func lockDatabase(ctx context.Context, log *slog.Logger, s *postgres.Store, shar
 }
 
 // settlePlacement stores the placement at the first start. Later it is [AdoptPlacement].
-func settlePlacement(ctx context.Context, cfg *config.Config, log *slog.Logger, s store.Placement) error {
+func settlePlacement(ctx context.Context, cfg *config.Config, s store.Placement) error {
 	stored, err := s.SettlePlacement(ctx, gateway.Placement(cfg).Fingerprint())
 	if err != nil {
 		return err
 	}
-	return AdoptPlacement(cfg, log, stored)
+	return AdoptPlacement(cfg, stored)
 }
 
 // AdoptPlacement rejects a placement that differs from the one of the stored messages (delivery rule C9).
-// It gives cfg their number of partitions if that is not set, and its former reading if they depend on that.
-func AdoptPlacement(cfg *config.Config, log *slog.Logger, stored string) error {
+// It gives cfg their number of partitions if that is not set.
+func AdoptPlacement(cfg *config.Config, stored string) error {
 	var partitions int64
 	_, err := fmt.Sscanf(stored, "p%d-", &partitions)
 	if err == nil && cfg.Source("streams.partitions").Kind == config.FromDefault {
@@ -78,21 +78,7 @@ func AdoptPlacement(cfg *config.Config, log *slog.Logger, stored string) error {
 	if stored == "" || stored == own {
 		return nil
 	}
-	if old := formerPlacement(cfg, stored); old != nil {
-		log.Warn("configuration: the stored messages have the placement that earlier releases read, which stays in use: " + describePlacement(stored) +
-			"; write streams.partitions and streams.placement with those values")
-		cfg.Streams.Partitions, cfg.Streams.Placement = old.Streams.Partitions, old.Streams.Placement
-		return nil
-	}
 	return errPlacement(stored, own)
-}
-
-// formerPlacement returns the former reading of the configuration if that has the stored placement, or nil.
-func formerPlacement(cfg *config.Config, stored string) *config.Config {
-	if old := cfg.Former("streams.partitions", "streams.placement"); old != nil && gateway.Placement(old).Fingerprint() == stored {
-		return old
-	}
-	return nil
 }
 
 func errPlacement(stored, own string) error {

@@ -29,12 +29,12 @@ func TestChangedPlacementStopsTheStart(t *testing.T) {
 	cfg := &config.Config{}
 	cfg.Streams.Partitions = 4
 	for range 2 {
-		if err := settlePlacement(context.Background(), cfg, nil, &s); err != nil {
+		if err := settlePlacement(context.Background(), cfg, &s); err != nil {
 			t.Fatal(err)
 		}
 	}
 	cfg.Streams.Partitions = 8
-	if err := settlePlacement(context.Background(), cfg, nil, &s); err == nil || !strings.Contains(err.Error(), "stored with 4 partitions and 0 placement rules") {
+	if err := settlePlacement(context.Background(), cfg, &s); err == nil || !strings.Contains(err.Error(), "stored with 4 partitions and 0 placement rules") {
 		t.Fatalf("got %v", err)
 	}
 }

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"cmp"
 	"crypto/tls"
 	"fmt"
 	"log/slog"
@@ -22,7 +21,6 @@ func OpenJWKS(cfg *config.Config, log *slog.Logger) (*auth.JWKS, error) {
 	}
 	o := fetchOptions(cfg, log)
 	o.URL, o.Issuer, o.Kinds = cfg.Auth.JWKSURL, cfg.Auth.JWKSIssuer, cfg.Auth.JWKSKinds
-	o.FormerIssuer = cmp.Or(cfg.Former("auth.jwks_issuer"), cfg).Auth.JWKSIssuer
 	keys, err := auth.NewJWKS(o)
 	if err != nil {
 		return nil, problem("auth.jwks_url", err)

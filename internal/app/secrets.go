@@ -35,7 +35,7 @@ func WithURLProblems(cfg *config.Config, err error) error {
 			problems = append(problems, config.Problem{Key: key, Source: cfg.Source(key), Text: refused.Error()})
 		}
 	}
-	check(OnPostgres.Key, cfg.Postgres.URL != "", func() error { return postgres.CheckURL(cfg.Postgres.URL) })
+	check(onPostgres.Key, cfg.Postgres.URL != "", func() error { return postgres.CheckURL(cfg.Postgres.URL) })
 	check("postgres.direct_url", cfg.Postgres.DirectURL != "", func() error { return postgres.CheckURL(cfg.Postgres.DirectURL) })
 	check(onLog.Key, len(cfg.RabbitMQ.StreamURLs) > 0, func() error { return rabbitmq.CheckURLs(cfg.RabbitMQ.StreamURLs) })
 	check(onRedis.Key, cfg.Redis.URL != "", func() error { return redis.CheckURL(cfg.Redis.URL) })

@@ -29,7 +29,7 @@ type dependency struct {
 
 // The servers for which a start may wait.
 var (
-	OnPostgres = dependency{"postgres", "PostgreSQL", "postgres.url"}
+	onPostgres = dependency{"postgres", "PostgreSQL", "postgres.url"}
 	onLog      = dependency{logCheck, "RabbitMQ", "rabbitmq.stream_url"}
 	onRedis    = dependency{"redis", "Redis", "redis.url"}
 	onFile     = dependency{logCheck, "the log", "data_dir"}
@@ -54,7 +54,7 @@ type waits struct {
 func newWaits(cfg *config.Config, log *slog.Logger) *waits {
 	w := &waits{log: log, partitions: onFile, state: map[dependency]error{}, since: map[dependency]time.Time{}}
 	if !cfg.EmbeddedStore() {
-		w.state[OnPostgres] = errNotTried
+		w.state[onPostgres] = errNotTried
 	}
 	if cfg.EmbeddedLog() {
 		return w
@@ -69,7 +69,7 @@ func newWaits(cfg *config.Config, log *slog.Logger) *waits {
 
 // show gives each dependency a line in /readyz. The parts' own checks replace those later.
 func (w *waits) show(h *ops.Health) {
-	for _, d := range []dependency{OnPostgres, onLog, onRedis} {
+	for _, d := range []dependency{onPostgres, onLog, onRedis} {
 		if _, needed := w.state[d]; needed {
 			h.Register(d.check, func(context.Context) error {
 				w.mu.Lock()

@@ -151,9 +151,6 @@ func (f *FileKeys) poll(file KeyFile) (state keyFileState, present bool) {
 		if known {
 			f.log.Info("a key file has a new key", "file", file.Path)
 		}
-		if key.warning != "" {
-			f.log.Warn("configuration: "+key.warning, "file", file.Path)
-		}
 		return keyFileState{file: file, sum: sum, key: key, usable: true}, true
 	case known && previous.usable && !previous.stale:
 		return keyFileState{file: file, sum: sum, key: previous.key, usable: true, stale: true}, true

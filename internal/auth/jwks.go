@@ -39,8 +39,6 @@ type JWKSOptions struct {
 	TokenFile string
 	// Issuer is the only issuer for which these keys are valid. "" means the Verifier's.
 	Issuer string
-	// FormerIssuer is accepted as well; see [Options.FormerIssuer].
-	FormerIssuer string
 	// Kinds limits the kind claim of the tokens. Empty allows all kinds.
 	Kinds []string
 	// Refresh is the interval between fetches, and so the longest time for which a removed key
@@ -277,7 +275,7 @@ func (j *JWKS) install(keys []Key, problems []string) {
 			continue
 		}
 		j.pins[k.id] = pin{k.alg, now}
-		k.issuer, k.formerIssuer, k.kinds = j.o.Issuer, j.o.FormerIssuer, j.o.Kinds
+		k.issuer, k.kinds = j.o.Issuer, j.o.Kinds
 		accepted = append(accepted, k)
 	}
 	for len(j.pins) > maxPins { // evict the least recently seen

@@ -84,10 +84,13 @@ func (f fetcher) get(ctx context.Context, from string) ([]byte, error) {
 		return nil, fmt.Errorf("the response is %d %s", response.StatusCode, http.StatusText(response.StatusCode))
 	}
 	document, err := input.ReadAll(response.Body, maxJWKS)
+	if err == nil {
+		document, err = input.Text(document)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("reading the response: %w", withoutURL(err))
 	}
-	return input.Text(document), nil
+	return document, nil
 }
 
 // withoutURL removes the URL, which may hold a secret, from an error.

@@ -31,6 +31,8 @@ const (
 	secretExt  = ".hs256"
 	pemExt     = ".pem"
 	maxKeyFile = 64 << 10 // bytes; a larger file is not a key
+
+	secretHint = "if it holds an HS256 secret, name it *" + secretExt + " or write HS256: before its path"
 )
 
 // LoadKeyFiles is LoadKeys for files that need no options.
@@ -133,7 +135,11 @@ func (f *KeyFile) parse(content []byte) (Key, error) {
 	case f.Algorithm == HS256, f.Algorithm == "" && filepath.Ext(f.Path) == secretExt:
 		return secretKey(id, content)
 	}
-	k, err := parsePEM(id, input.PEM(content))
+	text, err := input.PEM(content)
+	if err != nil {
+		return Key{}, fmt.Errorf("%w: it is not PEM: %w; %s", ErrKeyFile, err, secretHint)
+	}
+	k, err := parsePEM(id, text)
 	if k.alg == RS256 && f.Algorithm == PS256 {
 		k.alg = PS256
 	}
@@ -143,30 +149,16 @@ func (f *KeyFile) parse(content []byte) (Key, error) {
 	return k, err
 }
 
-// secretKey decodes a secret's file. Earlier releases used the file's exact bytes, without one
-// final newline. Tokens signed with those bytes stay valid.
+// secretKey decodes a secret's file.
 func secretKey(id string, content []byte) (Key, error) {
 	if isDER(content) { // its last byte may be a newline, without which it would pass for a secret
 		return Key{}, checkSecret(content)
 	}
-	exact := bytes.TrimSuffix(content, []byte("\n"))
-	old, oldErr := NewKey(id, exact)
-	clean, isText := input.Secret(content)
-	if !isText || clean == string(exact) {
-		return old, oldErr
+	secret, err := input.Secret(content)
+	if err != nil {
+		return Key{}, fmt.Errorf("%w: %w", ErrKeyFile, err)
 	}
-	const extra = "the secret has a CR, surrounding white space or a byte order mark, or is not UTF-8"
-	k, err := NewKey(id, []byte(clean))
-	switch {
-	case oldErr != nil:
-		return k, err
-	case err != nil:
-		old.warning = fmt.Sprintf("%s; its exact bytes stay in use, but replace it, because as text %v", extra, err)
-		return old, nil
-	}
-	k.exact = old.check
-	k.warning = extra + "; new tokens use the clean secret, and tokens signed with the exact bytes stay valid until you save the file as plain UTF-8"
-	return k, nil
+	return NewKey(id, secret)
 }
 
 func readKeyFile(path string) ([]byte, error) {

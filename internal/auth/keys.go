@@ -47,15 +47,10 @@ type Key struct {
 	id, alg string
 	// issuer is the only issuer for which the key is valid. "" means the Verifier's.
 	issuer string
-	// formerIssuer and kinds are those of [JWKSOptions].
-	formerIssuer string
-	kinds        []string
+	// kinds are those of [JWKSOptions].
+	kinds []string
 	// anyPadding marks an RSA key that was published without an algorithm.
 	anyPadding bool
-	// exact is the secret that earlier releases read from the key's file, if that
-	// differs. warning describes the difference.
-	exact   sealed[any]
-	warning string
 	// check verifies signatures, and is a secret's bytes or a public key. sign is nil for a
 	// public key.
 	check, sign sealed[any]
@@ -135,16 +130,12 @@ func (k Key) ID() string { return k.id }
 // Algorithm returns the algorithm to which the key is pinned.
 func (k Key) Algorithm() string { return k.alg }
 
-// Warning describes what an operator should change in the key's file, or is "".
-func (k Key) Warning() string { return k.warning }
-
 // supports reports whether the key may verify tokens of the algorithm.
 func (k Key) supports(alg string) bool { return alg == k.alg || alg == PS256 && k.anyPadding }
 
 // verifies reports whether the signature is valid under the key.
 func (k Key) verifies(method jwt.SigningMethod, signed string, signature []byte) bool {
-	return method.Verify(signed, signature, k.check.value()) == nil ||
-		k.exact.value() != nil && method.Verify(signed, signature, k.exact.value()) == nil
+	return method.Verify(signed, signature, k.check.value()) == nil
 }
 
 // Signs reports whether the key can sign tokens. A public key cannot.

@@ -30,7 +30,7 @@ func parsePEM(id string, content []byte) (Key, error) {
 	case found == nil && bytes.Contains(content, []byte("-----BEGIN")), bytes.Contains(rest, []byte("-----BEGIN")):
 		return Key{}, fmt.Errorf("%w: its PEM is damaged", ErrKeyFile)
 	case found == nil:
-		return Key{}, fmt.Errorf("%w: it is not PEM; if it holds an HS256 secret, name it *%s or write HS256: before its path", ErrKeyFile, secretExt)
+		return Key{}, fmt.Errorf("%w: it is not PEM; %s", ErrKeyFile, secretHint)
 	case found.Headers["DEK-Info"] != "":
 		return Key{}, fmt.Errorf("%w: it is encrypted by a passphrase, which the gateway does not have", ErrKeyFile)
 	}

@@ -39,9 +39,6 @@ type Options struct {
 	// Issuer and Audience are the required iss and aud claims. They default to DefaultIssuer
 	// and DefaultAudience. A key may have its own issuer.
 	Issuer, Audience string
-	// FormerIssuer and FormerAudience are accepted as well, unless they are "".
-	// They are what earlier releases read from the same configuration.
-	FormerIssuer, FormerAudience string
 	// Leeway is the tolerance for exp and nbf when connecting. Zero means DefaultLeeway, and a
 	// negative value means none. More than MaxLeeway is an error.
 	Leeway time.Duration
@@ -51,17 +48,16 @@ type Options struct {
 
 // Verifier checks credentials. It is immutable and safe for concurrent use.
 type Verifier struct {
-	keys                         KeySource
-	apiKeys                      APIKeys
-	taskTokens                   TaskTokens // nil rejects them all
-	certificates                 *Certificates
-	anonymous, isolated          bool
-	issuer, audience             string
-	formerIssuer, formerAudience string
-	providers                    map[string]*Provider // by issuer
-	leeway                       time.Duration
-	clock                        func() time.Time
-	parser                       *jwt.Parser
+	keys                KeySource
+	apiKeys             APIKeys
+	taskTokens          TaskTokens // nil rejects them all
+	certificates        *Certificates
+	anonymous, isolated bool
+	issuer, audience    string
+	providers           map[string]*Provider // by issuer
+	leeway              time.Duration
+	clock               func() time.Time
+	parser              *jwt.Parser
 }
 
 // NewVerifier checks the options and returns a Verifier.
@@ -75,7 +71,7 @@ func NewVerifier(o Options) (*Verifier, error) {
 	v := &Verifier{
 		keys: o.Keys, apiKeys: o.APIKeys, certificates: o.Certificates, anonymous: o.Anonymous,
 		issuer: o.Issuer, audience: o.Audience, leeway: max(o.Leeway, 0), clock: o.Clock,
-		formerIssuer: o.FormerIssuer, formerAudience: o.FormerAudience, providers: map[string]*Provider{},
+		providers: map[string]*Provider{},
 		// This package validates the claims, so that each failure has its own error.
 		parser: jwt.NewParser(jwt.WithStrictDecoding(), jwt.WithoutClaimsValidation()),
 	}
@@ -248,14 +244,10 @@ func (v *Verifier) ownClaims(t *signedToken) (Claims, error) {
 	if err := v.checkTimes(&c); err != nil {
 		return c, err
 	}
-	issuer, former := v.issuer, v.formerIssuer
-	if t.key.issuer != "" {
-		issuer, former = t.key.issuer, t.key.formerIssuer
-	}
 	switch {
-	case c.Issuer != issuer && c.Issuer != cmp.Or(former, issuer):
+	case c.Issuer != cmp.Or(t.key.issuer, v.issuer):
 		return c, ErrIssuer
-	case !slices.Contains(c.Audience, v.audience) && !slices.Contains(c.Audience, cmp.Or(v.formerAudience, v.audience)):
+	case !slices.Contains(c.Audience, v.audience):
 		return c, ErrAudience
 	}
 	if err := c.check(); err != nil {

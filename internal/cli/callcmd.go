@@ -89,7 +89,10 @@ func (c *callCmd) Run(p *program) error {
 		if len(text) > file.DefaultMaxSize {
 			return fmt.Errorf("standard input has more than %d bytes; use --file", file.DefaultMaxSize)
 		}
-		c.Text = string(input.Decode(text))
+		if text, err = input.Decode(text); err != nil {
+			return usagef("standard input: %v, or attach it with --file", err)
+		}
+		c.Text = string(text)
 	}
 	if err := c.findWorkspace(p); err != nil {
 		return err

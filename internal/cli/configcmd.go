@@ -47,7 +47,7 @@ func (c *configCheckCmd) Run(p *program) error {
 	}
 	err = nil
 	problems = append(problems, cfg.Warnings()...)
-	notes := append(cfg.Notes(), app.KeyNotes(cfg)...)
+	notes := cfg.Notes()
 	for _, path := range app.ExposedKeys(app.KeyFiles(cfg)) {
 		notes = append(notes, config.Problem{Key: "jwt.key_file", Source: cfg.Source("jwt.key_file"), Text: app.ExposedText(path)})
 	}

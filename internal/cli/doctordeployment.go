@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"slices"
 	"time"
 
@@ -38,8 +37,6 @@ type examined struct {
 
 // examineDeployment compares the configuration with the stored messages and the running gateways.
 func examineDeployment(ctx context.Context, r *report, cfg *config.Config, x examined) {
-	var repeated report // the checks of the servers have reported these findings
-	cfg = examinePassword(ctx, &repeated, cfg, app.PostgresLogin)
 	s, err := postgres.Open(ctx, cfg.Postgres.URL, app.PostgresOptions(cfg))
 	if _, outdated := errors.AsType[*store.SchemaError](err); outdated || r.failed(err) {
 		return
@@ -63,14 +60,14 @@ func examineDeployment(ctx context.Context, r *report, cfg *config.Config, x exa
 		r.add(levelProblem, "a gateway without Redis, or a migration, has exclusive use of the database, so a gateway with Redis cannot start",
 			"stop that gateway first, or wait for the migration")
 	case len(d.Sharing) > 0:
-		examineHeartbeats(ctx, r, examinePassword(ctx, &repeated, cfg, app.RedisLogin), s)
+		examineHeartbeats(ctx, r, cfg, s)
 	}
 }
 
 // examineStore compares the configuration with a store of either engine, which has a placement unless it is unused.
 func examineStore(ctx context.Context, r *report, cfg *config.Config, s store.Store, placement string, x examined) {
 	if x.placement && placement != "" {
-		err := app.AdoptPlacement(cfg, slog.New(slog.DiscardHandler), placement)
+		err := app.AdoptPlacement(cfg, placement)
 		if !r.failed(err) {
 			r.ok("the placement is that of the stored messages")
 		}

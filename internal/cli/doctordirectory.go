@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 
 	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/config"
@@ -81,7 +80,7 @@ func examinePages(ctx context.Context, r *report, dir *app.DataDirectory) {
 func examineBinding(ctx context.Context, r *report, cfg *config.Config) *config.Config {
 	ctx, cancel := context.WithTimeout(ctx, app.RecordTimeout)
 	defer cancel()
-	db, err := app.ReadRecord(ctx, examinePassword(ctx, &report{}, cfg, app.PostgresLogin))
+	db, err := app.ReadRecord(ctx, cfg)
 	if err != nil {
 		return cfg // examinePostgres reports it
 	}
@@ -96,6 +95,6 @@ func examineBinding(ctx context.Context, r *report, cfg *config.Config) *config.
 	}
 	r.failed(app.CheckBinding(cfg, record, db))
 	adopted := *cfg
-	_ = app.AdoptPlacement(&adopted, slog.New(slog.DiscardHandler), db.Placement) // examineStore reports a mismatch
+	_ = app.AdoptPlacement(&adopted, db.Placement) // examineStore reports a mismatch
 	return &adopted
 }

@@ -16,7 +16,7 @@ import (
 func examineGrants(ctx context.Context, r *report, cfg *config.Config) (lacking bool) {
 	ctx, cancel := context.WithTimeout(ctx, app.RecordTimeout)
 	defer cancel()
-	missing, err := postgres.MissingGrants(ctx, examinePassword(ctx, &report{}, cfg, app.PostgresLogin).Postgres.URL)
+	missing, err := postgres.MissingGrants(ctx, cfg.Postgres.URL)
 	if _, noConnection := errors.AsType[*pgconn.ConnectError](err); err != nil && !noConnection { // examinePostgres reports that
 		r.add(levelWarning, strings.TrimPrefix(err.Error(), "postgres: "), "")
 	}

@@ -29,7 +29,7 @@ func examineConfig(r *report, cfg *config.Config, problems config.Problems) {
 		return
 	}
 	r.ok("valid; serve would listen on %s (gRPC) and %s (HTTP)", cfg.GRPCAddr, cfg.HTTPAddr)
-	for _, note := range slices.Concat(cfg.Warnings(), cfg.Notes(), app.KeyNotes(cfg), app.ExposedPasswords(cfg)) {
+	for _, note := range slices.Concat(cfg.Warnings(), cfg.Notes(), app.ExposedPasswords(cfg)) {
 		r.add(levelWarning, note.String(), "")
 	}
 	if !cfg.Tasks.HideErrors && !cfg.IsSet("tasks.hide_errors") {
@@ -41,15 +41,6 @@ func examineConfig(r *report, cfg *config.Config, problems config.Problems) {
 	for _, path := range app.ExposedKeys(app.KeyFiles(cfg)) {
 		r.add(levelWarning, app.ExposedText(path), "")
 	}
-}
-
-// examinePassword returns the configuration with the password that the server accepts.
-func examinePassword(ctx context.Context, r *report, cfg *config.Config, l app.Login) *config.Config {
-	own := *cfg                                 // the checks run concurrently
-	if exact, _ := l.Settle(ctx, &own); exact { // the check itself reports an outage
-		r.add(levelWarning, app.ExactPasswordWarning, "")
-	}
-	return &own
 }
 
 // examineIdentity fetches the keys of each identity provider.
@@ -69,7 +60,6 @@ func examineIdentity(ctx context.Context, r *report, cfg *config.Config) {
 }
 
 func examinePostgres(ctx context.Context, r *report, cfg *config.Config) {
-	cfg = examinePassword(ctx, r, cfg, app.PostgresLogin)
 	s, err := postgres.Open(ctx, cfg.Postgres.URL, app.PostgresOptions(cfg))
 	if schema, ok := errors.AsType[*store.SchemaError](err); ok && schema.Have < schema.Want {
 		level, fix := levelProblem, "run `gateway migrate up`"
@@ -122,7 +112,6 @@ func examineTransactions(ctx context.Context, r *report, s *postgres.Store) {
 
 // examineRabbitMQ reports whether the broker has none of the streams.
 func examineRabbitMQ(ctx context.Context, r *report, cfg *config.Config) (empty bool) {
-	cfg = examinePassword(ctx, r, cfg, app.RabbitLogin)
 	o, err := app.RabbitOptions(cfg, slog.New(slog.DiscardHandler))
 	if r.failed(err) {
 		return false
@@ -155,7 +144,7 @@ func examineRedis(ctx context.Context, r *report, cfg *config.Config) {
 		r.ok("not configured; only one gateway can use the database")
 		return
 	}
-	o, err := app.RedisOptions(examinePassword(ctx, r, cfg, app.RedisLogin), nil)
+	o, err := app.RedisOptions(cfg, nil)
 	if r.failed(err) {
 		return
 	}

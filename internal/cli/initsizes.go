@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"log/slog"
 
 	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/config"
@@ -43,7 +42,7 @@ func chooseSizes(ctx context.Context, cfg *config.Config, dir *app.DataDirectory
 	if err != nil {
 		return initialSizes{}, fmt.Errorf("cannot measure the free space of %s: %w", dir.Path, err)
 	}
-	_ = app.AdoptPlacement(cfg, slog.New(slog.DiscardHandler), dir.Record.Placement) // serve reports missing rules
+	_ = app.AdoptPlacement(cfg, dir.Record.Placement) // serve reports missing rules
 	sizes := fitSizes(room, app.Streams(cfg))
 	if !dir.Record.Used() {
 		return sizes, nil

@@ -59,35 +59,42 @@ func TestDevAndItsCommandsAgreeOnTheHomeDirectory(t *testing.T) {
 	succeed(t, append(environ, "AETHER_TOKEN='"+strings.TrimSpace(token)+"'\r"), "sessions", "list", "--timeout", "60s")
 }
 
-// The first configuration is what earlier releases read from the second.
-func TestDataAndTokensOfAFormerReadingStayInUse(t *testing.T) {
+func TestALeadingZeroGivesNoSecondReading(t *testing.T) {
 	t.Parallel()
 	dir, file := t.TempDir(), filepath.Join(t.TempDir(), "gateway.yaml")
-	g := launchDev(t, dir, "--config", write(t, file, "auth.audience: 123456789\nstreams: {partitions: 8, placement: [{prefix: ag, workspace: 7}]}"))
-	succeed(t, nil, "send", "--data-dir", dir, "--audience", "123456789", "--as", "us::u::cli", "--to", "ag::7::i::s", "--text", "kept", "--timeout", "60s")
-	g.stop(t)
-
-	g = launchDev(t, dir, "--config", write(t, file, "auth.audience: 0123456789\nstreams: {partitions: 010, placement: [{prefix: ag, workspace: 007}]}"))
-	g.stderr.wait(t, "which stays in use: 8 partitions")
-	g.stderr.wait(t, "tokens with that value stay valid")
-	if out := succeed(t, nil, "backlog", "peek", "ag::7::i::s", "--data-dir", dir, "--timeout", "60s"); !strings.Contains(out, "kept") {
-		t.Errorf("the backlog: %s", out)
-	}
-	for audience, want := range map[string]int{"123456789": 0, "0123456789": 0, "aether": 1} {
+	g := launchDev(t, dir, "--config", write(t, file, "auth.audience: 0123456789\nstreams.partitions: 8"))
+	for audience, want := range map[string]int{"0123456789": 0, "123456789": 1, "aether": 1} {
 		if code, _, stderr := command(nil, "", "send", "--data-dir", dir, "--audience", audience, "--as", "us::u::"+audience, "--to", "gu::w", "--text", "x", "--timeout", "60s"); code != want {
 			t.Errorf("audience %s: exit %d: %s", audience, code, stderr)
 		}
 	}
+	g.stop(t)
+	code, _, stderr := command(nil, "", "dev", "--data-dir", dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0", "--config", write(t, file, "streams.partitions: 010"))
+	if code != 1 || !strings.Contains(stderr, "stored with 8 partitions") {
+		t.Errorf("exit %d: %s", code, stderr)
+	}
 }
 
-func TestARepeatedKeyWarnsAndFailsTheCheck(t *testing.T) {
+func TestAGatewayRefusesWhatTheCheckRefuses(t *testing.T) {
 	t.Parallel()
-	file := write(t, filepath.Join(t.TempDir(), "gateway.yaml"), "rate.messages: 5\nrate:\n  messages: 6\n")
-	const want = "is set on line 1 and again on line 3"
-	if code, stdout, _ := command(nil, "", "config", "check", "--mode", "dev", file); code != 1 || !strings.Contains(stdout, want) {
-		t.Errorf("exit %d: %s", code, stdout)
+	for want, tt := range map[string]struct{ file, variable string }{
+		"is set on line 1 and again on line 3":                  {file: "rate.messages: 5\nrate:\n  messages: 6\n"},
+		"variable POD, which is not set":                        {file: "instance_id: ${POD}\n"},
+		"YAML reads a bare ~ as no value":                       {file: "data_dir: ~\n"},
+		"AETHER_AUTH_USER_AGENTS begins with a byte order mark": {variable: "\ufeffAETHER_AUTH_USER_AGENTS=w::a"},
+	} {
+		file, environ := write(t, filepath.Join(t.TempDir(), "gateway.yaml"), tt.file), []string{tt.variable}
+		if code, stdout, _ := command(environ, "", "config", "check", "--mode", "dev", file); code != 1 || !strings.Contains(stdout, want) {
+			t.Errorf("config check: exit %d: %s", code, stdout)
+		}
+		for _, mode := range []string{"dev", "serve"} {
+			dir := filepath.Join(t.TempDir(), "data")
+			code, _, stderr := command(environ, "", mode, "--config", file, "--data-dir", dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0")
+			if _, err := os.Stat(dir); code == 0 || !strings.Contains(stderr, want) || err == nil {
+				t.Errorf("%s: exit %d, the directory: %v: %s", mode, code, err, stderr)
+			}
+		}
 	}
-	launchDev(t, t.TempDir(), "--config", file).stderr.wait(t, want)
 }
 
 func TestTheHTTPPortIsNamed(t *testing.T) {
@@ -154,7 +161,7 @@ func TestPeekAfterRetentionHasEmptiedTheLog(t *testing.T) {
 	g.stop(t)
 	start()
 	awaitEmptyLog()
-	if out := succeed(t, nil, "mail", "peek", "ag::w::i::s", "--data-dir", dir, "--output", "json", "--timeout", "60s"); strings.TrimSpace(out) != "[]" {
+	if out := succeed(t, nil, "backlog", "peek", "ag::w::i::s", "--data-dir", dir, "--output", "json", "--timeout", "60s"); strings.TrimSpace(out) != "[]" {
 		t.Errorf("got %s", out)
 	}
 }

@@ -47,11 +47,7 @@ func (f *databaseFlags) url(p *program) (string, error) {
 	if cfg.EmbeddedStore() {
 		return "", errors.New("postgres.url is not set: this command is for PostgreSQL, and a gateway migrates its data directory when it starts")
 	}
-	exact, err := app.PostgresLogin.Settle(noContext, cfg)
-	if exact {
-		fmt.Fprintf(p.stderr, "gateway: warning: %s: %s\n", app.OnPostgres.Key, app.ExactPasswordWarning)
-	}
-	return app.SessionURL(cfg), err
+	return app.SessionURL(cfg), nil
 }
 
 func (f *databaseFlags) with(p *program, fn func(ctx context.Context, url string, db *sql.DB) error) error {

@@ -24,7 +24,7 @@ func (f *databaseFlags) logConfig(p *program, record binding.Record) (*config.Co
 	if _, onlyProblems := errors.AsType[config.Problems](err); err != nil && !onlyProblems {
 		return nil, err
 	}
-	return cfg, app.AdoptPlacement(cfg, slog.New(slog.DiscardHandler), record.Placement)
+	return cfg, app.AdoptPlacement(cfg, record.Placement)
 }
 
 // printLogSize prints the disk space that messages can take, now that the quota no longer bounds the log.
@@ -116,7 +116,7 @@ func firstInDirectory(ctx context.Context, cfg *config.Config, partition int) (s
 }
 
 func firstInBroker(ctx context.Context, cfg *config.Config, partition int) (streams.Entry, error) {
-	o, err := app.RabbitOptions(examinePassword(ctx, &report{}, cfg, app.RabbitLogin), slog.New(slog.DiscardHandler))
+	o, err := app.RabbitOptions(cfg, slog.New(slog.DiscardHandler))
 	if err != nil {
 		return streams.Entry{}, err
 	}

@@ -92,12 +92,6 @@ type move struct {
 }
 
 func (m *move) run(ctx context.Context) (err error) {
-	for _, l := range []app.Login{app.PostgresLogin, app.RabbitLogin} {
-		_, err = l.Settle(ctx, m.cfg)
-		if err != nil {
-			return err
-		}
-	}
 	m.dir, err = app.LockDirectory(ctx, m.cfg.DataDir)
 	if err != nil {
 		return err
@@ -150,7 +144,7 @@ func (m *move) checkRecords(context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	return app.AdoptPlacement(m.cfg, m.log, cmp.Or(m.db.Placement, m.dir.Record.Placement))
+	return app.AdoptPlacement(m.cfg, cmp.Or(m.db.Placement, m.dir.Record.Placement))
 }
 
 // checkEmpty refuses the database of another application or of a newer release.

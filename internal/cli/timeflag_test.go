@@ -21,7 +21,7 @@ func TestEveryFlagTakesEveryFormOfATime(t *testing.T) {
 	if day, err := dayFlag("--since", "2020-01-31"); err != nil || day != want-8*time.Hour.Milliseconds() {
 		t.Errorf("a date gives %d (%v), want the start of its UTC day", day, err)
 	}
-	for text, reason := range map[string]string{"2020-01-31T09:00": "no offset", "2999-01-31T09:00Z": "future", "2020-01-31 09.30Z": "ambiguous", "-1h": "neither", "0s": "neither"} {
+	for text, reason := range map[string]string{"2020-01-31T09:00": "no offset", "2999-01-31T09:00Z": "future", "2020-01-31 09.30Z": "neither", "-1h": "neither", "0s": "neither"} {
 		if _, err := sinceFlag(text); err == nil || !strings.Contains(err.Error(), reason) {
 			t.Errorf("%s: the error is %v, want %q", text, err, reason)
 		}

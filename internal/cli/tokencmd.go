@@ -168,10 +168,12 @@ func (c *tokenCreateCmd) Run(p *program) error {
 func tokenText(p *program, token string) (string, error) {
 	if token == "" || token == "-" {
 		data, err := input.ReadAll(p.stdin, app.MaxTokenFile)
+		if err == nil {
+			token, err = input.Value(data)
+		}
 		if err != nil {
 			return "", fmt.Errorf("standard input: %w", err)
 		}
-		token = input.Value(data)
 	}
 	token = bareToken(token)
 	if token == "" {

@@ -231,9 +231,7 @@ type Config struct {
 		Level, Format string
 	}
 
-	sources map[string]Source
-	// former holds the values that earlier releases read differently; see [Config.Former].
-	former          map[string]any
+	sources         map[string]Source
 	notes, warnings Problems
 }
 

@@ -30,6 +30,10 @@ func envLayer(o Options) (layer, Problems) {
 	l, ps := layer{}, Problems(nil)
 	for _, entry := range o.Environ { // the last duplicate wins, as in a shell
 		name, value, ok := strings.Cut(entry, "=")
+		// Any variable may matter, as a reference or to the clients of S3 and OpenTelemetry.
+		if plain, marked := strings.CutPrefix(name, "\ufeff"); marked {
+			ps = append(ps, Problem{Text: "the name of the variable " + printable(plain) + " begins with a byte order mark; save the environment file as UTF-8 without one"})
+		}
 		if !ok || !strings.HasPrefix(name, envPrefix) {
 			continue
 		}
@@ -48,21 +52,6 @@ func envLayer(o Options) (layer, Problems) {
 		}
 	}
 	return l, ps
-}
-
-// markedNames warns of variables whose names begin with a byte order mark. They
-// stay without effect, because a deployment may depend on the default.
-func markedNames(environ []string) (warnings Problems) {
-	for _, entry := range environ {
-		name, _, _ := strings.Cut(entry, "=")
-		if name, marked := strings.CutPrefix(name, "\ufeff"); marked && strings.HasPrefix(name, envPrefix) {
-			warnings = append(warnings, Problem{
-				Key: printable(name), Source: Source{Kind: FromEnvironment},
-				Text: "is ignored, because its name begins with a byte order mark; save the environment file without one",
-			})
-		}
-	}
-	return warnings
 }
 
 func unknownEnv(name string) Problem {

@@ -23,7 +23,7 @@ func fileLayer(o Options) (layer, Problems) {
 	if o.File == "" {
 		return nil, nil
 	}
-	// The limit is for the text, whose characters may take four bytes each.
+	// The limit is for the text, which is smaller than a file in UTF-16 or with CRLF.
 	raw, err := input.ReadFile(input.Env(o.Environ).Path(o.File), 4*maxFile)
 	switch _, large := errors.AsType[*input.TooLargeError](err); {
 	case large:
@@ -41,7 +41,10 @@ func parseFile(name string, raw []byte) (layer, Problems) {
 	reject := func(format string, args ...any) (layer, Problems) {
 		return nil, Problems{{Text: name + ": " + fmt.Sprintf(format, args...)}}
 	}
-	text := input.Text(raw)
+	text, err := input.Text(raw)
+	if err != nil {
+		return reject("%v", err)
+	}
 	if len(text) > maxFile {
 		return reject("is larger than %s", Size(maxFile))
 	}
@@ -95,15 +98,13 @@ func (f *fileKeys) key(key string, p pair) {
 		problem(printable(key), fmt.Sprintf("line %d contains a no-break space; use plain spaces", p.key.Line))
 	case byName[key] == nil:
 		f.problems = append(f.problems, unknown(key, f.source))
-	case isNull(p.value) && p.value.Value == "~" && byName[key].Type == TypeDirectory && !repeated:
-		f.layer[key] = sourced{source: f.source, warnings: []string{fmt.Sprintf(
-			`line %d: YAML reads a bare ~ as no value, so the file does not set this key; write "~" in quotes for the home directory and move the data there, or remove the line`, p.key.Line)}}
+	case isNull(p.value) && p.value.Value == "~" && byName[key].Type == TypeDirectory:
+		problem(key, fmt.Sprintf(`line %d: YAML reads a bare ~ as no value; write "~" in quotes for the home directory, or remove the line for the default`, p.key.Line))
 	case isNull(p.value) && repeated:
 	case isNull(p.value):
 		f.layer[key] = sourced{source: f.source, bare: p.value.Value == ""} // it leaves the default
 	case repeated && earlier.value != nil:
-		earlier.warnings = append(earlier.warnings, fmt.Sprintf("is set on line %d and again on line %d; line %[1]d counts; remove one of them", earlier.line, p.key.Line))
-		f.layer[key] = earlier
+		problem(key, fmt.Sprintf("is set on line %d and again on line %d; remove one of them", earlier.line, p.key.Line))
 	default:
 		f.layer[key] = sourced{value: valueOf(p.value), source: f.source, line: p.key.Line}
 	}

@@ -124,11 +124,7 @@ func hooksText(hooks []Hook) string {
 		for _, path := range h.SecretFiles {
 			files = append(files, input.SecretPath(path))
 		}
-		var secrets any = &files
-		if len(files) == 1 { // as release 0.6.0 reads it
-			secrets = &files[0]
-		}
-		required := []option{{"name", &h.Name}, {"scheme", &h.Scheme}, {"secret_file", secrets}, {"to", &h.To}}
+		required := []option{{"name", &h.Name}, {"scheme", &h.Scheme}, {"secret_file", &files}, {"to", &h.To}}
 		list[i] = braces(optionsText(append(required, h.options()...)))
 	}
 	return "[" + strings.Join(list, ", ") + "]"

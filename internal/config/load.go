@@ -52,16 +52,13 @@ type Options struct {
 // With an error, Load also returns the partial configuration, so that it can be printed.
 func Load(o Options) (*Config, error) {
 	o.File = cmp.Or(o.File, input.Env(o.Environ).Get(FileVariable))
-	r := reader{mode: o.Mode, file: input.Env(o.Environ).Path(o.File), env: o.Environ, settings: layer{}, warnings: markedNames(o.Environ)}
+	r := reader{mode: o.Mode, file: input.Env(o.Environ).Path(o.File), env: o.Environ, settings: layer{}}
 	blanks := layer{}
 	// Each layer is checked alone, so that a problem names its source.
 	for _, read := range []func(Options) (layer, Problems){fileLayer, envLayer, flagLayer} {
 		l, ps := read(o)
 		r.problems = append(r.problems, ps...)
 		for _, key := range slices.Sorted(maps.Keys(l)) {
-			for _, text := range l[key].warnings {
-				r.warnings = append(r.warnings, Problem{Key: key, Source: l[key].source, Text: text})
-			}
 			if l[key].value != nil {
 				r.settings[key] = l[key]
 			} else if !blanks[key].bare {
@@ -69,34 +66,26 @@ func Load(o Options) (*Config, error) {
 			}
 		}
 	}
-	r.notes = r.checkEmpty(blanks)
-	c, problems := r.build(func(string) bool { return false })
-	if len(problems) == 0 {
-		return c, nil
+	c, problems := r.build(r.checkEmpty(blanks))
+	if len(problems) > 0 {
+		return c, problems.sorted()
 	}
-	// A configuration that was valid in its former reading must still start.
-	for _, former := range []func(string) bool{problems.within, func(string) bool { return true }} {
-		if old, ps := r.build(former); len(ps) == 0 {
-			return old, nil
-		}
-	}
-	return c, problems.sorted()
+	return c, nil
 }
 
 // reader holds the merged settings of the layers, and their problems.
 type reader struct {
-	mode                      Mode
-	file                      string
-	env                       input.Env
-	settings                  layer
-	problems, warnings, notes Problems
+	mode     Mode
+	file     string
+	env      input.Env
+	settings layer
+	problems Problems
 }
 
-// build makes the configuration. The keys that former selects get their former
-// reading, if they have one.
-func (r *reader) build(former func(key string) bool) (*Config, Problems) {
-	c := &Config{Mode: r.mode, sources: map[string]Source{}, warnings: slices.Clone(r.warnings), notes: slices.Clone(r.notes)}
-	problems := slices.Clone(r.problems)
+// build makes the configuration, which begins with the given notes.
+func (r *reader) build(notes Problems) (*Config, Problems) {
+	c := &Config{Mode: r.mode, sources: map[string]Source{}, notes: notes}
+	problems := r.problems
 	for i := range table {
 		k := &table[i]
 		s, set := r.settings[k.Name]
@@ -108,7 +97,7 @@ func (r *reader) build(former func(key string) bool) (*Config, Problems) {
 			continue
 		}
 		c.sources[k.Name] = s.source
-		if err := c.set(k, s, r.env, former(k.Name)); err != nil {
+		if err := c.set(k, s, r.env); err != nil {
 			problems = append(problems, keyProblems(k.Name, s.source, err)...)
 		}
 	}
@@ -147,8 +136,6 @@ type sourced struct {
 	bare   bool // a file has nothing after the key, not even null
 	source Source
 	line   int // in a file
-	// warnings are faults of the source that do not prevent a start.
-	warnings []string
 }
 
 func flagLayer(o Options) (layer, Problems) {
@@ -185,11 +172,10 @@ func (c *Config) IsSet(key string) bool {
 	return ok && s.Kind != FromDefault
 }
 
-// Warnings are mistakes with which a gateway still starts, because earlier
-// releases did. They fail `gateway config check`.
+// Warnings are likely mistakes in values that are valid. A gateway starts with them, but they fail `gateway config check`.
 func (c *Config) Warnings() Problems { return c.warnings }
 
-// Notes are keys that have no effect, whose empty value opens something, or that earlier releases read differently.
+// Notes are keys that have no effect, whose empty value opens something, or whose value may not be the intended one.
 func (c *Config) Notes() Problems {
 	notes := slices.Clone(c.notes)
 	for i := range table {

@@ -59,7 +59,7 @@ var reading = strings.ReplaceAll(`
 
 | input | reading |
 | --- | --- |
-| any text file: YAML, JSON, PEM, secrets, passwords, tokens | UTF-8, UTF-16 or UTF-32, with or without a byte order mark, with any line ends |
+| any text file: YAML, JSON, PEM, secrets, passwords, tokens | UTF-8 with or without a byte order mark, or UTF-16 with one, as PowerShell writes it; any line ends. Other bytes are an error: save the file as UTF-8. |
 | a secret, password or token file | White space around the value is not part of it. A binary secret is taken byte for byte, without one final newline. |
 | an unquoted YAML value | Text stays as written: ´007´ is ´007´. A number with a leading zero is decimal: ´010´ is 10. |
 | a keyword, such as a log level, a mode, a kind, a boolean or a unit | Any letter case, also in a flag. The duration ´1M´ is rejected, because it may mean a month. Names and addresses are case-sensitive. |
@@ -67,10 +67,10 @@ var reading = strings.ReplaceAll(`
 | an environment value | White space and one pair of quotes around it, or around each item of a list, are removed. |
 | ´${NAME}´, ´${NAME:-default}´; outside lists of entries also a leading ´$NAME/´ | The environment variable. ´${HOSTNAME}´ defaults to the machine's name. Write ´$${´ for a literal ´${´. Inside ´{ }´ or ´[ ]´, YAML needs quotes around the value. |
 | a relative path in the file | From the working directory. If it does not exist there but beside the configuration file, the gateway uses that one. With paths_from_file, it always does. |
-| a path that begins with ´~´ | The home directory. YAML reads a bare ´~´ as no value, so write ´"~"´; for ´data_dir´, the gateway warns and keeps the default. |
+| a path that begins with ´~´ | The home directory. YAML reads a bare ´~´ as no value, so write ´"~"´; for ´data_dir´, the bare form is an error. A path that exists as it is written stays as it is. |
 
-A key that the file sets twice, dotted and nested, takes its first value. A reference to an unset variable stays as written. In both cases the gateway
-warns, and ´gateway config check´ fails. An unset variable in a path is an error.
+The gateway refuses to start, and ´gateway config check´ fails, for a key that the file sets twice (also once dotted and once nested), for a reference
+to an unset variable, and for a variable whose name begins with the byte order mark of an environment file. ´${NAME:-}´ allows an unset variable.
 `, "´", "`")
 
 // Example is a complete file for serve, checked by a test.

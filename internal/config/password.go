@@ -4,10 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
-	"slices"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
 	"github.com/aether-gateway/gateway/internal/base/input"
 )
@@ -50,59 +48,29 @@ func (c *Config) readPassword(path string, k *Key) error {
 	} else if err != nil {
 		return input.SecretError(err)
 	}
-	// Earlier releases removed only the line end. A server that was set up from the same file has that password.
-	exact := strings.TrimSuffix(strings.TrimSuffix(string(raw), "\n"), "\r")
 	password, err := parsePassword(raw)
-	switch {
-	case checkPassword(exact) != nil || exact == password:
-	case err != nil:
-		password, err = exact, nil
-	default:
-		c.rememberPassword(k, exact)
-	}
 	if err != nil {
 		return fmt.Errorf("%s %w", path, err)
 	}
-	return c.usePassword(k, password)
-}
-
-func (c *Config) usePassword(k *Key, password string) error {
-	err := setPassword(k, k.field(c), password)
+	err = setPassword(k, k.field(c), password)
 	if err == nil && k.Name == "postgres.url" {
 		err = c.shareDatabasePassword(password)
 	}
 	return err
 }
 
-// rememberPassword records the URLs with another password as their former reading.
-func (c *Config) rememberPassword(k *Key, password string) {
-	old := *c
-	old.RabbitMQ.StreamURLs = slices.Clone(c.RabbitMQ.StreamURLs)
-	if old.usePassword(k, password) != nil {
-		return
-	}
-	c.remember(k, fieldOf(k, &old).Interface())
-	if old.Postgres.DirectURL != c.Postgres.DirectURL {
-		c.remember(byName["postgres.direct_url"], old.Postgres.DirectURL)
-	}
-}
-
 // parsePassword returns the password in a file. Its errors repeat none of it.
 func parsePassword(raw []byte) (string, error) {
-	password := input.Value(raw)
-	return password, checkPassword(password)
-}
-
-func checkPassword(password string) error {
+	password, err := input.Value(raw)
 	switch {
+	case err != nil:
+		return "", fmt.Errorf("cannot be read: %w", err)
 	case password == "":
-		return errors.New("is empty")
-	case !utf8.ValidString(password):
-		return errors.New("is not UTF-8 or UTF-16")
+		return "", errors.New("is empty")
 	case strings.ContainsFunc(password, unicode.IsControl):
-		return errors.New("contains more than one line, or control characters")
+		return "", errors.New("contains more than one line, or control characters")
 	}
-	return nil
+	return password, nil
 }
 
 // setPassword inserts a password into a URL, or into each URL of a list.

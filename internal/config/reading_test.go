@@ -1,14 +1,13 @@
 package config
 
 import (
+	"errors"
 	"fmt"
 	"net/url"
 	"os"
 	"runtime"
 	"strings"
 	"testing"
-
-	"github.com/google/go-cmp/cmp"
 
 	"github.com/aether-gateway/gateway/internal/base/input/inputtest"
 )
@@ -22,7 +21,7 @@ func loadDev(t *testing.T, file string, environ ...string) *Config {
 	return c
 }
 
-func TestAFileInAnyEncoding(t *testing.T) {
+func TestAFileInAnyForm(t *testing.T) {
 	t.Parallel()
 	inputtest.Each(t, "gateway.yaml", "# Grüße\ninstance_id: köln\nrate:\n  messages: 5\ntopics:\n  - prefix: ga\n    capacity: 8\n", func(t *testing.T, path string) {
 		c, err := Load(Options{Mode: Dev, File: path})
@@ -32,7 +31,7 @@ func TestAFileInAnyEncoding(t *testing.T) {
 	})
 }
 
-func TestAPasswordFileInAnyEncoding(t *testing.T) {
+func TestAPasswordFileInAnyForm(t *testing.T) {
 	t.Parallel()
 	inputtest.Each(t, "password", "pä ss\n", func(t *testing.T, path string) {
 		c, err := Load(Options{Mode: Serve, Environ: append([]string{"AETHER_REDIS_URL=redis://h", "AETHER_REDIS_PASSWORD_FILE=" + path}, required...)})
@@ -40,90 +39,102 @@ func TestAPasswordFileInAnyEncoding(t *testing.T) {
 			t.Errorf("%v: %s", err, c.Redis.URL)
 		}
 	})
-	c, err := Load(Options{Mode: Serve, Environ: append([]string{"AETHER_REDIS_URL=redis://h", "AETHER_REDIS_PASSWORD_FILE=" + writeFile(t, "pw \n")}, required...)})
-	if old := c.Former("redis.url"); err != nil || old == nil || old.Redis.URL != "redis://:pw%20@h" {
-		t.Errorf("%v: the former reading is %v", err, old)
+}
+
+func TestAFileInAnotherEncodingIsRejected(t *testing.T) {
+	t.Parallel()
+	const text = "instance_id: köln\n"
+	files := inputtest.Rejected(text)
+	files["Windows-1252"] = []byte("instance_id: k\xf6ln\n")
+	for form, content := range files {
+		path := writeFile(t, string(content))
+		for _, o := range []Options{
+			{Mode: Dev, File: path},
+			{Mode: Serve, Environ: append([]string{"AETHER_REDIS_URL=redis://h", "AETHER_REDIS_PASSWORD_FILE=" + path}, required...)},
+		} {
+			if got := problemsOf(t, o); len(got) != 1 || !strings.Contains(got[0], "save the file as UTF-8") {
+				t.Errorf("%s: got %q", form, got)
+			}
+		}
 	}
 }
 
 func TestValuesAreReadAsWritten(t *testing.T) {
 	t.Parallel()
 	host, _ := os.Hostname()
-	for _, tt := range []struct{ file, env, key, want, former string }{
-		{file: "auth.audience: 0123456789", key: "auth.audience", want: "0123456789", former: "123456789"},
-		{file: "auth.audience: 123456789012345678901234", key: "auth.audience", want: "123456789012345678901234", former: "1.2345678901234569e+23"},
+	for _, tt := range []struct{ file, env, key, want string }{
+		{file: "auth.audience: 0123456789", key: "auth.audience", want: "0123456789"},
+		{file: "auth.audience: 123456789012345678901234", key: "auth.audience", want: "123456789012345678901234"},
 		{file: "auth.audience: '0123'", key: "auth.audience", want: "0123"},
-		{file: "instance_id: 007", key: "instance_id", want: "007", former: "7"},
-		{file: "instance_id: 1.10", key: "instance_id", want: "1.10", former: "1.1"},
-		{file: "instance_id: 12e3", key: "instance_id", want: "12e3", former: "12000"},
-		{file: "instance_id: True", key: "instance_id", want: "True", former: "true"},
+		{file: "instance_id: 007", key: "instance_id", want: "007"},
+		{file: "instance_id: 1.10", key: "instance_id", want: "1.10"},
+		{file: "instance_id: 12e3", key: "instance_id", want: "12e3"},
+		{file: "instance_id: True", key: "instance_id", want: "True"},
 		{file: "instance_id: 2024-01-02", key: "instance_id", want: "2024-01-02"},
-		{file: "rate.messages: 010", key: "rate.messages", want: "10", former: "8"},
+		{file: "rate.messages: 010", key: "rate.messages", want: "10"},
 		{env: "AETHER_RATE_MESSAGES=010", key: "rate.messages", want: "10"},
 		{file: "rate.messages: 0x10", key: "rate.messages", want: "16"},
 		{file: "rate.messages: 1_000", key: "rate.messages", want: "1000"},
 		{file: "rate.messages: 1e3", key: "rate.messages", want: "1000"},
-		{file: "rate.bytes: 0100", key: "rate.bytes", want: "100", former: "64"},
+		{file: "rate.bytes: 0100", key: "rate.bytes", want: "100"},
 		{file: "grpc.reflection: no", key: "grpc.reflection", want: "false"},
 		{file: "topics: [{workspace: 2024, capacity: '8'}]", key: "topics", want: `[{workspace: "2024", capacity: 8}]`},
-		{file: "topics: [{prefix: ga, capacity: 010}]", key: "topics", want: "[{prefix: ga, capacity: 10}]", former: "[{prefix: ga, capacity: 8}]"},
-		{env: "AETHER_STREAMS_PLACEMENT=[{prefix: ag, workspace: 007}]", key: "streams.placement", want: `[{prefix: ag, workspace: "007"}]`, former: `[{prefix: ag, workspace: "7"}]`},
-		{file: "instance_id: gw-${HOSTNAME}", key: "instance_id", want: "gw-" + host, former: "gw-${HOSTNAME}"},
-		{file: "topics: [{workspace: $W}, {workspace: '${W}'}]", env: "W=a", key: "topics", want: `[{workspace: "$W"}, {workspace: "a"}]`, former: `[{workspace: "$W"}, {workspace: "${W}"}]`},
+		{file: "topics: [{prefix: ga, capacity: 010}]", key: "topics", want: "[{prefix: ga, capacity: 10}]"},
+		{env: "AETHER_STREAMS_PLACEMENT=[{prefix: ag, workspace: 007}]", key: "streams.placement", want: `[{prefix: ag, workspace: "007"}]`},
+		{file: "instance_id: gw-${HOSTNAME}", key: "instance_id", want: "gw-" + host},
+		{file: "topics: [{workspace: $W}, {workspace: '${W}'}]", env: "W=a", key: "topics", want: `[{workspace: "$W"}, {workspace: "a"}]`},
 		{file: "rate.messages: ${RATE}", env: "RATE=7", key: "rate.messages", want: "7"},
 		{file: "data_dir: ~/aether", env: "HOME=/home/jo", key: "data_dir", want: "/home/jo/aether"},
 		{file: "jwt.key_file: ['HS256:~/k.hs256', $HOME/l.pem]", env: "HOME=/home/jo", key: "jwt.key_file", want: "HS256:/home/jo/k.hs256,/home/jo/l.pem"},
-		{env: `AETHER_AUTH_AUDIENCE="api"`, key: "auth.audience", want: "api", former: `"api"`},
+		{env: `AETHER_AUTH_AUDIENCE="api"`, key: "auth.audience", want: "api"},
 		{env: "AETHER_LOG_LEVEL='debug'\r", key: "log.level", want: "debug"},
 		{env: `AETHER_LOG_LEVEL=""`, key: "log.level", want: "info"},
 		{env: "AETHER_HTTP_CORS_ORIGINS=[https://a.example, https://b.example]", key: "http.cors.origins", want: "https://a.example,https://b.example"},
-		{file: "# caf\xe9\ninstance_id: a\n---\n", key: "instance_id", want: "a"},
+		{file: "# café\ninstance_id: a\n---\n", key: "instance_id", want: "a"},
 		{file: "rate: {credential: &r {messages: 3, bytes: 4}, workspace: {<<: *r, bytes: 5}}", key: "rate.workspace.messages", want: "3"},
-		// Only the former reading is valid: by its range, and against another key.
-		{file: "streams.partitions: 0400", key: "streams.partitions", want: "256"},
-		{file: "session: {max_unacked: 0100, max_unacked_limit: 70}", key: "session.max_unacked", want: "64"},
+		{file: "streams.partitions: 0100", key: "streams.partitions", want: "100"},
+		{file: "instance_id: a${UNSET:-}", key: "instance_id", want: "a"},
+		{file: "instance_id: $${UNSET}", key: "instance_id", want: "${UNSET}"},
 	} {
-		c, k := loadDev(t, tt.file, tt.env), byName[tt.key]
-		former := ""
-		if old := c.Former(tt.key); old != nil {
-			former = old.text(k)
-		}
-		if got := c.text(k); got != tt.want || former != tt.former || len(c.Warnings()) > 0 {
-			t.Errorf("%s%s: got %s, formerly %s, warnings %v; want %s, formerly %s", tt.file, tt.env, got, former, c.Warnings(), tt.want, tt.former)
-		}
-		if tt.former != "" && !strings.Contains(tt.file, "$") && !c.Notes().about(tt.key) {
-			t.Errorf("%s%s: no note about the changed reading", tt.file, tt.env)
+		c := loadDev(t, tt.file, tt.env)
+		if got := c.text(byName[tt.key]); got != tt.want || len(c.Warnings()) > 0 || c.Notes().about(tt.key) {
+			t.Errorf("%s%s: got %s, warnings %v, notes %v; want %s", tt.file, tt.env, got, c.Warnings(), c.Notes(), tt.want)
 		}
 	}
 }
 
 func TestAPathThatExistsAsWrittenStaysInUse(t *testing.T) {
 	t.Chdir(t.TempDir())
-	for written, dir := range map[string]string{"~/aether": "~/aether", "${HOME}/a": "${HOME}/a", "007": "7"} {
+	for _, dir := range []string{"~/aether", "~", "${HOME}/a", "${UNSET}/a"} {
 		if err := os.MkdirAll(dir, 0o700); err != nil {
 			t.Fatal(err)
 		}
-		c := loadDev(t, "data_dir: "+written, "HOME=/home/jo")
+		c := loadDev(t, "data_dir: '"+dir+"'", "HOME=/home/jo")
 		if c.DataDir != dir || !strings.Contains(c.Notes().Error(), "stays in use") {
-			t.Errorf("%s: the directory is %s, notes: %v", written, c.DataDir, c.Notes())
+			t.Errorf("%s: the directory is %s, notes: %v", dir, c.DataDir, c.Notes())
 		}
 	}
 }
 
-func TestMistakesThatStillStart(t *testing.T) {
+func TestAnUnclearSettingIsRejected(t *testing.T) {
 	t.Parallel()
-	c := loadDev(t, "rate.messages: 1\ninstance_id: ${POD}\nrate:\n  messages: 2\n", "\ufeffAETHER_LOG_LEVEL=debug")
-	var got []string
-	for _, w := range c.Warnings() {
-		got = append(got, w.Key+": "+w.Text)
-	}
-	want := []string{
-		"AETHER_LOG_LEVEL: is ignored, because its name begins with a byte order mark; save the environment file without one",
-		"rate.messages: is set on line 1 and again on line 4; line 1 counts; remove one of them",
-		"instance_id: refers to the environment variable POD, which is not set; the reference stays as written",
-	}
-	if diff := cmp.Diff(want, got); diff != "" || c.Rate.Messages != 1 || c.InstanceID != "${POD}" {
-		t.Errorf("%d, %s\n%s", c.Rate.Messages, c.InstanceID, diff)
+	for _, tt := range []struct{ file, env, key, text string }{
+		{env: "\ufeffAETHER_AUTH_USER_AGENTS=w::a", text: "AETHER_AUTH_USER_AGENTS begins with a byte order mark"},
+		{env: "\ufeffAWS_REGION=eu-west-1", text: "AWS_REGION begins with a byte order mark"},
+		{file: "rate.messages: 1\nrate:\n  messages: 2\n", key: "rate.messages", text: "is set on line 1 and again on line 3"},
+		{file: "instance_id: ${POD}", key: "instance_id", text: "variable POD, which is not set"},
+		{file: "instance_id: ${POD}", env: "POD=", key: "instance_id", text: "variable POD, which is not set"},
+		{env: "AETHER_AUTH_AUDIENCE=${API}", key: "auth.audience", text: "variable API, which is not set"},
+		{file: "topics: [{workspace: '${W}'}]", key: "topics", text: "variable W, which is not set"},
+		{file: "data_dir: ~", env: "HOME=/home/jo", key: "data_dir", text: `line 1: YAML reads a bare ~ as no value; write "~" in quotes`},
+		// A leading zero does not make these octal, and thus valid.
+		{file: "streams.partitions: 0400", key: "streams.partitions", text: "256"},
+		{file: "session: {max_unacked: 0100, max_unacked_limit: 70}", key: "session.max_unacked", text: "session.max_unacked_limit"},
+	} {
+		_, err := Load(Options{Mode: Dev, File: writeFile(t, tt.file), Environ: []string{tt.env}})
+		if got, _ := errors.AsType[Problems](err); len(got) != 1 || got[0].Key != tt.key || !strings.Contains(got[0].Text, tt.text) {
+			t.Errorf("%q %q: got %v, want %s: %s", tt.file, tt.env, err, tt.key, tt.text)
+		}
 	}
 }
 
@@ -139,6 +150,7 @@ func TestErrorsNameTheCause(t *testing.T) {
 		"topics:\n  - prefix: ga\n  \tcapacity: 8": "line 3 is indented with a tab",
 		"log:\n\u00a0\u00a0level: info\n":          "line 2 contains a no-break space",
 		"log: {}\ninstance_id: k\xf6ln\n":          "line 2 is not UTF-8",
+		"log: {}\n# caf\xe9\n":                     "line 2 is not UTF-8",
 		"data_dir: ${DATA}/aether":                 "refers to the environment variable DATA, which is not set",
 		"rate.messages: ${RATE}":                   "refers to the environment variable RATE, which is not set",
 		"\tlog: {}":                                "line 1 is indented with a tab",
@@ -193,13 +205,9 @@ func TestListItemsInQuotes(t *testing.T) {
 	}
 }
 
-func TestABareTildeKeepsTheDataDirectory(t *testing.T) {
+func TestAQuotedTildeIsTheHomeDirectory(t *testing.T) {
 	t.Parallel()
-	c := loadDev(t, "data_dir: ~", "HOME=/home/jo")
-	if w := c.Warnings(); c.DataDir != ".aether" || c.IsSet("data_dir") || len(w) != 1 || !strings.Contains(w[0].Text, `write "~" in quotes`) {
-		t.Errorf("%q, with the warnings %v", c.DataDir, w)
-	}
-	if c = loadDev(t, `data_dir: "~"`, "HOME=/home/jo"); c.DataDir != "/home/jo" || len(c.Warnings()) > 0 {
-		t.Errorf("in quotes: %q, with the warnings %v", c.DataDir, c.Warnings())
+	if c := loadDev(t, `data_dir: "~"`, "HOME=/home/jo"); c.DataDir != "/home/jo" || len(c.Warnings()) > 0 {
+		t.Errorf("%q, with the warnings %v", c.DataDir, c.Warnings())
 	}
 }

@@ -9,7 +9,6 @@ import (
 	"sort"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	yamlv3 "go.yaml.in/yaml/v3"
 )
@@ -67,9 +66,7 @@ func typed(v any) any {
 // parseYAML returns the only document of a UTF-8 text, or nil if it is empty.
 // It rejects a document that [valueOf] could not convert.
 func parseYAML(text []byte) (*yamlv3.Node, error) {
-	// A comment in a legacy code page does no harm.
-	check := checker{repaired: !utf8.Valid(text)}
-	text = bytes.ToValidUTF8(text, []byte(string(utf8.RuneError)))
+	var check checker
 	decoder := yamlv3.NewDecoder(bytes.NewReader(text))
 	var top *yamlv3.Node
 	for {
@@ -163,8 +160,6 @@ func bareBraces(text string) (line int, word string) {
 
 // checker bounds a document and finds its repeated keys.
 type checker struct {
-	// repaired reports that the text had bytes that are not UTF-8.
-	repaired bool
 	nodes    int
 	repeated []string
 }
@@ -193,8 +188,6 @@ func (c *checker) node(n *yamlv3.Node, depth int) error {
 		return errTooMany
 	case n.Kind != yamlv3.ScalarNode && depth > maxDepth: // also an alias that contains itself
 		return errTooDeep
-	case c.repaired && strings.ContainsRune(n.Value, utf8.RuneError):
-		return fmt.Errorf("line %d is not UTF-8; save the file as UTF-8", n.Line)
 	case n.Kind == yamlv3.MappingNode:
 		if err := c.keys(n); err != nil {
 			return err

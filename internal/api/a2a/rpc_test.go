@@ -65,7 +65,7 @@ func TestParamsAreOptionalAndAStatusMustBeKnown(t *testing.T) {
 func TestAListTakesEveryFormOfATime(t *testing.T) {
 	t.Parallel()
 	s := openShop(t)
-	for _, at := range []string{"2999-01-31T09:00:00+0100", "2999-W05-4T09Z"} {
+	for _, at := range []string{"2999-01-31T09:00:00+0100", "29990131T09Z"} {
 		s.expect(at, request{body: rpc("ListTasks", `{"statusTimestampAfter":"`+at+`"}`)}, http.StatusOK, `"totalSize":0`)
 		s.expect(at, request{method: "GET", path: a2atest.Path + "tasks?statusTimestampAfter=" + url.QueryEscape(at)}, http.StatusOK, `"totalSize":0`)
 	}

@@ -41,7 +41,7 @@ func (f *Format) contentOf(header http.Header, body []byte) content {
 			body = []byte(decoded)
 		}
 	}
-	if decoded := input.Decode(body); !bytes.Equal(decoded, body) && json.Valid(decoded) {
+	if decoded, err := input.Decode(body); err == nil && !bytes.Equal(decoded, body) && json.Valid(decoded) {
 		body = decoded
 	}
 	return content{header, body}

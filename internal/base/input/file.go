@@ -53,23 +53,29 @@ func ReadFile(path string, limit int) ([]byte, error) {
 	return raw, err
 }
 
-// ReadText returns the [Text] of a file, such as YAML or JSON.
-func ReadText(path string, limit int) ([]byte, error) {
+// readAs returns the content of a file after decode. Every error is an [fs.PathError].
+func readAs[T any](path string, limit int, decode func([]byte) (T, error)) (content T, err error) {
 	raw, err := ReadFile(path, limit)
-	return Text(raw), err
+	if err != nil {
+		return content, err
+	}
+	if content, err = decode(raw); err != nil {
+		err = &fs.PathError{Op: "read", Path: Path(path), Err: err}
+	}
+	return content, err
 }
+
+// ReadText returns the [Text] of a file, such as YAML or JSON.
+func ReadText(path string, limit int) ([]byte, error) { return readAs(path, limit, Text) }
 
 // ReadValue returns the [Value] of a file, such as a token.
-func ReadValue(path string, limit int) (string, error) {
-	raw, err := ReadFile(path, limit)
-	return Value(raw), err
-}
+func ReadValue(path string, limit int) (string, error) { return readAs(path, limit, Value) }
+
+// ReadSecret returns the [Secret] of a file.
+func ReadSecret(path string, limit int) ([]byte, error) { return readAs(path, limit, Secret) }
 
 // ReadPEM returns the [PEM] of a file.
-func ReadPEM(path string) ([]byte, error) {
-	raw, err := ReadFile(path, MaxPEM)
-	return PEM(raw), err
-}
+func ReadPEM(path string) ([]byte, error) { return readAs(path, MaxPEM, PEM) }
 
 // ReadCertPool returns the CA certificates of a PEM file.
 func ReadCertPool(path string) (*x509.CertPool, error) {

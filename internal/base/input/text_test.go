@@ -3,6 +3,7 @@ package input
 import (
 	"bytes"
 	"encoding/pem"
+	"errors"
 	"math/rand/v2"
 	"strings"
 	"testing"
@@ -14,9 +15,11 @@ import (
 func TestEveryFormGivesTheSameSecret(t *testing.T) {
 	t.Parallel()
 	for _, want := range []string{"x", "hunter2", "pässword 😀 日本語", "two\nlines"} {
-		for form, raw := range inputtest.Forms(want + "\n") {
-			if got, ok := Secret(raw); got != want || !ok {
-				t.Errorf("%s: got %q, %t, want %q", form, got, ok, want)
+		forms := inputtest.Forms(want + "\n")
+		forms["Ctrl-Z"] = []byte(want + "\r\n\x1a")
+		for form, raw := range forms {
+			if got, err := Secret(raw); string(got) != want || err != nil {
+				t.Errorf("%s: got %q, %v, want %q", form, got, err, want)
 			}
 		}
 	}
@@ -25,17 +28,48 @@ func TestEveryFormGivesTheSameSecret(t *testing.T) {
 func TestText(t *testing.T) {
 	t.Parallel()
 	for raw, want := range map[string]string{
-		"":                       "",
-		"a\r\n\r\nb\r\rc\n":      "a\n\nb\n\nc\n",
-		"\ufeffa\n\ufeffb":       "a\nb",
-		"a\ufeffb":               "a\ufeffb",
-		"\xff\xfea\x00b\x00\n":   "ab",
-		"\xff\xfe\xe5\x65\x2cg":  "日本",
-		"caf\xe9\r\n":            "caf\xe9\n",
-		"\xff\xfe\x00\xd8a\x00b": "\xff\xfe\x00\xd8a\x00b",
+		"":                      "",
+		"a\r\n\r\nb\r\rc\n":     "a\n\nb\n\nc\n",
+		"\ufeffa\n\ufeffb":      "a\nb",
+		"a\ufeffb":              "a\ufeffb",
+		"a\ufffdb":              "a\ufffdb",
+		"\xff\xfe\xe5\x65\x2cg": "日本",
 	} {
-		if got := string(Text([]byte(raw))); got != want {
-			t.Errorf("Text(%q) = %q, want %q", raw, got, want)
+		if got, err := Text([]byte(raw)); string(got) != want || err != nil {
+			t.Errorf("Text(%q) = %q, %v, want %q", raw, got, err, want)
+		}
+	}
+}
+
+func TestDecodeNamesTheFirstLineThatIsNotText(t *testing.T) {
+	t.Parallel()
+	for raw, line := range map[string]int{
+		"caf\xe9\r\n":                 1,
+		"a\r\nb\r\ncaf\xe9\r\n\xe9":   3,
+		"\ufeffa\ncaf\xe9":            2,
+		"a\x00\n\x00":                 1,
+		"a\n\xff\xfeb\x00":            2, // PowerShell's >> on a file in UTF-8
+		"\xff\xfea\x00b\x00\n":        1,
+		"\xff\xfe\n\x00\x00\xd8a\x00": 2,
+	} {
+		text, err := Decode([]byte(raw))
+		if e, ok := errors.AsType[*NotTextError](err); !ok || e.Line != line || text != nil || !strings.HasSuffix(err.Error(), "save the file as UTF-8") {
+			t.Errorf("Decode(%q) = %q, %v, want an error for line %d", raw, text, err, line)
+		}
+	}
+}
+
+func TestNoReaderGuessesAnEncoding(t *testing.T) {
+	t.Parallel()
+	for form, raw := range inputtest.Rejected("a pässword of more than 32 bytes\n") {
+		_, textErr := Text(raw)
+		_, valueErr := Value(raw)
+		_, secretErr := Secret(raw)
+		_, pemErr := PEM(raw)
+		for reader, err := range map[string]error{"Text": textErr, "Value": valueErr, "Secret": secretErr, "PEM": pemErr} {
+			if _, ok := errors.AsType[*NotTextError](err); !ok {
+				t.Errorf("%s of %s: %v", reader, form, err)
+			}
 		}
 	}
 }
@@ -46,8 +80,11 @@ func TestRandomBytesAreNotText(t *testing.T) {
 	raw := make([]byte, 32)
 	for range 20_000 {
 		_, _ = random.Read(raw)
-		if secret, ok := Secret(raw); ok && !bytes.HasPrefix(raw, []byte("\xff\xfe")) && !bytes.HasPrefix(raw, []byte("\xfe\xff")) {
-			t.Fatalf("%x was read as the text %q", raw, secret)
+		if bytes.HasPrefix(raw, []byte("\xff\xfe")) || bytes.HasPrefix(raw, []byte("\xfe\xff")) {
+			continue
+		}
+		if secret, err := Secret(raw); err != nil || !bytes.Equal(secret, bytes.TrimSuffix(raw, []byte("\n"))) {
+			t.Fatalf("%x was read as %x: %v", raw, secret, err)
 		}
 	}
 }
@@ -61,7 +98,11 @@ func TestPEMFindsEveryBlock(t *testing.T) {
 	files["concatenated without a newline"] = []byte(strings.TrimSpace(block) + "\ufeff" + block)
 	files["indented"] = []byte("  " + strings.ReplaceAll(block+block, "\n", "\n  "))
 	for form, raw := range files {
-		first, rest := pem.Decode(PEM(raw))
+		text, err := PEM(raw)
+		if err != nil {
+			t.Errorf("%s: %v", form, err)
+		}
+		first, rest := pem.Decode(text)
 		second, _ := pem.Decode(rest)
 		if first == nil || second == nil || !bytes.Equal(first.Bytes, content) || !bytes.Equal(second.Bytes, content) {
 			t.Errorf("%s: got %v and %v", form, first, second)
@@ -76,25 +117,22 @@ func FuzzText(f *testing.F) {
 	f.Add([]byte("\xff\xfe\x00\xd8"))
 	f.Add([]byte("plain text"))
 	f.Fuzz(func(t *testing.T, raw []byte) {
-		text := Text(raw)
-		if bytes.ContainsRune(text, '\r') || bytes.HasPrefix(text, []byte(bom)) || len(text) > 2*len(raw) {
-			t.Fatalf("Text(%q) = %q", raw, text)
-		}
-		if utf8.Valid(raw) && !utf8.Valid(text) {
-			t.Fatalf("Text(%q) is not UTF-8", raw)
-		}
-		PEM(raw)
-		want, ok := Secret(raw)
-		if !ok || strings.ContainsAny(want, bom+"\ufffe") {
+		_, _ = PEM(raw)
+		want, _ := Secret(raw)
+		text, err := Text(raw)
+		if err != nil {
 			return
 		}
-		// Saving a secret again does not change it. Without a mark, only ASCII is unambiguous.
-		for form, saved := range inputtest.Forms(want + "\n") {
-			if strings.HasSuffix(form, "without BOM") && utf8.RuneCountInString(want) != len(want) {
-				continue
-			}
-			if got, ok := Secret(saved); got != want || !ok {
-				t.Fatalf("%s: got %q, want %q", form, got, want)
+		if !utf8.Valid(text) || bytes.ContainsAny(text, "\r\x00") || bytes.HasPrefix(text, []byte(bom)) || len(text) > 2*len(raw) {
+			t.Fatalf("Text(%q) = %q", raw, text)
+		}
+		if bytes.ContainsFunc(text, isBinary) || bytes.ContainsAny(want, bom+"\ufffd") {
+			return
+		}
+		// Saving a secret again does not change it.
+		for form, saved := range inputtest.Forms(string(want) + "\n") {
+			if got, err := Secret(saved); !bytes.Equal(got, want) || err != nil {
+				t.Fatalf("%s: got %q, %v, want %q", form, got, err, want)
 			}
 		}
 	})

@@ -2,8 +2,6 @@ package isotime
 
 import (
 	"errors"
-	"fmt"
-	"strings"
 	"testing"
 	"time"
 )
@@ -13,18 +11,12 @@ var tokyo = time.FixedZone("Tokyo", 9*3600)
 // forms has the texts for each moment. Those without an offset are in Tokyo.
 var forms = map[string][]string{
 	"2030-01-31T08:00:00Z": {
-		"2030-01-31T08:00:00Z", "2030-01-31t08:00:00z", "2030-01-31T08:00Z", "2030-01-31T08Z", "2030-01-31T8:00:00Z", "+002030-01-31T08:00:00.000Z",
-		"2030-01-31T09:00:00+0100", "2030-01-31T09:00+01", "2030-01-31 09:00:00 +0100", "2030-01-31T02:30\u221205:30", "2030-01-31T09:00:30+010030",
-		"20300131T080000Z", "20300131T0900+0100", "2030-031T08:00Z", "2030031T08Z", "2030-W05-4T08:00Z", "2030W054T0800Z",
-		"2030-01-31T09:00+01:00[Europe/Berlin]", "2030-01-31T17:00", "2030-01-31 17:00:00", "20300131T17", "2030-01-31 17.00", "2030-01-31T07:59:60Z",
+		"2030-01-31T08:00:00Z", "2030-01-31t08:00:00z", "2030-01-31T08:00Z", "2030-01-31T08Z", "2030-01-31T8:00:00Z", "2030-01-31T08:00:00.000Z",
+		"2030-01-31T09:00:00+0100", "2030-01-31T09:00+01", "2030-01-31 09:00:00 +0100", "2030-01-31 09:00:00+01:00", "2030-01-31T02:30-05:30",
+		"20300131T080000Z", "20300131T0900+0100", "2030-01-31T17:00", "2030-01-31 17:00:00", "20300131T17",
 	},
-	"2030-01-31T08:30:00Z":           {"2030-01-31T08.5Z", "2030-01-31T08,5Z"},
-	"2030-01-31T08:45:00Z":           {"2030-01-31T08.75Z"},
-	"2030-01-31T08:00:15Z":           {"2030-01-31T08:00.25Z"},
 	"2030-01-31T08:00:00.123456789Z": {"2030-01-31T08:00:00,1234567891Z"},
-	"2030-01-31T15:00:00Z":           {"2030-02-01", "20300201", "2030-032", "2030-W05-5", "2030-01-31T24:00"},
-	"2029-12-31T00:00:00Z":           {"2030-W01-1T00Z"},
-	"2027-01-03T00:00:00Z":           {"2026-W53-7T00Z"},
+	"2030-01-31T15:00:00Z":           {"2030-02-01", "20300201"},
 }
 
 func TestEveryFormGivesItsMoment(t *testing.T) {
@@ -45,8 +37,9 @@ func TestATextThatNamesNoMomentIsRejected(t *testing.T) {
 		ErrInvalid: {
 			"", "tomorrow", "2030", "2030-01", "203001", "2030-W05", "T09:00Z", "30-01-31T09:00Z", "01/02/2030", "1896163200", "PT1H",
 			"2030-02-29T09:00Z", "2030-13-01T09:00Z", "2030-366T09:00Z", "2030-000T09:00Z", "2030-W53-1T09:00Z", "2030-W00-1T09:00Z", "2030-W05-8T09:00Z",
-			"2030-01-31T", "2030-01-31T9Z", "2030-01-31T900Z", "2030-01-31T24:01Z", "2030-01-31T25:00Z", "2030-01-31T09:60Z", "2030-01-31T09:00:61Z",
+			"2030-01-31T", "2030-01-31T900Z", "2030-01-31T24:01Z", "2030-01-31T25:00Z", "2030-01-31T09:60Z", "2030-01-31T09:00:61Z",
 			"2030-01-31T09:00+25", "2030-01-31T09:00+100", "2030-01-31T09:00 0100", "2030-01-31T09:00 CET", "2030-01-31T09:00[Europe/Berlin]", "2030-01-31T09:00Z\n",
+			"2030-031T08:00Z", "2030031T08Z", "2030-W05-4T08:00Z", "2030-01-31T08.5Z", "2030-01-31T08:00.25Z", "2030-01-31T24:00Z", "2030-01-31T07:59:60Z",
 		},
 	} {
 		for _, text := range texts {
@@ -60,13 +53,13 @@ func TestATextThatNamesNoMomentIsRejected(t *testing.T) {
 func TestMinutesAfterAPointAreNotTakenForAFraction(t *testing.T) {
 	t.Parallel()
 	for _, text := range []string{"2027-01-31 09.30", "2027-01-31T09,30Z", "20270131T23.59+01", "2027-01-31 00.01"} {
-		if got, err := Parse(text, tokyo); err == nil || !strings.Contains(err.Error(), "ambiguous") {
+		if got, err := Parse(text, tokyo); !errors.Is(err, ErrInvalid) {
 			t.Errorf("%q is %v (%v)", text, got, err)
 		}
 	}
 }
 
-// FuzzParse compares the parser with the standard library, and reads each result again in the other forms of a date.
+// FuzzParse compares the parser with the standard library, and reads each result again in the basic format.
 func FuzzParse(f *testing.F) {
 	for _, texts := range forms {
 		for _, text := range texts {
@@ -84,12 +77,9 @@ func FuzzParse(f *testing.F) {
 		if err != nil || got.Year() < 1 || got.Year() > 9998 {
 			return
 		}
-		year, week := got.ISOWeek()
-		for _, date := range []string{got.Format("20060102"), got.Format("2006-002"), fmt.Sprintf("%04d-W%02d-%d", year, week, (got.Weekday()+6)%7+1)} {
-			spelled := date + got.Format("T150405.999999999Z")
-			if again, err := Parse(spelled, nil); err != nil || !again.Equal(got) {
-				t.Fatalf("%q is %v, but %q is %v (%v)", text, got, spelled, again, err)
-			}
+		spelled := got.Format("20060102T150405.999999999Z")
+		if again, err := Parse(spelled, nil); err != nil || !again.Equal(got) {
+			t.Fatalf("%q is %v, but %q is %v (%v)", text, got, spelled, again, err)
 		}
 	})
 }

@@ -37,8 +37,10 @@ func parseURL(text string) (*pgxpool.Config, *pgconn.Config, error) {
 			return parameter
 		}
 		path := input.Path(written)
-		raw, err := input.ReadFile(path, input.MaxPEM)
-		if plain := input.PEM(raw); err == nil && !bytes.Equal(raw, plain) {
+		raw, readErr := input.ReadFile(path, input.MaxPEM) // the driver reports a failure
+		if plain, err := input.PEM(raw); err != nil {
+			unusable = fileError{&fs.PathError{Op: "read", Path: path, Err: err}}
+		} else if readErr == nil && !bytes.Equal(raw, plain) {
 			if at, remove, err := privateCopy(plain); err != nil {
 				unusable = copyError{err} // the driver may still understand the original
 			} else {

@@ -68,12 +68,6 @@ func (e *Error) Error() string {
 // Unwrap returns the kind and the cause.
 func (e *Error) Unwrap() []error { return []error{e.Kind, e.Err} }
 
-// Retryable reports whether err is an [Error] that a retry can resolve.
-func Retryable(err error) bool {
-	_, ours := errors.AsType[*Error](err)
-	return ours && !permanent(err)
-}
-
 // permanent reports whether a retry is useless.
 func permanent(err error) bool {
 	return errors.Is(err, ErrAuthentication) || errors.Is(err, ErrAccess) || errors.Is(err, ErrTLS) || errors.Is(err, ErrConfig)

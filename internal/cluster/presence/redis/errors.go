@@ -21,12 +21,6 @@ type redisError struct {
 
 func (e *redisError) Error() string { return "Redis: " + e.text }
 
-// Retryable reports whether a retry can resolve an error of [Inspect].
-func Retryable(err error) bool {
-	fault, ok := errors.AsType[*redisError](err)
-	return ok && !fault.permanent
-}
-
 // wrapError converts an error of the client library to a [redisError], and masks the passwords in
 // it.
 func (p *Presence) wrapError(err error) error {
