@@ -37,8 +37,6 @@ func describeFallback(reason keeper.Fallback) (text, fix string) {
 		fix = "raise streams.retention.max_bytes; see docs/operate/servers.md#changing-the-retention"
 	case keeper.SmallDisk:
 		fix = "lower streams.retention.max_bytes or enlarge the disk, and restart the gateway; `gateway doctor` prints both sizes"
-	case keeper.NotFinal:
-		fix = "when you no longer need a rollback, check the log's possible size with `gateway doctor`, and run that command"
 	case keeper.CopyingIsLate:
 		fix = "check the database, before the streams' size limit removes unread messages; the gateway's log has the error"
 	}

@@ -267,7 +267,7 @@ func New(o Options) *Gateway {
 	g.Router = router.New(router.Options{
 		Driver: o.Driver, Placement: o.Placement, Store: o.Store, Members: o.Store, Feed: o.Store, Rules: o.Store, MaxRules: o.MaxRules, Logger: o.Logger,
 		Workspaces: o.Store, AutoCreate: o.AutoCreate, UserAgents: o.UserAgents, MemberGrace: workspace.Grace{Period: o.MemberGrace, Revoked: g.Trust.UserRevoked},
-		Erasures: g.Trust, Presence: o.Presence, Boot: o.Boot, Refusals: g.refusals, CheckAgentScoped: g.watchAgentScoped(o),
+		Erasures: g.Trust, Presence: o.Presence, Boot: o.Boot, Refusals: g.refusals,
 		MaxPayload: o.MaxPayload, CacheBytes: o.CacheBytes, Shared: o.Shared, Pools: o.Pools, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
 		MaxMessageIDs: o.MaxMessageIDs, LogReplacement: o.LogReplacement, Isolate: o.Isolate, HideErrors: o.HideErrors,
 		Retention: o.Retention, RetentionBytes: o.RetentionBytes, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,

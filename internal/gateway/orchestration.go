@@ -10,7 +10,6 @@ func (g *Gateway) startOrchestration(o Options) {
 		Registry: g.Registry, Presence: o.Presence, Backlog: backlogs{g.Router, o.Store}, Logger: o.Logger, Now: o.Now,
 		Maintenance: g.Maintenance, StartDeadline: o.StartDeadline, MaxAttempts: o.StartAttempts, Budgets: o.StartBudgets,
 		Messages: poolMessages{g.Router, o.Store, o.Store}, Exists: g.Router.Workspaces().Exists, PublicURL: func() string { return g.Cards.BaseURL },
-		RequireFinal: o.Store.RequireFinal,
 	})
 	g.Router.SetLauncher(g.Orchestration)
 	g.Peers.Handle(kindPoolMembers, poolMembers{g}.describe)

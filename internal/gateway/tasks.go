@@ -26,7 +26,7 @@ func (g *Gateway) startTasks(o Options) {
 		NewToken: auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention, Keep: retentionSource(o),
 		Settings: o.Settings, Files: g.Files, ClaimWait: o.ClaimWait, Shares: o.Store.Shares(),
 		Feed: o.Store, Tracer: o.Tracer, PendingTrace: g.Router.Inspector().FirstTraceparent, CallbackBase: o.Frontend.CallbackBase(),
-		Search: o.Search, RequireFinal: o.Store.RequireFinal, OnServe: whenBusyWarning(o),
+		Search: o.Search, OnServe: whenBusyWarning(o),
 	})
 }
 

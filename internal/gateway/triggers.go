@@ -78,8 +78,8 @@ var triggerWhenBusy = map[topology.WhenBusy]aetherv1.WhenBusy{
 	topology.BusyJoin:      aetherv1.WhenBusy_WHEN_BUSY_EXCLUSIVE,
 }
 
-func (c triggerCalls) Check(ctx context.Context) *wireerr.Error {
-	return c.creation.CheckTriggers(ctx)
+func (c triggerCalls) AwaitReady(ctx context.Context) error {
+	return c.creation.AwaitControls(ctx)
 }
 
 func (c triggerCalls) Call(ctx context.Context, t *topology.Trigger, e forward.Event) (string, *wireerr.Error) {

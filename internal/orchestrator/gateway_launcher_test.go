@@ -15,9 +15,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl/policy/policytest"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
-	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -68,27 +66,6 @@ func TestLauncherGetsTokensOnlyForItsImplementation(t *testing.T) {
 	}
 }
 
-// notFinal is a store that the previous release can still use.
-type notFinal struct{ store.Store }
-
-func (notFinal) RequireFinal(_ context.Context, version int64, feature string) error {
-	if version > 47 {
-		return &store.NotFinalError{Feature: feature}
-	}
-	return nil
-}
-
-func TestPatternNeedsAFinalisedDatabase(t *testing.T) {
-	t.Parallel()
-	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { o.Store = notFinal{o.Store} })
-	launcher := connectLauncher(t, g, "1")
-	_, err := launcher.ReportReplicas(t.Context(), &aetherv1.LauncherReport{Address: "ag::w::echo::*"})
-	if client.CodeOf(err) != client.CodeNotImplemented || !strings.Contains(err.Error(), "gateway migrate finalize") || len(g.Orchestration.Launchers("")) > 0 {
-		t.Errorf("a pattern: %v", err)
-	}
-	mustReport(t, launcher, &aetherv1.LauncherReport{Address: gatewaytest.Echo})
-}
-
 func TestHostedRegistrationIsChecked(t *testing.T) {
 	t.Parallel()
 	register := func(g *gatewaytest.Gateway, entry *adminv1.Implementation) error {
@@ -96,12 +73,7 @@ func TestHostedRegistrationIsChecked(t *testing.T) {
 		_, err := operator.RegisterImplementation(t.Context(), &adminv1.RegisterImplementationRequest{Implementation: entry})
 		return err
 	}
-	upgrading := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { o.Store = notFinal{o.Store} })
-	err := register(upgrading, &adminv1.Implementation{Implementation: "echo", Hosted: true})
-	if status.Code(err) != codes.FailedPrecondition || !strings.Contains(err.Error(), "gateway migrate finalize") {
-		t.Errorf("before the finalisation: %v", err)
-	}
-	err = register(gatewaytest.Start(t), &adminv1.Implementation{Implementation: "echo", Hosted: true, Overridable: []string{"model"}})
+	err := register(gatewaytest.Start(t), &adminv1.Implementation{Implementation: "echo", Hosted: true, Overridable: []string{"model"}})
 	if status.Code(err) != codes.InvalidArgument {
 		t.Errorf("with an overridable parameter: %v", err)
 	}

@@ -47,9 +47,6 @@ func (s *Service) Report(ctx context.Context, c *access.Caller, r *aetherv1.Laun
 	if rejected, ok := errors.AsType[*wireerr.Error](err); ok || err == nil {
 		return status, rejected
 	}
-	if errors.As(err, new(*store.NotFinalError)) {
-		return nil, wireerr.New(wireerr.NotImplemented, "%v", err)
-	}
 	return nil, wireerr.New(wireerr.Unavailable, "the replicas of %s cannot be read or stored now", scope).Because(err)
 }
 
@@ -85,12 +82,6 @@ func reportedIDs(r *aetherv1.LauncherReport) []string {
 }
 
 func (s *Service) report(ctx context.Context, c *access.Caller, scope Scope, r *aetherv1.LauncherReport, wake func()) (*aetherv1.LauncherStatus, error) {
-	if scope.IsPattern() {
-		err := s.final.Require(ctx, s.o.RequireFinal, patternSchema, "the pattern "+scope.String())
-		if err != nil {
-			return nil, err
-		}
-	}
 	own, err := s.applyExits(ctx, c, scope, r)
 	if err != nil {
 		return nil, err

@@ -13,9 +13,6 @@ import (
 )
 
 const (
-	// patternSchema is the schema version for which patterns wait. Release 0.6.0 does not report the work that it
-	// stores for them, and cannot use the database once this version is final.
-	patternSchema = 48
 	// maxSkipped bounds the waiters that one report finds to need no process.
 	maxSkipped = 32
 	// proposalTTL covers a launcher's round trip between a status and its request for a process.

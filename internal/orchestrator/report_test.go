@@ -1,7 +1,6 @@
 package orchestrator
 
 import (
-	"context"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -12,7 +11,6 @@ import (
 
 func TestLaunchWakesItsLauncherOnlyIfAnotherIdentityWaits(t *testing.T) {
 	withPattern(t, func(t *testing.T, s gateway, _ *mailing) {
-		s.o.RequireFinal = func(context.Context, int64, string) error { return nil }
 		scope, _ := ParseScope(everyEcho)
 		caller := &access.Caller{Identity: "launcher", Worker: s.node.Orchestrator("1").Worker}
 		for _, customer := range []string{"ann", "bob"} {

@@ -84,8 +84,6 @@ type Options struct {
 	Messages  Messages
 	Exists    func(workspace string) bool
 	PublicURL func() string
-	// RequireFinal is [store.Store.RequireFinal]. The launchers of patterns need it.
-	RequireFinal func(ctx context.Context, version int64, feature string) error
 	// Maintenance runs the sweeps, and must be closed before the service.
 	Maintenance *maintenance.Runner
 	// StartDeadline is how long a worker may take to connect; default 60 s.
@@ -112,7 +110,6 @@ type Service struct {
 
 	launchers launchers
 	patterns  patterns
-	final     store.FinalSchema
 	stops     []func() // end the listeners
 }
 

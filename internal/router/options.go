@@ -90,9 +90,6 @@ type Options struct {
 	Tracer *tracing.Tracer
 	// Refusals counts the sends of clients that fail after [Sender.Send] has returned. It may be nil.
 	Refusals wireerr.Counter
-	// CheckAgentScoped returns an error while clients cannot use agent-scoped ids. forAll reports that they also hold for
-	// services and users. It must not block; nil permits them for all.
-	CheckAgentScoped func() (forAll bool, err *wireerr.Error)
 	// Topics holds the declared topics. It may be nil.
 	Topics *topology.Table
 	// Stored stores the byte counts. If it is nil, counting begins at the start.

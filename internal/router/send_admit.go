@@ -77,24 +77,12 @@ func (s *Sender) checkFrame(to address.Address, e *envelope.Envelope, msg *aethe
 		return nil, err
 	}
 	if e.AgentScoped {
-		if err := s.scopeID(e); err != nil {
-			return nil, err
-		}
+		e.OwnerScoped = s.principal.Kind == acl.Service || s.principal.Kind == acl.User
 	}
 	if grant, err = s.authorize(msg, to, e); err != nil {
 		return nil, err
 	}
 	return grant, validate.Sizes(msg, s.r.MaxPayload())
-}
-
-// scopeID admits a message with an agent-scoped id, and marks it if its sender is a service or a user.
-func (s *Sender) scopeID(e *envelope.Envelope) (err *wireerr.Error) {
-	forAll := true
-	if check := s.r.opts.CheckAgentScoped; check != nil {
-		forAll, err = check()
-	}
-	e.OwnerScoped = forAll && (s.principal.Kind == acl.Service || s.principal.Kind == acl.User)
-	return err
 }
 
 // stampGeneration records the generation of a message's workspace, which must exist.

@@ -30,7 +30,7 @@ func (s *Service) newParts() {
 	s.Access = access.New(access.Options{
 		Errors: s.errors, Writer: s.Writer,
 		Machine: &s.machine, Conversations: s.conversations, RoomWaits: s.RoomWaits,
-		Store: o.Store, Presence: o.Presence, Files: o.Files, Exists: o.Exists, RequireFinal: o.RequireFinal, Settings: o.Settings,
+		Store: o.Store, Presence: o.Presence, Files: o.Files, Exists: o.Exists,
 	})
 	s.Cascades = cascade.New(cascade.Options{
 		Errors: s.errors, Writer: s.Writer,
@@ -58,12 +58,12 @@ func (s *Service) newParts() {
 		Traces: s.traces,
 		Store:  o.Store, Peers: o.Peers, Presence: o.Presence, Now: o.Now, Grace: o.Grace, Settings: o.Settings,
 	})
-	s.Turns = turn.New(s.ctx, turn.Options{
+	s.Turns = turn.New(turn.Options{
 		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Waits: s.Waits, Creation: s.Creation,
 		Queries: s.Queries, Notices: s.Notices, RoomWaits: s.RoomWaits,
 		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Journals: s.journals, Conversations: s.conversations, Inputs: s.inputs,
 		Traces: s.traces, Stats: &s.stats,
-		Store: o.Store, Now: o.Now, MaxPayload: o.Router.MaxPayload, OnServe: o.OnServe,
+		Store: o.Store, Now: o.Now, MaxPayload: o.Router.MaxPayload, MaxSteps: o.MaxSteps, OnServe: o.OnServe,
 	})
 	s.Operator = operator.New(operator.Options{
 		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Waits: s.Waits, Queries: s.Queries, Turns: s.Turns,

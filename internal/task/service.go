@@ -120,8 +120,6 @@ type Options struct {
 	Retention time.Duration
 	// Keep says how long ended tasks are kept; default Retention, and up to 90 days in a conversation.
 	Keep store.RetentionSource
-	// RequireFinal rejects a feature until the schema is finalised; nil: calls keep the limits of release 0.4.0.
-	RequireFinal func(ctx context.Context, version int64, feature string) error
 	// OnServe gets the when_busy that a worker declares. It must not block.
 	OnServe func(worker *access.Caller, whenBusy aetherv1.WhenBusy)
 	// ClaimWait is how long a new call waits for the claim of a prompt worker, so that
@@ -244,7 +242,7 @@ func New(o Options) *Service {
 	}
 	s.journals = journal.New(s.ctx, journal.Options{
 		Store: o.Store, Events: s.events, MaxPayload: o.Router.MaxPayload, Logger: s.o.Logger, OnStep: s.traces.Step,
-		MaxSteps: func() int { return s.Access.MaxSteps() },
+		MaxSteps: s.o.MaxSteps,
 		Joined: func(ctx context.Context, reader *store.Task, record *aetherv1.JournalRecord) (*store.Joined, error) {
 			return s.Waits.JoinedBy(ctx, reader, record)
 		},

@@ -19,7 +19,6 @@ func (s *Service) jobs() []maintenance.Job {
 	jobs := []maintenance.Job{
 		{Name: "store task heartbeats", Every: time.Second, Run: s.flush},
 		{Name: "announce the calls that wait for room", Every: roomwait.AnnounceEvery, Run: s.RoomWaits.Announce},
-		{Name: "check whether the schema is final", Every: time.Second, AtStart: true, Run: s.Access.WatchFinal},
 		{Name: "fail overdue calls", Every: time.Second, Elected: true, Run: s.Cascades.SweepDeadlines},
 		{Name: "cancel the children of ended calls", Every: time.Second, Elected: true, Run: s.Cascades.SweepParents},
 		{Name: "repeat the notices to creators", Every: repairEvery, Elected: true, Run: s.Notices.RenotifyAll},

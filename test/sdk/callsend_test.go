@@ -2,54 +2,51 @@ package sdk_test
 
 import (
 	"context"
-	"errors"
 	"log/slog"
 	"reflect"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
-	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
-
-// unknownSchema cannot tell whether the schema is final, so that the gateway is unavailable only for Call.Send.
-type unknownSchema struct {
-	store.Store
-	known atomic.Bool
-}
-
-func (s *unknownSchema) RequireFinal(_ context.Context, _ int64, feature string) error {
-	if s.known.Load() || !strings.Contains(feature, "call.send") {
-		return nil
-	}
-	return errors.New("unavailable")
-}
 
 func TestCallSendWaitsOutAnOutageWithoutItsWorker(t *testing.T) {
 	testtier.SkipShort(t)
 	t.Parallel()
-	schema := &unknownSchema{}
-	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { schema.Store, o.Store = o.Store, schema })
+	var log *streamstest.Memory
+	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) {
+		log = streamstest.NewMemory(o.Placement.Partitions)
+		o.Driver, o.PublishTimeout = log.Driver(), 200*time.Millisecond
+	})
 	ctx := gatewaytest.Within(t, testtier.HangGuard)
 	user := connect(t, client.Options{Addr: g.Addr, Token: g.UserToken("ann", "w"), Identity: client.User("ann", "1")})
 	var released atomic.Int32
 	handler := func(ctx context.Context, call *client.Call) error {
 		err := call.Send(ctx, "paid", user.Address(), nil, client.WithFailFast())
 		if call.Released() && released.Add(1) == 2 {
-			schema.known.Store(true)
+			log.Refuse(false)
 		}
 		return err
 	}
-	var answers []*client.Answer
+	var agents []*client.Client
 	for name, mode := range map[string]client.ServeOption{"strict": client.ServeStrict(), "plain": client.ServeResumable()} {
 		agent := connect(t, client.Options{Addr: g.Addr, Token: g.AgentToken("w", name), Identity: client.Agent("w", name, "1")})
 		go agent.Serve(ctx, handler, client.ServeResumable(), mode)
+		agents = append(agents, agent)
+	}
+	// Calls do not need the log, so the gateway is unavailable only for Call.Send.
+	log.Refuse(true)
+	log.Drop()
+	var answers []*client.Answer
+	for _, agent := range agents {
 		answer, err := user.Call(ctx, agent.Address(), "pay")
 		if err != nil {
 			t.Fatal(err)

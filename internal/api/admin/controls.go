@@ -84,18 +84,6 @@ func (s *Service) controlAgent(ctx context.Context, r *adminv1.ControlAgentReque
 	if err != nil {
 		return nil, err
 	}
-	if r.GetTokensPerCall() > 0 || r.GetTokensPerCallerDay() > 0 {
-		err = s.requireSchema(ctx, store.EventsAndPermissionsSchema, "a budget")
-		if err != nil {
-			return nil, err
-		}
-	}
-	if r.GetTasks() {
-		err = s.requireSchema(ctx, store.StableSchema, "a pause or limit of tasks (--tasks)")
-		if err != nil {
-			return nil, err
-		}
-	}
 	known, err := s.o.Store.KnownWorker(ctx, dispatch.IdentitiesOf(q))
 	if err != nil {
 		return nil, s.storeError("look up the agent", err)

@@ -40,9 +40,6 @@ func (s *Service) RegisterImplementation(ctx context.Context, r *adminv1.Registe
 		s.noImplementations(), checkVisible("the implementation", x.GetImplementation(), "the workspace", x.GetWorkspace(), "the profile", x.GetProfile()),
 		checkAllVisible("a launch parameter", slices.Collect(maps.Keys(x.GetLaunchParams()))), checkAllVisible("a launch parameter", x.GetOverridable()),
 	)
-	if err == nil && x.GetHosted() {
-		err = s.requireSchema(ctx, store.HostsSchema, "a hosted implementation")
-	}
 	if err == nil {
 		i, err = s.o.Implementations.Put(ctx, store.Implementation{
 			Name: x.GetImplementation(), Workspace: x.GetWorkspace(), Profile: x.GetProfile(), Params: x.GetLaunchParams(), Overridable: x.GetOverridable(),

@@ -3,9 +3,7 @@ package admin
 import (
 	"context"
 	"errors"
-	"fmt"
 	"strconv"
-	"strings"
 
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -45,16 +43,6 @@ func (s *Service) AddRule(ctx context.Context, r *adminv1.AddRuleRequest) (*admi
 	if err := checkVisible("the principal", x.GetPrincipal(), "the address", x.GetAddress(), "the note", x.GetNote()); err != nil {
 		return nil, err
 	}
-	if x.GetAction() == acl.ActionCall.String() {
-		version, feature := int64(store.EventsAndPermissionsSchema), "a rule with the action call"
-		if strings.HasPrefix(x.GetPrincipal(), policy.RolePrefix) {
-			version, feature = store.RolesSchema, fmt.Sprintf("a rule for a role (%.64q)", x.GetPrincipal())
-		}
-		err := s.requireSchema(ctx, version, feature)
-		if err != nil {
-			return nil, err
-		}
-	}
 	added, err := s.o.Rules.Add(ctx, store.Rule{
 		Effect: x.GetEffect(), Principal: x.GetPrincipal(), Action: x.GetAction(), Address: x.GetAddress(), Grammar: x.GetGrammar(),
 		CreatedBy: operatorOf(ctx).Name, Note: x.GetNote(),
@@ -86,18 +74,6 @@ func (s *Service) isUnknownPool(ctx context.Context, pattern string) bool {
 	queue := store.CallQueue{Pool: store.Pool{Workspace: pool.Workspace(), Implementation: pool.Implementation()}}
 	known, err := s.o.Store.KnownWorker(ctx, dispatch.IdentitiesOf(queue))
 	return err == nil && !known
-}
-
-// requireSchema rejects a feature while a gateway that would not enforce it can use the database.
-func (s *Service) requireSchema(ctx context.Context, version int64, feature string) error {
-	err := s.o.Store.RequireFinal(ctx, version, feature)
-	if notFinal, ok := errors.AsType[*store.NotFinalError](err); ok {
-		return status.Error(codes.FailedPrecondition, notFinal.Error())
-	}
-	if err != nil {
-		return s.storeError("read the schema version", err)
-	}
-	return nil
 }
 
 // ListRules implements the service.

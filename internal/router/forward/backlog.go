@@ -75,17 +75,13 @@ func (r *reader) define(ctx context.Context, kept *keeper.Partition, route int) 
 // listBacklogs lists the matches of the routes that lag, until ctx ends.
 func (r *reader) listBacklogs(ctx context.Context) {
 	k := r.f.o.Router.Keeper()
-	if k == nil {
+	if k == nil || !k.Copying() {
 		return
 	}
 	kept, listed := k.Partition(r.partition), map[store.Forwarder]int64{}
 	older, old, failing := history.None, history.None, false // the tail at the last two checks
 	for delay.Sleep(ctx, listInterval) {
 		tail := kept.Log.Tail()
-		if !k.Copying() {
-			older, old = old, tail
-			continue
-		}
 		var failure error
 		_, committed := r.progress()
 		for _, route := range r.routes {

@@ -47,7 +47,7 @@ func (t *Trigger) ReplayRangeSince(ctx context.Context, since time.Time) (r Repl
 // ReplayPage counts the next events of a range that match this gateway's definition, and takes them off the range,
 // also those before an error. If confirmed, it makes their missing calls. It needs no lease, because they are idempotent.
 func (t *Trigger) ReplayPage(ctx context.Context, r *ReplayRange, confirmed bool) (counts Replayed, _ error) {
-	if err := t.calls.Check(ctx); err != nil {
+	if err := t.calls.AwaitReady(ctx); err != nil {
 		return counts, err
 	}
 	passed, err := t.passed(ctx, t.From.String())

@@ -27,8 +27,8 @@ type Event struct {
 
 // Calls makes the calls of triggers. It is safe for concurrent use.
 type Calls interface {
-	// Check returns why no trigger may run yet, or nil.
-	Check(ctx context.Context) *wireerr.Error
+	// AwaitReady blocks until triggers may run. It fails only if ctx ends.
+	AwaitReady(ctx context.Context) error
 	// Call returns the id of an event's call, which it stores unless the idempotency key is known.
 	Call(ctx context.Context, t *topology.Trigger, e Event) (id string, rejected *wireerr.Error)
 	// Find returns the id of the call that has an idempotency key, or "".
@@ -111,15 +111,8 @@ func (t *Trigger) makeCalls(ctx context.Context, r *reader) {
 		defer t.mu.Unlock()
 		delete(t.waits, r)
 	}()
-	for ctx.Err() == nil {
-		err := t.calls.Check(ctx)
-		t.noteWait(r, err)
-		if err == nil {
-			r.run(ctx, func(ctx context.Context, list []match) bool { return t.callAll(ctx, r, list) })
-			return
-		}
-		t.noteError(ctx, err)
-		delay.Sleep(ctx, acquireInterval)
+	if t.calls.AwaitReady(ctx) == nil {
+		r.run(ctx, func(ctx context.Context, list []match) bool { return t.callAll(ctx, r, list) })
 	}
 }
 

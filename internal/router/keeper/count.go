@@ -187,7 +187,7 @@ func (p *Partition) countLists(ctx context.Context, c *count, log store.LogRef, 
 	})
 }
 
-// measure reads and stores the sizes that the segments of release 0.8.0 lack.
+// measure reads and stores the sizes of the segments that are stored without them.
 func (p *Partition) measure(ctx context.Context, log store.LogRef, group []*list, counts func(*list, *backlog.Sized) bool) error {
 	var needs []need
 	for _, l := range group {

@@ -118,7 +118,7 @@ func (k *Keeper) LacksRoom(name string) {
 
 // canCount reports whether the configuration allows the count, and each partition has had its first round.
 func (k *Keeper) canCount() bool {
-	return k.Copying() && FallbackOf(k.o.MaxBytes, k.o.Settings) == "" && !slices.ContainsFunc(k.parts, func(p *Partition) bool {
+	return FallbackOf(k.o.MaxBytes, k.o.Settings) == "" && !slices.ContainsFunc(k.parts, func(p *Partition) bool {
 		m := p.mark.Load()
 		return m == nil || m.Copied.Grown < 0
 	})

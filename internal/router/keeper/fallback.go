@@ -20,7 +20,6 @@ const (
 	Unlimited     Fallback = "streams.retention.max_bytes is 0, so only the quota bounds the log"
 	FewSegments   Fallback = "streams.retention.max_bytes is less than eight times streams.segment_bytes"
 	SmallDisk     Fallback = "the disk cannot hold streams of streams.retention.max_bytes"
-	NotFinal      Fallback = "the upgrade waits for `gateway migrate finalize`"
 	Starting      Fallback = "the gateway is still copying and counting the unread messages"
 	CopyingIsLate Fallback = "the copying of unread messages to the database has fallen behind"
 )
@@ -29,7 +28,7 @@ const (
 func (f Fallback) Label() string {
 	return map[Fallback]string{
 		Unlimited: "unlimited", FewSegments: "few_segments", SmallDisk: "small_disk",
-		NotFinal: "not_final", Starting: "starting", CopyingIsLate: "late",
+		Starting: "starting", CopyingIsLate: "late",
 	}[f]
 }
 
@@ -52,8 +51,6 @@ func (k *Keeper) Fallback() Fallback {
 		return reason
 	}
 	switch {
-	case !k.final.Load() && k.notFinal.Load():
-		return NotFinal
 	case k.counter.last.Load() == nil:
 		return Starting
 	case slices.ContainsFunc(k.parts, func(p *Partition) bool { return p.late.Load() }):

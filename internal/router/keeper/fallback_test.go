@@ -37,10 +37,6 @@ func TestEachFallbackCountsFinishedMessagesAndIsLoggedOnce(t *testing.T) {
 		"no size limit": {keeper.Unlimited, with(withStream(0))},
 		"few segments":  {keeper.FewSegments, with(withSegments(stream/8 + 1))},
 		"a small disk":  {keeper.SmallDisk, with(func(o *keeper.Options) { o.SmallDisk = true })},
-		"an upgrade": {keeper.NotFinal, func(w *world) *gateway {
-			w.upgrading = true
-			return w.start()
-		}},
 		"a first round that fails": {keeper.Starting, func(w *world) *gateway {
 			g := w.open()
 			w.flush()
@@ -116,20 +112,16 @@ func TestCopierIsLateAfterHalfOfItsMargin(t *testing.T) {
 	}
 }
 
-func TestFinalisedUpgradeCountsOnlyAfterEveryPartitionsFirstRound(t *testing.T) {
+func TestStoreWithoutCopyMarksCountsOnlyAfterEveryPartitionsFirstRound(t *testing.T) {
 	inVirtualTime(t, func(w *world) {
-		w.upgrading = true
-		g := w.start()
+		g := w.open()
 		w.sendFinished(100)
 		w.grow(2 * stream)
-		g.do(copyJob)
-		g.wantLogged("fallen behind", 0)
-		w.upgrading = false
-		g.do(checkJob)
 		w.setFault(storetest.Only("Outstanding", storetest.FailNext(1, false)))
 		w.wantError(g.run(copyJob), storetest.ErrFault)
 		w.want("the figure", g.figure(), 100)
 		g.wantFallback(keeper.Starting)
+		g.Grew(stream)
 		g.wantLogged("fallen behind", 0)
 		g.do(copyJob)
 		w.want("the figure", g.figure(), 0)
@@ -144,21 +136,8 @@ func TestGatewayThatHasReadNothingYetIsStarting(t *testing.T) {
 		w.want("the fallback", g.Fallback(), keeper.Starting)
 		w.want("the figures", g.AllBytes(), map[string]int64{})
 		w.want("the forwarded bytes", g.ForwardedBytes("w"), 0)
-		g.do(checkJob)
-		g.Grew(stream)
 		g.do(countJob, sweepJob)
 		w.want("the fallback", g.Fallback(), keeper.Starting)
-	})
-}
-
-func TestFailedCheckOfTheSchemaIsNoUpgrade(t *testing.T) {
-	inVirtualTime(t, func(w *world) {
-		g := w.open()
-		w.setFault(storetest.Unavailable)
-		w.wantError(g.run(checkJob), storetest.ErrFault)
-		w.want("the fallback", g.Fallback(), keeper.Starting)
-		w.want("whether it copies", g.Copying(), false)
-		g.wantGuard("", true)
 	})
 }
 
@@ -177,7 +156,7 @@ func TestStartingGatewayWaitsForItsCountOnlyIfThatMatters(t *testing.T) {
 		"the store hangs":             {finished: quota, hangs: true, wait: 30 * time.Second},
 		"no quota":                    {finished: quota, options: []option{withQuota(0)}},
 		"it would fall back anyway":   {finished: quota, options: []option{withStream(0)}},
-		"the first round is not done": {finished: quota, first: true, hangs: true, wait: poll},
+		"the first round is not done": {finished: quota, first: true, hangs: true},
 	}, func(w *world, c start) {
 		if !c.first {
 			w.start()

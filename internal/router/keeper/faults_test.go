@@ -68,20 +68,11 @@ func countOf(methods []string, method string) int {
 	return len(slices.DeleteFunc(slices.Clone(methods), func(m string) bool { return m != method }))
 }
 
-// keeperStore adds the schema's version to the store in memory.
+// keeperStore is the store in memory, and records the copies that it gets.
 type keeperStore struct {
 	*storetest.Memory
-	w *world
 	// pages has the copies of each call of AddCopies.
 	pages *[][]store.Copy
-}
-
-func (s keeperStore) RequireFinal(_ context.Context, _ int64, feature string) error {
-	err := s.w.call("RequireFinal")
-	if err == nil && s.w.upgrading {
-		return &store.NotFinalError{Feature: feature}
-	}
-	return err
 }
 
 func (s keeperStore) AddCopies(ctx context.Context, log store.LogRef, list []store.Copy) error {

@@ -30,7 +30,6 @@ const (
 
 // The beginnings of the names of the keeper's jobs.
 const (
-	checkJob    = "check whether"
 	countJob    = "count"
 	sweepJob    = "delete"
 	announceJob = "announce"
@@ -76,7 +75,7 @@ func (w *world) open(options ...option) *gateway {
 	w.t.Cleanup(g.runner.Close)
 	g.elected.Store(true)
 	g.options = keeper.Options{
-		Settings: keeper.Settings{Store: keeperStore{w.store, w, &g.pages}}, MaxAge: maxAge, MaxBytes: stream, Quota: quota,
+		Settings: keeper.Settings{Store: keeperStore{w.store, &g.pages}}, MaxAge: maxAge, MaxBytes: stream, Quota: quota,
 		Usage: usage.New(usage.Options{Partitions: 2}), Workspaces: w,
 		Beside:  func(string) int64 { return g.beside.Load() },
 		Online:  func(address string) bool { return w.online[address] },
@@ -103,7 +102,7 @@ func (w *world) start(options ...option) *gateway {
 	g := w.open(options...)
 	w.flush()
 	g.background(listJob)
-	g.do(checkJob, announceJob, copyJob, countJob)
+	g.do(announceJob, copyJob, countJob)
 	return g
 }
 

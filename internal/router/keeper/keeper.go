@@ -1,8 +1,6 @@
 package keeper
 
 import (
-	"context"
-	"errors"
 	"log/slog"
 	"strconv"
 	"sync/atomic"
@@ -23,7 +21,6 @@ type Store interface {
 	store.Listings
 	store.Copies
 	store.Losses
-	RequireFinal(ctx context.Context, version int64, feature string) error
 }
 
 // Workspaces knows which messages are no longer delivered. Its methods do not block.
@@ -65,16 +62,13 @@ type Options struct {
 
 // Keeper looks after the unfinished messages of all partitions. It is safe for concurrent use.
 type Keeper struct {
-	o     Options
-	parts []*Partition
-	// final reports that the upgrade which introduced copies is final, and notFinal that it was not at some time.
-	// Both are false until the schema's version has been read.
-	final, notFinal atomic.Bool
-	counter         counter
-	sweeper         sweeper
-	warnings        loglimit.Limiter
-	startedAt       time.Time
-	loggedFallback  atomic.Value // the [Fallback] that the gateway's log has named last
+	o              Options
+	parts          []*Partition
+	counter        counter
+	sweeper        sweeper
+	warnings       loglimit.Limiter
+	startedAt      time.Time
+	loggedFallback atomic.Value // the [Fallback] that the gateway's log has named last
 }
 
 // New returns a keeper. The caller adds the partitions in order, and then runs [Keeper.Jobs].
@@ -88,7 +82,6 @@ func New(o Options) *Keeper {
 // Jobs returns the keeper's periodic work. Only the sweep and the announcement use the store of an idle gateway.
 func (k *Keeper) Jobs() []maintenance.Job {
 	jobs := []maintenance.Job{
-		{Name: "check whether messages can be copied", Every: time.Second, AtStart: true, Run: k.checkFinal},
 		{Name: "count unfinished messages", Every: time.Second, Wake: k.counter.wake, Run: k.countIfDue},
 		{Name: "delete finished copies", Every: sweepInterval, Elected: true, Run: k.sweep},
 	}
@@ -104,21 +97,8 @@ func (k *Keeper) Jobs() []maintenance.Job {
 	return jobs
 }
 
-func (k *Keeper) checkFinal(ctx context.Context) error {
-	if k.final.Load() {
-		return nil
-	}
-	err := k.o.Store.RequireFinal(ctx, store.CopiesSchema, "copying messages")
-	k.final.Store(err == nil)
-	if _, upgrading := errors.AsType[*store.NotFinalError](err); upgrading {
-		k.notFinal.Store(true)
-		return nil
-	}
-	return err
-}
-
-// Copying reports whether unfinished messages are listed and copied.
-func (k *Keeper) Copying() bool { return k.o.MaxBytes > 0 && k.final.Load() }
+// Copying reports whether unfinished messages are listed and copied. Only a size limit makes that necessary.
+func (k *Keeper) Copying() bool { return k.o.MaxBytes > 0 }
 
 // Partition returns the keeper of one partition.
 func (k *Keeper) Partition(id int) *Partition { return k.parts[id] }

@@ -111,10 +111,7 @@ func (p *Partition) checkMargin() {
 // copier, but only within the bounds that maxGuardStreams describes.
 func (p *Partition) KeepFrom() uint64 {
 	m := p.mark.Load()
-	switch {
-	case !p.k.final.Load() && p.k.notFinal.Load():
-		return math.MaxUint64
-	case m == nil:
+	if m == nil {
 		return 0
 	}
 	grown, stream := p.Index.Grown(), max(p.k.o.MaxBytes, minGuardBytes)
@@ -186,7 +183,7 @@ func (p *Partition) advance(ctx context.Context, m *store.CopyMark) error {
 	present, target := store.Milestone{Position: indexed.Position, Grown: indexed.Grown}, m.Noted
 	wait := forwarderWait
 	if m.Copied.Grown < 0 || present.Grown-target.Grown >= p.k.o.MaxBytes/2 {
-		target = present // after the upgrade, an outage or a smaller limit, the noted position is too old
+		target = present // in the first round, and after an outage or a smaller limit, the noted position is too old
 		wait = urgentWait
 	}
 	listed, err := p.k.awaitForwarders(ctx, map[int]int64{p.id: target.Position}, wait)

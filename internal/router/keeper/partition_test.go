@@ -89,22 +89,21 @@ func TestRoundIncludesTheMessagesThatTheIndexHasNotStoredYet(t *testing.T) {
 	})
 }
 
-func TestNothingIsCopiedUntilTheUpgradeIsFinal(t *testing.T) {
+func TestFirstRoundCopiesWhatWasIndexedWithoutACopyMark(t *testing.T) {
 	inVirtualTime(t, func(w *world) {
-		w.upgrading = true
-		g := w.start()
+		former := w.start(withStream(0))
 		m := w.send(alice)
-		g.Revive()
-		g.copyAll()
+		former.Revive()
+		w.grow(stream)
+		former.do(copyJob)
 		w.wantCopies(alice)
-		w.want("whether it copies", g.Copying(), false)
-		w.want("the first offset to keep", g.KeepFrom(), uint64(math.MaxUint64))
 
-		w.upgrading = false
-		g.do(checkJob)
+		g := w.open()
+		w.flush()
 		w.want("the first offset to keep", g.KeepFrom(), 0)
 		g.do(copyJob)
 		w.wantCopies(alice, m)
+		w.want("the first offset to keep", g.KeepFrom() > m.offset(), true)
 	})
 }
 
@@ -113,7 +112,7 @@ func TestFirstRoundDoesNotWaitForGrowth(t *testing.T) {
 		g := w.open()
 		m := w.send(alice)
 		w.want("the first offset to keep", g.KeepFrom(), 0)
-		g.do(checkJob, copyJob) // the index is not verified yet
+		g.do(copyJob) // the index is not verified yet
 		w.want("the generation of the mark", w.mark().Generation, 0)
 		w.flush()
 		g.do(copyJob)
@@ -463,7 +462,6 @@ func TestEmbeddedLogHoldsAtMostTenStreamsForASlowCopier(t *testing.T) {
 				g = w.open(withStream(guardStream))
 				w.flush()
 				held.Grown = g.Index.Grown()
-				g.do(checkJob)
 				w.wantError(g.run(copyJob), storetest.ErrFault)
 			}
 			for filled := int64(1); filled <= 10; filled++ {

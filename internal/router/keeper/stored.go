@@ -2,7 +2,6 @@ package keeper
 
 import (
 	"context"
-	"errors"
 	"math"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -15,13 +14,6 @@ import (
 func StoredFallback(ctx context.Context, o Options, partitions int) (Fallback, error) {
 	if reason := FallbackOf(o.MaxBytes, o.Settings); reason != "" {
 		return reason, nil
-	}
-	err := o.Store.RequireFinal(ctx, store.CopiesSchema, "copying messages")
-	if _, upgrading := errors.AsType[*store.NotFinalError](err); upgrading {
-		return NotFinal, nil
-	}
-	if err != nil {
-		return "", err
 	}
 	for partition := range partitions {
 		indexed, err := o.Store.IndexMark(ctx, partition)

@@ -51,7 +51,6 @@ var operations = map[string]func(w *world) operation{
 		w.send(alice)
 		w.writeBarrier(0)
 		w.flush()
-		g.do(checkJob)
 		return jobOf(g, copyJob)
 	},
 	"a round": func(w *world) operation {

@@ -65,11 +65,10 @@ type world struct {
 	calls int
 
 	// The tests change the remaining fields only while no job runs.
-	upgrading bool
-	online    map[string]bool
-	deleted   map[string]bool      // workspaces whose generation 0 is deleted
-	erased    map[string]time.Time // by user
-	removed   map[string]bool      // workspaces that have removed the user of the window
+	online  map[string]bool
+	deleted map[string]bool      // workspaces whose generation 0 is deleted
+	erased  map[string]time.Time // by user
+	removed map[string]bool      // workspaces that have removed the user of the window
 	// damaged entries end the connection of their reader, and garbled ones have a corrupt first envelope.
 	damaged, garbled map[uint64]bool
 }
@@ -370,7 +369,7 @@ func (w *world) listed(key string) (all, flagged []int64) {
 	return all, flagged
 }
 
-// forgetSizes gives the segments of a key the form in which release 0.8.0 wrote them.
+// forgetSizes gives the segments of a key the stored form that has no sizes.
 func (w *world) forgetSizes(key string) {
 	w.t.Helper()
 	w.flush()

@@ -2,6 +2,7 @@ package access_test
 
 import (
 	"context"
+	"log/slog"
 	"slices"
 	"strings"
 	"testing"
@@ -13,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -121,7 +123,8 @@ func TestUploadedValueIsReadWholeOrNotAtAll(t *testing.T) {
 }
 
 func TestGatewayWithoutFilesRejectsThem(t *testing.T) {
-	s, ann, ctx := withSchema(t, nil), tasktest.Person("ann"), t.Context()
+	s := access.New(access.Options{Errors: taskwire.NewErrors(t.Context(), slog.New(slog.DiscardHandler), nil)})
+	ann, ctx := tasktest.Person("ann"), t.Context()
 	_, ticket := s.File(ctx, ann, &aetherv1.FileRequest{Op: aetherv1.FileRequest_OP_TYPE_UPLOAD})
 	_, value := s.UploadedValue(ctx, ann, &aetherv1.FileRef{})
 	resolved := s.ResolveFiles(ctx, machine.Actor{}, "w", eventWith(dataEvent, "id"))

@@ -1,15 +1,12 @@
 package access
 
 import (
-	"context"
-
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/roomwait"
-	"github.com/aether-gateway/gateway/internal/task/tasksettings"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
@@ -23,19 +20,15 @@ type Options struct {
 	RoomWaits     *roomwait.Waits
 
 	// The options of package task describe these fields.
-	Store        store.Tasks
-	Presence     dispatch.Presence
-	Files        *file.Service
-	Exists       func(workspace string) bool
-	RequireFinal func(ctx context.Context, version int64, feature string) error
-	tasksettings.Settings
+	Store    store.Tasks
+	Presence dispatch.Presence
+	Files    *file.Service
+	Exists   func(workspace string) bool
 }
 
-// Service checks a caller's access to tasks, files and features. It is safe for concurrent use.
+// Service checks a caller's access to tasks and files. It is safe for concurrent use.
 type Service struct {
 	o Options
-
-	final store.FinalSchema
 }
 
 // New returns a service.

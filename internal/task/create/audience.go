@@ -1,12 +1,10 @@
 package create
 
 import (
-	"context"
 	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -17,7 +15,7 @@ import (
 const anyWindow = "viewer"
 
 // checkViewer checks that the caller may name the viewer of a request, if it has one.
-func (s *Service) checkViewer(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, workspace string) *wireerr.Error {
+func (s *Service) checkViewer(c *access.Caller, r *aetherv1.CreateTaskRequest, workspace string) *wireerr.Error {
 	viewer, p := r.GetViewer(), &c.Principal
 	if viewer == "" {
 		return nil
@@ -30,9 +28,8 @@ func (s *Service) checkViewer(ctx context.Context, c *access.Caller, r *aetherv1
 	case p.Kind == acl.User && viewer != p.Address.UserID():
 		return wireerr.New(wireerr.PermissionDenied, "viewer: a user may name only herself")
 	}
-	err := s.o.Access.RequireSchema(ctx, store.ViewersSchema, "viewer")
-	if err != nil || p.Kind == acl.User {
-		return err
+	if p.Kind == acl.User {
+		return nil
 	}
 	return s.mayShow(p, "viewer", addressesOf(viewer, workspace))
 }
@@ -62,7 +59,7 @@ func (s *Service) mayShow(p *acl.Principal, option string, users []address.Addre
 const maxWatchers = 16
 
 // checkWatchers checks that the caller may name the watchers of a request, if it has any. Its viewer is checked already.
-func (s *Service) checkWatchers(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, workspace string) *wireerr.Error {
+func (s *Service) checkWatchers(c *access.Caller, r *aetherv1.CreateTaskRequest, workspace string) *wireerr.Error {
 	switch watchers := r.GetWatchers(); {
 	case len(watchers) == 0:
 		return nil
@@ -86,14 +83,11 @@ func (s *Service) checkWatchers(ctx context.Context, c *access.Caller, r *aether
 		}
 		users = append(users, addresses...)
 	}
-	if err := s.o.Access.RequireSchema(ctx, store.StableSchema, "watchers"); err != nil {
-		return err
-	}
 	return s.mayShow(&c.Principal, "watchers", users)
 }
 
 // checkNotify checks that a stored message can reach the caller, if its request asks for one.
-func (s *Service) checkNotify(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest) *wireerr.Error {
+func (s *Service) checkNotify(c *access.Caller, r *aetherv1.CreateTaskRequest) *wireerr.Error {
 	switch {
 	case !r.GetNotify():
 		return nil
@@ -106,5 +100,5 @@ func (s *Service) checkNotify(ctx context.Context, c *access.Caller, r *aetherv1
 	case s.o.Emit == nil:
 		return wireerr.New(wireerr.NotImplemented, "notify is not supported")
 	}
-	return s.o.Access.RequireSchema(ctx, store.ViewersSchema, "notify")
+	return nil
 }

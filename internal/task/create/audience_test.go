@@ -1,9 +1,7 @@
 package create_test
 
 import (
-	"context"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -101,35 +99,16 @@ func TestRejectedWatchersCreateNothing(t *testing.T) {
 	})
 }
 
-func TestViewerNotifyAndPrivateReportsWaitForTheFinalSchema(t *testing.T) {
-	var final atomic.Bool
-	configure := func(o *task.Options) {
-		o.Emit = func(address.Address, *envelope.Envelope, func(*wireerr.Error)) {}
-		o.RequireFinal = func(_ context.Context, version int64, feature string) error {
-			if version < store.ViewersSchema || final.Load() {
-				return nil
-			}
-			return &store.NotFinalError{Feature: feature}
-		}
-	}
+func TestPrivateReportIsStoredWithItsHeartbeat(t *testing.T) {
+	configure := func(o *task.Options) { o.Emit = func(address.Address, *envelope.Envelope, func(*wireerr.Error)) {} }
 	tasktest.WithBoss(t, configure, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
-		tasks := boss.Node.Tasks
-		for _, works := range []bool{false, true} {
-			final.Store(works)
-			for name, r := range map[string]*request{"viewer": {Viewer: "ann"}, "notify": {Notify: true}} {
-				_, err := tasks.Creation.CreateFor(t.Context(), &boss.Caller, r)
-				if (err == nil) != works || err != nil && !strings.HasPrefix(err.Message, name+" needs a finalised") {
-					t.Errorf("%s, final %v: %v", name, works, err)
-				}
-			}
-			id := tasktest.CreateTask(t, boss, &request{CompletionEvent: &aetherv1.TaskCompletionEvent{Enabled: true}})
-			owned, _, _ := tasks.Turns.Owned(t.Context(), id, boss.Identity, 0)
-			tasks.Turns.Report(&aetherv1.ProgressReport{TaskId: id, Recipient: "us::ann"}, owned)
-			time.Sleep(2 * time.Second)
-			reports, err := c.Store.PrivateReports(t.Context(), []string{id})
-			if beat := tasktest.Stored(t, c, id).HeartbeatAt; err != nil || (len(reports) == 1) != works || beat.IsZero() {
-				t.Errorf("final %v: %d reports and the heartbeat %v, %v", works, len(reports), beat, err)
-			}
+		turns, id := boss.Node.Tasks.Turns, tasktest.CreateTask(t, boss, &request{Viewer: "ann", Notify: true})
+		owned, _, _ := turns.Owned(t.Context(), id, boss.Identity, 0)
+		turns.Report(&aetherv1.ProgressReport{TaskId: id, Recipient: "us::ann"}, owned)
+		time.Sleep(2 * time.Second)
+		reports, err := c.Store.PrivateReports(t.Context(), []string{id})
+		if beat := tasktest.Stored(t, c, id).HeartbeatAt; err != nil || len(reports) != 1 || beat.IsZero() {
+			t.Errorf("%d reports and the heartbeat %v, %v", len(reports), beat, err)
 		}
 	})
 }

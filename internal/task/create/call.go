@@ -42,9 +42,6 @@ func (s *Service) draftCall(c *access.Caller, r *aetherv1.CreateTaskRequest, t *
 func (s *Service) DraftCall(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest) (*store.Task, *wireerr.Error) {
 	t, _, err := s.draft(c, r)
 	if err == nil {
-		err = s.o.Access.CheckWhenBusy(ctx, r.GetCall().GetWhenBusy())
-	}
-	if err == nil {
 		err = s.draftFiles(ctx, c, r.GetCall(), t)
 	}
 	if err != nil {

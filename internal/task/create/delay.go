@@ -38,12 +38,9 @@ func (s *Service) draftDelay(c *access.Caller, r *aetherv1.CreateTaskRequest, t 
 }
 
 // delay makes a drafted task wait for the start time of its request.
-func (s *Service) delay(ctx context.Context, r *aetherv1.CreateTaskRequest, t *store.Task) *wireerr.Error {
+func (s *Service) delay(r *aetherv1.CreateTaskRequest, t *store.Task) *wireerr.Error {
 	if r.GetStartAtMs() == 0 {
 		return nil
-	}
-	if err := s.o.Access.RequireSchema(ctx, store.DelaysSchema, "start_at"); err != nil {
-		return err
 	}
 	t.State = store.TaskQueued
 	err := s.o.Writer.ChangeUnstored(t, machine.Delay{})

@@ -1,7 +1,6 @@
 package create_test
 
 import (
-	"context"
 	"fmt"
 	"strings"
 	"sync/atomic"
@@ -96,10 +95,7 @@ func TestAnOutageAtItsStartTimeDoesNotFailADelayedTask(t *testing.T) {
 }
 
 func TestABadStartTimeCreatesNothing(t *testing.T) {
-	notFinal := func(o *task.Options) {
-		o.RequireFinal = func(_ context.Context, _ int64, feature string) error { return &store.NotFinalError{Feature: feature} }
-	}
-	tasktest.WithBoss(t, notFinal, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
+	tasktest.WithBoss(t, nil, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
 		const toTarget = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED
 		replica := boss.Caller
 		replica.Replica = true
@@ -108,7 +104,6 @@ func TestABadStartTimeCreatesNothing(t *testing.T) {
 			r    *request
 			want string
 		}{
-			{&boss.Caller, startingIn(time.Hour), "needs a finalised"},
 			{&boss.Caller, startingIn(367 * 24 * time.Hour), "more than a year"},
 			{&boss.Caller, &request{StartAtMs: 1, Call: &aetherv1.CallRequest{}}, "only for tasks"},
 			{&boss.Caller, &request{StartAtMs: 1, AssignmentMode: toTarget, TargetAgentId: "ta::w::render::1"}, "name its pool"},

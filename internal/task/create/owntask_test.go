@@ -1,37 +1,23 @@
 package create_test
 
 import (
-	"context"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 func TestOnlyAMarkedOwnTaskIsQueuedAfterTheExitOfItsProcess(t *testing.T) {
-	var final atomic.Bool
-	configure := func(o *task.Options) {
-		o.RequireFinal = func(context.Context, int64, string) error {
-			if final.Load() {
-				return nil
-			}
-			return &store.NotFinalError{}
-		}
-	}
-	tasktest.WithBoss(t, configure, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
+	tasktest.WithBoss(t, nil, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
 		tasks, process := boss.Node.Tasks, boss.Node.NewSession("ag::w::reporter::ann")
 		at, _ := address.Parse(process.Identity)
 		replica, token, err := tasks.Creation.StartReplica(t.Context(), &boss.Caller, at, machine.Spec{}, "")
 		if err != nil || process.Begin(token) != nil {
 			t.Fatal("the launch has failed:", err)
 		}
-		tasktest.CreateTask(t, process, &request{OutlivesProcess: true})
-		final.Store(true)
 		tasktest.CreateTask(t, process, &request{})
 		id := tasktest.CreateTask(t, process, &request{OutlivesProcess: true})
 		process.End(true)

@@ -22,17 +22,11 @@ func belongsToProcess(r *aetherv1.CreateTaskRequest) bool {
 }
 
 // shareKey makes a drafted task's idempotency key hold for the equal requests of all processes of its user, pool or
-// service. The request asks for nothing new, so a schema that is not final only leaves the key with its process.
+// service.
 func (s *Service) shareKey(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task) *wireerr.Error {
 	owner := s.o.Access.Actor(c).KeyOwner()
 	if owner == "" || t.IsCall() || t.IdempotencyKey == "" || r.GetIdempotencyKeyDrawn() || belongsToProcess(r) {
 		return nil
-	}
-	if err := s.o.Access.RequireSchema(ctx, store.SharedKeysSchema, "a shared key"); err != nil {
-		if err.Code == wireerr.NotImplemented {
-			return nil
-		}
-		return err
 	}
 	var subject store.TaskGrant
 	if r.GetAuthorization().GetGrantId() != "" && s.o.Grants != nil {

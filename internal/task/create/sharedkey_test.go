@@ -1,10 +1,8 @@
 package create_test
 
 import (
-	"context"
 	"fmt"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -219,42 +217,5 @@ func TestRequestIsRejectedUntilAConnectedCreatorMakesRoom(t *testing.T) {
 		if got := createAs(t, boss.Node, window(32), keyed("k")); got != id {
 			t.Errorf("the request gets %s, want %s", got, id)
 		}
-	})
-}
-
-func TestSharedKeysAndWatchersWaitForTheFinalSchema(t *testing.T) {
-	var schema atomic.Pointer[error]
-	var reads atomic.Int64
-	schema.Store(new(error(&store.NotFinalError{Feature: "watchers"})))
-	configure := func(o *task.Options) {
-		o.RequireFinal = func(_ context.Context, version int64, _ string) error {
-			if version < store.StableSchema {
-				return nil
-			}
-			reads.Add(1)
-			return *schema.Load()
-		}
-	}
-	tasktest.WithBoss(t, configure, func(t *testing.T, _ *tasktest.Cluster, boss *tasktest.Session) {
-		n, drawn, watched := boss.Node, keyed("drawn"), &request{Viewer: "ann", Watchers: []string{"bob"}}
-		drawn.IdempotencyKeyDrawn = true
-		if createAs(t, n, "sv::web::1", drawn); reads.Load() != 0 {
-			t.Error("a task without a key of its program reads the schema's version")
-		}
-		if createAs(t, n, "sv::web::1", keyed("early")) == createAs(t, n, "sv::web::2", keyed("early")) {
-			t.Error("requests merge before the finalisation")
-		}
-		if _, err := n.Tasks.Creation.CreateFor(t.Context(), &boss.Caller, watched); err == nil || err.Code != wireerr.NotImplemented {
-			t.Errorf("watchers before the finalisation: %v", err)
-		}
-		schema.Store(&tasktest.ErrDown)
-		if _, err := n.Tasks.Creation.CreateFor(t.Context(), process("sv::web::1"), keyed("k")); err == nil || err.Code != wireerr.Unavailable {
-			t.Errorf("while the version is unknown: %v", err)
-		}
-		schema.Store(new(error))
-		if createAs(t, n, "sv::web::1", keyed("k")) != createAs(t, n, "sv::web::2", keyed("k")) {
-			t.Error("requests do not merge after the finalisation")
-		}
-		tasktest.CreateTask(t, boss, watched)
 	})
 }

@@ -50,31 +50,21 @@ func (s *Service) prepare(ctx context.Context, c *access.Caller, r *aetherv1.Cre
 	if err != nil {
 		return nil, err
 	}
-	if err := s.o.Access.CheckWhenBusy(ctx, r.GetCall().GetWhenBusy()); err != nil {
-		return nil, err
-	}
 	t, to, err := s.draft(c, r)
 	if err != nil {
 		return nil, err
 	}
-	if r.GetReportTimeoutMs() != 0 {
-		if err := s.o.Access.RequireSchema(ctx, store.ReportsSchema, "report_timeout"); err != nil {
-			return nil, err
-		}
-	}
-	if err := s.checkViewer(ctx, c, r, t.Workspace); err != nil {
+	if err := s.checkViewer(c, r, t.Workspace); err != nil {
 		return nil, err
 	}
-	if err := s.checkWatchers(ctx, c, r, t.Workspace); err != nil {
+	if err := s.checkWatchers(c, r, t.Workspace); err != nil {
 		return nil, err
 	}
-	if err := s.checkNotify(ctx, c, r); err != nil {
+	if err := s.checkNotify(c, r); err != nil {
 		return nil, err
 	}
-	if err := s.markOwnTask(ctx, c, r, t); err != nil {
-		return nil, err
-	}
-	if err := s.delay(ctx, r, t); err != nil {
+	s.markOwnTask(c, r, t)
+	if err := s.delay(r, t); err != nil {
 		return nil, err
 	}
 	if err := s.shareKey(ctx, c, r, t); err != nil {

@@ -36,13 +36,15 @@ type Triggered struct {
 	Roles []string
 }
 
-// CheckTriggers returns why triggers may not run yet, or nil.
-func (s *Service) CheckTriggers(ctx context.Context) *wireerr.Error {
+// AwaitControls blocks until the agents' pauses and budgets are loaded, because a trigger's call must not pass them.
+// It fails only if ctx ends.
+func (s *Service) AwaitControls(ctx context.Context) error {
 	select {
-	case <-s.o.Controls.Known(): // a call must not pass a pause or a budget that is not loaded yet
+	case <-s.o.Controls.Known():
+		return nil
 	case <-ctx.Done():
+		return ctx.Err()
 	}
-	return s.o.Access.RequireEvents(ctx, "a trigger")
 }
 
 // CreateTriggered stores a trigger's call, and returns its id. If the idempotency key is known, it returns the

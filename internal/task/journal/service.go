@@ -69,7 +69,7 @@ type Options struct {
 	Store      Store
 	Events     *taskevent.Service
 	MaxPayload func() int
-	MaxSteps   func() int
+	MaxSteps   int
 	Logger     *slog.Logger
 }
 

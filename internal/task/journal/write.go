@@ -213,7 +213,7 @@ func (s *Service) build(ctx context.Context, turn Turn, call *store.Task, r *aet
 		return nil, err
 	}
 	w := &store.JournalWrite{
-		Call: call, Written: int64(min(r.GetOffset(), 1<<60)), Staged: r.GetPart() > 0, MaxSteps: int64(s.o.MaxSteps()),
+		Call: call, Written: int64(min(r.GetOffset(), 1<<60)), Staged: r.GetPart() > 0, MaxSteps: int64(s.o.MaxSteps),
 		Record: store.JournalRecord{Seq: int64(r.GetSeq()), Digest: r.GetDigest(), Data: data, Showing: change.GetShowing()},
 	}
 	w.Record.Diverged = slices.ContainsFunc(change.GetRecord().GetEntries(), isCut)

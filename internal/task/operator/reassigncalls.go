@@ -25,7 +25,7 @@ func (s *Service) ReassignCalls(ctx context.Context, f store.TaskFilter, token s
 	if r.Approver == r.Successor {
 		return done, "", wireerr.New(wireerr.InvalidArgument, "the approver and the new approver must differ")
 	}
-	rejected = cmp.Or(machine.CheckApprover(r.Approver), machine.CheckApprover(r.Successor), s.o.Access.RequireSchema(ctx, store.SuccessorsSchema, "calls reassign"))
+	rejected = cmp.Or(machine.CheckApprover(r.Approver), machine.CheckApprover(r.Successor))
 	if rejected != nil {
 		return done, "", rejected
 	}

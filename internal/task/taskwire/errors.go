@@ -94,8 +94,6 @@ func (e *Errors) Rejection(err error) *wireerr.Error {
 		return machine.NoTask()
 	case errors.Is(err, machine.ErrInvalidTransition):
 		return wireerr.New(wireerr.InvalidArgument, "%s", strings.TrimPrefix(err.Error(), machine.ErrInvalidTransition.Error()+": ")).Because(err)
-	case errors.As(err, new(*store.NotFinalError)):
-		return wireerr.New(wireerr.NotImplemented, "%v", err)
 	case errors.Is(err, store.ErrActive):
 		return wireerr.New(wireerr.InvalidArgument, "another launch of the identity is active")
 	}

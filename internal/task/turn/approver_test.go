@@ -1,7 +1,6 @@
 package turn_test
 
 import (
-	"context"
 	"sync/atomic"
 	"testing"
 
@@ -37,21 +36,10 @@ func (b *serviceBan) Effect(p *acl.Principal, _ acl.Action, to address.Address) 
 
 func TestEndUserApprovesOnlyThroughTheNamedService(t *testing.T) {
 	tasktest.Virtual(t, func(t *testing.T) {
-		var final atomic.Bool
 		c, ban := tasktest.NewCluster(t), &serviceBan{}
-		c.Configure = func(o *task.Options) {
-			o.Rules = ban
-			o.RequireFinal = func(_ context.Context, _ int64, feature string) error {
-				if final.Load() {
-					return nil
-				}
-				return &store.NotFinalError{Feature: feature}
-			}
-		}
+		c.Configure = func(o *task.Options) { o.Rules = ban }
 		s := &stage{c, t, c.Start("a", 0), c.Start("b", 0)}
 		r, q := s.planned(), &aetherv1.Question{Approvers: []string{"sv::web#maria", "bob"}}
-		r.wait("?", &aetherv1.WaitSpec{Key: "k", Question: q}, wireerr.NotImplemented)
-		final.Store(true)
 		ban.Store(true)
 		r.wait("?", &aetherv1.WaitSpec{Key: "k", Question: q}, wireerr.PermissionDenied)
 		ban.Store(false)
@@ -86,24 +74,6 @@ func TestEndUserApprovesOnlyThroughTheNamedService(t *testing.T) {
 		}
 		s.operate(s.b, maria, replyOp(r.id, id, "yes"), "")
 		s.begin(r.x).wantJournal("pay?>yes@sv::web#maria")
-	})
-}
-
-func TestReassignmentNeedsTheFinalSchema(t *testing.T) {
-	tasktest.Virtual(t, func(t *testing.T) {
-		c := tasktest.NewCluster(t)
-		c.Configure = func(o *task.Options) {
-			o.RequireFinal = func(_ context.Context, version int64, feature string) error {
-				if version < store.SuccessorsSchema {
-					return nil
-				}
-				return &store.NotFinalError{Feature: feature}
-			}
-		}
-		_, _, err := c.Start("a", 0).Tasks.Operator.ReassignCalls(t.Context(), store.TaskFilter{}, "", wait.Reassignment{Approver: "maria", Successor: "gus"})
-		if err == nil || err.Code != wireerr.NotImplemented {
-			t.Errorf("got %v", err)
-		}
 	})
 }
 

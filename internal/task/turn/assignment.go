@@ -63,7 +63,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	a.Files = file.Decode(spec.Files, t.ID)
 	if a.GetResumable() {
 		a.NowMs, a.MaxAttempts = s.o.Now().UnixMilli(), t.MaxAttempts
-		a.MaxSteps, a.WakesForMessages = uint32(s.o.Access.MaxSteps()), s.o.Access.AllowsLongCalls()
+		a.MaxSteps, a.WakesForMessages = uint32(s.o.MaxSteps), true
 	}
 	if t.Replay.Journal {
 		a.KeySeed, a.Version = cmp.Or(spec.KeySeed, t.ID), t.Replay.Version
@@ -85,13 +85,10 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	return a, err
 }
 
-// ServeCalls sets how many calls a worker takes at once. It does not block, except as [access.Service.CheckWhenBusy] does.
+// ServeCalls sets how many calls a worker takes at once. It does not block.
 func (s *Service) ServeCalls(c *access.Caller, r *aetherv1.ServeCalls) *wireerr.Error {
 	if kind := c.Principal.Kind; c.Worker == nil || kind != acl.Agent && kind != acl.UniqueTask && kind != acl.Task {
 		return wireerr.New(wireerr.InvalidPrincipal, "only agents and tasks can serve calls")
-	}
-	if err := s.o.Access.CheckWhenBusy(s.ctx, r.GetWhenBusy()); err != nil {
-		return err
 	}
 	s.o.OnServe(c, r.GetWhenBusy())
 	return c.Worker.ServeCalls(r)

@@ -14,7 +14,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
-	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // heartbeats buffers the last sign of life and the last reports of each task until the store has them.
@@ -101,7 +100,7 @@ func (s *Service) BufferedBeat(task string) time.Time { return s.heartbeats.of(t
 // worker that hangs sends no other.
 func (s *Service) WriteHeartbeats(ctx context.Context) {
 	for beats := range slices.Chunk(s.heartbeats.all(), beatsPerWrite) {
-		err := s.storeBeats(ctx, beats)
+		err := s.o.Store.BeatTasks(ctx, beats)
 		if err != nil {
 			s.o.Errors.LogFailure("writing task heartbeats failed", err)
 			return
@@ -118,28 +117,11 @@ func (s *Service) writeLastReport(ctx context.Context, task string) {
 		return
 	}
 	beats := []store.TaskBeat{beat}
-	if err := s.storeBeats(ctx, beats); err != nil {
+	if err := s.o.Store.BeatTasks(ctx, beats); err != nil {
 		s.o.Errors.LogFailure("writing a task's last report failed", err)
 		return
 	}
 	s.heartbeats.remove(beats)
-}
-
-// storeBeats writes heartbeats. It omits their private reports until the schema is finalised.
-func (s *Service) storeBeats(ctx context.Context, beats []store.TaskBeat) error {
-	if slices.ContainsFunc(beats, func(b store.TaskBeat) bool { return b.Private != nil }) {
-		rejected := s.o.Access.RequireSchema(ctx, store.ViewersSchema, "a private report")
-		if rejected != nil && rejected.Code != wireerr.NotImplemented {
-			return rejected
-		}
-		if rejected != nil {
-			beats = slices.Clone(beats)
-			for i := range beats {
-				beats[i].Private = nil
-			}
-		}
-	}
-	return s.o.Store.BeatTasks(ctx, beats)
 }
 
 // Ownership describes a task to the session of its worker.

@@ -16,15 +16,7 @@ import (
 )
 
 func TestRejectedReportTimeoutStartsNothing(t *testing.T) {
-	notFinal := func(o *task.Options) {
-		o.RequireFinal = func(_ context.Context, version int64, feature string) error {
-			if version < store.ReportsSchema {
-				return nil
-			}
-			return &store.NotFinalError{Feature: feature}
-		}
-	}
-	tasktest.WithBoss(t, notFinal, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
+	tasktest.WithBoss(t, nil, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
 		for _, bad := range []struct {
 			ms   int64
 			call *aetherv1.CallRequest
@@ -36,7 +28,6 @@ func TestRejectedReportTimeoutStartsNothing(t *testing.T) {
 			{7*24*3_600_000 + 1, nil, wireerr.InvalidArgument, "report_timeout"},
 			{math.MaxInt64, nil, wireerr.InvalidArgument, "report_timeout"},
 			{1000, &aetherv1.CallRequest{}, wireerr.InvalidArgument, "report_timeout is only for tasks"},
-			{1000, nil, wireerr.NotImplemented, "report_timeout needs a finalised database"},
 		} {
 			_, err := boss.Node.Tasks.Creation.CreateFor(t.Context(), &boss.Caller, &aetherv1.CreateTaskRequest{
 				AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, TargetImplementation: "echo", ReportTimeoutMs: bad.ms, Call: bad.call,
@@ -48,7 +39,6 @@ func TestRejectedReportTimeoutStartsNothing(t *testing.T) {
 		if n, err := c.Store.CountTasks(t.Context(), store.TaskFilter{}, 10); n != 0 || err != nil {
 			t.Errorf("%d tasks, %v", n, err)
 		}
-		tasktest.CreateTask(t, boss, &aetherv1.CreateTaskRequest{}) // a task without a timeout needs no final schema
 	})
 }
 

@@ -1,8 +1,6 @@
 package turn_test
 
 import (
-	"context"
-	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -11,7 +9,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -268,42 +265,21 @@ func TestBadHoldIsRejected(t *testing.T) {
 	})
 }
 
-func TestLongCallsAndWaitsForMessagesNeedAFinalSchema(t *testing.T) {
-	tasktest.Virtual(t, func(t *testing.T) {
-		var final atomic.Bool
-		c := tasktest.NewCluster(t)
-		c.Configure = func(o *task.Options) {
-			o.CallbackBase = "http://localhost"
-			o.RequireFinal = func(_ context.Context, _ int64, feature string) error {
-				if final.Load() {
-					return nil
-				}
-				return &store.NotFinalError{Feature: feature}
-			}
-		}
-		s := &stage{c, t, c.Start("a", 0), c.Start("b", 0)}
+func TestCallWithOverAThousandStepsWakesForAMessage(t *testing.T) {
+	onStage(t, func(s *stage) {
 		r, many, forMessages := s.strictRun(s.strictWorker(s.a)), stepChange("a"), tasktest.OrderedSleep("callback")
-		for range store.MaxCallSteps {
+		for range 1000 {
 			many.Steps = append(many.Steps, &aetherv1.CallStep{Name: uuid.NewString()})
 		}
 		forMessages.Callbacks = map[string]uint32{"": 0}
-		r.writeJournal(r.frameOf(2, many), wireerr.CallLimit)
-		r.wait("", forMessages, wireerr.NotImplemented)
-		repeating := &aetherv1.OpenCallback{TaskId: r.id, Turn: r.turn, Name: "payment", Repeats: true}
-		_, early := s.a.Tasks.Turns.OpenCallback(t.Context(), &r.x.Caller, repeating)
-		s.wantCode(early, wireerr.NotImplemented)
-
-		final.Store(true)
-		time.Sleep(2 * time.Second)
 		r.writeJournal(r.frameOf(2, many), "")
 		r.wait("", forMessages, "")
 		synctest.Wait()
 		s.wantState(r.id, store.TaskHibernated)
 		sent := time.Now()
 		s.wantCode(s.b.Tasks.Waits.SendToCall(s.t.Context(), tasktest.Person("alice"), &aetherv1.SendToCall{TaskId: r.id, Message: replyOp("", 0, "hello").GetEvents()[0]}), "")
-		before, after := r.assignment, s.begin(r.x).assignment
-		if before.GetMaxSteps() != 1000 || before.GetWakesForMessages() || after.GetMaxSteps() != 10_000 || !after.GetWakesForMessages() || time.Since(sent) > time.Second {
-			s.t.Errorf("the worker got %v, and after %v: %v", before, time.Since(sent), after)
+		if got := s.begin(r.x).assignment; got.GetMaxSteps() != 10_000 || !got.GetWakesForMessages() || time.Since(sent) > time.Second {
+			s.t.Errorf("after %v, the worker got %v", time.Since(sent), got)
 		}
 	})
 }

@@ -1,7 +1,6 @@
 package turn
 
 import (
-	"context"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -50,15 +49,15 @@ type Options struct {
 	OnServe    func(*access.Caller, aetherv1.WhenBusy)
 	Now        func() time.Time
 	MaxPayload func() int
+	MaxSteps   int
 }
 
 // Service serves the operations and the writes of a turn. It is safe for concurrent use.
 type Service struct {
-	o   Options
-	ctx context.Context
+	o Options
 
 	heartbeats heartbeats
 }
 
-// New returns a service. ctx bounds the work that has no context of its own.
-func New(ctx context.Context, o Options) *Service { return &Service{o: o, ctx: ctx} }
+// New returns a service.
+func New(o Options) *Service { return &Service{o: o} }

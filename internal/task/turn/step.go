@@ -86,8 +86,8 @@ func (s *Service) VoidOutput(ctx context.Context, c *access.Caller, r *aetherv1.
 
 func (s *Service) voidText(ctx context.Context, c *access.Caller, r *aetherv1.VoidOutput) *wireerr.Error {
 	steps := r.GetTextOfSteps()
-	if r.GetStep() != "" || r.GetChildId() != "" || len(steps) > max(s.o.Access.MaxSteps(), store.MaxCallSteps) || slices.Contains(steps, "") {
-		return wireerr.New(wireerr.InvalidArgument, "text_of_steps takes at most %d names, and neither step nor child_id", max(s.o.Access.MaxSteps(), store.MaxCallSteps))
+	if r.GetStep() != "" || r.GetChildId() != "" || len(steps) > max(s.o.MaxSteps, store.MaxCallSteps) || slices.Contains(steps, "") {
+		return wireerr.New(wireerr.InvalidArgument, "text_of_steps takes at most %d names, and neither step nor child_id", max(s.o.MaxSteps, store.MaxCallSteps))
 	}
 	return s.record(ctx, c, r, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
 		j, err := s.o.Writer.ReadJournal(ctx, t.ID)
@@ -140,7 +140,7 @@ func (s *Service) record(ctx context.Context, c *access.Caller, r writer.TurnReq
 	var events []store.TaskEvent
 	_, rejected := s.Request(ctx, id, writer.Update{
 		Input: func(t *store.Task) (machine.Input, error) {
-			in := machine.Record{MaxSteps: s.o.Access.MaxSteps(), By: s.o.Access.Actor(c), Turn: r.GetTurn()}
+			in := machine.Record{MaxSteps: s.o.MaxSteps, By: s.o.Access.Actor(c), Turn: r.GetTurn()}
 			if err = s.o.Machine.MayWrite(in.By, t, in.Turn); err == nil {
 				events, err = prepare(t, &in)
 			}

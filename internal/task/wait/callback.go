@@ -16,11 +16,6 @@ import (
 
 // CallbackAddress signs the URL of a call's callback. It checks no permission.
 func (s *Service) CallbackAddress(ctx context.Context, t *store.Task, r *aetherv1.OpenCallback) (*aetherv1.CallbackAddress, *wireerr.Error) {
-	if r.GetRepeats() { // release 0.4.0 answers such a URL with 404
-		if err := s.o.Access.CheckFinal(ctx, "a callback with repeats"); err != nil {
-			return nil, s.o.Errors.Rejection(err)
-		}
-	}
 	if s.o.CallbackBase == "" {
 		return nil, wireerr.New(wireerr.NotImplemented, "a callback needs the URL at which other systems reach the gateway; an operator sets it with the key http.public_url")
 	}

@@ -62,16 +62,6 @@ func (s *Service) PrepareWait(ctx context.Context, c *access.Caller, in *machine
 	if err := checkEventWait(t, w); err != nil {
 		return err
 	}
-	if _, forMessages := w.Callbacks[""]; forMessages {
-		if err := s.o.Access.CheckFinal(ctx, "a wait for messages"); err != nil {
-			return s.o.Errors.Rejection(err)
-		}
-	}
-	if slices.ContainsFunc(q.GetApprovers(), machine.IsEndUser) { // release 0.4.0 would not accept the reply
-		if err := s.o.Access.CheckFinal(ctx, "an end user as an approver"); err != nil {
-			return s.o.Errors.Rejection(err)
-		}
-	}
 	if err := s.checkDependencies(ctx, c, in); err != nil {
 		return err
 	}

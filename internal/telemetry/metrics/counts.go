@@ -448,7 +448,7 @@ var gatewayTable = []metric{
 }
 
 // FallbackReasons are the reasons for which the storage quota counts finished messages too.
-var FallbackReasons = []string{"unlimited", "few_segments", "small_disk", "not_final", "starting", "late"}
+var FallbackReasons = []string{"unlimited", "few_segments", "small_disk", "starting", "late"}
 
 func quotaFallback() metric {
 	m := metric{Family: Family{

@@ -4,10 +4,8 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -19,38 +17,47 @@ import (
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
-// upgradingStore is not final, and stores segments as release 0.8.0 does, until final is set.
-type upgradingStore struct {
-	store.Store
-	final *atomic.Bool
-}
+// sizelessStore stores segments in the form that has no sizes.
+type sizelessStore struct{ store.Store }
 
-func (u upgradingStore) RequireFinal(ctx context.Context, version int64, feature string) error {
-	if version >= store.CopiesSchema && !u.final.Load() {
-		return &store.NotFinalError{Feature: feature}
-	}
-	return u.Store.RequireFinal(ctx, version, feature)
-}
-
-func (u upgradingStore) AdvanceIndex(ctx context.Context, from, to store.IndexMark, segments []store.Segment, ids []byte, end int64) ([]string, error) {
-	for i := 0; i < len(segments) && !u.final.Load(); i++ {
+func (s sizelessStore) AdvanceIndex(ctx context.Context, from, to store.IndexMark, segments []store.Segment, ids []byte, end int64) ([]string, error) {
+	for i := range segments {
 		segments[i].Sizes = nil
 	}
-	return u.Store.AdvanceIndex(ctx, from, to, segments, ids, end)
+	return s.Store.AdvanceIndex(ctx, from, to, segments, ids, end)
 }
 
-func TestFinalisingCopiesAndMeasuresTheOldMessagesAtOnce(t *testing.T) {
-	var final atomic.Bool
-	inTurnover(t, map[string]string{"limits.stored_bytes_per_workspace": "1800KB"}, func(s *turnover) {
+// withOldRows runs before on gateways that store neither sizes, copies nor a copy mark. It then replaces them with
+// ordinary gateways, and runs after.
+func withOldRows(t *testing.T, settings map[string]string, before, after func(*turnover)) {
+	var replaced atomic.Bool
+	inTurnover(t, settings, func(s *turnover) {
+		before(s)
+		time.Sleep(10 * tick)
+		wantEqual(s.t, "the copies before the restart", s.copyBytes(), 0)
+		for _, g := range s.Gateways {
+			check(s.t, g.Stop())
+		}
+		replaced.Store(true)
+		for _, g := range s.Gateways {
+			g.Start()
+		}
+		time.Sleep(5 * tick)
+		after(s)
+	}, func(o *gateway.Options) {
+		if !replaced.Load() {
+			o.Store, o.RetentionBytes = sizelessStore{o.Store}, 0
+		}
+	})
+}
+
+func TestFirstRoundCopiesAndMeasuresMessagesWithoutSizesAtOnce(t *testing.T) {
+	withOldRows(t, map[string]string{"limits.stored_bytes_per_workspace": "1800KB"}, func(s *turnover) {
 		s.send(sleeper.Address(), 5, 10_000)
 		check(s.t, s.churn(streamBytes/2))
 		s.send("event::w", 2, 10_000)
-		err := s.churn(streamBytes)
-		wantEqual(s.t, fmt.Sprint("the reason in ", err), err != nil && strings.Contains(err.Error(), "migrate finalize"), true)
-		time.Sleep(10 * tick)
-		wantEqual(s.t, "the copies before finalize", s.copyBytes(), 0)
-		final.Store(true)
-		time.Sleep(5 * tick)
+		wantEqual(s.t, "the rejection of a full workspace", client.CodeOf(s.churn(streamBytes)), client.CodeQuotaExceeded)
+	}, func(s *turnover) {
 		wantEqual(s.t, "the copies", s.copyBytes()/10_000, 5)
 		s.wantUsage(world.Workspace, 5)
 
@@ -61,19 +68,14 @@ func TestFinalisingCopiesAndMeasuresTheOldMessagesAtOnce(t *testing.T) {
 		s.wantRead(s.read(client.Options{Identity: sleeper}), numbered(0, 5), false)
 		s.wantRead(s.read(s.engine(world.Workspace)), "0 1", false)
 		s.wantNothingLeft()
-	}, func(o *gateway.Options) { o.Store = upgradingStore{o.Store, &final} })
+	})
 }
 
-// Release 0.8.0 does not record a stream's growth, so a stream that has hardly grown may be full.
-func TestFinalisingCopiesWithoutWaitingForGrowth(t *testing.T) {
-	var final atomic.Bool
-	inTurnover(t, nil, func(s *turnover) {
-		s.send(sleeper.Address(), 3, 10_000)
-		time.Sleep(10 * tick)
-		final.Store(true)
-		time.Sleep(5 * tick)
-		wantEqual(s.t, "the copies", s.copyBytes()/10_000, 3)
-	}, func(o *gateway.Options) { o.Store = upgradingStore{o.Store, &final} })
+// An index without a copy mark may not have recorded its stream's growth, so a stream that has hardly grown may be full.
+func TestFirstRoundCopiesWithoutWaitingForGrowth(t *testing.T) {
+	withOldRows(t, nil,
+		func(s *turnover) { s.send(sleeper.Address(), 3, 10_000) },
+		func(s *turnover) { wantEqual(s.t, "the copies", s.copyBytes()/10_000, 3) })
 }
 
 // damagedLog ends the connection of a pick at an entry with the text "damaged", as a broker does at a corrupt one.
