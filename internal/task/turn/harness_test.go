@@ -13,6 +13,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -27,8 +28,19 @@ type stage struct {
 
 func onStage(t *testing.T, test func(*stage)) {
 	t.Helper()
+	onStageWith(t, nil, test)
+}
+
+// fewSteps is a limit of steps that a test reaches quickly. withFewSteps sets it.
+const fewSteps = 100
+
+func withFewSteps(o *task.Options) { o.MaxSteps = fewSteps }
+
+func onStageWith(t *testing.T, configure func(*task.Options), test func(*stage)) {
+	t.Helper()
 	tasktest.Virtual(t, func(t *testing.T) {
 		c := tasktest.NewCluster(t)
+		c.Configure = configure
 		test(&stage{c, t, c.Start("a", 0), c.Start("b", 0)})
 	})
 }

@@ -96,7 +96,7 @@ func TestRecordsLeaveTheRowAloneAndCountOnce(t *testing.T) {
 }
 
 func TestBadJournalWriteStoresNothing(t *testing.T) {
-	onStage(t, func(s *stage) {
+	onStageWith(t, withFewSteps, func(s *stage) {
 		r := s.orderedRun()
 		r.writeJournal(r.frameOf(1, stepChange("a")), "")
 		type change = aetherv1.JournalChange
@@ -119,7 +119,7 @@ func TestBadJournalWriteStoresNothing(t *testing.T) {
 				func(c *change) { c.State[0].Value = make([]byte, 17<<20) },
 			},
 			wireerr.CallLimit: {func(c *change) {
-				for i := range store.MaxCallSteps {
+				for i := range fewSteps {
 					c.Steps = append(c.Steps, &aetherv1.CallStep{Name: fmt.Sprint("step ", i)})
 				}
 			}},

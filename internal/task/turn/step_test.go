@@ -215,10 +215,10 @@ func TestRepeatedOutputDoesNotCountAgainstTheLimit(t *testing.T) {
 }
 
 func TestStepsAreBoundedAndPrivate(t *testing.T) {
-	onStage(t, func(s *stage) {
+	onStageWith(t, withFewSteps, func(s *stage) {
 		r := s.planned()
 		var wg sync.WaitGroup
-		for i := range store.MaxCallSteps {
+		for i := range fewSteps {
 			wg.Go(func() {
 				if err := r.save(&aetherv1.CallStep{Name: fmt.Sprint(i)}); err != nil {
 					t.Error(err)
