@@ -32,11 +32,11 @@ func TestALaterRunReplacesOnlyItsFigures(t *testing.T) {
 		return tableLine{measure: measure, baseline: baseline, commit: commit}
 	}
 	old := []tableLine{
-		line("`small`: time (rounds: 10)", "0.6.0 3.00 s", "a"), line("pair", "JetStream 6.35 s", "b"), line(indent+"CPU", "", "b"),
+		line("`small`: time (rounds: 10)", "1.0.0 3.00 s", "a"), line("pair", "JetStream 6.35 s", "b"), line(indent+"CPU", "", "b"),
 		line("pair", "the limit 1.00 s", "b"), line("fleet", "JetStream 2.00 s", "b"),
 	}
 	later := []tableLine{
-		line("`small`: time (rounds: 3)", "0.7.0 900 ms", "c"), line("pair", "JetStream 12 k msg/s", "c"), line("pair", "", "c"), line("launch", "", "c"),
+		line("`small`: time (rounds: 3)", "1.1.0 900 ms", "c"), line("pair", "JetStream 12 k msg/s", "c"), line("pair", "", "c"), line("launch", "", "c"),
 	}
 	d := document{tables: []table{{lines: old}}, runs: []string{"commit a;", "commit b;"}}
 	got := d.updated(document{tables: []table{{lines: later}, {title: "new"}}, runs: []string{"commit c;"}})

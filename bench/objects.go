@@ -34,7 +34,7 @@ var objectWorks = []objectWork{
 	{name: "object-first", title: "the first request to each counter, 32 callers", counters: 200, callers: 32, requests: 200, fresh: true, withRestate: true},
 	{name: "object-lone", title: "one counter, one caller", counters: 1, callers: 1, requests: 300},
 	{name: "object-busy", title: "32 busy counters", counters: 32, callers: 32, requests: 2000, commits: 0.25},
-	{name: "object-far", title: "32 busy counters, PostgreSQL 5 ms away", counters: 32, callers: 32, requests: 640, distance: 5 * time.Millisecond, rate: 5},
+	{name: "object-far", title: "32 busy counters, PostgreSQL 5 ms away", counters: 32, callers: 32, requests: 640, distance: 5 * time.Millisecond, rate: floorRelease},
 	{name: "object-pause", title: "a request to each of 200 counters, and a pause", counters: 200, callers: 1, requests: 200, pause: 3 * time.Second, commits: 1.1},
 }
 

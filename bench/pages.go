@@ -11,8 +11,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"google.golang.org/protobuf/encoding/prototext"
-
 	"github.com/aether-gateway/gateway/client"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
@@ -32,7 +30,7 @@ func pagesCell(o options) cell {
 	pages, window := shrunk(1000, o.shrink), 3*pagePoll/time.Duration(o.shrink)
 	return isolated(cell{
 		Name: cellPages, Title: fmt.Sprintf("%d idle chat pages", pages), Systems: []string{nameRabbitMQ},
-		Shrunk: o.shrink > 1, unreleased: true, rounds: 1, takes: deployTime + 3*window,
+		Shrunk: o.shrink > 1, rounds: 1, takes: deployTime + 3*window,
 	}, func(ctx context.Context, d *deployment) (outcome, error) {
 		pair := calling{site: d.site, measure: func(ctx context.Context, _, agent *client.Client) (o outcome, err error) {
 			err = whileServing(ctx, agent, tasksWindow, echoCall, func(ctx context.Context) (err error) {
@@ -119,11 +117,7 @@ func (d *deployment) keepPageOpen(ctx context.Context, user, token string, inter
 	if err := stream.Send(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Init{Init: init}}); err != nil {
 		return err
 	}
-	// The query is in text form, because this file also compiles with the previous release, which lacks a field.
-	query := &aetherv1.ConversationQuery{}
-	if err := prototext.Unmarshal([]byte(`request_id: "poll" context_id: "chat" limit: 1 omit_content: true`), query); err != nil {
-		return err
-	}
+	query := &aetherv1.ConversationQuery{RequestId: "poll", ContextId: "chat", Limit: 1, OmitContent: true}
 	for ticks := time.Tick(interval); ; {
 		err := stream.Send(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ConversationQuery{ConversationQuery: query}})
 		var response *aetherv1.DownstreamMessage

@@ -20,8 +20,6 @@ type cell struct {
 	Isolated bool
 	// Shrunk reports that the cell runs below the size that its targets apply to.
 	Shrunk bool
-	// unreleased reports that the previous release lacks what the cell measures.
-	unreleased bool
 	// open prepares the cell's resources and its measurement; nil runs the load on each system. Setup
 	// and takes estimate the duration of that preparation and of one round of one system.
 	open         func(ctx context.Context, s *site, c cell, rounds int) (stage, error)
@@ -187,11 +185,11 @@ func plan(o options) []cell {
 			c.rounds = 0 // except for memory, where an earlier round would distort the next
 		}
 		withRelease := slices.Contains(o.systems, nameRelease) || o.full && len(o.systems) == 0
-		if i := slices.Index(systems, c.subject()); i >= 0 && withRelease && !c.unreleased {
+		if i := slices.Index(systems, c.subject()); i >= 0 && withRelease {
 			c.Systems = slices.Insert(systems, i+1, nameRelease)
 		}
 		for _, commit := range o.commits {
-			if c.Isolated && c.subject() == nameRabbitMQ && !c.unreleased {
+			if c.Isolated && c.subject() == nameRabbitMQ {
 				c.Systems = append(c.Systems, commitPrefix+commit)
 			}
 		}

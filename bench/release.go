@@ -18,8 +18,8 @@ const (
 	// nameRelease is the previous release: its gateway and its SDKs. It is also the role of the
 	// process that measures it.
 	nameRelease    = "release"
-	releaseVersion = "0.9.0"
-	releaseCommit  = "3227523bc2bbb7559d1799c41650245c25aeb55b"
+	releaseVersion = "1.0.0"
+	releaseCommit  = "5731106532cdece19d622b4e8e5074de56703eca"
 )
 
 // release measures the previous release. One program cannot link two versions of the Go SDK, so a

@@ -22,6 +22,5 @@ ln -sfn "$root/.cache/python-bench" "$tree/.cache/python-bench"
 
 rm -rf "$tree"/bench/*.go "$tree/bench/python" "$tree/bench/customer" "$tree/bench/host"
 cp -R bench/*.go bench/python bench/customer bench/host "$tree/bench"
-# The workloads may import a module that the release's benchmark does not list. A workload that uses
-# a name which the release lacks needs a second file with the build tag previous.
-scripts/go.sh build -C "$tree/bench" -mod=mod -buildvcs=false -tags previous -o ../bin/bench .
+# The workloads may import a module that the release's benchmark does not list.
+scripts/go.sh build -C "$tree/bench" -mod=mod -buildvcs=false -o ../bin/bench .

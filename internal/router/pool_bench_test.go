@@ -29,8 +29,7 @@ import (
 
 // BenchmarkWorkers measures jobs from the send to the ack, with four workers and a log in
 // memory. The pool's state is in SQLite for a gateway that is alone, and in PostgreSQL
-// for one and two gateways with Redis. scripts/bench-pools.sh compares it with the first
-// release.
+// for one and two gateways with Redis.
 func BenchmarkWorkers(b *testing.B) {
 	b.Run("alone", func(b *testing.B) { benchmarkWorkers(b, 0) })
 	b.Run("redis", func(b *testing.B) { benchmarkWorkers(b, 1) })
