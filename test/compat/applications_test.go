@@ -61,37 +61,46 @@ type openCalls struct {
 	Effects []string
 }
 
+var shopFixture = openFixtureKind{
+	name: "applications", release: "0.3.0", fill: leaveCallsOpen,
+	finish: func(t *testing.T, g *gateway, open openCalls) { g.startShop(t, current, fixtureSleep).finish(t, open) },
+}
+
 // The release's gateway and SDKs began these calls. The current ones finish them.
 func TestReleasedApplicationsContinue(t *testing.T) {
 	slow(t)
-	eachOpenFixture(t, openFixtureKind{name: "applications", needs: applications, fill: leaveCallsOpen}, func(t *testing.T, g *gateway, open openCalls) {
-		g.startShop(t, current, fixtureSleep).finish(t, open)
-	})
+	shopFixture.expectContinues(t, "dev")
 }
 
-// openFixtureKind describes the fixtures dev-NAME and serve-NAME of each release that has recorded the needed feature.
+// openFixtureKind describes the fixtures dev-NAME and serve-NAME, which hold an application with open work.
 type openFixtureKind struct {
-	name  string
-	needs feature
-	fill  filler
+	// release is the one that has recorded them.
+	name, release string
+	fill          filler
+	// finish completes the work on the current gateway.
+	finish func(*testing.T, *gateway, openCalls)
 	// before are further settings of the release's gateway, and after those of the current one.
 	before, after []string
 }
 
-// eachOpenFixture starts the current gateway on each fixture of a kind.
-func eachOpenFixture(t *testing.T, kind openFixtureKind, test func(*testing.T, *gateway, openCalls)) {
+// expectContinues finishes the application in the recorded fixture of each mode.
+func (k openFixtureKind) expectContinues(t *testing.T, modes ...string) {
 	t.Helper()
-	eachRecorded(t, kind.needs, func(t *testing.T, r *release) {
-		for name, mode := range map[string]fixtureMode{"dev": devFixture, "serve": serveFixture} {
-			t.Run(name, func(t *testing.T) {
-				t.Parallel()
-				fixture := r.file(name + "-" + kind.name)
-				mode.update(t, r, fixture, kind.fill, kind.before...)
-				open := readJSON[openCalls](t, filepath.Join(fixture, "manifest.json"))
-				test(t, mode.open(t, r, fixture, newShift(open.Written, upgradeTime), kind.after...), open)
-			})
-		}
-	})
+	r := releaseNamed(k.release)
+	for _, name := range modes {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			fixture := r.file(name + "-" + k.name)
+			fixtureModes[name].update(t, r, fixture, k.fill, k.before...)
+			k.finishFixture(t, fixtureModes[name], fixture)
+		})
+	}
+}
+
+func (k openFixtureKind) finishFixture(t *testing.T, mode fixtureMode, fixture string) {
+	t.Helper()
+	open := readJSON[openCalls](t, filepath.Join(fixture, "manifest.json"))
+	k.finish(t, mode.open(t, fixture, newShift(open.Written, upgradeTime), k.after...), open)
 }
 
 // These runs have no upgrade, so they are also the control for the expected answers and effects.
@@ -104,19 +113,17 @@ func TestApplicationsWorkAcrossVersions(t *testing.T) {
 			equal(t, "output of the caller in "+sdk, s.order(t, sdk), []string{"Ship?", shopAnswers["question"], "a receipt"})
 		}
 	}
-	eachProgram(t, applications, func(t *testing.T, r *release) {
-		t.Run("released SDKs on dev", func(t *testing.T) {
-			t.Parallel()
-			exercise(t, startDev(t, testservices.Gateway(t), t.TempDir()), r.version)
-		})
-		t.Run("released SDKs on serve", func(t *testing.T) {
-			t.Parallel()
-			exercise(t, newServers(t).serve(t, testservices.Gateway(t), "AETHER_FILES_URL="+t.TempDir()), r.version)
-		})
-		t.Run("released gateway", func(t *testing.T) {
-			t.Parallel()
-			exercise(t, startDev(t, try(r.gateway()).or(t), t.TempDir()), current)
-		})
+	t.Run("released SDKs on dev", func(t *testing.T) {
+		t.Parallel()
+		exercise(t, startDev(t, testservices.Gateway(t), t.TempDir()), newest().version)
+	})
+	t.Run("released SDKs on serve", func(t *testing.T) {
+		t.Parallel()
+		exercise(t, newServers(t).serve(t, testservices.Gateway(t), "AETHER_FILES_URL="+t.TempDir()), newest().version)
+	})
+	t.Run("released gateway", func(t *testing.T) {
+		t.Parallel()
+		exercise(t, startDev(t, try(newest().gateway()).or(t), t.TempDir()), current)
 	})
 }
 

@@ -34,7 +34,7 @@ func randomObject(r *rand.Rand, depth int) string {
 	return "{" + strings.Join(members, ",") + "}"
 }
 
-// echoServer has the tools "open" and "gated". They return the tokens of their arguments, and the same with sorted keys.
+// echoServer has the tools "open" and "gated". They return the tokens of their arguments.
 func echoServer(uses *atomic.Int64) *mcp.Server {
 	s := mcp.NewServer(&mcp.Implementation{Name: "till", Version: "1"}, nil)
 	for _, name := range []string{"open", "gated"} {
@@ -46,31 +46,25 @@ func echoServer(uses *atomic.Int64) *mcp.Server {
 			for token, err := d.Token(); err == nil; token, err = d.Token() {
 				fmt.Fprintf(&tokens, "%T %[1]v, ", token)
 			}
-			var value any
-			err := json.Unmarshal(r.Params.Arguments, &value)
-			return &mcp.CallToolResult{Content: []mcp.Content{&mcp.TextContent{Text: tokens.String()}, &mcp.TextContent{Text: fmt.Sprint(value)}}}, err
+			return &mcp.CallToolResult{Content: []mcp.Content{&mcp.TextContent{Text: tokens.String()}}}, nil
 		})
 	}
 	return s
 }
 
-// keySortingRelease is 0.6.0, which sorts the keys of a tool's arguments.
-var keySortingRelease = releases[5]
-
 // The official MCP client is the control. While the approvals are open, the workers and the connector are killed,
 // and those of another version take over.
 func TestToolGetsItsArgumentsAsSent(t *testing.T) {
 	slow(t)
-	released := keySortingRelease.version
+	released := newest().version
 	for name, c := range map[string]struct {
 		gateway             version
 		workers, connectors [2]version
-		sorts               bool
 	}{
-		"released gateway":                       {released, [2]version{current, current}, [2]version{current, current}, false},
-		"current gateway":                        {current, [2]version{current, current}, [2]version{current, current}, false},
-		"upgraded worker, rolled back connector": {current, [2]version{released, current}, [2]version{current, released}, true},
-		"rolled back worker, upgraded connector": {current, [2]version{current, released}, [2]version{released, current}, true},
+		"released gateway":                       {released, [2]version{current, current}, [2]version{current, current}},
+		"current gateway":                        {current, [2]version{current, current}, [2]version{current, current}},
+		"upgraded worker, rolled back connector": {current, [2]version{released, current}, [2]version{current, released}},
+		"rolled back worker, upgraded connector": {current, [2]version{current, released}, [2]version{released, current}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -107,8 +101,7 @@ func TestToolGetsItsArgumentsAsSent(t *testing.T) {
 					expect := func(answer *client.Answer) {
 						var got mcp.CallToolResult
 						check(t, answer.JSON(user.ctx, &got))
-						form := map[bool]int{true: 1}[c.sorts]
-						if got.IsError || got.Content[form].(*mcp.TextContent).Text != want.Content[form].(*mcp.TextContent).Text {
+						if got.IsError || got.Content[0].(*mcp.TextContent).Text != want.Content[0].(*mcp.TextContent).Text {
 							t.Errorf("seed %d, %s: the server got %.200v, want %.200v", seed, sdk, got.Content[0], want.Content[0])
 						}
 					}

@@ -14,16 +14,11 @@ import (
 const root = "../.."
 
 // This test is not parallel, so it ends before the others begin. They would start several go commands at once,
-// and each of those would compile the releases' common dependencies itself. The full tier also runs this test
-// in advance, to fill the build cache.
+// and each of those would compile the release's packages itself.
 func TestReleasesBuild(t *testing.T) {
 	needTools(t)
-	for _, r := range releases {
-		if r.runsPrograms() || r == keySortingRelease {
-			try(r.gateway()).or(t)
-		}
-		try(r.goAPI()).or(t)
-	}
+	try(newest().gateway()).or(t)
+	try(newest().goAPI()).or(t)
 }
 
 // build builds a program of a release. The program stays in .cache, so that the go command links it

@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
-// The checks of this file use the calls that testdata/oldclient/populate_calls.go wrote.
+// The checks of this file use the calls that testdata/client/populate_calls.go wrote.
 
 // outcome is the result of reading an answer until it ends or asks.
 type outcome struct {
@@ -108,10 +108,10 @@ func (o *opened) known(events []client.AnswerEvent) []client.AnswerEvent {
 			Seq: e.Seq, Attempt: e.Attempt, Kind: e.Kind, Text: e.Text, Name: e.Name, MediaType: e.MediaType,
 			Data: e.Data, Status: e.Status, Reason: e.Reason, Time: e.Time,
 		}
-		if o.release.has(applications) {
+		if o.recorded("OriginSeq") {
 			events[i].Question, events[i].OriginSeq, events[i].Choices, events[i].By = e.Question, e.OriginSeq, e.Choices, e.By
 		}
-		if o.release.has(journals) {
+		if o.recorded("QuestionToken") {
 			events[i].QuestionToken = e.QuestionToken
 		}
 	}
@@ -127,10 +127,10 @@ func (o *opened) expectConversation(t *testing.T) {
 	for _, r := range slices.Backward(records) {
 		for _, m := range r.Messages {
 			known := client.ChatMessage{CallID: m.CallID, Role: m.Role, Text: m.Text, Question: m.Question, Parts: o.known(m.Parts)}
-			if o.release.has(applications) {
+			if o.recorded("OriginSeq") {
 				known.QuestionID, known.Status = m.QuestionID, m.Status
 			}
-			if o.release.has(journals) {
+			if o.recorded("QuestionToken") {
 				known.QuestionToken, known.Unread = m.QuestionToken, m.Unread
 			}
 			got = append(got, known)

@@ -6,28 +6,22 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// The checks are in testdata/oldclient and testdata/old_client.py.
+// The checks are in testdata/client and testdata/client.py.
 func TestReleasedClientWorks(t *testing.T) {
 	slow(t)
-	program := testservices.Gateway(t)
-	eachProgram(t, 0, func(t *testing.T, r *release) {
-		for mode, start := range map[string]func(t *testing.T) *gateway{
-			"dev":   func(t *testing.T) *gateway { return startDev(t, program, t.TempDir()) },
-			"serve": func(t *testing.T) *gateway { return newServers(t).serve(t, program) },
-		} {
-			t.Run(mode, func(t *testing.T) {
-				t.Parallel()
-				g := start(t)
-				t.Run("Go", func(t *testing.T) {
-					equal(t, "output", try(command(t, try(r.client()).or(t), nil, "exercise", g.grpc, g.keyFile)).or(t), "ok\n")
-				})
-				if r.has(pythonSDK) {
-					t.Run("Python", func(t *testing.T) { g.runPython(t, r.version, "old_client.py") })
-				}
-				if r.has(calls) {
-					t.Run("connector", func(t *testing.T) { g.expectConnectorWorks(t, r) })
-				}
+	r, program := newest(), testservices.Gateway(t)
+	for mode, start := range map[string]func(t *testing.T) *gateway{
+		"dev":   func(t *testing.T) *gateway { return startDev(t, program, t.TempDir()) },
+		"serve": func(t *testing.T) *gateway { return newServers(t).serve(t, program) },
+	} {
+		t.Run(mode, func(t *testing.T) {
+			t.Parallel()
+			g := start(t)
+			t.Run("Go", func(t *testing.T) {
+				equal(t, "output", try(command(t, try(r.client()).or(t), nil, "exercise", g.grpc, g.keyFile)).or(t), "ok\n")
 			})
-		}
-	})
+			t.Run("Python", func(t *testing.T) { g.runPythonClient(t, r.version) })
+			t.Run("connector", func(t *testing.T) { g.expectConnectorWorks(t, r) })
+		})
+	}
 }

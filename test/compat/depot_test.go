@@ -11,7 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
-// The programs in testdata/depot use what 0.5.0 added: strict handlers with versions, held calls, waits for
+// The programs in testdata/depot use strict handlers with versions, held calls, waits for
 // a message, and the adapter of the OpenAI Agents SDK.
 
 const openAIAdapter = "openai"
@@ -143,37 +143,41 @@ func (g *gateway) expectListed(t *testing.T, open openCalls, filter string, requ
 	equal(t, "calls with "+filter, got, want)
 }
 
+var depotFixture = openFixtureKind{name: "depot", release: "0.5.0", fill: leaveDepotOpen, finish: finishDepot}
+
 func TestReleasedStrictCallsContinue(t *testing.T) {
 	slow(t)
-	eachOpenFixture(t, openFixtureKind{name: "depot", needs: strictHandlers, fill: leaveDepotOpen}, func(t *testing.T, g *gateway, open openCalls) {
-		g.expectListed(t, open, "--held", "ahead", "renamed", "forgiven")
-		g.expectListed(t, open, "--version 2", "new", "ahead")
-		for _, sdk := range sdks {
-			report := g.operate(t, "calls errors "+open.IDs[sdk+": renamed"])
-			if !strings.Contains(report, "not repeated: step:charge#0") {
-				t.Errorf("the report on the hold in %s does not name the step:\n%s", sdk, report)
-			}
-			g.operate(t, "calls continue --yes "+open.IDs[sdk+": forgiven"])
-		}
+	depotFixture.expectContinues(t, "dev")
+}
 
-		s := g.startDepot(t, current)
-		s.deploy(t, "upgraded", 2, "forgiven")
-		want := chatEffects(openAIAdapter)
-		for _, sdk := range sdks {
-			for request, call := range depotCalls {
-				name := sdk + ": " + request
-				answer := s.resume(t, open, name, "yes")
-				if request == "message" {
-					check(t, answer.Send(s.user.ctx, "yes"))
-				}
-				s.expectText(t, name, answer, fmt.Sprintf("version %d: yes", call.version))
-				for _, step := range call.steps {
-					want = append(want, name+": "+step)
-				}
+func finishDepot(t *testing.T, g *gateway, open openCalls) {
+	g.expectListed(t, open, "--held", "ahead", "renamed", "forgiven")
+	g.expectListed(t, open, "--version 2", "new", "ahead")
+	for _, sdk := range sdks {
+		report := g.operate(t, "calls errors "+open.IDs[sdk+": renamed"])
+		if !strings.Contains(report, "not repeated: step:charge#0") {
+			t.Errorf("the report on the hold in %s does not name the step:\n%s", sdk, report)
+		}
+		g.operate(t, "calls continue --yes "+open.IDs[sdk+": forgiven"])
+	}
+
+	s := g.startDepot(t, current)
+	s.deploy(t, "upgraded", 2, "forgiven")
+	want := chatEffects(openAIAdapter)
+	for _, sdk := range sdks {
+		for request, call := range depotCalls {
+			name := sdk + ": " + request
+			answer := s.resume(t, open, name, "yes")
+			if request == "message" {
+				check(t, answer.Send(s.user.ctx, "yes"))
+			}
+			s.expectText(t, name, answer, fmt.Sprintf("version %d: yes", call.version))
+			for _, step := range call.steps {
+				want = append(want, name+": "+step)
 			}
 		}
-		s.finishChats(t, open, openAIAdapter)
-		s.expectEffects(t, open, want)
-		g.expectListed(t, open, "--held")
-	})
+	}
+	s.finishChats(t, open, openAIAdapter)
+	s.expectEffects(t, open, want)
+	g.expectListed(t, open, "--held")
 }

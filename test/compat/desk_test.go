@@ -13,7 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
-// The programs in testdata/desk use what 0.4.0 added: schedules, callbacks, messages to a call, and the
+// The programs in testdata/desk use schedules, callbacks, messages to a call, and the
 // adapter of the AI SDK.
 
 const paymentLink = "desk: link "
@@ -61,20 +61,24 @@ func leaveDeskOpen(t *testing.T, r *release, g *gateway) any {
 	}
 }
 
+var deskFixture = openFixtureKind{name: "desk", release: "0.4.0", fill: leaveDeskOpen, finish: finishDesk}
+
 func TestReleasedSchedulesAndCallbacksContinue(t *testing.T) {
 	slow(t)
-	eachOpenFixture(t, openFixtureKind{name: "desk", needs: journals, fill: leaveDeskOpen}, func(t *testing.T, g *gateway, open openCalls) {
-		s := g.startDesk(t, current)
-		s.expectText(t, "aisdk", s.resume(t, open, "purchase", "approve"), "hello,buy,paid,shipped")
-		s.expectText(t, "aisdk", s.chat(t, "aisdk", "purchase", "thanks"), "hello,buy,paid,shipped,thanks")
+	deskFixture.expectContinues(t, "dev")
+}
 
-		link := open.Effects[len(open.Effects)-1]
-		response := request(t, "POST", g.http+strings.TrimPrefix(link, paymentLink), http.Header{"Content-Type": {"application/json"}}, []byte(`{"amount": 10}`))
-		defer response.Body.Close()
-		equal(t, "status of the callback", response.StatusCode, http.StatusOK)
-		s.expectText(t, "order", s.resume(t, open, "order", ""), "got 10 with ['gift wrap']")
+func finishDesk(t *testing.T, g *gateway, open openCalls) {
+	s := g.startDesk(t, current)
+	s.expectText(t, "aisdk", s.resume(t, open, "purchase", "approve"), "hello,buy,paid,shipped")
+	s.expectText(t, "aisdk", s.chat(t, "aisdk", "purchase", "thanks"), "hello,buy,paid,shipped,thanks")
 
-		testwait.Eventually(t, "the schedule fires", func() bool { return slices.Contains(s.effects(t), "desk: report") })
-		s.expectEffects(t, open, append([]string{link}, deskEffects...))
-	})
+	link := open.Effects[len(open.Effects)-1]
+	response := request(t, "POST", g.http+strings.TrimPrefix(link, paymentLink), http.Header{"Content-Type": {"application/json"}}, []byte(`{"amount": 10}`))
+	defer response.Body.Close()
+	equal(t, "status of the callback", response.StatusCode, http.StatusOK)
+	s.expectText(t, "order", s.resume(t, open, "order", ""), "got 10 with ['gift wrap']")
+
+	testwait.Eventually(t, "the schedule fires", func() bool { return slices.Contains(s.effects(t), "desk: report") })
+	s.expectEffects(t, open, append([]string{link}, deskEffects...))
 }

@@ -1,4 +1,4 @@
-// Package compat tests the working tree against each release: the data that the
-// release stored, its public interfaces, its SDKs and the upgrade from it.
+// Package compat tests the working tree against the data that each release stored, and against the
+// newest release's public interfaces, SDKs, manual and gateway.
 // docs/internals/compatibility.md describes the tests and their files in testdata.
 package compat

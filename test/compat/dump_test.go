@@ -59,7 +59,7 @@ func unzip(t *testing.T, path string) (dir string) {
 	return dir
 }
 
-func restoreDirectory(t *testing.T, r *release, path string, by shift) (dir string) {
+func restoreDirectory(t *testing.T, path string, by shift) (dir string) {
 	t.Helper()
 	dir = unzip(t, path)
 	db := try(sql.Open("sqlite", filepath.Join(dir, "aether.db")+"?_pragma=synchronous(off)")).or(t)
@@ -72,7 +72,7 @@ func restoreDirectory(t *testing.T, r *release, path string, by shift) (dir stri
 			try(db.Exec("update "+table+" set data = $1 where entry_offset = $2", data, offset)).or(t)
 		}
 	}
-	by.encodedTimes(t, r, db)
+	by.encodedTimes(t, db)
 	return dir
 }
 
@@ -96,7 +96,7 @@ func (s *servers) dumpPostgres(t *testing.T, options ...string) string {
 }
 
 // restorePostgres follows restoreStreams, because the backlog index refers to the log.
-func (s *servers) restorePostgres(t *testing.T, r *release, dump string, by shift) {
+func (s *servers) restorePostgres(t *testing.T, dump string, by shift) {
 	t.Helper()
 	db := try(sql.Open("pgx", s.postgres)).or(t)
 	defer db.Close()
@@ -105,7 +105,7 @@ func (s *servers) restorePostgres(t *testing.T, r *release, dump string, by shif
 	by.tables(t, db, `select table_name, column_name from information_schema.columns natural join information_schema.tables
 		where table_schema = 'public' and table_type = 'BASE TABLE' and data_type = 'bigint'
 		and table_name::text not in (select inhrelid::regclass::text from pg_inherits)`)
-	by.encodedTimes(t, r, db)
+	by.encodedTimes(t, db)
 }
 
 // streamNames are the streams of a release with default settings.

@@ -12,7 +12,6 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -44,7 +43,6 @@ func buildHurriedGateway(t *testing.T) string {
 // Without any traffic, the rows of closed windows expire, and their workspace can use new addresses again. The newest release
 // that runs beside the working tree skips the padding. `make test-rabbitmq4` runs this test on RabbitMQ 4.
 func TestRowsExpireOnAQuietCluster(t *testing.T) {
-	testtier.OnlyLong(t, "internal/router.TestRowsAndMessagesExpireWithoutTraffic")
 	testservices.Need(t, "tar")
 	t.Parallel()
 	previous, next := try(newest().gateway()).or(t), buildHurriedGateway(t)

@@ -2,6 +2,7 @@ package compat
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"reflect"
 	"regexp"
@@ -16,15 +17,15 @@ import (
 
 func TestReleasedDevDirectoryOpensWhole(t *testing.T) {
 	slow(t)
-	eachRelease(t, 0, func(t *testing.T, r *release) {
+	eachRelease(t, releases, func(t *testing.T, r *release) {
 		o := openFixture(t, r, devFixture, r.file("dev"))
 		o.expectWhole(t)
 		t.Run("pools", func(t *testing.T) {
-			if r.has(storedPools) {
+			if r != poolsOutsideTheStore {
 				o.expectPools(t)
 				return
 			}
-			// The release kept pool state in memory only. The jobs are still in the log, but
+			// This directory has no state of pools. The jobs are still in the log, but
 			// nothing records which are done, so none is delivered.
 			o.expectJobs(t, "render")
 			o.expectJobs(t, "idle")
@@ -33,32 +34,43 @@ func TestReleasedDevDirectoryOpensWhole(t *testing.T) {
 	})
 }
 
+// poolsOutsideTheStore is the release whose store has no pools and no retries: `serve` has them in Redis, and `dev` nowhere.
+var poolsOutsideTheStore = releases[0]
+
 func TestReleasedDeploymentOpensWhole(t *testing.T) {
 	slow(t)
-	eachRelease(t, 0, func(t *testing.T, r *release) {
-		o := openFixture(t, r, serveFixture, r.file("serve"))
-		o.expectWhole(t)
-		t.Run("pools", o.expectPools)
-		o.terminate(t)
-	})
+	expectDeploymentOpens(t, newest())
+}
+
+func expectDeploymentOpens(t *testing.T, r *release) {
+	o := openFixture(t, r, serveFixture, r.file("serve"))
+	o.expectWhole(t)
+	t.Run("pools", o.expectPools)
+	o.terminate(t)
 }
 
 // opened is a current gateway on a restored fixture. record_test.go and
-// testdata/oldclient wrote what its methods expect.
+// testdata/client wrote what its methods expect.
 type opened struct {
 	*gateway
 	release *release
 	manifest
-	by shift
+	// manifestText shows which fields the release has recorded.
+	manifestText string
+	by           shift
 }
 
 func openFixture(t *testing.T, r *release, mode fixtureMode, fixture string) *opened {
 	t.Helper()
 	mode.update(t, r, fixture, populate)
-	m := readJSON[manifest](t, filepath.Join(fixture, "manifest.json"))
+	file := filepath.Join(fixture, "manifest.json")
+	m := readJSON[manifest](t, file)
 	by := newShift(m.Written, time.Minute)
-	return &opened{mode.open(t, r, fixture, by), r, m, by}
+	return &opened{mode.open(t, fixture, by), r, m, string(try(os.ReadFile(file)).or(t)), by}
 }
+
+// recorded reports whether the manifest has a field with this name, at any depth.
+func (o *opened) recorded(field string) bool { return strings.Contains(o.manifestText, `"`+field+`":`) }
 
 func (o *opened) expectWhole(t *testing.T) {
 	t.Run("listings", o.expectListings) // First: the other checks change the state.
@@ -71,14 +83,14 @@ func (o *opened) expectWhole(t *testing.T) {
 	t.Run("tasks", o.expectTasks)
 	t.Run("launch", o.expectLaunch)
 	t.Run("dead letters", o.expectDeadLetters)
-	if o.release.has(calls) {
+	if o.recorded("Answers") {
 		t.Run("cards and A2A tasks", o.expectDocuments)
 		t.Run("stored answers", o.expectAnswers)
 		t.Run("conversation", o.expectConversation)
 		t.Run("open calls", o.expectOpenCalls)
 		t.Run("joined servers", o.expectJoined)
 	}
-	if o.release.has(storedPools) {
+	if o.release != poolsOutsideTheStore {
 		t.Run("durable pool and retries", o.expectRetries)
 	}
 }
@@ -97,7 +109,7 @@ func (o *opened) expectListings(t *testing.T) {
 				// The worker lost its session with the old gateway. A task that it had not
 				// claimed may return to the queue.
 				delete(want, "disconnected_at")
-				if want["queue_reason"] == "" { // the releases gave a reason only for calls
+				if want["queue_reason"] == "" { // some manifests have a reason only for calls
 					delete(want, "queue_reason")
 				}
 				if want["task_id"] == o.IDs["assigned"] {
@@ -114,8 +126,17 @@ func (o *opened) expectListings(t *testing.T) {
 
 var ownURL = regexp.MustCompile(`^http://127\.0\.0\.1:\d+`)
 
+// url is the one under which the gateway names itself.
+func (o *opened) url() string {
+	if slices.Contains(o.host.Env, publicURL) {
+		_, url, _ := strings.Cut(publicURL, "=")
+		return url
+	}
+	return "http://" + o.http
+}
+
 // differences compares decoded JSON. got may have more fields than want. Its times, in
-// seconds, milliseconds or RFC 3339, must be shifted, and its URLs have the new port.
+// seconds, milliseconds or RFC 3339, must be shifted, and its URLs are the new gateway's.
 func (o *opened) differences(path string, got, want any) (list []string) {
 	switch want := want.(type) {
 	case map[string]any:
@@ -138,7 +159,7 @@ func (o *opened) differences(path string, got, want any) (list []string) {
 				return nil
 			}
 		}
-		if ownURL.ReplaceAllLiteralString(want, "http://"+o.http) == got {
+		if ownURL.ReplaceAllLiteralString(want, o.url()) == got {
 			return nil
 		}
 	case float64:

@@ -54,11 +54,11 @@ func runAPIDiff(dir string, args ...string) (string, error) {
 	return output(dir, tool, append([]string{"-m"}, args...)...)
 }
 
-// goBreaks lists the incompatible changes from a release to the export data in a file.
-func goBreaks(t *testing.T, r *release, export string) (breaks []string) {
+// goBreaks lists the incompatible changes from the newest release to the export data in a file, except the announced removals.
+func goBreaks(t *testing.T, export string, announced []string) (breaks []string) {
 	t.Helper()
-	for line := range strings.Lines(try(runAPIDiff(scratch, "-incompatible", try(r.goAPI()).or(t), export)).or(t)) {
-		if line = strings.TrimSpace(line); !newRPC.MatchString(line) {
+	for line := range strings.Lines(try(runAPIDiff(scratch, "-incompatible", try(newest().goAPI()).or(t), export)).or(t)) {
+		if line = strings.TrimSpace(line); !newRPC.MatchString(line) && !slices.Contains(announced, goName(line)) {
 			breaks = append(breaks, line)
 		}
 	}
@@ -78,19 +78,26 @@ func replaceInFile(t *testing.T, path, old, replacement string) {
 func TestGoAPIIsCompatible(t *testing.T) {
 	slow(t)
 	export := try(exportGoAPI(root, t.TempDir())).or(t)
-	eachRelease(t, 0, func(t *testing.T, r *release) { equal(t, "incompatible changes", goBreaks(t, r, export), nil) })
+	for _, line := range goBreaks(t, export, changelogNames(t)) {
+		if name := goName(line); name != "" {
+			t.Errorf("`%s` is gone, and not in the newest section of CHANGELOG.md", name)
+		} else {
+			t.Errorf("incompatible change: %s", line)
+		}
+	}
 }
 
 func TestGoAPIGuardReportsBreaks(t *testing.T) {
 	slow(t)
-	r, dir := releases[0], t.TempDir()
-	check(t, copyPublicGo(dir, try(r.tree()).or(t)))
-	replaceInFile(t, filepath.Join(dir, "client/tasks.go"), ") PauseTask(", ") SuspendTask(")
+	dir := t.TempDir()
+	check(t, copyPublicGo(dir, try(newest().tree()).or(t)))
+	replaceInFile(t, filepath.Join(dir, "client/task_operations.go"), ") PauseTask(", ") SuspendTask(")
+	replaceInFile(t, filepath.Join(dir, "client/task_operations.go"), ") ResumeTask(", ") ContinueTask(")
 	stubs := filepath.Join(dir, "gen/aether/admin/v1/admin_grpc.pb.go")
-	replaceInFile(t, stubs, "func NewAdminClient(", "func (*adminClient) Added() {}\n\nfunc MakeAdminClient(")
+	replaceInFile(t, stubs, "func RegisterAdminServer(", "func (*adminClient) Added() {}\n\nfunc AddAdminServer(")
 	replaceInFile(t, stubs, "type AdminClient interface {", "type AdminClient interface {\nAdded()")
-	equal(t, "incompatible changes", goBreaks(t, r, try(exportModule(dir)).or(t)), []string{
+	equal(t, "incompatible changes", goBreaks(t, try(exportModule(dir)).or(t), []string{"client.Client", "client.Client.ResumeTask"}), []string{
 		"- ./client.(*Client).PauseTask: removed",
-		"- ./gen/aether/admin/v1.NewAdminClient: removed",
+		"- ./gen/aether/admin/v1.RegisterAdminServer: removed",
 	})
 }

@@ -155,8 +155,8 @@ func TestReleasedDevDirectoryMovesWhole(t *testing.T) {
 		t.Parallel()
 	}
 	moved := devFixture
-	moved.open = func(t *testing.T, r *release, fixture string, by shift, _ ...string) *gateway {
-		data := restoreDirectory(t, r, filepath.Join(fixture, "data.zip"), by)
+	moved.open = func(t *testing.T, fixture string, by shift, _ ...string) *gateway {
+		data := restoreDirectory(t, filepath.Join(fixture, "data.zip"), by)
 		key := filepath.Join(data, "aether-dev.hs256")
 		env := []string{"AETHER_DATA_DIR=" + data, "AETHER_JWT_KEY_FILE=" + key, "AETHER_POSTGRES_URL=" + testservices.Postgres(t).URL(), "AETHER_HTTP_PUBLIC_CARDS=true"}
 		try(command(t, testservices.Gateway(t), env, "move")).or(t)

@@ -12,15 +12,13 @@ import (
 // Each host finds timers that the other has set, and that became due while no host ran.
 func TestHostsOfTwoReleasesTakeTurnsOnTheSameRecords(t *testing.T) {
 	slow(t)
-	eachProgram(t, hosts, func(t *testing.T, r *release) {
-		t.Run("on this gateway", func(t *testing.T) {
-			startDev(t, try(current.gateway()).or(t), t.TempDir()).takeTurns(t, r, "DEADLINES=1")
-		})
-		t.Run("on that of the release", func(t *testing.T) { startDev(t, try(r.gateway()).or(t), t.TempDir()).takeTurns(t, r) })
+	t.Run("on this gateway", func(t *testing.T) {
+		startDev(t, try(current.gateway()).or(t), t.TempDir()).takeTurns(t, "DEADLINES=1")
 	})
+	t.Run("on that of the release", func(t *testing.T) { startDev(t, try(newest().gateway()).or(t), t.TempDir()).takeTurns(t) })
 }
 
-func (g *gateway) takeTurns(t *testing.T, r *release, env ...string) {
+func (g *gateway) takeTurns(t *testing.T, env ...string) {
 	const carts, turns = 5, 6
 	g.operate(t, "impl register --impl cart --hosted")
 	sender, mailer := g.agent(t, "sender"), g.agent(t, "mailer")
@@ -32,8 +30,7 @@ func (g *gateway) takeTurns(t *testing.T, r *release, env ...string) {
 		}
 	}
 	for turn := range turns {
-		isNew := turn%2 == 0
-		host := g.startHost(t, map[bool]version{true: current, false: r.version}[isNew], env...)
+		host := g.startHost(t, []version{current, newest().version}[turn%2], env...)
 		for i := range carts {
 			to, key := fmt.Sprint("ag::", workspace, "::cart::", i), client.WithRequestKey(fmt.Sprint(turn))
 			timers := map[string]time.Duration{fmt.Sprint("now", turn): 0, fmt.Sprint("later", turn): time.Second}
@@ -41,9 +38,8 @@ func (g *gateway) takeTurns(t *testing.T, r *release, env ...string) {
 				delete(timers, fmt.Sprint("later", turn))
 			}
 			first := try(agent.Request[int](sender.ctx, sender.Client, to, "ticks.set", timers, key)).or(t)
-			if isNew { // a second run would set a timer that fires twice
-				equal(t, "the reply to a repeat", try(agent.Request[int](sender.ctx, sender.Client, to, "ticks.set", map[string]int{"surplus": 0}, key)).or(t), first)
-			}
+			// A second run would set a further timer.
+			equal(t, "the reply to a repeat", try(agent.Request[int](sender.ctx, sender.Client, to, "ticks.set", map[string]int{"surplus": 0}, key)).or(t), first)
 		}
 		if turn == turns-1 {
 			awaitTimers(carts * (2*turns - 1))

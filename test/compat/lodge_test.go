@@ -16,7 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/client/agent"
 )
 
-// The program in testdata/lodge leaves what 0.9.0 added: copies of unread messages, delayed tasks, roles, and a
+// The program in testdata/lodge leaves copies of unread messages, delayed tasks, roles, and a
 // hosted agent with a state and timers.
 
 // lodgeStream is the size of the only stream. It is so small that one message pushes all earlier ones out.
@@ -26,7 +26,9 @@ var lodgeSettings = []string{
 	"AETHER_STREAMS_PARTITIONS=1", fmt.Sprint(streamSizeVariable, "=", lodgeStream), fmt.Sprint(segmentSizeVariable, "=", lodgeStream/8),
 }
 
-var lodgeFixture = openFixtureKind{name: "lodge", needs: hosts, fill: leaveLodgeOpen, before: lodgeSettings, after: lodgeSettings}
+var lodgeFixture = openFixtureKind{
+	name: "lodge", release: "0.9.0", fill: leaveLodgeOpen, finish: finishLodge, before: lodgeSettings, after: lodgeSettings,
+}
 
 const payroll = "tb::acme::payroll"
 
@@ -78,31 +80,30 @@ func (g *gateway) startHost(t *testing.T, v version, env ...string) *process {
 
 func TestReleasedCopiesDelaysHostsAndRolesContinue(t *testing.T) {
 	slow(t)
-	eachOpenFixture(t, lodgeFixture, func(t *testing.T, g *gateway, open openCalls) {
-		t.Run("copies", g.readCopies)
-		t.Run("delayed tasks", func(t *testing.T) { g.finishDelayedTasks(t, open) })
-		t.Run("state and timers", g.continueCart)
-		t.Run("rule for a role", g.expectPayrollReserved)
-	})
+	lodgeFixture.expectContinues(t, "dev")
+}
+
+func finishLodge(t *testing.T, g *gateway, open openCalls) {
+	t.Run("copies", g.readCopies)
+	t.Run("delayed tasks", func(t *testing.T) { g.finishDelayedTasks(t, open) })
+	t.Run("state and timers", g.continueCart)
+	t.Run("rule for a role", g.expectPayrollReserved)
 }
 
 // This is the control of readCopies: a gateway cannot have read those messages from the log.
 func TestRecordedCopiesHaveLeftTheLog(t *testing.T) {
 	t.Parallel()
-	// With -update, another test is rewriting the newest release's files.
-	readable := func(r *release) bool { return r.has(hosts) && r.unchanged&hosts == 0 && (!*update || r != newest()) }
-	eachMatching(t, readable, func(t *testing.T, r *release) {
-		db := try(sql.Open("sqlite", filepath.Join(unzip(t, r.file("dev-lodge/data.zip")), "aether.db"))).or(t)
-		defer db.Close()
-		for mode, entries := range map[string][][]byte{
-			"dev":   slices.Collect(maps.Values(pairs[int64, []byte](t, db, "select entry_offset, data from log_entry_0"))),
-			"serve": readJSON[map[string][][]byte](t, r.file("serve-lodge/streams.json"))[streamNames[0]],
-		} {
-			log := bytes.Join(entries, nil)
-			equal(t, "the log of "+mode+" has a copied message", bytes.Contains(log, []byte("copied")), false)
-			equal(t, "the log of "+mode+" has the last message", bytes.Contains(log, []byte("still in the log")), true)
-		}
-	})
+	r := releaseNamed(lodgeFixture.release)
+	db := try(sql.Open("sqlite", filepath.Join(unzip(t, r.file("dev-lodge/data.zip")), "aether.db"))).or(t)
+	defer db.Close()
+	for mode, entries := range map[string][][]byte{
+		"dev":   slices.Collect(maps.Values(pairs[int64, []byte](t, db, "select entry_offset, data from log_entry_0"))),
+		"serve": readJSON[map[string][][]byte](t, r.file("serve-lodge/streams.json"))[streamNames[0]],
+	} {
+		log := bytes.Join(entries, nil)
+		equal(t, "the log of "+mode+" has a copied message", bytes.Contains(log, []byte("copied")), false)
+		equal(t, "the log of "+mode+" has the last message", bytes.Contains(log, []byte("still in the log")), true)
+	}
 }
 
 func (g *gateway) readCopies(t *testing.T) {

@@ -35,7 +35,7 @@ func slow(t *testing.T) {
 	t.Parallel()
 }
 
-// needTools checks for the tools with which the suite builds and runs the releases and their three SDKs.
+// needTools checks for the tools with which the suite builds and runs the newest release and its three SDKs.
 // Tests share those builds, so a build cannot skip the test that happens to start it.
 func needTools(t *testing.T) {
 	t.Helper()

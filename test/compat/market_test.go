@@ -15,12 +15,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
-// The programs in testdata/market use what 0.6.0 added: triggers, call.send, joined tools and budgets.
+// The programs in testdata/market use triggers, call.send, joined tools and budgets.
 
 // The release takes an event's key from its payload, so an event without that field is a dead letter. The upgrade
 // corrects the triggers: the subject has the same key. It also renames the first one.
 var marketFixture = openFixtureKind{
-	name: "market", needs: events, fill: leaveMarketOpen,
+	name: "market", release: "0.6.0", fill: leaveMarketOpen, finish: finishMarket,
 	before: []string{marketTriggers("/order")}, after: []string{strings.Replace(marketTriggers("subject.2"), "name:", "name: renamed, renamed_from:", 1)},
 }
 
@@ -149,27 +149,29 @@ func (m market) expectStopByBudget(t *testing.T, id string) {
 
 func TestReleasedTriggersToolsAndBudgetsContinue(t *testing.T) {
 	slow(t)
-	eachOpenFixture(t, marketFixture, func(t *testing.T, g *gateway, open openCalls) {
-		m := g.startMarket(t, current, "upgraded")
-		m.finishOrders(t)
-		m.approveRefunds(t, open)
-		var want []string
-		for _, sdk := range sdks {
-			m.expectBudgetsHold(t, open, sdk)
-			want = append(want, sdk+": refund for "+caller, sdk+": order.8: item 0 is last")
-			for n, item := range []string{"tea", "milk", "sugar", "cups", "last"} {
-				want = append(want, fmt.Sprintf("%s: order.7: item %d is %s", sdk, n, item))
-			}
+	marketFixture.expectContinues(t, "dev")
+}
+
+func finishMarket(t *testing.T, g *gateway, open openCalls) {
+	m := g.startMarket(t, current, "upgraded")
+	m.finishOrders(t)
+	m.approveRefunds(t, open)
+	var want []string
+	for _, sdk := range sdks {
+		m.expectBudgetsHold(t, open, sdk)
+		want = append(want, sdk+": refund for "+caller, sdk+": order.8: item 0 is last")
+		for n, item := range []string{"tea", "milk", "sugar", "cups", "last"} {
+			want = append(want, fmt.Sprintf("%s: order.7: item %d is %s", sdk, n, item))
 		}
-		testwait.Eventually(t, "both orders have their last item in each SDK", func() bool {
-			return strings.Count(strings.Join(m.effects(t), "\n"), "is last") >= 2*len(sdks)
-		})
-		m.expectEffects(t, open, want)
-		testwait.Eventually(t, "all calls have ended", func() bool {
-			return !slices.ContainsFunc(g.list(t, "tasks list"), func(row map[string]any) bool { return row["completed_at"] == 0.0 })
-		})
-		g.expectListed(t, open, "--state failed", nearlySpentCall)
+	}
+	testwait.Eventually(t, "both orders have their last item in each SDK", func() bool {
+		return strings.Count(strings.Join(m.effects(t), "\n"), "is last") >= 2*len(sdks)
 	})
+	m.expectEffects(t, open, want)
+	testwait.Eventually(t, "all calls have ended", func() bool {
+		return !slices.ContainsFunc(g.list(t, "tasks list"), func(row map[string]any) bool { return row["completed_at"] == 0.0 })
+	})
+	g.expectListed(t, open, "--state failed", nearlySpentCall)
 }
 
 // finishOrders lets the triggers catch up, and replays their dead letters. It also repeats an event of which the

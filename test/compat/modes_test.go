@@ -17,12 +17,13 @@ type filler func(t *testing.T, r *release, g *gateway) any
 type fixtureMode struct {
 	record func(t *testing.T, r *release, fixture string, fill filler, env ...string)
 	// open starts the current gateway on a copy.
-	open func(t *testing.T, r *release, fixture string, by shift, env ...string) *gateway
+	open func(t *testing.T, fixture string, by shift, env ...string) *gateway
 }
 
 var (
 	devFixture   = fixtureMode{recordDev, openDev}
 	serveFixture = fixtureMode{recordServe, openServe}
+	fixtureModes = map[string]fixtureMode{"dev": devFixture, "serve": serveFixture}
 )
 
 // update records a fixture of the newest release if the flag -update is set.
@@ -38,7 +39,7 @@ func (m fixtureMode) update(t *testing.T, r *release, fixture string, fill fille
 	}
 }
 
-// fewAttempts are the defaults of 0.1.0, with which a message is dead-lettered within seconds.
+// fewAttempts are settings with which a message is dead-lettered within seconds.
 var fewAttempts = []string{"AETHER_RETRY_MAX_ATTEMPTS=5", "AETHER_RUNTIME_GROUP_MAX_ATTEMPTS=3"}
 
 // recordDev saves a `dev` directory after SIGTERM.
@@ -51,9 +52,9 @@ func recordDev(t *testing.T, r *release, fixture string, fill filler, env ...str
 	saveDirectory(t, filepath.Join(fixture, "data.zip"), dir)
 }
 
-func openDev(t *testing.T, r *release, fixture string, by shift, env ...string) *gateway {
+func openDev(t *testing.T, fixture string, by shift, env ...string) *gateway {
 	t.Helper()
-	return startDev(t, testservices.Gateway(t), restoreDirectory(t, r, filepath.Join(fixture, "data.zip"), by), env...)
+	return startDev(t, testservices.Gateway(t), restoreDirectory(t, filepath.Join(fixture, "data.zip"), by), env...)
 }
 
 // publicURL enables callbacks. The tests use only the paths of their URLs.
@@ -72,19 +73,25 @@ func recordServe(t *testing.T, r *release, fixture string, fill filler, env ...s
 	saveDirectory(t, filepath.Join(fixture, "files.zip"), files)
 }
 
-func openServe(t *testing.T, r *release, fixture string, by shift, env ...string) *gateway {
+// openServe upgrades a deployment whose gateways have all stopped.
+func openServe(t *testing.T, fixture string, by shift, env ...string) *gateway {
 	t.Helper()
-	s := newServers(t)
-	s.restoreStreams(t, readJSON[map[string][][]byte](t, filepath.Join(fixture, "streams.json")), by, env)
-	s.restorePostgres(t, r, string(try(os.ReadFile(filepath.Join(fixture, "postgres.sql"))).or(t)), by)
-	s.restoreRedis(t, string(try(os.ReadFile(filepath.Join(fixture, "redis.txt"))).or(t)), by)
-	env = slices.Clone(env)
+	s := restoreServers(t, fixture, by, env)
+	env = append(slices.Clone(env), publicURL)
 	files := filepath.Join(fixture, "files.zip")
 	if _, err := os.Stat(files); err == nil {
 		env = append(env, "AETHER_FILES_URL="+unzip(t, files))
 	}
-	if r.has(journals) {
-		env = append(env, publicURL)
-	}
+	try(command(t, testservices.Gateway(t), append(s.env(), env...), "migrate", "up")).or(t)
 	return s.serve(t, testservices.Gateway(t), env...)
+}
+
+// restoreServers returns new servers with the data of a `serve` fixture. env has the gateway's settings.
+func restoreServers(t *testing.T, fixture string, by shift, env []string) *servers {
+	t.Helper()
+	s := newServers(t)
+	s.restoreStreams(t, readJSON[map[string][][]byte](t, filepath.Join(fixture, "streams.json")), by, env)
+	s.restorePostgres(t, string(try(os.ReadFile(filepath.Join(fixture, "postgres.sql"))).or(t)), by)
+	s.restoreRedis(t, string(try(os.ReadFile(filepath.Join(fixture, "redis.txt"))).or(t)), by)
+	return s
 }

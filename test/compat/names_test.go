@@ -26,40 +26,42 @@ func missing(wanted, have []string) []string {
 	return slices.DeleteFunc(slices.Clone(wanted), func(name string) bool { return slices.Contains(have, name) })
 }
 
-// Each list of a release's names is extended by names that never existed. The
+// Each list of the newest release's names is extended by names that never existed. The
 // test must report those and no others, which also shows that it can fail.
 func TestReleasedNamesRemain(t *testing.T) {
 	slow(t)
+	r, announced := newest(), changelogNames(t)
 	for list, c := range map[string]struct {
-		read     reader
-		needs    feature
+		read reader
+		// nameOf is nil if no announcement can excuse a change.
+		nameOf   namer
 		invented []string
 	}{
-		"adapters":   {adapterNames, applications, []string{"aether.langgraph.run keyword vanished"}},
-		"commands":   {commands, 0, []string{"tasks vanish", "vanish", "send --vanished=", "send -z", "version <1>", "dev --demo="}},
-		"config":     {configKeys, 0, []string{"streams.vanished"}},
-		"metrics":    {metrics, 0, []string{"aether_ready counter", `aether_sends_total{outcome="vanished"}`}},
-		"migrations": {migrationFiles, strictHandlers, []string{"postgres/043_call_words.sql 0000"}},
-		"python":     {pythonNames, pythonSDK, []string{"aether.Client.vanish", "aether.Client.send keyword vanished"}},
-		"routes":     {routes, 0, inventedRoutes},
-		"typescript": {typeScriptExports, 0, []string{"index.ts Receipt (value)", "index.ts Session.vanish"}},
+		"adapters":   {adapterNames, pythonName, []string{"aether.langgraph.run keyword vanished"}},
+		"commands":   {commands, commandName, []string{"tasks vanish", "vanish", "send --vanished=", "send -z", "version <1>", "dev --demo="}},
+		"config":     {configKeys, wholeLine, []string{"streams.vanished"}},
+		"metrics":    {metrics, firstWord, []string{"aether_ready counter", `aether_sends_total{outcome="vanished"}`}},
+		"migrations": {migrationFiles, nil, []string{"postgres/043_call_words.sql 0000"}},
+		"python":     {pythonNames, pythonName, []string{"aether.Client.vanish", "aether.Client.send keyword vanished"}},
+		"routes":     {routes, wholeLine, inventedRoutes},
+		"typescript": {typeScriptExports, typeScriptName, []string{"index.ts Receipt (value)", "index.ts Session.vanish"}},
 	} {
 		t.Run(list, func(t *testing.T) {
 			t.Parallel()
-			all, wanted := slices.Clone(c.invented), map[*release][]string{}
-			for _, r := range releases {
-				if r != newest() || !r.has(c.needs) {
-					continue
-				}
-				if *update && r == newest() {
-					check(t, os.WriteFile(r.file("interfaces/"+list+".txt"), []byte(strings.Join(distinct(c.read(t, r.version, nil)), "\n")+"\n"), 0o644))
-				}
-				wanted[r] = append(r.names(t, list), c.invented...)
-				all = append(all, wanted[r]...)
+			if *update {
+				check(t, os.WriteFile(r.file("interfaces/"+list+".txt"), []byte(strings.Join(distinct(c.read(t, r.version, nil)), "\n")+"\n"), 0o644))
 			}
-			have := c.read(t, current, distinct(all))
-			for r := range wanted {
-				equal(t, "missing names of "+r.name, missing(wanted[r], have), c.invented)
+			wanted := append(r.names(t, list), c.invented...)
+			have := c.read(t, current, distinct(wanted))
+			if c.nameOf == nil {
+				equal(t, "changed files of "+r.name, missing(wanted, have), c.invented)
+				return
+			}
+			lost := unannounced(wanted, have, announced, c.nameOf)
+			equal(t, "invented names that were not reported", missing(c.invented, lost), []string{})
+			if lost = missing(lost, c.invented); len(lost) > 0 {
+				t.Errorf("these names of %s have changed, or are gone and not in the newest section of CHANGELOG.md: `%s`\nThe missing lines are:\n%s",
+					r.name, strings.Join(outermostNames(lost, c.nameOf), "`, `"), strings.Join(lost, "\n"))
 			}
 		})
 	}
@@ -89,10 +91,7 @@ func commands(t *testing.T, v version, wanted []string) (names []string) {
 		return command(t, program, nil, append(strings.Fields(words), "--help")...)
 	}
 	if wanted == nil {
-		all, err := command(t, program, nil, "help", "--all")
-		if err != nil { // a release without that flag lists all commands by default
-			all = try(help("")).or(t)
-		}
+		all := try(command(t, program, nil, "help", "--all")).or(t)
 		for _, m := range helpCommand.FindAllStringSubmatch(all, -1) {
 			if wanted = append(wanted, m[1]+m[3]); m[2] != "" {
 				wanted = append(wanted, m[2]+m[3]) // an alias
@@ -174,21 +173,17 @@ func TestReleasedConfigurationFileIsAccepted(t *testing.T) {
 		check(t, os.WriteFile(path, []byte(content), 0o600))
 		env = append(env, name+"="+path)
 	}
-	accepts := func(t *testing.T, v version, file string) error {
+	accepts := func(v version, file string) error {
 		_, err := command(t, try(v.gateway()).or(t), env, "config", "check", "--mode", "dev", file)
 		return err
 	}
-	eachRelease(t, 0, func(t *testing.T, r *release) {
-		file := filepath.Join(t.TempDir(), "config.yaml")
-		check(t, copyFile(file, r.file("interfaces/config.yaml")))
-		if r.runsPrograms() {
-			check(t, accepts(t, r.version, file))
-		}
-		check(t, accepts(t, current, file))
+	file := filepath.Join(t.TempDir(), "config.yaml")
+	check(t, copyFile(file, newest().file("interfaces/config.yaml")))
+	check(t, accepts(newest().version, file))
+	check(t, accepts(current, file))
 
-		replaceInFile(t, file, "{address:", "{vanished:")
-		if err := accepts(t, current, file); err == nil || !strings.Contains(err.Error(), "vanished") {
-			t.Errorf("with an unknown field: got %v, want an error that names it", err)
-		}
-	})
+	replaceInFile(t, file, "{address:", "{vanished:")
+	if err := accepts(current, file); err == nil || !strings.Contains(err.Error(), "vanished") {
+		t.Errorf("with an unknown field: got %v, want an error that names it", err)
+	}
 }

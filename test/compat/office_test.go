@@ -9,13 +9,15 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
-// The office has what 0.8.0 stores differently: retries with their last errors, the claims of a quiet pool,
+// The office has retries with their last errors, the claims of a quiet pool,
 // an agent's own tasks, a task's viewer and private report, and the message about a task's end.
 
 // The grace window outlasts the upgrade, so that the workers return in time.
 var officeSettings = []string{"AETHER_TASKS_GRACE_WINDOW=12h"}
 
-var officeFixture = openFixtureKind{name: "office", needs: viewers, fill: leaveOfficeOpen, before: officeSettings, after: officeSettings}
+var officeFixture = openFixtureKind{
+	name: "office", release: "0.8.0", fill: leaveOfficeOpen, finish: finishOffice, before: officeSettings, after: officeSettings,
+}
 
 const lastError = "the ledger № 7 is locked"
 
@@ -33,11 +35,13 @@ func leaveOfficeOpen(t *testing.T, _ *release, g *gateway) any {
 
 func TestReleasedRetriesOwnTasksAndViewersContinue(t *testing.T) {
 	slow(t)
-	eachOpenFixture(t, officeFixture, func(t *testing.T, g *gateway, open openCalls) {
-		t.Run("messages", g.finishOpenMessages)
-		t.Run("own tasks", func(t *testing.T) { g.finishOwnTasks(t, open) })
-		t.Run("viewed tasks", func(t *testing.T) { g.finishViewedTasks(t, open) })
-	})
+	officeFixture.expectContinues(t, "dev")
+}
+
+func finishOffice(t *testing.T, g *gateway, open openCalls) {
+	t.Run("messages", g.finishOpenMessages)
+	t.Run("own tasks", func(t *testing.T) { g.finishOwnTasks(t, open) })
+	t.Run("viewed tasks", func(t *testing.T) { g.finishViewedTasks(t, open) })
 }
 
 // leaveMessagesOpen gives an agent and a pool each a done message, a dead letter and a retry. The pool's

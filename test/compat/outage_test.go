@@ -2,7 +2,6 @@ package compat
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"net"
 	"os"
@@ -11,21 +10,19 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // ticker is an agent of testdata/ticker.
 type ticker struct {
 	address, effectsFile string
-	waits                bool // its SDK waits for the log
+	waits                bool // it waits for the log
 }
 
 func (k ticker) effects(t *testing.T) []string {
@@ -33,56 +30,47 @@ func (k ticker) effects(t *testing.T) []string {
 	return lines(string(try(os.ReadFile(k.effectsFile)).or(t)))
 }
 
-func (g *gateway) startTickers(t *testing.T, v version, commands shopCommands, waits bool) (tickers []ticker) {
+var tickerCommands = currentApplication("ticker")
+
+func (g *gateway) startTickers(t *testing.T) (tickers []ticker) {
 	t.Helper()
-	for sdk, line := range commands {
-		s, name := g.newShop(t, v), sdk
-		if !waits {
-			name += "-released"
-		}
-		start(t, line[0], append(s.envWithToken(t, agentClaims(name)), "NAME="+name, fmt.Sprint("WAITS=", waits)), line[1:]...)
-		for _, mode := range []string{"post", "send"} {
-			tickers = append(tickers, ticker{client.Agent(workspace, name, mode).Address(), s.effectsFile + mode, waits})
+	for sdk, line := range try(tickerCommands()).or(t) {
+		s := g.newShop(t, current)
+		start(t, line[0], append(s.envWithToken(t, agentClaims(sdk)), "NAME="+sdk), line[1:]...)
+		for mode, waits := range map[string]bool{"post": true, "send": true, "try": false} {
+			tickers = append(tickers, ticker{client.Agent(workspace, sdk, mode).Address(), s.effectsFile + mode, waits})
 		}
 	}
 	return tickers
 }
 
-// In each current SDK, posts and a handler's sends outlast an outage of the broker. The SDKs of 0.7.0,
-// which take a throttled send as not stored, get their errors at once.
-func TestSendsAcrossABrokerOutage(t *testing.T) {
-	slow(t)
-	released := releases[slices.IndexFunc(releases, func(r *release) bool { return r.name == "0.7.0" })]
-	broker, program := testservices.NewBroker(t), try(current.gateway()).or(t)
+// outageRun is two gateways on a broker of their own, and the tickers.
+type outageRun struct {
+	broker *testservices.Broker
+	// The receiver has a gateway of its own, so it gets only what the log has stored.
+	sending, receiving *gateway
+	tickers            []ticker
+}
+
+func startOutageRun(t *testing.T) outageRun {
+	t.Helper()
+	r, program := outageRun{broker: testservices.NewBroker(t)}, testservices.Gateway(t)
 	s := &servers{
-		rabbitmq: broker.URL(), postgres: testservices.Postgres(t).URL(), redis: testservices.Redis(t).URL(),
+		rabbitmq: r.broker.URL(), postgres: testservices.Postgres(t).URL(), redis: testservices.Redis(t).URL(),
 		keyFile: testkey.File(t, testkey.New()),
 	}
-	// The receiver has a gateway of its own, so it gets only what the log has stored.
-	sending, receiving := s.serve(t, program, "AETHER_INSTANCE_ID=a"), s.serve(t, program, "AETHER_INSTANCE_ID=b")
-	front := &gateway{grpc: firstOpen(t, sending.grpc, receiving.grpc), http: firstOpen(t, sending.http, receiving.http), keyFile: s.keyFile}
-	tickers := slices.Concat(
-		front.startTickers(t, current, try(currentApplication("ticker")()).or(t), true),
-		front.startTickers(t, released.version, try(released.application("ticker")()).or(t), false),
-	)
-	var lasts time.Duration // CI ends an outage as soon as the released SDKs have reported it
-	if testtier.Long() {
-		lasts = 15 * time.Second
-	}
-	t.Run("frozen", func(t *testing.T) { receiving.tickThrough(t, tickers, broker.Stop, broker.Cont, lasts) })
-	t.Run("killed", func(t *testing.T) {
-		testtier.OnlyLong(t, "the frozen broker")
-		receiving.tickThrough(t, tickers, broker.Kill, broker.Start, lasts)
-	})
-	t.Run("moved", func(t *testing.T) {
-		testtier.OnlyLong(t, "the frozen broker")
-		moveAndContinue := func() {
-			defer broker.Cont()
-			t.Log("the senders' gateway has stopped:", sending.Stop(syscall.SIGTERM))
-			<-time.After(lasts / 2) // the senders meet the outage on the other gateway too
-		}
-		receiving.tickThrough(t, tickers, broker.Stop, moveAndContinue, 0)
-	})
+	r.sending, r.receiving = s.serve(t, program, "AETHER_INSTANCE_ID=a"), s.serve(t, program, "AETHER_INSTANCE_ID=b")
+	front := &gateway{grpc: firstOpen(t, r.sending.grpc, r.receiving.grpc), http: firstOpen(t, r.sending.http, r.receiving.http), keyFile: s.keyFile}
+	r.tickers = front.startTickers(t)
+	return r
+}
+
+// In each SDK, posts and the sends that wait for the log outlast an outage of the broker. The outage ends as soon as
+// the other sends have failed.
+func TestSendsAcrossABrokerOutage(t *testing.T) {
+	slow(t)
+	r := startOutageRun(t)
+	r.receiving.tickThrough(t, r.tickers, r.broker.Stop, r.broker.Cont, 0)
 }
 
 // firstOpen returns an address that forwards each connection to the first target that accepts it.

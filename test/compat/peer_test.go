@@ -16,7 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 )
 
-// testdata/oldclient uses this workspace, and makes its calls as this user.
+// testdata/client uses this workspace, and makes its calls as this user.
 const workspace, caller = "acme", "erin"
 
 type claims = jwt.MapClaims
@@ -35,7 +35,7 @@ func workerClaims(impl string) claims {
 
 func agentAddress(impl string) string { return client.Agent(workspace, impl, "1").Address() }
 
-// token signs claims in the format of the first release.
+// token signs claims without the code of the working tree.
 func (g *gateway) token(t *testing.T, c claims) string {
 	t.Helper()
 	now := time.Now()

@@ -112,9 +112,9 @@ func (g *gateway) list(t *testing.T, line string) (rows []map[string]any) {
 	return rows
 }
 
-// startOldClient runs a command of testdata/oldclient that keeps its sessions
+// startReleasedClient runs a command of testdata/client that keeps its sessions
 // open, and decodes its report.
-func (g *gateway) startOldClient(t *testing.T, r *release, report any, name string, args ...string) *process {
+func (g *gateway) startReleasedClient(t *testing.T, r *release, report any, name string, args ...string) *process {
 	t.Helper()
 	p := start(t, try(r.client()).or(t), nil, append([]string{name, g.grpc, g.keyFile}, args...)...)
 	check(t, json.Unmarshal([]byte(p.first), report))

@@ -23,27 +23,19 @@ func pythonPath(t *testing.T, v version) string {
 	return "PYTHONPATH=" + try(filepath.Abs(filepath.Join(try(v.tree()).or(t), pythonSource))).or(t)
 }
 
-// runPython runs a program in testdata with a version's SDK. Its arguments are the tokens of the
+// runPythonClient runs testdata/client.py with a version's SDK. Its arguments are the tokens of the
 // agent "py-boss" and of the pool "py-pool".
-func (g *gateway) runPython(t *testing.T, v version, program string) {
+func (g *gateway) runPythonClient(t *testing.T, v version) {
 	t.Helper()
-	output, err := command(t, python, append(pythonEnv(t, v), "AETHER_ADDR="+g.grpc), try(filepath.Abs("testdata/"+program)).or(t),
+	output, err := command(t, python, append(pythonEnv(t, v), "AETHER_ADDR="+g.grpc), try(filepath.Abs("testdata/client.py")).or(t),
 		g.token(t, agentClaims("py-boss")), g.token(t, workerClaims("py-pool")))
 	check(t, err)
 	equal(t, "output", output, "ok\n")
 }
 
-// A program that was written for a release keeps working with the current SDK, on a gateway of
-// that release. testdata/old_gateway.py has what works without calls.
 func TestPythonSDKWorksWithTheReleasedGateway(t *testing.T) {
 	slow(t)
-	eachProgram(t, 0, func(t *testing.T, r *release) {
-		program := "old_gateway.py"
-		if r.has(calls) {
-			program = "old_client.py"
-		}
-		startDev(t, try(r.gateway()).or(t), t.TempDir()).runPython(t, current, program)
-	})
+	startDev(t, try(newest().gateway()).or(t), t.TempDir()).runPythonClient(t, current)
 }
 
 // pythonNames returns the facts that testdata/python_names.py describes.
@@ -63,17 +55,17 @@ func adapterNames(t *testing.T, v version, wanted []string) []string {
 
 func TestPythonGuardReportsBreaksAndAllowsAdditions(t *testing.T) {
 	slow(t)
-	r, dir := releases[1], t.TempDir()
+	r, dir := newest(), t.TempDir()
 	check(t, copyPaths(dir, try(r.tree()).or(t), pythonSource))
 	for _, edit := range [][3]string{
 		{"__init__.py", `    "Checkpoint",` + "\n", ""},
 		{"_client.py", "async def submit(", "async def enqueue("},
-		{"_client.py", "def conversation(self, context_id: str,", "def conversation(self, context: str,"},
+		{"_client.py", "def conversation(\n        self, context_id: str,", "def conversation(\n        self, context: str,"},
 		{"_client.py", "self, to: str, method: str, path: str,", "self, to: str, path: str, method: str,"},
-		{"_client.py", "call_id: str, *, after: int = 0)", "call_id: str)"},
+		{"_client.py", "call_id: str, *, after: int = 0,", "call_id: str, *,"},
 		{"_client.py", "async def config(self)", "async def config(self, *, key: str)"},
 		{"_client.py", "self.grants = ", "self._grants = "},
-		{"_outgoing.py", "    subject: str\n", ""},
+		{"_messages/outgoing.py", "    subject: str\n", ""},
 		// These break nothing.
 		{"_client.py", "async def receive(self)", "async def added(self) -> None: ...\n\n    async def receive(self, wait: float = 0, *, peek: bool = False)"},
 		{"_client.py", "async def switch_workspace(self, workspace: str)", `async def switch_workspace(self, workspace: str = "")`},
@@ -96,7 +88,8 @@ func TestPythonGuardReportsBreaksAndAllowsAdditions(t *testing.T) {
 		"Client.conversation argument 1 context_id", "Client.conversation keyword context_id", "Client.conversation needs only (context_id)",
 		"Client.grants",
 		"Client.http_request argument 2 method", "Client.http_request argument 3 path",
-		"Client.post keyword subject", "Client.request keyword subject", "Client.send keyword subject", "Client.submit",
+		"Client.post keyword subject", "Client.request keyword subject", "Client.send keyword subject",
+		"Client.send_metric keyword subject", "Client.submit",
 		"SendOptions.subject",
 	})
 }

@@ -28,7 +28,7 @@ const revokedTokenID = "revoked-token"
 var listings = []string{
 	"workspace list", "workspace members acme", "key list", "rule list", "impl list", "grant list --ended",
 	"dead-letters list", "tasks list", "audit list --kind rule",
-	"mail peek ag::acme::newcomer::1", "mail peek ag::acme::reader::1", "mail peek us::alice::main", "agents list",
+	"backlog peek ag::acme::newcomer::1", "backlog peek ag::acme::reader::1", "backlog peek us::alice::main", "agents list",
 }
 
 // populate fills a gateway of the release, and returns its [manifest]. Its clients stay connected
@@ -49,7 +49,7 @@ func populate(t *testing.T, r *release, g *gateway) any {
 	m := manifest{IDs: map[string]string{}, Listings: map[string][]map[string]any{}}
 	g.registerCard(t)
 	m.recordJoined(t, g)
-	g.startOldClient(t, r, &m, "populate")
+	g.startReleasedClient(t, r, &m, "populate")
 	for _, name := range []string{"valid", "revoked"} {
 		m.IDs[name+" key"] = strings.TrimSpace(g.operate(t, "key create --kind agent --workspace acme --impl billing --spec * --name "+name))
 	}

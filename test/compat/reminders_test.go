@@ -94,25 +94,25 @@ func (s *servers) fireSchedules(t *testing.T) {
 	})
 }
 
-// The newest release knows only ordinary schedules, and drops their unknown members when it stores their next time.
-func TestTheNewestReleaseFiresAReminderOnceAndCannotSetOne(t *testing.T) {
+// Each release fires the reminders that the other has set.
+func TestRemindersOutlastAnUpgradeAndARollback(t *testing.T) {
 	slow(t)
 	previous, next, servers := try(newest().gateway()).or(t), testservices.Gateway(t), newServers(t)
 	g := servers.serve(t, previous)
-	try(command(t, next, servers.env(), "migrate", "up")).or(t)
-
-	g = g.replaceWith(t, next)
 	chat := g.chatWithAssistant(t)
-	equal(t, "the errors of setting two reminders", chat.say(t, "once")+chat.say(t, "daily"), "")
+	equal(t, "the error of setting a recurring reminder", chat.say(t, "daily"), "")
+	chat.close(t)
+
+	try(command(t, next, servers.env(), "migrate", "up")).or(t)
+	g = g.replaceWith(t, next)
+	chat = g.chatWithAssistant(t)
+	equal(t, "the error of setting a single reminder", chat.say(t, "once"), "")
 	chat.close(t)
 
 	g = g.replaceWith(t, previous)
 	chat = g.chatWithAssistant(t)
-	for _, request := range []string{"once", "list", "cancel"} {
-		equal(t, request+" on the older gateway", chat.say(t, request), string(client.CodeNotImplemented))
-	}
 	servers.fireSchedules(t)
-	equal(t, "the reminders that the older gateway has fired", chat.reminders(t), []string{"news: Read it.", "tea: It is ready."})
+	equal(t, "the reminders that the release has fired", chat.reminders(t), []string{"news: Read it.", "tea: It is ready."})
 	chat.close(t)
 
 	// The agent still owns the recurring reminder, and the single one is over.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
@@ -206,4 +207,39 @@ func (r *rollout) expectErasure(newer, older *gateway, newTables []string) {
 	})
 	equal(r.t, "new tables with traces of the erased user", withTraces, []string{"leaky"})
 	r.goOn("the erasure")
+}
+
+// sendFromAHandler returns the error of a call whose handler sends an event.
+func (g *gateway) sendFromAHandler(t *testing.T) error {
+	t.Helper()
+	agent := g.agent(t, "announcer")
+	defer agent.Close(agent.ctx)
+	go agent.Serve(agent.ctx, func(ctx context.Context, call *client.Call) error {
+		return call.Send(ctx, "paid", "event::"+workspace, nil)
+	}, client.ServeResumable())
+	_, err := try(agent.Call(agent.ctx, agent.Address(), "pay")).or(t).Text(agent.ctx)
+	return err
+}
+
+// expectTaskOptionsWork has a viewer cancel a task on one gateway, and its creator get the end on another.
+func expectTaskOptionsWork(t *testing.T, ofViewer, ofCreator *gateway) {
+	t.Helper()
+	viewer, creator := try(ofViewer.user(t, "vera")).or(t), ofCreator.agent(t, "importer")
+	id := try(creator.CreateTask(creator.ctx, client.TaskSpec{Pool: "absent", Viewer: "vera", Notify: true})).or(t)
+	try(viewer.CancelTask(viewer.ctx, id, "")).or(t)
+	equal(t, "the subject of the end", creator.awaitEnd(t, id), "task.cancelled")
+	check(t, viewer.Close(viewer.ctx))
+	check(t, creator.Close(creator.ctx))
+}
+
+// awaitEnd returns the subject of the message about a task's end. It skips other messages, because an
+// earlier end can arrive twice.
+func (p *peer) awaitEnd(t *testing.T, id string) string {
+	t.Helper()
+	for {
+		m := p.next(t)
+		if strings.Contains(string(m.Payload), id) {
+			return m.Subject
+		}
+	}
 }

@@ -3,7 +3,6 @@ package compat
 import (
 	"context"
 	"fmt"
-	"strings"
 	"testing"
 
 	"github.com/aether-gateway/gateway/client"
@@ -75,7 +74,7 @@ func (g *gateway) createWatched(t *testing.T) error {
 	return err
 }
 
-// Release 0.9.0 would send no notice to a second creator, so nothing merges while it can use the database.
+// Equal requests of two replicas create one task, whichever releases serve them, and both get its end.
 func TestTasksBesideTheLastReleaseAndAfterARollback(t *testing.T) {
 	slow(t)
 	previous, next, servers := try(newest().gateway()).or(t), testservices.Gateway(t), newServers(t)
@@ -84,43 +83,30 @@ func TestTasksBesideTheLastReleaseAndAfterARollback(t *testing.T) {
 		gateways[i] = servers.serve(t, previous)
 	}
 	replace := func(i int, program string) { gateways[i] = gateways[i].replaceWith(t, program) }
-	separate := func(on [2]*gateway, key string) []order {
+	merged := func(on [2]*gateway, key string) []order {
 		orders := orderTwice(t, on, key)
-		if orders[0].id == orders[1].id {
-			t.Fatalf("%s: the requests have merged", key)
-		}
+		equal(t, "the task of the second replica "+key, orders[1].id, orders[0].id)
 		return orders
 	}
 	try(command(t, next, servers.env(), "migrate", "up")).or(t)
 	replace(0, next)
-	older, newer := gateways[1], gateways[0]
-	finishOrders(t, older, append(separate([2]*gateway{newer, older}, "on both"), separate([2]*gateway{newer, newer}, "on the newer")...))
-	finishOrders(t, newer, separate([2]*gateway{older, newer}, "for a worker on the newer"))
-	for g, cause := range map[*gateway]string{older: "Watchers", newer: remedy} {
-		if err := g.createWatched(t); client.CodeOf(err) != client.CodeNotImplemented || !strings.Contains(err.Error(), cause) {
-			t.Errorf("watchers before the finalisation: got %v, want an error with %q", err, cause)
-		}
+	released, upgraded := gateways[1], gateways[0]
+	finishOrders(t, released, merged([2]*gateway{upgraded, released}, "with a worker on the release"))
+	finishOrders(t, upgraded, merged([2]*gateway{released, upgraded}, "with a worker on the upgraded gateway"))
+	for i, g := range gateways {
+		check(t, g.createWatched(t))
+		equal(t, "replicas share an id", g.sharesIDs(t, fmt.Sprint(i)), true)
 	}
-	equal(t, "tasks with watchers", len(newer.list(t, "tasks list --type watched")), 0)
-	equal(t, "replicas share an id before the finalisation", newer.sharesIDs(t, "early"), false)
 
 	replace(1, next)
-	open := separate(gateways, "before the rollback")
+	open := merged(gateways, "before the rollback")
 	replace(0, previous)
 	replace(1, previous)
 	finishOrders(t, gateways[0], open)
 
-	open = separate(gateways, "before the second upgrade")
+	open = merged(gateways, "before the second upgrade")
 	replace(0, next)
 	replace(1, next)
 	try(command(t, next, servers.env(), "migrate", "finalize")).or(t)
-	merged := orderTwice(t, gateways, "after the finalisation")
-	equal(t, "the task of the second replica", merged[1].id, merged[0].id)
-	finishOrders(t, gateways[1], append(open, merged...))
-	check(t, gateways[0].createWatched(t))
-	tries := 0
-	testwait.Eventually(t, "replicas share an id", func() bool {
-		tries++
-		return gateways[0].sharesIDs(t, fmt.Sprint(tries))
-	})
+	finishOrders(t, gateways[1], append(open, merged(gateways, "after the finalisation")...))
 }

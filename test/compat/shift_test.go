@@ -56,31 +56,27 @@ func (s shift) tables(t *testing.T, db *sql.DB, columns string) {
 }
 
 // encodedTimes shifts the times that a release stores inside other values. It follows the tables and the log.
-func (s shift) encodedTimes(t *testing.T, r *release, db *sql.DB) {
+func (s shift) encodedTimes(t *testing.T, db *sql.DB) {
 	t.Helper()
-	if r.has(storedPools) {
-		s.index(t, db)
-	}
-	if r.has(applications) {
-		s.waits(t, db)
-		s.openings(t, db)
-	}
-	if r.has(journals) {
-		s.journals(t, db)
-		s.schedules(t, db)
-	}
-	if r.has(events) {
-		spendToday(t, db)
-	}
-	if r.has(reports) {
-		s.reports(t, db)
-	}
-	if r.has(viewers) {
-		s.privateReports(t, db)
-	}
-	if r.has(hosts) {
-		s.copies(t, db)
-		s.delays(t, db)
+	for _, step := range []struct {
+		// A store has the values if its schema has this column.
+		table, column string
+		shift         func(*testing.T, *sql.DB)
+	}{
+		{"index_marks", "checksum", s.index},
+		{"tasks", "wait", s.waits},
+		{"task_events", "kind", s.openings},
+		{"call_journal", "data", s.journals},
+		{"schedules", "document", s.schedules},
+		{"budget_days", "day_start", spendToday},
+		{"tasks", "last_report", s.reports},
+		{"private_reports", "report", s.privateReports},
+		{"message_copies", "envelope", s.copies},
+		{"tasks", "delayed_until", s.delays},
+	} {
+		if _, err := db.Exec(fmt.Sprintf("select %s from %s limit 0", step.column, step.table)); err == nil {
+			step.shift(t, db)
+		}
 	}
 }
 

@@ -21,7 +21,9 @@ const studioRoute = `AETHER_ROUTES=[{name: archive, from: "ag::acme::inbox::1", 
 // The grace window outlasts the upgrade, so that the workers return in time.
 var studioSettings = []string{studioRoute, "AETHER_TASKS_GRACE_WINDOW=12h"}
 
-var studioFixture = openFixtureKind{name: "studio", needs: reports, fill: leaveStudioOpen, before: studioSettings, after: studioSettings}
+var studioFixture = openFixtureKind{
+	name: "studio", release: "0.7.0", fill: leaveStudioOpen, finish: finishStudio, before: studioSettings, after: studioSettings,
+}
 
 // runningTasks are the tasks that run during the upgrade. Each key is the implementation of the task's worker.
 var runningTasks = map[string]struct {
@@ -47,12 +49,14 @@ func leaveStudioOpen(t *testing.T, _ *release, g *gateway) any {
 
 func TestReleasedTasksLaunchesAndRoutesContinue(t *testing.T) {
 	slow(t)
-	eachOpenFixture(t, studioFixture, func(t *testing.T, g *gateway, open openCalls) {
-		g.expectRouteCatchesUp(t)
-		g.finishRunningTasks(t, open)
-		g.finishLaunches(t, open)
-		g.serveWaitingCustomer(t)
-	})
+	studioFixture.expectContinues(t, "dev")
+}
+
+func finishStudio(t *testing.T, g *gateway, open openCalls) {
+	g.expectRouteCatchesUp(t)
+	g.finishRunningTasks(t, open)
+	g.finishLaunches(t, open)
+	g.serveWaitingCustomer(t)
 }
 
 func (p *peer) send(t *testing.T, to string, payloads ...string) {

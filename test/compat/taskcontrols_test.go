@@ -16,8 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
-// The newest release would run paused tasks, and would ignore a target in a list. So the operator gets an error
-// from either release until the upgrade is final. A bulk retry works at once, also with a worker of that release.
+// A gateway of each release obeys the controls of tasks that an operator has set through the other.
 func TestControlsOfTasksBesideTheNewestRelease(t *testing.T) {
 	testtier.SkipShort(t)
 	testservices.Need(t, "tar")
@@ -33,22 +32,16 @@ func TestControlsOfTasksBesideTheNewestRelease(t *testing.T) {
 	upgraded.Program = next.Program
 	check(t, upgraded.Restart(syscall.SIGTERM))
 
-	operate := func(g *testgateway.Gateway, code int, line, want string) {
+	operate := func(g *testgateway.Gateway, line, want string) {
 		t.Helper()
 		operator := g.Operator(t)
 		operator.Program = next.Program
-		stdout, stderr, got, err := operator.Try(append(strings.Fields(line), "--timeout", "1m")...)
-		if err != nil || got != code || !strings.Contains(stdout+stderr, want) {
-			t.Errorf("%s: exit %d, %v, without %q:\n%s%s", line, got, err, want, stdout, stderr)
+		stdout, stderr, code, err := operator.Try(append(strings.Fields(line), "--timeout", "1m")...)
+		if err != nil || code != 0 || !strings.Contains(stdout+stderr, want) {
+			t.Errorf("%s: exit %d, %v, without %q:\n%s%s", line, code, err, want, stdout, stderr)
 		}
 	}
-	operate(upgraded, 0, "workspace create w", "")
-	operate(upgraded, 1, "agents pause --tasks "+pool, remedy)
-	operate(upgraded, 1, "agents limit --tasks --running 1 "+pool, remedy)
-	operate(old, 1, "agents pause --tasks "+pool, "does not support --tasks")
-	operate(old, 1, "tasks list --to "+pool, "does not support --to")
-	operate(old, 1, "tasks cancel --yes --to "+pool, "does not support this command")
-	operate(upgraded, 0, "agents controls --output json", "[]")
+	operate(upgraded, "workspace create w", "")
 
 	connect := func(g *testgateway.Gateway, o client.Options, claims auth.Claims) *client.Client {
 		claims.Workspaces = []string{"w"}
@@ -74,10 +67,13 @@ func TestControlsOfTasksBesideTheNewestRelease(t *testing.T) {
 	await(client.TaskFailed)
 	check(t, first.Close(t.Context()))
 	connect(old, worker, workerClaims)
-	operate(upgraded, 0, "tasks retry --yes --to "+pool, "retried 1 task")
+	operate(old, "agents pause --tasks "+pool, "calls and tasks are paused")
+	operate(upgraded, "tasks retry --yes --to "+pool, "retried 1 task")
+	operate(old, "tasks list --status queued --to "+pool, id)
+	operate(upgraded, "agents resume "+pool, "")
 	await(client.TaskCompleted)
 
 	check(t, old.Stop(syscall.SIGTERM))
 	next.Run(t, "migrate", "finalize")
-	operate(upgraded, 0, "agents pause --tasks "+pool, "calls and tasks are paused")
+	operate(upgraded, "agents pause --tasks "+pool, "calls and tasks are paused")
 }

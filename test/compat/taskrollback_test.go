@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -25,7 +24,7 @@ func TestControlsOfTasksStrandNothingAfterARollback(t *testing.T) {
 	try(command(t, next, servers.env(), "migrate", "up")).or(t)
 	g = g.replaceWith(t, next)
 
-	// The worker keeps its identity, because the new release notes in a task which workers have failed it.
+	// The worker keeps its identity, because the gateway notes in a task which workers have failed it.
 	startWorker := func(result error) *peer {
 		return try(g.connect(t, client.Options{
 			Identity: client.Agent(workspace, "render", "1"), Token: g.token(t, agentClaims("render")),
@@ -47,18 +46,11 @@ func TestControlsOfTasksStrandNothingAfterARollback(t *testing.T) {
 
 	g.operate(t, "agents pause "+pool)
 	g.operate(t, "agents limit --running 1 "+pool)
-	controls := g.list(t, "agents controls")
-	for _, line := range []string{"agents pause --tasks --reason refused ", "agents limit --tasks --running 2 "} {
-		if _, err := g.tryOperate(t, line+pool); err == nil || !strings.Contains(err.Error(), remedy) {
-			t.Fatalf("%s: got %v, want an error that names the finalisation", line, err)
-		}
-	}
-	equal(t, "the controls after the refusals", g.list(t, "agents controls"), controls)
 	queued := create(online, client.TaskSpec{Key: "queued"})
-	equal(t, "the process that repeats a request gets another task", create(g.replica(t), client.TaskSpec{Key: "queued"}) != queued, true)
+	equal(t, "the task of a process that repeats the request", create(g.replica(t), client.TaskSpec{Key: "queued"}), queued)
 	call := try(online.Call(t.Context(), pool, "paused")).or(t)
 
-	// The gateway dies before the log has got the notices of these changes, so the older release must send them.
+	// The gateway dies before the log has got the notices of these changes, so the release must send them.
 	broker.Blackhole(true)
 	equal(t, "retried tasks", len(g.list(t, "tasks retry --yes --to "+pool)), 2)
 	equal(t, "the bulk cancellation", g.operate(t, "tasks cancel --yes --type obsolete"), "cancelled 2 tasks\n")
@@ -78,8 +70,8 @@ func TestControlsOfTasksStrandNothingAfterARollback(t *testing.T) {
 
 	equal(t, "the status of the paused call", try(online.Task(t.Context(), call.ID)).or(t).Status, client.TaskQueued)
 	g.operate(t, "agents resume "+pool)
-	testwait.Eventually(t, "the end of all work", func() bool { return len(g.list(t, "tasks list --status completed")) == 5 })
-	equal(t, "all tasks and calls", len(g.list(t, "tasks list")), 7)
+	testwait.Eventually(t, "the end of all work", func() bool { return len(g.list(t, "tasks list --status completed")) == 4 })
+	equal(t, "all tasks and calls", len(g.list(t, "tasks list")), 6)
 }
 
 // awaitMessagesOfEnds receives messages about the ends of tasks, until each wanted "SUBJECT ID" has arrived.

@@ -1,4 +1,4 @@
-"""The agent of shop/adapters.py for the OpenAI Agents SDK, written against the adapter of 0.5.0.
+"""The agent of shop/adapters.py for the OpenAI Agents SDK, with its adapter.
 
 The fixtures hold conversations of this agent, so do not change it.
 """

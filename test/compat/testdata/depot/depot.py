@@ -1,4 +1,4 @@
-"""The handler of main.go, written against the Python SDK of 0.5.0."""
+"""The handler of main.go, with the Python SDK."""
 
 import asyncio
 import os

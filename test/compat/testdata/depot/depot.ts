@@ -1,4 +1,4 @@
-// The handler of main.go, written against the TypeScript SDK of 0.5.0.
+// The handler of main.go, with the TypeScript SDK.
 import { appendFileSync } from "node:fs";
 import { type Call, connect } from "@aether-gateway/sdk";
 

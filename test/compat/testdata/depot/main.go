@@ -1,4 +1,4 @@
-// Depot is a strict handler written against the Go SDK of 0.5.0. depot.py and depot.ts do the same.
+// Depot is a strict handler written against the Go SDK. depot.py and depot.ts do the same.
 //
 // $REPLICA is its specifier, and $VERSION the version of its code; version 2 adds the step "insure".
 // For the requests in $RENAMED, the step "charge" has another name, so the handler holds their calls.

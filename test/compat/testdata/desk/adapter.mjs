@@ -1,4 +1,4 @@
-// The agent of shop/adapters.py for the AI SDK, written against the adapter of 0.4.0.
+// The agent of shop/adapters.py for the AI SDK, with its adapter.
 // The fixtures hold a conversation of this agent, so do not change it.
 import { appendFileSync } from "node:fs";
 import { connect } from "@aether-gateway/sdk";

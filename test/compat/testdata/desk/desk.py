@@ -1,4 +1,4 @@
-"""An agent written against the Python SDK of 0.4.0, with a callback, messages and two branches.
+"""An agent written against the Python SDK, with a callback, messages and two branches.
 
 The fixtures hold a call that this handler began, so do not change it.
 """

@@ -1,4 +1,4 @@
-// Lodge is written against the Go SDK of 0.9.0. Its first argument selects one of these parts:
+// Lodge is written against the Go SDK. Its first argument selects one of these parts:
 //
 //	host    hosts the agents ag::acme::cart::NAME, which have a state and timers
 //	begin   fills a cart, creates delayed tasks, and sends messages that stay unread
@@ -80,7 +80,7 @@ func newCart(agent.Address) *agent.Agent {
 }
 
 // handleTicks adds numbered timers, each of which tells the mailer how many have fired. With DEADLINES, they wait for
-// earlier messages if the SDK can do that.
+// earlier messages.
 func handleTicks(state *agent.State[cart]) {
 	agent.OnTx(state, "ticks.set", func(_ context.Context, tx *agent.Tx[cart], after map[string]time.Duration) (int, error) {
 		for name, delay := range after {
@@ -88,10 +88,9 @@ func handleTicks(state *agent.State[cart]) {
 		}
 		return len(tx.State.Items), nil
 	})
-	type handler = func(context.Context, *agent.Tx[cart]) error
 	register := state.OnTimer
-	if newer, ok := any(state).(interface{ OnDeadline(string, handler) }); ok && os.Getenv("DEADLINES") != "" {
-		register = newer.OnDeadline
+	if os.Getenv("DEADLINES") != "" {
+		register = state.OnDeadline
 	}
 	register("tick.*", func(_ context.Context, tx *agent.Tx[cart]) error {
 		tx.State.Items = append(tx.State.Items, tx.Timer)

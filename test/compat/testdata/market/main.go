@@ -1,4 +1,4 @@
-// Market is a strict handler written against the Go SDK of 0.6.0. market.py and market.ts do the same.
+// Market is a strict handler written against the Go SDK. market.py and market.ts do the same.
 //
 // A triggered call collects the events of an order. The request "refund" sends a message and uses a joined tool.
 // The request "use TOOL ARGUMENTS" only uses a tool.

@@ -1,4 +1,4 @@
-"""The handler of main.go, written against the Python SDK of 0.6.0."""
+"""The handler of main.go, with the Python SDK."""
 
 import asyncio
 import itertools

@@ -1,4 +1,4 @@
-"""Serves one agent with each adapter of 0.3.0. The arguments are the agents' tokens.
+"""Serves one agent with each adapter. The arguments are the agents' tokens.
 
 For the request "buy", the model pays, and then ships, which needs an approval. Its answer lists the
 requests, attachments and tool results that it remembers. Each model request and each tool appends

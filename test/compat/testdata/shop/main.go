@@ -1,4 +1,4 @@
-// Shop is an application written against the Go SDK of 0.3.0. shop.py and shop.ts do the same.
+// Shop is an application written against the Go SDK. shop.py and shop.ts do the same.
 //
 //	shop serve   answer calls as the agent "go", and append each side effect to the file $EFFECTS
 //	shop call    call that agent as a user, and print its question, its answer and its file

@@ -1,4 +1,4 @@
-"""The application of main.go, written against the Python SDK of 0.3.0."""
+"""The application of main.go, with the Python SDK."""
 
 import asyncio
 import os

@@ -1,4 +1,4 @@
-// The application of main.go, written against the TypeScript SDK of 0.3.0.
+// The application of main.go, with the TypeScript SDK.
 import { appendFileSync } from "node:fs";
 import { type Call, connect, InputRequired } from "@aether-gateway/sdk";
 

@@ -1,10 +1,10 @@
-// Command ticker connects the agents "post" and "send". Each answers a message with a series of
+// Command ticker connects the agents "post", "send" and "try". Each answers a message with a series of
 // numbers, until the file that the message names exists. It records each run, failure and end.
+// Only "try" does not wait for the log.
 package main
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"log"
 	"os"
@@ -14,11 +14,10 @@ import (
 	"github.com/aether-gateway/gateway/client"
 )
 
-var waits = os.Getenv("WAITS") == "true"
-
 func main() {
 	connect("post")
 	connect("send")
+	connect("try")
 	fmt.Println("connected")
 	select {}
 }
@@ -30,9 +29,7 @@ func connect(mode string) {
 		must(fmt.Fprintln(file, words...))
 	}
 	o := client.Options{Addr: os.Getenv("AETHER_ADDR"), Token: os.Getenv("AETHER_TOKEN"), Identity: client.Agent("acme", os.Getenv("NAME"), mode)}
-	if waits && mode == "send" { // the program must also compile with an SDK that lacks the field
-		must(0, json.Unmarshal([]byte(`{"WaitForLog": true}`), &o))
-	}
+	o.WaitForLog = mode == "send"
 	o.OnNotice = func(n client.Notice) {
 		if refused, ok := n.(client.Refused); ok {
 			record(refused.Err.Code)

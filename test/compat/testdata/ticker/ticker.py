@@ -31,13 +31,14 @@ def serve(client: aether.Client, mode: str) -> None:
 
 async def main() -> None:
     agent = f"acme/{os.environ['NAME']}"
-    options = {"wait_for_log": True} if os.environ["WAITS"] == "true" else {}
     async with (
         aether.connect(agent=f"{agent}/post") as poster,
-        aether.connect(agent=f"{agent}/send", **options) as sender,
+        aether.connect(agent=f"{agent}/send", wait_for_log=True) as sender,
+        aether.connect(agent=f"{agent}/try") as impatient,
     ):
         serve(poster, "post")
         serve(sender, "send")
+        serve(impatient, "try")
         print("connected", flush=True)
         async for notice in poster.notices():
             if isinstance(notice, aether.notices.Rejected):
