@@ -78,8 +78,7 @@ func WarnOfRemovedTriggers(ctx context.Context, o Options, configured []topology
 	positions, err := o.Positions.PositionsUnder(ctx, backlog.RoutePrefix)
 	for _, p := range positions {
 		id, isTrigger := strings.CutPrefix(p.Identity, store.TriggerPrefix)
-		held, _ := o.Gateways.Held(p.Identity) // release 0.6.0 stores no definition
-		if !isTrigger || held || slices.ContainsFunc(configured, func(t topology.Trigger) bool { return t.ID() == id }) {
+		if !isTrigger || slices.ContainsFunc(configured, func(t topology.Trigger) bool { return t.ID() == id }) {
 			continue
 		}
 		r, err := ReadRecord(ctx, o.Records, id, o.mayRun)

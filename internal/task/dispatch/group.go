@@ -3,11 +3,9 @@ package dispatch
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"slices"
 	"sync"
 
-	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -60,17 +58,8 @@ func (d *Dispatcher) assignGroupAt(ctx context.Context, gateway string, group []
 		return d.assignGroup(ctx, group)
 	}
 	response, err := d.o.Peers.Call(ctx, gateway, kindAssignGroup, encode(group))
-	switch {
-	case err == nil:
+	if err == nil {
 		_ = json.Unmarshal(response, &assigned) // the next read of the queue shows what remains
-	case errors.Is(err, rpc.ErrUnsupported): // release 0.8.0
-		for _, t := range group {
-			taken := d.assignTo(ctx, t.offer, candidate{Identity: t.Identity, gateway: gateway})
-			if !taken {
-				break
-			}
-			assigned = append(assigned, t.ID)
-		}
 	}
 	return assigned
 }

@@ -167,9 +167,6 @@ func countAlike(tasks []store.Task) int {
 func (d *Dispatcher) assignAlike(ctx context.Context, tasks []store.Task, need candidateRequest, all []candidate) []bool {
 	var seats []candidate
 	for _, c := range all {
-		if !need.Calls && (len(c.Seats) == 0 || len(c.Seats) > c.Room) {
-			c.Seats = []candidate{c} // release 0.8.0 lists only the slots for calls
-		}
 		for _, seat := range c.Seats {
 			seat.gateway = c.gateway
 			seats = append(seats, seat)

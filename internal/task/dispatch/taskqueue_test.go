@@ -12,7 +12,6 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
@@ -168,43 +167,25 @@ func TestReconnectOfAFullWorkerKeepsTheOrderOfItsPool(t *testing.T) {
 	})
 }
 
-// withoutGroups is a gateway that does not know the assignment of groups.
-type withoutGroups struct{ dispatch.Peers }
-
-func (p withoutGroups) HandleFrequent(kind string, f rpc.Handler) {
-	if kind != "task.group" {
-		p.Peers.HandleFrequent(kind, f)
-	}
-}
-
 func TestTwoGatewaysDoNotCompeteForAQueue(t *testing.T) {
-	for _, groups := range []bool{true, false} {
-		t.Run(fmt.Sprint("groups=", groups), func(t *testing.T) {
-			var costs queueCosts
-			withDispatching(t, func(o *task.Options) {
-				costs.configure(o)
-				if !groups {
-					o.Peers = withoutGroups{o.Peers}
-				}
-			}, func(t *testing.T, d *dispatching) {
-				workers := []*tasktest.Session{d.slotWorker(d.a, echo, 16), d.slotWorker(d.b, "ag::w::echo::2", 16)}
-				time.Sleep(time.Second)
-				first := d.storeBacklog(40, "")
-				for _, n := range []*tasktest.Node{d.b, d.a} {
-					n.Tasks.Dispatcher().Dispatch(&first)
-					synctest.Wait()
-				}
-				for _, w := range workers {
-					if got := received(w); len(got) != 16 || !slices.IsSorted(got) {
-						t.Errorf("%s has %v", w.Identity, got)
-					}
-				}
-				if commits, writes, rows := costs.commits.Load(), costs.writes.Load(), costs.rows.Load(); groups && commits > 4 || writes != 32 || rows != 33 {
-					t.Errorf("%d commits, %d writes and %d rows", commits, writes, rows)
-				}
-			})
-		})
-	}
+	var costs queueCosts
+	withDispatching(t, costs.configure, func(t *testing.T, d *dispatching) {
+		workers := []*tasktest.Session{d.slotWorker(d.a, echo, 16), d.slotWorker(d.b, "ag::w::echo::2", 16)}
+		time.Sleep(time.Second)
+		first := d.storeBacklog(40, "")
+		for _, n := range []*tasktest.Node{d.b, d.a} {
+			n.Tasks.Dispatcher().Dispatch(&first)
+			synctest.Wait()
+		}
+		for _, w := range workers {
+			if got := received(w); len(got) != 16 || !slices.IsSorted(got) {
+				t.Errorf("%s has %v", w.Identity, got)
+			}
+		}
+		if commits, writes, rows := costs.commits.Load(), costs.writes.Load(), costs.rows.Load(); commits > 4 || writes != 32 || rows != 33 {
+			t.Errorf("%d commits, %d writes and %d rows", commits, writes, rows)
+		}
+	})
 }
 
 // storeBacklog stores queued tasks of a customer without a gateway's knowledge, and returns the first.

@@ -1,7 +1,6 @@
 package notify
 
 import (
-	"cmp"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -18,7 +17,7 @@ const kindReported = "task.reported"
 type report struct {
 	ID        string `json:"id"`
 	Workspace string `json:"ws"`
-	AtMS      int64  `json:"at"`
+	AtMS      int64  `json:"at"`    // unread, because Event has the time too; a message between gateways keeps its fields
 	Event     []byte `json:"event"` // a TaskProgressEvent
 }
 
@@ -80,7 +79,6 @@ func (s *Service) onReportNotice(n presence.Notice) {
 // sendReport sends a report to the task's followers on this gateway.
 func (s *Service) sendReport(r *report) {
 	if p := taskevent.DecodeProgress(r.Event, s.o.Now()); p != nil {
-		p.AtMs = cmp.Or(p.GetAtMs(), r.AtMS) // release 0.6.0 sends only the latter
 		s.o.Events.Progress(r.ID, r.Workspace, p)
 	}
 }

@@ -86,6 +86,18 @@ func TestAnswersOnlyWhatItHasStoredWhole(t *testing.T) {
 	}
 }
 
+func TestDeferredSessionBelongsOnlyToItsOwner(t *testing.T) {
+	t.Parallel()
+	id := NewDeferred(initializeParams(), "ann")
+	d, ok := ParseDeferred(id)
+	if !ok || !d.BelongsTo("ann") || d.BelongsTo("bob") {
+		t.Errorf("%s is valid: %t, ann's: %t, bob's: %t", id, ok, d.BelongsTo("ann"), d.BelongsTo("bob"))
+	}
+	if untagged, _ := ParseDeferred(strings.Replace(id, "-"+d.tag, "", 1)); untagged.BelongsTo("ann") {
+		t.Error("an id without a tag has an owner")
+	}
+}
+
 func TestDeferredSessionHoldsTheClientsParameters(t *testing.T) {
 	t.Parallel()
 	c, _ := read(t)

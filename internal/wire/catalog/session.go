@@ -51,10 +51,10 @@ type Deferred struct {
 // Capabilities returns those that the client has declared.
 func (d Deferred) Capabilities() json.RawMessage { return d.params["capabilities"] }
 
-// BelongsTo reports whether the session was issued to an owner. An id of release 0.2.0 names none. A
-// forged id gains nothing, because the connector begins a separate session for each owner.
+// BelongsTo reports whether the session was issued to an owner. A forged id gains nothing, because the
+// connector begins a separate session for each owner.
 func (d Deferred) BelongsTo(owner string) bool {
-	return d.tag == "" || d.tag == ownerTag(d.nonce, owner)
+	return d.tag == ownerTag(d.nonce, owner)
 }
 
 // ParseDeferred reports whether a session id is one that [Catalog.Answer] issues.
