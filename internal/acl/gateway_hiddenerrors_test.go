@@ -19,11 +19,11 @@ func TestWhoReadsTheReasonOfANack(t *testing.T) {
 		chosen                                      *bool
 		deadLetter, hiddenInReceipt, hiddenInNotice bool
 	}{
-		"exception":                     {chosen: new(false), hiddenInReceipt: true, hiddenInNotice: true},
-		"wrapped dead letter":           {chosen: new(false), deadLetter: true, hiddenInReceipt: true, hiddenInNotice: true},
-		"explicit nack":                 {chosen: new(true)},
-		"nack of an earlier SDK":        {hiddenInNotice: true},
-		"dead letter of an earlier SDK": {deadLetter: true},
+		"exception":                           {chosen: new(false), hiddenInReceipt: true, hiddenInNotice: true},
+		"wrapped dead letter":                 {chosen: new(false), deadLetter: true, hiddenInReceipt: true, hiddenInNotice: true},
+		"explicit nack":                       {chosen: new(true)},
+		"nack without the mark chosen":        {hiddenInNotice: true},
+		"dead letter without the mark chosen": {deadLetter: true},
 	}
 	textIfHidden := map[bool]string{true: "the receiver could not handle the message", false: reason}
 	for _, hide := range []bool{true, false} {

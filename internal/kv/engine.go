@@ -19,9 +19,9 @@ var engineAccount = store.KVAccount{Name: "names of workflow engines", Keys: 100
 
 // Home returns the workspace that separates a workflow engine from those of the same name in other workspaces.
 //
-// An engine's identity names no workspace, and neither do the checkpoints and keys that earlier releases have stored
-// for it. So the first engine to connect keeps that data in its place, which also lets a rollback find it. Home is ""
-// for that engine, for one that shares a workspace with it, and for all other kinds.
+// An engine's identity names no workspace, and a store may have checkpoints and keys for it that name none either.
+// So the first engine to connect keeps that data in its place. Home is "" for that engine, for one that shares a
+// workspace with it, and for all other kinds.
 func (s *Service) Home(ctx context.Context, p *acl.Principal) (string, error) {
 	own := p.Workspaces.Names()
 	if s == nil || p.Kind != acl.WorkflowEngine || len(own) == 0 {

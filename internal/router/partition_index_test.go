@@ -517,8 +517,9 @@ func (w *world) expectNoGapForNewcomers() {
 	}
 }
 
-// The first release's pointer shows that retention removed messages before the upgrade.
-func TestPointerOfTheFirstRelease(t *testing.T) {
+// A store from before the index has only a pointer to each address's first unread message. It shows that retention has
+// removed messages.
+func TestPointerFromBeforeTheIndex(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.agent("a", client(0))

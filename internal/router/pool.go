@@ -87,7 +87,7 @@ func (r *Router) gateways() (live []string, serving bool) {
 	return live, certain && r.presence.Status() == nil
 }
 
-// importPools moves the pool state that the first release kept in Redis to the store.
+// importPools moves any pool state that Redis still holds to the store.
 func (r *Router) importPools(ctx context.Context, from presence.FirstRelease, m *pool.Manager) error {
 	list, err := from.Pools(ctx)
 	if err != nil {

@@ -52,7 +52,7 @@ func (l *poolLog) MayRepeat(v *envelope.View, position uint64) bool {
 	return l.p.index.SentBeforeReset(int64(position), time.UnixMilli(v.TimestampMS))
 }
 
-// FirstFloor ignores the jobs from before the index. The first release did not record whether
+// FirstFloor ignores the jobs from before the index. Their envelopes do not record whether
 // their pool had consumers.
 func (l *poolLog) FirstFloor(ctx context.Context) (int64, error) {
 	mark, err := l.p.index.Verify(ctx)

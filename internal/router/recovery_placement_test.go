@@ -93,7 +93,6 @@ func TestFirstBarrierDecidesThePlacement(t *testing.T) {
 	}
 }
 
-// A barrier record without a fingerprint comes from an older version.
 func TestMarkerCarriesPlacement(t *testing.T) {
 	t.Parallel()
 	e := envelope.Envelope{Kind: envelope.Marker, Metadata: map[string]string{"other": "x", placementKey: "p"}}

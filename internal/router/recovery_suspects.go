@@ -10,8 +10,8 @@ import (
 
 // suspect is an inbox whose position is beyond the tail. Either another gateway's tail was further,
 // or the log has changed (delivery rule C2). A barrier record decides which (M1). Until the tail
-// reads it, the inbox has no feeder. A reset has usually lowered such a position by then, unless an
-// earlier release has stored it, without a witness.
+// reads it, the inbox has no feeder. A reset has usually lowered such a position by then, unless it
+// is stored without a witness.
 type suspect struct {
 	in    *inbox
 	seq   uint64 // of the barrier record; 0: not written yet

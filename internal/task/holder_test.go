@@ -111,7 +111,7 @@ func TestNewProcessFailsTheAttemptOfACallAndInheritsOtherTasks(t *testing.T) {
 		t.Errorf("the new process got %v", a)
 	}
 	next.end(false)
-	if legacy := join(s, "s4", ""); len(legacy.got) != 0 {
+	if stock := join(s, "s4", ""); len(stock.got) != 0 {
 		t.Error("a client without the extension got an inherited task")
 	}
 }

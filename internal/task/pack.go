@@ -49,8 +49,8 @@ func (s *Service) packOutput(ctx context.Context) error {
 	return nil
 }
 
-// packMissed packs the output that a stopped gateway or an earlier release has left. Each run searches the next
-// part of the store.
+// packMissed packs the output of ended calls that is still stored unpacked, for example because its gateway has
+// stopped. Each run searches the next part of the store.
 func (s *Service) packMissed(ctx context.Context) error {
 	u := &s.ended.unpacked
 	for range maxPages {

@@ -32,7 +32,7 @@ func (m Move) Detail() string {
 	return string(text)
 }
 
-// moveIn returns the move in a record's detail. Releases 0.1.0 and 0.2.0 wrote sentences.
+// moveIn returns the move in a record's detail. A stored detail is JSON, or one of two sentences.
 func moveIn(detail string) (m Move, ok bool) {
 	if json.Unmarshal([]byte(detail), &m) == nil {
 		return m, true

@@ -31,8 +31,7 @@ func TestMoves(t *testing.T) {
 		func(first uint64) string { return Move{First: first}.Detail() })
 }
 
-// Releases 0.1.0 and 0.2.0 wrote these details.
-func TestMovesOfEarlierReleases(t *testing.T) {
+func TestMovesThatAreStoredAsSentences(t *testing.T) {
 	t.Parallel()
 	testMoves(t,
 		func(first, last uint64) string {

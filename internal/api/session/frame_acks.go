@@ -64,7 +64,7 @@ func (s *Session) applyAcks(a *aetherv1.DeliveryAck) error {
 		default:
 			s.m.o.Router.Nacked(nacked, retry.Nack{
 				Consumer: s.identity, Error: diagnostic.Clean(n.GetReason(), diagnostic.MaxReason), DeadLetter: n.GetDeadLetter(),
-				Chosen: n.GetChosen() || n.Chosen == nil && n.GetDeadLetter(), // an earlier SDK sets dead_letter only on request
+				Chosen: n.GetChosen() || n.Chosen == nil && n.GetDeadLetter(), // a client that omits chosen sets dead_letter only on request
 				After:  time.Duration(min(max(n.GetRetryAfterMs(), 0), retry.MaxDelay.Milliseconds())) * time.Millisecond,
 			})
 		}
@@ -82,8 +82,8 @@ func (s *Session) applyAcks(a *aetherv1.DeliveryAck) error {
 // maxOutcomeReason bounds the reason in the outcome of a tracked send, in bytes.
 const maxOutcomeReason = 256
 
-// outcomeReason returns the reason of a nack as the sender of a tracked message reads it. An earlier SDK does
-// not mark exceptions, so its reasons stay.
+// outcomeReason returns the reason of a nack as the sender of a tracked message reads it. A client that omits
+// chosen does not mark exceptions, so its reasons stay.
 func (s *Session) outcomeReason(n *aetherv1.Nack) string {
 	isException := n.Chosen != nil && !n.GetChosen()
 	if isException && s.box.HidesErrors(n.GetDeliveryId()) {

@@ -198,7 +198,7 @@ func TestStatusShowsNacks(t *testing.T) {
 	nacks(agent, false)
 	user.Receipt()
 	shows("live", "dropped", dropped)
-	gatewaytest.AwaitStatus(t, user, "live", aetherv1.MessageStatus_STATE_ACKED) // clients keep the state of the first release
+	gatewaytest.AwaitStatus(t, user, "live", aetherv1.MessageStatus_STATE_ACKED) // a client sees a dropped message as acknowledged
 	sends(gatewaytest.Echo, "requeued")
 	nacks(agent, true)
 	shows("requeued", "delivered", retried)

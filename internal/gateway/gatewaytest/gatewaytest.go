@@ -109,7 +109,7 @@ func Start(tb testing.TB, options ...Option) *Gateway {
 	return StartIn(tb, tb.TempDir(), options...)
 }
 
-// StartIn is Start with the data in dir, which may hold the data of an earlier gateway.
+// StartIn is Start with the data in dir, which may hold the data of a stopped gateway.
 func StartIn(tb testing.TB, dir string, options ...Option) *Gateway {
 	tb.Helper()
 	key := Key(tb)

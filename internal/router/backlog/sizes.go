@@ -65,7 +65,7 @@ func Encode(address string, messages []Sized) store.Segment {
 }
 
 // Decode returns all messages of a segment. They count as not measured unless the sizes match the data, because
-// release 0.8.0 writes only the data.
+// a stored segment may have no sizes, or those of fewer messages.
 func Decode(data, sizes []byte) ([]Sized, error) {
 	messages, err := decode(nil, data, None, math.MaxInt64)
 	list := make([]Sized, len(messages))

@@ -31,7 +31,7 @@ const (
 	Rejected = "rejected"
 	// Unfinished: a worker nacked or abandoned its last attempt.
 	Unfinished = "unfinished"
-	// Unclaimed: no worker connected in time. Only the first release wrote this.
+	// Unclaimed: no worker connected in time. Only stored dead letters have this reason; new ones never get it.
 	Unclaimed = "unclaimed"
 	// Crashed: its consumers died while they handled it.
 	Crashed = "crashed"

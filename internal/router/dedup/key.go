@@ -63,6 +63,6 @@ func digest(payload []byte, kind int32, subject, onBehalf []byte) uint64 {
 	return sum
 }
 
-// Applies reports whether the sender may have chosen a message's id. Envelopes of older versions
-// do not record that the gateway generated it.
+// Applies reports whether the sender may have chosen a message's id. A stored envelope may lack
+// the mark Drawn although the gateway generated its id.
 func Applies(v *envelope.View) bool { return !v.Drawn && len(v.MessageID) > 0 }

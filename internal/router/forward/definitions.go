@@ -14,7 +14,7 @@ import (
 )
 
 // The gateway that runs a trigger follows the definitions of all running gateways. None can simply win, because
-// an old gateway that restarts looks like a rollback.
+// a gateway that restarts with its former configuration looks like a rollback.
 
 const (
 	// snapshotLife is how long a gateway acts on the definitions that it has read. So a gateway with

@@ -21,7 +21,7 @@ const maxLapsed = 16
 type Record struct {
 	// Definitions begins with the newest.
 	Definitions []*Definition
-	// BeganAt is the time up to which the trigger has read no events. It is zero if release 0.6.0 began the trigger.
+	// BeganAt is the time up to which the trigger has read no events. It is zero if the stored record lacks it.
 	BeganAt time.Time
 	// ScopeChangedAt is when the principal or the workspace of the calls last changed, or zero.
 	ScopeChangedAt time.Time

@@ -172,8 +172,8 @@ func (j *gapJudge) awaits(c *consumer, m backlog.Sized) bool {
 	return j.at.waits(c, &m)
 }
 
-// missesEvent judges an event by the list of its own workspace. Release 0.8.0 did not record that workspace in the
-// list of all events.
+// missesEvent judges an event by the list of its own workspace. In the list of all events, a segment without
+// sizes does not record that workspace.
 func (j *gapJudge) missesEvent(ctx context.Context, position int64) (bool, error) {
 	if j.events != nil {
 		return j.events.has(position), nil

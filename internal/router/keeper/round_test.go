@@ -209,7 +209,7 @@ func TestRoundCopiesTheRetriesThatAreDueAndStillInTheLog(t *testing.T) {
 	})
 }
 
-func TestSegmentsOfAnOlderReleaseAreMeasured(t *testing.T) {
+func TestSegmentsWithoutSizesAreMeasured(t *testing.T) {
 	for name, job := range map[string]func(*gateway){"by a round": (*gateway).copyAll, "by a count": func(g *gateway) { g.recount() }} {
 		t.Run(name, func(t *testing.T) {
 			inVirtualTime(t, func(w *world) {

@@ -14,7 +14,7 @@ import (
 // reports to the others that the job is gone.
 //
 // Bids only save rounds; the store still decides which gateway has a job. A gateway waits only for those whose bids it
-// has, so one that sends none, such as an earlier release, competes for every job.
+// has, so one whose bids are lost competes for every job.
 
 const (
 	// noRoom is the load of a gateway that cannot start a job.

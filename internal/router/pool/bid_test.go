@@ -148,7 +148,7 @@ func TestJobsArriveWithoutBids(t *testing.T) {
 	t.Run("some gateways have none", func(t *testing.T) {
 		inVirtualTime(t, func(t *testing.T, w *world) {
 			w.withoutBids = true
-			w.start().join("old", prefetch(pool.Prefetch{Jobs: 1}))
+			w.start().join("unheard", prefetch(pool.Prefetch{Jobs: 1}))
 			w.withoutBids = false
 			s := w.spread(3)
 			if late, _ := s.work(20); late > 0 {

@@ -58,7 +58,7 @@ func (m *Manager) Delete(ctx context.Context, address string) (dropped store.Ran
 	return dropped, err
 }
 
-// Adopt stores a pool of the first release with its open jobs, unless the pool is
+// Adopt stores a pool from Redis with its open jobs, unless the pool is
 // already stored. A negative SkipTo means that the pool has had no consumers since
 // SkipFrom. Its workers count as disconnected now.
 func (m *Manager) Adopt(ctx context.Context, old store.PoolState, open []store.Retry) error {

@@ -94,7 +94,7 @@ func (r *round) vouch() error {
 }
 
 // checkFloor lowers a floor that lies beyond the end of the log. A reset does not find such a floor
-// if an earlier release has stored it, without a witness.
+// if it is stored without a witness.
 func (p *Pool) checkFloor(ctx context.Context, floor int64) error {
 	if floor <= p.log.Tail() {
 		return nil

@@ -107,7 +107,7 @@ func TestGapNoticeIsPendingUntilAWorkerHasIt(t *testing.T) {
 	}
 }
 
-// An earlier release has stored the floor without a witness.
+// The floor is stored without a witness.
 func TestFloorBeyondTheLogIsLowered(t *testing.T) {
 	inVirtualTime(t, func(_ *testing.T, w *world) {
 		w.send("before the gateway")

@@ -31,7 +31,7 @@ func (m *Manager) keepUp(ctx context.Context) {
 		if !delay.Sleep(ctx, storeRetry) {
 			return
 		}
-		m.o.Logger.Debug("the pools of the first release cannot be imported; retrying", "error", err)
+		m.o.Logger.Debug("the pools in Redis cannot be imported; retrying", "error", err)
 	}
 	m.outage.Store(time.Now().UnixMilli())
 	close(m.imported)

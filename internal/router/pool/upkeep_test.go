@@ -219,7 +219,7 @@ func TestDeclarationOverridesTheWorkers(t *testing.T) {
 	})
 }
 
-func TestPoolOfTheFirstReleaseIsImportedOnce(t *testing.T) {
+func TestPoolInRedisIsImportedOnce(t *testing.T) {
 	inVirtualTime(t, func(_ *testing.T, w *world) {
 		w.send("done", "open", "queued", "without consumers")
 		attempts := 0

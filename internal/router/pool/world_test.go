@@ -36,7 +36,7 @@ type world struct {
 	// noticesLost keeps the gateways from hearing of each other's changes.
 	noticesLost atomic.Bool
 	bids        atomic.Int64 // counts those that gateways have sent
-	// withoutBids makes the gateways that start later neither send nor receive bids, like release 0.6.0.
+	// withoutBids makes the gateways that start later neither send nor receive bids, as if theirs were lost.
 	withoutBids bool
 	workers     []*worker
 

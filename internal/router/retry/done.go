@@ -6,7 +6,7 @@ import "github.com/aether-gateway/gateway/internal/store"
 const MaxDone = 4096
 
 // Done returns a row that marks the message at a position as done, although the committed position
-// is below it. To a gateway of release 0.6.0 the row only means that the message is a redelivery.
+// is below it.
 func Done(position uint64, committed int64) store.Retry {
 	return store.Retry{Position: position, DoneAhead: position - uint64(committed)}
 }
@@ -14,7 +14,7 @@ func Done(position uint64, committed int64) store.Retry {
 // AsDone reports whether a row is a result of [Done], and returns its committed position. The mark
 // is void if the position has fallen since, as after an operator's replay.
 //
-// Release 0.6.0 leaves DoneAhead as it is when it stores a failure in the row. That row is a retry.
+// A stored row may have both DoneAhead and a failure. That row is a retry.
 func AsDone(r *store.Retry) (committed int64, ok bool) {
 	committed = int64(r.Position - r.DoneAhead)
 	return committed, r.DoneAhead > 0 && *r == Done(r.Position, committed)

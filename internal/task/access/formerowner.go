@@ -7,8 +7,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// Continuing returns the caller as which a service over HTTP continues earlier work. Older releases stored its calls
-// under another owner, the [machine.Actor.FormerOwner]. If that owner has the idempotency key or the conversation, the
+// Continuing returns the caller as which a service over HTTP continues earlier work. Its stored calls may
+// have another owner, the [machine.Actor.FormerOwner]. If that owner has the idempotency key or the conversation, the
 // result is a copy of c that acts as that owner. Otherwise, and with an error, it is c. key and contextID may be empty.
 func (s *Service) Continuing(ctx context.Context, c *Caller, workspace, key, contextID string) (*Caller, *wireerr.Error) {
 	owner := s.Actor(c).FormerOwner()

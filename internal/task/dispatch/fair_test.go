@@ -32,7 +32,7 @@ func TestCustomersOfAPoolTakeTurns(t *testing.T) {
 		"replicas":                   {jobs: []job{{"a1", "ta::w::import::1", ""}, {"a2", "ta::w::import::2", ""}, {"b1", boss, ""}, {"c1", other, ""}}, want: "a1 b1 c1 a2"},
 		"a user's priority":          {jobs: []job{{"b1", "bob", ""}, {"b2", "bob", ""}, {"a1", "alice", ""}, {"a2!", "alice", ""}, {"a3!", boss, "alice"}}, want: "b1 a2! b2 a3! a1"},
 		"an agent's priority":        {jobs: []job{{"a1", "alice", ""}, {"b1!", boss, ""}, {"b2!", boss, ""}}, want: "b1! b2! a1"},
-		"the previous release":       {old: 3, jobs: []job{{"b1", "bob", ""}, {"b2", "bob", ""}}, want: "b1 00000 b2 00001 00002"},
+		"rows without a customer":    {old: 3, jobs: []job{{"b1", "bob", ""}, {"b2", "bob", ""}}, want: "b1 00000 b2 00001 00002"},
 	} {
 		for _, slots := range []int{1, 8} {
 			t.Run(fmt.Sprint(name, ", slots=", slots), func(t *testing.T) {

@@ -90,7 +90,7 @@ func (c claimed) park(children ...string) {
 		c.by.t.Fatal("the parent was not asked to leave")
 	}
 	if r := <-c.by.released; r.GetTurn()+r.GetOptionalTurn() != 0 || r.GetParkedTurn() != c.GetTurn() {
-		c.by.t.Errorf("a worker of release 0.4.0 would obey %v", r)
+		c.by.t.Errorf("a worker that does not know parked_turn would obey %v", r)
 	}
 	c.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, WaitSpec: &aetherv1.WaitSpec{
 		Reason: aetherv1.WaitReason_WAIT_REASON_DEPENDENCY, DependsOn: children, WakeOnAny: true,

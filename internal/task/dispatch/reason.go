@@ -104,7 +104,7 @@ func (d *Dispatcher) describeWorkers(t *store.Task, o occupancy) string {
 	case o.Newest > 0:
 		return fmt.Sprintf("it has version %d, which no handler of %s takes", t.Replay.Version, to)
 	case o.Serving && needsOf(t).Journal:
-		return "it needs a resumable handler, and " + to + " has none whose SDK reads its journal (0.4.0 or later)"
+		return "it needs a resumable handler, and " + to + " has none whose SDK reads its journal"
 	case o.Serving:
 		return "it needs a resumable handler, and " + to + " has none"
 	case o.Tools: // servePool passes at most assignPage calls that no worker takes

@@ -43,8 +43,8 @@ func (q *candidateRequest) isNew() bool {
 	return q.Calls && (!q.Resumable || q.Version == store.AnyVersion)
 }
 
-// preference orders the workers that can take a call. One that has begun avoids the SDKs before 0.6.0, which might hold it.
-// A task avoids the workers that have been silent, and the latest of them most.
+// preference orders the workers that can take a call. One that has begun avoids the handlers that announce no
+// versions, which might hold it. A task avoids the workers that have been silent, and the latest of them most.
 func (w *Worker) preference(q *candidateRequest) int32 {
 	switch versions := w.Versions(); {
 	case len(q.Silent) > 0:

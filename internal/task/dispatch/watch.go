@@ -13,7 +13,7 @@ import (
 // filled. A search that skips watched gateways and finds no worker ends with one notice to all. That makes up for
 // a late or lost notice of room, and for a watched gateway whose workers have left.
 //
-// An earlier release does not confirm a watch, so it is asked each time.
+// A gateway that has too many watchers does not confirm a watch, so it is asked each time.
 
 const (
 	kindWanted = "task.wanted" // a call has found no worker

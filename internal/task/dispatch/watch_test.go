@@ -109,7 +109,7 @@ func losing(lost func(kind string, payload []byte) bool) func(*task.Options) {
 	return func(o *task.Options) { o.Presence = lossy{o.Presence, lost} }
 }
 
-// unwatchable answers requests as release 0.6.0 does, which knows no watcher.
+// unwatchable answers requests without confirming a watch, as a gateway with too many watchers does.
 type unwatchable struct{ dispatch.Peers }
 
 func (u unwatchable) HandleFrequent(kind string, f rpc.Handler) {
@@ -128,7 +128,7 @@ func TestCallFindsTheFreeSlotOfAGatewayThatWasFull(t *testing.T) {
 		"without the report of room": {losing(func(kind string, payload []byte) bool {
 			return kind == "task.room" && !bytes.Contains(payload, []byte("wanted"))
 		})},
-		"beside an earlier release": {without("task.wanted", "task.room"), func(o *task.Options) { o.Peers = unwatchable{o.Peers} }},
+		"without a confirmed watch": {without("task.wanted", "task.room"), func(o *task.Options) { o.Peers = unwatchable{o.Peers} }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			tasktest.Virtual(t, func(t *testing.T) {

@@ -32,7 +32,7 @@
 //
 // # States that have no column
 //
-// Older releases must read the same rows, so these states are encoded in columns that have another main purpose.
+// The stored rows encode these states in columns that have another main purpose.
 // Ask for a state only with its predicate. Give a new state its own column, or an explicit message.
 //
 //	state                       encoding                                        predicate

@@ -11,7 +11,7 @@ const (
 	// maxFailedWorkers bounds [store.Task.SilentWorkers]. The oldest is dropped.
 	maxFailedWorkers = 8
 	// notSilent precedes an identity in that list whose attempt had no report timeout. Such a worker does not have to
-	// prove that it still responds. Release 0.9.0 ignores the entry, because no worker has that name.
+	// prove that it still responds.
 	notSilent = "!"
 )
 

@@ -20,8 +20,9 @@ func HiddenTaskReason(id string) string { return "the agent could not complete t
 // recordFailure keeps the error of a FAIL for operators, and returns the reason for the caller.
 func (c *Change) recordFailure(r *aetherv1.TaskOperation, cause string) (reason string) {
 	t, failure := &c.Task, r.GetFailure()
-	// A text that the handler has chosen for its caller is never hidden. An earlier SDK does not say whether it has
-	// one. Its text counts as chosen for a task, and for a call that the handler has dropped, which sets final.
+	// A text that the handler has chosen for its caller is never hidden. A client that sends no failure does not say
+	// whether it has one. Its text counts as chosen for a task, and for a call that the handler has dropped, which
+	// sets final.
 	chosen := failure.GetChosen() || failure == nil && (r.GetFinal() || !t.IsCall())
 	hides := c.m.HideErrors && !chosen && servesPerson(t)
 	// The audit records a task's reason unless the change has a Failure, so an unexpected error of a task always gets one.

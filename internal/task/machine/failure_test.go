@@ -42,9 +42,9 @@ func TestWhichErrorsAreKeptForOperatorsAndWhichAreShown(t *testing.T) {
 		{name: "also a final one", task: newCall(ann), failure: unexpected, final: true, kept: true},
 		{name: "a text that the handler has chosen", task: newCall(ann), failure: chosen, shown: true},
 		{name: "one with a traceback", task: newCall(ann), failure: &aetherv1.HandlerFailure{Chosen: true, Traceback: "line 7"}, shown: true, kept: true},
-		{name: "an earlier SDK's error", task: newCall(ann), kept: true},
-		{name: "an earlier SDK's drop", task: newCall(ann), final: true, shown: true},
-		{name: "an earlier SDK's failure of a task", task: newTask(ann), shown: true},
+		{name: "a stock client's error", task: newCall(ann), kept: true},
+		{name: "a stock client's drop", task: newCall(ann), final: true, shown: true},
+		{name: "a stock client's failure of a task", task: newTask(ann), shown: true},
 		{name: "an unexpected error in an agent's task", task: newTask(), failure: unexpected, shown: true, kept: true},
 		{name: "one in an agent's call", task: newCall(), failure: unexpected, shown: true},
 	} {

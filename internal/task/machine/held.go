@@ -21,7 +21,6 @@ import (
 // handlers try it.
 //
 // The column Missed of such a call has the number of its holds, and then a mark of each handler that has held it.
-// Release 0.4.0 reads that column as a list of workers to avoid. No worker has such an identity, so it does no harm.
 
 // HeldReason is all that the caller of a held call learns about the cause.
 const HeldReason = "The call waits for a fix of the agent, and will then continue."

@@ -71,7 +71,7 @@ type Change struct {
 func (m *Machine) Step(t *store.Task, in Input, now time.Time) (*Change, error) {
 	c := &Change{Before: t, Task: *t, m: m, now: now}
 	if !t.Held() {
-		c.endHold() // release 0.4.0 leaves the marks of a hold that has ended
+		c.endHold() // a stored row may still have the marks of a hold that has ended
 	}
 	if err := in.apply(c); err != nil {
 		return nil, err

@@ -58,8 +58,8 @@ func (a Actor) Owner() string {
 	return name
 }
 
-// FormerOwner returns a second owner whose calls are the actor's own, or "". Up to release 0.3.0, the calls
-// of a service over HTTP belonged to its identity, and not to its replicas.
+// FormerOwner returns a second owner whose calls are the actor's own, or "". A stored call of a service
+// over HTTP may belong to its identity, and not to its replicas.
 func (a Actor) FormerOwner() string {
 	if a.HTTPService && a.Replica && a.EndUser == "" {
 		return a.Identity

@@ -17,7 +17,7 @@ var anyScheduleKey = regexp.MustCompile("^" + ScheduleKey("[0-9a-f-]{36}", ""))
 func Scheduled(t *store.Task) bool { return anyScheduleKey.MatchString(t.IdempotencyKey) }
 
 // SetByKey is the metadata key that marks the calls of a schedule that an agent has set. Its value identifies the
-// agent's request. The mark is in the stored request, because release 0.9.0 drops the unknown members of a schedule.
+// agent's request. The mark is in the schedule's stored request.
 const SetByKey = "aether.schedule.set_by"
 
 // SetByAgent reports whether a schedule that an agent has set has made a call.

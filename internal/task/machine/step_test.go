@@ -22,7 +22,7 @@ func TestRulesThatFollowEveryInput(t *testing.T) {
 		{"a replaced call does not run again", newCall(inState(store.TaskCancelled), replaced), operationBy(theCaller, doRetry), isRefused(wireerr.InvalidArgument)},
 		{"a hold stays", newCall(oldHold), assign, resultsIn(goesToWorker)},
 		{
-			"the marks of one that release 0.4.0 has ended do not", newCall(oldHold, inState(store.TaskWaitingInput), havingWait(machine.Wait{})),
+			"the marks of one that has ended do not", newCall(oldHold, inState(store.TaskWaitingInput), havingWait(machine.Wait{})),
 			machine.Command{Event: machine.Resume},
 			resultsIn(returnsToQueue, avoiding("")),
 		},

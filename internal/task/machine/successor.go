@@ -63,7 +63,7 @@ func (m *Machine) MayReassign(t *store.Task, w *Wait, approver, successor string
 	if m.Creator == nil {
 		return nil
 	}
-	anyReplica := "ag::" + t.Workspace + "::" + t.Implementation + "::replica" // release 0.6.0 stores no AskedBy
+	anyReplica := "ag::" + t.Workspace + "::" + t.Implementation + "::replica" // a stored wait may lack AskedBy
 	worker, err := m.Creator(cmp.Or(w.AskedBy, t.Target, anyReplica), t.Workspace)
 	if err != nil {
 		return err

@@ -13,7 +13,7 @@ type Trigger struct {
 	Name    string `json:"name"`
 	Source  string `json:"source"`
 	Subject string `json:"subject,omitempty"`
-	// EventID and AtMS are missing if release 0.6.0 has made the call.
+	// A stored call may lack EventID and AtMS.
 	EventID string `json:"id,omitempty"`
 	AtMS    int64  `json:"at_ms,omitempty"`
 	// Joins lets the call read the events behind it, and be read by the call ahead; see [store.JoinsMark].

@@ -6,8 +6,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Versions is what a handler has announced in ServeCalls.versions. The zero value is that of an SDK before
-// 0.6.0, which gets all calls and holds those that are too new.
+// Versions is what a handler has announced in ServeCalls.versions. The zero value is that of a handler that
+// announces none, which gets all calls and holds those that are too new.
 type Versions struct {
 	Announced       bool
 	Current, Oldest int32

@@ -51,7 +51,7 @@ func (s *Service) FindInput(ctx context.Context, c *access.Caller, id string, ma
 		for i := range page.Events {
 			e := &page.Events[i]
 			by := e.Detail.By
-			own := by == a.Author() || by != "" && by == a.Person() || by == "" && hasRole // older formats name no author
+			own := by == a.Author() || by != "" && by == a.Person() || by == "" && hasRole // a stored event may name no author
 			if after = e.Seq; e.Kind == store.EventInput && own && matches(taskevent.Wire(e)) {
 				return uint64(e.Seq), nil
 			}

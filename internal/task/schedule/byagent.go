@@ -152,7 +152,7 @@ func (s *Service) timingOf(r *aetherv1.ScheduleOperation) (Timing, error) {
 // ownerOf admits the owner of a call as each firing will.
 func (s *Service) ownerOf(call *store.Task, spec *machine.Spec) (*access.Caller, error) {
 	if spec.Credential == nil {
-		return nil, wireerr.New(wireerr.PermissionDenied, "a schedule needs the caller's credential, but the caller is anonymous or has used an older gateway")
+		return nil, wireerr.New(wireerr.PermissionDenied, "a schedule needs the caller's credential, but the caller is anonymous, or the call is stored without it")
 	}
 	owner, rejected := s.o.Admit(&Schedule{Schedule: store.Schedule{Workspace: call.Workspace}, Credential: spec.Credential, EndUser: spec.EndUser})
 	switch {

@@ -38,7 +38,7 @@ var (
 	fullNames = regexp.MustCompile(`(?i)(mon|tues|wednes|thurs|fri|satur|sun)day|january|february|march|april|june|july|august|(septem|octo|novem|decem)ber`)
 )
 
-// ParseTiming converts a caller's spellings to the stored ones, which release 0.4.0 also reads.
+// ParseTiming converts a caller's spellings to the stored ones.
 func ParseTiming(expression, at, timezone string, every int64) (Timing, error) {
 	short := fullNames.ReplaceAllStringFunc(expression, func(name string) string { return name[:3] })
 	t := Timing{Cron: cmp.Or(macros[strings.ToLower(expression)], short), Every: every}

@@ -90,7 +90,7 @@ func (x *Index) indexChanged(ctx context.Context) error {
 	return nil
 }
 
-// sweep finds the calls from before search was on, and those that a stopped gateway or an earlier release has left.
+// sweep finds the calls from before search was on, and those whose entry is missing or has an outdated form.
 // It goes round all tasks, newest first, and pauses after each page that needs no work.
 func (x *Index) sweep(ctx context.Context) error {
 	for {

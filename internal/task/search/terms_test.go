@@ -85,7 +85,7 @@ func TestTheEndOfALongChineseTextIsFound(t *testing.T) {
 	}
 }
 
-func TestAnEntryKeepsTheTermsOfTheEarlierRelease(t *testing.T) {
+func TestAnEntryHasItsWordsAsTheyAreWritten(t *testing.T) {
 	stored := Terms("MÜLLER AB12CD34 ٤٧١٦ คืนเงิน 退款")
 	for _, term := range termsOf([]span{{text: "müller"}, {text: "ab12cd34"}, {text: "٤٧١٦"}, {text: "คืนเงิน"}, {text: "退"}}, maxTerms) {
 		if !slices.Contains(stored, term) {

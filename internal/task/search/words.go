@@ -162,7 +162,7 @@ func sequence(parts []span) span {
 	return whole
 }
 
-// spellings returns all that finds a text. The words as they are written come first, because release 0.5.0 asks for those.
+// spellings returns all that finds a text. The words as they are written come first, so that the limit of terms spares them.
 func spellings(text string) (all, runs []span) {
 	written := words(text)
 	parts, all := partsOf(text, written), written

@@ -73,7 +73,7 @@ func TestJournalCorrectsARowWithoutAVersion(t *testing.T) {
 				r := s.strictRun(s.versioned(s.b, 3, 3))
 				r.sleepFor(5 * time.Second)
 				row := s.wantState(r.id, store.TaskHibernated)
-				row.Replay.Version = 0 // as release 0.5.0 stores it
+				row.Replay.Version = 0 // a stored row may have no version
 				if err := store.SaveAlone(s.t.Context(), s.Store, &store.TaskWrite{Task: row}); err != nil {
 					s.t.Fatal(err)
 				}

@@ -27,7 +27,7 @@ func hasRoom(count, bytes int64) bool { return count < store.MaxInputs && bytes 
 // queued ones behind it.
 func (s *Service) ReadEvents(ctx context.Context, call *store.Task, r *aetherv1.ReadInput) (*aetherv1.InputPage, error) {
 	if !r.GetJoins() {
-		return nil, wireerr.New(wireerr.NotImplemented, `the events of a trigger with when_busy "join" need an SDK of release 0.6.0 or later`)
+		return nil, wireerr.New(wireerr.NotImplemented, `the events of a trigger with when_busy "join" need a client that sets ReadInput.joins`)
 	}
 	// The queue comes first, because a concurrent write may move events from there to the list.
 	queue, err := s.o.Store.EventsBehind(ctx, call, store.MaxInputs)

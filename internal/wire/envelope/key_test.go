@@ -21,7 +21,7 @@ func TestKeyIsTheSameInTheGatewayAndForTheReceiver(t *testing.T) {
 		{envelope.Envelope{Source: "ta::w::i::1", AgentScoped: true, Hops: 3}, "tb::w::i event::w id"},
 		{envelope.Envelope{Source: "ag::w::i::a:b", AgentScoped: true}, "tb::w::i event::w id"},
 		{envelope.Envelope{Source: "br::hook::a", AgentScoped: true, AwaitsReply: true}, "br::hook::a event::w id"},
-		{envelope.Envelope{Source: "sv::web::1", AgentScoped: true}, "sv::web::1 event::w id"}, // as release 0.9.0 has stored it
+		{envelope.Envelope{Source: "sv::web::1", AgentScoped: true}, "sv::web::1 event::w id"}, // stored without OwnerScoped
 		{envelope.Envelope{Source: "us::ann::1", AgentScoped: true}, "us::ann::1 event::w id"},
 		{envelope.Envelope{Source: "sv::web::a:b", AgentScoped: true, OwnerScoped: true}, "sv::web event::w id"},
 		{envelope.Envelope{Source: "us::ann::1", AgentScoped: true, OwnerScoped: true}, "us::ann event::w id"},

@@ -1,7 +1,7 @@
 package wireerr
 
 // These phrases distinguish errors with the same code, so that a reader can add advice. The reader has only the text,
-// which comes from the store or from a gateway of any release. So none may change.
+// which comes from the store or from a gateway of another release. So none may change.
 const (
 	PhraseStorageQuota  = "bytes in its storage quota" // a write that the workspace's storage quota rejects
 	PhraseNoMembership  = "no membership"              // a user outside the workspace

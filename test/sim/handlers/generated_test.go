@@ -236,13 +236,12 @@ func (tr *trial) converse(ctx context.Context, s *scene, name string) (string, e
 // read returns the whole text at the next question or at the end. Only a deploy may cause a hold.
 func (tr *trial) read(ctx context.Context, answer *client.Answer) (string, error) {
 	for e, err := range answer.Events(ctx) {
-		isHold := strings.Contains(e.Reason, "waits for a fix") // a gateway of 0.4.0 does not set Held
 		switch {
 		case err != nil:
 			return tr.text, err
 		case e.Kind == client.EventReset:
 			tr.text = ""
-		case isHold && !tr.rollout.atHold():
+		case e.Held && !tr.rollout.atHold():
 			return tr.text, errors.New("a hold")
 		}
 		tr.text += e.Text

@@ -115,7 +115,7 @@ func TestOperatorFindsTheCausesOfAnEngineForAllWorkspaces(t *testing.T) {
 	})
 }
 
-// An erasure on a gateway of 0.7.0 stores this revocation, and leaves the errors of retries.
+// A store may have an erasure's revocation, and still have the errors of that user's retries.
 func TestTheRevocationAloneHidesTheErrorOfAnErasedMessage(t *testing.T) {
 	inWorldWith(t, world.Options{}, func(t *testing.T, w *world.World) {
 		ctx, g, failing := t.Context(), w.Gateways[0], agent("failing").String()

@@ -201,7 +201,7 @@ func TestADelayedTaskForAUserOutsideItsWorkspaceIsRejected(t *testing.T) {
 		token := w.Token(auth.Claims{Kind: auth.KindWorkflowEngine, Spec: "1", Workspaces: []string{world.Workspace, "other"}})
 		engine := w.Host("engine").MustConnect(client.Options{Identity: client.WorkflowEngine("1"), Token: token})
 		spec := client.TaskSpec{For: ann.Address(), Workspace: "other"}
-		mustCreate(t, engine, spec) // release 0.8.0 accepts this without a delay
+		mustCreate(t, engine, spec) // this is permitted without a delay
 		spec.StartAt = time.Now().Add(time.Minute)
 		_, err = engine.CreateTask(t.Context(), spec)
 		if client.CodeOf(err) != client.CodePermissionDenied || !strings.Contains(err.Error(), "start_at") {

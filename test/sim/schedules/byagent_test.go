@@ -370,8 +370,9 @@ func TestRemindersCountAgainstTheLimits(t *testing.T) {
 	})
 }
 
-// Release 0.9.0 drops the members that it does not know, when it stores the next time of a schedule.
-func TestAReminderNeedsOnlyTheMembersOfThePreviousRelease(t *testing.T) {
+// A gateway drops the members that it does not know, when it stores the next time of a schedule. So a new member would
+// be lost during a rolling upgrade.
+func TestAReminderKeepsItsStoredMembers(t *testing.T) {
 	atDesk(t, func(d *desk) {
 		d.must(nil, d.run(d.user("ann"), sets("tea", in(time.Minute))))
 		rows, err := d.Database.Store().Schedules(d.ctx, store.ScheduleFilter{}, 1)
