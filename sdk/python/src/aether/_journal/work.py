@@ -11,7 +11,7 @@ from .. import proto as pb
 from .._base.exits import start_uncontained
 from ..errors import Diverged
 from .engine import Engine
-from .operation import Operation, Postponed, failure
+from .operation import InputWait, Operation, Postponed, failure
 from .order import ABANDON, END, FORGIVEN, TIMERS, WRITE, note, type_of
 from .replay import MARGIN
 from .runstate import RunState
@@ -280,6 +280,8 @@ class Work:
         except BaseException as error:
             if self._run.turn.connection.is_interruption(error):
                 raise
+            if isinstance(operation, InputWait) and operation.result is not None:
+                return  # A rejected release has ended the wait, and has cancelled this task.
             operation.error, result = error, failure(error)
         finally:
             if storing is not None:
