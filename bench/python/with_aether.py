@@ -2,7 +2,6 @@
 
 import asyncio
 import contextlib
-import inspect
 import os
 from collections.abc import AsyncIterator
 
@@ -14,10 +13,7 @@ import aether
 _NAME = os.environ["BENCH_AGENT"]
 _TARGET = f"ag::{_NAME.replace('/', '::')}::agent"
 _POOL = f"tb::{_NAME.replace('/', '::')}"
-_RESUMABLE = {"resumable": True}
-# The flag -commits can select an SDK that is older than this option.
-if "strict" in inspect.signature(aether.Client.serve).parameters:
-    _RESUMABLE["strict"] = True
+_RESUMABLE = {"resumable": True, "strict": True}
 
 
 class Caller:

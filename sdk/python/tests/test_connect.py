@@ -278,7 +278,7 @@ async def test_server_with_only_the_base_protocol_is_unsupported(no_leaks):
     port = server.add_insecure_port("127.0.0.1:0")
     await server.start()
     try:
-        with pytest.raises(aether.Unsupported):
+        with pytest.raises(aether.Unsupported, match="it lacks urn:aether:jobs, "):
             await aether.connect(user="alice", addr=f"127.0.0.1:{port}", connect_timeout=60)
     finally:
         await server.stop(None)

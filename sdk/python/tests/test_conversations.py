@@ -1,12 +1,10 @@
 """Conversations, their state, and the replicas and users that share an agent."""
 
 import asyncio
-import dataclasses
 
 import pytest
 
 import aether
-from aether._connection.session import APPS
 from world import asked, forever, read_until
 
 
@@ -206,20 +204,10 @@ async def test_users_take_turns_and_a_priority_orders_only_their_own_calls(world
     assert [text for text in order if text != "b"] == ["!", "a0", "a1", "a2", "a3", "a4"]
 
 
-async def test_bad_and_unsupported_options_are_typed(world):
+async def test_bad_options_are_typed(world):
     agent = await world.agent()
     for options in [{"deadline": 0}, {"when_busy": "wait"}, {"priority": 3}, {"replaces": 7}]:
         with pytest.raises(aether.InvalidArgument, match=next(iter(options))):
             await agent.call(world.pool, "", **options)
     with pytest.raises(aether.InvalidArgument, match="when_busy"):
         agent.serve(forever, when_busy="wait")
-
-    connection = agent._connection
-    older = dataclasses.replace(agent.session, extensions=agent.session.extensions - {APPS})
-    connection.session = connection.link.session = older
-    with pytest.raises(aether.Unsupported):
-        agent.serve(forever, resumable=True)
-    for operation in (agent.call(world.pool, "", deadline=1), anext(agent.questions())):
-        with pytest.raises(aether.Unsupported):
-            await operation
-    await agent.call(world.pool, "plain")

@@ -142,14 +142,15 @@ async def test_a_changed_file_does_not_cost_a_running_worker_its_retry(world, mo
 
 
 @pytest.mark.parametrize(
-    ("end", "older_sdk", "is_new"), [(b"a", False, False), (b"b", False, True), (b"a", True, False)]
+    ("end", "only_start", "is_new"),
+    [(b"a", False, False), (b"b", False, True), (b"a", True, False)],
 )
-def test_a_repeated_write_is_compared_whole(end: bytes, older_sdk: bool, is_new: bool) -> None:
+def test_a_repeated_write_is_compared_whole(end: bytes, only_start: bool, is_new: bool) -> None:
     order = Order()
     first = Accesses(order, "step", "key")
     first.note_change(StateChange(value=bytes(5000) + b"a"), 1)
     included = pb.IncludedChanges.FromString(first.encode(2))
-    if older_sdk:
+    if only_start:
         included.keys[0].accesses[0].ClearField("whole_checksum")
     result = pb.JournalResult(included=included.SerializeToString())
     order.apply(Entry(kind=RESULT, id="step:other#0", result=result))

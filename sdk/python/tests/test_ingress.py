@@ -3,12 +3,14 @@
 import asyncio
 import base64
 import contextlib
+from collections.abc import Iterable
 
 import pytest
 
 import aether
 from aether import proto as pb
-from world import notice, reconnected
+from aether._connection.session import EXTENSIONS
+from world import World, notice, reconnected
 
 GRPC = {":status": "200", "content-type": "application/grpc"}
 
@@ -68,29 +70,62 @@ def grpc_status(code):
     return GRPC | {"grpc-status": str(code)}
 
 
-async def cut_off_from_an_older_gateway(world, address):
+async def cut_off(world, address):
+    """Returns a client that has lost its session, and tries `address` next."""
     proxy = await world.proxy()
     client = await world.agent(addr=[proxy.addr, address])
-    client._connection.link.marks_errors = False
     proxy.cut()
     return client
 
 
+def ack_with(extensions: Iterable[str]) -> pb.ConnectionAck:
+    return pb.ConnectionAck(
+        session_id="s",
+        max_payload_bytes=1000,
+        marks_errors=True,
+        negotiated_extensions=[pb.NegotiatedExtension(uri=e, supported=True) for e in extensions],
+    )
+
+
 @pytest.mark.parametrize(
-    "headers", [{":status": status} for status in ("401", "403", "404")] + [grpc_status(12)]
+    "headers",
+    [{":status": status} for status in ("401", "403", "404")] + [grpc_status(12), grpc_status(16)],
 )
-async def test_a_proxys_error_is_retried_after_a_gateway_that_marks_none(world, headers):
+async def test_a_proxys_error_is_retried_after_a_session(world, headers):
     async with ingress(headers) as (address, hits):
-        client = await cut_off_from_an_older_gateway(world, address)
+        client = await cut_off(world, address)
         assert (await reconnected(client)).resumed
         assert hits
 
 
-async def test_the_rejection_of_a_gateway_that_marks_none_is_final(world):
-    async with ingress(grpc_status(16)) as (address, _):
-        client = await cut_off_from_an_older_gateway(world, address)
+async def test_a_gateways_rejection_of_a_reconnect_is_final(world):
+    async with ingress(grpc_status(16) | {"aether-gateway": "1"}) as (address, _):
+        client = await cut_off(world, address)
         with pytest.raises(aether.Unauthenticated):
             await client.run()
+
+
+@pytest.mark.parametrize("reconnects", [False, True])
+async def test_a_gateway_that_lacks_extensions_ends_the_client(
+    world: World, reconnects: bool
+) -> None:
+    ack = ack_with(set(EXTENSIONS) - {"urn:aether:outages", "urn:aether:schedules"})
+    async with ingress({"grpc-status": "0"}, ack) as (address, hits):
+        ending = (await cut_off(world, address)).run() if reconnects else world.agent(addr=address)
+        with pytest.raises(aether.Unsupported) as raised:
+            await ending
+    assert raised.value.message == (
+        "the gateway is older than 1.0.0, which this SDK requires: "
+        "it lacks urn:aether:outages, urn:aether:schedules; upgrade the gateway"
+    )
+    assert (raised.value.code, raised.value.retryable) == ("ERR_NOT_IMPLEMENTED", False)
+    assert len(hits) == 1
+
+
+async def test_the_option_recover_requires_its_extension(world: World) -> None:
+    async with ingress({"grpc-status": "0"}, ack_with(EXTENSIONS)) as (address, _):
+        with pytest.raises(aether.Unsupported, match="it lacks urn:aether:recovery;"):
+            await world.user(addr=address, recover=True)
 
 
 async def test_a_proxys_error_is_final_before_the_first_session(world):
@@ -101,8 +136,7 @@ async def test_a_proxys_error_is_final_before_the_first_session(world):
 
 @pytest.mark.parametrize("mark", [{}, {"aether-gateway": "1"}], ids=["proxy", "gateway"])
 async def test_only_a_marked_status_ends_a_session_for_good(world, mark):
-    ack = pb.ConnectionAck(session_id="s", max_payload_bytes=1000, marks_errors=True)
-    async with ingress({"grpc-status": "7"} | mark, ack) as (address, _):
+    async with ingress({"grpc-status": "7"} | mark, ack_with(EXTENSIONS)) as (address, _):
         client = await world.user(addr=address)
         assert (await notice(client, aether.notices.Disconnected)).final == bool(mark)
         await client.close(0)

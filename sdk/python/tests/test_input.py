@@ -8,6 +8,7 @@ import urllib.request
 import pytest
 
 import aether
+from aether._journal.log import Log
 from aether._journal.run import Run
 from world import asked, forever, read_until, until
 
@@ -359,31 +360,22 @@ async def test_message_reaches_one_waiting_branch_while_a_step_runs(world):
     await answer.text()
 
 
-async def test_unsupported_wait_for_a_message_fails_alike_after_the_upgrade(world):
+async def test_rejected_wait_for_a_message_fails_alike_in_a_replay(world, monkeypatch):
+    release, rejections = Log.release, ["the schema is not final"]
+
+    async def reject_once(log: Log, operation: aether.proto.TaskOperation) -> None:
+        if rejections:
+            raise aether.Unsupported(rejections.pop())
+        await release(log, operation)
+
     async def handle(call):
-        call._assignment.call.wakes_for_messages = final
-        with pytest.raises(aether.Unsupported, match=r"0\.5\.0.*gateway migrate finalize"):
+        with pytest.raises(aether.Unsupported, match="the schema is not final"):
             await call.messages(wait=True)
         return (await call.ask("What else?")).text
 
-    final = False
+    monkeypatch.setattr(Log, "release", reject_once)
     agent = await world.serving(handle, messages=True, strict=True)
     answer = await (await world.user()).call(agent.address, "")
     await asked(answer)
-    final = True
     await answer.reply("tea")
     assert await answer.text() == "tea"
-
-
-async def test_repeats_is_refused_if_the_gateway_ignores_it(world, monkeypatch):
-    request = aether.proto.OpenCallback
-    monkeypatch.setattr(aether.proto, "OpenCallback", lambda name, repeats: request(name=name))
-
-    async def handle(call):
-        try:
-            return (await call.callback("payment", repeats=True)).name
-        except aether.Unsupported as error:
-            return error.message
-
-    agent = await world.serving(handle)
-    assert "release 0.5.0" in await (await (await world.user()).call(agent.address, "")).text()

@@ -68,7 +68,12 @@ async def test_installed_sdk_runs_a_call(world, sources, source, tmp_path):
     answer, location, typed, requirements = (await script.communicate())[0].decode().splitlines()
     assert (answer, typed) == ("INSTALLED", "True")
     assert location == str(tmp_path / "site/aether/__init__.py")
-    assert [r.partition(">")[0] for r in requirements.split()] == ["grpcio", "protobuf", "pydantic"]
+    assert [r.partition(">")[0] for r in requirements.split()] == [
+        "grpcio",
+        "protobuf",
+        "pydantic",
+        "webencodings",
+    ]
 
 
 @pytest.mark.parametrize("extra", ["langgraph", "openai_agents", "pydantic_ai"])

@@ -104,5 +104,5 @@ def test_adapters_use_private_names_only_in_their_host_and_in_compat() -> None:
     assert found == OWN_MEMBERS, "move the SDK's names to host.py, and a framework's to _compat.py"
 
 
-def test_a_pickle_finds_a_record_under_its_released_module() -> None:
+def test_a_pickle_finds_a_record_under_its_stored_module() -> None:
     assert pickle.loads(b"caether._conversation\nChatMessage\n.") is aether.ChatMessage

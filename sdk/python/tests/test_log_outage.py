@@ -21,7 +21,7 @@ class Outage:
             clock = fake(**vars(module.time) | {"monotonic": lambda: self.now})
             monkeypatch.setattr(module, "time", clock)
         monkeypatch.setattr(sender, "TICK", 0)
-        self.link = fake(draining=False, supports=lambda _: True, agent_scoped_ids=True)
+        self.link = fake(draining=False)
         connection = fake(
             options=Options(**options),
             routes={},

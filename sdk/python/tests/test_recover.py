@@ -5,8 +5,7 @@ import signal
 
 import pytest
 
-from aether._messages import recovery
-from aether.notices import Disconnected, Gap
+from aether.notices import Gap
 from world import notice, reconnected, texts
 
 
@@ -54,13 +53,3 @@ async def test_too_much_gives_a_gap(world):
         await texts(witness, 1)
     proxy.online = True
     assert await notice(user, Gap) == Gap(to, "reconnected", 0)
-
-
-async def test_a_gateway_without_the_extension_gives_gaps(world, monkeypatch):
-    monkeypatch.setattr(recovery, "RECOVERY", "urn:aether:unknown")
-    proxy = await world.proxy()
-    user = await world.user(addr=proxy.addr, recover=True)
-    proxy.cut()
-    assert isinstance(await notice(user, (Gap, Disconnected)), Disconnected)
-    for topic in (f"gu::{world.name}", f"uw::alice-{world.name}::{world.name}"):
-        assert await notice(user, Gap) == Gap(topic, "reconnected", 0)

@@ -8,9 +8,7 @@ import pytest
 
 import aether
 import aether.blocking
-from aether._connection import session
 from aether.testing import AgentTester, agent_tester
-from world import World
 
 __all__ = ["agent_tester"]
 
@@ -77,20 +75,3 @@ def test_a_plain_handler_sets_lists_and_cancels(agent_tester: AgentTester, perso
     assert (fired.text, fired.schedules) == ("news True False", [])
     with pytest.raises(AssertionError, match="no schedule 'a/b' is pending"):
         agent_tester.call(handler, fire="a/b", **person)
-
-
-@pytest.mark.parametrize("strict", [False, True])
-async def test_a_gateway_without_the_extension(
-    world: World, monkeypatch: pytest.MonkeyPatch, strict: bool
-) -> None:
-    async def handler(call: aether.Call) -> str:
-        with pytest.raises(aether.Unsupported) as raised:
-            await call.schedule("tea", at=NOON)
-        return raised.value.message
-
-    older = tuple(uri for uri in session.EXTENSIONS if uri != session.SCHEDULES)
-    monkeypatch.setattr("aether._connection.connection.EXTENSIONS", older)
-    agent, user = await world.agent(), await world.user()
-    agent.serve(handler, strict=strict)
-    answer = await user.call(agent.address, "", context_id="chat")
-    assert await answer.text() == "the gateway does not support urn:aether:schedules"

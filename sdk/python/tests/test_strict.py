@@ -13,7 +13,6 @@ import aether
 from aether import proto as pb
 from aether._calls.transfer import Transfers
 from aether._connection.query import insist
-from aether._connection.session import DEPLOYS, JOURNAL
 from aether._journal import replay
 from aether._journal.fit import Fit
 from aether._journal.log import Log
@@ -28,7 +27,6 @@ class Shop:
         self.world = world
         self.effects: list[str] = []
         self.holds = asyncio.Queue[pb.HoldReport]()
-        self.backoffs_ms: list[int] = []
         self.agent: aether.Client | None = None
 
     async def deploy(self, handler: Callable[..., Any], **options: Any) -> None:
@@ -86,7 +84,6 @@ def shop(world: World, monkeypatch: pytest.MonkeyPatch) -> Shop:
             await release(log, operation)
         finally:
             if operation.wait_spec.key == "held":
-                shop.backoffs_ms.append(operation.wait_spec.timeout_ms)
                 shop.holds.put_nowait(operation.wait_spec.hold)
 
     monkeypatch.setattr(Log, "release", noting)
@@ -450,30 +447,11 @@ async def test_a_handler_that_varies_is_held_until_its_question_has_a_key(shop):
     assert await answer.text() == "x"
 
 
-async def test_serve_checks_its_options(world, monkeypatch):
+async def test_serve_checks_its_options(world):
     agent = await world.agent()
     for options in {"strict": True, "oldest": 2}, {"resumable": True, "version": 2}, {"version": 0}:
         with pytest.raises(aether.InvalidArgument):
             agent.serve(print, **options)
-    session = agent._connection.session
-    older = dataclasses.replace(session, extensions=set(session.extensions) - {JOURNAL})
-    monkeypatch.setattr(agent._connection, "session", older)
-    with pytest.raises(aether.Unsupported, match=r"0\.4\.0"):
-        agent.serve(print, resumable=True, strict=True)
-
-
-async def test_the_backoff_for_an_older_gateway_counts_only_holds(shop):
-    answer = await shop.start(shop.script("?a ?b ?c"))
-    for _ in "ab":
-        await asked(answer)
-        await answer.reply("yes")
-    await asked(answer)
-    await shop.deploy(shop.script("pay"))
-    await answer.reply("yes")
-    await shop.holds.get()
-    await shop.deploy(shop.script("pay"))
-    await shop.holds.get()
-    assert shop.backoffs_ms[0] < min(2000, shop.backoffs_ms[1])
 
 
 async def test_a_hold_deletes_the_uploads_of_its_run(shop, monkeypatch):
@@ -513,21 +491,15 @@ async def test_two_handlers_finish_the_calls_of_an_accidental_rename(shop):
 
 
 @pytest.mark.parametrize("option", [{"oldest": 1}, {"on_error": "hold"}])
-async def test_options_that_need_a_newer_gateway(world: World, option: dict[str, Any]) -> None:
+async def test_options_that_need_strict(world: World, option: dict[str, Any]) -> None:
     agent = await world.agent()
     with pytest.raises(aether.InvalidArgument, match="needs strict=True"):
         agent.serve(forever, **option)
-    session = agent._connection.session
-    agent._connection.session = dataclasses.replace(
-        session, extensions=session.extensions - {DEPLOYS}
-    )
-    with pytest.raises(aether.Unsupported, match=r"needs a gateway of release 0\.6\.0"):
-        agent.serve(forever, strict=True, **option)
 
 
 @pytest.fixture
 def any_version(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The gateway assigns calls of all versions, as release 0.5.0 does."""
+    """The gateway assigns calls of all versions, as it does those whose rows have none."""
 
     def without_versions(link: Any, frame: pb.UpstreamMessage) -> Any:
         frame.serve_calls.ClearField("versions")

@@ -1,4 +1,4 @@
-"""What the conformance suite cannot show of tasks: signals, threads, bad options, old gateways."""
+"""What the conformance suite cannot show of tasks: signals, threads and bad options."""
 
 import asyncio
 import os
@@ -11,7 +11,6 @@ import pytest
 
 import aether
 from aether import notices
-from aether._connection import connection, session
 from aether._tasks import served
 from test_run import launcher
 from world import forever, notice, reconnected, task_state, until
@@ -252,22 +251,11 @@ async def test_a_clamped_completion_warns_once_and_nan_is_an_error(world, caplog
     assert [record.args for record in caplog.records if "clamped" in record.message] == [(1.5,)]
 
 
-async def test_without_the_extension_options_are_named_and_the_handler_works(world, monkeypatch):
-    newer = {session.VIEWERS, session.DRAIN, session.DELAYS, session.WATCHERS}
-    monkeypatch.setattr(connection, "EXTENSIONS", set(session.EXTENSIONS) - newer)
+async def test_watchers_must_be_a_list(world):
     agent = await world.agent()
-    for option, value in [("viewer", "alice"), ("notify", True), ("start_at", datetime.now(UTC))]:
-        with pytest.raises(aether.Unsupported, match=f"which {option} needs"):
-            await agent.tasks.create(**{option: value})
-    with pytest.raises(aether.Unsupported, match="which watchers needs"):
-        await agent.tasks.create(viewer="alice", watchers=["bob"])
     with pytest.raises(aether.InvalidArgument, match="watchers must be a list"):
         await agent.tasks.create(viewer="alice", watchers="bob")
-    with pytest.raises(aether.Unsupported, match="include_viewed"):
-        await anext(agent.tasks.list(include_viewed=True))
     assert [task async for task in agent.tasks.list()] == []
-    agent.serve_tasks(lambda task: task.report(completion=1))
-    assert (await ended(agent, await agent.tasks.create())).status == "completed"
 
 
 async def test_the_next_attempt_does_not_wait_for_ever_for_a_hung_handler(

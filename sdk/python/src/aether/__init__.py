@@ -180,7 +180,7 @@ __all__ = [
     "run",
 ]
 
-# Pickles and a framework's checkpoints name the modules in which release 0.3.0 had its records.
+# Stored pickles and checkpoints can name a record's module without its folder, as `aether._event`.
 for _folder, _modules in {
     "_calls": ("conversation", "event", "question", "taskinfo"),
     "_connection": ("card", "session"),

@@ -237,7 +237,7 @@ class InputRequired(AetherError):
     Attributes:
         id: The question's id; 0 if the call is only paused.
         token: A random text that only this question has, whereas another question can get its id
-            after the database has lost commits. Keep both to reply later. Older gateways send none.
+            after the database has lost commits. Keep both to reply later.
         data: What the agent passed as `data`, or None.
         choices: The only valid replies; empty if any is valid.
         approvers: The only users who may reply; empty if the caller replies.

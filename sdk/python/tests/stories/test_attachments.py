@@ -6,7 +6,7 @@ from pydantic_ai import Agent
 from stage import Stage
 
 import aether
-from aether._adapter.content import interpret
+from aether._adapter.content import Attachment, interpret
 
 ROW = "Müller;12,50 €"
 PNG = b"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR" + bytes(17)
@@ -16,13 +16,11 @@ ZIP = b"PK\x03\x04" + bytes(60)
 @pytest.mark.parametrize(
     ("text", "encoding", "media_type"),
     [
-        *((ROW, encoding, "text/csv") for encoding in ("cp1252", "utf-8-sig", "utf-16", "utf-32")),
-        (ROW, "utf-16-le", "text/csv"),
-        ("name;sum\r\nAnn;3\r\n", "utf-16-be", "application/vnd.ms-excel"),
-        (ROW, "cp1252", "text/csv; charset=utf-8"),
+        *((ROW, encoding, "text/csv") for encoding in ("utf-8", "utf-8-sig", "utf-16")),
+        (ROW, "utf-16-le", "text/csv; charset=UTF-16LE"),
+        (ROW, "utf-8-sig", "text/csv; charset=windows-1252"),
+        (ROW, "utf-8", "text/csv; charset=utf8mb4"),
         (ROW, "cp1252", "text/csv; charset=ISO-8859-1"),
-        (ROW, "cp1252", "text/csv; charset=base64"),
-        (ROW, "utf-8", "text/csv; charset=windows-1252"),
         ("髙橋①", "cp932", "text/plain; charset=Shift_JIS"),
         ("日本", "iso2022_jp", "text/plain; charset=ISO-2022-JP"),
         ("20 €", "cp1254", "text/plain; charset=ISO-8859-9"),
@@ -32,24 +30,46 @@ ZIP = b"PK\x03\x04" + bytes(60)
         ("BMW;3\n", "ascii", ""),
         ("\x1b[31merror\x1b[0m\n", "ascii", "application/octet-stream"),
         ("", "ascii", "application/sql"),
-        ("Größe;Straße\n", "cp1252", ""),
-        ("José Muñoz;£5\n", "cp1252", ""),
-        ("nom;ville\nHélène;Besançon\nNoël;Nîmes\n", "cp1252", ""),
-        ("Søren;Århus;São João;città\n", "cp1252", ""),
-        ("It\u2019s 5 °C \u2013 “cold”, 3 m²\n", "cp1252", ""),
-        ("Фамилия;Город\nИванов;Москва\nПетрова;Казань\n", "cp1251", ""),  # noqa: RUF001
-        ("imię;miasto\nPaweł Wiśniewski;Łódź\nMałgorzata Dąbrowska;Gdańsk\n", "cp1250", ""),
-        ("jméno;město\nJiří Dvořák;Plzeň\nKateřina Černá;České Budějovice\n", "cp1250", ""),
-        ("名前,住所\n山田太郎,東京都に住んでいます\n", "cp932", ""),
-        ("姓名,城市\n张三,我们在北京工作\n李四,他们在上海生活\n", "gb18030", ""),
     ],
 )
 def test_text_is_decoded(text: str, encoding: str, media_type: str) -> None:
     assert interpret("file", media_type, text.encode(encoding)) == text
 
 
-def test_text_that_was_cut_inside_a_character_stays_utf8() -> None:
-    assert interpret("log", "", (ROW * 4).encode()[:-1]) == (ROW * 4)[:-1] + "\ufffd"
+@pytest.mark.parametrize(
+    ("data", "media_type"),
+    [
+        *((ROW.encode(encoding), "text/csv") for encoding in ("cp1252", "utf-16-le", "utf-32")),
+        ("name;sum\r\nAnn;3\r\n".encode("utf-16-be"), "text/csv"),
+        (ROW.encode("cp1252"), "application/vnd.ms-excel"),
+        (ROW.encode("cp1252"), "video/mp2t"),
+        (ROW.encode("cp1252"), "text/csv; charset=utf-8"),
+        (ROW.encode("cp1252"), "text/csv; charset=base64"),
+        ("Müller".encode("cp850"), "text/csv; charset=windows-1252"),
+        ("Hélène;Besançon\n".encode("cp1252"), ""),
+        ("名前,住所\n".encode("cp932"), ""),
+        (ROW.encode()[:-1], ""),
+        (ROW.encode("utf-16")[:-1], "text/csv"),
+    ],
+)
+def test_encoding_is_not_guessed(data: bytes, media_type: str) -> None:
+    content = interpret("file", media_type, data)
+    assert isinstance(content, Attachment)
+    assert not content.readable
+    assert "not plain text in UTF-8" in content.notice
+
+
+def test_binary_file_without_a_signature_is_no_text() -> None:
+    content = interpret("file", "", bytes(range(256)))
+    assert isinstance(content, Attachment)
+    assert content.notice.endswith("you cannot read its format.")
+
+
+async def test_string_is_utf8_under_any_charset(stage: Stage) -> None:
+    stage.model.play(["Read."])
+    address, user = await stage.serve(stage.openai_agent()), await stage.world.user()
+    await (await user.call(address, ROW, media_type="text/csv; charset=ISO-8859-1")).text()
+    assert stage.model.prompts() == [[("user", ROW)]]
 
 
 @pytest.mark.parametrize(
@@ -64,7 +84,8 @@ async def test_model_gets_text_images_and_the_names_of_other_files(stage: Stage,
     stage.model.play(["Read."])
     long_name = "表" * 90 + ".csv"
     files = [
-        aether.File(ROW.encode("cp1252"), long_name),
+        aether.File(ROW.encode("utf-16"), long_name),
+        aether.File(ROW.encode("cp1252"), "sums.csv"),
         aether.File(b"# Shop", "README"),
         aether.File(ZIP, "a.zip"),
         aether.File(PNG, "photo.jpg"),
@@ -72,8 +93,10 @@ async def test_model_gets_text_images_and_the_names_of_other_files(stage: Stage,
     address, user = await stage.serve(build(stage)), await stage.world.user()
     await (await user.call(address, "Read.", files=files)).text()
     [[(_, parts)]] = stage.model.prompts()
-    assert [part["text"] for part in parts[1:4]] == [
+    assert [part["text"] for part in parts[1:5]] == [
         f"The file '{long_name}':\n{ROW}",
+        "The file 'sums.csv' (text/csv, 14 bytes) is attached, but you cannot read it, "
+        "because it is not plain text in UTF-8. Ask for it in UTF-8.",
         "The file 'README':\n# Shop",
         "The file 'a.zip' (application/zip, 64 bytes) is attached, but you cannot read its format.",
     ]

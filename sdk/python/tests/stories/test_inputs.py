@@ -171,8 +171,8 @@ async def test_prompt_is_the_text_of_a_question(
     played = await stage.play(graph, [], "Go.", Decide("yes", "yes"))
     assert played.questions[0].message == "Right?"
 
-    with monkeypatch.context() as older_worker:
-        older_worker.setattr(_interrupts, "_text_of", lambda *_: "")
+    with monkeypatch.context() as stored_form:
+        stored_form.setattr(_interrupts, "_text_of", lambda *_: "")
         answer = await (await stage.world.user()).call(await stage.serve(graph), "Go.")
         assert (await asked(answer)).message == "The agent needs input."
     await answer.reply("yes")

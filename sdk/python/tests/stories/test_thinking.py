@@ -132,8 +132,8 @@ async def test_turns_without_a_digest_lose_their_thinking_once(
         ("Thanks.", "Sure."),
     )
     chat, manager = await managed(stage, bank(stage, framework))
-    with pytest.MonkeyPatch.context() as released:
-        released.setattr(thinking.Prefix, "store", lambda _, put, change: put(change))
+    with pytest.MonkeyPatch.context() as stored_form:
+        stored_form.setattr(thinking.Prefix, "store", lambda _, put, change: put(change))
         await chat.say("Hi.", "Hello.")
         await chat.say("Wire.", WIRE)
     await chat.approve_as(manager, chat.answer, "Wired.")

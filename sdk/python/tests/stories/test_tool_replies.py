@@ -141,8 +141,8 @@ async def test_reply_without_a_stored_asker_counts_only_for_a_single_tool(
     if len(actions) == 1:
         monkeypatch.setattr(console, "delay", lambda _: None)
     graph = chain(model=lambda _: response(str, actions), tools=ToolNode([console.act])).compile()
-    with monkeypatch.context() as older_worker:
-        older_worker.setattr(_Replies, "_store", lambda *_: None)
+    with monkeypatch.context() as stored_form:
+        stored_form.setattr(_Replies, "_store", lambda *_: None)
         answer = await (await stage.world.user()).call(await stage.serve(graph), "Go.")
         await asked(answer)
     assert await reply_to_all(answer, console) == questions

@@ -3,17 +3,13 @@
 import dataclasses
 import itertools
 import json
-import logging
 from collections.abc import Collection, Sequence
 
 from .._worker.call import Call
-from ..errors import InvalidArgument
 from . import host
 from .bookmark import bookmark, skip_to
 from .records import Records, digest
 from .serving import as_output
-
-log = logging.getLogger("aether")
 
 SEPARATOR = "\n\n"
 """Stands between the texts of two model responses in the main output."""
@@ -27,7 +23,7 @@ class Preview:
 
     step: str
     text_digest: str
-    """Empty if the text is unknown, because release 0.3.0 has written it."""
+    """Empty if the text is unknown, because its step was stored without a digest."""
     separated: bool
     """A separator precedes the text."""
 
@@ -68,28 +64,17 @@ async def settle(
     texts = [text for text in texts if text]
     stray_separator = bool(previews) and previews[0].separated and not follows_text
     kept = 0 if stray_separator else _count_correct(previews, texts)
-    missing = texts[kept:]
-    withdrawn = await withdraw_text(call, {preview.step for preview in previews[kept:]})
-    if not withdrawn:
-        kept = len(previews)
-        shown = {preview.text_digest for preview in previews}
-        missing = [text for text in missing if shown.isdisjoint(("", digest(text)))]
-    if missing:
+    await withdraw_text(call, {preview.step for preview in previews[kept:]})
+    if missing := texts[kept:]:
         separator = SEPARATOR if kept or follows_text else ""
         await call.write(separator + SEPARATOR.join(missing))
 
 
-async def withdraw_text(call: Call, steps: Collection[str]) -> bool:
-    """Withdraws the main text of steps. Returns False if the gateway is too old for that."""
-    if not steps:
-        return True
-    await host.flush_output(call)
-    try:
+async def withdraw_text(call: Call, steps: Collection[str]) -> None:
+    """Withdraws the main text of steps."""
+    if steps:
+        await host.flush_output(call)
         await host.withdraw_main_text(call, steps)
-    except InvalidArgument:
-        log.warning("call %s keeps text that the agent has discarded; upgrade the gateway", call.id)
-        return False
-    return True
 
 
 def _count_correct(previews: Sequence[Preview], texts: Sequence[str]) -> int:

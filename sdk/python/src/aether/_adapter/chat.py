@@ -33,7 +33,7 @@ class Change(TypedDict):
     """These keys go to the end of the earlier messages, in this order."""
     turn: list[bytes]
     prefix: NotRequired[str]
-    """The digest of the messages before the turn. Release 0.5.0 stored none."""
+    """The digest of the messages before the turn. A stored change can lack it."""
 
 
 @dataclasses.dataclass(frozen=True, slots=True)

@@ -14,7 +14,6 @@ from .._calls.answer import Answer
 from .._calls.conversation import CallRecord, read_entries
 from .._calls.question import Reply
 from .._client import Client
-from .._connection.session import JOURNAL
 from .._journal import pauses, scope
 from .._journal.childanswer import APPROVED
 from .._journal.clock import Clock
@@ -22,7 +21,6 @@ from .._journal.log import StateChange as StateChange
 from .._journal.run import Run
 from .._journal.scope import Step as Step
 from .._journal.scope import alternative_to as alternative_to
-from .._journal.steps import MAX_STEPS as MAX_STEPS
 from .._journal.values import Codec as Codec
 from .._worker.call import Call
 
@@ -54,11 +52,6 @@ def loop_of(call: Call) -> asyncio.AbstractEventLoop:
 
 def assignment_of(call: Call) -> pb.TaskAssignment:
     return call._assignment
-
-
-def has_journal(call: Call) -> bool:
-    """Whether the gateway has the extension that stores a step and its state in one write."""
-    return JOURNAL in call._turn.connection.session.extensions
 
 
 def max_payload(call: Call) -> int:
@@ -205,7 +198,7 @@ async def flush_output(call: Call) -> None:
 
 
 async def withdraw_main_text(call: Call, steps: Collection[str]) -> None:
-    """Withdraws the flushed text of steps. An old gateway causes `InvalidArgument`."""
+    """Withdraws the flushed text of steps."""
     request = pb.VoidOutput(text_of_steps=sorted(steps))
     await call._turn.request(pb.UpstreamMessage(void_output=request))
 

@@ -101,7 +101,7 @@ class Memory:
         self.records.put(f"{_VALUE}{self._run}/{name}", [value])
 
     def adopt(self, name: str, form: Format, messages: Sequence[Any]) -> None:
-        """Takes the messages that release 0.3.0 has stored. Two calls may take the same ones."""
+        """Takes the messages of unsegmented records. Two calls may take the same ones."""
         base = {}
         for index, message in enumerate(messages):
             data = form.encode(message)

@@ -80,7 +80,7 @@ class Questions:
 
         Args:
             caption: A text that the user sees in place of `text`. The question keeps
-                its key, so a reply to an older worker's question stays valid.
+                its key, so a stored reply to it stays valid.
         """
         if len(text.encode()) > check.MAX_REASON:
             data = {"question": text} if data is None else data
@@ -92,7 +92,7 @@ class Questions:
         spec.key = digest(occasion, spec.key)
         if decisions:
             spec.question.decisions.update(decisions)
-            # An older worker would take an edit for an approval. With this key, it asks again.
+            # A reply counts only for the decisions that its question has offered.
             spec.key = digest(spec.key, sorted(decisions.items()))
         await self.flush()
         return await host.ask(self._call, spec, check.diagnostic(caption, check.MAX_REASON) or text)

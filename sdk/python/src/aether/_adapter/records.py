@@ -42,7 +42,7 @@ class Records:
         self.segments: list[Segment] = []
         """Those of all calls, in order."""
         self.old_entries: dict[str, bytes] = {}
-        """What release 0.3.0 has stored below the prefix."""
+        """The entries below the prefix that are no segments; see `unsegmented`."""
         self.follows_stopped = False
         """The conversation's previous call to this agent was cancelled or has failed."""
         self.memo = Memo()
@@ -116,11 +116,8 @@ class Records:
         last = self.segments[-1].position if self.segments else 0
         return max(last + 1, time.time_ns() // 1_000_000)
 
-    def replace_old_entries(self, entries: dict[str, bytes]) -> None:
-        for key in self.old_entries.keys() - entries.keys():
-            self._cleanup.append(StateChange(key=self._prefix + key, delete=True))
-        for key, value in entries.items() - self.old_entries.items():
-            self._cleanup.append(StateChange(key=self._prefix + key, value=value))
+    def delete_old_entries(self) -> None:
+        self._cleanup += _deletions([self._prefix + key for key in self.old_entries])
         self.old_entries = {}
 
     def delete_calls(self, call_ids: Collection[str]) -> None:
@@ -163,8 +160,7 @@ class Records:
     @contextlib.asynccontextmanager
     async def finishing(self, step: str) -> AsyncIterator[list[StateChange]]:
         """As `writing`, for the call's last step. `finish` then has nothing left to store."""
-        is_atomic = host.has_journal(self.call)
-        if is_atomic and self.call.context_id:
+        if self.call.context_id:
             async with self._lock, self._compacting(final=True) as changes:
                 yield changes
         else:
@@ -208,7 +204,7 @@ class Records:
             return
         entries = segment.encode(self._prefix, host.max_payload(self.call))
         puts = [StateChange(key=key, value=value) for key, value in entries.items()]
-        # Release 0.3.0 of the gateway could store the deletions, and not the step.
+        # `load` discards a segment whose step is missing, so no deletion may rely on it.
         cleanup = [] if segment.step else self._cleanup[:]
         try:
             yield [*_deletions(self._unconfirmed), *puts, *cleanup]
@@ -278,7 +274,7 @@ class Records:
         """The trees that are stored, by whether they are standalone."""
 
     def _discard_unconfirmed(self) -> None:
-        """Release 0.3.0 of the gateway stores a segment before its step, not with it."""
+        """A stored segment counts only if the step that it names is stored too."""
         steps = host.stored_steps(self.call, "an adapter")
         for segment in self._own_segments()[-1:]:
             if segment.step and segment.step not in steps:

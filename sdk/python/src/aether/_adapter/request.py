@@ -6,7 +6,7 @@ import hashlib
 import json
 from typing import Any
 
-from .._calls.event import Event, text_of
+from .._calls.event import Event, is_string, text_of
 from .._messages.message import Drop
 from .._worker.call import Call
 from .content import Attachment, interpret
@@ -41,9 +41,12 @@ async def read_files(request: Call | Event, limit: int = MAX_ATTACHED) -> list[s
 
 
 async def _read_content(request: Call | Event) -> str | Attachment:
-    if not request.media_type:
-        return text_of("", request.data)
-    return _for_model(await asyncio.to_thread(interpret, CONTENT, request.media_type, request.data))
+    media_type, data = request.media_type, request.data
+    if not media_type:
+        return text_of("", data)
+    if is_string(data):
+        media_type = media_type.partition(";")[0]  # Its charset does not apply.
+    return _for_model(await asyncio.to_thread(interpret, CONTENT, media_type, data))
 
 
 async def _read_a2a_part(part: dict[str, Any]) -> str | Attachment:

@@ -109,8 +109,6 @@ class Listing:
 
 async def read_segments(call: Call, prefix: str, cached: list[Segment]) -> Listing:
     """Reads what follows the cached segments, or everything if those are outdated."""
-    if not host.has_journal(call):
-        cached = []
     request = _list_after(prefix, cached)
     first = page = await host.read_state(call, request)
     if cached and not page.known:
@@ -140,7 +138,7 @@ def _decode(prefix: str, parts: dict[str, bytes]) -> Iterator[Segment]:
         segment = Segment(int(position), call_id, keys=list(group))
         data = b"".join(parts[key] for key in segment.keys)
         segment.size = len(data)
-        # Release 0.3.0 of the gateway stores the parts one by one, so a crash can leave some.
+        # A stored segment can lack parts, if they were written one by one. It counts as empty.
         if len(segment.keys) == int(count):
             fields = ormsgpack.unpackb(data)
             chunks, segment.records, segment.replaces, segment.final, segment.step = fields

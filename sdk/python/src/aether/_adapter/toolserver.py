@@ -73,7 +73,8 @@ class ToolServer:
         steps = json.dumps(list(_steps(json.loads(json.dumps(arguments)))), separators=(",", ":"))
         order = base64.b64encode(zlib.compress(steps.encode())).decode()
         if len(order) > _MAX_ORDER:
-            with contextlib.suppress(InvalidArgument):  # Release 0.6.0 has used the key.
+            # A stored child with sorted arguments can already have the key.
+            with contextlib.suppress(InvalidArgument):
                 request = {"name": name, "arguments": arguments}
                 return await call.call(self.address, request, key=key, metadata=metadata)
         elif json.dumps(arguments) != encoded:

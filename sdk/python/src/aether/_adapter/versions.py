@@ -26,7 +26,7 @@ class Framework:
 
     def require_version(self) -> None:
         """Precedes the framework's imports. pip checks the range only if the extra is installed."""
-        for module in ("charset_normalizer", "filetype", "ormsgpack"):
+        for module in ("filetype", "ormsgpack"):
             importlib.import_module(module)  # The caller names the extra that has a missing one.
         try:
             installed = importlib.metadata.version(self.package)

@@ -12,14 +12,13 @@ from .._base import checks as check
 from .._base import trace
 from .._connection.connection import Connection
 from .._connection.query import query
-from .._connection.session import APPS, CALLS, JOURNAL
 from ..errors import AetherError, CallCancelled, CallFailed, InputRequired, InvalidArgument
 from . import ownedturn
 from .emptyoptions import warn_if_empty
 from .enduser import OMITTED
 from .event import Content, Event, decode_value, encode_content, is_json
-from .feeds import Feeds, position_after
-from .files import Attachment, Files, StoredFile, content_limit
+from .feeds import Feeds
+from .files import Attachment, Files, StoredFile
 from .taskinfo import MAX_ATTEMPTS, TaskInfo, TaskStatus
 
 WhenBusy: TypeAlias = Literal["queue", "exclusive", "interrupt", "reject", "parallel"]
@@ -41,7 +40,6 @@ _PRIORITIES = {
     "high": pb.TASK_PRIORITY_HIGH,
     "preempt": pb.TASK_PRIORITY_PREEMPT,
 }
-_APPS_OPTIONS = ("deadline", "when_busy", "replaces", "end_user", "traceparent")
 
 
 class CallOptions(TypedDict, total=False):
@@ -95,10 +93,9 @@ async def make_call(
         forwards_context = bool(turn.context_id) and turn.context_id == request.context_id
         if forwards_context or not turn.returned:
             request.call.parent.task_id, request.call.parent.turn = turn.call_id, turn.number
-    uses_apps = any(map(options.get, _APPS_OPTIONS))
     live = bool(options.get("live"))
     async with attaching(connection, request, options):
-        call_id, early = await feeds.create(request, APPS if uses_apps else CALLS, live=live)
+        call_id, early = await feeds.create(request, live=live)
     answer = Answer(connection, feeds, call_id, 0, options.get("end_user", ""), live=live)
     answer._early = early
     return answer
@@ -131,8 +128,7 @@ def build_call(
     if unknown := options.keys() - CallOptions.__optional_keys__:
         raise TypeError(f"unexpected keyword argument {min(unknown)!r}")
     warn_if_empty(connection, "call", key=options.get("key"), context_id=options.get("context_id"))
-    limit = content_limit(connection)
-    media_type, payload = encode_content(content, options.get("media_type", ""), limit)
+    media_type, payload = encode_content(content, options.get("media_type", ""))
     request = pb.CreateTaskRequest(
         payload=payload,
         context_id=check.text("context_id", options.get("context_id", ""), check.MAX_NAME),
@@ -187,8 +183,7 @@ async def operate(
     """Applies an operation to a call exactly once."""
     operation.operation_id, operation.omit_task = _new_id(), True
     frame = pb.UpstreamMessage(task_op=operation)
-    requires = APPS if operation.end_user else CALLS
-    await query(connection, frame, idempotent=True, requires=requires, patient=patient)
+    await query(connection, frame, idempotent=True, patient=patient)
 
 
 async def send_reply(
@@ -202,7 +197,7 @@ async def send_reply(
     files: Iterable[Attachment] | None,
     workspace: str = "",
 ) -> None:
-    media_type, data = encode_content(content, media_type, content_limit(connection))
+    media_type, data = encode_content(content, media_type)
     resume = pb.TaskOperation(
         op=pb.TaskOperation.OP_TYPE_RESUME,
         task_id=call_id,
@@ -368,7 +363,7 @@ class Answer:
         """
         warn_if_empty(self._connection, "answer.send", key=key)
         key = check.text("key", key, check.MAX_NAME) or _new_id()
-        media_type, data = encode_content(content, media_type, content_limit(self._connection))
+        media_type, data = encode_content(content, media_type)
         async with self._files.attach(media_type, data, files, "", self.id) as stored:
             kind, (media_type, data, refs) = pb.StoredEvent.KIND_INPUT, stored
             message = pb.StoredEvent(kind=kind, media_type=media_type, data=data, files=refs)
@@ -376,7 +371,7 @@ class Answer:
                 task_id=self.id, key=key, message=message, end_user=self._end_user
             )
             frame = pb.UpstreamMessage(send_to_call=request)
-            await query(self._connection, frame, idempotent=True, requires=JOURNAL)
+            await query(self._connection, frame, idempotent=True)
 
     async def cancel(self, reason: object = "") -> None:
         """Cancels the call, its handler and its children, unless it has ended. The output stays."""
@@ -439,7 +434,7 @@ class Answer:
         event = Event._decode(stored, files)
         if event.seq:
             self._seq, self._at_ms = event.seq, stored.at_ms
-        self._position = self._position and position_after(stored)
+        self._position = self._position and stored.position
         self._taken += 1
         self.status = event.status or self.status
         if event.status:

@@ -12,7 +12,6 @@ from .._base import checks as check
 from .._base.time import from_milliseconds
 from .._connection.connection import Connection
 from .._connection.query import pages, query
-from .._connection.session import APPS, CALLS
 from ..errors import NotFound
 from .activity import ACTIVITY
 from .event import Event, text_of
@@ -116,7 +115,7 @@ class Conversation(Generic[Q]):
 async def list_conversations(
     connection: Connection, request: pb.ListConversations
 ) -> AsyncIterator[Conversation[Question]]:
-    async for page in pages(connection, pb.UpstreamMessage(list_conversations=request), APPS):
+    async for page in pages(connection, pb.UpstreamMessage(list_conversations=request)):
         for info in page.conversations:
             asks = info.HasField("question")
             yield Conversation(
@@ -134,7 +133,7 @@ async def change_conversation(
 ) -> None:
     operation.context_id = check.text("context_id", context_id, check.MAX_NAME, required=True)
     frame = pb.UpstreamMessage(conversation_op=operation)
-    await query(connection, frame, idempotent=True, requires=APPS)
+    await query(connection, frame, idempotent=True)
 
 
 def scope(workspace: str, end_user: str) -> dict[str, Any]:
@@ -159,7 +158,7 @@ async def read_entries(
 ) -> AsyncGenerator[pb.ConversationEntry, None]:
     frame = pb.UpstreamMessage(conversation_query=request)
     files, room = Files(connection, request.end_user), _MAX_FETCHED
-    async for page in pages(connection, frame, APPS if request.end_user else CALLS):
+    async for page in pages(connection, frame):
         for entry in page.entries:
             for event in (entry.request, *entry.events):
                 if event.files and event.files[0].content and event.files[0].size <= room:

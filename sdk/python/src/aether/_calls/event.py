@@ -135,8 +135,13 @@ def _decode_status(event: pb.StoredEvent) -> Event:
     )
 
 
-def encode_content(content: Content, media_type: str, limit: int) -> tuple[str, bytes]:
-    """Returns the media type and the bytes of content. Plain text has no media type."""
+def encode_content(
+    content: Content, media_type: str, limit: int = check.MAX_INT64
+) -> tuple[str, bytes]:
+    """Returns the media type and the bytes of content. Plain text has no media type.
+
+    Content that can travel as a file needs no `limit`, because the gateway limits files.
+    """
     check.text("media_type", media_type, check.MAX_NAME)
     if isinstance(content, dict | list):
         return media_type or JSON, encode_value("the content", content, limit)[1]
@@ -164,15 +169,20 @@ def decode_value(media_type: str, data: bytes) -> Any:
     return (text_of(media_type, data) or data) if media_type else None
 
 
-def text_of(media_type: str, data: bytes, *, resumable: bool = False) -> str:
+def text_of(media_type: str, data: bytes) -> str:
     """Returns content as text, or "" if its media type is not a text type."""
     if not media_type.lower().startswith("text/"):
         return "" if media_type else data.decode(errors="replace")
-    # The SDKs send a string as UTF-8 under any charset. Control bytes show UTF-16 or ISO 2022.
-    if not re.search(rb"[\x00-\x08\x1b]", data):
-        with contextlib.suppress(UnicodeDecodeError):
-            return data.decode()
-    return charsets.decode(media_type, data, resumable=resumable)
+    return data.decode() if is_string(data) else charsets.decode(media_type, data)
+
+
+def is_string(content: bytes) -> bool:
+    """Whether content can be a string, which the SDKs send as UTF-8 under any charset."""
+    try:
+        content.decode()
+    except UnicodeDecodeError:
+        return False
+    return not re.search(rb"[\x00-\x08\x1b]", content)  # These bytes show UTF-16 or ISO 2022.
 
 
 def is_json(media_type: str) -> bool:

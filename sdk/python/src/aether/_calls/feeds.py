@@ -11,8 +11,7 @@ from .._base import fork
 from .._connection import status
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
-from .._connection.query import ask, query, query_backoff, require
-from .._connection.session import APPS, CALLS, LIVE
+from .._connection.query import ask, query, query_backoff
 from ..errors import AetherError, UnknownOutcome
 
 log = logging.getLogger("aether")
@@ -76,21 +75,19 @@ class Feeds(Part):
         self._unknown: collections.deque[str] = collections.deque(maxlen=_MAX_UNKNOWN)
         connection.routes["task_event_batch"] = self._on_batch
 
-    async def create(
-        self, request: pb.CreateTaskRequest, requires: str, *, live: bool
-    ) -> tuple[str, str]:
+    async def create(self, request: pb.CreateTaskRequest, *, live: bool) -> tuple[str, str]:
         """Stores a call and subscribes to it. Returns its id, and `early` for `read`."""
         frame = pb.UpstreamMessage(create_task=request)
         link, feed, subscribed = self._connection.link, None, False
         # To the gateway, a subscription to a linked call means that its parent waits.
         allowed = len(self._feeds) < _MAX_EARLY and not request.call.HasField("parent")
-        if allowed and link and link.supports(LIVE):
+        if allowed and link:
             feed = self._open(link)
             wanted = frame.create_task.call.subscribe
             wanted.subscription_id, wanted.max_bytes, wanted.live = feed.id, _EARLY_WINDOW, live
             wanted.explain_queue = True
         try:
-            response = await query(self._connection, frame, idempotent=True, requires=requires)
+            response = await query(self._connection, frame, idempotent=True)
             subscribed = response.subscribed and link is self._connection.link
         finally:
             if feed and not subscribed:
@@ -133,11 +130,10 @@ class Feeds(Part):
             subscribed = feed is not None
             if feed is None:
                 link = await self._connection.usable_link()
-                require(link, APPS if end_user else CALLS)
                 feed = self._open(link)
             try:
                 if last is not None:
-                    after, position = last.seq, position and position_after(last)
+                    after, position = last.seq, position and last.position
                     after_at_ms = last.at_ms
                 if not subscribed:
                     await _subscribe(feed, task_id, after, after_at_ms, end_user, outline, position)
@@ -199,11 +195,6 @@ class Feeds(Part):
             feed.wake()
         elif not batch.end:  # The first unsubscribe may have overtaken its subscription.
             _unsubscribe(link, batch.subscription_id)
-
-
-def position_after(event: pb.StoredEvent) -> pb.LivePosition:
-    """Returns a live reader's position. A gateway without live output sends none."""
-    return event.position if event.HasField("position") else pb.LivePosition(seq=event.seq)
 
 
 async def _subscribe(

@@ -14,8 +14,6 @@ from typing import BinaryIO, TypeAlias
 
 from .. import proto as pb
 from .._base import checks as check
-from .._connection.connection import Connection
-from .._connection.session import FILES
 from ..errors import InvalidArgument
 from .transfer import Transfers
 
@@ -158,12 +156,6 @@ class StoredFile(StoredFileFields):
     async def link(self) -> str:
         """Returns a URL that downloads the file without a credential, for ten minutes."""
         return (await self._transfers.ticket(self._ref)).url
-
-
-def content_limit(connection: Connection) -> int:
-    """Returns the size above which the SDK rejects content. The gateway limits a file."""
-    session = connection.session
-    return check.MAX_INT64 if FILES in session.extensions else session.max_payload
 
 
 class Files(Transfers):

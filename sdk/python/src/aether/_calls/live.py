@@ -2,7 +2,6 @@
 
 from .. import proto as pb
 from .._connection.connection import Connection
-from .._connection.session import LIVE
 
 INTERVAL = 0.05
 """The least time between two appends, unless a batch is full. The first append is immediate."""
@@ -47,7 +46,7 @@ class LiveWriter:
         self._budget -= _PIECE_COST + len(data)
         link = self._connection.link
         wanted = plain and self._audience != pb.AUDIENCE_STORED and self._budget >= 0
-        if not wanted or link is None or not link.supports(LIVE):
+        if not wanted or link is None:
             self._budget = -1
             return had_budget and self._audience == pb.AUDIENCE_LIVE
         piece = link.live_piece(self._task_id)

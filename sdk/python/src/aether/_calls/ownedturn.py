@@ -11,7 +11,6 @@ from .._base import fork
 from .._connection.confirmation import Confirmation
 from .._connection.connection import Connection
 from .._connection.query import query
-from .._connection.session import APPS
 from ..errors import NotFound, TurnEnded
 from .files import Files
 from .output import Output
@@ -106,15 +105,13 @@ class OwnedTurn:
         while self._waiters:
             self._waiters.pop().cancel()
 
-    async def request(self, frame: pb.UpstreamMessage, requires: str = APPS) -> Any:
+    async def request(self, frame: pb.UpstreamMessage) -> Any:
         """Sends an idempotent request in the name of the turn, and returns the response."""
         await self.check()
         request = getattr(frame, frame.WhichOneof("payload") or "")
         request.task_id, request.turn = self.call_id, self.number
         try:
-            return await query(
-                self.connection, frame, idempotent=True, requires=requires, patient=True
-            )
+            return await query(self.connection, frame, idempotent=True, patient=True)
         except (TurnEnded, NotFound):
             await self.lose_now()
             raise

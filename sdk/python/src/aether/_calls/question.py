@@ -14,7 +14,6 @@ from .._base import checks as check
 from .._base.time import from_milliseconds
 from .._connection.connection import Connection
 from .._connection.query import pages
-from .._connection.session import APPS
 from ..errors import InvalidArgument
 from .answer import send_reply
 from .event import JSON, Content, decode_value, encode_value, text_of
@@ -62,7 +61,7 @@ class Reply:
     @classmethod
     def _decode(cls, event: pb.StoredEvent, files: Files) -> Self:
         return cls(
-            text_of(event.media_type, event.data, resumable=True),
+            text_of(event.media_type, event.data),
             event.data,
             event.media_type,
             event.by,
@@ -136,7 +135,7 @@ class Question(QuestionFields):
 async def list_questions(
     connection: Connection, request: pb.ListQuestions
 ) -> AsyncIterator[Question]:
-    async for page in pages(connection, pb.UpstreamMessage(list_questions=request), APPS):
+    async for page in pages(connection, pb.UpstreamMessage(list_questions=request)):
         for question in page.questions:
             yield Question(question, connection, request.end_user)
 

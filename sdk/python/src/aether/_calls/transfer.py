@@ -14,7 +14,6 @@ from .._base import fork
 from .._connection import status
 from .._connection.connection import Connection
 from .._connection.query import ask, query, query_backoff
-from .._connection.session import FILES
 from ..errors import AetherError, InvalidArgument, Throttled, Unavailable
 
 T = TypeVar("T")
@@ -94,7 +93,7 @@ class Transfers:
         request.end_user = self._end_user
         frame = pb.UpstreamMessage(file_request=request)
         granted: pb.FileResponse = await query(
-            self.connection, frame, idempotent=True, requires=FILES, patient=True
+            self.connection, frame, idempotent=True, patient=True
         )
         return granted
 

@@ -17,7 +17,7 @@ class Trigger:
         name: The trigger's name in the gateway's configuration.
         source: The verified sender of the event.
         subject: The event's subject, or "".
-        id: The event's message id; "" if release 0.6.0 made the call.
+        id: The event's message id; "" if the call was stored without it.
         time_ms: `time` in Unix milliseconds, or 0.
     """
 
@@ -30,7 +30,7 @@ class Trigger:
 
     @property
     def time(self) -> datetime | None:
-        """When the gateway accepted the event; None if release 0.6.0 made the call."""
+        """When the gateway accepted the event; None if the call was stored without it."""
         return from_milliseconds(self.time_ms)
 
 

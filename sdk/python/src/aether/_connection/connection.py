@@ -24,7 +24,7 @@ from .link import Link
 from .liveness import ProofOfLife
 from .notifier import Notifier
 from .retry import ReconnectPolicy
-from .session import APPS, EXTENSIONS, Session
+from .session import EXTENSIONS, Session
 from .transport import Endpoint
 
 log = logging.getLogger("aether")
@@ -231,16 +231,22 @@ class Connection:
             part.introduce(init)
         channel = self._endpoint.open_channel()
         try:
-            link = await Link.open(channel, init, self.identity, options.connect_timeout, previous)
+            link = await Link.open(
+                channel,
+                init,
+                self.identity,
+                options.connect_timeout,
+                returning=previous is not None,
+            )
         except Unauthenticated as error:
             if not credentials:
                 error.add_note("Set AETHER_TOKEN, or pass token= to aether.connect.")
             raise
-        if self.identity.replica and not link.supports(APPS):
+        if missing := [e.uri for e in init.extensions if not link.supports(e.uri)]:
             await link.close()
             raise Unsupported(
-                f"a service needs a specifier, because the gateway does not support {APPS}",
-                retryable=previous is not None,
+                "the gateway is older than 1.0.0, which this SDK requires: "
+                f"it lacks {', '.join(missing)}; upgrade the gateway"
             )
         self.presented = credentials
         return link

@@ -16,7 +16,7 @@ import grpc
 
 from .. import proto as pb
 from .._base import fork
-from ..errors import AetherError, Closed, Unavailable, UnknownOutcome, Unsupported
+from ..errors import AetherError, Closed, Unavailable, UnknownOutcome
 from . import batch, status
 from .identity import Identity
 from .session import Session
@@ -65,8 +65,6 @@ class Link:
         self.pulse_ticket = ack.pulse_ticket
         self.recovery_ticket = ack.recovery_ticket
         self.first_workspace = ack.workspace
-        self.marks_errors = ack.marks_errors
-        self.agent_scoped_ids = ack.agent_scoped_ids
         self.began = time.monotonic()
         self.heard_at = self.began
         """When the last frame arrived."""
@@ -102,12 +100,13 @@ class Link:
         init: pb.InitConnection,
         identity: Identity,
         timeout: float,
-        previous: "Link | None",
+        *,
+        returning: bool,
     ) -> "Link":
         """Performs the handshake. The link owns the channel, also if the handshake fails.
 
-        After a `previous` session the address is known to be right, so only an error from the
-        gateway itself is permanent.
+        A `returning` client has had a session. Its address is known to be right, so only an error
+        from the gateway itself is permanent.
         """
         try:
             first = batch.encode(pb.UpstreamMessage(init=init))
@@ -117,7 +116,7 @@ class Link:
             stream = fork.track(method())
             frames = aiter(stream)
             # gRPC swallows a cancellation that meets a failed call, so the caller only waits.
-            handshake = asyncio.create_task(_handshake(stream, frames, first, previous))
+            handshake = asyncio.create_task(_handshake(stream, frames, first, returning))
             try:
                 if not (await asyncio.wait([handshake], timeout=timeout))[0]:
                     raise Unavailable(f"no response within {timeout:g} s", retryable=True)
@@ -293,9 +292,7 @@ class Link:
                 for frame in message.batch[:] or (message,):
                     owner.dispatch(self, frame)
         except grpc.aio.AioRpcError as failure:
-            if self.marks_errors:
-                raise status.after_a_session(failure, marks_errors=True) from None
-            raise status.from_rpc(failure) from None
+            raise status.after_a_session(failure) from None
         raise Unavailable("the gateway ended the stream", retryable=True)
 
     async def _write(self, owner: Owner) -> None:
@@ -369,28 +366,20 @@ async def _write(stream: _Stream, message: bytes) -> bool:
 
 
 async def _handshake(
-    stream: _Stream, frames: AsyncIterator[pb.DownstreamMessage], init: bytes, previous: Link | None
+    stream: _Stream, frames: AsyncIterator[pb.DownstreamMessage], init: bytes, returning: bool
 ) -> pb.ConnectionAck:
     await _write(stream, init)
-    hint, returning = 0.0, previous is not None
+    hint = 0.0
     try:
         async for frame in frames:
             if frame.HasField("error"):
                 hint = status.from_response(frame.error).retry_after
             elif not frame.HasField("connection_ack"):
                 raise Unavailable("the first frame was not a ConnectionAck", retryable=returning)
-            elif not frame.connection_ack.max_payload_bytes:
-                raise Unsupported(
-                    "the server has no acknowledgements, receipts or message ids",
-                    retryable=returning,
-                )
             else:
                 return frame.connection_ack
     except grpc.aio.AioRpcError as failure:
-        if previous is None:
-            error = status.from_rpc(failure)
-        else:
-            error = status.after_a_session(failure, marks_errors=previous.marks_errors)
+        error = status.after_a_session(failure) if returning else status.from_rpc(failure)
         error.retry_after = error.retry_after or hint
         raise error from None
     raise Unavailable("the gateway ended the stream", retryable=True)

@@ -123,8 +123,8 @@ class Options:
         wait_for_log: Sends, requests and replies wait while the gateway's log is unavailable, as a
             `post` does. They keep their order, and are stored once. The wait ends at a send's
             `timeout`, or after two minutes without one. Set it in a program whose handlers send,
-            because a handler that fails runs again. Without it, with `fail_fast`, or with a gateway
-            that lacks the extension `urn:aether:outages`, a send fails within 6 s.
+            because a handler that fails runs again. Without it, or with `fail_fast`, a send fails
+            within 6 s.
         connect_timeout: Limits each connection attempt, and the first connection with all its
             attempts.
         wait_for_identity: How long the first connection waits for an identity that another session

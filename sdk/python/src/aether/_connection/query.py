@@ -8,7 +8,7 @@ from typing import Any
 
 from .. import proto as pb
 from .._base.time import Backoff
-from ..errors import AetherError, Throttled, UnknownOutcome, Unsupported
+from ..errors import AetherError, Throttled, UnknownOutcome
 from . import status
 from .connection import Connection
 from .link import Link
@@ -18,9 +18,7 @@ async def query(
     connection: Connection,
     frame: pb.UpstreamMessage,
     *,
-    idempotent: bool | str,
-    requires: str = "",
-    option: str = "",
+    idempotent: bool,
     patient: bool = False,
 ) -> Any:
     """Waits for a session, sends a request, and returns the payload of its response.
@@ -29,9 +27,7 @@ async def query(
     the caller is cancelled or the client ends.
 
     Args:
-        idempotent: Whether the request is safe to retry, or the extension that makes it so.
-        requires: An extension that the gateway must support.
-        option: The caller's option that needs this extension. The error names it.
+        idempotent: Whether the request is safe to retry.
         patient: Wait out throttling even if the client has `fail_fast`.
     """
     backoff: Backoff | None = None
@@ -43,11 +39,10 @@ async def query(
             if unknown is not None:  # It says more about the outcome.
                 raise unknown from reason
             raise
-        require(link, requires, option)
         try:
             return await ask(link, frame)
         except AetherError as error:
-            if not (link.supports(idempotent) if isinstance(idempotent, str) else idempotent):
+            if not idempotent:
                 raise
             if isinstance(error, UnknownOutcome) and link.ended.done():
                 unknown = error
@@ -62,13 +57,11 @@ async def query(
                 await connection.done.wait()
 
 
-async def pages(
-    connection: Connection, frame: pb.UpstreamMessage, requires: str
-) -> AsyncIterator[Any]:
+async def pages(connection: Connection, frame: pb.UpstreamMessage) -> AsyncIterator[Any]:
     """Yields the responses to a request that has a `page_token`."""
     request = getattr(frame, frame.WhichOneof("payload") or "")
     while True:
-        page = await query(connection, frame, idempotent=True, requires=requires)
+        page = await query(connection, frame, idempotent=True)
         yield page
         if not page.next_page_token:
             return
@@ -107,9 +100,3 @@ async def insist(link: Link, frame: pb.UpstreamMessage) -> Any:
 
 def query_backoff() -> Backoff:
     return Backoff(0.1, 2)
-
-
-def require(link: Link, extension: str, option: str = "") -> None:
-    if extension and not link.supports(extension):
-        needed_by = f", which {option} needs" if option else ""
-        raise Unsupported(f"the gateway does not support {extension}{needed_by}")

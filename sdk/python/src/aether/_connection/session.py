@@ -10,41 +10,26 @@ from .._base.checks import MAX_FRAME
 from .._base.time import from_milliseconds
 from .identity import Identity
 
-# aether.v1.ExtensionDeclaration describes the extensions.
-JOBS = "urn:aether:jobs"
-FLOW = "urn:aether:flow"
-TASKS = "urn:aether:tasks"
-CALLS = "urn:aether:calls"
-APPS = "urn:aether:apps"
-FILES = "urn:aether:files"
-JOURNAL = "urn:aether:journal"
-DEPLOYS = "urn:aether:deploys"
-REPORTS = "urn:aether:reports"
-LIVE = "urn:aether:live"
-VIEWERS = "urn:aether:viewers"
-OUTAGES = "urn:aether:outages"
-DRAIN = "urn:aether:drain"
-DELAYS = "urn:aether:delays"
-WATCHERS = "urn:aether:watchers"
-SCHEDULES = "urn:aether:schedules"
 EXTENSIONS = (
-    JOBS,
-    FLOW,
-    TASKS,
-    CALLS,
-    APPS,
-    FILES,
-    LIVE,
-    JOURNAL,
-    DEPLOYS,
-    REPORTS,
-    VIEWERS,
-    OUTAGES,
-    DRAIN,
-    DELAYS,
-    WATCHERS,
-    SCHEDULES,
+    "urn:aether:jobs",
+    "urn:aether:flow",
+    "urn:aether:tasks",
+    "urn:aether:calls",
+    "urn:aether:apps",
+    "urn:aether:files",
+    "urn:aether:live",
+    "urn:aether:journal",
+    "urn:aether:deploys",
+    "urn:aether:reports",
+    "urn:aether:viewers",
+    "urn:aether:outages",
+    "urn:aether:drain",
+    "urn:aether:delays",
+    "urn:aether:watchers",
+    "urn:aether:schedules",
+    "urn:aether:http",
 )
+"""The extensions that every client requires. aether.v1.ExtensionDeclaration describes them."""
 
 _FRAME_OVERHEAD = 64 << 10
 

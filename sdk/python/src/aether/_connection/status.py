@@ -1,6 +1,5 @@
 """Translates the gateway's rejections and gRPC's statuses into exceptions."""
 
-import re
 from collections.abc import Mapping
 
 import grpc
@@ -33,12 +32,10 @@ _TEMPORARY = {
     grpc.StatusCode.RESOURCE_EXHAUSTED: "ERR_RATE_LIMITED",
 }
 
-_REJECTIONS = _PERMANENT.keys() - {grpc.StatusCode.UNIMPLEMENTED, grpc.StatusCode.NOT_FOUND}
-"""The codes with which a gateway rejects a handshake permanently."""
 _MARK = "aether-gateway"
+"""The trailer that a gateway adds to each of its errors."""
 _STATUS_COPY = "aether-status-bin"
 _STATUSES = {str(status.value[0]): status for status in grpc.StatusCode}
-_HTTP_STATUS = re.compile(r"http/?2 header with status", re.IGNORECASE)
 
 
 def from_code(
@@ -108,27 +105,12 @@ def from_rpc(failure: grpc.aio.AioRpcError) -> AetherError:
     return from_code(code, message, retryable=True, retry_after=delay or 0)
 
 
-def after_a_session(failure: grpc.aio.AioRpcError, *, marks_errors: bool) -> AetherError:
-    """Like `from_rpc`, but an error that may come from a proxy is retryable.
-
-    Args:
-        marks_errors: The gateway of the latest session adds a trailer to its errors.
-    """
+def after_a_session(failure: grpc.aio.AioRpcError) -> AetherError:
+    """Like `from_rpc`, but an error that may come from a proxy is retryable."""
     error = from_rpc(failure)
-    if error.retryable or not _is_foreign(failure, marks_errors):
+    if error.retryable or any(key == _MARK for key, _ in failure.trailing_metadata() or ()):
         return error
     return errors.Unavailable(f"no gateway responded: {failure.details()}", retryable=True)
-
-
-def _is_foreign(failure: grpc.aio.AioRpcError, marks_errors: bool) -> bool:
-    if any(key == _MARK for key, _ in failure.trailing_metadata() or ()):
-        return False
-    # gRPC turns an HTTP status into a code, and only its text shows that.
-    return (
-        marks_errors
-        or failure.code() not in _REJECTIONS
-        or _HTTP_STATUS.search(failure.details() or "") is not None
-    )
 
 
 def _retry_delay(failure: grpc.aio.AioRpcError) -> float | None:

@@ -55,7 +55,7 @@ class Accesses:
             self._position += 1
         if self._position < len(self._all):
             stored = self._all[self._position]
-            # An SDK before 0.5.0 has checked only the start of the value.
+            # A stored access without `whole_checksum` covers only the start of the value.
             same_rest = not stored.HasField("whole_checksum") or stored.whole_checksum == whole
             if is_derived or (stored.checksum == checksum and same_rest):
                 self._position += 1

@@ -11,7 +11,7 @@ from .._calls.emptyoptions import warn_if_empty
 from .._calls.enduser import OMITTED
 from .._calls.event import Content, Event, encode_content
 from .._calls.feeds import Feeds
-from .._calls.files import Attachment, Files, content_limit
+from .._calls.files import Attachment, Files
 from .._calls.ownedturn import OwnedTurn
 from ..errors import AetherError, CallFailed, InvalidArgument, NotFound
 from .identity import digest
@@ -102,7 +102,7 @@ class ChildAnswer(Answer):
         if run is None or not run.ordered or run.over:
             await self._change("send", functools.partial(send, key=key))
             return
-        encoded = encode_content(content, media_type, content_limit(self._connection))
+        encoded = encode_content(content, media_type)
         op_id = run.numbers.take(f"send:{digest(self._creation, *encoded)}")
         # With this key, a run that repeats the request after a crash adds no second message.
         request = Request(op_id, functools.partial(send, key=key or op_id), has_effect=True)

@@ -12,7 +12,6 @@ from .._calls.event import Content
 from .._calls.feeds import Feeds
 from .._calls.files import File, StoredFileFields
 from .._calls.ownedturn import OwnedTurn
-from .._connection.session import APPS, JOURNAL
 from ..errors import AetherError, InvalidArgument, TurnEnded
 from .childanswer import ChildAnswer
 from .identity import Numbers, digest
@@ -130,10 +129,9 @@ class _Creation(Operation):
 
     async def perform(self) -> pb.JournalResult:
         turn, request = self._children.turn, self._request
-        requires = JOURNAL if request.call.parent.after_end else APPS
         async with attaching(turn.connection, request, self._options, turn.call_id):
             try:
-                self.call_id, _ = await self._children.feeds.create(request, requires, live=False)
+                self.call_id, _ = await self._children.feeds.create(request, live=False)
             except TurnEnded:
                 await turn.lose_now()
                 raise

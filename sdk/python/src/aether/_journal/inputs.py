@@ -11,7 +11,6 @@ from .._base import charsets
 from .._base import checks as check
 from .._base.time import from_milliseconds
 from .._calls.question import Reply
-from .._connection.session import JOURNAL
 from ..errors import InvalidArgument, Unsupported
 from . import pauses
 from .identity import digest
@@ -36,16 +35,12 @@ class CallbackBody:
 
     @property
     def text(self) -> str:
-        """`data` in the charset of its media type, or else as UTF-8.
-
-        Python's codecs for ISO-8859-1 and Shift_JIS lack some characters that providers send under
-        those names, such as the euro sign. Decode `data` with `cp1252` or `cp932` in that case.
-        """
-        return charsets.decode(self.media_type, self.data, resumable=True)
+        """`data` in the charset of its media type, or else as UTF-8."""
+        return charsets.decode(self.media_type, self.data)
 
     def json(self) -> Any:
         """Parses `text` as JSON."""
-        return json.loads(self.text.removeprefix("\ufeff"))
+        return json.loads(self.text)
 
 
 class Callback:
@@ -83,9 +78,8 @@ class Callback:
 class Inputs:
     """How much input one run has given to its handler. Only the outcomes of operations move it."""
 
-    def __init__(self, run: Run, wakes_for_messages: bool) -> None:
+    def __init__(self, run: Run) -> None:
         self.run = run
-        self._wakes = wakes_for_messages
         self._bodies = collections.Counter[str]()
         self._messages = 0
 
@@ -95,9 +89,7 @@ class Inputs:
 
         async def send() -> bytes:
             frame = pb.UpstreamMessage(open_callback=pb.OpenCallback(name=name, repeats=repeats))
-            address: pb.CallbackAddress = await self.run.turn.request(frame, JOURNAL)
-            if repeats and not address.repeats:
-                raise Unsupported("repeats needs a gateway of release 0.5.0 or later")
+            address: pb.CallbackAddress = await self.run.turn.request(frame)
             return address.url.encode()
 
         request = Request(self.run.numbers.take(f"callback:{name}"), send, has_effect=False)
@@ -117,10 +109,10 @@ class Inputs:
         if not self.run.shared.reads_messages:
             raise InvalidArgument("call.messages needs serve(strict=True, messages=True)")
         if not self.run.ordered and not wait:
-            return []  # An older SDK or gateway has begun the call, so it takes no messages.
+            return []  # A call whose journal has no order takes no messages.
         self._require_order("call.messages(wait=True)")
         while True:
-            read = ReadMessages(self.run, self._messages, wait=wait, can_wait=self._wakes)
+            read = ReadMessages(self.run, self._messages, wait=wait)
             await self.run.execute(read)
             read.data()
             taken = self._messages - read.position  # Another branch may have read.
@@ -132,6 +124,6 @@ class Inputs:
     def _require_order(self, operation: str) -> None:
         if not self.run.ordered:
             raise Unsupported(
-                f"{operation} does not work in a framework adapter, nor in a call that an SDK or "
-                "a gateway before 0.4.0 has begun"
+                f"{operation} does not work in a framework adapter, nor in a call whose stored "
+                "journal has no order"
             )

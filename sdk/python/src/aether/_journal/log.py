@@ -7,7 +7,7 @@ import copy
 import dataclasses
 import hashlib
 import uuid
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from .. import proto as pb
 from .._calls.answer import operate
@@ -15,8 +15,7 @@ from .._calls.output import Piece
 from .._calls.ownedturn import OwnedTurn
 from .._calls.stepcopy import StepCopy
 from .._connection.query import query
-from .._connection.session import APPS, JOURNAL
-from ..errors import AetherError, Unsupported
+from ..errors import AetherError
 from .cache import OVERHEAD, Cache, Stored
 from .order import BEGIN, RESULT, Entry, Order, name_of, note, type_of
 
@@ -44,13 +43,9 @@ class Unstored:
 
 
 class Log:
-    """The journal of one turn. Entries wait until somebody needs them stored.
+    """The journal of one turn. Entries wait until somebody needs them stored."""
 
-    It calls `on_detached` if the client has moved to a gateway without the extension.
-    It then still stores the steps, which leaves the call without an order.
-    """
-
-    def __init__(self, turn: OwnedTurn, cache: Cache, on_detached: Callable[[], None]) -> None:
+    def __init__(self, turn: OwnedTurn, cache: Cache) -> None:
         self.order = Order()
         self.unstored: collections.deque[Unstored] = collections.deque()
         self.steps: dict[str, pb.CallStep] = {}
@@ -59,23 +54,18 @@ class Log:
         """The end of the turn stores no entries, because the run may not fit the journal."""
         self._turn = turn
         self._cache = cache
-        self._on_detached = on_detached
         self._stored = Stored()
         self._appended = 0
         self._writer: asyncio.Task[None] | None = None
         self._writing = asyncio.Lock()
         self._rejection: AetherError | None = None
-        self._detached = False
 
     async def open(self) -> pb.JournalPage:
         """Reads the records that the cache lacks, and returns the last page."""
         stored, page = self._cache.take(self._turn.call_id), pb.JournalPage(more=True)
         while page.more:
             request = pb.OpenJournal(after_seq=stored.seq, digest=stored.digest)
-            try:
-                page = await self._turn.request(pb.UpstreamMessage(open_journal=request), JOURNAL)
-            except Unsupported:
-                return pb.JournalPage(unordered=True)
+            page = await self._turn.request(pb.UpstreamMessage(open_journal=request))
             if page.after_seq != stored.seq:
                 stored = Stored()
             stored.records += [record.SerializeToString() for record in page.records]
@@ -130,7 +120,7 @@ class Log:
                 break
         names = [name for name in names if name not in self._stored.steps]
         frame = pb.UpstreamMessage(read_steps=pb.ReadSteps(names=names))
-        self.steps = {step.name: step for step in (await self._turn.request(frame, JOURNAL)).steps}
+        self.steps = {step.name: step for step in (await self._turn.request(frame)).steps}
         if name not in self.steps:
             raise AetherError(f"the gateway has lost the result of the step {name!r}")
         for step in self.steps.values():
@@ -190,9 +180,6 @@ class Log:
         staged: Sequence[Piece] = (),
     ) -> None:
         """Stores a step, state and the output that it `wrote`, in a call without an order."""
-        if JOURNAL not in self._turn.connection.session.extensions:
-            await self._save_separately(step, state, [*staged], wrote=wrote)
-            return
         op_id = f"step:{step.name}#0" if step else "put:#0"
         result = pb.JournalResult(failed=bool(step and step.failed), wrote=wrote)
         self.append(Entry(kind=RESULT, id=op_id, result=result), step, state, staged=staged)
@@ -231,7 +218,7 @@ class Log:
                 for frame in self._frames(change, change.record.SerializeToString()):
                     request = frame.write_journal
                     request.task_id, request.turn, request.late = turn.call_id, turn.number, True
-                    await query(turn.connection, frame, idempotent=True, requires=JOURNAL)
+                    await query(turn.connection, frame, idempotent=True)
 
     def abort(self) -> None:
         if self._writer is not None:
@@ -246,9 +233,8 @@ class Log:
             operation.operation_id = uuid.uuid4().hex
             frame = self._last_frame(batch)
             frame.write_journal.end.CopyFrom(operation)
-            with contextlib.suppress(Unsupported):
-                await query(turn.connection, frame, idempotent=True, requires=JOURNAL, patient=True)
-                return
+            await query(turn.connection, frame, idempotent=True, patient=True)
+            return
         await operate(turn.connection, operation, patient=True)
 
     def _last_frame(self, batch: list[Unstored]) -> pb.UpstreamMessage:
@@ -273,40 +259,14 @@ class Log:
             batch.append(item)
         return batch
 
-    async def _save_separately(
-        self,
-        step: pb.CallStep | None,
-        state: Sequence[StateChange],
-        staged: list[Piece],
-        *,
-        wrote: bool,
-    ) -> None:
-        """Stores a step at a gateway without the extension."""
-        if wrote:
-            await self._turn.output.flush()
-        for change in state:
-            await change_state(self._turn, change)
-        if staged:
-            self._turn.output.release(staged)
-            await self._turn.output.flush()
-        if step is not None:
-            save = pb.SaveStep(step=step, offset=self._turn.output.offset)
-            await self._turn.request(pb.UpstreamMessage(save_step=save))
-
     async def _write(self) -> None:
         wanted = self._appended  # Returning after each batch would wake all waiters each time.
         try:
             async with self._writing:
                 while self._appended - len(self.unstored) < wanted and not self._rejection:
                     batch = self._next_batch()
-                    if not self._detached:
-                        await self._send(batch)
-                    for item in batch:
-                        if self._detached:
-                            wrote = item.entry.result.wrote
-                            await self._save_separately(
-                                item.step, item.state, item.staged, wrote=wrote
-                            )
+                    await self._send(batch)
+                    for _ in batch:
                         self.unstored.popleft()
         except AetherError as error:
             self._rejection = error
@@ -345,16 +305,12 @@ class Log:
 
     async def _send(self, batch: list[Unstored]) -> None:
         change = self._change_of(batch)
-        try:
-            if any((item.step or item.state) and item.entry.result.wrote for item in batch):
-                async with self._turn.output.lend([item.staged for item in batch]) as events:
-                    change.events.extend(events)
-                    await self._send_change(change)
-            else:
+        if any((item.step or item.state) and item.entry.result.wrote for item in batch):
+            async with self._turn.output.lend([item.staged for item in batch]) as events:
+                change.events.extend(events)
                 await self._send_change(change)
-        except Unsupported:
-            self._detached = True
-            self._on_detached()
+        else:
+            await self._send_change(change)
 
     def _frames(self, change: pb.JournalChange, record: bytes) -> Iterator[pb.UpstreamMessage]:
         encoded, digest = change.SerializeToString(), self._next_digest(record)
@@ -372,7 +328,7 @@ class Log:
         record = change.record.SerializeToString()
         for frame in self._frames(change, record):
             frame.write_journal.offset = turn.output.offset
-            await turn.request(frame, JOURNAL)
+            await turn.request(frame)
         stored.seq, stored.digest = stored.seq + 1, frame.write_journal.digest
         stored.records.append(record)
         for step in change.steps:
@@ -387,7 +343,7 @@ async def change_state(turn: OwnedTurn, change: StateChange) -> None:
     async with turn.files.attach(*content, None, "", turn.call_id) as (_, request.value, files):
         if files:
             request.file.CopyFrom(files[0])
-        await turn.request(pb.UpstreamMessage(call_state_op=request), JOURNAL if files else APPS)
+        await turn.request(pb.UpstreamMessage(call_state_op=request))
 
 
 def _split(entry: Entry) -> list[Entry]:

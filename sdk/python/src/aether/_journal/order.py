@@ -63,7 +63,7 @@ def describe(operation_id: str, key: str = "") -> str:
 
 
 def note(id: str, label: str = "") -> Entry:
-    """Returns an entry outside the order, which older SDKs ignore."""
+    """Returns an entry outside the order."""
     return Entry(kind=RESULT, id=id, label=label, result=pb.JournalResult())
 
 

@@ -5,8 +5,6 @@ import contextvars
 from collections.abc import Awaitable
 
 from .. import proto as pb
-from .._connection.session import JOURNAL
-from ..errors import Unsupported
 from .operation import InputWait, Operation
 from .run import Run
 
@@ -56,7 +54,7 @@ class Receive(InputWait):
         """Returns None if there is no input yet."""
         began_ms = self._run.now_ms()
         request = pb.ReadInput(callback=self.callback, after=self.position, joins=True)
-        page = await self._run.turn.request(pb.UpstreamMessage(read_input=request), JOURNAL)
+        page = await self._run.turn.request(pb.UpstreamMessage(read_input=request))
         result = None
         if page.inputs:
             result = pb.JournalResult(data=await self._take(page), at_ms=page.inputs[0].at_ms)
@@ -81,23 +79,17 @@ class Receive(InputWait):
 class ReadMessages(Receive):
     """Reads the messages from one position on. Without `wait`, it may find none."""
 
-    def __init__(self, run: Run, position: int, *, wait: bool, can_wait: bool) -> None:
+    def __init__(self, run: Run, position: int, *, wait: bool) -> None:
         super().__init__(run, "", "", position)
         self.page = pb.InputPage()
         self.keeps_worker = not wait
         self.is_wait = wait
-        self._can_wait = can_wait
 
     async def perform(self) -> pb.JournalResult:
-        if not self.is_wait:
-            found = await self._poll() or pb.JournalResult()
-            return pb.JournalResult(data=found.data, joined=found.joined)
-        if not self._can_wait:  # The journal keeps this error, so an upgrade changes no replay.
-            raise Unsupported(
-                "call.messages(wait=True) needs a gateway of release 0.5.0 or later, "
-                "on which an operator has run `gateway migrate finalize`"
-            )
-        return await super().perform()
+        if self.is_wait:
+            return await super().perform()
+        found = await self._poll() or pb.JournalResult()
+        return pb.JournalResult(data=found.data, joined=found.joined)
 
     def load(self, result: pb.JournalResult) -> Awaitable[None] | None:
         self.page = pb.InputPage.FromString(result.data)

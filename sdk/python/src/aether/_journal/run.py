@@ -48,7 +48,7 @@ class Run(RunState):
         monitor: Monitor,
     ) -> None:
         weak = weakref.proxy(self)
-        journal = Log(turn, shared.cache, lambda: weak.waits.drain())
+        journal = Log(turn, shared.cache)
         transcript = Transcript(turn.output, lambda: weak._wrote(), lambda: weak._repairing())
         super().__init__(turn, shared, assignment, clock, journal, transcript)
         self.monitor = monitor
@@ -99,7 +99,6 @@ class Run(RunState):
         self.replay = Replay(self.order, self.transcript, self.turn)
         if self.strict:
             self.fit = Fit(self.order, self.turn, self.open)
-            self.last_begin_turn = max((e.turn for e in self.order.begins.values()), default=0)
             self.log.withheld = self.work.blocked = True
             self.turn.output.withhold()
 
@@ -258,7 +257,7 @@ class Run(RunState):
         return self.fit is not None and any(self.fit.missing(ended=True))
 
     async def require_version(self) -> None:
-        """Precedes the handler. Release 0.5.0 can have routed a call without its version."""
+        """Precedes the handler. A call whose row has no version can reach any worker."""
         if self.version < self.shared.oldest:
             cause = f"the call has version {self.version}, and the handler takes none below"
             await self.hold_call(pb.HoldReport(description=f"{cause} {self.shared.oldest}"))

@@ -43,7 +43,6 @@ class RunState:
         """The handler has returned or raised."""
         self.fit: Fit | None = None
         """Set while a strict run has not repeated its journal."""
-        self.last_begin_turn = 0
         self._assigned_version: int = assignment.call.version
         self.lost_result = False
         """The quota had no room for a step's result, so a further attempt would repeat the step."""

@@ -10,7 +10,6 @@ from .._base import checks as check
 from .._base.threads import Function
 from .._base.time import from_milliseconds
 from .._calls.ownedturn import OwnedTurn
-from .._connection.session import SCHEDULES
 from ..errors import InvalidArgument, StepFailed
 from .identity import digest
 from .scope import Step, current_step
@@ -106,7 +105,7 @@ class Schedules:
         if request.op == request.OP_TYPE_PUT:
             place, uses = (step.key, step.scheduled) if step else (self._reply, self._uses)
             request.key = f"{place} {_numbered(uses, request.name)}"
-        response = await self._turn.request(pb.UpstreamMessage(schedule_op=request), SCHEDULES)
+        response = await self._turn.request(pb.UpstreamMessage(schedule_op=request))
         return pb.ScheduleList(schedules=response.schedules).SerializeToString()
 
 

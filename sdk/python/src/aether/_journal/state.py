@@ -8,7 +8,6 @@ from .. import proto as pb
 from .._base import checks as check
 from .._calls.event import Content, encode_content
 from .._calls.ownedturn import OwnedTurn
-from .._connection.session import JOURNAL
 from ..errors import AetherError, TurnEnded
 from .changes import Changes
 from .identity import digest
@@ -47,9 +46,7 @@ class CallState:
 
     async def put(self, key: str, value: Content) -> None:
         """Stores bytes, text as UTF-8, or a dict or list as JSON."""
-        session = self._turn.connection.session
-        limit = MAX_VALUE if JOURNAL in session.extensions else session.max_payload
-        _, data = encode_content(value, "", limit)
+        _, data = encode_content(value, "", MAX_VALUE)
         await self._change(StateChange(key=_key(key), value=data))
 
     async def delete(self, key: str) -> None:
@@ -159,7 +156,7 @@ class CallState:
     def _read_ahead(self, request: _Op) -> None:
         """Sends a read right behind the claim. If it fails, `_send` repeats it and reports why."""
         link = self._turn.connection.link
-        if link is None or not link.supports(JOURNAL):
+        if link is None:
             return
         request.sliced = True
         frame = pb.UpstreamMessage(call_state_op=request)

@@ -19,9 +19,6 @@ from .tries import StepOptions as StepOptions
 
 F = TypeVar("F", bound=Callable[..., Any])
 
-MAX_STEPS = 1000
-"""The limit of a gateway that names none."""
-
 
 def passes_keywords(step: F) -> F:
     """Lets a step's function take `name` and `function`, which are also keywords of `step`."""
@@ -42,7 +39,7 @@ class Steps:
 
     def __init__(self, run: Run, limit: int) -> None:
         self._run = run
-        self._limit = limit or MAX_STEPS
+        self._limit = limit
         self._used: set[str] = set()
         self._raised: dict[BaseException, tuple[str, pb.JournalError]] = {}
         """The exceptions that mean more than a failure if they leave the handler."""

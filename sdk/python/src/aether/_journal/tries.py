@@ -14,7 +14,6 @@ from typing import Any
 from .. import proto as pb
 from .._base import checks as check
 from .._base import threads
-from .._calls.files import content_limit
 from .._calls.output import Source
 from .._calls.stepcopy import StepCopy
 from .._calls.taskinfo import MAX_ATTEMPTS
@@ -268,8 +267,8 @@ class StepOperation(Operation):
     async def _store_value(self, step: Step, value: object) -> pb.JournalResult:
         turn = self._run.turn
         try:
-            limit, ordered = content_limit(turn.connection), self._run.ordered
-            media_type, data, details = self._codec.encode(value, limit, detailed=ordered)
+            ordered = self._run.ordered
+            media_type, data, details = self._codec.encode(value, check.MAX_INT64, detailed=ordered)
             self._value = self._codec.decode(media_type, data, details)
             media_type, data, files = await turn.files.spill(media_type, data, "", turn.call_id)
         except Exception as error:

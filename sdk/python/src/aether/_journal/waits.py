@@ -34,7 +34,6 @@ _PAUSE_MS = 1000
 _MAX_STRIKES = 3
 
 _HELD = "The call waits for a fix of the agent, and will then continue."
-_MAX_HOLD_MS = 600_000
 _HOLD_AGAIN = 5.0
 """The seconds after which the worker repeats a hold that the gateway has rejected."""
 
@@ -367,9 +366,6 @@ class Waits:
             files = self._run.turn.files
             await asyncio.gather(*map(files.discard, files.uploads if self._run.fit else ()))
             spec = pb.WaitSpec(reason=pb.WAIT_REASON_HIBERNATION, key="held", ordered=True)
-            # Only a gateway of 0.4.0 uses this backoff.
-            holds = self._run.turn.number - self._run.last_begin_turn
-            spec.timeout_ms = min(round(1000 * 1.3 ** min(holds, 30)), _MAX_HOLD_MS)
             spec.hold.CopyFrom(self.report)
             return wait_for(spec, _HELD)
         return await self.settle(self.failure) if self.settle and self.failure else rejection()

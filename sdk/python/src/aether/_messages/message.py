@@ -51,7 +51,6 @@ class DeadLetter(Drop):
 
     The gateway moves the message to the dead-letter queue at once, where an operator can read the
     error and replay the message. For a broadcast, a task or a call it acts like `Drop`.
-    A gateway without this feature retries the message first.
     """
 
 

@@ -1,7 +1,7 @@
 """Limits the wait of a send while the gateway's log is unavailable.
 
-With the extension `urn:aether:outages`, the gateway throttles a send that its log has failed. The
-sender retries it as it does any throttled send.
+The gateway throttles a send that its log has failed. The sender retries it as it does any throttled
+send.
 """
 
 import logging

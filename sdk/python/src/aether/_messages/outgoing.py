@@ -233,11 +233,11 @@ class Outgoing:
         if self.admitted is not None and not self.admitted.done():
             self.admitted.set_result(None)
 
-    def encode(self, flow: bool, resumes_from: int) -> bytes:
-        """Returns the frame for a session with or without the flow extension, and counts it."""
+    def encode(self, resumes_from: int) -> bytes:
+        """Returns the frame, and counts it."""
         send = self.frame.send
-        send.await_reply = flow and self.awaits_reply
-        send.sequence = self.sequence if flow and not self.fail_fast else 0
+        send.await_reply = self.awaits_reply
+        send.sequence = 0 if self.fail_fast else self.sequence
         send.resumes_from = resumes_from
         if not self.writes:
             self.first_write = Stopwatch()

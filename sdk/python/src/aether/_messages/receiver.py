@@ -12,7 +12,6 @@ from .._base.checks import Content
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
 from .._connection.options import encode_filters
-from .._connection.session import JOBS
 from ..errors import Unavailable
 from .acks import ACK, RELEASE, AckLog, NackLog, Settlement, Verdict
 from .delivery import DedupeWindow, Delivery
@@ -114,9 +113,7 @@ class Receiver(Part):
         self._link = link
         if self._ordering is not None:
             self._ordering.attach()
-        self._adaptive = link.supports(JOBS) and self._connection.identity.kind == "ta"
-        if self._options.durable and not link.supports(JOBS):
-            log.warning("the gateway does not support durable pools")
+        self._adaptive = self._connection.identity.kind == "ta"
 
     def detach(self) -> None:
         """Forgets the unstarted messages, which the gateway delivers again."""
@@ -258,7 +255,7 @@ class Receiver(Part):
     def interrupt(self) -> None:
         """Reports that the client ends on purpose, so that running handlers cost no attempt."""
         self._interrupted = True
-        if self._link is not None and self._link.supports(JOBS):
+        if self._link is not None:
             for message in list(self._started_jobs):
                 self.settle(message, RELEASE)
             self._acks.closing = True
@@ -268,7 +265,7 @@ class Receiver(Part):
     def announce_retry(self) -> None:
         """Reports that the close interrupts a retry, so that the launch begins no cooldown."""
         is_retrying = self._ordering is not None and self._ordering.is_retrying
-        if is_retrying and self._link is not None and self._link.supports(JOBS):
+        if is_retrying and self._link is not None:
             self._acks.closing = self._acks.retrying = True
 
     def forget_broadcasts(self) -> None:
@@ -327,7 +324,7 @@ class Receiver(Part):
     def _queue(self, link: Link, message: Delivery) -> None:
         lost = self._nacks.lost(message._key, message.attempt, self._session)
         message._job = self._adaptive and message.topic.startswith("tb::")
-        if lost is not None and link.supports(JOBS):
+        if lost is not None:
             self.settle(message, lost)
         elif message._job and self._stopped:
             self.settle(message, RELEASE)

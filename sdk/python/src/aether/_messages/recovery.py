@@ -7,8 +7,6 @@ from .. import proto as pb
 from .._connection.connection import Connection, Part, Route
 from .._connection.link import Link
 
-RECOVERY = "urn:aether:recovery"
-
 
 class Recovery(Part):
     """Exists only with the option `recover`.
@@ -37,14 +35,14 @@ class Recovery(Part):
         self._connection.routes[kind] = route
 
     def introduce(self, init: pb.InitConnection) -> None:
-        init.extensions.add(uri=RECOVERY)
+        init.extensions.add(uri="urn:aether:recovery")
         if self._ticket:
             init.recovery.ticket = self._ticket
             init.recovery.positions.update(self._positions)
 
     def attach(self, link: Link) -> None:
         """Reports the gaps itself after a reconnect that the gateway cannot recover."""
-        if self._had_session and not (self._ticket and link.supports(RECOVERY)):
+        if self._had_session and not self._ticket:
             self._positions.clear()
             for address in self._shared_addresses(link):
                 self._connection.notifier.put(notices.Gap(address, "reconnected", 0))

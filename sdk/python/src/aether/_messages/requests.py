@@ -16,7 +16,6 @@ from .._base import checks as check
 from .._base.time import Stopwatch
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
-from .._connection.session import FLOW
 from ..errors import AetherError, InvalidArgument, NoReply
 from .acks import Verdict
 from .delivery import DedupeWindow, Delivery
@@ -51,7 +50,6 @@ class Requests(Part):
         self._copies = DedupeWindow(_MAX_COPIES)
         self._stale: set[str] = set()
         """Ended requests that the gateway may still have registered."""
-        self._flow = False
         self._resume = False
 
     async def request(self, to: str, payload: check.Content, options: SendOptions) -> Message:
@@ -153,13 +151,11 @@ class Requests(Part):
         entry = self._waiting.pop(key, None)
         if entry is None:
             return None
-        if self._flow:
-            self._stale.add(key)
+        self._stale.add(key)
         return None if entry[0].done() else entry[0]
 
     def attach(self, link: Link) -> None:
-        self._flow = link.supports(FLOW)
-        self._resume = self._flow and bool(self._waiting)
+        self._resume = bool(self._waiting)
         self._stale.clear()
 
     def outgoing(self, link: Link) -> list[bytes]:

@@ -13,8 +13,7 @@ from .._connection import batch
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
 from .._connection.options import Default
-from .._connection.session import FLOW
-from ..errors import AetherError, InvalidArgument, NotFound, Unsupported
+from ..errors import AetherError, InvalidArgument, NotFound
 from . import outage
 from .outgoing import Outgoing, Receipt, SendOptions, build_send
 from .overflow import Overflow
@@ -43,7 +42,6 @@ class Sender(Part):
         self._waiting: collections.OrderedDict[str, Outgoing] = collections.OrderedDict()
         self._overflow = Overflow()
         self._bytes = 0
-        self._agent_scoped_ids = False
         self._throttles: dict[str, Throttle] = {}
         self._advice = outage.Advice()
         self._ticker: asyncio.TimerHandle | None = None
@@ -99,7 +97,6 @@ class Sender(Part):
             if traceparent := trace.current():
                 trace.add_to(frame.send.metadata, traceparent)
             if options.get("agent_scoped_id"):
-                self._require_agent_scoped_ids()
                 frame.send.hops = hops
         except AetherError as error:
             error.not_stored = True
@@ -147,7 +144,6 @@ class Sender(Part):
                 self._report_post(send.result)  # The notices end before a callback would run.
 
     def attach(self, link: Link) -> None:
-        self._agent_scoped_ids = link.agent_scoped_ids
         self._unwritten = collections.OrderedDict(self._pending)
         for send in list(self._pending.values()):
             if send.writes >= _MAX_WRITES or (send.writes and not send.deduplicated):
@@ -166,7 +162,7 @@ class Sender(Part):
                 break
             send, resumes_from = due
             if not send.result.done():
-                frames.append(send.encode(link.supports(FLOW), resumes_from))
+                frames.append(send.encode(resumes_from))
                 size += send.size
         return frames
 
@@ -191,13 +187,6 @@ class Sender(Part):
             # An earlier session may have stored a copy.
             self._fail(send, send.label(error, not_stored=error.not_stored and not send.writes))
         return True
-
-    def _require_agent_scoped_ids(self) -> None:
-        if not self._agent_scoped_ids:
-            raise Unsupported(
-                "call.send and agent-scoped ids need release 0.6.0: upgrade all gateways, "
-                'and then run "gateway migrate finalize"'
-            )
 
     def _next(self) -> tuple[Outgoing, int] | None:
         for throttle in self._throttles.values():

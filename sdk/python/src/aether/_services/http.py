@@ -22,10 +22,8 @@ from ..errors import (
     Throttled,
     TooLarge,
     Unavailable,
-    Unsupported,
 )
 
-_EXTENSION = "urn:aether:http"
 _WINDOW = 64 << 10
 """The credit with which a body starts; aether.v1.ProxyHttpControl fixes it."""
 _WIDE_WINDOW = 1 << 20
@@ -240,9 +238,6 @@ class HTTPCalls(Part):
         connection.routes["proxy_http_body_chunk"] = self._on_chunk
         connection.routes["proxy_http_control"] = self._on_control
 
-    def introduce(self, init: pb.InitConnection) -> None:
-        init.extensions.add(uri=_EXTENSION)
-
     def detach(self) -> None:
         for call in list(self.calls.values()):
             call.end(Unavailable("the session ended during the HTTP call", retryable=True))
@@ -250,8 +245,6 @@ class HTTPCalls(Part):
     async def request(self, to: str, method: str, path: str, options: HTTPOptions) -> HTTPResponse:
         head = _head(f"h{next(self._ids)}", to, method, path, options)
         link = await self._connection.usable_link()
-        if not link.supports(_EXTENSION):
-            raise Unsupported("the gateway has no HTTP proxy")
         call = self.calls[head.request_id] = _Call(self, link, head.request_id)
         try:
             await link.write(pb.UpstreamMessage(proxy_http_request=head))

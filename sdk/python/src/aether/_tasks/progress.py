@@ -10,7 +10,7 @@ from .._calls.completion import checked_completion
 from .._calls.progress import Progress, ProgressKind, Step
 from ..errors import InvalidArgument
 
-# The pickles of earlier releases look for these classes here.
+# Stored pickles can name this module for these classes.
 __all__ = ["Progress", "ProgressKind", "Report", "Step", "build_report"]
 
 _KINDS = {

@@ -8,8 +8,7 @@ import itertools
 from .. import proto as pb
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
-from .._connection.session import DRAIN, TASKS
-from ..errors import AetherError, InvalidArgument, Unsupported
+from ..errors import AetherError, InvalidArgument
 from .keptreports import KeptReports
 from .run import TaskHandler
 from .served import ServedTask, Worker
@@ -48,8 +47,6 @@ class TaskServer(Part):
             raise InvalidArgument(
                 "serve_tasks is for workers; an orchestrator gets LaunchAssigned notices"
             )
-        if TASKS not in connection.session.extensions:
-            raise Unsupported(f"the gateway does not support {TASKS}, which serve_tasks needs")
         if self.handler is not None:
             raise InvalidArgument("the client already has a task handler")
         self.handler = handler
@@ -141,7 +138,7 @@ class TaskServer(Part):
         return pb.DrainTasks(return_unclaimed=self.handler is not None)
 
     def _announce_drain(self, link: Link) -> None:
-        if self.worker.closing.done() and link.supports(DRAIN):
+        if self.worker.closing.done():
             link.post(pb.UpstreamMessage(drain_tasks=self._drain_announcement()))
 
     async def _serve(self, task: ServedTask) -> None:

@@ -10,7 +10,6 @@ from .._calls.taskinfo import status_of
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
 from .._connection.query import ask
-from .._connection.session import TASKS
 from .._worker.server import Server
 from ..errors import AetherError
 from .keptreports import KeptReports
@@ -43,8 +42,7 @@ class TaskNotices(Part):
         connection.routes["running_tasks"] = self._on_running
 
     def attach(self, link: Link) -> None:
-        if link.supports(TASKS):
-            link.spawn(self._reconcile(link))
+        link.spawn(self._reconcile(link))
 
     def recheck(self, session_id: str) -> None:
         """Reconciles again if a later session may have begun before a task was recorded."""

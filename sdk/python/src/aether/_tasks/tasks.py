@@ -13,7 +13,6 @@ from .._calls.enduser import OMITTED
 from .._calls.taskinfo import MAX_ATTEMPTS, STATUSES, TERMINAL, TaskInfo, TaskStatus
 from .._connection.connection import Connection
 from .._connection.query import query
-from .._connection.session import DELAYS, REPORTS, TASKS, VIEWERS, WATCHERS
 from ..errors import InvalidArgument, NotFound
 from .follows import Follows
 from .progress import checked_attempt
@@ -74,23 +73,22 @@ class Tasks:
                 this task leaves the target's session open.
             report_timeout: Fail a running attempt whose worker does not `report` on the task for
                 this many seconds. The range is one second to seven days. The worker gets a
-                `Progressed` notice, and the next attempt prefers another worker. It needs
-                `gateway migrate finalize`.
+                `Progressed` notice, and the next attempt prefers another worker.
             viewer: The id of a user who may get, follow and cancel the task, but cannot read its
                 payload or metadata. She gets its states and its reports. The creator must be
-                allowed to send to her. It needs `gateway migrate finalize`.
+                allowed to send to her.
             notify: Send the task's end to the creator as a stored message, at least once. Its
                 subject is `task.completed`, `task.failed`, `task.cancelled` or `task.rejected`, and
                 its JSON has `task_id`, `task_type`, `status` and `reason`. The creator's address
-                must outlast its process. It needs `gateway migrate finalize`.
+                must outlast its process.
             start_at: Delay the task until this time, by up to a year. It must have a time zone,
                 and a past time means now. It implies `separate_launch`, and a task for oneself
                 launches its creator. The worker's address must outlast its process, so a replica
-                names its `pool`. It needs `gateway migrate finalize`.
+                names its `pool`.
             watchers: Up to 16 further user ids, or roles in the form `role::NAME`. These users may
                 get and follow the task by its id, and see what `viewer` sees. They cannot list or
                 cancel it, and get no notices. The task needs a `viewer`, and a user may name no
-                watchers. It needs `gateway migrate finalize`.
+                watchers.
         """
         warn_if_empty(self._connection, "tasks.create", key=key, viewer=viewer)
         if target and pool:
@@ -124,14 +122,9 @@ class Tasks:
         if check.integer("attempts", attempts, 1, MAX_ATTEMPTS) > 1:
             request.retry_policy.max_attempts = attempts
             request.retry_policy.initial_delay_ms = delay
-        option, extension = _newest_option(request)
         session_id = self._connection.session.id
         response: pb.CreateTaskResponse = await query(
-            self._connection,
-            pb.UpstreamMessage(create_task=request),
-            idempotent=TASKS,
-            requires=extension,
-            option=option,
+            self._connection, pb.UpstreamMessage(create_task=request), idempotent=True
         )
         if not key or response.notice_follows or response.status not in TERMINAL:
             self._tracker.created(response.task_id, 1)
@@ -256,10 +249,7 @@ class Tasks:
 
     async def _read(self, request: pb.TaskQuery) -> pb.TaskQueryResponse:
         frame = pb.UpstreamMessage(task_query=request)
-        extension = VIEWERS if request.filter.include_viewed else ""
-        response: pb.TaskQueryResponse = await query(
-            self._connection, frame, idempotent=True, requires=extension, option="include_viewed"
-        )
+        response: pb.TaskQueryResponse = await query(self._connection, frame, idempotent=True)
         return response
 
     async def _end_attempt(
@@ -284,7 +274,7 @@ class Tasks:
         )
         try:
             response: pb.TaskOperationResponse = await query(
-                self._connection, pb.UpstreamMessage(task_op=operation), idempotent=TASKS
+                self._connection, pb.UpstreamMessage(task_op=operation), idempotent=True
             )
         finally:
             self._notices.recheck(session.id)
@@ -303,21 +293,6 @@ _KEEP_ASSIGNMENT = (_Operation.OP_TYPE_CLAIM, _Operation.OP_TYPE_PAUSE, _Operati
 
 def _checked(task_id: str) -> str:
     return check.text("the task id", task_id, check.MAX_ID)
-
-
-def _newest_option(request: pb.CreateTaskRequest) -> tuple[str, str]:
-    """Returns the option that needs the newest extension, and that extension."""
-    if request.watchers:
-        return "watchers", WATCHERS
-    if request.start_at_ms:
-        return "start_at", DELAYS
-    if request.viewer or request.notify:
-        return "viewer" if request.viewer else "notify", VIEWERS
-    if request.report_timeout_ms:
-        return "report_timeout", REPORTS
-    if request.separate_launch:
-        return "separate_launch", TASKS
-    return "", ""
 
 
 def _watchers(watchers: Iterable[str]) -> list[str]:

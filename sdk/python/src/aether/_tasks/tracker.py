@@ -78,8 +78,6 @@ class TaskTracker:
 
     def assigned(self, assignment: pb.TaskAssignment) -> bool:
         """Records an assignment, and returns whether it is new to the program."""
-        if not assignment.attempt:
-            return True  # The gateway does not have the extension.
         status, known = status_of(assignment.status), self._assigned.get(assignment.task_id)
         repeatable = assignment.inherited or status != "queued"
         if known and known.attempt == assignment.attempt and repeatable:

@@ -17,7 +17,7 @@ from .._calls.completion import clamped_completion
 from .._calls.conversation import ChatMessage, read_history
 from .._calls.enduser import OMITTED
 from .._calls.event import Content, encode_content, text_of
-from .._calls.files import Attachment, File, FileSource, StoredFile, content_limit
+from .._calls.files import Attachment, File, FileSource, StoredFile
 from .._calls.output import Source
 from .._calls.ownedturn import OwnedTurn
 from .._calls.question import Reply, build_question
@@ -78,7 +78,7 @@ class CallFields:
         self.resumed: bool = call.HasField("input")
         self.data: bytes = call.input.data if self.resumed else assignment.payload
         self.media_type: str = call.input.media_type if self.resumed else call.media_type
-        self.text: str = text_of(self.media_type, self.data, resumable=call.resumable)
+        self.text: str = text_of(self.media_type, self.data)
         self.user: str = call.user
         self.roles: tuple[str, ...] = tuple(assignment.roles)
         self.end_user: str = call.end_user
@@ -153,8 +153,7 @@ class Call(CallFields):
     async def write_data(self, content: Content, *, name: str = "", media_type: str = "") -> None:
         """Adds a whole part, such as JSON or an image. A URL has the type `text/uri-list`."""
         check.text("name", name, check.MAX_NAME)
-        limit = content_limit(self._turn.connection)
-        media_type, data = encode_content(content, media_type, limit)
+        media_type, data = encode_content(content, media_type)
         turn, media_type = self._turn, media_type or "text/plain"
         if len(data) <= turn.connection.session.max_payload:
             await turn.output.data(self._source(), name, media_type, data)
@@ -479,9 +478,6 @@ class Call(CallFields):
 
         Args:
             wait: Until there is a message, release the worker, as `ask` does. `timeout` limits it.
-
-        Raises:
-            Unsupported: With `wait`, the gateway's upgrade to release 0.5.0 is not final.
         """
         return await self._require_inputs("call.messages").messages(wait=wait)
 
@@ -490,7 +486,7 @@ class Call(CallFields):
 
     def _require_inputs(self, operation: str) -> Inputs:
         run = self._require_replay(operation)
-        self._inputs = self._inputs or Inputs(run, self._assignment.call.wakes_for_messages)
+        self._inputs = self._inputs or Inputs(run)
         return self._inputs
 
     async def _fetch(self) -> None:
@@ -500,7 +496,7 @@ class Call(CallFields):
             content = pb.StoredEvent(media_type=self.media_type, data=self.data, files=refs)
             await self._turn.files.fetch(content)
             self.media_type, self.data = content.media_type, content.data
-            self.text = text_of(self.media_type, self.data, resumable=call.resumable)
+            self.text = text_of(self.media_type, self.data)
             self.files = list(self._turn.files.wrap(content.files))
 
     async def _step(self, name: str | StepOptions, function: Function) -> Any:

@@ -13,13 +13,12 @@ from .._calls.feeds import Feeds
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
 from .._connection.query import insist
-from .._connection.session import APPS, CALLS, DEPLOYS, JOURNAL
 from .._journal import native
 from .._journal.clock import Clock
 from .._journal.monitor import Monitor
 from .._journal.shared import Shared
 from .._messages.sender import Sender
-from ..errors import AetherError, InvalidArgument, Unsupported
+from ..errors import AetherError, InvalidArgument
 from . import inference
 from .turn import CallHandler, Turn
 
@@ -96,16 +95,6 @@ class Server(Part):
         connection.check_open()
         if not connection.identity.is_worker:
             raise InvalidArgument("only agents and tasks serve calls", code="ERR_INVALID_PRINCIPAL")
-        if service.version and JOURNAL not in connection.session.extensions:
-            raise Unsupported("strict=True needs a gateway of release 0.4.0 or later")
-        if (
-            service.oldest or service.holds_errors
-        ) and DEPLOYS not in connection.session.extensions:
-            option = "oldest" if service.oldest else 'on_error="hold"'
-            raise Unsupported(f"{option} needs a gateway of release 0.6.0 or later")
-        required = APPS if service.resumable or service.when_busy else CALLS
-        if required not in connection.session.extensions:
-            raise Unsupported(f"the gateway does not support {required}")
         if self._service is not None:
             raise InvalidArgument("the client already has a call handler")
         self._service = service
@@ -217,7 +206,7 @@ class Server(Part):
     def _announce(self) -> asyncio.Future[object] | None:
         """Sends the current capacity, if there is a session."""
         link = self._connection.link
-        if link is None or self._service is None or not link.supports(CALLS):
+        if link is None or self._service is None:
             return None
         return link.spawn(self._send_capacity(link, self._service))
 

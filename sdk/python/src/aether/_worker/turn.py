@@ -9,7 +9,6 @@ from typing import TypeAlias
 from .. import proto as pb
 from .._base import checks as check
 from .._base import trace
-from .._base.charsets import in_resumable_call
 from .._base.exits import Containment, start_ordered
 from .._base.threads import handling
 from .._calls import ownedturn
@@ -188,7 +187,6 @@ class Turn:
     async def _handle(self, handler: CallHandler) -> pb.TaskOperation:
         handling.set(self._connection)
         ownedturn.current.set(self._owned)
-        in_resumable_call.set(self.call.resumable)
         handler_is_active.set(self._owned.is_active)
         try:
             await self._invoke(handler)

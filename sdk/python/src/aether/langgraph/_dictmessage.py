@@ -41,7 +41,7 @@ class DictMessage(dict[str, Any]):
         return dict(self)
 
     def stored(self) -> Any:
-        """Returns a plain message, which an older SDK reads too."""
+        """Returns a plain message, which keeps the other keys in its metadata."""
         keys = {KEYS: {key: value for key, value in self.items() if key != "content"}}
         return self.model_copy(update={"response_metadata": self.response_metadata | keys})
 

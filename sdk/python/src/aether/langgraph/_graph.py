@@ -13,9 +13,9 @@ from .._adapter.memory import Memory
 from .._adapter.opentools import ALL
 from .._adapter.questions import APPROVE, DENY, Questions
 from .._adapter.records import Records
-from .._adapter.released import take_old_records
 from .._adapter.segments import Cache
 from .._adapter.serving import resolve
+from .._adapter.unsegmented import take_old_records
 from .._client import Client
 from .._messages.message import Drop
 from .._worker.call import Call
@@ -42,7 +42,7 @@ from ._values import Values
 running = contextvars.ContextVar[Nodes | None]("nodes", default=None)
 
 _EARLIER = "earlier"
-"""The record with the call's messages that precede its answer. Release 0.3.0 wrote none."""
+"""The record with the call's messages that precede its answer. Unsegmented records lack it."""
 _THREAD = "thread"
 
 
@@ -52,7 +52,7 @@ async def answer(
     nodes = Nodes(call)
     running.set(nodes)
     records = await Records(call, cache).load()
-    memory, old_records = await Memory(records).load(), take_old_records(records, _THREAD)
+    memory, old_records = await Memory(records).load(), take_old_records(records)
     if nodes.finished and not records.names(""):
         raise Drop("the call cannot continue, because its conversation no longer has its state")
     thread = _thread(memory, old_records)

@@ -23,7 +23,7 @@ _BEFORE_TOOLS = (".after_model", "post_model_hook")
 
 
 class Interrupts:
-    """`old_call` keeps the questions of release 0.3.0, so that their stored replies match."""
+    """An `old_call` has unsegmented records. It asks in the form that its stored replies match."""
 
     def __init__(self, questions: Questions, denials: Denials, *, old_call: bool) -> None:
         self._questions = questions
@@ -133,7 +133,7 @@ def _text_of(data: object, keys: Sequence[str] = ("question", "message", "text")
 
 
 def _caption(data: object) -> str:
-    """These texts are no part of a question's key, because earlier releases did not show them."""
+    """These texts are no part of a question's key, which must match the stored replies."""
     return "" if _text_of(data) else _text_of(data, ["prompt", "description"])
 
 

@@ -15,7 +15,7 @@ from langgraph.config import get_config
 
 from .. import proto as pb
 from .._adapter import host
-from .._adapter.host import MAX_STEPS, StateChange, Step
+from .._adapter.host import StateChange, Step
 from .._adapter.records import Records
 from .._calls.event import JSON
 from .._worker.call import Call
@@ -24,6 +24,9 @@ from ..errors import InvalidArgument
 F = TypeVar("F", bound=asyncio.Future[Any])
 
 _STEP = "node "
+
+_MAX_SILENT_STEPS = 500
+"""From this many steps on, a silent node gets none. It is half the lowest limit of a gateway."""
 
 
 class NodeCall(host.StepCall):
@@ -150,7 +153,7 @@ class Nodes:
         """Stores the steps of a node and its descendants. The records go with the last step."""
         await _written(family)
         # A silent node needs no step, but operators see the progress by it.
-        spare = len(self.finished) < MAX_STEPS // 2
+        spare = len(self.finished) < _MAX_SILENT_STEPS
         saved = [node for node in family if spare or node.step.source.wrote or node.deferred]
         for node in reversed(saved[1:]):
             await self._save(node, [])

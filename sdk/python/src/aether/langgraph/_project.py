@@ -69,7 +69,7 @@ def _read_text(path: Path) -> str:
     except OSError as error:
         raise InvalidArgument(f"cannot read {path}: {error.strerror}") from None
     if not isinstance(content, str):
-        raise InvalidArgument(f"{path} is not a text file")
+        raise InvalidArgument(f"{path} is not UTF-8 text; save the file as UTF-8")
     return content
 
 

@@ -27,7 +27,7 @@ from ._thread import ThreadSaver
 _NODE = "(node)"
 """The asker of a question that the node asks outside its tools."""
 _UNKNOWN = "(unknown)"
-"""The asker of a question that an older worker has asked."""
+"""The asker of a question that was stored without one."""
 
 _ANY_VALUE = object()
 """Takes an asker's next reply, whatever its question has shown."""

@@ -77,7 +77,7 @@ def _value_of(output: object, key: str) -> object:
 def _new_messages(
     chat: list[BaseMessage], request_id: str, earlier: list[str] | None, said: list[Said]
 ) -> list[BaseMessage]:
-    """`earlier` is None for a call that release 0.3.0 began."""
+    """`earlier` is None for a call that began with unsegmented records."""
     requests = [i for i, message in enumerate(chat) if message.id == request_id]
     if not requests and earlier is None:
         requests = [i for i, message in enumerate(chat) if message.type == "human"]

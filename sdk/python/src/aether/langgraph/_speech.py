@@ -83,7 +83,7 @@ class Speaker:
         for step, fingerprints in self._nodes.reported_by_step():
             notes = [f.removeprefix(_SAID) for f in fingerprints if f.startswith(_SAID)]
             found += (Said(*json.loads(note)) for note in notes)
-            if not notes and TEXT in fingerprints:  # Release 0.3.0 noted nothing else.
+            if not notes and TEXT in fingerprints:  # A stored step can have text without notes.
                 found.append(Said(0, step, shown=True))
         return sorted(found)
 
@@ -112,9 +112,9 @@ class Speaker:
             if not text:
                 return
             if speech.message is None:
-                discarded = not speech.shown or await self._withdraw_last(node)
-                if discarded:
-                    return
+                if speech.shown:
+                    await self._withdraw_last(node)
+                return
             said = Said(
                 position=next(self._positions),
                 step=node.step.name,
@@ -126,11 +126,9 @@ class Speaker:
             )
             self._note(node, said, text)
 
-    async def _withdraw_last(self, node: Node) -> bool:
+    async def _withdraw_last(self, node: Node) -> None:
         """Withdraws all text of a node, and writes its complete messages again."""
-        withdrawn = await withdraw_text(self._nodes.call, [node.step.name])
-        if not withdrawn:
-            return False
+        await withdraw_text(self._nodes.call, [node.step.name])
         node.reported.discard(TEXT)
         for said, text in self._written.pop(node, []):
             node.reported.discard(_fingerprint(said))
@@ -139,7 +137,6 @@ class Speaker:
             position = next(self._positions)
             moved = dataclasses.replace(said, position=position, separated=bool(separator))
             self._note(node, moved, text)
-        return True
 
     def _separator(self) -> str:
         return SEPARATOR if self._nodes.has_reported(TEXT) else ""

@@ -43,11 +43,7 @@ class Store(BaseStore):
     def _keys(self) -> Keys:
         if self._shared:
             return self._client.keys("workspace")
-        owner = host.assignment_of(self._call).call.key_owner or self._call.user
-        if not owner:
-            raise InvalidArgument(
-                "this gateway has a store only for the calls of users; upgrade it"
-            )
+        owner = host.assignment_of(self._call).call.key_owner
         return self._client.keys("user_workspace", user=owner)
 
     async def _run(self, op: Op) -> Result:

@@ -280,7 +280,7 @@ class ThreadSaver(Saver):
             chat.append(as_declared(self._graph, message), found.request_of)
 
     async def _adopt(self, old_records: Mapping[str, bytes], steps: set[str]) -> dict[str, Any]:
-        """Converts the checkpoints of release 0.3.0. Returns the values for a new call."""
+        """Converts the checkpoints of unsegmented records. Returns the values for a new call."""
         for name, data in old_records.items():
             if name.startswith((CHECKPOINTS, WRITES)):
                 record = ormsgpack.unpackb(data)

@@ -55,7 +55,7 @@ class Values:
                 return {self.decode(key): self.decode(value) for key, value in pairs}
             case {"send": node, "argument": argument}:
                 return Send(node, self.decode(argument))
-        return self.serde.loads_typed(tuple(encoded))  # The form of release 0.3.0.
+        return self.serde.loads_typed(tuple(encoded))  # A whole serialised value.
 
     def serialize(self, value: Any) -> bytes:
         kind, data = self.serde.dumps_typed(value.stored() if type(value) is DictMessage else value)
@@ -66,7 +66,7 @@ class Values:
         match encoded:
             case bytes():
                 return self.messages.strip_thinking(encoded)
-            case [str(), bytes()]:  # The form of release 0.3.0.
+            case [str(), bytes()]:  # A whole serialised value.
                 return encoded
             case list():
                 return [self.strip_thinking(item) for item in encoded]

@@ -46,13 +46,13 @@ class Journal:
         self.history = history
         self.run: AgentRun[Any, Any] | None = None
         self.old_call = any(name.startswith(f"{NAME}__") for name in host.stored_steps(call))
-        """Release 0.3.0 began the call, so the names of its steps have no rounds."""
+        """The names of the call's stored steps have no rounds, so its further steps have none."""
         self.counts = collections.defaultdict[str | None, collections.Counter[str]](
             collections.Counter
         )
         """The number of steps with each prefix, by tool call id."""
         self.old_round = False
-        """Release 0.3.0 has stored the last response, so its questions and steps keep that form."""
+        """The last stored response has no note, so its questions and steps keep their form."""
         self.previews = previews
         self._deps = deps
         self._delegates = Delegates(call)

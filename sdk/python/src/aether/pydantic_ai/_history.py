@@ -28,7 +28,7 @@ from .._adapter.request import CONTENT
 from .._adapter.streams import is_whole
 from .._adapter.thinking import is_anthropic, outdated_steps
 from .._adapter.unstored import Intake, unstored_messages
-from ._released import read_old_conversation
+from ._unsegmented import read_old_conversation
 
 
 def _without_thinking(message: ModelMessage) -> ModelMessage:

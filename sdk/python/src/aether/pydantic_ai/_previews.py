@@ -25,7 +25,7 @@ class Previews(StepPreviews):
                     await self.write_reasoning(thought)
 
     def add_old(self, step: str, response: dict[str, Any]) -> None:
-        """Takes the encoded response of a step that release 0.3.0 has stored."""
+        """Takes the encoded response of a step that was stored without a note."""
         text = "".join(p["content"] for p in response["parts"] if p["part_kind"] == "text")
         if text and self.shows_text:
             self.add(step, digest(text))

@@ -50,7 +50,7 @@ class Rounds:
         self._strict = strict
 
     async def run(self, agent: Agent[Any, Any], prompt: Any, **options: Any) -> AgentRunResult[Any]:
-        # The steps of release 0.3.0 are numbered from the start of their call, which replays.
+        # Steps without rounds are numbered from the start of their call, which replays.
         stored = None if self._journal.old_call else self._records.get(_ROUND)
         last = _rounds.validate_json(stored) if stored else None
         conversation = Conversation(
@@ -86,7 +86,7 @@ class Rounds:
         state, tools = run.ctx.state, run.ctx.deps.tool_manager.ctx
         stored = self._records.get(_ROUND)
         if stored and _rounds.validate_json(stored).number > state.run_step:
-            return  # A call of release 0.3.0 replays an earlier round.
+            return  # A call whose steps have no rounds replays an earlier round.
         current = _Round(
             number=state.run_step,
             usage=state.usage,

@@ -1,4 +1,4 @@
-"""Reads the message history that release 0.3.0 has stored."""
+"""Reads a message history from unsegmented records: `head`, and one for each entry."""
 
 import dataclasses
 import logging
@@ -10,7 +10,7 @@ from pydantic_ai.conversation import Conversation
 from pydantic_ai.conversation_store import ConversationEntry, ConversationRecord, ConversationStore
 
 from .._adapter.records import Records
-from .._adapter.released import take_old_records
+from .._adapter.unsegmented import take_old_records
 
 log = logging.getLogger("aether")
 
@@ -24,7 +24,7 @@ class _Head:
 
 async def read_old_conversation(records: Records) -> Conversation | None:
     """Returns the conversation before a call."""
-    old, call_id = take_old_records(records, "head"), records.call.id
+    old, call_id = take_old_records(records), records.call.id
     if "head" not in old:
         return None
     head = TypeAdapter(_Head).validate_json(old["head"])
@@ -32,7 +32,7 @@ async def read_old_conversation(records: Records) -> Conversation | None:
     try:
         return await _Store(record, old).load(record.conversation_id) if record else None
     except KeyError:  # The call that stored an entry was erased, or an earlier call has taken it.
-        log.warning("call %s omits an incomplete history of release 0.3.0", call_id)
+        log.warning("call %s omits an incomplete stored history", call_id)
         return None
 
 

@@ -1,28 +1,25 @@
-"""Reads the state that the adapters of release 0.3.0 have stored."""
+"""Reads an adapter's state in the stored form that has no segments.
 
-from . import host
+Each record is an entry `record/NAME`. Its value is `=` and the data, or else `@` and the keys of
+the entries that hold the data's chunks.
+"""
+
 from .records import Records
 
 _RECORD, _INLINE = "record/", b"="
 _TAKEN = "took old records"
 
 _BARRIER = b"@this-conversation-needs-SDK-0.4.0"
-"""A record whose chunk is missing. A released adapter fails at it, with that name."""
+"""A stored value that stands for no record."""
 
 
-def take_old_records(records: Records, first: str) -> dict[str, bytes]:
-    """Returns the old records by name, if the call has no new ones. Its next write deletes them.
-
-    Args:
-        first: The record that the released adapter reads before it runs its agent.
-    """
+def take_old_records(records: Records) -> dict[str, bytes]:
+    """Returns the old records by name, if the call has no new ones. Its next write deletes them."""
     entries = {key: value for key, value in records.old_entries.items() if value != _BARRIER}
     is_new = not records.names("")
     if not is_new and not records.get(_TAKEN):
         return {}
-    # A released gateway could give the call to a released adapter, which would repeat its tools.
-    protected = host.has_journal(records.call)
-    records.replace_old_entries({} if protected else {_RECORD + first: _BARRIER})
+    records.delete_old_entries()
     if not is_new or not entries:  # A crash may have interrupted the deletion.
         return {}
     records.put(_TAKEN, True)
