@@ -51,7 +51,7 @@ func (r *Router) openPools(o Options) {
 			}
 		},
 	}
-	if old, ok := o.Presence.(presence.FirstRelease); ok {
+	if old, ok := o.Presence.(presence.PoolImport); ok {
 		options.Import = func(ctx context.Context, m *pool.Manager) error { return r.importPools(ctx, old, m) }
 	}
 	r.pools = pool.New(options)
@@ -88,7 +88,7 @@ func (r *Router) gateways() (live []string, serving bool) {
 }
 
 // importPools moves any pool state that Redis still holds to the store.
-func (r *Router) importPools(ctx context.Context, from presence.FirstRelease, m *pool.Manager) error {
+func (r *Router) importPools(ctx context.Context, from presence.PoolImport, m *pool.Manager) error {
 	list, err := from.Pools(ctx)
 	if err != nil {
 		return err

@@ -2,16 +2,16 @@ package presence
 
 import "context"
 
-// FirstRelease reads the pool state that the first release kept beside the leases. A
-// gateway imports that state into the store at its first start.
-type FirstRelease interface {
+// PoolImport reads the pools whose state is stored beside the leases, and not yet in the store.
+// A gateway imports that state at its first start.
+type PoolImport interface {
 	// Pools returns the pools that remain to be imported.
 	Pools(ctx context.Context) ([]OldPool, error)
 	// DeletePool deletes the state of an imported pool.
 	DeletePool(ctx context.Context, address string) error
 }
 
-// OldPool is a pool of the first release.
+// OldPool is the state of a pool that remains to be imported.
 type OldPool struct {
 	Address string
 	// Floor is the position up to which every job was claimed.

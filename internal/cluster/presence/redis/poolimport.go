@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// The first release kept these keys for each pool address A:
+// A pool with the address A that remains to be imported has these keys:
 //
 //	tb      zset  the addresses
 //	tb:g:A  hash  floor; left and back bound a period without consumers
@@ -23,9 +23,9 @@ import (
 // oldForever is the value of back while no consumer has returned.
 const oldForever = 1<<53 - 1
 
-var _ presence.FirstRelease = (*Presence)(nil)
+var _ presence.PoolImport = (*Presence)(nil)
 
-// Pools implements [presence.FirstRelease].
+// Pools implements [presence.PoolImport].
 func (p *Presence) Pools(ctx context.Context) ([]presence.OldPool, error) {
 	if err := p.Status(); err != nil {
 		return nil, err
@@ -78,7 +78,7 @@ func parseOldPool(address string, state, open map[string]string) (presence.OldPo
 	return old, errors.Join(errs...)
 }
 
-// DeletePool implements [presence.FirstRelease].
+// DeletePool implements [presence.PoolImport].
 func (p *Presence) DeletePool(ctx context.Context, address string) error {
 	_, err := p.client.TxPipelined(ctx, func(tx goredis.Pipeliner) error {
 		for _, kind := range []string{"g", "o", "f", "m"} {
