@@ -44,7 +44,6 @@ x-gateway-environment: &gateway-environment
 
 x-gateway-service: &gateway-service
   <<: *gateway
-  # The image names this file for all commands. The flag is for a rollback to an earlier image.
   command: ["serve", "--config", "/etc/aether/gateway.yaml"]
   env_file:
     - path: deploy/compose/postgres.env

@@ -137,11 +137,7 @@ func (b *Backend) OpenSQLite(ctx context.Context, cfg *config.Config, log *slog.
 
 // settle stores the settings that the store remembers.
 func (b *Backend) settle(ctx context.Context, cfg *config.Config, log *slog.Logger) error {
-	err := CheckUserAgents(ctx, cfg, b.Store)
-	if err != nil {
-		return err
-	}
-	err = settlePlacement(ctx, cfg, b.Store)
+	err := settlePlacement(ctx, cfg, b.Store)
 	if err != nil {
 		return err
 	}

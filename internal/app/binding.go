@@ -81,11 +81,6 @@ func Pair(ctx context.Context, cfg *config.Config, log *slog.Logger, dir *DataDi
 	if err != nil {
 		return err
 	}
-	// A gateway of 0.4.0 would ignore the record.
-	err = postgres.Finalize(ctx, SessionURL(cfg), log)
-	if err != nil {
-		return err
-	}
 	record := binding.Record{Log: dir.Record.Log, Store: rand.Text()}
 	err = WriteRecord(ctx, cfg, record)
 	if err != nil {

@@ -2,7 +2,6 @@ package app
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"maps"
@@ -15,8 +14,6 @@ import (
 const (
 	TaskRetentionKey         = "tasks.retention"
 	ConversationRetentionKey = "conversations.retention"
-	// conversationRetentionSchema is the first schema version that excludes the gateways that would delete kept conversations.
-	conversationRetentionSchema = 41
 )
 
 // settleRetention stores the retention settings that cfg sets, and gives cfg the remembered values
@@ -33,9 +30,6 @@ func settleRetention(ctx context.Context, cfg *config.Config, log *slog.Logger, 
 			level = slog.LevelWarn
 		}
 		log.Log(ctx, level, "configuration: "+DescribeRetention(cfg, change))
-	}
-	if ConversationsAtRisk(ctx, remembered, s) {
-		log.Warn("configuration: " + UnprotectedConversationsWarning)
 	}
 	AdoptRetention(cfg, remembered)
 	// A default is stored only where nothing is, so that a later start can say what it changes.
@@ -56,17 +50,11 @@ func AdoptRetention(cfg *config.Config, remembered map[string]int64) {
 	cfg.ApplyRetention(unset)
 }
 
-// FormerRetention checks that the store permits the configured retention, and returns the remembered one.
+// FormerRetention returns the remembered retention.
 //
-// Gateways before 0.5.0 have remembered nothing. If they have kept tasks for over a day longer than
-// cfg would, the age that those tasks have reached stands in for their setting.
+// A used store may remember none. If it has kept tasks for over a day longer than cfg would, the
+// age that those tasks have reached stands in for the setting.
 func FormerRetention(ctx context.Context, cfg *config.Config, s store.Store) (map[string]int64, error) {
-	if cfg.Conversations.Retention > 0 {
-		err := s.RequireFinal(ctx, conversationRetentionSchema, ConversationRetentionKey)
-		if err != nil {
-			return nil, err
-		}
-	}
 	remembered, err := s.RememberedRetention(ctx)
 	if _, found := remembered[TaskRetentionKey]; found || err != nil {
 		return remembered, err
@@ -77,21 +65,6 @@ func FormerRetention(ctx context.Context, cfg *config.Config, s store.Store) (ma
 		remembered[TaskRetentionKey] = int64(span.Truncate(day) + day)
 	}
 	return remembered, err
-}
-
-// UnprotectedConversationsWarning explains the risk that [ConversationsAtRisk] finds.
-const UnprotectedConversationsWarning = "a gateway of 0.4.0 can use this database, and would delete the chats that the remembered " +
-	ConversationRetentionKey + " keeps; upgrade all gateways, and run `gateway migrate finalize`"
-
-// ConversationsAtRisk reports that `migrate down` has undone the finalisation that a remembered retention needs.
-// A refusal to start would prevent the upgrade that ends the risk.
-func ConversationsAtRisk(ctx context.Context, remembered map[string]int64, s store.Store) bool {
-	if remembered[ConversationRetentionKey] <= 0 {
-		return false
-	}
-	err := s.RequireFinal(ctx, conversationRetentionSchema, ConversationRetentionKey)
-	_, notFinal := errors.AsType[*store.NotFinalError](err)
-	return notFinal
 }
 
 // DescribeRetention says what a start with cfg does about a remembered value.

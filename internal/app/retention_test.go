@@ -13,7 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 )
 
-func TestFirstStartKeepsWhatAnOlderGatewayHasKept(t *testing.T) {
+func TestStoreThatRemembersNoRetentionKeepsItsTasks(t *testing.T) {
 	t.Parallel()
 	const day = 24 * time.Hour
 	for _, x := range []struct {

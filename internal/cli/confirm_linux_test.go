@@ -18,6 +18,14 @@ import (
 // Like an interactive shell, it gives the program a process group of its own, unless inScript is set.
 func atTerminal(t *testing.T, typed string, inScript bool, args ...string) (code int, screen string) {
 	t.Helper()
+	cmd := exec.CommandContext(t.Context(), testservices.Gateway(t), args...)
+	cmd.Env = []string{}
+	return runAtTerminal(t, cmd, typed, inScript)
+}
+
+// runAtTerminal is atTerminal for any command.
+func runAtTerminal(t *testing.T, cmd *exec.Cmd, typed string, inScript bool) (code int, screen string) {
+	t.Helper()
 	must := func(err error) {
 		t.Helper()
 		if err != nil {
@@ -34,9 +42,8 @@ func atTerminal(t *testing.T, typed string, inScript bool, args ...string) (code
 	must(err)
 	_, err = keyboard.WriteString(typed)
 	must(err)
-	cmd := exec.CommandContext(t.Context(), testservices.Gateway(t), args...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = terminal, terminal, terminal
-	cmd.Env, cmd.SysProcAttr = []string{}, &syscall.SysProcAttr{Setpgid: !inScript}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: !inScript}
 	must(cmd.Start())
 	_ = cmd.Wait() // ProcessState has the outcome
 	code = cmd.ProcessState.ExitCode()
@@ -84,14 +91,19 @@ func TestWorkspaceDeleteAsksOnlyOnATerminal(t *testing.T) {
 
 func TestRollbackOfSeveralMigrationsAsksOnATerminal(t *testing.T) {
 	t.Parallel()
-	settings := t.TempDir() + "/gateway.yaml"
-	if err := os.WriteFile(settings, fmt.Appendf(nil, "postgres: {url: %q}", testservices.Postgres(t).URL()), 0o600); err != nil {
-		t.Fatal(err)
+	self, err := os.Executable()
+	noError(t, err)
+	environ := []string{asLaterRelease + "=1", "AETHER_POSTGRES_URL=" + testservices.Postgres(t).URL()}
+	migrate := func(typed string, args ...string) (code int, screen string) {
+		cmd := exec.CommandContext(t.Context(), self, append([]string{"migrate"}, args...)...)
+		cmd.Env = environ
+		return runAtTerminal(t, cmd, typed, false)
 	}
-	succeed(t, nil, "migrate", "up", "--config", settings)
-	code, screen := atTerminal(t, "n\n", false, "migrate", "down", "--to", "3", "--config", settings)
-	status := succeed(t, nil, "migrate", "status", "--config", settings)
-	if code == 0 || !strings.Contains(screen, "to 3, and delete") || strings.Contains(status, "not applied") {
+	succeed(t, environ[1:], "migrate", "up") // a terminal that nobody reads cannot hold the log of all migrations
+	migrate("", "up")
+	code, screen := migrate("n\n", "down", "--to", "67")
+	_, status := migrate("", "up")
+	if code == 0 || !strings.Contains(screen, "to 67, and delete") || !strings.HasPrefix(status, "0 migrations applied") {
 		t.Errorf("exit code %d:\n%s\n%s", code, screen, status)
 	}
 }

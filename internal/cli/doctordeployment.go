@@ -72,7 +72,6 @@ func examineStore(ctx context.Context, r *report, cfg *config.Config, s store.St
 			r.ok("the placement is that of the stored messages")
 		}
 	}
-	r.failed(app.CheckUserAgents(ctx, cfg, s))
 	examineWideEntries(ctx, r, cfg, s)
 	examineIsolation(ctx, r, cfg, s)
 	examineBudgets(ctx, r, s)
@@ -165,8 +164,5 @@ func examineRetention(ctx context.Context, r *report, cfg *config.Config, s stor
 			level = levelWarning
 		}
 		r.add(level, "at a start, "+app.DescribeRetention(cfg, change), "")
-	}
-	if app.ConversationsAtRisk(ctx, remembered, s) {
-		r.add(levelWarning, app.UnprotectedConversationsWarning, "")
 	}
 }

@@ -66,10 +66,14 @@ func examinePostgres(ctx context.Context, r *report, cfg *config.Config) {
 		if cfg.Postgres.Migrate {
 			level, fix = levelWarning, "start a gateway, which migrates"
 		}
-		if schema.Have > 0 && schema.Have < migrate.LastExclusive {
+		text := fmt.Sprintf("the schema has version %d, and this gateway needs %d", schema.Have, schema.Want)
+		switch {
+		case schema.NotFinal:
+			text = fmt.Sprintf("the upgrade to schema version %d is not final, and this gateway needs that", schema.Want)
+		case schema.Have > 0 && schema.Have < migrate.Baseline:
 			fix = "stop all gateways, then " + fix
 		}
-		r.add(level, fmt.Sprintf("the schema has version %d, and this gateway needs %d", schema.Have, schema.Want), fix)
+		r.add(level, text, fix)
 		return
 	}
 	if r.failed(err) {

@@ -11,10 +11,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// examineWideEntries warns of each placeholder in auth.user_agents that opens both addresses of a hosted agent. It is
-// silent until the upgrade is final, because the gateway accepts no narrow entry before.
+// examineWideEntries warns of each placeholder in auth.user_agents that opens both addresses of a hosted agent.
 func examineWideEntries(ctx context.Context, r *report, cfg *config.Config, s store.Store) {
-	if len(cfg.Auth.UserAgents) == 0 || s.RequireFinal(ctx, store.StableSchema, "") != nil {
+	if len(cfg.Auth.UserAgents) == 0 {
 		return
 	}
 	registered, _, err := s.Implementations(ctx)

@@ -3,8 +3,8 @@ package cli
 import (
 	"database/sql"
 	"errors"
+	"fmt"
 	"io"
-	"log/slog"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -15,7 +15,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/base/input"
-	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
 )
 
@@ -89,16 +89,13 @@ func noError(t *testing.T, err error) {
 }
 
 func TestInitAdoptsAPilotWithSafeDefaults(t *testing.T) {
-	t.Parallel()
 	data := t.TempDir()
 	dev := launchDev(t, data)
 	asAlice := []string{"--data-dir", data, "--kind", "user", "--user", "alice", "--workspace", "w"}
 	token := strings.TrimSpace(succeed(t, nil, append([]string{"token", "create"}, asAlice...)...))
 	key := strings.TrimSpace(succeed(t, nil, append([]string{"key", "create", "--name", "old", "--ttl", "1h"}, asAlice...)...))
 	dev.stop(t)
-	onSQLite(t, data, func(db *sql.DB) error {
-		return migrate.To(t.Context(), migrate.SQLite, db, migrate.LastExclusive, slog.New(slog.DiscardHandler))
-	})
+	ofPilot := migratetest.AddLater(t, 1)
 
 	s := initSite(t, "--data-dir", data, "--origin", "https://app.example.com/")
 	s.expect(0, "the next start copies the database", "doctor")
@@ -128,14 +125,14 @@ func TestInitAdoptsAPilotWithSafeDefaults(t *testing.T) {
 		}
 	}
 
-	kept := filepath.Join(data, "aether.db.schema-40")
+	kept := filepath.Join(data, fmt.Sprint("aether.db.schema-", ofPilot))
 	s.expect(0, kept, "doctor")
 	if out := s.operate(g, "users", "erase", "alice", "--yes"); !strings.Contains(out, kept) || strings.Contains(out, "segment") {
 		t.Errorf("the erasure must name the copy, and a date for the messages:\n%s", out)
 	}
 	rollback := t.TempDir()
 	noError(t, os.Rename(kept, filepath.Join(rollback, app.DevStateFile)))
-	if record := app.ServedRecord(t.Context(), rollback); record.Schema != migrate.LastExclusive || !record.HoldsStore() {
+	if record := app.ServedRecord(t.Context(), rollback); record.Schema != ofPilot || !record.HoldsStore() {
 		t.Errorf("the copy has %+v", record)
 	}
 }

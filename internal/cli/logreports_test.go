@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"database/sql"
-	"errors"
 	"maps"
 	"os"
 	"path/filepath"
@@ -13,7 +11,6 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/api/admin/census"
 	"github.com/aether-gateway/gateway/internal/app"
-	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/router/keeper"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
@@ -67,7 +64,7 @@ func TestStatusAndDoctorNameLossesLimitsAndASmallDisk(t *testing.T) {
 			}
 		}
 	}
-	s.expect(0, "the log can grow to 500TiB on its disk: 5 streams of 100TiB", "migrate", "finalize")
+	s.expect(0, "the log can grow to 500TiB on its disk: 5 streams of 100TiB", "doctor")
 	g.stop(t)
 
 	s = s.with("AETHER_LIMITS_STORED_BYTES_PER_WORKSPACE=0")
@@ -86,12 +83,14 @@ func TestCommandsCoverAMessageThatExistsOnlyAsACopy(t *testing.T) {
 	for range 8 {
 		succeed(t, source.client(g), "send", "--as", "ag::w::busy::1", "--to", "ga::w", "--text", strings.Repeat("x", 60_000))
 	}
-	cfg := &config.Config{DataDir: source.data}
+	dir, err := app.ReadDirectory(t.Context(), source.data)
+	noError(t, err)
 	testwait.Eventually(t, "the log begins with a broadcast", func() bool {
-		e, err := firstInDirectory(t.Context(), cfg, 0)
-		noError(t, err)
-		return len(e.Data) > 60_000 || e.Offset > 5
+		var offset, size int
+		noError(t, dir.File.Read().QueryRowContext(t.Context(), "select entry_offset, length(data) from log_entry_0 order by 1 limit 1").Scan(&offset, &size))
+		return size > 60_000 || offset > 5
 	})
+	noError(t, dir.Close())
 	archive := filepath.Join(t.TempDir(), "backup.tar.gz")
 	source.expect(0, "", "backup", archive)
 	g.stop(t)
@@ -110,33 +109,14 @@ func TestCommandsCoverAMessageThatExistsOnlyAsACopy(t *testing.T) {
 	toBroker.expect(1, "route or trigger audit: at least 1\n", "move")
 
 	inPostgres(t, url, "delete from message_copies where address like 'route%'; update copy_marks set removed_below = 0") // as if the mark lagged
-	down := []string{"migrate", "down", "--to", "55", "--yes"}
-	s.expect(1, "(1, for example for ag::w::i::s)", down...)
-	s.with("AETHER_DATA_DIR="+t.TempDir()).expect(1, "cannot check", down...)
 	s.expectData("first")
 }
 
-func TestRollbackKeepsTheCopiesOfALogWhoseEntriesAreAllGone(t *testing.T) {
-	t.Parallel()
-	url := testservices.Postgres(t).URL()
-	s := initSite(t).with("AETHER_POSTGRES_URL="+url, "AETHER_STREAMS_PARTITIONS=1")
-	s.serve("--migrate").stop(t)
-	inPostgres(t, url, `insert into message_copies values (0, 1, 0, 0, 0, 1, 'ag::w::i::s', 'w', '', '', 'x')`)
-	log, err := sql.Open("sqlite", filepath.Join(s.data, app.DevStateFile))
-	noError(t, err)
-	_, err = log.ExecContext(t.Context(), "delete from log_entry_0")
-	noError(t, errors.Join(err, log.Close()))
-	s.expect(1, "(1, for example for ag::w::i::s)", "migrate", "down", "--to", "55", "--yes")
-}
-
-func TestRollbackDropsTheCopiesOfMessagesThatTheBrokerHas(t *testing.T) {
+func TestDoctorMeasuresTheCopies(t *testing.T) {
 	t.Parallel()
 	url := testservices.Postgres(t).URL()
 	s := initSite(t).with("AETHER_POSTGRES_URL="+url, "AETHER_RABBITMQ_STREAM_URL="+testservices.NewVirtualHost(t).URL(), "AETHER_STREAMS_PARTITIONS=1")
 	s.serve("--migrate").stop(t)
 	inPostgres(t, url, `insert into message_copies values (0, 1, 0, 0, 0, 1, 'ag::w::i::s', 'w', '', '', 'x')`)
-	s.expect(0, "take 1B of the database", "migrate", "finalize")
-	s.expect(0, "schema version 55", "migrate", "down", "--to", "55", "--yes")
-	s.expect(0, "", "migrate", "up")
-	s.expect(0, "because the upgrade waits", "doctor")
+	s.expect(0, "take 1B of the database", "doctor")
 }

@@ -11,8 +11,6 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/store/binding"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 )
@@ -99,10 +97,6 @@ func (c *migrateFinalizeCmd) Run(p *program) error {
 			return err
 		}
 		_, err = fmt.Fprintf(p.stdout, "schema version %d is final\n", after.version)
-		failed := c.printLogSize(ctx, p, url, db)
-		if failed != nil {
-			fmt.Fprintf(p.stderr, "gateway: warning: the log's possible size is unknown, so run `gateway doctor`: %v\n", failed)
-		}
 		return err
 	})
 }
@@ -119,30 +113,20 @@ func (c *migrateDownCmd) Run(p *program) error {
 		if err != nil {
 			return err
 		}
-		version := max(before.version-1, 0)
+		version := before.version - 1
 		if c.To != nil {
 			version = *c.To
 		}
-		if version < 0 || version > before.version {
-			return fmt.Errorf("--to must be 0 to %d, the current schema version", before.version)
+		if version < migrate.Baseline {
+			return migrate.ErrBelowBaseline
 		}
-		record, err := binding.Read(ctx, migrate.Postgres, db)
-		if err != nil {
-			return err
-		}
-		if record.Log != "" && version <= migrate.LastExclusive {
-			return errors.New("the messages of this database are in a data directory, which no release before 0.5.0 can serve: move to RabbitMQ first, with `gateway move`")
+		if version > before.version {
+			return fmt.Errorf("--to must not exceed %d, the current schema version", before.version)
 		}
 		question := fmt.Sprintf("Roll back %d migrations, from version %d to %d, and delete the data that needs them?", before.version-version, before.version, version)
 		confirmed := c.Yes || before.version-version <= 1 || p.confirm(ctx, question)
 		if !confirmed {
 			return errors.New("no migration was rolled back")
-		}
-		if version < store.CopiesSchema && before.version >= store.CopiesSchema {
-			err := c.checkNoSoleCopies(ctx, p, db, record)
-			if err != nil {
-				return err
-			}
 		}
 		if err := postgres.Revert(ctx, url, version, app.NewLogger(p.stderr, "info", "text")); err != nil {
 			return err

@@ -10,13 +10,14 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func TestRollbackNeedsStoppedGateways(t *testing.T) {
-	t.Parallel()
+	v := migratetest.AddLater(t, 3)
 	url := testservices.Postgres(t).URL()
 	environ := []string{"AETHER_POSTGRES_URL=" + url}
 	succeed(t, environ, "migrate", "up")
@@ -39,13 +40,20 @@ func TestRollbackNeedsStoppedGateways(t *testing.T) {
 	}
 	_ = lock.Close()
 
+	const belowBaseline = "the migrations up to version 67 cannot be rolled back"
 	for _, step := range []struct{ args, want string }{
-		{"down --to 30", "schema version 30"},
-		{"down --to 30", "schema version 30"},
-		{"down --to 31", "--to must be 0 to 30"},
-		{"down --to=-1", "--to must be 0 to 30"},
-		{"down", "schema version 29"},
-		{"up", "applying a migration name=031_"},
+		{fmt.Sprint("down --to ", v+1), fmt.Sprint("schema version ", v+1)},
+		{fmt.Sprint("down --to ", v+1), fmt.Sprint("schema version ", v+1)},
+		{fmt.Sprint("down --to ", v+2), fmt.Sprint("--to must not exceed ", v+1)},
+		{"down --to=-1", belowBaseline},
+		{"down --to 66", belowBaseline},
+		{"down", fmt.Sprint("schema version ", v)},
+		{"down --to 67", "schema version 67"},
+		{"down", belowBaseline},
+		{"up", fmt.Sprintf("applying a migration name=%03d_later", v+1)},
+		{"up", "When you no longer need a rollback, run `gateway migrate finalize`"},
+		{"status", "_later.sql  (additive, not final)"},
+		{"finalize", fmt.Sprintf("schema version %d is final", v+3)},
 	} {
 		_, stdout, stderr := command(environ, "", strings.Fields("migrate "+step.args)...)
 		if !strings.Contains(stdout+stderr, step.want) {
@@ -56,10 +64,8 @@ func TestRollbackNeedsStoppedGateways(t *testing.T) {
 
 func TestMigrationNamesTheSessionThatBlocksIt(t *testing.T) {
 	t.Parallel()
-	url := testservices.Postgres(t).URL()
+	url := postgresWithSchema(t, 21, 21)
 	environ := []string{"AETHER_POSTGRES_URL=" + url}
-	succeed(t, environ, "migrate", "up")
-	succeed(t, environ, "migrate", "down", "--to", "21")
 	reader, err := pgx.Connect(t.Context(), url+"&application_name=report")
 	if err != nil {
 		t.Fatal(err)

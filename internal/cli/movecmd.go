@@ -169,7 +169,7 @@ func (m *move) openSource(ctx context.Context) error {
 	return m.opened.OpenSQLite(ctx, m.cfg, m.log, m.dir)
 }
 
-// createTables also finalises them, because a gateway of 0.4.0 would ignore the record and the retention of conversations.
+// createTables also finalises them, because the store in SQLite is final, and may use every feature.
 func (m *move) createTables(ctx context.Context) error {
 	fmt.Fprintln(m.p.stderr, "creating the tables in PostgreSQL")
 	err := postgres.Migrate(ctx, app.SessionURL(m.cfg), m.log)

@@ -125,7 +125,6 @@ func TestMoveContinuesAndNeverReplacesNewerData(t *testing.T) {
 	s.expect(0, "nothing is left to move", "move", "--discard-messages")
 	s.expect(1, "a copy from before the move", "move", "--data-dir", before, "--discard-messages")
 	s.expect(1, "a copy from before the move", "serve", "--data-dir", before)
-	s.expect(1, "no release before 0.5.0", "migrate", "down", "--to", "40")
 	source.expect(1, "set postgres.url", "serve")
 	source.expect(1, "set postgres.url", "dev")
 	source.with(empty).expect(1, "is empty: correct postgres.url", "serve", "--migrate")

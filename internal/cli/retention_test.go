@@ -1,14 +1,9 @@
 package cli
 
 import (
-	"context"
-	"database/sql"
-	"log/slog"
 	"strings"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/store/migrate"
-	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
@@ -31,35 +26,17 @@ func TestStartsRememberTheRetention(t *testing.T) {
 	}
 }
 
-func TestConversationRetentionNeedsAFinalSchema(t *testing.T) {
+func TestDoctorNamesARememberedRetention(t *testing.T) {
 	t.Parallel()
 	url := testservices.Postgres(t).URL()
-	err := postgres.WithDB(t.Context(), url, func(ctx context.Context, db *sql.DB) error {
-		return migrate.To(ctx, migrate.Postgres, db, migrate.LastExclusive, slog.New(slog.DiscardHandler))
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
 	unset := []string{
 		"AETHER_GRPC_ADDR=127.0.0.1:0", "AETHER_HTTP_ADDR=127.0.0.1:0", "AETHER_OPS_ADDR=off", "AETHER_STREAMS_PARTITIONS=1", "AETHER_POSTGRES_URL=" + url,
 		"AETHER_RABBITMQ_STREAM_URL=" + testservices.NewVirtualHost(t).URL(), "AETHER_JWT_KEY_FILE=" + keyFile(t, "k.hs256"),
 	}
 	set := append([]string{"AETHER_CONVERSATIONS_RETENTION=forever"}, unset...)
 	succeed(t, unset, "migrate", "up")
-	for _, name := range []string{"doctor", "serve"} {
-		code, stdout, stderr := command(set, "", name)
-		if out := stdout + stderr; code != 1 || !strings.Contains(out, "conversations.retention") || !strings.Contains(out, "gateway migrate finalize") {
-			t.Fatalf("%s: exit %d\n%s", name, code, out)
-		}
-	}
-	succeed(t, unset, "migrate", "finalize")
 	launch(t, set, "serve").stop(t)
 	if out := succeed(t, unset, "doctor"); !strings.Contains(out, "keeps the earlier value forever") {
 		t.Errorf("doctor without the setting:\n%s", out)
-	}
-	succeed(t, unset, "migrate", "down", "--to", "40")
-	succeed(t, unset, "migrate", "up")
-	if out := succeed(t, unset, "doctor"); !strings.Contains(out, "would delete the chats") {
-		t.Errorf("doctor after the finalisation was undone:\n%s", out)
 	}
 }

@@ -38,7 +38,7 @@ func TestServe(t *testing.T) {
 	if err := json.Unmarshal([]byte(out), &rows); err != nil || len(rows) == 0 || rows[0].AppliedAt == nil {
 		t.Errorf("%v: %s", err, out)
 	}
-	succeed(t, environ, "migrate", "down")
+	inPostgres(t, db.URL(), "drop schema public cascade; create schema public") // --migrate has work to do
 
 	g := launch(t, environ, "serve", "--migrate")
 	if log := g.stderr.String(); !strings.Contains(log, "redis.url is not set") {

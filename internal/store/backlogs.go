@@ -23,8 +23,8 @@ type IndexMark struct {
 	// Checksum identifies the entry at Position, and EntryMS is its time. Both are 0 if
 	// they are unknown.
 	Checksum, EntryMS int64
-	// Origin is the end of the log at the time when the index was created. The first release
-	// wrote nothing after it.
+	// Origin is the end of the log at the time when the index was created. No [Range.Pointer]
+	// lies after it.
 	Origin int64
 	// Gap is the latest loss of entries whose addresses are unknown.
 	Gap IndexGap
@@ -67,7 +67,7 @@ type Segment struct {
 	Messages    int64
 	// Data describes each message; package backlog encodes it.
 	Data []byte
-	// Sizes adds each message's size and workspace, and whether it has a [Copy]. Release 0.8.0 leaves it empty.
+	// Sizes adds each message's size and workspace, and whether it has a [Copy]. A stored segment may lack it.
 	Sizes []byte
 	// Listing marks a row of [Listings].
 	Listing bool
@@ -85,8 +85,8 @@ type Pruning struct {
 // lists. Both ends are included.
 type Range struct {
 	First, Last int64
-	// Pointer marks a backlog pointer of the first release, whose ends are equal. The
-	// segments list its messages, unless retention removed them before the upgrade.
+	// Pointer marks a row of the table notes, which predates the index. Its ends are equal. The
+	// segments list its messages, unless retention removed them before the index was built.
 	Pointer bool
 }
 

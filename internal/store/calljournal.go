@@ -4,7 +4,7 @@ import "context"
 
 // Limits of a call's journal.
 const (
-	// MaxCallSteps bounds its successful steps while a gateway of release 0.4.0 may serve it.
+	// MaxCallSteps bounds its successful steps unless the write has a limit of its own.
 	MaxCallSteps = 1000
 	// MaxJournalBytes bounds its records together with its failed steps.
 	MaxJournalBytes = 256 << 20

@@ -30,7 +30,7 @@ func (w CallWords) Size() int64 { return 2 * int64(len(strings.Join(w.Terms, " "
 type SearchIndex interface {
 	// TaskIDsBefore returns the ids of up to limit tasks, in descending order. An empty id begins at the highest.
 	TaskIDsBefore(ctx context.Context, id string, limit int) ([]string, error)
-	// UnindexedCalls returns the root calls among some tasks whose entry is missing, is from an earlier release,
+	// UnindexedCalls returns the root calls among some tasks whose entry is missing, has an outdated form,
 	// or predates their end, their open question or their conversation's title.
 	UnindexedCalls(ctx context.Context, ids []string) ([]Task, error)
 	// ChatTitles returns the titles of some calls' conversations, by call id.

@@ -43,14 +43,21 @@ func (e *NameError) Error() string {
 	return fmt.Sprintf("store: %q is already the name of %s", e.Name, e.ID)
 }
 
-// SchemaError reports that the database has a different schema version than this program needs.
+// SchemaError reports that this program cannot use the schema of a database.
 type SchemaError struct {
 	// Have is the database's version, or 0 for an empty database. Want is the version that this
 	// program needs.
 	Have, Want int64
+	// NotFinal is set if all migrations are applied, but the version Want is not final. Have is then the
+	// newest final version.
+	NotFinal bool
 }
 
 func (e *SchemaError) Error() string {
+	if e.NotFinal {
+		return fmt.Sprintf("store: the upgrade of the database to schema version %d is not final, and this gateway needs that: "+
+			`run "gateway migrate up"`, e.Want)
+	}
 	if e.Have > e.Want {
 		return fmt.Sprintf("store: the database has schema version %d, this gateway supports up to %d: a newer gateway migrated it; install that version", e.Have, e.Want)
 	}

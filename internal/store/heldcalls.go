@@ -16,11 +16,11 @@ const (
 )
 
 // HoldAttempt is the [CallFailure.Attempt] of the report on a call's last hold. As a failure, the report is
-// also counted, expired and erased by release 0.4.0.
+// counted, expired and erased with the others.
 const HoldAttempt = 0
 
 // Held reports whether a call waits for a handler that fits its journal, or such a handler is trying it.
-// Release 0.4.0 leaves the prefix in place when the call gets further, so another wait also ends the hold.
+// A stored call that has got further may still have the prefix, so another wait also ends the hold.
 func (t *Task) Held() bool {
 	return strings.HasPrefix(t.Missed, HeldPrefix) && (t.Wait == "" || strings.Contains(t.Wait, HeldMark))
 }

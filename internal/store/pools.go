@@ -12,8 +12,8 @@ type PoolState struct {
 	// Floor is the position up to which every job is claimed, a retry, or done.
 	Floor int64
 	// SkipFrom and SkipTo bound positions that hold no job for the pool: those above
-	// SkipFrom, up to and including SkipTo. Equal values mean none. Only a pool of the
-	// first release has such a range; later jobs record that they had no consumers.
+	// SkipFrom, up to and including SkipTo. Equal values mean none. Only a pool that was
+	// imported from Redis has such a range; later jobs record that they had no consumers.
 	SkipFrom, SkipTo int64
 	// GraceUntilMS is the time until which a disconnected worker counts as a
 	// consumer. RewoundMS is the time at which the floor last fell, until a worker has

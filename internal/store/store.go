@@ -95,7 +95,8 @@ type Store interface {
 	Webhooks
 	TriggerRecords
 	// RequireFinal returns a [NotFinalError] while a gateway that lacks a migration can still use the database.
-	// A feature calls it if such a gateway would undo the feature, or fail to enforce it.
+	// A feature calls it if the previous release would undo the feature, or fail to enforce it. The next release
+	// deletes that call; docs/internals/migrations.md has the rule.
 	RequireFinal(ctx context.Context, version int64, feature string) error
 	// Shares returns how much work of each kind the engine takes at once.
 	Shares() Shares

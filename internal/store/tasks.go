@@ -87,8 +87,8 @@ type Replay struct {
 	Steps, Losses int32
 	// Repeated is the size of the output that was repeated without counting against the call's limit.
 	Repeated int64
-	// Version is that of the handler that began the call. It is 0 if that was not strict, and may be 0 if
-	// release 0.5.0 took part. An ordered journal has the version too, and corrects this copy.
+	// Version is that of the handler that began the call. It is 0 if that was not strict, and a stored call
+	// may lack it. An ordered journal has the version too, and corrects this copy.
 	Version int32
 }
 
@@ -118,8 +118,7 @@ type Task struct {
 	// a task among those of other customers in the same way.
 	Precedence int32
 	// Customer is the user, pool, service or identity whose turn a pool's task takes in a fair queue, and against whose
-	// limits any task counts. It gives no permission. It is empty for calls, for the tasks that release 0.8.0 has
-	// stored, and for the targeted ones of 0.9.0.
+	// limits any task counts. It gives no permission. It is empty for calls, and a stored task may lack it.
 	Customer string
 	// Owner is set only for a call. It is the creator, or the user, pool or service whose calls the
 	// creator shares; package machine lists the forms. It scopes the call's idempotency key.

@@ -4,7 +4,7 @@ package store
 func (t *Task) Paused() bool { return !t.PausedAt.IsZero() }
 
 // Polls reports whether a call sleeps between two polls of a step, or makes the next one. It checks the
-// state, because release 0.5.0 does not reset Polling.
+// state, because a stored call may still have Polling after its polls have ended.
 func (t *Task) Polls() bool {
 	return t.Polling && (t.State == TaskHibernated || t.State == TaskQueued || t.State == TaskAssigned || t.State == TaskRunning)
 }

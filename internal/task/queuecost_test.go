@@ -19,11 +19,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
-	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
-	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
-	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/store/tables"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
@@ -206,36 +203,21 @@ func pagesRead(t *testing.T, db *sql.DB) (pages int) {
 	return pages
 }
 
-func TestCallsOfAnEarlierReleaseTakeTurns(t *testing.T) {
+func TestCallsOfAnEarlierSchemaTakeTurns(t *testing.T) {
 	t.Parallel()
-	const secondRelease = 21 // its last migration
-	ctx, file := t.Context(), sqlitetest.Open(t, filepath.Join(t.TempDir(), "aether.db"))
-	defer func() { _ = file.Close() }()
-	err := file.Exclusive(ctx, func(db *sql.DB) error {
-		rows := tables.New(&meter{db: db, inspect: func(string, []any) {}}, tables.Options{Now: time.Now})
-		var errs []error
-		for i, old := range []store.Task{
-			{ID: "ann 1", Owner: "us::ann::", Priority: 50},
-			{ID: "ann 2", Owner: "us::ann::", Priority: 50},
-			{ID: "bob", Owner: "us::bob::", Priority: 30},
-			{ID: "urgent", Owner: costCreator, Priority: 40},
-		} {
-			old.Workspace, old.Target, old.Mode, old.State, old.MaxAttempts = "w", agent, store.TaskTargeted, store.TaskQueued, 1
-			old.CreatedAt = time.UnixMilli(int64(i + 1))
-			_, _, err := storetest.CreateTask(ctx, rows, old)
-			errs = append(errs, err)
-		}
-		steps, err := migrate.Status(ctx, migrate.SQLite, db)
-		for range len(steps) - secondRelease {
-			errs = append(errs, migratetest.Down(ctx, migrate.SQLite, db))
-		}
-		return errors.Join(append(errs, err, migrate.Up(ctx, migrate.SQLite, db))...)
-	})
-	upgraded, openErr := sqlite.Open(ctx, file, sqlite.Options{})
-	if err := errors.Join(err, openErr); err != nil {
-		t.Fatal(err)
+	const beforeFairQueues = 21 // a released schema version
+	calls := []store.Task{
+		{ID: "ann 1", Owner: "us::ann::", Priority: 50},
+		{ID: "ann 2", Owner: "us::ann::", Priority: 50},
+		{ID: "bob", Owner: "us::bob::", Priority: 30},
+		{ID: "urgent", Owner: costCreator, Priority: 40},
 	}
-	defer func() { _ = upgraded.Close() }()
+	for i := range calls {
+		c := &calls[i]
+		c.Workspace, c.Target, c.Mode, c.State, c.MaxAttempts = "w", agent, store.TaskTargeted, store.TaskQueued, 1
+		c.CreatedAt = time.UnixMilli(int64(i + 1))
+	}
+	upgraded := upgradedFrom(t, beforeFairQueues, calls)
 	leases := local.New(nil)
 	net := rpc.NewPeers(leases, nil)
 	defer net.Close()

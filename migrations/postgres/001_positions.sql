@@ -11,6 +11,3 @@ create table positions (
 ) with (fillfactor = 70);
 
 create index positions_by_address on positions (address, identity);
-
--- +goose Down
-drop table positions;

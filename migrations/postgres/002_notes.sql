@@ -9,6 +9,3 @@ create table notes (
 ) with (fillfactor = 70);
 
 create index notes_by_workspace on notes (workspace);
-
--- +goose Down
-drop table notes;

@@ -17,7 +17,3 @@ create table counters (
 	name  text collate "C" not null primary key,
 	value bigint not null
 );
-
--- +goose Down
-drop table counters;
-drop table members;

@@ -5,6 +5,3 @@ create table settings (
 	value      text collate "C" not null,
 	changed_at bigint not null -- Unix milliseconds
 );
-
--- +goose Down
-drop table settings;

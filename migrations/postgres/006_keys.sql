@@ -27,7 +27,3 @@ create table revocations (
 	change        bigint not null unique, -- number of the row's last change
 	primary key (what, id)
 );
-
--- +goose Down
-drop table revocations;
-drop table api_keys;

@@ -14,6 +14,3 @@ create table rules (
 	created_at bigint not null, -- Unix milliseconds
 	unique (effect, principal, action, address, grammar)
 );
-
--- +goose Down
-drop table rules;

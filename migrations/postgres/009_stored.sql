@@ -17,7 +17,3 @@ create table stored_upto (
 	position bigint not null,
 	saved_at bigint not null -- Unix milliseconds
 );
-
--- +goose Down
-drop table stored_upto;
-drop table stored;

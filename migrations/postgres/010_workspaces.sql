@@ -12,7 +12,3 @@ create table workspaces (
 );
 
 create index members_by_workspace on members (workspace, user_id);
-
--- +goose Down
-drop index members_by_workspace;
-drop table workspaces;

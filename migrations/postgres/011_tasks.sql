@@ -80,7 +80,3 @@ create table task_waits (
 );
 
 create index task_waits_by_awaited on task_waits (awaited, task);
-
--- +goose Down
-drop table task_waits;
-drop table tasks;

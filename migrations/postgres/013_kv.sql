@@ -26,7 +26,3 @@ create table kv_accounts (
 	keys    bigint not null,
 	bytes   bigint not null
 );
-
--- +goose Down
-drop table kv_accounts;
-drop table kv;

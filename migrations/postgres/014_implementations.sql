@@ -10,6 +10,3 @@ create table implementations (
 	created_at  bigint not null, -- Unix milliseconds
 	primary key (name, workspace)
 );
-
--- +goose Down
-drop table implementations;

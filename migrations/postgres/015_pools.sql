@@ -41,7 +41,3 @@ create table retries (
 	written_at bigint not null,
 	primary key (address, position)
 );
-
--- +goose Down
-drop table retries;
-drop table pools;

@@ -65,25 +65,3 @@ create trigger tasks_closed after update of ended_at on tasks for each row
 	when (old.ended_at = 0 and new.ended_at <> 0) execute function task_count_down();
 create trigger tasks_deleted after delete on tasks for each row
 	when (old.ended_at = 0) execute function task_count_down();
-
--- +goose Down
-drop trigger tasks_created on tasks;
-drop trigger tasks_reopened on tasks;
-drop trigger tasks_closed on tasks;
-drop trigger tasks_deleted on tasks;
-drop function task_count_up;
-drop function task_count_down;
-drop table task_counts;
-drop index tasks_pool_queue;
-drop index tasks_target_queue;
-drop index tasks_self_queue;
-drop index tasks_launch_queue;
-drop index tasks_queued_since;
-drop index tasks_assigned;
-drop index tasks_held_at;
-drop index tasks_starts;
-create index tasks_queued on tasks (workspace, implementation, priority, created_at) where state = 'queued';
-create index tasks_of_target on tasks (target, priority, created_at) where ended_at = 0;
-create index tasks_held_at on tasks (holder_gateway) where ended_at = 0;
-alter table tasks drop column operations;
-alter table tasks drop column holder_instance;

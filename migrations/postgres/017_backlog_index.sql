@@ -68,18 +68,3 @@ create trigger positions_raised after update of position on positions for each r
 	when (new.position > old.position) execute function prune_to_position();
 create trigger pools_raised after update of floor on pools for each row
 	when (new.floor > old.floor) execute function prune_to_floor();
-
--- +goose Down
-drop trigger positions_created on positions;
-drop trigger positions_raised on positions;
-drop trigger pools_raised on pools;
-drop function prune_to_position;
-drop function prune_to_floor;
-insert into notes (address, position, workspace, written_at)
-	select address, min(first_position), min(workspace), max(written_at) from segments
-	where address not like 'tb::%' group by address
-	on conflict (address) do update set written_at = excluded.written_at,
-		position = case when excluded.position < notes.position then excluded.position else notes.position end;
-alter table notes drop column last_position;
-drop table segments;
-drop table index_marks;

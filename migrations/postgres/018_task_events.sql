@@ -121,35 +121,3 @@ create trigger tasks_removed after delete on tasks referencing old table as old_
 create trigger tasks_event_next after update of state, attempt on tasks for each row
 	when (old.attempt <> new.attempt or task_status(old.state, old.paused_at) <> task_status(new.state, new.paused_at))
 	execute function task_event_next();
-
--- +goose Down
-drop trigger tasks_inserted on tasks;
-drop trigger tasks_updated on tasks;
-drop trigger tasks_removed on tasks;
-drop trigger tasks_event_next on tasks;
-drop function tasks_inserted;
-drop function tasks_updated;
-drop function tasks_removed;
-drop function task_event_next;
-drop function task_count;
-delete from task_counts;
-insert into task_counts (workspace, shard, tasks)
-	select workspace, right(id, 1), count(*) from tasks where ended_at = 0 group by 1, 2;
-create trigger tasks_created after insert on tasks for each row
-	when (new.ended_at = 0) execute function task_count_up();
-create trigger tasks_reopened after update of ended_at on tasks for each row
-	when (old.ended_at <> 0 and new.ended_at = 0) execute function task_count_up();
-create trigger tasks_closed after update of ended_at on tasks for each row
-	when (old.ended_at = 0 and new.ended_at <> 0) execute function task_count_down();
-create trigger tasks_deleted after delete on tasks for each row
-	when (old.ended_at = 0) execute function task_count_down();
-drop function task_status;
-drop table task_event_trash;
-drop table task_events;
-drop index tasks_call_key;
-drop index tasks_conversation;
-drop index tasks_pool_calls;
-drop index tasks_target_calls;
-alter table task_counts drop column event_bytes;
-alter table tasks drop column turn;
-alter table tasks drop column owner;

@@ -11,6 +11,3 @@ create table cards (
 	document       bytea not null,
 	primary key (workspace, implementation, specifier, by_operator)
 );
-
--- +goose Down
-drop table cards;

@@ -12,6 +12,3 @@ create table message_ids (
 alter table message_ids alter column hashes set storage external;
 
 insert into message_ids select part, position, 0, 9223372036854775807, null from index_marks where position >= 0;
-
--- +goose Down
-drop table message_ids;

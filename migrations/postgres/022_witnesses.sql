@@ -12,6 +12,3 @@ create table witnesses (
 alter table witnesses replica identity full;
 
 create index witnesses_by_reader on witnesses (part, reader, position);
-
--- +goose Down
-drop table witnesses;

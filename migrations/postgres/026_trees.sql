@@ -22,11 +22,3 @@ end $$;
 -- +goose StatementEnd
 
 create trigger parents_deleted after delete on tasks referencing old table as old_tasks for each statement execute function release_children();
-
--- +goose Down
-drop function release_children cascade;
-drop index tasks_deadline, tasks_open_children, tasks_by_tree, tasks_ended;
-create index tasks_ended on tasks (ended_at) where ended_at > 0;
-alter type task_update drop attribute deadline_at, drop attribute parent_attempt;
-alter type task_insert drop attribute deadline_at, drop attribute parent_attempt, drop attribute kept;
-alter table tasks drop column deadline_at, drop column parent_attempt, drop column kept;

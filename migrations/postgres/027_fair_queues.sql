@@ -23,20 +23,3 @@ create index tasks_target_queue on tasks (target, owner, priority desc, created_
 -- A call that starts at once never enters this index.
 create index tasks_idle_calls on tasks (workspace, root_caller)
 	where ended_at = 0 and owner <> '' and state <> 'assigned' and state <> 'running';
-
--- +goose Down
-drop index tasks_idle_calls;
-drop index tasks_pool_queue;
-create index tasks_pool_queue on tasks (workspace, implementation, priority desc, created_at, id)
-	where state = 'queued' and due_at = 0 and mode = 'pool';
-drop index tasks_target_queue;
-create index tasks_target_queue on tasks (target, priority desc, created_at, id)
-	where state = 'queued' and due_at = 0 and mode = 'targeted';
-drop index tasks_pool_calls;
-create index tasks_pool_calls on tasks (workspace, implementation, priority desc, created_at, id)
-	where state = 'queued' and due_at = 0 and mode = 'pool' and owner <> '';
-drop index tasks_target_calls;
-create index tasks_target_calls on tasks (target, priority desc, created_at, id)
-	where state = 'queued' and due_at = 0 and mode = 'targeted' and owner <> '';
-alter type task_insert drop attribute precedence;
-alter table tasks drop column precedence;

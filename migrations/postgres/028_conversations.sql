@@ -133,27 +133,3 @@ create trigger calls_removed after delete on tasks referencing old table as old_
 create trigger conversation_removed after delete on conversations for each row execute function conversation_removed();
 create trigger state_charged after insert or delete on call_state for each row execute function state_charged();
 create trigger history_charged after insert or delete on call_histories for each row execute function history_charged();
-
--- +goose Down
-delete from call_state;
-delete from call_histories;
-drop trigger calls_removed on tasks;
-drop table conversations;
-drop table call_defaults;
-drop table call_histories;
-drop table call_state;
-drop table call_state_bases;
-drop function calls_removed, conversation_removed, state_charged, history_charged;
-drop index tasks_ended;
-create index tasks_ended on tasks (ended_at) where ended_at > 0 and kept = 0;
-alter table tasks drop column expires_from;
-drop index tasks_blocked;
-drop index tasks_thread;
-drop index tasks_conversation;
-create index tasks_conversation on tasks (owner, workspace, context_id, created_at, id) where owner <> '' and context_id <> '';
-
--- Without its gate, a blocked call is queued like any other.
-update tasks set due_at = 0 where gate in ('queue', 'interrupt', 'reject');
-alter type task_update drop attribute gate;
-alter type task_insert drop attribute gate;
-alter table tasks drop column gate;

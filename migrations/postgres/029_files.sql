@@ -60,11 +60,3 @@ end $$;
 
 create trigger file_charged after insert or delete on files for each row execute function file_charged();
 create trigger files_released after delete on tasks referencing old table as old_tasks execute function files_released();
-
--- +goose Down
-delete from files;
-drop trigger files_released on tasks;
-drop table files;
-drop table file_links;
-drop function file_charged, files_released;
-alter table call_steps drop column files;

@@ -55,10 +55,3 @@ end $$;
 -- +goose StatementEnd
 
 create trigger calls_metered after delete on tasks referencing old table as old_tasks execute function calls_metered();
-
--- +goose Down
-drop function calls_metered cascade;
-drop view call_usage;
-drop table daily_usage;
-drop table call_tokens;
-alter table call_steps drop column saved_at;

@@ -15,19 +15,3 @@ drop index tasks_by_workspace, tasks_by_creator, tasks_by_assignee;
 create index tasks_by_workspace on tasks (workspace, created_at);
 create index tasks_by_creator on tasks (creator, created_at);
 create index tasks_by_assignee on tasks (assigned_to, created_at);
-
--- +goose Down
-drop index tasks_by_workspace, tasks_by_creator, tasks_by_assignee;
-create index tasks_by_workspace on tasks (workspace, created_at, id);
-create index tasks_by_creator on tasks (creator, created_at, id);
-create index tasks_by_assignee on tasks (assigned_to, created_at, id);
-
-insert into task_events select * from packed_events;
-drop table packed_events;
-alter table task_events reset (vacuum_truncate), alter column task_id reset (n_distinct, n_distinct_inherited);
-
--- The statuses of an opening become rows again, with the time of its last piece.
-insert into task_events
-	select task_id, s.seq, 1, 'status', s.name, '', '', at, 0, 0, 64 * s.seq, 0, ''
-	from task_events, (select 1 as seq, 'queued' as name union all select 2, 'running') as s where kind = 'opening';
-update task_events set kind = 'pack', data = substr(data, 17) where kind = 'opening';

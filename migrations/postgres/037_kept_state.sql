@@ -6,9 +6,3 @@ alter type task_update add attribute keeps_state bigint;
 
 -- The last turn for which the base is valid; 0 means all.
 alter table call_state_bases add column turn bigint not null default 0;
-
--- +goose Down
-alter table call_state_bases drop column turn;
-alter type task_update drop attribute keeps_state;
-alter type task_insert drop attribute keeps_state;
-alter table tasks drop column keeps_state;

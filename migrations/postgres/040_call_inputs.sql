@@ -23,11 +23,3 @@ insert into callback_key values (gen_random_uuid()::text || gen_random_uuid()::t
 -- A column with a constant default rewrites no row.
 alter table tasks add column message_bytes bigint not null default 0;
 alter table call_defaults add column reads_messages bigint not null default 0;
-
--- +goose Down
-delete from call_defaults where gate = '';
-alter table call_defaults drop column reads_messages;
-alter table tasks drop column message_bytes;
-drop table callback_key;
-delete from call_inputs;
-drop table call_inputs;

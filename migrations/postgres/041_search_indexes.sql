@@ -14,10 +14,3 @@ create index concurrently if not exists tasks_calls on tasks (state, created_at,
 	where owner <> '' and nullif(nullif(state, 'running'), 'assigned') is not null;
 
 create index concurrently if not exists tasks_failed on tasks (ended_at) where state = 'failed' and ended_at > 0;
-
--- +goose Down
-drop index concurrently if exists tasks_failed;
-drop index concurrently if exists tasks_calls;
-drop index concurrently if exists tasks_by_agent;
-drop index concurrently if exists tasks_by_end_user;
-drop index concurrently if exists tasks_by_context;

@@ -18,8 +18,3 @@ end $$;
 -- +goose StatementEnd
 
 create trigger words_removed after delete on tasks referencing old table as old_tasks execute function words_removed();
-
--- +goose Down
-drop trigger words_removed on tasks;
-drop function words_removed;
-drop table call_words;

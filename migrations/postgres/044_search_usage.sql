@@ -16,8 +16,3 @@ create trigger words_added after insert on call_words referencing new table as c
 create trigger words_deleted after delete on call_words referencing old table as changed execute function words_charged('-1');
 create trigger words_renewed after update on call_words referencing new table as changed execute function words_charged('1');
 create trigger words_replaced after update on call_words referencing old table as changed execute function words_charged('-1');
-
--- +goose Down
-drop function words_charged cascade;
-select charge(workspace, 'task_events', -2 * sum(octet_length(terms))) from call_words group by workspace;
-alter table call_words drop column workspace;

@@ -28,11 +28,3 @@ create type task_update_v2 as (
 	repeated_bytes bigint, deadline_at bigint, parent_attempt bigint, gate text, needs_journal bigint, keeps_state bigint, version bigint,
 	polling bigint, held_below bigint, spared text, is_exclusive bigint
 );
-
--- +goose Down
-drop type task_insert_v2, task_update_v2;
-alter table tasks drop column is_exclusive;
-alter table tasks drop column spared;
-alter table tasks drop column held_below;
-alter table tasks drop column polling;
-alter table tasks drop column version;

@@ -92,14 +92,3 @@ end $$;
 
 create trigger tokens_reported after insert or update on model_tokens for each row execute function tokens_reported();
 create trigger calls_metered_by_model after delete on tasks referencing old table as old_tasks execute function calls_metered_by_model();
-
--- +goose Down
-drop function calls_metered_by_model cascade;
-drop function tokens_reported cascade;
-drop table budget_days;
-drop table budget_roots;
-drop table budget_charges;
-drop table daily_models;
-drop table model_tokens;
-alter table agent_controls drop column tokens_per_caller_day;
-alter table agent_controls drop column tokens_per_call;

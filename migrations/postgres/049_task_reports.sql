@@ -38,11 +38,3 @@ end $$;
 create trigger report_updated after update of last_report on tasks for each row
 	when (octet_length(old.last_report) <> octet_length(new.last_report)) execute function report_charged();
 create trigger report_deleted after delete on tasks for each row when (octet_length(old.last_report) > 0) execute function report_charged();
-
--- +goose Down
-update tasks set last_report = '' where octet_length(last_report) > 0;
-drop function report_charged cascade;
-drop type task_insert_v3, task_update_v3;
-alter table tasks drop column silent_workers;
-alter table tasks drop column silent_since;
-alter table tasks drop column last_report;

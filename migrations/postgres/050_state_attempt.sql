@@ -2,6 +2,3 @@
 -- The attempt in which a trigger's call has opened its view of the state. It is 0 for all other calls, and if the
 -- previous release has opened the view.
 alter table call_state_bases add column opened_in bigint not null default 0;
-
--- +goose Down
-alter table call_state_bases drop column opened_in;

@@ -8,6 +8,3 @@ create table call_successors (
 );
 
 create index call_successors_by_successor on call_successors (successor, task);
-
--- +goose Down
-drop table call_successors;

@@ -58,10 +58,3 @@ end $$;
 -- +goose StatementEnd
 
 create trigger task_sides_removed after delete on tasks referencing old table as old_tasks execute function task_sides_removed();
-
--- +goose Down
-delete from private_reports;
-drop function task_sides_removed, private_report_charged cascade;
-drop table task_ends;
-drop table private_reports;
-drop table task_viewers;

@@ -4,7 +4,3 @@ alter table members add column ended_overrides bigint not null default 0;
 
 -- See store.Retry.LastError.
 alter table retries add column last_error text collate "C" not null default '';
-
--- +goose Down
-alter table retries drop column last_error;
-alter table members drop column ended_overrides;

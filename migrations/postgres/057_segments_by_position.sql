@@ -4,6 +4,3 @@
 -- because their segments stay when they are finished.
 create index concurrently if not exists segments_by_position on segments (part, first_position, address)
 	where substr(address, 1, 7) <> 'event::';
-
--- +goose Down
-drop index concurrently if exists segments_by_position;

@@ -5,7 +5,3 @@ create index concurrently if not exists tasks_delayed on tasks (workspace, creat
 
 -- The queued tasks without the delayed ones, which the periodic jobs must not read.
 create index concurrently if not exists tasks_waiting_since on tasks (changed_at) where state = 'queued' and delayed_until = '';
-
--- +goose Down
-drop index concurrently if exists tasks_waiting_since;
-drop index concurrently if exists tasks_delayed;

@@ -15,7 +15,3 @@ create type task_insert_v4 as (
 	parent_attempt bigint, kept bigint, precedence bigint, gate text, needs_journal bigint, keeps_state bigint, version bigint, polling bigint,
 	held_below bigint, spared text, is_exclusive bigint, silent_since text, silent_workers text, customer text
 );
-
--- +goose Down
-drop type task_insert_v4;
-alter table tasks drop column customer;

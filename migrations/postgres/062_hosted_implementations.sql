@@ -1,6 +1,3 @@
 -- +goose Up
 -- See store.Implementation.Hosted.
 alter table implementations add column hosted bigint not null default 0;
-
--- +goose Down
-alter table implementations drop column hosted;

@@ -2,7 +2,3 @@
 -- See store.AgentControl.
 alter table agent_controls add column pauses_tasks bigint not null default 0;
 alter table agent_controls add column limits_tasks bigint not null default 0;
-
--- +goose Down
-alter table agent_controls drop column limits_tasks;
-alter table agent_controls drop column pauses_tasks;

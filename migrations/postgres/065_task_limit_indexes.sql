@@ -6,7 +6,3 @@ create index concurrently if not exists tasks_idle_customers on tasks (workspace
 
 -- The completed tasks that are not calls, for their own retention. No other query spells the state like this.
 create index concurrently if not exists tasks_completed on tasks (ended_at) where owner = '' and nullif(state, 'completed') is null;
-
--- +goose Down
-drop index concurrently if exists tasks_completed;
-drop index concurrently if exists tasks_idle_customers;

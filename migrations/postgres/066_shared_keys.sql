@@ -25,8 +25,3 @@ create type task_update_v4 as (
 	polling bigint, held_below bigint, spared text, is_exclusive bigint, silent_since text, silent_workers text,
 	shared_key text, other_creators text
 );
-
--- +goose Down
-drop type task_insert_v5, task_update_v4;
-alter table tasks drop column other_creators;
-alter table tasks drop column shared_key;

@@ -9,6 +9,3 @@ create table positions (
 ) strict, without rowid;
 
 create index positions_by_address on positions (address, identity);
-
--- +goose Down
-drop table positions;

@@ -9,6 +9,3 @@ create table notes (
 ) strict, without rowid;
 
 create index notes_by_workspace on notes (workspace);
-
--- +goose Down
-drop table notes;

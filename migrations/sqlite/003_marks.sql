@@ -14,6 +14,3 @@ create table marks (
 ) strict, without rowid;
 
 create index marks_by_workspace on marks (workspace);
-
--- +goose Down
-drop table marks;

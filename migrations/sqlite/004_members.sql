@@ -17,7 +17,3 @@ create table counters (
 	name  text not null primary key,
 	value integer not null
 ) strict, without rowid;
-
--- +goose Down
-drop table counters;
-drop table members;

@@ -5,6 +5,3 @@ create table settings (
 	value      text not null,
 	changed_at integer not null -- Unix milliseconds
 ) strict, without rowid;
-
--- +goose Down
-drop table settings;

@@ -14,6 +14,3 @@ create table rules (
 	created_at integer not null, -- Unix milliseconds
 	unique (effect, principal, action, address, grammar)
 ) strict;
-
--- +goose Down
-drop table rules;

@@ -18,6 +18,3 @@ create table audit (
 
 create index audit_by_time on audit (at, origin, seq);
 create index audit_by_actor on audit (actor, at);
-
--- +goose Down
-drop table audit;

@@ -17,7 +17,3 @@ create table stored_upto (
 	position integer not null,
 	saved_at integer not null -- Unix milliseconds
 ) strict, without rowid;
-
--- +goose Down
-drop table stored_upto;
-drop table stored;

@@ -28,6 +28,3 @@ create index grants_by_parent on grants (parent_id);
 create index grants_by_subject on grants (subject_type, subject_id, created_at);
 create index grants_by_delegate on grants (delegate_id, created_at);
 create index grants_by_audience on grants (audience_type, audience_id);
-
--- +goose Down
-drop table grants;

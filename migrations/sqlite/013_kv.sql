@@ -26,7 +26,3 @@ create table kv_accounts (
 	keys    integer not null,
 	bytes   integer not null
 ) strict, without rowid;
-
--- +goose Down
-drop table kv_accounts;
-drop table kv;

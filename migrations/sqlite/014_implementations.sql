@@ -10,6 +10,3 @@ create table implementations (
 	created_at  integer not null, -- Unix milliseconds
 	primary key (name, workspace)
 ) strict, without rowid;
-
--- +goose Down
-drop table implementations;

@@ -31,7 +31,3 @@ create table retries (
 	written_at integer not null,
 	primary key (address, position)
 ) strict, without rowid;
-
--- +goose Down
-drop table retries;
-drop table pools;

@@ -65,16 +65,3 @@ create trigger pools_raised after update of floor on pools when new.floor > old.
 	delete from notes where address = new.address and last_position <= new.floor;
 end;
 -- +goose StatementEnd
-
--- +goose Down
-drop trigger positions_created;
-drop trigger positions_raised;
-drop trigger pools_raised;
-insert into notes (address, position, workspace, written_at)
-	select address, min(first_position), min(workspace), max(written_at) from segments
-	where address not like 'tb::%' group by address
-	on conflict (address) do update set written_at = excluded.written_at,
-		position = case when excluded.position < notes.position then excluded.position else notes.position end;
-alter table notes drop column last_position;
-drop table segments;
-drop table index_marks;

@@ -74,17 +74,3 @@ create trigger tasks_event_discard after delete on tasks begin
 	insert into task_event_trash values (old.id) on conflict do nothing;
 end;
 -- +goose StatementEnd
-
--- +goose Down
-drop trigger tasks_event_first;
-drop trigger tasks_event_next;
-drop trigger tasks_event_discard;
-drop table task_event_trash;
-drop table task_events;
-drop index tasks_call_key;
-drop index tasks_conversation;
-drop index tasks_pool_calls;
-drop index tasks_target_calls;
-alter table task_counts drop column event_bytes;
-alter table tasks drop column turn;
-alter table tasks drop column owner;

@@ -11,6 +11,3 @@ create table cards (
 	document       blob not null,
 	primary key (workspace, implementation, specifier, by_operator)
 ) strict;
-
--- +goose Down
-drop table cards;

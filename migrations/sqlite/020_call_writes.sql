@@ -22,13 +22,3 @@ create trigger tasks_event_first after insert on tasks begin
 		where new.owner <> '' and new.state = 'running' on conflict do nothing;
 end;
 -- +goose StatementEnd
-
--- +goose Down
--- The trigger also serves the earlier schema.
-drop index tasks_by_key;
-create unique index tasks_by_key on tasks (creator, workspace, idempotency_key) where idempotency_key <> '';
-create unique index tasks_call_key on tasks (owner, workspace, idempotency_key) where owner <> '' and idempotency_key <> '';
-drop index tasks_by_root;
-create index tasks_by_root on tasks (root_id);
-drop index tasks_held;
-create index tasks_held on tasks (holder) where ended_at = 0;

@@ -10,6 +10,3 @@ create table witnesses (
 ) strict;
 
 create index witnesses_by_reader on witnesses (part, reader, position);
-
--- +goose Down
-drop table witnesses;

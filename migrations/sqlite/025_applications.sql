@@ -46,19 +46,3 @@ create trigger steps_deleted after delete on call_steps begin
 	update workspace_bytes set bytes = bytes - old.size where workspace = old.workspace and kind = 'task_events';
 end;
 -- +goose StatementEnd
-
--- +goose Down
-delete from call_steps;
-drop table call_steps;
-drop index tasks_asking;
-alter table task_events drop column detail;
-alter table tasks drop column tree_id;
-alter table tasks drop column link;
-alter table tasks drop column root_caller;
-alter table tasks drop column conversation_owner;
-alter table tasks drop column resumable;
-alter table tasks drop column needs_resumable;
-alter table tasks drop column plain;
-alter table tasks drop column steps;
-alter table tasks drop column losses;
-alter table tasks drop column repeated_bytes;

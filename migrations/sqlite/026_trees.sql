@@ -15,14 +15,3 @@ create trigger parents_deleted after delete on tasks when old.owner <> '' begin
 	update tasks set kept = 0 where parent_id = old.id and parent_id <> '' and kept = 1;
 end;
 -- +goose StatementEnd
-
--- +goose Down
-drop trigger parents_deleted;
-drop index tasks_deadline;
-drop index tasks_open_children;
-drop index tasks_by_tree;
-drop index tasks_ended;
-create index tasks_ended on tasks (ended_at) where ended_at > 0;
-alter table tasks drop column deadline_at;
-alter table tasks drop column parent_attempt;
-alter table tasks drop column kept;

@@ -119,24 +119,3 @@ create trigger history_deleted after delete on call_histories begin
 	update workspace_bytes set bytes = bytes - octet_length(old.seqs) where workspace = old.workspace and kind = 'tasks';
 end;
 -- +goose StatementEnd
-
--- +goose Down
-delete from call_state;
-delete from call_histories;
-drop trigger calls_removed;
-drop table conversations;
-drop table call_defaults;
-drop table call_histories;
-drop table call_state;
-drop table call_state_bases;
-drop index tasks_ended;
-create index tasks_ended on tasks (ended_at) where ended_at > 0 and kept = 0;
-alter table tasks drop column expires_from;
-drop index tasks_blocked;
-drop index tasks_thread;
-drop index tasks_conversation;
-create index tasks_conversation on tasks (owner, workspace, context_id, created_at, id) where owner <> '' and context_id <> '';
-
--- Without its gate, a blocked call is queued like any other.
-update tasks set due_at = 0 where gate in ('queue', 'interrupt', 'reject');
-alter table tasks drop column gate;

@@ -49,10 +49,3 @@ create trigger files_released after delete on tasks when exists (select 1 from f
 	delete from file_links where task_id = old.id;
 end;
 -- +goose StatementEnd
-
--- +goose Down
-delete from files;
-drop trigger files_released;
-drop table files;
-drop table file_links;
-alter table call_steps drop column files;

@@ -42,10 +42,3 @@ create trigger calls_metered before delete on tasks when old.owner <> '' begin
 	delete from call_tokens where task_id = old.id;
 end;
 -- +goose StatementEnd
-
--- +goose Down
-drop trigger calls_metered;
-drop view call_usage;
-drop table daily_usage;
-drop table call_tokens;
-alter table call_steps drop column saved_at;

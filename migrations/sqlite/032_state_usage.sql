@@ -11,15 +11,3 @@ create view call_usage as
 				where l.task_id = t.id and (l.role = 'handler' or l.role = 'call' and t.link = '' and f.uploader = t.owner)), 0) as bytes,
 		coalesce(k.input_tokens, 0) as input_tokens, coalesce(k.output_tokens, 0) as output_tokens
 	from tasks t left join call_tokens k on k.task_id = t.id where t.owner <> '';
-
--- +goose Down
-drop view call_usage;
-create view call_usage as
-	select t.id, t.created_at, t.workspace, t.root_caller as caller, t.implementation, 1 as calls,
-		octet_length(t.payload)
-			+ coalesce((select bytes from task_events where task_id = t.id order by seq desc limit 1), 0)
-			+ case when t.steps = 0 then 0 else coalesce((select sum(size) from call_steps where task_id = t.id), 0) end
-			+ coalesce((select sum(f.size) from file_links l join files f on f.id = l.file_id
-				where l.task_id = t.id and (l.role = 'handler' or l.role = 'call' and t.link = '' and f.uploader = t.owner)), 0) as bytes,
-		coalesce(k.input_tokens, 0) as input_tokens, coalesce(k.output_tokens, 0) as output_tokens
-	from tasks t left join call_tokens k on k.task_id = t.id where t.owner <> '';

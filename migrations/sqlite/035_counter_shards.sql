@@ -1,4 +1,2 @@
 -- +goose Up
 -- Only PostgreSQL changes in this version.
-
--- +goose Down

@@ -40,10 +40,3 @@ create table agent_controls (
 -- A column with a constant default rewrites no row.
 alter table call_steps add column duration integer not null default 0;
 alter table call_steps add column tries integer not null default 0;
-
--- +goose Down
-alter table call_steps drop column tries;
-alter table call_steps drop column duration;
-drop table agent_controls;
-delete from call_failures;
-drop table call_failures;

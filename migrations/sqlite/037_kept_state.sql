@@ -4,7 +4,3 @@ alter table tasks add column keeps_state integer not null default 0;
 
 -- The last turn for which the base is valid; 0 means all.
 alter table call_state_bases add column turn integer not null default 0;
-
--- +goose Down
-alter table call_state_bases drop column turn;
-alter table tasks drop column keeps_state;

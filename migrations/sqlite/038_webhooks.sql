@@ -13,6 +13,3 @@ create table webhook_deliveries (
 
 create index webhooks_due on webhook_deliveries (endpoint, due_at);
 create index webhooks_by_age on webhook_deliveries (endpoint, created_at, id);
-
--- +goose Down
-drop table webhook_deliveries;

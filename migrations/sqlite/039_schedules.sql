@@ -14,6 +14,3 @@ create unique index schedules_by_name on schedules (owner, workspace, name);
 create index schedules_by_workspace on schedules (workspace, id);
 create index schedules_by_version on schedules (version);
 create index schedules_due on schedules (due_at) where due_at > 0;
-
--- +goose Down
-drop table schedules;

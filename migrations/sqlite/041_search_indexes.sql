@@ -13,10 +13,3 @@ create index tasks_calls on tasks (state, created_at, link)
 	where owner <> '' and nullif(nullif(state, 'running'), 'assigned') is not null;
 
 create index tasks_failed on tasks (ended_at) where state = 'failed' and ended_at > 0;
-
--- +goose Down
-drop index tasks_failed;
-drop index tasks_calls;
-drop index tasks_by_agent;
-drop index tasks_by_end_user;
-drop index tasks_by_context;

@@ -24,8 +24,3 @@ create trigger words_removed after delete on tasks begin
 	delete from call_words where task_id = old.id;
 end;
 -- +goose StatementEnd
-
--- +goose Down
-drop trigger words_removed;
-drop table call_words;
-drop table call_words_by_term;

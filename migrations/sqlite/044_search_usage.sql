@@ -17,12 +17,3 @@ create trigger words_refunded after delete on call_words begin
 	update workspace_bytes set bytes = bytes - 2 * octet_length(old.terms) where workspace = old.workspace and kind = 'task_events';
 end;
 -- +goose StatementEnd
-
--- +goose Down
-drop trigger words_charged;
-drop trigger words_recharged;
-drop trigger words_refunded;
-update workspace_bytes set bytes = bytes - words.size
-	from (select workspace, 2 * sum(octet_length(terms)) as size from call_words group by workspace) as words
-	where workspace_bytes.workspace = words.workspace and kind = 'task_events';
-alter table call_words drop column workspace;

@@ -5,10 +5,3 @@ alter table tasks add column polling integer not null default 0;
 alter table tasks add column held_below integer not null default 0;
 alter table tasks add column spared text not null default '';
 alter table tasks add column is_exclusive integer not null default 0;
-
--- +goose Down
-alter table tasks drop column is_exclusive;
-alter table tasks drop column spared;
-alter table tasks drop column held_below;
-alter table tasks drop column polling;
-alter table tasks drop column version;

@@ -87,13 +87,3 @@ create trigger calls_metered_by_model before delete on tasks when old.owner <> '
 	delete from budget_roots where root = old.id;
 end;
 -- +goose StatementEnd
-
--- +goose Down
-drop trigger calls_metered_by_model;
-drop table budget_days;
-drop table budget_roots;
-drop table budget_charges;
-drop table daily_models;
-drop table model_tokens;
-alter table agent_controls drop column tokens_per_caller_day;
-alter table agent_controls drop column tokens_per_call;

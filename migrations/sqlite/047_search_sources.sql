@@ -4,8 +4,3 @@ alter table call_words add column call_rev integer not null default 0;
 alter table call_words add column chat_title blob not null default x'';
 -- The previous release writes fewer terms and does not set their length, so a gateway knows to write them again.
 alter table call_words add column terms_length integer not null default -1;
-
--- +goose Down
-alter table call_words drop column terms_length;
-alter table call_words drop column chat_title;
-alter table call_words drop column call_rev;

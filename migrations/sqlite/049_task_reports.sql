@@ -17,11 +17,3 @@ create trigger report_deleted after delete on tasks when length(old.last_report)
 	update workspace_bytes set bytes = bytes - length(old.last_report) where workspace = old.workspace and kind = 'tasks';
 end;
 -- +goose StatementEnd
-
--- +goose Down
-update tasks set last_report = x'' where length(last_report) > 0;
-drop trigger report_deleted;
-drop trigger report_updated;
-alter table tasks drop column silent_workers;
-alter table tasks drop column silent_since;
-alter table tasks drop column last_report;

@@ -57,10 +57,3 @@ create trigger task_sides_removed after delete on tasks begin
 	delete from task_ends where task_id = old.id;
 end;
 -- +goose StatementEnd
-
--- +goose Down
-delete from private_reports;
-drop trigger task_sides_removed;
-drop table task_ends;
-drop table private_reports;
-drop table task_viewers;

@@ -67,12 +67,3 @@ create table message_losses (
 	found_at  integer not null,
 	primary key (kind, workspace)
 ) strict;
-
--- +goose Down
-drop table message_losses;
-drop table copy_marks;
-drop table message_copies;
-drop table forwarders;
-drop table listings;
-alter table index_marks drop column grown;
-alter table segments drop column sizes;

@@ -3,6 +3,3 @@
 -- because their segments stay when they are finished.
 create index segments_by_position on segments (part, first_position, address)
 	where substr(address, 1, 7) <> 'event::';
-
--- +goose Down
-drop index segments_by_position;

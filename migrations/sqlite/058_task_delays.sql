@@ -1,6 +1,3 @@
 -- +goose Up
 -- See store.Task.DelayedUntil.
 alter table tasks add column delayed_until text not null default '';
-
--- +goose Down
-alter table tasks drop column delayed_until;

@@ -4,7 +4,3 @@ create index tasks_delayed on tasks (workspace, creator) where delayed_until <> 
 
 -- The queued tasks without the delayed ones, which the periodic jobs must not read.
 create index tasks_waiting_since on tasks (changed_at) where state = 'queued' and delayed_until = '';
-
--- +goose Down
-drop index tasks_waiting_since;
-drop index tasks_delayed;

@@ -3,7 +3,3 @@
 alter table positions add column unread_epoch integer not null default 0;
 -- The last message above the position that has left the backlog index; see store.Backlogs.PruneBacklog.
 alter table positions add column pruned_to integer not null default 0;
-
--- +goose Down
-alter table positions drop column pruned_to;
-alter table positions drop column unread_epoch;

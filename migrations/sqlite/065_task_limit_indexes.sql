@@ -5,7 +5,3 @@ create index tasks_idle_customers on tasks (workspace, customer)
 
 -- The completed tasks that are not calls, for their own retention. No other query spells the state like this.
 create index tasks_completed on tasks (ended_at) where owner = '' and nullif(state, 'completed') is null;
-
--- +goose Down
-drop index tasks_completed;
-drop index tasks_idle_customers;

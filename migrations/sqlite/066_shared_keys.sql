@@ -2,7 +2,3 @@
 -- The columns are described with store.Task.
 alter table tasks add column shared_key text not null default '';
 alter table tasks add column other_creators text not null default '';
-
--- +goose Down
-alter table tasks drop column other_creators;
-alter table tasks drop column shared_key;

@@ -42,7 +42,7 @@ func TestRollingRestartLosesNothing(t *testing.T) {
 	}
 }
 
-// The records of the newest migrations are removed, so that the running gateway looks like one before 0.4.0.
+// The records of the newest migrations are removed, so that the running gateway looks like one that lacks the baseline.
 func TestNewerGatewayRefusesToStartBesideAnOlderOne(t *testing.T) {
 	begin(t)
 	db := testservices.Postgres(t)

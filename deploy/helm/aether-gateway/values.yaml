@@ -10,7 +10,7 @@ imagePullSecrets: []
 # More than one gateway needs config.redis.url.
 replicas: 2
 
-# RollingUpdate replaces one gateway at a time. Only an upgrade from 0.3.0 or earlier needs Recreate.
+# RollingUpdate replaces one gateway at a time. Recreate stops all of them first, which an upgrade from a release before 1.0.0 needs.
 # Without Redis, the chart uses Recreate.
 strategy: RollingUpdate
 

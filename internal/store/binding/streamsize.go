@@ -7,7 +7,7 @@ import (
 )
 
 // ReadStreamSize returns the remembered streams.retention.max_bytes of a used database. Unlike the store, it works on
-// an earlier schema. Releases before 0.5.0 have remembered none.
+// an earlier schema. A used database may have none.
 func ReadStreamSize(ctx context.Context, db DB) (bytes int64, found bool, err error) {
 	err = db.QueryRowContext(ctx, `select cast(value as bigint) from settings where name = 'retention:streams.retention.max_bytes'`).Scan(&bytes)
 	if errors.Is(err, sql.ErrNoRows) {

@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // While a migration waits for a lock on a table, or holds one, the gateways' statements queue behind it.
@@ -69,18 +70,18 @@ func isBlocked(err error) bool {
 	return ok && (failure.Code == lockTimeout || failure.Code == deadlock || failure.Code == idleTimeout)
 }
 
-// Finalize makes this program's migrations final, so that no older gateway starts. It returns a
-// [store.SchemaError] if one is pending. permit is nil for a database that no older gateway can have
+// Finalize makes the migrations up to a version final, so that no gateway starts that lacks one of them. It
+// returns a [store.SchemaError] if one is pending. permit is nil for a database that no such gateway can have
 // opened. Otherwise it runs while no gateway can read the version, and its error leaves that unchanged.
-func Finalize(ctx context.Context, engine Engine, db *sql.DB, permit func(*sql.Tx) error) error {
+func Finalize(ctx context.Context, engine Engine, db *sql.DB, version int64, permit func(*sql.Tx) error) error {
 	versions, err := ReadVersions(ctx, engine, getter(db))
-	if err != nil || versions.Final >= versions.Known {
+	if err != nil || versions.Final >= version {
 		return err
 	}
-	if err := versions.Err(); err != nil {
-		return err
+	if versions.Applied < version {
+		return &store.SchemaError{Have: versions.Applied, Want: version}
 	}
-	return retryWhileBlocked(ctx, func() error { return raiseVersion(ctx, db, versions.Known, permit) })
+	return retryWhileBlocked(ctx, func() error { return raiseVersion(ctx, db, version, permit) })
 }
 
 func raiseVersion(ctx context.Context, db *sql.DB, version int64, permit func(*sql.Tx) error) error {

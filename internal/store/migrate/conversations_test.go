@@ -11,7 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 )
 
-func TestConversationsOfAnEarlierReleaseAreListed(t *testing.T) {
+func TestConversationsOfAnEarlierSchemaAreListed(t *testing.T) {
 	t.Parallel()
 	each(t, func(t *testing.T, engine migrate.Engine, db *sql.DB) {
 		ctx := t.Context()
@@ -21,12 +21,7 @@ func TestConversationsOfAnEarlierReleaseAreListed(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		must(migrate.Up(ctx, engine, db))
-		steps, err := migrate.Status(ctx, engine, db)
-		must(err)
-		for range len(steps) - secondRelease {
-			must(migratetest.Down(ctx, engine, db))
-		}
+		must(migratetest.UpTo(ctx, engine, db, beforeUsage))
 		empty := func(n int) string { return strings.Repeat("'', ", n) }
 		for i, call := range []struct{ owner, context, spec, payload string }{
 			{"us::u::", "trip", "{}", "Paris"},

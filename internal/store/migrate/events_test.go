@@ -9,8 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 )
 
-// Release 0.2.0 leaves status events to triggers, so it must not write to a schema without them.
-func TestEarlierReleaseStoresATransitionWithItsEventOrFails(t *testing.T) {
+// In the earlier schema, triggers store the status events. A statement that relies on them must fail once they are gone.
+func TestTransitionIsStoredWithItsEventOrFails(t *testing.T) {
 	t.Parallel()
 	each(t, func(t *testing.T, engine migrate.Engine, db *sql.DB) {
 		ctx := t.Context()
@@ -24,20 +24,15 @@ func TestEarlierReleaseStoresATransitionWithItsEventOrFails(t *testing.T) {
 			_, err := db.ExecContext(ctx, `update tasks set state = $1, step = 'id of the write'`, state)
 			return err
 		}
-		must(migrate.Up(ctx, engine, db))
-		steps, err := migrate.Status(ctx, engine, db)
-		must(err)
-		for range len(steps) - secondRelease {
-			must(migratetest.Down(ctx, engine, db))
-		}
+		must(migratetest.UpTo(ctx, engine, db, beforeUsage))
 		empty := func(n int) string { return strings.Repeat("'', ", n) }
-		_, err = db.ExecContext(ctx, `insert into tasks values ('a', '', 'w', 'us::u::1', '', 'i', 'pool', `+empty(5)+`0, 0, 1, `+empty(8)+`'{}', $1, 1,
+		_, err := db.ExecContext(ctx, `insert into tasks values ('a', '', 'w', 'us::u::1', '', 'i', 'pool', `+empty(5)+`0, 0, 1, `+empty(8)+`'{}', $1, 1,
 			'queued', 1, `+empty(11)+`1, 0, 0, 0, 0, 0, 1, 1, '', 0, '', '', 'us::u::', 0)`, []byte("payload"))
 		must(err)
 		must(move("running"))
 		must(migrate.Up(ctx, engine, db))
 		if move("completed") == nil {
-			t.Error("the earlier release has changed a task after the migration")
+			t.Error("a task has changed without its event after the migration")
 		}
 		var history string
 		must(db.QueryRowContext(ctx, `select string_agg(name, ' ' order by seq) from task_events`).Scan(&history))

@@ -29,26 +29,27 @@ const (
 
 var silent = slog.New(slog.DiscardHandler)
 
-// Up applies all pending migrations. It finalises a new database, and SQLite, which no second
-// gateway can share. On PostgreSQL, concurrent calls take turns.
+// ErrBelowBaseline rejects a rollback to a version below [Baseline].
+var ErrBelowBaseline = fmt.Errorf("the migrations up to version %d cannot be rolled back: to return to an earlier schema, restore a backup", Baseline)
+
+// Up applies and finalises all pending migrations. It is for a database that no running gateway uses, such
+// as a locked SQLite file. On PostgreSQL, concurrent calls take turns.
 func Up(ctx context.Context, engine Engine, db *sql.DB) error {
-	before, err := ReadVersions(ctx, engine, getter(db))
+	latest, err := Latest(engine)
 	if err != nil {
 		return err
 	}
-	err = To(ctx, engine, db, before.Known, silent)
+	err = To(ctx, engine, db, latest, silent)
 	if err != nil {
 		return err
 	}
-	if engine == SQLite || before.Applied == 0 {
-		return Finalize(ctx, engine, db, nil)
-	}
-	return nil
+	return Finalize(ctx, engine, db, latest, nil)
 }
 
 // To applies or reverts migrations until the schema has a version, and logs each before it begins.
 // After an error, the earlier steps stay. It does not finalise. Gateways may serve only while it
-// applies additive migrations; otherwise the caller keeps them out.
+// applies migrations above [Baseline]; otherwise the caller keeps them out. It returns
+// [ErrBelowBaseline] and changes nothing if it would have to revert to a version below that.
 func To(ctx context.Context, engine Engine, db *sql.DB, version int64, log *slog.Logger) error {
 	all, err := Status(ctx, engine, db)
 	if err != nil {
@@ -61,6 +62,9 @@ func To(ctx context.Context, engine Engine, db *sql.DB, version int64, log *slog
 	r := runner{engine: engine, db: db, files: files, log: log}
 	for _, m := range slices.Backward(all) {
 		if m.Version > version && !m.AppliedAt.IsZero() {
+			if version < Baseline {
+				return ErrBelowBaseline
+			}
 			if err := r.revert(ctx, m); err != nil {
 				return fmt.Errorf("migration %d was not reverted: %w", m.Version, err)
 			}
@@ -97,12 +101,10 @@ func (r runner) apply(ctx context.Context, m Migration) error {
 
 func (r runner) revert(ctx context.Context, m Migration) error {
 	r.log.Info("reverting a migration", "name", m.Name)
-	if m.Additive() {
-		// This comes first, because the previous release can use the schema with or without the migration.
-		_, err := r.db.ExecContext(ctx, "delete from "+VersionTable+" where version_id = $1", m.Version)
-		if err != nil {
-			return err
-		}
+	// This comes first, because the previous release can use the schema with or without the migration.
+	_, err := r.db.ExecContext(ctx, "delete from "+VersionTable+" where version_id = $1", m.Version)
+	if err != nil {
+		return err
 	}
 	return r.run(ctx, m, down, session{log: r.log})
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"log/slog"
 	"os"
 	"slices"
 	"strings"
@@ -96,8 +97,11 @@ func schema(t *testing.T, engine migrate.Engine, db *sql.DB) []string {
 	return all
 }
 
+var silent = slog.New(slog.DiscardHandler)
+
+// The down sections of all migrations above the baseline restore its schema.
 func TestUpDownUp(t *testing.T) {
-	t.Parallel()
+	migratetest.AddLater(t, 2)
 	each(t, func(t *testing.T, engine migrate.Engine, db *sql.DB) {
 		ctx := context.Background()
 		status := func(applied bool) int {
@@ -119,23 +123,27 @@ func TestUpDownUp(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		steps := status(false)
-		if steps == 0 {
+		if status(false) == 0 {
 			t.Fatal("no migrations")
 		}
+		must(migratetest.UpTo(ctx, engine, db, migrate.Baseline))
+		baseline := schema(t, engine, db)
 		must(migrate.Up(ctx, engine, db))
 		status(true)
 		first := schema(t, engine, db)
-		if len(first) == 0 {
+		if len(baseline) == 0 || slices.Equal(first, baseline) {
 			t.Fatal("Up created nothing")
 		}
 		must(migrate.Up(ctx, engine, db)) // nothing to do
-		for range steps + 1 {             // the last one has nothing to do
-			must(migratetest.Down(ctx, engine, db))
+		if err := migrate.To(ctx, engine, db, migrate.Baseline-1, silent); !errors.Is(err, migrate.ErrBelowBaseline) {
+			t.Errorf("below the baseline: %v", err)
 		}
-		status(false)
-		if left := schema(t, engine, db); len(left) != 0 {
-			t.Errorf("down left %q", left)
+		status(true)
+		for range 2 { // the second one has nothing to do
+			must(migrate.To(ctx, engine, db, migrate.Baseline, silent))
+		}
+		if left := schema(t, engine, db); !slices.Equal(left, baseline) {
+			t.Errorf("the baseline: %q\nafter down: %q", baseline, left)
 		}
 		must(migrate.Up(ctx, engine, db))
 		status(true)
@@ -161,9 +169,8 @@ func TestUpTogether(t *testing.T) {
 	all.Wait()
 }
 
-// A database can be downgraded one step at a time. Two concurrent gateways then upgrade the
-// first schema without losing a position.
-func TestFromTheFirstRelease(t *testing.T) {
+// Two concurrent gateways upgrade the first schema without losing a position.
+func TestFromTheFirstSchema(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	each(t, func(t *testing.T, engine migrate.Engine, db *sql.DB) {
@@ -188,15 +195,13 @@ func TestFromTheFirstRelease(t *testing.T) {
 			must(err)
 			return steps[len(steps)-1].Version
 		}
-		must(migrate.Up(ctx, engine, db))
-		latest := version()
-		for v := latest; v > 1; v-- {
-			if got := version(); got != v {
-				t.Fatalf("version %d, want %d", got, v)
-			}
-			must(migratetest.Down(ctx, engine, db))
+		latest, err := migrate.Latest(engine)
+		must(err)
+		must(migratetest.UpTo(ctx, engine, db, 1))
+		if got := version(); got != 1 {
+			t.Fatalf("version %d, want 1", got)
 		}
-		_, err := db.ExecContext(ctx, "insert into positions (identity, address, position, epoch, moved_at) values ('i', 'a', 7, 1, 1)")
+		_, err = db.ExecContext(ctx, "insert into positions (identity, address, position, epoch, moved_at) values ('i', 'a', 7, 1, 1)")
 		must(err)
 		if engine == migrate.Postgres {
 			var all sync.WaitGroup
@@ -250,8 +255,7 @@ func TestUnknownEngine(t *testing.T) {
 	}
 }
 
-// After the upgrade, the first release's backlog pointers only detect a loss by retention. A
-// downgrade converts the index back into pointers.
+// Once the backlog index exists, the pointers in the table notes only detect a loss by retention.
 func TestBacklogPointersAreMigrated(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -267,14 +271,6 @@ func TestBacklogPointersAreMigrated(t *testing.T) {
 			_, err := db.ExecContext(ctx, statement)
 			must(err)
 		}
-		downgrade := func() {
-			t.Helper()
-			steps, err := migrate.Status(ctx, engine, db)
-			must(err)
-			for range steps[len(steps)-1].Version - 16 {
-				must(migratetest.Down(ctx, engine, db))
-			}
-		}
 		pointers := func(want string) {
 			t.Helper()
 			var got string
@@ -283,8 +279,8 @@ func TestBacklogPointersAreMigrated(t *testing.T) {
 				t.Errorf("the pointers are %q, want %q", got, want)
 			}
 		}
-		must(migrate.Up(ctx, engine, db))
-		downgrade()
+		const beforeIndex = 16
+		must(migratetest.UpTo(ctx, engine, db, beforeIndex))
 		exec(`insert into positions values ('clean', 'clean', 10, 1, 1), ('idle', 'idle', 10, 1, 1), ('stale', 'stale', 10, 1, 1),
 			('unclean', 'unclean', 10, 1, 1), ('unfinished', 'unfinished', 10, 1, 1), ('route::0::r', 'route::0::r', 10, 1, 1)`)
 		exec(`insert into marks (identity, address, workspace, epoch, clean, seen_at) values ('clean', 'clean', 'w', 1, 10, 1),
@@ -295,9 +291,5 @@ func TestBacklogPointersAreMigrated(t *testing.T) {
 
 		exec(`update positions set position = 49`)
 		pointers("clean 50, new 40")
-		exec(`insert into segments values ('clean', 70, 60, 0, 'w', 2, 1, cast('x' as ` + map[migrate.Engine]string{migrate.Postgres: "bytea", migrate.SQLite: "blob"}[engine] + `), null)`)
-		exec(`insert into segments select 'idle', 90, 80, part, workspace, messages, written_at, data, sizes from segments`)
-		downgrade()
-		pointers("clean 50, idle 80, new 40")
 	})
 }

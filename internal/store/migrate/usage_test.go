@@ -9,10 +9,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 )
 
-// secondRelease is the schema version of release 0.2.0.
-const secondRelease = 21
+// beforeUsage is a released schema version without counts of usage and without a table of conversations.
+const beforeUsage = 21
 
-func TestDataOfAnEarlierReleaseCountsAgainstTheQuota(t *testing.T) {
+func TestDataOfAnEarlierSchemaCountsAgainstTheQuota(t *testing.T) {
 	t.Parallel()
 	each(t, func(t *testing.T, engine migrate.Engine, db *sql.DB) {
 		ctx := t.Context()
@@ -36,12 +36,7 @@ func TestDataOfAnEarlierReleaseCountsAgainstTheQuota(t *testing.T) {
 				t.Errorf("the usage is %q, want %q", got, want)
 			}
 		}
-		must(migrate.Up(ctx, engine, db))
-		steps, err := migrate.Status(ctx, engine, db)
-		must(err)
-		for range len(steps) - secondRelease {
-			must(migratetest.Down(ctx, engine, db))
-		}
+		must(migratetest.UpTo(ctx, engine, db, beforeUsage))
 		empty := func(n int) string { return strings.Repeat("'', ", n) }
 		exec(`insert into tasks values ('a', '', 'w', 'us::u::1', '', 'i', 'pool', `+empty(5)+`0, 0, 1, `+empty(8)+`'{}', $1, 1,
 			'queued', 1, `+empty(11)+`1, 0, 0, 0, 0, 0, 1, 1, '', 0, '', '', 'us::u::', 0)`, make([]byte, 10_000))

@@ -19,9 +19,13 @@ const (
 	AdditiveTable = "gateway_schema_additions"
 )
 
-// LastExclusive is the last migration that needs all gateways stopped. Every later one is additive:
-// the previous release serves during it and after it.
+// LastExclusive is the last migration that only [VersionTable] records. Every later one is additive: it is
+// recorded in [AdditiveTable] when it is applied, and in VersionTable when it becomes final.
 const LastExclusive = 40
+
+// Baseline is the schema version of release 1.0.0. A gateway serves only if that version is final, so no feature
+// needs to allow for a gateway that lacks it. The migrations up to it cannot be reverted.
+const Baseline = 67
 
 // Migration is one step of the schema.
 type Migration struct {
@@ -34,7 +38,7 @@ type Migration struct {
 	Final bool
 }
 
-// Additive reports whether the previous release can serve beside the migration.
+// Additive reports whether a gateway that lacks the migration can start until it is final.
 func (m Migration) Additive() bool { return m.Version > LastExclusive }
 
 // table returns the table that records that the migration is applied.
@@ -45,7 +49,7 @@ func (m Migration) table() string {
 	return VersionTable
 }
 
-// Versions compare a database with this program, which can use it if Final <= Known <= Applied.
+// Versions compare a database with this program, which can use it if Baseline <= Final <= Known <= Applied.
 type Versions struct {
 	// Applied and Final are the database's newest applied and newest final migration, or 0.
 	Applied, Final int64
@@ -60,6 +64,8 @@ func (v Versions) Err() error {
 		return &store.SchemaError{Have: v.Final, Want: v.Known}
 	case v.Applied < v.Known:
 		return &store.SchemaError{Have: v.Applied, Want: v.Known}
+	case v.Final < Baseline:
+		return &store.SchemaError{Have: v.Final, Want: Baseline, NotFinal: true}
 	}
 	return nil
 }

@@ -20,7 +20,7 @@ import (
 var ErrDatabaseInUse = errors.New("postgres: another gateway is using this database")
 
 // lockClass and [place.lockKey] name the advisory lock of a deployment. A gateway that serves alone
-// holds it exclusively, as does a migration that is not additive. Gateways that share leases hold it together.
+// holds it exclusively, as do a rollback and a migration to the baseline. Gateways that share leases hold it together.
 const lockClass = 0x61657468
 
 // lockKey depends on the schema, because advisory locks apply to a whole database.

@@ -21,8 +21,9 @@ var ErrEarlierRelease = errors.New("a gateway of an earlier release is running o
 var ErrGatewaysRunning = errors.New("a gateway is running on this database, and cannot use an older schema: stop all gateways, then roll back")
 
 const (
-	// earlierKey is the advisory lock that earlier releases hold, in whichever schema they serve.
-	earlierKey = 0x61657468_65720001
+	// databaseKey is the advisory lock of the gateways that serve on schema version 14. Unlike the deployment's
+	// lock, it does not depend on the schema's name.
+	databaseKey = 0x61657468_65720001
 	// migrationKey is the advisory lock that serialises the changes of a database's final version.
 	migrationKey = 0x61657468_65720002
 )
@@ -56,26 +57,24 @@ func withHandles(ctx context.Context, url string, fn func(*pgx.Conn, *sql.DB) er
 	return passwords.wrap("migrate", errors.Join(fn(conn, db), db.Close()))
 }
 
-// Migrate applies the pending migrations, and logs each step and the sessions that block it. It
-// finalises only a new database.
+// Migrate applies the pending migrations, and logs each step and the sessions that block it. It finalises
+// all migrations of a new database, and those up to [migrate.Baseline] of any other. After an interruption, the next
+// call continues.
 //
-// Gateways serve and start during additive migrations. If an earlier migration is pending, Migrate returns
-// [ErrEarlierRelease] and changes nothing while a gateway serves, and keeps gateways from starting.
+// Gateways that know the baseline serve and start meanwhile. While another one serves, Migrate changes nothing, and
+// returns [ErrEarlierRelease] or [ErrOlderGateways].
 func Migrate(ctx context.Context, url string, log *slog.Logger) error {
 	return withMigrationLock(ctx, url, log, func(conn *pgx.Conn, db *sql.DB, versions migrate.Versions) error {
 		switch {
-		case versions.Applied >= versions.Known:
+		case versions.Err() == nil:
 			return nil
 		case versions.Applied == 0:
 			if err := migrateTo(ctx, conn, db, versions.Known, log); err != nil {
 				return err
 			}
-			return migrate.Finalize(ctx, migrate.Postgres, db, nil)
-		case versions.Applied < migrate.LastExclusive:
-			if err := excludeGateways(ctx, conn, ErrEarlierRelease); err != nil {
-				return err
-			}
-			if err := migrateTo(ctx, conn, db, migrate.LastExclusive, log); err != nil {
+			return migrate.Finalize(ctx, migrate.Postgres, db, versions.Known, nil)
+		case versions.Final < migrate.Baseline:
+			if err := reachBaseline(ctx, conn, db, versions, log); err != nil {
 				return err
 			}
 		}
@@ -88,8 +87,23 @@ func Migrate(ctx context.Context, url string, log *slog.Logger) error {
 	})
 }
 
-// Revert rolls back the migrations above a version, which must not exceed the current one. It returns
-// [ErrGatewaysRunning] and changes nothing while a gateway serves. It logs as [Migrate] does.
+// reachBaseline applies and finalises the migrations up to the baseline. If one is pending, it keeps gateways
+// from starting for the rest of the session.
+func reachBaseline(ctx context.Context, conn *pgx.Conn, db *sql.DB, versions migrate.Versions, log *slog.Logger) error {
+	if versions.Applied < migrate.Baseline {
+		if err := excludeGateways(ctx, conn, ErrEarlierRelease); err != nil {
+			return err
+		}
+		if err := migrateTo(ctx, conn, db, migrate.Baseline, log); err != nil {
+			return err
+		}
+	}
+	log.Info("finalising the schema", "version", migrate.Baseline)
+	return finalize(ctx, conn, db, migrate.Baseline, log)
+}
+
+// Revert rolls back the migrations above a version, which must not exceed the current one. It changes nothing and
+// returns [ErrGatewaysRunning] while a gateway serves, or [migrate.ErrBelowBaseline]. It logs as [Migrate] does.
 func Revert(ctx context.Context, url string, version int64, log *slog.Logger) error {
 	return withMigrationLock(ctx, url, log, func(conn *pgx.Conn, db *sql.DB, versions migrate.Versions) error {
 		// Only a newer program knows how to revert a newer schema.
@@ -99,61 +113,8 @@ func Revert(ctx context.Context, url string, version int64, log *slog.Logger) er
 		if err := excludeGateways(ctx, conn, ErrGatewaysRunning); err != nil {
 			return err
 		}
-		for _, guard := range rollbackGuards {
-			if version >= guard.schema || versions.Applied < guard.schema {
-				continue
-			}
-			err := guard.check(ctx, conn)
-			if err != nil {
-				return err
-			}
-		}
 		return migrateTo(ctx, conn, db, version, log)
 	})
-}
-
-// rollbackGuards reject a rollback below their schema version, if the earlier release would ignore a stored permission.
-var rollbackGuards = []struct {
-	schema int64
-	check  func(context.Context, *pgx.Conn) error
-}{
-	{store.EventsAndPermissionsSchema, checkNoPermissions},
-	{store.RolesSchema, checkNoRoleRules},
-	{store.HostsSchema, checkNoHostedImplementations},
-}
-
-// checkNoHostedImplementations rejects a rollback to a release that would not check the credentials of hosts.
-func checkNoHostedImplementations(ctx context.Context, conn *pgx.Conn) error {
-	var hosted int
-	err := conn.QueryRow(ctx, "select count(*) from implementations where hosted <> 0").Scan(&hosted)
-	if err != nil || hosted == 0 {
-		return err
-	}
-	return fmt.Errorf("releases before 0.9.0 would let any orchestrator run the agents of the hosted implementations (%d): "+
-		"start a gateway, and remove them with `gateway impl remove`", hosted)
-}
-
-// checkNoRoleRules rejects a rollback to a release that would skip the stored rules for roles.
-func checkNoRoleRules(ctx context.Context, conn *pgx.Conn) error {
-	var rules int
-	err := conn.QueryRow(ctx, "select count(*) from rules where principal like 'role::%'").Scan(&rules)
-	if err != nil || rules == 0 {
-		return err
-	}
-	return fmt.Errorf("releases before 0.9.0 would skip the stored rules for roles (%d), and open their agents to all users: "+
-		"start a gateway, add rules for single users, and remove those for roles with `gateway rule remove`", rules)
-}
-
-// checkNoPermissions rejects a rollback to a release that would not enforce the stored call rules and budgets.
-func checkNoPermissions(ctx context.Context, conn *pgx.Conn) error {
-	var rules, budgets int
-	err := conn.QueryRow(ctx, `select (select count(*) from rules where action = 'call'),
-		(select count(*) from agent_controls where tokens_per_call > 0 or tokens_per_caller_day > 0)`).Scan(&rules, &budgets)
-	if err != nil || rules+budgets == 0 {
-		return err
-	}
-	return fmt.Errorf("releases before 0.6.0 cannot enforce the stored call rules (%d) and budgets (%d): "+
-		"start a gateway, and remove them with `gateway rule remove` and `gateway agents limit`", rules, budgets)
 }
 
 // withMigrationLock calls fn once its connection holds migrationKey. It returns a [store.SchemaError] if a
@@ -178,20 +139,27 @@ func migrateTo(ctx context.Context, conn *pgx.Conn, db *sql.DB, version int64, l
 	return reportingBlockers(ctx, conn, db, log, func() error { return migrate.To(ctx, migrate.Postgres, db, version, log) })
 }
 
-// excludeGateways takes the deployment's lock for the rest of the session, or returns inUse.
+// runningGateways describes the holders of the deployment's lock ($1, $2) and of databaseKey ($3).
+const runningGateways = lockHolders + `objsubid = 2 and classid = $1 and objid = $2 or objsubid = 1 and (classid << 32 | objid) = $3`
+
+// excludeGateways takes the deployment's lock for the rest of the session, or returns inUse with the sessions
+// that prevent it.
 func excludeGateways(ctx context.Context, conn *pgx.Conn, inUse error) error {
 	at, err := locate(ctx, conn)
 	if err != nil {
 		return err
 	}
-	// The earlier lock is only tested, because one migration takes it too.
+	// databaseKey is only tested, because one migration takes it too.
 	const query = "select pg_try_advisory_xact_lock($1) and pg_try_advisory_lock($2, $3)"
 	var free bool
-	if err := conn.QueryRow(ctx, query, int64(earlierKey), int32(lockClass), at.lockKey()).Scan(&free); err != nil {
+	err = conn.QueryRow(ctx, query, int64(databaseKey), int32(lockClass), at.lockKey()).Scan(&free)
+	if err != nil || free {
 		return err
 	}
-	if !free {
-		return inUse
+	var sessions string
+	err = conn.QueryRow(ctx, runningGateways, int64(lockClass), int64(at.lockKey()), int64(databaseKey)).Scan(&sessions)
+	if err != nil || sessions == "" { // the gateway may have stopped meanwhile
+		return errors.Join(inUse, err)
 	}
-	return nil
+	return fmt.Errorf("%w (%s)", inUse, sessions)
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"log/slog"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -28,17 +27,6 @@ func execute(t *testing.T, url, statement string) {
 	}
 }
 
-// revertTo ignores the gateways, so that a running one looks like an older one.
-func revertTo(t *testing.T, url string, version int64) {
-	t.Helper()
-	err := postgres.WithDB(t.Context(), url, func(ctx context.Context, db *sql.DB) error {
-		return migrate.To(ctx, migrate.Postgres, db, version, slog.New(slog.DiscardHandler))
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 func lockShared(t *testing.T, url string) *postgres.GatewayLock {
 	t.Helper()
 	lock, err := open(t, url, postgres.Options{}).LockSharedGateway(t.Context())
@@ -47,30 +35,6 @@ func lockShared(t *testing.T, url string) *postgres.GatewayLock {
 	}
 	t.Cleanup(func() { _ = lock.Close() })
 	return lock
-}
-
-func TestMigrationFailsWhileAGatewayServes(t *testing.T) {
-	t.Parallel()
-	url := withTables(t).URL()
-	lock := lockShared(t, url)
-	if err := postgres.Migrate(t.Context(), url, slog.New(slog.DiscardHandler)); err != nil {
-		t.Fatalf("without a pending migration: %v", err)
-	}
-	revertTo(t, url, migrate.LastExclusive-1)
-	if err := postgres.Migrate(t.Context(), url, slog.New(slog.DiscardHandler)); !errors.Is(err, postgres.ErrEarlierRelease) || postgres.IsTransient(err) {
-		t.Fatalf("beside a gateway: %v", err)
-	}
-	_ = lock.Close()
-	var starting sync.WaitGroup
-	for range 3 {
-		starting.Go(func() {
-			if err := postgres.Migrate(t.Context(), url, slog.New(slog.DiscardHandler)); err != nil {
-				t.Errorf("several at once: %v", err)
-			}
-		})
-	}
-	starting.Wait()
-	lockShared(t, url)
 }
 
 func TestGatewayThatMissedAMigrationLosesItsLock(t *testing.T) {
@@ -120,34 +84,6 @@ func TestStatementThatKeepsFailingIsLogged(t *testing.T) {
 	}
 }
 
-func TestOnlyANewDatabaseIsFinalByItself(t *testing.T) {
-	t.Parallel()
-	ctx, log, url := t.Context(), slog.New(slog.DiscardHandler), testservices.Postgres(t).URL()
-	migrateAndRequire := func() error {
-		t.Helper()
-		if err := postgres.Migrate(ctx, url, log); err != nil {
-			t.Fatal(err)
-		}
-		return open(t, url, postgres.Options{}).RequireFinal(ctx, migrate.LastExclusive+1, "the feature")
-	}
-	if err := migrateAndRequire(); err != nil {
-		t.Errorf("a new database: %v", err)
-	}
-	for _, version := range []int64{migrate.LastExclusive, migrate.LastExclusive - 1} {
-		revertTo(t, url, version)
-		notFinal, ok := errors.AsType[*store.NotFinalError](migrateAndRequire())
-		if !ok || !strings.Contains(notFinal.Error(), "gateway migrate finalize") {
-			t.Errorf("from version %d: %v", version, notFinal)
-		}
-	}
-	lockShared(t, url) // A gateway of this release is no obstacle.
-	for range 2 {
-		if err := errors.Join(postgres.Finalize(ctx, url, log), migrateAndRequire()); err != nil {
-			t.Errorf("after the finalisation: %v", err)
-		}
-	}
-}
-
 func TestGatewayRunsOnTheSchemaOfTheNextRelease(t *testing.T) {
 	t.Parallel()
 	ctx, log, url := t.Context(), slog.New(slog.DiscardHandler), withTables(t).URL()
@@ -157,7 +93,7 @@ func TestGatewayRunsOnTheSchemaOfTheNextRelease(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = lockShared(t, url).Close()
-	err := postgres.Revert(ctx, url, migrate.LastExclusive, log)
+	err := postgres.Revert(ctx, url, migrate.Baseline, log)
 	if schema, ok := errors.AsType[*store.SchemaError](err); !ok || schema.Have != 9999 {
 		t.Errorf("reverting below an unknown migration: %v", err)
 	}

@@ -14,7 +14,6 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
-	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
@@ -117,11 +116,7 @@ func TestSchemaVersions(t *testing.T) {
 	if !errors.As(err, &schema) || schema.Have != 9999 || !strings.Contains(err.Error(), "newer gateway") {
 		t.Errorf("newer schema: %v", err)
 	}
-	exec(func(ctx context.Context, db *sql.DB) error {
-		_, err := db.ExecContext(ctx, "delete from gateway_schema_version where version_id = 9999")
-		return errors.Join(err, migratetest.Down(ctx, migrate.Postgres, db))
-	})
-	_, err = postgres.Open(ctx, url, postgres.Options{})
+	_, err = postgres.Open(ctx, withSchema(t, migrate.Baseline-1, migrate.Baseline-1), postgres.Options{})
 	if !errors.As(err, &schema) || schema.Have >= schema.Want {
 		t.Errorf("older schema: %v", err)
 	}

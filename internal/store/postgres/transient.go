@@ -20,7 +20,7 @@ func IsTransient(err error) bool {
 		return false
 	}
 	var schema *store.SchemaError
-	if errors.As(err, &schema) || errors.Is(err, ErrURL) || errors.Is(err, ErrDatabaseInUse) || errors.Is(err, ErrEarlierRelease) || misconfigured(err) {
+	if errors.As(err, &schema) || errors.Is(err, ErrURL) || errors.Is(err, ErrDatabaseInUse) || errors.Is(err, ErrEarlierRelease) || errors.Is(err, ErrOlderGateways) || misconfigured(err) {
 		return false
 	}
 	var pgErr *pgconn.PgError

@@ -166,12 +166,8 @@ func TestSchemaVersions(t *testing.T) {
 	if !errors.As(err, &schema) || schema.Have != 9999 || !strings.Contains(err.Error(), "newer gateway") {
 		t.Errorf("newer schema: %v", err)
 	}
-	err = file.Exclusive(ctx, func(db *sql.DB) error {
-		if _, err := db.Exec("delete from gateway_schema_version where version_id = 9999"); err != nil {
-			return err
-		}
-		return migratetest.Down(ctx, migrate.SQLite, db)
-	})
+	file = openFile(t, t.TempDir()+"/older.db")
+	err = file.Exclusive(ctx, func(db *sql.DB) error { return migratetest.UpTo(ctx, migrate.SQLite, db, migrate.Baseline-1) })
 	if err != nil {
 		t.Fatal(err)
 	}

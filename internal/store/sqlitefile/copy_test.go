@@ -80,7 +80,7 @@ const fillAndFree = `create table kept (v); insert into kept values (1); create 
 
 func TestShrink(t *testing.T) {
 	t.Parallel()
-	for name, prepare := range map[string]string{"new file": "select 1", "file of the first release": "pragma auto_vacuum = none; vacuum"} {
+	for name, prepare := range map[string]string{"new file": "select 1", "file without auto_vacuum": "pragma auto_vacuum = none; vacuum"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			path := filepath.Join(t.TempDir(), "a.db")

@@ -19,7 +19,7 @@ func heldCallsAreFoundWithTheirLastReport(t *testing.T, b *fixture) {
 	}
 	pool := create("held", store.TaskHibernated, "held:1 m", `{"key":"held"}`)
 	create("offered", store.TaskQueued, "held:1 m", "")
-	create("continued by release 0.4.0", store.TaskHibernated, "held:1 m", `{"key":"sleep"}`)
+	create("continued with a stale prefix", store.TaskHibernated, "held:1 m", `{"key":"sleep"}`)
 	create("rejected", store.TaskQueued, "ag::w::bot::1", "")
 
 	pools, poolsErr := b.s.HeldPools(ctx, store.Pool{}, 5)

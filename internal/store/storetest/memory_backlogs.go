@@ -38,7 +38,7 @@ type readerKey struct {
 
 func isPool(address string) bool { return strings.HasPrefix(address, "tb::") }
 
-// ReplaceIndex removes the backlog index, and stores the backlog pointers of the first release in
+// ReplaceIndex removes the backlog index, and stores backlog pointers ([store.Range.Pointer]) in
 // its place.
 func (m *Memory) ReplaceIndex(pointers map[string]int64) {
 	m.mu.Lock()

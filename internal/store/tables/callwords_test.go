@@ -47,7 +47,7 @@ func TestAnEntryOfThePreviousReleaseIsWrittenAgain(t *testing.T) {
 		for range 2 {
 			e.succeeds(e.IndexCalls(ctx, []store.CallWords{{Call: call, Terms: []string{"word", "pair"}}}))
 			wantOutdated(0)
-			e.succeeds(e.db.ExecContext(ctx, "update call_words set terms = 'word', terms_length = 4")) // as 0.6.0 does
+			e.succeeds(e.db.ExecContext(ctx, "update call_words set terms = 'word', terms_length = 4")) // the outdated form
 			wantOutdated(1)
 		}
 	})
@@ -74,13 +74,13 @@ func TestTheSearchIndexCountsAgainstTheQuota(t *testing.T) {
 		}
 		long, short := store.CallWords{Call: first, Terms: []string{"one", "two", "three"}}, store.CallWords{Call: second, Terms: []string{"four"}}
 		e.exec("insert into call_words (task_id, ended_at, terms) select id, ended_at, 'old' from tasks where id = '" + first.ID + "'")
-		want("with an entry of the previous release", 0, 2)
+		want("with an entry that has no workspace", 0, 2)
 		e.succeeds(e.IndexCalls(ctx, []store.CallWords{long, short}))
 		want("with both entries", long.Size()+short.Size(), 0)
 		e.succeeds(e.IndexCalls(ctx, []store.CallWords{{Call: first, Terms: short.Terms}}))
 		want("after a replacement", 2*short.Size(), 0)
 		e.exec("update call_words set terms = 'one two three'")
-		want("after replacements by the previous release", 2*long.Size(), 2)
+		want("after replacements in the outdated form", 2*long.Size(), 2)
 		e.must(e.DeleteTasks(ctx, []string{first.ID, second.ID}))
 		if left := e.number("select coalesce(sum(bytes), 0) from workspace_bytes"); left != 0 {
 			t.Errorf("%d bytes count after the deletion", left)

@@ -11,8 +11,6 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/store/migrate"
-	"github.com/aether-gateway/gateway/internal/store/migrate/migratetest"
 )
 
 // pages reads a call's events after a seq, and checks the bounds of the pages.
@@ -57,16 +55,6 @@ func TestPackedOutputKeepsEverySeq(t *testing.T) {
 			if stored, err := e.AppendTaskEvents(t.Context(), [][]store.TaskEvent{want[after : after+1]}); err != nil || stored[0] {
 				t.Fatalf("a stale writer at seq %d: %v, %v", after+1, stored, err)
 			}
-		}
-		kind := map[bool]migrate.Engine{true: migrate.Postgres, false: migrate.SQLite}[e.postgres]
-		for e.number("select count(*) from task_events where kind = 'pack'") > 0 {
-			e.must(migratetest.Down(t.Context(), kind, e.db))
-		}
-		same := cmp.Comparer(func(a, b store.TaskEvent) bool {
-			return a.Seq == b.Seq && a.Kind == b.Kind && a.Written == b.Written && string(a.Data) == string(b.Data)
-		})
-		if diff := cmp.Diff(want, e.pages(ids[0], 0, 1000, 1<<20), same); diff != "" {
-			t.Errorf("after a rollback: %s", diff)
 		}
 	})
 }

@@ -10,11 +10,9 @@ import (
 
 const (
 	insertSession = `insert into marks (identity, address, workspace, epoch, seen_at) `
-	// unlessFenced clears the first release's clean-close record, so that the release does not trust
-	// it after a downgrade.
-	unlessFenced = ` where coalesce((select epoch from positions ` + ofSession + `), 0) <= s.e
+	unlessFenced  = ` where coalesce((select epoch from positions ` + ofSession + `), 0) <= s.e
 		on conflict (identity, address) do update set
-			clean = null, workspace = excluded.workspace, epoch = excluded.epoch, seen_at = excluded.seen_at
+			workspace = excluded.workspace, epoch = excluded.epoch, seen_at = excluded.seen_at
 		where excluded.epoch >= marks.epoch`
 
 	// A row s is a session: its identity i, its address a and its epoch e.

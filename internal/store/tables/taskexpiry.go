@@ -16,7 +16,7 @@ import (
 // one to the band of its kind, by adding the band's offset to expires_from. It reads that band only up to the
 // kind's current retention, so kept tasks cost nothing, and a changed retention applies to them at once.
 //
-// The offsets are stored. Gateways before 0.5.0 read only the common band.
+// The offsets are stored, so they cannot change.
 const (
 	commonBand       int64 = 0
 	conversationBand int64 = 1 << 50

@@ -2,11 +2,8 @@ package embedded
 
 import (
 	"context"
-	"database/sql"
-	"errors"
 
 	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
-	"github.com/aether-gateway/gateway/internal/streams"
 )
 
 // StoredBytes returns about the size of all entries in a file, and of those in its last partition. The file may be
@@ -19,13 +16,4 @@ func StoredBytes(ctx context.Context, file *sqlitefile.File) (all, last int64, e
 		err = file.Read().QueryRowContext(ctx, query).Scan(&all, &last)
 	}
 	return all, last, err
-}
-
-// ReadFirst returns the oldest entry of a partition, or the zero value if it has none. The file may be read-only.
-func ReadFirst(ctx context.Context, file *sqlitefile.File, partition int) (e streams.Entry, err error) {
-	err = file.Read().QueryRowContext(ctx, sqlFor(partition).first).Scan(&e.Offset, &e.Data)
-	if errors.Is(err, sql.ErrNoRows) {
-		return e, nil
-	}
-	return e, err
 }

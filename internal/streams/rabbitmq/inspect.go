@@ -3,8 +3,6 @@ package rabbitmq
 import (
 	"context"
 	"crypto/rand"
-
-	"github.com/aether-gateway/gateway/internal/streams"
 )
 
 // Facts describe a broker and the driver's streams on it.
@@ -86,14 +84,4 @@ func (d *Driver) tryProducers(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-// ReadFirst is [Driver.First] for a program without a driver. It declares no stream and stores nothing.
-func ReadFirst(ctx context.Context, opts Options, partition int) (streams.Entry, error) {
-	d, err := newDriver(opts)
-	if err != nil {
-		return streams.Entry{}, err
-	}
-	defer d.Close()
-	return d.First(ctx, partition)
 }
