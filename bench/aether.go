@@ -90,7 +90,7 @@ func (a aetherAgent) close(ctx context.Context) error { return a.client.Close(ct
 
 // storedOnce fails unless the receipt confirms a new message.
 func storedOnce(r client.Receipt, err error) error {
-	if err == nil && (!r.Confirmed || r.Duplicate) {
+	if err == nil && r.Duplicate {
 		return fmt.Errorf("the receipt does not confirm a new message: %+v", r)
 	}
 	return err

@@ -19,16 +19,24 @@ type mirror struct {
 }
 
 func (m *mirror) Connect(s grpc.BidiStreamingServer[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage]) error {
-	if _, err := s.Recv(); err != nil {
+	first, err := s.Recv()
+	if err != nil {
 		return err
 	}
-	err := s.Send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: &aetherv1.ConnectionAck{MaxPayloadBytes: 1000}}})
+	ack := ackOf(first.GetInit())
+	ack.HeartbeatIntervalMs = rareHeartbeatsMS
+	err = s.Send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: ack}})
+	var unread []*aetherv1.UpstreamMessage
 	for id := uint64(1); err == nil; {
-		var f *aetherv1.UpstreamMessage
-		if f, err = s.Recv(); err != nil {
-			break
+		if len(unread) == 0 {
+			var f *aetherv1.UpstreamMessage
+			if f, err = s.Recv(); err != nil {
+				break
+			}
+			unread = framesOf(f)
 		}
-		send := f.GetSend()
+		send := unread[0].GetSend()
+		unread = unread[1:]
 		if send == nil {
 			continue
 		}

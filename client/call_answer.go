@@ -308,7 +308,7 @@ func (a *Answer) ReplyDataTo(ctx context.Context, question uint64, mediaType str
 }
 
 func (a *Answer) reply(ctx context.Context, question questionName, mediaType string, data []byte, files ...*File) error {
-	if e := a.c.checkContent(mediaType, data); e != nil {
+	if e := checkContent(mediaType, data); e != nil {
 		return e
 	}
 	return a.child.change(ctx, journal.Reply, func(ctx context.Context) error { return a.sendReply(ctx, question, mediaType, data, files) })
@@ -358,7 +358,7 @@ func (c *Client) operateCall(ctx context.Context, patient bool, op *aetherv1.Tas
 		rejection: func(f *aetherv1.DownstreamMessage) *Error {
 			return rejectionOf(f.GetTaskOp().GetSuccess(), f.GetTaskOp().GetError())
 		},
-		idempotent: always, patient: patient, extension: callExtension(op.GetEndUser() != ""),
+		idempotent: true, patient: patient, concurrent: true,
 	})
 	return err
 }

@@ -151,7 +151,7 @@ func (c *Client) conversation(ctx context.Context, q *aetherv1.ConversationQuery
 			q.RequestId = id
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ConversationQuery{ConversationQuery: q}}
 		},
-		idempotent: always, extension: callExtension(q.GetEndUser() != ""),
+		idempotent: true, concurrent: true,
 	})
 	room := uint64(maxFetched)
 	for _, entry := range frame.GetConversation().GetEntries() {

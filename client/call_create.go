@@ -177,13 +177,12 @@ func (c *Client) Call(ctx context.Context, to, text string, opts ...CallOption) 
 		call.Parent = &aetherv1.CallParent{TaskId: parent.ID, Turn: parent.out.turn}
 	}
 	r.IdempotencyKey = cmp.Or(r.GetIdempotencyKey(), newMessageID()) // rising keys are cheaper to index
-	usesApps := call.GetDeadlineMs() != 0 || call.GetWhenBusy() != 0 || call.GetReplaces() != "" || call.GetEndUser() != "" || call.GetTraceparent() != ""
 	done, err := c.spillRequest(ctx, r, "")
 	if err != nil {
 		return nil, err
 	}
 	defer done()
-	return c.createCall(ctx, r, callExtension(usesApps))
+	return c.createCall(ctx, r)
 }
 
 // newCallRequest applies and checks the options.
@@ -195,7 +194,7 @@ func (c *Client) newCallRequest(ctx context.Context, to, text string, opts []Cal
 	}
 	call := r.GetCall()
 	if e := cmp.Or(
-		e, checkText("the address", to, maxAddress), c.checkContent(call.GetMediaType(), r.GetPayload()), checkMap("the metadata", r.GetMetadata()),
+		e, checkText("the address", to, maxAddress), checkContent(call.GetMediaType(), r.GetPayload()), checkMap("the metadata", r.GetMetadata()),
 		checkText("the context id", r.GetContextId(), maxTaskText), checkText("the key", r.GetIdempotencyKey(), maxTaskText),
 		checkText("the replaced call", call.GetReplaces(), maxID), checkText("the traceparent", call.GetTraceparent(), maxTaskText),
 		checkWhenBusy(call.GetWhenBusy()),
@@ -217,7 +216,7 @@ func (c *Client) newCallRequest(ctx context.Context, to, text string, opts []Cal
 	return r, nil
 }
 
-func (c *Client) createCall(ctx context.Context, r *aetherv1.CreateTaskRequest, extension string) (*Answer, error) {
+func (c *Client) createCall(ctx context.Context, r *aetherv1.CreateTaskRequest) (*Answer, error) {
 	live := r.GetCall().GetSubscribe().GetLive()
 	var early *feed
 	frame, err := c.persist(ctx, query{
@@ -233,7 +232,7 @@ func (c *Client) createCall(ctx context.Context, r *aetherv1.CreateTaskRequest, 
 			c.feeds.close(early)
 			early = c.feeds.openEarly(l, r.GetCall(), live)
 		},
-		idempotent: always, extension: extension,
+		idempotent: true, concurrent: true,
 	})
 	if err != nil {
 		c.feeds.cancel(early)

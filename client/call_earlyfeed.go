@@ -22,7 +22,7 @@ func (fs *feeds) openEarly(l *link, r *aetherv1.CallRequest, live bool) *feed {
 	fs.mu.Lock()
 	defer fs.mu.Unlock()
 	// To the gateway, a subscription to a linked call means that its parent waits.
-	if len(fs.by) >= maxEarly || r.GetParent() != nil || !l.supports(extensionLive) {
+	if len(fs.by) >= maxEarly || r.GetParent() != nil {
 		return nil
 	}
 	f := fs.add(l)

@@ -13,9 +13,9 @@ type caller struct {
 	c *Client
 }
 
-func calling(t *testing.T, extension string, test func(t *testing.T, x caller)) {
+func calling(t *testing.T, test func(t *testing.T, x caller)) {
 	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.welcomeWith(extensionCalls, extension))
+		c, p := g.connect(g.options(), g.welcomePatiently)
 		defer g.close(c, p)
 		test(t, caller{p, c})
 	})
@@ -52,7 +52,7 @@ func (x caller) lastBatch(subscription, text string, status aetherv1.TaskStatus)
 }
 
 func TestCallSubscribesInItsOwnFrame(t *testing.T) {
-	calling(t, extensionLive, func(t *testing.T, x caller) {
+	calling(t, func(t *testing.T, x caller) {
 		answer := x.begin(t)
 		first := x.next().GetCreateTask()
 		x.refusal(first.GetRequestId(), string(CodeUnavailable), true)
@@ -70,27 +70,23 @@ func TestCallSubscribesInItsOwnFrame(t *testing.T) {
 }
 
 func TestReaderSubscribesWithoutAUsableEarlyFeed(t *testing.T) {
-	for name, c := range map[string]struct {
-		extension string
-		gateway   func(t *testing.T, x caller)
-	}{
-		"no extension": {extensionApps, func(_ *testing.T, x caller) { x.created(true) }},
-		"declined":     {extensionLive, func(_ *testing.T, x caller) { x.created(false) }},
-		"outdated": {extensionLive, func(_ *testing.T, x caller) {
+	for name, playGateway := range map[string]func(t *testing.T, x caller){
+		"declined": func(_ *testing.T, x caller) { x.created(false) },
+		"outdated": func(_ *testing.T, x caller) {
 			x.lastBatch(x.created(true).GetSubscriptionId(), "old", aetherv1.TaskStatus_TASK_STATUS_WAITING_INPUT)
-		}},
-		"expired": {extensionLive, func(t *testing.T, x caller) {
+		},
+		"expired": func(t *testing.T, x caller) {
 			id := x.created(true).GetSubscriptionId()
 			pass(keepEarly)
 			if f := x.next(); f.GetUnsubscribeTaskEvents().GetSubscriptionId() != id {
 				t.Errorf("got %v", f)
 			}
-		}},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			calling(t, c.extension, func(t *testing.T, x caller) {
+			calling(t, func(t *testing.T, x caller) {
 				answer, result := x.begin(t), make(chan string, 1)
-				c.gateway(t, x)
+				playGateway(t, x)
 				go func() {
 					text, _ := (<-answer).Text(t.Context())
 					result <- text
@@ -107,7 +103,7 @@ func TestReaderSubscribesWithoutAUsableEarlyFeed(t *testing.T) {
 }
 
 func TestEarlyFeedsAreBoundedAndNotForLinkedCalls(t *testing.T) {
-	calling(t, extensionLive, func(t *testing.T, x caller) {
+	calling(t, func(t *testing.T, x caller) {
 		var fs feeds
 		l, _ := x.c.connected()
 		if fs.openEarly(l, &aetherv1.CallRequest{Parent: &aetherv1.CallParent{}}, false) != nil {

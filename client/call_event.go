@@ -1,7 +1,6 @@
 package client
 
 import (
-	"cmp"
 	"mime"
 	"slices"
 	"strings"
@@ -117,9 +116,9 @@ func isJSON(mediaType string) bool {
 }
 
 // checkContent rejects a request, reply or part that the gateway cannot accept.
-func (c *Client) checkContent(mediaType string, data []byte) *Error {
+func checkContent(mediaType string, data []byte) *Error {
 	if mediaType == "" && !utf8.Valid(data) {
 		return refused(CodeInvalidArgument, "the text is not valid UTF-8")
 	}
-	return cmp.Or(checkText("the media type", mediaType, maxTaskText), checkSize("the content", len(data), c.contentLimit()))
+	return checkText("the media type", mediaType, maxTaskText)
 }

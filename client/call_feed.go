@@ -230,7 +230,7 @@ func (r *batchReader) subscribe(ctx context.Context) error {
 				AfterAtMs: r.passed.timeOf(r.after), ExplainQueue: true,
 			}}}
 		},
-		trying: trying, idempotent: always, patient: true, extension: callExtension(a.endUser != ""),
+		trying: trying, idempotent: true, patient: true, concurrent: true,
 	})
 	return err
 }

@@ -6,7 +6,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"io"
-	"math"
 	"slices"
 
 	"google.golang.org/protobuf/proto"
@@ -196,14 +195,6 @@ func (x transfers) files(refs ...*aetherv1.FileRef) (files []*File) {
 		})
 	}
 	return files
-}
-
-// contentLimit is the size above which the client rejects content. The gateway limits a file.
-func (c *Client) contentLimit() int {
-	if l, down := c.connected(); down == nil && !l.supports(extensionFiles) {
-		return c.payloadLimit()
-	}
-	return math.MaxInt
 }
 
 // spill uploads content that exceeds the payload limit, and then empties it. It returns the upload, if any.

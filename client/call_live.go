@@ -100,7 +100,7 @@ func (c *Client) queuePiece(p *aetherv1.LivePiece) {
 
 func (c *Client) sendPieces() {
 	for pieces := range c.serving.pieces.Batches(maxPieces) {
-		if l, err := c.connected(); err == nil && l.supports(extensionLive) {
+		if l, err := c.connected(); err == nil {
 			payload := &aetherv1.UpstreamMessage_LiveOutput{LiveOutput: &aetherv1.LiveOutput{Pieces: pieces}}
 			_ = l.postFrame(l.ctx, &aetherv1.UpstreamMessage{Payload: payload}) // the text follows in an append
 		}

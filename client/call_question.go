@@ -202,7 +202,7 @@ type Question struct {
 	// "sv::web#ann", or an address. Only lists set it.
 	Caller string
 	// Token is a random text that only this question has, whereas another question can get its ID after the
-	// database has lost commits. Keep both to reply later; see [AtQuestion]. Older gateways leave it empty.
+	// database has lost commits. Keep both to reply later; see [AtQuestion].
 	Token string
 
 	c       *Client

@@ -16,8 +16,7 @@ import (
 )
 
 const (
-	extensionFiles = "urn:aether:files"
-	uploadChunk    = 32 << 10
+	uploadChunk = 32 << 10
 	// maxTransferTries is how many failures in a row end a transfer outside a handler. The wait for
 	// a session does not count.
 	maxTransferTries = 5
@@ -64,7 +63,7 @@ func (x transfers) request(ctx context.Context, op aetherv1.FileRequest_OpType, 
 				RequestId: id, Op: op, File: file, Workspace: x.workspace, EndUser: x.endUser,
 			}}}
 		},
-		trying: func(l *link) { t.link = l }, idempotent: always, patient: true, extension: extensionFiles,
+		trying: func(l *link) { t.link = l }, idempotent: true, patient: true,
 	})
 	t.FileResponse = frame.GetFile()
 	return t, err

@@ -12,7 +12,7 @@ type Trigger struct {
 	Name string
 	// Source is the verified sender of the event. Subject is its subject, or "".
 	Source, Subject string
-	// ID is the event's message id, and Time is when the gateway accepted it. Both are zero if release 0.6.0 made the call.
+	// ID is the event's message id, and Time is when the gateway accepted it. Both are zero if the call was stored without them.
 	ID   string
 	Time time.Time
 }

@@ -10,22 +10,14 @@ const (
 
 // packet collects the pending frames that fit into one gRPC message. It belongs to the writer.
 type packet struct {
-	most   int // frames; 1 with a gateway that takes no batches
 	frames []*aetherv1.UpstreamMessage
 	bytes  int
 	sends  []*outgoing // those of the frames that are sends
 }
 
-func newPacket(s *Session) *packet {
-	if s.Batches {
-		return &packet{most: batchFrames}
-	}
-	return &packet{most: 1}
-}
-
 // fits reports whether a frame may be added.
 func (p *packet) fits(size int) bool {
-	return len(p.frames) == 0 || len(p.frames) < p.most && p.bytes+size <= batchBytes
+	return len(p.frames) == 0 || len(p.frames) < batchFrames && p.bytes+size <= batchBytes
 }
 
 func (p *packet) add(frame *aetherv1.UpstreamMessage, size int) {
@@ -35,10 +27,7 @@ func (p *packet) add(frame *aetherv1.UpstreamMessage, size int) {
 
 // put adds a frame. If it does not fit, put first sends the collected frames.
 func (l *link) put(p *packet, frame *aetherv1.UpstreamMessage, o *outgoing) error {
-	size := 0
-	if p.most > 1 {
-		size = frameSize(frame)
-	}
+	size := frameSize(frame)
 	if !p.fits(size) {
 		if err := l.ship(p); err != nil {
 			return err
@@ -63,7 +52,7 @@ func (l *link) ship(p *packet) error {
 	err := l.stream.Send(out)
 	if err == nil {
 		for _, o := range p.sends {
-			l.c.sends.written(l, o)
+			l.c.sends.written(o)
 		}
 	}
 	clear(p.frames)

@@ -9,29 +9,17 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// welcomeBatches accepts the next stream as a gateway that supports batches.
-func (g *gateway) welcomeBatches() *peer {
-	g.t.Helper()
-	p := g.accept()
-	if !p.init.GetDelivery().GetBatch() {
-		g.t.Error("the client does not ask for batches")
-	}
-	p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: &aetherv1.ConnectionAck{
-		SessionId: "s", MaxPayloadBytes: 1_000_000, HeartbeatIntervalMs: 15_000, Epoch: 1, Batch: true,
-	}}})
-	return p
-}
-
 // Queued sends are batched, in order and within the bounds. A large one is sent alone.
 func TestOutgoingBatches(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		const sends = 300
 		o := g.options()
 		o.MaxPending = 2 * sends
-		c, p := g.connect(o, g.welcomeBatches)
-		if !c.Session().Batches {
-			t.Error("the session does not say that there are batches")
+		c, p := g.connect(o, g.welcome)
+		if !p.init.GetDelivery().GetBatch() {
+			t.Error("the client does not ask for batches")
 		}
+		p.keepBatches.Store(true)
 		var all []*Pending
 		for i := range sends {
 			payload := []byte(fmt.Sprint(i))
@@ -86,7 +74,7 @@ func TestOutgoingBatches(t *testing.T) {
 // An incoming batch is unpacked in order.
 func TestIncomingBatches(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.welcomeBatches)
+		c, p := g.connect(g.options(), g.welcome)
 		pending, err := c.SendAsync(t.Context(), "ag::demo::x::1", nil)
 		if err != nil {
 			t.Fatal(err)
@@ -113,22 +101,6 @@ func TestIncomingBatches(t *testing.T) {
 		}
 		if a := p.nextAck(); a.GetUpTo() == 0 {
 			t.Errorf("got %v", a)
-		}
-		g.close(c, p)
-	})
-}
-
-// A gateway without batch support gets no batch.
-func TestNoBatches(t *testing.T) {
-	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.welcome)
-		for range 10 {
-			if _, err := c.Post(t.Context(), "ag::demo::x::1", nil); err != nil {
-				t.Fatal(err)
-			}
-		}
-		for range 10 {
-			p.nextSend()
 		}
 		g.close(c, p)
 	})

@@ -57,4 +57,4 @@ func checkMap(name string, m map[string]string) *Error {
 }
 
 // payloadLimit is the size of the largest payload that the gateway accepts.
-func (c *Client) payloadLimit() int { return cmp.Or(c.Session().MaxPayload, maxFrame-frameRoom) }
+func (c *Client) payloadLimit() int { return c.Session().MaxPayload }

@@ -34,7 +34,7 @@ func TestHandshake(t *testing.T) {
 			t.Errorf("init: %v", init)
 		}
 		s := c.Session()
-		if s.ID != "session-" || !s.Extended || s.MaxPayload != 1_000_000 || s.Heartbeat != 15*time.Second || s.Epoch != 1 {
+		if s.ID != "session-" || s.MaxPayload != 1_000_000 || s.Heartbeat != 15*time.Second || s.Epoch != 1 {
 			t.Errorf("session: %+v", s)
 		}
 		if c.Address() != "ag::demo::echo::1" {
@@ -60,7 +60,7 @@ func TestConfigComesAfterTheHandshake(t *testing.T) {
 		}()
 		p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Config{Config: &aetherv1.ConfigSnapshot{
 			WorkspaceExclusiveKv: map[string][]byte{"k": []byte("v")}, TaskContext: map[string]string{"task_id": "t"},
-			GlobalKv: map[string][]byte{"g": []byte("w")}, Truncated: true, //nolint:staticcheck // gateways may fill either pair
+			GlobalExclusiveKv: map[string][]byte{"g": []byte("w")}, Truncated: true,
 		}}})
 		config := expect(t, got)
 		if string(config.Workspace["k"]) != "v" || string(config.Global["g"]) != "w" || config.Task["task_id"] != "t" || !config.Truncated {
@@ -75,13 +75,10 @@ func TestAssignedAddressOfATask(t *testing.T) {
 		o := g.options()
 		o.Identity = Task("demo", "worker")
 		c, p := g.connect(o, func() *peer {
-			p := g.accept()
+			p := g.welcomeWith(func(ack *aetherv1.ConnectionAck) { ack.AssignedId = "42" })
 			if p.init.GetTask().GetUniqueSpecifier() != "" {
 				t.Errorf("init: %v", p.init)
 			}
-			p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: &aetherv1.ConnectionAck{
-				SessionId: "s", AssignedId: "42", MaxPayloadBytes: 1000,
-			}}})
 			return p
 		})
 		if got := c.Address(); got != "ta::demo::worker::42" {

@@ -53,7 +53,7 @@ func (r *receiver) interrupt() *link {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.interrupted = true
-	if r.link == nil || !r.jobsExtension || r.acks.open == 0 && r.acks.fresh == 0 {
+	if r.link == nil || r.acks.open == 0 && r.acks.fresh == 0 {
 		return nil
 	}
 	for r.prefetch.started.head != nil {

@@ -1,7 +1,6 @@
 package client
 
 import (
-	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 )
 
@@ -11,7 +10,7 @@ const errorMark = "aether-gateway"
 // unlessForeign takes the error of a stream that has ended. After a first session the address
 // is known to be right, so an error stays permanent only if the gateway sent it.
 func (l *link) unlessForeign(e *Error) *Error {
-	if !e.terminal || l.c.accepted == nil || l.fromGateway(status.Code(e.cause)) {
+	if !e.terminal || l.c.accepted == nil || l.fromGateway() {
 		return e
 	}
 	foreign := broken("no gateway responded: %s", status.Convert(e.cause).Message())
@@ -19,18 +18,6 @@ func (l *link) unlessForeign(e *Error) *Error {
 	return foreign
 }
 
-func (l *link) fromGateway(code codes.Code) bool {
-	if l.stream == nil {
-		return false
-	}
-	trailer := l.stream.Trailer()
-	if len(trailer.Get(errorMark)) > 0 {
-		return true
-	}
-	if l.c.accepted.GetMarksErrors() || code == codes.Unimplemented || code == codes.NotFound {
-		return false
-	}
-	// A status that gRPC derived from an HTTP response has no metadata.
-	header, _ := l.stream.Header()
-	return len(header)+len(trailer) > 0
+func (l *link) fromGateway() bool {
+	return l.stream != nil && len(l.stream.Trailer().Get(errorMark)) > 0
 }

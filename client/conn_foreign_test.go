@@ -10,14 +10,10 @@ import (
 
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
-	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 	"google.golang.org/grpc/test/bufconn"
-
-	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// The gateway of this test marks no errors, like those of the first two releases.
 func TestProxyErrorsAreRetriedAfterAFirstSession(t *testing.T) {
 	for _, code := range []int{http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden, http.StatusNotFound} {
 		t.Run(http.StatusText(code), func(t *testing.T) {
@@ -59,18 +55,12 @@ func TestProxyErrorsAreRetriedAfterAFirstSession(t *testing.T) {
 
 func TestOnlyAMarkedStatusEndsASessionForGood(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
-		welcome := func() *peer {
-			p := g.accept()
-			ack := &aetherv1.ConnectionAck{SessionId: "s", MaxPayloadBytes: 1000, MarksErrors: true}
-			p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: ack}})
-			return p
-		}
 		denied := status.Error(codes.PermissionDenied, "denied")
-		c, p := g.connect(g.options(), welcome)
+		c, p := g.connect(g.options(), g.welcome)
+		p.unmarked.Store(true)
 		p.finish(denied)
-		p = welcome()
+		p = g.welcome()
 		pass(time.Second)
-		p.stream.SetTrailer(metadata.Pairs(errorMark, "1"))
 		p.finish(denied)
 		pass(time.Second)
 		if CodeOf(c.Err()) != CodePermissionDenied {

@@ -117,11 +117,8 @@ func (l *link) handshake(ctx context.Context, init *aetherv1.InitConnection) err
 				return l.failure(l.ctx.Err())
 			}
 			l.session, l.accepted = newSession(l.c.opts.Identity, f.ConnectionAck), f.ConnectionAck
-			if !l.session.Extended && len(init.GetDelivery().GetFilters()) > 0 {
-				return noFilters() // it would ignore the filters
-			}
-			if l.c.opts.Identity.replica && !l.supports(extensionApps) {
-				return unsupported(extensionApps) // the replicas would not share their calls
+			if e := l.checkExtensions(); e != nil {
+				return e
 			}
 			l.began = time.Now()
 			return nil
@@ -156,7 +153,7 @@ func (l *link) run(leave <-chan struct{}) error {
 	l.c.recv.attach(l)
 	reports := l.c.reports.repeat()
 	l.tasks.Go(func() { l.write(reports, leave) })
-	if l.session.Extended && l.session.Heartbeat > 0 {
+	if l.session.Heartbeat > 0 {
 		l.tasks.Go(l.watch)
 		if l.accepted.GetPulseTicket() != "" {
 			l.tasks.Go(l.proveLife)
@@ -165,15 +162,13 @@ func (l *link) run(leave <-chan struct{}) error {
 	if all := l.c.follows.asked(); len(all) > 0 {
 		l.tasks.Go(func() { l.refollow(all) })
 	}
-	if l.supports(extensionTasks) && l.c.opts.OnNotice != nil {
+	if l.c.opts.OnNotice != nil {
 		l.tasks.Go(l.reconcileTasks)
 	}
 	if l.c.opts.TaskHandler != nil {
 		l.tasks.Go(func() { l.c.served.keepPolling(l.ctx) })
 	}
-	if l.supports(extensionDrain) {
-		l.tasks.Go(func() { l.c.served.announceDrain(l) })
-	}
+	l.tasks.Go(func() { l.c.served.announceDrain(l) })
 	l.resumeServing()
 	err := l.read()
 	select {
@@ -185,7 +180,7 @@ func (l *link) run(leave <-chan struct{}) error {
 	}
 	var end *Error
 	if err != nil && !errors.As(err, &end) {
-		if end = l.failure(err); l.accepted.GetMarksErrors() && l.ctx.Err() == nil {
+		if end = l.failure(err); l.ctx.Err() == nil {
 			end = l.unlessForeign(end)
 		}
 	}
@@ -204,8 +199,7 @@ func (l *link) run(leave <-chan struct{}) error {
 	return &told
 }
 
-// read is the receive loop. It never waits for handlers, callers or the writer. It waits for room
-// only if the gateway does not support acknowledgements.
+// read is the receive loop. It never waits for handlers, callers or the writer.
 func (l *link) read() error {
 	for {
 		frame, err := l.stream.Recv()

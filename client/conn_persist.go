@@ -17,9 +17,8 @@ type query struct {
 	failed func(*aetherv1.DownstreamMessage) bool
 	// rejection returns the error that an answer holds, or nil; it may be nil.
 	rejection func(*aetherv1.DownstreamMessage) *Error
-	// idempotent reports whether a request that a session may have applied can be
-	// sent again. Nil means never.
-	idempotent func(*link) bool
+	// idempotent: a request that a session may have applied can be sent again.
+	idempotent bool
 	// final: the gateway's rejections are not retried, even if the request is
 	// idempotent.
 	final bool
@@ -27,15 +26,9 @@ type query struct {
 	patient bool
 	// trying is called with the session of each try; it may be nil.
 	trying func(*link)
-	// extension is one that the gateway must support; it may be empty.
-	extension string
-	// option names what needs the extension, for the error; it may be empty.
-	option string
+	// concurrent: the gateway runs the request beside others, so the client writes it in no order; see [link.postFrame].
+	concurrent bool
 }
-
-func always(*link) bool { return true }
-
-func hasTaskExtension(l *link) bool { return l.supports(extensionTasks) }
 
 // The backoff between two tries of a query that the gateway could not serve.
 var queryBackoff = delay.Exponential{First: 100 * time.Millisecond, Max: 2 * time.Second, Jitter: 1}
@@ -56,18 +49,11 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 		if e != nil {
 			return nil, abandoned(last, e)
 		}
-		if q.extension != "" && !l.supports(q.extension) {
-			e = unsupported(q.extension)
-			if q.option != "" {
-				e.Message += ", which is needed for " + q.option
-			}
-			return nil, e
-		}
 		if q.trying != nil {
 			q.trying(l)
 		}
 		send := l.sendFrame
-		if q.extension == extensionCalls || q.extension == extensionApps || q.extension == extensionJournal { // the gateway runs these concurrently, so they need no order
+		if q.concurrent {
 			send = l.postFrame
 		}
 		answer, e := l.call(ctx, send, q.frame, q.failed)
@@ -80,7 +66,7 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 			return answer, nil
 		case e.Code == CodeGaveUp:
 			return nil, abandoned(last, e)
-		case q.idempotent == nil || !q.idempotent(l) || ctx.Err() != nil:
+		case !q.idempotent || ctx.Err() != nil:
 			return nil, e
 		case e.Code == CodeUnknownOutcome:
 		case q.final || !transient(e.Code) || c.opts.FailFast && !q.patient && e.Code != CodeUnavailable:
@@ -95,14 +81,9 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 	}
 }
 
-// appRequest makes an idempotent request of the extension urn:aether:apps. patient is as in [query].
+// appRequest makes an idempotent, concurrent request. patient is as in [query].
 func (c *Client) appRequest(ctx context.Context, patient bool, frame func(id string) *aetherv1.UpstreamMessage) (*aetherv1.DownstreamMessage, error) {
-	return c.persist(ctx, query{frame: frame, idempotent: always, patient: patient, extension: extensionApps})
-}
-
-// journalRequest makes an idempotent request of the extension urn:aether:journal.
-func (c *Client) journalRequest(ctx context.Context, frame func(id string) *aetherv1.UpstreamMessage) (*aetherv1.DownstreamMessage, error) {
-	return c.persist(ctx, query{frame: frame, idempotent: always, patient: true, extension: extensionJournal})
+	return c.persist(ctx, query{frame: frame, idempotent: true, patient: patient, concurrent: true})
 }
 
 // paged yields the items of a list that fetch returns page by page. An error is the last pair.

@@ -38,7 +38,7 @@ func (l *link) writePosted(first []byte) error {
 	}
 	for len(frames) > 0 {
 		n, size := 1, len(frames[0])
-		for ; l.session.Batches && n < len(frames) && size+len(frames[n]) <= batchBytes; n++ {
+		for ; n < len(frames) && size+len(frames[n]) <= batchBytes; n++ {
 			size += len(frames[n])
 		}
 		encoded := frames[0]

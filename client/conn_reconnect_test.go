@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"testing"
 	"testing/synctest"
@@ -46,7 +47,7 @@ func TestUnansweredSendsAreRepeatedInOrder(t *testing.T) {
 			p.receipt(s)
 		}
 		for i, s := range sent {
-			if got := outcomeOf(t, s); got.err != nil || !got.receipt.Confirmed {
+			if got := outcomeOf(t, s); got.err != nil || got.receipt.Outcome != OutcomeStored {
 				t.Errorf("send %d: %+v", i, got)
 			}
 		}
@@ -190,24 +191,21 @@ func TestVerdictsBetweenSessions(t *testing.T) {
 		for i := range 3 {
 			p.deliver(uint64(i+1), fmt.Sprint("m", i), fmt.Sprint(i))
 		}
-		m, err := c.Receive(t.Context())
-		if err != nil || m.ID != "m1" {
-			t.Errorf("%v, %v", m, err)
-		}
-		m.Ack()
-		var nacked []uint64
+		requeued := map[uint64]bool{}
 		for upTo := uint64(0); upTo < 3; {
 			a := p.nextAck()
 			upTo = max(upTo, a.GetUpTo())
 			for _, n := range a.GetNack() {
-				if n.GetRequeue() {
-					t.Errorf("asks for %d again", n.GetDeliveryId())
-				}
-				nacked = append(nacked, n.GetDeliveryId())
+				requeued[n.GetDeliveryId()] = n.GetRequeue()
 			}
 		}
-		if !slices.Equal(nacked, []uint64{3}) {
-			t.Errorf("nacked: %v", nacked)
+		if !maps.Equal(requeued, map[uint64]bool{2: true, 3: false}) {
+			t.Errorf("the nacks, and whether each asks for a retry: %v", requeued)
+		}
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		if m, err := c.Receive(ctx); err == nil {
+			t.Errorf("the program got %s again", m.ID)
 		}
 		g.close(c, p)
 	})
@@ -266,7 +264,7 @@ func TestKeepsTryingWhileTheGatewayIsAway(t *testing.T) {
 	})
 }
 
-// A retry is safe only while the gateway remembers the id, and only if it deduplicates. A send that
+// A retry is safe only while the gateway remembers the id. A send that
 // breaks every session must not be retried forever.
 func TestUnsafeRetries(t *testing.T) {
 	unknown := func(t *testing.T, s *Pending, safe bool) {
@@ -285,18 +283,6 @@ func TestUnsafeRetries(t *testing.T) {
 			pass(repeatFor + time.Second)
 			g.refuse(false)
 			p = g.welcome()
-			unknown(t, s, false)
-			p.quiet()
-			g.close(c, p)
-		})
-	})
-	t.Run("older gateway", func(t *testing.T) {
-		bubble(t, func(t *testing.T, g *gateway) {
-			c, p := g.connect(g.options(), g.welcome)
-			s := sendAsync(t, c, "ag::demo::x::1", "")
-			p.nextSend()
-			g.cut()
-			p = g.greet()
 			unknown(t, s, false)
 			p.quiet()
 			g.close(c, p)

@@ -17,12 +17,7 @@ type Session struct {
 	Address string
 	// Resumed: the session resumed the previous one.
 	Resumed bool
-	// Extended: the gateway supports acknowledgements, receipts, message ids, metadata
-	// and heartbeats.
-	Extended bool
-	// Batches: both sides may send several frames in one batch.
-	Batches bool
-	// MaxPayload is the largest payload in bytes; 0 if the gateway did not report it.
+	// MaxPayload is the largest payload in bytes.
 	MaxPayload int
 	// Heartbeat is the longest silence to expect from the gateway.
 	Heartbeat time.Duration
@@ -36,21 +31,15 @@ type Session struct {
 	ServerVersion string
 	// PublicURL begins the gateway's A2A and MCP URLs. It is empty without [Options.Card].
 	PublicURL string
-	// AgentScopedIDs: the gateway knows [WithAgentScopedID] and [Call.Send].
-	AgentScopedIDs bool
 }
 
 func newSession(id Identity, ack *aetherv1.ConnectionAck) Session {
 	s := Session{
 		ID: ack.GetSessionId(), Address: id.address(ack.GetAssignedId()), Resumed: ack.GetResumed(), PublicURL: ack.GetPublicUrl(),
-		// Only a gateway with the extension sets field 100.
-		Extended:       ack.GetMaxPayloadBytes() > 0,
-		Batches:        ack.GetBatch() && ack.GetMaxPayloadBytes() > 0,
-		MaxPayload:     int(min(ack.GetMaxPayloadBytes(), maxFrame-frameRoom)),
-		Heartbeat:      milliseconds(ack.GetHeartbeatIntervalMs()),
-		Epoch:          ack.GetEpoch(),
-		ServerVersion:  ack.GetServerVersion(),
-		AgentScopedIDs: ack.GetAgentScopedIds(),
+		MaxPayload:    int(min(ack.GetMaxPayloadBytes(), maxFrame-frameRoom)),
+		Heartbeat:     milliseconds(ack.GetHeartbeatIntervalMs()),
+		Epoch:         ack.GetEpoch(),
+		ServerVersion: ack.GetServerVersion(),
 	}
 	if ms := ack.GetCredentialExpiresAtMs(); ms > 0 {
 		s.CredentialExpires = time.UnixMilli(ms)
@@ -67,17 +56,10 @@ type Config struct {
 }
 
 func newConfig(f *aetherv1.ConfigSnapshot) Config {
-	c := Config{
+	return Config{
 		Workspace: f.GetWorkspaceExclusiveKv(), Global: f.GetGlobalExclusiveKv(),
 		Task: f.GetTaskContext(), Truncated: f.GetTruncated(),
 	}
-	if c.Workspace == nil {
-		c.Workspace = f.GetKv() //nolint:staticcheck // gateways may fill either pair
-	}
-	if c.Global == nil {
-		c.Global = f.GetGlobalKv() //nolint:staticcheck // as above
-	}
-	return c
 }
 
 // buildInfo describes this program to the gateway's operators.

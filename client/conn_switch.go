@@ -29,9 +29,7 @@ func (c *Client) Workspace() string {
 // arrived. In that case the window may have switched briefly, and the client
 // reconnects to the old workspace.
 //
-// Sends in flight may use either workspace. A gateway without the extension reports
-// only rejections, as notices, so nil then means only that the request was sent. Safe
-// for concurrent use; calls are serialised.
+// Sends in flight may use either workspace. Safe for concurrent use; calls are serialised.
 func (c *Client) SwitchWorkspace(ctx context.Context, workspace string) error {
 	if c.opts.Identity.kind != kindUser {
 		return refused(CodeInvalidPrincipal, "%s cannot change its workspace; only users do", c.opts.Identity)
@@ -100,11 +98,6 @@ func (l *link) switchTo(ctx context.Context, workspace string) error {
 		s.switched(err) // no caller waits for the response
 		return err
 	}
-	if !l.session.Extended {
-		s.switched(nil)
-		l.moved(workspace)
-		return nil
-	}
 	select {
 	case err := <-answer:
 		return err
@@ -153,5 +146,4 @@ func (r *receiver) forgetShared() {
 		m = next
 	}
 	r.lost = 0
-	r.changed.Broadcast()
 }

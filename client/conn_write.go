@@ -54,7 +54,7 @@ func (l *link) write(reports []*aetherv1.UpstreamMessage, leave <-chan struct{})
 	for _, report := range reports {
 		_ = l.stream.Send(report) // the receive loop learns the reason of a failure
 	}
-	p := newPacket(&l.session)
+	p := &packet{}
 	for {
 		wait, err := l.writeAll(p, false)
 		if err != nil {
@@ -105,7 +105,7 @@ func (l *link) writeAll(p *packet, last bool) (time.Duration, error) {
 			return 0, err
 		}
 		more := true
-		for room := p.most; room > 0 && more; room-- {
+		for room := batchFrames; room > 0 && more; room-- {
 			var o *outgoing
 			if !l.draining.Load() {
 				o = l.c.sends.next(l)
@@ -160,12 +160,6 @@ func (l *link) writeHTTP(f httpFrame) {
 
 func (l *link) leave(p *packet) {
 	if _, err := l.writeAll(p, true); err != nil {
-		return
-	}
-	if !l.session.Extended && l.c.recv.waiting() {
-		// Without acknowledgements, a clean end would mark these messages as received (delivery rule
-		// A).
-		l.cancel(broken("closed with messages unread"))
 		return
 	}
 	// The end of the client makes it forget its tasks, so the context is checked last.

@@ -58,11 +58,8 @@
 //
 // The client detects an unresponsive gateway and reconnects with exponential backoff
 // and jitter. It stops at [Client.Close] or on a permanent failure; [Client.Done] is
-// then closed, and [Client.Err] returns the failure.
-//
-// The client also works with a gateway that has no acknowledgements or receipts.
-// [Session.Extended] and [Receipt.Confirmed] are then false, and a message counts as
-// received once the client has read it.
+// then closed, and [Client.Err] returns the failure. A gateway that is older than 1.0.0
+// is such a failure, with [CodeNotImplemented].
 //
 // The package does not parse addresses (the gateway does).
 // It does not send a credential unencrypted to a remote host unless

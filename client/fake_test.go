@@ -6,12 +6,14 @@ import (
 	"io"
 	"net"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"go.uber.org/goleak"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/test/bufconn"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -110,11 +112,14 @@ func (g *gateway) Connect(s grpc.BidiStreamingServer[aetherv1.UpstreamMessage, a
 				}
 				return
 			}
-			p.in <- f
+			p.receive(f)
 		}
 	}()
 	select {
 	case err := <-p.end:
+		if !p.unmarked.Load() {
+			s.SetTrailer(metadata.Pairs(errorMark, "1"))
+		}
 		return err
 	case <-s.Context().Done():
 		return s.Context().Err()
@@ -137,23 +142,50 @@ func (g *gateway) accept() *peer {
 	}
 }
 
-// welcome accepts the next stream as a gateway with the extension.
+// welcome accepts the next stream as a gateway of 1.0.0 does.
 func (g *gateway) welcome() *peer {
 	g.t.Helper()
+	return g.welcomeWith(func(*aetherv1.ConnectionAck) {})
+}
+
+// welcomeWith accepts the next stream, and lets the test change the gateway's first frame.
+func (g *gateway) welcomeWith(change func(*aetherv1.ConnectionAck)) *peer {
+	g.t.Helper()
 	p := g.accept()
-	p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: &aetherv1.ConnectionAck{
-		SessionId: "session-" + p.init.GetResumeSessionId(), Resumed: p.init.GetResumeSessionId() != "",
-		MaxPayloadBytes: 1_000_000, HeartbeatIntervalMs: 15_000, Epoch: 1,
-	}}})
+	ack := ackOf(p.init)
+	change(ack)
+	p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: ack}})
 	return p
 }
 
-// greet accepts the next stream as a gateway without the extension.
-func (g *gateway) greet() *peer {
+// rareHeartbeatsMS is an interval so long that a test need not send or expect any heartbeat.
+const rareHeartbeatsMS = 24 * 3_600_000
+
+// welcomePatiently accepts the next stream, and announces rare heartbeats.
+func (g *gateway) welcomePatiently() *peer {
 	g.t.Helper()
-	p := g.accept()
-	p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: &aetherv1.ConnectionAck{SessionId: "old"}}})
-	return p
+	return g.welcomeWith(func(ack *aetherv1.ConnectionAck) { ack.HeartbeatIntervalMs = rareHeartbeatsMS })
+}
+
+// ackOf returns the response of a gateway of 1.0.0, which accepts each extension that the SDK declares.
+func ackOf(init *aetherv1.InitConnection) *aetherv1.ConnectionAck {
+	ack := &aetherv1.ConnectionAck{
+		SessionId: "session-" + init.GetResumeSessionId(), Resumed: init.GetResumeSessionId() != "",
+		MaxPayloadBytes: 1_000_000, HeartbeatIntervalMs: 15_000, Epoch: 1,
+		Batch: init.GetDelivery().GetBatch(), MarksErrors: true, AgentScopedIds: true,
+	}
+	for _, declared := range init.GetExtensions() {
+		ack.NegotiatedExtensions = append(ack.NegotiatedExtensions, &aetherv1.NegotiatedExtension{Uri: declared.GetUri(), Supported: true})
+	}
+	return ack
+}
+
+// framesOf returns the frames of a batch, or the frame itself.
+func framesOf(f *aetherv1.UpstreamMessage) []*aetherv1.UpstreamMessage {
+	if len(f.GetBatch()) > 0 {
+		return f.GetBatch()
+	}
+	return []*aetherv1.UpstreamMessage{f}
 }
 
 // options returns the options of an agent that connects to g.
@@ -194,7 +226,9 @@ func (g *gateway) close(c *Client, p *peer) {
 		}
 		p.finish(nil)
 	}()
-	if err := c.Close(context.Background()); err != nil {
+	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Minute) // a client that waits in vain must not hang the test
+	defer cancel()
+	if err := c.Close(ctx); err != nil {
 		g.t.Errorf("Close: %v", err)
 	}
 }
@@ -207,6 +241,24 @@ type peer struct {
 	in     chan *aetherv1.UpstreamMessage // bounded by the tests' traffic
 	end    chan error
 	eof    chan struct{} // closed when the client half-closes
+
+	drain       atomic.Pointer[aetherv1.DrainTasks] // the client's announcement, which gets no response
+	keepBatches atomic.Bool                         // a batch reaches the test as one frame
+	unmarked    atomic.Bool                         // the final status looks like a proxy's
+}
+
+// receive passes a message of the client to the test.
+func (p *peer) receive(message *aetherv1.UpstreamMessage) {
+	switch {
+	case message.GetDrainTasks() != nil:
+		p.drain.Store(message.GetDrainTasks())
+	case p.keepBatches.Load():
+		p.in <- message
+	default:
+		for _, f := range framesOf(message) {
+			p.in <- f
+		}
+	}
 }
 
 func (p *peer) finish(err error) {

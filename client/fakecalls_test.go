@@ -32,22 +32,15 @@ type stage struct {
 	reject    map[string]Code                    // for the next request whose log line is the key
 }
 
-func (g *gateway) welcomeWith(extensions ...string) func() *peer {
-	return func() *peer {
-		p, ack := g.accept(), &aetherv1.ConnectionAck{SessionId: "session", MaxPayloadBytes: 1000}
-		for _, uri := range extensions {
-			ack.NegotiatedExtensions = append(ack.NegotiatedExtensions, &aetherv1.NegotiatedExtension{Uri: uri, Supported: true})
-		}
-		p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: ack}})
-		return p
-	}
-}
-
 // staged runs a test in virtual time. The test begins with [stage.serve].
 func staged(t *testing.T, test func(t *testing.T, s *stage)) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		s := &stage{t: t, events: map[string][]*aetherv1.StoredEvent{}, open: map[string]string{}, reject: map[string]Code{}}
-		s.c, s.p = g.connect(g.options(), g.welcomeWith(extensionCalls, extensionApps))
+		s.c, s.p = g.connect(g.options(), func() *peer {
+			return g.welcomeWith(func(ack *aetherv1.ConnectionAck) {
+				ack.MaxPayloadBytes, ack.HeartbeatIntervalMs = 1000, rareHeartbeatsMS
+			})
+		})
 		go func() {
 			for {
 				select {

@@ -52,7 +52,7 @@ func FuzzDispatch(f *testing.F) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		l := &link{renewals: newRenewals(nil), switches: newSwitches(), c: c, wakeup: make(chan struct{}, 1), session: Session{Extended: true}}
+		l := &link{renewals: newRenewals(nil), switches: newSwitches(), c: c, wakeup: make(chan struct{}, 1)}
 		l.ctx, l.cancel = context.WithCancelCause(c.ctx)
 		defer l.cancel(nil)
 		l.http = l.newHTTP()

@@ -45,7 +45,7 @@ func (t Type) String() string {
 type Message struct {
 	Source    string // the sender's address, verified by the gateway
 	Topic     string // the address that it was sent to
-	ID        string // the sender's message id; "" from gateways without the extension
+	ID        string // the sender's message id
 	Type      Type
 	Payload   []byte
 	Subject   string
@@ -64,8 +64,7 @@ type Message struct {
 	Redelivered bool
 	// Attempt is 1 plus the number of earlier attempts that failed by a nack or a
 	// crash. A reconnect, a restart of the gateway and an unstarted prefetch do not
-	// count. It is always 1 from a gateway that does not report attempts.
-	// With [Options.InOrder], it counts this client's tries instead.
+	// count. With [Options.InOrder], it counts this client's tries instead.
 	Attempt int
 
 	client   *Client

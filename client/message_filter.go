@@ -81,9 +81,6 @@ func (c *Client) SetFilters(ctx context.Context, filters ...Filter) error {
 	if err != nil {
 		return err
 	}
-	if !l.session.Extended {
-		return noFilters()
-	}
 	c.filters.ask(l)
 	defer c.filters.ask(nil)
 	err = l.sendFrame(ctx, &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_UpdateFilters{
@@ -110,10 +107,6 @@ func (c *Client) SetFilters(ctx context.Context, filters ...Filter) error {
 	}
 	c.filters.set(filters)
 	return nil
-}
-
-func noFilters() *Error {
-	return &Error{Code: CodeInvalidFilter, Message: "this gateway does not support filters", terminal: true}
 }
 
 // filterList holds a client's filters. Safe for concurrent use.

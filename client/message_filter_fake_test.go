@@ -7,22 +7,10 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// A client with filters rejects a gateway without the extension, which would ignore them. If the
-// connection breaks during a change of filters, the old ones stay.
-func TestFiltersAndGateways(t *testing.T) {
+func TestABrokenChangeOfFiltersKeepsTheOldOnes(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		o := g.options()
 		o.Filters = []Filter{{Kind: "ga", Subjects: []string{"a"}}}
-		old := make(chan error, 1)
-		go func() {
-			_, err := Connect(t.Context(), o)
-			old <- err
-		}()
-		g.greet()
-		if err := <-old; CodeOf(err) != CodeInvalidFilter {
-			t.Fatalf("a gateway without filters: %v", err)
-		}
-
 		c, p := g.connect(o, g.welcome)
 		changed := make(chan error, 1)
 		go func() { changed <- c.SetFilters(t.Context(), Filter{Kind: "ga", Subjects: []string{"b"}}) }()

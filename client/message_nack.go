@@ -46,7 +46,7 @@ func (m *Message) NackAfter(reason string, delay time.Duration) {
 // DeadLetter wraps a handler's error to say that no further attempt can succeed, as with a payload
 // that cannot be decoded. The gateway moves the message to the dead-letter queue at once, where an
 // operator can read the error and replay the message. For a broadcast, a task or a call it acts
-// like [Drop]. A gateway without this feature retries the message first. DeadLetter(nil) is nil.
+// like [Drop]. DeadLetter(nil) is nil.
 func DeadLetter(err error) error {
 	if err == nil {
 		return nil

@@ -21,7 +21,7 @@ func nackOf(id uint64, reason string, ms int64) *aetherv1.DeliveryAck {
 func TestHandlerSeesTheAttemptAndNamesTheDelay(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		w, o := newScriptedWorker(g)
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		for i, test := range []struct {
 			delay time.Duration
 			ms    int64
@@ -43,7 +43,7 @@ func TestHandlerSeesTheAttemptAndNamesTheDelay(t *testing.T) {
 func TestFailureDuringABreakIsReportedNotRunAgain(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		w, o := newScriptedWorker(g)
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		p.assign(1, "a", 0)
 		expect(t, w.started)
 		g.cut()
@@ -54,14 +54,14 @@ func TestFailureDuringABreakIsReportedNotRunAgain(t *testing.T) {
 		// The second reconnect loses the repeated nack.
 		for range 2 {
 			g.cut()
-			p = g.welcomeJobs()
+			p = g.welcomePatiently()
 			pass(time.Second - time.Since(failedAt)%time.Millisecond)
 			p.assign(1, "a", 0)
 			p.wantAck(0, nackOf(1, "down", (time.Minute-time.Since(failedAt)).Milliseconds()))
 			noneOf(t, w.started)
 		}
 		g.cut()
-		p = g.welcomeJobs()
+		p = g.welcomePatiently()
 		p.assign(1, "a", 1) // the gateway has counted it
 		expect(t, w.started)
 		w.results <- nil
@@ -111,7 +111,7 @@ func TestSenderIsNotifiedOfADeadLetter(t *testing.T) {
 		o := g.options()
 		notices := make(chan Notice, 10)
 		o.OnNotice = func(n Notice) { notices <- n }
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		expect(t, notices)
 		p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_DeadLetter{DeadLetter: &aetherv1.DeadLetterNotice{
 			MessageId: "m", Topic: "tb::demo::pool", Reason: "rejected", Attempts: 20, Error: "down", FailedBy: "ta::demo::pool::1",

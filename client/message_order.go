@@ -219,7 +219,7 @@ func (r *receiver) awaitDue(m *Message, due time.Time) *link {
 func (r *receiver) announceRetry() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.client.order.retrying.Load() && r.link != nil && r.jobsExtension {
+	if r.client.order.retrying.Load() && r.link != nil {
 		r.acks.closing, r.acks.retrying = true, true
 	}
 }

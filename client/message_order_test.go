@@ -39,7 +39,7 @@ func newOrderedAgent(g *gateway) *orderedAgent {
 			a.failed <- failure
 		}
 	}
-	a.Client, a.p = g.connect(o, g.welcomeJobs)
+	a.Client, a.p = g.connect(o, g.welcomePatiently)
 	return a
 }
 
@@ -85,7 +85,7 @@ func (a *orderedAgent) succeed(deliveryID uint64) {
 func (a *orderedAgent) reconnect() {
 	synctest.Wait()
 	a.g.cut()
-	a.p = a.g.welcomeJobs()
+	a.p = a.g.welcomePatiently()
 }
 
 func TestInOrderBacksOffInPlaceAndThenDeadLetters(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/loglimit"
 )
 
-// With the extension urn:aether:outages, the gateway throttles a send that its log has failed. The
-// send queue retries it as it does any throttled send, but with the limits of this file.
+// The gateway throttles a send that its log has failed. The send queue retries it as it does any
+// throttled send, but with the limits of this file.
 
 const (
 	// outageLimit is how long a send that waits for the log does so, unless it has a deadline.
@@ -77,7 +77,7 @@ func (q *sendQueue) limitOutages(now time.Time) {
 			}
 			if o.outwaited(now) && (!o.post || expiries > 0) {
 				expiries--
-				q.end(o, Receipt{}, q.outageError(o, t.outage, nil))
+				q.end(o, Receipt{}, outageError(o, t.outage, nil))
 			}
 		}
 		o = next
@@ -87,7 +87,7 @@ func (q *sendQueue) limitOutages(now time.Time) {
 		next := place.Next()
 		if t := place.Value.(*turn); !t.o.waitsForLog && now.Sub(t.o.called) >= briefOutageLimit {
 			q.waiting.Remove(place)
-			t.err = q.outageError(t.o, outage, nil)
+			t.err = outageError(t.o, outage, nil)
 			close(t.ready)
 		}
 		place = next
@@ -99,14 +99,14 @@ func (q *sendQueue) limitOutages(now time.Time) {
 
 // outageError is the error of a send that stops waiting for the log. The rejection may be another
 // send's, so the code follows from this send's own copies. cause is the error of its context, or nil.
-func (q *sendQueue) outageError(o *outgoing, rejection *Error, cause error) *Error {
+func outageError(o *outgoing, rejection *Error, cause error) *Error {
 	e := rejection.of(o)
 	e.Code, e.Message = CodeUnavailable, "the log is unavailable; the message is not stored"
 	if o.writes > 0 {
 		e.Code, e.Message = CodePublishFailed, "the log did not confirm the message in time; retry with the same message id"
 	}
 	e.Details = map[string]string{"reason": rejection.Details["reason"], "topic": e.To, "message_id": e.MessageID}
-	e.cause, e.notStored, e.idempotent = cause, o.writes == 0, q.idempotent && elapsed(o.firstWrite) <= repeatFor
+	e.cause, e.notStored, e.idempotent = cause, o.writes == 0, elapsed(o.firstWrite) <= repeatFor
 	e.impatient = !o.waitsForLog && !o.failFast && cause == nil
 	return e
 }

@@ -30,14 +30,14 @@ func mustPost(t *testing.T, c *Client, payload string) {
 
 func TestPostOutlastsAnOutageAndAReconnect(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.welcomeFlow)
+		c, p := g.connect(g.options(), g.welcomePatiently)
 		mustPost(t, c, "1")
 		first := p.expectSend("1")
 		for s, began := first, time.Now(); time.Since(began) < 100*time.Second; s = p.expectSend("1") {
 			p.failLog(s, CodePublishFailed, 0)
 		}
 		g.cut()
-		p = g.welcomeFlow()
+		p = g.welcomePatiently()
 		s := p.expectSend("1")
 		if s.GetMessageId() != first.GetMessageId() {
 			t.Error("the retry has another id")
@@ -64,7 +64,7 @@ func TestLimitsOfAnOutage(t *testing.T) {
 			bubble(t, func(t *testing.T, g *gateway) {
 				o := g.options()
 				o.WaitForLog = test.waits
-				c, p := g.connect(o, g.welcomeFlow)
+				c, p := g.connect(o, g.welcomePatiently)
 				ctx, began := t.Context(), time.Now()
 				if test.timeout > 0 {
 					var cancel func()
@@ -98,7 +98,7 @@ func TestSendBehindAWaitingPostFailsInTime(t *testing.T) {
 			bubble(t, func(t *testing.T, g *gateway) {
 				o := g.options()
 				o.MaxPending = test.room
-				c, p := g.connect(o, g.welcomeFlow)
+				c, p := g.connect(o, g.welcomePatiently)
 				mustPost(t, c, "1")
 				p.failLog(p.expectSend("1"), CodePublishFailed, test.pause)
 				pass(time.Millisecond)
@@ -122,7 +122,7 @@ func TestCloseDuringAnOutageReportsThePost(t *testing.T) {
 		var log bytes.Buffer
 		o := g.options()
 		o.OnNotice, o.Logger = nil, slog.New(slog.NewTextHandler(&log, nil))
-		c, p := g.connect(o, g.welcomeFlow)
+		c, p := g.connect(o, g.welcomePatiently)
 		mustPost(t, c, "1")
 		p.failLog(p.expectSend("1"), CodePublishFailed, time.Minute)
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
@@ -140,7 +140,7 @@ func TestLogNamesWaitForLogOnceWhereItWouldHelp(t *testing.T) {
 				var log bytes.Buffer
 				o := g.options()
 				o.WaitForLog, o.Logger = waits, slog.New(slog.NewTextHandler(&log, nil))
-				c, p := g.connect(o, g.welcomeFlow)
+				c, p := g.connect(o, g.welcomePatiently)
 				for _, to := range []string{"a", "b"} {
 					pending := startSend(t.Context(), t, c, to, "1")
 					p.failLog(p.expectSend("1"), CodeUnavailable, time.Hour)

@@ -9,12 +9,11 @@ import (
 
 func TestUnconfirmedSendIsSafeToRetryOnlyIfTheGatewayKnowsItsID(t *testing.T) {
 	t.Parallel()
-	for _, knowsIDs := range []bool{true, false} {
-		q := &sendQueue{idempotent: knowsIDs}
-		written := &outgoing{msg: &aetherv1.SendMessage{}, writes: 1, firstWrite: time.Now()}
-		err := q.outageError(written, &Error{Retryable: true}, nil)
-		if SafeToRetry(err) != knowsIDs {
-			t.Errorf("the gateway knows ids: %t; safe to retry: %t", knowsIDs, SafeToRetry(err))
+	for age, knowsID := range map[time.Duration]bool{0: true, repeatFor + time.Second: false} {
+		written := &outgoing{msg: &aetherv1.SendMessage{}, writes: 1, firstWrite: time.Now().Add(-age)}
+		err := outageError(written, &Error{Retryable: true}, nil)
+		if SafeToRetry(err) != knowsID {
+			t.Errorf("after %s, the send is safe to retry: %t", age, SafeToRetry(err))
 		}
 	}
 }

@@ -10,7 +10,7 @@ import (
 func TestEarlyReceiptDoesNotRecycleTheFrameOfTheWriter(t *testing.T) {
 	t.Parallel()
 	for _, size := range []int{10, 10_000} {
-		c := &Client{requests: new(requests)}
+		c := &Client{requests: new(requests), session: Session{MaxPayload: size}}
 		l := &link{c: c}
 		c.sends = newSendQueue(c)
 		c.sends.link = l

@@ -71,7 +71,7 @@ func (q *sendQueue) expireBuffered(now time.Time, outage *Error, limit int) {
 		next := place.Next()
 		if o := place.Value.(*turn).o; o.outwaited(now) {
 			q.overflow.remove(place)
-			q.notices.put(Refused{Err: q.outageError(o, outage, nil)})
+			q.notices.put(Refused{Err: outageError(o, outage, nil)})
 			limit--
 		}
 		place = next

@@ -41,7 +41,7 @@ func TestPostsOverflowDuringAnOutage(t *testing.T) {
 			bubble(t, func(t *testing.T, g *gateway) {
 				o := g.options()
 				o.MaxPending, o.PendingBytes = test.maxPending, test.bytes
-				c, p := g.connect(o, g.welcomeFlow)
+				c, p := g.connect(o, g.welcomePatiently)
 				accepted := p.postDuringOutage(t.Context(), c, time.Second)
 				if accepted != test.want {
 					t.Errorf("%d posts returned, want %d", accepted, test.want)
@@ -75,7 +75,7 @@ func TestBufferedPostsFailAfterTwoMinutes(t *testing.T) {
 						failed.Add(1)
 					}
 				}
-				c, p := g.connect(o, g.welcomeFlow)
+				c, p := g.connect(o, g.welcomePatiently)
 				ctx, cancel := context.WithTimeout(t.Context(), deadlineOfFirst)
 				p.postDuringOutage(ctx, c, time.Hour)
 				pass(119 * time.Second)
@@ -101,7 +101,7 @@ func TestEachExpiredPostIsReportedToASlowProgram(t *testing.T) {
 				failed.Add(1)
 			}
 		}
-		c, p := g.connect(o, g.welcomeFlow)
+		c, p := g.connect(o, g.welcomePatiently)
 		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
 		posts := p.postDuringOutage(ctx, c, time.Hour) - 1024 // the first ones wait for an hour
 		for range 2 * maxNotices {
@@ -122,7 +122,7 @@ func TestEachExpiredPostIsReportedToASlowProgram(t *testing.T) {
 
 func TestAnOutageReleasesAPostThatWasAlreadyBlocked(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.welcomeFlow)
+		c, p := g.connect(g.options(), g.welcomePatiently)
 		ctx, cancel := context.WithCancel(t.Context())
 		var returned atomic.Int32
 		go func() {

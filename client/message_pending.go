@@ -108,12 +108,10 @@ type sendQueue struct {
 	arrivals   uint64    // counts the turns
 	overflow   overflow
 	link       *link  // nil between sessions
-	idempotent bool   // the last session's gateway knows message ids
 	closed     *Error // it accepts no more sends
 	emptied    chan struct{}
 	lastWatch  *contextWatch // of the newest send that has one, while it has sends
 
-	flow      bool                 // the session has the flow extension
 	sequence  uint64               // of the newest send
 	throttles map[string]*throttle // by address
 	credited  []*throttle          // may write in this tick
@@ -268,20 +266,16 @@ func (q *sendQueue) end(o *outgoing, r Receipt, err *Error) {
 	}
 }
 
-// attach begins a session, which writes all unanswered sends again, in order. A send that may have
-// been stored is retried only if the gateway can deduplicate it.
+// attach begins a session, which writes all unanswered sends again, in order.
 func (q *sendQueue) attach(l *link) {
-	flow := l.supports(extensionFlow)
-	l.c.requests.attach(flow)
+	l.c.requests.attach()
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	q.link, q.flow = l, flow
-	safe := q.idempotent && l.session.Extended
-	q.idempotent = l.session.Extended
+	q.link = l
 	for o := q.head; o != nil; {
 		next := o.next
-		if o.writes > 0 && (!safe || o.writes >= maxWrites || elapsed(o.firstWrite) > repeatFor) {
-			q.end(o, Receipt{}, unknownOutcome(o, safe, "the connection broke before the response, and a retry is not safe", nil))
+		if o.writes > 0 && (o.writes >= maxWrites || elapsed(o.firstWrite) > repeatFor) {
+			q.end(o, Receipt{}, unknownOutcome(o, "the connection broke before the response, and a retry is not safe", nil))
 		}
 		o = next
 	}
@@ -314,8 +308,8 @@ func (q *sendQueue) next(l *link) *outgoing {
 		}
 	}
 	m := o.msg
-	m.RequestId, m.AwaitReply, m.Sequence, m.ResumesFrom = o.requestID, q.flow && o.awaitReply, 0, resumes
-	if q.flow && !o.failFast {
+	m.RequestId, m.AwaitReply, m.Sequence, m.ResumesFrom = o.requestID, o.awaitReply, 0, resumes
+	if !o.failFast {
 		m.Sequence = o.sequence
 	} else if o.post {
 		m.RequestId = "" // a Post needs the receipt only to outlast throttling
@@ -347,9 +341,9 @@ func (q *sendQueue) nextUnwritten() *outgoing {
 }
 
 // written ends the writer's use of a send, and completes one that gets no response.
-func (q *sendQueue) written(l *link, o *outgoing) {
+func (q *sendQueue) written(o *outgoing) {
 	defer o.release()
-	if o.msg == nil || o.msg.GetRequestId() != "" && l.session.Extended {
+	if o.msg == nil || o.msg.GetRequestId() != "" {
 		return
 	}
 	q.mu.Lock()
@@ -371,7 +365,7 @@ func (q *sendQueue) stored(r *aetherv1.SendReceipt) {
 			q.notices.put(Refused{Err: e.at(o.msg)})
 		}
 		q.end(o, Receipt{
-			MessageID: o.msg.GetMessageId(), To: o.msg.GetTargetTopic(), Confirmed: true, Duplicate: r.GetDuplicate(),
+			MessageID: o.msg.GetMessageId(), To: o.msg.GetTargetTopic(), Duplicate: r.GetDuplicate(),
 			Outcome: receiptOutcome(r.GetStatus()), Reason: r.GetReason(), Acked: int(r.GetAcked()), Eligible: int(r.GetEligible()),
 			NoConsumers: r.GetNoConsumers(), CallsOnly: r.GetCallsOnly(), Dropped: r.GetDropped(),
 		}, nil)
@@ -388,7 +382,7 @@ func (q *sendQueue) refuse(id string, e *Error) bool {
 		return false
 	}
 	if !q.throttled(o, e) {
-		e.idempotent = q.idempotent
+		e.idempotent = true
 		e.notStored = e.notStored && o.writes <= 1 // an earlier copy may be stored
 		q.end(o, Receipt{}, e.of(o))
 	}
@@ -398,14 +392,14 @@ func (q *sendQueue) refuse(id string, e *Error) bool {
 // giveUp ends a send whose context has ended. The lock is held.
 func (q *sendQueue) giveUp(o *outgoing, cause error) {
 	if o.throttle != nil {
-		q.end(o, Receipt{}, q.throttleError(o, cause))
+		q.end(o, Receipt{}, throttleError(o, cause))
 		return
 	}
 	if o.writes == 0 {
 		q.end(o, Receipt{}, notSent(o, cause))
 		return
 	}
-	q.end(o, Receipt{}, unknownOutcome(o, q.idempotent, "no response yet: "+cause.Error(), cause))
+	q.end(o, Receipt{}, unknownOutcome(o, "no response yet: "+cause.Error(), cause))
 }
 
 // close rejects new sends; the first reason counts. The channel is closed when no send is in
@@ -443,7 +437,7 @@ func (q *sendQueue) abort(reason *Error) {
 		o := q.head
 		err := notSent(o, reason)
 		if o.writes > 0 {
-			err = unknownOutcome(o, q.idempotent, "the connection ended before the response: "+reason.Error(), reason)
+			err = unknownOutcome(o, "the connection ended before the response: "+reason.Error(), reason)
 		}
 		q.end(o, Receipt{}, err)
 	}
@@ -467,8 +461,8 @@ func notSent(o *outgoing, cause error) *Error {
 	return e.at(o.msg)
 }
 
-func unknownOutcome(o *outgoing, idempotent bool, why string, cause error) *Error {
+func unknownOutcome(o *outgoing, why string, cause error) *Error {
 	e := &Error{Code: CodeUnknownOutcome, Message: "may have been stored: " + why, Retryable: true, cause: cause}
-	e.idempotent = idempotent && elapsed(o.firstWrite) <= repeatFor
+	e.idempotent = elapsed(o.firstWrite) <= repeatFor
 	return e.at(o.msg)
 }

@@ -26,7 +26,7 @@ const (
 // number of jobs that it can start now or, once its handlers have proved fast,
 // a pipeline of pipelineWork. receiver.mu guards it.
 type prefetcher struct {
-	enabled bool // the session is a pool worker's and negotiated extensionJobs
+	enabled bool // the session is a pool worker's
 
 	started  messageList // jobs that the program has taken and not settled
 	running  int         // their deliveries in the current session

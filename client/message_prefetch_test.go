@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -13,17 +12,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
-
-// welcomeJobs accepts the next stream as a gateway with extensionJobs.
-func (g *gateway) welcomeJobs() *peer {
-	g.t.Helper()
-	p := g.accept()
-	p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: &aetherv1.ConnectionAck{
-		SessionId: "session", MaxPayloadBytes: 1_000_000, HeartbeatIntervalMs: 3_600_000, Epoch: 1,
-		NegotiatedExtensions: []*aetherv1.NegotiatedExtension{{Uri: extensionJobs, Supported: true}},
-	}}})
-	return p
-}
 
 // assign delivers a pool job with a number of failed attempts.
 func (p *peer) assign(id uint64, messageID string, failed uint32) {
@@ -108,7 +96,7 @@ func TestFirstPrefetchIsWhatCanStart(t *testing.T) {
 			bubble(t, func(t *testing.T, g *gateway) {
 				_, o := newScriptedWorker(g)
 				test.set(&o)
-				c, p := g.connect(o, g.welcomeJobs)
+				c, p := g.connect(o, g.welcomePatiently)
 				p.wantFirstPrefetch(test.want)
 				p.quiet()
 				g.close(c, p)
@@ -121,7 +109,7 @@ func TestSlowHandlersKeepThePrefetchAndAckAtOnce(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		w, o := newScriptedWorker(g)
 		o.Concurrency, o.Unordered, o.Durable = 2, true, true
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		if !p.init.GetDelivery().GetDurable() {
 			t.Error("the handshake does not ask for a durable pool")
 		}
@@ -143,7 +131,7 @@ func TestFastHandlersGrowThePrefetchUpToMaxUnacked(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		_, o := newScriptedWorker(g)
 		o.Concurrency, o.MaxUnacked = 4, 32
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		if got := p.warmUp(50); !proto.Equal(got, jobs(32)) {
 			t.Errorf("the prefetch is {%v}", got)
 		}
@@ -178,7 +166,7 @@ func TestPipelineHoldsATenthOfASecondOfWork(t *testing.T) {
 func TestUnstartedJobsAreReleasedAfterThePrefetchShrank(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		w, o := newScriptedWorker(g)
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		p.warmUp(10)
 		p.assign(11, "long", 0)
 		expect(t, w.started)
@@ -207,7 +195,7 @@ func TestUnstartedJobsAreReleasedAfterThePrefetchShrank(t *testing.T) {
 func TestHandlerBusyWithADirectMessageTakesNoJob(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		w, o := newScriptedWorker(g)
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		p.deliver(1, "direct", "")
 		p.wantAck(0, &aetherv1.DeliveryAck{Prefetch: jobs(0)})
 		w.results <- nil
@@ -220,7 +208,7 @@ func TestReceivePrefetchesOneJobPerCall(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		_, o := newScriptedWorker(g)
 		o.Handler, o.Concurrency = nil, 2
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		var held []*Message
 		for id := uint64(1); id <= 2; id++ {
 			got := make(chan *Message)
@@ -240,7 +228,7 @@ func TestReceiveThatTimedOutKeepsItsSlotForAWhile(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		_, o := newScriptedWorker(g)
 		o.Handler = nil
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		poll := func() *Message {
 			ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond)
 			defer cancel()
@@ -267,7 +255,7 @@ func TestExplicitAcksCanCollectJobsOfOneSender(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		_, o := newScriptedWorker(g)
 		o.ExplicitAcks, o.Concurrency = true, 2
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		p.assign(1, "1", 0)
 		p.wantAck(0, &aetherv1.DeliveryAck{Prefetch: jobs(3)})
 		g.close(c, p)
@@ -277,7 +265,7 @@ func TestExplicitAcksCanCollectJobsOfOneSender(t *testing.T) {
 func TestCloseReleasesUnstartedJobsAtOnce(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		w, o := newScriptedWorker(g)
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		p.assign(1, "long", 0)
 		p.assign(2, "b", 0)
 		synctest.Wait()
@@ -299,7 +287,7 @@ func TestCloseReleasesUnstartedJobsAtOnce(t *testing.T) {
 func TestHandlerCutOffByCloseIsReleasedNotNacked(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		w, o := newScriptedWorker(g)
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		p.assign(1, "long", 0)
 		expect(t, w.started)
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
@@ -326,7 +314,7 @@ func TestAgentCutOffByCloseAnnouncesItAndGivesUpOnASilentGateway(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		w, o := newScriptedWorker(g)
 		o.Identity = Agent("demo", "echo", "1")
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		p.deliver(1, "long", "")
 		expect(t, w.started)
 		ctx, cancel := context.WithCancel(t.Context())
@@ -344,12 +332,12 @@ func TestAgentCutOffByCloseAnnouncesItAndGivesUpOnASilentGateway(t *testing.T) {
 func TestRunningJobIsAdoptedAfterAReconnect(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		w, o := newScriptedWorker(g)
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		p.assign(7, "long", 0)
 		expect(t, w.started)
 		p.quiet()
 		g.cut()
-		p = g.welcomeJobs()
+		p = g.welcomePatiently()
 		p.wantFirstPrefetch(jobs(0))
 		p.assign(1, "long", 0)
 		p.wantAck(0, &aetherv1.DeliveryAck{Prefetch: jobs(1)})
@@ -363,32 +351,14 @@ func TestRunningJobIsAdoptedAfterAReconnect(t *testing.T) {
 func TestJobThatIsNotAdoptedFreesItsSlotWhenItEnds(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		w, o := newScriptedWorker(g)
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		p.assign(1, "long", 0)
 		expect(t, w.started)
 		g.cut()
-		p = g.welcomeJobs()
+		p = g.welcomePatiently()
 		p.quiet()
 		w.results <- nil
 		p.wantAck(0, &aetherv1.DeliveryAck{Prefetch: jobs(1)})
-		g.close(c, p)
-	})
-}
-
-func TestGatewayWithoutTheJobsExtensionGetsNoPrefetchOrRelease(t *testing.T) {
-	bubble(t, func(t *testing.T, g *gateway) {
-		w, o := newScriptedWorker(g)
-		c, p := g.connect(o, g.welcome)
-		p.assign(1, "a", 0)
-		p.assign(2, "b", 0)
-		pass(5 * time.Second)
-		p.quiet()
-		w.results <- nil
-		p.wantAck(ackDelay, &aetherv1.DeliveryAck{UpTo: 1})
-		if got := []string{expect(t, w.started).ID, expect(t, w.started).ID}; !slices.Equal(got, []string{"a", "b"}) {
-			t.Errorf("the handler got %v", got)
-		}
-		w.results <- nil
 		g.close(c, p)
 	})
 }
@@ -398,7 +368,7 @@ func TestOnlyOpenRedeliveryIsAcknowledgedAtOnce(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		w, o := newScriptedWorker(g)
 		o.Identity = Agent("demo", "echo", "1")
-		c, p := g.connect(o, g.welcomeJobs)
+		c, p := g.connect(o, g.welcomePatiently)
 		p.deliver(1, "a", "")
 		p.deliver(2, "b", "")
 		synctest.Wait()

@@ -16,8 +16,7 @@ import (
 //
 // The gateway bounds the messages that need an ack at MaxUnacked; the client disconnects from a
 // gateway that exceeds twice that. A full buffer of shared messages drops the oldest, and nacks it
-// if it is tracked. If the gateway does not support acknowledgements, nothing may be dropped, so
-// the receive loop waits for room.
+// if it is tracked.
 type receiver struct {
 	client *Client
 	keyed  bool // several handlers: one at a time per sender
@@ -25,7 +24,7 @@ type receiver struct {
 
 	mu      sync.Mutex
 	arrived sync.Cond // a message may be ready, or the end
-	changed sync.Cond // the queue may have room, a backoff or a session has ended, or the end
+	changed sync.Cond // a backoff or a session has ended, or the end
 	queue   messageList
 	turns   turns
 	shared  int    // shared messages in queue and turns
@@ -37,12 +36,11 @@ type receiver struct {
 	acks    ackLog
 	end     error // no more is handed out
 
-	jobsExtension bool // the current session negotiated extensionJobs
-	interrupted   bool // Close has cut the handlers off
-	takers        int  // calls of take that wait for a message
-	handling      int  // handlers that are running
-	prefetch      prefetcher
-	nacks         nackLog
+	interrupted bool // Close has cut the handlers off
+	takers      int  // calls of take that wait for a message
+	handling    int  // handlers that are running
+	prefetch    prefetcher
+	nacks       nackLog
 
 	// An ack is valid only in its delivery's session, so a later one must wait for the redelivery.
 	unsentAcks map[messageKey]struct{} // at most MaxUnacked
@@ -77,11 +75,7 @@ func (r *receiver) attach(l *link) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.link, r.acks, r.attachedAt = l, ackLog{}, time.Now()
-	r.jobsExtension = l.supports(extensionJobs)
-	r.prefetch.enabled = r.jobsExtension && r.client.opts.Identity.kind == kindTask
-	if r.client.opts.Durable && !r.jobsExtension {
-		r.client.opts.failureLog().Warn("the gateway does not support durable pools", "identity", r.client.opts.Identity.String())
-	}
+	r.prefetch.enabled = r.client.opts.Identity.kind == kindTask
 }
 
 // detach ends a session. It forgets the queued messages that need an ack, because the gateway
@@ -110,7 +104,7 @@ func (r *receiver) detach(l *link) {
 	r.changed.Broadcast()
 }
 
-// put queues a received message. It blocks only if the gateway does not support acknowledgements.
+// put queues a received message. It does not block.
 func (r *receiver) put(l *link, in *aetherv1.IncomingMessage) error {
 	m, id := newMessage(r.client, in), in.GetDeliveryId()
 	m.session = l
@@ -135,7 +129,7 @@ func (r *receiver) put(l *link, in *aetherv1.IncomingMessage) error {
 	if r.claimed(m, id) {
 		return nil
 	}
-	if s, lost := r.nacks.lost(m); lost && r.jobsExtension {
+	if s, lost := r.nacks.lost(m); lost {
 		r.settleLocked(m, s)
 		return nil
 	}
@@ -147,11 +141,7 @@ func (r *receiver) put(l *link, in *aetherv1.IncomingMessage) error {
 		r.jobQueued(m)
 	}
 	if m.shared() {
-		if l.session.Extended {
-			r.dropOldest()
-		} else {
-			r.waitForRoom(l)
-		}
+		r.dropOldest()
 		r.shared++
 		if r.turns.hold(m, r.client.filters.fair(m.Topic)) {
 			return nil
@@ -162,28 +152,10 @@ func (r *receiver) put(l *link, in *aetherv1.IncomingMessage) error {
 	return nil
 }
 
-// waitForRoom holds the receive loop up until the queue has room, or the end.
-func (r *receiver) waitForRoom(l *link) {
-	if r.shared < r.client.opts.SharedBuffer {
-		return
-	}
-	defer context.AfterFunc(l.ctx, r.wakeWaiters)()
-	for r.shared >= r.client.opts.SharedBuffer && r.end == nil && l.ctx.Err() == nil {
-		r.changed.Wait()
-	}
-}
-
 func (r *receiver) wakeWaiters() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.changed.Broadcast()
-}
-
-// waiting reports whether messages wait to be taken.
-func (r *receiver) waiting() bool {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return r.queue.head != nil
 }
 
 // repeated reports whether the message is a duplicate, and records its new delivery id. A finished
@@ -284,7 +256,6 @@ func (r *receiver) take(ctx context.Context) (*Message, error) {
 			r.remove(m)
 			if m.shared() {
 				r.shared--
-				r.changed.Signal()
 				if r.lost > 0 {
 					r.client.notices.put(Gap{Reason: "local", Dropped: r.lost})
 					r.lost = 0
@@ -392,7 +363,7 @@ func (r *receiver) endOne(m *Message, id uint64, s settlement) {
 // the acknowledgement of m. It delivers a suspect alone, as a redelivery, and it
 // assigns jobs only up to the prefetch.
 func (r *receiver) gatewayWaitsFor(m *Message) bool {
-	if !r.jobsExtension || m.shared() {
+	if m.shared() {
 		return false
 	}
 	alone := r.acks.open == 0 && r.acks.fresh == 1 && (m.Redelivered || r.prefetch.enabled)

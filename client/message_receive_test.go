@@ -289,39 +289,6 @@ func TestSharedMessagesDropTheOldest(t *testing.T) {
 	})
 }
 
-func TestOldGatewayIsHeldUpInsteadOfDropping(t *testing.T) {
-	bubble(t, func(t *testing.T, g *gateway) {
-		o := g.options()
-		o.SharedBuffer = 4
-		c, p := g.connect(o, g.greet)
-		for i := range 50 {
-			p.deliver(0, "", fmt.Sprint(i))
-		}
-		synctest.Wait()
-		for i := range 50 {
-			m, err := c.Receive(t.Context())
-			if err != nil || string(m.Payload) != fmt.Sprint(i) {
-				t.Fatalf("message %d: %v, %v", i, m, err)
-			}
-			m.Ack()
-		}
-		p.quiet() // no acks for such a gateway
-		for range 9 {
-			p.deliver(0, "", "unread")
-		}
-		synctest.Wait()
-		// Unread messages: no orderly end, and no deadlock.
-		if err := c.Close(t.Context()); err != nil {
-			t.Error(err)
-		}
-		select {
-		case <-p.eof:
-			t.Error("half-closed with unread messages")
-		default:
-		}
-	})
-}
-
 func TestReceiveAndMessages(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		c, p := g.connect(g.options(), g.welcome)

@@ -7,8 +7,6 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-const extensionRecovery = "urn:aether:recovery"
-
 // recovery is the cursor of [Options.Recover], and nil without that option. A broadcast counts as received
 // when it arrives, because the receiver keeps it across a reconnect. Only the goroutine that connects and
 // reads uses it.
@@ -19,11 +17,7 @@ type recovery struct {
 
 // introduce adds the cursor to the first frame of a stream.
 func (r *recovery) introduce(init *aetherv1.InitConnection) {
-	if r == nil {
-		return
-	}
-	init.Extensions = append(init.Extensions, &aetherv1.ExtensionDeclaration{Uri: extensionRecovery})
-	if len(r.ticket) > 0 {
+	if r != nil && len(r.ticket) > 0 {
 		init.Recovery = &aetherv1.RecoveryCursor{Ticket: r.ticket, Positions: maps.Clone(r.positions)}
 	}
 }
@@ -34,7 +28,7 @@ func (r *recovery) begin(l *link, reconnected bool) {
 	if r == nil {
 		return
 	}
-	if reconnected && (len(r.ticket) == 0 || !l.supports(extensionRecovery)) {
+	if reconnected && len(r.ticket) == 0 {
 		clear(r.positions)
 		for _, address := range l.sharedAddresses() {
 			l.c.notices.put(Gap{Topic: address, Reason: gapReason(aetherv1.HistoryGap_REASON_RECONNECTED)})

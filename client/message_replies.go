@@ -25,8 +25,8 @@ const (
 	maxCopied = 65_536
 )
 
-// requests matches replies to pending requests. A reply arrives as a delivery, and with
-// the flow extension also as a copy outside the window; the earlier one answers the
+// requests matches replies to pending requests. A reply arrives as a delivery, and
+// also as a copy outside the window; the earlier one answers the
 // request. It is safe for concurrent use. Its lock is taken inside the receiver's.
 type requests struct {
 	notices *notices
@@ -38,7 +38,6 @@ type requests struct {
 	waiting  map[string]pendingRequest // by correlation id
 	copies   window                    // replies that a copy has delivered
 	attached bool                      // a session has begun
-	flow     bool                      // the session has the flow extension
 	resume   bool                      // the session has not registered the waiting requests yet
 	stale    map[string]struct{}       // ended requests that the gateway may still have registered
 }
@@ -79,7 +78,7 @@ func (r *requests) close(id string, answer <-chan *Message) {
 // end removes a waiting request and returns its channel, or nil. The lock is held.
 func (r *requests) end(id string) chan<- *Message {
 	p, ok := r.waiting[id]
-	if ok && r.flow {
+	if ok {
 		r.stale[id] = struct{}{}
 	}
 	delete(r.waiting, id)
@@ -129,10 +128,10 @@ func (r *requests) late(m *Message) {
 }
 
 // attach begins a session, which has no registrations yet.
-func (r *requests) attach(flow bool) {
+func (r *requests) attach() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.flow, r.resume, r.attached = flow, flow && r.attached && len(r.waiting) > 0, true
+	r.resume, r.attached = r.attached && len(r.waiting) > 0, true
 	clear(r.stale)
 }
 

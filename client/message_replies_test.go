@@ -36,7 +36,7 @@ func TestOriginalOfACopiedReplyIsAcknowledgedSilently(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		o, notices := g.options(), make(chan Notice, 10)
 		o.DedupeWindow, o.OnNotice = -1, func(n Notice) { notices <- n }
-		c, p := g.connect(o, g.welcomeFlow)
+		c, p := g.connect(o, g.welcomePatiently)
 		expect(t, notices)
 		s, answer := startRequest(t.Context(), c, p)
 		p.copyReply(s, "first")
@@ -62,7 +62,7 @@ func TestFurtherRepliesAreLoggedOnce(t *testing.T) {
 		var log bytes.Buffer
 		o := g.options()
 		o.Logger = slog.New(slog.NewTextHandler(&log, nil))
-		c, p := g.connect(o, g.welcomeFlow)
+		c, p := g.connect(o, g.welcomePatiently)
 		s, answer := startRequest(t.Context(), c, p)
 		for i, id := range []string{"first", "second", "third"} {
 			p.reply(s, uint64(i+1), id, "")
@@ -78,11 +78,11 @@ func TestFurtherRepliesAreLoggedOnce(t *testing.T) {
 
 func TestPendingRequestsAreRegisteredAgain(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.welcomeFlow)
+		c, p := g.connect(g.options(), g.welcomePatiently)
 		s, answer := startRequest(t.Context(), c, p)
 		pass(time.Minute)
 		g.cut()
-		p = g.welcomeFlow()
+		p = g.welcomePatiently()
 		if f := p.next().GetAwaitReplies(); !slices.Equal(f.GetResume(), []string{s.GetMetadata()[CorrelationID]}) || f.GetAgeMs() < 60_000 {
 			t.Fatalf("first frame: %v", f)
 		}
@@ -96,7 +96,7 @@ func TestPendingRequestsAreRegisteredAgain(t *testing.T) {
 
 func TestUnansweredRequestsAreCancelled(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.welcomeFlow)
+		c, p := g.connect(g.options(), g.welcomePatiently)
 		var ids []string
 		for range cancelBatch {
 			ctx, cancel := context.WithCancel(t.Context())

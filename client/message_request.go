@@ -45,9 +45,6 @@ func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ..
 	if address == "" {
 		return nil, refused(CodeInvalidPrincipal, "%s has no address that can receive a reply", c.opts.Identity).at(msg)
 	}
-	if !c.Session().Extended {
-		return nil, refused(CodeInvalidPrincipal, "this gateway does not support the metadata that correlates replies").at(msg)
-	}
 	id, answer := c.requests.open()
 	defer c.requests.close(id, answer)
 	opts = append(opts[:len(opts):len(opts)], WithMetadata(map[string]string{CorrelationID: id, ReplyTo: address}),

@@ -38,9 +38,6 @@ type Receipt struct {
 	MessageID string
 	// To is the address.
 	To string
-	// Confirmed: the gateway has stored the message. It is false only from a
-	// gateway that gives no receipts; then the message was written to it.
-	Confirmed bool
 	// Duplicate: the gateway had already stored this message id, for example before the
 	// connection broke. It did not store the message again.
 	Duplicate bool
@@ -200,8 +197,8 @@ func (c *Client) SendAsync(ctx context.Context, to string, payload []byte, opts 
 // the message is in the client's queue. A rejection arrives as a [Refused] notice. A
 // Post waits out throttling like a [Client.Send], until ctx's deadline and for at
 // least 30 s. It waits for an unavailable log in the same way, for at least two minutes.
-// Cancelling ctx does not end it. With fail-fast, or with an older
-// gateway, a broken connection may lose the message. Safe for concurrent use.
+// Cancelling ctx does not end it. With fail-fast, a broken connection may lose the message.
+// Safe for concurrent use.
 func (c *Client) Post(ctx context.Context, to string, payload []byte, opts ...SendOption) (messageID string, err error) {
 	p, err := c.enqueue(ctx, to, payload, true, opts)
 	if err != nil {
@@ -268,14 +265,8 @@ func applySendOptions(msg *aetherv1.SendMessage, opts []SendOption) *Error {
 // the stream. It returns the send's size.
 func (c *Client) checkSend(msg *aetherv1.SendMessage, payload []byte) (int, *Error) {
 	c.mu.Lock()
-	limit, agentScopedIDs := c.session.MaxPayload, c.session.AgentScopedIDs
+	limit := c.session.MaxPayload
 	c.mu.Unlock()
-	if msg.AgentScopedId && !agentScopedIDs {
-		return 0, refused(CodeNotImplemented, `Call.Send and agent-scoped ids need release 0.6.0: upgrade all gateways, and then run "gateway migrate finalize"`)
-	}
-	if limit == 0 {
-		limit = maxFrame - frameRoom
-	}
 	if len(payload) > limit {
 		e := refused(CodePayloadTooLarge, "the payload has %d bytes; the limit is %d", len(payload), limit)
 		e.Details = map[string]string{"size": strconv.Itoa(len(payload)), "limit": strconv.Itoa(limit)}

@@ -54,7 +54,7 @@ func TestSendWaitsForTheReceipt(t *testing.T) {
 		noneOf(t, done)
 		p.receipt(s)
 		got := expect(t, done)
-		if got.err != nil || !got.receipt.Confirmed || got.receipt.MessageID != s.GetMessageId() || got.receipt.To != "ag::demo::x::1" {
+		if got.err != nil || got.receipt.Outcome != OutcomeStored || got.receipt.MessageID != s.GetMessageId() || got.receipt.To != "ag::demo::x::1" {
 			t.Errorf("%+v", got)
 		}
 		g.close(c, p)
@@ -137,8 +137,8 @@ func TestRefusalsAreMatched(t *testing.T) {
 				}
 			}
 		}
-		// The error of a Post is reported as a notice.
-		id, err := c.Post(t.Context(), "sv::x::1", []byte("x"))
+		// The error of a Post without a request id is reported as a notice.
+		id, err := c.Post(t.Context(), "sv::x::1", []byte("x"), WithFailFast())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -230,9 +230,11 @@ func TestDefaultTypes(t *testing.T) {
 			if _, err := c.Post(t.Context(), to, nil); err != nil {
 				t.Fatal(err)
 			}
-			if got := Type(p.nextSend().GetMessageType()); got != want {
+			s := p.nextSend()
+			if got := Type(s.GetMessageType()); got != want {
 				t.Errorf("%s: %s", to, got)
 			}
+			p.receipt(s)
 		}
 		g.close(c, p)
 	})
@@ -339,24 +341,6 @@ func TestLeavingTheQueueForRoom(t *testing.T) {
 	})
 }
 
-func TestOldGatewayConfirmsNothing(t *testing.T) {
-	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.greet)
-		if c.Session().Extended {
-			t.Error("taken for a gateway with the extension")
-		}
-		r, err := c.Send(t.Context(), "ag::demo::x::1", []byte("hi"))
-		if err != nil || r.Confirmed || r.MessageID == "" {
-			t.Errorf("%+v, %v", r, err)
-		}
-		p.nextSend()
-		if _, err := c.Request(t.Context(), "ag::demo::x::1", nil); CodeOf(err) != CodeInvalidPrincipal {
-			t.Errorf("Request: %v", err)
-		}
-		g.close(c, p)
-	})
-}
-
 func TestSendFrame(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		o := g.options()
@@ -386,7 +370,7 @@ func TestSendFrame(t *testing.T) {
 // The tests of the other SDKs have the same digest.
 func TestLongMessageIDIsHashed(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.welcomeFlow)
+		c, p := g.connect(g.options(), g.welcomePatiently)
 		fits := strings.Repeat("é", 32)
 		for id, want := range map[string]string{fits: fits, fits + "é": "f696c24ae52af2f9f6d5feaed130d4d13b3cf173ebe41887cfb73d210f77ae87"} {
 			got, err := c.Post(t.Context(), "a", []byte("1"), WithMessageID(id))

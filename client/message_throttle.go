@@ -95,7 +95,7 @@ func (q *sendQueue) throttled(o *outgoing, e *Error) bool {
 	if isLogOutage(e) {
 		t.outage = e
 		if !o.waitsForLog {
-			q.end(o, Receipt{}, q.outageError(o, e, nil))
+			q.end(o, Receipt{}, outageError(o, e, nil))
 		}
 	}
 	if q.ticker == nil {
@@ -113,7 +113,7 @@ func (q *sendQueue) tick() {
 	for o := q.head; o != nil; {
 		next := o.next
 		if o.throttle != nil && o.overdue(now) {
-			q.end(o, Receipt{}, q.throttleError(o, nil))
+			q.end(o, Receipt{}, throttleError(o, nil))
 		} else if t := q.throttles[o.msg.GetTargetTopic()]; t != nil && o.inFlight && !o.failFast && o.sequence >= t.from {
 			t.pending = true
 		}
@@ -189,12 +189,12 @@ func (q *sendQueue) forgetThrottles() {
 
 // throttleError is the error of a held send that cannot wait any longer. cause is the
 // error of its context, or nil.
-func (q *sendQueue) throttleError(o *outgoing, cause error) *Error {
+func throttleError(o *outgoing, cause error) *Error {
 	if outage := o.throttle.outage; outage != nil {
-		return q.outageError(o, outage, cause)
+		return outageError(o, outage, cause)
 	}
 	e := o.throttle.cause.of(o)
 	e.Message = "still throttled after " + time.Since(o.heldSince).Round(time.Millisecond).String() + ": " + e.Message
-	e.cause, e.notStored, e.idempotent = cause, o.writes == 0, q.idempotent
+	e.cause, e.notStored, e.idempotent = cause, o.writes == 0, true
 	return e
 }

@@ -10,17 +10,6 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// welcomeFlow accepts the next stream as a gateway with the flow extension.
-func (g *gateway) welcomeFlow() *peer {
-	g.t.Helper()
-	p := g.accept()
-	p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: &aetherv1.ConnectionAck{
-		SessionId: "session", MaxPayloadBytes: 1_000_000, Epoch: 1,
-		NegotiatedExtensions: []*aetherv1.NegotiatedExtension{{Uri: extensionFlow, Supported: true}},
-	}}})
-	return p
-}
-
 // throttle rejects s as a send at or behind the throttled send from.
 func (p *peer) throttle(s, from *aetherv1.SendMessage, after time.Duration) {
 	p.t.Helper()
@@ -51,7 +40,7 @@ func startSend(ctx context.Context, t *testing.T, c *Client, to, payload string,
 
 func TestThrottledSendsReturnInOrder(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.welcomeFlow)
+		c, p := g.connect(g.options(), g.welcomePatiently)
 		first := startSend(t.Context(), t, c, "a", "1")
 		if _, err := c.Post(t.Context(), "a", []byte("2")); err != nil {
 			t.Fatal(err)
@@ -81,7 +70,7 @@ func TestThrottledSendsReturnInOrder(t *testing.T) {
 
 func TestThrottledSendEndsWithItsContextOrAfterThirtySeconds(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.welcomeFlow)
+		c, p := g.connect(g.options(), g.welcomePatiently)
 		short, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
 		long, cancel := context.WithTimeout(t.Context(), time.Hour)
@@ -113,7 +102,7 @@ func TestThrottledSendEndsWithItsContextOrAfterThirtySeconds(t *testing.T) {
 
 func TestThrottlingCostsNoRetriesAndSurvivesAReconnect(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.welcomeFlow)
+		c, p := g.connect(g.options(), g.welcomePatiently)
 		pending := startSend(t.Context(), t, c, "a", "1")
 		for range maxWrites + 1 {
 			s := p.expectSend("1")
@@ -122,7 +111,7 @@ func TestThrottlingCostsNoRetriesAndSurvivesAReconnect(t *testing.T) {
 		p.expectSend("1")
 		startSend(t.Context(), t, c, "a", "2")
 		g.cut()
-		p = g.welcomeFlow()
+		p = g.welcomePatiently()
 		p.receipt(p.expectSend("1"))
 		p.receipt(p.expectSend("2"))
 		if _, err := pending.Wait(t.Context()); err != nil {
@@ -134,7 +123,7 @@ func TestThrottlingCostsNoRetriesAndSurvivesAReconnect(t *testing.T) {
 
 func TestSynchronousSenderRegainsItsSpeed(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.welcomeFlow)
+		c, p := g.connect(g.options(), g.welcomePatiently)
 		startSend(t.Context(), t, c, "a", "x")
 		s := p.expectSend("x")
 		p.throttle(s, s, 0)
@@ -159,7 +148,7 @@ func TestFailFastAsksForNoOrder(t *testing.T) {
 			if global {
 				opts = nil
 			}
-			c, p := g.connect(o, g.welcomeFlow)
+			c, p := g.connect(o, g.welcomePatiently)
 			pending := startSend(t.Context(), t, c, "a", "1", opts...)
 			s := p.expectSend("1")
 			p.refusal(s.GetRequestId(), string(CodeRateLimited), true)
@@ -179,7 +168,7 @@ func TestPostToAPoolWithoutConsumersIsANotice(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		o, notices := g.options(), make(chan Notice, 10)
 		o.OnNotice = func(n Notice) { notices <- n }
-		c, p := g.connect(o, g.welcomeFlow)
+		c, p := g.connect(o, g.welcomePatiently)
 		expect(t, notices) // Connected
 		id, err := c.Post(t.Context(), "tb::demo::x", []byte("1"))
 		if err != nil {

@@ -27,7 +27,7 @@ func TestSendersTakeTurnsAtTheHandler(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer cl.cancel()
-			r, l := cl.recv, &link{session: Session{Extended: true}}
+			r, l := cl.recv, &link{}
 			r.attach(l)
 			sent := 0
 			for word := range strings.FieldsSeq(c.come) {
@@ -42,7 +42,7 @@ func TestSendersTakeTurnsAtTheHandler(t *testing.T) {
 			}
 			lost := int(r.lost)
 			var got []string
-			for r.waiting() {
+			for r.queue.head != nil {
 				m, err := r.take(t.Context())
 				if err != nil {
 					t.Fatal(err)

@@ -228,8 +228,7 @@ type Options struct {
 	// WaitForLog makes sends, requests and replies wait while the gateway's log is unavailable, as a
 	// [Client.Post] always does. They keep their order, and are stored once. The wait ends with the
 	// context, or after two minutes if that has no deadline. Set it in a program whose handlers send,
-	// because a handler that fails runs again. Without it, with fail-fast, or with a gateway that
-	// lacks the extension urn:aether:outages, a send fails within 6 s.
+	// because a handler that fails runs again. Without it, or with fail-fast, a send fails within 6 s.
 	WaitForLog bool
 
 	// Logger receives lost connections, connection attempts and failures. If it is nil, the failures that

@@ -75,7 +75,7 @@ func (c *Client) checkpoint(ctx context.Context, op *aetherv1.CheckpointOperatio
 	}
 	switch op.GetOp() {
 	case aetherv1.CheckpointOperation_OP_TYPE_LOAD, aetherv1.CheckpointOperation_OP_TYPE_LIST:
-		q.idempotent = always
+		q.idempotent = true
 	}
 	frame, err := c.persist(ctx, q)
 	return frame.GetCheckpoint(), err

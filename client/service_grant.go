@@ -226,7 +226,7 @@ func (c *Client) askGrant(ctx context.Context, op *aetherv1.AuthorityGrantOperat
 		},
 	}
 	if op.GetOp() == aetherv1.AuthorityGrantOperation_OP_TYPE_GET || op.GetListRequest() != nil {
-		q.idempotent = always
+		q.idempotent = true
 	}
 	frame, err := c.persist(ctx, q)
 	return frame.GetAuthorityGrant(), err

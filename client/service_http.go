@@ -53,8 +53,6 @@ func (t *HTTPTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 	l, err := t.c.connected()
 	switch {
 	case err != nil:
-	case !l.supports(httpcall.Extension):
-		err = refused(CodeNotImplemented, "the gateway has no HTTP proxy")
 	case req.Response != nil && req.Response.Request != nil && req.Response.Request.URL.Host != req.URL.Host:
 		// The target would get a request that is meant for another server.
 		err = refused(CodeInvalidArgument, "%s redirected to another host", t.target)
@@ -65,15 +63,6 @@ func (t *HTTPTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 		req.Body.Close()
 	}
 	return nil, err
-}
-
-// httpExtensions returns the extensions that the client declares for HTTP calls.
-func (c *Client) httpExtensions() []*aetherv1.ExtensionDeclaration {
-	list := []*aetherv1.ExtensionDeclaration{{Uri: httpcall.Extension}}
-	if c.opts.HTTPHandler != nil {
-		list = append(list, &aetherv1.ExtensionDeclaration{Uri: httpcall.ServerExtension, Required: true})
-	}
-	return list
 }
 
 func (l *link) newHTTP() *httpcall.Endpoint {

@@ -110,7 +110,7 @@ func (k *Keys) do(ctx context.Context, op *aetherv1.KVOperation, ttl time.Durati
 	}
 	switch op.GetOp() {
 	case aetherv1.KVOperation_OP_TYPE_GET, aetherv1.KVOperation_OP_TYPE_LIST, aetherv1.KVOperation_OP_TYPE_SET_CARD:
-		q.idempotent = always
+		q.idempotent = true
 	}
 	frame, err := k.c.persist(ctx, q)
 	if err != nil {

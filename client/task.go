@@ -67,7 +67,7 @@ type TaskSpec struct {
 	Pause    time.Duration
 	// ReportTimeout fails a running attempt whose worker does not [Client.Report] on the task for this long. The
 	// worker gets a [Progressed] notice, and the next attempt prefers another worker. It is one second to
-	// seven days, or 0 for no limit. It needs `gateway migrate finalize`.
+	// seven days, or 0 for no limit.
 	ReportTimeout time.Duration
 	// LaunchParams override launch parameters if the worker is launched on demand.
 	LaunchParams map[string]string
@@ -78,20 +78,20 @@ type TaskSpec struct {
 	SeparateLaunch bool
 	// Viewer is the id of a user who may get, follow and cancel the task, but cannot read its payload or metadata.
 	// She gets its states and reports. The creator must be allowed to send to her, and a user may name only
-	// herself. It needs `gateway migrate finalize`.
+	// herself.
 	Viewer string
 	// Watchers are up to 16 further user ids, or roles in the form "role::NAME". These users may get and follow the task
 	// by its id, and see what Viewer sees. They cannot list or cancel it, and get no notices. The task needs a Viewer, and a
-	// user may name no watchers. It needs `gateway migrate finalize`.
+	// user may name no watchers.
 	Watchers []string
 	// Notify sends the task's end to its creator as a stored message, which waits for an offline creator and
 	// launches it. The subject is task.completed, task.failed, task.cancelled or task.rejected, and the payload is
 	// JSON with task_id, task_type, status and reason. The gateway rejects a creator whose address ends with its
-	// process. It needs `gateway migrate finalize`.
+	// process.
 	Notify bool
 	// StartAt delays the task until that time, by up to a year. Zero or a past time means now. It implies SeparateLaunch,
 	// and a task for oneself launches its creator. The gateway rejects a worker whose address ends with its process, so a
-	// replica sets Pool. It needs `gateway migrate finalize`.
+	// replica sets Pool.
 	StartAt time.Time
 }
 
@@ -136,7 +136,7 @@ type TaskAssigned struct {
 	ID, Type, Workspace string
 	Metadata            map[string]string
 	Payload             []byte
-	// Attempt counts from 1. It is 0 if the gateway does not report it.
+	// Attempt counts from 1.
 	Attempt int
 }
 
@@ -258,21 +258,7 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 			answer := f.GetCreateTask()
 			return rejectionOf(answer.GetSuccess(), answer.GetErrorCode()+": "+answer.GetErrorMessage())
 		},
-		idempotent: hasTaskExtension,
-	}
-	switch { // a gateway with one of these extensions has those below it too
-	case len(s.Watchers) > 0:
-		q.extension, q.option = extensionWatchers, "Watchers"
-	case !s.StartAt.IsZero():
-		q.extension, q.option = extensionDelays, "StartAt"
-	case s.Viewer != "":
-		q.extension, q.option = extensionViewers, "Viewer"
-	case s.Notify:
-		q.extension, q.option = extensionViewers, "Notify"
-	case s.ReportTimeout != 0:
-		q.extension, q.option = extensionReports, "ReportTimeout"
-	case s.SeparateLaunch:
-		q.extension, q.option = extensionTasks, "SeparateLaunch"
+		idempotent: true,
 	}
 	session := c.Session().ID
 	frame, err := c.persist(ctx, q)
@@ -360,10 +346,7 @@ func (c *Client) queryTasks(ctx context.Context, q *aetherv1.TaskQuery) (*aether
 		rejection: func(f *aetherv1.DownstreamMessage) *Error {
 			return rejectionOf(f.GetTaskQuery().GetSuccess(), f.GetTaskQuery().GetError())
 		},
-		idempotent: always,
-	}
-	if f.GetIncludeViewed() {
-		request.extension, request.option = extensionViewers, "IncludeViewed"
+		idempotent: true,
 	}
 	frame, err := c.persist(ctx, request)
 	return frame.GetTaskQuery(), err

@@ -80,10 +80,11 @@ func TestAClosingClientReturnsUnclaimedTasksOnlyIfItHasATaskHandler(t *testing.T
 			bubble(t, func(t *testing.T, g *gateway) {
 				o := g.options()
 				o.TaskHandler = handler
-				c, p := g.connect(o, g.welcomeWith(extensionTasks, extensionDrain))
+				c, p := g.connect(o, g.welcomePatiently)
 				p.operateByHand(c, claimOp)
 				closed := p.signalClient(c)
-				drain := p.next().GetDrainTasks()
+				p.quiet()
+				drain := p.drain.Load()
 				if drain == nil || drain.GetReturnUnclaimed() != (handler != nil) {
 					t.Errorf("the client has announced %v", drain)
 				}

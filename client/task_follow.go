@@ -214,7 +214,7 @@ func (c *Client) subscription(ctx context.Context, op *aetherv1.TaskSubscription
 		rejection: func(f *aetherv1.DownstreamMessage) *Error {
 			return rejectionOf(f.GetTaskSubscriptionResponse().GetSuccess(), f.GetTaskSubscriptionResponse().GetError())
 		},
-		idempotent: always, final: true,
+		idempotent: true, final: true,
 	})
 	return err
 }

@@ -75,7 +75,7 @@ func (k *keptReports) forget(id string, ended int32) {
 
 func (k *keptReports) askForReceipt(kept *keptReport) {
 	l, err := k.c.connected()
-	if err != nil || !l.session.Extended {
+	if err != nil {
 		return
 	}
 	k.mu.Lock()

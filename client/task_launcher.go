@@ -8,13 +8,11 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-const extensionLauncher = "urn:aether:launcher"
-
 // ReportReplicas is the request of a launcher such as `gateway run`: it reports the launcher's processes, and
 // returns the demand for them. The client must be an [Orchestrator] of the address's implementation. It retries
 // until ctx ends. Calls must not be concurrent.
 func (c *Client) ReportReplicas(ctx context.Context, report *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, error) {
-	frame, err := c.persist(ctx, query{idempotent: always, extension: extensionLauncher, frame: func(id string) *aetherv1.UpstreamMessage {
+	frame, err := c.persist(ctx, query{idempotent: true, frame: func(id string) *aetherv1.UpstreamMessage {
 		r := &aetherv1.LauncherReport{}
 		proto.Merge(r, report)
 		r.RequestId = id

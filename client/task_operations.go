@@ -133,7 +133,7 @@ func (c *Client) operateTask(ctx context.Context, op *aetherv1.TaskOperation) (*
 		rejection: func(f *aetherv1.DownstreamMessage) *Error {
 			return rejectionOf(f.GetTaskOp().GetSuccess(), f.GetTaskOp().GetError())
 		},
-		idempotent: hasTaskExtension,
+		idempotent: true,
 	})
 	if err != nil {
 		return nil, err

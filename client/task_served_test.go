@@ -2,7 +2,6 @@ package client
 
 import (
 	"context"
-	"strings"
 	"testing"
 	"time"
 
@@ -17,13 +16,9 @@ const (
 	completeOp  = aetherv1.TaskOperation_OP_TYPE_COMPLETE
 )
 
-// welcomeTaskWorker accepts the next stream as a gateway whose only extension is that of tasks.
+// welcomeTaskWorker accepts the next stream for a client that may have a task handler.
 func (g *gateway) welcomeTaskWorker() *peer {
-	p := g.accept()
-	p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: &aetherv1.ConnectionAck{
-		SessionId: "session-" + p.init.GetResumeSessionId(), MaxPayloadBytes: 1_000_000,
-		NegotiatedExtensions: []*aetherv1.NegotiatedExtension{{Uri: extensionTasks, Supported: true}},
-	}}})
+	p := g.welcomePatiently()
 	pass(time.Millisecond) // the session's first poll finds no task
 	return p
 }
@@ -221,22 +216,6 @@ func TestTheDrainOfRunWaitsForAClaimedTaskButNotForTheLaunch(t *testing.T) {
 			})
 		})
 	}
-}
-
-func TestAGatewayWithoutViewersRejectsTheirOptionsByName(t *testing.T) {
-	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.welcomeTaskWorker)
-		_, viewer := c.CreateTask(t.Context(), TaskSpec{Viewer: "alice"})
-		_, notify := c.CreateTask(t.Context(), TaskSpec{Notify: true})
-		_, _, list := c.Tasks(t.Context(), TaskFilter{IncludeViewed: true})
-		for option, err := range map[string]error{"Viewer": viewer, "Notify": notify, "IncludeViewed": list} {
-			if CodeOf(err) != CodeNotImplemented || !strings.Contains(err.Error(), option) {
-				t.Errorf("%s: %v", option, err)
-			}
-		}
-		p.quiet()
-		g.close(c, p)
-	})
 }
 
 func TestTheNextAttemptWaitsAtMostAMinuteForAHungHandler(t *testing.T) {

@@ -120,9 +120,6 @@ func (tr *taskTracker) end(id string, outcome outcomeOfTask) {
 
 // recordAssignment records an assignment, and reports whether it is new to the program.
 func (tr *taskTracker) recordAssignment(a *aetherv1.TaskAssignment) bool {
-	if a.GetAttempt() == 0 {
-		return true // the gateway does not have the extension
-	}
 	tr.mu.Lock()
 	defer tr.mu.Unlock()
 	status := statusOf(a.GetStatus())

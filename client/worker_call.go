@@ -63,7 +63,7 @@ type Call struct {
 	// Roles are those that User had when she made the root call, verified by the gateway.
 	Roles []string
 	// RootCaller is who has made the root: a user's id, an end user such as "sv::web#ann", or another
-	// principal. [AskApprovers] takes the first two. Gateways before 0.6.0 leave it empty.
+	// principal. [AskApprovers] takes the first two.
 	RootCaller string
 	// ParentID is the call whose handler made this one, or "".
 	ParentID string
@@ -144,7 +144,7 @@ func (call *Call) WriteData(name, mediaType string, data []byte) error {
 }
 
 func (call *Call) writeData(name, mediaType string, data []byte, shared []*aetherv1.FileRef) error {
-	if e := cmp.Or(checkText("the output's name", name, maxTaskText), call.c.checkContent(mediaType, data)); e != nil {
+	if e := cmp.Or(checkText("the output's name", name, maxTaskText), checkContent(mediaType, data)); e != nil {
 		return e
 	}
 	switch {

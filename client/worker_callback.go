@@ -56,16 +56,13 @@ func (call *Call) callback(ctx context.Context, name string, repeats bool) (*Cal
 		return nil, err
 	}
 	if !r.ordered() {
-		return nil, refused(CodeNotImplemented, "Callback does not work in a call that an SDK or a gateway before 0.4.0 has begun")
+		return nil, refused(CodeNotImplemented, "Callback does not work in a call whose journal has no order")
 	}
 	url, err := r.request(ctx, &journal.Operation{Type: journal.Callback, Name: name}, func(ctx context.Context) ([]byte, error) {
-		frame, err := call.c.journalRequest(ctx, func(id string) *aetherv1.UpstreamMessage {
+		frame, err := call.c.appRequest(ctx, true, func(id string) *aetherv1.UpstreamMessage {
 			request := &aetherv1.OpenCallback{RequestId: id, TaskId: call.ID, Turn: call.Turn(), Name: name, Repeats: repeats}
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_OpenCallback{OpenCallback: request}}
 		})
-		if err == nil && repeats && !frame.GetCallbackAddress().GetRepeats() {
-			return nil, refused(CodeNotImplemented, "RepeatingCallback needs a gateway of release 0.5.0 or later")
-		}
 		return []byte(frame.GetCallbackAddress().GetUrl()), err
 	})
 	if err != nil {
@@ -127,7 +124,7 @@ func (cb *Callback) read(ctx context.Context, position uint32) (*journal.Result,
 
 // readInput returns the next inputs of a list, which is a callback's name or [callerMessages].
 func (call *Call) readInput(ctx context.Context, list string, position uint32) ([]*aetherv1.StoredEvent, error) {
-	frame, err := call.c.journalRequest(ctx, func(id string) *aetherv1.UpstreamMessage {
+	frame, err := call.c.appRequest(ctx, true, func(id string) *aetherv1.UpstreamMessage {
 		request := &aetherv1.ReadInput{RequestId: id, TaskId: call.ID, Turn: call.Turn(), Callback: list, After: position, Joins: true}
 		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ReadInput{ReadInput: request}}
 	})

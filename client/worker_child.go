@@ -159,17 +159,14 @@ func (ch *child) createInOrder(ctx context.Context, r *aetherv1.CreateTaskReques
 }
 
 func (ch *child) create(ctx context.Context, r *aetherv1.CreateTaskRequest, ordinal uint32) (id string, err error) {
-	c, extension := ch.parent.c, extensionApps
-	if ch.afterEnd {
-		extension = extensionJournal
-	}
+	c := ch.parent.c
 	r.Call.Parent.Ordinal = ordinal
 	done, err := c.spillRequest(ctx, r, ch.parent.ID)
 	if err != nil {
 		return "", err
 	}
 	defer done()
-	a, err := c.createCall(ctx, r, extension)
+	a, err := c.createCall(ctx, r)
 	if err != nil {
 		return "", err
 	}

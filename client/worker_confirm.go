@@ -75,7 +75,7 @@ func (t *callTurn) checkAtGateway(ctx context.Context, checkPermitted bool) erro
 			request := &aetherv1.AppendTaskEvents{RequestId: id, TaskId: t.call.ID, Turn: t.call.Turn(), CheckPermitted: checkPermitted}
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_AppendTaskEvents{AppendTaskEvents: request}}
 		},
-		idempotent: always, patient: true, extension: extensionCalls,
+		idempotent: true, patient: true, concurrent: true,
 	})
 	switch {
 	case lostTurn(err):

@@ -26,7 +26,7 @@ func (call *Call) Messages(ctx context.Context) (messages []Reply, err error) {
 	case misuse != nil:
 		return nil, misuse
 	case !r.ordered():
-		return nil, nil // an older SDK or gateway has begun the call, so it takes no messages
+		return nil, nil // a call whose journal has no order takes no messages
 	}
 	read := &messageRead{call: call, position: r.inputs.of(callerMessages)}
 	op := &journal.Operation{Type: journal.Messages, Name: strconv.Itoa(int(read.position)), Load: read.load}
@@ -53,9 +53,9 @@ func (call *Call) WaitForMessages(ctx context.Context) (messages []Reply, err er
 	case misuse != nil:
 		return nil, misuse
 	case !r.Assignment.GetCall().GetWakesForMessages():
-		return nil, refused(CodeNotImplemented, "WaitForMessages needs a gateway of release 0.5.0 or later, after `gateway migrate finalize`")
+		return nil, refused(CodeNotImplemented, "WaitForMessages needs the upgrade of the gateway to be final; run `gateway migrate finalize`")
 	case !r.ordered():
-		return nil, refused(CodeNotImplemented, "WaitForMessages does not work in a call that an SDK or a gateway before 0.4.0 has begun")
+		return nil, refused(CodeNotImplemented, "WaitForMessages does not work in a call whose journal has no order")
 	}
 	for len(messages) == 0 {
 		read := &messageRead{call: call, position: r.inputs.of(callerMessages)}
@@ -144,7 +144,7 @@ func (a *Answer) Send(ctx context.Context, text string, files ...*File) error {
 
 // SendData adds a message with data of a media type to the open call. [Answer.Send] lists the errors.
 func (a *Answer) SendData(ctx context.Context, mediaType string, data []byte, files ...*File) error {
-	if e := a.c.checkContent(mediaType, data); e != nil {
+	if e := checkContent(mediaType, data); e != nil {
 		return e
 	}
 	op := &journal.Operation{Type: journal.Send}
@@ -166,7 +166,7 @@ func (a *Answer) SendData(ctx context.Context, mediaType string, data []byte, fi
 				request := &aetherv1.SendToCall{RequestId: id, TaskId: a.currentID(), Key: key, Message: message, EndUser: a.endUser}
 				return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SendToCall{SendToCall: request}}
 			},
-			idempotent: always, extension: extensionJournal,
+			idempotent: true, concurrent: true,
 		})
 		return err
 	})

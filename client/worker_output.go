@@ -391,7 +391,7 @@ func (o *output) append(ctx context.Context, events []*aetherv1.StoredEvent) err
 				RequestId: id, TaskId: o.task, Turn: o.turn, Offset: o.offset, Events: events,
 			}}}
 		},
-		idempotent: always, patient: true, extension: extensionCalls,
+		idempotent: true, patient: true, concurrent: true,
 	})
 	if err != nil && slices.ContainsFunc(events, isShared) {
 		return o.append(ctx, unshared(events))

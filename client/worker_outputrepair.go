@@ -43,7 +43,7 @@ func (o *output) sendRepairs(ctx context.Context) error {
 	for len(o.repairs) > 0 && o.eventsBeforeRepair() == 0 {
 		request := o.repairs[0]
 		o.mu.Unlock()
-		_, err := o.c.journalRequest(ctx, func(id string) *aetherv1.UpstreamMessage {
+		_, err := o.c.appRequest(ctx, true, func(id string) *aetherv1.UpstreamMessage {
 			request.RequestId = id
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_RepairOutput{RepairOutput: request}}
 		})

@@ -176,7 +176,6 @@ func TestHowAStepEnds(t *testing.T) {
 		"a panic passes":      {func(*Call) (any, error) { panic("x") }, []string{"void s", "fail the handler panicked"}},
 		"a rejected save":     {func(*Call) (any, error) { return "full", nil }, []string{`save s="full"`, "void s", "fail finally client: ERR_QUOTA_EXCEEDED: because"}},
 		"no JSON":             {func(*Call) (any, error) { return func() {}, nil }, failedWith("the step's result cannot be stored as JSON: json: unsupported type: func()")},
-		"too large":           {func(*Call) (any, error) { return strings.Repeat("x", 999), nil }, failedWith("the step's result has 1001 bytes; the limit is 1000")},
 		"half of a character": {func(call *Call) (any, error) { return call.Write([]byte{0xc3}) }, failedWith("the step's output ends inside a UTF-8 character")},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -361,25 +360,4 @@ func TestAStoppingWorkerReturnsItsResumableCalls(t *testing.T) {
 			})
 		})
 	}
-}
-
-func TestNewOptionsNeedTheExtension(t *testing.T) {
-	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.welcomeWith(extensionCalls))
-		_, withDeadline := c.Call(t.Context(), "tb::demo::x", "", WithCallDeadline(time.Second))
-		_, withEndUser := c.Call(WithEndUser(t.Context(), "ann"), "tb::demo::x", "")
-		serving := c.Serve(t.Context(), func(context.Context, *Call) error { return nil }, ServeResumable())
-		p.quiet()
-		g.close(c, p)
-
-		o := g.options()
-		o.Identity = ServiceReplica("web")
-		go g.welcomeWith(extensionCalls)()
-		_, replica := Connect(t.Context(), o)
-		for i, err := range []error{withDeadline, withEndUser, serving, replica} {
-			if CodeOf(err) != CodeNotImplemented {
-				t.Errorf("error %d is %v", i, err)
-			}
-		}
-	})
 }

@@ -27,7 +27,7 @@ const holdAgain = 5 * time.Second
 type resumption struct {
 	*journal.Run
 	turn      *callTurn
-	keySeed   string          // empty if the call has the old form
+	keySeed   string          // empty if the call was stored without an order
 	ctx       context.Context // the handler's
 	cancel    context.CancelCauseFunc
 	workerCtx context.Context // its parent, which outlasts a release and the handler's return
@@ -212,13 +212,10 @@ func (r *resumption) Publish() { r.turn.call.out.publish(r.turn.ctx) }
 
 func (r *resumption) Open(ctx context.Context, afterSeq uint64, digest []byte) (*aetherv1.JournalPage, error) {
 	call := r.turn.call
-	frame, err := call.c.journalRequest(ctx, func(id string) *aetherv1.UpstreamMessage {
+	frame, err := call.c.appRequest(ctx, true, func(id string) *aetherv1.UpstreamMessage {
 		request := &aetherv1.OpenJournal{RequestId: id, TaskId: call.ID, Turn: call.Turn(), AfterSeq: afterSeq, Digest: digest}
 		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_OpenJournal{OpenJournal: request}}
 	})
-	if CodeOf(err) == CodeNotImplemented {
-		return &aetherv1.JournalPage{Unordered: true}, nil
-	}
 	return frame.GetJournalPage(), err
 }
 
@@ -233,13 +230,10 @@ func (r *resumption) OpenUnordered(ctx context.Context, pageToken string) (*aeth
 
 func (r *resumption) ReadSteps(ctx context.Context, names []string) ([]*aetherv1.CallStep, error) {
 	call := r.turn.call
-	frame, err := call.c.journalRequest(ctx, func(id string) *aetherv1.UpstreamMessage {
+	frame, err := call.c.appRequest(ctx, true, func(id string) *aetherv1.UpstreamMessage {
 		request := &aetherv1.ReadSteps{RequestId: id, TaskId: call.ID, Turn: call.Turn(), Names: names}
 		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ReadSteps{ReadSteps: request}}
 	})
-	if CodeOf(err) == CodeNotImplemented {
-		r.Drain()
-	}
 	return frame.GetJournal().GetSteps(), err
 }
 
@@ -249,7 +243,7 @@ func (r *resumption) writeChange(ctx context.Context, header *aetherv1.WriteJour
 	encoded, err := proto.Marshal(change)
 	parts := slices.Collect(slices.Chunk(encoded, call.c.payloadLimit()+partRoom))
 	for i := 0; i < len(parts) && err == nil; i++ {
-		_, err = call.c.journalRequest(ctx, func(id string) *aetherv1.UpstreamMessage {
+		_, err = call.c.appRequest(ctx, true, func(id string) *aetherv1.UpstreamMessage {
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_WriteJournal{WriteJournal: &aetherv1.WriteJournal{
 				RequestId: id, TaskId: call.ID, Turn: call.Turn(), Change: parts[i], Part: uint32(i), More: i+1 < len(parts),
 				Seq: header.GetSeq(), Digest: header.GetDigest(), Offset: header.GetOffset(), End: header.GetEnd(), Late: header.GetLate(),
@@ -261,13 +255,8 @@ func (r *resumption) writeChange(ctx context.Context, header *aetherv1.WriteJour
 
 func (r *resumption) Write(seq uint64, digest []byte, change *aetherv1.JournalChange, end *aetherv1.TaskOperation) error {
 	err := r.writeChange(r.turn.ctx, &aetherv1.WriteJournal{Seq: seq, Digest: digest, Offset: r.turn.call.out.confirmed(), End: end}, change)
-	switch {
-	case end != nil:
-	case lostTurn(err):
+	if end == nil && lostTurn(err) {
 		r.lose()
-	case CodeOf(err) == CodeNotImplemented: // the client has moved to an older gateway, which can still store the steps
-		r.Drain()
-		return r.WriteUnordered(change)
 	}
 	return err
 }

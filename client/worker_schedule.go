@@ -113,7 +113,7 @@ func (call *Call) sendScheduleOp(ctx context.Context, request *aetherv1.Schedule
 			request.RequestId = id
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ScheduleOp{ScheduleOp: request}}
 		},
-		idempotent: always, patient: true, extension: extensionSchedules,
+		idempotent: true, patient: true,
 	})
 	if err != nil {
 		return nil, err

@@ -134,12 +134,7 @@ func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOp
 	if e := c.serving.start(c, s); e != nil {
 		return e
 	}
-	err := c.announceWith(s.ctx, s.extensionAtStart(c.serving.extension()))
-	if s.needsDeploys() && CodeOf(err) == CodeNotImplemented {
-		err = refused(CodeNotImplemented, "ServeOldest and HoldOnError need a gateway of release 0.6.0 or later")
-	} else if s.strict && CodeOf(err) == CodeNotImplemented {
-		err = refused(CodeNotImplemented, "ServeStrict needs a gateway of release 0.4.0 or later")
-	}
+	err := c.announceCalls(s.ctx)
 	if err == nil {
 		select {
 		case <-s.ctx.Done():
@@ -259,11 +254,6 @@ func (c *Client) announceChange() {
 
 // announceCalls gives the gateway the current capacity.
 func (c *Client) announceCalls(ctx context.Context) error {
-	return c.announceWith(ctx, c.serving.extension())
-}
-
-// announceWith gives the gateway the current capacity, and fails if the gateway lacks the extension.
-func (c *Client) announceWith(ctx context.Context, extension string) error {
 	select {
 	case c.serving.announcing <- struct{}{}:
 		defer func() { <-c.serving.announcing }()
@@ -276,19 +266,9 @@ func (c *Client) announceWith(ctx context.Context, extension string) error {
 			r.RequestId = id
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ServeCalls{ServeCalls: r}}
 		},
-		idempotent: always, patient: true, extension: extension,
+		idempotent: true, patient: true, concurrent: true,
 	})
 	return err
-}
-
-// extension is the one that the handler's options need.
-func (sv *serving) extension() string {
-	sv.mu.Lock()
-	defer sv.mu.Unlock()
-	if sv.mode.strict {
-		return extensionJournal
-	}
-	return callExtension(sv.mode != serveMode{})
 }
 
 func (sv *serving) capacity() *aetherv1.ServeCalls {

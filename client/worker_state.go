@@ -60,11 +60,7 @@ func (s State) Items(ctx context.Context, prefix string) iter.Seq2[KeyValue, err
 }
 
 func (s State) check(key string, value []byte) *Error {
-	limit := maxStateValue
-	if l, down := s.call.c.connected(); down == nil && !l.supports(extensionJournal) {
-		limit = s.call.c.payloadLimit()
-	}
-	return cmp.Or(checkText("the key", key, maxTaskText), checkSize("the value", len(value), limit))
+	return cmp.Or(checkText("the key", key, maxTaskText), checkSize("the value", len(value), maxStateValue))
 }
 
 func (s State) change(ctx context.Context, verb string, change *journal.StateChange) error {
@@ -196,16 +192,12 @@ func (s State) fetch(ctx context.Context, request *aetherv1.CallStateOperation) 
 
 func (s State) send(ctx context.Context, request *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, error) {
 	request.TaskId, request.Turn, request.Sliced = s.call.ID, s.call.Turn(), true
-	extension := extensionApps
-	if request.GetFile() != nil {
-		extension = extensionJournal
-	}
 	frame, err := s.call.c.persist(ctx, query{
 		frame: func(id string) *aetherv1.UpstreamMessage {
 			request.RequestId = id
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CallStateOp{CallStateOp: request}}
 		},
-		idempotent: always, patient: true, extension: extension,
+		idempotent: true, patient: true, concurrent: true,
 	})
 	return frame.GetCallState(), err
 }

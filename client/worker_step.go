@@ -98,7 +98,7 @@ func RunStepWith[T any](ctx context.Context, call *Call, o StepOptions, fn func(
 		if err != nil {
 			return nil, err
 		}
-		return encodeStep(result, call.c.contentLimit())
+		return encodeStep(result)
 	}
 	err := s.execute(ctx)
 	switch {
@@ -112,7 +112,7 @@ func RunStepWith[T any](ctx context.Context, call *Call, o StepOptions, fn func(
 }
 
 // encodeStep rejects a result that a replay could not return.
-func encodeStep[T any](value T, limit int) (*aetherv1.CallStep, error) {
+func encodeStep[T any](value T) (*aetherv1.CallStep, error) {
 	step := &aetherv1.CallStep{}
 	var err error
 	if data, isBytes := any(&value).(*[]byte); isBytes {
@@ -123,9 +123,6 @@ func encodeStep[T any](value T, limit int) (*aetherv1.CallStep, error) {
 	}
 	if err != nil {
 		return nil, unstorableError{fmt.Errorf("the step's result cannot be stored as JSON: %w", err)}
-	}
-	if e := checkSize("the step's result", len(step.GetData()), limit); e != nil {
-		return nil, unstorableError{errors.New(e.Message)}
 	}
 	return step, nil
 }

@@ -15,7 +15,7 @@ import (
 // call is held until a handler fits it, for example after a rollback. The handler sees a hold as a release.
 //
 // Retries then happen inside each step, and a key of the [State] belongs to the running step that has changed it.
-// A call keeps the rules under which it began. ServeStrict implies [ServeResumable], and needs a gateway of 0.4.0 or later.
+// A call keeps the rules under which it began. ServeStrict implies [ServeResumable].
 func ServeStrict() ServeOption { return func(s *callServer) { s.strict = true } }
 
 // ServeWithoutStrict keeps the default rules for a resumable handler, without the log line that recommends [ServeStrict].
@@ -28,7 +28,7 @@ func ServeWithoutStrict() ServeOption {
 func ServeVersion(n int) ServeOption { return func(s *callServer) { s.version = n } }
 
 // ServeOldest sets the lowest [Call.Version] that the handler takes; by default it takes all. Older calls stay on the
-// replicas that take them, and are held if there is none. It needs [ServeStrict], and a gateway of 0.6.0 or later.
+// replicas that take them, and are held if there is none. It needs [ServeStrict].
 func ServeOldest(n int) ServeOption { return func(s *callServer) { s.oldest = n } }
 
 // OnError is what an error or a panic of a strict handler does to a call that has a question, a sleep, a wait for input
@@ -39,7 +39,7 @@ const (
 	// FailOnError fails the call. It is the default of [Client.Serve].
 	FailOnError OnError = "fail"
 	// HoldOnError holds it until a fix, or if a step has failed, until `gateway calls retry`. [Drop], [Call.Fail],
-	// an expiry and a child's failure still fail the call. It needs [ServeStrict], and a gateway of 0.6.0 or later.
+	// an expiry and a child's failure still fail the call. It needs [ServeStrict].
 	HoldOnError OnError = "hold"
 )
 
@@ -65,21 +65,10 @@ func (s *callServer) checkStrict() *Error {
 		return refused(CodeInvalidArgument, "the oldest version must be 0 to %d", s.version)
 	case s.onError != "" && s.onError != FailOnError && s.onError != HoldOnError:
 		return refused(CodeInvalidArgument, "ServeOnError takes FailOnError or HoldOnError, not %q", s.onError)
-	case s.needsDeploys() && !s.strict:
+	case (s.oldest > 0 || s.onError == HoldOnError) && !s.strict:
 		return refused(CodeInvalidArgument, "ServeOldest and HoldOnError need ServeStrict")
 	}
 	return nil
-}
-
-func (s *callServer) needsDeploys() bool { return s.oldest > 0 || s.onError == HoldOnError }
-
-// extensionAtStart returns the extension that the gateway needs when the server starts. A reconnect may ask for
-// less, so that the server outlasts a rollback of the gateway.
-func (s *callServer) extensionAtStart(later string) string {
-	if s.needsDeploys() {
-		return extensionDeploys
-	}
-	return later
 }
 
 // mayHold reports whether a handler's result is an error that a deploy could mend.

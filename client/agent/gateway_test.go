@@ -12,6 +12,7 @@ import (
 
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 
@@ -51,8 +52,6 @@ type gateway struct {
 	tasks []*task
 	// maxDelayed limits the tasks that wait for their start time.
 	maxDelayed int
-	// isOld makes it a gateway of release 0.9.0.
-	isOld bool
 
 	// room is what the host has last reported, or nil.
 	room *aetherv1.LauncherReport_Host
@@ -154,20 +153,28 @@ func (s *session) CloseSend() error {
 }
 
 func (s *session) SendMsg(message any) error {
-	frame := proto.CloneOf(message.(*upstream))
+	frames := []*upstream{proto.CloneOf(message.(*upstream))}
+	if batch := frames[0].GetBatch(); len(batch) > 0 {
+		frames = batch
+	}
 	s.g.locked(func() {
-		switch {
-		case frame.GetInit() != nil:
-			s.ofHost = frame.GetInit().GetOrchestrator() != nil
-			s.g.accept(s)
-		case s.ofHost:
-			s.g.receiveFromHost(s, frame)
-		case s.g.session == s:
-			s.g.receive(frame)
+		for _, frame := range frames {
+			switch {
+			case frame.GetInit() != nil:
+				s.ofHost = frame.GetInit().GetOrchestrator() != nil
+				s.g.accept(s, frame.GetInit())
+			case s.ofHost:
+				s.g.receiveFromHost(s, frame)
+			case s.g.session == s:
+				s.g.receive(frame)
+			}
 		}
 	})
 	return nil
 }
+
+// Trailer marks the final status as the gateway's own.
+func (s *session) Trailer() metadata.MD { return metadata.Pairs("aether-gateway", "1") }
 
 func (s *session) end(err error) {
 	s.err = err
@@ -176,7 +183,7 @@ func (s *session) end(err error) {
 
 var errCrash = status.Error(codes.Aborted, "the process has crashed")
 
-func (g *gateway) accept(s *session) {
+func (g *gateway) accept(s *session, init *aetherv1.InitConnection) {
 	if s.process.ended {
 		s.end(errCrash)
 		return
@@ -185,9 +192,9 @@ func (g *gateway) accept(s *session) {
 		g.session = s
 	}
 	g.ids++
-	ack := &aetherv1.ConnectionAck{SessionId: fmt.Sprint("session-", g.ids), MaxPayloadBytes: 2 << 20}
-	for _, name := range []string{"jobs", "tasks", "delays", "launcher", "inbox"} {
-		ack.NegotiatedExtensions = append(ack.NegotiatedExtensions, &aetherv1.NegotiatedExtension{Uri: "urn:aether:" + name, Supported: name != "inbox" || !g.isOld})
+	ack := &aetherv1.ConnectionAck{SessionId: fmt.Sprint("session-", g.ids), MaxPayloadBytes: 2 << 20, Batch: true, MarksErrors: true}
+	for _, declared := range init.GetExtensions() {
+		ack.NegotiatedExtensions = append(ack.NegotiatedExtensions, &aetherv1.NegotiatedExtension{Uri: declared.GetUri(), Supported: true})
 	}
 	s.frames <- &downstream{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: ack}}
 }

@@ -3,7 +3,6 @@ package agent
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -226,12 +225,9 @@ func (h *host) takeResult(err error) error {
 		h.accepted = true
 		h.Client.Logger.Info("the host is ready", "max_agents", h.Max, "idle", h.Idle)
 	case err == nil:
-	case !h.accepted && code == client.CodeNotFound:
+	case !h.accepted && (code == client.CodeNotFound || code == client.CodeInvalidArgument || code == client.CodeNotImplemented):
 		h.drain()
 		return err
-	case !h.accepted && (code == client.CodeInvalidArgument || code == client.CodeNotImplemented):
-		h.drain()
-		return fmt.Errorf("a host needs a gateway of release 0.9.0 or later: %w", err)
 	case !failedBefore:
 		h.Client.Logger.Warn("the host's report to the gateway failed; retrying", "error", err)
 	}

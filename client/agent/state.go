@@ -113,7 +113,7 @@ func (s *State[T]) OnTimer(pattern string, handler func(context.Context, *Tx[T])
 // It fires only after the agent has finished all messages that were stored before the timer's time, including one that
 // is being retried. Other timers continue meanwhile. A later message can still be handled first.
 //
-// [FireTimer] does not wait for messages. With a gateway before release 1.0, the timer fails, and is retried.
+// [FireTimer] does not wait for messages.
 func (s *State[T]) OnDeadline(pattern string, handler func(context.Context, *Tx[T]) error) {
 	s.committers.config.addTimerRoute(timerRoute{pattern: pattern, handle: onDraft(handler), isDeadline: true})
 }

@@ -2,10 +2,8 @@ package agent
 
 import (
 	"context"
-	"fmt"
 	"time"
 
-	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
@@ -22,13 +20,12 @@ type inboxWatch struct {
 	doneBefore int64 // the messages that were stored before this time are finished
 	wanted     bool  // a deadline waits for a later doneBefore
 	questions  int   // since a timer has last fired
-	err        error // why the gateway cannot tell
 }
 
 // waitsForMessages reports whether a timer is a deadline that may not fire yet.
 func (r *timerRun) waitsForMessages(name string, t timer) bool {
 	route := r.config.timerRoute(name)
-	return route != nil && route.isDeadline && t.At > r.inbox.doneBefore && r.inbox.err == nil
+	return route != nil && route.isDeadline && t.At > r.inbox.doneBefore
 }
 
 // awaitMessages plans the next question for a deadline that is due. It comes no later than the next other timer.
@@ -53,10 +50,8 @@ func (r *timerRun) askInbox(ctx context.Context) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, inboxTimeout)
 	defer cancel()
-	switch doneBefore, err := r.client.DoneBefore(ctx); {
-	case err == nil:
+	doneBefore, err := r.client.DoneBefore(ctx)
+	if err == nil {
 		r.inbox.doneBefore = max(r.inbox.doneBefore, doneBefore.UnixMilli())
-	case client.CodeOf(err) == client.CodeNotImplemented:
-		r.inbox.err = fmt.Errorf("a timer of OnDeadline needs a gateway of release 1.0 or later: %w", err)
 	}
 }

@@ -177,25 +177,3 @@ func TestFireTimerDoesNotWaitForMessages(t *testing.T) {
 		s.want("sends", s.said(), "[expire.order 0]")
 	})
 }
-
-func TestADeadlineFailsAndStaysWithAnOlderGateway(t *testing.T) {
-	inScene(t, func(s *scene) {
-		s.locked(func() { s.isOld = true })
-		s.start(newShop().Agent)
-		s.request("alarm", alarm{"expire.order", time.Second})
-		s.request("alarm", alarm{"ring.other", time.Second})
-		p := s.latestProcess()
-		s.stop(p)
-		time.Sleep(2 * time.Second) // so that one task finds both timers due
-		s.start(newShop().Agent)
-		time.Sleep(500 * time.Millisecond)
-		s.want("sends", s.said(), "[ring.other 0]")
-		s.wantText("the report", s.tasksThatAre(failed)[0].GetError(), "needs a gateway of release 1.0")
-		s.locked(func() {
-			s.isOld = false
-			s.cut()
-		})
-		time.Sleep(20 * time.Second)
-		s.want("after the upgrade", s.said(), "[ring.other 0 expire.order 0]")
-	})
-}

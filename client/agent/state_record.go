@@ -34,7 +34,7 @@ type record struct {
 	Task timerTask `json:"task,omitzero"`
 	// Outbox has the sends of the last commit, which may have been sent.
 	Outbox []*outgoing `json:"outbox,omitempty"`
-	// Replies are those to the latest requests with a key, oldest first. Release 0.9.0 drops them.
+	// Replies are those to the latest requests with a key, oldest first.
 	Replies []savedReply `json:"replies,omitempty"`
 }
 

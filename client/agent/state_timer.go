@@ -220,13 +220,11 @@ func (r *timerRun) fire(ctx context.Context, name string) error {
 
 // obstacle returns why a timer fails without a run of its handler, or nil.
 func (r *timerRun) obstacle(name string, t timer) error {
-	switch route := r.config.timerRoute(name); {
-	case route == nil:
+	switch {
+	case r.config.timerRoute(name) == nil:
 		return errNoTimerHandler(name)
 	case t.Crashes >= maxCrashes:
 		return errCrashes
-	case route.isDeadline:
-		return r.inbox.err
 	}
 	return nil
 }

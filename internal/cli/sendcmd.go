@@ -123,17 +123,14 @@ func (c *sendCmd) Run(p *program) error {
 func (c *sendCmd) printReceipt(p *program, receipt client.Receipt) error {
 	if c.Output == "json" {
 		return json.NewEncoder(p.stdout).Encode(map[string]any{
-			"message_id": receipt.MessageID, "to": receipt.To, "stored": receipt.Confirmed, "duplicate": receipt.Duplicate,
+			"message_id": receipt.MessageID, "to": receipt.To, "stored": true, "duplicate": receipt.Duplicate,
 			"no_consumers": receipt.NoConsumers, "calls_only": receipt.CallsOnly,
 			"outcome": receipt.Outcome.String(), "reason": receipt.Reason, "acked": receipt.Acked, "eligible": receipt.Eligible,
 		})
 	}
 	state := receipt.Outcome.String()
-	switch {
-	case receipt.Duplicate && receipt.Outcome == client.OutcomeStored:
+	if receipt.Duplicate && receipt.Outcome == client.OutcomeStored {
 		state = "stored before"
-	case !receipt.Confirmed:
-		state = "sent"
 	}
 	_, err := fmt.Fprintf(p.stdout, "%s %s %s\n", state, printable(receipt.MessageID), printable(receipt.To))
 	return err

@@ -68,7 +68,7 @@ func ExampleClient_Messages() {
 		if err != nil {
 			log.Fatal(err)
 		}
-		fmt.Println("stored:", receipt.Confirmed)
+		fmt.Println("stored:", receipt.Outcome == client.OutcomeStored)
 	}
 
 	agent, err := client.Connect(ctx, client.Options{

@@ -139,7 +139,7 @@ func (a *Accesses) NoteChange(value []byte, time int) (isNew bool) {
 	return true
 }
 
-// sameChange compares whole values, unless an SDK before 0.5.0 has stored the change.
+// sameChange compares whole values, unless the stored change has only the checksum of their beginning.
 func sameChange(stored, change *access) bool {
 	return stored.GetChecksum() == change.GetChecksum() && (stored.WholeChecksum == nil || stored.GetWholeChecksum() == change.GetWholeChecksum())
 }

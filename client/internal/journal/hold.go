@@ -2,7 +2,6 @@ package journal
 
 import (
 	"fmt"
-	"math"
 	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -11,7 +10,6 @@ import (
 
 const (
 	heldReason = "The call waits for a fix of the agent, and will then continue."
-	maxHoldMS  = 600_000
 	// A report lists at most maxMissing operations, and its description names maxNamed.
 	maxMissing, maxNamed = 1000, 3
 )
@@ -32,8 +30,7 @@ func (r *Run) hold(description string, missing []string, cause error) {
 	} else if len(missing) > 0 && r.fit.lastBegin.GetBuild() == build() {
 		description += "; if the code is unchanged and loops over a map, sort the keys"
 	}
-	backoffMS := min(1000*math.Pow(1.3, float64(r.heldTurns())), maxHoldMS) // only a gateway of 0.4.0 uses it
-	wait := hibernation("held", int64(backoffMS))
+	wait := hibernation("held", 0) // the gateway decides when it offers the call again
 	wait.Reason = heldReason
 	wait.WaitSpec.Hold = &aetherv1.HoldReport{
 		Description: diagnostic.Clean(description, diagnostic.MaxReason), Missing: missing, Version: uint32(max(r.HandlerVersion, 1)),
@@ -54,26 +51,14 @@ func (r *Run) keysOf(ids []string) map[string]string {
 	return keys
 }
 
-// RequireVersion precedes the handler, and holds a call that is too old. Release 0.5.0 can have routed it without its version.
+// RequireVersion precedes the handler, and holds a call that is too old. The gateway can assign such a call if
+// only its journal has the version, and its row does not.
 func (r *Run) RequireVersion(oldest int) {
 	if r.version < oldest {
 		r.update(func() {
 			r.hold(fmt.Sprintf("the call has version %d, and the handler takes none below %d", r.version, oldest), nil, nil)
 		})
 	}
-}
-
-// heldTurns estimates how often the call was held: its turns since the last begin, without the reruns for an order.
-func (r *Run) heldTurns() uint64 {
-	turns := r.Assignment.GetTurn()
-	if r.fit == nil {
-		return turns
-	}
-	turns -= min(r.fit.lastBegin.GetTurn(), turns)
-	if turns > maxReruns && r.fit.lastBegin.GetBuild() == build() {
-		turns -= maxReruns
-	}
-	return turns
 }
 
 // holdUnfit completes what the handler has done, such as "returns", with what it has left out.

@@ -39,7 +39,7 @@ const (
 	forgivenID  string = "forgiven:#0"
 )
 
-// fact returns an entry outside the order, which older SDKs ignore.
+// fact returns an entry outside the order.
 func fact(id, label string) *entry {
 	return &entry{Kind: kindResult, Id: id, Label: label, Result: &Result{}}
 }

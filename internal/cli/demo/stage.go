@@ -161,7 +161,7 @@ func (s *stage) send(ctx context.Context, a *actor, to, text string) (refused *c
 	if to == Forbidden {
 		kind = client.Event // a valid type, so that only the permission is missing
 	}
-	receipt, err := a.c.Send(ctx, to, []byte(text), client.WithType(kind))
+	_, err = a.c.Send(ctx, to, []byte(text), client.WithType(kind))
 	var e *client.Error
 	switch {
 	case errors.As(err, &e) && !e.Retryable && ctx.Err() == nil:
@@ -169,8 +169,6 @@ func (s *stage) send(ctx context.Context, a *actor, to, text string) (refused *c
 		return e, nil
 	case err != nil:
 		return nil, fmt.Errorf("%s could not send to %s: %w", a.name, to, err)
-	case !receipt.Confirmed:
-		return nil, fmt.Errorf("the gateway gave %s no receipt", a.name)
 	}
 	s.tell(Event{Kind: Stored, Who: a.name, To: to, Text: text, Took: took(begin)})
 	return nil, nil

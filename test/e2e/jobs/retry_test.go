@@ -28,7 +28,6 @@ func TestJobsOutliveAnOutageOfTheirModel(t *testing.T) {
 		})})
 		jobs := jobNames("job", 20)
 		d.producer().submit(t, address, jobs...)
-		// The first release gave up after at most five attempts.
 		outage := time.After(sized(0, 30*time.Second))
 		waits.Await(t, "a sixth attempt", func() bool { return attempt.Load() >= 6 })
 		<-outage
