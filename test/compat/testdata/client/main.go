@@ -99,7 +99,7 @@ func poolAddress(impl string) string { return strings.Join([]string{"tb", worksp
 
 func (p *peer) send(to string, payloads ...string) {
 	for _, payload := range payloads {
-		equal("receipt is confirmed", must(p.Send(ctx, to, []byte(payload))).Confirmed, true)
+		equal("outcome of the send", must(p.Send(ctx, to, []byte(payload))).Outcome, client.OutcomeStored)
 	}
 }
 
