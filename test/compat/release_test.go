@@ -42,8 +42,8 @@ const releaseVariable = "COMPAT_RELEASE_DIR"
 // source and of its gateway.
 type version struct {
 	tree, gateway func() (string, error)
-	// shop, depot and market build those directories of testdata with its SDKs.
-	shop, depot, market func() (shopCommands, error)
+	// shop, depot, market and bank build those directories of testdata with its SDKs.
+	shop, depot, market, bank func() (shopCommands, error)
 	// lodge builds that directory of testdata with its Go SDK.
 	lodge func() (string, error)
 }
@@ -54,6 +54,7 @@ var current = version{
 	shop:    currentApplication("shop"),
 	depot:   currentApplication("depot"),
 	market:  currentApplication("market"),
+	bank:    currentApplication("bank"),
 	lodge:   sync.OnceValues(func() (string, error) { return build(root, "./test/compat/testdata/lodge", "lodge-current") }),
 }
 
@@ -95,7 +96,7 @@ func newRelease(name, commit string) *release {
 		})
 	}
 	r.client, r.lodge = goProgram("client"), goProgram("lodge")
-	r.shop, r.depot, r.market = r.application("shop"), r.application("depot"), r.application("market")
+	r.shop, r.depot, r.market, r.bank = r.application("shop"), r.application("depot"), r.application("market"), r.application("bank")
 	r.goAPI = inTree(func(tree string) (string, error) { return exportGoAPI(tree, filepath.Join(scratch, "public-"+name)) })
 	return r
 }

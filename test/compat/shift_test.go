@@ -161,7 +161,7 @@ func (s shift) delays(t *testing.T, db *sql.DB) {
 	for id, spec := range pairs[string, string](t, db, "select id, spec from tasks where delayed_until <> ''") {
 		try(db.Exec("update tasks set spec = $1 where id = $2", s.json(t, spec), id)).or(t)
 	}
-	for _, record := range pairs[int64, []byte](t, db, "select row_number() over (), value from kv where key = 'aether.state'") {
+	for _, record := range pairs[int64, []byte](t, db, "select row_number() over (), value from kv where key like 'aether.state%'") {
 		try(db.Exec("update kv set value = $1 where value = $2", []byte(s.json(t, string(record))), record)).or(t)
 	}
 }
@@ -190,11 +190,11 @@ func (s shift) message(data []byte) {
 
 var textTime = regexp.MustCompile(`\d{4}-\d\d-\d\dT[^"]+`)
 
-// schedules shifts the times of schedules, which a release stores in JSON as RFC 3339.
+// schedules shifts the times of schedules, which a release stores in JSON as RFC 3339 or as milliseconds.
 func (s shift) schedules(t *testing.T, db *sql.DB) {
 	t.Helper()
 	for id, document := range pairs[string, string](t, db, "select id, document from schedules") {
-		shifted := textTime.ReplaceAllStringFunc(document, func(match string) string {
+		shifted := textTime.ReplaceAllStringFunc(s.json(t, document), func(match string) string {
 			at := try(time.Parse(time.RFC3339, match)).or(t)
 			return time.UnixMilli(s.number(at.UnixMilli())).UTC().Format(time.RFC3339Nano)
 		})
