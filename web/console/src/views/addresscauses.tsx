@@ -1,5 +1,4 @@
 import type { ExplainAddressResponse, OpenMessage } from "@aether-gateway/sdk/gen/aether/admin/v1/totals_pb";
-import { Code, ConnectError } from "@connectrpc/connect";
 import type { JSX } from "preact";
 import type { Operator } from "../admin.ts";
 import { Block } from "../content.tsx";
@@ -23,14 +22,7 @@ const layout: Layout<OpenMessage> = {
 
 /** Why the messages of an address are not done. An offline consumer matters only if the address has a backlog. */
 export function AddressCauses({ admin, address, hasBacklog }: { admin: Operator; address: string; hasBacklog: boolean }): JSX.Element {
-  const { value, error }: Loaded<ExplainAddressResponse | undefined> = useLoad(async (signal: AbortSignal) => {
-    try {
-      return await admin.explainAddress({ address }, { signal });
-    } catch (e: unknown) {
-      if (ConnectError.from(e).code === Code.Unimplemented) return undefined; // an older gateway behind the same load balancer
-      throw e;
-    }
-  }, refreshMs);
+  const { value, error }: Loaded<ExplainAddressResponse> = useLoad((signal: AbortSignal) => admin.explainAddress({ address }, { signal }), refreshMs);
   return (
     <>
       <Trouble text={error} />

@@ -38,7 +38,7 @@ export function StoredState({ admin, address }: { admin: Operator; address: stri
     try {
       return (await admin.getAgentState({ address }, { signal })).state;
     } catch (e: unknown) {
-      if ([Code.NotFound, Code.Unimplemented].includes(ConnectError.from(e).code)) return undefined;
+      if (ConnectError.from(e).code === Code.NotFound) return undefined;
       throw e;
     }
   }, once);
