@@ -5,7 +5,6 @@ import type { Connection } from "./connection.js";
 import { AetherError, refusal } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
-import { flowExtension } from "./connection/extensions.js";
 import { failureCode } from "./connection/failures.js";
 import type { Operation, SwitchOrder } from "./connection/switchorder.js";
 import { largeBytes } from "./connection/upload.js";
@@ -50,7 +49,6 @@ export class Calls {
   readonly #queued = new Set<() => void>(); // wait for one of maxCalls, oldest first
   readonly #ends = new Set<(why: AetherError) => void>(); // one for each call
   readonly #waiting = new Map<string, Deferred<DownstreamMessage[]>>(); // by request id; bounded by maxCalls
-  #flow = false; // the last session has the flow extension
   #closed: AetherError | undefined;
 
   constructor(
@@ -63,11 +61,6 @@ export class Calls {
   /** Whether the client has ended. */
   get closed(): boolean {
     return this.#closed !== undefined;
-  }
-
-  /** A session has begun. */
-  begin(link: Link): void {
-    this.#flow = link.supports(flowExtension);
   }
 
   /** The session has ended, so its stream brings no further answer. */
@@ -84,7 +77,7 @@ export class Calls {
     const timeoutMs = o.timeoutMs ?? defaultTimeoutMs;
     if (!(timeoutMs >= 1)) throw invalid(`timeoutMs is ${timeoutMs}`);
     if (o.signal?.aborted) throw new AetherError("CLIENT_NOT_SENT", "aborted before it was sent");
-    if (this.#running >= maxCalls && (this.failFast || !this.#flow)) {
+    if (this.#running >= maxCalls && this.failFast) {
       throw new AetherError("CLIENT_TOO_MANY_PENDING", `${maxCalls} calls are already in flight`, { retryable: true });
     }
     const late = deferred<never>();

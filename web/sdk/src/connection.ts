@@ -8,10 +8,10 @@ import type { Environment } from "./environment.js";
 import { AetherError, clampMs, messageOf } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
-import { appsExtension, extensions, recoveryExtension } from "./connection/extensions.js";
+import { extensions, recoveryExtension } from "./connection/extensions.js";
 import type { Cursor } from "./connection/cursor.js";
 import { wireFilters } from "./filters.js";
-import type { ConnectionAck, InitConnectionSchema, Signal } from "./gen/aether/v1/connection_pb.js";
+import type { InitConnectionSchema, Signal } from "./gen/aether/v1/connection_pb.js";
 import { AckMode, Liveness, Signal_SignalType } from "./gen/aether/v1/connection_pb.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import { randomId } from "./ids.js";
@@ -86,10 +86,11 @@ export class Connection {
   link: Link | undefined;
   readonly credential: Credential;
   readonly #instance: string = randomId(); // identifies this client across its sessions
+  readonly #extensions: readonly string[];
   #sessionId: string;
   #assignedId = ""; // of a pool worker
   #resumeSecret = ""; // proves the assigned id at a reconnect
-  #previous: ConnectionAck | undefined; // of the last session
+  #hadSession: boolean = false;
   #place = 0;
   #forced: AetherError | undefined;
   #comeBack = 0; // when a gateway that ends wants its clients back, by the clock
@@ -112,6 +113,7 @@ export class Connection {
     this.credential = credential;
     this.workspace = s.workspace;
     this.filters = s.filters;
+    this.#extensions = s.recover ? [...extensions, recoveryExtension] : extensions;
     this.#sessionId = tab?.lastSession ?? "";
     this.#listening = [
       env.onWake(() => {
@@ -325,7 +327,8 @@ export class Connection {
         clock: this.env.clock,
         token: () => this.credential.token,
         attemptTimeoutMs: this.s.attemptTimeoutMs,
-        previous: this.#previous,
+        required: this.#extensions,
+        hadSession: this.#hadSession,
         // A page has six connections over HTTP/1.1: the stream and acknowledgements need theirs.
         sends: this.env.page && url.startsWith("http:") ? 4 : 32,
         events: {
@@ -341,12 +344,11 @@ export class Connection {
 
   private begin(link: Link): void {
     this.link = link;
-    this.#previous = link.ack;
+    this.#hadSession = true;
     this.#sessionId = link.ack.sessionId;
     this.#assignedId = link.ack.assignedId;
     this.#resumeSecret = link.ack.resumeSecret;
-    // A gateway without recovery does not name the workspace.
-    if (link.ack.workspace || link.ack.serverSupportedExtensions.includes(recoveryExtension)) this.startWorkspace = link.ack.workspace;
+    this.startWorkspace = link.ack.workspace;
     this.tab?.remember(this.#sessionId);
     const next = this.#next;
     this.#next = deferred();
@@ -374,7 +376,8 @@ export class Connection {
       resumeSessionId: this.tab?.successor || this.#sessionId,
       workspace: this.workspace,
       clientInstance: this.#instance,
-      extensions: extensions.concat(this.s.recover ? [recoveryExtension] : []).map((uri) => ({ uri, required: uri === appsExtension && "service" in id && id.service.replica })),
+      // None is marked as required, because the gateway's own refusal would name only the first that it lacks.
+      extensions: this.#extensions.map((uri) => ({ uri })),
       maxTasks: this.s.maxTasks,
       runningTasks: true,
       liveness: this.s.proofOfLife ? Liveness.ENFORCED : Liveness.MONITORED,

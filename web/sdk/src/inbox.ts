@@ -1,7 +1,6 @@
 import type { Verdict } from "./acks.js";
 import type { Clock } from "./clock.js";
 import { messageKey, Remembered } from "./dedupe.js";
-import { jobsExtension } from "./connection/extensions.js";
 import type { IncomingMessage } from "./gen/aether/v1/messaging_pb.js";
 import type { Link } from "./link.js";
 import type { MessageHome } from "./message.js";
@@ -164,7 +163,7 @@ export class Inbox {
   /** A session has begun. */
   begin(link: Link): void {
     this.#redeliveriesUntil = this.parts.clock.now() + redeliveryWaitMs;
-    if (this.parts.pooled && link.supports(jobsExtension)) this.#pool = link;
+    if (this.parts.pooled) this.#pool = link;
     this.#ordering?.begin(link);
     this.adapt();
   }
@@ -302,7 +301,7 @@ export class Inbox {
   /** If a later session delivers an attempt that has failed, the nack was lost. Sends it again, in place of running the handler. */
   private repeatNack(link: Link, id: bigint, key: string, message: Message): boolean {
     const nack = this.#nacks.get(key);
-    if (!nack || nack.link === link || nack.attempt !== message.attempt || !link.supports(jobsExtension)) return false;
+    if (!nack || nack.link === link || nack.attempt !== message.attempt) return false;
     nack.link = link;
     this.tell(link, id, nack.verdict, nack.reason, nack.retryAt === undefined ? 0 : Math.max(nack.retryAt - this.parts.clock.now(), 1), nack.thrown);
     return true;

@@ -8,8 +8,7 @@ import { AckLog } from "./acks.js";
 import { Batcher } from "./connection/batch.js";
 import { AetherError, statusError } from "./errors.js";
 import { deferred } from "./events.js";
-import type { Extension } from "./connection/extensions.js";
-import { jobsExtension } from "./connection/extensions.js";
+import { requireExtensions } from "./connection/extensions.js";
 import { reportsOutage } from "./connection/failures.js";
 import { foreignError } from "./connection/foreign.js";
 import { onBytes } from "./connection/transport.js";
@@ -54,8 +53,10 @@ export interface LinkParts {
   token(): string;
   events: LinkEvents;
   attemptTimeoutMs: number;
-  /** The ConnectionAck of the last session; undefined before the first. */
-  previous: ConnectionAck | undefined;
+  /** The extensions without which the session must not begin. */
+  required: readonly string[];
+  /** The client has had a session before, so its URL is known to be right. */
+  hadSession: boolean;
   /** How many sends may be under way at a time; the gateway lets 64 frames be ahead. */
   sends: number;
 }
@@ -141,11 +142,6 @@ export class Link {
     return this.#why === undefined;
   }
 
-  /** Whether the gateway accepted an extension for this session. */
-  supports(extension: Extension): boolean {
-    return this.ack.negotiatedExtensions.some((e) => e.supported && e.uri === extension);
-  }
-
   /** Executes one frame; see {@link Uplink.send}. */
   send(frame: Frame, size: number = 0, abandoned?: AbortSignal): Promise<DownstreamMessage[]> {
     this.#batcher.flush(); // frames keep their order
@@ -160,9 +156,9 @@ export class Link {
     if (this.#switches[source] >= known) this.parts.events.switched(workspace);
   }
 
-  /** Executes a frame in a batch, if the gateway accepts batches; see {@link Batcher.post}. */
+  /** Executes a frame in a batch; see {@link Batcher.post}. */
   post(frame: Frame, size: number): Promise<DownstreamMessage[]> {
-    return this.ack.batch ? this.#batcher.post(frame, size) : this.send(frame, size);
+    return this.#batcher.post(frame, size);
   }
 
   /** Ends it, for this reason unless there is one already. */
@@ -219,7 +215,7 @@ export class Link {
    * when the gateway has answered, or the link has ended. `retrying` says that the end interrupts a retry of `inOrder`.
    */
   async announceClose(retrying: boolean = false): Promise<void> {
-    if (!this.alive || !this.supports(jobsExtension)) return;
+    if (!this.alive) return;
     await Promise.allSettled([this.flushNow(), this.send({ case: "ack", value: { closing: true, retrying } })]);
   }
 
@@ -302,7 +298,7 @@ export class Link {
       if (!signal.aborted && ConnectError.from(e).code === Code.Unauthenticated) await this.parts.events.refused(this, token);
       else {
         // A retry in this session could block all later frames, if a proxy rejects only this one.
-        const foreign = foreignError(e, this.ack.marksErrors);
+        const foreign = foreignError(e);
         if (foreign) this.close(foreign);
       }
       throw e;
@@ -330,6 +326,7 @@ export class Link {
           if (this.ack) {
             this.parts.events.frame(this, frame);
           } else if (frame.payload.case === "connectionAck") {
+            requireExtensions(frame.payload.value, this.parts.required);
             this.ack = frame.payload.value;
             this.parts.events.accepted(this);
             accepted();
@@ -342,8 +339,8 @@ export class Link {
       }
       why = new AetherError("CLIENT_CONNECTION", "the gateway has ended the session", { retryable: true });
     } catch (reason) {
-      const latest = this.ack ?? this.parts.previous;
-      why = (latest && foreignError(reason, latest.marksErrors)) ?? statusError(reason, this.parts.url);
+      const foreign = this.ack || this.parts.hadSession ? foreignError(reason) : undefined;
+      why = foreign ?? statusError(reason, this.parts.url);
     }
     this.close(why);
   }

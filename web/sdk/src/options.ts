@@ -92,9 +92,8 @@ export interface ConnectOptions {
   echo?: boolean;
   /**
    * After a reconnect or a page's reload, delivers the `uw`, `gu` and `ga` messages that the session has missed, in order
-   * for each address, or else a `gap` event. Gaps that arrive before the first listener wait for it. If an older gateway
-   * does not name the user's workspace, the gap's topic has `*` in its place. With `concurrency` or a fair filter, a reload
-   * repeats the broadcasts that had overtaken a queued one. Default false.
+   * for each address, or else a `gap` event. Gaps that arrive before the first listener wait for it. With `concurrency`
+   * or a fair filter, a reload repeats the broadcasts that had overtaken a queued one. Default false.
    */
   recover?: boolean;
   /** "auto": a message is acknowledged when its handlers have returned. "manual": by {@link Message.ack}. */
@@ -120,8 +119,7 @@ export interface ConnectOptions {
   /**
    * Sends, requests and replies wait while the gateway's log is unavailable, as a post does. They keep their order, and are
    * stored once. The wait ends at a send's `timeoutMs`, or after two minutes without one. Set it in a program whose handlers
-   * send, because a handler that fails runs again. Without it, with `failFast`, or with a gateway that lacks the extension
-   * urn:aether:outages, a send fails within 6 s.
+   * send, because a handler that fails runs again. Without it, or with `failFast`, a send fails within 6 s.
    */
   waitForLog?: boolean;
   /**

@@ -2,7 +2,6 @@ import type { Clock } from "./clock.js";
 import { AetherError, refusal } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
-import { flowExtension } from "./connection/extensions.js";
 import type { Operation, SwitchOrder } from "./connection/switchorder.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import type { Link } from "./link.js";
@@ -45,7 +44,6 @@ export class Outbox {
   readonly #throttles = new Map<string, Throttle>(); // by address, in the current session
   readonly #advice: OutageAdvice = new OutageAdvice();
   #sequence = 0n;
-  #flow = false; // the last session has the flow extension
   readonly #pending = new Map<string, Pending>(); // by request id, oldest first
   #bytes = 0;
   #flying = 0;
@@ -114,7 +112,6 @@ export class Outbox {
   /** A session has begun: all that is not answered is sent again, in order. */
   begin(link: Link): void {
     this.#link = link;
-    this.#flow = link.supports(flowExtension);
     this.#flying = 0;
     for (const p of this.#pending.values()) p.link = undefined;
     this.pump();
@@ -176,7 +173,7 @@ export class Outbox {
 
   /** Whether a send waits out throttling and a full queue. */
   private waits(o: Outgoing): boolean {
-    return this.#flow && o.throttleMs > 0;
+    return o.throttleMs > 0;
   }
 
   private full(): AetherError {
@@ -328,7 +325,7 @@ export class Outbox {
     this.#flying++;
     this.order.notify();
     try {
-      const flow = { sequence: this.waits(p) ? p.sequence : 0n, resumesFrom, awaitReply: this.#flow && p.awaitReply };
+      const flow = { sequence: this.waits(p) ? p.sequence : 0n, resumesFrom, awaitReply: p.awaitReply };
       const replies = await link.send({ case: "send", value: { ...p.frame, ...flow } }, p.bytes, p.abandoned.signal);
       // Without an answer the outcome comes later, on the stream.
       for (const r of replies) this.answer(r);

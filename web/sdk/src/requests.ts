@@ -3,7 +3,6 @@ import { messageKey, Remembered } from "./dedupe.js";
 import { AetherError } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
-import { flowExtension } from "./connection/extensions.js";
 import { randomId } from "./ids.js";
 import type { Link } from "./link.js";
 import type { Message } from "./message.js";
@@ -20,15 +19,15 @@ const cancelBatch: number = 64;
 const maxCopied: number = 65_536;
 
 /**
- * Requests that wait for an answer. A reply arrives as a delivery, and with the flow extension
- * also as a copy outside the window; the earlier one answers the request.
+ * Requests that wait for an answer. A reply arrives as a delivery, and also as a copy outside the window;
+ * the earlier one answers the request.
  */
 export class Requests {
   readonly #prefix: string = randomId().slice(0, idPrefix);
   readonly #waiting = new Map<string, { answer: Deferred<Message>; began: number }>(); // oldest first
   readonly #copies = new Remembered(maxCopied);
   readonly #stale = new Set<string>(); // ended requests that the gateway may still have registered
-  #link: Link | undefined; // undefined without the flow extension
+  #link: Link | undefined;
 
   constructor(
     private readonly clock: Clock,
@@ -66,7 +65,7 @@ export class Requests {
 
   /** A session has begun: registers the waiting requests, whose replies may be in the backlog by now. */
   begin(link: Link): void {
-    this.#link = link.supports(flowExtension) ? link : undefined;
+    this.#link = link;
     this.#stale.clear();
     const [oldest] = this.#waiting.values();
     if (oldest) this.register({ resume: [...this.#waiting.keys()], ageMs: BigInt(Math.ceil(this.clock.now() - oldest.began)) });

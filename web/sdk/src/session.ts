@@ -61,8 +61,7 @@ import { createCall, endUserOf } from "./calls/create.js";
 import type { ConversationPage } from "./calls/history.js";
 import { readConversation } from "./calls/history.js";
 import { Feeds } from "./calls/feeds.js";
-import { appsExtension } from "./connection/extensions.js";
-import { Rpc, unsupported } from "./calls/rpc.js";
+import { Rpc } from "./calls/rpc.js";
 import type { CallServer, ServeOptions } from "./worker/serve.js";
 import { JournalCache } from "./journal/cache.js";
 import { Serving } from "./worker/serve.js";
@@ -77,7 +76,7 @@ import { reportFrame } from "./tasks/progress.js";
 import type { Execute } from "./connection/responses.js";
 import { rejection, responseOf } from "./connection/responses.js";
 import type { AssignedTask, AttemptOptions, TaskSpec } from "./tasks/taskops.js";
-import { assignedTaskOf, createTask, operateTask, requireOptions } from "./tasks/taskops.js";
+import { assignedTaskOf, createTask, operateTask } from "./tasks/taskops.js";
 import type { FollowOptions, TaskChange } from "./tasks/follows.js";
 import { Follows } from "./tasks/follows.js";
 import { KeptReports } from "./tasks/keptreports.js";
@@ -243,7 +242,6 @@ export class Session {
         this.#inbox.begin(link);
         this.#requests.begin(link);
         this.#outbox.begin(link);
-        this.#calls.begin(link);
         this.#served.begin(link);
         this.#tasks.begin(link);
         this.#follows.begin(link);
@@ -323,7 +321,7 @@ export class Session {
     return this.#connection.workspace || this.#connection.startWorkspace;
   }
 
-  /** The largest payload that the gateway accepts; 0 if it did not report it. */
+  /** The largest payload that the gateway accepts; 0 while there is no connection. */
   get maxPayloadBytes(): number {
     return Number(this.#connection.link?.ack.maxPayloadBytes ?? 0n);
   }
@@ -383,9 +381,6 @@ export class Session {
   }
 
   private prepare(topic: string, payload: Uint8Array | string, options: SendOptions): Outgoing {
-    if (options.agentScopedId && !this.#rpc.agentScopedIds) {
-      throw new AetherError("ERR_NOT_IMPLEMENTED", 'call.send and agent-scoped ids need release 0.6.0: upgrade all gateways, and then run "gateway migrate finalize"');
-    }
     const o = outgoing(topic, payload, { ...options, failFast: options.failFast ?? this.s.failFast }, randomId);
     o.waitsForLog = this.s.waitForLog;
     const limit = this.maxPayloadBytes;
@@ -619,7 +614,6 @@ export class Session {
   async attach(taskId: string, options: EndUserOptions & Pick<AskOptions, "live"> & { afterSeq?: number } = {}): Promise<Answer> {
     const endUser = this.endUserForLookup(options);
     const answer = new Answer(taskId, this.#rpc, this.#feeds, { afterSeq: options.afterSeq, live: options.live, endUser });
-    if (endUser && !this.#rpc.apps) throw unsupported(appsExtension);
     const { task } = await this.taskQuery({ op: TaskQuery_OpType.GET, taskId }, options);
     if (endUser && task?.endUser !== endUser) throw new AetherError("ERR_NOT_FOUND", `there is no task ${taskId}`);
     return answer;
@@ -684,10 +678,7 @@ export class Session {
       throw invalid(`call does not accept a frame of kind ${frame.case}`);
     }
     if (typeof frame?.value !== "object" || frame.value === null) throw invalid("the frame has no content");
-    const repeat = (link: Link): boolean => {
-      requireOptions(frame, link);
-      return idempotent(frame, link);
-    };
+    const repeat: boolean = idempotent(frame);
     const executed = this.#tasks.call(prepare(frame, this.maxPayloadBytes), (f) => this.#calls.execute(f, { ...options, repeat }));
     return executed.then((replies) => {
       this.#served.executed(frame, replies);

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { extendedBench } from "./gateway.js";
+import { bench } from "./gateway.js";
 
 test("the card is announced in every session", async () => {
-  const b = extendedBench();
+  const b = bench();
   const s = await b.connect({ card: { name: "Billing", skills: [{ id: "balance" }], inputSchema: { type: "string" }, public: true } });
   b.gateway.stream.cut();
   await b.clock.advance(1000);

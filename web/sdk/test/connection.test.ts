@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { Code, ConnectError } from "@connectrpc/connect";
 import { AetherError } from "../src/index.js";
 import type { State } from "../src/index.js";
+import { CheckpointOperation_OpType } from "../src/gen/aether/v1/kv_pb.js";
 import { settled } from "./clock.js";
 import type { Bench } from "./gateway.js";
 import { bench } from "./gateway.js";
@@ -34,7 +35,7 @@ test("connects as a user's window, with the token in a header alone", async () =
   assert.match(init.clientVersion, /shop\/1$/);
   assert.equal(s.address, "us::alice::w");
   assert.equal(s.sessionId, "session-1");
-  assert.equal(s.maxPayloadBytes, 1000);
+  assert.equal(s.maxPayloadBytes, 1_000_000);
   assert.equal(s.state, "connected");
   await s.close();
   assert.equal(s.state, "closed");
@@ -354,7 +355,7 @@ test("switching the workspace lasts over a break; a refused switch changes nothi
 
 test("calls are answered, bounded, and repeated over a break if that is harmless", async () => {
   const b = bench();
-  const s = await b.connect();
+  const s = await b.connect({ failFast: true });
   b.gateway.answer = (f) => {
     if (f.case === "whereIs") return [{ case: "messageStatus", value: { requestId: f.value.requestId, state: 3 } }];
     if (f.case === "taskQuery") {
@@ -385,7 +386,7 @@ test("calls are answered, bounded, and repeated over a break if that is harmless
   b.gateway.intercept = () => {
     throw new ConnectError("Failed to fetch", Code.Unknown);
   };
-  const unknown = failure(s.call({ case: "createTask", value: { requestId: "r4" } }));
+  const unknown = failure(s.call({ case: "checkpointOp", value: { requestId: "r4", op: CheckpointOperation_OpType.SAVE } }));
   const where = s.whereIs("m");
   await settled();
   b.gateway.intercept = undefined;

@@ -2,30 +2,12 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import { deferred } from "../src/events.js";
 import type { Answer, AskOptions, ChatMessage, Session } from "../src/index.js";
-import { bench, extendedBench } from "./gateway.js";
+import { bench } from "./gateway.js";
 import { hangGuardMs } from "./server.js";
 import { collect, Log, Site } from "./sessions.js";
 
 const lines = (messages: ChatMessage[]): string => messages.map((m) => `${m.role}:${m.text}:${m.status}`).join("|");
 const decode = (data: Uint8Array | undefined): string => new TextDecoder().decode(data);
-
-test("a gateway without urn:aether:apps gets no option that it would ignore", async () => {
-  const b = extendedBench();
-  b.gateway.ack = { ...b.gateway.ack, negotiatedExtensions: ["tasks", "calls"].map((name) => ({ uri: `urn:aether:${name}`, supported: true })) } as typeof b.gateway.ack;
-  const s: Session = await b.connect();
-  const options: AskOptions[] = [{ deadlineMs: 1 }, { whenBusy: "reject" }, { replaces: "id" }, { endUser: "ann" }];
-  const uses: Promise<unknown>[] = [
-    ...options.map((o) => s.call("tb::demo::a", "", o)),
-    s.serve(() => undefined, { resumable: true }),
-    s.attach("id", { endUser: "ann" }),
-    s.conversation("chat", { endUser: "ann" }),
-    s.deleteConversation("chat"),
-    collect(s.questions()),
-  ];
-  await Promise.all(uses.map((use) => assert.rejects(use, { code: "ERR_NOT_IMPLEMENTED", message: /urn:aether:apps/ })));
-  assert.deepEqual(b.gateway.stream.frames, []);
-  await s.close();
-});
 
 test("bad options of a call are typed errors", async () => {
   const s: Session = await bench().connect();

@@ -9,12 +9,12 @@ import type { AetherError, Session } from "../src/index.js";
 import { connectIn } from "../src/session.js";
 import { settled } from "./clock.js";
 import type { Bench } from "./gateway.js";
-import { extendedBench } from "./gateway.js";
+import { bench } from "./gateway.js";
 import { hangGuardMs } from "./server.js";
 import { Site } from "./sessions.js";
 
 test("an agent's close lets handlers send for 30 s, and reports those that it abandons", async () => {
-  const b: Bench = extendedBench();
+  const b: Bench = bench();
   const errors: AetherError[] = [];
   const s: Session = await connectIn(b.env, {
     url: "http://gateway.test",

@@ -14,7 +14,7 @@ test("the reason of a dropped message is logged", async (t) => {
   assert.match(String(warn.mock.calls[0]?.arguments[0]), /m1.*not a PDF/);
 });
 
-test("a dead letter is a nack that an older gateway would retry", async (t) => {
+test("a dead letter is a nack with its reason and its flag", async (t) => {
   t.mock.method(console, "warn", () => undefined);
   const b = bench();
   const session = await b.connect();

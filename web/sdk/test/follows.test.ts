@@ -3,10 +3,10 @@ import { test } from "node:test";
 import type { Session } from "../src/index.js";
 import { TaskStatus } from "../src/index.js";
 import type { Bench } from "./gateway.js";
-import { extendedBench } from "./gateway.js";
+import { bench } from "./gateway.js";
 
 test("a follower learns the present state once after a reconnect", async () => {
-  const b: Bench = extendedBench();
+  const b: Bench = bench();
   const s: Session = await b.connect();
   const statuses: unknown[] = [];
   s.on("taskChanged", ({ status }) => void statuses.push(status));

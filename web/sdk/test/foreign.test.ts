@@ -5,9 +5,7 @@ import { createGrpcWebTransport } from "@connectrpc/connect-web";
 import { AetherBrowser } from "../src/gen/aether/v1/browser_pb.js";
 import type { Receipt, Session } from "../src/index.js";
 import type { Bench } from "./gateway.js";
-import { bench } from "./gateway.js";
-
-// By default the fake gateway marks no errors, like those of the first two releases.
+import { bench, proxyError } from "./gateway.js";
 
 /** What the transport makes of a proxy's response. */
 async function errorOf(status: number, body: string): Promise<ConnectError> {
@@ -16,7 +14,7 @@ async function errorOf(status: number, body: string): Promise<ConnectError> {
     await createClient(AetherBrowser, transport).subscribe({})[Symbol.asyncIterator]().next();
   } catch (e) {
     const { rawMessage, code } = ConnectError.from(e);
-    return new ConnectError(rawMessage, code);
+    return proxyError(rawMessage, code);
   }
   return assert.fail("the transport accepted it");
 }
@@ -45,16 +43,15 @@ for (const status of [200, 400, 401, 403, 404]) {
 test("a stream that is cut inside a frame is resumed, and a long outage leaves time for the identity", async () => {
   const b: Bench = bench();
   const s: Session = await b.connect();
-  const refuse = (code: Code): void => {
+  const refuse = (error: ConnectError): void => {
     b.gateway.refuse = (): never => {
-      throw new ConnectError("no", code);
+      throw error;
     };
   };
-  refuse(Code.Unimplemented);
-  const { code, rawMessage } = await errorOf(200, "\0\0\0\0\x09cut");
-  b.gateway.stream.fail(code, rawMessage);
+  refuse(proxyError("no", Code.Unimplemented));
+  b.gateway.stream.end(await errorOf(200, "\0\0\0\0\x09cut"));
   await b.clock.advance(70_000);
-  refuse(Code.AlreadyExists);
+  refuse(new ConnectError("no", Code.AlreadyExists));
   await b.clock.advance(10_000);
   b.gateway.refuse = undefined;
   await b.clock.advance(10_000);
@@ -62,11 +59,10 @@ test("a stream that is cut inside a frame is resumed, and a long outage leaves t
   await s.close();
 });
 
-test("a status without the mark of a gateway that marks its errors does not end the session", async () => {
+test("a status without the gateway's mark does not end the session", async () => {
   const b: Bench = bench();
-  b.gateway.ack = { ...b.gateway.ack, marksErrors: true };
   const s: Session = await b.connect();
-  b.gateway.stream.fail(Code.PermissionDenied, "denied");
+  b.gateway.stream.end(proxyError("denied", Code.PermissionDenied));
   await b.clock.advance(10_000);
   assert.equal(s.state, "connected");
   await s.close();

@@ -5,17 +5,32 @@ import { Code, ConnectError, createRouterTransport } from "@connectrpc/connect";
 import type { BrowserSend, BrowserSubscribe } from "../src/gen/aether/v1/browser_pb.js";
 import { AetherBrowser, BrowserReplySchema } from "../src/gen/aether/v1/browser_pb.js";
 import type { ConnectionAckSchema, InitConnection } from "../src/gen/aether/v1/connection_pb.js";
+import { NegotiatedExtensionSchema } from "../src/gen/aether/v1/connection_pb.js";
 import type { DownstreamMessageSchema, UpstreamMessage } from "../src/gen/aether/v1/gateway_pb.js";
 import type { SendMessage } from "../src/gen/aether/v1/messaging_pb.js";
 import { SendReceipt_Status } from "../src/gen/aether/v1/messaging_pb.js";
 import { FakeClock, settled } from "./clock.js";
 import type { Environment } from "../src/environment.js";
-import { extensions } from "../src/connection/extensions.js";
 import type { ConnectOptions } from "../src/options.js";
 import type { Session } from "../src/session.js";
 import { connectIn } from "../src/session.js";
 
 export type Down = NonNullable<MessageInitShape<typeof DownstreamMessageSchema>["payload"]>;
+
+const proxyErrors = new WeakSet<ConnectError>();
+
+/** Returns a status that reaches the client without the gateway's mark, as that of a proxy does. */
+export function proxyError(text: string, code: Code): ConnectError {
+  const error: ConnectError = new ConnectError(text, code);
+  proxyErrors.add(error);
+  return error;
+}
+
+/** Adds the trailer with which a gateway marks its errors. */
+function marked(error: unknown): unknown {
+  if (error instanceof ConnectError && !proxyErrors.has(error)) error.metadata.set("aether-gateway", "1");
+  return error;
+}
 
 /** One stream of the fake gateway. */
 export class FakeStream {
@@ -32,8 +47,13 @@ export class FakeStream {
     readonly id: string,
     init: InitConnection,
     readonly token: string,
+    signal: AbortSignal,
   ) {
     this.init = init;
+    signal.addEventListener("abort", () => {
+      this.aborted = true;
+      this.#wake();
+    });
   }
 
   push(payload: Down): void {
@@ -50,14 +70,18 @@ export class FakeStream {
 
   /** Ends the stream with a status. */
   fail(code: Code, text: string): void {
-    this.#error = new ConnectError(text, code);
+    this.end(new ConnectError(text, code));
+  }
+
+  end(error: ConnectError): void {
+    this.#error = error;
     this.#ended = true;
     this.#wake();
   }
 
   /** As a lost network does. */
   cut(): void {
-    this.fail(Code.Unknown, "network error");
+    this.end(proxyError("network error", Code.Unknown));
   }
 
   get live(): boolean {
@@ -76,11 +100,7 @@ export class FakeStream {
     return all;
   }
 
-  async *run(signal: AbortSignal): AsyncGenerator<MessageInitShape<typeof DownstreamMessageSchema>> {
-    signal.addEventListener("abort", () => {
-      this.aborted = true;
-      this.#wake();
-    });
+  async *run(): AsyncGenerator<MessageInitShape<typeof DownstreamMessageSchema>> {
     for (;;) {
       while (this.#queue.length > 0 && !this.aborted) yield { payload: this.#queue.shift() as Down };
       if (this.#error) throw this.#error;
@@ -98,7 +118,9 @@ export class FakeGateway {
   readonly streams: FakeStream[] = [];
   readonly stored: SendMessage[] = [];
   /** What ConnectionAck says beside the session's id. */
-  ack: MessageInitShape<typeof ConnectionAckSchema> = { heartbeatIntervalMs: 15_000n, maxPayloadBytes: 1000n };
+  ack: MessageInitShape<typeof ConnectionAckSchema> = { heartbeatIntervalMs: 15_000n, maxPayloadBytes: 1_000_000n };
+  /** The extensions that it does not accept. */
+  lacks: readonly string[] = [];
   /** Refuses to subscribe. */
   refuse: ((init: InitConnection, token: string) => void | Promise<void>) | undefined;
   intercept: Interception | undefined;
@@ -111,7 +133,10 @@ export class FakeGateway {
   readonly transport: Transport = createRouterTransport(({ service }) => {
     service(AetherBrowser, {
       subscribe: (request, context) => this.subscribe(request, context),
-      send: async (request, context) => create(BrowserReplySchema, { replies: (await this.send(request, context)).map((payload) => ({ payload })) }),
+      send: async (request, context) => {
+        const replies: Down[] = await this.send(request, context).catch((error: unknown) => Promise.reject(marked(error)));
+        return create(BrowserReplySchema, { replies: replies.map((payload) => ({ payload })) });
+      },
     });
   });
 
@@ -125,12 +150,18 @@ export class FakeGateway {
   private async *subscribe(request: BrowserSubscribe, context: HandlerContext): AsyncGenerator<MessageInitShape<typeof DownstreamMessageSchema>> {
     const token = tokenOf(context);
     const init = request.init;
-    if (!init) throw new ConnectError("no init", Code.InvalidArgument);
-    await this.refuse?.(init, token);
-    const stream = new FakeStream(`session-${this.streams.length + 1}`, init, token);
-    this.streams.push(stream);
-    yield { payload: { case: "connectionAck", value: { ...this.ack, sessionId: stream.id, resumed: init.resumeSessionId !== "" } } };
-    yield* stream.run(context.signal);
+    try {
+      if (!init) throw new ConnectError("no init", Code.InvalidArgument);
+      await this.refuse?.(init, token);
+      const stream = new FakeStream(`session-${this.streams.length + 1}`, init, token, context.signal);
+      this.streams.push(stream);
+      const negotiatedExtensions = init.extensions.map(({ uri }) => create(NegotiatedExtensionSchema, { uri, supported: !this.lacks.includes(uri) }));
+      const value = { ...this.ack, negotiatedExtensions, sessionId: stream.id, resumed: init.resumeSessionId !== "" };
+      yield { payload: { case: "connectionAck", value } };
+      yield* stream.run();
+    } catch (error) {
+      throw marked(error);
+    }
   }
 
   private async send(call: BrowserSend, context: HandlerContext): Promise<Down[]> {
@@ -152,9 +183,13 @@ export class FakeGateway {
       await new Promise<void>((resolve) => this.#waiters.push(resolve));
     }
     this.#sequences.set(stream.id, call.sequence);
-    const frame = call.frame.payload;
-    stream.frames.push(frame);
-    const answer = this.answer?.(frame, stream) ?? this.execute(frame);
+    const apply = ({ payload }: UpstreamMessage): Down[] => {
+      stream.frames.push(payload);
+      return this.answer?.(payload, stream) ?? this.execute(payload);
+    };
+    // The responses to a batch arrive on the stream.
+    for (const response of call.frame.batch.flatMap(apply)) stream.push(response);
+    const answer = call.frame.batch.length > 0 ? [] : apply(call.frame);
     this.#answered.set(key, answer);
     this.#waiters.splice(0).forEach((f) => f());
     return answer;
@@ -237,13 +272,6 @@ export function bench(): Bench {
       return session;
     },
   };
-}
-
-/** A {@link bench} whose gateway accepts all extensions. */
-export function extendedBench(): Bench {
-  const b: Bench = bench();
-  b.gateway.ack = { heartbeatIntervalMs: 15_000n, negotiatedExtensions: extensions.map((uri) => ({ uri, supported: true })) };
-  return b;
 }
 
 /** A page without storage and locks, which wakes and leaves as a test says. */

@@ -6,12 +6,12 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import type { Message, Session } from "../src/index.js";
 import { retryAfter } from "../src/index.js";
 import type { Bench } from "./gateway.js";
-import { extendedBench } from "./gateway.js";
+import { bench } from "./gateway.js";
 
 /** Connects a session whose handler records its tries as "id attempt time". */
 async function ordered(t: TestContext, handle: (m: Message, s: Session) => void | Promise<void>): Promise<{ b: Bench; s: Session; tries: string[] }> {
   t.mock.method(console, "warn", (): void => undefined);
-  const b: Bench = extendedBench();
+  const b: Bench = bench();
   b.gateway.ack.heartbeatIntervalMs = 10_000_000n;
   const s: Session = await b.connect({ inOrder: true });
   const tries: string[] = [];

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decodeBody } from "../src/calls/content.js";
+import { decodeText } from "../src/calls/content.js";
 import type { CallHandler } from "../src/index.js";
 import { EngineState } from "../src/journal/enginestate.js";
 import { Site } from "./sessions.js";
@@ -12,7 +12,7 @@ for (const [charset, hex, text] of [
   ["unknown", "c3bc", "ü"],
 ] as const) {
   test(`a callback's body ${hex} in the charset ${charset}`, () => {
-    assert.equal(decodeBody(`text/plain; charset=${charset}`, Buffer.from(hex, "hex")), text);
+    assert.equal(decodeText(`text/plain; charset=${charset}`, Buffer.from(hex, "hex")), text);
   });
 }
 

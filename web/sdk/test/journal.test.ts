@@ -5,11 +5,12 @@ import { once } from "node:events";
 import { after, before, describe, mock, test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
 import { z } from "zod";
+import { platform } from "../src/environment.js";
 import { deferred } from "../src/events.js";
 import type { AetherError, Answer, Call, CallHandler, ConnectOptions, ServeOptions, Session, Step } from "../src/index.js";
 import { drop, InputRequired } from "../src/index.js";
 import { hangGuardMs } from "./server.js";
-import { collect, intercepted, Log, Meter, Site, withInit } from "./sessions.js";
+import { collect, intercepted, Log, Meter, Site } from "./sessions.js";
 
 const day: number = 86_400_000;
 const codeOf = (e: AetherError): string => e.code;
@@ -298,14 +299,15 @@ describe("the journal", { concurrency: 8, timeout: hangGuardMs }, () => {
     assert.deepEqual([await finish(answer), answer.files.length, children], [{ text: "100000 2200000 true", questions: 1 }, 1, 1]);
   });
 
-  test("continues a call in the old form with the keys of release 0.3.0", async () => {
+  test("continues a call without a key seed with the keys that it has stored", async () => {
     const handler = async (call: Call): Promise<void> => {
       await call.write(`${(await call.ask("Pay?", { data: { amount: 5 } })).text} `);
       await call.write(await call.step("pay", (step) => step.key));
     };
-    const withoutJournal = withInit((init) => Object.assign(init, { extensions: init.extensions.filter(({ uri }) => uri !== "urn:aether:journal") }));
     const meter: Meter = new Meter();
-    const old: Session = await serve("upgrade", handler, {}, intercepted(withoutJournal, meter.interceptor));
+    // Like a browser, this worker keeps no order, so the gateway gives the call no seed.
+    const old: Session = await site.replica("upgrade", intercepted(meter.interceptor), { ...platform(), asyncStorage: undefined });
+    await old.serve(handler, { resumable: true });
     const answer: Answer = await user.call("tb::demo::upgrade", "");
     await assert.rejects(answer.text(), InputRequired);
     const keyOf = (text: string): string => createHash("sha256").update(text).digest("base64url");

@@ -7,7 +7,7 @@ import type { Message, Session } from "../src/index.js";
 import { retryAfter } from "../src/index.js";
 import { connectIn } from "../src/session.js";
 import type { Bench, FakeStream } from "./gateway.js";
-import { extendedBench } from "./gateway.js";
+import { bench } from "./gateway.js";
 
 function nacks(stream: FakeStream): [string, bigint][] {
   return stream.frames.flatMap((f) => (f.case === "ack" ? f.value.nack : [])).map((n: Nack) => [n.reason, n.retryAfterMs]);
@@ -32,7 +32,7 @@ test("a window of long nack reasons is split into frames that the gateway takes"
 });
 
 test("a handler names the retry delay, and may throw anything", async () => {
-  const b: Bench = extendedBench();
+  const b: Bench = bench();
   const s: Session = await b.connect();
   const thrown: unknown[] = [
     retryAfter(new Error("429"), 0.5),
@@ -50,7 +50,7 @@ test("a handler names the retry delay, and may throw anything", async () => {
 });
 
 test("an agent announces its close, also when it interrupts a handler", async () => {
-  const b: Bench = extendedBench();
+  const b: Bench = bench();
   const agent = { workspace: "demo", implementation: "slow", specifier: "1" };
   const s: Session = await connectIn(b.env, { url: "http://gateway.test", token: "token", agent, transport: () => b.gateway.transport, onListenerError: (): void => undefined });
   s.on("message", (): Promise<void> => new Promise((): void => undefined));
@@ -63,7 +63,7 @@ test("an agent announces its close, also when it interrupts a handler", async ()
 });
 
 test("a nack that the connection lost is repeated without running the handler", async () => {
-  const b: Bench = extendedBench();
+  const b: Bench = bench();
   const s: Session = await b.connect();
   const attempts: number[] = [];
   s.on("message", (m: Message): void => {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { AetherError } from "../src/index.js";
 import type { Bench } from "./gateway.js";
-import { extendedBench } from "./gateway.js";
+import { bench } from "./gateway.js";
 
 /** Makes the gateway's log fail all sends until the returned function is called. */
 function failLog(b: Bench, code: string): () => void {
@@ -24,7 +24,7 @@ function failLog(b: Bench, code: string): () => void {
 
 for (const maxPending of [1, 10]) {
   test(`posts outlast an outage, and a send behind them fails within 6 s, with room for ${maxPending}`, async () => {
-    const b = extendedBench();
+    const b = bench();
     const s = await b.connect({ maxPending });
     const restore = failLog(b, "ERR_PUBLISH_FAILED");
     const posts = ["1", "2", "3"].map((text) => s.post("a", text));
@@ -46,7 +46,7 @@ for (const maxPending of [1, 10]) {
 
 for (const code of ["ERR_UNAVAILABLE", "ERR_PUBLISH_FAILED"]) {
   test(`a waiting send ends with ${code} at its timeout, or after two minutes`, async () => {
-    const b = extendedBench();
+    const b = bench();
     const s = await b.connect({ waitForLog: true });
     failLog(b, code);
     const failed: string[] = [];
@@ -60,7 +60,7 @@ for (const code of ["ERR_UNAVAILABLE", "ERR_PUBLISH_FAILED"]) {
 }
 
 test("a close during an outage reports the waiting post", async () => {
-  const b = extendedBench();
+  const b = bench();
   const s = await b.connect();
   failLog(b, "ERR_PUBLISH_FAILED");
   const failed: string[] = [];
@@ -74,7 +74,7 @@ test("a close during an outage reports the waiting post", async () => {
 
 for (const [options, least, most] of [[{}, 1500, 1500], [{ maxPending: 1024 }, 1024, 1024], [{ pendingBytes: 1_400_000 }, 1200, 1400]] as const) {
   test(`posts overflow during an outage, and keep their order: ${JSON.stringify(options)}`, async () => {
-    const b = extendedBench();
+    const b = bench();
     const s = await b.connect(options);
     const restore = failLog(b, "ERR_UNAVAILABLE");
     const texts: string[] = Array.from({ length: 1500 }, (_, i) => String(i).padEnd(1000));
@@ -90,7 +90,7 @@ for (const [options, least, most] of [[{}, 1500, 1500], [{ maxPending: 1024 }, 1
 }
 
 test("buffered posts fail after two minutes", async () => {
-  const b = extendedBench();
+  const b = bench();
   const s = await b.connect();
   failLog(b, "ERR_UNAVAILABLE");
   const failed: string[] = [];
@@ -104,7 +104,7 @@ test("buffered posts fail after two minutes", async () => {
 });
 
 test("closeTimeoutMs limits a close", async () => {
-  const b = extendedBench();
+  const b = bench();
   const s = await b.connect({ closeTimeoutMs: 8000 });
   failLog(b, "ERR_UNAVAILABLE");
   s.on("postFailed", (): void => undefined);
@@ -119,7 +119,7 @@ test("closeTimeoutMs limits a close", async () => {
 for (const [waitForLog, warnings] of [[false, 1], [true, 0]] as const) {
   test(`the console names waitForLog ${warnings} times if it is ${waitForLog}`, async (t) => {
     const warn = t.mock.method(console, "warn", () => undefined);
-    const b = extendedBench();
+    const b = bench();
     const s = await b.connect({ waitForLog });
     failLog(b, "ERR_UNAVAILABLE");
     const failed: string[] = [];

@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readRequest } from "../src/agent/request.js";
 import { Code, ConnectError } from "@connectrpc/connect";
 import { AckLog } from "../src/acks.js";
 import { textOf } from "../src/calls/content.js";
@@ -133,16 +132,12 @@ test("the media type of text has any letter case", (): void => {
   assert.equal(textOf("Text/Plain; charset=UTF-8", new TextEncoder().encode("no")), "no");
 });
 
-test("text follows its charset, unless it is UTF-8", () => {
+test("text follows its byte order mark, or else its charset", () => {
   assert.equal(textOf("text/plain; charset=iso-8859-1", Buffer.from("Müller", "latin1")), "Müller");
-  assert.equal(textOf("text/plain; charset=iso-8859-1", Buffer.from("Müller")), "Müller");
+  assert.equal(textOf("text/plain; charset=iso-8859-1", Buffer.from("Müller")), "MÃ¼ller");
+  assert.equal(textOf("text/plain; charset=iso-8859-1", Buffer.from("\ufeffMüller", "utf16le")), "Müller");
   assert.equal(textOf("text/plain; charset=ISO-8859-1", Buffer.from("32302080", "hex")), "20 €");
   assert.equal(textOf("text/plain; charset=Shift_JIS", Buffer.from("fbfc8bb48740", "hex")), "髙橋①");
   assert.equal(textOf("text/plain; charset=UTF-16LE", Buffer.from("no", "utf16le")), "no");
   assert.equal(textOf("text/plain; charset=unknown", Buffer.from("ü", "latin1")), "\ufffd");
-});
-
-test("a model reads ISO-2022-JP, although that is valid UTF-8", async () => {
-  const request = { mediaType: "text/plain; charset=ISO-2022-JP", data: Buffer.from("1b2442467c4b5c1b2842", "hex"), text: "", files: [] };
-  assert.deepEqual(await readRequest(request), [{ type: "text", text: "日本" }]);
 });

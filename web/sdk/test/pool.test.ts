@@ -4,7 +4,7 @@ import { deferred } from "../src/events.js";
 import type { ConnectOptions, Message, Session } from "../src/index.js";
 import { settled } from "./clock.js";
 import type { FakeStream } from "./gateway.js";
-import { extendedBench } from "./gateway.js";
+import { bench } from "./gateway.js";
 import { hangGuardMs, Network } from "./server.js";
 import { Log, Site } from "./sessions.js";
 
@@ -18,7 +18,7 @@ describe("handlers on a scripted gateway", () => {
 
   for (const [unordered, first, second] of [[false, ["a1", "b1"], "a2"], [true, ["a1", "a2"], "b1"]] as const) {
     test(`concurrency bounds the handlers, ${unordered ? "whatever the sender" : "and keeps each sender's order"}`, async () => {
-      const b = extendedBench();
+      const b = bench();
       const session = await b.connect({ concurrency: 2, unordered });
       const running = new Map<string, () => void>();
       session.on("message", (m) => new Promise<void>((resolve) => running.set(m.id, resolve)));
@@ -32,7 +32,7 @@ describe("handlers on a scripted gateway", () => {
   }
 
   test("fast jobs deepen the prefetch, and a slow one returns the unstarted jobs", async () => {
-    const b = extendedBench();
+    const b = bench();
     const session = await b.connect(pooled);
     const { stream } = b.gateway;
     assert.equal(stream.init.delivery?.prefetch?.jobs, 0);
@@ -50,7 +50,7 @@ describe("handlers on a scripted gateway", () => {
   });
 
   test("failures do not deepen the prefetch", async () => {
-    const b = extendedBench();
+    const b = bench();
     (await b.connect(pooled)).on("message", () => Promise.reject(new Error("the model is down")));
     for (const id of numbers(10)) b.gateway.stream.message(id, job);
     await settled();
@@ -58,7 +58,7 @@ describe("handlers on a scripted gateway", () => {
   });
 
   test("close returns unstarted jobs before the running handler ends", async () => {
-    const b = extendedBench();
+    const b = bench();
     const session = await b.connect(pooled);
     const gate = deferred<void>();
     session.on("message", () => gate.promise);

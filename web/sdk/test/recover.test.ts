@@ -12,7 +12,7 @@ function page() {
   const b = bench();
   const items = new Map<string, string>();
   b.env.storage = { getItem: (key) => items.get(key) ?? null, setItem: (key, value) => void items.set(key, value) };
-  b.gateway.ack = { workspace: "demo", recoveryTicket: Uint8Array.of(1), negotiatedExtensions: [{ uri: recoveryExtension, supported: true }] };
+  b.gateway.ack = { ...b.gateway.ack, workspace: "demo", recoveryTicket: Uint8Array.of(1) };
   const sent = () => {
     const cursor = b.gateway.stream.init.recovery;
     return cursor && [cursor.ticket[0], cursor.positions];
@@ -82,18 +82,6 @@ test("a reload does not skip a broadcast that another sender's has overtaken", a
   p.env.leave();
   await p.connect({ recover: true });
   assert.deepEqual([started, p.sent()], [[1n, 3n], [1, { [all]: 1n }]]);
-});
-
-test("the SDK reports the gaps on the way to a gateway without recovery, and back", async () => {
-  const p = page();
-  const gaps = gapsOf(await p.connect({ recover: true }));
-  const { ack } = p.gateway;
-  p.gateway.ack = {};
-  await p.reconnect();
-  assert.deepEqual(gaps.splice(0), bothGaps);
-  p.gateway.ack = ack;
-  assert.equal(await p.reconnect(), undefined);
-  assert.deepEqual(gaps, bothGaps);
 });
 
 test("a damaged cursor gives gaps, which wait for the page's listener", async (t) => {

@@ -12,7 +12,7 @@ import { InputRequired } from "../src/index.js";
 import { Bank, uses } from "./bank.js";
 import { assertReloads, Chat } from "./chats.js";
 import { hangGuardMs, Network } from "./server.js";
-import { intercepted, Meter, Site, withInit } from "./sessions.js";
+import { intercepted, Meter, Site } from "./sessions.js";
 
 const inAnHour = (): Date => new Date(Date.now() + 3_600_000);
 
@@ -71,13 +71,6 @@ describe("the schedules of a handler", { concurrency: 4, timeout: hangGuardMs },
       await call.write(JSON.stringify(await call.schedules()));
     }, { strict: true });
     assert.equal(await (await (await site.user("mistakes")).call(agent.address, "", { contextId: "chat" })).text(), "[]");
-  });
-
-  test("a gateway without the extension rejects them", async () => {
-    const older = withInit((init) => Object.assign(init, { extensions: init.extensions.filter(({ uri }) => uri !== "urn:aether:schedules") }));
-    const agent: Session = await site.agent("older", intercepted(older));
-    await agent.serve((call) => assert.rejects(call.schedules(), { code: "ERR_NOT_IMPLEMENTED" }), { strict: true });
-    await (await (await site.user("older")).call(agent.address, "", { contextId: "chat" })).text();
   });
 });
 

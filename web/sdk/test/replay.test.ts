@@ -4,13 +4,14 @@ import { create, fromBinary } from "@bufbuild/protobuf";
 import type { Interceptor } from "@connectrpc/connect";
 import { createGrpcWebTransport } from "@connectrpc/connect-web";
 import type { BrowserReply, BrowserSend } from "../src/gen/aether/v1/browser_pb.js";
+import type { DownstreamMessage } from "../src/gen/aether/v1/gateway_pb.js";
 import { UpstreamMessageSchema } from "../src/gen/aether/v1/gateway_pb.js";
 import { JournalChangeSchema } from "../src/gen/aether/v1/journal_pb.js";
 import type { Answer, Call, Session } from "../src/index.js";
 import { InputRequired } from "../src/index.js";
 import type { Random } from "./random.js";
 import { seeded } from "./random.js";
-import { Site, unbatched } from "./sessions.js";
+import { Site } from "./sessions.js";
 
 /** A part of a handler, and the text that it writes in an undisturbed run. */
 interface Action {
@@ -71,6 +72,30 @@ const seeds: number = process.env["AETHER_TEST_LONG"] ? 200 : 8;
 const interruptions: number = 4;
 const callFrames: readonly unknown[] = ["taskOp", "appendTaskEvents", "writeJournal", "voidOutput", "repairOutput", "openJournal", "readSteps", "createTask", "subscribeTaskEvents"];
 
+/** Adds to `stored` the steps whose write the gateway confirms: in its reply, or for a batch on the stream. */
+function watchWrites(stored: Set<string>): Interceptor {
+  const written = new Map<string, string[]>(); // by request id
+  const note = ({ payload }: DownstreamMessage): void => {
+    if (payload.case === "callDone") for (const name of written.get(payload.value.requestId) ?? []) stored.add(name);
+  };
+  async function* watched<T>(messages: AsyncIterable<T>): AsyncIterable<T> {
+    for await (const message of messages) {
+      for (const frame of [message as DownstreamMessage, ...(message as DownstreamMessage).batch]) note(frame);
+      yield message;
+    }
+  }
+  return (next) => async (request) => {
+    const { frame } = request.message as BrowserSend;
+    for (const { payload } of frame ? [frame, ...frame.batch] : []) {
+      if (payload.case === "writeJournal") written.set(payload.value.requestId, fromBinary(JournalChangeSchema, payload.value.change).steps.map(({ name }) => name));
+    }
+    const response = await next(request);
+    if (response.stream) return { ...response, message: watched(response.message) };
+    for (const reply of (response.message as BrowserReply).replies) note(reply);
+    return response;
+  };
+}
+
 describe("a random handler that is interrupted at random points", { concurrency: 4, timeout: 1_200_000 }, () => {
   let site: Site;
   let user: Session;
@@ -112,15 +137,13 @@ describe("a random handler that is interrupted at random points", { concurrency:
             throw new Error("the replica is gone");
           }
           const response = await next(request);
-          const saved: boolean = !response.stream && (response.message as BrowserReply).replies[0]?.payload.case === "callDone";
-          if (frame?.case === "writeJournal" && saved) for (const step of fromBinary(JournalChangeSchema, frame.value.change).steps) stored.add(step.name);
           if (fatal && kind === 2) {
             stop();
             if (frame?.case !== "taskOp") await replica.ended;
           }
           return response;
         };
-        const replica: Session = await site.replica(`seed${seed}`, { transport: (baseUrl) => createGrpcWebTransport({ baseUrl, interceptors: seed % 2 ? [interrupt] : [unbatched, interrupt] }) });
+        const replica: Session = await site.replica(`seed${seed}`, { transport: (baseUrl) => createGrpcWebTransport({ baseUrl, interceptors: [interrupt, watchWrites(stored)] }) });
         const handler = async (call: Call): Promise<void> => {
           for (const action of actions) await action.run(call, (step) => stored.has(step) && repeated.add(step));
         };

@@ -7,7 +7,7 @@ import { platform } from "../src/environment.js";
 import type { BrowserReply, BrowserSend } from "../src/gen/aether/v1/browser_pb.js";
 import type { Answer, Call, Session } from "../src/index.js";
 import type { Frame } from "../src/uplink.js";
-import { Log, Site, unbatched, withInit } from "./sessions.js";
+import { Log, Site } from "./sessions.js";
 
 const echo: string = "tb::demo::echo";
 
@@ -64,13 +64,6 @@ test("the requests of a call", { timeout: 120_000 }, async (t) => {
     const texts = [echo, "tb::other::echo", echo].map((to, i) => session.call(to, `${i}`).then((a) => a.text(), (e) => e.code));
     assert.deepEqual(await Promise.all(texts), ["0", "ERR_PERMISSION_DENIED", "2"]);
     assert.equal(requests.items[0], "createTask createTask createTask");
-  });
-
-  await t.test("without the extensions, each frame has its own", async () => {
-    const stored: Interceptor = withInit((init) => Object.assign(init, { extensions: init.extensions.filter((e) => e.uri !== "urn:aether:live") }));
-    const { session, requests } = await watch(site, "old", unbatched, stored);
-    assert.deepEqual(await Promise.all(["a", "b"].map(async (text) => (await session.call(echo, text)).text())), ["a", "b"]);
-    assert.deepEqual(requests.items, ["createTask", "createTask", "subscribeTaskEvents", "subscribeTaskEvents"]);
   });
 
   await t.test("a retry repeats no output", async () => {

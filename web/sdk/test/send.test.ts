@@ -83,6 +83,7 @@ test("a refused send says why, and the next one is stored", async () => {
 
 test("bad arguments are refused before anything is sent", async () => {
   const b = bench();
+  b.gateway.ack.maxPayloadBytes = 1000n;
   const s = await b.connect();
   for (const p of [
     s.send("", "x"),
@@ -202,7 +203,7 @@ test("a send ends with its time: not sent, or with an unknown outcome", async ()
 test("what waits for answers is bounded", async () => {
   const b = bench();
   b.gateway.intercept = () => new Promise(() => undefined);
-  const s = await b.connect({ maxPending: 2, pendingBytes: 500 });
+  const s = await b.connect({ maxPending: 2, pendingBytes: 500, failFast: true });
   const waiting = [refusalOf(s.send(to, "a")), refusalOf(s.send(to, "b"))];
   assert.equal((await refusalOf(s.send(to, "c"))).code, "CLIENT_TOO_MANY_PENDING");
   const closing = s.close({ timeoutMs: 10 });
@@ -213,7 +214,7 @@ test("what waits for answers is bounded", async () => {
 
   const c = bench();
   c.gateway.intercept = () => new Promise(() => undefined);
-  const t = await c.connect({ pendingBytes: 500 });
+  const t = await c.connect({ pendingBytes: 500, failFast: true });
   const big = refusalOf(t.send(to, new Uint8Array(390)));
   assert.equal((await refusalOf(t.send(to, new Uint8Array(100)))).code, "CLIENT_TOO_MANY_PENDING");
   const over = t.close({ timeoutMs: 10 });

@@ -5,7 +5,7 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { sleep } from "../src/clock.js";
 import type { AetherError } from "../src/index.js";
 import type { FakeStream } from "./gateway.js";
-import { extendedBench } from "./gateway.js";
+import { bench } from "./gateway.js";
 import { pick, seeded } from "./random.js";
 
 interface Step {
@@ -16,7 +16,7 @@ interface Step {
 
 async function play(seed: number): Promise<void> {
   const random = seeded(seed);
-  const { clock, gateway, env, connect } = extendedBench();
+  const { clock, gateway, env, connect } = bench();
   const healthy = { offline: false, bytesPerMs: Infinity, provider: "works" };
   const faults = { ...healthy };
   let expiredTokens = 0;

@@ -61,9 +61,6 @@ export function withInit(change: (init: InitConnection) => void): Interceptor {
   return (next) => (request) => next(request.stream ? { ...request, message: changed(request.message) } : request);
 }
 
-/** Negotiates no batches, so that each frame has its own request and reply. */
-export const unbatched: Interceptor = withInit(({ delivery }) => Object.assign(delivery ?? {}, { batch: false }));
-
 export function intercepted(...interceptors: Interceptor[]): Partial<ConnectOptions> {
   return { transport: (baseUrl: string) => createGrpcWebTransport({ baseUrl, interceptors }) };
 }

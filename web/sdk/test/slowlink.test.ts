@@ -4,6 +4,7 @@ import { create, toBinary } from "@bufbuild/protobuf";
 import { Code, ConnectError } from "@connectrpc/connect";
 import { encodeEnvelope } from "@connectrpc/connect/protocol";
 import { sleep } from "../src/clock.js";
+import { extensions } from "../src/connection/extensions.js";
 import { BrowserReplySchema } from "../src/gen/aether/v1/browser_pb.js";
 import { DownstreamMessageSchema } from "../src/gen/aether/v1/gateway_pb.js";
 import { connectIn } from "../src/session.js";
@@ -13,7 +14,6 @@ const to = "ag::demo::agent::1";
 
 test("a send that has given up leaves the queue", async () => {
   const { clock, gateway, connect } = bench();
-  gateway.ack = {};
   const session = await connect();
   gateway.intercept = ({ frame }) => (frame?.payload.case === "send" && frame.payload.value.messageId === "large" ? new Promise(() => undefined) : undefined);
   const large = assert.rejects(session.send(to, "x".repeat(700_000), { messageId: "large", timeoutMs: 5000 }), { code: "CLIENT_UNKNOWN_OUTCOME" });
@@ -25,7 +25,6 @@ test("a send that has given up leaves the queue", async () => {
 
 test("uploads that are too slow together take turns", async () => {
   const { clock, gateway, connect } = bench();
-  gateway.ack = {};
   const session = await connect();
   let uploads = 0;
   gateway.intercept = async () => {
@@ -43,7 +42,8 @@ test("uploads that are too slow together take turns", async () => {
 
 test("a large reply may take a minute, while the stream waits behind it", async (t) => {
   const { clock, env } = bench();
-  const ack = toBinary(DownstreamMessageSchema, create(DownstreamMessageSchema, { payload: { case: "connectionAck", value: {} } }));
+  const negotiatedExtensions = extensions.map((uri) => ({ uri, supported: true }));
+  const ack = toBinary(DownstreamMessageSchema, create(DownstreamMessageSchema, { payload: { case: "connectionAck", value: { negotiatedExtensions } } }));
   const task = { taskId: "x".repeat(600_000) };
   const reply = toBinary(BrowserReplySchema, create(BrowserReplySchema, { replies: [{ payload: { case: "taskQuery", value: { success: true, task } } }] }));
   const fetch = t.mock.method(globalThis, "fetch", async (url: string, { signal }: { signal: AbortSignal }) => {

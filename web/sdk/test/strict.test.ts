@@ -7,6 +7,7 @@ import type { Interceptor } from "@connectrpc/connect";
 import { readUIMessageStream } from "ai";
 import type { CallMessage } from "../src/ai/index.js";
 import { AetherChatTransport } from "../src/ai/index.js";
+import { platform } from "../src/environment.js";
 import { deferred } from "../src/events.js";
 import type { BrowserSend } from "../src/gen/aether/v1/browser_pb.js";
 import type { AetherError, Answer, Call, CallHandler, ServeOptions, Session } from "../src/index.js";
@@ -14,7 +15,7 @@ import { drop, InputRequired, retryAfter } from "../src/index.js";
 import { Accesses } from "../src/journal/accesses.js";
 import { Kind, newEntry, Order } from "../src/journal/order.js";
 import { hangGuardMs } from "./server.js";
-import { collect, intercepted, Log, Meter, Site, withInit } from "./sessions.js";
+import { collect, intercepted, Log, Meter, Site } from "./sessions.js";
 
 const codeOf = (e: AetherError): string => e.code;
 const approve = (call: Call): Promise<unknown> => call.ask("Ship?", { key: "ship" });
@@ -33,7 +34,7 @@ async function until(condition: () => unknown): Promise<void> {
   while (!(await condition())) await delay(20);
 }
 
-/** Waits for the notice of a hold, which a gateway of 0.4.0 sends too. */
+/** Waits for the notice of a hold. */
 async function held(answer: Answer): Promise<void> {
   for await (const event of answer) if (event.reason.includes("waits for a fix")) return;
   assert.fail("the call has completed");
@@ -118,18 +119,6 @@ describe("a strict handler", { concurrency: 8, timeout: hangGuardMs }, () => {
       assert.equal(await answer.text({ onQueued: (reason) => assert.doesNotMatch(reason, /a fix/) }), "a longer text");
     });
   }
-
-  test("asks an older gateway for a short first hold, also after many turns", async () => {
-    const answer: Answer = await start("turns", async (call) => {
-      for (const ms of [1, 2, 3]) await call.sleep(ms);
-      await approve(call);
-    });
-    const meter: Meter = await deployAtQuestion(answer, "turns", typo);
-    await held(answer);
-    const [backoffMs] = meter.frames.flatMap((frame) => (frame.case === "taskOp" && frame.value.waitSpec?.key === "held" ? [frame.value.waitSpec.timeoutMs] : []));
-    assert.ok(Number(backoffMs) < 2000, `${backoffMs} ms`);
-    await answer.cancel();
-  });
 
   test("holds a call at an early return, and fails it at drop", async () => {
     const answer: Answer = await start("early", shop);
@@ -257,7 +246,7 @@ describe("a strict handler", { concurrency: 8, timeout: hangGuardMs }, () => {
     assert.deepEqual([last?.status, last?.held], ["cancelled", false]);
   });
 
-  test("holds a call below its oldest version, which a gateway of 0.5.0 would assign", async () => {
+  test("holds a call below its oldest version, if the gateway has assigned it", async () => {
     const answer: Answer = await start("pinned", shop);
     await assert.rejects(answer.text(), InputRequired);
     await replicas.get("pinned")?.close();
@@ -273,20 +262,19 @@ describe("a strict handler", { concurrency: 8, timeout: hangGuardMs }, () => {
     await answer.cancel();
   });
 
-  test("rejects oldest and onError without strict, and on an older gateway", async () => {
-    const replica: Session = await site.replica("older", intercepted(withInit((init) => Object.assign(init, { extensions: init.extensions.filter(({ uri }) => !uri.includes("deploys")) }))));
+  test("rejects oldest and onError without strict", async () => {
+    const replica: Session = await site.replica("lenient");
     for (const option of [{ oldest: 1 }, { onError: "hold" }] as const) {
       await assert.rejects(replica.serve(shop, option), { code: "ERR_INVALID_ARGUMENT" });
-      await assert.rejects(replica.serve(shop, { strict: true, ...option }), { code: "ERR_NOT_IMPLEMENTED", message: /0\.6\.0/ });
     }
   });
 
-  test("rejects wrong options, and a gateway without the journal", async () => {
-    const replica: Session = await site.replica("old", intercepted(withInit((init) => Object.assign(init, { extensions: init.extensions.filter(({ uri }) => !uri.includes("journal")) }))));
+  test("rejects wrong options, and a runtime without AsyncLocalStorage", async () => {
+    const replica: Session = await site.replica("page", {}, { ...platform(), asyncStorage: undefined });
     for (const wrong of [{ version: 0 }, { version: 2 ** 31 }, { strict: false, version: 2 }]) {
       await assert.rejects(replica.serve(shop, { resumable: true, strict: true, ...wrong }), { code: "ERR_INVALID_ARGUMENT" });
     }
-    await assert.rejects(replica.serve(shop, { resumable: true, strict: true }), { code: "ERR_NOT_IMPLEMENTED", message: /0\.4\.0/ });
+    await assert.rejects(replica.serve(shop, { resumable: true, strict: true }), { code: "ERR_NOT_IMPLEMENTED", message: /AsyncLocalStorage/ });
   });
 });
 

@@ -1,4 +1,4 @@
-// What the conformance suite cannot show of tasks: signals, times, bad options and older gateways.
+// What the conformance suite cannot show of tasks: signals, times and bad options.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -7,12 +7,12 @@ import type { Call, Session, TaskChange, TaskRun } from "../src/index.js";
 import { run, TaskStatus } from "../src/index.js";
 import { deferred } from "../src/events.js";
 import type { Bench } from "./gateway.js";
-import { extendedBench } from "./gateway.js";
+import { bench } from "./gateway.js";
 import { hangGuardMs } from "./server.js";
-import { intercepted, Log, Site, withInit } from "./sessions.js";
+import { Log, Site } from "./sessions.js";
 
 test("a reconnect repeats only a report that may have been lost", async () => {
-  const b: Bench = extendedBench();
+  const b: Bench = bench();
   const s: Session = await b.connect();
   await s.report({ taskId: "stored" });
   await b.clock.advance(2000);
@@ -28,7 +28,7 @@ test("a reconnect repeats only a report that may have been lost", async () => {
 });
 
 test("the next attempt waits at most a minute for a hung handler", async () => {
-  const b: Bench = extendedBench();
+  const b: Bench = bench();
   const s: Session = await b.connect();
   const task = { taskId: "t", attempt: 1, status: TaskStatus.QUEUED, assignedTo: s.address };
   b.gateway.answer = (f) => {
@@ -190,15 +190,9 @@ describe("tasks on a gateway", { concurrency: 3, timeout: hangGuardMs }, () => {
     assert.equal(await endOf(alice, await alice.createTask({ to: agent.address })), TaskStatus.COMPLETED);
   });
 
-  test("without the extension, an option is named and the handler works", async () => {
-    const older = withInit((init) => Object.assign(init, { extensions: init.extensions.filter(({ uri }) => !["urn:aether:viewers", "urn:aether:watchers", "urn:aether:delays", "urn:aether:drain"].includes(uri)) }));
-    const agent: Session = await site.agent("older", intercepted(older));
-    await assert.rejects(agent.createTask({ viewer: "alice" }), { code: "ERR_NOT_IMPLEMENTED", message: /which viewer needs/ });
-    await assert.rejects(agent.createTask({ startAt: new Date() }), /which startAt needs/);
-    await assert.rejects(agent.createTask({ notify: true }), /which notify needs/);
-    await assert.rejects(agent.createTask({ viewer: "alice", watchers: ["bob"] }), /which watchers needs/);
+  test("watchers that are no array are rejected, and the handler works", async () => {
+    const agent: Session = await site.agent("watched");
     await assert.rejects(agent.createTask({ viewer: "alice", watchers: "bob" as unknown as string[] }), /watchers must be an array/);
-    await assert.rejects(agent.tasks({ includeViewed: true }), /which includeViewed needs/);
     assert.deepEqual(await agent.tasks(), []);
     agent.serveTasks((task) => task.report({ completion: 1 }));
     assert.equal(await endOf(agent, await agent.createTask({})), TaskStatus.COMPLETED);

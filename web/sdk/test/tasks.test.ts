@@ -7,11 +7,11 @@ import { TaskAssignmentMode, TaskOperation_OpType as Op } from "../src/gen/aethe
 import { connect, TaskStatus } from "../src/index.js";
 import type { ConnectOptions, DownstreamMessage, Frame, Progress, Session } from "../src/index.js";
 import type { Bench } from "./gateway.js";
-import { extendedBench } from "./gateway.js";
+import { bench } from "./gateway.js";
 import { Condition, Gateway, hangGuardMs, Network } from "./server.js";
 
 test("an unanswered call is repeated in the next session only if it is idempotent", async () => {
-  const b: Bench = extendedBench();
+  const b: Bench = bench();
   const s: Session = await b.connect();
   b.gateway.stream.push({ case: "taskAssignment", value: { taskId: "t", attempt: 2, status: TaskStatus.QUEUED } });
   await b.clock.advance(1);
@@ -36,7 +36,7 @@ test("an unanswered call is repeated in the next session only if it is idempoten
 });
 
 test("a worker fails only the listed attempts that it does not have", async () => {
-  const b: Bench = extendedBench();
+  const b: Bench = bench();
   const s: Session = await b.connect();
   b.gateway.answer = () => [{ case: "taskOp", value: { success: true } }];
   b.gateway.stream.push({ case: "taskAssignment", value: { taskId: "held", attempt: 1, status: TaskStatus.QUEUED } });
@@ -48,7 +48,7 @@ test("a worker fails only the listed attempts that it does not have", async () =
 });
 
 test("a worker polls a task only while it waits, also after a reconnect", async () => {
-  const b: Bench = extendedBench();
+  const b: Bench = bench();
   const s: Session = await b.connect();
   const task = { taskId: "t", attempt: 1, status: TaskStatus.WAITING_INPUT, assignedTo: s.address };
   const states: string[] = [];
@@ -69,7 +69,7 @@ test("a worker polls a task only while it waits, also after a reconnect", async 
 });
 
 test("many task operations wait out an outage of the store and throttling", async () => {
-  const b: Bench = extendedBench();
+  const b: Bench = bench();
   const s: Session = await b.connect();
   b.gateway.answer = () => {
     if (b.clock.now() < 1000) return [{ case: "error", value: { code: "ERR_RATE_LIMITED", retryAfterMs: 1000n } }];
@@ -81,14 +81,12 @@ test("many task operations wait out an outage of the store and throttling", asyn
   await s.close();
 });
 
-test("a bad report timeout, or one that the gateway would ignore, is not sent", async () => {
-  const b: Bench = extendedBench();
-  b.gateway.ack = { ...b.gateway.ack, negotiatedExtensions: [{ uri: "urn:aether:tasks", supported: true }] } as typeof b.gateway.ack;
+test("a bad report timeout is not sent", async () => {
+  const b: Bench = bench();
   const s: Session = await b.connect();
   for (const reportTimeoutMs of [0, 999, -1, 604_800_001, Number.NaN, "5000" as unknown as number]) {
     await assert.rejects(s.createTask({ reportTimeoutMs }), { message: /reportTimeoutMs/ });
   }
-  await assert.rejects(s.createTask({ reportTimeoutMs: 1000 }), { code: "ERR_NOT_IMPLEMENTED", message: /urn:aether:reports/ });
   assert.deepEqual(b.gateway.stream.frames, []);
   await s.close();
 });

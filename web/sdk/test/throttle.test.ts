@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { SendMessage } from "../src/gen/aether/v1/messaging_pb.js";
 import type { Receipt, Session } from "../src/index.js";
 import type { Bench } from "./gateway.js";
-import { extendedBench } from "./gateway.js";
+import { bench } from "./gateway.js";
 
 /** Makes the gateway throttle the address "a" until the returned function is called. */
 function throttle(b: Bench): () => void {
@@ -27,7 +27,7 @@ function stored(b: Bench): string[] {
 }
 
 test("a throttled send ends at its timeout, or after 30 s without one", async () => {
-  const b: Bench = extendedBench();
+  const b: Bench = bench();
   const s: Session = await b.connect();
   const open: () => void = throttle(b);
   const failed: string[] = [];
@@ -49,7 +49,7 @@ test("a throttled send ends at its timeout, or after 30 s without one", async ()
 });
 
 test("throttled sends keep their order across a reconnect", async () => {
-  const b: Bench = extendedBench();
+  const b: Bench = bench();
   const s: Session = await b.connect({ maxPending: 2 });
   throttle(b);
   const sent: Promise<Receipt>[] = ["1", "2", "3"].map((text: string) => s.send("a", text));
@@ -66,7 +66,7 @@ test("throttled sends keep their order across a reconnect", async () => {
 });
 
 test("requests that end without a reply are cancelled at the gateway", async () => {
-  const b: Bench = extendedBench();
+  const b: Bench = bench();
   const s: Session = await b.connect();
   const requests = Array.from({ length: 64 }, () => assert.rejects(s.request("a", "?", { timeoutMs: 1000 }), { code: "CLIENT_NO_REPLY" }));
   await b.clock.advance(1000);

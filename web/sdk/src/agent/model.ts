@@ -19,13 +19,13 @@ type Params = Parameters<Model["doStream"]>[0];
 type Tools = NonNullable<Params["tools"]>;
 type StreamPart = StreamResult["stream"] extends ReadableStream<infer P> ? P : never;
 
-/** The result of a model's step. Up to release 0.6.0, a failed request was stored too, without parts. */
+/** The result of a model's step. A stored one without parts stands for a failed request. */
 interface Recording {
   parts?: StreamPart[];
   wroteText?: boolean;
   /** The tools that the model has called, as far as the agent had them. */
   tools?: string[];
-  /** The model's own mistakes in the arguments of those tools. Release 0.5.0 stored none. */
+  /** The model's own mistakes in the arguments of those tools. A stored result may lack the list, and is then not checked. */
   faults?: string[];
 }
 

@@ -1,6 +1,6 @@
 // Turns a call's request into a user message.
 import type { FilePart, TextPart, UserContent } from "ai";
-import { textOf } from "../calls/content.js";
+import { decodeText, textOf } from "../calls/content.js";
 import type { StoredFile } from "../calls/files.js";
 import { drop } from "../messages/retry.js";
 import type { Call } from "../worker/call.js";
@@ -16,32 +16,26 @@ type Part = TextPart | FilePart;
 
 const textPart = (text: string): TextPart => ({ type: "text", text });
 
-/** Tries a byte order mark, UTF-8, the declared charset and Windows-1252. Returns undefined for binary data. */
-function decodeText(mediaType: string, data: Uint8Array): string | undefined {
-  const marks: Record<string, string> = { "255,254": "utf-16le", "254,255": "utf-16be" };
-  const declared: string | undefined = /charset="?([\w-]+)/i.exec(mediaType)?.[1];
-  // ISO 2022 is also valid UTF-8, so it goes first.
-  const escaped: string | undefined = declared?.includes("2022") ? declared : undefined;
-  for (const encoding of [marks[data.subarray(0, 2).join()], escaped, "utf-8", declared, "windows-1252"].filter(Boolean)) {
-    try {
-      // Without streaming, some releases of Node read Windows-1252 as Latin-1.
-      const decoder = new TextDecoder(encoding, { fatal: true });
-      const text: string = decoder.decode(data, { stream: true }) + decoder.decode();
-      if (!text.includes("\0")) return text;
-    } catch {
-      // The next encoding may fit.
-    }
+/** Returns undefined for binary data, and for text that is neither UTF-8 nor in the encoding that it declares. */
+function readText(mediaType: string, data: Uint8Array): string | undefined {
+  try {
+    const text: string = decodeText(mediaType, data, { fatal: true });
+    return text.includes("\0") ? undefined : text;
+  } catch {
+    return undefined;
   }
-  return undefined;
 }
 
 function partOf(filename: string, declaredType: string, data: Uint8Array, heading: string): Part {
   const isPdf: boolean = textOf("", data.subarray(0, 5)) === "%PDF-";
-  const text: string | undefined = isPdf ? undefined : decodeText(declaredType, data);
+  const text: string | undefined = isPdf ? undefined : readText(declaredType, data);
   if (text !== undefined) return textPart(heading + text);
   const mediaType: string | undefined = isPdf ? "application/pdf" : readable.exec(declaredType)?.[0];
   if (mediaType) return { type: "file", mediaType, filename, data };
-  return textPart(`The file '${filename}' (${declaredType}, ${data.length} bytes) is attached, but you cannot read its format.`);
+  // Windows gives a CSV file the media type of Excel, so the type alone does not show text.
+  const isText: boolean = declaredType.toLowerCase().startsWith("text/") || !data.includes(0);
+  const problem: string = isText ? "is not in UTF-8; ask for it in UTF-8" : "is attached, but you cannot read its format";
+  return textPart(`The file '${filename}' (${declaredType}, ${data.length} bytes) ${problem}.`);
 }
 
 /** Returns the content without the files, which an A2A request repeats in it. */

@@ -1,6 +1,5 @@
 import { warnIfEmpty } from "../base/emptyoptions.js";
 import type { CallOptions } from "../calls.js";
-import { journalExtension } from "../connection/extensions.js";
 import { rejection } from "../connection/responses.js";
 import { AetherError } from "../errors.js";
 import type { TaskEventBatch } from "../gen/aether/v1/call_pb.js";
@@ -10,7 +9,6 @@ import { randomId } from "../ids.js";
 import { invalid } from "../options.js";
 import type { Content } from "./content.js";
 import { textOf } from "./content.js";
-import { needsApps } from "./create.js";
 import type { Cursor, Feeds } from "./feeds.js";
 import type { FilesOptions, StoredFile } from "./files.js";
 import { Files } from "./files.js";
@@ -204,7 +202,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
 
   /** Returns why the call has not started, for example because its target is offline or busy; "" unless it is queued or waits for room in the storage quota. */
   async queueReason(options: CallOptions = {}): Promise<string> {
-    const { success, error, task } = await this.rpc.request({ case: "taskQuery", value: { op: Query.GET, taskId: this.id } }, "taskQuery", { ...options, ...needsApps(true) });
+    const { success, error, task } = await this.rpc.request({ case: "taskQuery", value: { op: Query.GET, taskId: this.id } }, "taskQuery", options);
     if (!success) throw rejection(error);
     return task?.queueReason ?? "";
   }
@@ -249,7 +247,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     const key: string = options.key || randomId();
     await this.#files.attach(content, { ...options, taskId: this.id }, (input) => {
       const value = { taskId: this.id, key, endUser: this.#endUser, message: { kind: Kind.INPUT, ...input } };
-      return this.rpc.request({ case: "sendToCall", value }, "callDone", { ...options, extension: journalExtension });
+      return this.rpc.request({ case: "sendToCall", value }, "callDone", options);
     });
   }
 

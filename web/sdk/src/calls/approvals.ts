@@ -25,7 +25,7 @@ export function withNote(choice: string, note: string): Content {
   return { mediaType: jsonType, data: new TextEncoder().encode(JSON.stringify({ choice, note })) };
 }
 
-/** Returns false if the question is closed, or if the gateway is too old for this reply. @internal */
+/** Returns false if the question is closed, or does not accept this reply. @internal */
 export async function tryReply(answer: Answer, { id, token }: Question, content: Content): Promise<boolean> {
   try {
     await answer.reply(content, { question: id, questionToken: token });

@@ -11,8 +11,8 @@ export const bytesType: string = "application/octet-stream";
 // A byte order mark at the start of an event is part of the text.
 const decoder: TextDecoder = new TextDecoder("utf-8", { ignoreBOM: true });
 
-/** Returns text as UTF-8, or a copy of bytes. `what` names the value in errors. */
-export function bytesOf(what: string, value: Uint8Array | string, limit: number): Uint8Array {
+/** Returns text as UTF-8, or a copy of bytes. `what` names the value in errors. Content that can travel as a file has no limit here. */
+export function bytesOf(what: string, value: Uint8Array | string, limit: number = Number.POSITIVE_INFINITY): Uint8Array {
   if (typeof value !== "string" && !(value instanceof Uint8Array)) throw invalid(`${what} is neither a string nor a Uint8Array`);
   if (!wellFormed(value)) throw invalid(`${what} has a lone surrogate, which UTF-8 cannot encode`);
   const bytes: Uint8Array = typeof value === "string" ? new TextEncoder().encode(value) : new Uint8Array(value);
@@ -25,34 +25,36 @@ export function bytesOf(what: string, value: Uint8Array | string, limit: number)
 /** Content as text; "" unless its media type is empty or text/*. */
 export function textOf(mediaType: string, data: Uint8Array): string {
   if (!mediaType.toLowerCase().startsWith("text/")) return mediaType === "" ? decoder.decode(data) : "";
-  const text: string = decoder.decode(data);
-  if (decoderOf(mediaType).encoding === "utf-8") return text;
-  // The SDKs send a string as UTF-8 under any charset. Control bytes show UTF-16 or ISO 2022.
-  return text.includes("\ufffd") || data.some((byte) => byte <= 8 || byte === 0x1b) ? decodeBody(mediaType, data) : text;
+  return encodingOf(mediaType, data) === "utf-8" ? decoder.decode(data) : decodeText(mediaType, data);
 }
 
-/** Decodes data by the charset of its media type. */
-export function decodeBody(mediaType: string, data: Uint8Array): string {
-  let decoder: TextDecoder = decoderOf(mediaType);
-  // TextDecoder takes "utf-16" for little-endian, whatever the byte order mark says.
-  if (decoder.encoding === "utf-16le" && data[0] === 0xfe && data[1] === 0xff) decoder = new TextDecoder("utf-16be");
+/**
+ * Decodes data as its byte order mark says, or else by the charset of its media type, or else as UTF-8.
+ * With `fatal`, invalid bytes throw a TypeError; otherwise they become U+FFFD.
+ */
+export function decodeText(mediaType: string, data: Uint8Array, options: { fatal?: boolean } = {}): string {
+  const selected: TextDecoder = new TextDecoder(encodingOf(mediaType, data), options);
   // Without streaming, some releases of Node read Windows-1252 as Latin-1.
-  return decoder.decode(data, { stream: true }) + decoder.decode();
+  return selected.decode(data, { stream: true }) + selected.decode();
 }
 
-function decoderOf(mediaType: string): TextDecoder {
+/** TextDecoder does not select an encoding by a byte order mark. */
+function encodingOf(mediaType: string, data: Uint8Array): string {
+  if (data[0] === 0xef && data[1] === 0xbb && data[2] === 0xbf) return "utf-8";
+  if (data[0] === 0xff && data[1] === 0xfe) return "utf-16le";
+  if (data[0] === 0xfe && data[1] === 0xff) return "utf-16be";
   try {
-    return new TextDecoder(/;\s*charset="?([^";\s]+)/i.exec(mediaType)?.[1]);
+    return new TextDecoder(/;\s*charset="?([^";\s]+)/i.exec(mediaType)?.[1]).encoding;
   } catch {
-    return new TextDecoder(); // the charset is unknown
+    return "utf-8"; // the charset is unknown
   }
 }
 
 /** Validates content, and returns a copy of its bytes. */
-export function encodeContent(content: Content, maxPayload: number): { mediaType: string; data: Uint8Array } {
-  if (typeof content === "string") return { mediaType: "", data: bytesOf("the text", content, maxPayload) };
+export function encodeContent(content: Content): { mediaType: string; data: Uint8Array } {
+  if (typeof content === "string") return { mediaType: "", data: bytesOf("the text", content) };
   if (typeof content?.mediaType !== "string" || !(content.data instanceof Uint8Array)) throw invalid("the content is neither a string nor { mediaType, data }");
-  return { mediaType: content.mediaType, data: bytesOf("the content", content.data, maxPayload) };
+  return { mediaType: content.mediaType, data: bytesOf("the content", content.data) };
 }
 
 /** Parses JSON, and returns the bytes of any other media type. */

@@ -1,5 +1,4 @@
 import type { CallOptions } from "../calls.js";
-import { appsExtension } from "../connection/extensions.js";
 import type { OpenQuestion as WireQuestion } from "../gen/aether/v1/application_pb.js";
 import { ConversationOperation_OpType as ConversationOp } from "../gen/aether/v1/application_pb.js";
 import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
@@ -65,7 +64,7 @@ export async function* listQuestions(rpc: Rpc, o: ConversationOptions): AsyncGen
   const scope = scopeOf(o);
   let pageToken: string = "";
   do {
-    const page = await rpc.request({ case: "listQuestions", value: { ...scope, limit, pageToken } }, "questionList", { ...o, extension: appsExtension });
+    const page = await rpc.request({ case: "listQuestions", value: { ...scope, limit, pageToken } }, "questionList", o);
     for (const question of page.questions) yield openQuestionOf(rpc, question, scope.endUser);
     pageToken = page.nextPageToken;
   } while (pageToken !== "");
@@ -75,7 +74,7 @@ export async function* listConversations(rpc: Rpc, o: ConversationOptions): Asyn
   const scope = scopeOf(o);
   let pageToken: string = "";
   do {
-    const page = await rpc.request({ case: "listConversations", value: { ...scope, limit, pageToken } }, "conversationList", { ...o, extension: appsExtension });
+    const page = await rpc.request({ case: "listConversations", value: { ...scope, limit, pageToken } }, "conversationList", o);
     for (const { contextId, workspace, title, target, lastUsedMs, question } of page.conversations) {
       yield { contextId, workspace, title, target, lastUsed: new Date(Number(lastUsedMs)), question: question && openQuestionOf(rpc, question, scope.endUser) };
     }
@@ -93,5 +92,5 @@ export function deleteConversation(rpc: Rpc, contextId: string, o: ConversationO
 
 async function change(rpc: Rpc, op: ConversationOp, contextId: string, title: string, o: ConversationOptions): Promise<void> {
   checkLabel("the title", title);
-  await rpc.request({ case: "conversationOp", value: { ...scopeOf(o), op, contextId, title } }, "callDone", { ...o, extension: appsExtension });
+  await rpc.request({ case: "conversationOp", value: { ...scopeOf(o), op, contextId, title } }, "callDone", o);
 }

@@ -1,7 +1,6 @@
 import { warnIfEmpty } from "../base/emptyoptions.js";
 import { currentTrace } from "../base/trace.js";
 import type { CallOptions } from "../calls.js";
-import { appsExtension, journalExtension } from "../connection/extensions.js";
 import { rejection } from "../connection/responses.js";
 import { CallParent_Link as Link, TaskAssignmentMode, TaskPriority, WhenBusy as WireWhenBusy } from "../gen/aether/v1/task_pb.js";
 import { randomId } from "../ids.js";
@@ -87,11 +86,6 @@ export function endUserOf({ endUser }: EndUserOptions): string {
   return endUser ?? "";
 }
 
-/** The option of a request that needs urn:aether:apps if `needed` is true. An older gateway would ignore its new fields. */
-export function needsApps(needed: unknown): Pick<RpcOptions, "extension"> {
-  return needed ? { extension: appsExtension } : {};
-}
-
 /** The ids of a stored call and of the subscription that began with it. */
 interface Created {
   id: string;
@@ -125,11 +119,10 @@ export async function createCall(rpc: Rpc, feeds: Feeds, to: string, content: Co
     metadata: { ...o.metadata },
     traceparent: currentTrace(),
   };
-  const needs = parent?.afterEnd ? { extension: journalExtension } : needsApps(child || Object.values(extras).some(Boolean));
   const destination = { ...o, workspace, taskId: parent && child ? parent.taskId : "" };
   return new Files(rpc, extras.endUser).attach(content, destination, async (wire: WireContent): Promise<Created> => {
     const call = { mediaType: wire.mediaType, files: wire.files, ...extras, ...(parent && { parent }) };
-    const [answer, early] = await feeds.create({ case: "createTask", value: { ...value, payload: wire.data, call } }, Boolean(o.live), { ...o, ...needs });
+    const [answer, early] = await feeds.create({ case: "createTask", value: { ...value, payload: wire.data, call } }, Boolean(o.live), o);
     if (!answer.success) throw rejection(`${answer.errorCode}: ${answer.errorMessage}`);
     return { id: answer.taskId, early };
   });

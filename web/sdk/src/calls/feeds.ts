@@ -1,6 +1,5 @@
 import { create } from "@bufbuild/protobuf";
 import type { CallOptions, Calls } from "../calls.js";
-import { liveExtension } from "../connection/extensions.js";
 import type { ResponseOf } from "../connection/responses.js";
 import { AetherError } from "../errors.js";
 import { Waker } from "../events.js";
@@ -101,7 +100,7 @@ export class Feeds {
       const { call } = sent.value as { call: CallRequest };
       if (feed) this.close(feed);
       // To the gateway, a subscription to a linked call means that its parent waits.
-      feed = this.#open.size < maxEarly && !call.parent && link.supports(liveExtension) ? this.open() : undefined;
+      feed = this.#open.size < maxEarly && !call.parent ? this.open() : undefined;
       if (feed) feed.link = link;
       call.subscribe = feed && create(CallSubscriptionSchema, { subscriptionId: feed.id, maxBytes: earlyBytes, live, explainQueue: true });
       return true;

@@ -143,7 +143,7 @@ export class Files extends Transfers {
   async attach<T>(content: Content, to: Destination & FilesOptions, send: (content: WireContent) => Promise<T>): Promise<T> {
     const { files = [] } = to;
     if (!(files.length <= maxFiles)) throw invalid(`files must be a list of at most ${maxFiles}`);
-    const encoded = encodeContent(content, this.rpc.maxContent);
+    const encoded = encodeContent(content);
     if (files.length === 0 && encoded.data.length <= this.rpc.maxPayload) return send({ ...encoded, files: [] });
     const attached: Attachment[] = [...files];
     const wire: WireContent = await this.spill(encoded, to);

@@ -6,7 +6,6 @@ import { isActivity } from "./activity.js";
 import type { AnswerEvent } from "./answer.js";
 import { eventOf } from "./answer.js";
 import { textOf } from "./content.js";
-import { needsApps } from "./create.js";
 import type { StoredFile } from "./files.js";
 import { Files, isGone } from "./files.js";
 import type { Question } from "./question.js";
@@ -62,9 +61,9 @@ export async function readConversation(
   query: { contextId?: string; workspace?: string; taskId?: string; limit?: number; pageToken?: string; endUser?: string; omitContent?: boolean },
   options: CallOptions,
 ): Promise<ConversationPage> {
-  const { entries, nextPageToken } = await rpc.request({ case: "conversationQuery", value: query }, "conversation", { ...options, ...needsApps(query.endUser) });
+  const { entries, nextPageToken } = await rpc.request({ case: "conversationQuery", value: query }, "conversation", options);
   const files: Files = new Files(rpc, query.endUser);
-  let room: number = query.omitContent ? 0 : maxFetched; // an older gateway still sends the content
+  let room: number = maxFetched;
   for (const e of entries.flatMap((entry: ConversationEntry): StoredEvent[] => [entry.request as StoredEvent, ...entry.events])) {
     const [first] = e.files;
     if (!first?.content || first.size > room) continue;

@@ -1,5 +1,4 @@
 import { afterPass } from "../connection/batch.js";
-import { liveExtension } from "../connection/extensions.js";
 import type { LivePiece } from "../gen/aether/v1/live_pb.js";
 import { Audience } from "../gen/aether/v1/live_pb.js";
 import type { Link } from "../link.js";
@@ -25,7 +24,7 @@ export class Pieces {
 
   /** Queues a piece, and reports whether it could. */
   put(piece: Piece): boolean {
-    if (!this.link.alive || !this.link.supports(liveExtension) || this.#queued.length === maxPieces || this.#bytes > maxBytes) return false;
+    if (!this.link.alive || this.#queued.length === maxPieces || this.#bytes > maxBytes) return false;
     this.#queued.push(piece);
     this.#bytes += piece.text.length;
     if (!this.#sending) afterPass((): void => void this.send());

@@ -1,7 +1,6 @@
 import { byteLength, wellFormed } from "../base/text.js";
 import { sleep } from "../clock.js";
 import { afterPass } from "../connection/batch.js";
-import { journalExtension } from "../connection/extensions.js";
 import type { Deferred } from "../events.js";
 import { deferred, Waker } from "../events.js";
 import type { FileRef } from "../gen/aether/v1/file_pb.js";
@@ -168,7 +167,7 @@ export class Output {
   }
 
   data(name: string, mediaType: string, data: Uint8Array | string, step: string): Promise<void> {
-    const content: Uint8Array = bytesOf("the content", data, this.rpc.maxContent);
+    const content: Uint8Array = bytesOf("the content", data);
     checkLabel("the output's name", name);
     checkLabel("the media type", mediaType);
     if (mediaType === "") throw invalid("the media type is empty");
@@ -260,7 +259,7 @@ export class Output {
   repair(restore: Source | undefined): void {
     void this.changeStored((signal) => {
       const value = { taskId: this.taskId, turn: this.turn, offset: this.offset, ...(restore && { restore }) };
-      return this.rpc.request({ case: "repairOutput", value }, "callDone", { patient: true, signal, extension: journalExtension });
+      return this.rpc.request({ case: "repairOutput", value }, "callDone", { patient: true, signal });
     });
   }
 

@@ -13,7 +13,7 @@ export interface Question {
   readonly id: number;
   /**
    * A random text that only this question has, whereas another question can get its id after the database has lost commits.
-   * Keep both to reply later. Older gateways send none.
+   * Keep both to reply later. It is undefined if the question was stored without one.
    */
   readonly token?: string | undefined;
   readonly text: string;

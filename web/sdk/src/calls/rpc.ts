@@ -4,8 +4,6 @@ import type { CallOptions, Calls } from "../calls.js";
 import { requestPrefix } from "../calls.js";
 import type { Clock } from "../clock.js";
 import { Backoff, sleep } from "../clock.js";
-import type { Extension } from "../connection/extensions.js";
-import { appsExtension, callsExtension, deploysExtension, filesExtension, journalExtension } from "../connection/extensions.js";
 import type { ResponseKind, ResponseOf } from "../connection/responses.js";
 import { rejection, responseOf } from "../connection/responses.js";
 import { AetherError } from "../errors.js";
@@ -24,29 +22,12 @@ export interface RpcOptions extends CallOptions {
   patient?: boolean;
   /** Is called with the session and the frame of each try, and returns whether the request may be sent again; default true. */
   repeat?: (link: Link, frame: Frame) => boolean;
-  /** The extension that the request needs; default urn:aether:calls. */
-  extension?: Extension;
 }
 
-/** The error for a gateway that lacks an extension. `option` is the caller's option that needs it. */
-export function unsupported(extension: Extension, option?: string): AetherError {
-  return new AetherError("ERR_NOT_IMPLEMENTED", `the gateway does not support ${extension}${option ? `, which ${option} needs` : ""}`);
-}
-
-/** Sends the requests of the extensions urn:aether:calls and urn:aether:apps. All of them are idempotent. */
+/** Sends the requests about calls and tasks. All of them are idempotent. */
 export class Rpc {
   /** The largest payload of the last session. */
   maxPayload: number = 1_000_000;
-  /** The last session has the extension urn:aether:apps. */
-  apps: boolean = false;
-  /** It has urn:aether:journal. */
-  journal: boolean = false;
-  /** It has urn:aether:deploys. */
-  deploys: boolean = false;
-  /** It knows agent-scoped message ids. */
-  agentScopedIds: boolean = false;
-  /** The size above which the SDK rejects content. The gateway limits a file. */
-  maxContent: number = this.maxPayload;
   /** The URL of the last session. */
   url: string = "";
   /** The live output of the last session. */
@@ -60,23 +41,14 @@ export class Rpc {
 
   /** A session has begun. */
   begin(link: Link): void {
-    this.maxPayload = Number(link.ack.maxPayloadBytes) || this.maxPayload;
+    this.maxPayload = Number(link.ack.maxPayloadBytes);
     this.pieces = new Pieces(link);
-    this.apps = link.supports(appsExtension);
-    this.journal = link.supports(journalExtension);
-    this.deploys = link.supports(deploysExtension);
-    this.agentScopedIds = link.ack.agentScopedIds;
-    this.maxContent = link.supports(filesExtension) ? Number.POSITIVE_INFINITY : this.maxPayload;
     this.url = link.url;
   }
 
   /** Sends a frame with a new request id, and returns its response. */
-  async request<K extends ResponseKind>(frame: Frame, response: K, o: RpcOptions): Promise<ResponseOf<K>> {
-    const { extension = callsExtension } = o;
-    const repeat = (link: Link, sent: Frame): boolean => {
-      if (!link.supports(extension)) throw unsupported(extension);
-      return o.repeat?.(link, sent) ?? true;
-    };
+  async request<K extends ResponseKind>(frame: Frame, response: K, o: RpcOptions = {}): Promise<ResponseOf<K>> {
+    const { repeat = true } = o;
     const send = async (options: CallOptions): Promise<ResponseOf<K>> => {
       const replies = await this.calls.execute({ ...frame, value: { ...frame.value, requestId: requestPrefix + ++this.#requests } } as Frame, { ...options, repeat });
       return responseOf(replies, response);

@@ -2,7 +2,6 @@ import { fromJsonString } from "@bufbuild/protobuf";
 import type { Place } from "../base/context.js";
 import { asyncStorage } from "../base/context.js";
 import { Backoff, sleep } from "../clock.js";
-import { filesExtension } from "../connection/extensions.js";
 import { rejection } from "../connection/responses.js";
 import { AetherError, messageOf } from "../errors.js";
 import type { FileRef, FileResponse } from "../gen/aether/v1/file_pb.js";
@@ -82,7 +81,7 @@ export class Transfers {
 
   async #request(op: Op, file: Description, o: Destination): Promise<FileResponse> {
     const value = { op, file, workspace: o.workspace ?? "", endUser: this.endUser };
-    const response: FileResponse = await this.rpc.request({ case: "fileRequest", value }, "file", { ...o, extension: filesExtension });
+    const response: FileResponse = await this.rpc.request({ case: "fileRequest", value }, "file", o);
     return { ...response, url: `${this.rpc.url.replace(/\/$/, "")}/files/${response.ticket}` };
   }
 

@@ -8,7 +8,7 @@ export interface Trigger {
   readonly source: string;
   /** The event's subject, or "". */
   readonly subject: string;
-  /** The event's message id. It and the timestamp are missing if release 0.6.0 made the call. */
+  /** The event's message id. It and the timestamp are missing if the call was stored without them. */
   readonly id?: string;
   /** When the gateway accepted the event. */
   readonly timestamp?: Date;

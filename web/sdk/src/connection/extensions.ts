@@ -1,23 +1,38 @@
-/** The wire extensions that the SDK declares; aether.v1.ExtensionDeclaration describes them. */
-export type Extension = "urn:aether:jobs" | "urn:aether:flow" | "urn:aether:tasks" | "urn:aether:calls" | "urn:aether:apps" | "urn:aether:files" | "urn:aether:live" | "urn:aether:journal" | "urn:aether:deploys" | "urn:aether:reports" | "urn:aether:viewers" | "urn:aether:drain" | "urn:aether:delays" | "urn:aether:watchers" | "urn:aether:outages" | "urn:aether:recovery" | "urn:aether:schedules";
+import { AetherError } from "../errors.js";
+import type { ConnectionAck } from "../gen/aether/v1/connection_pb.js";
 
-export const jobsExtension: Extension = "urn:aether:jobs";
-export const flowExtension: Extension = "urn:aether:flow";
-export const tasksExtension: Extension = "urn:aether:tasks";
-export const callsExtension: Extension = "urn:aether:calls";
-export const appsExtension: Extension = "urn:aether:apps";
-/** Declared only with the option `recover`. */
-export const recoveryExtension: Extension = "urn:aether:recovery";
-export const filesExtension: Extension = "urn:aether:files";
-export const liveExtension: Extension = "urn:aether:live";
-export const journalExtension: Extension = "urn:aether:journal";
-export const deploysExtension: Extension = "urn:aether:deploys";
-export const reportsExtension: Extension = "urn:aether:reports";
-export const viewersExtension: Extension = "urn:aether:viewers";
-export const drainExtension: Extension = "urn:aether:drain";
-export const delaysExtension: Extension = "urn:aether:delays";
-export const watchersExtension: Extension = "urn:aether:watchers";
-export const outagesExtension: Extension = "urn:aether:outages";
-export const schedulesExtension: Extension = "urn:aether:schedules";
+/** The wire extensions that every session declares and requires; aether.v1.ExtensionDeclaration describes them. */
+export const extensions: readonly string[] = [
+  "urn:aether:apps",
+  "urn:aether:calls",
+  "urn:aether:delays",
+  "urn:aether:deploys",
+  "urn:aether:drain",
+  "urn:aether:files",
+  "urn:aether:flow",
+  "urn:aether:jobs",
+  "urn:aether:journal",
+  "urn:aether:live",
+  "urn:aether:outages",
+  "urn:aether:reports",
+  "urn:aether:schedules",
+  "urn:aether:tasks",
+  "urn:aether:viewers",
+  "urn:aether:watchers",
+];
 
-export const extensions: readonly Extension[] = [jobsExtension, flowExtension, tasksExtension, callsExtension, appsExtension, filesExtension, liveExtension, journalExtension, deploysExtension, reportsExtension, viewersExtension, outagesExtension, drainExtension, delaysExtension, watchersExtension, schedulesExtension];
+/** Declared and required only with the option `recover`. */
+export const recoveryExtension: string = "urn:aether:recovery";
+
+/** Whether the gateway has accepted an extension for this session. */
+export function supports(ack: ConnectionAck, extension: string): boolean {
+  return ack.negotiatedExtensions.some(({ uri, supported }) => supported && uri === extension);
+}
+
+/** Throws a terminal error if the gateway has not accepted all of these extensions. */
+export function requireExtensions(ack: ConnectionAck, required: readonly string[]): void {
+  const missing: string[] = required.filter((uri: string): boolean => !supports(ack, uri));
+  if (missing.length === 0) return;
+  const message: string = `the gateway is older than 1.0.0, which this SDK requires: it lacks ${missing.join(", ")}; upgrade the gateway`;
+  throw new AetherError("ERR_NOT_IMPLEMENTED", message, { terminal: true });
+}

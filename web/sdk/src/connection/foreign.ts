@@ -1,4 +1,4 @@
-import { Code, ConnectError } from "@connectrpc/connect";
+import { ConnectError } from "@connectrpc/connect";
 import { AetherError, statusError } from "../errors.js";
 
 /** The trailer that a gateway adds to its errors. */
@@ -7,15 +7,10 @@ const errorMark: string = "aether-gateway";
 /**
  * Returns a retryable error in place of a terminal one that the gateway did not send, and otherwise undefined. It is for
  * the time after a first session, when the URL is known to be right.
- *
- * @param marksErrors The gateway adds a trailer to its errors.
  */
-export function foreignError(reason: unknown, marksErrors: boolean): AetherError | undefined {
+export function foreignError(reason: unknown): AetherError | undefined {
   if (reason instanceof AetherError || !statusError(reason).terminal) return undefined;
   const e: ConnectError = ConnectError.from(reason);
   if (e.metadata.has(errorMark)) return undefined;
-  // The transport turns an HTTP status or a broken body into a code, and only its text shows that.
-  const derived: boolean = /^(HTTP \d+$|protocol error: )/.test(e.rawMessage);
-  if (!marksErrors && !derived && e.code !== Code.Unimplemented) return undefined;
   return new AetherError("CLIENT_CONNECTION", `no gateway responded: ${e.rawMessage}`, { retryable: true, cause: reason });
 }

@@ -1,22 +1,19 @@
 import { diagnostic, maxDiagnostic } from "../base/text.js";
 import { CheckpointOperation_OpType, KVOperation_OpType } from "../gen/aether/v1/kv_pb.js";
 import { randomId } from "../ids.js";
-import type { Link } from "../link.js";
 import type { Frame } from "../uplink.js";
-import { tasksExtension } from "./extensions.js";
 
 const keyReads: readonly KVOperation_OpType[] = [KVOperation_OpType.GET, KVOperation_OpType.LIST, KVOperation_OpType.SET_CARD];
 const checkpointReads: readonly CheckpointOperation_OpType[] = [CheckpointOperation_OpType.LOAD, CheckpointOperation_OpType.LIST];
 
 /** Whether a frame of {@link prepare} may be sent again after a session may have applied it. */
-export function idempotent(frame: Frame, link: Link): boolean {
+export function idempotent(frame: Frame): boolean {
   switch (frame.case) {
     case "taskQuery":
     case "whereIs":
-      return true;
     case "taskOp":
     case "createTask":
-      return link.supports(tasksExtension);
+      return true;
     case "kvOp":
       return keyReads.includes(frame.value.op ?? KVOperation_OpType.GET);
     case "checkpointOp":

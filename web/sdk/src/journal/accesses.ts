@@ -55,7 +55,7 @@ export class Accesses {
     this.#hasRead = false;
     while (this.earlierRead) this.#position++;
     const earlier: Access | undefined = this.#all[this.#position]?.access;
-    // SDKs before 0.5.0 store only the checksum of the first bytes.
+    // A stored access may have only the checksum of the first bytes.
     const isEqual: boolean = earlier?.checksum === checksum && (earlier.wholeChecksum ?? wholeChecksum) === wholeChecksum;
     if (earlier && (isDerived || isEqual)) {
       this.#position++;

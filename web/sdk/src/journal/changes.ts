@@ -2,7 +2,6 @@
 import { concatBytes } from "@noble/hashes/utils";
 import { bytesType, sameBytes } from "../calls/content.js";
 import type { RpcOptions } from "../calls/rpc.js";
-import { appsExtension, journalExtension } from "../connection/extensions.js";
 import { AetherError } from "../errors.js";
 import { CallStateOperation_OpType as Op } from "../gen/aether/v1/application_pb.js";
 import { invalid } from "../options.js";
@@ -30,7 +29,7 @@ export async function storeChange(run: RunState, change: StateChange, options: R
   const destination = { taskId: run.fence.taskId, signal: options.signal ?? run.life.signal, patient: true };
   await run.output.files.attach({ mediaType: bytesType, data: change.value }, destination, ({ data, files: [file] }) => {
     const value = { ...run.fence, op: change.delete ? Op.DELETE : Op.PUT, key: change.key, value: data, ...(file && { file }) };
-    return run.request({ case: "callStateOp", value }, "callState", { ...options, extension: file ? journalExtension : appsExtension });
+    return run.request({ case: "callStateOp", value }, "callState", options);
   });
 }
 

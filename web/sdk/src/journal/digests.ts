@@ -35,8 +35,8 @@ export function stepKey(seed: string, name: string): string {
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-5${hex.slice(13, 16)}-${variant}${hex.slice(17, 20)}-${hex.slice(20, 32)}`;
 }
 
-/** The key that release 0.3.0 gives a step. */
-export function releasedStepKey(callId: string, name: string): string {
+/** The key of a step in a call that was stored without a key seed. */
+export function seedlessStepKey(callId: string, name: string): string {
   return base64Digest(`${callId}/${name}`);
 }
 
@@ -45,8 +45,8 @@ export function questionKey(text: string, { mediaType, data, choices, approvers 
   return base64Digest(canonical([text, mediaType, content, choices, [...approvers].sort(byCodePoint)]));
 }
 
-/** The key that release 0.3.0 gives a question. */
-export function releasedQuestionKey(text: string, { mediaType, data, choices, approvers }: Asking): string {
+/** The key of a question in a call that was stored without a key seed. */
+export function seedlessQuestionKey(text: string, { mediaType, data, choices, approvers }: Asking): string {
   return base64Digest(JSON.stringify([text, mediaType, mediaType === jsonType ? textOf("", data) : data.join(), choices, approvers]));
 }
 

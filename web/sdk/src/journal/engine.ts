@@ -52,7 +52,7 @@ export class Engine implements TranscriptListener, WaitsScheduler, WorkScheduler
     readonly run: RunState,
     wantsOrder: boolean,
   ) {
-    this.state = new EngineState(run, wantsOrder, this, () => this.waits.drain());
+    this.state = new EngineState(run, wantsOrder, this);
     this.numbers = new Numbers(this.state.reaction);
     this.changes = new Changes(this.state.order);
     this.work = new Work(this.state, this);
@@ -87,12 +87,11 @@ export class Engine implements TranscriptListener, WaitsScheduler, WorkScheduler
     state.replay = new Replay(state.order, state.transcript, state.clock);
     if (!state.order.strict) return;
     state.fit = new Fit(state);
-    state.lastBeginTurn = state.order.entries.findLast(({ kind }) => kind === Kind.BEGIN)?.turn ?? 0n;
     this.work.block();
     this.run.output.withhold();
   }
 
-  /** Release 0.5.0 can have routed a call without its version. A strict run replays a newer call, to report what it leaves out. */
+  /** A call's version may be stored only in its journal, where the gateway does not route by it. A strict run replays a newer call, to report what it leaves out. */
   #requireVersion(): void {
     const { state } = this;
     const { oldest = 0 } = this.run.mode;

@@ -29,7 +29,7 @@ export interface InputWait {
 /** The data that the engine shares with its parts. It starts no work, and hands out no outcome. */
 export class EngineState {
   ordered: boolean;
-  /** The source of the step keys; "" if an SDK or a gateway before 0.4.0 has begun the call. */
+  /** The source of the step keys; "" if a worker that keeps no order, such as a browser, has begun the call. */
   readonly seed: string;
   /** The handler has returned or thrown. */
   closed: boolean = false;
@@ -42,7 +42,6 @@ export class EngineState {
   fit: Fit | undefined;
   readonly clock: Clock;
   readonly open = new Map<string, Operation>();
-  lastBeginTurn: bigint = 0n;
   readonly reaction: Reaction = { cause: 0, prompt: false };
   readonly log: Log;
   readonly order: Order;
@@ -54,18 +53,16 @@ export class EngineState {
   releasing: Promise<void> | undefined;
   readonly #clockOffset: number;
 
-  /** It calls `onDetached` if the session has moved to a gateway that stores no order. */
   constructor(
     readonly run: RunState,
     wantsOrder: boolean,
     listener: TranscriptListener,
-    onDetached: () => void,
   ) {
     this.seed = run.assignment.call?.keySeed ?? "";
     this.ordered = wantsOrder && this.seed !== "";
     this.clock = run.host.rpc.clock;
     this.#clockOffset = (Number(run.assignment.call?.nowMs) || Date.now()) - this.clock.now();
-    this.log = new Log(run, onDetached);
+    this.log = new Log(run);
     this.order = this.log.order;
     this.transcript = new Transcript(run.output, this.reaction, listener);
   }

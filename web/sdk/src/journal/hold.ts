@@ -5,7 +5,6 @@ import { TaskOperation_OpType as Op, WaitReason } from "../gen/aether/v1/task_pb
 
 /** Callers read it, so it has no details. */
 const notice: string = "The call waits for a fix of the agent, and will then continue.";
-const maxBackoffMs: number = 600_000;
 
 /** Why a handler cannot continue a call. Only operators read it. */
 export interface Misfit {
@@ -30,9 +29,7 @@ export class HoldCall extends Error {
   }
 }
 
-export function holdOperation({ description, missing = [], ...details }: Misfit, version: number, holds: bigint): TaskOperation {
+export function holdOperation({ description, missing = [], ...details }: Misfit, version: number): TaskOperation {
   const hold = { ...details, description: diagnostic(description), missing, version };
-  // Only a gateway of 0.4.0 uses this backoff.
-  const timeoutMs: bigint = BigInt(Math.round(Math.min(1000 * 1.3 ** Number(holds), maxBackoffMs)));
-  return { op: Op.WAIT_FOR, reason: notice, waitSpec: { reason: WaitReason.HIBERNATION, key: "held", ordered: true, timeoutMs, hold } };
+  return { op: Op.WAIT_FOR, reason: notice, waitSpec: { reason: WaitReason.HIBERNATION, key: "held", ordered: true, hold } };
 }

@@ -3,9 +3,7 @@ import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { sha256 } from "@noble/hashes/sha2";
 import { concatBytes } from "@noble/hashes/utils";
 import type { Part } from "../calls/part.js";
-import type { RpcOptions } from "../calls/rpc.js";
 import { afterPass } from "../connection/batch.js";
-import { journalExtension } from "../connection/extensions.js";
 import { AetherError } from "../errors.js";
 import type { CallJournal, CallStep } from "../gen/aether/v1/application_pb.js";
 import type { JournalPage } from "../gen/aether/v1/journal_pb.js";
@@ -22,7 +20,6 @@ const batchBytes: number = 1 << 20;
 const maxReadSteps: number = 1000;
 /** What a frame holds beyond the largest payload. */
 const frameRoom: number = 32 << 10;
-const needsJournal: RpcOptions = { extension: journalExtension };
 
 /** What the gateway stores together with an entry. */
 export interface Attached {
@@ -56,13 +53,8 @@ export class Log {
   #unread: bigint = 0n; // the records of earlier turns, in a call without an order
   #written: number = 0; // the entries of this turn
   #writing: Promise<void> | undefined; // stays set after a rejection
-  #detached: boolean = false;
 
-  /** It calls `onDetached` if the session has moved to a gateway without the extension. It then stores only the steps, which leaves the call without an order. */
-  constructor(
-    private readonly run: RunState,
-    private readonly onDetached: () => void,
-  ) {}
+  constructor(private readonly run: RunState) {}
 
   /** The gateway has confirmed no record. */
   get isEmpty(): boolean {
@@ -78,11 +70,11 @@ export class Log {
   async open(): Promise<JournalPage | undefined> {
     const { run } = this;
     let known: Confirmed = run.host.journals.take(run.fence.taskId);
-    let page: JournalPage | undefined;
+    let page: JournalPage;
     do {
       const value = { ...run.fence, afterSeq: known.seq, digest: known.digest };
-      page = await run.request({ case: "openJournal", value }, "journalPage", needsJournal).catch(ignoreUnsupported);
-      if (!page || page.unordered) return undefined;
+      page = await run.request({ case: "openJournal", value }, "journalPage");
+      if (page.unordered) return undefined;
       if (page.afterSeq !== known.seq) known = new Confirmed();
       for (const record of page.records) known.records.push(toBinary(JournalRecordSchema, record));
       known.digest = page.digest.slice();
@@ -128,7 +120,7 @@ export class Log {
       size += Number(result.size);
       if (size > batchBytes || names.length === maxReadSteps) break;
     }
-    const { steps } = await this.run.request({ case: "readSteps", value: { ...this.run.fence, names } }, "journal", needsJournal);
+    const { steps } = await this.run.request({ case: "readSteps", value: { ...this.run.fence, names } }, "journal");
     this.steps.clear();
     for (const step of steps) {
       this.steps.set(step.name, step);
@@ -174,7 +166,7 @@ export class Log {
     const { change, digest } = this.#encode([{ entry, step, state, events, showing: "" }]);
     for (const part of this.#partsOf(change)) {
       // The gateway chooses the seq.
-      await run.host.rpc.request({ case: "writeJournal", value: { ...run.fence, ...part, seq: 1n, digest, late: true } }, "callDone", needsJournal);
+      await run.host.rpc.request({ case: "writeJournal", value: { ...run.fence, ...part, seq: 1n, digest, late: true } }, "callDone");
     }
   }
 
@@ -190,8 +182,7 @@ export class Log {
     await new Promise<void>(afterPass); // the other branches add their entries
     const batch: Unstored[] = this.#nextBatch();
     try {
-      if (!this.#detached) await this.#send(batch);
-      if (this.#detached) for (const item of batch) await this.saveSeparately(item);
+      await this.#send(batch);
     } catch (e) {
       this.run.turn.reject(e);
       throw e;
@@ -230,22 +221,12 @@ export class Log {
     const { offset } = run.output;
     for (const part of this.#partsOf(change)) {
       const value = { ...run.fence, ...part, seq: this.#unread + confirmed.seq + 1n, digest, offset };
-      const done = await run.request({ case: "writeJournal", value }, "callDone", needsJournal).catch(ignoreUnsupported);
-      if (!done) {
-        this.#detached = true;
-        this.onDetached();
-        return;
-      }
+      await run.request({ case: "writeJournal", value }, "callDone");
     }
     confirmed.digest = digest;
     confirmed.records.push(encodedRecord);
     for (const step of steps) confirmed.keep(step);
   }
-}
-
-function ignoreUnsupported(e: unknown): undefined {
-  if (e instanceof AetherError && e.code === "ERR_NOT_IMPLEMENTED") return undefined;
-  throw e;
 }
 
 /** Returns entries that each fit into a record. */

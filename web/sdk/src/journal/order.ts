@@ -18,7 +18,7 @@ export const newResult = (fields: MessageInitShape<typeof JournalResultSchema> =
 
 const forgivenId: string = "forgiven:#0";
 
-// These two are results of no operation, which older SDKs ignore.
+// These two are stored as results that belong to no operation.
 export const versionEntry = (version: number): Entry => newEntry({ kind: Kind.RESULT, id: `version:${version}#0`, result: {} });
 export const forgiveness = (id: string): Entry => newEntry({ kind: Kind.RESULT, id: forgivenId, label: id, result: {} });
 

@@ -9,7 +9,7 @@ import type { EndedWait } from "../gen/aether/v1/application_pb.js";
 import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
 import { StoredEventSchema, WaitReason } from "../gen/aether/v1/task_pb.js";
 import { invalid, milliseconds } from "../options.js";
-import { dataLabel, digest, questionKey, releasedQuestionKey } from "./digests.js";
+import { dataLabel, digest, questionKey, seedlessQuestionKey } from "./digests.js";
 import type { Engine } from "./engine.js";
 import { Operation } from "./operation.js";
 import type { WaitSpec } from "./waits.js";
@@ -21,8 +21,8 @@ export async function ask(engine: Engine, text: string, options: QuestionOptions
   const timeoutMs: bigint = options.timeoutMs === undefined ? 0n : milliseconds("timeoutMs", options.timeoutMs);
   const name: string = keyOf(options);
   const shared: string = name ? digest(name, questionKey(text, question)) : questionKey(text, question);
-  const released: string = name ? shared : releasedQuestionKey(text, question);
-  const spec: WaitSpec = { reason: WaitReason.INPUT, question, timeoutMs, key: engine.state.seed ? shared : released };
+  const seedless: string = name ? shared : seedlessQuestionKey(text, question);
+  const spec: WaitSpec = { reason: WaitReason.INPUT, question, timeoutMs, key: engine.state.seed ? shared : seedless };
   let reply: StoredEvent | undefined;
   const operation: Operation = new Operation(engine.numbers.take(`ask:${shared}`), {
     passive: true,
@@ -33,8 +33,8 @@ export async function ask(engine: Engine, text: string, options: QuestionOptions
   });
   operation.begin.key = name;
   operation.begin.label = name ? shared : dataLabel(question);
-  // A gateway before 0.4.0 sends no seed, also for a call that had one.
-  const ended: EndedWait | undefined = waits.takeEnded(shared) ?? waits.takeEnded(released);
+  // A call without an order may have stored its questions under either key.
+  const ended: EndedWait | undefined = waits.takeEnded(shared) ?? waits.takeEnded(seedless);
   if (ended) reply = ended.reply && (await run.fetch(ended.reply));
   else await engine.execute(operation, options.signal);
   operation.throwIfRejected();

@@ -1,6 +1,5 @@
 import { never } from "../base/lifetime.js";
 import { sleep } from "../clock.js";
-import { journalExtension } from "../connection/extensions.js";
 import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
 import type { EngineState, InputWait } from "./enginestate.js";
 import type { Action, Operation } from "./operation.js";
@@ -54,7 +53,7 @@ export class Receive implements Action, InputWait {
     do {
       const beganMs: bigint = state.nowMs();
       const value = { ...run.fence, callback: this.callback, after: this.position, joins: true };
-      const [body, ...more] = (await run.request({ case: "readInput", value }, "inputPage", { extension: journalExtension, signal })).inputs;
+      const [body, ...more] = (await run.request({ case: "readInput", value }, "inputPage", { signal })).inputs;
       if (body) {
         const result: Result = newResult({ data: this.codec.encode([body, ...more]), atMs: body.atMs, joined: joinedCalls([body, ...more]) });
         work.occupy(operation);

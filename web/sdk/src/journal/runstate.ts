@@ -4,7 +4,6 @@ import type { Feeds } from "../calls/feeds.js";
 import type { WireContent } from "../calls/files.js";
 import { Output } from "../calls/output.js";
 import type { Operation, Rpc, RpcOptions } from "../calls/rpc.js";
-import { appsExtension } from "../connection/extensions.js";
 import type { ResponseKind, ResponseOf } from "../connection/responses.js";
 import { AetherError } from "../errors.js";
 import type { TaskAssignment } from "../gen/aether/v1/task_pb.js";
@@ -165,9 +164,9 @@ export abstract class RunState {
     return content.files.length === 0 ? content : this.guard((signal: AbortSignal) => this.output.files.fetch(content, { signal, patient: true }));
   }
 
-  /** Sends a request, by default of urn:aether:apps. Without `timeoutMs` it retries as long as the handler may run. */
+  /** Sends a request. Without `timeoutMs` it retries as long as the handler may run. */
   request<K extends ResponseKind>(frame: Frame, response: K, o: RpcOptions = {}): Promise<ResponseOf<K>> {
     const patient: boolean = o.timeoutMs === undefined;
-    return this.guard((signal: AbortSignal) => this.host.rpc.request(frame, response, { extension: appsExtension, ...o, signal, patient }), o.signal);
+    return this.guard((signal: AbortSignal) => this.host.rpc.request(frame, response, { ...o, signal, patient }), o.signal);
   }
 }

@@ -16,7 +16,7 @@ import type { JournalError } from "../gen/aether/v1/journal_pb.js";
 import { drop, isDrop, nextAttemptOf, retryAfter, steersAttempt } from "../messages/retry.js";
 import { invalid } from "../options.js";
 import type { StateChange } from "./changes.js";
-import { releasedStepKey, stepKey } from "./digests.js";
+import { seedlessStepKey, stepKey } from "./digests.js";
 import type { Engine } from "./engine.js";
 import type { Attached } from "./log.js";
 import type { Action, Operation } from "./operation.js";
@@ -100,7 +100,7 @@ export class StepAction implements Action {
     const { run, clock, seed, order } = this.engine.state;
     const { name, backoffMs = 500 } = this.options;
     const attempts: number = this.options.attempts ?? (order.strict ? run.mode.attempts : undefined) ?? 1;
-    const key: string = seed ? stepKey(seed, name) : releasedStepKey(run.fence.taskId, name);
+    const key: string = seed ? stepKey(seed, name) : seedlessStepKey(run.fence.taskId, name);
     this.#startedAt = clock.now();
     const earlier = order.tries.get(operation.id);
     if (earlier) {
@@ -223,7 +223,7 @@ export class StepAction implements Action {
       log.late.push({ id: operation.id, result, step: this.#stepOf(content, false), state, events });
     };
     try {
-      const encoded: Encoded = encode(value, run.host.rpc.maxContent);
+      const encoded: Encoded = encode(value);
       this.value = await this.#decode(encoded);
       operation.endedMs = this.engine.state.nowMs(); // a time limit also covers `parse`
       content = { ...encoded, files: [] };
@@ -308,11 +308,11 @@ export class StepAction implements Action {
   }
 }
 
-function encode(value: unknown, limit: number): Encoded {
-  if (value instanceof Uint8Array) return { mediaType: bytesType, data: bytesOf("the result", value, limit) };
+function encode(value: unknown): Encoded {
+  if (value instanceof Uint8Array) return { mediaType: bytesType, data: bytesOf("the result", value) };
   const json: string | undefined = JSON.stringify(value ?? null);
   if (json === undefined) throw invalid("the result is neither a JSON value nor a Uint8Array");
-  return { mediaType: jsonType, data: bytesOf("the result", json, limit) };
+  return { mediaType: jsonType, data: bytesOf("the result", json) };
 }
 
 function codeOf(error: unknown): string {

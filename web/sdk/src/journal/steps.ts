@@ -3,6 +3,7 @@ import { checkLabel } from "../calls/output.js";
 import type { Operation as TaskOperation } from "../calls/rpc.js";
 import { AetherError } from "../errors.js";
 import type { JournalError } from "../gen/aether/v1/journal_pb.js";
+import type { CallAssignment } from "../gen/aether/v1/task_pb.js";
 import { causesOf, nextAttemptOf } from "../messages/retry.js";
 import { invalid, milliseconds } from "../options.js";
 import type { Engine } from "./engine.js";
@@ -16,8 +17,6 @@ import { hibernation } from "./waits.js";
 
 export type { AnyStepOptions, Step, StepOptions, TypedStepOptions };
 
-/** The limit of steps in a call, if the gateway names none. */
-const defaultMaxSteps: number = 1000;
 /** Without `strict`: how often a step's `retryAfter` makes the call sleep, before it costs an attempt. */
 const maxRepeats: number = 10;
 
@@ -91,7 +90,7 @@ export class Steps {
 
   #claim(name: string): void {
     const { order, log, run } = this.engine.state;
-    const maxSteps: number = run.assignment.call?.maxSteps || defaultMaxSteps;
+    const { maxSteps } = run.assignment.call as CallAssignment;
     if (this.#used.has(name)) throw invalid(`the call already has a step "${name}"; in a loop, put the item's id into the name`);
     this.#counted ??= new Set([...order.results.keys()].filter((id) => typeOf(id) === "step").map(nameOf).concat([...log.steps.keys()]));
     // The gateway would reject the result only after the side effect.

@@ -278,8 +278,7 @@ export class Waits {
   }
 
   #leave(): TaskOperation {
-    const { handlerVersion, lastBeginTurn, run } = this.state;
-    return this.misfit ? holdOperation(this.misfit, handlerVersion, run.fence.turn - lastBeginTurn) : { op: Op.REJECT };
+    return this.misfit ? holdOperation(this.misfit, this.state.handlerVersion) : { op: Op.REJECT };
   }
 
   #show({ id, text }: Wait): void {

@@ -1,5 +1,5 @@
-// With the extension urn:aether:outages, the gateway throttles a send that its log has failed. The outbox
-// retries it as it does any throttled send, but with the limits of this file.
+// The gateway throttles a send that its log has failed. The outbox retries it as it does any throttled
+// send, but with the limits of this file.
 import { AetherError } from "../errors.js";
 import type { Outgoing } from "../send.js";
 

@@ -1,6 +1,5 @@
 import type { Cursor } from "../connection/cursor.js";
 import { decodeCursor, emptyCursor, encodeCursor } from "../connection/cursor.js";
-import { recoveryExtension } from "../connection/extensions.js";
 import type { DownstreamMessage } from "../gen/aether/v1/gateway_pb.js";
 import { HistoryGap_Reason } from "../gen/aether/v1/messaging_pb.js";
 import type { Link } from "../link.js";
@@ -23,8 +22,6 @@ export class Recovery {
   /** The broadcasts in the inbox, oldest first, each with the cursor before it. */
   readonly #queued = new Map<Message, Cursor>();
   #hadSession: boolean;
-  /** The workspace of the last broadcast, for a gateway that does not name a user's default workspace. */
-  #seenWorkspace: string = "*";
 
   constructor(
     private readonly identity: Settings["identity"],
@@ -40,11 +37,10 @@ export class Recovery {
     return this.#arrived.ticket.length > 0 ? this.#arrived : undefined;
   }
 
-  /** Takes a new session's ticket. Returns the gaps that its gateway cannot report. */
+  /** Takes a new session's ticket. Returns the gaps that its gateway cannot report, because the handshake had no cursor. */
   begin(link: Link, workspace: string): Gap[] {
-    const supported: boolean = link.supports(recoveryExtension);
-    const recovers: boolean = supported && this.cursor !== undefined;
-    const topics: string[] = this.addresses(supported ? workspace : workspace || this.#seenWorkspace);
+    const recovers: boolean = this.cursor !== undefined;
+    const topics: string[] = this.addresses(workspace);
     const lost: string[] = this.#hadSession && !recovers ? topics : [];
     this.#hadSession = true;
     this.advance({ ticket: link.ack.recoveryTicket, positions: this.positionsOf((topic) => recovers && topics.includes(topic)) });
@@ -56,7 +52,6 @@ export class Recovery {
     const { ticket, positions } = this.#arrived;
     if (payload.case === "msg" && isShared(payload.value.topic)) {
       const { topic, position } = payload.value;
-      this.#seenWorkspace = topic.slice(topic.lastIndexOf("::") + 2);
       if (position !== undefined) this.advance({ ticket, positions: { ...positions, [topic]: position } });
     } else if (payload.case === "heartbeat" && payload.value.recoveryTicket.length > 0) {
       this.advance({ ticket: payload.value.recoveryTicket, positions });

@@ -31,8 +31,7 @@ class DeadLetterError extends DropError {
 /**
  * Wraps a handler's error to say that no further attempt can succeed, as with a payload that cannot be decoded:
  * `throw deadLetter(error)`. The gateway moves the message to the dead-letter queue at once, where an operator can read the
- * error and replay the message. For a broadcast, a task or a call it acts like {@link drop}. A gateway without this feature
- * retries the message first.
+ * error and replay the message. For a broadcast, a task or a call it acts like {@link drop}.
  */
 export function deadLetter(error: unknown): Error {
   return new DeadLetterError(error);

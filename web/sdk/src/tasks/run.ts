@@ -4,7 +4,6 @@ import { mayGoUnawaited } from "../base/unawaited.js";
 import { clampedCompletion } from "../calls/completion.js";
 import type { Operation, Rpc } from "../calls/rpc.js";
 import { describeFailure } from "../calls/traceback.js";
-import { tasksExtension } from "../connection/extensions.js";
 import { rejection } from "../connection/responses.js";
 import { AetherError } from "../errors.js";
 import type { TaskAssignment, TaskInfo } from "../gen/aether/v1/task_pb.js";
@@ -130,7 +129,7 @@ export class Runner {
 export function operate(rpc: Rpc, operation: Operation): Promise<TaskInfo | undefined> {
   const value: Operation = { operationId: randomId(), ...operation, reason: diagnostic(operation.reason ?? "") };
   const send = async (): Promise<TaskInfo | undefined> => {
-    const { success, error, task } = await rpc.request({ case: "taskOp", value }, "taskOp", { extension: tasksExtension });
+    const { success, error, task } = await rpc.request({ case: "taskOp", value }, "taskOp");
     if (!success) throw rejection(error);
     return task;
   };

@@ -15,7 +15,6 @@
 
 import type { Operation } from "../calls/rpc.js";
 import { sleep } from "../clock.js";
-import { tasksExtension } from "../connection/extensions.js";
 import { rejection } from "../connection/responses.js";
 import { AetherError } from "../errors.js";
 import { Waker } from "../events.js";
@@ -221,7 +220,7 @@ export class ServedTask {
     const query: Frame = { case: "taskQuery", value: { op: TaskQuery_OpType.GET, taskId: this.id } };
     for (;;) {
       try {
-        const { success, error, task } = await this.worker.rpc.request(query, "taskQuery", { extension: tasksExtension, patient: true });
+        const { success, error, task } = await this.worker.rpc.request(query, "taskQuery", { patient: true });
         if (!success) throw rejection(error);
         return task;
       } catch (error) {

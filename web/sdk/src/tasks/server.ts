@@ -2,9 +2,7 @@ import { create } from "@bufbuild/protobuf";
 import type { AsyncStorage } from "../base/context.js";
 import type { CallOptions } from "../calls.js";
 import type { Rpc } from "../calls/rpc.js";
-import { unsupported } from "../calls/rpc.js";
 import { sleep } from "../clock.js";
-import { drainExtension, tasksExtension } from "../connection/extensions.js";
 import { AetherError } from "../errors.js";
 import type { DownstreamMessage } from "../gen/aether/v1/gateway_pb.js";
 import type { ProgressUpdate } from "../gen/aether/v1/progress_pb.js";
@@ -87,11 +85,10 @@ export class TaskServer implements Worker {
   serve(handler: TaskHandler): void {
     if (typeof handler !== "function") throw invalid("the task handler must be a function");
     if (this.#handler) throw invalid("the session already has a task handler");
-    if (!this.#link?.supports(tasksExtension)) throw unsupported(tasksExtension, "serveTasks");
     this.#handler = handler;
     for (const assignment of this.#early.values()) this.assigned(assignment);
     this.#early.clear();
-    void this.#keepPolling(this.#link);
+    if (this.#link) void this.#keepPolling(this.#link);
   }
 
   /** A session has begun. */
@@ -206,7 +203,7 @@ export class TaskServer implements Worker {
 
   #announceDrain(): void {
     const value: { returnUnclaimed: boolean } | undefined = this.drainAnnouncement;
-    if (!value || !this.#link?.alive || !this.#link.supports(drainExtension)) return;
+    if (!value || !this.#link?.alive) return;
     // No other worker could take the tasks of a page, whose last acknowledgements would wait behind this request.
     if (!this.serves && this.parts.self().startsWith("us::")) return;
     this.#link.send({ case: "drainTasks", value }).catch((): void => undefined); // the next session repeats it
@@ -230,7 +227,7 @@ export class TaskServer implements Worker {
     // A list without an id would make the gateway search the tasks of all agents of the implementation.
     const noTask = "00000000-0000-0000-0000-000000000000";
     const query: Frame = { case: "taskQuery", value: { op: TaskQuery_OpType.LIST, filter: { taskIds: [noTask] } } };
-    await this.rpc.request(query, "taskQuery", { extension: tasksExtension }).catch((): void => undefined);
+    await this.rpc.request(query, "taskQuery").catch((): void => undefined);
     await this.#poll((task: ServedTask): boolean => task.parked);
   }
 

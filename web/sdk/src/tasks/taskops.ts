@@ -2,16 +2,11 @@ import { warnIfEmpty } from "../base/emptyoptions.js";
 import { currentTrace } from "../base/trace.js";
 import type { CallOptions } from "../calls.js";
 import { bytesOf } from "../calls/content.js";
-import { unsupported } from "../calls/rpc.js";
-import type { Extension } from "../connection/extensions.js";
-import { delaysExtension, reportsExtension, viewersExtension, watchersExtension } from "../connection/extensions.js";
 import type { Execute } from "../connection/responses.js";
 import { rejection, responseOf } from "../connection/responses.js";
 import type { TaskAssignment, TaskInfo, TaskOperation_OpType, TaskStatus } from "../gen/aether/v1/task_pb.js";
 import { TaskAssignmentMode } from "../gen/aether/v1/task_pb.js";
-import type { Link } from "../link.js";
 import { invalid } from "../options.js";
-import type { Frame } from "../uplink.js";
 
 const maxReportTimeoutMs: number = 7 * 24 * 3_600_000;
 const maxWatchers: number = 16;
@@ -46,29 +41,28 @@ export interface TaskSpec {
   separateLaunch?: boolean;
   /**
    * Fails a running attempt whose worker does not `report` on the task for this long, from 1 s to 7 days. The worker gets a
-   * `progress` event, and the next attempt prefers another worker. It needs `gateway migrate finalize`.
+   * `progress` event, and the next attempt prefers another worker.
    */
   reportTimeoutMs?: number;
   /**
    * The id of a user who may get, follow and cancel the task, but cannot read its payload or metadata. She gets its states and
-   * its reports. The creator must be allowed to send to her. It needs `gateway migrate finalize`.
+   * its reports. The creator must be allowed to send to her.
    */
   viewer?: string;
   /**
    * Up to 16 further user ids, or roles in the form `role::NAME`. These users may get and follow the task by its id, and see what
    * `viewer` sees. They cannot list or cancel it, and get no notices. The task needs a `viewer`, and a user may name no watchers.
-   * It needs `gateway migrate finalize`.
    */
   watchers?: readonly string[];
   /**
    * Sends the task's end to the creator as a stored message, at least once. Its subject is `task.completed`, `task.failed`,
    * `task.cancelled` or `task.rejected`, and its JSON has `task_id`, `task_type`, `status` and `reason`. The creator's address
-   * must outlast its process. It needs `gateway migrate finalize`.
+   * must outlast its process.
    */
   notify?: boolean;
   /**
    * Delays the task until this time, by up to a year. A past time means now. It implies `separateLaunch`, and a task for oneself
-   * launches its creator. The worker's address must outlast its process, so a replica names its `pool`. It needs `gateway migrate finalize`.
+   * launches its creator. The worker's address must outlast its process, so a replica names its `pool`.
    */
   startAt?: Date;
 }
@@ -86,20 +80,6 @@ export interface AttemptOptions extends CallOptions {
 export function checkedAttempt(attempt: number | undefined): number {
   if (attempt !== undefined && !(Number.isInteger(attempt) && attempt >= 1 && attempt <= maxInt32)) throw invalid(`attempt must be a whole number from 1 to ${maxInt32}`);
   return attempt ?? 0;
-}
-
-/** Throws if a frame has an option that the session's gateway would ignore. */
-export function requireOptions(frame: Frame, link: Link): void {
-  const check = (option: string, value: unknown, extension: Extension): void => {
-    if (value && !link.supports(extension)) throw unsupported(extension, option);
-  };
-  if (frame.case === "taskQuery") check("includeViewed", frame.value.filter?.includeViewed, viewersExtension);
-  if (frame.case !== "createTask") return;
-  check("watchers", frame.value.watchers?.length, watchersExtension);
-  check("startAt", frame.value.startAtMs, delaysExtension);
-  check("viewer", frame.value.viewer, viewersExtension);
-  check("notify", frame.value.notify, viewersExtension);
-  check("reportTimeoutMs", frame.value.reportTimeoutMs, reportsExtension);
 }
 
 /** A task that the gateway assigned to this worker, which claims, rejects, completes or fails it by its id. */

@@ -1,6 +1,5 @@
 import type { Clock } from "../clock.js";
 import { sleep } from "../clock.js";
-import { tasksExtension } from "../connection/extensions.js";
 import { Remembered } from "../dedupe.js";
 import type { DownstreamMessage } from "../gen/aether/v1/gateway_pb.js";
 import type { ProgressUpdate } from "../gen/aether/v1/progress_pb.js";
@@ -75,7 +74,6 @@ export class TaskTracker {
 
   /** Records an assignment; false if the program already has it. */
   assigned(a: TaskAssignment): boolean {
-    if (a.attempt === 0) return true; // the gateway does not have the extension
     const known: Known | undefined = this.#open.get(a.taskId);
     if (known?.assigned && known.attempt === a.attempt && (a.inherited || a.status !== TaskStatus.QUEUED)) return false;
     this.record(a.taskId, a.attempt, stateOf(a.status), { assigned: true, claimed: false, launch: isLaunch(a) });
@@ -210,7 +208,7 @@ export class TaskTracker {
   /** Compares tasks with the gateway. It retries until the session ends; the next one starts again. */
   private async reconcile(ids: string[]): Promise<void> {
     const link: Link | undefined = this.#link;
-    if (!link?.supports(tasksExtension)) return;
+    if (!link) return;
     while (ids.length > 0 && link.alive) {
       const page: string[] = ids.slice(0, pageSize);
       const before: (Known | undefined)[] = page.map((id: string) => this.#open.get(id));

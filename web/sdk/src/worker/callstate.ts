@@ -49,8 +49,7 @@ export class CallState {
 
   /** Stores a value, and replaces any existing one. */
   async put(key: string, value: Uint8Array | string, options: CallOptions = {}): Promise<void> {
-    const { journal, maxPayload } = this.#run.host.rpc;
-    await this.#change({ key, value: bytesOf("the value", value, journal ? maxValue : maxPayload), delete: false }, options);
+    await this.#change({ key, value: bytesOf("the value", value, maxValue), delete: false }, options);
   }
 
   /** Removes a key. A missing key is not an error. */

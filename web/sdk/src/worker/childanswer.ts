@@ -151,7 +151,7 @@ export class ChildAnswer extends Answer {
     const engine: Engine | undefined = this.#run.engineOutsideSteps;
     if (!engine?.state.ordered || engine.state.over) return super.send(content, options);
     warnIfEmpty(this.#run.host.rpc, "a follow-up", "key", options.key);
-    const encoded = encodeContent(content, this.#run.host.rpc.maxContent);
+    const encoded = encodeContent(content);
     const id: string = engine.numbers.take(`send:${digest(this.#child.creation, encoded.mediaType, encoded.data)}`);
     // With this key, a run that repeats the request after a crash adds no second message.
     await engine.request(id, (signal) => super.send(encoded, { ...options, key: options.key || id, signal }), options.signal);

@@ -46,7 +46,7 @@ export class Children {
     run.outsideStep("call.call");
     if (afterEnd && relay) throw invalid("a child with afterEnd starts too late to be relayed");
     if (key) checkLabel("the key", key);
-    const content = encodeContent(given, run.host.rpc.maxContent);
+    const content = encodeContent(given);
     const described: (string | Uint8Array)[] = files.length > 0 ? await this.#describe([...files]) : [];
     const byContent: string = this.#numbers.take(`child:${digest(to, content.mediaType, content.data, ...described)}`);
     const creation: string = key ? this.#numbers.take(`child:key ${key}`) : byContent;

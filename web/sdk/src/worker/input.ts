@@ -1,9 +1,8 @@
 // Input into a running call: callbacks, and the further messages of the caller.
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
-import { decodeBody, textOf } from "../calls/content.js";
+import { decodeText, textOf } from "../calls/content.js";
 import { checkLabel } from "../calls/output.js";
 import { Reply } from "../calls/question.js";
-import { journalExtension } from "../connection/extensions.js";
 import { AetherError } from "../errors.js";
 import { InputPageSchema } from "../gen/aether/v1/input_pb.js";
 import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
@@ -21,7 +20,7 @@ import type { Run } from "./run.js";
 
 /** The body of a POST to a callback. */
 export interface CallbackBody {
-  /** `data` in the charset of its media type, or else as UTF-8. */
+  /** `data` as its byte order mark or the charset of its media type says, or else as UTF-8. */
   readonly text: string;
   readonly data: Uint8Array;
   /** The request's Content-Type, or "". */
@@ -71,10 +70,9 @@ export class Inputs {
     const { engine } = run.durable("callback");
     checkLabel("the callback's name", name);
     if (!name) throw invalid("the callback has no name");
-    if (!engine.state.ordered) throw new AetherError("ERR_NOT_IMPLEMENTED", "callback does not work in a framework adapter or a browser, nor in a call that an SDK or a gateway before 0.4.0 has begun");
+    if (!engine.state.ordered) throw new AetherError("ERR_NOT_IMPLEMENTED", "callback does not work in a framework adapter or a browser, nor in a call that is stored without the order of its operations");
     const perform = async (signal: AbortSignal): Promise<Result> => {
-      const { url, repeats: confirmed } = await run.request({ case: "openCallback", value: { ...run.fence, name, repeats } }, "callbackAddress", { extension: journalExtension, signal });
-      if (repeats && !confirmed) throw new AetherError("ERR_NOT_IMPLEMENTED", "repeats needs a gateway of release 0.5.0 or later");
+      const { url } = await run.request({ case: "openCallback", value: { ...run.fence, name, repeats } }, "callbackAddress", { signal });
       return newResult({ data: new TextEncoder().encode(url) });
     };
     const operation: Operation = new Operation(engine.numbers.take(`callback:${name}`), { perform });
@@ -87,9 +85,11 @@ export class Inputs {
     const { run } = this;
     const { engine } = run.durable("messages");
     if (!run.readsMessages) throw invalid("messages needs the option messages of serve");
-    if (wait && !run.assignment.call?.wakesForMessages) throw new AetherError("ERR_NOT_IMPLEMENTED", "a wait for messages needs a gateway of release 0.5.0 or later, and `gateway migrate finalize`");
-    if (wait && !engine.state.ordered) throw new AetherError("ERR_NOT_IMPLEMENTED", "a wait for messages does not work in a browser, nor in a call that an SDK or a gateway before 0.4.0 has begun");
-    if (!engine.state.ordered) return []; // an older SDK or gateway has begun the call, so it takes no messages
+    if (wait && !run.assignment.call?.wakesForMessages) {
+      throw new AetherError("ERR_NOT_IMPLEMENTED", 'the gateway allows no wait for messages until its upgrade is final; run "gateway migrate finalize"');
+    }
+    if (wait && !engine.state.ordered) throw new AetherError("ERR_NOT_IMPLEMENTED", "a wait for messages does not work in a browser, nor in a call that is stored without the order of its operations");
+    if (!engine.state.ordered) return []; // a call without an order takes no messages
     for (;;) {
       const messages: Reply[] = await this.#nextMessages(engine, wait, signal);
       if (!wait || messages.length > 0) return messages;
@@ -104,7 +104,7 @@ export class Inputs {
       for (const event of fromBinary(InputPageSchema, data.slice()).inputs) events.push(await run.fetch(event));
     };
     const perform = async (signal: AbortSignal): Promise<Result> => {
-      const { inputs } = await run.request({ case: "readInput", value: { ...run.fence, after: position, joins: true } }, "inputPage", { extension: journalExtension, signal });
+      const { inputs } = await run.request({ case: "readInput", value: { ...run.fence, after: position, joins: true } }, "inputPage", { signal });
       const result: Result = newResult({ data: encodePage(inputs), joined: joinedCalls(inputs) });
       await load(result);
       return result;
@@ -132,7 +132,7 @@ export class Inputs {
       if ((this.#bodies.get(name) ?? 0) !== position) continue; // another branch has got it
       this.#bodies.set(name, position + 1);
       const { data, mediaType, atMs } = fromBinary(StoredEventSchema, result.data.slice());
-      const text: string = decodeBody(mediaType, data);
+      const text: string = decodeText(mediaType, data);
       return { text, data, mediaType, timestamp: new Date(Number(atMs)), json: (): unknown => JSON.parse(text) };
     }
   }

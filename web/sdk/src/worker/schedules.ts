@@ -1,6 +1,5 @@
 // The later calls that a handler arranges for the person whom it is answering.
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
-import { schedulesExtension } from "../connection/extensions.js";
 import type { AgentSchedule } from "../gen/aether/v1/schedule_pb.js";
 import { ScheduleListSchema, ScheduleOperation_OpType } from "../gen/aether/v1/schedule_pb.js";
 import { digest } from "../journal/digests.js";
@@ -105,7 +104,7 @@ export class Schedules {
     const { run } = this;
     const place: string = step?.key ?? String(run.assignment.call?.input?.seq ?? 0);
     const key: string = request.op === ScheduleOperation_OpType.PUT ? `${place} ${numbered(step?.scheduled ?? this.#uses, request.name)}` : "";
-    const options = { extension: schedulesExtension, ...(step && { signal: step.signal }) };
+    const options = step && { signal: step.signal };
     const { schedules } = await run.request({ case: "scheduleOp", value: { ...run.fence, ...request, key } }, "scheduleList", options);
     return toBinary(ScheduleListSchema, create(ScheduleListSchema, { schedules }));
   }

@@ -1,6 +1,6 @@
 import { SyncStorage } from "../base/context.js";
 import type { Parent, WhenBusy } from "../calls/create.js";
-import { needsApps, wireWhenBusy } from "../calls/create.js";
+import { wireWhenBusy } from "../calls/create.js";
 import { lostTurn, turnEnded } from "../connection/responses.js";
 import { AetherError } from "../errors.js";
 import type { ReleaseCall } from "../gen/aether/v1/application_pb.js";
@@ -32,7 +32,7 @@ export interface ServeOptions {
   resumable?: boolean;
   /**
    * Recommended, and implies `resumable`: a call whose journal the handler does not fit waits for code that does, so a deploy repeats
-   * no effect. It needs AsyncLocalStorage, and a gateway of release 0.4.0 or later.
+   * no effect. It needs AsyncLocalStorage.
    */
   strict?: boolean;
   /** With `strict`: the number of this code, from 1, which is the default. New calls get it as `call.version`. The handler gets no call with a higher one. */
@@ -48,7 +48,7 @@ export interface ServeOptions {
   whenBusy?: WhenBusy;
   /**
    * With `resumable`: what a call writes to `call.state` also counts if it asks, fails or is cancelled. A new call cancels an earlier
-   * one whose question its sender could have answered. It has no effect in a browser, or with a gateway before 0.4.0.
+   * one whose question its sender could have answered. It has no effect in a browser.
    */
   keepState?: boolean;
   /** With `resumable`: the handler reads `call.messages()`, so callers may use `answer.send`. It has no effect in a browser. */
@@ -121,7 +121,6 @@ export class Serving {
     if (!(Number.isInteger(version) && version >= 1 && version <= maxVersion)) throw invalid(`version must be 1 to ${maxVersion}`);
     if (!strict && version !== 1) throw invalid("version needs the option strict");
     if (!strict) return 0;
-    if (!this.host.rpc.journal) throw new AetherError("ERR_NOT_IMPLEMENTED", "strict needs a gateway of release 0.4.0 or later");
     if (!this.keepsOrder) throw new AetherError("ERR_NOT_IMPLEMENTED", "strict needs AsyncLocalStorage, which this runtime lacks");
     return version;
   }
@@ -132,13 +131,12 @@ export class Serving {
     if (oldest === 0 && onError === "fail") return {};
     const option: string = oldest > 0 ? "oldest" : 'onError: "hold"';
     if (!strict) throw invalid(`${option} needs the option strict`);
-    if (!this.host.rpc.deploys) throw new AetherError("ERR_NOT_IMPLEMENTED", `${option} needs a gateway of release 0.6.0 or later`);
     return { oldest, holdsErrors: onError === "hold" };
   }
 
   /** Without AsyncLocalStorage, the SDK cannot tell the handler's operations from those inside its steps. */
   private get keepsOrder(): boolean {
-    return this.host.rpc.journal && !(this.host.context instanceof SyncStorage);
+    return !(this.host.context instanceof SyncStorage);
   }
 
   /** Takes no further calls, and resolves when the running ones have ended. */
@@ -158,7 +156,7 @@ export class Serving {
    */
   parent(contextId: string | undefined): Parent | undefined {
     const run: unknown = this.host.context.getStore()?.run;
-    if (!(run instanceof Run) || run.host !== this.host || !this.host.rpc.apps) return undefined;
+    if (!(run instanceof Run) || run.host !== this.host) return undefined;
     const forwardsContext: boolean = Boolean(contextId) && contextId === run.assignment.call?.contextId;
     return forwardsContext || !run.over ? { ...run.fence, link: Link.UNSPECIFIED } : undefined;
   }
@@ -273,7 +271,7 @@ export class Serving {
       const { resumable = false, keepState = false, messages = false, whenBusy = 0, handlerId = "", version = 0, oldest = 0 } = this.#declared ?? {};
       const journal: boolean = resumable && this.keepsOrder;
       const value = { concurrency: Math.max((this.#server?.concurrency ?? 0) - lingering, 0), lingering, maxAttempts: this.#server?.maxAttempts ?? 0, resumable, journal, keepState: keepState && journal, messages: messages && journal, whenBusy, handlerId };
-      return this.host.rpc.request({ case: "serveCalls", value: { ...value, ...(journal && { versions: { current: version, oldest } }) } }, "serveCalls", { patient: true, ...needsApps(resumable || whenBusy) });
+      return this.host.rpc.request({ case: "serveCalls", value: { ...value, ...(journal && { versions: { current: version, oldest } }) } }, "serveCalls", { patient: true });
     };
     this.#announcing = this.#announcing.then(send, send);
     return this.#announcing;
