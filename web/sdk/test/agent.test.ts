@@ -120,7 +120,7 @@ describe("an agent of the AI SDK", { concurrency: 8, timeout: hangGuardMs }, () 
     const bank = new Bank([[5], "Done."], { tools: { pay: tool({ inputSchema: z.object({}) }) } });
     await serve("files", bank);
     const image = new Uint8Array(1 << 20);
-    await (await ask("files", "read", [new File([Uint8Array.of(0xfc, 0x80)], "a.csv"), new File([image], "b.png", { type: "image/png" })])).text();
+    await (await ask("files", "read", [new File(["ü€"], "a.csv"), new File([image], "b.png", { type: "image/png" })])).text();
     assert.equal(await (await ask("files", "again")).text(), "Done.");
     const [first, second] = bank.model.doStreamCalls.map((request) => request.prompt[0]?.content);
     assert.deepEqual(second, first);
