@@ -15,6 +15,7 @@ for (const [what, mediaType, data, text] of [
   ["a mark that contradicts the charset", "text/csv; charset=windows-1252", Buffer.from(marked), name],
   ["a declared charset", 'text/csv; charset="windows-1252"', Buffer.from("e980", "hex"), "é€"],
   ["ISO-2022-JP, although that is valid UTF-8", "text/plain; charset=ISO-2022-JP", Buffer.from("1b2442467c4b5c1b2842", "hex"), "日本"],
+  ["an export with a stray NUL", "text/csv", Buffer.from(`${name.repeat(10)}\0`), `${name.repeat(10)}\0`],
   ["UTF-8 under an unknown charset", "text/csv; charset=unknown", Buffer.from(name), name],
 ] as const) {
   test(`a model reads ${what}`, async () => {
@@ -29,7 +30,7 @@ for (const [what, mediaType, data] of [
   ["UTF-16 without a mark", "text/csv", Buffer.from("Helen", "utf16le")],
 ] as const) {
   test(`a model gets a notice in place of ${what}`, async () => {
-    const text: string = `The file 'request' (${mediaType}, ${data.length} bytes) is not in UTF-8; ask for it in UTF-8.`;
+    const text: string = `The file 'request' (${mediaType}, ${data.length} bytes) is attached, but you cannot read it, because it is not plain text in UTF-8. Ask for it in UTF-8.`;
     assert.deepEqual(await read(mediaType, data), [{ type: "text", text }]);
   });
 }

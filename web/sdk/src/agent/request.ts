@@ -1,6 +1,6 @@
 // Turns a call's request into a user message.
 import type { FilePart, TextPart, UserContent } from "ai";
-import { decodeText, textOf } from "../calls/content.js";
+import { binaryString, decodeText, textOf } from "../calls/content.js";
 import type { StoredFile } from "../calls/files.js";
 import { drop } from "../messages/retry.js";
 import type { Call } from "../worker/call.js";
@@ -11,16 +11,26 @@ const maxAttached: number = 32 << 20;
 /** The binary types that models accept. */
 const readable: RegExp = /^(?:application\/pdf|image\/(?:png|jpeg|gif|webp)|(?:audio|video)\/[^;]+)/;
 
+/** How much of a file shows whether it is text. */
+const sampleLength: number = 65_536;
+
 type Request = Pick<Call, "mediaType" | "data" | "text" | "files">;
 type Part = TextPart | FilePart;
 
 const textPart = (text: string): TextPart => ({ type: "text", text });
 
+/** Text has few control characters, apart from the bells, backspaces and escapes of logs. A database's export may have stray NULs. */
+function isText(content: string): boolean {
+  const sample: string[] = [...content.slice(0, sampleLength)];
+  const controls: string[] = sample.filter((c: string): boolean => c <= "\x06" || (c >= "\x0e" && c <= "\x19"));
+  return controls.length * 30 <= sample.length;
+}
+
 /** Returns undefined for binary data, and for text that is neither UTF-8 nor in the encoding that it declares. */
 function readText(mediaType: string, data: Uint8Array): string | undefined {
   try {
     const text: string = decodeText(mediaType, data, { fatal: true });
-    return text.includes("\0") ? undefined : text;
+    return isText(text) ? text : undefined;
   } catch {
     return undefined;
   }
@@ -33,9 +43,9 @@ function partOf(filename: string, declaredType: string, data: Uint8Array, headin
   const mediaType: string | undefined = isPdf ? "application/pdf" : readable.exec(declaredType)?.[0];
   if (mediaType) return { type: "file", mediaType, filename, data };
   // Windows gives a CSV file the media type of Excel, so the type alone does not show text.
-  const isText: boolean = declaredType.toLowerCase().startsWith("text/") || !data.includes(0);
-  const problem: string = isText ? "is not in UTF-8; ask for it in UTF-8" : "is attached, but you cannot read its format";
-  return textPart(`The file '${filename}' (${declaredType}, ${data.length} bytes) ${problem}.`);
+  const wrongEncoding: boolean = declaredType.toLowerCase().startsWith("text/") || isText(binaryString(data.subarray(0, sampleLength)));
+  const problem: string = wrongEncoding ? "you cannot read it, because it is not plain text in UTF-8. Ask for it in UTF-8." : "you cannot read its format.";
+  return textPart(`The file '${filename}' (${declaredType}, ${data.length} bytes) is attached, but ${problem}`);
 }
 
 /** Returns the content without the files, which an A2A request repeats in it. */
