@@ -71,6 +71,19 @@ func TestEachFallbackCountsFinishedMessagesAndIsLoggedOnce(t *testing.T) {
 	})
 }
 
+func TestConfigurationThatFallsBackMakesNoCount(t *testing.T) {
+	eachCase(t, map[string]option{
+		"few segments": withSegments(stream/8 + 1),
+		"a small disk": func(o *keeper.Options) { o.SmallDisk = true },
+	}, func(w *world, configure option) {
+		g := w.open(configure)
+		w.send(alice)
+		w.flush()
+		g.do(copyJob)
+		w.want("the store's calls for a count", w.callsDuring(func() { g.do(countJob) }), []string{})
+	})
+}
+
 func TestEightSegmentsAreEnough(t *testing.T) {
 	inVirtualTime(t, func(w *world) {
 		g := w.start(withSegments(stream / 8))
