@@ -111,7 +111,8 @@ func testPythonProject(t *testing.T, dir string, sdk version) {
 	paths := strings.TrimPrefix(pythonPath(t, sdk), "PYTHONPATH=") + "\n" + packagesOf(borrowed) + "\n"
 	check(t, os.WriteFile(filepath.Join(packagesOf(own), "borrowed.pth"), []byte(paths), 0o600))
 	link(t, filepath.Join(dir, ".venv/bin/gateway"), testservices.Gateway(t))
-	printed := runOffline(t, dir, []string{"PYTEST_DISABLE_PLUGIN_AUTOLOAD=1"}, own, "-m", "pytest", "-q")
+	env := []string{"PYTEST_DISABLE_PLUGIN_AUTOLOAD=1", "AETHER_TEST_GATEWAY=" + testservices.Gateway(t)}
+	printed := runOffline(t, dir, env, own, "-m", "pytest", "-q")
 	expectAllPassed(t, printed, " passed", " skipped")
 }
 
