@@ -68,7 +68,7 @@ func gatewayWithReleasedTemplate(t *testing.T, sdk version) string {
 	const script = `[ "$1" = new ] || exec '%[1]s' "$@"
 '%[2]s' "$@"
 cp '%[1]s' "$2/bin/gateway"
-for file in %[4]s web/aether.js web/aether.d.ts; do cp '%[3]s'/$file "$2/$file"; done
+for file in %[4]s web/aether.js; do cp '%[3]s'/$file "$2/$file"; done
 `
 	path := filepath.Join(t.TempDir(), "gateway")
 	writeScript(t, path, fmt.Sprintf(script, testservices.Gateway(t), try(newest().gateway()).or(t), newProject(t, sdk, "app"), sdkArchive))
