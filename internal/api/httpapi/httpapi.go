@@ -311,7 +311,6 @@ func (f *Frontend) serve(w http.ResponseWriter, r *http.Request, route Route, ne
 	if err := c.account(r.Context(), body, route.Opaque); err != nil {
 		return c.denied("http request", route.Workspace, err)
 	}
-	warnOfEmptyKey(w, r)
 	c.lossyBody = !route.Opaque && !input.IsUnicodeJSON(body)
 	ctx, stop := c.watch(r.Context(), f.closing, out, f.o.EndTimeout)
 	defer stop()

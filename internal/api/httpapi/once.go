@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"github.com/google/uuid"
@@ -40,9 +39,19 @@ func StartOnce(ctx context.Context, try func(context.Context, Request) (string, 
 	return "", &unknown
 }
 
-// warnOfEmptyKey marks the response to a request whose key protects nothing. Release 0.6.0 accepts such a request.
-func warnOfEmptyKey(w http.ResponseWriter, r *http.Request) {
-	if keys := r.Header.Values("Idempotency-Key"); len(keys) > 0 && keys[0] == "" {
-		w.Header().Set("Aether-Warning", "Idempotency-Key is empty, so a retry can run the agent again; set or omit it")
+// KeyHeader has the idempotency key of a request.
+const KeyHeader = "Idempotency-Key"
+
+// CheckKey checks the values of a request's [KeyHeader], which may have none. It rejects an empty
+// key, because the sender counts on it, but a retry would run again.
+func CheckKey(values []string) error {
+	for _, key := range values {
+		if key == "" {
+			return wireerr.InvalidField(KeyHeader, "it is empty, so a retry would run again; give it a unique value, or omit it")
+		}
+		if err := CheckName(KeyHeader, key); err != nil {
+			return err
+		}
 	}
+	return nil
 }

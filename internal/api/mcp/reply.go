@@ -17,29 +17,28 @@ import (
 const maxComparedJSON = 64 << 10
 
 // reply answers the question of a task.
-func reply(ctx context.Context, c *httpapi.Caller, in askInput) (warning string, err error) {
+func reply(ctx context.Context, c *httpapi.Caller, in askInput) (err error) {
 	input := httpapi.Input{Data: []byte(in.Message), QuestionToken: in.QuestionToken}
 	if input.Files, err = decodeFiles(in.Files); err != nil {
-		return "", err
+		return err
 	}
 	if in.QuestionID != nil {
 		input.Question = *in.QuestionID
-	} else if input.Question, warning, err = impliedQuestion(ctx, c, in); err != nil {
-		return "", err
+	} else if input.Question, err = impliedQuestion(ctx, c, in); err != nil {
+		return err
 	}
 	err = c.Reply(ctx, in.TaskID, input)
 	if err != nil && wireerr.From(err).Code == wireerr.StaleQuestion {
 		err = fmt.Errorf("%w; call get_task to read that question, and do not reuse this answer for it", err)
 	}
-	return warning, err
+	return err
 }
 
 // impliedQuestion returns the question of a reply without question_id; 0 means the open one.
 //
-// MCP has no idempotency key, so a reply that repeats an earlier one may be a host's retry. It must not
-// approve the next action of a resumable call. Other calls accept it, as in release 0.2.0.
-// A repeat in another spelling is accepted, as in release 0.6.0, but with a warning.
-func impliedQuestion(ctx context.Context, c *httpapi.Caller, in askInput) (question uint64, warning string, err error) {
+// MCP has no idempotency key, so a reply that repeats an earlier one may be a host's retry, which a model
+// may also spell differently. It must not approve the next action of a resumable call. Other calls accept it.
+func impliedQuestion(ctx context.Context, c *httpapi.Caller, in askInput) (uint64, error) {
 	call, err := c.Outline(ctx, in.TaskID)
 	if httpapi.IsNotFound(err) {
 		if _, err = c.Approval(ctx, in.TaskID, 0); err == nil {
@@ -47,27 +46,21 @@ func impliedQuestion(ctx context.Context, c *httpapi.Caller, in askInput) (quest
 		}
 	}
 	if err != nil || in.QuestionToken != "" || !call.Task.Replay.Required || call.Task.State.Over() {
-		return 0, "", err
+		return 0, err
 	}
 	if call, err = c.Read(ctx, in.TaskID); err != nil {
-		return 0, "", err
+		return 0, err
 	}
-	plain, resembles := plainForm(in.Message), false
+	plain := plainForm(in.Message)
 	for _, e := range call.Events {
 		if e.GetKind() != aetherv1.StoredEvent_KIND_INPUT || e.GetInterjected() {
 			continue
 		}
-		if string(e.GetData()) == in.Message {
-			return 0, "", wireerr.New(wireerr.StaleQuestion, "an earlier question already has this answer; call get_task to read the open question, and pass its question_id")
+		if strings.EqualFold(plainForm(string(e.GetData())), plain) {
+			return 0, wireerr.New(wireerr.StaleQuestion, "an earlier question already has this answer; call get_task to read the open question, and pass its question_id")
 		}
-		resembles = resembles || strings.EqualFold(plainForm(string(e.GetData())), plain)
 	}
-	open := call.Question()
-	if resembles && open != nil {
-		warning = fmt.Sprintf("Warning: this message resembles an earlier answer, but has answered the later question %q. "+
-			"If it was a retry, tell the user. Always pass question_id.", open.GetData())
-	}
-	return open.GetSeq(), warning, nil
+	return call.Question().GetSeq(), nil
 }
 
 // plainForm returns a text without the space around it, or JSON in its compact form with sorted members.

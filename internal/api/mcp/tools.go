@@ -115,7 +115,7 @@ func addTool[In, Out any](server *sdk.Server, run func(context.Context, *httpapi
 
 func ask(ctx context.Context, c *httpapi.Caller, in askInput) (*sdk.CallToolResult, taskView, error) {
 	wait, err := waitOf(in.WaitSeconds)
-	id, warning := in.TaskID, ""
+	id := in.TaskID
 	switch {
 	case err != nil:
 	case in.Message == "" && len(in.Files) == 0:
@@ -123,7 +123,7 @@ func ask(ctx context.Context, c *httpapi.Caller, in askInput) (*sdk.CallToolResu
 	case in.QuestionID != nil && (*in.QuestionID == 0 || *in.QuestionID > math.MaxInt64):
 		err = wireerr.New(wireerr.InvalidArgument, "question_id %d is not the id of a question; copy it from the result that asks, or omit it for a new request", *in.QuestionID)
 	case id != "":
-		warning, err = reply(ctx, c, in)
+		err = reply(ctx, c, in)
 	case in.QuestionID != nil:
 		err = wireerr.New(wireerr.InvalidArgument, "question_id requires task_id")
 	case in.QuestionToken != "":
@@ -146,9 +146,6 @@ func ask(ctx context.Context, c *httpapi.Caller, in askInput) (*sdk.CallToolResu
 	}
 	if err != nil {
 		err = fmt.Errorf("the agent got the message, but its task could not be read; call get_task with task_id %s: %w", id, err)
-	} else if warning != "" {
-		view.Next = strings.TrimSpace(warning + " " + view.Next)
-		result.Content = append(result.Content, &sdk.TextContent{Text: warning})
 	}
 	return result, view, err
 }

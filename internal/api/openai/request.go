@@ -19,7 +19,6 @@ import (
 // The headers of a request and of its response.
 const (
 	conversationHeader = "Aether-Conversation"
-	keyHeader          = "Idempotency-Key"
 	messageHeader      = "Aether-Message-Id"
 	answerHeader       = "Aether-Answer-Id"
 	parentHeader       = "Aether-Parent-Id"
@@ -103,12 +102,12 @@ func parseRequest(r *http.Request, caller *httpapi.Caller) (*request, error) {
 		return nil, wireerr.InvalidField(backgroundHeader, "it must be true or false")
 	}
 	q.readHeaders(r.Header, body.beginsChat())
-	return q, cmp.Or(checkIDs(r.Header), q.readMessages(&body))
+	return q, cmp.Or(httpapi.CheckKey(r.Header.Values(httpapi.KeyHeader)), checkIDs(r.Header), q.readMessages(&body))
 }
 
 // checkIDs also rejects a placeholder that a chat product has not filled in, which all its users would share.
 func checkIDs(h http.Header) error {
-	for _, name := range []string{httpapi.EndUserHeader, conversationHeader, keyHeader, messageHeader, answerHeader, parentHeader} {
+	for _, name := range []string{httpapi.EndUserHeader, conversationHeader, httpapi.KeyHeader, messageHeader, answerHeader, parentHeader} {
 		id := h.Get(name)
 		if err := httpapi.CheckName(name, id); err != nil {
 			return err
@@ -132,7 +131,7 @@ func (b *requestBody) beginsChat() bool {
 
 func (q *request) readHeaders(h http.Header, beginsChat bool) {
 	retries, _ := strconv.Atoi(h.Get(retryCountHeader)) // other clients omit it
-	q.contextID, q.key, q.isRetry = h.Get(conversationHeader), h.Get(keyHeader), retries > 0
+	q.contextID, q.key, q.isRetry = h.Get(conversationHeader), h.Get(httpapi.KeyHeader), retries > 0
 	if h.Get(messageHeader) == "" {
 		return
 	}

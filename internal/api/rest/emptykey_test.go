@@ -1,6 +1,7 @@
 package rest_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -8,13 +9,19 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/rest"
 )
 
-func TestOnlyAnEmptyKeyGetsAWarning(t *testing.T) {
+func TestAnEmptyKeyIsRejected(t *testing.T) {
 	t.Parallel()
-	ann := httpapitest.Start(t, rest.New).User("ann")
-	for key, c := range map[string]httpapitest.Client{"missing": ann, "set": ann.With("Idempotency-Key", "k"), "empty": ann.With("Idempotency-Key", "")} {
-		warning := c.Post("calls", say("hi")).Want(202).Header.Get("Aether-Warning")
-		if strings.Contains(warning, "Idempotency-Key is empty") != (key == "empty") {
-			t.Errorf("the key is %s, and the warning is %q", key, warning)
+	s := httpapitest.Start(t, rest.New).Serve()
+	ann := s.User("ann")
+	call := "calls/" + ann.Post(callAndWait, say("refund")).Want(200).At("id")
+	ann.Do("PUT", "schedules/a", `{"every":3600,"call":`+say("hi")+"}").Want(200)
+	for _, key := range []string{"", " "} {
+		for path, body := range map[string]string{"calls": say("hi"), call + "/messages": `{"text":"more"}`, "schedules/a/run": ""} {
+			ann.With("Idempotency-Key", key).Post(path, body).Want(400, "error.code=ERR_INVALID_ARGUMENT", "error.field=Idempotency-Key")
 		}
+	}
+	s.WantCalls(1)
+	if read := ann.Get(call).Want(200); strings.Contains(fmt.Sprint(read.JSON), "more") {
+		t.Errorf("the message was stored: %v", read.JSON)
 	}
 }

@@ -65,6 +65,8 @@ func (p parameter) check(values []string) error {
 		return wireerr.InvalidField(p.name, "it is repeated")
 	case p == tokenParam: // its list checks it
 		return nil
+	case p.name == httpapi.KeyHeader:
+		return httpapi.CheckKey(values)
 	case p.maximum == 0:
 		return httpapi.CheckName(p.name, values[0])
 	}

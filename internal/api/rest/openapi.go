@@ -138,7 +138,7 @@ func (p parameter) describe() *huma.Param {
 	switch {
 	case p.maximum > 0:
 		schema = &huma.Schema{Type: huma.TypeInteger, Minimum: new(float64(p.minimum)), Maximum: new(float64(p.maximum))}
-	case p == endUserParam, p.in == "path":
+	case p == endUserParam, p.name == httpapi.KeyHeader, p.in == "path":
 		schema.MinLength, schema.MaxLength = new(1), new(machine.MaxText)
 	case p != tokenParam:
 		schema.MaxLength = new(machine.MaxText)

@@ -43,8 +43,8 @@ var (
 	tokenParam = parameter{name: "page_token", in: "query", doc: "The next_page_token of the previous page."}
 
 	endUserParam    = parameter{name: httpapi.EndUserHeader, in: "header", doc: "The person for whom a service acts. Other callers must omit it."}
-	keyParam        = parameter{name: "Idempotency-Key", in: "header", doc: "A request that repeats the key gets the first call."}
-	messageKeyParam = parameter{name: keyParam.name, in: "header", doc: "A request that repeats the key and the content has no effect."}
+	keyParam        = parameter{name: httpapi.KeyHeader, in: "header", doc: "A request that repeats the key gets the first call."}
+	messageKeyParam = parameter{name: httpapi.KeyHeader, in: "header", doc: "A request that repeats the key and the content has no effect."}
 	lastEventParam  = parameter{name: "Last-Event-ID", in: "header", doc: "The id of the last event that the client has read."}
 )
 

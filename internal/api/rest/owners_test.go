@@ -46,7 +46,7 @@ func TestOtherUsersAndEndUsersGetNothing(t *testing.T) {
 func TestAServiceSharesItsCallsWithItsSDKAndKeepsItsFormerOnes(t *testing.T) {
 	t.Parallel()
 	s := httpapitest.Start(t, rest.New, gatewaytest.WithFiles(t)).Serve()
-	// A credential for the one specifier http has the owner that all had in release 0.3.0.
+	// A credential for the one specifier http has the owner sv::web::http, which stored calls of any specifier may have.
 	former, service := s.As(s.ServiceToken("http")), s.As(s.ServiceToken("*"))
 	sdk := s.Connect(client.ServiceReplica("web"), s.ServiceToken("*"))
 	former.Post(callAndWait, say("before", `"context_id":"old"`)).Want(200)

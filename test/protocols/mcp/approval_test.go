@@ -40,29 +40,33 @@ func TestRetriedAnswerWithoutAnIDApprovesNothing(t *testing.T) {
 	h.call("ask", yes).want(t, "completed", "[ann: yes][ann: yes]")
 }
 
-func TestRewrittenAnswerWithoutAnIDHasAWarning(t *testing.T) {
+func TestRewrittenAnswerWithoutAnIDApprovesNothing(t *testing.T) {
 	t.Parallel()
 	g := startGateway(t)
 	serveBank(g)
 	h := g.host(g.url+"/mcp/ws/shop", g.user("ann", "shop"), "")
 	for _, c := range []struct {
 		first, second string
-		warns         bool
+		repeats       bool
 	}{
 		{`{"a":1,"b":"é"}`, `{"b": "\u00e9", "a": 1}`, true},
+		{"yes", "Yes", true},
 		{"yes", "Yes\n", true},
 		{`{"a":1}`, `{"a":2}`, false},
 		{"9007199254740992", "9007199254740993", false},
 		{"1 apple", "1 pear", false},
 	} {
 		id := h.call("ask", arguments{"agent": "bank", "message": "go"}).fields["task_id"]
-		h.call("ask", arguments{"task_id": id, "message": c.first})
-		r := h.call("ask", arguments{"task_id": id, "message": c.second}).want(t, "completed", "[ann: "+c.first+"][ann: "+c.second+"]")
-		for _, text := range []string{r.text, fmt.Sprint(r.fields["next"])} {
-			if strings.Contains(text, `has answered the later question "Pay 500?"`) != c.warns {
-				t.Errorf("%q after %q: %s", c.second, c.first, text)
+		open := h.call("ask", arguments{"task_id": id, "message": c.first}).want(t, "input_required", "[ann: "+c.first+"]")
+		second := arguments{"task_id": id, "message": c.second}
+		if c.repeats {
+			if r := h.call("ask", second); !r.IsError || !strings.Contains(r.text, "ERR_STALE_QUESTION") || !strings.Contains(r.text, "an earlier question already has this answer") {
+				t.Fatalf("%q after %q: %s", c.second, c.first, r.text)
 			}
+			h.call("get_task", arguments{"task_id": id}).want(t, "input_required", "[ann: "+c.first+"]")
+			second["question_id"] = open.fields["question_id"]
 		}
+		h.call("ask", second).want(t, "completed", "[ann: "+c.first+"][ann: "+c.second+"]")
 	}
 }
 
