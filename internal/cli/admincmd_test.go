@@ -97,8 +97,8 @@ func TestOperatorCommands(t *testing.T) {
 		t.Errorf("tail ended with %d\n%s", code, tail.stderr)
 	}
 
-	if rows := rowsOf(t, dir, "where", "m-1"); len(rows) != 1 || rows[0]["state"] != "stored" {
-		t.Errorf("where: %v", rows)
+	if rows := rowsOf(t, dir, "message-status", "m-1"); len(rows) != 1 || rows[0]["state"] != "stored" {
+		t.Errorf("message-status: %v", rows)
 	}
 	if rows := rowsOf(t, dir, "message-status", "m-1"); len(rows) != 1 || rows[0]["state"] != "stored" {
 		t.Errorf("message-status: %v", rows)
@@ -106,24 +106,24 @@ func TestOperatorCommands(t *testing.T) {
 	if rows := rowsOf(t, dir, "backlog", "peek", "ag::demo::echo::1"); len(rows) != 1 || rows[0]["message_id"] != "m-1" {
 		t.Errorf("backlog: %v", rows)
 	}
-	failing(t, 2, "Try `gateway backlog peek --help`", "mail", "peek")
-	failing(t, 1, "the log has no message", "where", "m-unknown", "--data-dir", dir)
-	failing(t, 1, "omit --since", "where", "m-unknown", "--since", "1h", "--data-dir", dir)
-	rows = rowsOf(t, dir, "mail", "peek", "ag::demo::echo::1")
+	failing(t, 2, "Try `gateway backlog peek --help`", "backlog", "peek")
+	failing(t, 1, "the log has no message", "message-status", "m-unknown", "--data-dir", dir)
+	failing(t, 1, "omit --since", "message-status", "m-unknown", "--since", "1h", "--data-dir", dir)
+	rows = rowsOf(t, dir, "backlog", "peek", "ag::demo::echo::1")
 	if len(rows) != 1 || rows[0]["message_id"] != "m-1" {
-		t.Fatalf("mail: %v", rows)
+		t.Fatalf("backlog peek: %v", rows)
 	}
 	position := fmt.Sprintf("%.0f", rows[0]["position"])
-	if rows := rowsOf(t, dir, "mail", "skip", "ag::demo::echo::1"); len(rows) != 1 || rows[0]["skipped"] != 1.0 {
+	if rows := rowsOf(t, dir, "backlog", "skip", "ag::demo::echo::1"); len(rows) != 1 || rows[0]["skipped"] != 1.0 {
 		t.Errorf("skipped: %v", rows)
 	}
-	failing(t, 1, "no pending messages", "mail", "skip", "ag::demo::echo::1", "--data-dir", dir)
-	succeed(t, nil, "mail", "replay", "ag::demo::echo::1", "--from", position, "--data-dir", dir)
-	if rows := rowsOf(t, dir, "mail", "peek", "ag::demo::echo::1"); len(rows) != 1 {
+	failing(t, 1, "no pending messages", "backlog", "skip", "ag::demo::echo::1", "--data-dir", dir)
+	succeed(t, nil, "backlog", "replay", "ag::demo::echo::1", "--from", position, "--data-dir", dir)
+	if rows := rowsOf(t, dir, "backlog", "peek", "ag::demo::echo::1"); len(rows) != 1 {
 		t.Errorf("replayed: %v", rows)
 	}
-	succeed(t, nil, "mail", "purge", "ag::demo::echo::1", "--data-dir", dir)
-	if rows := rowsOf(t, dir, "mail", "peek", "ag::demo::echo::1"); len(rows) != 0 {
+	succeed(t, nil, "backlog", "purge", "ag::demo::echo::1", "--data-dir", dir)
+	if rows := rowsOf(t, dir, "backlog", "peek", "ag::demo::echo::1"); len(rows) != 0 {
 		t.Errorf("purged: %v", rows)
 	}
 
@@ -196,16 +196,14 @@ func TestOperatorCommands(t *testing.T) {
 	if out := succeed(t, nil, "rule", "explain", "us::bob::1", "gu::team", "--data-dir", dir); !strings.Contains(out, `refused: user "bob" is not a member of workspace "team": an operator removed them`) {
 		t.Errorf("explained for a removed member: %s", out)
 	}
-	for _, flag := range []string{"--clear-override", "--unrule"} {
-		excluded := func(args ...string) bool {
-			rows := rowsOf(t, dir, append([]string{"workspace", "members", "team"}, args...)...)
-			return slices.ContainsFunc(rows, func(r map[string]any) bool { return r["user"] == "eve" && r["ruling"] == "out" })
-		}
-		if !excluded("--remove", "eve") || excluded(flag, "eve") {
-			t.Errorf("%s did not clear the override", flag)
-		}
+	excluded := func(args ...string) bool {
+		rows := rowsOf(t, dir, append([]string{"workspace", "members", "team"}, args...)...)
+		return slices.ContainsFunc(rows, func(r map[string]any) bool { return r["user"] == "eve" && r["ruling"] == "out" })
 	}
-	failing(t, 1, "the user is unknown in this workspace", "workspace", "members", "team", "--unrule", "unknown-user", "--data-dir", dir)
+	if !excluded("--remove", "eve") || excluded("--clear-override", "eve") {
+		t.Error("--clear-override did not clear the override")
+	}
+	failing(t, 1, "the user is unknown in this workspace", "workspace", "members", "team", "--clear-override", "unknown-user", "--data-dir", dir)
 	failing(t, 2, `invisible character, which is not allowed: "te\u200bam"`, "workspace", "create", "te\u200bam", "--data-dir", dir)
 	// Deleting a workspace revokes the keys scoped only to it, and warns about the others.
 	createKey := func(name string, workspaces ...string) {
@@ -274,11 +272,11 @@ func TestOperatorCommands(t *testing.T) {
 		{"sessions", "kick"},
 		{"tail", "nonsense"},
 		{"tail", "ga::w", "--count", "-1"},
-		{"mail", "peek", "nonsense"},
-		{"mail", "skip", "ag::demo::echo::1", "--count", "0"},
-		{"mail", "replay", "ag::demo::echo::1"},
-		{"mail", "replay", "ag::demo::echo::1", "--from", "1", "--since", "1h"},
-		{"where", "m", "--since", "yesterday"},
+		{"backlog", "peek", "nonsense"},
+		{"backlog", "skip", "ag::demo::echo::1", "--count", "0"},
+		{"backlog", "replay", "ag::demo::echo::1"},
+		{"backlog", "replay", "ag::demo::echo::1", "--from", "1", "--since", "1h"},
+		{"message-status", "m", "--since", "yesterday"},
 		{"audit", "list", "--limit", "0"},
 		{"rule", "add", "perhaps", "--principal", "*", "--address", "*"},
 		{"rule", "add", "deny"},

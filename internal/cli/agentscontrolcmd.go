@@ -20,15 +20,6 @@ type controlFlags struct {
 func (c *controlFlags) change(p *program, r *adminv1.ControlAgentRequest) error {
 	r.Address = c.Address
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		if r.GetTasks() {
-			list, err := once(ctx, o, o.ListAgentControls, &adminv1.ListAgentControlsRequest{})
-			if err != nil {
-				return err
-			}
-			if !list.GetSupportsTasks() {
-				return errUnsupported("--tasks")
-			}
-		}
 		changed, err := once(ctx, o, o.ControlAgent, r)
 		if err != nil {
 			return err

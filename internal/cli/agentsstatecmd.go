@@ -6,15 +6,13 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
-	"os"
 	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf16"
-	"unicode/utf8"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/base/input"
 )
 
 // maxStateFile allows for the indentation of the largest state.
@@ -74,26 +72,26 @@ func isPrintedState(value string) bool {
 	return members["address"] != nil && members["revision"] != nil && members["changed_at_ms"] != nil && members["state"] != nil
 }
 
-// readState returns a file's JSON without its indentation, and without the byte order mark of some editors.
+// readState returns a file's JSON without its indentation.
 func readState(p *program, path string) (string, error) {
-	from := p.stdin
-	if path != "-" {
-		file, err := os.Open(path)
-		if err != nil {
-			return "", err
+	var content []byte
+	var err error
+	if path == "-" {
+		path = "standard input"
+		if content, err = input.ReadAll(p.stdin, maxStateFile); err != nil {
+			err = fmt.Errorf("%s: %w", path, err)
 		}
-		defer file.Close()
-		from = file
+	} else {
+		content, err = input.ReadFile(p.file(path, ""), maxStateFile)
 	}
-	content, err := io.ReadAll(io.LimitReader(from, maxStateFile))
 	if err != nil {
 		return "", err
 	}
-	if !utf8.Valid(content) {
-		return "", usagef("%s is not in UTF-8; nothing was changed", path)
+	if content, err = input.Decode(content); err != nil {
+		return "", usagef("%s: %v; nothing was changed", path, err)
 	}
 	var compact bytes.Buffer
-	if err := json.Compact(&compact, bytes.TrimPrefix(content, []byte("\uFEFF"))); err != nil {
+	if err := json.Compact(&compact, content); err != nil {
 		return "", usagef("%s is not one JSON value: %v; nothing was changed", path, err)
 	}
 	return compact.String(), nil

@@ -11,6 +11,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/api/a2a/a2atest"
+	"github.com/aether-gateway/gateway/internal/base/input/inputtest"
 )
 
 func TestAgentsStatePrintsAndReplacesAState(t *testing.T) {
@@ -53,7 +54,14 @@ func TestAgentsStatePrintsAndReplacesAState(t *testing.T) {
 	expect("", "--replace "+file+" --if-revision "+printed.Revision.String(), 0, `"cents": 1`, "expire.")
 	expect(`{"cents":2}`, "--replace - -o json", 0, `"state":{"cents":2}`)
 	expect(`{"cents":`, "--replace -", 2, "not one JSON value")
-	expect("\xff\xfe{\x00}\x00", "--replace -", 2, "not in UTF-8")
+	const state = "{\n\"name\": \"Hélène 😀\"\n}\n"
+	for _, content := range inputtest.Rejected(state) {
+		expect(string(content), "--replace -", 2, "save the file as UTF-8; nothing was changed")
+	}
+	expect("{\n\"name\": \"H\xe9l\xe8ne\"}", "--replace -", 2, "line 2 is not UTF-8")
 	expect("", "--if-revision 1", 2, "needs --replace")
 	expect("", "", 0, `"cents": 2`)
+	for _, content := range inputtest.Forms(state) {
+		expect("", "--replace "+write(t, file, string(content))+" -o json", 0, `"state":{"name":"Hélène 😀"}`)
+	}
 }

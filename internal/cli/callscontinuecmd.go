@@ -118,18 +118,10 @@ func insertedBy(hold *adminv1.CallHold) string {
 		return "no handler has tried the call, so the code may need new operations"
 	case hold.GetInserted() != "":
 		return "the handler needs " + withoutControls(hold.GetInserted()) + " before the journal's last operation"
-	case hold.Inserted == nil && len(hold.GetMissing()) > 0:
-		return "the handler may need new operations, which releases before 0.6.0 do not report"
+	case hold.Inserted == nil && len(hold.GetMissing()) > 0: // a stored report may lack the field
+		return "the handler may need new operations, because its report does not say whether it does"
 	}
 	return ""
-}
-
-// missingNames falls back to the ids, because a gateway before 0.6.0 sends no names.
-func missingNames(hold *adminv1.CallHold) []string {
-	if len(hold.GetMissingNames()) > 0 {
-		return hold.GetMissingNames()
-	}
-	return hold.GetMissing()
 }
 
 // callWithDetails returns nil if there is no such call.
@@ -146,7 +138,7 @@ func printHold(out io.Writer, call *adminv1.Call) {
 	var text strings.Builder
 	fmt.Fprintf(&text, "%s was held at %s by %s: %s\n", call.GetCallId(), clock(hold.GetAtMs()), cmp.Or(hold.GetWorker(), "the gateway"), hold.GetDescription())
 	fmt.Fprintf(&text, "  the call has version %d, and the handler version %d\n", call.GetVersion(), hold.GetHandlerVersion())
-	for _, id := range missingNames(hold) {
+	for _, id := range hold.GetMissingNames() {
 		fmt.Fprintf(&text, "  not repeated: %s\n", id)
 	}
 	if hold.GetUntilRetry() {
@@ -159,7 +151,7 @@ func printHold(out io.Writer, call *adminv1.Call) {
 func printHeldCalls(p *program, output string, calls []*adminv1.Call) error {
 	err := table(p, output, calls, []string{"CALL", "TO", "CALLER", "VERSION", "NOT REPEATED", "CAUSE"}, func(c *adminv1.Call) []string {
 		missing := ""
-		if all := missingNames(c.GetHold()); len(all) > 0 {
+		if all := c.GetHold().GetMissingNames(); len(all) > 0 {
 			missing = all[0]
 		}
 		if others := c.GetHold().GetMissingCount() - 1; others > 0 {

@@ -75,7 +75,7 @@ func candidates(root *kong.Node, words []string) []string {
 		case strings.HasPrefix(word, "-"):
 			pending = valueFlag(node, word)
 		default:
-			if at := slices.IndexFunc(node.Children, func(n *kong.Node) bool { return n.Name == word || slices.Contains(n.Aliases, word) }); at >= 0 {
+			if at := slices.IndexFunc(node.Children, func(n *kong.Node) bool { return n.Name == word }); at >= 0 {
 				node = node.Children[at]
 			}
 		}

@@ -15,7 +15,7 @@ func TestCompletionCandidates(t *testing.T) {
 	for line, want := range map[string]string{
 		"works":                          "workspace",
 		"help works":                     "workspace",
-		"mail p":                         "peek purge",
+		"backlog p":                      "peek purge",
 		"tasks list --outp":              "--output",
 		"tasks list -o ":                 "table json",
 		"tasks list --output = j":        "json",

@@ -13,7 +13,7 @@ import (
 func TestVersionFlagAndHelpCommand(t *testing.T) {
 	t.Parallel()
 	for alias, original := range map[string]string{
-		"--version": "version", "help": "--help", "help tasks show": "tasks show --help", "help mail": "backlog --help",
+		"--version": "version", "help": "--help", "help tasks show": "tasks show --help", "help backlog": "backlog --help",
 	} {
 		if got, want := succeed(t, nil, strings.Fields(alias)...), succeed(t, nil, strings.Fields(original)...); got != want || got == "" {
 			t.Errorf("gateway %s printed\n%s\nwant\n%s", alias, got, want)
@@ -44,7 +44,7 @@ func TestPeekAndShowPrintWhatWasSent(t *testing.T) {
 	launchDev(t, dir).stderr.wait(t, "Try these, each in its own terminal")
 	const agent, text = "ag::demo::echo::10", "👩\u200d💻\u3000می\u200cروم"
 	succeed(t, nil, "send", "--data-dir", dir, "--as", "us::alice::cli", "--to", agent, "--text", text, "--timeout", "60s")
-	if out := succeed(t, nil, "mail", "peek", agent, "--data-dir", dir, "--timeout", "60s"); !strings.Contains(out, text) {
+	if out := succeed(t, nil, "backlog", "peek", agent, "--data-dir", dir, "--timeout", "60s"); !strings.Contains(out, text) {
 		t.Errorf("peek printed %+q", out)
 	}
 

@@ -74,9 +74,9 @@ type commands struct {
 	Status    statusCmd        `cmd:"" help:"Show the totals of backlogs, queued tasks and dead letters, the work that fails, and the largest backlogs."`
 	Sessions  sessionsCmd      `cmd:"" help:"List and disconnect sessions."`
 	Tail      tailCmd          `cmd:"" help:"Watch the messages sent to an address, without consuming them."`
-	Where     messageStatusCmd `cmd:"" name:"message-status" aliases:"where" help:"Show the status of a message: stored, delivered, acked, dropped (nacked without requeue), expired, refused, given up (dead-lettered) or skipped."`
+	Message   messageStatusCmd `cmd:"" name:"message-status" help:"Show the status of a message: stored, delivered, acked, dropped (nacked without requeue), expired, refused, given up (dead-lettered) or skipped."`
 	Topics    topicsCmd        `cmd:"" help:"List addresses with their message rate and backlog."`
-	Mail      backlogCmd       `cmd:"" name:"backlog" aliases:"mail" help:"Rank the backlogs of pending messages, or inspect, skip or replay one."`
+	Backlog   backlogCmd       `cmd:"" help:"Rank the backlogs of pending messages, or inspect, skip or replay one."`
 	Dead      deadCmd          `cmd:"" name:"dead-letters" help:"List, replay or purge dead letters."`
 	Triggers  triggersCmd      `cmd:"" help:"List the triggers, which make calls of events, and replay missed events."`
 	Schedules schedulesCmd     `cmd:"" help:"List the schedules of all callers, or delete one."`
@@ -239,12 +239,10 @@ func (p *program) fail(err error, command *kong.Node) int {
 	switch {
 	case errors.As(err, &silent):
 	case errors.As(err, &usage):
-		// kong's FullPath would include the aliases, in parentheses.
-		path := ""
-		for n := command; n != nil && n.Parent != nil; n = n.Parent {
-			path = " " + n.Name + path
+		help := p.name()
+		if command != nil {
+			help = strings.TrimSpace(help + " " + command.Path())
 		}
-		help := p.name() + path
 		fmt.Fprintf(p.stderr, "gateway: %s\nTry `%s --help`.\n", lines(usage.text), help)
 		return exitUsage
 	case errors.As(err, &problems):

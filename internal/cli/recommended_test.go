@@ -109,7 +109,7 @@ func TestNewDeploymentsHaveTheSafeSettingsOfInit(t *testing.T) {
 		t.Errorf("init does not prepare a new directory for many tasks: %v", settings)
 	}
 	for name, want := range settings {
-		// Running deployments read that file too, and the previous release rejects these two keys.
+		// Running deployments read that file too, and these two keys would make them keep less data.
 		if name == "AETHER_TASKS_COMPLETED_RETENTION" || name == "AETHER_AUDIT_COMPLETED_TASKS" {
 			if !strings.Contains(readFile(t, "deploy/recommended.env"), "\n# "+name+"="+want+"\n") || dotenv[name] != "" {
 				t.Errorf("deploy/recommended.env must name %s=%s, but only in a comment", name, want)

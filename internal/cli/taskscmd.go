@@ -55,19 +55,12 @@ func (c *tasksListCmd) Run(p *program) error {
 		if limit == 0 {
 			limit = everything
 		}
-		var ignoresTarget bool
 		all, err := gather(ctx, o, o.ListTasks, &adminv1.ListTasksRequest{
 			Workspace: c.Workspace, Statuses: c.Status, Identity: identity, IncludeViewed: c.User != "", TaskType: c.Type,
 			Target: selection.GetTarget(), Implementation: selection.GetImplementation(),
-		}, limit, func(page *adminv1.ListTasksResponse) []*adminv1.Task {
-			ignoresTarget = page.GetTarget() != selection.GetTarget()
-			return page.GetTasks()
-		})
+		}, limit, (*adminv1.ListTasksResponse).GetTasks)
 		if err != nil {
 			return err
-		}
-		if ignoresTarget {
-			return errUnsupported("--to with an address")
 		}
 		return printTasks(p, c.Output, all)
 	})

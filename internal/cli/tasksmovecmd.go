@@ -9,11 +9,6 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 )
 
-// errUnsupported is the error for an option that the gateway would ignore.
-func errUnsupported(option string) error {
-	return fmt.Errorf("the gateway does not support %s; upgrade it first", option)
-}
-
 // taskSelectionFlags select the tasks of a command that changes many.
 type taskSelectionFlags struct {
 	To        *string `placeholder:"ADDRESS" help:"Only tasks for this identity or pool (tb), or for the workers of this name."`

@@ -78,9 +78,6 @@ func (c *workspaceUsageCmd) Run(p *program) error {
 				return fmt.Errorf("the workspace %q does not exist", c.Name)
 			}
 		}
-		if len(all) > 0 && all[0].GetStorage() == nil {
-			return errors.New("the gateway is of an earlier release, which does not report storage usage")
-		}
 		slices.SortStableFunc(all, func(a, b *adminv1.Workspace) int {
 			return cmp.Compare(b.GetStorage().GetTotal(), a.GetStorage().GetTotal())
 		})
@@ -139,7 +136,7 @@ type workspaceMembersCmd struct {
 	Workspace string   `arg:"" help:"The workspace."`
 	Add       []string `sep:"none" placeholder:"USER" help:"Make this user a member, regardless of their credentials."`
 	Remove    []string `sep:"none" placeholder:"USER" help:"Exclude this user, regardless of their credentials, end their sessions in the workspace, and cancel their open calls."`
-	Clear     []string `name:"clear-override" aliases:"unrule" sep:"none" placeholder:"USER" help:"Clear this user's membership override, so that their credentials decide again. Alias: --unrule."`
+	Clear     []string `name:"clear-override" sep:"none" placeholder:"USER" help:"Clear this user's membership override, so that their credentials decide again."`
 	limitFlag
 	outputFlag
 	adminFlags
