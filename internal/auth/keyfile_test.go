@@ -92,13 +92,14 @@ func TestOneTrailingNewlineIsDropped(t *testing.T) {
 	if _, err := v.Verify(context.Background(), forge(t, header(HS256), goodPayload(), testSecret)); err != nil {
 		t.Error(err)
 	}
-	keys, err = LoadKeyFiles(write(t, "k1.hs256", testSecret+"\n\n"))
+	const binary = "\xfe" + testSecret
+	keys, err = LoadKeyFiles(write(t, "k1.hs256", binary+"\n\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	v, _ = setup(t, func(o *Options) { o.Keys = keys })
-	if _, err := v.Verify(context.Background(), forge(t, header(HS256), goodPayload(), testSecret+"\n")); err != nil {
-		t.Error("only one newline is dropped:", err)
+	if _, err := v.Verify(context.Background(), forge(t, header(HS256), goodPayload(), binary+"\n")); err != nil {
+		t.Error("a binary secret loses only one newline:", err)
 	}
 }
 

@@ -155,6 +155,7 @@ func TestErrorsNameTheCause(t *testing.T) {
 		"rate.messages: ${RATE}":                   "refers to the environment variable RATE, which is not set",
 		"\tlog: {}":                                "line 1 is indented with a tab",
 		"instance_id:\u00a0a\nlog:\n":              "line 1 contains a no-break space",
+		"instance_id:\u00a0a\n\n# b\n# c\nlog:\n":  "line 1 contains a no-break space",
 		"```yaml\nlog:\n```\n":                     "line 1 is a Markdown code fence",
 		"a: &a [*a]":                               "64 levels",
 		"topics: " + strings.Repeat("[", 20_000):   "64 levels",

@@ -109,6 +109,7 @@ func syntaxError(err error, text string) error {
 	case word != "":
 		return fmt.Errorf(`is not valid YAML: line %d has an address with braces inside { } or [ ]; put that value in quotes, as in "ag::shop::account::{user}"`, n)
 	}
+	const noBreakSpace = "is not valid YAML: line %d contains a no-break space; use plain spaces"
 	from := 1 // the parser does not name the first line
 	if m := errorLine.FindStringSubmatch(err.Error()); m != nil {
 		from, _ = strconv.Atoi(m[1])
@@ -120,9 +121,11 @@ func syntaxError(err error, text string) error {
 		switch n := i + 1; {
 		case strings.Contains(indentation, "\t") && n >= from && (n <= from+1 || strings.Contains(err.Error(), " tab ")):
 			return fmt.Errorf("is not valid YAML: line %d is indented with a tab; use spaces", n)
+		case n <= from+1 && strings.Contains(content, ":\u00a0"): // blank lines and comments may precede the parser's error
+			return fmt.Errorf(noBreakSpace, n)
 		case n < from-1 || n > from+1:
 		case strings.ContainsRune(content, '\u00a0'):
-			return fmt.Errorf("is not valid YAML: line %d contains a no-break space; use plain spaces", n)
+			return fmt.Errorf(noBreakSpace, n)
 		case commentedFilter.MatchString(line):
 			return fmt.Errorf("is not valid YAML: the filter on line %d %s", n, quoteFilter)
 		case strings.HasPrefix(line, "```"):
