@@ -59,7 +59,7 @@ func takeUploads(m *a2a.Message) (files []httpapi.File) {
 }
 
 // sameFiles reports whether an input has the stored attachments. It disregards the files in its payload if
-// none are stored, as in release 0.2.0.
+// none are stored, because a stored input may have its files only inside its payload.
 func sameFiles(in httpapi.Input, stored []*aetherv1.FileRef) bool {
 	if len(stored) == 0 && in.MediaType != "" {
 		return !slices.ContainsFunc(in.Files, func(f httpapi.File) bool { return f.URI != "" })

@@ -16,7 +16,7 @@ func TestAServiceListsTheTasksOfBothItsOwnersAndNoneOfItsEndUsers(t *testing.T) 
 	token := func(specifiers string) string {
 		return s.Token(auth.Claims{Kind: auth.KindService, Workspaces: []string{"shop"}, Impl: "web", Spec: specifiers})
 	}
-	// A credential for the one specifier http has the owner that all had in release 0.3.0.
+	// A credential for the one specifier http has the owner sv::web::http, which stored calls of any specifier may have.
 	former, service := s.Client("JSON-RPC", a2atest.Path, token("http")), s.Client("JSON-RPC", a2atest.Path, token("*"))
 	s.expect("an end user", request{token: token("*"), header: map[string]string{"Aether-End-User": "ann"}}, 200, "sv::web::http")
 	var want, got []a2a.TaskID

@@ -30,7 +30,7 @@ type parking struct {
 	State  a2a.TaskState `json:"state"`
 	// Question is a digest of the question's text.
 	Question string `json:"question"`
-	// Data is a digest of the question's data. The record of an older connector lacks it.
+	// Data is a digest of the question's data. A stored record may lack it.
 	Data string `json:"data,omitempty"`
 }
 

@@ -17,7 +17,7 @@ func TestOnlyARecordWithADigestOfTheDataComparesIt(t *testing.T) {
 		"the same data is no change":          !parkingAt("1", small).leftFor(small),
 		"other data is a change":              parkingAt("1", small).leftFor(large),
 		"added data is a change":              parkingAt("1", plain).leftFor(small),
-		"an older record disregards the data": !released.leftFor(small),
+		"a record without data disregards it": !released.leftFor(small),
 	} {
 		if !holds {
 			t.Error("it is not true that", name)

@@ -80,7 +80,7 @@ func TestAConversationKeepsOnlyAContextIDThatItsServerConfirmed(t *testing.T) {
 	f := start(t, "JSON-RPC", true, time.Minute)
 	f.leave()
 	user := a2atest.Must(f.Connect(client.Options{Identity: client.User("alice", "cli"), Token: f.UserToken("alice", "shop")}))(t)
-	// Each call stores a link as the connector of release 0.2.0 does.
+	// Each call stores a link that names its context, whether or not a server has confirmed it.
 	for context, c := range map[string]struct{ specifier, task string }{"kept": {"1", "t"}, "refused": {"1", ""}, "foreign": {"2", "t"}} {
 		agent := a2atest.Must(f.connect(client.Options{Identity: client.Agent("shop", "billing", c.specifier), Token: f.AgentToken("shop", "billing")}))(t)
 		go func() { _ = agent.Serve(f.Ctx, writeNote) }()

@@ -80,7 +80,7 @@ func hostOf(call *client.Call) (host, error) {
 	h := host{owner: call.RootCaller, caller: call.Caller}
 	switch {
 	case call.RootCaller == "":
-		return h, errors.New("a tool call needs gateways of release 0.6.0 or later")
+		return h, errors.New("the call names no root caller, on whose behalf the tool would run")
 	case call.User != "":
 		h.owner, h.person = userPrefix+call.User, call.User
 	case isEndUser(call.RootCaller):

@@ -46,7 +46,7 @@ func (clientFiles) isReadable(ctx context.Context, f *client.File) bool {
 }
 
 // sharedLists stores an unchanged list of tools once, as a file that each call with that list contains. The gateway
-// keeps a file as long as any of its calls, and every release with joined tools reads content from a file.
+// keeps a file as long as any of its calls.
 //
 // It is no cache: each call has passed the rules and has got its own list, and only then finds a file by those bytes.
 // It is safe for concurrent use.
