@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from .. import notices
 from .. import proto as pb
 from .._connection.connection import Connection, Part, Route
 from .._connection.link import Link
@@ -18,7 +17,6 @@ class Recovery(Part):
         self._connection = connection
         self._ticket = b""
         self._positions: dict[str, int] = {}
-        self._had_session = False
         connection.routes["heartbeat"] = self._on_heartbeat
         self._observe("msg", self._on_message)
         self._observe("gap", self._on_gap)
@@ -41,26 +39,7 @@ class Recovery(Part):
             init.recovery.positions.update(self._positions)
 
     def attach(self, link: Link) -> None:
-        """Reports the gaps itself after a reconnect that the gateway cannot recover."""
-        if self._had_session and not self._ticket:
-            self._positions.clear()
-            for address in self._shared_addresses(link):
-                self._connection.notifier.put(notices.Gap(address, "reconnected", 0))
-        self._had_session, self._ticket = True, link.recovery_ticket
-
-    def _shared_addresses(self, link: Link) -> list[str]:
-        """If a user's workspace is unknown, one empty address stands for its addresses."""
-        identity = self._connection.identity
-        workspace = self._connection.workspace or link.first_workspace
-        if identity.kind == "ag":
-            return [f"ga::{workspace}"]
-        if identity.kind == "metrics":
-            return ["metric::receiver0"]
-        if identity.kind != "us":
-            return []
-        if not workspace:
-            return [""]
-        return [f"gu::{workspace}", f"uw::{identity.segments[0]}::{workspace}"]
+        self._ticket = link.recovery_ticket
 
     def _on_message(self, link: Link, frame: pb.IncomingMessage) -> None:
         if frame.topic.startswith(("uw::", "gu::", "ga::")) and frame.HasField("position"):
