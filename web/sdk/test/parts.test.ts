@@ -132,9 +132,9 @@ test("the media type of text has any letter case", (): void => {
   assert.equal(textOf("Text/Plain; charset=UTF-8", new TextEncoder().encode("no")), "no");
 });
 
-test("text follows its byte order mark, or else its charset", () => {
+test("text follows its byte order mark or its charset, unless it is UTF-8", () => {
   assert.equal(textOf("text/plain; charset=iso-8859-1", Buffer.from("Müller", "latin1")), "Müller");
-  assert.equal(textOf("text/plain; charset=iso-8859-1", Buffer.from("Müller")), "MÃ¼ller");
+  assert.equal(textOf("text/plain; charset=iso-8859-1", Buffer.from("Müller")), "Müller");
   assert.equal(textOf("text/plain; charset=iso-8859-1", Buffer.from("\ufeffMüller", "utf16le")), "Müller");
   assert.equal(textOf("text/plain; charset=ISO-8859-1", Buffer.from("32302080", "hex")), "20 €");
   assert.equal(textOf("text/plain; charset=Shift_JIS", Buffer.from("fbfc8bb48740", "hex")), "髙橋①");

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readRequest } from "../src/agent/request.js";
+import type { StoredFile } from "../src/index.js";
 
 const name: string = "Hélène";
 const marked: string = `\ufeff${name}`;
@@ -15,6 +16,7 @@ for (const [what, mediaType, data, text] of [
   ["a mark that contradicts the charset", "text/csv; charset=windows-1252", Buffer.from(marked), name],
   ["a declared charset", 'text/csv; charset="windows-1252"', Buffer.from("e980", "hex"), "é€"],
   ["ISO-2022-JP, although that is valid UTF-8", "text/plain; charset=ISO-2022-JP", Buffer.from("1b2442467c4b5c1b2842", "hex"), "日本"],
+  ["a string, which the SDKs send as UTF-8 under any charset", "text/plain; charset=iso-8859-1", Buffer.from(name), name],
   ["an export with a stray NUL", "text/csv", Buffer.from(`${name.repeat(10)}\0`), `${name.repeat(10)}\0`],
   ["UTF-8 under an unknown charset", "text/csv; charset=unknown", Buffer.from(name), name],
 ] as const) {
@@ -34,6 +36,13 @@ for (const [what, mediaType, data] of [
     assert.deepEqual(await read(mediaType, data), [{ type: "text", text }]);
   });
 }
+
+test("a file follows its charset, even if it is valid UTF-8", async () => {
+  const data: Uint8Array = Buffer.from("é");
+  const file = { name: "a.txt", mediaType: "text/plain; charset=windows-1252", size: data.length, bytes: async () => data } as StoredFile;
+  const parts: unknown = await readRequest({ mediaType: "", data: new Uint8Array(), text: "", files: [file] });
+  assert.deepEqual(parts, [{ type: "text", text: "The file 'a.txt':\nÃ©" }]);
+});
 
 test("a model gets an image as a file, and a notice in place of other binary data", async () => {
   const data: Uint8Array = Buffer.from("89504e470d0a1a0a0000000d", "hex");

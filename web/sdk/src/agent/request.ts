@@ -1,6 +1,6 @@
 // Turns a call's request into a user message.
 import type { FilePart, TextPart, UserContent } from "ai";
-import { binaryString, decodeText, textOf } from "../calls/content.js";
+import { binaryString, decodeText, isString, textOf } from "../calls/content.js";
 import type { StoredFile } from "../calls/files.js";
 import { drop } from "../messages/retry.js";
 import type { Call } from "../worker/call.js";
@@ -55,7 +55,8 @@ function contentParts({ mediaType, data, text, files }: Request): Part[] {
     const { message } = JSON.parse(textOf("", data)) as { message: { parts: { text?: string; url?: string; data?: unknown }[] } };
     return message.parts.filter((p) => files.length === 0 || !("raw" in p)).map((p) => textPart(p.text ?? p.url ?? JSON.stringify(p.data ?? p)));
   }
-  return [partOf("request", mediaType, data, "")];
+  const withoutCharset: string = mediaType.replace(/;.*/s, "");
+  return [partOf("request", isString(data) ? withoutCharset : mediaType, data, "")];
 }
 
 export async function readRequest(request: Request, limit: number = maxAttached): Promise<UserContent> {

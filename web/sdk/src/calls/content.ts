@@ -25,7 +25,12 @@ export function bytesOf(what: string, value: Uint8Array | string, limit: number 
 /** Content as text; "" unless its media type is empty or text/*. */
 export function textOf(mediaType: string, data: Uint8Array): string {
   if (!mediaType.toLowerCase().startsWith("text/")) return mediaType === "" ? decoder.decode(data) : "";
-  return encodingOf(mediaType, data) === "utf-8" ? decoder.decode(data) : decodeText(mediaType, data);
+  return isString(data) ? decoder.decode(data) : decodeText(mediaType, data);
+}
+
+/** Whether content can be a string, which the SDKs send as UTF-8 under any charset. Control bytes show UTF-16 or ISO 2022. */
+export function isString(data: Uint8Array): boolean {
+  return !data.some((byte: number): boolean => byte <= 8 || byte === 0x1b) && sameBytes(new TextEncoder().encode(decoder.decode(data)), data);
 }
 
 /**
