@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { root } from "./server.js";
 
-/** Each layer may import itself and the layers before it. The files of the first release lie outside the folders. */
+/** Each layer may import itself and the layers before it. Some files of the session lie outside the folders. */
 const layers: string[][] = [
   ["gen"],
   ["base", "clock.ts", "dedupe.ts", "errors.ts", "events.ts", "ids.ts", "notices.ts", "version.ts"],
