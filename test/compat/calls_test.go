@@ -108,7 +108,7 @@ func (o *opened) known(events []client.AnswerEvent) []client.AnswerEvent {
 			Seq: e.Seq, Attempt: e.Attempt, Kind: e.Kind, Text: e.Text, Name: e.Name, MediaType: e.MediaType,
 			Data: e.Data, Status: e.Status, Reason: e.Reason, Time: e.Time,
 		}
-		if o.recorded("OriginSeq") {
+		if o.recorded("Choices") {
 			events[i].Question, events[i].OriginSeq, events[i].Choices, events[i].By = e.Question, e.OriginSeq, e.Choices, e.By
 		}
 		if o.recorded("QuestionToken") {
@@ -127,7 +127,7 @@ func (o *opened) expectConversation(t *testing.T) {
 	for _, r := range slices.Backward(records) {
 		for _, m := range r.Messages {
 			known := client.ChatMessage{CallID: m.CallID, Role: m.Role, Text: m.Text, Question: m.Question, Parts: o.known(m.Parts)}
-			if o.recorded("OriginSeq") {
+			if o.recorded("Choices") {
 				known.QuestionID, known.Status = m.QuestionID, m.Status
 			}
 			if o.recorded("QuestionToken") {

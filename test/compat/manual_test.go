@@ -32,7 +32,7 @@ func manualTree(t *testing.T, sdk version) string {
 
 func writeScript(t *testing.T, path, commands string) {
 	t.Helper()
-	check(t, os.WriteFile(path, []byte("#!/bin/sh\nset -e\n"+commands), 0o700))
+	check(t, os.WriteFile(path, []byte("#!/usr/bin/env bash\nset -e\n"+commands), 0o700))
 }
 
 func TestReleasedReadmeAndTutorialRun(t *testing.T) {
@@ -65,7 +65,7 @@ func TestReleasedGuideRuns(t *testing.T) {
 // release's template, which the guide edits, with the SDKs of a version.
 func gatewayWithReleasedTemplate(t *testing.T, sdk version) string {
 	t.Helper()
-	const script = `[ "$1" = new ] || exec '%[1]s' "$@"
+	const script = `[ "$1" = new ] || exec -a "${0##/*/}" '%[1]s' "$@" # hints name the program as it was called
 '%[2]s' "$@"
 cp '%[1]s' "$2/bin/gateway"
 for file in %[4]s web/aether.js; do cp '%[3]s'/$file "$2/$file"; done
