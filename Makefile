@@ -49,7 +49,7 @@ test-all: ## Run the tests with real servers, browsers and all SDKs (installs wh
 # Look for the compile errors of all packages and tests on macOS
 .PHONY: darwin-check
 darwin-check:
-	scripts/go.sh run -ldflags=-w ./test/typecheck darwin/arm64 . bench
+	scripts/go.sh run -ldflags=-w ./test/tools/typecheck darwin/arm64 . bench
 
 .PHONY: test-release
 test-release: ## Run the tests that CI has no time for: full sizes, third-party software, a real model, power failures, chaos, recovery times (hours)
@@ -84,7 +84,7 @@ test-model:
 # Simulate power failures of one server and of the Compose stack (needs root and micromamba): CUTS=10 ONLY=regexp
 .PHONY: test-power
 test-power:
-	@scripts/power.sh -run '$(ONLY)' $(if $(CUTS),-cuts $(CUTS))
+	@test/faults/power/run.sh -run '$(ONLY)' $(if $(CUTS),-cuts $(CUTS))
 
 # Test docker-compose.yml and the image in a copy of the checkout (needs a local Docker engine)
 .PHONY: test-compose
@@ -101,7 +101,7 @@ sim: ## Run the simulation with random seeds: MINUTES=1; or repeat one: SEED=n R
 # Run the chaos test: MINUTES=1.25 SEED=1 GATEWAYS=2 NODES=1 (3; 0: embedded) ONLY=regexp
 .PHONY: chaos
 chaos:
-	@MINUTES='$(MINUTES)' SEED='$(SEED)' GATEWAYS='$(GATEWAYS)' NODES='$(NODES)' ONLY='$(ONLY)' scripts/chaos.sh
+	@MINUTES='$(MINUTES)' SEED='$(SEED)' GATEWAYS='$(GATEWAYS)' NODES='$(NODES)' ONLY='$(ONLY)' test/faults/chaos/run.sh
 
 .PHONY: screenshots
 screenshots: ## Retake the screenshots in docs/images
@@ -111,7 +111,7 @@ screenshots: ## Retake the screenshots in docs/images
 # Test the RabbitMQ driver against RabbitMQ 4, in a Debian 13 chroot (root)
 .PHONY: test-rabbitmq4
 test-rabbitmq4:
-	@scripts/rabbitmq4.sh
+	@test/tools/rabbitmq4.sh
 
 .PHONY: check
 check: ## Run all checks that a change must pass, as CI does
@@ -211,7 +211,7 @@ tidy-check:
 
 .PHONY: fuzz
 fuzz: ## Run each fuzz test for FUZZTIME (10s)
-	@scripts/fuzz.sh $(FUZZTIME)
+	@test/tools/fuzz.sh $(FUZZTIME)
 
 # The packages that decide whether confirmed work is kept, repeated or shown. docs/internals/mutation.md has their standard.
 GUARDED_PACKAGES = $(addprefix internal/,router/keeper router/deadletter router/retry router/dedup router/backlog \
@@ -226,7 +226,7 @@ else
 mutate: THEN = ./test/sim/...
 endif
 mutate: ## Plant faults in the Go code, and list those that no test catches: SINCE=commit ONLY="path file:line" COUNT=25 SEED=1 THEN=packages GUARDED=1
-	@scripts/go.sh run -ldflags=-w ./test/mutate -since '$(SINCE)' -then '$(THEN)' $(if $(GUARDED),-guarded) $(if $(COUNT),-count '$(COUNT)') $(if $(SEED),-seed '$(SEED)') $(ONLY)
+	@scripts/go.sh run -ldflags=-w ./test/tools/mutate -since '$(SINCE)' -then '$(THEN)' $(if $(GUARDED),-guarded) $(if $(COUNT),-count '$(COUNT)') $(if $(SEED),-seed '$(SEED)') $(ONLY)
 
 # Test rings, fair queues and tracked sends against their models: 5 seeds, a million steps each
 .PHONY: model

@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/test/grpcweb"
+	"github.com/aether-gateway/gateway/test/protocols/grpcweb"
 )
 
 const (

@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -27,14 +28,16 @@ func bare(t *testing.T, programs ...string) string {
 	return dir
 }
 
+// shellScripts returns the scripts of this directory and those of the tests.
+func shellScripts(t *testing.T) []string {
+	t.Helper()
+	return slices.Concat(glob(t, "*.sh"), glob(t, "../test/tools/*.sh"), glob(t, "../test/*/*/*.sh"))
+}
+
 func TestSyntax(t *testing.T) {
 	t.Parallel()
 	testservices.Need(t, "bash")
-	files, err := filepath.Glob("*.sh")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, file := range append(files, "../.ci/run") {
+	for _, file := range append(shellScripts(t), "../.ci/run") {
 		info, err := os.Stat(file)
 		if err != nil {
 			t.Fatal(err)

@@ -27,5 +27,5 @@ quick | short) ;;
 	;;
 esac
 
-scripts/go.sh build -ldflags=-w -o .cache/tests/runner ./test/runner
+scripts/go.sh build -ldflags=-w -o .cache/tests/runner ./test/tools/runner
 exec .cache/tests/runner "$@"

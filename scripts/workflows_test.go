@@ -43,14 +43,14 @@ func TestSetupInstallsWhatTheScriptsNeed(t *testing.T) {
 	}
 	readYAML(t, filepath.Join("..", setupAction, "action.yml"), &action)
 	fromDeps := soughtPrograms(t, "deps.sh")
-	for _, script := range glob(t, "*.sh") {
+	for _, script := range shellScripts(t) {
 		for _, program := range soughtPrograms(t, script) {
 			if slices.Contains(fromDeps, program) || slices.Contains(optional, program) {
 				continue
 			}
 			installer, known := installers[program]
 			if !known || !uses(action.Runs.Steps, installer) {
-				t.Errorf("scripts/%s needs %s, which neither scripts/deps.sh nor %s installs", script, program, setupAction)
+				t.Errorf("%s needs %s, which neither scripts/deps.sh nor %s installs", script, program, setupAction)
 			}
 		}
 	}

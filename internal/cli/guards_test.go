@@ -55,7 +55,7 @@ var publicRoutes = map[string]string{
 	"/console/signin":                        "a sign-in at an identity provider, in a small body and with a limit on failures",
 	"/.well-known/oauth-protected-resource":  "constant metadata",
 	"/.well-known/oauth-protected-resource/": "constant metadata",
-	"/files/":                                "a ticket from a session is the credential; test/files checks it",
+	"/files/":                                "a ticket from a session is the credential; test/e2e/files checks it",
 	"/aether.peer":                           "other gateways prove themselves in a handshake, and send no body",
 }
 

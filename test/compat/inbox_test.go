@@ -6,7 +6,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/test/inboxload"
+	"github.com/aether-gateway/gateway/test/tools/inboxload"
 )
 
 // The unread messages of the newest release outlast an upgrade under load, a rollback, a second upgrade, and two

@@ -19,7 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
-	"github.com/aether-gateway/gateway/test/eventload"
+	"github.com/aether-gateway/gateway/test/tools/eventload"
 )
 
 // changeRun sends the events of [eventload.Changes], and notes the numbers of those that must or may get a call.

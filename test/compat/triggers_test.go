@@ -17,7 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
-	"github.com/aether-gateway/gateway/test/eventload"
+	"github.com/aether-gateway/gateway/test/tools/eventload"
 )
 
 // eventRun is two gateways on real servers, with the senders and the workers of package eventload.
@@ -99,7 +99,7 @@ func (r *eventRun) connect(id client.Identity, claims auth.Claims) *client.Clien
 }
 
 func (r *eventRun) replaceWorkers() {
-	program := testservices.Program(r.t, "test/eventload/worker")
+	program := testservices.Program(r.t, "test/tools/eventload/worker")
 	for _, worker := range r.workers {
 		worker.Kill()
 	}

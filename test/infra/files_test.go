@@ -39,7 +39,7 @@ func sharedDirectory(t *testing.T) (string, func() int) {
 
 func seaweedBucket(t *testing.T) (string, func() int) {
 	t.Helper()
-	install := exec.CommandContext(t.Context(), "../../scripts/seaweedfs.sh")
+	install := exec.CommandContext(t.Context(), "../tools/install/seaweedfs.sh")
 	install.Stderr = t.Output()
 	program, err := install.Output()
 	must(t, err)

@@ -15,7 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
-	"github.com/aether-gateway/gateway/test/grpcweb"
+	"github.com/aether-gateway/gateway/test/protocols/grpcweb"
 )
 
 // proxy is a reverse proxy in front of two gateways.

@@ -12,8 +12,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/test/eventload"
 	"github.com/aether-gateway/gateway/test/sim/world"
+	"github.com/aether-gateway/gateway/test/tools/eventload"
 )
 
 // changes is the workload of the trigger whose definition changes in rolling restarts.

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/gateway"
-	"github.com/aether-gateway/gateway/test/eventload"
 	"github.com/aether-gateway/gateway/test/sim/world"
+	"github.com/aether-gateway/gateway/test/tools/eventload"
 )
 
 const (

@@ -10,8 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine/machinetest"
-	"github.com/aether-gateway/gateway/test/eventload"
 	"github.com/aether-gateway/gateway/test/sim/world"
+	"github.com/aether-gateway/gateway/test/tools/eventload"
 )
 
 // eventWorkloads are named after their triggers.

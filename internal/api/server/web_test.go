@@ -29,7 +29,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
-	"github.com/aether-gateway/gateway/test/grpcweb"
+	"github.com/aether-gateway/gateway/test/protocols/grpcweb"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

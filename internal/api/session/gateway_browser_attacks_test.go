@@ -17,7 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/server"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
-	"github.com/aether-gateway/gateway/test/grpcweb"
+	"github.com/aether-gateway/gateway/test/protocols/grpcweb"
 )
 
 // errorCode returns the code of the only error in a reply, or "" for an empty reply.

@@ -20,7 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/server"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
-	"github.com/aether-gateway/gateway/test/grpcweb"
+	"github.com/aether-gateway/gateway/test/protocols/grpcweb"
 )
 
 // A browser sends and receives like any other client.

@@ -33,7 +33,7 @@ func SkipShort(tb testing.TB) {
 }
 
 // Missing ends a test whose server or tool is not installed. Plain go test skips the test. Every tier
-// fails it, because test/runner sets AETHER_TEST_STRICT=1; the variable of a tier has the same effect.
+// fails it, because test/tools/runner sets AETHER_TEST_STRICT=1; the variable of a tier has the same effect.
 func Missing(tb testing.TB, cause error) {
 	tb.Helper()
 	isSet := func(variable string) bool { return os.Getenv(variable) != "" }
@@ -74,7 +74,7 @@ func Infra(tb testing.TB) {
 }
 
 // Setup marks a test that builds a release or a production setup, and for which CI has time. CI runs it
-// after make test-all. Call it in the test function itself, where test/runner looks for it.
+// after make test-all. Call it in the test function itself, where test/tools/runner looks for it.
 func Setup(tb testing.TB) {
 	tb.Helper()
 	if os.Getenv(setupsVariable) == "" && os.Getenv(infraVariable) == "" && !Long() && !Bounds() {
@@ -103,7 +103,7 @@ func Size[T any](normal, long T) T {
 func Bounds() bool { return os.Getenv(boundsVariable) != "" }
 
 // Measure logs a duration that depends on real servers or on the machine. It is a benchmark: only
-// make bench-bounds enforces the limit, and test/runner must name the test for that. The
+// make bench-bounds enforces the limit, and test/tools/runner must name the test for that. The
 // gateway's own time limits belong in test/sim/limits.
 func Measure(tb testing.TB, what string, took, limit time.Duration) {
 	tb.Helper()

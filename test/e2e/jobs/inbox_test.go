@@ -16,7 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
-	"github.com/aether-gateway/gateway/test/inboxload"
+	"github.com/aether-gateway/gateway/test/tools/inboxload"
 )
 
 // turnover has the sizes of a test in which a stream turns over. A step is an eighth of the stream.

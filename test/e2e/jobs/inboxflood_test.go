@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
-	"github.com/aether-gateway/gateway/test/inboxload"
+	"github.com/aether-gateway/gateway/test/tools/inboxload"
 )
 
 // Nothing paces the neighbour here, so the stream fills faster than the gateway can copy the small messages.

@@ -14,7 +14,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/types/dynamicpb"
 
-	"github.com/aether-gateway/gateway/test/legacy"
+	"github.com/aether-gateway/gateway/test/protocols/legacy"
 )
 
 // old is a client whose descriptor has no field of the extension.

@@ -6,7 +6,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/types/dynamicpb"
 
-	"github.com/aether-gateway/gateway/test/legacy"
+	"github.com/aether-gateway/gateway/test/protocols/legacy"
 )
 
 // tell sends a request of the base protocol that has no answer.

@@ -17,7 +17,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/test/grpcweb"
+	"github.com/aether-gateway/gateway/test/protocols/grpcweb"
 )
 
 type (

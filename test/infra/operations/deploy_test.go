@@ -22,12 +22,12 @@ import (
 )
 
 func helmTemplate(set string) *exec.Cmd {
-	return exec.Command(root+"/scripts/helm.sh", "template", "aether", "deploy/helm/aether-gateway", "--values", "deploy/helm/example-values.yaml", "--set", set)
+	return exec.Command(root+"/test/tools/install/helm.sh", "template", "aether", "deploy/helm/aether-gateway", "--values", "deploy/helm/example-values.yaml", "--set", set)
 }
 
 func TestChartIsValid(t *testing.T) {
 	testtier.Infra(t)
-	output(t, exec.Command(root+"/scripts/helm.sh"))
+	output(t, exec.Command(root+"/test/tools/install/helm.sh"))
 	for set, says := range map[string]string{
 		"config.redis=null": "needs Redis", "secrets.existingSecret=": "secrets.existingSecret", "image.tag=": "image.tag",
 		"config.postgres=null": "config.postgres.url", "replicaCount=3": "replicaCount", "files.existingClaim=a,config.files.url=/b": "either",

@@ -1,4 +1,4 @@
-"""A llama.cpp process with the model of scripts/model.sh."""
+"""A llama.cpp process with the model of test/tools/model/model.sh."""
 
 import socket
 import subprocess
@@ -20,7 +20,7 @@ class ModelServer:
 
     def start(self) -> Self:
         """Returns when the model is loaded. A restart keeps the port."""
-        command = [ROOT / "scripts/model.sh", "serve", str(self.port)]
+        command = [ROOT / "test/tools/model/model.sh", "serve", str(self.port)]
         with self._log.open("a") as log:
             self._process = subprocess.Popen(command, stdout=log, stderr=log)
         while not self._is_ready():

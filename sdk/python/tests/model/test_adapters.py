@@ -27,7 +27,7 @@ OTHER_APIS = [
     "ai_sdk-messages",
 ]
 
-# test/model/chat.jinja has examples of these two messages.
+# test/tools/model/chat.jinja has examples of these two messages.
 GREETING = "Hello"
 REFUND = "Refund order 42"
 TOO_LONG = " information" * 1500
