@@ -3,7 +3,7 @@ version: "2"
 
 run:
   timeout: 90m # CI runs it at the lowest priority, beside the tests
-  build-tags: [compose, power, year]
+  build-tags: [integration, release]
 
 linters:
   default: none

@@ -1,3 +1,5 @@
+//go:build integration
+
 // Package docs_test checks the manual against the sources.
 package docs_test
 

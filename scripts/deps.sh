@@ -3,9 +3,9 @@
 # that the tests start. Without the rights to install Debian packages, it lists them.
 # Starts no service, and does nothing if all are installed.
 #
-#   scripts/deps.sh [infra]
+#   scripts/deps.sh [release]
 #
-# With "infra", it also installs the programs that only `make test-infra` needs.
+# With "release", it also installs the programs that only `make release-check` needs.
 set -eu
 tier=${1:-}
 
@@ -36,7 +36,7 @@ look() {
 	/usr/bin/python3 -c "import grpc" 2>/dev/null || packages="$packages python3-grpcio"
 	# Chromium without its user interface, which takes most of the time of a new browser context.
 	command -v chromium-headless-shell >/dev/null || packages="$packages chromium-headless-shell"
-	[ "$tier" = infra ] || return 0
+	[ "$tier" = release ] || return 0
 	[ -x /usr/sbin/pgbouncer ] || packages="$packages pgbouncer"
 	[ -x /usr/sbin/nginx ] || packages="$packages nginx"
 	{ command -v prometheus && command -v promtool; } >/dev/null || packages="$packages prometheus"

@@ -1,3 +1,5 @@
+//go:build integration
+
 package scripts
 
 import (
@@ -182,7 +184,6 @@ func (s *stack) pid(part string) int {
 // TestLocalStack starts the whole deployment from scratch, sends through the balancer and directly,
 // kills a gateway, and stops the deployment. With AETHER_TEST_LONG=1 it does so ten times.
 func TestLocalStack(t *testing.T) {
-	testtier.Setup(t)
 	t.Parallel()
 	program := testservices.Gateway(t)
 	for round := range testtier.Size(1, 10) {

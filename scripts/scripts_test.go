@@ -1,3 +1,5 @@
+//go:build integration
+
 package scripts
 
 import (
@@ -107,7 +109,7 @@ func TestAskingForPackagesInstallsNone(t *testing.T) {
 }
 
 // The tests of this file and ci_test.go run the installers only with fake programs, or without a package manager in PATH.
-// The exempt suites test third-party software and the installation itself, behind testtier.Setup or testtier.Infra.
+// The exempt suites test third-party software and the installation itself.
 func TestNoTestNamesAnInstaller(t *testing.T) {
 	t.Parallel()
 	testservices.DependOn(t, "*_test.go")
@@ -145,7 +147,7 @@ func TestDepsSaysWhatIsMissing(t *testing.T) {
 // dependencies are unavailable.
 func TestTestStopsWithoutServers(t *testing.T) {
 	t.Parallel()
-	cmd := exec.Command("./test.sh", "./internal/base/version")
+	cmd := exec.Command("./test.sh", "check", "", "")
 	cmd.Env = []string{"PATH=" + bare(t, "sh", "id", "dirname", "env", "sed", "mktemp", "mkdir", "rm", "date")}
 	out, err := cmd.CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "rabbitmq-server") {

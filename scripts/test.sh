@@ -1,14 +1,9 @@
 #!/bin/sh
-# Runs one tier of the tests; docs/internals/testing.md describes the tiers.
+# Runs the stages of `make test`, `make check` or `make release-check`; docs/internals/testing.md describes them.
 #
-#   scripts/test.sh quick|essentials|all|setups|long|bounds|model [STAGES]
-#   scripts/test.sh infra [TESTS]
+#   scripts/test.sh test|check|release-check ONLY PART
 #
-# STAGES and TESTS are regular expressions that select by name. Other arguments go to `go test -race`:
-#
-#   scripts/test.sh -run Resume ./internal/router
-#
-# The quick tier needs only Go, so this script uses no other program on the way to it.
+# `make test` needs only Go, so this script uses no other program on the way to it.
 set -eu
 case "$0" in
 */*) cd "${0%/*}/.." ;;
@@ -16,16 +11,14 @@ case "$0" in
 esac
 
 # Without cached bytecode, each Python process of a test would compile its imports again.
-unset PYTHONDONTWRITEBYTECODE
+# A make command that a stage starts must not get the variables of this one.
+unset PYTHONDONTWRITEBYTECODE MAKEFLAGS MAKELEVEL ONLY PART
 
-case "${1:-}" in
-quick | short) ;;
-*)
-	scripts/deps.sh "${1:-}"
+if [ "${1:-}" != test ]; then
+	scripts/deps.sh
 	scripts/npm.sh
 	scripts/python.sh install >/dev/null
-	;;
-esac
+fi
 
 scripts/go.sh build -ldflags=-w -o .cache/tests/runner ./test/tools/runner
 exec .cache/tests/runner "$@"

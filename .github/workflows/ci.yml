@@ -37,7 +37,7 @@ jobs:
   # .ci/run has the list of the checks. The other jobs need another machine than its own, or concern only GitHub.
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 85 # 70 for .ci/run, and the rest for the container and the setup
+    timeout-minutes: 75 # 60 for .ci/run, and the rest for the container and the setup
     # The tests take their servers, Chromium and protoc from the packages of Debian 12.
     container:
       image: buildpack-deps:bookworm
@@ -45,7 +45,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # test/compat builds the earlier releases
+          fetch-depth: 0 # test/compat builds the previous release
           persist-credentials: false
       - uses: ./.github/actions/setup
       - run: make check
@@ -76,7 +76,7 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - run: make test-python PYTHON=python${{ matrix.python }}
+      - run: scripts/deps.sh && scripts/npm.sh && PYTHON=python${{ matrix.python }} scripts/python.sh test
 
   compose:
     runs-on: ubuntu-24.04
@@ -86,4 +86,4 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - run: make test-compose
+      - run: make release-check PART=compose

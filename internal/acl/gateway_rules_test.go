@@ -1,4 +1,4 @@
-//go:build !unit
+//go:build integration
 
 package acl_test
 
@@ -20,7 +20,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -112,7 +111,6 @@ func matrixSenders(t *testing.T, g *gatewaytest.Gateway, own string) (list []mat
 // The test sends through Connect for each combination of sender kind, gateway, prefix, workspace,
 // malformed address and rule set. Every result matches an oracle, and no denied message is stored.
 func TestPermissionMatrixOnTwoGateways(t *testing.T) {
-	testtier.SkipShort(t)
 	t.Parallel()
 	c := gatewaytest.NewCluster(t)
 	gateways := []*gatewaytest.Gateway{c.A, c.B}

@@ -1,3 +1,5 @@
+//go:build integration
+
 package cli
 
 import (
@@ -133,7 +135,6 @@ func TestAFlagWithALeadingZeroIsDecimal(t *testing.T) {
 
 func TestPeekAfterRetentionHasEmptiedTheLog(t *testing.T) {
 	t.Parallel()
-	testtier.SkipShort(t)
 	dir := t.TempDir()
 	start := func() *process {
 		return launch(t, []string{"AETHER_STREAMS_RETENTION_MAX_AGE=1s"}, "dev", "--data-dir", dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0")

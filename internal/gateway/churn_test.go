@@ -1,3 +1,5 @@
+//go:build integration
+
 package gateway_test
 
 import (
@@ -5,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"net/http/httptest"
-	"os"
 	"runtime"
 	"strings"
 	"sync"
@@ -25,6 +26,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // forgetful is a store that discards writes, so that stored data does not count as a leak.
@@ -137,7 +139,7 @@ func (v *visitor) Send(frame []byte) error {
 func TestChurnLeavesNothing(t *testing.T) {
 	const crowd = 64
 	warm, visitors, pause := 1500, 6000, 400*time.Millisecond
-	if os.Getenv("AETHER_TEST_LONG") != "" {
+	if testtier.Long() {
 		warm, visitors, pause = 10_000, 100_000, 100*time.Millisecond
 	}
 	var moved atomic.Int64

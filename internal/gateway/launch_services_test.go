@@ -1,3 +1,5 @@
+//go:build integration
+
 package gateway_test
 
 import (
@@ -24,7 +26,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams/rabbitmq"
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -61,7 +62,6 @@ func (x slowTasks) SaveTasks(ctx context.Context, writes []*store.TaskWrite) err
 
 func newSite(t *testing.T) *site {
 	t.Helper()
-	testtier.SkipShort(t)
 	testservices.NeedServers(t)
 	s := &site{Cluster: &gatewaytest.Cluster{Redis: redistest.Aged(t)}, starting: make(chan struct{}), may: make(chan struct{})}
 	var starting sync.WaitGroup

@@ -1,3 +1,5 @@
+//go:build integration
+
 package gateway_test
 
 import (
@@ -7,12 +9,10 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // Several pairs at full speed: each pair gets everything, in order.
 func TestPairs(t *testing.T) {
-	testtier.SkipShort(t)
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	const pairs, each, window = 8, 8000, 1000

@@ -1,4 +1,4 @@
-//go:build !unit
+//go:build integration
 
 package kv_test
 
@@ -17,7 +17,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // snapshotOf connects an agent and returns its second frame.
@@ -132,7 +131,6 @@ func TestKeysBeforeTheEnd(t *testing.T) {
 // Fifty concurrent clients on two gateways with PostgreSQL: a bounded counter stops at its bound, a
 // set has each member once, and only one client creates a key.
 func TestKeysAreAtomicOnTwoGateways(t *testing.T) {
-	testtier.SkipShort(t)
 	t.Parallel()
 	redis, shared := redistest.Aged(t), gatewaytest.Shared(t)
 	database := gatewaytest.OnPostgres(t)

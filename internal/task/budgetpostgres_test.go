@@ -1,4 +1,4 @@
-//go:build !unit
+//go:build integration
 
 package task_test
 
@@ -29,7 +29,6 @@ func limitTokens(t *testing.T, g *a2atest.Gateway, pool string, perCall, perDay 
 
 func TestEndlessAgentsStopAtTheirBudgetOnPostgres(t *testing.T) {
 	t.Parallel()
-	testtier.SkipShort(t)
 	gateways := startTwoGateways(t, testservices.PostgresLike(t, gatewaytest.MigrateUp).URL(), 0)
 	var mu sync.Mutex
 	var paid []int // the depth of each request to the model
@@ -95,7 +94,6 @@ func TestEndlessAgentsStopAtTheirBudgetOnPostgres(t *testing.T) {
 
 func TestStatementsOfRulesAndBudgetsOnPostgres(t *testing.T) {
 	t.Parallel()
-	testtier.SkipShort(t)
 	log := logStatements(t, testservices.PostgresLike(t, gatewaytest.MigrateUp).URL())
 	g := startTwoGateways(t, log.url, testtier.HangGuard)[0]
 	serveResumablePool(t, g, func(_ context.Context, call *client.Call) error { return call.Usage("m", 7, 3) })

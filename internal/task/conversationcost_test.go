@@ -1,25 +1,19 @@
 package task
 
 import (
-	"context"
 	"database/sql"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/local"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
-	"github.com/aether-gateway/gateway/internal/store/migrate"
-	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/store/tables"
 	"github.com/aether-gateway/gateway/internal/task/tasksettings"
-	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
@@ -66,35 +60,6 @@ func (c *callCosts) compareConversations(factor float64) {
 	}
 	if c.t.Logf("read %v with %d and %d calls in each thread", read, calls/5, calls); read[0] == 0 || read[1] > read[0]*factor {
 		c.t.Error("the cost depends on the length of the conversation")
-	}
-}
-
-func TestLongConversationCostsNoMoreRowsOnPostgres(t *testing.T) {
-	t.Parallel()
-	testtier.SkipShort(t)
-	err := postgres.WithDB(t.Context(), testservices.Postgres(t).URL(), func(ctx context.Context, db *sql.DB) error {
-		c := &callCosts{t: t}
-		c.filled = func() { c.exec("analyze tasks") }
-		c.meter = &meter{db: db, lateral: true, inspect: func(query string, args []any) {
-			if strings.HasPrefix(query, "insert") {
-				return // explain would run it twice
-			}
-			var text []byte
-			var plans []struct{ Plan plan }
-			if err := db.QueryRow("explain (analyze, format json) "+query, args...).Scan(&text); err != nil || json.Unmarshal(text, &plans) != nil {
-				t.Errorf("explain %s: %v", query, err)
-				return
-			}
-			c.read += plans[0].Plan.rowsRead()
-		}}
-		err := migrate.Up(ctx, migrate.Postgres, db)
-		if err == nil {
-			c.compareConversations(1.5)
-		}
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
 	}
 }
 

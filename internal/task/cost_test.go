@@ -3,7 +3,6 @@ package task
 import (
 	"context"
 	"database/sql"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -19,15 +18,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/local"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/store/migrate"
-	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/store/tables"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/cascade"
 	"github.com/aether-gateway/gateway/internal/task/writer"
-	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -207,45 +202,6 @@ func (p *plan) rowsRead() (n float64) {
 		n += p.Plans[i].rowsRead()
 	}
 	return n
-}
-
-func TestQueueLengthCostsNoStatementsOrRowsOnPostgres(t *testing.T) {
-	t.Parallel()
-	testtier.SkipShort(t)
-	err := postgres.WithDB(context.Background(), testservices.Postgres(t).URL(), func(ctx context.Context, db *sql.DB) error {
-		if err := migrate.Up(ctx, migrate.Postgres, db); err != nil {
-			return err
-		}
-		total := 0.0
-		m := &meter{db: db, lateral: true, inspect: func(query string, args []any) {
-			var text []byte
-			var plans []struct{ Plan plan }
-			if err := db.QueryRow("explain (analyze, format json) "+query, args...).Scan(&text); err != nil || json.Unmarshal(text, &plans) != nil {
-				t.Errorf("explain %s: %v", query, err)
-				return
-			}
-			n := plans[0].Plan.rowsRead()
-			if total += n; n > 10 {
-				t.Errorf("%v rows read by %s", n, query)
-			}
-		}}
-		queued := testtier.Size(5000, 50_000)
-		empty, emptyRows := m.workload(t), total
-		m.fill(t, queued)
-		if _, err := db.Exec("analyze tasks"); err != nil {
-			return err
-		}
-		total = 0
-		full := m.workload(t)
-		if full != empty {
-			t.Errorf("%d statements with %d tasks queued, %d with none", full, queued, empty)
-		}
-		t.Logf("none queued: %d statements, %v rows; %d queued: %d statements, %v rows", empty, emptyRows, queued, full, total)
-		return nil
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
 }
 
 // SQLite has no statistics here, so its plans do not depend on the data. Each

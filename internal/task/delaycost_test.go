@@ -1,3 +1,5 @@
+//go:build integration
+
 package task
 
 import (
@@ -20,7 +22,6 @@ import (
 )
 
 func TestDelayedTasksCostAnIdleGatewayNothing(t *testing.T) {
-	testtier.SkipShort(t)
 	t.Parallel()
 	err := postgres.WithDB(t.Context(), testservices.Postgres(t).URL(), func(ctx context.Context, db *sql.DB) error {
 		if err := migrate.Up(ctx, migrate.Postgres, db); err != nil {

@@ -1,3 +1,5 @@
+//go:build integration
+
 package task_test
 
 import (
@@ -35,7 +37,6 @@ var modelAgents = []string{"ag::w::echo::1", "ag::w::echo::2", "ag::w::plain::1"
 // complete every assignment must be able to end every task.
 func TestNoTaskIsStranded(t *testing.T) {
 	t.Parallel()
-	testtier.SkipShort(t)
 	for seed := range uint64(testtier.Size(2, 20)) {
 		t.Run(fmt.Sprint("seed", seed), func(t *testing.T) {
 			t.Parallel()

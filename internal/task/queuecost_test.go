@@ -1,9 +1,7 @@
 package task
 
 import (
-	"context"
 	"database/sql"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -18,14 +16,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/local"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/store/migrate"
-	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/store/tables"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/tasksettings"
-	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
@@ -133,33 +128,6 @@ func eachCrowd(t *testing.T, test func(t *testing.T, caller string)) {
 			test(t, caller)
 		})
 	}
-}
-
-func TestCallsCostNoMoreRowsInALongQueueOnPostgres(t *testing.T) {
-	testtier.SkipShort(t)
-	eachCrowd(t, func(t *testing.T, caller string) {
-		err := postgres.WithDB(t.Context(), testservices.Postgres(t).URL(), func(ctx context.Context, db *sql.DB) error {
-			c := &callCosts{t: t}
-			c.filled = func() { c.exec("analyze tasks") }
-			c.meter = &meter{db: db, lateral: true, inspect: func(query string, args []any) {
-				var text []byte
-				var plans []struct{ Plan plan }
-				if err := db.QueryRow("explain (analyze, format json) "+query, args...).Scan(&text); err != nil || json.Unmarshal(text, &plans) != nil {
-					t.Errorf("explain %s: %v", query, err)
-					return
-				}
-				c.read += plans[0].Plan.rowsRead()
-			}}
-			err := migrate.Up(ctx, migrate.Postgres, db)
-			if err == nil {
-				c.compare(caller, 1)
-			}
-			return err
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-	})
 }
 
 // SQLite counts pages. Ten times the rows add at most one level to a tree of two or more.

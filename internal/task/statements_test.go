@@ -1,4 +1,4 @@
-//go:build !unit
+//go:build integration
 
 package task_test
 
@@ -193,7 +193,6 @@ func serveResumablePool(t *testing.T, g *a2atest.Gateway, handler client.CallHan
 
 func TestSimultaneousFirstCallsRunOneAtATimeOnPostgres(t *testing.T) {
 	t.Parallel()
-	testtier.SkipShort(t)
 	const calls = 50
 	var running atomic.Int32
 	count := func(ctx context.Context, c *client.Call) error {
@@ -241,7 +240,6 @@ func TestSimultaneousFirstCallsRunOneAtATimeOnPostgres(t *testing.T) {
 
 func TestStatementsOfACallOnPostgres(t *testing.T) {
 	t.Parallel()
-	testtier.SkipShort(t)
 	log := logStatements(t, testservices.PostgresLike(t, gatewaytest.MigrateUp).URL())
 	gateways := startTwoGateways(t, log.url, testtier.HangGuard)
 	repeatToken := func(_ context.Context, c *client.Call) (err error) {

@@ -1,4 +1,4 @@
-//go:build !unit
+//go:build integration
 
 package task_test
 
@@ -128,7 +128,6 @@ func (m *turnMeter) converse(pool, conversation string, turns int) (calls []coun
 
 func TestCostsOfTheDefaultCallAndOfAChatTurn(t *testing.T) {
 	t.Parallel()
-	testtier.SkipShort(t)
 	m := startTurnMeter(t)
 	echoes := m.converse("echo", "echo-conversation", 12)
 	var firstTurns []counts

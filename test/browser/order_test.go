@@ -1,3 +1,5 @@
+//go:build release
+
 package browser
 
 import (
@@ -26,7 +28,6 @@ import (
 // One call is begun by HTTP, approved by another person in the console, continued by a callback, and announced
 // by a webhook. Both gateways get SIGKILL after each of the first three.
 func TestAnOrderSurvivesAKillBetweenEachTwoInterfaces(t *testing.T) {
-	testtier.OnlyLong(t, "test/sim/callbacks and test/sim/webhooks")
 	backend := startBackend(t)
 	a, b := newGateway(t, "a", nil, "serve"), newGateway(t, "b", nil, "serve")
 	two := []*gateway{a, b}

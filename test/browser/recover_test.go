@@ -1,3 +1,5 @@
+//go:build release
+
 package browser
 
 import (
@@ -13,13 +15,11 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/base/delay"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // 195 Go clients and five pages get ten numbered broadcasts a second. The pages' scenario restarts and kills the gateways.
 func TestNoBroadcastIsMissedInADeploy(t *testing.T) {
-	testtier.OnlyLong(t, "test/sim/limits, and the workload broadcasts of test/sim")
 	pages := httptest.NewServer(http.FileServer(http.Dir(bundle(t))))
 	t.Cleanup(pages.Close)
 	var two []*gateway

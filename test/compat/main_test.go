@@ -1,3 +1,5 @@
+//go:build integration
+
 package compat
 
 import (
@@ -39,7 +41,6 @@ func slow(t *testing.T) {
 // Tests share those builds, so a build cannot skip the test that happens to start it.
 func needTools(t *testing.T) {
 	t.Helper()
-	testtier.SkipShort(t)
 	testservices.Need(t, "tar")
 	testservices.NeedNode(t)
 	testservices.NeedPython(t)

@@ -1,3 +1,5 @@
+//go:build integration
+
 package compat
 
 import (
@@ -18,7 +20,6 @@ import (
 // Gateways of the newest release and of the working tree compete for the rows of the same pools. There are
 // many pools, because a pool stops swapping its row for a while after a conflict.
 func TestTwoReleasesShareThePools(t *testing.T) {
-	testtier.SkipShort(t)
 	testservices.Need(t, "tar")
 	t.Parallel()
 	s := newServers(t)

@@ -1,3 +1,5 @@
+//go:build integration
+
 package compat
 
 import (
@@ -12,13 +14,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // A gateway of each release obeys the controls of tasks that an operator has set through the other.
 func TestControlsOfTasksBesideTheNewestRelease(t *testing.T) {
-	testtier.SkipShort(t)
 	testservices.Need(t, "tar")
 	t.Parallel()
 	const pool = "tb::w::render"

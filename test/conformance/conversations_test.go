@@ -1,3 +1,5 @@
+//go:build integration
+
 package conformance
 
 import (
@@ -97,7 +99,9 @@ func listedConversations(w *world) {
 }
 
 func conversationsExpireWhole(w *world) {
-	testtier.OnlyLong(w, "the tests of retention in internal/task")
+	if !testtier.Long() {
+		w.Skip("only at full size; internal/task tests the retention")
+	}
 	caller, agent := w.connect(w.user("ann", "tab")), w.connect(w.agent("a")).serve()
 	say := func(context, text string) Frame {
 		call := caller.do("call", Frame{To: agent.address, Text: text, Context: context})

@@ -1,3 +1,5 @@
+//go:build integration
+
 package conformance
 
 import (
@@ -234,7 +236,6 @@ func (s scenario) name() string {
 
 // Select a scenario with -run TestConformance/cluster/NAME/SDK, or scaled in place of cluster.
 func TestConformance(t *testing.T) {
-	testtier.SkipShort(t)
 	t.Parallel()
 	testservices.NeedServers(t)
 	drivers := map[string]*driver{}

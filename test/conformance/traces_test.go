@@ -1,3 +1,5 @@
+//go:build integration
+
 package conformance
 
 // The gateways have no tracer, so they pass a trace context on unchanged.

@@ -1,3 +1,5 @@
+//go:build release
+
 package infra
 
 import (
@@ -20,7 +22,6 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -92,7 +93,6 @@ func (b brokenDisk) Read(p []byte) (int, error) {
 }
 
 func TestLargestFileThroughTwoGateways(t *testing.T) {
-	testtier.Setup(t)
 	t.Parallel()
 	data := make([]byte, 100<<20+1)
 	_, _ = rand.NewChaCha8([32]byte{}).Read(data)
@@ -167,7 +167,6 @@ func passLargestFile(t *testing.T, store fileStore, tooLarge []byte) {
 }
 
 func TestOneServerKeepsItsFilesInABucket(t *testing.T) {
-	testtier.Infra(t)
 	t.Parallel()
 	url, count := seaweedBucket(t)
 	d := deploy(t, "AETHER_DATA_DIR="+t.TempDir(), "AETHER_FILES_URL="+url, "AETHER_POSTGRES_URL=", "AETHER_RABBITMQ_STREAM_URL=")

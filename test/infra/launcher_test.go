@@ -1,3 +1,5 @@
+//go:build release
+
 package infra
 
 import (
@@ -10,7 +12,6 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -40,7 +41,6 @@ func installPython(t *testing.T) string {
 }
 
 func TestLauncherWithTLSAndAnAPIKey(t *testing.T) {
-	testtier.Setup(t)
 	t.Parallel()
 	python := installPython(t)
 	sdk, err := filepath.Abs("../../sdk/python/src")

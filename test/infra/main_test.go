@@ -1,3 +1,5 @@
+//go:build release
+
 package infra
 
 import (
@@ -19,7 +21,6 @@ const timeout = testtier.HangGuard
 
 func begin(t *testing.T) {
 	t.Helper()
-	testtier.Infra(t)
 	t.Parallel()
 }
 

@@ -1,3 +1,5 @@
+//go:build release
+
 package infra
 
 import (
@@ -12,7 +14,6 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -51,7 +52,6 @@ func TestDatabaseNamePointsToAStandbyForAWhile(t *testing.T) {
 
 // The old primary stays up and keeps its connections, but accepts no writes.
 func TestSwitchoverBetweenListedHosts(t *testing.T) {
-	testtier.Setup(t)
 	t.Parallel()
 	primary := testservices.NewPostgres(t)
 	standby := primary.Standby()

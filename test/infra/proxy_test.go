@@ -1,3 +1,5 @@
+//go:build release
+
 package infra
 
 import (
@@ -13,7 +15,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/test/protocols/grpcweb"
 )
@@ -94,7 +95,6 @@ func (d *deployment) browse(p *proxy, agent *client.Client) (converse func()) {
 }
 
 func TestBrowsersOutlastADatabaseOutageBehindHAProxy(t *testing.T) {
-	testtier.Setup(t)
 	t.Parallel()
 	db := testservices.NewPostgres(t)
 	d := deploy(t, "AETHER_POSTGRES_URL="+db.URL(), "AETHER_REDIS_URL="+testservices.Redis(t).URL())

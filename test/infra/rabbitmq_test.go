@@ -1,3 +1,5 @@
+//go:build release
+
 package infra
 
 import (
@@ -12,7 +14,6 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -20,7 +21,6 @@ import (
 const offline = "ag::w::offline::1"
 
 func TestRabbitMQWithTLS(t *testing.T) {
-	testtier.Setup(t)
 	t.Parallel()
 	c, port := newCertificates(t), testservices.FreePort(t)
 	testservices.NewBroker(t, "stream.listeners.ssl.1 = "+loopback(port), "ssl_options.cacertfile = "+c.ca,

@@ -1,3 +1,5 @@
+//go:build release
+
 package infra
 
 import (
@@ -13,7 +15,6 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -101,7 +102,6 @@ func (s *sentinelSetup) settings(sentinels ...*redisNode) []string {
 }
 
 func TestSentinelFailoverLosesNothing(t *testing.T) {
-	testtier.Setup(t)
 	for name, fault := range map[string]func(*sentinelSetup){
 		"the master dies": func(s *sentinelSetup) { s.servers[0].Signal(syscall.SIGKILL) },
 		"the master hangs with the gateways' Sentinel": func(s *sentinelSetup) {
@@ -136,7 +136,6 @@ func TestSentinelFailoverLosesNothing(t *testing.T) {
 }
 
 func TestSentinelMistakesAreNamed(t *testing.T) {
-	testtier.Setup(t)
 	t.Parallel()
 	s := startSentinels(t)
 	d := deploy(t, s.settings(s.sentinels...)...)
@@ -156,7 +155,6 @@ func TestSentinelMistakesAreNamed(t *testing.T) {
 }
 
 func TestRedisClusterIsRefused(t *testing.T) {
-	testtier.Setup(t)
 	t.Parallel()
 	var nodes [2]*redisNode
 	var buses [2]int
@@ -176,7 +174,6 @@ func TestRedisClusterIsRefused(t *testing.T) {
 }
 
 func TestRedisUserWithoutRightsIsRefused(t *testing.T) {
-	testtier.Setup(t)
 	t.Parallel()
 	d := deploy(t)
 	for without, want := range map[string]string{"resetchannels": "subscribe", "-info": "INFO"} {

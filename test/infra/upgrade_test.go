@@ -1,3 +1,5 @@
+//go:build release
+
 package infra
 
 import (
@@ -6,16 +8,11 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func TestRollingRestartLosesNothing(t *testing.T) {
-	testtier.Setup(t)
 	for _, name := range []string{"direct", "HAProxy", "nginx"} {
 		t.Run(name, func(t *testing.T) {
-			if name != "HAProxy" {
-				testtier.Infra(t)
-			}
 			t.Parallel()
 			d := deploy(t, "AETHER_REDIS_URL="+testservices.Redis(t).URL())
 			a, b := d.pair()

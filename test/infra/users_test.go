@@ -1,3 +1,5 @@
+//go:build release
+
 package infra
 
 import (
@@ -13,7 +15,6 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -53,7 +54,6 @@ func rowsWith(table, word string) int {
 }
 
 func TestErasureWithS3ContinuesAfterCrashes(t *testing.T) {
-	testtier.Setup(t)
 	t.Parallel()
 	bucket, objects := seaweedBucket(t)
 	database := testservices.Postgres(t).URL()

@@ -1,3 +1,5 @@
+//go:build integration
+
 package packages
 
 import (
@@ -11,10 +13,11 @@ import (
 // runApp runs the commands of the README of the template app.
 func runApp(t *testing.T, p project) {
 	t.Run("make run", func(t *testing.T) { useAppInBrowser(t, p) })
-	t.Run("go test", func(t *testing.T) {
-		testtier.OnlyLong(t, "TestTheGuideLeadsToProduction")
-		run(t, p.dir, p.env, "go", "test", "-vet=off")
-	})
+	if testtier.Long() {
+		t.Run("go test", func(t *testing.T) {
+			run(t, p.dir, p.env, "go", "test", "-vet=off")
+		})
+	}
 }
 
 func useAppInBrowser(t *testing.T, p project) {

@@ -1,4 +1,4 @@
-//go:build year
+//go:build release
 
 package packages
 

@@ -1,3 +1,5 @@
+//go:build integration
+
 package packages
 
 import (
@@ -147,7 +149,6 @@ func runCalls(t *testing.T, gateway, agent string) {
 }
 
 func TestInstalledPackagesRunACall(t *testing.T) {
-	testtier.Setup(t)
 	env, project := publish(t), t.TempDir()
 	must(t, os.CopyFS(project, os.DirFS("testdata/agent")))
 	run(t, project, env, "go", "mod", "init", "example.invalid/agent")
@@ -155,17 +156,18 @@ func TestInstalledPackagesRunACall(t *testing.T) {
 	run(t, project, env, "go", "build")
 	agent := filepath.Join(project, "agent")
 
-	t.Run("go install", func(t *testing.T) {
-		testtier.OnlyLong(t, "the subtest make dist") // this one compiles the whole module again
-		bin := t.TempDir()
-		run(t, bin, append(env, "GOBIN="+bin), "go", "install", module+"/cmd/gateway@"+tag)
-		gateway := filepath.Join(bin, "gateway")
-		if version, _ := run(t, bin, nil, gateway, "version"); !strings.Contains(version, tag) {
-			t.Errorf("the version is %q", version)
-		}
-		runCalls(t, gateway, agent)
-		runApp(t, newProject(t, gateway, bin, "app"))
-	})
+	if testtier.Long() { // this one compiles the whole module again
+		t.Run("go install", func(t *testing.T) {
+			bin := t.TempDir()
+			run(t, bin, append(env, "GOBIN="+bin), "go", "install", module+"/cmd/gateway@"+tag)
+			gateway := filepath.Join(bin, "gateway")
+			if version, _ := run(t, bin, nil, gateway, "version"); !strings.Contains(version, tag) {
+				t.Errorf("the version is %q", version)
+			}
+			runCalls(t, gateway, agent)
+			runApp(t, newProject(t, gateway, bin, "app"))
+		})
+	}
 
 	t.Run("make dist", func(t *testing.T) {
 		dist, host := t.TempDir(), runtime.GOOS+"/"+runtime.GOARCH

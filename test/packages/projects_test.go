@@ -1,3 +1,5 @@
+//go:build integration
+
 package packages
 
 import (
@@ -84,29 +86,32 @@ func runShop(t *testing.T, p project) {
 		run(t, root+"/test/browser", env, "node", "scenarios/starter.mjs")
 	})
 	t.Run("make test", func(t *testing.T) { run(t, p.dir, p.env, "make", "test") })
-	t.Run("make serve", func(t *testing.T) {
-		testtier.OnlyLong(t, "the subtest make test")
-		launchAsInTheGuide(t, p)
-	})
-	t.Run("another product", func(t *testing.T) {
-		testtier.OnlyLong(t, "TestOnlyTheFilesThatTheReadmeNamesKnowTheShop")
-		replaceShop(t, p)
-		run(t, p.dir, p.env, "make", "test")
-	})
+	if testtier.Long() {
+		t.Run("make serve", func(t *testing.T) {
+			launchAsInTheGuide(t, p)
+		})
+	}
+	if testtier.Long() {
+		t.Run("another product", func(t *testing.T) {
+			replaceShop(t, p)
+			run(t, p.dir, p.env, "make", "test")
+		})
+	}
 }
 
 // runRefund runs the commands in the README of a template with one agent.
 func runRefund(t *testing.T, p project) {
 	run(t, p.dir, p.env, "make", "test")
-	t.Run("make run", func(t *testing.T) {
-		testtier.OnlyLong(t, "the template's own test")
-		p.serve(t, "run", "running ")
-		blocks := codeBlocks(t, filepath.Join(p.dir, "README.md"), "sh")
-		call := blocks[slices.IndexFunc(blocks, func(code string) bool { return strings.Contains(code, "gateway call") })]
-		asked, _ := command(t.Context(), p.dir, p.env, "sh", "-c", call).CombinedOutput() // a question is no success
-		ledger, err := os.ReadFile(filepath.Join(p.dir, "ledger.log"))
-		if !strings.Contains(string(asked), "Refund 40 EUR?") || string(ledger) != "reserved 40 EUR\n" {
-			t.Errorf("the ledger has %q (%v), and the call printed:\n%s", ledger, err, asked)
-		}
-	})
+	if testtier.Long() {
+		t.Run("make run", func(t *testing.T) {
+			p.serve(t, "run", "running ")
+			blocks := codeBlocks(t, filepath.Join(p.dir, "README.md"), "sh")
+			call := blocks[slices.IndexFunc(blocks, func(code string) bool { return strings.Contains(code, "gateway call") })]
+			asked, _ := command(t.Context(), p.dir, p.env, "sh", "-c", call).CombinedOutput() // a question is no success
+			ledger, err := os.ReadFile(filepath.Join(p.dir, "ledger.log"))
+			if !strings.Contains(string(asked), "Refund 40 EUR?") || string(ledger) != "reserved 40 EUR\n" {
+				t.Errorf("the ledger has %q (%v), and the call printed:\n%s", ledger, err, asked)
+			}
+		})
+	}
 }

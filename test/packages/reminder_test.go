@@ -1,3 +1,5 @@
+//go:build integration
+
 package packages
 
 import (
@@ -10,7 +12,6 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // sourceProject is a directory whose Python and page use the SDKs of the checkout.
@@ -21,7 +22,6 @@ type sourceProject struct {
 
 func newSourceProject(t *testing.T) sourceProject {
 	t.Helper()
-	testtier.Setup(t)
 	testservices.NeedNode(t)
 	checkout, err := filepath.Abs(root)
 	must(t, err)

@@ -1,3 +1,5 @@
+//go:build integration
+
 package packages
 
 import (
@@ -15,7 +17,6 @@ import (
 
 // A reader who has only the program gateway follows all pages of docs/guide, in the order of the manual's index.
 func TestTheGuideLeadsToProduction(t *testing.T) {
-	testtier.Setup(t)
 	testservices.Need(t, "make", "git", "pgrep")
 	t.Parallel()
 	r := newReader(t)

@@ -1,3 +1,5 @@
+//go:build integration
+
 package packages
 
 import (
@@ -23,7 +25,6 @@ import (
 // The unchanged template runs on two gateways behind HAProxy. The scenario week.mjs plays the customers, asks
 // this test for each fault, and checks the results. The short form has fewer customers and shorter timeouts.
 func TestAppSurvivesABadWeek(t *testing.T) {
-	testtier.Setup(t)
 	testservices.NeedNode(t)
 	testservices.Need(t, "make", "pgrep")
 	t.Parallel()

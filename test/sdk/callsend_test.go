@@ -1,3 +1,5 @@
+//go:build integration
+
 package sdk_test
 
 import (
@@ -19,7 +21,6 @@ import (
 )
 
 func TestCallSendWaitsOutAnOutageWithoutItsWorker(t *testing.T) {
-	testtier.SkipShort(t)
 	t.Parallel()
 	var log *streamstest.Memory
 	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) {

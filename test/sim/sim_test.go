@@ -1,3 +1,5 @@
+//go:build integration
+
 package sim
 
 import (
@@ -59,7 +61,6 @@ func nextSeed() func() (seed uint64, ok bool) {
 }
 
 func TestSimulation(t *testing.T) {
-	testtier.SkipShort(t)
 	t.Setenv("GODEBUG", os.Getenv("GODEBUG")+",tracebacklabels=1") // a panic prints the label with the seed
 	next, all := nextSeed(), &tally{}
 	var workers sync.WaitGroup

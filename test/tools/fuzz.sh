@@ -11,7 +11,7 @@ failed=
 for file in $found; do
 	for name in $(sed -n 's/^func \(Fuzz[A-Za-z0-9_]*\)(.*/\1/p' "$file"); do
 		echo "== $name ($(dirname "$file"))"
-		go test -run '^$' -fuzz "^$name\$" -fuzztime "$time" "./$(dirname "$file")" || failed="$failed $name"
+		go test -tags integration -run '^$' -fuzz "^$name\$" -fuzztime "$time" "./$(dirname "$file")" || failed="$failed $name"
 	done
 done
 [ -z "$failed" ] || { echo "test/tools/fuzz.sh: failed:$failed" >&2; exit 1; }

@@ -8,10 +8,10 @@ cd "$(dirname "$0")/../.."
 
 rabbitmq=$(test/tools/install/rabbitmq.sh)
 export PATH="$rabbitmq/bin:$PATH" # for its Erlang
-export AETHER_TEST_RABBITMQ="$rabbitmq/lib/rabbitmq/sbin/rabbitmq-server" AETHER_TEST_STRICT=1
+export AETHER_TEST_RABBITMQ="$rabbitmq/lib/rabbitmq/sbin/rabbitmq-server"
 echo "test/tools/rabbitmq4.sh: testing with $rabbitmq"
 
-scripts/go.sh test -vet=off -ldflags=-w -count=1 ./internal/streams/rabbitmq "$@"
+scripts/go.sh test -tags integration,release -vet=off -ldflags=-w -count=1 ./internal/streams/rabbitmq "$@"
 if [ $# = 0 ]; then
-	AETHER_TEST_LONG=1 scripts/go.sh test -vet=off -ldflags=-w -count=1 -v ./test/compat -run '^TestRowsExpireOnAQuietCluster$'
+	AETHER_TEST_LONG=1 scripts/go.sh test -tags integration,release -vet=off -ldflags=-w -count=1 -v ./test/compat -run '^TestRowsExpireOnAQuietCluster$'
 fi

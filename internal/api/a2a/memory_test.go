@@ -1,6 +1,6 @@
-// The race detector makes these responses ten times slower, so make test-all runs the tests without it.
+//go:build integration && !race
 
-//go:build !race
+// The race detector makes these responses ten times slower, so make test-all runs the tests without it.
 
 package a2a_test
 

@@ -1,4 +1,4 @@
-//go:build !unit
+//go:build integration
 
 package admin_test
 
@@ -25,7 +25,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/task/search"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -89,7 +88,6 @@ func onBothStores(t *testing.T, test func(*testing.T, desk)) {
 	})
 	t.Run("PostgreSQL", func(t *testing.T) {
 		t.Parallel()
-		testtier.SkipShort(t)
 		postgres := gatewaytest.OnPostgres(t)
 		test(t, openDesk(t, gatewaytest.Shared(t), gatewaytest.WithFiles(t), func(o *gateway.Options) { postgres(o, time.Now) }))
 	})
@@ -189,7 +187,6 @@ func TestSearchIndexesStoredCallsAndForgetsErasedOnes(t *testing.T) {
 
 func TestPostgresIndexesLargeCallsAndNamesTheDigestsThatRemain(t *testing.T) {
 	t.Parallel()
-	testtier.SkipShort(t)
 	postgres := gatewaytest.OnPostgres(t)
 	d := openDesk(t, gatewaytest.Shared(t), gatewaytest.WithFiles(t), func(o *gateway.Options) { postgres(o, time.Now) })
 	bot, ann := d.serve("shop", func(context.Context, *client.Call) error { return nil }), d.user("ann", "shop")

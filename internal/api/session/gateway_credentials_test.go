@@ -1,4 +1,4 @@
-//go:build !unit
+//go:build integration
 
 package session_test
 
@@ -227,11 +227,10 @@ func from(host string) grpc.DialOption {
 // addresses, that client, and valid credentials from the same address still connect. Unless
 // AETHER_TEST_LONG=1 it fails 2,500 times.
 func TestTenThousandFailedLogins(t *testing.T) {
-	testtier.SkipShort(t)
 	t.Parallel()
 	const crowd = 8
 	attempts := 2500
-	if os.Getenv("AETHER_TEST_LONG") != "" {
+	if testtier.Long() {
 		attempts = 10_000
 	}
 	failures := auth.NewFailures(auth.FailuresOptions{})

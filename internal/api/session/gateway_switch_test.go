@@ -1,11 +1,10 @@
-//go:build !unit
+//go:build integration
 
 package session_test
 
 import (
 	"context"
 	"fmt"
-	"os"
 	"strings"
 	"sync"
 	"testing"
@@ -96,7 +95,6 @@ func expectBroadcasts(t *testing.T, peer *gatewaytest.Peer, workspace, text stri
 
 // Users switch workspaces on two gateways.
 func TestWorkspaceSwitch(t *testing.T) {
-	testtier.SkipShort(t)
 	t.Parallel()
 	r := gatewaytest.NewDeployment(t, "w", "v", "x")
 	t.Run("a user changes workspaces", func(t *testing.T) { changes(t, r) })
@@ -213,7 +211,7 @@ func slow(t *testing.T, r *gatewaytest.Deployment) {
 // switch does.
 func canaries(t *testing.T, r *gatewaytest.Deployment) {
 	windows, rounds := 6, 8
-	if os.Getenv("AETHER_TEST_LONG") != "" {
+	if testtier.Long() {
 		windows, rounds = 20, 50 // 1,000 in all
 	}
 	stop := make(chan struct{})

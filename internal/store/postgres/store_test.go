@@ -1,3 +1,5 @@
+//go:build integration
+
 package postgres_test
 
 import (
@@ -80,16 +82,6 @@ func TestSavingTasksWorksInEveryQueryMode(t *testing.T) {
 			w.Create, w.Task.State = false, store.TaskRunning
 		}
 	}
-}
-
-// The store sends its statements differently if a transaction pooler may be in between.
-func TestConformanceWithoutPreparedStatements(t *testing.T) {
-	testtier.OnlyLong(t, "TestConformance")
-	t.Parallel()
-	storetest.Run(t, storetest.Engine{New: func(t *testing.T, now func() time.Time) func() store.Store {
-		url := withTables(t).URL()
-		return func() store.Store { return open(t, url, postgres.Options{Now: now, DirectURL: url}) }
-	}})
 }
 
 func TestSchemaVersions(t *testing.T) {

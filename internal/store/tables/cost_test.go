@@ -1,4 +1,4 @@
-//go:build !unit
+//go:build integration
 
 package tables_test
 
@@ -95,7 +95,6 @@ func (e *engine) history(s *tables.Tables, ids []string) error {
 }
 
 func TestCostOfAnswers(t *testing.T) {
-	testtier.Setup(t)
 	eachEngine(t, func(t *testing.T, e *engine) {
 		const page = 100
 		ctx, empty := t.Context(), e.disk()
@@ -161,7 +160,6 @@ func (e *engine) list(f store.TaskFilter, matches int) (page, withTotal cost) {
 }
 
 func TestCostOfLists(t *testing.T) {
-	testtier.Setup(t)
 	eachEngine(t, func(t *testing.T, e *engine) {
 		demo, failed := []string{"demo"}, []store.TaskState{store.TaskFailed, store.TaskQueued}
 		few, most := [2]int{listPage, listPage}, [2]int{usualSize - listPage, 10*usualSize - listPage}
@@ -208,7 +206,6 @@ func TestCostOfLists(t *testing.T) {
 
 // Neither the front of a fair queue nor a user's list grows with the tasks of other customers.
 func TestCostOfOtherCustomersTasks(t *testing.T) {
-	testtier.Setup(t)
 	eachEngine(t, func(t *testing.T, e *engine) {
 		add := func(n int, user string) {
 			writes := make([]*store.TaskWrite, n)
@@ -259,7 +256,6 @@ func TestCostOfOtherCustomersTasks(t *testing.T) {
 }
 
 func TestCostOfQuota(t *testing.T) {
-	testtier.Setup(t)
 	eachEngine(t, func(t *testing.T, e *engine) {
 		e.add(20, "ann", store.TaskRunning, nil)
 		var costs [2]cost
@@ -279,7 +275,6 @@ func TestCostOfQuota(t *testing.T) {
 
 // A new database has no statistics until autovacuum has analysed it, and a prepared statement keeps its plan till then.
 func TestCostOfAConversationWithoutStatistics(t *testing.T) {
-	testtier.Setup(t)
 	eachEngine(t, func(t *testing.T, e *engine) {
 		ctx := t.Context()
 		noWrites := func(*store.ThreadView) ([]*store.TaskWrite, error) { return nil, nil }

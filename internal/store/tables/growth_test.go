@@ -1,4 +1,4 @@
-//go:build !unit
+//go:build integration
 
 package tables_test
 
@@ -240,7 +240,6 @@ func (e *engine) worstOf(j job) (blocks, result int) {
 }
 
 func TestCostOfGrowth(t *testing.T) {
-	testtier.Setup(t)
 	eachEngine(t, func(t *testing.T, e *engine) {
 		e.db.SetMaxOpenConns(1) // which keeps the prepared statements
 		if e.postgres {

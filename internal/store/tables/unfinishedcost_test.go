@@ -1,4 +1,4 @@
-//go:build !unit
+//go:build integration
 
 package tables_test
 
@@ -10,7 +10,6 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/tables"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // addSegments stores a segment for every second position from first to last.
@@ -23,7 +22,6 @@ func (e *engine) addSegments(partition int, address string, first, last int) {
 
 // In partition 0, the engine for all workspaces has finished most events. In partition 1, only one workspace has an engine.
 func TestCostOfFinishedEvents(t *testing.T) {
-	testtier.Setup(t)
 	eachEngine(t, func(t *testing.T, e *engine) {
 		const consumed = 100_000
 		for _, key := range []string{"event::*/0", "event::own"} {

@@ -1,3 +1,5 @@
+//go:build integration
+
 package rabbitmq
 
 import (
@@ -120,27 +122,6 @@ func flow(t *testing.T, d *Driver, n int, fault func(progress func(int))) {
 			t.Fatalf("entry %d holds %s", i, s)
 		}
 	}
-}
-
-func TestBrokerFaults(t *testing.T) {
-	t.Parallel()
-	testtier.OnlyLong(t, "TestConformance and TestBlackHole")
-	b := testservices.NewBroker(t)
-	d := openDriver(t, Options{URLs: []string{b.URL()}, Streams: newStreams(1)})
-	flow(t, d, 4000, func(progress func(int)) {
-		p, _ := openProducer(t, d, "idle")
-		c, _ := openConsumer(t, d, streams.Next())
-		b.Stop()
-		hanging(t, d, p, c)
-		b.Cont()
-		progress(2000)
-		p, _ = openProducer(t, d, "idle")
-		c, _ = openConsumer(t, d, streams.Next())
-		b.Kill()
-		waitClosed(t, p.Done(), 2*time.Second, "producer's done")
-		waitClosed(t, c.Done(), 2*time.Second, "consumer's done")
-		b.Start()
-	})
 }
 
 // hanging checks what must not hang although the broker does.

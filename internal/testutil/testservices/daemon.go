@@ -40,7 +40,7 @@ func StartDaemon(tb testing.TB, o DaemonOptions) *Daemon {
 	path, err := exec.LookPath(o.Program)
 	if err != nil {
 		if path, err = exec.LookPath("/usr/sbin/" + o.Program); err != nil {
-			testtier.Missing(tb, missing(o.Program))
+			failAsMissing(tb, missing(o.Program))
 		}
 	}
 	dir, err := newDir(filepath.Base(path))

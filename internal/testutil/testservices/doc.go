@@ -24,7 +24,7 @@
 // and FreePort work on Linux and macOS, and need only go and git. The servers need Linux.
 //
 // A missing server or tool skips the test under plain go test, and fails it in every tier; see [Need].
-// Under -short, a test that asks for RabbitMQ, PostgreSQL or a program is skipped.
+// A test that asks for a server or a tool needs the build tag integration, and fails if that is not installed.
 //
 // Only tests import this package; it imports nothing of the gateway.
 package testservices

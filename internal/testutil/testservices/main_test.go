@@ -1,3 +1,5 @@
+//go:build integration
+
 package testservices
 
 import (
@@ -66,7 +68,6 @@ func TestSharedServersArePreserved(t *testing.T) {
 }
 
 func TestSharedServersNeedMain(t *testing.T) {
-	testtier.SkipShort(t)
 	mainRuns.Store(false)
 	defer mainRuns.Store(true)
 	if got := failing(t, func(tb testing.TB) { RabbitMQ(tb) }); !strings.Contains(got, "TestMain") {

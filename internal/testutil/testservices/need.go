@@ -10,14 +10,15 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// Need ends the test with [testtier.Missing] unless the programs are installed. Each is a path, or a name
+// Need fails the test unless the programs are installed. Each is a path, or a name
 // in PATH. Like the other functions of this file, it installs nothing, and is for the test's own goroutine.
 func Need(tb testing.TB, programs ...string) {
 	tb.Helper()
+	testtier.NeedIntegration(tb)
 	for _, program := range programs {
 		_, err := exec.LookPath(program)
 		if err != nil {
-			testtier.Missing(tb, missing(program))
+			failAsMissing(tb, missing(program))
 		}
 	}
 }
@@ -35,7 +36,7 @@ func needRabbitMQ(tb testing.TB) {
 	tb.Helper()
 	_, _, err := findRabbitMQ()
 	if err != nil {
-		testtier.Missing(tb, err)
+		failAsMissing(tb, err)
 	}
 	Need(tb, "erl")
 }
@@ -47,7 +48,7 @@ func needPostgres(tb testing.TB) {
 		_, err = postgresUser()
 	}
 	if err != nil {
-		testtier.Missing(tb, err)
+		failAsMissing(tb, err)
 	}
 }
 
@@ -76,6 +77,7 @@ var neededOutputs sync.Map
 // at the top of the checkout.
 func needOutput(tb testing.TB, subject, program string, args ...string) string {
 	tb.Helper()
+	testtier.NeedIntegration(tb)
 	top, err := checkoutDir()
 	if err != nil {
 		tb.Fatalf("testservices: %v", err)
@@ -85,9 +87,15 @@ func needOutput(tb testing.TB, subject, program string, args ...string) string {
 	once, _ := neededOutputs.LoadOrStore(subject, sync.OnceValues(cmd.Output))
 	output, err := once.(func() ([]byte, error))()
 	if err != nil {
-		testtier.Missing(tb, missing(subject))
+		failAsMissing(tb, missing(subject))
 	}
 	return strings.TrimSpace(string(output))
+}
+
+// failAsMissing ends a test whose server or tool is not installed.
+func failAsMissing(tb testing.TB, cause error) {
+	tb.Helper()
+	tb.Fatalf("%v; make check and make release-check install what their tests need", cause)
 }
 
 // missing returns the error for a program that is not installed.

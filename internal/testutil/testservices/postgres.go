@@ -84,7 +84,7 @@ func PostgresLike(tb testing.TB, prepare func(url string) error) *Database {
 // sharedServer returns the server of all tests of this binary.
 func sharedServer(tb testing.TB) *cluster {
 	tb.Helper()
-	testtier.SkipShort(tb)
+	testtier.NeedIntegration(tb)
 	needMain(tb)
 	needPostgres(tb)
 	sharedCluster.once.Do(func() {
@@ -114,7 +114,7 @@ func sharedDatabase(tb testing.TB, c *cluster, template string) *Database {
 // it. The server ends with the test.
 func NewPostgres(tb testing.TB) *Database {
 	tb.Helper()
-	testtier.SkipShort(tb)
+	testtier.NeedIntegration(tb)
 	needPostgres(tb)
 	c, err := newCluster()
 	if err != nil {

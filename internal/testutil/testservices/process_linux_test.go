@@ -1,3 +1,5 @@
+//go:build integration
+
 package testservices
 
 import (
@@ -19,7 +21,6 @@ import (
 // daemonised epmd.
 func TestCrash(t *testing.T) {
 	t.Parallel()
-	testtier.SkipShort(t)
 	NeedServers(t)
 	const role = "TESTSERVICES_CRASH"
 	if os.Getenv(role) != "" {

@@ -12,8 +12,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 const module = "github.com/aether-gateway/gateway"
@@ -43,7 +41,7 @@ func BuildGateway() (string, error) {
 // Program builds a main package of this module, such as "examples/lazy", and
 // returns the program's path. It builds each program once per test binary, and
 // with the race detector if the test binary has it, so that both use the same
-// entries of the build cache. It skips the test under -short.
+// entries of the build cache.
 func Program(tb testing.TB, pkg string, tags ...string) string {
 	tb.Helper()
 	return needProgram(tb, func() (string, error) { return buildOnce(pkg, strings.Join(tags, ",")) })
@@ -51,7 +49,6 @@ func Program(tb testing.TB, pkg string, tags ...string) string {
 
 func needProgram(tb testing.TB, get func() (string, error)) string {
 	tb.Helper()
-	testtier.SkipShort(tb)
 	needMain(tb)
 	program, err := get()
 	if err != nil {

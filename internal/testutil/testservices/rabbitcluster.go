@@ -34,7 +34,7 @@ type RabbitCluster struct {
 // such as a proxy's.
 func NewRabbitCluster(tb testing.TB, advertise func(port int) int) *RabbitCluster {
 	tb.Helper()
-	testtier.SkipShort(tb)
+	testtier.NeedIntegration(tb)
 	needRabbitMQ(tb)
 	c, err := newRabbitCluster(tb, advertise)
 	if err != nil {

@@ -52,7 +52,7 @@ var sharedBroker struct {
 // test must use its own stream names.
 func RabbitMQ(tb testing.TB) *Broker {
 	tb.Helper()
-	testtier.SkipShort(tb)
+	testtier.NeedIntegration(tb)
 	needMain(tb)
 	needRabbitMQ(tb)
 	sharedBroker.once.Do(func() {
@@ -71,7 +71,7 @@ func RabbitMQ(tb testing.TB) *Broker {
 // kill, stop and restart it. The node ends with the test.
 func NewBroker(tb testing.TB, settings ...string) *Broker {
 	tb.Helper()
-	testtier.SkipShort(tb)
+	testtier.NeedIntegration(tb)
 	needRabbitMQ(tb)
 	b, err := newBroker(settings...)
 	if err != nil {

@@ -34,10 +34,10 @@ type RedisServer struct {
 // restart it. The server ends with the test.
 func Redis(tb testing.TB) *RedisServer {
 	tb.Helper()
-	testtier.SkipShort(tb)
+	testtier.NeedIntegration(tb)
 	binary, err := exec.LookPath("redis-server")
 	if err != nil {
-		testtier.Missing(tb, missing("redis-server"))
+		failAsMissing(tb, missing("redis-server"))
 	}
 	for try := 1; ; try++ {
 		r := &RedisServer{tb: tb, binary: binary}

@@ -1,11 +1,9 @@
-// Package testtier lets a test adapt to the tier that runs it.
+// Package testtier has the sizes and time limits of the tests. The first line of a test's file names its tier:
 //
-//   - The quick tier, make test, skips the tests that call [SkipShort].
-//   - The CI tier, make check, runs make test-all, and then the tests that call [Setup].
-//   - The release tier, make test-release, runs tests at full size ([Long], [Size]), adds those that call
-//     [Infra] or [Chaos], and enforces the limits of [Measure].
-//
-// Outside the tiers, plain go test skips a test whose server or tool is [Missing].
+//   - Without a build tag, make test runs it.
+//   - With the tag integration, make check runs it. It may use servers and tools; see [NeedIntegration].
+//   - With the tag release, make release-check runs it. Most parts of that command also run the other tests
+//     at full size ([Long], [Size]), and one enforces the limits of [Measure].
 //
 // Only tests import this package. It imports nothing of the gateway.
 package testtier

@@ -13,9 +13,7 @@ for prefix in ("LANGSMITH", "LANGCHAIN"):
     os.environ[f"{prefix}_TRACING"] = os.environ[f"{prefix}_TRACING_V2"] = "false"
 os.environ["OPENAI_AGENTS_DISABLE_TRACING"] = "1"
 
-collect_ignore = ["model"]  # Only in make test-model, which names it.
-if not os.environ.get("AETHER_TEST_INFRA") and not os.environ.get("AETHER_TEST_LONG"):
-    collect_ignore.append("frameworks")  # Only in make test-setups.
+collect_ignore = ["model"]  # Only in make release-check PART=model, which names it.
 
 SHIELDED_CANCELLATION = "CancelledError exception in shielded future"
 

@@ -11,11 +11,6 @@ import pytest
 
 from gateway import ROOT
 
-pytestmark = pytest.mark.skipif(
-    not os.environ.get("AETHER_TEST_INFRA") and not os.environ.get("AETHER_TEST_LONG"),
-    reason="only in make test-setups",
-)
-
 SCRIPT = """
 import importlib.metadata, importlib.resources, sys
 import aether

@@ -1,3 +1,5 @@
+//go:build integration
+
 package jobs
 
 import (
@@ -96,7 +98,6 @@ func own(t *testing.T, kind string, body func(*testing.T, *deployment), env []st
 
 func subtest(t *testing.T, kind string, body func(*testing.T)) {
 	t.Run(kind, func(t *testing.T) {
-		testtier.SkipShort(t)
 		t.Parallel()
 		body(t)
 	})

@@ -1,3 +1,5 @@
+//go:build integration
+
 package jobs
 
 import (
@@ -102,7 +104,6 @@ func (size turnover) run(t *testing.T, disks *inboxload.Disks, toDatabase *fault
 }
 
 func TestColdRetriesShareAConnectionToTheBroker(t *testing.T) {
-	testtier.SkipShort(t)
 	t.Parallel()
 	takeClusterSlot(t)
 	broker := testservices.NewVirtualHost(t)

@@ -1,3 +1,5 @@
+//go:build integration
+
 package jobs
 
 import (
@@ -20,7 +22,6 @@ import (
 // Nothing paces the neighbour here, so the stream fills faster than the gateway can copy the small messages.
 // The long tier changes no setting of `gateway dev`.
 func TestManySmallMessagesOutlastANeighbourAtFullSpeed(t *testing.T) {
-	testtier.SkipShort(t)
 	t.Parallel()
 	unread, stream := testtier.Size(10_000, 300_000), testtier.Size(16<<20, 1<<30)
 	deployment, dir := testgateway.New(t), t.TempDir()

@@ -1,11 +1,13 @@
+//go:build integration
+
 package jobs
 
 import (
 	"context"
-	"os"
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -43,7 +45,7 @@ func await[T any](tb testing.TB, what string, c <-chan T) T {
 
 // sized returns full with AETHER_TEST_LONG=1, and otherwise reduced.
 func sized[T any](reduced, full T) T {
-	if os.Getenv("AETHER_TEST_LONG") == "1" {
+	if testtier.Long() {
 		return full
 	}
 	return reduced

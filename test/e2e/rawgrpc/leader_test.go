@@ -1,3 +1,5 @@
+//go:build release
+
 package rawgrpc
 
 import (
@@ -13,7 +15,6 @@ import (
 // A partition's leader, one of three brokers, is killed under load. The others take over, and all
 // subscriptions recover quickly. No message with a receipt is lost, and none is duplicated.
 func TestLeaderKilled(t *testing.T) {
-	testtier.Setup(t)
 	alone(t)
 	const ws = "leader"
 	cluster := testservices.NewRabbitCluster(t, nil)

@@ -1,8 +1,8 @@
+//go:build integration
+
 package rawgrpc
 
 import (
-	"flag"
-	"fmt"
 	"os"
 	"testing"
 
@@ -15,20 +15,11 @@ const patience = testtier.HangGuard
 
 func TestMain(m *testing.M) {
 	testtier.Parallel(8)
-	flag.Parse()
-	os.Exit(run(m))
-}
-
-func run(m *testing.M) int {
-	if testing.Short() {
-		fmt.Println("rawgrpc: skipped, too slow for -short")
-		return 0
-	}
-	return testservices.Main(m)
+	os.Exit(testservices.Main(m))
 }
 
 // alone replaces Parallel in tests that measure recovery after a fault. They run
-// one at a time under make bench-bounds, which needs an idle machine.
+// one at a time in the release check "bounds", which needs an idle machine.
 func alone(t *testing.T) {
 	if !testtier.Bounds() {
 		t.Parallel()

@@ -1,3 +1,5 @@
+//go:build release
+
 package rawgrpc
 
 import (
@@ -11,7 +13,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -105,7 +106,6 @@ func (s *stubborn) dial(ctx context.Context) (*wire, error) {
 // The gateway is killed under load, alone and together with the broker. Every message with a
 // receipt is then delivered exactly once, although most were sent several times.
 func TestReceiptsSurviveRandomKills(t *testing.T) {
-	testtier.OnlyLong(t, "test/sim, and TestBrokerOutages for the driver")
 	t.Parallel()
 	seed := uint64(time.Now().UnixNano())
 	t.Logf("the seed is %d", seed)

@@ -1,3 +1,5 @@
+//go:build release
+
 package restarts
 
 import (
@@ -21,7 +23,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 var (
@@ -53,7 +54,6 @@ type bank struct {
 
 // The gateways have their default settings.
 func TestAccountsKeepTheirMoneyOrderAndTimersThroughAllFaults(t *testing.T) {
-	testtier.OnlyLong(t, "test/sim/state")
 	broker, database, redis := testservices.NewBroker(t), testservices.NewPostgres(t), testservices.Redis(t)
 	b := newBank(t, "AETHER_RABBITMQ_STREAM_URL="+broker.URL(), "AETHER_POSTGRES_URL="+database.URL(), "AETHER_REDIS_URL="+redis.URL())
 	b.during("no fault", func() {})

@@ -1,8 +1,9 @@
+//go:build release
+
 package chaos
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"testing"
 	"time"
@@ -15,11 +16,8 @@ import (
 // A gateway that corrupts one message in N is detected, each defect by its own rule. The same build
 // without a defect passes. With AETHER_TEST_LONG=1, N is 10,000.
 func TestDefects(t *testing.T) {
-	if !testtier.Long() {
-		testtier.Chaos(t)
-	}
 	every, pace := 150, 10*time.Millisecond
-	if os.Getenv("AETHER_TEST_LONG") != "" {
+	if testtier.Long() {
 		every, pace = 10_000, time.Millisecond
 	}
 	for _, defect := range []struct {

@@ -1,3 +1,5 @@
+//go:build release
+
 package chaos
 
 import (
@@ -7,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/test/faults/chaos/check"
 )
 
@@ -18,7 +19,6 @@ const rollback = "rollback postgres"
 //
 // It is a run of its own because tasks exist only in the database, so the workload has none.
 func TestDatabaseLosesItsLastSeconds(t *testing.T) {
-	testtier.Chaos(t)
 	if *nodesFlag == 0 {
 		t.Fatal("this test needs PostgreSQL; run it with -chaos.nodes 1 or 3")
 	}

@@ -1,3 +1,5 @@
+//go:build release
+
 package chaos
 
 import (
@@ -7,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/test/faults/chaos/check"
 )
 
@@ -16,7 +17,6 @@ const settleLimit = 60 * time.Second
 
 // TestRound breaks a deployment for as long as the flags say.
 func TestRound(t *testing.T) {
-	testtier.Chaos(t)
 	dir := logs(t)
 	rec := newRecorder()
 	d := deploy(t, rec, dir, *gatewaysFlag, *nodesFlag)

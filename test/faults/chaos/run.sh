@@ -1,6 +1,6 @@
 #!/bin/sh
 # Injects faults into a deployment under load and checks the clients' history; see docs/internals/simulation.md.
-# `make chaos` passes MINUTES, SEED, GATEWAYS, NODES and ONLY in the environment. Arguments go
+# It reads MINUTES, SEED, GATEWAYS, NODES and FAULTS from the environment. Arguments go
 # to the test, such as -chaos.keep.
 set -eu
 cd "$(dirname "$0")/../../.."
@@ -15,20 +15,20 @@ done
 temp=$(mktemp -d)
 trap 'rm -rf "$temp"' EXIT
 trap 'exit 1' HUP INT TERM
-export AETHER_TEST_CHAOS=1 AETHER_TEST_GATEWAY="$temp/gateway"
+export AETHER_TEST_GATEWAY="$temp/gateway"
 race=-race
 [ "${RACE:-1}" != 0 ] || race=-race=false
 scripts/go.sh build "$race" -ldflags=-w -o "$AETHER_TEST_GATEWAY" ./cmd/gateway
 
-# The embedded mode has no database to fail over, and ONLY may select other faults.
+# The embedded mode has no database to fail over, and FAULTS may select other faults.
 tests='TestRound|TestDefects'
-if [ "${NODES:-1}" != 0 ] && echo 'rollback postgres' | grep -qE -- "${ONLY:-}"; then
+if [ "${NODES:-1}" != 0 ] && echo 'rollback postgres' | grep -qE -- "${FAULTS:-}"; then
 	tests="$tests|TestDatabaseLosesItsLastSeconds"
 fi
 
 minutes=${MINUTES:-1.25}
 seconds=$(awk "BEGIN { print int($minutes * 60) }")
-scripts/go.sh test -vet=off -ldflags=-w -v -count=1 -timeout "$((3 * seconds + 1200))s" ./test/faults/chaos \
+scripts/go.sh test -tags integration,release -vet=off -ldflags=-w -v -count=1 -timeout "$((3 * seconds + 1200))s" ./test/faults/chaos \
 	-run "^($tests)\$" \
 	-chaos.length "${seconds}s" -chaos.seed "${SEED:-1}" -chaos.gateways "${GATEWAYS:-2}" \
-	-chaos.nodes "${NODES:-1}" -chaos.only "${ONLY:-}" "$@"
+	-chaos.nodes "${NODES:-1}" -chaos.only "${FAULTS:-}" "$@"

@@ -19,6 +19,5 @@ if [ -z "${AETHER_TEST_GATEWAY:-}" ]; then
 	make --no-print-directory build
 	export AETHER_TEST_GATEWAY="$PWD/bin/gateway"
 fi
-export AETHER_TEST_STRICT=1
-exec scripts/go.sh test -tags power -vet=off -ldflags=-w -count=1 -timeout 1h -v ./test/faults/power \
+exec scripts/go.sh test -tags integration,release -vet=off -ldflags=-w -count=1 -timeout 1h -v ./test/faults/power \
 	-rabbitmq "$rabbitmq" -next-rabbitmq "${NEXT_RABBITMQ_PREFIX:-}" "$@"

@@ -1,4 +1,4 @@
-//go:build power && linux
+//go:build release && linux
 
 package power
 

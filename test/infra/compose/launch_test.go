@@ -1,4 +1,4 @@
-//go:build compose && linux
+//go:build release && linux
 
 package compose
 

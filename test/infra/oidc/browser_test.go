@@ -1,3 +1,5 @@
+//go:build integration
+
 package oidc
 
 import (
@@ -10,19 +12,16 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 const root = "../../.."
 
 func TestAUserSignsInToChat(t *testing.T) {
-	testtier.Setup(t)
 	g, issuer := startWithSignIn(t)
 	play(t, g, issuer, "signin.mjs")
 }
 
 func TestTheAssistantExampleInChromium(t *testing.T) {
-	testtier.Setup(t)
 	install := exec.CommandContext(t.Context(), filepath.Join(root, "scripts/python.sh"), "install")
 	install.Stderr = t.Output()
 	python, err := install.Output()

@@ -1,3 +1,5 @@
+//go:build integration
+
 package oidc
 
 import (
@@ -19,7 +21,6 @@ import (
 func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
 
 func TestAUserOfARealProviderCallsAnAgent(t *testing.T) {
-	testtier.Setup(t)
 	issuer := startProvider(t)
 	g := startGateway(t, fmt.Sprintf("auth:\n  providers:\n    - issuer: %s\n      audiences: [%s]\n      claims: {workspaces: groups}\n", issuer, resource))
 	ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)

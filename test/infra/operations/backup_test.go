@@ -1,3 +1,5 @@
+//go:build integration
+
 package operations
 
 import (
@@ -135,23 +137,5 @@ func TestBackupOfDev(t *testing.T) {
 		}
 		check(t, os.RemoveAll(data))
 		s.follow("Restore `dev`")
-	})
-}
-
-func TestBackupOfServe(t *testing.T) {
-	testtier.Infra(t)
-	broker, database := testservices.NewBroker(t), testservices.NewPostgres(t)
-	s := serveSite(t, database.URL(), broker.URL())
-	check(t, s.Start())
-	shell := append(broker.Environ(), "BROKER_DATA="+broker.DataDir())
-	drill(t, s, func() { s.follow("Back up `serve`", append(shell, "DATABASE="+database.URL())...) }, func() {
-		broker.Kill()
-		database.Kill()
-		check(t, os.RemoveAll(broker.DataDir()))
-		check(t, os.Mkdir(broker.DataDir(), 0o700))
-		empty := testservices.Postgres(t).URL()
-		s.Env = append(s.Env, "AETHER_POSTGRES_URL="+empty, "AETHER_REDIS_URL="+testservices.Redis(t).URL())
-		s.follow("Restore `serve`", append(shell, "DATABASE="+empty)...)
-		broker.Start()
 	})
 }

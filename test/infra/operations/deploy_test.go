@@ -1,3 +1,5 @@
+//go:build release
+
 package operations
 
 import (
@@ -17,7 +19,6 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -26,7 +27,6 @@ func helmTemplate(set string) *exec.Cmd {
 }
 
 func TestChartIsValid(t *testing.T) {
-	testtier.Infra(t)
 	output(t, exec.Command(root+"/test/tools/install/helm.sh"))
 	for set, says := range map[string]string{
 		"config.redis=null": "needs Redis", "secrets.existingSecret=": "secrets.existingSecret", "image.tag=": "image.tag",
@@ -39,7 +39,6 @@ func TestChartIsValid(t *testing.T) {
 }
 
 func TestChartSetsItsVariablesAndTheServiceAccount(t *testing.T) {
-	testtier.Infra(t)
 	const variable = "AETHER_HTTP_PUBLIC_URL"
 	for set, c := range map[string]struct{ has, lacks string }{
 		"replicas=2": {variable + `, value: "http://aether.shop.svc:8080"`, "automountServiceAccountToken: true"},
@@ -85,7 +84,6 @@ type object struct {
 
 // The chart's container runs as a process, with its files under a temporary root.
 func TestChartStartsAGateway(t *testing.T) {
-	testtier.Infra(t)
 	s, database := newSite(t), testservices.NewPostgres(t)
 	broker, err := url.Parse(testservices.NewVirtualHost(t).URL())
 	check(t, err)
@@ -148,7 +146,6 @@ func TestChartStartsAGateway(t *testing.T) {
 }
 
 func TestSystemdUnit(t *testing.T) {
-	testtier.Infra(t)
 	unit := strings.ReplaceAll(read(t, "deploy/systemd/aether-gateway.service"), "/usr/local/bin/gateway", testservices.Gateway(t))
 	out, err := exec.Command("systemd-analyze", "verify", write(t, filepath.Join(t.TempDir(), "aether-gateway.service"), unit)).CombinedOutput()
 	if err != nil || strings.Contains(string(out), "aether-gateway") {
@@ -157,7 +154,6 @@ func TestSystemdUnit(t *testing.T) {
 }
 
 func TestSystemdUnitsOfTheTemplate(t *testing.T) {
-	testtier.Infra(t)
 	for _, part := range []string{"backend", "agents", "workers"} {
 		out, err := exec.Command("systemd-analyze", "verify", root+"/examples/app/systemd/app-"+part+".service").CombinedOutput()
 		if err != nil || strings.Contains(string(out), "app-"+part) {

@@ -1,3 +1,5 @@
+//go:build integration
+
 package operations
 
 import (
@@ -20,7 +22,6 @@ import (
 
 // oneServer runs a test on a started site of `gateway init`, with each store. database is "" for SQLite.
 func oneServer(t *testing.T, test func(t *testing.T, s *site, database string)) {
-	testtier.SkipShort(t)
 	t.Parallel()
 	for _, store := range []string{"sqlite", "postgres"} {
 		t.Run(store, func(t *testing.T) {

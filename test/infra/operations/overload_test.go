@@ -1,3 +1,5 @@
+//go:build release
+
 package operations
 
 import (
@@ -19,12 +21,10 @@ import (
 )
 
 func TestOverloadOfDev(t *testing.T) {
-	testtier.Infra(t)
 	overloaded(t, devSite(t))
 }
 
 func TestOverloadOfServe(t *testing.T) {
-	testtier.Infra(t)
 	overloaded(t, serveSite(t, testservices.Postgres(t).URL(), testservices.NewVirtualHost(t).URL()))
 }
 

@@ -1,3 +1,5 @@
+//go:build integration
+
 package operations
 
 import (
@@ -16,7 +18,6 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -47,11 +48,6 @@ func TestMonitoringFilesAgree(t *testing.T) {
 			}
 		}
 	}
-}
-
-func TestAlertRules(t *testing.T) {
-	testtier.Infra(t)
-	output(t, exec.Command("promtool", "test", "rules", filepath.Join(root, "deploy/prometheus/alerts_test.yml")))
 }
 
 // prometheus is a real Prometheus that watches a site.

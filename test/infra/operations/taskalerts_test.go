@@ -1,3 +1,5 @@
+//go:build release
+
 package operations
 
 import (
@@ -23,7 +25,6 @@ const alertWithin = 15 * time.Minute
 // Healthy agents work beside those that fail, and must never raise an alert. The long tier leaves the rules
 // unchanged, and takes twelve minutes.
 func TestAlertsOfTasksAndLaunches(t *testing.T) {
-	testtier.Infra(t)
 	t.Parallel()
 	s := devSite(t)
 	check(t, s.Start())

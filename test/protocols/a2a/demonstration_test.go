@@ -1,4 +1,4 @@
-//go:build unix
+//go:build integration && unix
 
 package a2a
 
@@ -17,7 +17,6 @@ import (
 // TestDemonstration runs the script of docs/integrate/join.md, with free ports and built programs.
 func TestDemonstration(t *testing.T) {
 	t.Parallel()
-	testtier.SkipShort(t)
 	testservices.Need(t, "curl")
 	page, err := os.ReadFile("../../../docs/integrate/join.md")
 	must(t, err)

@@ -1,4 +1,4 @@
-//go:build unix
+//go:build release && unix
 
 package a2a
 
@@ -9,11 +9,9 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func TestProgramOfTheGuideForTwoUsers(t *testing.T) {
-	testtier.Infra(t)
 	t.Parallel()
 	page, err := os.ReadFile("../../../docs/integrate/a2a.md")
 	must(t, err)

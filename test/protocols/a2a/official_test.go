@@ -1,4 +1,4 @@
-//go:build unix
+//go:build release && unix
 
 package a2a
 
@@ -11,14 +11,12 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // cache has the installed Python packages.
 const cache = "../../../.cache"
 
 func TestOfficialClients(t *testing.T) {
-	testtier.Infra(t)
 	t.Parallel()
 	run(t, nil, "npm", "ci", "--prefix", "clients", "--ignore-scripts", "--silent")
 	python, gateway := testservices.Python(t, cache, "clients/requirements.txt"), testservices.Gateway(t)

@@ -1,4 +1,4 @@
-//go:build unix
+//go:build release && unix
 
 package a2a
 
@@ -14,13 +14,11 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // TestStockServers runs each scenario directly, as a control, and then through the gateway. It is not
 // parallel, because it shares an installation with TestOfficialClients.
 func TestStockServers(t *testing.T) {
-	testtier.Infra(t)
 	current, legacy := testservices.Python(t, cache, "clients/requirements.txt"), testservices.Python(t, cache, "stock/requirements.txt")
 	g := testgateway.New(t).StartDev(t)
 	compiled := []string{"PYTHONDONTWRITEBYTECODE="}

@@ -1,4 +1,4 @@
-//go:build unix
+//go:build release && unix
 
 package grpc
 
@@ -14,7 +14,6 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 const page = "docs/integrate/grpc.md"
@@ -27,7 +26,6 @@ func inCheckout(t *testing.T, name string) string {
 }
 
 func TestGrpcurl(t *testing.T) {
-	testtier.Infra(t)
 	r := newReader(t, page, "grpcurl")
 	prefix := inCheckout(t, ".cache/grpcurl")
 	t.Setenv("PATH", os.Getenv("PATH")+":"+prefix+"/bin")
@@ -47,7 +45,6 @@ func TestGrpcurl(t *testing.T) {
 
 // The agent's project also compiles the code for all other messages and services.
 func TestJava(t *testing.T) {
-	testtier.Infra(t)
 	r := newReader(t, page, "Java and Kotlin")
 	writeJVMCopy(t, filepath.Join(r.dir, "dist"))
 	r.prepare()
@@ -55,7 +52,6 @@ func TestJava(t *testing.T) {
 }
 
 func TestKotlinBuildersCompile(t *testing.T) {
-	testtier.Infra(t)
 	r := newReader(t, page, "Java and Kotlin")
 	writeJVMCopy(t, filepath.Join(r.dir, "dist"))
 	r.edit("<artifactId>protobuf-java<", "<artifactId>protobuf-kotlin<")
@@ -69,7 +65,6 @@ func TestKotlinBuildersCompile(t *testing.T) {
 }
 
 func TestGrpcWeb(t *testing.T) {
-	testtier.Infra(t)
 	t.Run("text mode", func(t *testing.T) {
 		r := newReader(t, page, "grpc-web")
 		browser := openInbox(t, r)

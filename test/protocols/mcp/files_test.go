@@ -1,3 +1,5 @@
+//go:build integration
+
 package mcp
 
 import (
@@ -11,14 +13,12 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 var fileMiB = flag.Int("file-mib", 13, "the size of the file that passes through a joined server")
 
 // The file exceeds 16 MiB in base64, as an argument and as a result.
 func TestUploadPassesThroughAJoinedServer(t *testing.T) {
-	testtier.Setup(t)
 	t.Parallel()
 	g, data := startGateway(t), make([]byte, *fileMiB<<20)
 	_, _ = rand.NewChaCha8([32]byte{}).Read(data)

@@ -1,3 +1,5 @@
+//go:build integration
+
 package mcp
 
 import (
@@ -11,9 +13,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -173,20 +173,6 @@ func TestRequestLaunchesAnOfflineConnector(t *testing.T) {
 }
 
 const oneLaunchAttempt = "AETHER_TASKS_START_ATTEMPTS=1"
-
-func TestTwoGateways(t *testing.T) {
-	t.Parallel()
-	testtier.Infra(t)
-	env := append(testgateway.Servers(t), oneLaunchAttempt, "AETHER_STREAMS_PARTITIONS=2")
-	a := runGateway(t, append(env, "AETHER_INSTANCE_ID=a"), "serve", "--migrate")
-	b := runGateway(t, append(env, "AETHER_INSTANCE_ID=b"), "serve")
-	serveBilling(a, nil)
-	asked := b.host(b.url+"/mcp/ws/shop", b.user("ann", "shop"), modern).call("ask", arguments{"agent": "billing", "message": "What do I owe?"}).want(t, "input_required", "")
-	a.host(a.url+"/mcp/ws/shop", a.user("ann", "shop"), legacy).
-		call("ask", arguments{"task_id": asked.fields["task_id"], "message": "Savings"}).want(t, "completed", "Savings owes nothing.")
-	testLaunch(t, a, b)
-	testSessionOwner(t, a, b)
-}
 
 // testLaunch has a host at the gateway g, and the connector at the gateway remote.
 func testLaunch(t *testing.T, g, remote *gateway) {

@@ -1,3 +1,5 @@
+//go:build integration
+
 package mcp
 
 import (
@@ -10,11 +12,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/google/go-cmp/cmp"
-
-	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // nodeProject is a copy of testdata with its packages, among them the Node that the suite needs.
@@ -29,42 +26,6 @@ func (dir nodeProject) run(t *testing.T, env []string, args ...string) (string, 
 	cmd.Dir, cmd.Env = string(dir), env
 	out, err := cmd.CombinedOutput()
 	return string(out), err == nil
-}
-
-func TestOfficialSoftware(t *testing.T) {
-	t.Parallel()
-	testtier.Infra(t)
-	dir := t.TempDir()
-	must(t, os.CopyFS(dir, os.DirFS("testdata")))
-	server := filepath.Join(dir, "everything-server")
-	for _, command := range [][]string{
-		{"npm", "ci", "--prefix", dir, "--silent", "--no-audit", "--no-fund"},
-		{"go", "build", "-ldflags=-w", "-o", server, "github.com/modelcontextprotocol/go-sdk/conformance/everything-server"},
-	} {
-		if out, err := exec.CommandContext(t.Context(), command[0], command[1:]...).CombinedOutput(); err != nil {
-			t.Fatalf("%s: %v\n%s", command, err, out)
-		}
-	}
-	t.Run("JavaScript client", func(t *testing.T) { testJavaScriptClient(t, nodeProject(dir)) })
-	t.Run("tool calls", func(t *testing.T) { testStockTools(t, nodeProject(dir)) })
-	for revision, stateless := range map[string]string{legacy: "false", modern: "true"} {
-		t.Run("conformance "+revision, func(t *testing.T) {
-			t.Parallel()
-			// The suite sends no credential.
-			g, addr := startGateway(t, "AETHER_AUTH_ANONYMOUS=true"), testservices.FreeAddr(t)
-			start(t, nil, server, "-http", addr, "-stateless="+stateless)
-			g.awaitURL("http://" + addr)
-			joined, _ := g.join("everything", "--mcp", "http://"+addr)
-			direct := conformance(t, nodeProject(dir), "http://"+addr, revision)
-			if diff := cmp.Diff(direct, conformance(t, nodeProject(dir), joined, revision)); diff != "" {
-				t.Errorf("the results differ (-direct +joined):\n%s", diff)
-			}
-			stdio, _ := g.join("stdio", "--mcp-stdio", "--per-caller", "--", server)
-			if diff := cmp.Diff(direct, conformance(t, nodeProject(dir), stdio, revision)); diff != "" {
-				t.Errorf("the results differ (-direct +stdio):\n%s", diff)
-			}
-		})
-	}
 }
 
 func testJavaScriptClient(t *testing.T, project nodeProject) {

@@ -1,3 +1,5 @@
+//go:build integration
+
 package mcp
 
 import (
@@ -21,7 +23,6 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -279,15 +280,4 @@ func TestToolRequestWithoutArguments(t *testing.T) {
 		ledger, _ := os.ReadFile(s.ledger)
 		return strings.Contains(string(ledger), "refund{}")
 	})
-}
-
-func TestApprovedCallStopsWaiting(t *testing.T) {
-	t.Parallel()
-	testtier.OnlyLong(t, "TestUnavailableServerLeavesNoMark")
-	s := openRemote(t, "--approve", "refund=maria", "--approval-timeout", "5s")
-	ann := s.customer("ann")
-	s.http.Close()
-	if _, err := s.approvedRefund(ann, s.customer("maria"), 1).Text(ann.ctx); !strings.Contains(fmt.Sprint(err), "the tool did not run") {
-		t.Errorf("without a server: %v", err)
-	}
 }

@@ -1,3 +1,5 @@
+//go:build integration
+
 package mcp
 
 import (
@@ -64,31 +66,6 @@ func (g *gateway) as(user string) string { return "TOKEN=" + g.user(user, "shop"
 func (g *gateway) joinStdio(name, flags string, command []string) (string, *process) {
 	g.t.Helper()
 	return g.join(name, slices.Concat(strings.Fields(flags+" --mcp-stdio --"), command)...)
-}
-
-func TestStockPackages(t *testing.T) {
-	t.Parallel()
-	testtier.Infra(t)
-	one, two := testservices.Python(t, "../../../.cache", "stock/requirements-1.txt"), testservices.Python(t, "../../../.cache", "stock/requirements-2.txt")
-	hosts := []stock{{"mcp1", one}, {"mcp2", two}}
-	run := func(name string, test func(*testing.T)) {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			test(t)
-		})
-	}
-	for _, server := range append(hosts, stock{"fastmcp", two}) {
-		run("features of "+server.name, func(t *testing.T) { testFeatures(t, server, hosts) })
-		run("state of "+server.name, func(t *testing.T) { testState(t, server, hosts[0]) })
-		run("HTTP of "+server.name, func(t *testing.T) { testHTTP(t, server, hosts, "http", "/mcp") })
-		run("SSE of "+server.name, func(t *testing.T) { testHTTP(t, server, hosts, "sse", "/sse") })
-	}
-	for _, host := range hosts {
-		run("silence for "+host.name, func(t *testing.T) { testSilence(t, host) })
-		run("OAuth of "+host.name, func(t *testing.T) { testOAuth(t, host) })
-	}
-	run("tasks", func(t *testing.T) { testTasks(t, hosts[0]) })
-	run("killed connector", func(t *testing.T) { testKilledConnector(t, hosts[0]) })
 }
 
 func testFeatures(t *testing.T, server stock, hosts []stock) {

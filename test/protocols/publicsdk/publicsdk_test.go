@@ -1,3 +1,5 @@
+//go:build release
+
 package publicsdk
 
 import (
@@ -7,13 +9,11 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
 
 func TestPublicSDK(t *testing.T) {
-	testtier.Infra(t)
 	python, gateway := testservices.Python(t, "../../../.cache", "requirements.txt"), testservices.Gateway(t)
 	for _, scenario := range []string{
 		"rejected_fields", "separate_keys", "shared_keys", "snapshot", "service_sends",

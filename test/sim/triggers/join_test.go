@@ -1,3 +1,5 @@
+//go:build integration
+
 package triggers_test
 
 import (
@@ -10,7 +12,6 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 var joining = settings{"triggers": trigger("key: subject, when_busy: join")}
@@ -123,7 +124,6 @@ func TestTriggersWithOnePrincipalJoin(t *testing.T) {
 }
 
 func TestEventsBeyondTheLimitRunNext(t *testing.T) {
-	testtier.SkipShort(t)
 	inShop(t, joining, func(s *shop) {
 		const size = 256 << 10
 		const fitting = store.MaxInputBytes / size

@@ -1,3 +1,5 @@
+//go:build integration
+
 package triggers_test
 
 import (
@@ -12,7 +14,6 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func TestEachMatchingEventMakesOneCall(t *testing.T) {
@@ -158,7 +159,6 @@ func TestLaterEventInterrupts(t *testing.T) {
 
 // The log of this world is in memory, so the test measures what the end of the trigger frees.
 func TestMemoryDoesNotGrowWithTheLag(t *testing.T) {
-	testtier.SkipShort(t)
 	heap := func() int64 {
 		var stats runtime.MemStats
 		runtime.GC()

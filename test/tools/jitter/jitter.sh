@@ -32,6 +32,6 @@ hook runtime/select.go 1 's/return casi, recvOK$/Jitter(); &/'
 hook runtime/netpoll.go 1 '/^func poll_runtime_pollWait(/,/^}/s/return pollNoError$/Jitter(); &/'
 echo "{\"Replace\": {$files}}" >"$temp/overlay.json"
 
-export AETHER_TEST_STRICT=1 AETHER_TEST_GATEWAY="$temp/gateway"
+export AETHER_TEST_GATEWAY="$temp/gateway"
 scripts/go.sh build -overlay "$temp/overlay.json" -ldflags=-w -o "$AETHER_TEST_GATEWAY" ./cmd/gateway
-scripts/go.sh test -overlay "$temp/overlay.json" -vet=off -ldflags=-w -timeout 1h "$@"
+scripts/go.sh test -tags integration -overlay "$temp/overlay.json" -vet=off -ldflags=-w -timeout 1h "$@"

@@ -1,3 +1,5 @@
+//go:build integration
+
 package main
 
 import (
@@ -8,8 +10,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 const door = `package door
@@ -75,7 +75,6 @@ func sampleModule(t *testing.T) string {
 
 func TestListsExactlyTheFaultsThatNoTestCatches(t *testing.T) {
 	t.Parallel()
-	testtier.SkipShort(t)
 	root := sampleModule(t)
 	write(t, root, "door/door_test.go", testOfDoor("door.Opens(17, false) || !door.Opens(30, false)"))
 	write(t, root, "house/house_test.go", houseTest)
@@ -97,11 +96,10 @@ func TestListsExactlyTheFaultsThatNoTestCatches(t *testing.T) {
 
 func TestGuardedCodeMustBeCaughtByItsUnitTests(t *testing.T) {
 	t.Parallel()
-	testtier.SkipShort(t)
 	root := sampleModule(t)
 	write(t, root, "door/door_test.go", testOfDoor("door.Opens(17, false)"))
 	wholeGateway := strings.Replace(testOfDoor("!door.Opens(18, false)"), "TestDoor", "TestWhole", 1)
-	write(t, root, "door/gateway_test.go", "//go:build !unit\n\n"+wholeGateway)
+	write(t, root, "door/gateway_test.go", "//go:build integration\n\n"+wholeGateway)
 	for guarded, want := range map[bool]string{
 		false: "caught    door/door.go:7: `age >= 18` uses > (door TestWhole)\n",
 		true:  "SURVIVED  door/door.go:7: `age >= 18` uses > (no test reaches this case)\n",
@@ -116,7 +114,6 @@ func TestGuardedCodeMustBeCaughtByItsUnitTests(t *testing.T) {
 
 func TestTheConformanceSuiteRunsAgainstAFaultInTheTables(t *testing.T) {
 	t.Parallel()
-	testtier.SkipShort(t)
 	root := sampleModule(t)
 	write(t, root, "internal/store/tables/tables.go", "package tables\nfunc Stored(rows int) bool { return rows == 1 }\n")
 	write(t, root, "internal/store/tables/tables_test.go", "package tables\n")
@@ -133,7 +130,6 @@ func TestConformance(t *testing.T) { if tables.Stored(0) { t.Fail() } }
 
 func TestErrorsNameTheirCause(t *testing.T) {
 	t.Parallel()
-	testtier.SkipShort(t)
 	root := sampleModule(t)
 	write(t, root, "door/door_test.go", testOfDoor("door.Opens(30, false)"))
 	write(t, root, "broken/broken.go", "package broken\nfunc f() { missing() }\n")

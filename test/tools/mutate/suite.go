@@ -26,7 +26,7 @@ const (
 
 // A round says how the tests of a package run.
 type round struct {
-	short, oneByOne bool
+	oneByOne bool
 	// tags are the build tags of the test program.
 	tags string
 	// patience is the time that a test with a fault may take beyond five times its usual time.
@@ -38,12 +38,12 @@ const reportsHang = 90 * time.Second
 
 var (
 	// A package's own tests run together, because they may share servers and wait in parallel.
-	ownRound = round{patience: reportsHang}
+	ownRound = round{tags: "integration", patience: reportsHang}
 	// A guarded package has many faults, and many quick tests that need neither a server nor real time.
 	// So only the tests that reach a fault run against it, and the tests that start whole gateways are left out.
-	guardedRound = round{oneByOne: true, tags: "unit", patience: 10 * time.Second}
+	guardedRound = round{oneByOne: true, patience: 10 * time.Second}
 	// Further tests run one by one, because few of them reach any one fault.
-	furtherRound = round{short: true, oneByOne: true, patience: reportsHang}
+	furtherRound = round{oneByOne: true, tags: "integration", patience: reportsHang}
 )
 
 // A suite is the test program of one package, with all planted faults.
@@ -155,7 +155,7 @@ func (s *suite) execute(ctx context.Context, limit time.Duration, faultID, selec
 		cpuLimit = fmt.Sprint(int((5*time.Second + 5*s.mostCPU).Seconds()))
 	}
 	command := s.module.command(running, "sh", "-c", withLimits, "sh", cpuLimit, s.program,
-		fmt.Sprint("-test.short=", s.round.short), "-test.failfast", "-test.paniconexit0", selection)
+		"-test.failfast", "-test.paniconexit0", selection)
 	command.Dir = filepath.Join(s.module.root, s.dir)
 	command.Env = append(command.Env, "TMPDIR="+temporary)
 	command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}

@@ -18,7 +18,7 @@ func TestEachFailedGoTestHasItsFirstError(t *testing.T) {
 		func TestCrash(t *testing.T) { panic("boom") }`,
 	})
 	for _, flags := range []string{"", "-v"} {
-		out, _ := runTier(t, tier{phases: []phase{inOrder(goTest{flags: flags}.stage("sample", "./broken", "./red"))}}, ".")
+		out, _ := runTier(t, tier{stages: []stage{goTest{flags: flags}.stage("sample", "./broken", "./red")}}, ".")
 		for _, want := range []string{
 			`broken: \S+ undefined: missingFunction$`, `red TestLogs: a_test.go:5: got: first$`, `red TestRows: \S+ row 0$`, `red TestCrash: panic: boom`,
 		} {

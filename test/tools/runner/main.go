@@ -12,13 +12,14 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"syscall"
 	"time"
 )
 
-// outputDir holds the test programs that a later run reuses, and the logs of the stages.
+// outputDir holds the built gateway and the logs of the stages.
 const outputDir = ".cache/tests"
 
 var errTestsFailed = errors.New("tests failed")
@@ -34,34 +35,20 @@ func main() {
 	os.Exit(1)
 }
 
+// run takes the name of the make target, the value of ONLY, and that of PART.
 func run(args []string) error {
+	if len(args) != 3 {
+		return errors.New("usage: scripts/test.sh test|check|release-check ONLY PART")
+	}
+	target, only, part := args[0], args[1], args[2]
 	err := hideGatewaySettings()
 	if err != nil {
 		return err
 	}
-	name, only := "all", ""
-	if len(args) > 0 {
-		name = args[0]
-	}
-	if len(args) > 1 {
-		only = args[1]
-	}
-	plan, isTier := tiers[name]
-	if !isTier {
-		return runGoTest(args)
-	}
-	if len(args) > 2 {
-		return fmt.Errorf("the tier %s takes one regular expression, but got %q", name, args[1:])
-	}
-	root, err := os.Getwd()
+	chosen, err := chooseTier(target, part)
 	if err != nil {
 		return err
 	}
-	checkout, err := readCheckout(root)
-	if err != nil {
-		return err
-	}
-	chosen := plan(checkout)
 	if chosen.inMemory && os.Getenv("TMPDIR") == "" && hasRoomForPrograms(memoryDir) {
 		chosen.env = append(chosen.env, "TMPDIR="+memoryDir)
 	}
@@ -69,18 +56,42 @@ func run(args []string) error {
 	return r.run(chosen, cmp.Or(only, everything))
 }
 
-// runGoTest passes the arguments to go test, with the race detector.
-func runGoTest(args []string) error {
-	cmd := exec.Command(goScript, append([]string{"test", "-race", "-p", "2", "-timeout", "20m"}, args...)...)
-	cmd.Env = append(os.Environ(), strict)
-	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
-	return cmd.Run()
+func chooseTier(target, part string) (tier, error) {
+	root, err := os.Getwd()
+	if err != nil {
+		return tier{}, err
+	}
+	switch target {
+	case "test":
+		return testTier(root), nil
+	case "check":
+		integration, err := packagesWithTag(root, "integration")
+		return checkTier(root, integration, runtime.NumCPU()), err
+	case "release-check":
+		return releaseTier(root, part)
+	default:
+		return tier{}, fmt.Errorf("no tier is named %q", target)
+	}
+}
+
+// packagesWithTag returns the directories, such as ./test/compat, with a test file whose first line has a tag.
+func packagesWithTag(root, tag string) ([]string, error) {
+	grep := exec.Command("git", "grep", "--untracked", "--files-with-matches", "^//go:build "+tag, "--", "*_test.go", ":!bench")
+	grep.Dir = root
+	files, err := grep.Output()
+	if err != nil {
+		return nil, fmt.Errorf("find the files with the tag %s: %w", tag, err)
+	}
+	var dirs []string
+	for file := range strings.FieldsSeq(string(files)) {
+		dirs = append(dirs, "./"+filepath.Dir(file))
+	}
+	slices.Sort(dirs)
+	return slices.Compact(dirs), nil
 }
 
 // testSettings are the variables by which a developer may steer the tests.
-var testSettings = []string{
-	"AETHER_TEST_LONG", "AETHER_TEST_BOUNDS", "AETHER_TEST_INFRA", "AETHER_TEST_SETUPS", "AETHER_TEST_FSYNC", "AETHER_VECTORS",
-}
+var testSettings = []string{"AETHER_TEST_LONG", "AETHER_TEST_FSYNC", "AETHER_VECTORS"}
 
 // hideGatewaySettings keeps the settings of a developer's own gateway from the tests.
 func hideGatewaySettings() error {

@@ -38,7 +38,7 @@ const everything = "."
 
 // run runs the stages that a regular expression selects. It returns errTestsFailed if one has failed.
 func (r *runner) run(t tier, only string) error {
-	phases, err := selectStages(t, only)
+	t, err := selectStages(t, only)
 	if err != nil {
 		return err
 	}
@@ -46,57 +46,39 @@ func (r *runner) run(t tier, only string) error {
 	if err != nil {
 		return err
 	}
-	if only != everything {
-		t.leftOut = strings.TrimSpace(fmt.Sprintf("ONLY has selected a part of \"make %s\".\n%s", t.target, t.leftOut))
-	}
-	t.env = slices.Concat(t.env, []string{strict})
 	r.tier, r.began, r.running = t, time.Now(), map[string]stage{}
 
 	done := make(chan struct{})
 	var reporter sync.WaitGroup
 	reporter.Go(func() { r.reportProgress(done) })
 	if r.prepare() {
-		for _, lanes := range phases {
-			r.runPhase(lanes)
-		}
+		r.runLanes()
 	}
 	close(done)
 	reporter.Wait()
 	return r.summarise()
 }
 
-// selectStages returns the phases of a tier with only the selected stages. A stage's exact name selects no other stage.
-func selectStages(t tier, only string) ([]phase, error) {
+// selectStages returns a tier with only the selected stages. A stage's exact name selects no other stage.
+func selectStages(t tier, only string) (tier, error) {
 	var names []string
-	for _, s := range slices.Concat(slices.Concat(t.phases...)...) {
+	for _, s := range slices.Concat(t.stages, t.linters) {
 		names = append(names, s.name)
 	}
-	if !t.selectsTests && slices.Contains(names, only) {
+	if slices.Contains(names, only) {
 		only = "^" + regexp.QuoteMeta(only) + "$"
 	}
 	selected, err := regexp.Compile(only)
 	if err != nil {
-		return nil, fmt.Errorf("ONLY is not a regular expression: %w", err)
+		return t, fmt.Errorf("ONLY is not a regular expression: %w", err)
 	}
-	if !t.selectsTests && !slices.ContainsFunc(names, selected.MatchString) {
-		return nil, fmt.Errorf("no stage of make %s matches %q; its stages are %q", t.target, only, names)
+	if !slices.ContainsFunc(names, selected.MatchString) {
+		return t, fmt.Errorf("no stage of %s matches %q; its stages are %q", shellLine(t.command), only, names)
 	}
-	phases := make([]phase, len(t.phases))
-	for i, lanes := range t.phases {
-		for _, stages := range lanes {
-			var kept lane
-			for _, s := range stages {
-				if t.selectsTests {
-					s.command = slices.Concat(s.command, []string{"-run", only})
-				}
-				if t.selectsTests || selected.MatchString(s.name) {
-					kept = append(kept, s)
-				}
-			}
-			phases[i] = append(phases[i], kept)
-		}
-	}
-	return phases, nil
+	isLeftOut := func(s stage) bool { return !selected.MatchString(s.name) }
+	t.stages = slices.DeleteFunc(slices.Clone(t.stages), isLeftOut)
+	t.linters = slices.DeleteFunc(slices.Clone(t.linters), isLeftOut)
+	return t, nil
 }
 
 func (r *runner) prepare() (passed bool) {
@@ -108,19 +90,27 @@ func (r *runner) prepare() (passed bool) {
 	return true
 }
 
-func (r *runner) runPhase(lanes phase) {
+// runLanes runs every stage and linter, also after a failure.
+func (r *runner) runLanes() {
+	repeat := func(s stage) []string { return append(slices.Clone(r.tier.command), "ONLY="+s.name) }
 	var all sync.WaitGroup
-	for _, stages := range lanes {
+	all.Go(func() {
+		for _, s := range r.tier.linters {
+			r.runStage(s.inSpareTime(), repeat(s))
+		}
+	})
+	queue := make(chan stage)
+	for range r.tier.lanes {
 		all.Go(func() {
-			for _, s := range stages {
-				whole := []string{"make", r.tier.target}
-				if !r.tier.selectsTests {
-					whole = append(whole, "ONLY="+s.name)
-				}
-				r.runStage(s, whole)
+			for s := range queue {
+				r.runStage(s, repeat(s))
 			}
 		})
 	}
+	for _, s := range r.tier.stages {
+		queue <- s
+	}
+	close(queue)
 	all.Wait()
 }
 
@@ -173,7 +163,7 @@ func (r *runner) execute(s stage) (used time.Duration, err error) {
 var notInFileName = regexp.MustCompile(`\W+`)
 
 func (r *runner) logOf(s stage) string {
-	return filepath.Join(r.logDir, r.tier.target+"-"+notInFileName.ReplaceAllString(s.name, "-")+".log")
+	return filepath.Join(r.logDir, notInFileName.ReplaceAllString(strings.Join(r.tier.command[1:], " ")+" "+s.name, "-")+".log")
 }
 
 func (r *runner) outputOf(s stage) string {
@@ -181,7 +171,7 @@ func (r *runner) outputOf(s stage) string {
 	return string(output)
 }
 
-// tierVariable matches a variable that decides which tests run. A repeated test builds its own gateway.
+// tierVariable matches a variable that changes what a test does. A repeated test builds its own gateway.
 var tierVariable = regexp.MustCompile(`^AETHER_TEST_\w+=1$`)
 
 func (r *runner) noteFailure(s stage, cause error, whole []string) {
@@ -224,20 +214,17 @@ func (r *runner) printRunning() {
 	names := slices.Sorted(maps.Keys(r.running))
 	for i, name := range names {
 		s := r.running[name]
-		if s.packages > 1 {
-			passed := strings.Count("\n"+r.outputOf(s), "\nok  \t")
-			names[i] += fmt.Sprintf(" (%d of %d have passed)", passed, s.packages)
+		passed := strings.Count("\n"+r.outputOf(s), "\nok  \t")
+		if passed > 1 {
+			names[i] += fmt.Sprintf(" (%d packages have passed)", passed)
 		}
 	}
 	fmt.Fprintf(r.out, "==> after %.0f s, running: %s\n", time.Since(r.began).Seconds(), strings.Join(names, "; "))
 }
 
-// summarise prints the stages and the failures. .ci/run finds both lists by their headings.
+// summarise prints the stages and the failures. The failures come last, because a CI service may show only the end.
 func (r *runner) summarise() error {
 	fmt.Fprintf(r.out, "\n==> stages\n%s\n%5.0f s  in all\n", strings.Join(r.results, "\n"), time.Since(r.began).Seconds())
-	if r.tier.leftOut != "" {
-		fmt.Fprintf(r.out, "\n%s\n", r.tier.leftOut)
-	}
 	if len(r.failures) == 0 {
 		return nil
 	}

@@ -26,7 +26,7 @@ func shell(name, script string) stage {
 func runTier(t *testing.T, plan tier, only string) (string, error) {
 	t.Helper()
 	var out bytes.Buffer
-	plan.target = "test-all"
+	plan.command, plan.lanes = []string{"make", "check"}, max(plan.lanes, 1)
 	err := (&runner{out: &out, logDir: t.TempDir(), progressEvery: time.Hour}).run(plan, only)
 	return out.String(), err
 }
@@ -57,13 +57,13 @@ func TestFailedGoTestsComeLastWithCommandsThatRepeatThem(t *testing.T) {
 		}
 		func TestTableToo(t *testing.T) { t.Error("second complaint") }`,
 	})
-	out, err := runTier(t, tier{leftOut: "Left out: much.", phases: []phase{inOrder(goTest{}.stage("sample", "./broken", "./good", "./red"))}}, ".")
+	out, err := runTier(t, tier{stages: []stage{goTest{}.stage("sample", "./broken", "./good", "./red")}}, ".")
 	if !errors.Is(err, errTestsFailed) {
 		t.Fatalf("the run ended with %v:\n%s", err, out)
 	}
 	before, last, _ := strings.Cut(out, "==> failed, each with the command that repeats it\n")
 	complaints := []string{"missingFunction", "first complaint", "second complaint"}
-	for _, want := range append([]string{"Left out: much."}, complaints...) {
+	for _, want := range complaints {
 		if !strings.Contains(before, want) {
 			t.Errorf("the output lacks %q:\n%s", want, out)
 		}
@@ -125,12 +125,12 @@ func TestOnlySelectsStages(t *testing.T) {
 	t.Parallel()
 	plan := tier{
 		preparations: []stage{shell("build", "echo chatter")},
-		phases:       []phase{inOrder(shell("Python", "echo chatter"), shell("Python lowest", "echo the reason; exit 3"), shell("Go", "true"))},
+		stages:       []stage{shell("Python", "echo chatter"), shell("Python lowest", "echo the reason; exit 3"), shell("Go", "true")},
 	}
 	for only, want := range map[string][]string{
 		"Python":    {"build: passed", "Python: passed"},
-		"^Py":       {"build: passed", "Python: passed", "Python lowest: FAILED", "the reason", "make test-all 'ONLY=Python lowest'"},
-		"lowest|Go": {"build: passed", "Python lowest: FAILED", "Go: passed", "the reason", "make test-all 'ONLY=Python lowest'"},
+		"^Py":       {"build: passed", "Python: passed", "Python lowest: FAILED", "the reason", "make check 'ONLY=Python lowest'"},
+		"lowest|Go": {"build: passed", "Python lowest: FAILED", "Go: passed", "the reason", "make check 'ONLY=Python lowest'"},
 	} {
 		out, err := runTier(t, plan, only)
 		for _, text := range append([]string{"chatter", "Python: passed", "Python lowest: FAILED", "Go: passed"}, want...) {
@@ -150,7 +150,7 @@ func TestOnlySelectsStages(t *testing.T) {
 
 func TestNoStageRunsAfterAFailedPreparation(t *testing.T) {
 	t.Parallel()
-	out, err := runTier(t, tier{preparations: []stage{shell("build", "exit 1")}, phases: []phase{inOrder(shell("suite", "true"))}}, ".")
+	out, err := runTier(t, tier{preparations: []stage{shell("build", "exit 1")}, stages: []stage{shell("suite", "true")}}, ".")
 	if !errors.Is(err, errTestsFailed) || strings.Contains(out, "suite") {
 		t.Errorf("the run ended with %v:\n%s", err, out)
 	}
@@ -165,45 +165,37 @@ func TestSilentStageIsReported(t *testing.T) {
 	defer out.Close()
 	silent := shell("silent", `for try in $(seq 600); do grep -q 'running: silent' "$OUT" && exit; sleep 0.1; done; exit 1`)
 	r := &runner{out: out, logDir: dir, progressEvery: 10 * time.Millisecond}
-	must(t, r.run(tier{phases: []phase{inOrder(silent.with("OUT=" + out.Name()))}}, "."))
+	must(t, r.run(tier{command: []string{"make", "check"}, lanes: 1, stages: []stage{silent.with("OUT=" + out.Name())}}, "."))
 }
 
-// CI leaves out the stage "packages" of the quick tier, and relies on this.
-func TestTheFullTierRunsEveryGoTest(t *testing.T) {
+// Each stage holds a directory while it runs, and fails if it finds more of them than there are lanes.
+// The first two wait for each other, so they also fail if the runner uses fewer lanes.
+func TestAsManyStagesRunAsThereAreLanes(t *testing.T) {
 	t.Parallel()
-	root, err := filepath.Abs("../../..")
-	must(t, err)
-	c, err := readCheckout(root)
-	must(t, err)
-	var whole, withUnitTag []string
-	for _, s := range slices.Concat(slices.Concat(fullTier(c).phases...)...) {
-		switch {
-		case s.packages == 0 || slices.Contains(s.command, "-run"):
-		case slices.Contains(s.command, "unit"):
-			withUnitTag = append(withUnitTag, s.command...)
-		default:
-			whole = append(whole, s.command...)
-		}
+	const script = `cd "$DIR"; touch "began-$NAME"; mkdir "runs-$NAME"
+		for try in $(seq 600); do [ -e began-a ] && [ -e began-b ] && break; sleep 0.1; done
+		[ -e began-a ] && [ -e began-b ] && sleep 0.1 && [ "$(ls | grep -c runs)" -le 2 ] && rmdir "runs-$NAME"`
+	plan := tier{lanes: 2, env: []string{"DIR=" + t.TempDir()}}
+	for _, name := range []string{"a", "b", "c", "d"} {
+		plan.stages = append(plan.stages, shell(name, script).with("NAME="+name))
 	}
-	if len(c.goTests) < 100 {
-		t.Errorf("found only %d packages with tests", len(c.goTests))
-	}
-	for dir := range c.goTests {
-		hasGatewayTests := len(c.mentioning(packages{dir}, withoutUnitTag)) > 0
-		if !slices.Contains(whole, dir) && (hasGatewayTests || !slices.Contains(withUnitTag, dir)) {
-			t.Errorf("no stage runs all tests of %s", dir)
-		}
+	out, err := runTier(t, plan, ".")
+	if err != nil || !strings.Contains(out, "d: passed") {
+		t.Errorf("the run ended with %v:\n%s", err, out)
 	}
 }
 
-func TestTestsAreSelectedByTheirSource(t *testing.T) {
+func TestFailureHidesNoOtherVerdict(t *testing.T) {
 	t.Parallel()
-	c := &checkout{goTests: map[string][]string{
-		"./a": {"func TestShort(t *testing.T) { t.Log() }\n\nfunc TestSetup(t *testing.T) {\n\tif true {\n\t}\n\tmark()\n}\n\nfunc TestOther(t *testing.T) {\n}\n"},
-		"./b": {"func TestElsewhere(t *testing.T) {\n}\n"},
-	}}
-	dirs, pattern := c.selectTests("mark", "mark")
-	if !slices.Equal(dirs, packages{"./a"}) || pattern != "^(TestSetup)$" {
-		t.Errorf("selected %s in %q", pattern, dirs)
+	plan := tier{
+		stages:  []stage{shell("first suite", "echo got 1; exit 1"), shell("second suite", "true")},
+		linters: []stage{shell("first linter", "echo d.go:4:1: unused; exit 1"), shell("second linter", "true")},
+	}
+	out, err := runTier(t, plan, ".")
+	_, summary, _ := strings.Cut(out, "==> stages\n")
+	for _, want := range []string{"second suite: passed", "second linter: passed", "got 1", "d.go:4:1: unused", "make check 'ONLY=first linter'"} {
+		if !errors.Is(err, errTestsFailed) || !strings.Contains(summary, want) {
+			t.Errorf("the run ended with %v, want a failure with %q:\n%s", err, want, summary)
+		}
 	}
 }

@@ -57,7 +57,7 @@ func (p listed) isOwn() bool {
 
 func checkModule(platform, dir string) error {
 	goos, goarch, _ := strings.Cut(platform, "/")
-	list := exec.Command("go", "list", "-test", "-deps", "-tags=compose", "-json=ImportPath,ForTest,Dir,GoFiles,ImportMap,Module", "./...")
+	list := exec.Command("go", "list", "-test", "-deps", "-tags=integration,release", "-json=ImportPath,ForTest,Dir,GoFiles,ImportMap,Module", "./...")
 	list.Dir, list.Stderr = dir, os.Stderr
 	list.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=0")
 	listing, err := list.Output()

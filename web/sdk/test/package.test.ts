@@ -31,9 +31,7 @@ console.log(await answer.text(), TaskStatus[(await session.task(answer.id)).stat
 await session.close();
 `;
 
-const skip: string | false = !process.env["AETHER_TEST_INFRA"] && !process.env["AETHER_TEST_LONG"] && "only in make test-setups";
-
-describe("an installed package runs a call", { skip, timeout: 600_000 }, () => {
+describe("an installed package runs a call", { timeout: 600_000 }, () => {
   const temp: string = mkdtempSync(join(tmpdir(), "aether-package-"));
   const repository: string = join(temp, "repository");
   let site: Site;

@@ -3,14 +3,15 @@ package ring
 import (
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // modelRuns returns the number of seeds, and of random steps per seed.
 func modelRuns() (seeds uint64, steps int) {
-	if os.Getenv("AETHER_TEST_LONG") != "" {
+	if testtier.Long() {
 		return 5, 1_000_000
 	}
 	return 8, 5000

@@ -3,11 +3,11 @@ package tracker_test
 import (
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/router/delivery/tracker"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // subject is the tracker under test, possibly with an injected fault.
@@ -283,7 +283,7 @@ func correct(decided func(int, tracker.Outcome)) subject {
 func TestModel(t *testing.T) {
 	t.Parallel()
 	steps := 4000
-	if os.Getenv("AETHER_TEST_LONG") != "" {
+	if testtier.Long() {
 		steps = 1_000_000
 	}
 	for seed := range uint64(5) {
