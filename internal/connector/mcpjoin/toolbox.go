@@ -75,7 +75,7 @@ func (t *toolbox) clientFor(h host, traceparent string) *catalog.Client {
 		ctx := context.WithValue(context.WithValue(r.Context(), spoolsKey{}, long), ownerKey{}, h.owner)
 		body, _ := io.ReadAll(r.Body) // it is in memory
 		t.handler.ServeHTTP(w, withBody(r.WithContext(ctx), body))
-	}))
+	}), h.owner)
 }
 
 // list returns the visible tools. If the server is unavailable, those are the ones that it last listed for the owner,

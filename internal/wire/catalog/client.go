@@ -2,7 +2,6 @@ package catalog
 
 import (
 	"context"
-	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"maps"
@@ -32,13 +31,13 @@ type Client struct{ probe }
 
 // Client returns a client of the catalog's server, in the legacy revision if the server has that.
 // server must accept deferred sessions. All clients of one owner share a session.
-func (c *Catalog) Client(server http.Handler) *Client {
+func (c *Catalog) Client(server http.Handler, owner string) *Client {
 	header := http.Header{versionHeader: {modern}}
 	if len(c.Initialize) > 0 {
 		header.Set(versionHeader, member[string](c.Initialize, "protocolVersion"))
 	}
 	if c.Sessions {
-		header.Set(SessionHeader, deferredPrefix+"calls."+base64.RawURLEncoding.EncodeToString(encode(initializeParams())))
+		header.Set(SessionHeader, deferredID("calls", owner, encode(initializeParams())))
 	}
 	return &Client{probe{server: server, header: header}}
 }

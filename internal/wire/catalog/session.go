@@ -34,8 +34,11 @@ func NewDeferred(params map[string]json.RawMessage, owner string) string {
 	if len(encoded) > maxDeferredParams {
 		encoded = encode(initializeParams())
 	}
-	nonce := rand.Text()
-	return deferredPrefix + nonce + "-" + ownerTag(nonce, owner) + "." + base64.RawURLEncoding.EncodeToString(encoded)
+	return deferredID(rand.Text(), owner, encoded)
+}
+
+func deferredID(nonce, owner string, params []byte) string {
+	return deferredPrefix + nonce + "-" + ownerTag(nonce, owner) + "." + base64.RawURLEncoding.EncodeToString(params)
 }
 
 func ownerTag(nonce, owner string) string {
