@@ -19,7 +19,7 @@ var updatePage = flag.Bool("update", false, "write the page of commands instead 
 
 const (
 	commandsPage   = "../../docs/reference/commands.md"
-	updateCommands = "scripts/go.sh test ./internal/cli -run TestCommandsPage -update"
+	updateCommands = "scripts/go.sh test -tags integration ./internal/cli -run TestCommandsPage -update"
 	flagsHeader    = "\n| flag or argument | meaning |\n| --- | --- |\n"
 	// sharedFrom is the number of commands with the same flag from which the page describes it once.
 	sharedFrom = 5

@@ -19,7 +19,7 @@ import (
 )
 
 // TestPageFaults runs scenarios/faults.mjs: slow links, a suspended browser, and a page's history and
-// storage. Outside the long tier, frequent heartbeats let a short silence count as a long one.
+// storage. Below full size, frequent heartbeats let a short silence count as a long one.
 func TestPageFaults(t *testing.T) {
 	testservices.NeedNode(t)
 	testservices.Need(t, "haproxy", cmp.Or(os.Getenv("CHROMIUM"), "/usr/bin/chromium-headless-shell"))

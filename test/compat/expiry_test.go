@@ -1,4 +1,4 @@
-//go:build integration
+//go:build release
 
 package compat
 
@@ -43,7 +43,7 @@ func buildHurriedGateway(t *testing.T) string {
 }
 
 // Without any traffic, the rows of closed windows expire, and their workspace can use new addresses again. The newest release
-// that runs beside the working tree skips the padding. `make test-rabbitmq4` runs this test on RabbitMQ 4.
+// that runs beside the working tree skips the padding. `make release-check PART=rabbitmq4` runs this test on RabbitMQ 4.
 func TestRowsExpireOnAQuietCluster(t *testing.T) {
 	testservices.Need(t, "tar")
 	t.Parallel()

@@ -165,7 +165,7 @@ var scenarios = []scenario{
 	{run: finishedHistory, shows: "A history without failed calls, whose roles alternate"},
 	{run: conversationState, shows: "A conversation's state has no trace of failed or replaced calls"},
 	{run: listedConversations, shows: "Listing, renaming and deleting conversations"},
-	{run: conversationsExpireWhole, shows: "A conversation in use keeps its beginning (long tier)", scaled: true},
+	{run: conversationsExpireWhole, shows: "A conversation in use keeps its beginning (at full size)", scaled: true},
 	{run: replicasShareKeys, shows: "A replica repeats no sub-call of one that was killed", scaled: true},
 	{run: serviceReplicasShareCalls, shows: "The replicas of a service share calls and conversations, by end user"},
 	{run: callersTakeTurns, shows: "One user's backlog does not delay another user's call"},

@@ -23,7 +23,7 @@ type project struct {
 	env                     []string
 }
 
-// newProject writes a project. Below the long tier, it borrows the checkout's third-party packages.
+// newProject writes a project. Below full size, it borrows the checkout's third-party packages.
 func newProject(t *testing.T, gateway, dist, template string) project {
 	t.Helper()
 	p := project{dir: shortTempDir(t), grpcAddr: testservices.FreeAddr(t), httpAddr: testservices.FreeAddr(t)}

@@ -35,7 +35,7 @@ const (
 )
 
 // The unchanged template serves ever new customers on two gateways, with small streams, a small quota and
-// short retentions. `make year` runs this test.
+// short retentions. `make release-check PART=year` runs this test.
 func TestAppHasAGoodYear(t *testing.T) {
 	if *yearCustomers < 10*visitsPerYear || *yearLength < shortestYear {
 		t.Fatalf("a year needs at least %d customers and %v to show what grows", 10*visitsPerYear, shortestYear)

@@ -31,7 +31,7 @@ var (
 	traceFlag     = flag.Bool("sim.trace", false, "also keep the traces of runs that pass")
 )
 
-// usualRuns is the number of runs in make test-all. They have the seeds from 1 up.
+// usualRuns is the number of runs in make check. They have the seeds from 1 up.
 const usualRuns = 18
 
 // maxFailures ends a long simulation early.

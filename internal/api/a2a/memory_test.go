@@ -1,6 +1,6 @@
 //go:build integration && !race
 
-// The race detector makes these responses ten times slower, so make test-all runs the tests without it.
+// The race detector makes these responses ten times slower, so these tests run only without it.
 
 package a2a_test
 

@@ -96,7 +96,7 @@ var taskIndexes = []struct {
 	{"tasks_by_subject", "the tasks that run on behalf of a principal", list(filter{SeenBy: []string{"a"}, Subjects: [][2]string{{"user", "u"}}})},
 }
 
-const schemaCommand = "scripts/go.sh test ./internal/store/tables -run TestSchemaPage -update"
+const schemaCommand = "scripts/go.sh test -tags integration ./internal/store/tables -run TestSchemaPage -update"
 
 const schemaIntroduction = `# Schema
 

@@ -11,7 +11,7 @@ import (
 
 // Python returns an interpreter with the packages of a file that pins all their dependencies. It
 // installs them below the directory cache, once. Calls for the same file must not overlap.
-// Only a test that has called testtier.Infra may use it, because plain go test installs nothing.
+// Only a test with the build tag release may use it, because it installs packages.
 func Python(tb testing.TB, cache, requirements string) string {
 	tb.Helper()
 	pins, err := os.ReadFile(requirements)

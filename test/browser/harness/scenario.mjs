@@ -16,7 +16,7 @@ export const patience = Number(process.env.PATIENCE ?? 60_000);
 export const known = process.env.KNOWN;
 export const foreign = process.env.FOREIGN;
 
-/** The options of a scenario that only the long tier runs. */
+/** The options of a scenario that only a run at full size runs. */
 export const long = { test: { skip: process.env.AETHER_TEST_LONG !== '1' } };
 
 let browser;

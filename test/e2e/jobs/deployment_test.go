@@ -48,7 +48,7 @@ func onShared(t *testing.T, body func(*testing.T, *deployment)) { on(t, shared, 
 // the client alone.
 func onDev(t *testing.T, body func(*testing.T, *deployment)) { on(t, devOnly(), body) }
 
-// devOnly returns the shared dev gateway. The long tier adds the cluster.
+// devOnly returns the shared dev gateway. A run at full size adds the cluster.
 func devOnly() []*sharedServers { return testtier.Size(shared[:1], shared) }
 
 func on(t *testing.T, kinds []*sharedServers, body func(*testing.T, *deployment)) {
@@ -70,7 +70,7 @@ func onOwn(t *testing.T, body func(*testing.T, *deployment), env ...string) {
 }
 
 // onOwnDev is onOwn for behaviour that does not depend on the servers, or whose use of them another
-// test checks. Only the long tier starts a cluster for it.
+// test checks. Only a run at full size starts a cluster for it.
 func onOwnDev(t *testing.T, body func(*testing.T, *deployment), env ...string) {
 	t.Parallel()
 	for _, s := range devOnly() {

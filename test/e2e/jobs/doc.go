@@ -4,5 +4,5 @@
 // test checks the same use of those servers.
 //
 // Tests that need real time, such as an outage, use a shorter duration unless
-// AETHER_TEST_LONG=1. With -short only the `dev` variants run.
+// AETHER_TEST_LONG=1.
 package jobs

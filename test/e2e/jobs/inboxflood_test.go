@@ -20,7 +20,7 @@ import (
 )
 
 // Nothing paces the neighbour here, so the stream fills faster than the gateway can copy the small messages.
-// The long tier changes no setting of `gateway dev`.
+// A run at full size changes no setting of `gateway dev`.
 func TestManySmallMessagesOutlastANeighbourAtFullSpeed(t *testing.T) {
 	t.Parallel()
 	unread, stream := testtier.Size(10_000, 300_000), testtier.Size(16<<20, 1<<30)

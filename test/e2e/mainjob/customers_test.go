@@ -107,7 +107,7 @@ func readDiary(t *testing.T, path string) (h history) {
 	return h
 }
 
-// The long tier runs this on two gateways with RabbitMQ, PostgreSQL and Redis, and the default grace window.
+// A run at full size runs this on two gateways with RabbitMQ, PostgreSQL and Redis, and the default grace window.
 func TestTwoLaunchersServeOfflineCustomersThroughKills(t *testing.T) {
 	t.Parallel()
 	customers, messages, room := testtier.Size(6, 200), testtier.Size(4, 10), testtier.Size(2, 10)

@@ -239,7 +239,7 @@ func testTwoByHand(t *testing.T, d *two) {
 }
 
 // Heartbeats and keepalive pings keep an idle stream open through a proxy that closes idle
-// connections, also for a client that does not know heartbeats. The long tier uses the default
+// connections, also for a client that does not know heartbeats. A run at full size uses the default
 // intervals; the others use shorter ones.
 func TestIdleStreamOutlivesAMiddleBox(t *testing.T) {
 	t.Parallel()

@@ -55,7 +55,7 @@ func TestCreatorAndViewerLearnEachEndAcrossKillsAndAnOutage(t *testing.T) {
 	}
 }
 
-// newBroker returns a broker that a test can stop. The long tier kills a node of its own. The other tiers
+// newBroker returns a broker that a test can stop. A run at full size kills a node of its own. Other runs
 // save the time of two starts, and cut the connections to a shared node.
 func newBroker(t *testing.T) (url string, stop, start func()) {
 	if testtier.Long() {

@@ -1,3 +1,3 @@
 // Package compose tests docker-compose.yml and the image on a Docker engine. Its tests have the
-// build tag compose, which make test-compose sets.
+// build tag release, and `make release-check PART=compose` runs them.
 package compose

@@ -22,7 +22,7 @@ import (
 // alertWithin is the time in which a failure must raise its alert.
 const alertWithin = 15 * time.Minute
 
-// Healthy agents work beside those that fail, and must never raise an alert. The long tier leaves the rules
+// Healthy agents work beside those that fail, and must never raise an alert. A run at full size leaves the rules
 // unchanged, and takes twelve minutes.
 func TestAlertsOfTasksAndLaunches(t *testing.T) {
 	t.Parallel()

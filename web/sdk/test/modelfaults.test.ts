@@ -37,7 +37,7 @@ interface Chat {
   alone(): Promise<string>;
 }
 
-/** Only the long tier plays all variants. */
+/** Only a run at full size plays all variants. */
 const sample = <T>(variants: readonly T[], count: number): readonly T[] => (process.env["AETHER_TEST_LONG"] ? variants : variants.slice(0, count));
 const pays = (amount: number): Reply => calls([["a", "pay", JSON.stringify({ amount })]]);
 const refused = { code: "CLIENT_CALL_FAILED", message: /the model refused the request$/ };
