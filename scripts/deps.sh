@@ -29,6 +29,7 @@ look() {
 	# For the Python SDK, and for docs/reference/protocol.md, which a test runs.
 	/usr/bin/python3 -c "import google.protobuf" 2>/dev/null || packages="$packages python3-protobuf"
 	/usr/bin/python3 -c "import ensurepip" 2>/dev/null || packages="$packages python3-venv"
+	/usr/bin/python3 -c "import webencodings" 2>/dev/null || packages="$packages python3-webencodings"
 	command -v openssl >/dev/null || packages="$packages openssl"
 	command -v curl >/dev/null || packages="$packages curl"
 	command -v protoc >/dev/null || packages="$packages protobuf-compiler"

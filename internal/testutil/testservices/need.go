@@ -64,10 +64,10 @@ func NeedPython(tb testing.TB) string {
 	return needOutput(tb, "the Python environment of scripts/python.sh", "scripts/python.sh", "installed")
 }
 
-// NeedSystemPython is [Need] for /usr/bin/python3 with the system's gRPC packages.
+// NeedSystemPython is [Need] for /usr/bin/python3 with the system's packages that the SDK imports.
 func NeedSystemPython(tb testing.TB) {
 	tb.Helper()
-	needOutput(tb, "/usr/bin/python3 with gRPC", "/usr/bin/python3", "-c", "import grpc, google.protobuf")
+	needOutput(tb, "/usr/bin/python3 with gRPC and webencodings", "/usr/bin/python3", "-c", "import grpc, google.protobuf, webencodings")
 }
 
 // neededOutputs maps the subject of needOutput to a func() ([]byte, error).
