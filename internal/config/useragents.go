@@ -41,7 +41,7 @@ func parseAgentPatterns(raw any) (AgentPatterns, error) {
 func checkAgentPattern(item string) error {
 	valid := func(segment string) bool { return segment == "*" || address.ValidSegment(segment) == nil }
 	unprefixed := item
-	if IsNarrow(item) {
+	if isNarrow(item) {
 		unprefixed = strings.TrimPrefix(item, "ag::")
 	}
 	workspace, rest, _ := strings.Cut(unprefixed, "::")
@@ -55,9 +55,9 @@ func checkAgentPattern(item string) error {
 	return nil
 }
 
-// IsNarrow reports whether an entry opens only ag addresses. It has four segments, so an entry of a workspace that is
+// isNarrow reports whether an entry opens only ag addresses. It has four segments, so an entry of a workspace that is
 // named ag is not narrow.
-func IsNarrow(entry string) bool {
+func isNarrow(entry string) bool {
 	return strings.HasPrefix(entry, "ag::") && strings.Count(entry, "::") == 3
 }
 

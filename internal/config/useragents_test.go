@@ -62,8 +62,8 @@ func TestPlaceholdersOfUserAgents(t *testing.T) {
 		}
 	}
 	for entry, narrow := range map[string]bool{"ag::*::a::{user}": true, "ag::ag::a::{role}": true, "ag::a::{user}": false, "ag::a": false} {
-		if _, err := read(entry); err != nil || IsNarrow(entry) != narrow {
-			t.Errorf("%s: narrow is %t, %v", entry, IsNarrow(entry), err)
+		if _, err := read(entry); err != nil || isNarrow(entry) != narrow {
+			t.Errorf("%s: narrow is %t, %v", entry, isNarrow(entry), err)
 		}
 	}
 	if c, err := read("w::{user}"); err != nil || len(c.warnings) != 1 {
