@@ -1,3 +1,5 @@
+//go:build integration || race
+
 package a2a_test
 
 import (

@@ -20,20 +20,21 @@ const (
 // failing test waits that long.
 const HangGuard = time.Minute
 
-// NeedIntegration fails a test that runs without the build tag integration. The helpers that start a server or
+// NeedIntegration fails a test that runs with neither the build tag integration nor the race detector. The helpers that start a server or
 // look for a tool call it, because `make test` must pass on a machine that has only Go.
 func NeedIntegration(tb testing.TB) {
 	tb.Helper()
 	// The benchmark program uses test helpers too.
-	if testing.Testing() && !hasTag("integration") {
+	if testing.Testing() && !isIntegration() {
 		tb.Fatal("this test needs more than Go, so its file must begin with //go:build integration")
 	}
 }
 
-func hasTag(tag string) bool {
+func isIntegration() bool {
 	info, _ := debug.ReadBuildInfo()
 	return info != nil && slices.ContainsFunc(info.Settings, func(setting debug.BuildSetting) bool {
-		return setting.Key == "-tags" && slices.Contains(strings.Split(setting.Value, ","), tag)
+		hasTag := setting.Key == "-tags" && slices.Contains(strings.Split(setting.Value, ","), "integration")
+		return hasTag || setting == debug.BuildSetting{Key: "-race", Value: "true"}
 	})
 }
 

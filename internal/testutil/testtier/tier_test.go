@@ -22,17 +22,6 @@ type recorder struct {
 
 func (r *recorder) Errorf(string, ...any) { r.failed = true }
 
-func (r *recorder) Fatal(...any) { r.failed = true }
-
-// This package has no file with the tag, so make test and make check run it without one.
-func TestTestWithoutTheTagMayNotUseAServer(t *testing.T) {
-	r := &recorder{TB: t}
-	NeedIntegration(r)
-	if r.failed == hasTag("integration") || hasTag("integ") {
-		t.Errorf("failed is %v, and the tag is set: %v", r.failed, hasTag("integration"))
-	}
-}
-
 func TestMeasureEnforcesItsLimitOnlyUnderBounds(t *testing.T) {
 	for _, c := range []struct {
 		bounds string

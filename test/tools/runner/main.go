@@ -74,9 +74,10 @@ func chooseTier(target, part string) (tier, error) {
 	}
 }
 
-// packagesWithTag returns the directories, such as ./test/compat, with a test file whose first line has a tag.
+// packagesWithTag returns the directories, such as ./test/compat, with a test file whose first line requires a tag.
+// The race detector's stage runs the files that begin with "integration || race".
 func packagesWithTag(root, tag string) ([]string, error) {
-	grep := exec.Command("git", "grep", "--untracked", "--files-with-matches", "^//go:build "+tag, "--", "*_test.go", ":!bench")
+	grep := exec.Command("git", "grep", "--untracked", "--files-with-matches", "-E", "^//go:build "+tag+"($| &&)", "--", "*_test.go", ":!bench")
 	grep.Dir = root
 	files, err := grep.Output()
 	if err != nil {
