@@ -38,7 +38,6 @@ CMD ["serve"]
 # The image of docker-compose.yml adds the agent of the profile demo, and a configuration file for every command.
 FROM gateway AS compose
 COPY --from=build-compose /compose/ /
-# This variable is not in the Compose file, because an image from before 0.6.0 would not start with it.
 ENV AETHER_CONFIG=/etc/aether/gateway.yaml
 
 # The default target.
