@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"mime"
 	"net/http"
 	"net/url"
 	"slices"
@@ -45,6 +46,21 @@ func (f *Format) contentOf(header http.Header, body []byte) content {
 		body = decoded
 	}
 	return content{header, body}
+}
+
+// checkEncoding rejects a body that its sender calls JSON, but that is unreadable because it is no text. Its event
+// would have no type, so triggers would skip it while the sender sees a success.
+func (c content) checkEncoding() *wireerr.Error {
+	mediaType, _, _ := mime.ParseMediaType(c.header.Get("Content-Type"))
+	isJSON := mediaType == "application/json" || strings.HasSuffix(mediaType, "+json")
+	if !isJSON || c.header.Get("Content-Encoding") != "" {
+		return nil
+	}
+	_, err := input.Decode(c.payload)
+	if err == nil || json.Valid(c.payload) {
+		return nil
+	}
+	return wireerr.InvalidField("body", "its media type is JSON, but it is not UTF-8 text; send it as UTF-8")
 }
 
 func isPointer(place string) bool { return strings.HasPrefix(place, "/") }

@@ -58,3 +58,28 @@ func TestSignedTimeInInvalidJSON(t *testing.T) {
 		t.Errorf("got %v, want an error that names the invalid JSON", err)
 	}
 }
+
+func TestJSONInAnUnmarkedEncodingIsRejected(t *testing.T) {
+	t.Parallel()
+	wide := strings.Join(strings.Split(`{"type":"paid"}`, ""), "\x00") + "\x00"
+	const rejected = "send it as UTF-8"
+	for _, c := range []struct{ mediaType, compression, body, want string }{
+		{"application/json", "", wide, rejected},
+		{"application/cloudevents+json; charset=utf-16", "", wide, rejected},
+		{"application/json", "", "\xff\xfe" + wide, "subject in.paid."},
+		{"application/json", "", `{"type":"paid","name":"H` + "\xe9" + `l"}`, "subject in.paid."},
+		{"application/json", "", `{"type":"paid","sum":NaN}`, "subject in."},
+		{"application/json", "gzip", "\x1f\x8b\x08\x00", "subject in."},
+		{"application/octet-stream", "", wide, "subject in."},
+	} {
+		header := http.Header{"Webhook-Id": {"w"}, "Content-Type": {c.mediaType}, "Content-Encoding": {c.compression}}
+		e, err := newHook(t, Format{Scheme: "standard"}).Event(header, []byte(c.body))
+		got := fmt.Sprint(err)
+		if err == nil {
+			got = "subject " + e.Subject + "."
+		}
+		if !strings.HasSuffix(got, c.want) {
+			t.Errorf("%s %q gave %s, want %s", c.mediaType, c.body, got, c.want)
+		}
+	}
+}

@@ -86,6 +86,9 @@ func (h *Hook) Handshake(body []byte) map[string]string {
 // Event returns the event to store for a verified request.
 func (h *Hook) Event(header http.Header, body []byte) (*envelope.Envelope, *wireerr.Error) {
 	c := h.format.contentOf(header, body)
+	if rejected := c.checkEncoding(); rejected != nil {
+		return nil, rejected
+	}
 	id, place := h.format.idOf(c)
 	if id == "" {
 		return nil, h.format.missingID(c, place)
