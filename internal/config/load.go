@@ -58,6 +58,7 @@ func Load(o Options) (*Config, error) {
 	for _, read := range []func(Options) (layer, Problems){fileLayer, envLayer, flagLayer} {
 		l, ps := read(o)
 		r.problems = append(r.problems, ps...)
+		r.incomplete = r.incomplete || l == nil && len(ps) > 0
 		for _, key := range slices.Sorted(maps.Keys(l)) {
 			if l[key].value != nil {
 				r.settings[key] = l[key]
@@ -80,6 +81,8 @@ type reader struct {
 	env      input.Env
 	settings layer
 	problems Problems
+	// incomplete says that a whole layer is unreadable.
+	incomplete bool
 }
 
 // build makes the configuration, which begins with the given notes.
@@ -110,6 +113,9 @@ func (r *reader) build(notes Problems) (*Config, Problems) {
 	c.warnOfLiteralPlaceholders()
 	c.warnOfLongCompletedRetention()
 	problems = append(problems, c.readPasswords(problems)...)
+	if r.incomplete { // the rules between keys would ask for keys that the file may well set
+		return c, problems
+	}
 	return c, append(problems, c.check(problems)...)
 }
 

@@ -50,6 +50,7 @@ func TestAFileInAnotherEncodingIsRejected(t *testing.T) {
 		path := writeFile(t, string(content))
 		for _, o := range []Options{
 			{Mode: Dev, File: path},
+			{Mode: Serve, File: path}, // the file may well set the required keys
 			{Mode: Serve, Environ: append([]string{"AETHER_REDIS_URL=redis://h", "AETHER_REDIS_PASSWORD_FILE=" + path}, required...)},
 		} {
 			if got := problemsOf(t, o); len(got) != 1 || !strings.Contains(got[0], "save the file as UTF-8") {
