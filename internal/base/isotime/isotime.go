@@ -11,8 +11,8 @@ import (
 
 // The errors of [Parse]. Their texts follow the name of a field or a flag.
 var (
-	ErrInvalid = errors.New("it must be a date or a time in ISO 8601, such as 2030-01-31, 2030-01-31T09:00, " +
-		"2030-01-31T09:00:00Z, 2030-01-31 09:00:00+0100 or 20300131T090000Z")
+	ErrInvalid = errors.New("it must be a date or a time in ISO 8601, such as 2030-01-31T09:00:00Z, " +
+		"2030-01-31, 2030-01-31T09:00, 2030-01-31 09:00:00+0100 or 20300131T090000Z")
 	ErrNoOffset = errors.New("it has no offset from UTC, such as Z or +01:00")
 )
 
