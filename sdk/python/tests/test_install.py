@@ -1,7 +1,6 @@
 """Installs the SDK outside the checkout, and runs a call with it."""
 
 import asyncio
-import os
 import shutil
 import subprocess
 import sys
