@@ -65,7 +65,7 @@ func checkTier(root string, integration []string, cores int) tier {
 			command("compose file", "make", "compose-check"),
 			command("TypeScript lint", "make", "lint-ts"),
 			command("Python lint", "make", "lint-python"),
-			command("Go lint", "make", "lint-go").with(roomy),
+			command("Go lint", "make", "lint-go").with(roomy, "GOMEMLIMIT=8GiB"),
 		},
 	}
 }
