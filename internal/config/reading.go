@@ -16,12 +16,14 @@ func (c *Config) set(k *Key, s sourced, env input.Env) error {
 	for _, path := range paths(k, c) {
 		*path = env.Home(*path)
 	}
-	if written, exist := existingPaths(k, s.value); exist && (unset != nil || !reflect.DeepEqual(k.field(c), k.field(written))) {
+	hasUnset := unset != nil
+	written, exist := existingPaths(k, s.value)
+	if exist && (hasUnset || !reflect.DeepEqual(k.field(c), k.field(written))) {
 		fieldOf(k, c).Set(fieldOf(k, written))
 		c.note(k, "`%s` exists under this literal name, and stays in use; to use the expanded path, move it there", printable(c.text(k)))
 		return nil
 	}
-	if unset != nil {
+	if hasUnset {
 		return unset
 	}
 	if text, ok := raw.(string); ok && err == nil && strings.IndexAny(text, "“”‘’") == 0 {
