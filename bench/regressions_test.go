@@ -8,11 +8,11 @@ import (
 	"time"
 )
 
-func TestFullRunHasThePreviousReleaseInEveryCellThatItCanRun(t *testing.T) {
+func TestFullRunHasThePreviousReleaseInEveryCell(t *testing.T) {
 	t.Parallel()
 	cells, _ := planOf(t, "-full")
 	for _, c := range cells {
-		if c.hasRelease() == c.unreleased {
+		if !c.hasRelease() {
 			t.Errorf("%s has the systems %v", c.Name, c.Systems)
 		}
 	}
