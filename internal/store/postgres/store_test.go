@@ -292,7 +292,10 @@ func everyCall(s store.Store) map[string]error {
 		return store.KVChange{Verb: store.KVPut, Value: []byte("v")}, nil
 	})
 	_, errs["SwapKV"] = s.SwapKV(ctx, store.KVSwap{Space: store.KVSpace{Scope: 1}, Key: "k", Expected: []byte("v"), Value: []byte("w")})
-	_, _, _, errs["FindKV"] = s.FindKV(ctx, store.KVSpace{Scope: 1}, "k")
+	// A scan would wait for a locked table until store.ScanTimeout, which is five minutes.
+	scanning, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	_, _, _, errs["FindKV"] = s.FindKV(scanning, store.KVSpace{Scope: 1}, "k")
 	_, _, errs["ListKV"] = s.ListKV(ctx, store.KVSpace{Scope: 1}, "", "", 1, 1)
 	_, _, errs["ListKVKeys"] = s.ListKVKeys(ctx, store.KVSpace{Scope: 1}, "", "", 1)
 	_, _, errs["SnapshotKV"] = s.SnapshotKV(ctx, store.KVSpace{Scope: 1}, store.KVSpace{Scope: 2}, 0, 1, 1)
