@@ -27,8 +27,8 @@ func manualTree(t *testing.T, sdk version) string {
 	}
 	check(t, copyPaths(dir, try(sdk.tree()).or(t), sdkPaths...))
 	link(t, filepath.Join(dir, "node_modules"), filepath.Join(root, "node_modules"))
-	writeScript(t, dir+"/scripts/npm.sh", "") // it would replace the checkout's packages
-	try(output(dir, "git", "init", "--quiet")).or(t)         // the release's tests ask git for the top of the checkout
+	writeScript(t, dir+"/scripts/npm.sh", "")        // it would replace the checkout's packages
+	try(output(dir, "git", "init", "--quiet")).or(t) // the release's tests ask git for the top of the checkout
 	return dir
 }
 
