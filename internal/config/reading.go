@@ -16,20 +16,28 @@ func (c *Config) set(k *Key, s sourced, env input.Env) error {
 	for _, path := range paths(k, c) {
 		*path = env.Home(*path)
 	}
-	hasUnset := unset != nil
-	written, exist := existingPaths(k, s.value)
-	if exist && (hasUnset || !reflect.DeepEqual(k.field(c), k.field(written))) {
-		fieldOf(k, c).Set(fieldOf(k, written))
-		c.note(k, "`%s` exists under this literal name, and stays in use; to use the expanded path, move it there", printable(c.text(k)))
+	if c.keepLiteralPaths(k, s, unset != nil) {
 		return nil
 	}
-	if hasUnset {
+	if unset != nil {
 		return unset
 	}
 	if text, ok := raw.(string); ok && err == nil && strings.IndexAny(text, "“”‘’") == 0 {
 		c.note(k, "begins with a typographic quote, which is part of the value; use \" or '")
 	}
 	return err
+}
+
+// keepLiteralPaths stores a key's paths as they are written, and reports true, if they exist under those names
+// and their expansion differs or has an unset variable.
+func (c *Config) keepLiteralPaths(k *Key, s sourced, hasUnset bool) bool {
+	written, exist := existingPaths(k, s.value)
+	if !exist || !hasUnset && reflect.DeepEqual(k.field(c), k.field(written)) {
+		return false
+	}
+	fieldOf(k, c).Set(fieldOf(k, written))
+	c.note(k, "`%s` exists under this literal name, and stays in use; to use the expanded path, move it there", printable(c.text(k)))
+	return true
 }
 
 // resolve returns a value with its variables expanded. unset is the error for a
