@@ -4,8 +4,6 @@ package conformance
 
 import (
 	"time"
-
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func whenBusy(w *world) {
@@ -99,9 +97,6 @@ func listedConversations(w *world) {
 }
 
 func conversationsExpireWhole(w *world) {
-	if !testtier.Long() {
-		w.Skip("only at full size; internal/task tests the retention")
-	}
 	caller, agent := w.connect(w.user("ann", "tab")), w.connect(w.agent("a")).serve()
 	say := func(context, text string) Frame {
 		call := caller.do("call", Frame{To: agent.address, Text: text, Context: context})

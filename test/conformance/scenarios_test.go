@@ -30,6 +30,8 @@ type scenario struct {
 	settings []string
 	// scaled runs it on two gateways with the settings of scaledDown.
 	scaled bool
+	// long runs it only at full size, because it waits for a retention in real time.
+	long bool
 }
 
 // ownTest is a test in an SDK's own suite.
@@ -165,7 +167,7 @@ var scenarios = []scenario{
 	{run: finishedHistory, shows: "A history without failed calls, whose roles alternate"},
 	{run: conversationState, shows: "A conversation's state has no trace of failed or replaced calls"},
 	{run: listedConversations, shows: "Listing, renaming and deleting conversations"},
-	{run: conversationsExpireWhole, shows: "A conversation in use keeps its beginning (at full size)", scaled: true},
+	{run: conversationsExpireWhole, shows: "A conversation in use keeps its beginning (at full size)", scaled: true, long: true},
 	{run: replicasShareKeys, shows: "A replica repeats no sub-call of one that was killed", scaled: true},
 	{run: serviceReplicasShareCalls, shows: "The replicas of a service share calls and conversations, by end user"},
 	{run: callersTakeTurns, shows: "One user's backlog does not delay another user's call"},
@@ -275,7 +277,7 @@ func runOnOneServer(t *testing.T, start starter, drivers map[string]*driver) {
 
 func runScenarios(t *testing.T, shared *deployment, drivers map[string]*driver, scaled bool) {
 	for _, s := range scenarios {
-		if s.scaled != scaled || s.run == nil {
+		if s.scaled != scaled || s.run == nil || s.long && !testtier.Long() {
 			continue
 		}
 		t.Run(s.name(), func(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 // The steps are those of docs/operate/upgrading.md. The gateways keep running, and all messages are unread.
 func TestComposeUpgradesItsBroker(t *testing.T) {
 	if *nextRabbitMQ == "" {
-		t.Skip("needs a second release of RabbitMQ in NEXT_RABBITMQ_PREFIX")
+		t.Fatal("needs a second release of RabbitMQ in NEXT_RABBITMQ_PREFIX")
 	}
 	s := newStack(t, nil)
 	s.boot()
