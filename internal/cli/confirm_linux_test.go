@@ -101,7 +101,7 @@ func TestRollbackOfSeveralMigrationsAsksOnATerminal(t *testing.T) {
 		cmd.Env = environ
 		return runAtTerminal(t, cmd, typed, false)
 	}
-	succeed(t, environ[1:], "migrate", "up") // a terminal that nobody reads cannot hold the log of all migrations
+	succeed(t, environ[1:], "migrate", "up") // an unread terminal cannot hold the log of all migrations
 	migrate("", "up")
 	code, screen := migrate("n\n", "down", "--to", "67")
 	_, status := migrate("", "up")

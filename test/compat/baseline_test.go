@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// The released program has upgraded a database, and nobody has finalised that.
+// The released program has upgraded a database, and the operator has not finalised that.
 func TestBaselineIsFinalisedWhileTheReleaseServes(t *testing.T) {
 	slow(t)
 	const beforeBaseline = 62

@@ -43,7 +43,7 @@ class Unstored:
 
 
 class Log:
-    """The journal of one turn. Entries wait until somebody needs them stored."""
+    """The journal of one turn. It buffers entries until an operation needs them stored."""
 
     def __init__(self, turn: OwnedTurn, cache: Cache) -> None:
         self.order = Order()
