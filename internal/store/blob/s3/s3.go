@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/url"
 	"path"
+	"regexp"
 	"strings"
 
 	"github.com/minio/minio-go/v7"
@@ -54,7 +55,8 @@ func New(location string, rawEnv func(string) string) (*Bucket, error) {
 	if err != nil || endpoint.Scheme != "http" && endpoint.Scheme != "https" || endpoint.User != nil || strings.Trim(endpoint.Path, "/") != "" {
 		return nil, errors.New("has an endpoint that is not of the form https://HOST:PORT")
 	}
-	o := &minio.Options{Secure: endpoint.Scheme == "https", Region: cmp.Or(query.Get("region"), getenv("AWS_REGION")), MaxRetries: 3}
+	named := regionName.FindString(s3utils.GetRegionFromURL(*endpoint))
+	o := &minio.Options{Secure: endpoint.Scheme == "https", Region: cmp.Or(query.Get("region"), named, getenv("AWS_REGION")), MaxRetries: 3}
 	if o.Creds, err = credentialsOf(u, getenv); err != nil {
 		return nil, err
 	}
@@ -66,7 +68,23 @@ func New(location string, rawEnv func(string) string) (*Bucket, error) {
 	if b.client, err = minio.NewCore(endpoint.Host, o); err != nil {
 		return nil, err
 	}
+	if named != "" {
+		b.keepHost(endpoint.Host)
+	}
 	return b, nil
+}
+
+// regionName matches a region of AWS. The library also takes other words in a host, such as "accelerate", for one.
+var regionName = regexp.MustCompile(`^[a-z]+(-[a-z]+)+-[0-9]+$`)
+
+// keepHost stops the library from replacing a regional host of AWS with the dual-stack one in its own list of regions.
+// A firewall or a private DNS zone may know only the given name.
+func (b *Bucket) keepHost(host string) {
+	b.client.SetS3EnableDualstack(strings.Contains(host, ".dualstack."))
+	// This setting only fixes the host, even for a region that the list lacks. It rejects a bucket with a dot.
+	if !strings.Contains(b.name, ".") {
+		b.client.SetS3TransferAccelerate(host)
+	}
 }
 
 // credentialsOf asks the machine's metadata service only if the URL says so.

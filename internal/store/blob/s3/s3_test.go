@@ -2,7 +2,9 @@ package s3
 
 import (
 	"bytes"
+	"context"
 	"io"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -98,5 +100,44 @@ func TestObjectEndsBeforeTheOffset(t *testing.T) {
 	defer content.Close()
 	if got, err := io.ReadAll(content); len(got) != 0 || err != nil {
 		t.Errorf("the download continues with %q, %v", got, err)
+	}
+}
+
+// Each connection goes to the test's server, whatever its name.
+func TestRegionalEndpointKeepsItsName(t *testing.T) {
+	requests := make(chan *http.Request, 1)
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		requests <- r
+		w.WriteHeader(http.StatusNoContent)
+	}))
+	defer server.Close()
+	for _, c := range []struct{ bucket, endpoint, host, region string }{
+		{"files", "s3.eu-west-1.amazonaws.com", "files.s3.eu-west-1.amazonaws.com", "eu-west-1"},
+		{"files", "s3.dualstack.eu-west-1.amazonaws.com", "files.s3.dualstack.eu-west-1.amazonaws.com", "eu-west-1"},
+		{"files", "s3-eu-west-1.amazonaws.com", "files.s3-eu-west-1.amazonaws.com", "eu-west-1"},
+		{"files", "s3.cn-north-1.amazonaws.com.cn", "files.s3.cn-north-1.amazonaws.com.cn", "cn-north-1"},
+		{"files", "s3-fips.us-gov-west-1.amazonaws.com", "files.s3-fips.us-gov-west-1.amazonaws.com", "us-gov-west-1"},
+		{"files", "s3.eu-future-9.amazonaws.com:8443", "files.s3.eu-future-9.amazonaws.com:8443", "eu-future-9"},
+		{"my.files", "s3.eu-west-1.amazonaws.com", "my.files.s3.eu-west-1.amazonaws.com", "eu-west-1"},
+		{"my.files", "s3.dualstack.eu-west-1.amazonaws.com", "my.files.s3.dualstack.eu-west-1.amazonaws.com", "eu-west-1"},
+		{"files", "s3.amazonaws.com", "files.s3.dualstack.us-west-2.amazonaws.com", "us-west-2"}, // it names no region
+	} {
+		env := map[string]string{"AWS_REGION": "us-west-2"}
+		b, err := New("s3://key:secret@"+c.bucket+"?endpoint=http://"+c.endpoint, func(name string) string { return env[name] })
+		if err != nil {
+			t.Fatal(err)
+		}
+		b.transport.Proxy = nil
+		b.transport.DialContext = func(ctx context.Context, network, _ string) (net.Conn, error) {
+			return new(net.Dialer).DialContext(ctx, network, server.Listener.Addr().String())
+		}
+		if err := b.Delete(t.Context(), "a"); err != nil {
+			t.Fatalf("%s: %v", c.endpoint, err)
+		}
+		r := <-requests
+		if signature := r.Header.Get("Authorization"); r.Host != c.host || !strings.Contains(signature, "/"+c.region+"/") {
+			t.Errorf("the request for %s goes to %s, signed with %s", c.endpoint, r.Host, signature)
+		}
+		b.Close()
 	}
 }
