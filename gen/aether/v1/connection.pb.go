@@ -1246,11 +1246,13 @@ func (x *BuildInfo) GetOs() string {
 //	urn:aether:viewers  a task's viewer, the message about its end, and the attempt of a report
 //	urn:aether:drain  a closing client gets no further tasks
 //	urn:aether:delays  tasks that start later
+//	urn:aether:order  creations of tasks keep their order when the gateway throttles them
 //	urn:aether:inbox  how far the session has finished its own messages
 //	urn:aether:watchers  further users who may follow a task
 //	urn:aether:schedules  the schedules that a handler sets
 //	urn:aether:outages  ordered throttling while the log is unavailable
 //	urn:aether:recovery  the broadcasts that a client has missed during a reconnect
+//	urn:aether:tries  the failed tries of a message that the client retries in place
 //	urn:aether:http   flow control and cancellation of HTTP calls
 //	urn:aether:http:server  the client serves HTTP calls
 //	urn:aether:launcher  an orchestrator runs the replicas of one address or pattern
@@ -1409,7 +1411,10 @@ type DeliveryOptions struct {
 	Prefetch *Prefetch `protobuf:"bytes,6,opt,name=prefetch,proto3" json:"prefetch,omitempty"`
 	// Makes the worker's pool durable: the pool keeps jobs while it has no worker.
 	// Only for non-unique tasks.
-	Durable       bool `protobuf:"varint,7,opt,name=durable,proto3" json:"durable,omitempty"`
+	Durable bool `protobuf:"varint,7,opt,name=durable,proto3" json:"durable,omitempty"`
+	// Extension urn:aether:jobs. A worker with a prefetch makes its pool durable when it first asks for a
+	// job, unless it sets this field or the pool is declared with durable: false.
+	NotDurable    bool `protobuf:"varint,20,opt,name=not_durable,json=notDurable,proto3" json:"not_durable,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1489,6 +1494,13 @@ func (x *DeliveryOptions) GetPrefetch() *Prefetch {
 func (x *DeliveryOptions) GetDurable() bool {
 	if x != nil {
 		return x.Durable
+	}
+	return false
+}
+
+func (x *DeliveryOptions) GetNotDurable() bool {
+	if x != nil {
+		return x.NotDurable
 	}
 	return false
 }
@@ -1658,7 +1670,11 @@ type ConnectionAck struct {
 	// Extension urn:aether:recovery. See RecoveryCursor.ticket.
 	RecoveryTicket []byte `protobuf:"bytes,370,opt,name=recovery_ticket,json=recoveryTicket,proto3" json:"recovery_ticket,omitempty"`
 	// The workspace in which a user's session starts, or empty if it starts in none.
-	Workspace     string `protobuf:"bytes,371,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	Workspace string `protobuf:"bytes,371,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	// Names the history of the gateway's store. It changes when the store is restored, and may change when the
+	// database server or the machine restarts. A client that sees another value must assume that the store has
+	// forgotten its work, and must not take a redelivery for a duplicate. An empty value is no change.
+	HistoryId     string `protobuf:"bytes,560,opt,name=history_id,json=historyId,proto3" json:"history_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1836,6 +1852,13 @@ func (x *ConnectionAck) GetRecoveryTicket() []byte {
 func (x *ConnectionAck) GetWorkspace() string {
 	if x != nil {
 		return x.Workspace
+	}
+	return ""
+}
+
+func (x *ConnectionAck) GetHistoryId() string {
+	if x != nil {
+		return x.HistoryId
 	}
 	return ""
 }
@@ -2611,7 +2634,7 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\x03uri\x18\x01 \x01(\tR\x03uri\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\tR\aversion\x12\x1c\n" +
 	"\tsupported\x18\x03 \x01(\bR\tsupported\x12)\n" +
-	"\x10rejection_reason\x18\x04 \x01(\tR\x0frejectionReason\"\x88\x02\n" +
+	"\x10rejection_reason\x18\x04 \x01(\tR\x0frejectionReason\"\xa9\x02\n" +
 	"\x0fDeliveryOptions\x12-\n" +
 	"\back_mode\x18\x01 \x01(\x0e2\x12.aether.v1.AckModeR\aackMode\x12\x1f\n" +
 	"\vmax_unacked\x18\x02 \x01(\rR\n" +
@@ -2620,14 +2643,16 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\x04echo\x18\x04 \x01(\bR\x04echo\x12\x14\n" +
 	"\x05batch\x18\x05 \x01(\bR\x05batch\x12/\n" +
 	"\bprefetch\x18\x06 \x01(\v2\x13.aether.v1.PrefetchR\bprefetch\x12\x18\n" +
-	"\adurable\x18\a \x01(\bR\adurable\"D\n" +
+	"\adurable\x18\a \x01(\bR\adurable\x12\x1f\n" +
+	"\vnot_durable\x18\x14 \x01(\bR\n" +
+	"notDurable\"D\n" +
 	"\bPrefetch\x12\x12\n" +
 	"\x04jobs\x18\x01 \x01(\rR\x04jobs\x12$\n" +
 	"\x0eone_per_sender\x18\x02 \x01(\bR\fonePerSender\"`\n" +
 	"\vTopicFilter\x12!\n" +
 	"\ftopic_prefix\x18\x01 \x01(\tR\vtopicPrefix\x12\x1a\n" +
 	"\bsubjects\x18\x02 \x03(\tR\bsubjects\x12\x12\n" +
-	"\x04fair\x18\x03 \x01(\bR\x04fair\"\x9e\a\n" +
+	"\x04fair\x18\x03 \x01(\bR\x04fair\"\xbe\a\n" +
 	"\rConnectionAck\x12\x1d\n" +
 	"\n" +
 	"session_id\x18\x01 \x01(\tR\tsessionId\x12\x18\n" +
@@ -2652,7 +2677,9 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\fpulse_ticket\x18\xa0\x01 \x01(\tR\vpulseTicket\x12)\n" +
 	"\x10agent_scoped_ids\x18\x8e\x02 \x01(\bR\x0eagentScopedIds\x12(\n" +
 	"\x0frecovery_ticket\x18\xf2\x02 \x01(\fR\x0erecoveryTicket\x12\x1d\n" +
-	"\tworkspace\x18\xf3\x02 \x01(\tR\tworkspaceJ\x04\bh\x10i\"\x8e\x06\n" +
+	"\tworkspace\x18\xf3\x02 \x01(\tR\tworkspace\x12\x1e\n" +
+	"\n" +
+	"history_id\x18\xb0\x04 \x01(\tR\thistoryIdJ\x04\bh\x10i\"\x8e\x06\n" +
 	"\x0eConfigSnapshot\x125\n" +
 	"\x02kv\x18\x01 \x03(\v2!.aether.v1.ConfigSnapshot.KvEntryB\x02\x18\x01R\x02kv\x12H\n" +
 	"\tglobal_kv\x18\x02 \x03(\v2'.aether.v1.ConfigSnapshot.GlobalKvEntryB\x02\x18\x01R\bglobalKv\x12M\n" +

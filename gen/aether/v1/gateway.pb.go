@@ -1289,6 +1289,7 @@ type DownstreamMessage struct {
 	//	*DownstreamMessage_Reauthenticated
 	//	*DownstreamMessage_DeadLetter
 	//	*DownstreamMessage_Reply
+	//	*DownstreamMessage_DroppedRequest
 	//	*DownstreamMessage_RunningTasks
 	//	*DownstreamMessage_ServeCalls
 	//	*DownstreamMessage_AppendTaskEvents
@@ -1771,6 +1772,15 @@ func (x *DownstreamMessage) GetReply() *IncomingMessage {
 	return nil
 }
 
+func (x *DownstreamMessage) GetDroppedRequest() *DroppedRequest {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_DroppedRequest); ok {
+			return x.DroppedRequest
+		}
+	}
+	return nil
+}
+
 func (x *DownstreamMessage) GetRunningTasks() *RunningTasks {
 	if x != nil {
 		if x, ok := x.Payload.(*DownstreamMessage_RunningTasks); ok {
@@ -2184,6 +2194,11 @@ type DownstreamMessage_Reply struct {
 	Reply *IncomingMessage `protobuf:"bytes,108,opt,name=reply,proto3,oneof"`
 }
 
+type DownstreamMessage_DroppedRequest struct {
+	// Extension urn:aether:flow. Only for a send with report_drop.
+	DroppedRequest *DroppedRequest `protobuf:"bytes,540,opt,name=dropped_request,json=droppedRequest,proto3,oneof"`
+}
+
 type DownstreamMessage_RunningTasks struct {
 	// Only to sessions with InitConnection.running_tasks.
 	RunningTasks *RunningTasks `protobuf:"bytes,109,opt,name=running_tasks,json=runningTasks,proto3,oneof"`
@@ -2377,6 +2392,8 @@ func (*DownstreamMessage_Reauthenticated) isDownstreamMessage_Payload() {}
 func (*DownstreamMessage_DeadLetter) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_Reply) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_DroppedRequest) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_RunningTasks) isDownstreamMessage_Payload() {}
 
@@ -3193,7 +3210,7 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x12proxy_http_control\x18\x8c\x01 \x01(\v2\x1b.aether.v1.ProxyHttpControlH\x00R\x10proxyHttpControl\x12+\n" +
 	"\x11active_extensions\x18  \x03(\tR\x10activeExtensions\x120\n" +
 	"\x05batch\x18n \x03(\v2\x1a.aether.v1.UpstreamMessageR\x05batchB\t\n" +
-	"\apayload\"\xc9%\n" +
+	"\apayload\"\x90&\n" +
 	"\x11DownstreamMessage\x12.\n" +
 	"\x03msg\x18\x01 \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x03msg\x123\n" +
 	"\x06config\x18\x02 \x01(\v2\x19.aether.v1.ConfigSnapshotH\x00R\x06config\x12+\n" +
@@ -3250,7 +3267,8 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x0freauthenticated\x18j \x01(\v2\x1a.aether.v1.ReauthenticatedH\x00R\x0freauthenticated\x12>\n" +
 	"\vdead_letter\x18k \x01(\v2\x1b.aether.v1.DeadLetterNoticeH\x00R\n" +
 	"deadLetter\x122\n" +
-	"\x05reply\x18l \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x05reply\x12>\n" +
+	"\x05reply\x18l \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x05reply\x12E\n" +
+	"\x0fdropped_request\x18\x9c\x04 \x01(\v2\x19.aether.v1.DroppedRequestH\x00R\x0edroppedRequest\x12>\n" +
 	"\rrunning_tasks\x18m \x01(\v2\x17.aether.v1.RunningTasksH\x00R\frunningTasks\x12@\n" +
 	"\vserve_calls\x18x \x01(\v2\x1d.aether.v1.ServeCallsResponseH\x00R\n" +
 	"serveCalls\x12S\n" +
@@ -3483,29 +3501,30 @@ var file_aether_v1_gateway_proto_goTypes = []any{
 	(*MessageStatus)(nil),                     // 103: aether.v1.MessageStatus
 	(*Reauthenticated)(nil),                   // 104: aether.v1.Reauthenticated
 	(*DeadLetterNotice)(nil),                  // 105: aether.v1.DeadLetterNotice
-	(*RunningTasks)(nil),                      // 106: aether.v1.RunningTasks
-	(*ServeCallsResponse)(nil),                // 107: aether.v1.ServeCallsResponse
-	(*AppendTaskEventsResponse)(nil),          // 108: aether.v1.AppendTaskEventsResponse
-	(*SubscribeTaskEventsResponse)(nil),       // 109: aether.v1.SubscribeTaskEventsResponse
-	(*TaskEventBatch)(nil),                    // 110: aether.v1.TaskEventBatch
-	(*ConversationResponse)(nil),              // 111: aether.v1.ConversationResponse
-	(*TurnEnded)(nil),                         // 112: aether.v1.TurnEnded
-	(*CallJournal)(nil),                       // 113: aether.v1.CallJournal
-	(*CallDone)(nil),                          // 114: aether.v1.CallDone
-	(*ReleaseCall)(nil),                       // 115: aether.v1.ReleaseCall
-	(*QuestionList)(nil),                      // 116: aether.v1.QuestionList
-	(*ConversationList)(nil),                  // 117: aether.v1.ConversationList
-	(*CallStateResponse)(nil),                 // 118: aether.v1.CallStateResponse
-	(*JournalPage)(nil),                       // 119: aether.v1.JournalPage
-	(*CallbackAddress)(nil),                   // 120: aether.v1.CallbackAddress
-	(*InputPage)(nil),                         // 121: aether.v1.InputPage
-	(*ScheduleList)(nil),                      // 122: aether.v1.ScheduleList
-	(*ReaderJoined)(nil),                      // 123: aether.v1.ReaderJoined
-	(*LauncherStatus)(nil),                    // 124: aether.v1.LauncherStatus
-	(*LauncherWake)(nil),                      // 125: aether.v1.LauncherWake
-	(*InboxProgress)(nil),                     // 126: aether.v1.InboxProgress
-	(*FileResponse)(nil),                      // 127: aether.v1.FileResponse
-	(*AuthorizationContext)(nil),              // 128: aether.v1.AuthorizationContext
+	(*DroppedRequest)(nil),                    // 106: aether.v1.DroppedRequest
+	(*RunningTasks)(nil),                      // 107: aether.v1.RunningTasks
+	(*ServeCallsResponse)(nil),                // 108: aether.v1.ServeCallsResponse
+	(*AppendTaskEventsResponse)(nil),          // 109: aether.v1.AppendTaskEventsResponse
+	(*SubscribeTaskEventsResponse)(nil),       // 110: aether.v1.SubscribeTaskEventsResponse
+	(*TaskEventBatch)(nil),                    // 111: aether.v1.TaskEventBatch
+	(*ConversationResponse)(nil),              // 112: aether.v1.ConversationResponse
+	(*TurnEnded)(nil),                         // 113: aether.v1.TurnEnded
+	(*CallJournal)(nil),                       // 114: aether.v1.CallJournal
+	(*CallDone)(nil),                          // 115: aether.v1.CallDone
+	(*ReleaseCall)(nil),                       // 116: aether.v1.ReleaseCall
+	(*QuestionList)(nil),                      // 117: aether.v1.QuestionList
+	(*ConversationList)(nil),                  // 118: aether.v1.ConversationList
+	(*CallStateResponse)(nil),                 // 119: aether.v1.CallStateResponse
+	(*JournalPage)(nil),                       // 120: aether.v1.JournalPage
+	(*CallbackAddress)(nil),                   // 121: aether.v1.CallbackAddress
+	(*InputPage)(nil),                         // 122: aether.v1.InputPage
+	(*ScheduleList)(nil),                      // 123: aether.v1.ScheduleList
+	(*ReaderJoined)(nil),                      // 124: aether.v1.ReaderJoined
+	(*LauncherStatus)(nil),                    // 125: aether.v1.LauncherStatus
+	(*LauncherWake)(nil),                      // 126: aether.v1.LauncherWake
+	(*InboxProgress)(nil),                     // 127: aether.v1.InboxProgress
+	(*FileResponse)(nil),                      // 128: aether.v1.FileResponse
+	(*AuthorizationContext)(nil),              // 129: aether.v1.AuthorizationContext
 }
 var file_aether_v1_gateway_proto_depIdxs = []int32{
 	15,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
@@ -3618,43 +3637,44 @@ var file_aether_v1_gateway_proto_depIdxs = []int32{
 	104, // 107: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
 	105, // 108: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
 	70,  // 109: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
-	106, // 110: aether.v1.DownstreamMessage.running_tasks:type_name -> aether.v1.RunningTasks
-	107, // 111: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
-	108, // 112: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
-	109, // 113: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
-	110, // 114: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
-	111, // 115: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
-	112, // 116: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
-	113, // 117: aether.v1.DownstreamMessage.journal:type_name -> aether.v1.CallJournal
-	114, // 118: aether.v1.DownstreamMessage.call_done:type_name -> aether.v1.CallDone
-	115, // 119: aether.v1.DownstreamMessage.release_call:type_name -> aether.v1.ReleaseCall
-	116, // 120: aether.v1.DownstreamMessage.question_list:type_name -> aether.v1.QuestionList
-	117, // 121: aether.v1.DownstreamMessage.conversation_list:type_name -> aether.v1.ConversationList
-	118, // 122: aether.v1.DownstreamMessage.call_state:type_name -> aether.v1.CallStateResponse
-	119, // 123: aether.v1.DownstreamMessage.journal_page:type_name -> aether.v1.JournalPage
-	120, // 124: aether.v1.DownstreamMessage.callback_address:type_name -> aether.v1.CallbackAddress
-	121, // 125: aether.v1.DownstreamMessage.input_page:type_name -> aether.v1.InputPage
-	122, // 126: aether.v1.DownstreamMessage.schedule_list:type_name -> aether.v1.ScheduleList
-	123, // 127: aether.v1.DownstreamMessage.reader_joined:type_name -> aether.v1.ReaderJoined
-	124, // 128: aether.v1.DownstreamMessage.launcher_status:type_name -> aether.v1.LauncherStatus
-	125, // 129: aether.v1.DownstreamMessage.launcher_wake:type_name -> aether.v1.LauncherWake
-	126, // 130: aether.v1.DownstreamMessage.inbox_progress:type_name -> aether.v1.InboxProgress
-	127, // 131: aether.v1.DownstreamMessage.file:type_name -> aether.v1.FileResponse
-	8,   // 132: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	3,   // 133: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
-	13,  // 134: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
-	128, // 135: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
-	14,  // 136: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
-	7,   // 137: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
-	0,   // 138: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
-	1,   // 139: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
-	2,   // 140: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
-	3,   // 141: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
-	141, // [141:142] is the sub-list for method output_type
-	140, // [140:141] is the sub-list for method input_type
-	140, // [140:140] is the sub-list for extension type_name
-	140, // [140:140] is the sub-list for extension extendee
-	0,   // [0:140] is the sub-list for field type_name
+	106, // 110: aether.v1.DownstreamMessage.dropped_request:type_name -> aether.v1.DroppedRequest
+	107, // 111: aether.v1.DownstreamMessage.running_tasks:type_name -> aether.v1.RunningTasks
+	108, // 112: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
+	109, // 113: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
+	110, // 114: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
+	111, // 115: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
+	112, // 116: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
+	113, // 117: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
+	114, // 118: aether.v1.DownstreamMessage.journal:type_name -> aether.v1.CallJournal
+	115, // 119: aether.v1.DownstreamMessage.call_done:type_name -> aether.v1.CallDone
+	116, // 120: aether.v1.DownstreamMessage.release_call:type_name -> aether.v1.ReleaseCall
+	117, // 121: aether.v1.DownstreamMessage.question_list:type_name -> aether.v1.QuestionList
+	118, // 122: aether.v1.DownstreamMessage.conversation_list:type_name -> aether.v1.ConversationList
+	119, // 123: aether.v1.DownstreamMessage.call_state:type_name -> aether.v1.CallStateResponse
+	120, // 124: aether.v1.DownstreamMessage.journal_page:type_name -> aether.v1.JournalPage
+	121, // 125: aether.v1.DownstreamMessage.callback_address:type_name -> aether.v1.CallbackAddress
+	122, // 126: aether.v1.DownstreamMessage.input_page:type_name -> aether.v1.InputPage
+	123, // 127: aether.v1.DownstreamMessage.schedule_list:type_name -> aether.v1.ScheduleList
+	124, // 128: aether.v1.DownstreamMessage.reader_joined:type_name -> aether.v1.ReaderJoined
+	125, // 129: aether.v1.DownstreamMessage.launcher_status:type_name -> aether.v1.LauncherStatus
+	126, // 130: aether.v1.DownstreamMessage.launcher_wake:type_name -> aether.v1.LauncherWake
+	127, // 131: aether.v1.DownstreamMessage.inbox_progress:type_name -> aether.v1.InboxProgress
+	128, // 132: aether.v1.DownstreamMessage.file:type_name -> aether.v1.FileResponse
+	8,   // 133: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	3,   // 134: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
+	13,  // 135: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
+	129, // 136: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	14,  // 137: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
+	7,   // 138: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
+	0,   // 139: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
+	1,   // 140: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
+	2,   // 141: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
+	3,   // 142: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
+	142, // [142:143] is the sub-list for method output_type
+	141, // [141:142] is the sub-list for method input_type
+	141, // [141:141] is the sub-list for extension type_name
+	141, // [141:141] is the sub-list for extension extendee
+	0,   // [0:141] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_gateway_proto_init() }
@@ -3789,6 +3809,7 @@ func file_aether_v1_gateway_proto_init() {
 		(*DownstreamMessage_Reauthenticated)(nil),
 		(*DownstreamMessage_DeadLetter)(nil),
 		(*DownstreamMessage_Reply)(nil),
+		(*DownstreamMessage_DroppedRequest)(nil),
 		(*DownstreamMessage_RunningTasks)(nil),
 		(*DownstreamMessage_ServeCalls)(nil),
 		(*DownstreamMessage_AppendTaskEvents)(nil),

@@ -200,7 +200,7 @@ func (x SendReceipt_Status) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SendReceipt_Status.Descriptor instead.
 func (SendReceipt_Status) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{3, 0}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{4, 0}
 }
 
 // Kind says what the payload is.
@@ -217,6 +217,9 @@ const (
 	MessageEnvelope_KIND_MARKER MessageEnvelope_Kind = 2
 	// An undeliverable message in the dead-letter log.
 	MessageEnvelope_KIND_DEAD_LETTER MessageEnvelope_Kind = 3
+	// The source of a DroppedRequest, at the requester's address. The payload is the reason, and the
+	// metadata has the correlation id.
+	MessageEnvelope_KIND_DROPPED_REQUEST MessageEnvelope_Kind = 4
 )
 
 // Enum value maps for MessageEnvelope_Kind.
@@ -226,12 +229,14 @@ var (
 		1: "KIND_PROGRESS",
 		2: "KIND_MARKER",
 		3: "KIND_DEAD_LETTER",
+		4: "KIND_DROPPED_REQUEST",
 	}
 	MessageEnvelope_Kind_value = map[string]int32{
-		"KIND_MESSAGE":     0,
-		"KIND_PROGRESS":    1,
-		"KIND_MARKER":      2,
-		"KIND_DEAD_LETTER": 3,
+		"KIND_MESSAGE":         0,
+		"KIND_PROGRESS":        1,
+		"KIND_MARKER":          2,
+		"KIND_DEAD_LETTER":     3,
+		"KIND_DROPPED_REQUEST": 4,
 	}
 )
 
@@ -259,7 +264,7 @@ func (x MessageEnvelope_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MessageEnvelope_Kind.Descriptor instead.
 func (MessageEnvelope_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{5, 0}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{6, 0}
 }
 
 // Reason is the cause of the gap.
@@ -324,7 +329,7 @@ func (x HistoryGap_Reason) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use HistoryGap_Reason.Descriptor instead.
 func (HistoryGap_Reason) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{11, 0}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{13, 0}
 }
 
 // State is the delivery state of the message.
@@ -386,7 +391,7 @@ func (x MessageStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MessageStatus_State.Descriptor instead.
 func (MessageStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{15, 0}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{17, 0}
 }
 
 // SendMessage asks the gateway to store and deliver a payload.
@@ -439,7 +444,10 @@ type SendMessage struct {
 	// windows of a user, share it too.
 	AgentScopedId bool `protobuf:"varint,270,opt,name=agent_scoped_id,json=agentScopedId,proto3" json:"agent_scoped_id,omitempty"`
 	// How many handlers in a row have sent a message to cause this one, including its own sender.
-	Hops          uint32 `protobuf:"varint,271,opt,name=hops,proto3" json:"hops,omitempty"`
+	Hops uint32 `protobuf:"varint,271,opt,name=hops,proto3" json:"hops,omitempty"`
+	// Only with await_reply. Asks for a DroppedRequest if the receiver of a direct message or a job will
+	// never handle it. While a send is tracked, SendReceipt.dropped reports that instead.
+	ReportDrop    bool `protobuf:"varint,540,opt,name=report_drop,json=reportDrop,proto3" json:"report_drop,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -586,6 +594,13 @@ func (x *SendMessage) GetHops() uint32 {
 	return 0
 }
 
+func (x *SendMessage) GetReportDrop() bool {
+	if x != nil {
+		return x.ReportDrop
+	}
+	return false
+}
+
 // AwaitReplies changes the correlation ids that a session has registered; see
 // SendMessage.await_reply. It belongs to the extension urn:aether:flow. The gateway
 // answers it only with an error.
@@ -653,6 +668,62 @@ func (x *AwaitReplies) GetCancel() []string {
 	return nil
 }
 
+// DroppedRequest reports that no reply will follow a request with SendMessage.report_drop: its handler
+// has dropped it, it has become a dead letter, or it has expired. It ends the registration of the
+// correlation id, and follows any reply that the handler has stored.
+type DroppedRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	CorrelationId string                 `protobuf:"bytes,1,opt,name=correlation_id,json=correlationId,proto3" json:"correlation_id,omitempty"`
+	// As SendReceipt.reason.
+	Reason        string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DroppedRequest) Reset() {
+	*x = DroppedRequest{}
+	mi := &file_aether_v1_messaging_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DroppedRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DroppedRequest) ProtoMessage() {}
+
+func (x *DroppedRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_messaging_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DroppedRequest.ProtoReflect.Descriptor instead.
+func (*DroppedRequest) Descriptor() ([]byte, []int) {
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *DroppedRequest) GetCorrelationId() string {
+	if x != nil {
+		return x.CorrelationId
+	}
+	return ""
+}
+
+func (x *DroppedRequest) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 // Tracking asks for the outcome of one send. FIRST and ALL need a request_id.
 type Tracking struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -665,7 +736,7 @@ type Tracking struct {
 
 func (x *Tracking) Reset() {
 	*x = Tracking{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[2]
+	mi := &file_aether_v1_messaging_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -677,7 +748,7 @@ func (x *Tracking) String() string {
 func (*Tracking) ProtoMessage() {}
 
 func (x *Tracking) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[2]
+	mi := &file_aether_v1_messaging_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -690,7 +761,7 @@ func (x *Tracking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tracking.ProtoReflect.Descriptor instead.
 func (*Tracking) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{2}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Tracking) GetMode() TrackingMode {
@@ -735,7 +806,7 @@ type SendReceipt struct {
 
 func (x *SendReceipt) Reset() {
 	*x = SendReceipt{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[3]
+	mi := &file_aether_v1_messaging_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -747,7 +818,7 @@ func (x *SendReceipt) String() string {
 func (*SendReceipt) ProtoMessage() {}
 
 func (x *SendReceipt) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[3]
+	mi := &file_aether_v1_messaging_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -760,7 +831,7 @@ func (x *SendReceipt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendReceipt.ProtoReflect.Descriptor instead.
 func (*SendReceipt) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{3}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *SendReceipt) GetRequestId() string {
@@ -864,14 +935,16 @@ type IncomingMessage struct {
 	Key string `protobuf:"bytes,270,opt,name=key,proto3" json:"key,omitempty"`
 	// The roles that a sending user had in the receiver's workspace; at most 64. Only the gateway sets
 	// them. Users and the observers of a pool do not get them.
-	Roles         []string `protobuf:"bytes,390,rep,name=roles,proto3" json:"roles,omitempty"`
+	Roles []string `protobuf:"bytes,390,rep,name=roles,proto3" json:"roles,omitempty"`
+	// In the replay of a dead letter: the timestamp_ms of the first message. Otherwise it is 0, and timestamp_ms is that time.
+	FirstStoredMs int64 `protobuf:"varint,620,opt,name=first_stored_ms,json=firstStoredMs,proto3" json:"first_stored_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *IncomingMessage) Reset() {
 	*x = IncomingMessage{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[4]
+	mi := &file_aether_v1_messaging_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -883,7 +956,7 @@ func (x *IncomingMessage) String() string {
 func (*IncomingMessage) ProtoMessage() {}
 
 func (x *IncomingMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[4]
+	mi := &file_aether_v1_messaging_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -896,7 +969,7 @@ func (x *IncomingMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IncomingMessage.ProtoReflect.Descriptor instead.
 func (*IncomingMessage) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{4}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *IncomingMessage) GetSourceTopic() string {
@@ -1011,6 +1084,13 @@ func (x *IncomingMessage) GetRoles() []string {
 	return nil
 }
 
+func (x *IncomingMessage) GetFirstStoredMs() int64 {
+	if x != nil {
+		return x.FirstStoredMs
+	}
+	return 0
+}
+
 // MessageEnvelope is a message as stored in the log. The gateway sets all fields that do not come
 // from SendMessage.
 type MessageEnvelope struct {
@@ -1052,20 +1132,22 @@ type MessageEnvelope struct {
 	// See SendMessage.
 	AgentScopedId bool   `protobuf:"varint,270,opt,name=agent_scoped_id,json=agentScopedId,proto3" json:"agent_scoped_id,omitempty"`
 	Hops          uint32 `protobuf:"varint,271,opt,name=hops,proto3" json:"hops,omitempty"`
-	// Set only in a tracked send.
+	// Set only in a send that is tracked or has report_drop.
 	AwaitReply bool `protobuf:"varint,272,opt,name=await_reply,json=awaitReply,proto3" json:"await_reply,omitempty"`
 	// See IncomingMessage.
 	Roles []string `protobuf:"bytes,390,rep,name=roles,proto3" json:"roles,omitempty"`
 	// With agent_scoped_id: the source is a service or a user, and its processes or windows share the id. Without
 	// this mark, the id of such a source belongs to its whole address.
 	OwnerScopedId bool `protobuf:"varint,500,opt,name=owner_scoped_id,json=ownerScopedId,proto3" json:"owner_scoped_id,omitempty"`
+	// See IncomingMessage.
+	FirstStoredMs int64 `protobuf:"varint,620,opt,name=first_stored_ms,json=firstStoredMs,proto3" json:"first_stored_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *MessageEnvelope) Reset() {
 	*x = MessageEnvelope{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[5]
+	mi := &file_aether_v1_messaging_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1077,7 +1159,7 @@ func (x *MessageEnvelope) String() string {
 func (*MessageEnvelope) ProtoMessage() {}
 
 func (x *MessageEnvelope) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[5]
+	mi := &file_aether_v1_messaging_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1090,7 +1172,7 @@ func (x *MessageEnvelope) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageEnvelope.ProtoReflect.Descriptor instead.
 func (*MessageEnvelope) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{5}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *MessageEnvelope) GetSource() string {
@@ -1268,6 +1350,13 @@ func (x *MessageEnvelope) GetOwnerScopedId() bool {
 	return false
 }
 
+func (x *MessageEnvelope) GetFirstStoredMs() int64 {
+	if x != nil {
+		return x.FirstStoredMs
+	}
+	return 0
+}
+
 // Metric is the payload of a METRIC message.
 type Metric struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -1283,7 +1372,7 @@ type Metric struct {
 
 func (x *Metric) Reset() {
 	*x = Metric{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[6]
+	mi := &file_aether_v1_messaging_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1295,7 +1384,7 @@ func (x *Metric) String() string {
 func (*Metric) ProtoMessage() {}
 
 func (x *Metric) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[6]
+	mi := &file_aether_v1_messaging_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1308,7 +1397,7 @@ func (x *Metric) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Metric.ProtoReflect.Descriptor instead.
 func (*Metric) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{6}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Metric) GetTraceId() string {
@@ -1352,7 +1441,7 @@ type MetricEntry struct {
 
 func (x *MetricEntry) Reset() {
 	*x = MetricEntry{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[7]
+	mi := &file_aether_v1_messaging_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1364,7 +1453,7 @@ func (x *MetricEntry) String() string {
 func (*MetricEntry) ProtoMessage() {}
 
 func (x *MetricEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[7]
+	mi := &file_aether_v1_messaging_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1377,7 +1466,7 @@ func (x *MetricEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MetricEntry.ProtoReflect.Descriptor instead.
 func (*MetricEntry) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{7}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *MetricEntry) GetName() string {
@@ -1420,14 +1509,16 @@ type DeliveryAck struct {
 	Closing bool `protobuf:"varint,6,opt,name=closing,proto3" json:"closing,omitempty"`
 	// Only with closing. The client was retrying a message in place, and leaves it unacknowledged.
 	// The launch that this close completes does not count towards the cooldown.
-	Retrying      bool `protobuf:"varint,7,opt,name=retrying,proto3" json:"retrying,omitempty"`
+	Retrying bool `protobuf:"varint,7,opt,name=retrying,proto3" json:"retrying,omitempty"`
+	// Extension urn:aether:tries. It may be the only field, and the gateway applies it before nack.
+	FailedTry     *FailedTry `protobuf:"bytes,20,opt,name=failed_try,json=failedTry,proto3" json:"failed_try,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *DeliveryAck) Reset() {
 	*x = DeliveryAck{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[8]
+	mi := &file_aether_v1_messaging_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1439,7 +1530,7 @@ func (x *DeliveryAck) String() string {
 func (*DeliveryAck) ProtoMessage() {}
 
 func (x *DeliveryAck) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[8]
+	mi := &file_aether_v1_messaging_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1452,7 +1543,7 @@ func (x *DeliveryAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeliveryAck.ProtoReflect.Descriptor instead.
 func (*DeliveryAck) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{8}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *DeliveryAck) GetUpTo() uint64 {
@@ -1504,6 +1595,78 @@ func (x *DeliveryAck) GetRetrying() bool {
 	return false
 }
 
+func (x *DeliveryAck) GetFailedTry() *FailedTry {
+	if x != nil {
+		return x.FailedTry
+	}
+	return nil
+}
+
+// FailedTry reports that a handler has failed on a delivery, which stays open because the client retries it in
+// place. The session keeps only the latest report, in memory, and shows it to operators while the delivery is open.
+type FailedTry struct {
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	DeliveryId uint64                 `protobuf:"varint,1,opt,name=delivery_id,json=deliveryId,proto3" json:"delivery_id,omitempty"`
+	// The client's failed tries of the message, including those in earlier sessions. It omits tries for which the
+	// message was not at fault, so it may be 0. A nack of the delivery counts as this many attempts, and at least one.
+	Tries uint32 `protobuf:"varint,2,opt,name=tries,proto3" json:"tries,omitempty"`
+	// The gateway truncates it to 16 KiB.
+	Reason        string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FailedTry) Reset() {
+	*x = FailedTry{}
+	mi := &file_aether_v1_messaging_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FailedTry) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FailedTry) ProtoMessage() {}
+
+func (x *FailedTry) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_messaging_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FailedTry.ProtoReflect.Descriptor instead.
+func (*FailedTry) Descriptor() ([]byte, []int) {
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *FailedTry) GetDeliveryId() uint64 {
+	if x != nil {
+		return x.DeliveryId
+	}
+	return 0
+}
+
+func (x *FailedTry) GetTries() uint32 {
+	if x != nil {
+		return x.Tries
+	}
+	return 0
+}
+
+func (x *FailedTry) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 // Nack says that a delivery was not processed.
 type Nack struct {
 	state      protoimpl.MessageState `protogen:"open.v1"`
@@ -1521,14 +1684,17 @@ type Nack struct {
 	// True if the program chose the reason for the sender, and false if the reason is the text of a
 	// handler's exception, which tasks.hide_errors keeps from users. If the field is absent, that setting
 	// hides the reason only in the DeadLetterNotice that follows the last retry.
-	Chosen        *bool `protobuf:"varint,6,opt,name=chosen,proto3,oneof" json:"chosen,omitempty"`
+	Chosen *bool `protobuf:"varint,6,opt,name=chosen,proto3,oneof" json:"chosen,omitempty"`
+	// Only with requeue, for a pool's job. This worker has no handler for the job, but a newer one may.
+	// The first 20 such nacks of a job use no attempt.
+	Unhandled     bool `protobuf:"varint,20,opt,name=unhandled,proto3" json:"unhandled,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Nack) Reset() {
 	*x = Nack{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[9]
+	mi := &file_aether_v1_messaging_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1540,7 +1706,7 @@ func (x *Nack) String() string {
 func (*Nack) ProtoMessage() {}
 
 func (x *Nack) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[9]
+	mi := &file_aether_v1_messaging_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1553,7 +1719,7 @@ func (x *Nack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nack.ProtoReflect.Descriptor instead.
 func (*Nack) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{9}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Nack) GetDeliveryId() uint64 {
@@ -1598,6 +1764,13 @@ func (x *Nack) GetChosen() bool {
 	return false
 }
 
+func (x *Nack) GetUnhandled() bool {
+	if x != nil {
+		return x.Unhandled
+	}
+	return false
+}
+
 // DeadLetterNotice reports to a sender that the gateway dead-lettered its message. The
 // gateway sends it to connected sessions that negotiated urn:aether:jobs.
 type DeadLetterNotice struct {
@@ -1618,7 +1791,7 @@ type DeadLetterNotice struct {
 
 func (x *DeadLetterNotice) Reset() {
 	*x = DeadLetterNotice{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[10]
+	mi := &file_aether_v1_messaging_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1630,7 +1803,7 @@ func (x *DeadLetterNotice) String() string {
 func (*DeadLetterNotice) ProtoMessage() {}
 
 func (x *DeadLetterNotice) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[10]
+	mi := &file_aether_v1_messaging_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1643,7 +1816,7 @@ func (x *DeadLetterNotice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeadLetterNotice.ProtoReflect.Descriptor instead.
 func (*DeadLetterNotice) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{10}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *DeadLetterNotice) GetMessageId() string {
@@ -1706,7 +1879,7 @@ type HistoryGap struct {
 
 func (x *HistoryGap) Reset() {
 	*x = HistoryGap{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[11]
+	mi := &file_aether_v1_messaging_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1718,7 +1891,7 @@ func (x *HistoryGap) String() string {
 func (*HistoryGap) ProtoMessage() {}
 
 func (x *HistoryGap) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[11]
+	mi := &file_aether_v1_messaging_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1731,7 +1904,7 @@ func (x *HistoryGap) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryGap.ProtoReflect.Descriptor instead.
 func (*HistoryGap) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{11}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *HistoryGap) GetTopic() string {
@@ -1786,7 +1959,7 @@ type InboxQuery struct {
 
 func (x *InboxQuery) Reset() {
 	*x = InboxQuery{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[12]
+	mi := &file_aether_v1_messaging_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1798,7 +1971,7 @@ func (x *InboxQuery) String() string {
 func (*InboxQuery) ProtoMessage() {}
 
 func (x *InboxQuery) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[12]
+	mi := &file_aether_v1_messaging_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1811,7 +1984,7 @@ func (x *InboxQuery) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InboxQuery.ProtoReflect.Descriptor instead.
 func (*InboxQuery) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{12}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *InboxQuery) GetRequestId() string {
@@ -1834,7 +2007,7 @@ type InboxProgress struct {
 
 func (x *InboxProgress) Reset() {
 	*x = InboxProgress{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[13]
+	mi := &file_aether_v1_messaging_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1846,7 +2019,7 @@ func (x *InboxProgress) String() string {
 func (*InboxProgress) ProtoMessage() {}
 
 func (x *InboxProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[13]
+	mi := &file_aether_v1_messaging_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1859,7 +2032,7 @@ func (x *InboxProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InboxProgress.ProtoReflect.Descriptor instead.
 func (*InboxProgress) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{13}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *InboxProgress) GetRequestId() string {
@@ -1888,7 +2061,7 @@ type MessageStatusRequest struct {
 
 func (x *MessageStatusRequest) Reset() {
 	*x = MessageStatusRequest{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[14]
+	mi := &file_aether_v1_messaging_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1900,7 +2073,7 @@ func (x *MessageStatusRequest) String() string {
 func (*MessageStatusRequest) ProtoMessage() {}
 
 func (x *MessageStatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[14]
+	mi := &file_aether_v1_messaging_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1913,7 +2086,7 @@ func (x *MessageStatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageStatusRequest.ProtoReflect.Descriptor instead.
 func (*MessageStatusRequest) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{14}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *MessageStatusRequest) GetRequestId() string {
@@ -1946,7 +2119,7 @@ type MessageStatus struct {
 
 func (x *MessageStatus) Reset() {
 	*x = MessageStatus{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[15]
+	mi := &file_aether_v1_messaging_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1958,7 +2131,7 @@ func (x *MessageStatus) String() string {
 func (*MessageStatus) ProtoMessage() {}
 
 func (x *MessageStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[15]
+	mi := &file_aether_v1_messaging_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1971,7 +2144,7 @@ func (x *MessageStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageStatus.ProtoReflect.Descriptor instead.
 func (*MessageStatus) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{15}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *MessageStatus) GetRequestId() string {
@@ -2027,7 +2200,7 @@ var File_aether_v1_messaging_proto protoreflect.FileDescriptor
 
 const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\n" +
-	"\x19aether/v1/messaging.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x1aaether/v1/connection.proto\"\xae\x05\n" +
+	"\x19aether/v1/messaging.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x1aaether/v1/connection.proto\"\xd0\x05\n" +
 	"\vSendMessage\x12!\n" +
 	"\ftarget_topic\x18\x01 \x01(\tR\vtargetTopic\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -2047,14 +2220,19 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\bsequence\x18k \x01(\x04R\bsequence\x12!\n" +
 	"\fresumes_from\x18l \x01(\x04R\vresumesFrom\x12'\n" +
 	"\x0fagent_scoped_id\x18\x8e\x02 \x01(\bR\ragentScopedId\x12\x13\n" +
-	"\x04hops\x18\x8f\x02 \x01(\rR\x04hops\x1a;\n" +
+	"\x04hops\x18\x8f\x02 \x01(\rR\x04hops\x12 \n" +
+	"\vreport_drop\x18\x9c\x04 \x01(\bR\n" +
+	"reportDrop\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"U\n" +
 	"\fAwaitReplies\x12\x16\n" +
 	"\x06resume\x18\x01 \x03(\tR\x06resume\x12\x15\n" +
 	"\x06age_ms\x18\x02 \x01(\x03R\x05ageMs\x12\x16\n" +
-	"\x06cancel\x18\x03 \x03(\tR\x06cancel\"V\n" +
+	"\x06cancel\x18\x03 \x03(\tR\x06cancel\"O\n" +
+	"\x0eDroppedRequest\x12%\n" +
+	"\x0ecorrelation_id\x18\x01 \x01(\tR\rcorrelationId\x12\x16\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\"V\n" +
 	"\bTracking\x12+\n" +
 	"\x04mode\x18\x01 \x01(\x0e2\x17.aether.v1.TrackingModeR\x04mode\x12\x1d\n" +
 	"\n" +
@@ -2078,7 +2256,7 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\rSTATUS_STORED\x10\x01\x12\x10\n" +
 	"\fSTATUS_ACKED\x10\x02\x12\x11\n" +
 	"\rSTATUS_NACKED\x10\x03\x12\x14\n" +
-	"\x10STATUS_TIMED_OUT\x10\x04\"\xa5\x05\n" +
+	"\x10STATUS_TIMED_OUT\x10\x04\"\xce\x05\n" +
 	"\x0fIncomingMessage\x12!\n" +
 	"\fsource_topic\x18\x01 \x01(\tR\vsourceTopic\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -2097,11 +2275,12 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\bposition\x18k \x01(\x04H\x00R\bposition\x88\x01\x01\x12'\n" +
 	"\x0ffailed_attempts\x18l \x01(\rR\x0efailedAttempts\x12\x11\n" +
 	"\x03key\x18\x8e\x02 \x01(\tR\x03key\x12\x15\n" +
-	"\x05roles\x18\x86\x03 \x03(\tR\x05roles\x1a;\n" +
+	"\x05roles\x18\x86\x03 \x03(\tR\x05roles\x12'\n" +
+	"\x0ffirst_stored_ms\x18\xec\x04 \x01(\x03R\rfirstStoredMs\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\v\n" +
-	"\t_position\"\xdd\b\n" +
+	"\t_position\"\xa0\t\n" +
 	"\x0fMessageEnvelope\x12\x16\n" +
 	"\x06source\x18\x01 \x01(\tR\x06source\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -2130,15 +2309,17 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\vawait_reply\x18\x90\x02 \x01(\bR\n" +
 	"awaitReply\x12\x15\n" +
 	"\x05roles\x18\x86\x03 \x03(\tR\x05roles\x12'\n" +
-	"\x0fowner_scoped_id\x18\xf4\x03 \x01(\bR\rownerScopedId\x1a;\n" +
+	"\x0fowner_scoped_id\x18\xf4\x03 \x01(\bR\rownerScopedId\x12'\n" +
+	"\x0ffirst_stored_ms\x18\xec\x04 \x01(\x03R\rfirstStoredMs\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"R\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"l\n" +
 	"\x04Kind\x12\x10\n" +
 	"\fKIND_MESSAGE\x10\x00\x12\x11\n" +
 	"\rKIND_PROGRESS\x10\x01\x12\x0f\n" +
 	"\vKIND_MARKER\x10\x02\x12\x14\n" +
-	"\x10KIND_DEAD_LETTER\x10\x03\"\xff\x01\n" +
+	"\x10KIND_DEAD_LETTER\x10\x03\x12\x18\n" +
+	"\x14KIND_DROPPED_REQUEST\x10\x04\"\xff\x01\n" +
 	"\x06Metric\x12\x19\n" +
 	"\btrace_id\x18\x01 \x01(\tR\atraceId\x120\n" +
 	"\aentries\x18\x02 \x03(\v2\x16.aether.v1.MetricEntryR\aentries\x12;\n" +
@@ -2150,7 +2331,7 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\vMetricEntry\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x10\n" +
-	"\x03qty\x18\x03 \x01(\x01R\x03qty\"\xdc\x01\n" +
+	"\x03qty\x18\x03 \x01(\x01R\x03qty\"\x91\x02\n" +
 	"\vDeliveryAck\x12\x13\n" +
 	"\x05up_to\x18\x01 \x01(\x04R\x04upTo\x12\x10\n" +
 	"\x03ids\x18\x02 \x03(\x04R\x03ids\x12#\n" +
@@ -2158,7 +2339,14 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\breleased\x18\x04 \x03(\x04R\breleased\x12/\n" +
 	"\bprefetch\x18\x05 \x01(\v2\x13.aether.v1.PrefetchR\bprefetch\x12\x18\n" +
 	"\aclosing\x18\x06 \x01(\bR\aclosing\x12\x1a\n" +
-	"\bretrying\x18\a \x01(\bR\bretrying\"\xc8\x01\n" +
+	"\bretrying\x18\a \x01(\bR\bretrying\x123\n" +
+	"\n" +
+	"failed_try\x18\x14 \x01(\v2\x14.aether.v1.FailedTryR\tfailedTry\"Z\n" +
+	"\tFailedTry\x12\x1f\n" +
+	"\vdelivery_id\x18\x01 \x01(\x04R\n" +
+	"deliveryId\x12\x14\n" +
+	"\x05tries\x18\x02 \x01(\rR\x05tries\x12\x16\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\"\xe6\x01\n" +
 	"\x04Nack\x12\x1f\n" +
 	"\vdelivery_id\x18\x01 \x01(\x04R\n" +
 	"deliveryId\x12\x16\n" +
@@ -2167,7 +2355,8 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\x0eretry_after_ms\x18\x04 \x01(\x03R\fretryAfterMs\x12\x1f\n" +
 	"\vdead_letter\x18\x05 \x01(\bR\n" +
 	"deadLetter\x12\x1b\n" +
-	"\x06chosen\x18\x06 \x01(\bH\x00R\x06chosen\x88\x01\x01B\t\n" +
+	"\x06chosen\x18\x06 \x01(\bH\x00R\x06chosen\x88\x01\x01\x12\x1c\n" +
+	"\tunhandled\x18\x14 \x01(\bR\tunhandledB\t\n" +
 	"\a_chosen\"\xae\x01\n" +
 	"\x10DeadLetterNotice\x12\x1d\n" +
 	"\n" +
@@ -2254,7 +2443,7 @@ func file_aether_v1_messaging_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_messaging_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_aether_v1_messaging_proto_msgTypes = make([]protoimpl.MessageInfo, 20)
+var file_aether_v1_messaging_proto_msgTypes = make([]protoimpl.MessageInfo, 22)
 var file_aether_v1_messaging_proto_goTypes = []any{
 	(MessageType)(0),             // 0: aether.v1.MessageType
 	(TrackingMode)(0),            // 1: aether.v1.TrackingMode
@@ -2264,54 +2453,57 @@ var file_aether_v1_messaging_proto_goTypes = []any{
 	(MessageStatus_State)(0),     // 5: aether.v1.MessageStatus.State
 	(*SendMessage)(nil),          // 6: aether.v1.SendMessage
 	(*AwaitReplies)(nil),         // 7: aether.v1.AwaitReplies
-	(*Tracking)(nil),             // 8: aether.v1.Tracking
-	(*SendReceipt)(nil),          // 9: aether.v1.SendReceipt
-	(*IncomingMessage)(nil),      // 10: aether.v1.IncomingMessage
-	(*MessageEnvelope)(nil),      // 11: aether.v1.MessageEnvelope
-	(*Metric)(nil),               // 12: aether.v1.Metric
-	(*MetricEntry)(nil),          // 13: aether.v1.MetricEntry
-	(*DeliveryAck)(nil),          // 14: aether.v1.DeliveryAck
-	(*Nack)(nil),                 // 15: aether.v1.Nack
-	(*DeadLetterNotice)(nil),     // 16: aether.v1.DeadLetterNotice
-	(*HistoryGap)(nil),           // 17: aether.v1.HistoryGap
-	(*InboxQuery)(nil),           // 18: aether.v1.InboxQuery
-	(*InboxProgress)(nil),        // 19: aether.v1.InboxProgress
-	(*MessageStatusRequest)(nil), // 20: aether.v1.MessageStatusRequest
-	(*MessageStatus)(nil),        // 21: aether.v1.MessageStatus
-	nil,                          // 22: aether.v1.SendMessage.MetadataEntry
-	nil,                          // 23: aether.v1.IncomingMessage.MetadataEntry
-	nil,                          // 24: aether.v1.MessageEnvelope.MetadataEntry
-	nil,                          // 25: aether.v1.Metric.MetadataEntry
-	(*AuthorizationContext)(nil), // 26: aether.v1.AuthorizationContext
-	(*PrincipalRef)(nil),         // 27: aether.v1.PrincipalRef
-	(*Prefetch)(nil),             // 28: aether.v1.Prefetch
+	(*DroppedRequest)(nil),       // 8: aether.v1.DroppedRequest
+	(*Tracking)(nil),             // 9: aether.v1.Tracking
+	(*SendReceipt)(nil),          // 10: aether.v1.SendReceipt
+	(*IncomingMessage)(nil),      // 11: aether.v1.IncomingMessage
+	(*MessageEnvelope)(nil),      // 12: aether.v1.MessageEnvelope
+	(*Metric)(nil),               // 13: aether.v1.Metric
+	(*MetricEntry)(nil),          // 14: aether.v1.MetricEntry
+	(*DeliveryAck)(nil),          // 15: aether.v1.DeliveryAck
+	(*FailedTry)(nil),            // 16: aether.v1.FailedTry
+	(*Nack)(nil),                 // 17: aether.v1.Nack
+	(*DeadLetterNotice)(nil),     // 18: aether.v1.DeadLetterNotice
+	(*HistoryGap)(nil),           // 19: aether.v1.HistoryGap
+	(*InboxQuery)(nil),           // 20: aether.v1.InboxQuery
+	(*InboxProgress)(nil),        // 21: aether.v1.InboxProgress
+	(*MessageStatusRequest)(nil), // 22: aether.v1.MessageStatusRequest
+	(*MessageStatus)(nil),        // 23: aether.v1.MessageStatus
+	nil,                          // 24: aether.v1.SendMessage.MetadataEntry
+	nil,                          // 25: aether.v1.IncomingMessage.MetadataEntry
+	nil,                          // 26: aether.v1.MessageEnvelope.MetadataEntry
+	nil,                          // 27: aether.v1.Metric.MetadataEntry
+	(*AuthorizationContext)(nil), // 28: aether.v1.AuthorizationContext
+	(*PrincipalRef)(nil),         // 29: aether.v1.PrincipalRef
+	(*Prefetch)(nil),             // 30: aether.v1.Prefetch
 }
 var file_aether_v1_messaging_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.SendMessage.message_type:type_name -> aether.v1.MessageType
-	26, // 1: aether.v1.SendMessage.authorization:type_name -> aether.v1.AuthorizationContext
-	8,  // 2: aether.v1.SendMessage.tracking:type_name -> aether.v1.Tracking
-	22, // 3: aether.v1.SendMessage.metadata:type_name -> aether.v1.SendMessage.MetadataEntry
+	28, // 1: aether.v1.SendMessage.authorization:type_name -> aether.v1.AuthorizationContext
+	9,  // 2: aether.v1.SendMessage.tracking:type_name -> aether.v1.Tracking
+	24, // 3: aether.v1.SendMessage.metadata:type_name -> aether.v1.SendMessage.MetadataEntry
 	1,  // 4: aether.v1.Tracking.mode:type_name -> aether.v1.TrackingMode
 	2,  // 5: aether.v1.SendReceipt.status:type_name -> aether.v1.SendReceipt.Status
 	0,  // 6: aether.v1.IncomingMessage.message_type:type_name -> aether.v1.MessageType
-	27, // 7: aether.v1.IncomingMessage.on_behalf_subject:type_name -> aether.v1.PrincipalRef
-	23, // 8: aether.v1.IncomingMessage.metadata:type_name -> aether.v1.IncomingMessage.MetadataEntry
+	29, // 7: aether.v1.IncomingMessage.on_behalf_subject:type_name -> aether.v1.PrincipalRef
+	25, // 8: aether.v1.IncomingMessage.metadata:type_name -> aether.v1.IncomingMessage.MetadataEntry
 	0,  // 9: aether.v1.MessageEnvelope.message_type:type_name -> aether.v1.MessageType
-	24, // 10: aether.v1.MessageEnvelope.metadata:type_name -> aether.v1.MessageEnvelope.MetadataEntry
-	27, // 11: aether.v1.MessageEnvelope.on_behalf_subject:type_name -> aether.v1.PrincipalRef
+	26, // 10: aether.v1.MessageEnvelope.metadata:type_name -> aether.v1.MessageEnvelope.MetadataEntry
+	29, // 11: aether.v1.MessageEnvelope.on_behalf_subject:type_name -> aether.v1.PrincipalRef
 	3,  // 12: aether.v1.MessageEnvelope.kind:type_name -> aether.v1.MessageEnvelope.Kind
 	1,  // 13: aether.v1.MessageEnvelope.tracking:type_name -> aether.v1.TrackingMode
-	13, // 14: aether.v1.Metric.entries:type_name -> aether.v1.MetricEntry
-	25, // 15: aether.v1.Metric.metadata:type_name -> aether.v1.Metric.MetadataEntry
-	15, // 16: aether.v1.DeliveryAck.nack:type_name -> aether.v1.Nack
-	28, // 17: aether.v1.DeliveryAck.prefetch:type_name -> aether.v1.Prefetch
-	4,  // 18: aether.v1.HistoryGap.reason:type_name -> aether.v1.HistoryGap.Reason
-	5,  // 19: aether.v1.MessageStatus.state:type_name -> aether.v1.MessageStatus.State
-	20, // [20:20] is the sub-list for method output_type
-	20, // [20:20] is the sub-list for method input_type
-	20, // [20:20] is the sub-list for extension type_name
-	20, // [20:20] is the sub-list for extension extendee
-	0,  // [0:20] is the sub-list for field type_name
+	14, // 14: aether.v1.Metric.entries:type_name -> aether.v1.MetricEntry
+	27, // 15: aether.v1.Metric.metadata:type_name -> aether.v1.Metric.MetadataEntry
+	17, // 16: aether.v1.DeliveryAck.nack:type_name -> aether.v1.Nack
+	30, // 17: aether.v1.DeliveryAck.prefetch:type_name -> aether.v1.Prefetch
+	16, // 18: aether.v1.DeliveryAck.failed_try:type_name -> aether.v1.FailedTry
+	4,  // 19: aether.v1.HistoryGap.reason:type_name -> aether.v1.HistoryGap.Reason
+	5,  // 20: aether.v1.MessageStatus.state:type_name -> aether.v1.MessageStatus.State
+	21, // [21:21] is the sub-list for method output_type
+	21, // [21:21] is the sub-list for method input_type
+	21, // [21:21] is the sub-list for extension type_name
+	21, // [21:21] is the sub-list for extension extendee
+	0,  // [0:21] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_messaging_proto_init() }
@@ -2321,16 +2513,16 @@ func file_aether_v1_messaging_proto_init() {
 	}
 	file_aether_v1_authority_proto_init()
 	file_aether_v1_connection_proto_init()
-	file_aether_v1_messaging_proto_msgTypes[4].OneofWrappers = []any{}
-	file_aether_v1_messaging_proto_msgTypes[9].OneofWrappers = []any{}
+	file_aether_v1_messaging_proto_msgTypes[5].OneofWrappers = []any{}
 	file_aether_v1_messaging_proto_msgTypes[11].OneofWrappers = []any{}
+	file_aether_v1_messaging_proto_msgTypes[13].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_messaging_proto_rawDesc), len(file_aether_v1_messaging_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   20,
+			NumMessages:   22,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

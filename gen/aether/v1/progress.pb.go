@@ -96,7 +96,12 @@ type ProgressReport struct {
 	Kind      ProgressKind      `protobuf:"varint,9,opt,name=kind,proto3,enum=aether.v1.ProgressKind" json:"kind,omitempty"`
 	// The attempt of the task that the report is for; 0 means the current one. A gateway with the extension
 	// urn:aether:viewers rejects a report for an attempt that has ended with ERR_NOT_FOUND.
-	Attempt       int32 `protobuf:"varint,360,opt,name=attempt,proto3" json:"attempt,omitempty"`
+	// A report that names an attempt is that of the task's handler. Among users, only the task's
+	// creator and viewer get it.
+	Attempt int32 `protobuf:"varint,360,opt,name=attempt,proto3" json:"attempt,omitempty"`
+	// The report has the audience of one that names no attempt. An SDK sets it when it adds the attempt
+	// to a report that it repeats after a reconnect.
+	Broadcast     bool `protobuf:"varint,361,opt,name=broadcast,proto3" json:"broadcast,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -199,6 +204,13 @@ func (x *ProgressReport) GetAttempt() int32 {
 		return x.Attempt
 	}
 	return 0
+}
+
+func (x *ProgressReport) GetBroadcast() bool {
+	if x != nil {
+		return x.Broadcast
+	}
+	return false
 }
 
 // ProgressStep is the current step of the work.
@@ -424,7 +436,7 @@ var File_aether_v1_progress_proto protoreflect.FileDescriptor
 
 const file_aether_v1_progress_proto_rawDesc = "" +
 	"\n" +
-	"\x18aether/v1/progress.proto\x12\taether.v1\"\xad\x03\n" +
+	"\x18aether/v1/progress.proto\x12\taether.v1\"\xcc\x03\n" +
 	"\x0eProgressReport\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x14\n" +
 	"\x05state\x18\x02 \x01(\tR\x05state\x12\x1e\n" +
@@ -438,7 +450,8 @@ const file_aether_v1_progress_proto_rawDesc = "" +
 	"request_id\x18\a \x01(\tR\trequestId\x12C\n" +
 	"\bmetadata\x18\b \x03(\v2'.aether.v1.ProgressReport.MetadataEntryR\bmetadata\x12+\n" +
 	"\x04kind\x18\t \x01(\x0e2\x17.aether.v1.ProgressKindR\x04kind\x12\x19\n" +
-	"\aattempt\x18\xe8\x02 \x01(\x05R\aattempt\x1a;\n" +
+	"\aattempt\x18\xe8\x02 \x01(\x05R\aattempt\x12\x1d\n" +
+	"\tbroadcast\x18\xe9\x02 \x01(\bR\tbroadcast\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x94\x01\n" +

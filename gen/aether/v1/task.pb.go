@@ -633,7 +633,9 @@ func (TaskQuery_OpType) EnumDescriptor() ([]byte, []int) {
 type TaskOperation_OpType int32
 
 const (
-	TaskOperation_OP_TYPE_RETRY    TaskOperation_OpType = 0
+	TaskOperation_OP_TYPE_RETRY TaskOperation_OpType = 0
+	// With urn:aether:tasks, the cancellation of a task that has ended succeeds and changes nothing,
+	// unless it names a turn. Any other client gets ERR_INVALID_ARGUMENT.
 	TaskOperation_OP_TYPE_CANCEL   TaskOperation_OpType = 1
 	TaskOperation_OP_TYPE_COMPLETE TaskOperation_OpType = 2
 	TaskOperation_OP_TYPE_FAIL     TaskOperation_OpType = 3
@@ -770,9 +772,12 @@ type CreateTaskRequest struct {
 	ContextId      string       `protobuf:"bytes,13,opt,name=context_id,json=contextId,proto3" json:"context_id,omitempty"`
 	RetryPolicy    *RetryPolicy `protobuf:"bytes,14,opt,name=retry_policy,json=retryPolicy,proto3" json:"retry_policy,omitempty"`
 	Priority       TaskPriority `protobuf:"varint,15,opt,name=priority,proto3,enum=aether.v1.TaskPriority" json:"priority,omitempty"`
-	// A retry with the same key returns the original task. So does an equal request from another window of the user,
-	// worker of the pool or replica of the service, unless that task has ended without success. The sender then becomes
-	// a further creator of it. Such requests do not merge for a SELF_ASSIGN task, or with target_identity or notify.
+	// A key names one task of its owner in the workspace, however that task ends. A request with the same key returns
+	// that task, and its sender becomes a further creator of it. The owner is the sender's user, pool or service. It is
+	// the sender's address for any other sender, with target_identity, and for a SELF_ASSIGN task that ends with its process.
+	//
+	// Another type, target, viewer, watchers, payload, context_id, completion_event, launch_param_overrides or notify is
+	// ERR_KEY_REUSED. So is another start_at_ms if the task was cancelled.
 	IdempotencyKey  string               `protobuf:"bytes,16,opt,name=idempotency_key,json=idempotencyKey,proto3" json:"idempotency_key,omitempty"`
 	CorrelationId   string               `protobuf:"bytes,17,opt,name=correlation_id,json=correlationId,proto3" json:"correlation_id,omitempty"`
 	RootTaskId      string               `protobuf:"bytes,18,opt,name=root_task_id,json=rootTaskId,proto3" json:"root_task_id,omitempty"`
@@ -814,10 +819,18 @@ type CreateTaskRequest struct {
 	// The task needs a viewer, the creator must be allowed to send to each named user, and a user may name no watchers.
 	Watchers []string `protobuf:"bytes,500,rep,name=watchers,proto3" json:"watchers,omitempty"`
 	// idempotency_key is random, and serves only this client's retries. The gateway then saves the work of
-	// recognising the request from another process.
+	// recognising the request from another process, and forgets the key with its task.
 	IdempotencyKeyDrawn bool `protobuf:"varint,501,opt,name=idempotency_key_drawn,json=idempotencyKeyDrawn,proto3" json:"idempotency_key_drawn,omitempty"`
-	unknownFields       protoimpl.UnknownFields
-	sizeCache           protoimpl.SizeCache
+	// idempotency_key derives from the message, task, call or step that the sender is working on, so a request with the same
+	// key comes from another run of that work. The gateway does not compare payload, watchers and start_at_ms, which that
+	// run may compute differently. It has no effect on a call.
+	IdempotencyKeyOfWork bool `protobuf:"varint,620,opt,name=idempotency_key_of_work,json=idempotencyKeyOfWork,proto3" json:"idempotency_key_of_work,omitempty"`
+	// Extension urn:aether:order. The idempotency_key of the client's previous creation, if that has no response yet.
+	// The gateway throttles this request unless it has admitted that one last in this session. So a task does not overtake
+	// one that the gateway has throttled. It has no effect on a call.
+	FollowsKey    string `protobuf:"bytes,680,opt,name=follows_key,json=followsKey,proto3" json:"follows_key,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CreateTaskRequest) Reset() {
@@ -1051,6 +1064,20 @@ func (x *CreateTaskRequest) GetIdempotencyKeyDrawn() bool {
 		return x.IdempotencyKeyDrawn
 	}
 	return false
+}
+
+func (x *CreateTaskRequest) GetIdempotencyKeyOfWork() bool {
+	if x != nil {
+		return x.IdempotencyKeyOfWork
+	}
+	return false
+}
+
+func (x *CreateTaskRequest) GetFollowsKey() string {
+	if x != nil {
+		return x.FollowsKey
+	}
+	return ""
 }
 
 // CallRequest describes the payload of a call.
@@ -3111,7 +3138,10 @@ type HandlerFailure struct {
 	// Where the error arose. Only operators read it. The gateway keeps both ends of one above 16 KiB.
 	Traceback string `protobuf:"bytes,1,opt,name=traceback,proto3" json:"traceback,omitempty"`
 	// The handler chose the reason for its caller, so tasks.hide_errors does not replace it.
-	Chosen        bool `protobuf:"varint,2,opt,name=chosen,proto3" json:"chosen,omitempty"`
+	Chosen bool `protobuf:"varint,2,opt,name=chosen,proto3" json:"chosen,omitempty"`
+	// This worker has no handler for the task's type, but a newer one may. A pool's task that is no call
+	// returns to its queue within its attempt, up to 20 times. TaskOperation.final overrides it.
+	Unhandled     bool `protobuf:"varint,20,opt,name=unhandled,proto3" json:"unhandled,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3156,6 +3186,13 @@ func (x *HandlerFailure) GetTraceback() string {
 func (x *HandlerFailure) GetChosen() bool {
 	if x != nil {
 		return x.Chosen
+	}
+	return false
+}
+
+func (x *HandlerFailure) GetUnhandled() bool {
+	if x != nil {
+		return x.Unhandled
 	}
 	return false
 }
@@ -4951,7 +4988,7 @@ var File_aether_v1_task_proto protoreflect.FileDescriptor
 
 const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/file.proto\x1a\x14aether/v1/live.proto\x1a\x18aether/v1/progress.proto\"\xcf\v\n" +
+	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/file.proto\x1a\x14aether/v1/live.proto\x1a\x18aether/v1/progress.proto\"\xa9\f\n" +
 	"\x11CreateTaskRequest\x12\x1b\n" +
 	"\ttask_type\x18\x01 \x01(\tR\btaskType\x12\x1c\n" +
 	"\tworkspace\x18\x02 \x01(\tR\tworkspace\x12F\n" +
@@ -4986,7 +5023,10 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\vstart_at_ms\x18\x91\x03 \x01(\x03R\tstartAtMs\x12!\n" +
 	"\vtraceparent\x18\xc2\x03 \x01(\tR\vtraceparent\x12\x1b\n" +
 	"\bwatchers\x18\xf4\x03 \x03(\tR\bwatchers\x123\n" +
-	"\x15idempotency_key_drawn\x18\xf5\x03 \x01(\bR\x13idempotencyKeyDrawn\x1aG\n" +
+	"\x15idempotency_key_drawn\x18\xf5\x03 \x01(\bR\x13idempotencyKeyDrawn\x126\n" +
+	"\x17idempotency_key_of_work\x18\xec\x04 \x01(\bR\x14idempotencyKeyOfWork\x12 \n" +
+	"\vfollows_key\x18\xa8\x05 \x01(\tR\n" +
+	"followsKey\x1aG\n" +
 	"\x19LaunchParamOverridesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
@@ -5250,10 +5290,11 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x10OP_TYPE_WAIT_FOR\x10\x05\x12\x12\n" +
 	"\x0eOP_TYPE_RESUME\x10\x06\x12\x12\n" +
 	"\x0eOP_TYPE_REJECT\x10\a\x12\x11\n" +
-	"\rOP_TYPE_CLAIM\x10\b\"F\n" +
+	"\rOP_TYPE_CLAIM\x10\b\"d\n" +
 	"\x0eHandlerFailure\x12\x1c\n" +
 	"\ttraceback\x18\x01 \x01(\tR\ttraceback\x12\x16\n" +
-	"\x06chosen\x18\x02 \x01(\bR\x06chosen\"\xa9\x01\n" +
+	"\x06chosen\x18\x02 \x01(\bR\x06chosen\x12\x1c\n" +
+	"\tunhandled\x18\x14 \x01(\bR\tunhandled\"\xa9\x01\n" +
 	"\x15TaskOperationResponse\x12\x18\n" +
 	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x18\n" +
 	"\amessage\x18\x02 \x01(\tR\amessage\x12\x14\n" +

@@ -607,7 +607,8 @@ type ControlAgentRequest struct {
 	PerCaller          *int32 `protobuf:"varint,5,opt,name=per_caller,json=perCaller,proto3,oneof" json:"per_caller,omitempty"`
 	TokensPerCall      *int64 `protobuf:"varint,6,opt,name=tokens_per_call,json=tokensPerCall,proto3,oneof" json:"tokens_per_call,omitempty"`
 	TokensPerCallerDay *int64 `protobuf:"varint,7,opt,name=tokens_per_caller_day,json=tokensPerCallerDay,proto3,oneof" json:"tokens_per_caller_day,omitempty"`
-	// With paused, it sets pauses_tasks. With running or per_caller, it sets limits_tasks.
+	// With paused, it sets pauses_tasks; without it, a pause covers tasks. With running or per_caller, it
+	// sets limits_tasks.
 	Tasks         *bool `protobuf:"varint,8,opt,name=tasks,proto3,oneof" json:"tasks,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

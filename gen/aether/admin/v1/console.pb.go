@@ -340,9 +340,11 @@ func (x *GatewayState) GetSlowDeliveries() []*SlowDelivery {
 
 // SlowDelivery is a delivery that has had neither an ack nor a nack for some time.
 type SlowDelivery struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Address       string                 `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
-	OpenMs        int64                  `protobuf:"varint,2,opt,name=open_ms,json=openMs,proto3" json:"open_ms,omitempty"`
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Address string                 `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
+	OpenMs  int64                  `protobuf:"varint,2,opt,name=open_ms,json=openMs,proto3" json:"open_ms,omitempty"`
+	// The failed tries that its consumer has reported, if that retries it in place.
+	FailedTries   int32 `protobuf:"varint,3,opt,name=failed_tries,json=failedTries,proto3" json:"failed_tries,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -387,6 +389,13 @@ func (x *SlowDelivery) GetAddress() string {
 func (x *SlowDelivery) GetOpenMs() int64 {
 	if x != nil {
 		return x.OpenMs
+	}
+	return 0
+}
+
+func (x *SlowDelivery) GetFailedTries() int32 {
+	if x != nil {
+		return x.FailedTries
 	}
 	return 0
 }
@@ -681,10 +690,11 @@ const file_aether_admin_v1_console_proto_rawDesc = "" +
 	"\vredelivered\x18\n" +
 	" \x01(\x04R\vredelivered\x12$\n" +
 	"\x0efirst_token_ms\x18\v \x03(\x03R\ffirstTokenMs\x12F\n" +
-	"\x0fslow_deliveries\x18\f \x03(\v2\x1d.aether.admin.v1.SlowDeliveryR\x0eslowDeliveries\"A\n" +
+	"\x0fslow_deliveries\x18\f \x03(\v2\x1d.aether.admin.v1.SlowDeliveryR\x0eslowDeliveries\"d\n" +
 	"\fSlowDelivery\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x17\n" +
-	"\aopen_ms\x18\x02 \x01(\x03R\x06openMs\"H\n" +
+	"\aopen_ms\x18\x02 \x01(\x03R\x06openMs\x12!\n" +
+	"\ffailed_tries\x18\x03 \x01(\x05R\vfailedTries\"H\n" +
 	"\n" +
 	"Dependency\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x0e\n" +

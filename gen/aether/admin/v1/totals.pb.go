@@ -576,8 +576,12 @@ type FailureCounts struct {
 	// The messages that have failed an attempt and await another, and the five addresses with the most.
 	RetriedMessages int64             `protobuf:"varint,4,opt,name=retried_messages,json=retriedMessages,proto3" json:"retried_messages,omitempty"`
 	Retried         []*RetriedAddress `protobuf:"bytes,5,rep,name=retried,proto3" json:"retried,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// The running tasks that have not reported for an hour, and the five that have been silent for longest.
+	// They do not include calls, launches and the tasks of timers.
+	SilentTasks   int64         `protobuf:"varint,10,opt,name=silent_tasks,json=silentTasks,proto3" json:"silent_tasks,omitempty"`
+	Silent        []*SilentTask `protobuf:"bytes,11,rep,name=silent,proto3" json:"silent,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *FailureCounts) Reset() {
@@ -645,6 +649,83 @@ func (x *FailureCounts) GetRetried() []*RetriedAddress {
 	return nil
 }
 
+func (x *FailureCounts) GetSilentTasks() int64 {
+	if x != nil {
+		return x.SilentTasks
+	}
+	return 0
+}
+
+func (x *FailureCounts) GetSilent() []*SilentTask {
+	if x != nil {
+		return x.Silent
+	}
+	return nil
+}
+
+// SilentTask is a running task that may hang.
+type SilentTask struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	TaskId string                 `protobuf:"bytes,1,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
+	// The identity of its worker.
+	Worker string `protobuf:"bytes,2,opt,name=worker,proto3" json:"worker,omitempty"`
+	// The time of its last report. If it has made none since it began to run, that time.
+	SinceMs       int64 `protobuf:"varint,3,opt,name=since_ms,json=sinceMs,proto3" json:"since_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SilentTask) Reset() {
+	*x = SilentTask{}
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SilentTask) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SilentTask) ProtoMessage() {}
+
+func (x *SilentTask) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SilentTask.ProtoReflect.Descriptor instead.
+func (*SilentTask) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *SilentTask) GetTaskId() string {
+	if x != nil {
+		return x.TaskId
+	}
+	return ""
+}
+
+func (x *SilentTask) GetWorker() string {
+	if x != nil {
+		return x.Worker
+	}
+	return ""
+}
+
+func (x *SilentTask) GetSinceMs() int64 {
+	if x != nil {
+		return x.SinceMs
+	}
+	return 0
+}
+
 // FailingLaunch is a launch that has failed, and that no working process has followed.
 type FailingLaunch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -656,7 +737,7 @@ type FailingLaunch struct {
 
 func (x *FailingLaunch) Reset() {
 	*x = FailingLaunch{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -668,7 +749,7 @@ func (x *FailingLaunch) String() string {
 func (*FailingLaunch) ProtoMessage() {}
 
 func (x *FailingLaunch) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -681,7 +762,7 @@ func (x *FailingLaunch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailingLaunch.ProtoReflect.Descriptor instead.
 func (*FailingLaunch) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{7}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *FailingLaunch) GetAddress() string {
@@ -709,7 +790,7 @@ type RetriedAddress struct {
 
 func (x *RetriedAddress) Reset() {
 	*x = RetriedAddress{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -721,7 +802,7 @@ func (x *RetriedAddress) String() string {
 func (*RetriedAddress) ProtoMessage() {}
 
 func (x *RetriedAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -734,7 +815,7 @@ func (x *RetriedAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetriedAddress.ProtoReflect.Descriptor instead.
 func (*RetriedAddress) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{8}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *RetriedAddress) GetAddress() string {
@@ -761,7 +842,7 @@ type ExplainAddressRequest struct {
 
 func (x *ExplainAddressRequest) Reset() {
 	*x = ExplainAddressRequest{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -773,7 +854,7 @@ func (x *ExplainAddressRequest) String() string {
 func (*ExplainAddressRequest) ProtoMessage() {}
 
 func (x *ExplainAddressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -786,7 +867,7 @@ func (x *ExplainAddressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainAddressRequest.ProtoReflect.Descriptor instead.
 func (*ExplainAddressRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{9}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ExplainAddressRequest) GetAddress() string {
@@ -811,7 +892,7 @@ type ExplainAddressResponse struct {
 
 func (x *ExplainAddressResponse) Reset() {
 	*x = ExplainAddressResponse{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -823,7 +904,7 @@ func (x *ExplainAddressResponse) String() string {
 func (*ExplainAddressResponse) ProtoMessage() {}
 
 func (x *ExplainAddressResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[10]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -836,7 +917,7 @@ func (x *ExplainAddressResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainAddressResponse.ProtoReflect.Descriptor instead.
 func (*ExplainAddressResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{10}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ExplainAddressResponse) GetOfflineReason() string {
@@ -875,7 +956,7 @@ type OpenMessage struct {
 
 func (x *OpenMessage) Reset() {
 	*x = OpenMessage{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[11]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -887,7 +968,7 @@ func (x *OpenMessage) String() string {
 func (*OpenMessage) ProtoMessage() {}
 
 func (x *OpenMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[11]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -900,7 +981,7 @@ func (x *OpenMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenMessage.ProtoReflect.Descriptor instead.
 func (*OpenMessage) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{11}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *OpenMessage) GetMessageId() string {
@@ -952,7 +1033,7 @@ type LogLoss struct {
 
 func (x *LogLoss) Reset() {
 	*x = LogLoss{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -964,7 +1045,7 @@ func (x *LogLoss) String() string {
 func (*LogLoss) ProtoMessage() {}
 
 func (x *LogLoss) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -977,7 +1058,7 @@ func (x *LogLoss) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LogLoss.ProtoReflect.Descriptor instead.
 func (*LogLoss) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{12}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *LogLoss) GetPartition() int32 {
@@ -1019,7 +1100,7 @@ type NearLimit struct {
 
 func (x *NearLimit) Reset() {
 	*x = NearLimit{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1031,7 +1112,7 @@ func (x *NearLimit) String() string {
 func (*NearLimit) ProtoMessage() {}
 
 func (x *NearLimit) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1044,7 +1125,7 @@ func (x *NearLimit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NearLimit.ProtoReflect.Descriptor instead.
 func (*NearLimit) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{13}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *NearLimit) GetWorkspace() string {
@@ -1098,7 +1179,7 @@ type WebhookBacklog struct {
 
 func (x *WebhookBacklog) Reset() {
 	*x = WebhookBacklog{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1110,7 +1191,7 @@ func (x *WebhookBacklog) String() string {
 func (*WebhookBacklog) ProtoMessage() {}
 
 func (x *WebhookBacklog) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1123,7 +1204,7 @@ func (x *WebhookBacklog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WebhookBacklog.ProtoReflect.Descriptor instead.
 func (*WebhookBacklog) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{14}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *WebhookBacklog) GetEndpoint() string {
@@ -1160,7 +1241,7 @@ type Backlog struct {
 	Address string                 `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
 	// The pending messages, including those that wait for a retry.
 	Messages int64 `protobuf:"varint,2,opt,name=messages,proto3" json:"messages,omitempty"`
-	// The messages that wait for a retry.
+	// The messages that wait for a retry, and one that its consumer retries in place.
 	Retrying int64 `protobuf:"varint,3,opt,name=retrying,proto3" json:"retrying,omitempty"`
 	// When the oldest message was sent. If the log cannot be read, a retry counts from its last failure.
 	OldestMs int64 `protobuf:"varint,4,opt,name=oldest_ms,json=oldestMs,proto3" json:"oldest_ms,omitempty"`
@@ -1172,7 +1253,7 @@ type Backlog struct {
 
 func (x *Backlog) Reset() {
 	*x = Backlog{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1184,7 +1265,7 @@ func (x *Backlog) String() string {
 func (*Backlog) ProtoMessage() {}
 
 func (x *Backlog) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1197,7 +1278,7 @@ func (x *Backlog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Backlog.ProtoReflect.Descriptor instead.
 func (*Backlog) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{15}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Backlog) GetAddress() string {
@@ -1251,7 +1332,7 @@ type ListBacklogsRequest struct {
 
 func (x *ListBacklogsRequest) Reset() {
 	*x = ListBacklogsRequest{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1263,7 +1344,7 @@ func (x *ListBacklogsRequest) String() string {
 func (*ListBacklogsRequest) ProtoMessage() {}
 
 func (x *ListBacklogsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1276,7 +1357,7 @@ func (x *ListBacklogsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBacklogsRequest.ProtoReflect.Descriptor instead.
 func (*ListBacklogsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{16}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ListBacklogsRequest) GetPrefix() string {
@@ -1329,7 +1410,7 @@ type ListBacklogsResponse struct {
 
 func (x *ListBacklogsResponse) Reset() {
 	*x = ListBacklogsResponse{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[17]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1341,7 +1422,7 @@ func (x *ListBacklogsResponse) String() string {
 func (*ListBacklogsResponse) ProtoMessage() {}
 
 func (x *ListBacklogsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[17]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1354,7 +1435,7 @@ func (x *ListBacklogsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBacklogsResponse.ProtoReflect.Descriptor instead.
 func (*ListBacklogsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{17}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ListBacklogsResponse) GetBacklogs() []*Backlog {
@@ -1417,7 +1498,7 @@ type TaskQueue struct {
 
 func (x *TaskQueue) Reset() {
 	*x = TaskQueue{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[18]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1429,7 +1510,7 @@ func (x *TaskQueue) String() string {
 func (*TaskQueue) ProtoMessage() {}
 
 func (x *TaskQueue) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[18]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1442,7 +1523,7 @@ func (x *TaskQueue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQueue.ProtoReflect.Descriptor instead.
 func (*TaskQueue) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{18}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *TaskQueue) GetWorkspace() string {
@@ -1500,7 +1581,7 @@ type ListTaskQueuesRequest struct {
 
 func (x *ListTaskQueuesRequest) Reset() {
 	*x = ListTaskQueuesRequest{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[19]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1512,7 +1593,7 @@ func (x *ListTaskQueuesRequest) String() string {
 func (*ListTaskQueuesRequest) ProtoMessage() {}
 
 func (x *ListTaskQueuesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[19]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1525,7 +1606,7 @@ func (x *ListTaskQueuesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTaskQueuesRequest.ProtoReflect.Descriptor instead.
 func (*ListTaskQueuesRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{19}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *ListTaskQueuesRequest) GetWorkspace() string {
@@ -1564,7 +1645,7 @@ type ListTaskQueuesResponse struct {
 
 func (x *ListTaskQueuesResponse) Reset() {
 	*x = ListTaskQueuesResponse{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[20]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1576,7 +1657,7 @@ func (x *ListTaskQueuesResponse) String() string {
 func (*ListTaskQueuesResponse) ProtoMessage() {}
 
 func (x *ListTaskQueuesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[20]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1589,7 +1670,7 @@ func (x *ListTaskQueuesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTaskQueuesResponse.ProtoReflect.Descriptor instead.
 func (*ListTaskQueuesResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{20}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *ListTaskQueuesResponse) GetQueues() []*TaskQueue {
@@ -1677,13 +1758,21 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\tRouteWait\x12\x14\n" +
 	"\x05route\x18\x01 \x01(\tR\x05route\x12\x1c\n" +
 	"\tworkspace\x18\x02 \x01(\tR\tworkspace\x12\x1b\n" +
-	"\toldest_ms\x18\x03 \x01(\x03R\boldestMs\"\xff\x01\n" +
+	"\toldest_ms\x18\x03 \x01(\x03R\boldestMs\"\xd7\x02\n" +
 	"\rFailureCounts\x12!\n" +
 	"\ffailed_tasks\x18\x01 \x01(\x03R\vfailedTasks\x12)\n" +
 	"\x10failing_launches\x18\x02 \x01(\x03R\x0ffailingLaunches\x12:\n" +
 	"\blaunches\x18\x03 \x03(\v2\x1e.aether.admin.v1.FailingLaunchR\blaunches\x12)\n" +
 	"\x10retried_messages\x18\x04 \x01(\x03R\x0fretriedMessages\x129\n" +
-	"\aretried\x18\x05 \x03(\v2\x1f.aether.admin.v1.RetriedAddressR\aretried\"B\n" +
+	"\aretried\x18\x05 \x03(\v2\x1f.aether.admin.v1.RetriedAddressR\aretried\x12!\n" +
+	"\fsilent_tasks\x18\n" +
+	" \x01(\x03R\vsilentTasks\x123\n" +
+	"\x06silent\x18\v \x03(\v2\x1b.aether.admin.v1.SilentTaskR\x06silent\"X\n" +
+	"\n" +
+	"SilentTask\x12\x17\n" +
+	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x16\n" +
+	"\x06worker\x18\x02 \x01(\tR\x06worker\x12\x19\n" +
+	"\bsince_ms\x18\x03 \x01(\x03R\asinceMs\"B\n" +
 	"\rFailingLaunch\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\"F\n" +
@@ -1773,7 +1862,7 @@ func file_aether_admin_v1_totals_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_totals_proto_rawDescData
 }
 
-var file_aether_admin_v1_totals_proto_msgTypes = make([]protoimpl.MessageInfo, 21)
+var file_aether_admin_v1_totals_proto_msgTypes = make([]protoimpl.MessageInfo, 22)
 var file_aether_admin_v1_totals_proto_goTypes = []any{
 	(*TotalsRequest)(nil),          // 0: aether.admin.v1.TotalsRequest
 	(*TotalsResponse)(nil),         // 1: aether.admin.v1.TotalsResponse
@@ -1782,43 +1871,45 @@ var file_aether_admin_v1_totals_proto_goTypes = []any{
 	(*BlockingTask)(nil),           // 4: aether.admin.v1.BlockingTask
 	(*RouteWait)(nil),              // 5: aether.admin.v1.RouteWait
 	(*FailureCounts)(nil),          // 6: aether.admin.v1.FailureCounts
-	(*FailingLaunch)(nil),          // 7: aether.admin.v1.FailingLaunch
-	(*RetriedAddress)(nil),         // 8: aether.admin.v1.RetriedAddress
-	(*ExplainAddressRequest)(nil),  // 9: aether.admin.v1.ExplainAddressRequest
-	(*ExplainAddressResponse)(nil), // 10: aether.admin.v1.ExplainAddressResponse
-	(*OpenMessage)(nil),            // 11: aether.admin.v1.OpenMessage
-	(*LogLoss)(nil),                // 12: aether.admin.v1.LogLoss
-	(*NearLimit)(nil),              // 13: aether.admin.v1.NearLimit
-	(*WebhookBacklog)(nil),         // 14: aether.admin.v1.WebhookBacklog
-	(*Backlog)(nil),                // 15: aether.admin.v1.Backlog
-	(*ListBacklogsRequest)(nil),    // 16: aether.admin.v1.ListBacklogsRequest
-	(*ListBacklogsResponse)(nil),   // 17: aether.admin.v1.ListBacklogsResponse
-	(*TaskQueue)(nil),              // 18: aether.admin.v1.TaskQueue
-	(*ListTaskQueuesRequest)(nil),  // 19: aether.admin.v1.ListTaskQueuesRequest
-	(*ListTaskQueuesResponse)(nil), // 20: aether.admin.v1.ListTaskQueuesResponse
-	(*CallCounts)(nil),             // 21: aether.admin.v1.CallCounts
+	(*SilentTask)(nil),             // 7: aether.admin.v1.SilentTask
+	(*FailingLaunch)(nil),          // 8: aether.admin.v1.FailingLaunch
+	(*RetriedAddress)(nil),         // 9: aether.admin.v1.RetriedAddress
+	(*ExplainAddressRequest)(nil),  // 10: aether.admin.v1.ExplainAddressRequest
+	(*ExplainAddressResponse)(nil), // 11: aether.admin.v1.ExplainAddressResponse
+	(*OpenMessage)(nil),            // 12: aether.admin.v1.OpenMessage
+	(*LogLoss)(nil),                // 13: aether.admin.v1.LogLoss
+	(*NearLimit)(nil),              // 14: aether.admin.v1.NearLimit
+	(*WebhookBacklog)(nil),         // 15: aether.admin.v1.WebhookBacklog
+	(*Backlog)(nil),                // 16: aether.admin.v1.Backlog
+	(*ListBacklogsRequest)(nil),    // 17: aether.admin.v1.ListBacklogsRequest
+	(*ListBacklogsResponse)(nil),   // 18: aether.admin.v1.ListBacklogsResponse
+	(*TaskQueue)(nil),              // 19: aether.admin.v1.TaskQueue
+	(*ListTaskQueuesRequest)(nil),  // 20: aether.admin.v1.ListTaskQueuesRequest
+	(*ListTaskQueuesResponse)(nil), // 21: aether.admin.v1.ListTaskQueuesResponse
+	(*CallCounts)(nil),             // 22: aether.admin.v1.CallCounts
 }
 var file_aether_admin_v1_totals_proto_depIdxs = []int32{
-	21, // 0: aether.admin.v1.TotalsResponse.calls:type_name -> aether.admin.v1.CallCounts
-	13, // 1: aether.admin.v1.TotalsResponse.near_limits:type_name -> aether.admin.v1.NearLimit
-	14, // 2: aether.admin.v1.TotalsResponse.webhooks:type_name -> aether.admin.v1.WebhookBacklog
-	12, // 3: aether.admin.v1.TotalsResponse.log_losses:type_name -> aether.admin.v1.LogLoss
+	22, // 0: aether.admin.v1.TotalsResponse.calls:type_name -> aether.admin.v1.CallCounts
+	14, // 1: aether.admin.v1.TotalsResponse.near_limits:type_name -> aether.admin.v1.NearLimit
+	15, // 2: aether.admin.v1.TotalsResponse.webhooks:type_name -> aether.admin.v1.WebhookBacklog
+	13, // 3: aether.admin.v1.TotalsResponse.log_losses:type_name -> aether.admin.v1.LogLoss
 	6,  // 4: aether.admin.v1.TotalsResponse.failures:type_name -> aether.admin.v1.FailureCounts
 	5,  // 5: aether.admin.v1.TotalsResponse.route_waits:type_name -> aether.admin.v1.RouteWait
 	4,  // 6: aether.admin.v1.TotalsResponse.blocking_tasks:type_name -> aether.admin.v1.BlockingTask
 	3,  // 7: aether.admin.v1.TotalsResponse.message_losses:type_name -> aether.admin.v1.MessageLoss
-	21, // 8: aether.admin.v1.TotalsResponse.tasks:type_name -> aether.admin.v1.CallCounts
+	22, // 8: aether.admin.v1.TotalsResponse.tasks:type_name -> aether.admin.v1.CallCounts
 	2,  // 9: aether.admin.v1.TotalsResponse.unserved:type_name -> aether.admin.v1.UnservedAddress
-	7,  // 10: aether.admin.v1.FailureCounts.launches:type_name -> aether.admin.v1.FailingLaunch
-	8,  // 11: aether.admin.v1.FailureCounts.retried:type_name -> aether.admin.v1.RetriedAddress
-	11, // 12: aether.admin.v1.ExplainAddressResponse.messages:type_name -> aether.admin.v1.OpenMessage
-	15, // 13: aether.admin.v1.ListBacklogsResponse.backlogs:type_name -> aether.admin.v1.Backlog
-	18, // 14: aether.admin.v1.ListTaskQueuesResponse.queues:type_name -> aether.admin.v1.TaskQueue
-	15, // [15:15] is the sub-list for method output_type
-	15, // [15:15] is the sub-list for method input_type
-	15, // [15:15] is the sub-list for extension type_name
-	15, // [15:15] is the sub-list for extension extendee
-	0,  // [0:15] is the sub-list for field type_name
+	8,  // 10: aether.admin.v1.FailureCounts.launches:type_name -> aether.admin.v1.FailingLaunch
+	9,  // 11: aether.admin.v1.FailureCounts.retried:type_name -> aether.admin.v1.RetriedAddress
+	7,  // 12: aether.admin.v1.FailureCounts.silent:type_name -> aether.admin.v1.SilentTask
+	12, // 13: aether.admin.v1.ExplainAddressResponse.messages:type_name -> aether.admin.v1.OpenMessage
+	16, // 14: aether.admin.v1.ListBacklogsResponse.backlogs:type_name -> aether.admin.v1.Backlog
+	19, // 15: aether.admin.v1.ListTaskQueuesResponse.queues:type_name -> aether.admin.v1.TaskQueue
+	16, // [16:16] is the sub-list for method output_type
+	16, // [16:16] is the sub-list for method input_type
+	16, // [16:16] is the sub-list for extension type_name
+	16, // [16:16] is the sub-list for extension extendee
+	0,  // [0:16] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_totals_proto_init() }
@@ -1834,7 +1925,7 @@ func file_aether_admin_v1_totals_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_totals_proto_rawDesc), len(file_aether_admin_v1_totals_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   21,
+			NumMessages:   22,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

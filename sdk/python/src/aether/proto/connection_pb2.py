@@ -15,7 +15,7 @@ from aether.proto import authority_pb2 as aether_dot_v1_dot_authority__pb2
 from aether.proto import card_pb2 as aether_dot_v1_dot_card__pb2
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x1a\x61\x65ther/v1/connection.proto\x12\taether.v1\x1a\x19\x61\x65ther/v1/authority.proto\x1a\x14\x61\x65ther/v1/card.proto\"\x8c\x08\n\x0eInitConnection\x12)\n\x05\x61gent\x18\x01 \x01(\x0b\x32\x18.aether.v1.AgentIdentityH\x00\x12\'\n\x04task\x18\x02 \x01(\x0b\x32\x17.aether.v1.TaskIdentityH\x00\x12\'\n\x04user\x18\x03 \x01(\x0b\x32\x17.aether.v1.UserIdentityH\x00\x12\x37\n\x0corchestrator\x18\x04 \x01(\x0b\x32\x1f.aether.v1.OrchestratorIdentityH\x00\x12<\n\x0fworkflow_engine\x18\x05 \x01(\x0b\x32!.aether.v1.WorkflowEngineIdentityH\x00\x12:\n\x0emetrics_bridge\x18\x06 \x01(\x0b\x32 .aether.v1.MetricsBridgeIdentityH\x00\x12+\n\x06\x62ridge\x18\x07 \x01(\x0b\x32\x19.aether.v1.BridgeIdentityH\x00\x12-\n\x07service\x18\x08 \x01(\x0b\x32\x1a.aether.v1.ServiceIdentityH\x00\x12?\n\x0b\x63redentials\x18\n \x03(\x0b\x32*.aether.v1.InitConnection.CredentialsEntry\x12\x19\n\x11resume_session_id\x18\x0b \x01(\t\x12\x33\n\nextensions\x18\x0c \x03(\x0b\x32\x1f.aether.v1.ExtensionDeclaration\x12\x16\n\x0e\x63lient_version\x18\x32 \x01(\t\x12\x12\n\nclient_sdk\x18\x33 \x01(\t\x12/\n\x11\x63lient_build_info\x18\x34 \x01(\x0b\x32\x14.aether.v1.BuildInfo\x12,\n\x08\x64\x65livery\x18\x64 \x01(\x0b\x32\x1a.aether.v1.DeliveryOptions\x12\x11\n\tworkspace\x18\x65 \x01(\t\x12\x17\n\x0f\x63lient_instance\x18\x66 \x01(\t\x12\x15\n\rresume_secret\x18g \x01(\t\x12\x11\n\tmax_tasks\x18h \x01(\r\x12\x15\n\rrunning_tasks\x18i \x01(\x08\x12+\n\x0b\x64rain_tasks\x18\x90\x03 \x01(\x0b\x32\x15.aether.v1.DrainTasks\x12\"\n\x04\x63\x61rd\x18n \x01(\x0b\x32\x14.aether.v1.AgentCard\x12&\n\x08liveness\x18\xa0\x01 \x01(\x0e\x32\x13.aether.v1.Liveness\x12,\n\x08recovery\x18\xf2\x02 \x01(\x0b\x32\x19.aether.v1.RecoveryCursor\x1a\x32\n\x10\x43redentialsEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\t:\x02\x38\x01\x42\n\n\x08identity\"\x8f\x01\n\x0eRecoveryCursor\x12\x0e\n\x06ticket\x18\x01 \x01(\x0c\x12;\n\tpositions\x18\x02 \x03(\x0b\x32(.aether.v1.RecoveryCursor.PositionsEntry\x1a\x30\n\x0ePositionsEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\x04:\x02\x38\x01\"\x1e\n\x0cPulseRequest\x12\x0e\n\x06ticket\x18\x01 \x01(\t\"\x0f\n\rPulseResponse\"M\n\rAgentIdentity\x12\x11\n\tworkspace\x18\x01 \x01(\t\x12\x16\n\x0eimplementation\x18\x02 \x01(\t\x12\x11\n\tspecifier\x18\x03 \x01(\t\"S\n\x0cTaskIdentity\x12\x11\n\tworkspace\x18\x01 \x01(\t\x12\x16\n\x0eimplementation\x18\x02 \x01(\t\x12\x18\n\x10unique_specifier\x18\x03 \x01(\t\"2\n\x0cUserIdentity\x12\x0f\n\x07user_id\x18\x01 \x01(\t\x12\x11\n\twindow_id\x18\x02 \x01(\t\"]\n\x14OrchestratorIdentity\x12\x16\n\x0eimplementation\x18\x01 \x01(\t\x12\x11\n\tspecifier\x18\x02 \x01(\t\x12\x1a\n\x12supported_profiles\x18\x03 \x03(\t\"-\n\x16WorkflowEngineIdentity\x12\x13\n\x0binstance_id\x18\x01 \x01(\t\",\n\x15MetricsBridgeIdentity\x12\x13\n\x0binstance_id\x18\x01 \x01(\t\";\n\x0e\x42ridgeIdentity\x12\x16\n\x0eimplementation\x18\x01 \x01(\t\x12\x11\n\tspecifier\x18\x02 \x01(\t\"h\n\x0fServiceIdentity\x12\x16\n\x0eimplementation\x18\x01 \x01(\t\x12\x11\n\tspecifier\x18\x02 \x01(\t\x12\x18\n\x10no_pool_consumer\x18\x03 \x01(\x08\x12\x10\n\x07replica\x18\x8c\x01 \x01(\x08\"&\n\nDrainTasks\x12\x18\n\x10return_unclaimed\x18\x01 \x01(\x08\"J\n\tBuildInfo\x12\x0e\n\x06\x63ommit\x18\x01 \x01(\t\x12\x10\n\x08\x62uilt_at\x18\x02 \x01(\t\x12\x0f\n\x07runtime\x18\x03 \x01(\t\x12\n\n\x02os\x18\x04 \x01(\t\"[\n\x14\x45xtensionDeclaration\x12\x0b\n\x03uri\x18\x01 \x01(\t\x12\x0f\n\x07version\x18\x02 \x01(\t\x12\x10\n\x08required\x18\x03 \x01(\x08\x12\x13\n\x0bjson_schema\x18\x04 \x01(\t\"`\n\x13NegotiatedExtension\x12\x0b\n\x03uri\x18\x01 \x01(\t\x12\x0f\n\x07version\x18\x02 \x01(\t\x12\x11\n\tsupported\x18\x03 \x01(\x08\x12\x18\n\x10rejection_reason\x18\x04 \x01(\t\"\xca\x01\n\x0f\x44\x65liveryOptions\x12$\n\x08\x61\x63k_mode\x18\x01 \x01(\x0e\x32\x12.aether.v1.AckMode\x12\x13\n\x0bmax_unacked\x18\x02 \x01(\r\x12\'\n\x07\x66ilters\x18\x03 \x03(\x0b\x32\x16.aether.v1.TopicFilter\x12\x0c\n\x04\x65\x63ho\x18\x04 \x01(\x08\x12\r\n\x05\x62\x61tch\x18\x05 \x01(\x08\x12%\n\x08prefetch\x18\x06 \x01(\x0b\x32\x13.aether.v1.Prefetch\x12\x0f\n\x07\x64urable\x18\x07 \x01(\x08\"0\n\x08Prefetch\x12\x0c\n\x04jobs\x18\x01 \x01(\r\x12\x16\n\x0eone_per_sender\x18\x02 \x01(\x08\"C\n\x0bTopicFilter\x12\x14\n\x0ctopic_prefix\x18\x01 \x01(\t\x12\x10\n\x08subjects\x18\x02 \x03(\t\x12\x0c\n\x04\x66\x61ir\x18\x03 \x01(\x08\"\xd8\x04\n\rConnectionAck\x12\x12\n\nsession_id\x18\x01 \x01(\t\x12\x0f\n\x07resumed\x18\x02 \x01(\x08\x12\x13\n\x0b\x61ssigned_id\x18\x03 \x01(\t\x12=\n\x15negotiated_extensions\x18\x04 \x03(\x0b\x32\x1e.aether.v1.NegotiatedExtension\x12#\n\x1bserver_supported_extensions\x18\x05 \x03(\t\x12\x16\n\x0eserver_version\x18\x32 \x01(\t\x12/\n\x11server_build_info\x18\x33 \x01(\x0b\x32\x14.aether.v1.BuildInfo\x12\"\n\x1ainitial_connection_unix_ms\x18< \x01(\x03\x12\x1a\n\x12reconnection_count\x18= \x01(\x05\x12\x19\n\x11max_payload_bytes\x18\x64 \x01(\x04\x12\x1d\n\x15heartbeat_interval_ms\x18\x65 \x01(\x03\x12 \n\x18\x63redential_expires_at_ms\x18\x66 \x01(\x03\x12\r\n\x05\x65poch\x18g \x01(\x04\x12\r\n\x05\x62\x61tch\x18i \x01(\x08\x12\x15\n\rresume_secret\x18j \x01(\t\x12\x12\n\npublic_url\x18n \x01(\t\x12\x15\n\x0cmarks_errors\x18\x82\x01 \x01(\x08\x12\x15\n\x0cpulse_ticket\x18\xa0\x01 \x01(\t\x12\x19\n\x10\x61gent_scoped_ids\x18\x8e\x02 \x01(\x08\x12\x18\n\x0frecovery_ticket\x18\xf2\x02 \x01(\x0c\x12\x12\n\tworkspace\x18\xf3\x02 \x01(\tJ\x04\x08h\x10i\"\x83\x05\n\x0e\x43onfigSnapshot\x12\x31\n\x02kv\x18\x01 \x03(\x0b\x32!.aether.v1.ConfigSnapshot.KvEntryB\x02\x18\x01\x12>\n\tglobal_kv\x18\x02 \x03(\x0b\x32\'.aether.v1.ConfigSnapshot.GlobalKvEntryB\x02\x18\x01\x12@\n\x0ctask_context\x18\x03 \x03(\x0b\x32*.aether.v1.ConfigSnapshot.TaskContextEntry\x12S\n\x16workspace_exclusive_kv\x18\x04 \x03(\x0b\x32\x33.aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry\x12M\n\x13global_exclusive_kv\x18\x05 \x03(\x0b\x32\x30.aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry\x12\x11\n\ttruncated\x18\x64 \x01(\x08\x1a)\n\x07KvEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\x0c:\x02\x38\x01\x1a/\n\rGlobalKvEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\x0c:\x02\x38\x01\x1a\x32\n\x10TaskContextEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\t:\x02\x38\x01\x1a;\n\x19WorkspaceExclusiveKvEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\x0c:\x02\x38\x01\x1a\x38\n\x16GlobalExclusiveKvEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\x0c:\x02\x38\x01\"\xc3\x01\n\x06Signal\x12*\n\x04type\x18\x01 \x01(\x0e\x32\x1c.aether.v1.Signal.SignalType\x12\x0e\n\x06reason\x18\x02 \x01(\t\x12\x1a\n\x12reconnect_after_ms\x18\x64 \x01(\x03\x12\x0c\n\x04\x63ode\x18\x65 \x01(\t\"S\n\nSignalType\x12 \n\x1cSIGNAL_TYPE_FORCE_DISCONNECT\x10\x00\x12#\n\x1fSIGNAL_TYPE_GRACEFUL_DISCONNECT\x10\x01\"\xd5\x01\n\rErrorResponse\x12\x0c\n\x04\x63ode\x18\x01 \x01(\t\x12\x0f\n\x07message\x18\x02 \x01(\t\x12\x11\n\tretryable\x18\x03 \x01(\x08\x12\x16\n\x0eretry_after_ms\x18\x04 \x01(\x03\x12\x12\n\nrequest_id\x18\x05 \x01(\t\x12\x36\n\x07\x64\x65tails\x18\x64 \x03(\x0b\x32%.aether.v1.ErrorResponse.DetailsEntry\x1a.\n\x0c\x44\x65tailsEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\t:\x02\x38\x01\"+\n\x0fSwitchWorkspace\x12\x18\n\x10new_workspace_id\x18\x01 \x01(\t\"?\n\x11WorkspaceSwitched\x12\x11\n\tworkspace\x18\x01 \x01(\t\x12\x17\n\x0frecovery_ticket\x18\x02 \x01(\x0c\"8\n\tHeartbeat\x12\x12\n\nsent_at_ms\x18\x01 \x01(\x03\x12\x17\n\x0frecovery_ticket\x18\x02 \x01(\x0c\"\x85\x01\n\x0eReauthenticate\x12?\n\x0b\x63redentials\x18\x01 \x03(\x0b\x32*.aether.v1.Reauthenticate.CredentialsEntry\x1a\x32\n\x10\x43redentialsEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\t:\x02\x38\x01\"(\n\x0fReauthenticated\x12\x15\n\rexpires_at_ms\x18\x01 \x01(\x03\"+\n\x12\x43redentialExpiring\x12\x15\n\rexpires_at_ms\x18\x01 \x01(\x03\"Y\n\x17\x43onnectionStatusRequest\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12*\n\tprincipal\x18\x02 \x01(\x0b\x32\x17.aether.v1.PrincipalRef\"r\n\x18\x43onnectionStatusResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\n\n\x02ok\x18\x02 \x01(\x08\x12\r\n\x05\x65rror\x18\x03 \x01(\t\x12\x11\n\tconnected\x18\x04 \x01(\x08\x12\x14\n\x0clast_seen_at\x18\x05 \x01(\x03*S\n\x08Liveness\x12\x18\n\x14LIVENESS_UNSPECIFIED\x10\x00\x12\x16\n\x12LIVENESS_MONITORED\x10\x01\x12\x15\n\x11LIVENESS_ENFORCED\x10\x02*K\n\x07\x41\x63kMode\x12\x18\n\x14\x41\x43K_MODE_UNSPECIFIED\x10\x00\x12\x11\n\rACK_MODE_AUTO\x10\x01\x12\x13\n\x0f\x41\x43K_MODE_CLIENT\x10\x02\x32L\n\x0e\x41\x65therLiveness\x12:\n\x05Pulse\x12\x17.aether.v1.PulseRequest\x1a\x18.aether.v1.PulseResponseB:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x1a\x61\x65ther/v1/connection.proto\x12\taether.v1\x1a\x19\x61\x65ther/v1/authority.proto\x1a\x14\x61\x65ther/v1/card.proto\"\x8c\x08\n\x0eInitConnection\x12)\n\x05\x61gent\x18\x01 \x01(\x0b\x32\x18.aether.v1.AgentIdentityH\x00\x12\'\n\x04task\x18\x02 \x01(\x0b\x32\x17.aether.v1.TaskIdentityH\x00\x12\'\n\x04user\x18\x03 \x01(\x0b\x32\x17.aether.v1.UserIdentityH\x00\x12\x37\n\x0corchestrator\x18\x04 \x01(\x0b\x32\x1f.aether.v1.OrchestratorIdentityH\x00\x12<\n\x0fworkflow_engine\x18\x05 \x01(\x0b\x32!.aether.v1.WorkflowEngineIdentityH\x00\x12:\n\x0emetrics_bridge\x18\x06 \x01(\x0b\x32 .aether.v1.MetricsBridgeIdentityH\x00\x12+\n\x06\x62ridge\x18\x07 \x01(\x0b\x32\x19.aether.v1.BridgeIdentityH\x00\x12-\n\x07service\x18\x08 \x01(\x0b\x32\x1a.aether.v1.ServiceIdentityH\x00\x12?\n\x0b\x63redentials\x18\n \x03(\x0b\x32*.aether.v1.InitConnection.CredentialsEntry\x12\x19\n\x11resume_session_id\x18\x0b \x01(\t\x12\x33\n\nextensions\x18\x0c \x03(\x0b\x32\x1f.aether.v1.ExtensionDeclaration\x12\x16\n\x0e\x63lient_version\x18\x32 \x01(\t\x12\x12\n\nclient_sdk\x18\x33 \x01(\t\x12/\n\x11\x63lient_build_info\x18\x34 \x01(\x0b\x32\x14.aether.v1.BuildInfo\x12,\n\x08\x64\x65livery\x18\x64 \x01(\x0b\x32\x1a.aether.v1.DeliveryOptions\x12\x11\n\tworkspace\x18\x65 \x01(\t\x12\x17\n\x0f\x63lient_instance\x18\x66 \x01(\t\x12\x15\n\rresume_secret\x18g \x01(\t\x12\x11\n\tmax_tasks\x18h \x01(\r\x12\x15\n\rrunning_tasks\x18i \x01(\x08\x12+\n\x0b\x64rain_tasks\x18\x90\x03 \x01(\x0b\x32\x15.aether.v1.DrainTasks\x12\"\n\x04\x63\x61rd\x18n \x01(\x0b\x32\x14.aether.v1.AgentCard\x12&\n\x08liveness\x18\xa0\x01 \x01(\x0e\x32\x13.aether.v1.Liveness\x12,\n\x08recovery\x18\xf2\x02 \x01(\x0b\x32\x19.aether.v1.RecoveryCursor\x1a\x32\n\x10\x43redentialsEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\t:\x02\x38\x01\x42\n\n\x08identity\"\x8f\x01\n\x0eRecoveryCursor\x12\x0e\n\x06ticket\x18\x01 \x01(\x0c\x12;\n\tpositions\x18\x02 \x03(\x0b\x32(.aether.v1.RecoveryCursor.PositionsEntry\x1a\x30\n\x0ePositionsEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\x04:\x02\x38\x01\"\x1e\n\x0cPulseRequest\x12\x0e\n\x06ticket\x18\x01 \x01(\t\"\x0f\n\rPulseResponse\"M\n\rAgentIdentity\x12\x11\n\tworkspace\x18\x01 \x01(\t\x12\x16\n\x0eimplementation\x18\x02 \x01(\t\x12\x11\n\tspecifier\x18\x03 \x01(\t\"S\n\x0cTaskIdentity\x12\x11\n\tworkspace\x18\x01 \x01(\t\x12\x16\n\x0eimplementation\x18\x02 \x01(\t\x12\x18\n\x10unique_specifier\x18\x03 \x01(\t\"2\n\x0cUserIdentity\x12\x0f\n\x07user_id\x18\x01 \x01(\t\x12\x11\n\twindow_id\x18\x02 \x01(\t\"]\n\x14OrchestratorIdentity\x12\x16\n\x0eimplementation\x18\x01 \x01(\t\x12\x11\n\tspecifier\x18\x02 \x01(\t\x12\x1a\n\x12supported_profiles\x18\x03 \x03(\t\"-\n\x16WorkflowEngineIdentity\x12\x13\n\x0binstance_id\x18\x01 \x01(\t\",\n\x15MetricsBridgeIdentity\x12\x13\n\x0binstance_id\x18\x01 \x01(\t\";\n\x0e\x42ridgeIdentity\x12\x16\n\x0eimplementation\x18\x01 \x01(\t\x12\x11\n\tspecifier\x18\x02 \x01(\t\"h\n\x0fServiceIdentity\x12\x16\n\x0eimplementation\x18\x01 \x01(\t\x12\x11\n\tspecifier\x18\x02 \x01(\t\x12\x18\n\x10no_pool_consumer\x18\x03 \x01(\x08\x12\x10\n\x07replica\x18\x8c\x01 \x01(\x08\"&\n\nDrainTasks\x12\x18\n\x10return_unclaimed\x18\x01 \x01(\x08\"J\n\tBuildInfo\x12\x0e\n\x06\x63ommit\x18\x01 \x01(\t\x12\x10\n\x08\x62uilt_at\x18\x02 \x01(\t\x12\x0f\n\x07runtime\x18\x03 \x01(\t\x12\n\n\x02os\x18\x04 \x01(\t\"[\n\x14\x45xtensionDeclaration\x12\x0b\n\x03uri\x18\x01 \x01(\t\x12\x0f\n\x07version\x18\x02 \x01(\t\x12\x10\n\x08required\x18\x03 \x01(\x08\x12\x13\n\x0bjson_schema\x18\x04 \x01(\t\"`\n\x13NegotiatedExtension\x12\x0b\n\x03uri\x18\x01 \x01(\t\x12\x0f\n\x07version\x18\x02 \x01(\t\x12\x11\n\tsupported\x18\x03 \x01(\x08\x12\x18\n\x10rejection_reason\x18\x04 \x01(\t\"\xdf\x01\n\x0f\x44\x65liveryOptions\x12$\n\x08\x61\x63k_mode\x18\x01 \x01(\x0e\x32\x12.aether.v1.AckMode\x12\x13\n\x0bmax_unacked\x18\x02 \x01(\r\x12\'\n\x07\x66ilters\x18\x03 \x03(\x0b\x32\x16.aether.v1.TopicFilter\x12\x0c\n\x04\x65\x63ho\x18\x04 \x01(\x08\x12\r\n\x05\x62\x61tch\x18\x05 \x01(\x08\x12%\n\x08prefetch\x18\x06 \x01(\x0b\x32\x13.aether.v1.Prefetch\x12\x0f\n\x07\x64urable\x18\x07 \x01(\x08\x12\x13\n\x0bnot_durable\x18\x14 \x01(\x08\"0\n\x08Prefetch\x12\x0c\n\x04jobs\x18\x01 \x01(\r\x12\x16\n\x0eone_per_sender\x18\x02 \x01(\x08\"C\n\x0bTopicFilter\x12\x14\n\x0ctopic_prefix\x18\x01 \x01(\t\x12\x10\n\x08subjects\x18\x02 \x03(\t\x12\x0c\n\x04\x66\x61ir\x18\x03 \x01(\x08\"\xed\x04\n\rConnectionAck\x12\x12\n\nsession_id\x18\x01 \x01(\t\x12\x0f\n\x07resumed\x18\x02 \x01(\x08\x12\x13\n\x0b\x61ssigned_id\x18\x03 \x01(\t\x12=\n\x15negotiated_extensions\x18\x04 \x03(\x0b\x32\x1e.aether.v1.NegotiatedExtension\x12#\n\x1bserver_supported_extensions\x18\x05 \x03(\t\x12\x16\n\x0eserver_version\x18\x32 \x01(\t\x12/\n\x11server_build_info\x18\x33 \x01(\x0b\x32\x14.aether.v1.BuildInfo\x12\"\n\x1ainitial_connection_unix_ms\x18< \x01(\x03\x12\x1a\n\x12reconnection_count\x18= \x01(\x05\x12\x19\n\x11max_payload_bytes\x18\x64 \x01(\x04\x12\x1d\n\x15heartbeat_interval_ms\x18\x65 \x01(\x03\x12 \n\x18\x63redential_expires_at_ms\x18\x66 \x01(\x03\x12\r\n\x05\x65poch\x18g \x01(\x04\x12\r\n\x05\x62\x61tch\x18i \x01(\x08\x12\x15\n\rresume_secret\x18j \x01(\t\x12\x12\n\npublic_url\x18n \x01(\t\x12\x15\n\x0cmarks_errors\x18\x82\x01 \x01(\x08\x12\x15\n\x0cpulse_ticket\x18\xa0\x01 \x01(\t\x12\x19\n\x10\x61gent_scoped_ids\x18\x8e\x02 \x01(\x08\x12\x18\n\x0frecovery_ticket\x18\xf2\x02 \x01(\x0c\x12\x12\n\tworkspace\x18\xf3\x02 \x01(\t\x12\x13\n\nhistory_id\x18\xb0\x04 \x01(\tJ\x04\x08h\x10i\"\x83\x05\n\x0e\x43onfigSnapshot\x12\x31\n\x02kv\x18\x01 \x03(\x0b\x32!.aether.v1.ConfigSnapshot.KvEntryB\x02\x18\x01\x12>\n\tglobal_kv\x18\x02 \x03(\x0b\x32\'.aether.v1.ConfigSnapshot.GlobalKvEntryB\x02\x18\x01\x12@\n\x0ctask_context\x18\x03 \x03(\x0b\x32*.aether.v1.ConfigSnapshot.TaskContextEntry\x12S\n\x16workspace_exclusive_kv\x18\x04 \x03(\x0b\x32\x33.aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry\x12M\n\x13global_exclusive_kv\x18\x05 \x03(\x0b\x32\x30.aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry\x12\x11\n\ttruncated\x18\x64 \x01(\x08\x1a)\n\x07KvEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\x0c:\x02\x38\x01\x1a/\n\rGlobalKvEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\x0c:\x02\x38\x01\x1a\x32\n\x10TaskContextEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\t:\x02\x38\x01\x1a;\n\x19WorkspaceExclusiveKvEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\x0c:\x02\x38\x01\x1a\x38\n\x16GlobalExclusiveKvEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\x0c:\x02\x38\x01\"\xc3\x01\n\x06Signal\x12*\n\x04type\x18\x01 \x01(\x0e\x32\x1c.aether.v1.Signal.SignalType\x12\x0e\n\x06reason\x18\x02 \x01(\t\x12\x1a\n\x12reconnect_after_ms\x18\x64 \x01(\x03\x12\x0c\n\x04\x63ode\x18\x65 \x01(\t\"S\n\nSignalType\x12 \n\x1cSIGNAL_TYPE_FORCE_DISCONNECT\x10\x00\x12#\n\x1fSIGNAL_TYPE_GRACEFUL_DISCONNECT\x10\x01\"\xd5\x01\n\rErrorResponse\x12\x0c\n\x04\x63ode\x18\x01 \x01(\t\x12\x0f\n\x07message\x18\x02 \x01(\t\x12\x11\n\tretryable\x18\x03 \x01(\x08\x12\x16\n\x0eretry_after_ms\x18\x04 \x01(\x03\x12\x12\n\nrequest_id\x18\x05 \x01(\t\x12\x36\n\x07\x64\x65tails\x18\x64 \x03(\x0b\x32%.aether.v1.ErrorResponse.DetailsEntry\x1a.\n\x0c\x44\x65tailsEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\t:\x02\x38\x01\"+\n\x0fSwitchWorkspace\x12\x18\n\x10new_workspace_id\x18\x01 \x01(\t\"?\n\x11WorkspaceSwitched\x12\x11\n\tworkspace\x18\x01 \x01(\t\x12\x17\n\x0frecovery_ticket\x18\x02 \x01(\x0c\"8\n\tHeartbeat\x12\x12\n\nsent_at_ms\x18\x01 \x01(\x03\x12\x17\n\x0frecovery_ticket\x18\x02 \x01(\x0c\"\x85\x01\n\x0eReauthenticate\x12?\n\x0b\x63redentials\x18\x01 \x03(\x0b\x32*.aether.v1.Reauthenticate.CredentialsEntry\x1a\x32\n\x10\x43redentialsEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\t:\x02\x38\x01\"(\n\x0fReauthenticated\x12\x15\n\rexpires_at_ms\x18\x01 \x01(\x03\"+\n\x12\x43redentialExpiring\x12\x15\n\rexpires_at_ms\x18\x01 \x01(\x03\"Y\n\x17\x43onnectionStatusRequest\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12*\n\tprincipal\x18\x02 \x01(\x0b\x32\x17.aether.v1.PrincipalRef\"r\n\x18\x43onnectionStatusResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\n\n\x02ok\x18\x02 \x01(\x08\x12\r\n\x05\x65rror\x18\x03 \x01(\t\x12\x11\n\tconnected\x18\x04 \x01(\x08\x12\x14\n\x0clast_seen_at\x18\x05 \x01(\x03*S\n\x08Liveness\x12\x18\n\x14LIVENESS_UNSPECIFIED\x10\x00\x12\x16\n\x12LIVENESS_MONITORED\x10\x01\x12\x15\n\x11LIVENESS_ENFORCED\x10\x02*K\n\x07\x41\x63kMode\x12\x18\n\x14\x41\x43K_MODE_UNSPECIFIED\x10\x00\x12\x11\n\rACK_MODE_AUTO\x10\x01\x12\x13\n\x0f\x41\x43K_MODE_CLIENT\x10\x02\x32L\n\x0e\x41\x65therLiveness\x12:\n\x05Pulse\x12\x17.aether.v1.PulseRequest\x1a\x18.aether.v1.PulseResponseB:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
 
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, globals())
 _builder.BuildTopDescriptorsAndMessages(DESCRIPTOR, 'aether.proto.connection_pb2', globals())
@@ -45,10 +45,10 @@ if _descriptor._USE_C_DESCRIPTORS == False:
   _ERRORRESPONSE_DETAILSENTRY._serialized_options = b'8\001'
   _REAUTHENTICATE_CREDENTIALSENTRY._options = None
   _REAUTHENTICATE_CREDENTIALSENTRY._serialized_options = b'8\001'
-  _LIVENESS._serialized_start=4787
-  _LIVENESS._serialized_end=4870
-  _ACKMODE._serialized_start=4872
-  _ACKMODE._serialized_end=4947
+  _LIVENESS._serialized_start=4829
+  _LIVENESS._serialized_end=4912
+  _ACKMODE._serialized_start=4914
+  _ACKMODE._serialized_end=4989
   _INITCONNECTION._serialized_start=91
   _INITCONNECTION._serialized_end=1127
   _INITCONNECTION_CREDENTIALSENTRY._serialized_start=1065
@@ -86,51 +86,51 @@ if _descriptor._USE_C_DESCRIPTORS == False:
   _NEGOTIATEDEXTENSION._serialized_start=2104
   _NEGOTIATEDEXTENSION._serialized_end=2200
   _DELIVERYOPTIONS._serialized_start=2203
-  _DELIVERYOPTIONS._serialized_end=2405
-  _PREFETCH._serialized_start=2407
-  _PREFETCH._serialized_end=2455
-  _TOPICFILTER._serialized_start=2457
-  _TOPICFILTER._serialized_end=2524
-  _CONNECTIONACK._serialized_start=2527
-  _CONNECTIONACK._serialized_end=3127
-  _CONFIGSNAPSHOT._serialized_start=3130
-  _CONFIGSNAPSHOT._serialized_end=3773
-  _CONFIGSNAPSHOT_KVENTRY._serialized_start=3512
-  _CONFIGSNAPSHOT_KVENTRY._serialized_end=3553
-  _CONFIGSNAPSHOT_GLOBALKVENTRY._serialized_start=3555
-  _CONFIGSNAPSHOT_GLOBALKVENTRY._serialized_end=3602
-  _CONFIGSNAPSHOT_TASKCONTEXTENTRY._serialized_start=3604
-  _CONFIGSNAPSHOT_TASKCONTEXTENTRY._serialized_end=3654
-  _CONFIGSNAPSHOT_WORKSPACEEXCLUSIVEKVENTRY._serialized_start=3656
-  _CONFIGSNAPSHOT_WORKSPACEEXCLUSIVEKVENTRY._serialized_end=3715
-  _CONFIGSNAPSHOT_GLOBALEXCLUSIVEKVENTRY._serialized_start=3717
-  _CONFIGSNAPSHOT_GLOBALEXCLUSIVEKVENTRY._serialized_end=3773
-  _SIGNAL._serialized_start=3776
-  _SIGNAL._serialized_end=3971
-  _SIGNAL_SIGNALTYPE._serialized_start=3888
-  _SIGNAL_SIGNALTYPE._serialized_end=3971
-  _ERRORRESPONSE._serialized_start=3974
-  _ERRORRESPONSE._serialized_end=4187
-  _ERRORRESPONSE_DETAILSENTRY._serialized_start=4141
-  _ERRORRESPONSE_DETAILSENTRY._serialized_end=4187
-  _SWITCHWORKSPACE._serialized_start=4189
-  _SWITCHWORKSPACE._serialized_end=4232
-  _WORKSPACESWITCHED._serialized_start=4234
-  _WORKSPACESWITCHED._serialized_end=4297
-  _HEARTBEAT._serialized_start=4299
-  _HEARTBEAT._serialized_end=4355
-  _REAUTHENTICATE._serialized_start=4358
-  _REAUTHENTICATE._serialized_end=4491
+  _DELIVERYOPTIONS._serialized_end=2426
+  _PREFETCH._serialized_start=2428
+  _PREFETCH._serialized_end=2476
+  _TOPICFILTER._serialized_start=2478
+  _TOPICFILTER._serialized_end=2545
+  _CONNECTIONACK._serialized_start=2548
+  _CONNECTIONACK._serialized_end=3169
+  _CONFIGSNAPSHOT._serialized_start=3172
+  _CONFIGSNAPSHOT._serialized_end=3815
+  _CONFIGSNAPSHOT_KVENTRY._serialized_start=3554
+  _CONFIGSNAPSHOT_KVENTRY._serialized_end=3595
+  _CONFIGSNAPSHOT_GLOBALKVENTRY._serialized_start=3597
+  _CONFIGSNAPSHOT_GLOBALKVENTRY._serialized_end=3644
+  _CONFIGSNAPSHOT_TASKCONTEXTENTRY._serialized_start=3646
+  _CONFIGSNAPSHOT_TASKCONTEXTENTRY._serialized_end=3696
+  _CONFIGSNAPSHOT_WORKSPACEEXCLUSIVEKVENTRY._serialized_start=3698
+  _CONFIGSNAPSHOT_WORKSPACEEXCLUSIVEKVENTRY._serialized_end=3757
+  _CONFIGSNAPSHOT_GLOBALEXCLUSIVEKVENTRY._serialized_start=3759
+  _CONFIGSNAPSHOT_GLOBALEXCLUSIVEKVENTRY._serialized_end=3815
+  _SIGNAL._serialized_start=3818
+  _SIGNAL._serialized_end=4013
+  _SIGNAL_SIGNALTYPE._serialized_start=3930
+  _SIGNAL_SIGNALTYPE._serialized_end=4013
+  _ERRORRESPONSE._serialized_start=4016
+  _ERRORRESPONSE._serialized_end=4229
+  _ERRORRESPONSE_DETAILSENTRY._serialized_start=4183
+  _ERRORRESPONSE_DETAILSENTRY._serialized_end=4229
+  _SWITCHWORKSPACE._serialized_start=4231
+  _SWITCHWORKSPACE._serialized_end=4274
+  _WORKSPACESWITCHED._serialized_start=4276
+  _WORKSPACESWITCHED._serialized_end=4339
+  _HEARTBEAT._serialized_start=4341
+  _HEARTBEAT._serialized_end=4397
+  _REAUTHENTICATE._serialized_start=4400
+  _REAUTHENTICATE._serialized_end=4533
   _REAUTHENTICATE_CREDENTIALSENTRY._serialized_start=1065
   _REAUTHENTICATE_CREDENTIALSENTRY._serialized_end=1115
-  _REAUTHENTICATED._serialized_start=4493
-  _REAUTHENTICATED._serialized_end=4533
-  _CREDENTIALEXPIRING._serialized_start=4535
-  _CREDENTIALEXPIRING._serialized_end=4578
-  _CONNECTIONSTATUSREQUEST._serialized_start=4580
-  _CONNECTIONSTATUSREQUEST._serialized_end=4669
-  _CONNECTIONSTATUSRESPONSE._serialized_start=4671
-  _CONNECTIONSTATUSRESPONSE._serialized_end=4785
-  _AETHERLIVENESS._serialized_start=4949
-  _AETHERLIVENESS._serialized_end=5025
+  _REAUTHENTICATED._serialized_start=4535
+  _REAUTHENTICATED._serialized_end=4575
+  _CREDENTIALEXPIRING._serialized_start=4577
+  _CREDENTIALEXPIRING._serialized_end=4620
+  _CONNECTIONSTATUSREQUEST._serialized_start=4622
+  _CONNECTIONSTATUSREQUEST._serialized_end=4711
+  _CONNECTIONSTATUSRESPONSE._serialized_start=4713
+  _CONNECTIONSTATUSRESPONSE._serialized_end=4827
+  _AETHERLIVENESS._serialized_start=4991
+  _AETHERLIVENESS._serialized_end=5067
 # @@protoc_insertion_point(module_scope)

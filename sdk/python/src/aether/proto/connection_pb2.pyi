@@ -96,13 +96,14 @@ class ConfigSnapshot(_message.Message):
     def __init__(self, kv: _Optional[_Mapping[str, bytes]] = ..., global_kv: _Optional[_Mapping[str, bytes]] = ..., task_context: _Optional[_Mapping[str, str]] = ..., workspace_exclusive_kv: _Optional[_Mapping[str, bytes]] = ..., global_exclusive_kv: _Optional[_Mapping[str, bytes]] = ..., truncated: bool = ...) -> None: ...
 
 class ConnectionAck(_message.Message):
-    __slots__ = ["agent_scoped_ids", "assigned_id", "batch", "credential_expires_at_ms", "epoch", "heartbeat_interval_ms", "initial_connection_unix_ms", "marks_errors", "max_payload_bytes", "negotiated_extensions", "public_url", "pulse_ticket", "reconnection_count", "recovery_ticket", "resume_secret", "resumed", "server_build_info", "server_supported_extensions", "server_version", "session_id", "workspace"]
+    __slots__ = ["agent_scoped_ids", "assigned_id", "batch", "credential_expires_at_ms", "epoch", "heartbeat_interval_ms", "history_id", "initial_connection_unix_ms", "marks_errors", "max_payload_bytes", "negotiated_extensions", "public_url", "pulse_ticket", "reconnection_count", "recovery_ticket", "resume_secret", "resumed", "server_build_info", "server_supported_extensions", "server_version", "session_id", "workspace"]
     AGENT_SCOPED_IDS_FIELD_NUMBER: _ClassVar[int]
     ASSIGNED_ID_FIELD_NUMBER: _ClassVar[int]
     BATCH_FIELD_NUMBER: _ClassVar[int]
     CREDENTIAL_EXPIRES_AT_MS_FIELD_NUMBER: _ClassVar[int]
     EPOCH_FIELD_NUMBER: _ClassVar[int]
     HEARTBEAT_INTERVAL_MS_FIELD_NUMBER: _ClassVar[int]
+    HISTORY_ID_FIELD_NUMBER: _ClassVar[int]
     INITIAL_CONNECTION_UNIX_MS_FIELD_NUMBER: _ClassVar[int]
     MARKS_ERRORS_FIELD_NUMBER: _ClassVar[int]
     MAX_PAYLOAD_BYTES_FIELD_NUMBER: _ClassVar[int]
@@ -124,6 +125,7 @@ class ConnectionAck(_message.Message):
     credential_expires_at_ms: int
     epoch: int
     heartbeat_interval_ms: int
+    history_id: str
     initial_connection_unix_ms: int
     marks_errors: bool
     max_payload_bytes: int
@@ -139,7 +141,7 @@ class ConnectionAck(_message.Message):
     server_version: str
     session_id: str
     workspace: str
-    def __init__(self, session_id: _Optional[str] = ..., resumed: bool = ..., assigned_id: _Optional[str] = ..., negotiated_extensions: _Optional[_Iterable[_Union[NegotiatedExtension, _Mapping]]] = ..., server_supported_extensions: _Optional[_Iterable[str]] = ..., server_version: _Optional[str] = ..., server_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., initial_connection_unix_ms: _Optional[int] = ..., reconnection_count: _Optional[int] = ..., max_payload_bytes: _Optional[int] = ..., heartbeat_interval_ms: _Optional[int] = ..., credential_expires_at_ms: _Optional[int] = ..., epoch: _Optional[int] = ..., batch: bool = ..., resume_secret: _Optional[str] = ..., public_url: _Optional[str] = ..., marks_errors: bool = ..., pulse_ticket: _Optional[str] = ..., agent_scoped_ids: bool = ..., recovery_ticket: _Optional[bytes] = ..., workspace: _Optional[str] = ...) -> None: ...
+    def __init__(self, session_id: _Optional[str] = ..., resumed: bool = ..., assigned_id: _Optional[str] = ..., negotiated_extensions: _Optional[_Iterable[_Union[NegotiatedExtension, _Mapping]]] = ..., server_supported_extensions: _Optional[_Iterable[str]] = ..., server_version: _Optional[str] = ..., server_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., initial_connection_unix_ms: _Optional[int] = ..., reconnection_count: _Optional[int] = ..., max_payload_bytes: _Optional[int] = ..., heartbeat_interval_ms: _Optional[int] = ..., credential_expires_at_ms: _Optional[int] = ..., epoch: _Optional[int] = ..., batch: bool = ..., resume_secret: _Optional[str] = ..., public_url: _Optional[str] = ..., marks_errors: bool = ..., pulse_ticket: _Optional[str] = ..., agent_scoped_ids: bool = ..., recovery_ticket: _Optional[bytes] = ..., workspace: _Optional[str] = ..., history_id: _Optional[str] = ...) -> None: ...
 
 class ConnectionStatusRequest(_message.Message):
     __slots__ = ["principal", "request_id"]
@@ -170,13 +172,14 @@ class CredentialExpiring(_message.Message):
     def __init__(self, expires_at_ms: _Optional[int] = ...) -> None: ...
 
 class DeliveryOptions(_message.Message):
-    __slots__ = ["ack_mode", "batch", "durable", "echo", "filters", "max_unacked", "prefetch"]
+    __slots__ = ["ack_mode", "batch", "durable", "echo", "filters", "max_unacked", "not_durable", "prefetch"]
     ACK_MODE_FIELD_NUMBER: _ClassVar[int]
     BATCH_FIELD_NUMBER: _ClassVar[int]
     DURABLE_FIELD_NUMBER: _ClassVar[int]
     ECHO_FIELD_NUMBER: _ClassVar[int]
     FILTERS_FIELD_NUMBER: _ClassVar[int]
     MAX_UNACKED_FIELD_NUMBER: _ClassVar[int]
+    NOT_DURABLE_FIELD_NUMBER: _ClassVar[int]
     PREFETCH_FIELD_NUMBER: _ClassVar[int]
     ack_mode: AckMode
     batch: bool
@@ -184,8 +187,9 @@ class DeliveryOptions(_message.Message):
     echo: bool
     filters: _containers.RepeatedCompositeFieldContainer[TopicFilter]
     max_unacked: int
+    not_durable: bool
     prefetch: Prefetch
-    def __init__(self, ack_mode: _Optional[_Union[AckMode, str]] = ..., max_unacked: _Optional[int] = ..., filters: _Optional[_Iterable[_Union[TopicFilter, _Mapping]]] = ..., echo: bool = ..., batch: bool = ..., prefetch: _Optional[_Union[Prefetch, _Mapping]] = ..., durable: bool = ...) -> None: ...
+    def __init__(self, ack_mode: _Optional[_Union[AckMode, str]] = ..., max_unacked: _Optional[int] = ..., filters: _Optional[_Iterable[_Union[TopicFilter, _Mapping]]] = ..., echo: bool = ..., batch: bool = ..., prefetch: _Optional[_Union[Prefetch, _Mapping]] = ..., durable: bool = ..., not_durable: bool = ...) -> None: ...
 
 class DrainTasks(_message.Message):
     __slots__ = ["return_unclaimed"]

@@ -46,8 +46,9 @@ class DeadLetterNotice(_message.Message):
     def __init__(self, message_id: _Optional[str] = ..., topic: _Optional[str] = ..., reason: _Optional[str] = ..., attempts: _Optional[int] = ..., error: _Optional[str] = ..., failed_by: _Optional[str] = ...) -> None: ...
 
 class DeliveryAck(_message.Message):
-    __slots__ = ["closing", "ids", "nack", "prefetch", "released", "retrying", "up_to"]
+    __slots__ = ["closing", "failed_try", "ids", "nack", "prefetch", "released", "retrying", "up_to"]
     CLOSING_FIELD_NUMBER: _ClassVar[int]
+    FAILED_TRY_FIELD_NUMBER: _ClassVar[int]
     IDS_FIELD_NUMBER: _ClassVar[int]
     NACK_FIELD_NUMBER: _ClassVar[int]
     PREFETCH_FIELD_NUMBER: _ClassVar[int]
@@ -55,13 +56,32 @@ class DeliveryAck(_message.Message):
     RETRYING_FIELD_NUMBER: _ClassVar[int]
     UP_TO_FIELD_NUMBER: _ClassVar[int]
     closing: bool
+    failed_try: FailedTry
     ids: _containers.RepeatedScalarFieldContainer[int]
     nack: _containers.RepeatedCompositeFieldContainer[Nack]
     prefetch: _connection_pb2.Prefetch
     released: _containers.RepeatedScalarFieldContainer[int]
     retrying: bool
     up_to: int
-    def __init__(self, up_to: _Optional[int] = ..., ids: _Optional[_Iterable[int]] = ..., nack: _Optional[_Iterable[_Union[Nack, _Mapping]]] = ..., released: _Optional[_Iterable[int]] = ..., prefetch: _Optional[_Union[_connection_pb2.Prefetch, _Mapping]] = ..., closing: bool = ..., retrying: bool = ...) -> None: ...
+    def __init__(self, up_to: _Optional[int] = ..., ids: _Optional[_Iterable[int]] = ..., nack: _Optional[_Iterable[_Union[Nack, _Mapping]]] = ..., released: _Optional[_Iterable[int]] = ..., prefetch: _Optional[_Union[_connection_pb2.Prefetch, _Mapping]] = ..., closing: bool = ..., retrying: bool = ..., failed_try: _Optional[_Union[FailedTry, _Mapping]] = ...) -> None: ...
+
+class DroppedRequest(_message.Message):
+    __slots__ = ["correlation_id", "reason"]
+    CORRELATION_ID_FIELD_NUMBER: _ClassVar[int]
+    REASON_FIELD_NUMBER: _ClassVar[int]
+    correlation_id: str
+    reason: str
+    def __init__(self, correlation_id: _Optional[str] = ..., reason: _Optional[str] = ...) -> None: ...
+
+class FailedTry(_message.Message):
+    __slots__ = ["delivery_id", "reason", "tries"]
+    DELIVERY_ID_FIELD_NUMBER: _ClassVar[int]
+    REASON_FIELD_NUMBER: _ClassVar[int]
+    TRIES_FIELD_NUMBER: _ClassVar[int]
+    delivery_id: int
+    reason: str
+    tries: int
+    def __init__(self, delivery_id: _Optional[int] = ..., tries: _Optional[int] = ..., reason: _Optional[str] = ...) -> None: ...
 
 class HistoryGap(_message.Message):
     __slots__ = ["dropped", "dropped_bytes", "first_available", "first_missing", "reason", "topic"]
@@ -102,7 +122,7 @@ class InboxQuery(_message.Message):
     def __init__(self, request_id: _Optional[str] = ...) -> None: ...
 
 class IncomingMessage(_message.Message):
-    __slots__ = ["delivery_id", "failed_attempts", "key", "message_id", "message_type", "metadata", "on_behalf_subject", "payload", "position", "redelivered", "roles", "source_topic", "subject", "timestamp_ms", "topic", "workspace"]
+    __slots__ = ["delivery_id", "failed_attempts", "first_stored_ms", "key", "message_id", "message_type", "metadata", "on_behalf_subject", "payload", "position", "redelivered", "roles", "source_topic", "subject", "timestamp_ms", "topic", "workspace"]
     class MetadataEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -112,6 +132,7 @@ class IncomingMessage(_message.Message):
         def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
     DELIVERY_ID_FIELD_NUMBER: _ClassVar[int]
     FAILED_ATTEMPTS_FIELD_NUMBER: _ClassVar[int]
+    FIRST_STORED_MS_FIELD_NUMBER: _ClassVar[int]
     KEY_FIELD_NUMBER: _ClassVar[int]
     MESSAGE_ID_FIELD_NUMBER: _ClassVar[int]
     MESSAGE_TYPE_FIELD_NUMBER: _ClassVar[int]
@@ -128,6 +149,7 @@ class IncomingMessage(_message.Message):
     WORKSPACE_FIELD_NUMBER: _ClassVar[int]
     delivery_id: int
     failed_attempts: int
+    first_stored_ms: int
     key: str
     message_id: str
     message_type: MessageType
@@ -142,10 +164,10 @@ class IncomingMessage(_message.Message):
     timestamp_ms: int
     topic: str
     workspace: str
-    def __init__(self, source_topic: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., timestamp_ms: _Optional[int] = ..., topic: _Optional[str] = ..., delivery_id: _Optional[int] = ..., redelivered: bool = ..., subject: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., position: _Optional[int] = ..., failed_attempts: _Optional[int] = ..., key: _Optional[str] = ..., roles: _Optional[_Iterable[str]] = ...) -> None: ...
+    def __init__(self, source_topic: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., timestamp_ms: _Optional[int] = ..., topic: _Optional[str] = ..., delivery_id: _Optional[int] = ..., redelivered: bool = ..., subject: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., position: _Optional[int] = ..., failed_attempts: _Optional[int] = ..., key: _Optional[str] = ..., roles: _Optional[_Iterable[str]] = ..., first_stored_ms: _Optional[int] = ...) -> None: ...
 
 class MessageEnvelope(_message.Message):
-    __slots__ = ["agent_scoped_id", "await_reply", "expires_at_ms", "expires_by_retention", "hops", "kind", "message_id", "message_id_drawn", "message_type", "metadata", "no_consumers", "on_behalf_subject", "origin", "origin_seq", "owner_scoped_id", "payload", "roles", "source", "subject", "timestamp_ms", "topic", "tracked_until_ms", "tracking", "workspace", "workspace_era"]
+    __slots__ = ["agent_scoped_id", "await_reply", "expires_at_ms", "expires_by_retention", "first_stored_ms", "hops", "kind", "message_id", "message_id_drawn", "message_type", "metadata", "no_consumers", "on_behalf_subject", "origin", "origin_seq", "owner_scoped_id", "payload", "roles", "source", "subject", "timestamp_ms", "topic", "tracked_until_ms", "tracking", "workspace", "workspace_era"]
     class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     class MetadataEntry(_message.Message):
@@ -159,8 +181,10 @@ class MessageEnvelope(_message.Message):
     AWAIT_REPLY_FIELD_NUMBER: _ClassVar[int]
     EXPIRES_AT_MS_FIELD_NUMBER: _ClassVar[int]
     EXPIRES_BY_RETENTION_FIELD_NUMBER: _ClassVar[int]
+    FIRST_STORED_MS_FIELD_NUMBER: _ClassVar[int]
     HOPS_FIELD_NUMBER: _ClassVar[int]
     KIND_DEAD_LETTER: MessageEnvelope.Kind
+    KIND_DROPPED_REQUEST: MessageEnvelope.Kind
     KIND_FIELD_NUMBER: _ClassVar[int]
     KIND_MARKER: MessageEnvelope.Kind
     KIND_MESSAGE: MessageEnvelope.Kind
@@ -188,6 +212,7 @@ class MessageEnvelope(_message.Message):
     await_reply: bool
     expires_at_ms: int
     expires_by_retention: bool
+    first_stored_ms: int
     hops: int
     kind: MessageEnvelope.Kind
     message_id: str
@@ -209,7 +234,7 @@ class MessageEnvelope(_message.Message):
     tracking: TrackingMode
     workspace: str
     workspace_era: int
-    def __init__(self, source: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., timestamp_ms: _Optional[int] = ..., metadata: _Optional[_Mapping[str, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., subject: _Optional[str] = ..., topic: _Optional[str] = ..., origin: _Optional[int] = ..., origin_seq: _Optional[int] = ..., expires_at_ms: _Optional[int] = ..., kind: _Optional[_Union[MessageEnvelope.Kind, str]] = ..., message_id_drawn: bool = ..., workspace_era: _Optional[int] = ..., tracking: _Optional[_Union[TrackingMode, str]] = ..., tracked_until_ms: _Optional[int] = ..., expires_by_retention: bool = ..., no_consumers: bool = ..., agent_scoped_id: bool = ..., hops: _Optional[int] = ..., await_reply: bool = ..., roles: _Optional[_Iterable[str]] = ..., owner_scoped_id: bool = ...) -> None: ...
+    def __init__(self, source: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., timestamp_ms: _Optional[int] = ..., metadata: _Optional[_Mapping[str, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., subject: _Optional[str] = ..., topic: _Optional[str] = ..., origin: _Optional[int] = ..., origin_seq: _Optional[int] = ..., expires_at_ms: _Optional[int] = ..., kind: _Optional[_Union[MessageEnvelope.Kind, str]] = ..., message_id_drawn: bool = ..., workspace_era: _Optional[int] = ..., tracking: _Optional[_Union[TrackingMode, str]] = ..., tracked_until_ms: _Optional[int] = ..., expires_by_retention: bool = ..., no_consumers: bool = ..., agent_scoped_id: bool = ..., hops: _Optional[int] = ..., await_reply: bool = ..., roles: _Optional[_Iterable[str]] = ..., owner_scoped_id: bool = ..., first_stored_ms: _Optional[int] = ...) -> None: ...
 
 class MessageStatus(_message.Message):
     __slots__ = ["deliveries", "message_id", "reason", "request_id", "state", "stored_at_ms", "topic"]
@@ -275,23 +300,25 @@ class MetricEntry(_message.Message):
     def __init__(self, name: _Optional[str] = ..., kind: _Optional[str] = ..., qty: _Optional[float] = ...) -> None: ...
 
 class Nack(_message.Message):
-    __slots__ = ["chosen", "dead_letter", "delivery_id", "reason", "requeue", "retry_after_ms"]
+    __slots__ = ["chosen", "dead_letter", "delivery_id", "reason", "requeue", "retry_after_ms", "unhandled"]
     CHOSEN_FIELD_NUMBER: _ClassVar[int]
     DEAD_LETTER_FIELD_NUMBER: _ClassVar[int]
     DELIVERY_ID_FIELD_NUMBER: _ClassVar[int]
     REASON_FIELD_NUMBER: _ClassVar[int]
     REQUEUE_FIELD_NUMBER: _ClassVar[int]
     RETRY_AFTER_MS_FIELD_NUMBER: _ClassVar[int]
+    UNHANDLED_FIELD_NUMBER: _ClassVar[int]
     chosen: bool
     dead_letter: bool
     delivery_id: int
     reason: str
     requeue: bool
     retry_after_ms: int
-    def __init__(self, delivery_id: _Optional[int] = ..., reason: _Optional[str] = ..., requeue: bool = ..., retry_after_ms: _Optional[int] = ..., dead_letter: bool = ..., chosen: bool = ...) -> None: ...
+    unhandled: bool
+    def __init__(self, delivery_id: _Optional[int] = ..., reason: _Optional[str] = ..., requeue: bool = ..., retry_after_ms: _Optional[int] = ..., dead_letter: bool = ..., chosen: bool = ..., unhandled: bool = ...) -> None: ...
 
 class SendMessage(_message.Message):
-    __slots__ = ["agent_scoped_id", "app_workspace", "authorization", "await_reply", "hops", "message_id", "message_type", "metadata", "payload", "request_id", "resumes_from", "sequence", "subject", "target_topic", "tracking", "ttl_ms"]
+    __slots__ = ["agent_scoped_id", "app_workspace", "authorization", "await_reply", "hops", "message_id", "message_type", "metadata", "payload", "report_drop", "request_id", "resumes_from", "sequence", "subject", "target_topic", "tracking", "ttl_ms"]
     class MetadataEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -308,6 +335,7 @@ class SendMessage(_message.Message):
     MESSAGE_TYPE_FIELD_NUMBER: _ClassVar[int]
     METADATA_FIELD_NUMBER: _ClassVar[int]
     PAYLOAD_FIELD_NUMBER: _ClassVar[int]
+    REPORT_DROP_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     RESUMES_FROM_FIELD_NUMBER: _ClassVar[int]
     SEQUENCE_FIELD_NUMBER: _ClassVar[int]
@@ -324,6 +352,7 @@ class SendMessage(_message.Message):
     message_type: MessageType
     metadata: _containers.ScalarMap[str, str]
     payload: bytes
+    report_drop: bool
     request_id: str
     resumes_from: int
     sequence: int
@@ -331,7 +360,7 @@ class SendMessage(_message.Message):
     target_topic: str
     tracking: Tracking
     ttl_ms: int
-    def __init__(self, target_topic: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., authorization: _Optional[_Union[_authority_pb2.AuthorizationContext, _Mapping]] = ..., app_workspace: _Optional[str] = ..., message_id: _Optional[str] = ..., request_id: _Optional[str] = ..., tracking: _Optional[_Union[Tracking, _Mapping]] = ..., subject: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., ttl_ms: _Optional[int] = ..., await_reply: bool = ..., sequence: _Optional[int] = ..., resumes_from: _Optional[int] = ..., agent_scoped_id: bool = ..., hops: _Optional[int] = ...) -> None: ...
+    def __init__(self, target_topic: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., authorization: _Optional[_Union[_authority_pb2.AuthorizationContext, _Mapping]] = ..., app_workspace: _Optional[str] = ..., message_id: _Optional[str] = ..., request_id: _Optional[str] = ..., tracking: _Optional[_Union[Tracking, _Mapping]] = ..., subject: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., ttl_ms: _Optional[int] = ..., await_reply: bool = ..., sequence: _Optional[int] = ..., resumes_from: _Optional[int] = ..., agent_scoped_id: bool = ..., hops: _Optional[int] = ..., report_drop: bool = ...) -> None: ...
 
 class SendReceipt(_message.Message):
     __slots__ = ["acked", "calls_only", "dropped", "duplicate", "eligible", "message_id", "no_consumers", "reason", "request_id", "status"]

@@ -13,7 +13,7 @@ _sym_db = _symbol_database.Default()
 
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x18\x61\x65ther/v1/progress.proto\x12\taether.v1\"\xc8\x02\n\x0eProgressReport\x12\x0f\n\x07task_id\x18\x01 \x01(\t\x12\r\n\x05state\x18\x02 \x01(\t\x12\x12\n\ncompletion\x18\x03 \x01(\x01\x12\x0f\n\x07summary\x18\x04 \x01(\t\x12%\n\x04step\x18\x05 \x01(\x0b\x32\x17.aether.v1.ProgressStep\x12\x11\n\trecipient\x18\x06 \x01(\t\x12\x12\n\nrequest_id\x18\x07 \x01(\t\x12\x39\n\x08metadata\x18\x08 \x03(\x0b\x32\'.aether.v1.ProgressReport.MetadataEntry\x12%\n\x04kind\x18\t \x01(\x0e\x32\x17.aether.v1.ProgressKind\x12\x10\n\x07\x61ttempt\x18\xe8\x02 \x01(\x05\x1a/\n\rMetadataEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\t:\x02\x38\x01\"f\n\x0cProgressStep\x12\x0c\n\x04name\x18\x01 \x01(\t\x12\x0e\n\x06\x64\x65tail\x18\x02 \x01(\t\x12\x10\n\x08sequence\x18\x03 \x01(\x05\x12\x13\n\x0btotal_steps\x18\x04 \x01(\x05\x12\x11\n\tstep_type\x18\x05 \x01(\t\"\x83\x03\n\x0eProgressUpdate\x12\x0e\n\x06source\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\r\n\x05state\x18\x03 \x01(\t\x12\x12\n\ncompletion\x18\x04 \x01(\x01\x12\x0f\n\x07summary\x18\x05 \x01(\t\x12%\n\x04step\x18\x06 \x01(\x0b\x32\x17.aether.v1.ProgressStep\x12\x14\n\x0ctimestamp_ms\x18\x07 \x01(\x03\x12\x11\n\tworkspace\x18\x08 \x01(\t\x12\x12\n\nrequest_id\x18\t \x01(\t\x12\x39\n\x08metadata\x18\n \x03(\x0b\x32\'.aether.v1.ProgressUpdate.MetadataEntry\x12\x11\n\trecipient\x18\x0b \x01(\t\x12%\n\x04kind\x18\x0c \x01(\x0e\x32\x17.aether.v1.ProgressKind\x12\x12\n\nmessage_id\x18\x64 \x01(\t\x1a/\n\rMetadataEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\t:\x02\x38\x01*t\n\x0cProgressKind\x12\x1d\n\x19PROGRESS_KIND_UNSPECIFIED\x10\x00\x12\x16\n\x12PROGRESS_KIND_CHAT\x10\x01\x12\x15\n\x11PROGRESS_KIND_APP\x10\x02\x12\x16\n\x12PROGRESS_KIND_TASK\x10\x03\x42:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x18\x61\x65ther/v1/progress.proto\x12\taether.v1\"\xdc\x02\n\x0eProgressReport\x12\x0f\n\x07task_id\x18\x01 \x01(\t\x12\r\n\x05state\x18\x02 \x01(\t\x12\x12\n\ncompletion\x18\x03 \x01(\x01\x12\x0f\n\x07summary\x18\x04 \x01(\t\x12%\n\x04step\x18\x05 \x01(\x0b\x32\x17.aether.v1.ProgressStep\x12\x11\n\trecipient\x18\x06 \x01(\t\x12\x12\n\nrequest_id\x18\x07 \x01(\t\x12\x39\n\x08metadata\x18\x08 \x03(\x0b\x32\'.aether.v1.ProgressReport.MetadataEntry\x12%\n\x04kind\x18\t \x01(\x0e\x32\x17.aether.v1.ProgressKind\x12\x10\n\x07\x61ttempt\x18\xe8\x02 \x01(\x05\x12\x12\n\tbroadcast\x18\xe9\x02 \x01(\x08\x1a/\n\rMetadataEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\t:\x02\x38\x01\"f\n\x0cProgressStep\x12\x0c\n\x04name\x18\x01 \x01(\t\x12\x0e\n\x06\x64\x65tail\x18\x02 \x01(\t\x12\x10\n\x08sequence\x18\x03 \x01(\x05\x12\x13\n\x0btotal_steps\x18\x04 \x01(\x05\x12\x11\n\tstep_type\x18\x05 \x01(\t\"\x83\x03\n\x0eProgressUpdate\x12\x0e\n\x06source\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\r\n\x05state\x18\x03 \x01(\t\x12\x12\n\ncompletion\x18\x04 \x01(\x01\x12\x0f\n\x07summary\x18\x05 \x01(\t\x12%\n\x04step\x18\x06 \x01(\x0b\x32\x17.aether.v1.ProgressStep\x12\x14\n\x0ctimestamp_ms\x18\x07 \x01(\x03\x12\x11\n\tworkspace\x18\x08 \x01(\t\x12\x12\n\nrequest_id\x18\t \x01(\t\x12\x39\n\x08metadata\x18\n \x03(\x0b\x32\'.aether.v1.ProgressUpdate.MetadataEntry\x12\x11\n\trecipient\x18\x0b \x01(\t\x12%\n\x04kind\x18\x0c \x01(\x0e\x32\x17.aether.v1.ProgressKind\x12\x12\n\nmessage_id\x18\x64 \x01(\t\x1a/\n\rMetadataEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\t:\x02\x38\x01*t\n\x0cProgressKind\x12\x1d\n\x19PROGRESS_KIND_UNSPECIFIED\x10\x00\x12\x16\n\x12PROGRESS_KIND_CHAT\x10\x01\x12\x15\n\x11PROGRESS_KIND_APP\x10\x02\x12\x16\n\x12PROGRESS_KIND_TASK\x10\x03\x42:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
 
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, globals())
 _builder.BuildTopDescriptorsAndMessages(DESCRIPTOR, 'aether.proto.progress_pb2', globals())
@@ -25,16 +25,16 @@ if _descriptor._USE_C_DESCRIPTORS == False:
   _PROGRESSREPORT_METADATAENTRY._serialized_options = b'8\001'
   _PROGRESSUPDATE_METADATAENTRY._options = None
   _PROGRESSUPDATE_METADATAENTRY._serialized_options = b'8\001'
-  _PROGRESSKIND._serialized_start=864
-  _PROGRESSKIND._serialized_end=980
+  _PROGRESSKIND._serialized_start=884
+  _PROGRESSKIND._serialized_end=1000
   _PROGRESSREPORT._serialized_start=40
-  _PROGRESSREPORT._serialized_end=368
-  _PROGRESSREPORT_METADATAENTRY._serialized_start=321
-  _PROGRESSREPORT_METADATAENTRY._serialized_end=368
-  _PROGRESSSTEP._serialized_start=370
-  _PROGRESSSTEP._serialized_end=472
-  _PROGRESSUPDATE._serialized_start=475
-  _PROGRESSUPDATE._serialized_end=862
-  _PROGRESSUPDATE_METADATAENTRY._serialized_start=321
-  _PROGRESSUPDATE_METADATAENTRY._serialized_end=368
+  _PROGRESSREPORT._serialized_end=388
+  _PROGRESSREPORT_METADATAENTRY._serialized_start=341
+  _PROGRESSREPORT_METADATAENTRY._serialized_end=388
+  _PROGRESSSTEP._serialized_start=390
+  _PROGRESSSTEP._serialized_end=492
+  _PROGRESSUPDATE._serialized_start=495
+  _PROGRESSUPDATE._serialized_end=882
+  _PROGRESSUPDATE_METADATAENTRY._serialized_start=341
+  _PROGRESSUPDATE_METADATAENTRY._serialized_end=388
 # @@protoc_insertion_point(module_scope)

@@ -11,7 +11,7 @@ PROGRESS_KIND_TASK: ProgressKind
 PROGRESS_KIND_UNSPECIFIED: ProgressKind
 
 class ProgressReport(_message.Message):
-    __slots__ = ["attempt", "completion", "kind", "metadata", "recipient", "request_id", "state", "step", "summary", "task_id"]
+    __slots__ = ["attempt", "broadcast", "completion", "kind", "metadata", "recipient", "request_id", "state", "step", "summary", "task_id"]
     class MetadataEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -20,6 +20,7 @@ class ProgressReport(_message.Message):
         value: str
         def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
+    BROADCAST_FIELD_NUMBER: _ClassVar[int]
     COMPLETION_FIELD_NUMBER: _ClassVar[int]
     KIND_FIELD_NUMBER: _ClassVar[int]
     METADATA_FIELD_NUMBER: _ClassVar[int]
@@ -30,6 +31,7 @@ class ProgressReport(_message.Message):
     SUMMARY_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     attempt: int
+    broadcast: bool
     completion: float
     kind: ProgressKind
     metadata: _containers.ScalarMap[str, str]
@@ -39,7 +41,7 @@ class ProgressReport(_message.Message):
     step: ProgressStep
     summary: str
     task_id: str
-    def __init__(self, task_id: _Optional[str] = ..., state: _Optional[str] = ..., completion: _Optional[float] = ..., summary: _Optional[str] = ..., step: _Optional[_Union[ProgressStep, _Mapping]] = ..., recipient: _Optional[str] = ..., request_id: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., kind: _Optional[_Union[ProgressKind, str]] = ..., attempt: _Optional[int] = ...) -> None: ...
+    def __init__(self, task_id: _Optional[str] = ..., state: _Optional[str] = ..., completion: _Optional[float] = ..., summary: _Optional[str] = ..., step: _Optional[_Union[ProgressStep, _Mapping]] = ..., recipient: _Optional[str] = ..., request_id: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., kind: _Optional[_Union[ProgressKind, str]] = ..., attempt: _Optional[int] = ..., broadcast: bool = ...) -> None: ...
 
 class ProgressStep(_message.Message):
     __slots__ = ["detail", "name", "sequence", "step_type", "total_steps"]

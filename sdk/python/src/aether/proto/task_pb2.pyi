@@ -171,7 +171,7 @@ class CallTrigger(_message.Message):
     def __init__(self, name: _Optional[str] = ..., source: _Optional[str] = ..., subject: _Optional[str] = ..., event_id: _Optional[str] = ..., at_ms: _Optional[int] = ...) -> None: ...
 
 class CreateTaskRequest(_message.Message):
-    __slots__ = ["assignment_mode", "authorization", "call", "completion_event", "context_id", "correlation_id", "idempotency_key", "idempotency_key_drawn", "launch_param_overrides", "metadata", "notify", "outlives_process", "payload", "priority", "report_timeout_ms", "request_id", "retry_policy", "root_task_id", "separate_launch", "start_at_ms", "target_agent_id", "target_identity", "target_implementation", "task_class", "task_type", "traceparent", "viewer", "watchers", "workspace"]
+    __slots__ = ["assignment_mode", "authorization", "call", "completion_event", "context_id", "correlation_id", "follows_key", "idempotency_key", "idempotency_key_drawn", "idempotency_key_of_work", "launch_param_overrides", "metadata", "notify", "outlives_process", "payload", "priority", "report_timeout_ms", "request_id", "retry_policy", "root_task_id", "separate_launch", "start_at_ms", "target_agent_id", "target_identity", "target_implementation", "task_class", "task_type", "traceparent", "viewer", "watchers", "workspace"]
     class LaunchParamOverridesEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -192,8 +192,10 @@ class CreateTaskRequest(_message.Message):
     COMPLETION_EVENT_FIELD_NUMBER: _ClassVar[int]
     CONTEXT_ID_FIELD_NUMBER: _ClassVar[int]
     CORRELATION_ID_FIELD_NUMBER: _ClassVar[int]
+    FOLLOWS_KEY_FIELD_NUMBER: _ClassVar[int]
     IDEMPOTENCY_KEY_DRAWN_FIELD_NUMBER: _ClassVar[int]
     IDEMPOTENCY_KEY_FIELD_NUMBER: _ClassVar[int]
+    IDEMPOTENCY_KEY_OF_WORK_FIELD_NUMBER: _ClassVar[int]
     LAUNCH_PARAM_OVERRIDES_FIELD_NUMBER: _ClassVar[int]
     METADATA_FIELD_NUMBER: _ClassVar[int]
     NOTIFY_FIELD_NUMBER: _ClassVar[int]
@@ -221,8 +223,10 @@ class CreateTaskRequest(_message.Message):
     completion_event: TaskCompletionEvent
     context_id: str
     correlation_id: str
+    follows_key: str
     idempotency_key: str
     idempotency_key_drawn: bool
+    idempotency_key_of_work: bool
     launch_param_overrides: _containers.ScalarMap[str, str]
     metadata: _containers.ScalarMap[str, str]
     notify: bool
@@ -244,7 +248,7 @@ class CreateTaskRequest(_message.Message):
     viewer: str
     watchers: _containers.RepeatedScalarFieldContainer[str]
     workspace: str
-    def __init__(self, task_type: _Optional[str] = ..., workspace: _Optional[str] = ..., assignment_mode: _Optional[_Union[TaskAssignmentMode, str]] = ..., target_agent_id: _Optional[str] = ..., launch_param_overrides: _Optional[_Mapping[str, str]] = ..., metadata: _Optional[_Mapping[str, str]] = ..., payload: _Optional[bytes] = ..., target_implementation: _Optional[str] = ..., authorization: _Optional[_Union[_authority_pb2.AuthorizationContext, _Mapping]] = ..., request_id: _Optional[str] = ..., target_identity: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., context_id: _Optional[str] = ..., retry_policy: _Optional[_Union[RetryPolicy, _Mapping]] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., idempotency_key: _Optional[str] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., separate_launch: bool = ..., call: _Optional[_Union[CallRequest, _Mapping]] = ..., report_timeout_ms: _Optional[int] = ..., viewer: _Optional[str] = ..., notify: bool = ..., outlives_process: bool = ..., start_at_ms: _Optional[int] = ..., traceparent: _Optional[str] = ..., watchers: _Optional[_Iterable[str]] = ..., idempotency_key_drawn: bool = ...) -> None: ...
+    def __init__(self, task_type: _Optional[str] = ..., workspace: _Optional[str] = ..., assignment_mode: _Optional[_Union[TaskAssignmentMode, str]] = ..., target_agent_id: _Optional[str] = ..., launch_param_overrides: _Optional[_Mapping[str, str]] = ..., metadata: _Optional[_Mapping[str, str]] = ..., payload: _Optional[bytes] = ..., target_implementation: _Optional[str] = ..., authorization: _Optional[_Union[_authority_pb2.AuthorizationContext, _Mapping]] = ..., request_id: _Optional[str] = ..., target_identity: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., context_id: _Optional[str] = ..., retry_policy: _Optional[_Union[RetryPolicy, _Mapping]] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., idempotency_key: _Optional[str] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., separate_launch: bool = ..., call: _Optional[_Union[CallRequest, _Mapping]] = ..., report_timeout_ms: _Optional[int] = ..., viewer: _Optional[str] = ..., notify: bool = ..., outlives_process: bool = ..., start_at_ms: _Optional[int] = ..., traceparent: _Optional[str] = ..., watchers: _Optional[_Iterable[str]] = ..., idempotency_key_drawn: bool = ..., idempotency_key_of_work: bool = ..., follows_key: _Optional[str] = ...) -> None: ...
 
 class CreateTaskResponse(_message.Message):
     __slots__ = ["assigned_to", "authority_grant_id", "error_code", "error_message", "notice_follows", "request_id", "status", "subscribed", "success", "task_id", "task_token"]
@@ -273,12 +277,14 @@ class CreateTaskResponse(_message.Message):
     def __init__(self, success: bool = ..., task_id: _Optional[str] = ..., status: _Optional[str] = ..., error_code: _Optional[str] = ..., error_message: _Optional[str] = ..., request_id: _Optional[str] = ..., assigned_to: _Optional[str] = ..., task_token: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., subscribed: bool = ..., notice_follows: bool = ...) -> None: ...
 
 class HandlerFailure(_message.Message):
-    __slots__ = ["chosen", "traceback"]
+    __slots__ = ["chosen", "traceback", "unhandled"]
     CHOSEN_FIELD_NUMBER: _ClassVar[int]
     TRACEBACK_FIELD_NUMBER: _ClassVar[int]
+    UNHANDLED_FIELD_NUMBER: _ClassVar[int]
     chosen: bool
     traceback: str
-    def __init__(self, traceback: _Optional[str] = ..., chosen: bool = ...) -> None: ...
+    unhandled: bool
+    def __init__(self, traceback: _Optional[str] = ..., chosen: bool = ..., unhandled: bool = ...) -> None: ...
 
 class HibernationDescriptor(_message.Message):
     __slots__ = ["checkpoint_key", "escalation_policy", "resume_session_id", "wake_event_types"]

@@ -19,7 +19,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/messaging.proto.
  */
 export const file_aether_v1_messaging: GenFile = /*@__PURE__*/
-  fileDesc("ChlhZXRoZXIvdjEvbWVzc2FnaW5nLnByb3RvEglhZXRoZXIudjEi8AMKC1NlbmRNZXNzYWdlEhQKDHRhcmdldF90b3BpYxgBIAEoCRIPCgdwYXlsb2FkGAIgASgMEiwKDG1lc3NhZ2VfdHlwZRgDIAEoDjIWLmFldGhlci52MS5NZXNzYWdlVHlwZRI2Cg1hdXRob3JpemF0aW9uGAQgASgLMh8uYWV0aGVyLnYxLkF1dGhvcml6YXRpb25Db250ZXh0EhUKDWFwcF93b3Jrc3BhY2UYBSABKAkSEgoKbWVzc2FnZV9pZBhkIAEoCRISCgpyZXF1ZXN0X2lkGGUgASgJEiUKCHRyYWNraW5nGGYgASgLMhMuYWV0aGVyLnYxLlRyYWNraW5nEg8KB3N1YmplY3QYZyABKAkSNgoIbWV0YWRhdGEYaCADKAsyJC5hZXRoZXIudjEuU2VuZE1lc3NhZ2UuTWV0YWRhdGFFbnRyeRIOCgZ0dGxfbXMYaSABKAMSEwoLYXdhaXRfcmVwbHkYaiABKAgSEAoIc2VxdWVuY2UYayABKAQSFAoMcmVzdW1lc19mcm9tGGwgASgEEhgKD2FnZW50X3Njb3BlZF9pZBiOAiABKAgSDQoEaG9wcxiPAiABKA0aLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIj4KDEF3YWl0UmVwbGllcxIOCgZyZXN1bWUYASADKAkSDgoGYWdlX21zGAIgASgDEg4KBmNhbmNlbBgDIAMoCSJFCghUcmFja2luZxIlCgRtb2RlGAEgASgOMhcuYWV0aGVyLnYxLlRyYWNraW5nTW9kZRISCgp0aW1lb3V0X21zGAIgASgDItUCCgtTZW5kUmVjZWlwdBISCgpyZXF1ZXN0X2lkGAEgASgJEhIKCm1lc3NhZ2VfaWQYAiABKAkSLQoGc3RhdHVzGAMgASgOMh0uYWV0aGVyLnYxLlNlbmRSZWNlaXB0LlN0YXR1cxIOCgZyZWFzb24YBCABKAkSEQoJZHVwbGljYXRlGAUgASgIEg0KBWFja2VkGAYgASgNEhAKCGVsaWdpYmxlGAcgASgNEhQKDG5vX2NvbnN1bWVycxgIIAEoCBITCgpjYWxsc19vbmx5GLQBIAEoCBIQCgdkcm9wcGVkGI4CIAEoCCJuCgZTdGF0dXMSFgoSU1RBVFVTX1VOU1BFQ0lGSUVEEAASEQoNU1RBVFVTX1NUT1JFRBABEhAKDFNUQVRVU19BQ0tFRBACEhEKDVNUQVRVU19OQUNLRUQQAxIUChBTVEFUVVNfVElNRURfT1VUEAQi6QMKD0luY29taW5nTWVzc2FnZRIUCgxzb3VyY2VfdG9waWMYASABKAkSDwoHcGF5bG9hZBgCIAEoDBIsCgxtZXNzYWdlX3R5cGUYAyABKA4yFi5hZXRoZXIudjEuTWVzc2FnZVR5cGUSEQoJd29ya3NwYWNlGAQgASgJEjIKEW9uX2JlaGFsZl9zdWJqZWN0GAUgASgLMhcuYWV0aGVyLnYxLlByaW5jaXBhbFJlZhISCgptZXNzYWdlX2lkGGQgASgJEhQKDHRpbWVzdGFtcF9tcxhlIAEoAxINCgV0b3BpYxhmIAEoCRITCgtkZWxpdmVyeV9pZBhnIAEoBBITCgtyZWRlbGl2ZXJlZBhoIAEoCBIPCgdzdWJqZWN0GGkgASgJEjoKCG1ldGFkYXRhGGogAygLMiguYWV0aGVyLnYxLkluY29taW5nTWVzc2FnZS5NZXRhZGF0YUVudHJ5EhUKCHBvc2l0aW9uGGsgASgESACIAQESFwoPZmFpbGVkX2F0dGVtcHRzGGwgASgNEgwKA2tleRiOAiABKAkSDgoFcm9sZXMYhgMgAygJGi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4AUILCglfcG9zaXRpb24irwYKD01lc3NhZ2VFbnZlbG9wZRIOCgZzb3VyY2UYASABKAkSDwoHcGF5bG9hZBgCIAEoDBIsCgxtZXNzYWdlX3R5cGUYAyABKA4yFi5hZXRoZXIudjEuTWVzc2FnZVR5cGUSFAoMdGltZXN0YW1wX21zGAQgASgDEjoKCG1ldGFkYXRhGAUgAygLMiguYWV0aGVyLnYxLk1lc3NhZ2VFbnZlbG9wZS5NZXRhZGF0YUVudHJ5EhEKCXdvcmtzcGFjZRgGIAEoCRIyChFvbl9iZWhhbGZfc3ViamVjdBgHIAEoCzIXLmFldGhlci52MS5QcmluY2lwYWxSZWYSEgoKbWVzc2FnZV9pZBhkIAEoCRIPCgdzdWJqZWN0GGUgASgJEg0KBXRvcGljGGYgASgJEg4KBm9yaWdpbhhnIAEoBhISCgpvcmlnaW5fc2VxGGggASgEEhUKDWV4cGlyZXNfYXRfbXMYaSABKAMSLQoEa2luZBhqIAEoDjIfLmFldGhlci52MS5NZXNzYWdlRW52ZWxvcGUuS2luZBIYChBtZXNzYWdlX2lkX2RyYXduGGsgASgIEhUKDXdvcmtzcGFjZV9lcmEYbCABKA0SKQoIdHJhY2tpbmcYbSABKA4yFy5hZXRoZXIudjEuVHJhY2tpbmdNb2RlEhgKEHRyYWNrZWRfdW50aWxfbXMYbiABKAMSHAoUZXhwaXJlc19ieV9yZXRlbnRpb24YbyABKAgSFAoMbm9fY29uc3VtZXJzGHAgASgIEhgKD2FnZW50X3Njb3BlZF9pZBiOAiABKAgSDQoEaG9wcxiPAiABKA0SFAoLYXdhaXRfcmVwbHkYkAIgASgIEg4KBXJvbGVzGIYDIAMoCRIYCg9vd25lcl9zY29wZWRfaWQY9AMgASgIGi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASJSCgRLaW5kEhAKDEtJTkRfTUVTU0FHRRAAEhEKDUtJTkRfUFJPR1JFU1MQARIPCgtLSU5EX01BUktFUhACEhQKEEtJTkRfREVBRF9MRVRURVIQAyLEAQoGTWV0cmljEhAKCHRyYWNlX2lkGAEgASgJEicKB2VudHJpZXMYAiADKAsyFi5hZXRoZXIudjEuTWV0cmljRW50cnkSMQoIbWV0YWRhdGEYAyADKAsyHy5hZXRoZXIudjEuTWV0cmljLk1ldGFkYXRhRW50cnkSGwoTY2xpZW50X3RpbWVzdGFtcF9tcxgEIAEoAxovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiNgoLTWV0cmljRW50cnkSDAoEbmFtZRgBIAEoCRIMCgRraW5kGAIgASgJEgsKA3F0eRgDIAEoASKkAQoLRGVsaXZlcnlBY2sSDQoFdXBfdG8YASABKAQSCwoDaWRzGAIgAygEEh0KBG5hY2sYAyADKAsyDy5hZXRoZXIudjEuTmFjaxIQCghyZWxlYXNlZBgEIAMoBBIlCghwcmVmZXRjaBgFIAEoCzITLmFldGhlci52MS5QcmVmZXRjaBIPCgdjbG9zaW5nGAYgASgIEhAKCHJldHJ5aW5nGAcgASgIIokBCgROYWNrEhMKC2RlbGl2ZXJ5X2lkGAEgASgEEg4KBnJlYXNvbhgCIAEoCRIPCgdyZXF1ZXVlGAMgASgIEhYKDnJldHJ5X2FmdGVyX21zGAQgASgDEhMKC2RlYWRfbGV0dGVyGAUgASgIEhMKBmNob3NlbhgGIAEoCEgAiAEBQgkKB19jaG9zZW4ieQoQRGVhZExldHRlck5vdGljZRISCgptZXNzYWdlX2lkGAEgASgJEg0KBXRvcGljGAIgASgJEg4KBnJlYXNvbhgDIAEoCRIQCghhdHRlbXB0cxgEIAEoDRINCgVlcnJvchgFIAEoCRIRCglmYWlsZWRfYnkYBiABKAki3wIKCkhpc3RvcnlHYXASDQoFdG9waWMYASABKAkSGgoNZmlyc3RfbWlzc2luZxgCIAEoBEgAiAEBEhwKD2ZpcnN0X2F2YWlsYWJsZRgDIAEoBEgBiAEBEiwKBnJlYXNvbhgEIAEoDjIcLmFldGhlci52MS5IaXN0b3J5R2FwLlJlYXNvbhIPCgdkcm9wcGVkGAUgASgEEhUKDWRyb3BwZWRfYnl0ZXMYBiABKAQiiwEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABIUChBSRUFTT05fUkVURU5USU9OEAESEQoNUkVBU09OX0xBR0dFRBACEhQKEFJFQVNPTl9SRUNSRUFURUQQAxISCg5SRUFTT05fREFNQUdFRBAEEhYKElJFQVNPTl9SRUNPTk5FQ1RFRBAFQhAKDl9maXJzdF9taXNzaW5nQhIKEF9maXJzdF9hdmFpbGFibGUiIAoKSW5ib3hRdWVyeRISCgpyZXF1ZXN0X2lkGAEgASgJIjsKDUluYm94UHJvZ3Jlc3MSEgoKcmVxdWVzdF9pZBgBIAEoCRIWCg5kb25lX2JlZm9yZV9tcxgCIAEoAyI+ChRNZXNzYWdlU3RhdHVzUmVxdWVzdBISCgpyZXF1ZXN0X2lkGAEgASgJEhIKCm1lc3NhZ2VfaWQYAiABKAkiqQIKDU1lc3NhZ2VTdGF0dXMSEgoKcmVxdWVzdF9pZBgBIAEoCRISCgptZXNzYWdlX2lkGAIgASgJEi0KBXN0YXRlGAMgASgOMh4uYWV0aGVyLnYxLk1lc3NhZ2VTdGF0dXMuU3RhdGUSEgoKZGVsaXZlcmllcxgEIAEoDRIOCgZyZWFzb24YBSABKAkSDQoFdG9waWMYBiABKAkSFAoMc3RvcmVkX2F0X21zGAcgASgDIngKBVN0YXRlEhEKDVNUQVRFX1VOS05PV04QABIQCgxTVEFURV9TVE9SRUQQARITCg9TVEFURV9ERUxJVkVSRUQQAhIPCgtTVEFURV9BQ0tFRBADEhEKDVNUQVRFX0VYUElSRUQQBBIRCg1TVEFURV9SRUZVU0VEEAUqwgEKC01lc3NhZ2VUeXBlEhwKGE1FU1NBR0VfVFlQRV9VTlNQRUNJRklFRBAAEhUKEU1FU1NBR0VfVFlQRV9DSEFUEAESGAoUTUVTU0FHRV9UWVBFX0NPTlRST0wQAhIaChZNRVNTQUdFX1RZUEVfVE9PTF9DQUxMEAMSFgoSTUVTU0FHRV9UWVBFX0VWRU5UEAQSFwoTTUVTU0FHRV9UWVBFX01FVFJJQxAFEhcKE01FU1NBR0VfVFlQRV9PUEFRVUUQBip3CgxUcmFja2luZ01vZGUSHQoZVFJBQ0tJTkdfTU9ERV9VTlNQRUNJRklFRBAAEhgKFFRSQUNLSU5HX01PREVfU1RPUkVEEAESFwoTVFJBQ0tJTkdfTU9ERV9GSVJTVBACEhUKEVRSQUNLSU5HX01PREVfQUxMEANCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_authority, file_aether_v1_connection]);
+  fileDesc("ChlhZXRoZXIvdjEvbWVzc2FnaW5nLnByb3RvEglhZXRoZXIudjEihgQKC1NlbmRNZXNzYWdlEhQKDHRhcmdldF90b3BpYxgBIAEoCRIPCgdwYXlsb2FkGAIgASgMEiwKDG1lc3NhZ2VfdHlwZRgDIAEoDjIWLmFldGhlci52MS5NZXNzYWdlVHlwZRI2Cg1hdXRob3JpemF0aW9uGAQgASgLMh8uYWV0aGVyLnYxLkF1dGhvcml6YXRpb25Db250ZXh0EhUKDWFwcF93b3Jrc3BhY2UYBSABKAkSEgoKbWVzc2FnZV9pZBhkIAEoCRISCgpyZXF1ZXN0X2lkGGUgASgJEiUKCHRyYWNraW5nGGYgASgLMhMuYWV0aGVyLnYxLlRyYWNraW5nEg8KB3N1YmplY3QYZyABKAkSNgoIbWV0YWRhdGEYaCADKAsyJC5hZXRoZXIudjEuU2VuZE1lc3NhZ2UuTWV0YWRhdGFFbnRyeRIOCgZ0dGxfbXMYaSABKAMSEwoLYXdhaXRfcmVwbHkYaiABKAgSEAoIc2VxdWVuY2UYayABKAQSFAoMcmVzdW1lc19mcm9tGGwgASgEEhgKD2FnZW50X3Njb3BlZF9pZBiOAiABKAgSDQoEaG9wcxiPAiABKA0SFAoLcmVwb3J0X2Ryb3AYnAQgASgIGi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASI+CgxBd2FpdFJlcGxpZXMSDgoGcmVzdW1lGAEgAygJEg4KBmFnZV9tcxgCIAEoAxIOCgZjYW5jZWwYAyADKAkiOAoORHJvcHBlZFJlcXVlc3QSFgoOY29ycmVsYXRpb25faWQYASABKAkSDgoGcmVhc29uGAIgASgJIkUKCFRyYWNraW5nEiUKBG1vZGUYASABKA4yFy5hZXRoZXIudjEuVHJhY2tpbmdNb2RlEhIKCnRpbWVvdXRfbXMYAiABKAMi1QIKC1NlbmRSZWNlaXB0EhIKCnJlcXVlc3RfaWQYASABKAkSEgoKbWVzc2FnZV9pZBgCIAEoCRItCgZzdGF0dXMYAyABKA4yHS5hZXRoZXIudjEuU2VuZFJlY2VpcHQuU3RhdHVzEg4KBnJlYXNvbhgEIAEoCRIRCglkdXBsaWNhdGUYBSABKAgSDQoFYWNrZWQYBiABKA0SEAoIZWxpZ2libGUYByABKA0SFAoMbm9fY29uc3VtZXJzGAggASgIEhMKCmNhbGxzX29ubHkYtAEgASgIEhAKB2Ryb3BwZWQYjgIgASgIIm4KBlN0YXR1cxIWChJTVEFUVVNfVU5TUEVDSUZJRUQQABIRCg1TVEFUVVNfU1RPUkVEEAESEAoMU1RBVFVTX0FDS0VEEAISEQoNU1RBVFVTX05BQ0tFRBADEhQKEFNUQVRVU19USU1FRF9PVVQQBCKDBAoPSW5jb21pbmdNZXNzYWdlEhQKDHNvdXJjZV90b3BpYxgBIAEoCRIPCgdwYXlsb2FkGAIgASgMEiwKDG1lc3NhZ2VfdHlwZRgDIAEoDjIWLmFldGhlci52MS5NZXNzYWdlVHlwZRIRCgl3b3Jrc3BhY2UYBCABKAkSMgoRb25fYmVoYWxmX3N1YmplY3QYBSABKAsyFy5hZXRoZXIudjEuUHJpbmNpcGFsUmVmEhIKCm1lc3NhZ2VfaWQYZCABKAkSFAoMdGltZXN0YW1wX21zGGUgASgDEg0KBXRvcGljGGYgASgJEhMKC2RlbGl2ZXJ5X2lkGGcgASgEEhMKC3JlZGVsaXZlcmVkGGggASgIEg8KB3N1YmplY3QYaSABKAkSOgoIbWV0YWRhdGEYaiADKAsyKC5hZXRoZXIudjEuSW5jb21pbmdNZXNzYWdlLk1ldGFkYXRhRW50cnkSFQoIcG9zaXRpb24YayABKARIAIgBARIXCg9mYWlsZWRfYXR0ZW1wdHMYbCABKA0SDAoDa2V5GI4CIAEoCRIOCgVyb2xlcxiGAyADKAkSGAoPZmlyc3Rfc3RvcmVkX21zGOwEIAEoAxovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAFCCwoJX3Bvc2l0aW9uIuMGCg9NZXNzYWdlRW52ZWxvcGUSDgoGc291cmNlGAEgASgJEg8KB3BheWxvYWQYAiABKAwSLAoMbWVzc2FnZV90eXBlGAMgASgOMhYuYWV0aGVyLnYxLk1lc3NhZ2VUeXBlEhQKDHRpbWVzdGFtcF9tcxgEIAEoAxI6CghtZXRhZGF0YRgFIAMoCzIoLmFldGhlci52MS5NZXNzYWdlRW52ZWxvcGUuTWV0YWRhdGFFbnRyeRIRCgl3b3Jrc3BhY2UYBiABKAkSMgoRb25fYmVoYWxmX3N1YmplY3QYByABKAsyFy5hZXRoZXIudjEuUHJpbmNpcGFsUmVmEhIKCm1lc3NhZ2VfaWQYZCABKAkSDwoHc3ViamVjdBhlIAEoCRINCgV0b3BpYxhmIAEoCRIOCgZvcmlnaW4YZyABKAYSEgoKb3JpZ2luX3NlcRhoIAEoBBIVCg1leHBpcmVzX2F0X21zGGkgASgDEi0KBGtpbmQYaiABKA4yHy5hZXRoZXIudjEuTWVzc2FnZUVudmVsb3BlLktpbmQSGAoQbWVzc2FnZV9pZF9kcmF3bhhrIAEoCBIVCg13b3Jrc3BhY2VfZXJhGGwgASgNEikKCHRyYWNraW5nGG0gASgOMhcuYWV0aGVyLnYxLlRyYWNraW5nTW9kZRIYChB0cmFja2VkX3VudGlsX21zGG4gASgDEhwKFGV4cGlyZXNfYnlfcmV0ZW50aW9uGG8gASgIEhQKDG5vX2NvbnN1bWVycxhwIAEoCBIYCg9hZ2VudF9zY29wZWRfaWQYjgIgASgIEg0KBGhvcHMYjwIgASgNEhQKC2F3YWl0X3JlcGx5GJACIAEoCBIOCgVyb2xlcxiGAyADKAkSGAoPb3duZXJfc2NvcGVkX2lkGPQDIAEoCBIYCg9maXJzdF9zdG9yZWRfbXMY7AQgASgDGi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASJsCgRLaW5kEhAKDEtJTkRfTUVTU0FHRRAAEhEKDUtJTkRfUFJPR1JFU1MQARIPCgtLSU5EX01BUktFUhACEhQKEEtJTkRfREVBRF9MRVRURVIQAxIYChRLSU5EX0RST1BQRURfUkVRVUVTVBAEIsQBCgZNZXRyaWMSEAoIdHJhY2VfaWQYASABKAkSJwoHZW50cmllcxgCIAMoCzIWLmFldGhlci52MS5NZXRyaWNFbnRyeRIxCghtZXRhZGF0YRgDIAMoCzIfLmFldGhlci52MS5NZXRyaWMuTWV0YWRhdGFFbnRyeRIbChNjbGllbnRfdGltZXN0YW1wX21zGAQgASgDGi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASI2CgtNZXRyaWNFbnRyeRIMCgRuYW1lGAEgASgJEgwKBGtpbmQYAiABKAkSCwoDcXR5GAMgASgBIs4BCgtEZWxpdmVyeUFjaxINCgV1cF90bxgBIAEoBBILCgNpZHMYAiADKAQSHQoEbmFjaxgDIAMoCzIPLmFldGhlci52MS5OYWNrEhAKCHJlbGVhc2VkGAQgAygEEiUKCHByZWZldGNoGAUgASgLMhMuYWV0aGVyLnYxLlByZWZldGNoEg8KB2Nsb3NpbmcYBiABKAgSEAoIcmV0cnlpbmcYByABKAgSKAoKZmFpbGVkX3RyeRgUIAEoCzIULmFldGhlci52MS5GYWlsZWRUcnkiPwoJRmFpbGVkVHJ5EhMKC2RlbGl2ZXJ5X2lkGAEgASgEEg0KBXRyaWVzGAIgASgNEg4KBnJlYXNvbhgDIAEoCSKcAQoETmFjaxITCgtkZWxpdmVyeV9pZBgBIAEoBBIOCgZyZWFzb24YAiABKAkSDwoHcmVxdWV1ZRgDIAEoCBIWCg5yZXRyeV9hZnRlcl9tcxgEIAEoAxITCgtkZWFkX2xldHRlchgFIAEoCBITCgZjaG9zZW4YBiABKAhIAIgBARIRCgl1bmhhbmRsZWQYFCABKAhCCQoHX2Nob3NlbiJ5ChBEZWFkTGV0dGVyTm90aWNlEhIKCm1lc3NhZ2VfaWQYASABKAkSDQoFdG9waWMYAiABKAkSDgoGcmVhc29uGAMgASgJEhAKCGF0dGVtcHRzGAQgASgNEg0KBWVycm9yGAUgASgJEhEKCWZhaWxlZF9ieRgGIAEoCSLfAgoKSGlzdG9yeUdhcBINCgV0b3BpYxgBIAEoCRIaCg1maXJzdF9taXNzaW5nGAIgASgESACIAQESHAoPZmlyc3RfYXZhaWxhYmxlGAMgASgESAGIAQESLAoGcmVhc29uGAQgASgOMhwuYWV0aGVyLnYxLkhpc3RvcnlHYXAuUmVhc29uEg8KB2Ryb3BwZWQYBSABKAQSFQoNZHJvcHBlZF9ieXRlcxgGIAEoBCKLAQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEhQKEFJFQVNPTl9SRVRFTlRJT04QARIRCg1SRUFTT05fTEFHR0VEEAISFAoQUkVBU09OX1JFQ1JFQVRFRBADEhIKDlJFQVNPTl9EQU1BR0VEEAQSFgoSUkVBU09OX1JFQ09OTkVDVEVEEAVCEAoOX2ZpcnN0X21pc3NpbmdCEgoQX2ZpcnN0X2F2YWlsYWJsZSIgCgpJbmJveFF1ZXJ5EhIKCnJlcXVlc3RfaWQYASABKAkiOwoNSW5ib3hQcm9ncmVzcxISCgpyZXF1ZXN0X2lkGAEgASgJEhYKDmRvbmVfYmVmb3JlX21zGAIgASgDIj4KFE1lc3NhZ2VTdGF0dXNSZXF1ZXN0EhIKCnJlcXVlc3RfaWQYASABKAkSEgoKbWVzc2FnZV9pZBgCIAEoCSKpAgoNTWVzc2FnZVN0YXR1cxISCgpyZXF1ZXN0X2lkGAEgASgJEhIKCm1lc3NhZ2VfaWQYAiABKAkSLQoFc3RhdGUYAyABKA4yHi5hZXRoZXIudjEuTWVzc2FnZVN0YXR1cy5TdGF0ZRISCgpkZWxpdmVyaWVzGAQgASgNEg4KBnJlYXNvbhgFIAEoCRINCgV0b3BpYxgGIAEoCRIUCgxzdG9yZWRfYXRfbXMYByABKAMieAoFU3RhdGUSEQoNU1RBVEVfVU5LTk9XThAAEhAKDFNUQVRFX1NUT1JFRBABEhMKD1NUQVRFX0RFTElWRVJFRBACEg8KC1NUQVRFX0FDS0VEEAMSEQoNU1RBVEVfRVhQSVJFRBAEEhEKDVNUQVRFX1JFRlVTRUQQBSrCAQoLTWVzc2FnZVR5cGUSHAoYTUVTU0FHRV9UWVBFX1VOU1BFQ0lGSUVEEAASFQoRTUVTU0FHRV9UWVBFX0NIQVQQARIYChRNRVNTQUdFX1RZUEVfQ09OVFJPTBACEhoKFk1FU1NBR0VfVFlQRV9UT09MX0NBTEwQAxIWChJNRVNTQUdFX1RZUEVfRVZFTlQQBBIXChNNRVNTQUdFX1RZUEVfTUVUUklDEAUSFwoTTUVTU0FHRV9UWVBFX09QQVFVRRAGKncKDFRyYWNraW5nTW9kZRIdChlUUkFDS0lOR19NT0RFX1VOU1BFQ0lGSUVEEAASGAoUVFJBQ0tJTkdfTU9ERV9TVE9SRUQQARIXChNUUkFDS0lOR19NT0RFX0ZJUlNUEAISFQoRVFJBQ0tJTkdfTU9ERV9BTEwQA0I6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_authority, file_aether_v1_connection]);
 
 /**
  * SendMessage asks the gateway to store and deliver a payload.
@@ -152,6 +152,14 @@ export type SendMessage = Message<"aether.v1.SendMessage"> & {
    * @generated from field: uint32 hops = 271;
    */
   hops: number;
+
+  /**
+   * Only with await_reply. Asks for a DroppedRequest if the receiver of a direct message or a job will
+   * never handle it. While a send is tracked, SendReceipt.dropped reports that instead.
+   *
+   * @generated from field: bool report_drop = 540;
+   */
+  reportDrop: boolean;
 };
 
 /**
@@ -200,6 +208,34 @@ export const AwaitRepliesSchema: GenMessage<AwaitReplies> = /*@__PURE__*/
   messageDesc(file_aether_v1_messaging, 1);
 
 /**
+ * DroppedRequest reports that no reply will follow a request with SendMessage.report_drop: its handler
+ * has dropped it, it has become a dead letter, or it has expired. It ends the registration of the
+ * correlation id, and follows any reply that the handler has stored.
+ *
+ * @generated from message aether.v1.DroppedRequest
+ */
+export type DroppedRequest = Message<"aether.v1.DroppedRequest"> & {
+  /**
+   * @generated from field: string correlation_id = 1;
+   */
+  correlationId: string;
+
+  /**
+   * As SendReceipt.reason.
+   *
+   * @generated from field: string reason = 2;
+   */
+  reason: string;
+};
+
+/**
+ * Describes the message aether.v1.DroppedRequest.
+ * Use `create(DroppedRequestSchema)` to create a new message.
+ */
+export const DroppedRequestSchema: GenMessage<DroppedRequest> = /*@__PURE__*/
+  messageDesc(file_aether_v1_messaging, 2);
+
+/**
  * Tracking asks for the outcome of one send. FIRST and ALL need a request_id.
  *
  * @generated from message aether.v1.Tracking
@@ -223,7 +259,7 @@ export type Tracking = Message<"aether.v1.Tracking"> & {
  * Use `create(TrackingSchema)` to create a new message.
  */
 export const TrackingSchema: GenMessage<Tracking> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 2);
+  messageDesc(file_aether_v1_messaging, 3);
 
 /**
  * SendReceipt reports the outcome of a send that had a request_id; each accepted send gets one. A
@@ -302,7 +338,7 @@ export type SendReceipt = Message<"aether.v1.SendReceipt"> & {
  * Use `create(SendReceiptSchema)` to create a new message.
  */
 export const SendReceiptSchema: GenMessage<SendReceipt> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 3);
+  messageDesc(file_aether_v1_messaging, 4);
 
 /**
  * Status is the outcome.
@@ -342,7 +378,7 @@ export enum SendReceipt_Status {
  * Describes the enum aether.v1.SendReceipt.Status.
  */
 export const SendReceipt_StatusSchema: GenEnum<SendReceipt_Status> = /*@__PURE__*/
-  enumDesc(file_aether_v1_messaging, 3, 0);
+  enumDesc(file_aether_v1_messaging, 4, 0);
 
 /**
  * IncomingMessage is one delivery to a principal.
@@ -452,6 +488,13 @@ export type IncomingMessage = Message<"aether.v1.IncomingMessage"> & {
    * @generated from field: repeated string roles = 390;
    */
   roles: string[];
+
+  /**
+   * In the replay of a dead letter: the timestamp_ms of the first message. Otherwise it is 0, and timestamp_ms is that time.
+   *
+   * @generated from field: int64 first_stored_ms = 620;
+   */
+  firstStoredMs: bigint;
 };
 
 /**
@@ -459,7 +502,7 @@ export type IncomingMessage = Message<"aether.v1.IncomingMessage"> & {
  * Use `create(IncomingMessageSchema)` to create a new message.
  */
 export const IncomingMessageSchema: GenMessage<IncomingMessage> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 4);
+  messageDesc(file_aether_v1_messaging, 5);
 
 /**
  * MessageEnvelope is a message as stored in the log. The gateway sets all fields that do not come
@@ -605,7 +648,7 @@ export type MessageEnvelope = Message<"aether.v1.MessageEnvelope"> & {
   hops: number;
 
   /**
-   * Set only in a tracked send.
+   * Set only in a send that is tracked or has report_drop.
    *
    * @generated from field: bool await_reply = 272;
    */
@@ -625,6 +668,13 @@ export type MessageEnvelope = Message<"aether.v1.MessageEnvelope"> & {
    * @generated from field: bool owner_scoped_id = 500;
    */
   ownerScopedId: boolean;
+
+  /**
+   * See IncomingMessage.
+   *
+   * @generated from field: int64 first_stored_ms = 620;
+   */
+  firstStoredMs: bigint;
 };
 
 /**
@@ -632,7 +682,7 @@ export type MessageEnvelope = Message<"aether.v1.MessageEnvelope"> & {
  * Use `create(MessageEnvelopeSchema)` to create a new message.
  */
 export const MessageEnvelopeSchema: GenMessage<MessageEnvelope> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 5);
+  messageDesc(file_aether_v1_messaging, 6);
 
 /**
  * Kind says what the payload is.
@@ -668,13 +718,21 @@ export enum MessageEnvelope_Kind {
    * @generated from enum value: KIND_DEAD_LETTER = 3;
    */
   DEAD_LETTER = 3,
+
+  /**
+   * The source of a DroppedRequest, at the requester's address. The payload is the reason, and the
+   * metadata has the correlation id.
+   *
+   * @generated from enum value: KIND_DROPPED_REQUEST = 4;
+   */
+  DROPPED_REQUEST = 4,
 }
 
 /**
  * Describes the enum aether.v1.MessageEnvelope.Kind.
  */
 export const MessageEnvelope_KindSchema: GenEnum<MessageEnvelope_Kind> = /*@__PURE__*/
-  enumDesc(file_aether_v1_messaging, 5, 0);
+  enumDesc(file_aether_v1_messaging, 6, 0);
 
 /**
  * Metric is the payload of a METRIC message.
@@ -712,7 +770,7 @@ export type Metric = Message<"aether.v1.Metric"> & {
  * Use `create(MetricSchema)` to create a new message.
  */
 export const MetricSchema: GenMessage<Metric> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 6);
+  messageDesc(file_aether_v1_messaging, 7);
 
 /**
  * MetricEntry is one measured quantity.
@@ -743,7 +801,7 @@ export type MetricEntry = Message<"aether.v1.MetricEntry"> & {
  * Use `create(MetricEntrySchema)` to create a new message.
  */
 export const MetricEntrySchema: GenMessage<MetricEntry> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 7);
+  messageDesc(file_aether_v1_messaging, 8);
 
 /**
  * DeliveryAck acknowledges deliveries; only sessions in CLIENT mode send it.
@@ -801,6 +859,13 @@ export type DeliveryAck = Message<"aether.v1.DeliveryAck"> & {
    * @generated from field: bool retrying = 7;
    */
   retrying: boolean;
+
+  /**
+   * Extension urn:aether:tries. It may be the only field, and the gateway applies it before nack.
+   *
+   * @generated from field: aether.v1.FailedTry failed_try = 20;
+   */
+  failedTry?: FailedTry | undefined;
 };
 
 /**
@@ -808,7 +873,42 @@ export type DeliveryAck = Message<"aether.v1.DeliveryAck"> & {
  * Use `create(DeliveryAckSchema)` to create a new message.
  */
 export const DeliveryAckSchema: GenMessage<DeliveryAck> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 8);
+  messageDesc(file_aether_v1_messaging, 9);
+
+/**
+ * FailedTry reports that a handler has failed on a delivery, which stays open because the client retries it in
+ * place. The session keeps only the latest report, in memory, and shows it to operators while the delivery is open.
+ *
+ * @generated from message aether.v1.FailedTry
+ */
+export type FailedTry = Message<"aether.v1.FailedTry"> & {
+  /**
+   * @generated from field: uint64 delivery_id = 1;
+   */
+  deliveryId: bigint;
+
+  /**
+   * The client's failed tries of the message, including those in earlier sessions. It omits tries for which the
+   * message was not at fault, so it may be 0. A nack of the delivery counts as this many attempts, and at least one.
+   *
+   * @generated from field: uint32 tries = 2;
+   */
+  tries: number;
+
+  /**
+   * The gateway truncates it to 16 KiB.
+   *
+   * @generated from field: string reason = 3;
+   */
+  reason: string;
+};
+
+/**
+ * Describes the message aether.v1.FailedTry.
+ * Use `create(FailedTrySchema)` to create a new message.
+ */
+export const FailedTrySchema: GenMessage<FailedTry> = /*@__PURE__*/
+  messageDesc(file_aether_v1_messaging, 10);
 
 /**
  * Nack says that a delivery was not processed.
@@ -859,6 +959,14 @@ export type Nack = Message<"aether.v1.Nack"> & {
    * @generated from field: optional bool chosen = 6;
    */
   chosen?: boolean | undefined;
+
+  /**
+   * Only with requeue, for a pool's job. This worker has no handler for the job, but a newer one may.
+   * The first 20 such nacks of a job use no attempt.
+   *
+   * @generated from field: bool unhandled = 20;
+   */
+  unhandled: boolean;
 };
 
 /**
@@ -866,7 +974,7 @@ export type Nack = Message<"aether.v1.Nack"> & {
  * Use `create(NackSchema)` to create a new message.
  */
 export const NackSchema: GenMessage<Nack> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 9);
+  messageDesc(file_aether_v1_messaging, 11);
 
 /**
  * DeadLetterNotice reports to a sender that the gateway dead-lettered its message. The
@@ -919,7 +1027,7 @@ export type DeadLetterNotice = Message<"aether.v1.DeadLetterNotice"> & {
  * Use `create(DeadLetterNoticeSchema)` to create a new message.
  */
 export const DeadLetterNoticeSchema: GenMessage<DeadLetterNotice> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 10);
+  messageDesc(file_aether_v1_messaging, 12);
 
 /**
  * HistoryGap notifies a receiver that messages were lost. It precedes the next message of the
@@ -968,7 +1076,7 @@ export type HistoryGap = Message<"aether.v1.HistoryGap"> & {
  * Use `create(HistoryGapSchema)` to create a new message.
  */
 export const HistoryGapSchema: GenMessage<HistoryGap> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 11);
+  messageDesc(file_aether_v1_messaging, 13);
 
 /**
  * Reason is the cause of the gap.
@@ -1022,7 +1130,7 @@ export enum HistoryGap_Reason {
  * Describes the enum aether.v1.HistoryGap.Reason.
  */
 export const HistoryGap_ReasonSchema: GenEnum<HistoryGap_Reason> = /*@__PURE__*/
-  enumDesc(file_aether_v1_messaging, 11, 0);
+  enumDesc(file_aether_v1_messaging, 13, 0);
 
 /**
  * InboxQuery asks how far the session has finished the messages to its own address. Extension urn:aether:inbox.
@@ -1041,7 +1149,7 @@ export type InboxQuery = Message<"aether.v1.InboxQuery"> & {
  * Use `create(InboxQuerySchema)` to create a new message.
  */
 export const InboxQuerySchema: GenMessage<InboxQuery> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 12);
+  messageDesc(file_aether_v1_messaging, 14);
 
 /**
  * InboxProgress answers an InboxQuery.
@@ -1068,7 +1176,7 @@ export type InboxProgress = Message<"aether.v1.InboxProgress"> & {
  * Use `create(InboxProgressSchema)` to create a new message.
  */
 export const InboxProgressSchema: GenMessage<InboxProgress> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 13);
+  messageDesc(file_aether_v1_messaging, 15);
 
 /**
  * MessageStatusRequest asks for the status of a message. Its sender, its receiver and operators may
@@ -1093,7 +1201,7 @@ export type MessageStatusRequest = Message<"aether.v1.MessageStatusRequest"> & {
  * Use `create(MessageStatusRequestSchema)` to create a new message.
  */
 export const MessageStatusRequestSchema: GenMessage<MessageStatusRequest> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 14);
+  messageDesc(file_aether_v1_messaging, 16);
 
 /**
  * MessageStatus answers a MessageStatusRequest.
@@ -1142,7 +1250,7 @@ export type MessageStatus = Message<"aether.v1.MessageStatus"> & {
  * Use `create(MessageStatusSchema)` to create a new message.
  */
 export const MessageStatusSchema: GenMessage<MessageStatus> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 15);
+  messageDesc(file_aether_v1_messaging, 17);
 
 /**
  * State is the delivery state of the message.
@@ -1188,7 +1296,7 @@ export enum MessageStatus_State {
  * Describes the enum aether.v1.MessageStatus.State.
  */
 export const MessageStatus_StateSchema: GenEnum<MessageStatus_State> = /*@__PURE__*/
-  enumDesc(file_aether_v1_messaging, 15, 0);
+  enumDesc(file_aether_v1_messaging, 17, 0);
 
 /**
  * MessageType classifies a payload. Zero is accepted and means OPAQUE.

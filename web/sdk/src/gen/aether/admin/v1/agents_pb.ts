@@ -370,7 +370,8 @@ export type ControlAgentRequest = Message<"aether.admin.v1.ControlAgentRequest">
   tokensPerCallerDay?: bigint | undefined;
 
   /**
-   * With paused, it sets pauses_tasks. With running or per_caller, it sets limits_tasks.
+   * With paused, it sets pauses_tasks; without it, a pause covers tasks. With running or per_caller, it
+   * sets limits_tasks.
    *
    * @generated from field: optional bool tasks = 8;
    */

@@ -17,7 +17,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/totals.proto.
  */
 export const file_aether_admin_v1_totals: GenFile = /*@__PURE__*/
-  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvdG90YWxzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEiJgoNVG90YWxzUmVxdWVzdBIVCg13aXRoX3dhcm5pbmdzGAEgASgIIuMGCg5Ub3RhbHNSZXNwb25zZRIYChBiYWNrbG9nX21lc3NhZ2VzGAEgASgDEhkKEWJhY2tsb2dfYWRkcmVzc2VzGAIgASgDEhkKEW9sZGVzdF9tZXNzYWdlX21zGAMgASgDEhQKDHF1ZXVlZF90YXNrcxgEIAEoAxIdChVvbGRlc3RfcXVldWVkX3Rhc2tfbXMYBSABKAMSFAoMZGVhZF9sZXR0ZXJzGAYgASgDEhUKDWNvdW50ZWRfYXRfbXMYByABKAMSEwoLdW5hdmFpbGFibGUYCCADKAkSKgoFY2FsbHMYCSABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIvCgtuZWFyX2xpbWl0cxgKIAMoCzIaLmFldGhlci5hZG1pbi52MS5OZWFyTGltaXQSMQoId2ViaG9va3MYCyADKAsyHy5hZXRoZXIuYWRtaW4udjEuV2ViaG9va0JhY2tsb2cSLAoKbG9nX2xvc3NlcxgNIAMoCzIYLmFldGhlci5hZG1pbi52MS5Mb2dMb3NzEjAKCGZhaWx1cmVzGA4gASgLMh4uYWV0aGVyLmFkbWluLnYxLkZhaWx1cmVDb3VudHMSLwoLcm91dGVfd2FpdHMYFCADKAsyGi5hZXRoZXIuYWRtaW4udjEuUm91dGVXYWl0Eh4KFmNhbGxzX3dhaXRpbmdfZm9yX3Jvb20YFSABKAMSNQoOYmxvY2tpbmdfdGFza3MYFiADKAsyHS5hZXRoZXIuYWRtaW4udjEuQmxvY2tpbmdUYXNrEjQKDm1lc3NhZ2VfbG9zc2VzGB4gAygLMhwuYWV0aGVyLmFkbWluLnYxLk1lc3NhZ2VMb3NzEhYKDnF1b3RhX2ZhbGxiYWNrGB8gASgJEh4KFmNsb3NlZF93aW5kb3dfbWVzc2FnZXMYICABKAMSJgoZb2xkZXN0X2F3YWl0ZWRfbWVzc2FnZV9tcxghIAEoA0gAiAEBEioKBXRhc2tzGCggASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxDb3VudHMSMgoIdW5zZXJ2ZWQYKSADKAsyIC5hZXRoZXIuYWRtaW4udjEuVW5zZXJ2ZWRBZGRyZXNzQhwKGl9vbGRlc3RfYXdhaXRlZF9tZXNzYWdlX21zIjUKD1Vuc2VydmVkQWRkcmVzcxIPCgdhZGRyZXNzGAEgASgJEhEKCW9sZGVzdF9tcxgCIAEoAyJVCgtNZXNzYWdlTG9zcxIMCgRraW5kGAEgASgJEhEKCXdvcmtzcGFjZRgCIAEoCRIQCghtZXNzYWdlcxgDIAEoAxITCgtmb3VuZF9hdF9tcxgEIAEoAyI/CgxCbG9ja2luZ1Rhc2sSDwoHcGF0dGVybhgBIAEoCRINCgVhZ2VudBgCIAEoCRIPCgd0YXNrX2lkGAMgASgJIkAKCVJvdXRlV2FpdBINCgVyb3V0ZRgBIAEoCRIRCgl3b3Jrc3BhY2UYAiABKAkSEQoJb2xkZXN0X21zGAMgASgDIr0BCg1GYWlsdXJlQ291bnRzEhQKDGZhaWxlZF90YXNrcxgBIAEoAxIYChBmYWlsaW5nX2xhdW5jaGVzGAIgASgDEjAKCGxhdW5jaGVzGAMgAygLMh4uYWV0aGVyLmFkbWluLnYxLkZhaWxpbmdMYXVuY2gSGAoQcmV0cmllZF9tZXNzYWdlcxgEIAEoAxIwCgdyZXRyaWVkGAUgAygLMh8uYWV0aGVyLmFkbWluLnYxLlJldHJpZWRBZGRyZXNzIjEKDUZhaWxpbmdMYXVuY2gSDwoHYWRkcmVzcxgBIAEoCRIPCgd0YXNrX2lkGAIgASgJIjMKDlJldHJpZWRBZGRyZXNzEg8KB2FkZHJlc3MYASABKAkSEAoIbWVzc2FnZXMYAiABKAMiKAoVRXhwbGFpbkFkZHJlc3NSZXF1ZXN0Eg8KB2FkZHJlc3MYASABKAkidAoWRXhwbGFpbkFkZHJlc3NSZXNwb25zZRIWCg5vZmZsaW5lX3JlYXNvbhgBIAEoCRIuCghtZXNzYWdlcxgCIAMoCzIcLmFldGhlci5hZG1pbi52MS5PcGVuTWVzc2FnZRISCgppbmNvbXBsZXRlGAMgASgIImQKC09wZW5NZXNzYWdlEhIKCm1lc3NhZ2VfaWQYASABKAkSEAoIcG9zaXRpb24YAiABKAQSDgoGc291cmNlGAMgASgJEg8KB3N1YmplY3QYBCABKAkSDgoGcmVhc29uGAUgASgJIkIKB0xvZ0xvc3MSEQoJcGFydGl0aW9uGAEgASgFEhMKC2ZvdW5kX2F0X21zGAIgASgDEg8KB2RhbWFnZWQYAyABKAgiWAoJTmVhckxpbWl0EhEKCXdvcmtzcGFjZRgBIAEoCRILCgNrZXkYAiABKAkSDAoEdXNlZBgDIAEoAxINCgVsaW1pdBgEIAEoAxIOCgZob2xkZXIYBSABKAkiWwoOV2ViaG9va0JhY2tsb2cSEAoIZW5kcG9pbnQYASABKAkSDgoGZXZlbnRzGAIgASgDEhEKCW9sZGVzdF9tcxgDIAEoAxIUCgx1bmNvbmZpZ3VyZWQYBCABKAgiZAoHQmFja2xvZxIPCgdhZGRyZXNzGAEgASgJEhAKCG1lc3NhZ2VzGAIgASgDEhAKCHJldHJ5aW5nGAMgASgDEhEKCW9sZGVzdF9tcxgEIAEoAxIRCgljb25uZWN0ZWQYBSABKAgiWwoTTGlzdEJhY2tsb2dzUmVxdWVzdBIOCgZwcmVmaXgYASABKAkSDQoFb3JkZXIYAiABKAkSEQoJcGFnZV9zaXplGAMgASgFEhIKCnBhZ2VfdG9rZW4YBCABKAkitwEKFExpc3RCYWNrbG9nc1Jlc3BvbnNlEioKCGJhY2tsb2dzGAEgAygLMhguYWV0aGVyLmFkbWluLnYxLkJhY2tsb2cSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhcKD3RvdGFsX2FkZHJlc3NlcxgDIAEoAxIWCg50b3RhbF9tZXNzYWdlcxgEIAEoAxIVCg1jb3VudGVkX2F0X21zGAUgASgDEhIKCmluY29tcGxldGUYBiABKAgidgoJVGFza1F1ZXVlEhEKCXdvcmtzcGFjZRgBIAEoCRIMCgRtb2RlGAIgASgJEg4KBnRhcmdldBgDIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgEIAEoCRINCgV0YXNrcxgFIAEoAxIRCglvbGRlc3RfbXMYBiABKAMiUQoVTGlzdFRhc2tRdWV1ZXNSZXF1ZXN0EhEKCXdvcmtzcGFjZRgBIAEoCRIRCglwYWdlX3NpemUYAiABKAUSEgoKcGFnZV90b2tlbhgDIAEoCSKfAQoWTGlzdFRhc2tRdWV1ZXNSZXNwb25zZRIqCgZxdWV1ZXMYASADKAsyGi5hZXRoZXIuYWRtaW4udjEuVGFza1F1ZXVlEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRIUCgx0b3RhbF9xdWV1ZXMYAyABKAMSEwoLdG90YWxfdGFza3MYBCABKAMSFQoNY291bnRlZF9hdF9tcxgFIAEoA0I/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM", [file_aether_admin_v1_calls]);
+  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvdG90YWxzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEiJgoNVG90YWxzUmVxdWVzdBIVCg13aXRoX3dhcm5pbmdzGAEgASgIIuMGCg5Ub3RhbHNSZXNwb25zZRIYChBiYWNrbG9nX21lc3NhZ2VzGAEgASgDEhkKEWJhY2tsb2dfYWRkcmVzc2VzGAIgASgDEhkKEW9sZGVzdF9tZXNzYWdlX21zGAMgASgDEhQKDHF1ZXVlZF90YXNrcxgEIAEoAxIdChVvbGRlc3RfcXVldWVkX3Rhc2tfbXMYBSABKAMSFAoMZGVhZF9sZXR0ZXJzGAYgASgDEhUKDWNvdW50ZWRfYXRfbXMYByABKAMSEwoLdW5hdmFpbGFibGUYCCADKAkSKgoFY2FsbHMYCSABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIvCgtuZWFyX2xpbWl0cxgKIAMoCzIaLmFldGhlci5hZG1pbi52MS5OZWFyTGltaXQSMQoId2ViaG9va3MYCyADKAsyHy5hZXRoZXIuYWRtaW4udjEuV2ViaG9va0JhY2tsb2cSLAoKbG9nX2xvc3NlcxgNIAMoCzIYLmFldGhlci5hZG1pbi52MS5Mb2dMb3NzEjAKCGZhaWx1cmVzGA4gASgLMh4uYWV0aGVyLmFkbWluLnYxLkZhaWx1cmVDb3VudHMSLwoLcm91dGVfd2FpdHMYFCADKAsyGi5hZXRoZXIuYWRtaW4udjEuUm91dGVXYWl0Eh4KFmNhbGxzX3dhaXRpbmdfZm9yX3Jvb20YFSABKAMSNQoOYmxvY2tpbmdfdGFza3MYFiADKAsyHS5hZXRoZXIuYWRtaW4udjEuQmxvY2tpbmdUYXNrEjQKDm1lc3NhZ2VfbG9zc2VzGB4gAygLMhwuYWV0aGVyLmFkbWluLnYxLk1lc3NhZ2VMb3NzEhYKDnF1b3RhX2ZhbGxiYWNrGB8gASgJEh4KFmNsb3NlZF93aW5kb3dfbWVzc2FnZXMYICABKAMSJgoZb2xkZXN0X2F3YWl0ZWRfbWVzc2FnZV9tcxghIAEoA0gAiAEBEioKBXRhc2tzGCggASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxDb3VudHMSMgoIdW5zZXJ2ZWQYKSADKAsyIC5hZXRoZXIuYWRtaW4udjEuVW5zZXJ2ZWRBZGRyZXNzQhwKGl9vbGRlc3RfYXdhaXRlZF9tZXNzYWdlX21zIjUKD1Vuc2VydmVkQWRkcmVzcxIPCgdhZGRyZXNzGAEgASgJEhEKCW9sZGVzdF9tcxgCIAEoAyJVCgtNZXNzYWdlTG9zcxIMCgRraW5kGAEgASgJEhEKCXdvcmtzcGFjZRgCIAEoCRIQCghtZXNzYWdlcxgDIAEoAxITCgtmb3VuZF9hdF9tcxgEIAEoAyI/CgxCbG9ja2luZ1Rhc2sSDwoHcGF0dGVybhgBIAEoCRINCgVhZ2VudBgCIAEoCRIPCgd0YXNrX2lkGAMgASgJIkAKCVJvdXRlV2FpdBINCgVyb3V0ZRgBIAEoCRIRCgl3b3Jrc3BhY2UYAiABKAkSEQoJb2xkZXN0X21zGAMgASgDIoACCg1GYWlsdXJlQ291bnRzEhQKDGZhaWxlZF90YXNrcxgBIAEoAxIYChBmYWlsaW5nX2xhdW5jaGVzGAIgASgDEjAKCGxhdW5jaGVzGAMgAygLMh4uYWV0aGVyLmFkbWluLnYxLkZhaWxpbmdMYXVuY2gSGAoQcmV0cmllZF9tZXNzYWdlcxgEIAEoAxIwCgdyZXRyaWVkGAUgAygLMh8uYWV0aGVyLmFkbWluLnYxLlJldHJpZWRBZGRyZXNzEhQKDHNpbGVudF90YXNrcxgKIAEoAxIrCgZzaWxlbnQYCyADKAsyGy5hZXRoZXIuYWRtaW4udjEuU2lsZW50VGFzayI/CgpTaWxlbnRUYXNrEg8KB3Rhc2tfaWQYASABKAkSDgoGd29ya2VyGAIgASgJEhAKCHNpbmNlX21zGAMgASgDIjEKDUZhaWxpbmdMYXVuY2gSDwoHYWRkcmVzcxgBIAEoCRIPCgd0YXNrX2lkGAIgASgJIjMKDlJldHJpZWRBZGRyZXNzEg8KB2FkZHJlc3MYASABKAkSEAoIbWVzc2FnZXMYAiABKAMiKAoVRXhwbGFpbkFkZHJlc3NSZXF1ZXN0Eg8KB2FkZHJlc3MYASABKAkidAoWRXhwbGFpbkFkZHJlc3NSZXNwb25zZRIWCg5vZmZsaW5lX3JlYXNvbhgBIAEoCRIuCghtZXNzYWdlcxgCIAMoCzIcLmFldGhlci5hZG1pbi52MS5PcGVuTWVzc2FnZRISCgppbmNvbXBsZXRlGAMgASgIImQKC09wZW5NZXNzYWdlEhIKCm1lc3NhZ2VfaWQYASABKAkSEAoIcG9zaXRpb24YAiABKAQSDgoGc291cmNlGAMgASgJEg8KB3N1YmplY3QYBCABKAkSDgoGcmVhc29uGAUgASgJIkIKB0xvZ0xvc3MSEQoJcGFydGl0aW9uGAEgASgFEhMKC2ZvdW5kX2F0X21zGAIgASgDEg8KB2RhbWFnZWQYAyABKAgiWAoJTmVhckxpbWl0EhEKCXdvcmtzcGFjZRgBIAEoCRILCgNrZXkYAiABKAkSDAoEdXNlZBgDIAEoAxINCgVsaW1pdBgEIAEoAxIOCgZob2xkZXIYBSABKAkiWwoOV2ViaG9va0JhY2tsb2cSEAoIZW5kcG9pbnQYASABKAkSDgoGZXZlbnRzGAIgASgDEhEKCW9sZGVzdF9tcxgDIAEoAxIUCgx1bmNvbmZpZ3VyZWQYBCABKAgiZAoHQmFja2xvZxIPCgdhZGRyZXNzGAEgASgJEhAKCG1lc3NhZ2VzGAIgASgDEhAKCHJldHJ5aW5nGAMgASgDEhEKCW9sZGVzdF9tcxgEIAEoAxIRCgljb25uZWN0ZWQYBSABKAgiWwoTTGlzdEJhY2tsb2dzUmVxdWVzdBIOCgZwcmVmaXgYASABKAkSDQoFb3JkZXIYAiABKAkSEQoJcGFnZV9zaXplGAMgASgFEhIKCnBhZ2VfdG9rZW4YBCABKAkitwEKFExpc3RCYWNrbG9nc1Jlc3BvbnNlEioKCGJhY2tsb2dzGAEgAygLMhguYWV0aGVyLmFkbWluLnYxLkJhY2tsb2cSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhcKD3RvdGFsX2FkZHJlc3NlcxgDIAEoAxIWCg50b3RhbF9tZXNzYWdlcxgEIAEoAxIVCg1jb3VudGVkX2F0X21zGAUgASgDEhIKCmluY29tcGxldGUYBiABKAgidgoJVGFza1F1ZXVlEhEKCXdvcmtzcGFjZRgBIAEoCRIMCgRtb2RlGAIgASgJEg4KBnRhcmdldBgDIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgEIAEoCRINCgV0YXNrcxgFIAEoAxIRCglvbGRlc3RfbXMYBiABKAMiUQoVTGlzdFRhc2tRdWV1ZXNSZXF1ZXN0EhEKCXdvcmtzcGFjZRgBIAEoCRIRCglwYWdlX3NpemUYAiABKAUSEgoKcGFnZV90b2tlbhgDIAEoCSKfAQoWTGlzdFRhc2tRdWV1ZXNSZXNwb25zZRIqCgZxdWV1ZXMYASADKAsyGi5hZXRoZXIuYWRtaW4udjEuVGFza1F1ZXVlEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRIUCgx0b3RhbF9xdWV1ZXMYAyABKAMSEwoLdG90YWxfdGFza3MYBCABKAMSFQoNY291bnRlZF9hdF9tcxgFIAEoA0I/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM", [file_aether_admin_v1_calls]);
 
 /**
  * TotalsRequest asks for a TotalsResponse.
@@ -381,6 +381,19 @@ export type FailureCounts = Message<"aether.admin.v1.FailureCounts"> & {
    * @generated from field: repeated aether.admin.v1.RetriedAddress retried = 5;
    */
   retried: RetriedAddress[];
+
+  /**
+   * The running tasks that have not reported for an hour, and the five that have been silent for longest.
+   * They do not include calls, launches and the tasks of timers.
+   *
+   * @generated from field: int64 silent_tasks = 10;
+   */
+  silentTasks: bigint;
+
+  /**
+   * @generated from field: repeated aether.admin.v1.SilentTask silent = 11;
+   */
+  silent: SilentTask[];
 };
 
 /**
@@ -389,6 +402,39 @@ export type FailureCounts = Message<"aether.admin.v1.FailureCounts"> & {
  */
 export const FailureCountsSchema: GenMessage<FailureCounts> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_totals, 6);
+
+/**
+ * SilentTask is a running task that may hang.
+ *
+ * @generated from message aether.admin.v1.SilentTask
+ */
+export type SilentTask = Message<"aether.admin.v1.SilentTask"> & {
+  /**
+   * @generated from field: string task_id = 1;
+   */
+  taskId: string;
+
+  /**
+   * The identity of its worker.
+   *
+   * @generated from field: string worker = 2;
+   */
+  worker: string;
+
+  /**
+   * The time of its last report. If it has made none since it began to run, that time.
+   *
+   * @generated from field: int64 since_ms = 3;
+   */
+  sinceMs: bigint;
+};
+
+/**
+ * Describes the message aether.admin.v1.SilentTask.
+ * Use `create(SilentTaskSchema)` to create a new message.
+ */
+export const SilentTaskSchema: GenMessage<SilentTask> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_totals, 7);
 
 /**
  * FailingLaunch is a launch that has failed, and that no working process has followed.
@@ -412,7 +458,7 @@ export type FailingLaunch = Message<"aether.admin.v1.FailingLaunch"> & {
  * Use `create(FailingLaunchSchema)` to create a new message.
  */
 export const FailingLaunchSchema: GenMessage<FailingLaunch> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 7);
+  messageDesc(file_aether_admin_v1_totals, 8);
 
 /**
  * RetriedAddress counts the retried messages of an address or a pool.
@@ -436,7 +482,7 @@ export type RetriedAddress = Message<"aether.admin.v1.RetriedAddress"> & {
  * Use `create(RetriedAddressSchema)` to create a new message.
  */
 export const RetriedAddressSchema: GenMessage<RetriedAddress> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 8);
+  messageDesc(file_aether_admin_v1_totals, 9);
 
 /**
  * ExplainAddressRequest names an address with a single consumer, or a pool.
@@ -455,7 +501,7 @@ export type ExplainAddressRequest = Message<"aether.admin.v1.ExplainAddressReque
  * Use `create(ExplainAddressRequestSchema)` to create a new message.
  */
 export const ExplainAddressRequestSchema: GenMessage<ExplainAddressRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 9);
+  messageDesc(file_aether_admin_v1_totals, 10);
 
 /**
  * ExplainAddressResponse has handlers' errors, so the audit log records its reader.
@@ -490,7 +536,7 @@ export type ExplainAddressResponse = Message<"aether.admin.v1.ExplainAddressResp
  * Use `create(ExplainAddressResponseSchema)` to create a new message.
  */
 export const ExplainAddressResponseSchema: GenMessage<ExplainAddressResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 10);
+  messageDesc(file_aether_admin_v1_totals, 11);
 
 /**
  * OpenMessage is a message that a consumer has now, or that waits for a retry.
@@ -531,7 +577,7 @@ export type OpenMessage = Message<"aether.admin.v1.OpenMessage"> & {
  * Use `create(OpenMessageSchema)` to create a new message.
  */
 export const OpenMessageSchema: GenMessage<OpenMessage> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 11);
+  messageDesc(file_aether_admin_v1_totals, 12);
 
 /**
  * LogLoss reports that a partition of the log has lost confirmed entries.
@@ -564,7 +610,7 @@ export type LogLoss = Message<"aether.admin.v1.LogLoss"> & {
  * Use `create(LogLossSchema)` to create a new message.
  */
 export const LogLossSchema: GenMessage<LogLoss> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 12);
+  messageDesc(file_aether_admin_v1_totals, 13);
 
 /**
  * NearLimit is a limit that is nearly or fully used.
@@ -611,7 +657,7 @@ export type NearLimit = Message<"aether.admin.v1.NearLimit"> & {
  * Use `create(NearLimitSchema)` to create a new message.
  */
 export const NearLimitSchema: GenMessage<NearLimit> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 13);
+  messageDesc(file_aether_admin_v1_totals, 14);
 
 /**
  * WebhookBacklog describes the events that an endpoint has not accepted yet.
@@ -651,7 +697,7 @@ export type WebhookBacklog = Message<"aether.admin.v1.WebhookBacklog"> & {
  * Use `create(WebhookBacklogSchema)` to create a new message.
  */
 export const WebhookBacklogSchema: GenMessage<WebhookBacklog> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 14);
+  messageDesc(file_aether_admin_v1_totals, 15);
 
 /**
  * Backlog is an address or a pool that has pending messages.
@@ -672,7 +718,7 @@ export type Backlog = Message<"aether.admin.v1.Backlog"> & {
   messages: bigint;
 
   /**
-   * The messages that wait for a retry.
+   * The messages that wait for a retry, and one that its consumer retries in place.
    *
    * @generated from field: int64 retrying = 3;
    */
@@ -698,7 +744,7 @@ export type Backlog = Message<"aether.admin.v1.Backlog"> & {
  * Use `create(BacklogSchema)` to create a new message.
  */
 export const BacklogSchema: GenMessage<Backlog> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 15);
+  messageDesc(file_aether_admin_v1_totals, 16);
 
 /**
  * ListBacklogsRequest selects and orders backlogs.
@@ -738,7 +784,7 @@ export type ListBacklogsRequest = Message<"aether.admin.v1.ListBacklogsRequest">
  * Use `create(ListBacklogsRequestSchema)` to create a new message.
  */
 export const ListBacklogsRequestSchema: GenMessage<ListBacklogsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 16);
+  messageDesc(file_aether_admin_v1_totals, 17);
 
 /**
  * ListBacklogsResponse is a page of backlogs. A backlog that changes between two pages may be
@@ -791,7 +837,7 @@ export type ListBacklogsResponse = Message<"aether.admin.v1.ListBacklogsResponse
  * Use `create(ListBacklogsResponseSchema)` to create a new message.
  */
 export const ListBacklogsResponseSchema: GenMessage<ListBacklogsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 17);
+  messageDesc(file_aether_admin_v1_totals, 18);
 
 /**
  * TaskQueue is the queued tasks and calls that wait for the same workers.
@@ -841,7 +887,7 @@ export type TaskQueue = Message<"aether.admin.v1.TaskQueue"> & {
  * Use `create(TaskQueueSchema)` to create a new message.
  */
 export const TaskQueueSchema: GenMessage<TaskQueue> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 18);
+  messageDesc(file_aether_admin_v1_totals, 19);
 
 /**
  * ListTaskQueuesRequest selects task queues; empty fields match all.
@@ -872,7 +918,7 @@ export type ListTaskQueuesRequest = Message<"aether.admin.v1.ListTaskQueuesReque
  * Use `create(ListTaskQueuesRequestSchema)` to create a new message.
  */
 export const ListTaskQueuesRequestSchema: GenMessage<ListTaskQueuesRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 19);
+  messageDesc(file_aether_admin_v1_totals, 20);
 
 /**
  * ListTaskQueuesResponse is a page of task queues, the longest first.
@@ -913,5 +959,5 @@ export type ListTaskQueuesResponse = Message<"aether.admin.v1.ListTaskQueuesResp
  * Use `create(ListTaskQueuesResponseSchema)` to create a new message.
  */
 export const ListTaskQueuesResponseSchema: GenMessage<ListTaskQueuesResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 20);
+  messageDesc(file_aether_admin_v1_totals, 21);
 
