@@ -15,6 +15,18 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
+// Signal says which processes of a replica get SIGTERM first. The zero value is SignalWorker.
+type Signal string
+
+const (
+	// SignalWorker selects the process in which an SDK uses the replica's token; see [process.StartWorker].
+	SignalWorker Signal = "worker"
+	// SignalCommand selects the command; see [process.Group.CommandFirst].
+	SignalCommand Signal = "command"
+	// SignalGroup selects the whole process group.
+	SignalGroup Signal = "group"
+)
+
 // Command is the program of the replicas.
 type Command struct {
 	Args []string
@@ -26,9 +38,8 @@ type Command struct {
 	Prefix bool
 	// StopTimeout is the time between SIGTERM and SIGKILL.
 	StopTimeout time.Duration
-	// CommandFirst is [process.Group.CommandFirst].
-	CommandFirst bool
-	Logger       *slog.Logger
+	Signal      Signal
+	Logger      *slog.Logger
 }
 
 // Run is an [Options.Process].
@@ -67,17 +78,12 @@ func (c *Command) run(ctx context.Context, start *aetherv1.LauncherStatus_Start,
 		defer outPipe.finish()
 		cmd.Stdout, pipes = outPipe.input, append(pipes, outPipe)
 	}
-	group, err := process.Start(cmd, nil)
+	group, err := c.start(cmd, start.GetIdentity())
 	for _, p := range pipes {
 		p.input.Close() // the command has its own copy
 	}
 	if err != nil {
 		return err
-	}
-	group.CommandFirst = c.CommandFirst
-	group.OnLeftBehind = func() {
-		c.Logger.Warn("the command exited before the processes that it started, so --signal command did not let them finish; "+
-			"if it is a wrapper such as npm start or sh -c, run the program directly or with exec", "identity", start.GetIdentity())
 	}
 	stop := sync.OnceFunc(func() {
 		if group.Stop(c.StopTimeout) {
@@ -96,6 +102,25 @@ func (c *Command) run(ctx context.Context, start *aetherv1.LauncherStatus_Start,
 	}
 	exited(Exit{Cause: fmt.Sprintf("the command ended (%s)", cmd.ProcessState), Output: last.lines(start.GetToken()), Success: cmd.ProcessState.Success()})
 	return nil
+}
+
+func (c *Command) start(cmd *exec.Cmd, identity string) (*process.Group, error) {
+	if c.Signal != SignalCommand && c.Signal != SignalGroup {
+		return process.StartWorker(cmd, func(err error) {
+			c.Logger.Warn("cannot create a temporary file, so a stop will also end the subprocesses of the replica's handlers; "+
+				"set TMPDIR to a writable directory", "identity", identity, "error", err)
+		})
+	}
+	group, err := process.Start(cmd, nil)
+	if err != nil {
+		return nil, err
+	}
+	group.CommandFirst = c.Signal == SignalCommand
+	group.OnLeftBehind = func() {
+		c.Logger.Warn("the command exited before the processes that it started, so --signal command did not let them finish; "+
+			"if it is a wrapper such as npm start or sh -c, remove that flag, or run the program with exec", "identity", identity)
+	}
+	return group, nil
 }
 
 // environment returns the variables of a replica. Of two with one name, package exec takes the last.

@@ -1,5 +1,6 @@
 // Package process runs a command in a process group of its own, and ends the whole group: when it is
-// told to, and when the calling program is killed. It knows no protocol.
+// told to, and when the calling program is killed. It also reaps the orphans of a container (reaper_linux.go).
+// It knows no protocol.
 package process
 
 import (
@@ -24,10 +25,11 @@ type Group struct {
 	// OnLeftBehind, which may be nil, is called by Stop if the command exits at that signal before the rest of the group.
 	OnLeftBehind func()
 
-	cmd    *exec.Cmd
-	input  io.Closer
-	exited chan struct{}
-	guard  guard
+	cmd     *exec.Cmd
+	input   io.Closer
+	workers *pidFile // may be nil
+	exited  chan struct{}
+	guard   guard
 }
 
 // guard ends a group if the program dies.
@@ -42,7 +44,25 @@ var noGuard = guard{skipTerm: func() {}, dismiss: func() {}}
 // Start starts cmd and waits for it in the background. input is the writing end of the command's
 // standard input, if the end of that input tells the command to exit; otherwise it is nil.
 func Start(cmd *exec.Cmd, input io.Closer) (*Group, error) {
-	g := &Group{cmd: cmd, input: input, exited: make(chan struct{})}
+	return start(&Group{cmd: cmd, input: input})
+}
+
+// StartWorker is [Start] for a command that runs a worker, directly or behind a script. The worker appends its
+// process id to the file in the variable AETHER_PID_FILE, and Stop then sends SIGTERM to the rest of the group only
+// once the worker has exited. Without such a worker, the whole group gets the signal at once. That also holds if the
+// file cannot be created, which warn reports.
+func StartWorker(cmd *exec.Cmd, warn func(error)) (*Group, error) {
+	workers, err := newPIDFile()
+	if err != nil {
+		warn(err)
+		return Start(cmd, nil)
+	}
+	cmd.Env = append(cmd.Environ(), pidFileVariable+"="+workers.file.Name())
+	return start(&Group{cmd: cmd, workers: workers})
+}
+
+func start(g *Group) (*Group, error) {
+	g.exited = make(chan struct{})
 	started := make(chan error)
 	go func() {
 		defer close(g.exited)
@@ -50,12 +70,13 @@ func Start(cmd *exec.Cmd, input io.Closer) (*Group, error) {
 		runtime.LockOSThread()
 		defer runtime.UnlockOSThread()
 		var err error
-		g.guard, err = startGuarded(cmd, input != nil)
+		g.guard, err = startGuarded(g.cmd, g.input != nil, g.workers.directory())
 		if started <- err; err == nil {
-			_ = cmd.Wait() // ProcessState has the outcome
+			_ = g.cmd.Wait() // ProcessState has the outcome
 		}
 	}()
 	if err := <-started; err != nil {
+		g.workers.remove()
 		return nil, err
 	}
 	return g, nil
@@ -69,6 +90,7 @@ func (g *Group) Exited() <-chan struct{} { return g.exited }
 // needed. It must be called once.
 func (g *Group) Stop(patience time.Duration) (killed bool) {
 	defer g.guard.dismiss()
+	defer g.workers.remove()
 	if g.input != nil {
 		// The helpers of a command that has exited do not read the input.
 		_ = g.input.Close() // it may be closed already
@@ -80,7 +102,7 @@ func (g *Group) Stop(patience time.Duration) (killed bool) {
 	deadline := time.Now().Add(patience)
 	g.terminate(patience)
 	// A wrapper, such as a shell, exits before the server that it has started.
-	if killed = g.runsAfter(time.Until(deadline)); killed {
+	if killed = holdsAfter(time.Until(deadline), g.runs); killed {
 		signalGroup(g.cmd.Process, true)
 	}
 	<-g.exited
@@ -90,27 +112,36 @@ func (g *Group) Stop(patience time.Duration) (killed bool) {
 // terminate sends SIGTERM to each process at most once, because many programs end at once at a second one.
 func (g *Group) terminate(patience time.Duration) {
 	g.guard.skipTerm()
+	deadline := time.Now().Add(patience)
 	if g.CommandFirst && !g.hasExited() {
-		deadline := time.Now().Add(patience)
 		signalCommand(g.cmd.Process)
 		select {
 		case <-g.exited:
 		case <-time.After(patience):
 			return
 		}
-		if g.runsAfter(min(helperGrace, time.Until(deadline)/2)) && g.OnLeftBehind != nil {
+		if holdsAfter(min(helperGrace, time.Until(deadline)/2), g.runs) && g.OnLeftBehind != nil {
 			g.OnLeftBehind()
 		}
+	}
+	for _, pid := range g.workers.read() {
+		if !signalMember(g.cmd.Process, pid) {
+			continue
+		}
+		if holdsAfter(time.Until(deadline), func() bool { return memberRuns(g.cmd.Process, pid) }) {
+			return
+		}
+		break // a later process in the file was started by the worker
 	}
 	signalGroup(g.cmd.Process, false)
 }
 
-// runsAfter waits for some time for the whole group to end, and reports whether it still runs.
-func (g *Group) runsAfter(patience time.Duration) bool {
-	for deadline := time.Now().Add(patience); g.runs() && time.Now().Before(deadline); {
+// holdsAfter waits for some time for a condition to end, and reports whether it still holds.
+func holdsAfter(patience time.Duration, holds func() bool) bool {
+	for deadline := time.Now().Add(patience); holds() && time.Now().Before(deadline); {
 		time.Sleep(pollInterval)
 	}
-	return g.runs()
+	return holds()
 }
 
 func (g *Group) runs() bool { return !g.hasExited() || groupRuns(g.cmd.Process) }

@@ -4,9 +4,12 @@ package process
 
 import (
 	"bufio"
+	"fmt"
 	"io"
 	"os"
 	"os/exec"
+	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -28,7 +31,12 @@ func TestMain(m *testing.M) {
 	if os.Args[2] == "input" {
 		input, _ = cmd.StdinPipe()
 	}
-	g, err := Start(cmd, input)
+	var g *Group
+	if os.Args[2] == "worker" {
+		g, err = StartWorker(cmd, func(err error) { panic(err) })
+	} else {
+		g, err = Start(cmd, input)
+	}
 	if err != nil {
 		panic(err)
 	}
@@ -47,6 +55,7 @@ func TestTheWholeGroupEnds(t *testing.T) {
 		"below a shell":               {"none", `sh -c 'echo ready; sleep 600; :'; :`, ""},
 		"ignores SIGTERM":             {"none", `trap '' TERM; sh -c 'echo ready; sleep 600; :'; :`, ""},
 		"the command ignores SIGTERM": {"command", `trap '' TERM; echo ready; sleep 600; :`, ""},
+		"the worker ignores SIGTERM":  {"worker", `trap '' TERM; ` + announce + `; echo ready; sleep 600; :`, ""},
 		"saves at the end":            {"input", `echo ready; cat; echo saved`, "saved\n"},
 		"ignores the input":           {"input", `echo ready; sleep 600; :`, ""},
 		"leaves a helper too":         {"input", `sleep 600 & echo ready; cat`, ""},
@@ -64,7 +73,8 @@ func TestTheWholeGroupEnds(t *testing.T) {
 					patience = testtier.HangGuard
 				}
 				program := exec.Command(os.Args[0], "supervise", c.mode, c.script, patience.String())
-				program.Stdout = write
+				temp := t.TempDir()
+				program.Env, program.Stdout = append(program.Environ(), "TMPDIR="+temp), write
 				stop, _ := program.StdinPipe()
 				if err := program.Start(); err != nil {
 					t.Fatal(err)
@@ -87,6 +97,9 @@ func TestTheWholeGroupEnds(t *testing.T) {
 					t.Errorf("the group wrote %q and ended with %v; want %q", rest, err, c.want)
 				}
 				_ = program.Wait() // it may report the kill
+				if left, _ := os.ReadDir(temp); len(left) > 0 {
+					t.Errorf("%s is left in the temporary directory", left[0].Name())
+				}
 			})
 		}
 	}
@@ -95,12 +108,20 @@ func TestTheWholeGroupEnds(t *testing.T) {
 // idle is the end of a script that runs until a signal ends it.
 const idle = `echo ready; while :; do sleep 0.05; done`
 
+// announce makes a shell the worker of its group, as an SDK does.
+const announce = `echo $$ >>"$AETHER_PID_FILE"`
+
+// converter is a worker that waits for a subprocess when it gets SIGTERM. The subprocess uses an SDK too.
+const converter = `sh -c '` + announce + `; trap "touch signalled; wait; echo stopped; exit" TERM
+	sh -c "echo \$\$ >>$AETHER_PID_FILE; echo ready; until [ -e signalled ]; do sleep 0.05; done; echo converted" & wait'`
+
 // outputAfterStop stops a script when it is ready, and returns what the group writes from then on.
 // If killed is set, it kills the program as soon as the script has written something.
 func outputAfterStop(t *testing.T, mode, script string, patience time.Duration, killed bool) string {
 	t.Helper()
 	program := exec.CommandContext(t.Context(), os.Args[0], "supervise", mode, script, patience.String())
 	program.Dir = t.TempDir()
+	program.Env = append(program.Environ(), "TMPDIR=.")
 	stop, _ := program.StdinPipe()
 	output, _ := program.StdoutPipe()
 	if err := program.Start(); err != nil {
@@ -132,6 +153,14 @@ func TestWhoGetsSIGTERM(t *testing.T) {
 		"a subprocess finishes": {mode: "command", want: "converted\nstopped\n", script: `trap 'touch signalled; wait; echo stopped; exit' TERM
 			sh -c 'echo ready; until [ -e signalled ]; do sleep 0.05; done; echo converted' & wait`},
 		"the rest follows the command": {mode: "command", want: "stopped\n", script: `sh -c 'trap "echo stopped; exit" TERM; ` + idle + `'; :`},
+		"a worker":                     {mode: "worker", want: "converted\nstopped\n", script: "exec " + converter},
+		"a worker behind a script":     {mode: "worker", want: "converted\nstopped\n", script: converter + "; :"},
+		"a worker behind a trap":       {mode: "worker", want: "converted\nstopped\n", script: "trap : TERM; " + converter + "; :"},
+		"a worker that is not reaped":  {mode: "worker", want: "converted\nstopped\n", script: converter + " & exec sleep 600"},
+		"a worker after another":       {mode: "worker", want: "converted\nstopped\n", script: "sh -c '" + announce + "'; " + converter + "; :"},
+		"no worker behind a trap":      {mode: "worker", want: "stopped\n", script: `trap : TERM; sh -c 'trap "echo stopped; exit" TERM; ` + idle + `'; :`},
+		"the rest follows the worker": {mode: "worker", want: "stopped\n", script: `trap 'echo stopped; exit' TERM
+			sh -c '` + announce + `; echo ready; exec sleep 600'; while :; do sleep 0.05; done`},
 		"the guard does not repeat it": {mode: "none", want: "signal\n", script: `trap 'echo signal' TERM; ` + idle, killed: true},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -152,4 +181,26 @@ func TestWhoGetsSIGTERM(t *testing.T) {
 			t.Errorf("the group wrote %q; want one signal", got)
 		}
 	})
+}
+
+func TestOnlyAMemberOfTheGroupGetsASignal(t *testing.T) {
+	t.Parallel()
+	// The stranger answers a line of input, unless a signal has ended it.
+	stranger := exec.Command("/bin/sh", "-c", "read -r _; echo alive")
+	stranger.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	ask, _ := stranger.StdinPipe()
+	var answer strings.Builder
+	stranger.Stdout = &answer
+	if err := stranger.Start(); err != nil {
+		t.Fatal(err)
+	}
+	pid := int64(stranger.Process.Pid)
+	script := fmt.Sprintf(`printf '%%s\n' %d %d %d "" text >>"$AETHER_PID_FILE"; `, pid, -pid, pid+1<<32)
+	if got := outputAfterStop(t, "worker", script+converter, testtier.HangGuard, false); got != "converted\nstopped\n" {
+		t.Errorf("the group wrote %q", got)
+	}
+	ask.Close()
+	if err := stranger.Wait(); err != nil || answer.String() != "alive\n" {
+		t.Errorf("the process outside the group ended with %v", err)
+	}
 }
