@@ -36,6 +36,11 @@ type Client struct {
 
 	warnings loglimit.Limiter // by topic
 
+	loosePosts  postSet      // those without the context of a running handler
+	heldResults atomic.Int32 // the messages whose settlements wait for posts
+	waitsForLog atomic.Bool  // see [Options.WaitForLog]
+	creations   creationWindow
+
 	handlerCtx     context.Context // ends with ctx, or earlier when Close cuts handlers off
 	cancelHandlers context.CancelFunc
 
@@ -77,6 +82,7 @@ func Connect(ctx context.Context, opts Options) (*Client, error) {
 	if err != nil {
 		return nil, err
 	}
+	announceProcess(c.opts.TaskToken)
 	first, err := c.connectFirst(ctx)
 	if err != nil {
 		c.cancel()
@@ -124,6 +130,10 @@ func newClient(opts Options) (*Client, error) {
 	c.serving = newServing()
 	c.recv = newReceiver(c)
 	c.order = newOrdering(c)
+	c.waitsForLog.Store(opts.WaitForLog)
+	if opts.Handler != nil || opts.TaskHandler != nil {
+		c.noteHandler()
+	}
 	if opts.Recover {
 		c.recovery = &recovery{positions: map[string]uint64{}}
 	}
@@ -203,7 +213,11 @@ func (c *Client) Receive(ctx context.Context) (*Message, error) {
 	if c.opts.Handler != nil {
 		return nil, &Error{Code: CodeInvalidArgument, Message: "Receive and Messages are for clients without a Handler"}
 	}
-	return c.recv.take(ctx)
+	m, err := c.recv.take(ctx)
+	if err == nil {
+		m.posts = c.beginPosts(c.ctx)
+	}
+	return m, err
 }
 
 // Messages ranges over [Client.Receive] until ctx or the client ends; Err then returns
@@ -309,6 +323,7 @@ func (c *Client) finishWork(ctx context.Context, awaitMore func()) error {
 		func() <-chan struct{} { return inBackground(c.served.drain) },
 		func() <-chan struct{} { return inBackground(func() { c.runHook(ctx, "OnClose", c.opts.OnClose) }) },
 		func() <-chan struct{} { return c.sends.close(closedError()) },
+		func() <-chan struct{} { return inBackground(c.awaitHeldResults) },
 	} {
 		select {
 		case <-step():

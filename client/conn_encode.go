@@ -74,7 +74,7 @@ func plainSend(frame *aetherv1.UpstreamMessage) *aetherv1.SendMessage {
 	m := frame.GetSend()
 	if m == nil || len(frame.Batch) > 0 || len(frame.ActiveExtensions) > 0 ||
 		m.Authorization != nil || m.Tracking != nil || len(m.Metadata) > 0 || m.AppWorkspace != "" ||
-		m.TtlMs != 0 || m.AwaitReply || m.ResumesFrom != 0 || m.AgentScopedId || m.Hops != 0 || hasUnknown(frame) || hasUnknown(m) {
+		m.TtlMs != 0 || m.AwaitReply || m.ReportDrop || m.ResumesFrom != 0 || m.AgentScopedId || m.Hops != 0 || hasUnknown(frame) || hasUnknown(m) {
 		return nil
 	}
 	return m

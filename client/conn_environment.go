@@ -9,14 +9,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/input"
 )
 
-// adoptEnvironment completes the options of a process whose launcher has set AETHER_IDENTITY. It changes
+// adoptEnvironment completes the options, also with the identity and the task token that a launcher has set. It changes
 // nothing if Addr is set, so the environment's credential goes only to the environment's gateway.
 func (o *Options) adoptEnvironment(getenv func(string) string) error {
-	identity := getenv("AETHER_IDENTITY")
-	if identity == "" || o.Addr != "" {
+	if o.Addr != "" {
 		return nil
 	}
-	if o.Identity.kind == kindNone {
+	if identity := getenv("AETHER_IDENTITY"); identity != "" && o.Identity.kind == kindNone {
 		if o.Identity = workerIdentity(identity); o.Identity.kind == kindNone {
 			return refused(CodeInvalidArgument, "AETHER_IDENTITY is %q, which is not a tb, ta, ag or tu address", identity)
 		}
@@ -27,8 +26,8 @@ func (o *Options) adoptEnvironment(getenv func(string) string) error {
 	return o.readEnvironment(getenv)
 }
 
-// ReadEnvironment completes the options from AETHER_ADDR, AETHER_TOKEN, AETHER_CA and AETHER_PLAINTEXT, for a
-// program that chooses its own identity. The address defaults to 127.0.0.1:50051. It changes nothing if Addr is set.
+// ReadEnvironment completes the options from AETHER_ADDR, AETHER_TOKEN, AETHER_CA and AETHER_PLAINTEXT, as
+// [Connect] does. The address defaults to 127.0.0.1:50051. It changes nothing if Addr is set.
 func (o *Options) ReadEnvironment() error {
 	if o.Addr != "" {
 		return nil

@@ -2,6 +2,26 @@ package client
 
 import "testing"
 
+func TestAProgramThatNamesItsIdentityReadsTheEnvironment(t *testing.T) {
+	t.Parallel()
+	env := map[string]string{"AETHER_ADDR": "a:1", "AETHER_TOKEN": "token"}
+	getenv := func(name string) string { return env[name] }
+	own := Agent("w", "i", "s")
+	if o := (Options{Identity: own}); o.adoptEnvironment(getenv) != nil || o.Identity != own || o.Addr != "a:1" || o.Token != "token" {
+		t.Errorf("got %+v", o)
+	}
+	if o := (Options{Identity: own, APIKey: "key"}); o.adoptEnvironment(getenv) != nil || o.Addr != "a:1" || o.Token != "" {
+		t.Errorf("with its own credential: %+v", o)
+	}
+	if o := (Options{Identity: own, Addr: "elsewhere:1"}); o.adoptEnvironment(getenv) != nil || o.Token != "" {
+		t.Errorf("another gateway gets %+v", o)
+	}
+	clear(env)
+	if o := (Options{Identity: own}); o.adoptEnvironment(getenv) != nil || o.Addr != "127.0.0.1:50051" {
+		t.Errorf("without variables: %+v", o)
+	}
+}
+
 func TestOptionsComeFromTheLauncher(t *testing.T) {
 	t.Parallel()
 	env := map[string]string{"AETHER_ADDR": "a:1, b:2", "AETHER_TASK_TOKEN": "tt_x", "AETHER_TOKEN": "other", "AETHER_PLAINTEXT": "true"}

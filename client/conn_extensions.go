@@ -8,12 +8,20 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
-// commonExtensions are the wire extensions that every client declares; aether.v1.ExtensionDeclaration describes them.
+// commonExtensions are the wire extensions that every client requires; aether.v1.ExtensionDeclaration describes them.
 var commonExtensions = []string{
 	"urn:aether:jobs", "urn:aether:flow", "urn:aether:tasks", "urn:aether:calls", "urn:aether:apps", "urn:aether:files",
 	"urn:aether:live", "urn:aether:journal", "urn:aether:deploys", "urn:aether:reports", "urn:aether:viewers",
 	"urn:aether:outages", "urn:aether:inbox", "urn:aether:drain", "urn:aether:delays", "urn:aether:schedules",
 	"urn:aether:watchers", httpcall.Extension,
+}
+
+const extensionTries = "urn:aether:tries"
+
+// optionalExtensions are declared by every client, and used only in a session that supports them.
+var optionalExtensions = []string{
+	extensionOrder,
+	extensionTries,
 }
 
 // requiredExtensions returns the extensions that a client with these options declares, and needs in every session.
@@ -34,7 +42,7 @@ func (o *Options) requiredExtensions() []string {
 // declareExtensions adds the extensions to the first frame of a stream. It marks none as required, because the
 // gateway's rejection would name only one of them, and not the remedy.
 func (c *Client) declareExtensions(init *aetherv1.InitConnection) {
-	for _, uri := range c.opts.requiredExtensions() {
+	for _, uri := range slices.Concat(c.opts.requiredExtensions(), optionalExtensions) {
 		init.Extensions = append(init.Extensions, &aetherv1.ExtensionDeclaration{Uri: uri})
 	}
 }

@@ -100,3 +100,15 @@ func TestAPlainClientDeclaresNoExtensionOfAnOption(t *testing.T) {
 		g.close(c, p)
 	})
 }
+
+func TestAClientWorksWithoutItsOptionalExtensions(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		c, p := g.connect(g.options(), func() *peer { return g.welcomeWithout(optionalExtensions...) })
+		for _, uri := range optionalExtensions {
+			if !slices.ContainsFunc(p.init.GetExtensions(), func(d *aetherv1.ExtensionDeclaration) bool { return d.GetUri() == uri }) {
+				t.Errorf("the client does not declare %s", uri)
+			}
+		}
+		g.close(c, p)
+	})
+}

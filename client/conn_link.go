@@ -233,6 +233,8 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 		reply := newMessage(c, f.Reply)
 		reply.session = l
 		c.requests.copied(reply)
+	case *aetherv1.DownstreamMessage_DroppedRequest:
+		c.requests.dropped(f.DroppedRequest)
 	case *aetherv1.DownstreamMessage_Receipt:
 		c.sends.stored(f.Receipt)
 	case *aetherv1.DownstreamMessage_Error:

@@ -28,6 +28,8 @@ type query struct {
 	trying func(*link)
 	// concurrent: the gateway runs the request beside others, so the client writes it in no order; see [link.postFrame].
 	concurrent bool
+	// place orders the tries of a task's creation among those of other creations; it is nil for any other query.
+	place *creationPlace
 }
 
 // The backoff between two tries of a query that the gateway could not serve.
@@ -45,6 +47,11 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 	failures := 0
 	var last *Error // of the try before
 	for {
+		if q.place != nil {
+			// During a break, all unanswered creations return to their places. The next wait reports an error.
+			_, _ = c.awaitLink(ctx)
+			q.place.awaitTurn(ctx)
+		}
 		l, e := c.awaitLink(ctx)
 		if e != nil {
 			return nil, abandoned(last, e)
@@ -56,14 +63,16 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 		if q.concurrent {
 			send = l.postFrame
 		}
-		answer, e := l.call(ctx, send, q.frame, q.failed)
+		answer, e := l.call(ctx, q.place.sender(send), q.frame, q.failed)
 		if e == nil && q.rejection != nil {
 			e = q.rejection(answer)
 			c.order.observe(e)
 		}
-		switch {
-		case e == nil:
+		if e == nil {
 			return answer, nil
+		}
+		q.place.requeue()
+		switch {
 		case e.Code == CodeGaveUp:
 			return nil, abandoned(last, e)
 		case !q.idempotent || ctx.Err() != nil:

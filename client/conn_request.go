@@ -102,6 +102,9 @@ func (cs *calls) detach(l *link) {
 	}
 }
 
+// frameSender writes or queues a frame in one session.
+type frameSender func(context.Context, *aetherv1.UpstreamMessage) error
+
 // explainFor is how long the error that explains a failed answer may take to
 // follow on it.
 const explainFor = time.Second
@@ -121,7 +124,7 @@ func (c *Client) call(ctx context.Context, make func(id string) *aetherv1.Upstre
 
 // call sends the request that make builds for an id, and waits for its response. A response for
 // which failed is true is followed by an error frame with the reason.
-func (l *link) call(ctx context.Context, send func(context.Context, *aetherv1.UpstreamMessage) error, make func(id string) *aetherv1.UpstreamMessage, failed func(*aetherv1.DownstreamMessage) bool) (*aetherv1.DownstreamMessage, *Error) {
+func (l *link) call(ctx context.Context, send frameSender, make func(id string) *aetherv1.UpstreamMessage, failed func(*aetherv1.DownstreamMessage) bool) (*aetherv1.DownstreamMessage, *Error) {
 	c := l.c
 	id := "c" + strconv.FormatUint(c.requestSeq.Add(1), 36)
 	w := c.calls.open(id, l)

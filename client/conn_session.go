@@ -27,6 +27,9 @@ type Session struct {
 	// Epoch increases with each session of the identity. Use it as a fencing token for
 	// writes to other systems.
 	Epoch uint64
+	// History names the history of the gateway's store, or is empty if no gateway has named it. When it changes, a
+	// restore may have undone the program's writes, and the client handles redelivered messages again.
+	History string
 	// ServerVersion is for display.
 	ServerVersion string
 	// PublicURL begins the gateway's A2A and MCP URLs. It is empty without [Options.Card].
@@ -39,6 +42,7 @@ func newSession(id Identity, ack *aetherv1.ConnectionAck) Session {
 		MaxPayload:    int(min(ack.GetMaxPayloadBytes(), maxFrame-frameRoom)),
 		Heartbeat:     milliseconds(ack.GetHeartbeatIntervalMs()),
 		Epoch:         ack.GetEpoch(),
+		History:       ack.GetHistoryId(),
 		ServerVersion: ack.GetServerVersion(),
 	}
 	if ms := ack.GetCredentialExpiresAtMs(); ms > 0 {

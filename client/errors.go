@@ -114,7 +114,6 @@ type Error struct {
 
 	notStored  bool // a send: surely not stored
 	idempotent bool // a send: a retry with the same id is deduplicated
-	impatient  bool // a send: WaitForLog would have kept it waiting
 	terminal   bool // a connection: the failure is permanent
 	cause      error
 	stack      string // a step: where the handler ran it

@@ -167,7 +167,8 @@ func (g *gateway) welcomePatiently() *peer {
 	return g.welcomeWith(func(ack *aetherv1.ConnectionAck) { ack.HeartbeatIntervalMs = rareHeartbeatsMS })
 }
 
-// ackOf returns the response of a gateway of 1.0.0, which accepts each extension that the SDK declares.
+// ackOf returns the response of a gateway of 1.0.0. It accepts each extension that the SDK declares, but wants no
+// reports of failed tries, which test/conformance checks.
 func ackOf(init *aetherv1.InitConnection) *aetherv1.ConnectionAck {
 	ack := &aetherv1.ConnectionAck{
 		SessionId: "session-" + init.GetResumeSessionId(), Resumed: init.GetResumeSessionId() != "",
@@ -175,7 +176,7 @@ func ackOf(init *aetherv1.InitConnection) *aetherv1.ConnectionAck {
 		Batch: init.GetDelivery().GetBatch(), MarksErrors: true, AgentScopedIds: true,
 	}
 	for _, declared := range init.GetExtensions() {
-		ack.NegotiatedExtensions = append(ack.NegotiatedExtensions, &aetherv1.NegotiatedExtension{Uri: declared.GetUri(), Supported: true})
+		ack.NegotiatedExtensions = append(ack.NegotiatedExtensions, &aetherv1.NegotiatedExtension{Uri: declared.GetUri(), Supported: declared.GetUri() != extensionTries})
 	}
 	return ack
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/aether-gateway/gateway/client/internal/taskkey"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
@@ -70,10 +71,13 @@ type Message struct {
 	client   *Client
 	session  *link      // see Session
 	try      *try       // nil unless it is the copy for a try of Options.InOrder
+	posts    *workPosts // nil until the program gets the message
 	key      messageKey // zero without an ID
 	givenKey string     // IncomingMessage.key
 	position uint64
 	placed   bool
+	// firstStoredMS is Time, or that of the first message if this is the replay of a dead letter.
+	firstStoredMS int64
 
 	tracked bool // it has a delivery id, and so is acknowledged
 	voted   bool // it is shared, and its sender asked for the outcome
@@ -85,8 +89,11 @@ type Message struct {
 	deliveries []uint64  // those of all copies that arrived on link
 	first      [1]uint64 // backs deliveries until a second copy arrives
 	verdict    verdict
-	started    bool      // the program has taken this job
-	since      time.Time // when this job arrived or, once started, began
+	void       bool         // it belongs to an earlier history of the store, so its result does not count
+	handling   bool         // its handler has not returned
+	started    bool         // the program has taken this job
+	since      time.Time    // when this job arrived or, once started, began
+	run        *taskkey.Run // see runOfMessageIn
 }
 
 // Principal is a kind, such as "user", and an id.
@@ -136,7 +143,8 @@ func (m *Message) shared() bool { return !m.tracked || m.voted }
 // Ack acknowledges the message, so that the gateway does not redeliver it. Only the
 // first call of Ack, Nack, DeadLetter or Drop has an effect. None has an effect on a message that
 // needs no acknowledgement, such as an untracked broadcast. Ack does not block: the
-// client sends acknowledgements in batches within milliseconds.
+// client sends acknowledgements in batches within milliseconds, once the gateway has stored
+// the posts that the program has made meanwhile; see [Client.Post].
 func (m *Message) Ack() { m.settle(settlement{verdict: acked}) }
 
 // Nack reports a failed attempt and requests redelivery. By default the gateway
@@ -151,12 +159,17 @@ func (m *Message) Nack(reason string) { m.NackAfter(reason, 0) }
 func (m *Message) Drop(reason string) { m.settle(failure(dropped, reason, 0)) }
 
 func (m *Message) settle(s settlement) {
-	switch {
-	case m.try != nil:
-		m.client.recv.settleTry(m.try, s)
-	case m.client != nil: // else it was made by a test
-		m.client.recv.settle(m, s)
+	if m.client != nil && !m.client.holdForPosts(m, s) { // a message that a test has made has no client
+		m.settleNow(s)
 	}
+}
+
+func (m *Message) settleNow(s settlement) {
+	if m.try != nil {
+		m.client.recv.settleTry(m.try, s)
+		return
+	}
+	m.client.recv.settle(m, s)
 }
 
 // Drop wraps a handler's error to reject the message without redelivery, or to fail the
@@ -188,6 +201,7 @@ func newMessage(c *Client, in *aetherv1.IncomingMessage) *Message {
 		Type: Type(in.GetMessageType()), Payload: in.GetPayload(), Subject: in.GetSubject(),
 		Metadata: in.GetMetadata(), Workspace: in.GetWorkspace(), Redelivered: in.GetRedelivered(), Roles: in.GetRoles(),
 		Attempt: int(in.GetFailedAttempts()) + 1, client: c, tracked: in.GetDeliveryId() != 0, givenKey: in.GetKey(),
+		firstStoredMS: cmp.Or(in.GetFirstStoredMs(), in.GetTimestampMs()),
 	}
 	m.voted = m.tracked && toMany(m.Topic)
 	if m.ID != "" {

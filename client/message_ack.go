@@ -30,6 +30,9 @@ const (
 // It acknowledges cumulatively up to the oldest open delivery, and individually beyond it. Gaps in
 // the ids do not block it: only a received delivery can be open.
 type ackLog struct {
+	reportsTries bool // the session supports extensionTries
+	tries        []*aetherv1.DeliveryAck
+
 	entries  []ackEntry // rising ids, from head on
 	head     int
 	open     int    // unsettled entries that count against the window
@@ -94,16 +97,27 @@ func (a *ackLog) settle(id uint64, s settlement, batch int, now time.Time) bool 
 	case released:
 		a.released = append(a.released, id)
 	default:
-		a.nacks = append(a.nacks, s.nack(id))
+		// The gateway keeps only the latest report, so the next message's must not come between these two.
+		if a.reportsTries && s.deadLetter && s.tries > 1 {
+			a.tried(id, s.tries, s.reason, s.nack(id))
+		} else {
+			a.nacks = append(a.nacks, s.nack(id))
+		}
 	}
 	a.urgent = true
 	return true
 }
 
+// tried records the failed tries of a delivery, in a frame that also has its nack, if any. The session supports that.
+func (a *ackLog) tried(id uint64, tries int, reason string, nack ...*aetherv1.Nack) {
+	report := &aetherv1.FailedTry{DeliveryId: id, Tries: uint32(tries), Reason: reason}
+	a.tries = append(a.tries, &aetherv1.DeliveryAck{FailedTry: report, Nack: nack})
+}
+
 // due reports whether to flush now, and otherwise after how long; 0 means never.
 func (a *ackLog) due(batch int, now time.Time) (bool, time.Duration) {
 	switch {
-	case a.closing:
+	case a.closing, len(a.tries) > 0:
 		return true, 0
 	case a.fresh == 0:
 		return false, 0
@@ -118,7 +132,7 @@ func (a *ackLog) due(batch int, now time.Time) (bool, time.Duration) {
 // in frames of their own, so that a cumulative acknowledgement never covers a delivery that was not
 // processed.
 func (a *ackLog) flush() []*aetherv1.DeliveryAck {
-	var frames []*aetherv1.DeliveryAck
+	frames := a.tries
 	for some := range slices.Chunk(a.nacks, nackFrame) {
 		frames = append(frames, &aetherv1.DeliveryAck{Nack: some})
 	}
@@ -140,6 +154,6 @@ func (a *ackLog) flush() []*aetherv1.DeliveryAck {
 	if a.closing {
 		frames, a.closing = append(frames, &aetherv1.DeliveryAck{Closing: true, Retrying: a.retrying}), false
 	}
-	a.nacks, a.released, a.singles, a.fresh, a.urgent = nil, nil, a.singles[:0], 0, false
+	a.tries, a.nacks, a.released, a.singles, a.fresh, a.urgent = nil, nil, nil, a.singles[:0], 0, false
 	return frames
 }

@@ -53,9 +53,11 @@ func (c *Client) serve() {
 
 // callHandler runs the handler, and translates its result. It does not recover from a panic.
 func (c *Client) callHandler(m *Message) (s settlement, err error) {
-	ctx := ContextWithTraceparent(c.handlerCtx, m.Metadata[traceparentName])
-	if err = c.opts.Handler(ctx, m); err != nil {
-		s = messageFailureOf(err) // it calls the error's methods, which may panic too
+	ctx := m.beginRun(ContextWithTraceparent(c.handlerCtx, m.Metadata[traceparentName]))
+	defer ctx.End()
+	m.posts = c.beginPosts(ctx)
+	if err = c.opts.Handler(m.posts, m); err != nil {
+		s = m.failureFor(err) // it calls the error's methods, which may panic too
 	} else if !c.opts.ExplicitAcks {
 		s.verdict = acked
 	}
@@ -69,6 +71,9 @@ func (c *Client) handlerCrashed(m *Message, recovered any) error {
 func (c *Client) handled(m *Message, s settlement, err error) {
 	if err != nil {
 		c.reportFailure(m, err)
+	}
+	if c.holdForPosts(m, s) {
+		s = settlement{}
 	}
 	c.recv.done(m, s)
 }

@@ -74,6 +74,10 @@ type settlement struct {
 	delay   time.Duration // before the next attempt; 0 is the gateway's backoff
 	// deadLetter goes with the verdict requeued, and asks the gateway to skip the remaining attempts.
 	deadLetter bool
+	// unhandled goes with the verdict requeued; see [Unhandled].
+	unhandled bool
+	// tries counts the tries of Options.InOrder that a dead letter has had.
+	tries int
 	// raised marks the text of a handler's error, which the program has not chosen for the sender.
 	raised bool
 }
@@ -103,7 +107,7 @@ func messageFailureOf(err error) settlement {
 // isChosen reports whether a handler has chosen the whole text of its error for the sender or caller.
 func isChosen(err error) bool {
 	switch err.(type) { //nolint:errorlint // a wrapper can add text that was not meant for them
-	case *finalError, *dropError, *deadLetterError:
+	case *finalError, *dropError, *deadLetterError, *unhandledError:
 		return true
 	}
 	return false
@@ -127,6 +131,7 @@ func (s settlement) delayMS() int64 { return (s.delay + time.Millisecond - 1).Mi
 func (s settlement) nack(id uint64) *aetherv1.Nack {
 	return &aetherv1.Nack{
 		DeliveryId: id, Reason: s.reason, Requeue: s.verdict == requeued, RetryAfterMs: s.delayMS(), DeadLetter: s.deadLetter, Chosen: new(!s.raised),
+		Unhandled: s.unhandled,
 	}
 }
 

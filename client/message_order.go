@@ -65,12 +65,15 @@ type failedTries struct {
 	counted   int
 	uncounted int // since the last counted one
 	due       time.Time
+	reason    string // of the last one
 }
 
 // try is one run of the handler, which gets its own copy of the message. receiver.mu guards result.
 type try struct {
 	original *Message
+	number   int
 	result   settlement
+	ended    chan struct{} // closed when result is set
 }
 
 func newOrdering(c *Client) *ordering {
@@ -95,6 +98,9 @@ func (o *ordering) handle(m *Message) {
 		tries, o.failed = o.failed, failedTries{}
 	}
 	for {
+		if !tries.due.IsZero() {
+			o.c.recv.reportTries(m, tries)
+		}
 		l := o.awaitTry(m, tries.due)
 		if l == nil {
 			if !tries.due.IsZero() {
@@ -117,10 +123,10 @@ func (o *ordering) handle(m *Message) {
 		if tries.counted == maxTries {
 			o.retrying.Store(false)
 			last = result
-			last.deadLetter, last.delay = true, 0
+			last.deadLetter, last.delay, last.tries = true, 0, maxTries
 			return
 		}
-		tries.due = time.Now().Add(cmp.Or(result.delay, backoff))
+		tries.due, tries.reason = time.Now().Add(cmp.Or(result.delay, backoff)), result.reason
 	}
 }
 
@@ -128,8 +134,8 @@ func (o *ordering) handle(m *Message) {
 // such a failure counts.
 func (o *ordering) runTry(m *Message, l *link, earlier failedTries) (result settlement, counts bool) {
 	c, outages := o.c, o.outages.Load()
-	copied := c.recv.copyForTry(m)
-	copied.session, copied.Attempt = l, earlier.counted+1
+	copied := c.recv.copyForTry(m, earlier.counted+1)
+	copied.session = l
 	copied.Redelivered = m.Redelivered || !earlier.due.IsZero()
 
 	var err error
@@ -147,8 +153,10 @@ func (o *ordering) runTry(m *Message, l *link, earlier failedTries) (result sett
 		returned = true
 	})
 
-	result = c.recv.settleTry(copied.try, result)
-	if err == nil && result.asksForRetry() { // the handler has called Nack
+	copied.settle(result)
+	<-copied.try.ended // a post can still fail the try, so the next message must wait for it
+	result = copied.try.result
+	if err == nil && result.asksForRetry() { // the handler has called Nack, or a post has failed
 		err = errors.New(result.reason)
 	}
 	if err != nil {
@@ -211,8 +219,20 @@ func (r *receiver) awaitDue(m *Message, due time.Time) *link {
 		}
 		r.changed.Wait()
 	}
-	r.own.forget(m.key)
+	if !m.void { // otherwise the key may be its redelivery's
+		r.own.forget(m.key)
+	}
 	return nil
+}
+
+// reportTries tells the session that holds a message why it waits for another try.
+func (r *receiver) reportTries(m *Message, tries failedTries) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if m.link == r.link && r.acks.reportsTries {
+		r.acks.tried(m.deliveries[0], tries.counted, tries.reason)
+		r.link.kick()
+	}
 }
 
 // announceRetry reports that the close interrupts a retry, so that the client's launch begins no cooldown.
@@ -225,24 +245,25 @@ func (r *receiver) announceRetry() {
 }
 
 // copyForTry returns the message as the gateway has delivered it, whatever an earlier try has changed.
-func (r *receiver) copyForTry(m *Message) *Message {
+func (r *receiver) copyForTry(m *Message, number int) *Message {
 	r.mu.Lock()
+	m.run = nil
 	copied := *m
 	r.mu.Unlock()
 	copied.Payload, copied.Metadata = bytes.Clone(m.Payload), maps.Clone(m.Metadata)
-	copied.try = &try{original: m}
+	copied.try, copied.Attempt = &try{original: m, number: number, ended: make(chan struct{})}, number
 	return &copied
 }
 
-// settleTry ends a try, once, and returns its result. It also settles the message, unless that result asks for a retry.
-func (r *receiver) settleTry(t *try, s settlement) settlement {
+// settleTry ends a try, once. It also settles the message, unless the result asks for a retry.
+func (r *receiver) settleTry(t *try, s settlement) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if t.result.verdict == open {
-		t.result = s
+		t.result, s.tries = s, t.number
 		if !s.asksForRetry() {
 			r.settleLocked(t.original, s)
 		}
+		close(t.ended)
 	}
-	return t.result
 }

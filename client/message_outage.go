@@ -1,11 +1,6 @@
 package client
 
-import (
-	"errors"
-	"time"
-
-	"github.com/aether-gateway/gateway/internal/base/loglimit"
-)
+import "time"
 
 // The gateway throttles a send that its log has failed. The send queue retries it as it does any
 // throttled send, but with the limits of this file.
@@ -107,20 +102,13 @@ func outageError(o *outgoing, rejection *Error, cause error) *Error {
 	}
 	e.Details = map[string]string{"reason": rejection.Details["reason"], "topic": e.To, "message_id": e.MessageID}
 	e.cause, e.notStored, e.idempotent = cause, o.writes == 0, elapsed(o.firstWrite) <= repeatFor
-	e.impatient = !o.waitsForLog && !o.failFast && cause == nil
 	return e
 }
 
-// suggestWaitForLog names the option that would have prevented a send's error, at most once in ten minutes. No lock
-// is held, because the program's logger may send.
-func (c *Client) suggestWaitForLog(err error) {
-	e, ok := errors.AsType[*Error](err)
-	if !ok || !e.impatient {
-		return
-	}
-	_, due := c.warnings.Allow(loglimit.Rate{Every: 10 * time.Minute}, time.Now(), "outage")
-	if due {
-		c.opts.failureLog().Warn("a send has failed because the gateway's log is unavailable; to make sends wait for the log, "+
-			"set Options.WaitForLog (docs/build/delivery.md#an-unavailable-log)", "to", e.To)
+// noteHandler makes the client's sends wait for the log, because a handler that fails repeats its work. A user is
+// waiting for the outcome, and should see the error.
+func (c *Client) noteHandler() {
+	if !c.opts.NoWaitForLog && c.opts.Identity.kind != kindUser {
+		c.waitsForLog.Store(true)
 	}
 }

@@ -133,25 +133,35 @@ func TestCloseDuringAnOutageReportsThePost(t *testing.T) {
 	})
 }
 
-func TestLogNamesWaitForLogOnceWhereItWouldHelp(t *testing.T) {
-	for waits, want := range map[bool]int{false: 1, true: 0} {
-		t.Run(strconv.FormatBool(waits), func(t *testing.T) {
+func TestAClientWithAHandlerWaitsForTheLog(t *testing.T) {
+	handler := func(context.Context, *Message) error { return nil }
+	for name, test := range map[string]struct {
+		configure func(*Options)
+		serves    bool
+		waits     time.Duration
+	}{
+		"of messages": {configure: func(o *Options) { o.Handler = handler }, waits: outageLimit},
+		"of tasks":    {configure: func(o *Options) { o.TaskHandler = func(context.Context, *TaskRun) error { return nil } }, waits: outageLimit},
+		"of calls":    {configure: func(*Options) {}, serves: true, waits: outageLimit},
+		"turned off":  {configure: func(o *Options) { o.Handler, o.NoWaitForLog = handler, true }},
+		"of a user":   {configure: func(o *Options) { o.Handler, o.Identity = handler, User("ann", "tab") }},
+	} {
+		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, g *gateway) {
-				var log bytes.Buffer
 				o := g.options()
-				o.WaitForLog, o.Logger = waits, slog.New(slog.NewTextHandler(&log, nil))
+				test.configure(&o)
 				c, p := g.connect(o, g.welcomePatiently)
-				for _, to := range []string{"a", "b"} {
-					pending := startSend(t.Context(), t, c, to, "1")
-					p.failLog(p.expectSend("1"), CodeUnavailable, time.Hour)
-					if _, err := pending.Wait(t.Context()); CodeOf(err) != CodeUnavailable || strings.Contains(err.Error(), "WaitForLog") {
-						t.Errorf("the error is %v", err)
-					}
+				if test.serves {
+					go func() { _ = c.Serve(t.Context(), func(context.Context, *Call) error { return nil }) }() // it ends with the client
+					p.next()
+				}
+				pending, began := startSend(t.Context(), t, c, "a", "1"), time.Now()
+				p.failLog(p.expectSend("1"), CodeUnavailable, time.Hour)
+				_, err := pending.Wait(t.Context())
+				if took := time.Since(began).Round(time.Second); CodeOf(err) != CodeUnavailable || took != test.waits {
+					t.Errorf("after %s of the fake clock: %v", took, err)
 				}
 				g.close(c, p)
-				if got := strings.Count(log.String(), "Options.WaitForLog"); got != want {
-					t.Errorf("%d warnings, want %d: %s", got, want, &log)
-				}
 			})
 		})
 	}

@@ -71,7 +71,8 @@ func (q *sendQueue) expireBuffered(now time.Time, outage *Error, limit int) {
 		next := place.Next()
 		if o := place.Value.(*turn).o; o.outwaited(now) {
 			q.overflow.remove(place)
-			q.notices.put(Refused{Err: outageError(o, outage, nil)})
+			q.postFailed(o, outageError(o, outage, nil))
+			o.endPost()
 			limit--
 		}
 		place = next

@@ -23,7 +23,6 @@ type Pending struct {
 	// MessageID is the message's id.
 	MessageID string
 
-	client  *Client
 	done    chan struct{}
 	receipt Receipt // these two are set before done is closed
 	err     error
@@ -37,7 +36,7 @@ func (p *Pending) Done() <-chan struct{} { return p.done }
 func (p *Pending) Wait(ctx context.Context) (Receipt, error) {
 	select {
 	case <-p.done: // much cheaper than the select below
-		return p.outcome()
+		return p.receipt, p.err
 	default:
 	}
 	select {
@@ -48,14 +47,6 @@ func (p *Pending) Wait(ctx context.Context) (Receipt, error) {
 		default:
 			return Receipt{}, gaveUp("the send is still in flight", ctx.Err())
 		}
-	}
-	return p.outcome()
-}
-
-// outcome returns the result of a send that is done.
-func (p *Pending) outcome() (Receipt, error) {
-	if p.err != nil {
-		p.client.suggestWaitForLog(p.err)
 	}
 	return p.receipt, p.err
 }
@@ -75,6 +66,9 @@ type outgoing struct {
 	awaitReply  bool      // it is a Request
 	deadline    time.Time // of the caller's context; zero if it has none
 	pending     *Pending
+
+	batch          *postBatch // counts a post
+	needsNoReceipt bool       // it is a post that neither outlasts throttling nor can fail a handler
 
 	// Guarded by sendQueue.mu.
 	prev, next  *outgoing
@@ -255,14 +249,28 @@ func (q *sendQueue) end(o *outgoing, r Receipt, err *Error) {
 	if err != nil {
 		o.pending.err = err
 		if o.post {
-			q.notices.put(Refused{Err: err})
+			q.postFailed(o, err)
 		}
 	}
+	o.endPost()
 	close(o.pending.done)
 	q.admit()
 	if q.count == 0 && q.emptied != nil {
 		close(q.emptied)
 		q.emptied = nil
+	}
+}
+
+// postFailed reports the failure of a post to the program, and to the work that has made it.
+func (q *sendQueue) postFailed(o *outgoing, err *Error) {
+	q.notices.put(Refused{Err: err})
+	o.batch.fail(err)
+}
+
+// endPost ends the waits for a post. It ignores any other send.
+func (o *outgoing) endPost() {
+	if o.post {
+		o.batch.remove()
 	}
 }
 
@@ -311,8 +319,8 @@ func (q *sendQueue) next(l *link) *outgoing {
 	m.RequestId, m.AwaitReply, m.Sequence, m.ResumesFrom = o.requestID, o.awaitReply, 0, resumes
 	if !o.failFast {
 		m.Sequence = o.sequence
-	} else if o.post {
-		m.RequestId = "" // a Post needs the receipt only to outlast throttling
+	} else if o.needsNoReceipt {
+		m.RequestId = ""
 	}
 	o.users.Add(1)
 	o.inFlight = true
@@ -359,16 +367,16 @@ func (q *sendQueue) stored(r *aetherv1.SendReceipt) {
 		if t := q.throttles[o.msg.GetTargetTopic()]; t != nil {
 			t.outage = nil
 		}
-		if o.post && r.GetNoConsumers() { // the program never sees this receipt
-			e := refused(CodeNotFound, "the pool %s has no worker and is not durable", o.msg.GetTargetTopic())
-			e.Details = map[string]string{"reason": "no_consumers"}
-			q.notices.put(Refused{Err: e.at(o.msg)})
+		var lost *Error
+		if r.GetNoConsumers() && r.GetStatus() == aetherv1.SendReceipt_STATUS_STORED {
+			lost = refused(CodeNotFound, "the pool %s has no worker and is not durable; connect a worker first", o.msg.GetTargetTopic()).at(o.msg)
+			lost.Details = map[string]string{"reason": "no_consumers"}
 		}
 		q.end(o, Receipt{
 			MessageID: o.msg.GetMessageId(), To: o.msg.GetTargetTopic(), Duplicate: r.GetDuplicate(),
 			Outcome: receiptOutcome(r.GetStatus()), Reason: r.GetReason(), Acked: int(r.GetAcked()), Eligible: int(r.GetEligible()),
 			NoConsumers: r.GetNoConsumers(), CallsOnly: r.GetCallsOnly(), Dropped: r.GetDropped(),
-		}, nil)
+		}, lost)
 		o.release()
 	}
 }

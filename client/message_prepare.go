@@ -14,7 +14,7 @@ import (
 // A prepared send cannot be tracked, and ignores [WithFailFast].
 func (c *Client) PrepareSend(to string, payload []byte, opts ...SendOption) ([]byte, error) {
 	msg := &aetherv1.SendMessage{TargetTopic: to, Payload: payload}
-	if e := applySendOptions(msg, opts); e != nil {
+	if e := c.applySendOptions(msg, opts); e != nil {
 		return nil, e.at(msg)
 	}
 	if _, e := c.checkSend(msg, payload); e != nil {

@@ -30,7 +30,8 @@ type receiver struct {
 	shared  int    // shared messages in queue and turns
 	lost    uint64 // of those, dropped since one was taken
 	busy    map[string]struct{}
-	own     window // detects redeliveries
+	undone  map[messageKey]*Message // void messages whose handlers still run; a redelivery waits for them
+	own     window                  // detects redeliveries
 	others  window
 	link    *link // nil between sessions
 	acks    ackLog
@@ -53,6 +54,7 @@ func newReceiver(c *Client) *receiver {
 		keyed:  c.opts.Handler != nil && c.opts.Concurrency > 1 && !c.opts.Unordered,
 		batch:  min(max(c.opts.MaxUnacked/4, 1), ackBatch),
 		busy:   make(map[string]struct{}),
+		undone: make(map[messageKey]*Message),
 		own:    newWindow(c.opts.DedupeWindow),
 		others: newWindow(c.opts.DedupeWindow),
 		nacks:  nackLog{limit: c.opts.MaxUnacked},
@@ -74,7 +76,7 @@ func (r *receiver) window(m *Message) *window {
 func (r *receiver) attach(l *link) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.link, r.acks, r.attachedAt = l, ackLog{}, time.Now()
+	r.link, r.acks, r.attachedAt = l, ackLog{reportsTries: l.supports(extensionTries)}, time.Now()
 	r.prefetch.enabled = r.client.opts.Identity.kind == kindTask
 }
 
@@ -266,6 +268,7 @@ func (r *receiver) take(ctx context.Context) (*Message, error) {
 			}
 			if r.client.opts.Handler != nil {
 				r.handling++
+				m.handling = true
 			}
 			if m.job {
 				r.jobStarted(m)
@@ -280,16 +283,12 @@ func (r *receiver) take(ctx context.Context) (*Message, error) {
 }
 
 func (r *receiver) ready() *Message {
-	m := r.queue.head
-	if r.keyed {
-		for m != nil {
-			if _, taken := r.busy[m.Source]; !taken {
-				break
-			}
-			m = m.next
+	for m := r.queue.head; m != nil; m = m.next {
+		if _, taken := r.busy[m.Source]; !taken && r.undone[m.key] == nil {
+			return m
 		}
 	}
-	return m
+	return nil
 }
 
 // done ends the run of a handler. It settles the message, unless s is open, and
@@ -298,6 +297,11 @@ func (r *receiver) done(m *Message, s settlement) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.handling--
+	m.handling = false
+	if r.undone[m.key] == m {
+		delete(r.undone, m.key)
+		r.arrived.Signal()
+	}
 	if s.verdict != open {
 		r.settleLocked(m, s)
 	}
@@ -320,14 +324,17 @@ func (r *receiver) settleLocked(m *Message, s settlement) {
 		return
 	}
 	m.verdict = s.verdict
+	if m.started {
+		r.jobSettled(m)
+	}
+	if m.void {
+		return
+	}
 	if m.ID != "" {
 		r.window(m).finish(m.key, s.verdict)
 		if s.verdict == requeued && !m.shared() {
 			r.nacks.add(m, s, m.link != r.link)
 		}
-	}
-	if m.started {
-		r.jobSettled(m)
 	}
 	r.endAll(m, s)
 }

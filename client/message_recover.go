@@ -7,7 +7,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// recovery is the cursor of [Options.Recover], and nil without that option. A broadcast counts as received
+// recovery is the cursor of [Options.Recover], and nil in a client that does not recover. A broadcast counts as received
 // when it arrives, because the receiver keeps it across a reconnect. Only the goroutine that connects and
 // reads uses it.
 type recovery struct {

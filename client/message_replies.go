@@ -43,8 +43,14 @@ type requests struct {
 }
 
 type pendingRequest struct {
-	answer chan *Message // capacity 1
+	answer chan requestEnd // capacity 1
 	began  time.Time
+}
+
+// requestEnd has the reply to a request, or else the reason why the request was dropped.
+type requestEnd struct {
+	reply      *Message
+	dropReason string
 }
 
 func newRequests(n *notices, self func() string) *requests {
@@ -55,8 +61,8 @@ func newRequests(n *notices, self func() string) *requests {
 }
 
 // open starts a request and returns its correlation id.
-func (r *requests) open() (string, <-chan *Message) {
-	id, answer := r.prefix+uuid.NewString()[idPrefix:], make(chan *Message, 1)
+func (r *requests) open() (string, <-chan requestEnd) {
+	id, answer := r.prefix+uuid.NewString()[idPrefix:], make(chan requestEnd, 1)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.waiting[id] = pendingRequest{answer, time.Now()}
@@ -64,19 +70,21 @@ func (r *requests) open() (string, <-chan *Message) {
 }
 
 // close ends a request. A reply that the caller did not take is late.
-func (r *requests) close(id string, answer <-chan *Message) {
+func (r *requests) close(id string, answer <-chan requestEnd) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.end(id)
 	select {
-	case m := <-answer:
-		r.late(m)
+	case end := <-answer:
+		if end.reply != nil {
+			r.late(end.reply)
+		}
 	default:
 	}
 }
 
 // end removes a waiting request and returns its channel, or nil. The lock is held.
-func (r *requests) end(id string) chan<- *Message {
+func (r *requests) end(id string) chan<- requestEnd {
 	p, ok := r.waiting[id]
 	if ok {
 		r.stale[id] = struct{}{}
@@ -94,7 +102,7 @@ func (r *requests) claim(m *Message) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if answer := r.end(id); answer != nil {
-		answer <- m
+		answer <- requestEnd{reply: m}
 	} else if _, v := r.copies.find(m.key); v == open {
 		r.late(m)
 	}
@@ -109,9 +117,19 @@ func (r *requests) copied(m *Message) {
 	defer r.mu.Unlock()
 	if answer := r.end(id); answer != nil {
 		r.copies.finish(m.key, acked)
-		answer <- m
+		answer <- requestEnd{reply: m}
 	}
 	delete(r.stale, id)
+}
+
+// dropped ends a request that no receiver will answer.
+func (r *requests) dropped(d *aetherv1.DroppedRequest) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if answer := r.end(d.GetCorrelationId()); answer != nil {
+		answer <- requestEnd{dropReason: d.GetReason()}
+	}
+	delete(r.stale, d.GetCorrelationId())
 }
 
 // late reports a reply that no request takes. Without OnNotice it logs the first one,

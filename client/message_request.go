@@ -37,7 +37,7 @@ const CodeNoReply Code = "CLIENT_NO_REPLY"
 //
 // The error is that of Send if the message was rejected, or has CodeNoReply if ctx
 // ended first. A pool without consumers gives CodeNoReply at once, with the detail
-// "reason": "no_consumers". With [WithFirst], so does a receiver's Drop or DeadLetter, with the reason
+// "reason": "no_consumers". So does a receiver's Drop or DeadLetter, with the reason
 // "dropped". Principals without an address cannot make requests.
 func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ...SendOption) (*Message, error) {
 	msg := &aetherv1.SendMessage{TargetTopic: to}
@@ -48,7 +48,7 @@ func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ..
 	id, answer := c.requests.open()
 	defer c.requests.close(id, answer)
 	opts = append(opts[:len(opts):len(opts)], WithMetadata(map[string]string{CorrelationID: id, ReplyTo: address}),
-		func(s *aetherv1.SendMessage) { s.AwaitReply = true })
+		func(s *aetherv1.SendMessage) { s.AwaitReply, s.ReportDrop = true, true })
 	p, err := c.SendAsync(ctx, to, payload, opts...)
 	if err != nil {
 		return nil, err
@@ -60,23 +60,23 @@ func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ..
 	stored := p.done
 	for {
 		select {
-		case m := <-answer:
-			return m, nil
-		case <-stored:
-			if _, err := p.outcome(); err != nil {
-				return nil, err
+		case end := <-answer:
+			if end.reply == nil {
+				return nil, droppedError(end.dropReason, to, p.MessageID)
 			}
+			return end.reply, nil
+		case <-stored:
 			if p.receipt.NoConsumers {
 				return nil, &Error{
 					Code: CodeNoReply, Message: "the pool has no worker and is not durable", Retryable: true,
 					To: to, MessageID: p.MessageID, Details: map[string]string{"reason": "no_consumers"},
 				}
 			}
+			if p.err != nil {
+				return nil, p.err
+			}
 			if p.receipt.Dropped && len(answer) == 0 {
-				return nil, &Error{
-					Code: CodeNoReply, Message: "the request was dropped: " + p.receipt.Reason,
-					To: to, MessageID: p.MessageID, Details: map[string]string{"reason": "dropped"},
-				}
+				return nil, droppedError(p.receipt.Reason, to, p.MessageID)
 			}
 			stored = nil
 		case <-overdue:
@@ -88,6 +88,13 @@ func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ..
 		case <-c.done:
 			return nil, c.endError().at(&aetherv1.SendMessage{TargetTopic: to, MessageId: p.MessageID})
 		}
+	}
+}
+
+func droppedError(reason, to, messageID string) *Error {
+	return &Error{
+		Code: CodeNoReply, Message: "the request was dropped: " + reason,
+		To: to, MessageID: messageID, Details: map[string]string{"reason": "dropped"},
 	}
 }
 
@@ -108,8 +115,7 @@ func (c *Client) warnOfCycle(to string) {
 
 // Reply sends a reply with the message's correlation id and type to the address in its
 // [ReplyTo] metadata, or else to its sender. It waits for the receipt as [Client.Send]
-// does. The sender chooses ReplyTo; to reach only the verified sender, Send to
-// m.Source instead.
+// does. The gateway rejects a ReplyTo that is not the sender's own address.
 //
 // Unless it fails fast, it retries for up to a minute while the log is unavailable,
 // because a handler that fails runs again.
@@ -144,7 +150,7 @@ func (c *Client) sendReply(ctx context.Context, to string, payload []byte, opts 
 	failFast := c.opts.FailFast
 	opts = append(opts, func(s *aetherv1.SendMessage) {
 		failFast = failFast || s.GetSequence() == 0 // see enqueue
-		if failed != nil {
+		if failed != nil && s.GetMessageId() == "" {
 			s.MessageId = failed.MessageID
 		}
 	})

@@ -51,7 +51,8 @@ type Receipt struct {
 	// 0 without WithFirst or WithAll.
 	Acked, Eligible int
 	// NoConsumers reports that the address is a worker pool that has no worker and
-	// is not durable. No worker will receive the message.
+	// is not durable. No worker will receive the message. A tracked send is then nacked, and any other
+	// also returns an error with [CodeNotFound].
 	NoConsumers bool
 	// CallsOnly reports that the address is a pool whose connected members take only calls. Use
 	// [Client.Call] to reach them.
@@ -82,7 +83,8 @@ func WithMessageID(id string) SendOption {
 
 // WithAgentScopedID makes the message id belong to the agent and not to this process. All agents and tasks
 // of its implementation in its workspace share the id, and the first message with it counts. So do the processes of a
-// service, and the windows of a user.
+// service, and the windows of a user. An id that contains the [Message.Key] of a job, or the id of a pool's task, on which
+// the client is working, is shared without this option.
 func WithAgentScopedID() SendOption {
 	return func(s *aetherv1.SendMessage) { s.AgentScopedId = true }
 }
@@ -174,15 +176,15 @@ func WithFailFast() SendOption {
 // While there is no connection Send waits for the next one; ctx bounds that. When the
 // gateway throttles the send, the client waits and retries it, in order with the other
 // sends to that address. The send then fails only when ctx ends, or after 30 s if ctx
-// has no deadline; see [WithFailFast]. While the log is unavailable, it fails within 6 s
-// unless [Options.WaitForLog] is set.
+// has no deadline; see [WithFailFast]. [Options.WaitForLog] describes what it does while the log
+// is unavailable.
 func (c *Client) Send(ctx context.Context, to string, payload []byte, opts ...SendOption) (Receipt, error) {
 	p, err := c.SendAsync(ctx, to, payload, opts...)
 	if err != nil {
 		return Receipt{}, err
 	}
 	<-p.done // ends with ctx
-	return p.outcome()
+	return p.receipt, p.err
 }
 
 // SendAsync sends a message and returns a Pending for its receipt. It blocks only at
@@ -197,8 +199,11 @@ func (c *Client) SendAsync(ctx context.Context, to string, payload []byte, opts 
 // the message is in the client's queue. A rejection arrives as a [Refused] notice. A
 // Post waits out throttling like a [Client.Send], until ctx's deadline and for at
 // least 30 s. It waits for an unavailable log in the same way, for at least two minutes.
-// Cancelling ctx does not end it. With fail-fast, a broken connection may lose the message.
-// Safe for concurrent use.
+// Cancelling ctx does not end it. Safe for concurrent use.
+//
+// With the context of a handler or a step, the post belongs to that work: its ack or result waits until the gateway
+// has stored the post, and a post that fails makes the work fail. A post with another context fails no work. It
+// delays the acks and results of the work that is open, and with fail-fast, a broken connection may lose it.
 func (c *Client) Post(ctx context.Context, to string, payload []byte, opts ...SendOption) (messageID string, err error) {
 	p, err := c.enqueue(ctx, to, payload, true, opts)
 	if err != nil {
@@ -215,7 +220,7 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 	msg := o.msg
 	// The queue numbers the send later. Until then, Sequence 0 means fail-fast.
 	msg.TargetTopic, msg.Sequence = to, 1
-	if err := applySendOptions(msg, opts); err != nil {
+	if err := c.applySendOptions(msg, opts); err != nil {
 		return nil, err.at(msg)
 	}
 	continueTrace(ctx, msg)
@@ -232,19 +237,23 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 	o.copyPayload(payload)
 	o.size, o.post = size, post
 	o.failFast, o.awaitReply = c.opts.FailFast || msg.GetSequence() == 0, msg.GetAwaitReply()
-	o.waitsForLog, o.called = (post || c.opts.WaitForLog) && !o.failFast, time.Now()
+	o.waitsForLog, o.called = (post || c.waitsForLog.Load()) && !o.failFast, time.Now()
 	o.requestID = string(strconv.AppendUint(append(make([]byte, 0, 16), 's'), c.requestSeq.Add(1), 36))
-	o.pending = &Pending{MessageID: msg.GetMessageId(), client: c, done: make(chan struct{})}
+	o.pending = &Pending{MessageID: msg.GetMessageId(), done: make(chan struct{})}
 	o.deadline, _ = ctx.Deadline()
+	if post {
+		posts := c.postsOf(ctx)
+		o.batch, o.needsNoReceipt = posts.add(), o.failFast && posts == &c.loosePosts
+	}
 	if err := c.sends.add(ctx, o); err != nil {
-		c.suggestWaitForLog(err)
+		o.endPost()
 		return nil, err
 	}
 	return o.pending, nil
 }
 
 // applySendOptions completes a send that has only its address. Its type and its id get their defaults.
-func applySendOptions(msg *aetherv1.SendMessage, opts []SendOption) *Error {
+func (c *Client) applySendOptions(msg *aetherv1.SendMessage, opts []SendOption) *Error {
 	for _, opt := range opts {
 		if opt == nil {
 			return refused(CodeInvalidArgument, "a SendOption is nil")
@@ -256,6 +265,8 @@ func applySendOptions(msg *aetherv1.SendMessage, opts []SendOption) *Error {
 	}
 	if msg.MessageId == "" {
 		msg.MessageId = newMessageID()
+	} else if c.namesPoolWork(msg.GetMessageId()) {
+		msg.AgentScopedId = true
 	}
 	msg.MessageId = fitMessageID(msg.MessageId)
 	return nil

@@ -73,11 +73,11 @@ type TokenSource func(ctx context.Context) (string, error)
 // breaks; a handler that [Client.Close] cuts off costs no attempt.
 type Handler func(ctx context.Context, m *Message) error
 
-// Options configure a client. Addr and Identity are required; every other field has a
-// usable default.
+// Options configure a client. Identity is required, except under `gateway run`, which
+// sets AETHER_IDENTITY. Every other field has a usable default.
 //
-// Under `gateway run` none is required. If AETHER_IDENTITY is set and Addr is empty, the environment
-// provides the address, and the identity, the credential and TLS unless they are set.
+// If Addr is empty, the environment provides the address, and the credential and TLS unless they are set; see
+// [Options.ReadEnvironment].
 type Options struct {
 	// Addr is the gateway's gRPC address, "host:port", without a scheme such as
 	// "http://". A gRPC target such as "dns:///host:port" or "unix:///path" works
@@ -142,9 +142,9 @@ type Options struct {
 	// begins with that message. InOrder needs a Handler, and is rejected for a pool's worker, with ExplicitAcks, and
 	// with a Concurrency above 1.
 	InOrder bool
-	// Durable makes the pool of this [Task] durable: from then on the pool keeps
-	// its jobs while it has no worker, until retention or until an operator deletes
-	// it. Other identities must leave it false; their addresses are always durable.
+	// Durable makes the pool of this [Task] durable at the connect, which fails if the pool's declaration or a quota
+	// forbids that. Otherwise the pool becomes durable when the worker first asks for a job. A durable pool keeps
+	// its jobs while it has no worker. Other identities must leave it false; their addresses are always durable.
 	Durable bool
 	// ExplicitAcks disables the automatic acknowledgement when a handler returns nil; the
 	// program must call Ack or Nack. An error still nacks the message.
@@ -173,7 +173,7 @@ type Options struct {
 	Echo bool
 	// Recover asks, after each reconnect, for the `uw`, `gu`, `ga` and `metric` messages that the client
 	// has missed. They arrive once and in order for each address. If the gateway cannot supply
-	// them all, OnNotice gets a [Gap] with the reason "reconnected" instead.
+	// them all, OnNotice gets a [Gap] with the reason "reconnected" instead. A user's client always does so.
 	Recover bool
 	// DedupeWindow is the number of processed messages that the client remembers for
 	// deduplication, at about 50 bytes each. Acknowledged and shared messages each have a
@@ -227,9 +227,11 @@ type Options struct {
 	FailFast bool
 	// WaitForLog makes sends, requests and replies wait while the gateway's log is unavailable, as a
 	// [Client.Post] always does. They keep their order, and are stored once. The wait ends with the
-	// context, or after two minutes if that has no deadline. Set it in a program whose handlers send,
-	// because a handler that fails runs again. Without it, or with fail-fast, a send fails within 6 s.
+	// context, or after two minutes if that has no deadline. Otherwise, or with fail-fast, a send fails
+	// within 6 s. It is the default of a client that has a handler of messages, tasks or calls, unless it is a user's.
 	WaitForLog bool
+	// NoWaitForLog turns that default off.
+	NoWaitForLog bool
 
 	// Logger receives lost connections, connection attempts and failures. If it is nil, the failures that
 	// no function returns, such as a handler's panic or error, go to [slog.Default], and the rest is not
@@ -302,6 +304,9 @@ func (o *Options) fill() error {
 	if o.TaskHandler != nil && o.Identity.kind == kindOrchestrator {
 		bad("TaskHandler is for workers; an orchestrator gets its launches as Assigned notices")
 	}
+	if o.WaitForLog && o.NoWaitForLog {
+		bad("both WaitForLog and NoWaitForLog are set")
+	}
 	if o.ExplicitAcks && o.Handler == nil {
 		bad("ExplicitAcks needs a Handler; without one acks are always explicit")
 	}
@@ -333,6 +338,7 @@ func (o *Options) fill() error {
 		// beyond an open one (delivery rule S6).
 		o.DedupeWindow = max(DefaultDedupeWindow, 17*o.MaxUnacked)
 	}
+	o.Recover = o.Recover || o.Identity.kind == kindUser
 	if o.Logger == nil {
 		o.Logger = noLogger
 	}

@@ -19,6 +19,7 @@ import (
 func TestOptionsReportEverythingAtOnce(t *testing.T) {
 	t.Parallel()
 	_, err := Connect(t.Context(), Options{
+		Addr: "localhost", WaitForLog: true, NoWaitForLog: true,
 		Identity: Agent("demo", "", "1"), Workspace: "w", Token: "a", APIKey: "b", ExplicitAcks: true,
 		MaxUnacked: -1, MaxPending: 5000, ConnectTimeout: -1, MinBackoff: time.Hour, MaxBackoff: time.Second,
 	})
@@ -26,7 +27,7 @@ func TestOptionsReportEverythingAtOnce(t *testing.T) {
 		t.Fatalf("error: %v", err)
 	}
 	for _, want := range []string{
-		"Addr", "its implementation is empty", "Workspace", "more than one of", "ExplicitAcks", "MaxUnacked", "MaxPending", "ConnectTimeout", "MinBackoff",
+		"Addr", "NoWaitForLog", "its implementation is empty", "Workspace", "more than one of", "ExplicitAcks", "MaxUnacked", "MaxPending", "ConnectTimeout", "MinBackoff",
 	} {
 		if !strings.Contains(err.Error(), want) {
 			t.Errorf("does not name %s: %v", want, err)
@@ -39,7 +40,6 @@ func TestAddr(t *testing.T) {
 	for addr, want := range map[string]string{
 		"127.0.0.1:50051": "", "gateway.example:1": "", "[::1]:1": "", "localhost:65535": "", "dns:1": "",
 		"unix:///run/x": "", "unix:x": "", "unix-abstract:x": "", "dns:///host:1": "", "dns:host:1": "", "passthrough:///x": "",
-		"":                        "Addr is empty",
 		"localhost":               "such as localhost:50051",
 		"gateway.example":         "such as gateway.example:50051",
 		"http://127.0.0.1:50051":  "such as 127.0.0.1:50051",

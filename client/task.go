@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/google/uuid"
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -57,9 +56,12 @@ type TaskSpec struct {
 	Payload  []byte
 	// Workspace is required if the creator has no workspace.
 	Workspace string
-	// Key is an idempotency key: a retry with the same key returns the original task. If
-	// it is empty, each call creates a task. An equal request from another window of the user, worker of
-	// the pool or replica of the service also returns that task, unless it has failed or was cancelled.
+	// Key is an idempotency key. It names one task of the user, pool, service or agent in a workspace, however that task
+	// ends. A repeat returns that task, and a request for another task gets CodeKeyReused.
+	//
+	// With the context of the handler of a direct message, a job or a timer, a task without a key gets one that is the
+	// same in each run of that handler. If Payload or Metadata differs between runs, set a key that contains
+	// [Message.Key]. The id of the task or call in hand, and [Call.StepKey], have the same effect.
 	Key string
 	// Attempts is the maximum number of attempts, at least 1. Pause is the backoff before
 	// the second attempt and doubles after that; 0 means one second.
@@ -226,10 +228,10 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 	// The gateway assigns a task with a start time like any other, also to its creator.
 	runsHere := c.opts.TaskHandler != nil && s.For == "" && s.Pool == "" && s.StartAt.IsZero()
 	r := &aetherv1.CreateTaskRequest{
-		TaskType: s.Type, Workspace: s.Workspace, Metadata: s.Metadata, Payload: s.Payload, IdempotencyKey: cmp.Or(s.Key, uuid.NewString()),
+		TaskType: s.Type, Workspace: s.Workspace, Metadata: s.Metadata, Payload: s.Payload, IdempotencyKey: s.Key,
 		LaunchParamOverrides: s.LaunchParams, SeparateLaunch: s.SeparateLaunch, ReportTimeoutMs: s.ReportTimeout.Milliseconds(),
 		Viewer: s.Viewer, Notify: s.Notify, StartAtMs: startAtMS(s.StartAt), OutlivesProcess: runsHere,
-		Traceparent: TraceparentFromContext(ctx), Watchers: s.Watchers, IdempotencyKeyDrawn: s.Key == "",
+		Traceparent: TraceparentFromContext(ctx), Watchers: s.Watchers,
 	}
 	switch {
 	case s.For != "" && s.Pool != "":
@@ -248,10 +250,17 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 	if s.Attempts > 1 {
 		r.RetryPolicy = &aetherv1.RetryPolicy{MaxAttempts: int32(s.Attempts), InitialDelayMs: s.Pause.Milliseconds()}
 	}
+	undo, reused := c.setTaskKey(ctx, r)
+	if reused != nil {
+		return "", reused
+	}
+	place := c.creations.enter(r)
 	q := query{
+		place:  place,
+		trying: place.follow,
 		frame: func(id string) *aetherv1.UpstreamMessage {
 			r := proto.CloneOf(r)
-			r.RequestId = id
+			r.RequestId, r.FollowsKey = id, place.follows
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CreateTask{CreateTask: r}}
 		},
 		rejection: func(f *aetherv1.DownstreamMessage) *Error {
@@ -262,16 +271,19 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 	}
 	session := c.Session().ID
 	frame, err := c.persist(ctx, q)
+	place.leave()
 	if err != nil {
+		undo()
 		return "", err
 	}
 	answer := frame.GetCreateTask()
-	if c.opts.OnNotice != nil && (s.Key == "" || answer.GetNoticeFollows() || !TaskStatus(answer.GetStatus()).Over()) {
+	over := TaskStatus(answer.GetStatus()).Over()
+	if c.opts.OnNotice != nil && (r.GetIdempotencyKeyDrawn() || answer.GetNoticeFollows() || !over) {
 		c.tasks.create(answer.GetTaskId(), 1)
 		c.recheckTasks(session)
 	}
-	if runsHere {
-		err = c.served.created(ctx, answer.GetTaskId(), s)
+	if runsHere && !over {
+		err = c.served.created(ctx, answer.GetTaskId(), r)
 	}
 	return answer.GetTaskId(), err
 }

@@ -41,6 +41,7 @@ func newKeptReports(c *Client) *keptReports {
 // keep stores a copy of a report for an attempt, which is 0 if it is unknown.
 func (k *keptReports) keep(report *aetherv1.ProgressReport, attempt int32) {
 	report = proto.CloneOf(report)
+	report.Broadcast = report.GetAttempt() == 0 // the added attempt must not make the report private
 	report.Attempt = attempt
 	k.mu.Lock()
 	defer k.mu.Unlock()

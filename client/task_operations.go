@@ -19,7 +19,7 @@ func (c *Client) ClaimTask(ctx context.Context, id string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_CLAIM, id, "")
 }
 
-// CompleteTask marks a task as completed.
+// CompleteTask marks a task as completed. It first waits for the outcomes of the earlier posts.
 func (c *Client) CompleteTask(ctx context.Context, id string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_COMPLETE, id, "")
 }
@@ -60,7 +60,8 @@ func (c *Client) RejectTask(ctx context.Context, id, reason string) (*TaskInfo, 
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_REJECT, id, reason)
 }
 
-// CancelTask cancels a task and notifies its worker.
+// CancelTask cancels a task and notifies its worker. A task that has already ended stays as it is, and the result
+// shows how it has ended.
 func (c *Client) CancelTask(ctx context.Context, id, reason string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_CANCEL, id, reason)
 }
@@ -88,6 +89,11 @@ func (c *Client) moveTask(ctx context.Context, op aetherv1.TaskOperation_OpType,
 func (c *Client) moveAttempt(ctx context.Context, op aetherv1.TaskOperation_OpType, id string, attempt int32, reason string) (*TaskInfo, error) {
 	if e := checkText("the task id", id, maxID); e != nil {
 		return nil, e
+	}
+	if op == aetherv1.TaskOperation_OP_TYPE_COMPLETE {
+		if err := c.postsOf(ctx).await(ctx); err != nil {
+			return nil, err
+		}
 	}
 	done := func(bool) {}
 	switch op {

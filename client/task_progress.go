@@ -41,8 +41,8 @@ type Progress struct {
 	Completion float64
 	Step       Step
 	// Recipient restricts the report to one agent, task or user window in the workspace,
-	// or to all windows of a user (us::user). Empty means all agents and users of the
-	// workspace or, if the task has a [TaskSpec.Viewer], that viewer. The task's creator then gets it too.
+	// or to all windows of a user (us::user). Empty means the task's creator, and either its
+	// [TaskSpec.Viewer] or the listeners that [Client.Report] and [TaskRun.Report] name.
 	Recipient string
 	// RequestID is passed on to the receivers.
 	RequestID string
@@ -66,7 +66,8 @@ type Progressed struct{ Progress Progress }
 
 func (Progressed) notice() {}
 
-// Report sends a progress report. It waits until the report is written; the gateway
+// Report broadcasts a progress report to the agents and users of the workspace. With the gateway's
+// auth.user_agents, only the users who may reach this client get it. It waits until the report is written; the gateway
 // responds only with rejections, as [Refused] notices. Only agents,
 // tasks and services report. Summary and Step.Detail are never rejected: they are
 // repaired to valid UTF-8 and truncated to 16 KiB.
@@ -77,6 +78,7 @@ func (c *Client) Report(ctx context.Context, p Progress) error { return c.report
 
 // ReportAttempt is [Client.Report] for one attempt of the task p.TaskID. If that attempt has ended, the report is
 // rejected with CodeNotFound: at once if this client has a later attempt, and otherwise in a [Refused] notice.
+// The report has the audience of [TaskRun.Report].
 func (c *Client) ReportAttempt(ctx context.Context, attempt int, p Progress) error {
 	if e := checkAttempt(attempt); e != nil {
 		return e

@@ -6,6 +6,7 @@ import (
 	"runtime/debug"
 	"sync/atomic"
 
+	"github.com/aether-gateway/gateway/client/internal/taskkey"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
@@ -39,7 +40,7 @@ type TaskRun struct {
 func (r *TaskRun) Client() *Client { return r.c }
 
 // Report reports the task's progress, as [Client.Report] does. It ignores p.TaskID, and clamps p.Completion to
-// the range from 0 to 1.
+// the range from 0 to 1. Among users, only the task's creator and viewer get the report.
 func (r *TaskRun) Report(ctx context.Context, p Progress) error {
 	if r.ctx.Err() != nil {
 		return errRunEnded()
@@ -80,7 +81,7 @@ func (r *TaskRun) handle(result chan<- *aetherv1.TaskOperation) {
 		}
 		result <- r.resultOf(&panicError{err, string(debug.Stack())})
 	}()
-	err := r.c.opts.TaskHandler(r.ctx, r)
+	err := r.c.withPosts(taskkey.Begin(r.ctx, taskkey.Name(r.id)), func(ctx context.Context) error { return r.c.opts.TaskHandler(ctx, r) })
 	result <- r.resultOf(err) // it calls the error's methods, which may panic too
 	returned = true
 }
@@ -99,5 +100,8 @@ func (r *TaskRun) resultOf(err error) *aetherv1.TaskOperation {
 	op, retry := failOperation(r.id, r.attempt, err.Error()), failureOf(err)
 	op.Final, op.RetryAfterMs = retry.verdict == dropped, retry.delayMS()
 	op.Failure = handlerFailure(r.c.opts.TaskHandler, err)
+	if r.Pool != "" && isUnhandled(err) {
+		op.Final, op.Failure.Unhandled = false, true
+	}
 	return op
 }

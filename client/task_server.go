@@ -70,9 +70,9 @@ func (s *taskServer) assigned(a *aetherv1.TaskAssignment) {
 }
 
 // created takes a task that the client has created for itself, for which the gateway sends no assignment.
-func (s *taskServer) created(ctx context.Context, id string, spec TaskSpec) error {
+func (s *taskServer) created(ctx context.Context, id string, r *aetherv1.CreateTaskRequest) error {
 	attempt := 1
-	if spec.Key != "" {
+	if !r.GetIdempotencyKeyDrawn() {
 		// The key may name an older task. If that has begun, it is served already or arrives as an inherited one.
 		task, err := s.c.Task(ctx, id)
 		if err != nil || task.Worker != s.worker() || task.Status == TaskRunning || task.Status.Over() {
@@ -80,7 +80,7 @@ func (s *taskServer) created(ctx context.Context, id string, spec TaskSpec) erro
 		}
 		attempt = task.Attempt
 	}
-	s.assigned(&aetherv1.TaskAssignment{TaskId: id, Attempt: int32(attempt), Payload: bytes.Clone(spec.Payload), Metadata: maps.Clone(spec.Metadata)})
+	s.assigned(&aetherv1.TaskAssignment{TaskId: id, Attempt: int32(attempt), Payload: bytes.Clone(r.GetPayload()), Metadata: maps.Clone(r.GetMetadata())})
 	return nil
 }
 

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/client/internal/taskkey"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
@@ -371,7 +372,8 @@ func (t *callTurn) handle(ctx context.Context, s *callServer) (op *aetherv1.Task
 			err = t.confirm(ctx)
 		}
 		if err == nil {
-			err = s.handler(ctx, t.call)
+			run := taskkey.Begin(ctx, taskkey.Name(t.call.ID))
+			err = t.call.c.withPosts(run, func(ctx context.Context) error { return s.handler(ctx, t.call) })
 		}
 		if err == nil {
 			err = t.children.finishRelays(ctx)

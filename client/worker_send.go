@@ -86,12 +86,9 @@ func (m callMessage) try(ctx context.Context, id string) error {
 	defer cancel()
 	hops := m.call.turn.resumption.Assignment.GetCall().GetHops() + 1
 	identify := func(s *aetherv1.SendMessage) { s.MessageId, s.AgentScopedId, s.Hops = id, true, hops }
-	receipt, err := m.call.c.Send(ctx, m.to, m.payload, append(slices.Clip(m.opts), identify)...)
+	_, err := m.call.c.Send(ctx, m.to, m.payload, append(slices.Clip(m.opts), identify)...)
 	if e, ok := errors.AsType[*Error](err); ok && (e.Retryable || !strings.HasPrefix(string(e.Code), "ERR_")) {
 		return RetryAfter(err, sendRetry)
-	}
-	if receipt.NoConsumers {
-		return refused(CodeNotFound, "the pool %s has no worker and is not durable", m.to)
 	}
 	return err
 }

@@ -131,6 +131,7 @@ func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOp
 	defer cancel()
 	defer context.AfterFunc(c.handlerCtx, cancel)()
 	s.busy = map[*callTurn]bool{}
+	c.noteHandler()
 	if e := c.serving.start(c, s); e != nil {
 		return e
 	}

@@ -94,7 +94,11 @@ func RunStepWith[T any](ctx context.Context, call *Call, o StepOptions, fn func(
 		}
 	}
 	s.invoke = func(ctx context.Context, call *Call) (*aetherv1.CallStep, error) {
-		result, err := fn(ctx, call)
+		var result T
+		err := call.c.withPosts(ctx, func(ctx context.Context) (err error) {
+			result, err = fn(ctx, call)
+			return err
+		})
 		if err != nil {
 			return nil, err
 		}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client/internal/journal"
+	"github.com/aether-gateway/gateway/client/internal/taskkey"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
@@ -182,7 +183,7 @@ func (s *stepRun) tryOnce(ctx context.Context) (*aetherv1.CallStep, error) {
 	}
 	inner := *s.call
 	inner.step, inner.StepKey = s.try, s.try.key
-	ctx = context.WithValue(ctx, handlerKey{inner.c}, &inner)
+	ctx = taskkey.BeginStep(context.WithValue(ctx, handlerKey{inner.c}, &inner), taskkey.Name(s.try.key))
 	if s.Timeout > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, s.Timeout)

@@ -11,8 +11,8 @@
 //
 // If no handler takes a message, or its payload cannot be decoded, it becomes a dead letter at once,
 // with the cause. Such a task fails without a further attempt. A broadcast that no handler takes is
-// acknowledged. A handler's own error has the same effect as in package [client].
-// Set [Agent.RetryUnknown] in the workers of a pool, so that a rolling deploy can add handlers.
+// acknowledged. A pool's job or task that no handler takes first waits for a newer worker, as [client.Unhandled]
+// describes. A handler's own error has the same effect as in package [client].
 //
 // An agent that must remember something between messages, or needs timers, keeps a [State]. [Host] runs thousands of
 // agents in one process.
@@ -32,8 +32,7 @@ type Agent struct {
 	// Accept, if it is set, runs before each handler of a message or request, for example to check the
 	// sender. If it returns an error, that is the message's result, and the handler does not run.
 	Accept func(m *client.Message) error
-	// RetryUnknown makes a pool's task or job that no handler takes fail only its attempt. During a rolling deploy, a
-	// newer worker may then get the next one. A request still fails at once, because its sender is waiting.
+	// RetryUnknown has no effect. A pool's task or job that no handler takes always waits for a newer worker.
 	RetryUnknown bool
 
 	routes []route
@@ -142,18 +141,16 @@ func (a *Agent) Run(ctx context.Context, o client.Options) error {
 	return client.Run(ctx, o, a.served.call, a.served.options...)
 }
 
-// Configure sets Handler, TaskHandler, WaitForLog and the handler of [OnHTTP], for a program that connects
+// Configure sets Handler, TaskHandler and the handler of [OnHTTP], for a program that connects
 // by itself. Such a program serves calls with [client.Client.Serve]. A Handler or TaskHandler that is already
 // set gets what no typed handler takes.
 func (a *Agent) Configure(o *client.Options) {
 	otherMessages, otherTasks := o.Handler, o.TaskHandler
-	unknown := &unknownWork{log: o.Logger}
-	o.WaitForLog = true
 	if a.committers != nil {
 		a.committers.configure(o)
 	}
 	o.Handler = func(ctx context.Context, m *client.Message) error {
-		return a.handleMessage(ctx, m, otherMessages, unknown)
+		return a.handleMessage(ctx, m, otherMessages)
 	}
 	if a.served.http != nil {
 		o.HTTPHandler = a.served.http
@@ -165,18 +162,14 @@ func (a *Agent) Configure(o *client.Options) {
 		if otherTasks != nil {
 			return otherTasks(ctx, task)
 		}
-		err := fmt.Errorf("no handler takes the task type %q", task.Type)
-		if a.RetryUnknown && task.Pool != "" {
-			return err
-		}
-		if task.Pool != "" {
-			unknown.suggestRetry("task", "type", task.Type)
-		}
-		return client.Drop(err)
+		return client.Unhandled(fmt.Errorf("no handler takes the task type %q", task.Type))
 	}
 }
 
-func (a *Agent) handleMessage(ctx context.Context, m *client.Message, fallback client.Handler, unknown *unknownWork) error {
+func (a *Agent) handleMessage(ctx context.Context, m *client.Message, fallback client.Handler) error {
+	if a.committers != nil && isRefusedSend(m) {
+		return retryRefusedSend(ctx, m)
+	}
 	handle, name := fallback, []byte(m.Subject)
 	if i := slices.IndexFunc(a.routes, func(r route) bool { return r.filter.Match(name) }); i >= 0 {
 		handle = a.routes[i].handle
@@ -186,15 +179,7 @@ func (a *Agent) handleMessage(ctx context.Context, m *client.Message, fallback c
 		m.Ack() // also with ExplicitAcks
 		return nil
 	case handle == nil:
-		err := fmt.Errorf("no handler takes the subject %q", m.Subject)
-		isJob := ParseAddress(m.Topic).Kind == "tb" && m.Metadata[client.ReplyTo] == ""
-		if a.RetryUnknown && isJob {
-			return err
-		}
-		if isJob {
-			unknown.suggestRetry("job", "subject", m.Subject)
-		}
-		return client.DeadLetter(err)
+		return client.Unhandled(fmt.Errorf("no handler takes the subject %q", m.Subject))
 	case a.Accept != nil:
 		if err := a.Accept(m); err != nil {
 			return err

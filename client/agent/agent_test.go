@@ -3,8 +3,6 @@ package agent
 import (
 	"context"
 	"io"
-	"log/slog"
-	"strings"
 	"testing"
 
 	"github.com/aether-gateway/gateway/client"
@@ -40,38 +38,7 @@ func TestConfigureKeepsTheProgramsHandlers(t *testing.T) {
 	}
 	New().Configure(&o)
 	message, task := o.Handler(t.Context(), &client.Message{}), o.TaskHandler(t.Context(), &client.TaskRun{})
-	if message != io.EOF || task != io.EOF || !o.WaitForLog {
-		t.Errorf("message: %v; task: %v; WaitForLog: %t", message, task, o.WaitForLog)
-	}
-}
-
-func TestLogNamesRetryUnknownOnceWhereItWouldHelp(t *testing.T) {
-	const pool = "tb::demo::worker"
-	for name, test := range map[string]struct {
-		retries  bool
-		task     *client.TaskRun
-		message  *client.Message
-		warnings int
-	}{
-		"a pool's task":     {task: &client.TaskRun{Type: "new", Pool: "worker"}, warnings: 1},
-		"a job":             {message: &client.Message{Topic: pool, Subject: "new"}, warnings: 1},
-		"a targeted task":   {task: &client.TaskRun{Type: "new"}},
-		"a request":         {message: &client.Message{Topic: pool, Subject: "new", Metadata: map[string]string{client.ReplyTo: "us::ann::1"}}},
-		"the option is set": {retries: true, task: &client.TaskRun{Type: "new", Pool: "worker"}},
-	} {
-		var log strings.Builder
-		o := client.Options{Logger: slog.New(slog.NewTextHandler(&log, nil))}
-		(&Agent{RetryUnknown: test.retries}).Configure(&o)
-		var err error
-		for range 3 {
-			if test.task != nil {
-				err = o.TaskHandler(t.Context(), test.task)
-			} else {
-				err = o.Handler(t.Context(), test.message)
-			}
-		}
-		if strings.Count(log.String(), "Agent.RetryUnknown") != test.warnings || !strings.HasSuffix(err.Error(), `"new"`) {
-			t.Errorf("%s: the error is %v, and the log has %q", name, err, &log)
-		}
+	if message != io.EOF || task != io.EOF {
+		t.Errorf("message: %v; task: %v", message, task)
 	}
 }

@@ -20,7 +20,7 @@ func ExampleOnMessage() {
 	a := agent.New()
 	agent.OnMessage(a, "invoice.uploaded", func(ctx context.Context, m *client.Message, in invoice) error {
 		// With the key, a redelivered message creates no second task.
-		spec := client.TaskSpec{Pool: "importer", Type: "import", Key: m.Key(), Attempts: 5}
+		spec := client.TaskSpec{Pool: "importer", Type: "import", Attempts: 5}
 		_, err := agent.CreateTask(ctx, m.Client(), spec, in)
 		return err
 	})
@@ -36,7 +36,6 @@ func ExampleOnTask() {
 		File string `json:"file"`
 	}
 	a := agent.New()
-	a.RetryUnknown = true // during a deploy, a newer worker may know more types
 	agent.OnTask(a, "import", func(ctx context.Context, task *client.TaskRun, in invoice) error {
 		if in.File == "" {
 			return client.Drop(errors.New("the invoice has no file")) // a further attempt would not help

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -41,9 +42,11 @@ type (
 // gateway is a model of what the gateway does for the one agent ann: its inbox, keys, sends and tasks. It takes the
 // place of the gRPC stream, so the tests use the real client. mu guards all fields.
 type gateway struct {
-	mu      sync.Mutex
-	session *session // nil while the agent is offline
-	ids     uint64   // of sessions and deliveries
+	mu        sync.Mutex
+	session   *session  // nil while the agent is offline
+	ids       uint64    // of sessions and deliveries
+	awayUntil time.Time // it accepts no session before
+	restores  int       // they name the history
 
 	inbox []*delivery
 	keys  map[string]*aetherv1.KVOperation // the last write of each key
@@ -188,11 +191,16 @@ func (g *gateway) accept(s *session, init *aetherv1.InitConnection) {
 		s.end(errCrash)
 		return
 	}
+	if time.Now().Before(g.awayUntil) {
+		s.end(status.Error(codes.Unavailable, "the gateway is starting"))
+		return
+	}
 	if !s.ofHost {
 		g.session = s
 	}
 	g.ids++
 	ack := &aetherv1.ConnectionAck{SessionId: fmt.Sprint("session-", g.ids), MaxPayloadBytes: 2 << 20, Batch: true, MarksErrors: true}
+	ack.HistoryId = fmt.Sprint(g.restores)
 	for _, declared := range init.GetExtensions() {
 		ack.NegotiatedExtensions = append(ack.NegotiatedExtensions, &aetherv1.NegotiatedExtension{Uri: declared.GetUri(), Supported: true})
 	}
@@ -252,6 +260,8 @@ func kindOf(frame *upstream) string {
 	switch {
 	case frame.GetKvOp().GetOp() == aetherv1.KVOperation_OP_TYPE_COMPARE_AND_SET:
 		return "write"
+	case frame.GetKvOp().GetOp() != aetherv1.KVOperation_OP_TYPE_GET:
+		return strings.ToLower(strings.TrimPrefix(frame.GetKvOp().GetOp().String(), "OP_TYPE_"))
 	case frame.GetKvOp() != nil:
 		return "read"
 	case frame.GetSend() != nil:
@@ -310,6 +320,7 @@ func (g *gateway) apply(frame *upstream) *downstream {
 	case *aetherv1.UpstreamMessage_Send:
 		if !g.seen[f.Send.GetMessageId()] {
 			g.sent, g.seen[f.Send.GetMessageId()] = append(g.sent, f.Send), true
+			g.deliverOwn(f.Send)
 		}
 		receipt := &aetherv1.SendReceipt{RequestId: f.Send.GetRequestId(), MessageId: f.Send.GetMessageId(), Status: aetherv1.SendReceipt_STATUS_STORED}
 		if strings.HasPrefix(f.Send.GetTargetTopic(), "tb::") { // no pool has a worker
@@ -357,6 +368,15 @@ func (g *gateway) apply(frame *upstream) *downstream {
 	return nil
 }
 
+// deliverOwn puts a message that the agent sends to itself into its inbox.
+func (g *gateway) deliverOwn(send *aetherv1.SendMessage) {
+	if send.GetTargetTopic() == ann {
+		g.inbox = append(g.inbox, &delivery{message: &aetherv1.IncomingMessage{
+			SourceTopic: ann, Topic: ann, MessageId: send.GetMessageId(), Subject: send.GetSubject(), Payload: send.GetPayload(), TimestampMs: time.Now().UnixMilli(),
+		}})
+	}
+}
+
 // keyName names a key with its scope.
 func keyName(scope client.Scope, user, key string) string {
 	return fmt.Sprintf("%d/%s/%s", scope, user, key)
@@ -365,8 +385,18 @@ func keyName(scope client.Scope, user, key string) string {
 func (g *gateway) applyToKey(op *aetherv1.KVOperation) *aetherv1.KVResponse {
 	name := keyName(client.Scope(op.GetScope()), op.GetUserId(), op.GetKey())
 	response := &aetherv1.KVResponse{RequestId: op.GetRequestId(), Success: true, Value: g.keys[name].GetValue()}
-	if op.GetOp() == aetherv1.KVOperation_OP_TYPE_COMPARE_AND_SET && string(op.GetExpectedValue()) == string(response.GetValue()) {
+	switch kind := op.GetOp(); {
+	case kind == aetherv1.KVOperation_OP_TYPE_PUT, kind == aetherv1.KVOperation_OP_TYPE_COMPARE_AND_SET && string(op.GetExpectedValue()) == string(response.GetValue()):
 		g.keys[name], response.Applied, response.Value = op, true, nil
+	case kind == aetherv1.KVOperation_OP_TYPE_DELETE:
+		delete(g.keys, name)
+	case kind == aetherv1.KVOperation_OP_TYPE_LIST:
+		response.KvMap = map[string][]byte{}
+		for _, other := range slices.Sorted(maps.Keys(g.keys)) {
+			if rest, found := strings.CutPrefix(other, name); found {
+				response.Keys, response.KvMap[op.GetKey()+rest] = append(response.Keys, op.GetKey()+rest), g.keys[other].GetValue()
+			}
+		}
 	}
 	return response
 }

@@ -282,8 +282,9 @@ func (s *scene) count(kinds ...string) []int {
 }
 
 var (
-	agentsKey = keyName(client.ScopeExclusive, "", "aether.state")
-	usersKey  = keyName(client.ScopeUserWorkspace, "ann", "aether.state/"+ann)
+	agentsKey  = keyName(client.ScopeExclusive, "", "aether.state")
+	usersScope = keyName(client.ScopeUserWorkspace, "ann", "")
+	usersKey   = usersScope + "aether.state/" + ann
 )
 
 func (s *scene) stored(key string) (value string) {

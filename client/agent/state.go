@@ -17,7 +17,11 @@ import (
 // A handler can run more than once for a message, so its effects on other systems must be idempotent; see [Tx.Key].
 //
 // T is stored as JSON, and starts as its zero value. The state, the timers and one handler's sends may take 960 KiB.
-// Pass [KeepUnknownFields] to [NewState], so that a later release can add fields to T safely.
+//
+// A later release can add fields to T, because the agent keeps the stored fields that T lacks. It keeps them in structs
+// at every depth, also behind pointers, in maps, and in each element of a list that is unchanged or has a member "id".
+// They go with the pointer, the entry or the element that a handler removes. It keeps nothing inside a type that has an
+// UnmarshalJSON method. See [KeepUnknownFields] for how to remove a field.
 type State[T any] struct {
 	agent      *Agent
 	committers *committers
@@ -28,15 +32,14 @@ type StateOption func(*stateConfig)
 
 // stateConfig is the part of a State that does not depend on its type. It is read-only once the agent runs.
 type stateConfig struct {
-	user   string // "" if the state belongs to no user
-	timers []timerRoute
-	// keepsUnknown and retired are set by KeepUnknownFields.
-	keepsUnknown bool
-	retired      []string
+	user    string // "" without ForUser
+	timers  []timerRoute
+	retired []string // from KeepUnknownFields
 }
 
 // ForUser stores the state in that user's scope [client.ScopeUserWorkspace], so that `gateway users export` and
 // `gateway users erase` cover it. The agent then reads the stored key before each handler, to notice an erasure.
+// If an earlier release has stored the state without ForUser, the agent moves it there when it next connects.
 //
 // All agents of the implementation in the workspace share that scope, so each can read and change the states of the
 // others. Do not use ForUser for an agent that runs a user's code.
@@ -104,16 +107,14 @@ func OnTx[T, M, R any](s *State[T], pattern string, handler func(context.Context
 //
 // Timers fire in a task, so they wait while the agent has [client.Options.MaxTasks] other tasks.
 //
-// A timer does not wait for the agent's messages. If it must not overtake one, use [State.OnDeadline].
+// A timer fires only after the agent has finished all messages that were stored before its time, including one that is
+// being retried. A later message can still be handled first. The timer stops waiting if the state grows by 256 KiB
+// meanwhile, because it may be the one that empties the state. [FireTimer] does not wait for messages.
 func (s *State[T]) OnTimer(pattern string, handler func(context.Context, *Tx[T]) error) {
 	s.committers.config.addTimerRoute(timerRoute{pattern: pattern, handle: onDraft(handler)})
 }
 
-// OnDeadline is [State.OnTimer] for a timer that must not overtake a message, such as the expiry of an unpaid order.
-// It fires only after the agent has finished all messages that were stored before the timer's time, including one that
-// is being retried. Other timers continue meanwhile. A later message can still be handled first.
-//
-// [FireTimer] does not wait for messages.
+// OnDeadline is [State.OnTimer] for a timer that keeps waiting for earlier messages, however much the state grows.
 func (s *State[T]) OnDeadline(pattern string, handler func(context.Context, *Tx[T]) error) {
 	s.committers.config.addTimerRoute(timerRoute{pattern: pattern, handle: onDraft(handler), isDeadline: true})
 }

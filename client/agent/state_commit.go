@@ -6,9 +6,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/client/internal/taskkey"
 	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
@@ -38,17 +40,20 @@ var (
 type committer struct {
 	client *client.Client
 	config *stateConfig
-	keys   *client.Keys
-	key    string
 	quiet  *time.Timer // fires when the outbox should be cleared
 	quota  quotaWait
 	// hastened has room for one signal, which says that a commit has brought the earliest timer forward.
 	hastened chan struct{}
+	// grown is such a signal for a commit that has taken the state's size past a multiple of growthStep.
+	grown chan struct{}
 
 	turn    chan struct{} // the lock; a wait for it can be cancelled
 	session string        // in which the record was read; "" if it must be read again
+	place                 // of the record, once it has been read
+	history string        // of the gateway's store, in which unsent is true
 	stored  []byte        // the record as the gateway has it
 	record  record
+	archive *archive // nil until this record has needed it
 	unsent  []*outgoing
 	rate    messageRate
 	// openTask is the timer task that this session has created, or has found to be open.
@@ -56,15 +61,9 @@ type committer struct {
 }
 
 func newCommitter(c *client.Client, config *stateConfig) *committer {
-	cm := &committer{client: c, config: config, key: stateKey, quiet: time.NewTimer(quietSpell), turn: make(chan struct{}, 1)}
-	cm.hastened = make(chan struct{}, 1)
+	cm := &committer{client: c, config: config, quiet: time.NewTimer(quietSpell), turn: make(chan struct{}, 1)}
+	cm.hastened, cm.grown = make(chan struct{}, 1), make(chan struct{}, 1)
 	cm.quiet.Stop()
-	space := client.KeySpace{Scope: client.ScopeExclusive}
-	if config.user != "" {
-		space = client.KeySpace{Scope: client.ScopeUserWorkspace, User: config.user}
-		cm.key += "/" + c.Address()
-	}
-	cm.keys = c.Keys(space)
 	return cm
 }
 
@@ -121,12 +120,18 @@ func (cm *committer) handleMessage(ctx context.Context, m *client.Message, handl
 		case cm.record.remembers(dropped, m.Key()):
 			return client.Drop(errors.New("the handler has dropped this message before"))
 		}
+		saved, err := cm.savedReplyTo(ctx, m)
+		if err != nil {
+			return err
+		}
 		d := &draft{committer: cm, message: m, key: m.Key(), next: cm.record.successor(), trace: client.WithTraceOf(ctx)}
 		handle := handler
-		if saved := cm.record.savedReplyTo(m); saved != nil {
+		if saved != nil {
 			handle = saved.repeat
 		}
-		err := handle(ctx, d)
+		run := taskkey.BeginAgain(ctx, m) // a conflict repeats the handler within one delivery
+		defer run.End()
+		err = handle(run, d)
 		switch {
 		case err == nil:
 			return cm.finishMessage(ctx, d)
@@ -168,30 +173,33 @@ func (cm *committer) commitMessage(ctx context.Context, next record, o outcome, 
 
 // load reads the record, unless the copy in memory is current. A user's record can be erased at any time.
 func (cm *committer) load(ctx context.Context) error {
-	session := cm.client.Session().ID
-	if session == cm.session && cm.config.user == "" {
+	current := cm.client.Session()
+	session := current.ID
+	if session == cm.session && cm.user == "" {
 		return nil
 	}
+	read := cm.read
 	if session != cm.session {
-		cm.session, cm.openTask = "", ""
+		cm.session, cm.openTask, read = "", "", cm.locate
 	}
 	var stored []byte
 	err := cm.persist(ctx, "reading the state", func() (err error) {
-		stored, err = cm.keys.Get(ctx, cm.key)
+		stored, err = read(ctx)
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	if !bytes.Equal(stored, cm.stored) {
+	// A restore can keep the record, and undo the sends of its outbox.
+	if !bytes.Equal(stored, cm.stored) || current.History != cm.history {
 		r, err := parseRecord(stored)
 		if err != nil {
 			return err
 		}
-		cm.stored, cm.record, cm.unsent = stored, r, r.Outbox
+		cm.stored, cm.record, cm.unsent, cm.archive = stored, r, r.Outbox, nil
 		cm.rate = messageRate{began: time.Now(), inherited: len(r.Digests) / digestSize}
 	}
-	cm.session = session
+	cm.session, cm.history = session, current.History
 	return nil
 }
 
@@ -240,7 +248,14 @@ func (cm *committer) swap(ctx context.Context, next record) (mayBeStored bool, _
 		cm.session = ""
 		return mayBeStored, err
 	}
-	cm.stored, cm.record, cm.unsent = value, next, next.Outbox
+	if len(next.State)/growthStep > len(cm.record.State)/growthStep {
+		notify(cm.grown)
+	}
+	cm.unsent = next.Outbox
+	if history := cm.client.Session().History; history != cm.history { // the write has replaced a restored outbox
+		cm.history, cm.unsent = history, slices.Concat(cm.record.Outbox, next.Outbox)
+	}
+	cm.stored, cm.record = value, next
 	return true, nil
 }
 
@@ -256,7 +271,7 @@ func (cm *committer) persist(ctx context.Context, what string, request func() er
 		}
 		err = fmt.Errorf("%s: %w", what, err)
 		switch {
-		case ctx.Err() != nil || cm.ended():
+		case ctx.Err() != nil || hasEnded(cm.client):
 			return client.Postpone(err)
 		case !temporary(err):
 			return err
@@ -299,8 +314,8 @@ func (cm *committer) sleep(ctx context.Context, d time.Duration, wake <-chan str
 
 func (cm *committer) closing() bool { return isClosed(cm.client.Closing()) }
 
-// ended reports whether the client has ended. Its requests then fail with the cause of that end, whatever its code.
-func (cm *committer) ended() bool { return cm.client.Err() != nil || isClosed(cm.client.Done()) }
+// hasEnded reports whether a client has ended. Its requests then fail with the cause of that end, whatever its code.
+func hasEnded(c *client.Client) bool { return c.Err() != nil || isClosed(c.Done()) }
 
 func isClosed(signal <-chan struct{}) bool {
 	select {

@@ -6,7 +6,7 @@ import (
 )
 
 // A timer's handler can end the whole process, which only costs its task an attempt. From the third attempt on, the
-// gateway gives a host one such agent at a time, and the agent counts the run in its record before it calls the
+// gateway gives a host few such agents at a time, and the agent counts the run in its record before it calls the
 // handler. A timer with too many runs that never returned fails instead of running. Each of its later tries is one run.
 
 const (

@@ -7,51 +7,88 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
-// A deadline that is due keeps the timer task running. Between its steps, and without the lock, the task asks the
-// gateway how far the agent has finished its messages. The deadline fires once that is past its time.
+// A timer that is due keeps the timer task running. Between its steps, and without the lock, the task asks the
+// gateway how far the agent has finished its messages. The timer fires once that is past its time.
+//
+// A timer of OnTimer may be the one that empties the state, which a long backlog would otherwise fill. So it also fires
+// once the state has grown by maxGrowth during its wait.
 
 var inboxBackoff = delay.Exponential{First: 20 * time.Millisecond, Max: time.Second}
 
-// inboxTimeout bounds one question to the gateway, which delays the other timers.
-const inboxTimeout = 2 * time.Second
+const (
+	// inboxTimeout bounds one question to the gateway.
+	inboxTimeout = 2 * time.Second
+	maxGrowth    = 256 << 10
+	// growthStep is how far the state can grow before a waiting task looks at it again.
+	growthStep = 16 << 10
+)
 
 // inboxWatch is what a timer task knows about the agent's messages.
 type inboxWatch struct {
-	doneBefore int64 // the messages that were stored before this time are finished
-	wanted     bool  // a deadline waits for a later doneBefore
-	questions  int   // since a timer has last fired
+	doneBefore int64      // the messages that were stored before this time are finished
+	wanted     bool       // a timer waits for a later doneBefore
+	questions  int        // since a timer has last fired
+	answer     chan int64 // nil unless a question is open
+	// sizeAtStart has the size of the state when each timer began to wait.
+	sizeAtStart map[timer]int
 }
 
-// waitsForMessages reports whether a timer is a deadline that may not fire yet.
-func (r *timerRun) waitsForMessages(name string, t timer) bool {
+// mayFire reports whether a timer that is due need not wait for messages.
+func (r *timerRun) mayFire(name string, t timer) bool {
+	if t.At <= r.inbox.doneBefore {
+		return true
+	}
+	size, waits := r.inbox.sizeAtStart[t]
+	if !waits || len(r.record.State)-size < maxGrowth {
+		return false
+	}
 	route := r.config.timerRoute(name)
-	return route != nil && route.isDeadline && t.At > r.inbox.doneBefore
+	return route != nil && !route.isDeadline
 }
 
-// awaitMessages plans the next question for a deadline that is due. It comes no later than the next other timer.
-func (r *timerRun) awaitMessages() {
-	r.inbox.wanted, r.notBefore = true, time.Now()
-	if r.inbox.questions > 0 {
-		r.notBefore = r.notBefore.Add(inboxBackoff.Delay(r.inbox.questions - 1))
+// awaitMessages begins or continues the wait of the timers that are due.
+func (r *timerRun) awaitMessages(now int64) {
+	sizes := map[timer]int{}
+	for _, t := range r.record.Timers {
+		if size, waits := r.inbox.sizeAtStart[t]; waits {
+			sizes[t] = size
+		} else if t.At <= now {
+			sizes[t] = len(r.record.State)
+		}
 	}
-	if name, at := r.nextTimer(); name != "" && at < r.notBefore.UnixMilli() {
-		r.notBefore = time.UnixMilli(at)
-	}
+	r.inbox.wanted, r.inbox.sizeAtStart = true, sizes
 }
 
-// askInbox pauses, and then asks the gateway. After an outage, or if the agent closes, the next step decides.
-func (r *timerRun) askInbox(ctx context.Context) {
+// watchInbox returns when the gateway has answered a question, or the state has grown. After an outage, or if the agent
+// closes, the next step decides.
+func (r *timerRun) watchInbox(ctx context.Context) {
 	r.inbox.wanted = false
-	r.inbox.questions++
-	pause := time.Until(r.notBefore)
-	r.notBefore = time.Time{}
-	if !r.sleep(ctx, pause, nil) {
-		return
+	if r.inbox.answer == nil {
+		var pause time.Duration
+		if r.inbox.questions > 0 {
+			pause = inboxBackoff.Delay(r.inbox.questions - 1)
+		}
+		answer := make(chan int64, 1)
+		r.inbox.answer, r.inbox.questions = answer, r.inbox.questions+1
+		go func() { answer <- r.askInbox(ctx, pause) }()
+	}
+	select {
+	case doneBefore := <-r.inbox.answer:
+		r.inbox.answer, r.inbox.doneBefore = nil, max(r.inbox.doneBefore, doneBefore)
+	case <-r.grown:
+	}
+}
+
+// askInbox pauses, and then asks the gateway. It returns 0 without an answer, and does not need the lock.
+func (cm *committer) askInbox(ctx context.Context, pause time.Duration) (doneBefore int64) {
+	if !cm.sleep(ctx, pause, nil) {
+		return 0
 	}
 	ctx, cancel := context.WithTimeout(ctx, inboxTimeout)
 	defer cancel()
-	doneBefore, err := r.client.DoneBefore(ctx)
-	if err == nil {
-		r.inbox.doneBefore = max(r.inbox.doneBefore, doneBefore.UnixMilli())
+	at, err := cm.client.DoneBefore(ctx)
+	if err != nil {
+		return 0
 	}
+	return at.UnixMilli()
 }

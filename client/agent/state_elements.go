@@ -57,6 +57,43 @@ func originsOf(before, after []json.RawMessage, interchangeable func(i, j int) b
 	return origins, certain
 }
 
+// changedOrigins is originsOf for the elements that have changed, and whose id is unique in both lists. unchanged is the
+// result of originsOf. lost has the former positions of the elements that may have changed too, but have no such id.
+func changedOrigins(before, after []json.RawMessage, unchanged map[int]int) (origins map[int]int, lost []int) {
+	if len(unchanged) == len(before) || len(unchanged) == len(after) {
+		return nil, nil // the handler has only added elements, or only removed some
+	}
+	kept := make([]bool, len(before))
+	for _, origin := range unchanged {
+		kept[origin] = true
+	}
+	ids := idsOf(before)
+	was, is := positionsOf(ids), positionsOf(idsOf(after))
+	origins = map[int]int{}
+	for origin, id := range ids {
+		switch present := is[string(id)]; {
+		case kept[origin], id != nil && len(present) == 0:
+		case id != nil && len(present) == 1 && len(was[string(id)]) == 1:
+			origins[present[0]] = origin
+		default:
+			lost = append(lost, origin)
+		}
+	}
+	return origins, lost
+}
+
+// idsOf returns each element's member "id", in any case. It is nil if that is missing, null or an empty string.
+func idsOf(list []json.RawMessage) []json.RawMessage {
+	ids := make([]json.RawMessage, len(list))
+	for i, element := range list {
+		id := parts[struct{ ID json.RawMessage }](element).ID
+		if string(id) != "null" && string(id) != `""` {
+			ids[i] = id
+		}
+	}
+	return ids
+}
+
 func positionsOf(list []json.RawMessage) map[string][]int {
 	positions := map[string][]int{}
 	for i, element := range list {

@@ -20,7 +20,7 @@ func ExampleState() {
 	}
 
 	a := agent.New()
-	batch := agent.NewState[Batch](a, agent.KeepUnknownFields())
+	batch := agent.NewState[Batch](a)
 	batch.OnTimer("flush", flush)
 	agent.OnTx(batch, "line.add", func(ctx context.Context, tx *agent.Tx[Batch], line string) (struct{}, error) {
 		tx.State.Lines = append(tx.State.Lines, line)

@@ -16,8 +16,8 @@ const (
 	tidyTimeout = 5 * time.Second
 )
 
-// flush sends the outbox, and waits out temporary failures. It fails only if ctx ends, the client closes, or the
-// record cannot be read.
+// flush sends the outbox, and waits out temporary failures. It fails only if ctx ends, the client closes, the
+// record cannot be read, or a refused send cannot be set aside.
 func (cm *committer) flush(ctx context.Context) error {
 	if len(cm.unsent) == 0 {
 		return nil
@@ -38,7 +38,7 @@ func (cm *committer) flush(ctx context.Context) error {
 	// A lone reply stays until the next commit or the close. Clearing it sooner would double the writes of an agent
 	// that gets occasional requests, and if a crash repeats a reply, its request has ended and does not take it.
 	cm.quiet.Stop()
-	if slices.ContainsFunc(cm.record.Outbox, func(entry *outgoing) bool { return !entry.isReply }) {
+	if slices.ContainsFunc(cm.record.Outbox, func(entry *outgoing) bool { return !entry.isOwnReply }) {
 		cm.quiet.Reset(quietSpell)
 	}
 	return nil
@@ -49,10 +49,10 @@ type queuedSend struct {
 	client.PreparedSend
 	entry   *outgoing
 	pending *client.Pending
-	err     error // why it could not be started
+	err     error // why it could not be decoded or started
 }
 
-// sendUnsent tries each unsent message once, and returns a temporary failure. All addresses proceed together, but each
+// sendUnsent tries each unsent message once, and returns a failure that leaves one unsent. All addresses proceed together, but each
 // has one send in flight, because a later message could overtake one that the gateway rejects.
 func (cm *committer) sendUnsent(ctx context.Context) (failure error) {
 	ctx = client.ContextWithTraceparent(ctx, "") // each send has the trace of the handler that has made it
@@ -60,17 +60,13 @@ func (cm *committer) sendUnsent(ctx context.Context) (failure error) {
 	queues := map[string][]*queuedSend{}
 	for _, entry := range cm.unsent {
 		send, err := client.ParseSend(entry.Send)
-		if err != nil {
-			cm.skip(entry, err)
-			finished[entry] = true
-			continue
-		}
-		queues[send.To] = append(queues[send.To], &queuedSend{PreparedSend: send, entry: entry})
+		queues[send.To] = append(queues[send.To], &queuedSend{PreparedSend: send, entry: entry, err: err})
 	}
 	for len(queues) > 0 {
 		for to, queue := range queues {
-			first := queue[0]
-			first.pending, first.err = cm.client.SendAsync(ctx, to, first.Payload, first.Option)
+			if first := queue[0]; first.err == nil {
+				first.pending, first.err = cm.client.SendAsync(ctx, to, first.Payload, first.Option)
+			}
 		}
 		for to, queue := range queues {
 			err := cm.awaitSend(ctx, queue[0])
@@ -88,25 +84,16 @@ func (cm *committer) sendUnsent(ctx context.Context) (failure error) {
 	return failure
 }
 
-// awaitSend returns nil if the message is stored, or has been skipped.
+// awaitSend returns nil if the message is stored, or has been set aside.
 func (cm *committer) awaitSend(ctx context.Context, send *queuedSend) error {
-	receipt, err := client.Receipt{}, send.err
+	err := send.err
 	if err == nil {
-		receipt, err = send.pending.Wait(ctx)
+		_, err = send.pending.Wait(ctx)
 	}
-	if receipt.NoConsumers {
-		cm.client.Logger().Warn("no worker gets a message of the outbox, because its pool is empty and not durable", "identity", cm.client.Address(), "to", send.To)
-	}
-	if err == nil || temporary(err) || client.CodeOf(err) == client.CodeClosed || cm.ended() || ctx.Err() != nil {
+	if !isRefusal(ctx, cm.client, err) {
 		return err
 	}
-	cm.skip(send.entry, err)
-	return nil
-}
-
-func (cm *committer) skip(entry *outgoing, cause error) {
-	entry.denial = cause
-	cm.client.Logger().Error("a message of the outbox cannot be sent, and is skipped", "identity", cm.client.Address(), "error", cause)
+	return cm.setAside(ctx, send.entry, send.To, err)
 }
 
 // clearWhenQuiet runs until the client has ended.

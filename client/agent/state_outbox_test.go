@@ -2,7 +2,6 @@ package agent_test
 
 import (
 	"context"
-	"slices"
 	"testing"
 	"time"
 
@@ -123,23 +122,6 @@ func TestARejectedSendHoldsBackOnlyTheLaterOnesToItsAddress(t *testing.T) {
 		s.forgetMessageIDs()
 		mend()
 		s.want("the message and the sends", []any{s.await(spread), s.said()}, "[acked [1 3 4 0 2]]")
-	})
-}
-
-func TestASendThatCannotSucceedIsLoggedAndSkipped(t *testing.T) {
-	inScene(t, func(s *scene) {
-		s.store(agentsKey, `{"version":1,"outbox":[{"send":"/w=="},{"send":""}]}`)
-		s.start(newSpreader().Agent)
-		s.want("log lines for a damaged and an invalid send", s.log.count("is skipped"), 2)
-		s.failIf(fault{code: client.CodePermissionDenied}, isSendTo(bob))
-		s.want("the reply", s.request("spread", []string{bob, "tb::w::empty", bob, sender}), "{}")
-		s.wantAccount(`{"balance":1}`)
-		s.want("sends", slices.Sorted(slices.Values(s.said())), "[1 3]")
-		s.want("log lines", []int{s.log.count("is skipped"), s.log.count("its pool is empty")}, "[4 1]")
-
-		s.failIf(fault{code: client.CodePermissionDenied}, isSendTo(sender))
-		s.wantText("a denied reply", s.request("deposit", 1), "dead: the request is handled, but the reply cannot be sent")
-		s.want("the state", s.part("state"), `{"balance":2}`)
 	})
 }
 

@@ -55,9 +55,11 @@ type timerTask struct {
 type outgoing struct {
 	// Send is the result of [client.Client.PrepareSend].
 	Send []byte `json:"send"`
+	// Reply is set for the reply to a request.
+	Reply bool `json:"reply,omitempty"`
 
-	isReply bool  // this process has made it as the reply to a request
-	denial  error // why this process has skipped it
+	isOwnReply bool  // this process has made it as such a reply
+	denial     error // why this process has skipped it
 }
 
 // parseRecord returns the zero record for a missing key.

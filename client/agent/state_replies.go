@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 )
 
-// A record keeps the replies to its latest requests with a key; see [client.WithRequestKey].
+// A record keeps the replies to its latest requests with a key; see [client.WithRequestKey]. The archive has older ones.
 const (
 	replyLifetime = 24 * time.Hour
 	// Without their payloads, maxReplies fit beside the digests into the room that maxContent leaves.
@@ -56,14 +56,13 @@ func requesterOf(source string) string {
 	return source
 }
 
-// savedReplyTo returns nil unless the record has handled a request with the same key.
-func (r *record) savedReplyTo(m *client.Message) *savedReply {
-	key := replyKeyOf(m)
-	i := slices.IndexFunc(r.Replies, func(saved savedReply) bool { return bytes.Equal(saved.Key, key) && !saved.expired() })
-	if key == nil || i < 0 {
+// findReply returns nil unless one of the replies has the key.
+func findReply(replies []savedReply, key []byte) *savedReply {
+	i := slices.IndexFunc(replies, func(saved savedReply) bool { return bytes.Equal(saved.Key, key) && !saved.expired() })
+	if i < 0 {
 		return nil
 	}
-	return &r.Replies[i]
+	return &replies[i]
 }
 
 func (saved *savedReply) expired() bool { return time.Since(time.UnixMilli(saved.At)) >= replyLifetime }

@@ -124,14 +124,12 @@ func TestAResultThatCannotBeSavedStoresNothing(t *testing.T) {
 	})
 }
 
-func TestSavedRepliesLastADayAndAreTheLatest256(t *testing.T) {
+func TestTheLatest256RepliesLastADay(t *testing.T) {
 	inScene(t, func(s *scene) {
+		s.fillRecord(agentsKey)
+		time.Sleep(time.Hour)
 		s.start(newBank().Agent)
-		for i := range 257 {
-			s.request("deposit", 1, withKey(fmt.Sprint(i)))
-		}
-		s.want("the oldest that is kept", s.request("deposit", 1, withKey("1")), 2)
-		s.want("the one before it", s.request("deposit", 1, withKey("0")), 258)
+		s.want("a further key, the oldest that is kept, and the one before it", s.repeat(257, 2, 1), "[257 2 258]")
 
 		age := func(by time.Duration) {
 			var record map[string]any
@@ -145,9 +143,9 @@ func TestSavedRepliesLastADayAndAreTheLatest256(t *testing.T) {
 			s.locked(s.cut)
 		}
 		age(24*time.Hour - time.Minute)
-		s.want("within a day", s.request("deposit", 1, withKey("0")), 258)
+		s.want("within a day", s.request("deposit", 1, withKey("1")), 258)
 		age(24 * time.Hour)
-		s.want("after a day", s.request("deposit", 1, withKey("0")), 259)
+		s.want("after a day", s.request("deposit", 1, withKey("1")), 259)
 		s.want("saved replies", strings.Count(s.part("replies"), `"key"`), 1)
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/client/internal/taskkey"
 )
 
 // One delayed task, which the record names, stands for all timers of an agent. It is due no later than the earliest
@@ -55,7 +56,7 @@ func (cm *committer) scheduleTask(ctx context.Context, next *record, run *timerR
 func (cm *committer) replaceTask(ctx context.Context, next *record, due time.Time, run *timerRun) error {
 	create := func(spec client.TaskSpec, at time.Time) error {
 		spec.Type, spec.Attempts = timerTaskType, timerTaskAttempts
-		id, err := CreateTask(ctx, cm.client, spec, timerOrder{})
+		id, err := CreateTask(taskkey.Drawn(ctx), cm.client, spec, timerOrder{})
 		if err == nil {
 			next.Task, cm.openTask = timerTask{ID: id, At: at.UnixMilli()}, id
 		}

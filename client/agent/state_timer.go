@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/client/internal/taskkey"
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/wire/subject"
 )
@@ -66,7 +67,7 @@ func FireTimer(ctx context.Context, c *client.Client, name string) error {
 	if name == "" {
 		return invalid("the timer's name is empty")
 	}
-	id, err := CreateTask(ctx, c, client.TaskSpec{Type: timerTaskType}, timerOrder{Fire: name})
+	id, err := CreateTask(taskkey.Drawn(ctx), c, client.TaskSpec{Type: timerTaskType}, timerOrder{Fire: name})
 	if err != nil {
 		return err
 	}
@@ -142,7 +143,7 @@ func (r *timerRun) standIn(due time.Time, refusal error) {
 // pause waits for the next step. It does not hold the lock, so the agent handles its messages meanwhile.
 func (r *timerRun) pause(ctx context.Context) error {
 	if r.inbox.wanted {
-		r.askInbox(ctx)
+		r.watchInbox(ctx)
 		return ctx.Err()
 	}
 	if r.refusal == nil {
@@ -160,25 +161,20 @@ func (r *timerRun) pause(ctx context.Context) error {
 	return nil
 }
 
-// nextTimer returns the earliest timer that needs only its time to fire.
-func (r *timerRun) nextTimer() (name string, at int64) {
-	return r.record.earliestOf(func(name string, t timer) bool { return !r.waitsForMessages(name, t) })
-}
-
-// step fires the next timer if it is due, waits for the messages before a deadline, or hands the timers to a successor.
+// step fires a timer that is due, waits for the messages before it, or hands the timers to a successor.
 func (r *timerRun) step(ctx context.Context) error {
-	name, at := r.nextTimer()
-	first, firstAt := r.record.earliestTimer()
-	switch now := time.Now().UnixMilli(); {
+	now := time.Now().UnixMilli()
+	ready, _ := r.record.earliestOf(func(name string, t timer) bool { return t.At <= now && r.mayFire(name, t) })
+	switch first, firstAt := r.record.earliestTimer(); {
 	case !r.is(r.record.Task):
 		r.finished = true
 	case now < r.record.Task.At:
 		// This machine's clock is behind the gateway's, for which a successor would be due at once too.
 		r.notBefore = time.UnixMilli(r.record.Task.At)
-	case first != name && firstAt <= now && !r.closing() && (name == "" || at > now || r.inbox.questions == 0):
-		r.awaitMessages() // the first question also precedes later timers, so that they keep their order without a backlog
-	case name != "" && at <= now:
-		return r.fire(ctx, name)
+	case ready != "":
+		return r.fire(ctx, ready)
+	case first != "" && firstAt <= now && !r.closing():
+		r.awaitMessages(now)
 	default:
 		return r.reschedule(ctx, r)
 	}
@@ -238,7 +234,9 @@ func (cm *committer) callTimerHandler(ctx context.Context, d *draft) (err error)
 			err = errors.New("the handler panicked")
 		}
 	}()
-	if err := cm.config.timerRoute(d.timer).handle(ctx, d); err != nil {
+	run := taskkey.BeginAutomatic(ctx, taskkey.Name(d.key), 0)
+	defer run.End()
+	if err := cm.config.timerRoute(d.timer).handle(run, d); err != nil {
 		return err
 	}
 	return d.check()

@@ -34,13 +34,14 @@ type Tx[T any] struct {
 // Client returns the agent's client. What the handler does with it happens at once, and again if the handler runs again.
 func (tx *Tx[T]) Client() *client.Client { return tx.draft.committer.client }
 
-// Key is an idempotency key, for example for [CreateTask]. It is the same in every run for one message, or for one
-// firing of a timer.
+// Key is an idempotency key, for example for another system, or for a task whose payload has a clock in it. It is the
+// same in every run for one message, or for one firing of a timer.
 func (tx *Tx[T]) Key() string { return tx.draft.key }
 
 // Send sends a value as JSON once the state is stored. Messages to one address keep their order. The agent waits out
-// temporary failures, and handles nothing else meanwhile. It logs and skips a message that the gateway denies.
-// The options cannot track the send.
+// temporary failures, and handles nothing else meanwhile. If the gateway refuses the message, it becomes a dead letter
+// of the agent's own address, whose replay sends it again. A refused broadcast is only logged. The options cannot track
+// the send.
 func (tx *Tx[T]) Send(to, subject string, value any, opts ...client.SendOption) {
 	tx.draft.addSend("payload", to, value, append([]client.SendOption{client.WithSubject(subject)}, opts...))
 }
@@ -75,8 +76,9 @@ func (tx *Tx[T]) TimerTime(name string) (at time.Time, set bool) {
 	return time.UnixMilli(t.At), true
 }
 
-// Delete resets the state to its zero value, drops the fields that [KeepUnknownFields] has kept, and stops all timers.
+// Delete resets the state to its zero value, drops the stored fields that T lacks, and stops all timers.
 // The stored key of such a state expires after a week. Until then, the agent still recognises a redelivered message.
+// The keys of its requests stay until they expire, so that a repeat of the deleting request gets its reply.
 func (tx *Tx[T]) Delete() {
 	tx.State, tx.draft.next.State = *new(T), nil
 	clear(tx.draft.next.Timers)
@@ -137,7 +139,7 @@ func (d *draft) addReply(result any) {
 	correlation := client.WithMetadata(map[string]string{client.CorrelationID: id})
 	d.reply = d.addSend("reply", m.Source, result, []client.SendOption{client.WithType(m.Type), correlation})
 	if d.reply != nil {
-		d.reply.isReply = true
+		d.reply.Reply, d.reply.isOwnReply = true, true
 	}
 }
 

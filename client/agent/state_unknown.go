@@ -12,28 +12,17 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/loglimit"
 )
 
-// KeepUnknownFields keeps the stored fields that the state's type lacks. Without it, the next write drops them. So it
-// lets an older release run beside a newer one that has added a field, or after a rollback.
+// KeepUnknownFields names the stored fields that the program has retired, so that the next write drops them. A [State]
+// keeps all other fields that its type lacks, with or without this option.
 //
-// It keeps them in structs at every depth, also behind pointers and in the values of maps, and in each element of a
-// list that the handler has not changed. They go with the pointer, the map's entry or the element that the handler
-// removes, and [Tx.Delete] drops all of them. It keeps nothing inside a type that has an UnmarshalJSON method.
-// A key that differs from a field's name only in its case is known. docs/build/state.md has the details.
-//
-// retired names the fields that the program has given up, so that the next write drops them. Join the JSON names
-// of nested fields with dots, and leave out the indexes of lists and the keys of maps, as in "orders.coupon".
-// KeepUnknownFields panics if a name is empty.
+// Join the JSON names of nested fields with dots, and leave out the indexes of lists and the keys of maps, as in
+// "orders.coupon". KeepUnknownFields panics if a name is empty.
 func KeepUnknownFields(retired ...string) StateOption {
 	if slices.Contains(retired, "") {
 		panic("agent: KeepUnknownFields needs the name of each retired field")
 	}
-	return func(config *stateConfig) {
-		config.keepsUnknown, config.retired = true, append(config.retired, retired...)
-	}
+	return func(config *stateConfig) { config.retired = append(config.retired, retired...) }
 }
-
-// maxReportedFields bounds the warnings of one write.
-const maxReportedFields = 16
 
 var (
 	// fieldWarnings belongs to the process, because a host creates a State for each launch of each agent.
@@ -48,25 +37,17 @@ type versions struct {
 	before, after json.RawMessage
 }
 
-// withUnknownFields returns the state to store, and logs the fields that it drops against the program's will.
+// withUnknownFields returns the state to store, and logs the lists in which it may have dropped fields.
 func (cm *committer) withUnknownFields(t reflect.Type, v versions) json.RawMessage {
-	warn := func(text string, paths map[string]bool) {
-		for _, path := range slices.Sorted(maps.Keys(paths))[:min(len(paths), maxReportedFields)] {
-			_, first := fieldWarnings.Allow(onlyOnce, time.Now(), text, t.String(), path)
-			if first {
-				cm.client.Logger().Warn(text, "identity", cm.client.Address(), "type", t.String(), "field", path)
-			}
+	m := newMerger(cm.config.retired)
+	merged := m.merge(t, "", v)
+	for _, path := range slices.Sorted(maps.Keys(m.ambiguous)) {
+		_, first := fieldWarnings.Allow(onlyOnce, time.Now(), t.String(), path)
+		if first {
+			cm.client.Logger().Warn("the agent cannot tell which elements of a list a handler has changed or removed, so it drops their stored fields "+
+				`that the state's type lacks; to keep them, give each element a unique member "id"`, "identity", cm.client.Address(), "type", t.String(), "field", path)
 		}
 	}
-	m := newMerger(cm.config.retired)
-	if !cm.config.keepsUnknown {
-		m.merge(t, "", versions{v.stored, v.before, v.before})
-		warn("the state's type lacks a stored field, so the agent drops it; to keep such fields, pass agent.KeepUnknownFields to NewState", m.unknown)
-		return v.after
-	}
-	merged := m.merge(t, "", v)
-	warn("a handler has removed or changed one of several equal elements of a list, so the agent drops the unknown fields of the others; "+
-		"to tell them apart, give each element an id", m.ambiguous)
 	if merged == nil {
 		return v.after
 	}
@@ -76,13 +57,12 @@ func (cm *committer) withUnknownFields(t reflect.Type, v versions) json.RawMessa
 // A merger adds the unknown fields of a stored state to a handler's result. Its paths have the form of a retired field.
 type merger struct {
 	retired []string
-	// unknown has the paths of the unknown fields that it has met, and ambiguous those of the lists whose
-	// elements it could not tell apart.
-	unknown, ambiguous map[string]bool
+	// ambiguous has the paths of the lists whose elements it could not tell apart.
+	ambiguous map[string]bool
 }
 
 func newMerger(retired []string) *merger {
-	return &merger{retired: retired, unknown: map[string]bool{}, ambiguous: map[string]bool{}}
+	return &merger{retired: retired, ambiguous: map[string]bool{}}
 }
 
 // merge returns v.after with the unknown fields of v.stored, or nil if it has none to add. t is the value's type.
@@ -134,7 +114,6 @@ func (m *merger) keep(path string, value json.RawMessage) json.RawMessage {
 	if slices.ContainsFunc(m.retired, func(retired string) bool { return strings.EqualFold(retired, path) }) {
 		return nil
 	}
-	m.unknown[path] = true
 	return value
 }
 
@@ -151,7 +130,7 @@ func (m *merger) mergeField(field jsonField, path string, v versions) json.RawMe
 	return m.merge(field.typ, join(path, field.name), v)
 }
 
-// mergeList recognises an unchanged element by its encoding, wherever the handler has moved it.
+// mergeList recognises an unchanged element by its encoding and a changed one by its id, wherever the handler has moved it.
 func (m *merger) mergeList(element reflect.Type, path string, v versions) json.RawMessage {
 	type list = []json.RawMessage
 	stored, before, after := parts[list](v.stored), parts[list](v.before), parts[list](v.after)
@@ -160,13 +139,20 @@ func (m *merger) mergeList(element reflect.Type, path string, v versions) json.R
 		whole[i] = m.merge(element, path, versions{stored[i], before[i], before[i]})
 	}
 	origins, certain := originsOf(before, after, func(i, j int) bool { return bytes.Equal(whole[i], whole[j]) })
-	if !certain {
+	changed, lost := changedOrigins(before, after, origins)
+	if !certain || slices.ContainsFunc(lost, func(origin int) bool { return whole[origin] != nil }) {
 		m.ambiguous[path] = true
 	}
 	added := false
-	for at, origin := range origins {
-		if whole[origin] != nil {
-			after[at], added = whole[origin], true
+	for at := range after {
+		var merged json.RawMessage
+		if origin, found := origins[at]; found {
+			merged = whole[origin]
+		} else if origin, found := changed[at]; found && whole[origin] != nil {
+			merged = m.merge(element, path, versions{stored[origin], before[origin], after[at]})
+		}
+		if merged != nil {
+			after[at], added = merged, true
 		}
 	}
 	if !added {

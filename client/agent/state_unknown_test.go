@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/aether-gateway/gateway/client/agent"
 )
@@ -22,6 +21,7 @@ type (
 		Work    *place           `json:"work,omitempty"`
 		Places  map[string]place `json:"places,omitempty"`
 		Trips   []place          `json:"trips,omitempty"`
+		Orders  []order          `json:"orders,omitempty"`
 		Pair    [2]place         `json:"pair,omitzero"`
 		Moved   *migrating       `json:"moved,omitempty"`
 		Summary *computing       `json:"summary,omitempty"`
@@ -31,6 +31,11 @@ type (
 	}
 	place struct {
 		City string `json:"city,omitempty"`
+	}
+	order struct {
+		ID    any     `json:"id,omitempty"`
+		Paid  bool    `json:"paid,omitempty"`
+		Stops []place `json:"stops,omitempty"`
 	}
 	// migrating reads the field "town" of an earlier release.
 	migrating struct{ City string }
@@ -85,6 +90,13 @@ func TestAnOlderTypeKeepsTheFieldsOfANewerOne(t *testing.T) {
 	without := func(i int) func(*profileTx) {
 		return trips(func(all []place) []place { return slices.Delete(all, i, i+1) })
 	}
+	pay := func(positions ...int) func(*profileTx) {
+		return func(tx *profileTx) {
+			for _, i := range positions {
+				tx.State.Orders[i].Paid = true
+			}
+		}
+	}
 	const aba = `{"trips":[{"city":"a","n":1},{"city":"b","n":2},{"city":"a","n":3}]}`
 	for name, test := range map[string]struct {
 		stored  string
@@ -130,7 +142,28 @@ func TestAnOlderTypeKeepsTheFieldsOfANewerOne(t *testing.T) {
 			retired: []string{"fax", "work.n", "trips.n", "places.n", "name"}, want: `{"n":2,"work":{"fax":3},"trips":[{}],"places":{"a":{}},"name":"a"}`,
 		},
 		"not the empty shell of a retired one": {stored: `{"home":{"n":1}}`, retired: []string{"home.n"}},
-		"not in a changed element": {
+		"in changed elements with an id": {
+			stored: `{"orders":[{"id":"a","n":1},{"id":0,"n":2,"stops":[{"n":3}]},{"id":"c"},{"id":"d","n":4}]}`, change: pay(0, 1, 2),
+			want: `{"orders":[{"id":"a","paid":true,"n":1},{"id":0,"paid":true,"n":2,"stops":[{"n":3}]},{"id":"c","paid":true},{"id":"d","n":4}]}`,
+		},
+		"in a changed element that moves, but not in the successor of a removed one": {
+			stored: `{"orders":[{"id":1,"n":1},{"id":2,"n":2}]}`, want: `{"orders":[{"id":2,"paid":true,"n":2},{"id":3}]}`,
+			change: func(tx *profileTx) { tx.State.Orders = []order{{ID: 2, Paid: true}, {ID: 3}} },
+		},
+		"not by an id that two elements had": {
+			stored: `{"orders":[{"id":1,"n":1},{"id":1,"n":2,"stops":[{}]}]}`, want: `{"orders":[{"id":1,"paid":true}]}`,
+			change: func(tx *profileTx) { tx.State.Orders = []order{{ID: 1, Paid: true}} },
+		},
+		"not by an id that two elements get": {
+			stored: `{"orders":[{"id":1,"n":1}]}`, want: `{"orders":[{"id":1,"paid":true},{"id":1,"stops":[{}]}]}`,
+			change: func(tx *profileTx) { tx.State.Orders = []order{{ID: 1, Paid: true}, {ID: 1, Stops: []place{{}}}} },
+		},
+		"not by an empty id":  {stored: `{"orders":[{"id":"","n":1}]}`, change: pay(0), want: `{"orders":[{"id":"","paid":true}]}`},
+		"not by a missing id": {stored: `{"orders":[{"n":1}]}`, change: pay(0), want: `{"orders":[{"paid":true}]}`},
+		"not a retired one in a changed element": {
+			stored: `{"orders":[{"id":1,"n":1,"fax":2}]}`, change: pay(0), retired: []string{"orders.fax"}, want: `{"orders":[{"id":1,"paid":true,"n":1}]}`,
+		},
+		"not in a changed element without an id": {
 			stored: aba, change: func(tx *profileTx) { tx.State.Trips[1].City = "c" }, want: `{"trips":[{"city":"a","n":1},{"city":"c"},{"city":"a","n":3}]}`,
 		},
 		"in sorted elements": {
@@ -159,11 +192,14 @@ func TestAnOlderTypeKeepsTheFieldsOfANewerOne(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inScene(t, func(s *scene) {
 				want := strings.Replace(test.want, unchanged, test.stored, 1)
-				got := s.rewrite(test.stored, test.change, agent.KeepUnknownFields(test.retired...))
+				var options []agent.StateOption
+				if test.retired != nil {
+					options = append(options, agent.KeepUnknownFields(test.retired...))
+				}
+				got := s.rewrite(test.stored, test.change, options...)
 				if !sameJSON(got, want) {
 					s.t.Errorf("got  %s\nwant %s", got, want)
 				}
-				s.want("warnings about the option", s.log.count("KeepUnknownFields"), 0)
 			})
 		})
 	}
@@ -172,51 +208,35 @@ func TestAnOlderTypeKeepsTheFieldsOfANewerOne(t *testing.T) {
 func TestUnknownFieldsKeepTheirDigitsAndTheKeyAlive(t *testing.T) {
 	inScene(t, func(s *scene) {
 		const state = `{"due":9007199254740993,"rate":0.10}`
-		s.want("the state", s.rewrite(state, nil, agent.KeepUnknownFields()), state)
+		s.want("the state", s.rewrite(state, nil), state)
 		s.locked(func() { s.want("the key's TTL", s.keys[agentsKey].GetTtl(), 0) })
 	})
 }
 
-func TestWithoutTheOptionTheLogNamesEachDroppedFieldOnce(t *testing.T) {
+func TestTheLogNamesEachListWhoseElementsCannotBeToldApartOnce(t *testing.T) {
+	type item struct {
+		ID   *int
+		Done bool
+	}
+	type lists struct{ Equal, Unsure, Trimmed, Known, Named, Replaced, Unnamed []item }
+	const state = `{"Equal":[{"n":1},{"n":1}],"Unsure":[{"n":1},{"n":2}],"Trimmed":[{"n":1,"Done":true},{}],"Known":[{},{"Done":true,"n":1}],` +
+		`"Named":[{"ID":1,"n":1}],"Replaced":[{"ID":1,"n":1}],"Unnamed":[{"ID":null,"n":"secret"}]}`
 	inScene(t, func(s *scene) {
-		const state = `{"name":"a","due":"secret","places":{"secret":{"zip":1}},"moved":{"town":"a"}}`
-		s.rewrite(state, (*profileTx).ReadOnly)
-		s.rewrite(state, (*profileTx).Delete)
-		s.want("the log after a query and a deletion", &s.log, "")
-		for range 3 { // as a host does, each time with a new State
-			s.want("the state", s.rewrite(state, nil), `{"name":"a","places":{"secret":{}},"moved":{"City":"a"}}`)
-			time.Sleep(time.Hour)
+		for range 2 { // as a host does, each time with a new State
+			a := agent.New()
+			agent.OnTx(agent.NewState[lists](a), "change", func(_ context.Context, tx *agent.Tx[lists], _ none) (none, error) {
+				l := &tx.State
+				l.Equal, l.Unsure, l.Trimmed = l.Equal[1:], l.Unsure[1:], l.Trimmed[1:]
+				l.Known[0].ID, l.Named[0].Done, l.Replaced[0].ID, l.Unnamed[0].Done = new(1), true, new(2), true
+				return none{}, nil
+			})
+			s.store(agentsKey, `{"version":1,"state":`+state+`}`)
+			p := s.start(a)
+			s.request("change", none{})
+			s.stop(p)
 		}
-		counts := []int{s.log.count("agent.KeepUnknownFields"), s.log.count("field=due"), s.log.count("field=places.zip"), s.log.count("secret")}
-		s.want("lines, lines of each field, and values", counts, "[2 1 1 0]")
-	})
-}
-
-func TestOneWriteLogsOnlyAFewFields(t *testing.T) {
-	inScene(t, func(s *scene) {
-		fields := map[string]int{}
-		for i := range 100 {
-			fields[fmt.Sprint(i)] = 1
-		}
-		state, err := json.Marshal(fields)
-		s.check(err)
-		s.rewrite(string(state), nil)
-		s.want("lines", len(s.log.all()), 16)
-	})
-}
-
-func TestTheLogNamesAListWhoseElementsCannotBeToldApart(t *testing.T) {
-	inScene(t, func(s *scene) {
-		a := agent.New()
-		type lists struct{ Sure, Unsure []place }
-		agent.OnTx(agent.NewState[lists](a, agent.KeepUnknownFields()), "pop", func(_ context.Context, tx *agent.Tx[lists], _ none) (none, error) {
-			tx.State.Sure, tx.State.Unsure = tx.State.Sure[1:], tx.State.Unsure[1:]
-			return none{}, nil
-		})
-		s.store(agentsKey, `{"version":1,"state":{"Sure":[{"n":1},{"n":1}],"Unsure":[{"n":1},{"n":2}]}}`)
-		s.start(a)
-		s.request("pop", none{})
-		s.want("lines", len(s.log.all()), 1)
-		s.wantText("the log", &s.log, "field=Unsure")
+		counts := []int{len(s.log.all()), s.log.count("field=Unsure"), s.log.count("field=Unnamed"), s.log.count("secret")}
+		s.want("lines, lines of each list, and values", counts, "[2 1 1 0]")
+		s.wantText("an id in capitals", s.part("state"), `"Named":[{"Done":true,"ID":1,"n":1}]`)
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/client/internal/taskkey"
 )
 
 // The gateway's limits on the wait of a tracked send, and on the bytes of a task's idempotency key.
@@ -26,15 +27,15 @@ func Send(ctx context.Context, c *client.Client, to, subject string, value any, 
 	return c.Send(ctx, to, payload, append([]client.SendOption{client.WithSubject(subject)}, opts...)...)
 }
 
-// Request sends a value as JSON, waits for the reply until ctx ends, and decodes it. The request is
-// tracked, so a handler's [client.Drop] ends the wait, with [client.CodeNoReply] and the handler's reason.
+// Request sends a value as JSON, waits for the reply until ctx ends, and decodes it.
+// A handler's [client.Drop] ends the wait, with [client.CodeNoReply] and the handler's reason.
 func Request[R any](ctx context.Context, c *client.Client, to, subject string, value any, opts ...client.SendOption) (R, error) {
 	var none R
 	payload, err := encode("payload", value)
 	if err != nil {
 		return none, err
 	}
-	tracking := maxTracking
+	tracking := maxTracking // a gateway of release 1.0.0 reports a drop only for a tracked request
 	if deadline, ok := ctx.Deadline(); ok {
 		tracking = min(max(time.Until(deadline), time.Second), maxTracking)
 	}
@@ -46,14 +47,14 @@ func Request[R any](ctx context.Context, c *client.Client, to, subject string, v
 	return decode[R]("reply", m.Payload)
 }
 
-// CreateTask is [client.Client.CreateTask] with a value as the JSON payload. In a message's handler,
-// set spec.Key to [client.Message.Key], so that a redelivery creates no second task. The idempotency
-// key may have any length.
+// CreateTask is [client.Client.CreateTask] with a value as the JSON payload. The idempotency key may have any
+// length.
 func CreateTask(ctx context.Context, c *client.Client, spec client.TaskSpec, value any) (id string, err error) {
 	if spec.Payload, err = encode("payload", value); err != nil {
 		return "", err
 	}
 	if len(spec.Key) > maxTaskKey {
+		ctx = taskkey.Shortened(ctx, spec.Key)
 		spec.Key = fmt.Sprintf("%x", sha256.Sum256([]byte(spec.Key)))
 	}
 	return c.CreateTask(ctx, spec)

@@ -17,7 +17,7 @@ import (
 type agentsCmd struct {
 	List     agentsListCmd     `cmd:"" help:"List the agents that have a card, with their URLs."`
 	Remove   agentsRemoveCmd   `cmd:"" help:"Remove a card, so that the agent cannot be called over HTTP until it announces one again."`
-	Pause    agentsPauseCmd    `cmd:"" help:"Keep the calls to an address queued, and with --tasks its tasks, on all gateways. Running work continues."`
+	Pause    agentsPauseCmd    `cmd:"" help:"Keep the calls and tasks of an address queued, on all gateways. Running work continues."`
 	State    agentsStateCmd    `cmd:"" help:"Print the state and the timers that an agent has stored with the Go SDK, or replace the state. It launches nothing."`
 	Resume   agentsResumeCmd   `cmd:"" help:"End a pause. The limits of the address stay."`
 	Limit    agentsLimitCmd    `cmd:"" help:"Limit the calls and tasks of an address that run at once, or the model tokens of its calls, across all replicas and gateways."`

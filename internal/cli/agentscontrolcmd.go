@@ -46,7 +46,7 @@ func coverageNote(r *adminv1.ControlAgentRequest, now *adminv1.AgentControl) str
 	case r.GetPaused() && now.GetPausesTasks():
 		return "calls and tasks are paused; jobs and messages go on"
 	case r.GetPaused():
-		return "only calls are paused; tasks, jobs and messages go on. Add --tasks to pause tasks too"
+		return "only calls are paused; tasks, jobs and messages go on"
 	case r.GetRunning() == 0 && r.GetPerCaller() == 0:
 		return ""
 	case now.GetLimitsTasks():
@@ -131,12 +131,12 @@ func printControls(p *program, output string, controls []*adminv1.AgentControl) 
 
 type agentsPauseCmd struct {
 	Reason string `placeholder:"WHY" help:"The reason, which the waiting callers receive."`
-	Tasks  *bool  `negatable:"" help:"Also pause the tasks that are not calls, until agents resume or --no-tasks."`
+	Tasks  bool   `negatable:"" default:"true" help:"Pause tasks as well as calls; --no-tasks lets tasks go on."`
 	controlFlags
 }
 
 func (c *agentsPauseCmd) Run(p *program) error {
-	return c.change(p, &adminv1.ControlAgentRequest{Paused: new(true), PauseReason: c.Reason, Tasks: c.Tasks})
+	return c.change(p, &adminv1.ControlAgentRequest{Paused: new(true), PauseReason: c.Reason, Tasks: &c.Tasks})
 }
 
 type agentsResumeCmd struct {

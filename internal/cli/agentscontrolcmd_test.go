@@ -11,13 +11,13 @@ func TestPauseAndLimitSayWhetherTheyCoverTasks(t *testing.T) {
 	t.Parallel()
 	s := newBulkScene(t)
 	for _, step := range []struct{ command, note, tasks string }{
-		{"pause", "tasks, jobs and messages go on. Add --tasks", ""},
+		{"pause --no-tasks", "tasks, jobs and messages go on", ""},
 		{"limit --running 5", "tasks go on. Add --tasks", ""},
 		{"pause --tasks", "calls and tasks are paused", "paused"},
 		{"pause --reason other", "calls and tasks are paused", "paused"}, // a new reason releases nothing
 		{"resume", "", ""}, // the limit has never covered tasks
-		{"pause", "only calls are paused", ""},
-		{"limit --per-caller 1 --tasks", "count calls and tasks together", "limited"},
+		{"pause", "calls and tasks are paused", "paused"},
+		{"limit --per-caller 1 --tasks", "count calls and tasks together", "paused, limited"},
 		{"pause --tasks", "calls and tasks are paused", "paused, limited"},
 		{"pause --no-tasks", "only calls are paused", "limited"},
 		{"resume --tasks", "", "limited"},

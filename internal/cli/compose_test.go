@@ -358,9 +358,9 @@ func TestComposeServicesAgree(t *testing.T) {
 	}
 }
 
-func TestComposeChangesTheBrokersVersionOnlyOnRequest(t *testing.T) {
+func TestComposeRunsASupportedBrokerUnlessATagIsSet(t *testing.T) {
 	t.Parallel()
-	for tag, want := range map[string]string{"": "rabbitmq:4.2", "4.3": "rabbitmq:4.3"} {
+	for tag, want := range map[string]string{"": "rabbitmq:4.3", "4.2": "rabbitmq:4.2"} {
 		if got := readComposeWith(t, map[string]string{"RABBITMQ_TAG": tag}).Services["rabbitmq"].Image; got != want {
 			t.Errorf("RABBITMQ_TAG=%s selects %s, want %s", tag, got, want)
 		}

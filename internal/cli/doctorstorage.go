@@ -58,7 +58,7 @@ func examineStorage(ctx context.Context, r *report, configured *config.Config, s
 	examineLimits(ctx, r, cfg, s, reason)
 }
 
-// examineLimits warns of the limits that are near. It reads only the database, which lacks the sizes of dead letters,
+// examineLimits warns of the limits that are near. It reads only the database, which lacks the sizes of
 // retries and running jobs.
 func examineLimits(ctx context.Context, r *report, cfg *config.Config, s store.Store, fallback keeper.Fallback) {
 	ctx, cancel := context.WithTimeout(ctx, scanTimeout)

@@ -53,8 +53,6 @@ http:
 tasks:
   # Users do not see the text of a handler's exception, which can quote a secret.
   hide_errors: true
-  # Customers take turns in a pool, so that one customer's many tasks do not delay the others.
-  fair_queues: true
 %sconversations:
   # How long an idle conversation stays, such as 400d.
   retention: forever
@@ -68,7 +66,7 @@ streams:
     max_bytes: %s
 limits:
   # At this size a workspace gets no new calls. Each workspace can store this much, so lower it if you
-  # have many. It is independent of max_bytes, so one workspace's dead letters can push out another's.
+  # have many.
   stored_bytes_per_workspace: %s
 workspaces:
   # The first credential that names a workspace creates it.
@@ -85,7 +83,7 @@ workspaces:
 `
 
 // manyTasksConfig continues the section tasks. Only a new directory gets it, because it would delete existing tasks.
-const manyTasksConfig = `  # A completed task takes storage quota for this long. Its idempotency key expires with it.
+const manyTasksConfig = `  # A completed task takes storage quota for this long.
   completed_retention: 1d
 audit:
   # Audit records count against no quota, so a task that completes gets none of its own.

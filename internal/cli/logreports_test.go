@@ -53,11 +53,7 @@ func TestStatusAndDoctorNameLossesLimitsAndASmallDisk(t *testing.T) {
 	db, err := postgres.Open(t.Context(), url, postgres.Options{})
 	noError(t, err)
 	defer db.Close()
-	for range 2 {
-		noError(t, db.AddDeadLetterLosses(t.Context(), store.DeadLetterMark{Below: 3}, func(counted store.DeadLetterMark) []store.Loss {
-			return []store.Loss{{Kind: store.LostDeadLetter, Workspace: "w", Messages: int64(3 - counted.Below)}}
-		}))
-	}
+	noError(t, db.AddLosses(t.Context(), []store.Loss{{Kind: store.LostDeadLetter, Workspace: "w", Messages: 3}}))
 	s.operate(g, "rule", "add", "deny", "--principal", "us::bob::*", "--address", "ag::w::i::*")
 	for _, out := range []string{s.operate(g, "status"), succeed(t, s.environ, "doctor", "--config", s.config())} {
 		for _, want := range []string{"dead letters of workspace w: 3 in total", "the deployment uses 1 of 1 rules (100%)", "because the disk cannot hold"} {

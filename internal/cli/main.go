@@ -4,13 +4,24 @@
 package cli
 
 import (
+	"fmt"
 	"os"
 	"os/signal"
 	"syscall"
+
+	supervised "github.com/aether-gateway/gateway/internal/connector/process"
 )
 
 // Main runs the command that the process's arguments name, and returns the exit code.
 func Main() int {
+	startsProcesses := len(os.Args) > 1 && (os.Args[1] == "run" || os.Args[1] == "join")
+	if startsProcesses && supervised.InheritsOrphans() {
+		code, err := supervised.RunAsReaper()
+		if err == nil {
+			return code
+		}
+		fmt.Fprintf(os.Stderr, "gateway: warning: orphaned processes will not be reaped: %v\n", err)
+	}
 	// The first signal drains the gateway; the second ends it at once.
 	signals := make(chan os.Signal, 2)
 	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)

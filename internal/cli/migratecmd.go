@@ -18,7 +18,7 @@ import (
 type migrateCmd struct {
 	Up       migrateUpCmd       `cmd:"" help:"Apply all pending migrations. Gateways of the previous release keep serving."`
 	Finalize migrateFinalizeCmd `cmd:"" help:"Finish an upgrade, once no older gateway runs. Afterwards the previous release cannot start on this database."`
-	Down     migrateDownCmd     `cmd:"" help:"Roll back the latest migration, while no gateway runs. This deletes data that the older schema cannot hold."`
+	Down     migrateDownCmd     `cmd:"" help:"Roll back the latest migration, while no gateway runs. This deletes data that the older schema cannot hold, but refuses to lose a dead letter."`
 	Status   migrateStatusCmd   `cmd:"" help:"List the migrations and their status."`
 }
 

@@ -24,7 +24,7 @@ import (
 type moveCmd struct {
 	Config          string `placeholder:"FILE" help:"The gateway's YAML file, with the URLs of the new servers; the environment overrides it."`
 	DataDir         string `placeholder:"DIR" help:"The data directory (default: data_dir of the configuration)."`
-	DiscardMessages bool   `help:"Give up the pending messages and dead letters: for a move to RabbitMQ, or after the loss of the data directory. Calls and conversations stay."`
+	DiscardMessages bool   `help:"Give up the pending messages: for a move to RabbitMQ, or after the loss of the data directory. Calls, conversations and dead letters stay."`
 }
 
 // Help says what a move does.

@@ -198,8 +198,13 @@ func TestMoveToRabbitMQNamesWhatItLoses(t *testing.T) {
 	s.expect(1, "run `gateway move`", "serve", "--migrate")
 	s.expect(1, "backlog of ag::w::i::s: 1\n", "move")
 	s.expect(0, "   1  not applied", "migrate", "status")
-	s.expect(0, "for ag::w::picky::1\n", "move", "--discard-messages")
+	s.expect(0, "pending messages: 1,", "move", "--discard-messages")
 	s.expectData("confidential", "next", "recreated")
+	g = s.serve()
+	if out := s.operate(g, "dead-letters", "replay", "--all"); !strings.Contains(out, "replay-") {
+		t.Errorf("the move has lost the dead letter:\n%s", out)
+	}
+	g.stop(t)
 	s.expect(0, "nothing is left to move", "move")
 	s.expect(1, "belongs to a deployment on RabbitMQ", "move", "--data-dir", before, "--discard-messages")
 	source.with(database).expect(1, "set its rabbitmq.stream_url", "serve")

@@ -15,7 +15,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/backlog"
-	"github.com/aether-gateway/gateway/internal/router/deadletter"
 	"github.com/aether-gateway/gateway/internal/router/forward"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/keeper"
@@ -27,7 +26,7 @@ import (
 )
 
 const (
-	// listedLosses bounds the backlogs, and the dead letters, that a move prints.
+	// listedLosses bounds the backlogs that a move prints.
 	listedLosses = 50
 	// logReadyTimeout is how long a move waits for the embedded log to accept a write.
 	logReadyTimeout = 2 * time.Minute
@@ -81,10 +80,10 @@ func (m *move) checkLosses(ctx context.Context) error {
 		return err
 	}
 	return errors.New("nothing was moved, because RabbitMQ would not get these messages: start the gateway with its former configuration, " +
-		"let the receivers catch up, and replay or purge the dead letters; or give them up with --discard-messages")
+		"and let the receivers catch up; or give them up with --discard-messages")
 }
 
-// listLosses prints the backlogs and the dead letters of a log.
+// listLosses prints the backlogs of a log. Its dead letters are no loss, because it imports them into the store.
 func (m *move) listLosses(ctx context.Context, r *router.Router) (lossless bool, err error) {
 	select {
 	case <-r.Ready():
@@ -129,19 +128,12 @@ func (m *move) listLosses(ctx context.Context, r *router.Router) (lossless bool,
 	if err != nil {
 		return false, err
 	}
-	letters, _, err := r.DeadLetters().List(ctx, 0, listedLosses, deadletter.Filter{})
+	err = r.DeadLetters().Import(ctx)
 	if err != nil {
 		return false, err
 	}
-	for _, letter := range letters {
-		fmt.Fprintf(m.p.stdout, "dead letter %d for %s\n", letter.Position, printable(letter.Message.GetTopic()))
-	}
-	dead, err := r.DeadLetters().Count(ctx)
-	if err != nil {
-		return false, err
-	}
-	fmt.Fprintf(m.p.stdout, "pending messages: %d, addresses with a backlog: %d, dead letters: %d\n", messages, backlogs, dead)
-	return exact && backlogs == 0 && dead == 0 && !forwarded, nil
+	fmt.Fprintf(m.p.stdout, "pending messages: %d, addresses with a backlog: %d\n", messages, backlogs)
+	return exact && backlogs == 0 && !forwarded, nil
 }
 
 // listForwardedCopies prints the routes and triggers that wait for copies in the store. The backlog index lacks those.

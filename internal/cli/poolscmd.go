@@ -65,7 +65,7 @@ func (c *poolsDeleteCmd) Run(p *program) error {
 		if c.Output == "json" {
 			return table(p, c.Output, []*adminv1.DeletePoolResponse{deleted}, nil, nil)
 		}
-		_, err = fmt.Fprintf(p.stdout, "deleted the pool %s: its backlog and retries are dropped, and it is not durable until a durable worker connects\n", printable(deleted.GetAddress()))
+		_, err = fmt.Fprintf(p.stdout, "deleted the pool %s: its backlog and retries are dropped, and it keeps no job until a worker connects\n", printable(deleted.GetAddress()))
 		return err
 	})
 }

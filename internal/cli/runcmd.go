@@ -29,7 +29,7 @@ type runCmd struct {
 	Replicas    *string  `placeholder:"MIN..MAX" help:"The range of this launcher's replicas, or a fixed number (default: 0..1, and 0..16 for a pattern)."`
 	Idle        string   `default:"5m" placeholder:"DURATION" help:"Drain a replica above MIN after this long without work; 0 keeps it running (default: 5m)."`
 	StopTimeout string   `default:"35s" placeholder:"DURATION" help:"The time between SIGTERM and SIGKILL (default: 35s)."`
-	Signal      string   `default:"group" enum:"group,command" help:"Which processes of a replica get SIGTERM: its whole process group (group), or first only the command, and the others once it has exited (command). With command, a handler's subprocess can finish (default: group)."`
+	Signal      string   `default:"worker" enum:"worker,command,group" help:"Which process of a replica gets SIGTERM first, so that its subprocesses can finish: the one that has connected with an SDK (worker), the command itself (command), or all at once (group). The others get it once that process has exited. For a program without an SDK, worker means group (default: worker)."`
 	PassEnv     []string `placeholder:"NAME" help:"Pass this environment variable to the command, although it may hold a secret of the gateway or the launcher. Repeatable."`
 	LogPrefix   bool     `help:"Begin each line of a replica's output with its identity. The replica then writes to a pipe, so for Python, set PYTHONUNBUFFERED=1."`
 	Watch       bool     `help:"Restart the replicas when the program, a source file that the command names, or one below the working directory changes."`
@@ -58,7 +58,7 @@ func (c *runCmd) Run(p *program, parsed *kong.Context) error {
 		return err
 	}
 	o.Logger = app.NewLogger(p.stderr, "info", "text")
-	command := &launcher.Command{Args: c.Command, CommandFirst: c.Signal == "command", Stdout: p.stdout, Stderr: p.stderr, Prefix: c.LogPrefix, Logger: o.Logger}
+	command := &launcher.Command{Args: c.Command, Signal: launcher.Signal(c.Signal), Stdout: p.stdout, Stderr: p.stderr, Prefix: c.LogPrefix, Logger: o.Logger}
 	if command.StopTimeout, err = config.ParseDuration(c.StopTimeout); err != nil || command.StopTimeout <= 0 {
 		return usagef("--stop-timeout: %q is not a positive duration", c.StopTimeout)
 	}

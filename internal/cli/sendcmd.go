@@ -71,7 +71,7 @@ func (c *sendCmd) Run(p *program) error {
 	// A sender must not consume its backlog. A reply may arrive behind that, so a command that
 	// waits for one asks for a wide window.
 	// The command reports each failure itself, and the SDK's advice is for programs.
-	o := client.Options{ExplicitAcks: true, Handler: leaveUnacked, MaxUnacked: 1, Logger: slog.New(slog.DiscardHandler)}
+	o := client.Options{ExplicitAcks: true, Handler: leaveUnacked, MaxUnacked: 1, NoWaitForLog: true, Logger: slog.New(slog.DiscardHandler)}
 	var cancelWait context.CancelCauseFunc
 	if c.Wait {
 		ctx, cancelWait = context.WithCancelCause(ctx)
@@ -100,13 +100,11 @@ func (c *sendCmd) Run(p *program) error {
 		return c.request(ctx, p, conn, to, payload, options)
 	}
 	receipt, err := conn.Send(ctx, c.To, payload, options...)
-	if err != nil {
-		return to.explain(err)
-	}
 	if receipt.CallsOnly {
 		fmt.Fprintf(p.stderr, "gateway: warning: the members of the pool %s take only calls, and do not receive this message; use `%s call`\n", printable(receipt.To), to.name)
-	} else if receipt.NoConsumers {
-		fmt.Fprintf(p.stderr, "gateway: warning: the pool %s has no worker and is not durable; no worker will receive this message\n", printable(receipt.To))
+	}
+	if err != nil {
+		return to.explain(err)
 	}
 	if err := c.printReceipt(p, receipt); err != nil {
 		return err

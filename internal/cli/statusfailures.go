@@ -18,6 +18,15 @@ func warnOfFailures(p *program, t *adminv1.TotalsResponse) {
 		fmt.Fprintf(p.stdout, "\nwarning: failed tasks in the last 15 minutes: %d\n", n)
 		fmt.Fprintf(p.stdout, "    fix: %s shows their errors\n", p.suggest(operatorFlags, "tasks list --status failed"))
 	}
+	if n := f.GetSilentTasks(); n > 0 {
+		fmt.Fprintf(p.stdout, "\nwarning: running tasks that have not reported for an hour: %d\n", n)
+		for _, s := range f.GetSilent() {
+			silence := time.Duration(t.GetCountedAtMs()-s.GetSinceMs()) * time.Millisecond
+			fmt.Fprintf(p.stdout, "    %s on %s: for %s\n", printable(s.GetTaskId()), printable(s.GetWorker()), age(silence))
+		}
+		fmt.Fprintf(p.stdout, "    fix: if a task hangs, restart its worker, or end it with %s. A task that runs for long should report its progress\n",
+			p.suggest(operatorFlags, "tasks cancel TASK"))
+	}
 	if n := f.GetFailingLaunches(); n > 0 {
 		fmt.Fprintf(p.stdout, "\nwarning: addresses whose launches fail: %d\n", n)
 		for _, l := range f.GetLaunches() {

@@ -17,3 +17,13 @@ func TestStatusCountsFailedCalls(t *testing.T) {
 		t.Errorf("the status is %q", out.String())
 	}
 }
+
+func TestStatusNamesSilentTasks(t *testing.T) {
+	t.Parallel()
+	var out strings.Builder
+	silent := []*adminv1.SilentTask{{TaskId: "t1", Worker: "ta::w::render::1", SinceMs: 1000}}
+	warnOfFailures(&program{stdout: &out}, &adminv1.TotalsResponse{CountedAtMs: 7_201_000, Failures: &adminv1.FailureCounts{SilentTasks: 6, Silent: silent}})
+	if !strings.Contains(out.String(), "have not reported for an hour: 6\n    t1 on ta::w::render::1: for 2h") {
+		t.Errorf("the status is %q", out.String())
+	}
+}

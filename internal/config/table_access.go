@@ -195,7 +195,7 @@ var accessKeys = []Key{
 	},
 	{
 		Name: "limits.request_bytes", Type: TypeSize, Default: "256MiB", Min: 64 * mib, Max: 1 * tib,
-		Doc:   "The memory that the open requests and unread frames of all callers may hold in one gateway. One caller gets at most about half. Below the default, the largest tasks cannot be read over A2A or MCP.",
+		Doc:   "The memory that the open requests of all callers may hold in one gateway. Unread frames may hold as much again. One caller gets at most about half. Below the default, the largest tasks cannot be read over A2A or MCP.",
 		field: func(c *Config) any { return &c.Limits.RequestBytes },
 	},
 	{
@@ -211,8 +211,7 @@ var accessKeys = []Key{
 	{
 		Name: "limits.stored_bytes_per_workspace", Type: TypeSize, Default: "8GiB", DevDefault: "0", Min: 0, Max: 1024 * tib,
 		Doc: "The [storage quota](../guarantees.md#storage-quota) of each workspace: its unfinished messages, dead letters, tasks, calls, task events, files, keys, cards and grants together. " +
-			"The gateway rejects new work that does not fit; running calls and routes wait for room. " +
-			"Above half of `streams.retention.max_bytes`, one workspace's dead letters can push out another's. 0 is no limit.",
+			"The gateway rejects new work that does not fit; running calls and routes wait for room. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.StoredBytesPerWorkspace },
 	},
 	{

@@ -23,7 +23,7 @@ var messageKeys = []Key{
 	{
 		Name: "streams.retention.max_bytes", Type: TypeSize, Default: "20GiB", DevDefault: "1GiB", Min: 1 * kib, Max: 1024 * tib, ZeroOff: true, Remembered: true,
 		Doc: "The maximum size of a stream. The gateway copies [unread messages](../guarantees.md#unread-messages) to the database before this limit removes them. " +
-			"The disk must hold one stream per partition, and one for dead letters. 0 is no limit; finished messages then count against the storage quota.",
+			"The disk must hold one stream per partition. The [dead letters](../build/delivery.md#dead-letters) that no storage quota covers may take this size together. 0 is no limit; finished messages then count against the storage quota.",
 		field: func(c *Config) any { return &c.Streams.Retention.MaxBytes },
 	},
 	{
@@ -189,7 +189,7 @@ var messageKeys = []Key{
 	{
 		Name: "topics", Type: TypeTopics,
 		Doc: "Topic declarations: a list of `{address: …}`, or of `{prefix: …}`, `{workspace: …}` or both. Options: `capacity` (messages; " +
-			"128, less than the ring of an undeclared topic), `max_bytes` (4MiB), `on_lag` (`drop_oldest` or `disconnect`), " +
+			"128 for a pool, and `runtime.ring.messages` but at least 128 for a shared address), `max_bytes` (4MiB), `on_lag` (`drop_oldest` or `disconnect`), " +
 			"`queue_on_full` (`block` or `drop_newest`), `observers` (pools; `false` forbids observers regardless of rules), `durable` " +
 			"(pools; `true` keeps jobs without workers, `false` forbids that), `retry: {max_attempts: …, max_crashes: …, initial_delay: " +
 			"…, max_delay: …}` (the `retry.*` keys), `retention: {max_age: …}` (older messages are not delivered; defaults to stream " +

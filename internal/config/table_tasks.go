@@ -42,7 +42,7 @@ var taskKeys = []Key{
 	},
 	{
 		Name: "tasks.completed_retention", Type: TypeDuration, Default: auto, Min: seconds(60), Max: int64(10 * 365 * day), Auto: true, Remembered: true,
-		Doc: "How long a completed task that is not a call is kept, with its idempotency key. `auto` is `tasks.retention`, which also takes precedence " +
+		Doc: "How long a completed task that is not a call is kept; its idempotency key stays for `tasks.retention`. `auto` is `tasks.retention`, which also takes precedence " +
 			"if it is shorter. See [many tasks](../build/tasks.md#many-tasks).",
 		field: func(c *Config) any { return &c.Tasks.CompletedRetention },
 	},
@@ -68,9 +68,9 @@ var taskKeys = []Key{
 		field: func(c *Config) any { return &c.Tasks.MaxSteps },
 	},
 	{
-		Name: "tasks.fair_queues", Type: TypeBool, Default: "false",
+		Name: "tasks.fair_queues", Type: TypeBool, Default: "true",
 		Doc: "Let customers take turns in the queue of a pool's tasks, so that one customer's backlog does not delay the others. A task's customer is its viewer, " +
-			"or else its creator. Without this setting, tasks queue by priority and then by age. Set it on all gateways.",
+			"or else its creator. If it is false, tasks queue by priority and then by age. Give all gateways the same value.",
 		field: func(c *Config) any { return &c.Tasks.FairQueues },
 	},
 	{

@@ -309,6 +309,7 @@ func New(o Options) *Gateway {
 		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval, ScopeMetrics: o.ScopeMetrics,
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow, TaskGrace: o.TaskGrace, Peers: g.Peers,
 		QueueBytes: o.QueueBytes, Budget: g.Buffers, Memory: g.memory, Relay: g.startRelay(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV, Refusals: g.refusals,
+		History: o.Store.History,
 	})
 	accumulating := o.AccumulatingLimits()
 	accumulating.OpenTasks = int64(g.Tasks.Creation.MaxOpen()) // with its default

@@ -12,7 +12,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
@@ -21,8 +20,8 @@ import (
 func (r *Router) DeadLetters() *deadletter.Queue { return r.dead }
 
 // deadLetter moves an exhausted retry to the dead-letter queue, and calls done once it is stored
-// there (delivery rule S8). It retries on q until that is closed. A message that can never be stored
-// there is only reported. last is zero if the last attempt was a crash. Only q may use fetcher.
+// there (delivery rule S8). It retries on q until that is closed. A message that the log no longer
+// has is only reported. last is zero if the last attempt was a crash. Only q may use fetcher.
 func (p *partition) deadLetter(topic string, row *store.Retry, reason string, last retry.Nack, q *delay.Queue, fetcher *history.Fetcher, done func()) {
 	f := deadletter.Failure{Reason: reason, Original: row.Position, Attempts: retry.Failed(row), LastError: last.Error, FailedBy: row.Consumer}
 	if last.Error == "" {
@@ -38,21 +37,20 @@ func (p *partition) deadLetter(topic string, row *store.Retry, reason string, la
 			return 0
 		}
 		if err == nil {
-			err = p.r.dead.Append(v.Raw(), f, func(o streams.Outcome) {
-				switch o {
-				case streams.Stored:
-					p.r.stats.DeadLetters.Add(1)
-					p.reportDeadLetter(topic, &v, &f, last.Chosen)
-					done()
-				case streams.NotStored:
+			err = p.r.dead.Append(&v, f, func(err error) {
+				if err != nil {
+					failures++
 					q.Add(delay.Backoff(failures), try)
-				case streams.Unknown: // Stored follows, unless the gateway stops first
+					return
 				}
+				p.r.stats.DeadLetters.Add(1)
+				p.reportDeadLetter(topic, &v, &f, last.Chosen)
+				done()
 			})
 		}
 		switch {
 		case err == nil:
-		case errors.Is(err, history.ErrGone) || deadletter.Permanent(err):
+		case errors.Is(err, history.ErrGone):
 			p.reportDeadLetter(topic, &v, &f, last.Chosen)
 			done()
 		default:
@@ -64,10 +62,10 @@ func (p *partition) deadLetter(topic string, row *store.Retry, reason string, la
 	q.Add(0, try)
 }
 
-// reportDeadLetter nacks a tracked message, notifies its sender and logs it. v is empty if the log
+// reportDeadLetter nacks a tracked message or a request, notifies its sender and logs it. v is empty if the log
 // no longer has the message. chosen is [retry.Nack.Chosen].
 func (p *partition) reportDeadLetter(topic string, v *envelope.View, f *deadletter.Failure, chosen bool) {
-	p.r.outcomes.Nack(p.id, v, f.Reason)
+	p.nack(v, f.Reason)
 	if v.Seq != 0 {
 		p.inspect.Dispose(v, inspect.DeadLettered)
 	}

@@ -25,7 +25,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// withDeadLetters is setup with a dead-letter queue.
+// withDeadLetters is setup with the stream in which release 1.0.0 keeps its dead letters.
 func withDeadLetters(t *testing.T, change ...func(*Options)) *world {
 	t.Helper()
 	w := &world{t: t, log: streamstest.NewMemory(2), store: storetest.NewMemory(time.Now)}
@@ -113,19 +113,23 @@ func TestDeliveryStaysOpenUntilItsDeadLetterIsStored(t *testing.T) {
 	a.send(b.name, "bad", "r")
 	a.receipts(1)
 	w.settled()
-	// Nack the last attempt while nothing is confirmed.
+	// Nack the last attempt while the store takes no dead letter.
 	for range maxAttempts - 1 {
 		b.nack(b.message().GetDeliveryId())
 	}
 	last := b.message()
-	w.log.HoldConfirms(true)
+	var writes atomic.Int64
+	w.store.SetFault(storetest.Only("AddDeadLetters", func(string, func() error) error {
+		writes.Add(1)
+		return storetest.ErrFault
+	}))
 	b.nack(last.GetDeliveryId())
-	testwait.Eventually(w.t, "the dead-letter queue has an entry", func() bool { return len(w.log.Entries(1)) > 0 })
+	testwait.Eventually(w.t, "the gateway tries again", func() bool { return writes.Load() > 1 })
 	if _, _, open := b.box.PositionOf(last.GetDeliveryId()); !open {
 		t.Fatal("the delivery is done before its dead letter is stored")
 	}
 	b.leave()
-	w.log.HoldConfirms(false)
+	w.store.SetFault(nil)
 	b = w.agent("b", client(0))
 	b.wants("bad")
 }
@@ -288,19 +292,6 @@ func TestReplayOnTwoGateways(t *testing.T) {
 	}
 }
 
-// Without a dead-letter queue, an exhausted message still counts as done.
-func TestNoDeadLetterLog(t *testing.T) {
-	t.Parallel()
-	w := setup(t)
-	a, b := w.agent("a", client(0)), w.agent("b", client(0))
-	a.send(b.name, "bad", "")
-	last := b.reject("bad")
-	testwait.Eventually(w.t, "the delivery is closed", func() bool { _, _, open := b.box.PositionOf(last.GetDeliveryId()); return !open })
-	if _, _, err := w.r.dead.List(context.Background(), 0, 1, deadletter.Filter{}); !errors.Is(err, deadletter.ErrNoQueue) {
-		t.Errorf("got %v", err)
-	}
-}
-
 // countingLog counts the entries that are picked.
 type countingLog struct {
 	streams.Driver
@@ -345,7 +336,7 @@ func TestDeadLettersOfOneEntryShareItsRead(t *testing.T) {
 	}
 }
 
-// The largest message and the longest error do not fit into one entry of the log.
+// The largest message and the longest error do not fit into one entry of the log, but the table keeps both.
 func TestLargestMessageWithALongErrorBecomesADeadLetter(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {
 		a, b := w.agent("a", client(0)), w.consumer(consumerAgent, "one")
@@ -360,7 +351,7 @@ func TestLargestMessageWithALongErrorBecomesADeadLetter(t *testing.T) {
 		}
 		time.Sleep(time.Second)
 		list, _ := w.deadLetters(0, 10)
-		if len(list) != 1 || len(list[0].Message.GetPayload()) != 1_000_000 || !strings.HasSuffix(list[0].LastError, "e [truncated]") {
+		if len(list) != 1 || len(list[0].Message.GetPayload()) != 1_000_000 || len(list[0].LastError) != 16<<10 {
 			t.Errorf("the queue has %d dead letters, or an incomplete one", len(list))
 		}
 	})

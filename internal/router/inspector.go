@@ -21,6 +21,7 @@ func (r *Router) openInspector() {
 	r.inspector = inspect.New(inspect.Options{
 		Partitions: parts, Placement: r.opts.Placement, Store: r.store, Pools: r.pools, Workspaces: r.workspaces,
 		Deleted: r.deletedAt, Progress: r.stateOf, Open: r.openOf, MaxPayload: r.opts.MaxPayload, Now: r.now, LogReplacement: r.opts.LogReplacement,
+		RetriedInPlace: r.retriedInPlace,
 	})
 }
 
@@ -87,7 +88,7 @@ func isOpen(in *delivery.Inbox, position uint64) (open bool, attempts uint32) {
 func (p *partition) expired(v *envelope.View) {
 	p.r.stats.Expired.Add(1)
 	p.inspect.Dispose(v, inspect.Expired)
-	p.r.outcomes.Nack(p.id, v, "expired")
+	p.nack(v, "expired")
 }
 
 // Dropped records a nack without requeue, for status lookups.

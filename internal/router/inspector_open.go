@@ -1,11 +1,13 @@
 package router
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -25,15 +27,32 @@ func (r *Router) openOf(ctx context.Context, topic string) (list []inspect.Open)
 		}
 		for d := range sub.box.Unanswered {
 			if d.Address == topic || engineKey != "" && d.Address == engineKey {
-				job := failed[d.Position]
-				list = append(list, inspect.Open{
-					Topic: topic, Position: d.Position, Consumer: sub.reads.Identity, ForMS: d.ForMS,
-					Nacks: job.Nacks, Crashes: job.Crashes, LastError: job.LastError,
-				})
+				open, job := sub.describe(d), failed[d.Position]
+				open.Topic, open.Nacks, open.Crashes, open.LastError = topic, job.Nacks, job.Crashes, cmp.Or(open.LastError, job.LastError)
+				list = append(list, open)
 			}
 		}
 	}
 	return list
+}
+
+// describe returns what the session itself knows of an open delivery.
+func (s *Subscription) describe(d delivery.Unanswered) inspect.Open {
+	open := inspect.Open{Topic: d.Address, Position: d.Position, Consumer: s.reads.Identity, ForMS: d.ForMS}
+	if d.Tries != nil {
+		open.InPlace, open.Tries, open.LastError = true, d.Tries.Count, d.Tries.LastError
+	}
+	return open
+}
+
+// retriedInPlace implements [inspect.Inspector.RetriedInPlace].
+func (r *Router) retriedInPlace() (addresses []string) {
+	for _, sub := range r.subs.list() {
+		if address := sub.box.RetriedInPlace(); address != "" {
+			addresses = append(addresses, address)
+		}
+	}
+	return addresses
 }
 
 // SlowDeliveries returns, for up to n addresses, the delivery in this gateway's sessions that has been open for
@@ -43,7 +62,7 @@ func (r *Router) SlowDeliveries(age time.Duration, n int) []inspect.Open {
 	for _, sub := range r.subs.list() {
 		for d := range sub.box.Unanswered {
 			if d.ForMS >= max(age.Milliseconds(), slowest[d.Address].ForMS) {
-				slowest[d.Address] = inspect.Open{Topic: d.Address, Position: d.Position, Consumer: sub.reads.Identity, ForMS: d.ForMS}
+				slowest[d.Address] = sub.describe(d)
 			}
 			break
 		}

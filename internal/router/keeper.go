@@ -34,7 +34,7 @@ func (r *Router) openKeeper(o Options) {
 	r.spawn(r.serveAfterCount)
 	if log, guarded := o.Driver.(streams.Guarded); guarded {
 		log.Guard(func(partition int) uint64 {
-			if partition >= len(r.parts) { // the dead letters have no copies
+			if partition >= len(r.parts) { // the stream of dead letters has no copies
 				return math.MaxUint64
 			}
 			return r.parts[partition].keeper.KeepFrom()

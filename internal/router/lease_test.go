@@ -69,7 +69,7 @@ func TestSessionResumesAtTheInheritedWatermark(t *testing.T) {
 		name                string
 		stored, left        int // messages
 		exact, unreadable   bool
-		next                string
+		next, history       string
 		handed, redelivered int
 	}{
 		{name: "exact above", stored: 1, left: 2, exact: true, next: "3"},
@@ -77,6 +77,8 @@ func TestSessionResumesAtTheInheritedWatermark(t *testing.T) {
 		{name: "larger", stored: 1, left: 2, next: "3"},
 		{name: "smaller", stored: 2, left: 1, next: "3"},
 		{name: "flagged", stored: 1, left: 1, exact: true, next: "2", handed: 3, redelivered: 2},
+		{name: "before a restore", stored: 1, left: 2, history: "undone", next: "2"},
+		{name: "exact below, before a restore", stored: 2, left: 1, exact: true, history: "undone", next: "2"},
 		{name: "of another version", stored: 1, left: 2, unreadable: true, next: "2"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -109,7 +111,11 @@ func TestSessionResumesAtTheInheritedWatermark(t *testing.T) {
 			if c.handed > 0 {
 				left.delivered = at[c.handed-1]
 			}
-			b := watermark{a: left}.encode()
+			marks := watermark{a: left}
+			if c.history != "" {
+				marks.setHistory(c.history)
+			}
+			b := marks.encode()
 			if c.unreadable {
 				b[0] = 99
 			}
@@ -152,7 +158,7 @@ func TestLeavingSessionPassesOnItsWatermark(t *testing.T) {
 	one.left = true
 	one.sub.Leave(context.Background(), Leaving{Hurry: true, Left: func(b []byte) { left = b }})
 	marks, err := parseWatermark(left)
-	if err != nil || len(marks) != 1 || marks[a].position == none || marks[a].delivered <= marks[a].position {
+	if err != nil || len(marks) != 2 || !marks.isOfAnotherHistory("another") || marks[a].position == none || marks[a].delivered <= marks[a].position {
 		t.Fatalf("the session left the watermark %v, %v", marks, err)
 	}
 	w.r.redeliveries.set(a, deliveredUpTo{position: none})

@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
+	"github.com/aether-gateway/gateway/internal/router/deadletter"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/router/keeper"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
@@ -26,6 +27,7 @@ type Store interface {
 	store.Sessions
 	store.Pools
 	store.Retries
+	deadletter.Store
 }
 
 // Options configure a [Router]. Driver, Placement and Store are required.

@@ -162,6 +162,10 @@ func (p *partition) dispatch(v *envelope.View, position int64) {
 			}
 			p.becomeReady()
 		}
+	case envelope.DroppedRequest:
+		if t := p.find(v.Topic); t != nil && t.inbox != nil {
+			t.inbox.replies.offer(v, position)
+		}
 	case envelope.Message, envelope.Progress:
 		if p.usage != nil && len(v.Workspace) > 0 {
 			p.usage.Add(v.Workspace, v.TimestampMS, position, len(v.Raw()), own)

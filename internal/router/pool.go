@@ -138,6 +138,7 @@ func (s *Subscription) joinPool(ctx context.Context) error {
 	s.jobs = s.box.NewInbox(s.reads.Identity, name, 0, false)
 	s.jobs.Now, s.jobs.Expired, s.jobs.Void, s.jobs.Ballot = r.nowMS, p.expired, r.workspaces.Obsolete(name), p.ballot
 	o := pool.WorkerOptions{Client: s.client(), Inbox: s.jobs, Prefetch: pool.Unlimited, Durable: s.reads.Durable}
+	o.DurableOnceTaking = s.reads.DurableOnceTaking && !r.quotas.addresses.isFull(s.reads.Workspace)
 	if s.reads.Prefetch != nil {
 		o.Prefetch = *s.reads.Prefetch
 	}

@@ -93,7 +93,7 @@ func (rd *poolReader) onJob(v *envelope.View, position int64) {
 	}
 	rd.p.r.stats.QueueDropped.Add(1)
 	if _, elsewhere := rd.pool.Workers(); elsewhere == 0 { // another gateway may have room
-		rd.p.r.outcomes.Nack(rd.p.id, v, reasonQueueFull)
+		rd.p.nack(v, reasonQueueFull)
 		rd.p.inspect.Dispose(v, inspect.QueueFull)
 	}
 }

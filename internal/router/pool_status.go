@@ -142,7 +142,7 @@ func (p *partition) forgetPoolStatus(address string) {
 	}
 }
 
-// warnOfDroppedJob names the option that would have kept a job, because a sender can overlook its receipt. No lock is held.
+// warnOfDroppedJob logs a job that no worker will get, because a sender without an SDK can overlook its receipt. No lock is held.
 func (r *Router) warnOfDroppedJob(it *pending) {
 	to, err := address.Parse(it.key.address)
 	if err != nil {

@@ -323,6 +323,7 @@ func TestDeadLettersInARecreatedQueueAreListed(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		w := withDeadLetters(t)
+		w.store.SetFinal(false) // so the dead letters are in the stream
 		a, c := w.agent("a", client(0)), w.agent("c", client(0))
 		reject := func(texts []string) {
 			for _, text := range texts {

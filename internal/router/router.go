@@ -54,8 +54,10 @@ type Router struct {
 	pools        *pool.Manager
 	dead         *deadletter.Queue
 	deadJobs     *delay.Queue // moves exhausted jobs to dead
-	inspector    *inspect.Inspector
-	keeper       *keeper.Keeper // may be nil
+	// droppedRequests writes their records. Its tasks never wait.
+	droppedRequests *delay.Queue
+	inspector       *inspect.Inspector
+	keeper          *keeper.Keeper // may be nil
 
 	readiness readiness
 	// periodic runs [Router.jobs]. The router has its own runner, because Close needs the jobs
@@ -89,15 +91,15 @@ func New(o Options) *Router {
 	})
 	r.hub = broadcast.New(broadcast.Options{
 		Limits: o.Shared, Topics: o.Topics, MaxPayload: o.MaxPayload, Workspaces: r.workspaces, Rules: r.rules, Outcomes: r.outcomes, Now: r.now,
-		Delivered: &r.stats.Shared, Expired: &r.stats.Expired, Damaged: &r.stats.DamagedEnvelopes,
+		Delivered: &r.stats.Shared, Expired: &r.stats.Expired, Damaged: &r.stats.DamagedEnvelopes, ListsAgents: o.UserAgents != nil,
 	})
 	producer := "gw-" + o.Boot.String()
 	r.dead = deadletter.New(deadletter.Options{
 		Driver: o.Driver, Partition: o.Placement.Count(), Producer: producer, Origin: r.origin, Timeout: o.PublishTimeout,
-		MaxAge: o.Retention, MaxBytes: o.RetentionBytes, Losses: o.Keeping.Store,
+		Store: o.Store, MaxAge: o.Retention, MaxBytes: o.RetentionBytes, HasQuota: o.ByteQuota > 0,
 		Workspaces: r.workspaces, Republish: r.replay, Now: r.now, Logger: r.log,
 	})
-	r.deadJobs = delay.NewQueue(r.spawn)
+	r.deadJobs, r.droppedRequests = delay.NewQueue(r.spawn), delay.NewQueue(r.spawn)
 	r.launches.timers, r.launches.due = delay.NewQueue(r.spawn), map[string]time.Time{}
 	r.openQuotas(o)
 	slots := history.NewSlots()

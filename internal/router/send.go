@@ -244,6 +244,6 @@ func (s *Sender) send(msg *aetherv1.SendMessage) *wireerr.Error {
 	if err := s.tracking.Acquire(track); err != nil {
 		return err
 	}
-	e.AwaitsReply = track != nil && msg.GetAwaitReply()
+	e.AwaitsReply = msg.GetAwaitReply() && (track != nil || msg.GetReportDrop())
 	return s.publish(msg.GetRequestId(), &e, grant, track)
 }

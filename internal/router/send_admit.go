@@ -64,7 +64,7 @@ func (r *Router) stamp(to address.Address, e *envelope.Envelope) *wireerr.Error 
 	return r.stampGeneration(to, e)
 }
 
-// checkFrame checks the workspace, the grant and the sizes in a client's frame. It stamps a user's roles.
+// checkFrame checks the workspace, the reply address, the grant and the sizes in a client's frame. It stamps a user's roles.
 func (s *Sender) checkFrame(to address.Address, e *envelope.Envelope, msg *aetherv1.SendMessage) (grant *pendingGrant, err *wireerr.Error) {
 	e.Workspace, err = s.workspace(msg, to)
 	if err != nil {
@@ -75,6 +75,10 @@ func (s *Sender) checkFrame(to address.Address, e *envelope.Envelope, msg *aethe
 	}
 	if err := s.decideMetrics(to, e.Workspace); err != nil {
 		return nil, err
+	}
+	// The receiver replies with its own permissions, which the sender must not borrow.
+	if replyTo := msg.GetMetadata()[replyToKey]; replyTo != "" && replyTo != s.source {
+		return nil, wireerr.New(wireerr.PermissionDenied, "the metadata %s must be the sender's own address, %s", replyToKey, s.source)
 	}
 	if e.AgentScoped {
 		e.OwnerScoped = s.principal.Kind == acl.Service || s.principal.Kind == acl.User

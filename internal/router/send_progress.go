@@ -25,6 +25,8 @@ type Audience struct {
 	Viewer, Creator string
 	// OtherCreators are further identities that count as Creator, separated by spaces.
 	OtherCreators string
+	// Private keeps a report on a task without a viewer from all users but Creator.
+	Private bool
 }
 
 // metadata returns the audience as the metadata of an envelope.
@@ -36,6 +38,8 @@ func (a Audience) metadata() map[string]string {
 	switch viewer := "us::" + a.Viewer; {
 	case a.Caller != "":
 		return map[string]string{broadcast.CallerKey: a.Caller}
+	case a.Viewer == "" && a.Private:
+		return map[string]string{broadcast.CallerKey: a.Creator, broadcast.CreatorKey: creators}
 	case a.Viewer == "" && a.Creator == "":
 		return nil
 	case a.Viewer == "":
@@ -198,6 +202,15 @@ func (r *Router) Notify(u *aetherv1.ProgressUpdate, stored func()) error {
 	if rejected != nil {
 		return rejected
 	}
+	err = r.appendRecord(e, stored)
+	if err == nil {
+		r.stats.Notices.Add(1)
+	}
+	return err
+}
+
+// appendRecord numbers an envelope of the gateway itself, and appends it to the log of its address. stored may be nil.
+func (r *Router) appendRecord(e *envelope.Envelope, stored func()) error {
 	p := r.partitionOf(e.Topic)
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -207,7 +220,6 @@ func (r *Router) Notify(u *aetherv1.ProgressUpdate, stored func()) error {
 		return appendError(err)
 	}
 	p.seq = e.Seq
-	r.stats.Notices.Add(1)
 	return nil
 }
 

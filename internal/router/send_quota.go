@@ -140,8 +140,3 @@ func (r *Router) RecountMessages(ctx context.Context) {
 		r.keeper.Refresh(ctx)
 	}
 }
-
-// DeadLetterBytes returns the size of each workspace's dead letters.
-func (r *Router) DeadLetterBytes(ctx context.Context) (map[string]int64, error) {
-	return r.dead.Bytes(ctx)
-}

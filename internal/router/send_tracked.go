@@ -85,4 +85,20 @@ func (p *partition) countReceivers(v *envelope.View, t *target, position uint64)
 	p.r.outcomes.Tailed(p.id, v)
 }
 
-func (p *partition) ballot(v *envelope.View) delivery.Ballot { return p.r.outcomes.Ballot(p.id, v) }
+// ballot returns the ballot of a message's only receiver. A request has one even if it is not tracked, or no longer.
+func (p *partition) ballot(v *envelope.View) delivery.Ballot {
+	if v.Tracking != 0 {
+		if tracked := p.r.outcomes.Ballot(p.id, v); tracked.Box != nil {
+			return tracked
+		}
+	}
+	if v.AwaitsReply {
+		return p.r.requestBallot(v)
+	}
+	return delivery.Ballot{}
+}
+
+// nack reports to the sender, if it waits for that, that no receiver will get a message.
+func (p *partition) nack(v *envelope.View, reason string) {
+	p.ballot(v).Cast(delivery.VoteNack, reason)
+}

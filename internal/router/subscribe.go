@@ -31,9 +31,11 @@ type Reads struct {
 	// Workers is the pool in which the session is a worker. It may be empty.
 	Workers string
 	// Prefetch is the worker's first prefetch; nil means none. Durable makes its pool
-	// durable.
-	Prefetch *pool.Prefetch
-	Durable  bool
+	// durable. DurableOnceTaking does so when the worker first asks for a job, unless the pool's
+	// declaration or the address quota forbids it.
+	Prefetch          *pool.Prefetch
+	Durable           bool
+	DurableOnceTaking bool
 	// Instance identifies the client process if it negotiated the jobs extension.
 	// Resumed reports that the session continues an earlier one.
 	Instance string
@@ -55,7 +57,7 @@ type Reads struct {
 	Echo bool
 	// Filters are the first filters; [Subscription.Filter] changes them.
 	Filters *filter.Set
-	// Observer is the principal that watches pools, if the filters ask for that.
+	// Observer is the session's principal. It decides which pools the session may watch, and whose progress a user gets.
 	Observer acl.Principal
 	// Lease fences the session's commits.
 	Lease presence.Lease
@@ -71,6 +73,7 @@ type Subscription struct {
 	box           *delivery.Mailbox
 	reads         Reads
 	inherited     watermark // from the predecessor
+	history       string    // of the store, when the session began
 	inboxes       []*inbox
 	listens       []listening
 	worker        *pool.Worker         // nil outside a pool
@@ -85,7 +88,7 @@ type Subscription struct {
 // Subscribe subscribes a session to all its addresses, or to none. Deliveries go to box. After a
 // success, the caller must call [Subscription.Leave].
 func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Reads) (*Subscription, error) {
-	s := &Subscription{r: r, box: box, reads: reads, retryQueue: delay.NewQueue(r.spawn), saveQueue: delay.NewQueue(r.spawn)}
+	s := &Subscription{r: r, box: box, reads: reads, history: r.store.History(), retryQueue: delay.NewQueue(r.spawn), saveQueue: delay.NewQueue(r.spawn)}
 	s.inherit()
 	_ = r.commitLate(ctx, reads.Identity) // a failure causes redeliveries, and no loss
 	for _, address := range reads.Exclusive {

@@ -167,11 +167,14 @@ func (w *Replies) rewind(to int64) {
 	}
 }
 
-// match returns the registered id that a message answers. The partition's lock is held.
+// match returns the registered id that a message answers, or whose drop a record reports. The partition's lock is held.
 func (w *Replies) match(v *envelope.View) (string, bool) {
 	id, _ := v.Meta(correlationKey)
-	if _, ok := w.awaited[string(id)]; !ok || v.Kind != envelope.Message {
+	if _, ok := w.awaited[string(id)]; !ok {
 		return "", false
+	}
+	if v.Kind != envelope.Message {
+		return string(id), v.Kind == envelope.DroppedRequest
 	}
 	if to, _ := v.Meta(replyToKey); len(to) > 0 && string(v.Source) == w.in.topic {
 		return "", false // the session's request to itself
@@ -182,20 +185,25 @@ func (w *Replies) match(v *envelope.View) (string, bool) {
 	return string(id), true
 }
 
-// copy queues a reply and ends its registration. It reports false if the mailbox has
+// copy queues a reply or a drop, and ends its registration. It reports false if the mailbox has
 // no room. The partition's lock is held.
 func (w *Replies) copy(id string, v *envelope.View, position int64) bool {
 	box := w.in.Mailbox()
-	if box.Unread() >= maxUnreadReplies || !box.Reply(replyFrame(v, position)) {
+	if box.Unread() >= maxUnreadReplies || !box.Reply(replyFrame(id, v, position)) {
 		return false
 	}
 	delete(w.awaited, id)
-	w.in.Answered(position)
+	if v.Kind == envelope.Message {
+		w.in.Answered(position)
+	}
 	return true
 }
 
-// replyFrame encodes a DownstreamMessage.reply. It differs from a delivery in its tag.
-func replyFrame(v *envelope.View, position int64) []byte {
+// replyFrame encodes what ends a request. A DownstreamMessage.reply differs from a delivery in its tag.
+func replyFrame(id string, v *envelope.View, position int64) []byte {
+	if v.Kind == envelope.DroppedRequest {
+		return droppedFrame(id, v)
+	}
 	frame := v.AppendFrame(nil, envelope.Delivery{Position: uint64(position), Known: true})
 	_, _, n := protowire.ConsumeTag(frame)
 	return append(protowire.AppendTag(nil, fieldReply, protowire.BytesType), frame[n:]...)
@@ -271,13 +279,7 @@ func (w *Replies) scan(ctx context.Context, from int64, since time.Time) (pause 
 		next = position + 1
 		return len(w.awaited) > 0
 	}
-	var whole bool
-	var err error
-	if since.IsZero() {
-		whole, err = p.history.Scan(ctx, from, visit)
-	} else {
-		whole, err = p.history.ScanSince(ctx, since, visit)
-	}
+	whole, err := p.history.ScanRecords(ctx, from, since, visit)
 	if err != nil && ctx.Err() == nil {
 		p.r.log.Warn("search for replies failed; retrying", "address", w.in.topic, "error", err)
 		pause = searchErrorPause

@@ -29,7 +29,7 @@ func (s *Subscription) inherit() {
 
 // resumePosition returns the position at which the session resumes (delivery rule L4): the
 // inherited one if that is exact, and otherwise the higher of the inherited and the committed one.
-// An inherited position that the store lacks counts only if the log has its witness (C11). The
+// An inherited position that the store lacks counts only in the same history of the store, and if the log has its witness (C11). The
 // session has already begun in the store, which fences the predecessor (C1).
 func (s *Subscription) resumePosition(ctx context.Context, p *partition, key string, from store.Resumption, log store.LogRef) (position uint64, known bool, err error) {
 	position, known = from.Position, from.Known
@@ -40,7 +40,8 @@ func (s *Subscription) resumePosition(ctx context.Context, p *partition, key str
 	if known && uint64(m.position) <= position {
 		return uint64(m.position), true, nil
 	}
-	if m.log.Reader == log.Reader || p.hasWitness(ctx, m.log.Witness) {
+	mayBeUndone := s.inherited.isOfAnotherHistory(s.history) // a restore undoes the effects of the messages in between
+	if !mayBeUndone && (m.log.Reader == log.Reader || p.hasWitness(ctx, m.log.Witness)) {
 		position, known = uint64(m.position), true
 	}
 	// The witness is stored in any case: if the log lacks it, the next audit reports the loss.
@@ -75,6 +76,7 @@ func (s *Subscription) watermark() watermark {
 			w[in.Address] = m
 		}
 	}
+	w.setHistory(s.history)
 	return w
 }
 

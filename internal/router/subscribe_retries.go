@@ -58,6 +58,7 @@ func (r *Router) Nacked(n delivery.Nacked, nack retry.Nack) {
 			box.Finish(n.ID)
 		}
 	case *inbox:
+		nack.Unhandled = false // no other consumer could handle it
 		if after := owner.nacked(n.ID, nack); after > 0 {
 			owner.retries.early.Store(n.ID, nack)
 			owner.sub.retryQueue.Add(after, func() time.Duration { return owner.applyEarlyNack(n.ID) })

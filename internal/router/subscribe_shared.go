@@ -40,13 +40,32 @@ func (r *Router) MayFilter(p *acl.Principal, f *filter.Set) *wireerr.Error {
 }
 
 func (s *Subscription) newListeners(names []string) []listening {
-	list := make([]listening, len(names))
+	list, user := make([]listening, len(names)), s.user()
 	for i, name := range names {
 		list[i] = listening{s.r.partitionOf(name), broadcast.NewListener(name, s.box, s.reads.Identity, s.reads.Echo, s.reads.Filters)}
-		list[i].Metrics = s.reads.Metrics
+		list[i].Metrics, list[i].User = s.reads.Metrics, user
 		list[i].Recovers = s.reads.Recover && broadcast.Recoverable([]byte(name))
 	}
 	return list
+}
+
+// user returns a copy of the session's principal if that is a user, and otherwise nil.
+func (s *Subscription) user() *acl.Principal {
+	if s.reads.Observer.Kind != acl.User {
+		return nil
+	}
+	user := s.reads.Observer
+	return &user
+}
+
+// SetRoles replaces the roles that decide whose progress a user's session gets. It must not run concurrently with
+// [Subscription.Move] or [Subscription.Filter].
+func (s *Subscription) SetRoles(roles *acl.Roles) {
+	s.reads.Observer.Roles = roles
+	user := s.user()
+	for _, l := range s.listens {
+		l.p.locked(func() { l.User = user })
+	}
 }
 
 // join adds the listener to its topic. The partition's lock is held, here and in leave.

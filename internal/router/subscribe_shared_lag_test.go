@@ -21,6 +21,27 @@ func TestDeclaredTopicEndsSlowReaders(t *testing.T) {
 	t.Run("in turns, by bytes", func(t *testing.T) { endsSlowReaders(t, takes(t, fair("ga")), "max_bytes") })
 }
 
+func TestADeclaredTopicKeepsTheDefaultRing(t *testing.T) {
+	t.Parallel()
+	to, err := address.AllAgents("w")
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := setup(t, func(o *Options) {
+		o.Topics = topology.NewTable([]topology.Topic{{Address: to, Settings: topology.Defaults()}})
+	})
+	const name = "ag::w::i::slow"
+	slow := w.join(&acl.Principal{Kind: acl.Agent, Identity: name, Workspace: "w"}, name, delivery.Options{}, Reads{Shared: []string{"ga::w"}})
+	from := w.agent("from", client(0))
+	texts := make([]string, 300)
+	for i := range texts {
+		texts[i] = fmt.Sprint(i)
+		from.send("ga::w", texts[i], "")
+	}
+	w.settled()
+	slow.wants(texts...)
+}
+
 // endsSlowReaders declares one bound, which has room for four messages of ten.
 func endsSlowReaders(t *testing.T, filters *filter.Set, bound string) {
 	t.Helper()

@@ -3,6 +3,7 @@ package router
 import (
 	"encoding/binary"
 	"errors"
+	"strings"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -15,6 +16,24 @@ import (
 // log's generation, reader, position, checksum and base. Each number is stored plus one, so 0 means
 // none. Version 1 lacks the log, and counts only in the first generation.
 type watermark map[string]addressProgress
+
+// historyPrefix begins the key that names the store's history at the session's start. It is no address, so release
+// 1.0.0 ignores it.
+const historyPrefix = "history "
+
+func (w watermark) setHistory(history string) {
+	w[historyPrefix+history] = addressProgress{position: none, delivered: none}
+}
+
+// isOfAnotherHistory reports whether the watermark names a history, and not this one.
+func (w watermark) isOfAnotherHistory(history string) bool {
+	for key := range w {
+		if named, ok := strings.CutPrefix(key, historyPrefix); ok {
+			return named != history
+		}
+	}
+	return false
+}
 
 // addressProgress is a session's progress in one address.
 type addressProgress struct {

@@ -142,8 +142,8 @@ func (p *partition) recordLosses(ctx context.Context) error {
 	return p.keeper.RecordLosses(ctx)
 }
 
-// expireWorkspaces removes the records of deleted workspaces. A record hides the workspace's dead letters, so it must
-// outlast those too.
+// expireWorkspaces removes the records of deleted workspaces. A record hides the workspace's dead letters in the
+// stream of release 1.0.0, so it must outlast those too.
 func (r *Router) expireWorkspaces(ctx context.Context, before time.Time) (int64, error) {
 	if deadLetters := len(r.parts); deadLetters < r.opts.Driver.Partitions() {
 		oldest, err := r.oldestTime(ctx, deadLetters)

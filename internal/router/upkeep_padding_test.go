@@ -14,6 +14,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
@@ -60,9 +61,13 @@ func onQuietBroker(t *testing.T, segments int, test func(*testing.T, *quietWorld
 	t.Helper()
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		log := streamstest.NewMemory(2)
+		log, kept := streamstest.NewMemory(2), storetest.NewMemory(time.Now)
+		// An import of dead letters would write a barrier record to their stream.
+		if _, err := kept.ImportDeadLetters(t.Context(), store.DeadLetterMark{}, store.DeadLetterMark{Complete: true}, nil); err != nil {
+			t.Fatal(err)
+		}
 		test(t, &quietWorld{
-			world: &world{t: t, log: log, store: storetest.NewMemory(time.Now)}, logged: new(sharedText),
+			world: &world{t: t, log: log, store: kept}, logged: new(sharedText),
 			broker: &broker{
 				log: log, maxAge: quietAge, maxBytes: segments * quietSegment, segmentBytes: quietSegment,
 				segments: map[int][]*brokerSegment{}, paddings: map[int][]padEntry{},
@@ -165,8 +170,9 @@ func TestRowsAndMessagesExpireWithoutTraffic(t *testing.T) {
 				a.leave()
 
 				time.Sleep(quietAge - 2*time.Minute)
-				if got := [...]int{w.broker.messages(0), w.broker.messages(deadLetterStream)}; got != [...]int{2, 1} {
-					t.Errorf("just before their age, the streams hold %v messages, want 2 and 1", got)
+				letters, _ := w.deadLetters(0, 10)
+				if got := [...]int{w.broker.messages(0), len(letters)}; got != [...]int{2, 1} {
+					t.Errorf("just before their age, there are %v messages and dead letters, want 2 and 1", got)
 				}
 				w.wantExpiry(sent)
 				if n, err := w.r.dead.Count(t.Context()); n != 0 || err != nil {

@@ -65,6 +65,7 @@ func TestDeletedWorkspaceIsRememberedAsLongAsItsDeadLetters(t *testing.T) {
 		o.Members, o.Workspaces, o.Feed, o.Now, o.Retention = kept, kept, kept, clock.now, time.Hour
 	}
 	w := withDeadLetters(t, withStore)
+	w.store.SetFinal(false) // so the dead letter is in the stream
 	if _, _, err := w.r.workspaces.Create(t.Context(), "w", "test"); err != nil {
 		t.Fatal(err)
 	}

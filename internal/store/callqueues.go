@@ -24,11 +24,11 @@ func (t *Task) QueuedFor() string {
 	return t.Customer
 }
 
-// Suspect reports whether a call has lost so many workers in a row that it may be what crashes them.
+// Suspect reports whether a call or a task has lost so many workers in a row that it may be what crashes them.
 func (t *Task) Suspect() bool { return t.Replay.Losses >= SuspectLosses }
 
 const (
-	// SuspectLosses is the number of lost workers that makes a call a suspect.
+	// SuspectLosses is the number of lost workers that makes a suspect.
 	SuspectLosses = 2
 	// MaxCallers is the number of callers that one read of a queue covers.
 	MaxCallers = 16

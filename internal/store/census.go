@@ -56,6 +56,13 @@ type FailingLaunch struct {
 	Target, TaskID string
 }
 
+// SilentTask is a running task that has not reported for some time.
+type SilentTask struct {
+	ID, Worker string
+	// SinceMS is the time of its last report or transition.
+	SinceMS int64
+}
+
 // Census reads the data for a count of all pending work. Its cost grows with that work, so
 // callers cache the results.
 type Census interface {
@@ -85,6 +92,9 @@ type Census interface {
 	// launch counts if its worker did not connect, until that worker has begun a later task. The idle agents of a
 	// crashed host get no later launch, so such a launch of any agent of their implementation counts for them all.
 	FailingLaunches(ctx context.Context, since, startedBy time.Time) ([]FailingLaunch, error)
+	// SilentTasks counts the running tasks that have had no report and no transition since a time. It returns up to
+	// limit of them, the longest silent first. It omits calls, launches without work and the tasks of timers.
+	SilentTasks(ctx context.Context, since time.Time, limit int) (longest []SilentTask, total int64, err error)
 	// CountFailedRetries counts the retries with a failed attempt, the address with the most first.
 	CountFailedRetries(ctx context.Context) ([]RetryCount, error)
 }

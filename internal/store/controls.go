@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 )
 
 // MaxAgentControls bounds the controls of all workspaces, because each gateway keeps them in memory.
@@ -99,6 +100,9 @@ type AgentControls interface {
 	// ChangeAgentControl passes the stored control, or an empty one, to change, and stores the result. It deletes
 	// a control that neither pauses nor limits. It returns [ErrFull] beyond [MaxAgentControls].
 	ChangeAgentControl(ctx context.Context, pool Pool, target string, change func(*AgentControl)) (AgentControl, error)
+	// HeldBackUntil returns when a pause or a limit of a task's queue last ended or changed, or zero. [Tasks.ExpireTasks]
+	// forgets that time after the retention of tasks.
+	HeldBackUntil(ctx context.Context, t *Task) (time.Time, error)
 	// RunningCalls returns the calls and tasks of a pool and of its agents that have a worker, and do not wait. Its
 	// cost grows with the running tasks of all pools.
 	RunningCalls(ctx context.Context, pool Pool) ([]RunningCall, error)

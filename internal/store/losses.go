@@ -16,7 +16,7 @@ const (
 	// LostUnlisted counts parts of the log that were removed before the indexer, a route or a trigger had read
 	// them. The number of their messages is unknown.
 	LostUnlisted LossKind = "unlisted"
-	// LostDeadLetter counts the dead letters that the size limit of their stream has removed.
+	// LostDeadLetter counts the dead letters that a size limit has removed.
 	LostDeadLetter LossKind = "dead_letter"
 )
 
@@ -30,20 +30,10 @@ type Loss struct {
 	FoundMS int64
 }
 
-// DeadLetterMark says which lost dead letters are counted: those before a position that were written up to a time.
-// The time distinguishes a recreated stream, which uses the positions again.
-type DeadLetterMark struct {
-	Below uint64 `json:"below"`
-	AtMS  int64  `json:"at_ms"`
-}
-
 // Losses keeps the totals of lost messages.
 type Losses interface {
 	// AddLosses adds to the totals.
 	AddLosses(ctx context.Context, list []Loss) error
-	// AddDeadLetterLosses adds the losses that count returns for the stored mark. If there are any, it replaces the
-	// mark in the same transaction. It may call count more than once.
-	AddDeadLetterLosses(ctx context.Context, to DeadLetterMark, count func(stored DeadLetterMark) []Loss) error
 	// Losses returns the totals, the latest loss first.
 	Losses(ctx context.Context) ([]Loss, error)
 }

@@ -12,6 +12,9 @@ type Retry struct {
 	Position uint64
 	// Nacks and Crashes count the attempts that failed.
 	Nacks, Crashes int
+	// Unhandled counts the deliveries of a job to workers that had no handler for it, and that used no attempt.
+	// It implies Delivered.
+	Unhandled int
 	// Suspicion is the confirmed suspicion that the message crashes its consumer.
 	// Loss is the verdict that applies unless the client of the last lost session
 	// reconnects.

@@ -69,6 +69,7 @@ type Store interface {
 	Listings
 	Copies
 	Losses
+	DeadLetters
 	Sessions
 	Pools
 	Retries
@@ -98,6 +99,9 @@ type Store interface {
 	// A feature calls it if the previous release would undo the feature, or fail to enforce it. The next release
 	// deletes that call; docs/internals/migrations.md has the rule.
 	RequireFinal(ctx context.Context, version int64, feature string) error
+	// History names the history of the stored data; see [NameHistory]. It does not block. The name is at least as new
+	// as the connection on which the caller's last read has run.
+	History() string
 	// Shares returns how much work of each kind the engine takes at once.
 	Shares() Shares
 	// Ping checks that the engine responds.

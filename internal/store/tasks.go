@@ -83,7 +83,8 @@ type Replay struct {
 	// from that turn, so they cannot be replayed.
 	Plain bool
 	// Steps counts the stored steps, and Losses the workers that were lost since the last of them. An
-	// ordered journal counts as one step, whatever it has.
+	// ordered journal counts as one step, whatever it has. A task that is no call has Losses too: the number of
+	// its latest attempts that have ended with a lost worker.
 	Steps, Losses int32
 	// Repeated is the size of the output that was repeated without counting against the call's limit.
 	Repeated int64
@@ -186,8 +187,8 @@ type Task struct {
 	// SilentWorkers lists the workers of a pool whose attempts have failed, oldest first and separated by spaces. The
 	// next assignment prefers others. Package machine marks those that had no report timeout.
 	SilentWorkers string
-	// SharedKey is a digest of the request, its idempotency key and the user, pool or service that has made it. It is
-	// unique, unless it is empty. A task gives it up when it ends without success.
+	// SharedKey is a digest of the idempotency key, the workspace and the key's owner. It is unique, unless it is empty, and
+	// outlasts a completed task; see [TaskKeys]. Release 1.0.0 has stored a digest of the whole request instead.
 	SharedKey string
 	// OtherCreators lists the further processes that have made the same request, oldest first and separated by spaces.
 	OtherCreators string
@@ -230,6 +231,15 @@ const EndUserMark = "#"
 
 // IsCall reports whether the task is a call.
 func (t *Task) IsCall() bool { return t.Owner != "" }
+
+// TimerTaskType is the type of the task that stands for the timers of an agent's state.
+const TimerTaskType = "aether.timer"
+
+// IsTimer reports whether the task stands for the timers of its creator, which would stall without it. That excludes
+// the task of the Go SDK's FireTimer, which has one attempt.
+func (t *Task) IsTimer() bool {
+	return t.Type == TimerTaskType && t.Target == t.Creator && t.MaxAttempts > 1 && !t.IsCall()
+}
 
 // Delayed reports whether the task waits for its start time.
 func (t *Task) Delayed() bool { return !t.DelayedUntil.IsZero() }
@@ -308,6 +318,8 @@ type TaskFilter struct {
 	Calls, NoCalls bool
 	// NotCustomers omits the tasks of these customers.
 	NotCustomers []string `json:",omitempty"`
+	// NoSuspects omits the tasks that are [Task.Suspect].
+	NoSuspects bool `json:",omitempty"`
 	// NotLaunchesOfType omits the tasks of the mode [TaskStart] that have this type.
 	NotLaunchesOfType string `json:",omitempty"`
 	// Launches matches the tasks that have Launch set, and LaunchOf those in which it is one of
@@ -362,6 +374,7 @@ type TaskBeat struct {
 // Tasks stores tasks. Its methods are safe to retry.
 type Tasks interface {
 	TaskWriter
+	TaskKeys
 	TaskEvents
 	CallSteps
 	CallFailures

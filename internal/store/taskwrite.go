@@ -13,12 +13,11 @@ type TaskWriter interface {
 	// writes. Each write is stored with all its parts or not at all, whatever happens to the others.
 	//
 	// Either all writes of a group have Output or none has, so that concurrent groups lock in one
-	// order. A launch, a restart, an admission and an update that sets a shared key need a transaction of
-	// their own; see [SaveAlone].
+	// order. A launch, a restart and an admission need a transaction of their own; see [SaveAlone].
 	SaveTasks(ctx context.Context, writes []*TaskWrite) error
 	// ExistingTask returns the task that prevents the creation of t: the one with its id, the one
 	// with its creator's or owner's idempotency key in the workspace, the one with its shared key, or the
-	// active launch of its identity.
+	// active launch of its identity. The task with the shared key may be deleted; see [Task.OnlyKeyRemains].
 	ExistingTask(ctx context.Context, t *Task) (found Task, ok bool, err error)
 }
 

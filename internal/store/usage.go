@@ -22,6 +22,8 @@ const (
 	UsageGrants UsageKind = "grants"
 	// UsageFiles are files, each with its [File.Charge], from the announcement of the upload.
 	UsageFiles UsageKind = "files"
+	// UsageDeadLetters are the listed dead letters, each with its [DeadLetter.Size].
+	UsageDeadLetters UsageKind = "dead_letters"
 )
 
 // WorkspaceUsage is a workspace's bytes by kind.

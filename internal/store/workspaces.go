@@ -50,8 +50,8 @@ type Workspaces interface {
 	Workspaces(ctx context.Context) ([]Workspace, error)
 	// WorkspaceChanges is like [Members.MembershipChanges], and includes deleted workspaces.
 	WorkspaceChanges(ctx context.Context, after Cursor, limit int) ([]Workspace, Cursor, error)
-	// PurgeWorkspaces deletes the delivery state, tasks and keys of deleted workspaces, and
-	// returns the number of rows. It purges a workspace again until its cooldown has ended,
+	// PurgeWorkspaces deletes the delivery state, dead letters, tasks and keys of deleted workspaces, and
+	// returns the number of rows other than dead letters. It purges a workspace again until its cooldown has ended,
 	// because gateways that have not seen the deletion may still write.
 	PurgeWorkspaces(ctx context.Context) (int64, error)
 	// ExpireWorkspaces removes the records of workspaces that were deleted before a time, and

@@ -67,7 +67,7 @@ func (s *Service) newParts() {
 	})
 	s.Operator = operator.New(operator.Options{
 		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Waits: s.Waits, Queries: s.Queries, Turns: s.Turns,
-		Dispatcher: s.dispatcher, Events: s.events, Journals: s.journals, Conversations: s.conversations,
+		Dispatcher: s.dispatcher, Events: s.events, Journals: s.journals, Conversations: s.conversations, Controls: s.controls,
 		Store: o.Store,
 	})
 }

@@ -24,6 +24,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/api/session"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/wire/budget"
 )
 
 func TestUnreadResponsesHoldOnlyTheirCallersShare(t *testing.T) {
@@ -162,8 +163,8 @@ func TestDeepCardIsNotIndented(t *testing.T) {
 func TestStreamContinuesWhenItsCallerHasMemoryAgain(t *testing.T) {
 	t.Parallel()
 	s := connectShop(t, &client.Card{}, httpapi.Options{})
-	// Beside this claim, only alice's small requests fit.
-	other := s.Sessions.Claim(s.Ctx, session.Requester{Authorization: []string{"Bearer " + s.UserToken("alice", "shop")}})
+	// Beside this claim, only small events fit for alice.
+	other := s.Sessions.Claim(s.Ctx, session.Requester{Authorization: []string{"Bearer " + s.UserToken("alice", "shop")}}).Unread()
 	other.Adjust(100 << 20)
 	answer := strings.Repeat("a", 200_000) + strings.Repeat("b", 200_000)
 	var all sync.WaitGroup
@@ -189,6 +190,16 @@ func TestStreamContinuesWhenItsCallerHasMemoryAgain(t *testing.T) {
 	body := <-streamed
 	if got := strings.Join(pieces.FindAllString(body, -1), ""); got != answer || !strings.Contains(body, "COMPLETED") {
 		t.Errorf("got %d bytes of the answer in %.300s", len(got), body)
+	}
+}
+
+func TestStreamPassesTheUnreadOutputOfOtherCallers(t *testing.T) {
+	t.Parallel()
+	s := connectShop(t, &client.Card{}, httpapi.Options{}).serve()
+	s.Sessions.Claim(s.Ctx, session.Requester{Authorization: []string{"Bearer " + s.UserToken("bob", "shop")}}).Unread().Adjust(budget.Default)
+	_, _, body := s.do(request{body: rpc("SendStreamingMessage", message(strings.Repeat("x", 400_000)))})
+	if !strings.Contains(body, "COMPLETED") {
+		t.Errorf("the stream ended with %s", body[max(len(body)-300, 0):])
 	}
 }
 

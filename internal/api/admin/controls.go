@@ -102,9 +102,10 @@ func (s *Service) controlAgent(ctx context.Context, r *adminv1.ControlAgentReque
 }
 
 // applyControl changes the fields that a request sets. A pause or a limit that has ended forgets that it covered tasks.
+// A limit covers tasks only on request, because tasks that wait for their own pool could deadlock under it.
 func applyControl(c *store.AgentControl, r *adminv1.ControlAgentRequest) {
 	if r.Paused != nil {
-		c.Paused, c.PauseReason = r.GetPaused(), r.GetPauseReason()
+		c.Paused, c.PauseReason, c.PausesTasks = r.GetPaused(), r.GetPauseReason(), r.Tasks == nil || r.GetTasks()
 	}
 	if r.Running != nil {
 		c.Running = r.GetRunning()
@@ -117,9 +118,6 @@ func applyControl(c *store.AgentControl, r *adminv1.ControlAgentRequest) {
 	}
 	if r.TokensPerCallerDay != nil {
 		c.TokensPerCallerDay = r.GetTokensPerCallerDay()
-	}
-	if r.Tasks != nil && r.Paused != nil {
-		c.PausesTasks = r.GetTasks()
 	}
 	if r.Tasks != nil && (r.Running != nil || r.PerCaller != nil) {
 		c.LimitsTasks = r.GetTasks()

@@ -15,19 +15,12 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// deadTimeout bounds a call about dead letters, which may have to read much of
-// their log.
+// deadTimeout bounds a call about dead letters, which may have to read many of them.
 const deadTimeout = 30 * time.Second
-
-// How stale the known end of the dead-letter log may be: for pages after the first, which show the
-// state at the start of the listing, and for lookups of single messages.
-const (
-	deadPageStaleness   = 10 * time.Second
-	deadLookupStaleness = time.Second
-)
 
 // ListDeadLetters implements the service.
 func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLettersRequest) (*adminv1.ListDeadLettersResponse, error) {
@@ -41,9 +34,6 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 	f := deadletter.Filter{
 		Prefix: r.GetPrefix(), Reason: r.GetReason(),
 		Source: r.GetSource(), ErrorContains: r.GetErrorContains(), Since: time.UnixMilli(r.GetSinceMs()),
-	}
-	if from > 0 {
-		f.Stale = deadPageStaleness
 	}
 	switch f.Reason {
 	case "", deadletter.Rejected, deadletter.Unfinished, deadletter.Unclaimed, deadletter.Crashed, deadletter.Trigger:
@@ -157,8 +147,8 @@ func (s *Service) PurgeDeadLetters(ctx context.Context, r *adminv1.PurgeDeadLett
 func (s *Service) deadError(what string, err error) error {
 	var refused *wireerr.Error
 	switch {
-	case errors.Is(err, deadletter.ErrNoQueue):
-		return status.Error(codes.FailedPrecondition, "this gateway has no dead-letter queue")
+	case errors.Is(err, store.ErrText):
+		return status.Error(codes.InvalidArgument, "a filter contains a zero byte")
 	case errors.Is(err, deadletter.ErrReplayed):
 		return status.Error(codes.AlreadyExists, "this dead letter was already replayed; nothing was sent")
 	case errors.Is(err, deadletter.ErrNotFound):
@@ -166,6 +156,6 @@ func (s *Service) deadError(what string, err error) error {
 	case errors.As(err, &refused) && !refused.Retryable && refused.Code != wireerr.PublishFailed:
 		return status.Errorf(codes.FailedPrecondition, "%s (%s)", refused.Message, refused.Code)
 	}
-	s.o.Logger.Warn("admin call failed in the log", "what", what, "error", err)
-	return status.Errorf(codes.Unavailable, "the log could not %s; try again in a moment", what)
+	s.o.Logger.Warn("admin call failed in the dead-letter queue", "what", what, "error", err)
+	return status.Errorf(codes.Unavailable, "the gateway could not %s; try again in a moment", what)
 }

@@ -16,7 +16,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth/trust"
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/kv/agentstate"
-	"github.com/aether-gateway/gateway/internal/router/deadletter"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -144,22 +143,24 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 		return err
 	}
 	// The second withdrawal covers the messages from the time in which the first one spread.
-	if err := errors.Join(s.withdrawOwnMessages(ctx, agents), s.eraseTimerTasks(ctx, agents)); err != nil {
+	if err := errors.Join(s.withdrawOwnMessages(ctx, agents), s.retireStates(ctx, agents)); err != nil {
 		return err
 	}
 	if erased.Keys, err = s.o.Store.PurgeKV(ctx, store.KeyOwner(p.caller)); err != nil {
 		return err
 	}
-	if err := s.o.Store.ForgetCaller(ctx, p.caller); err != nil || p.endUser {
+	if err := s.o.Store.ForgetCaller(ctx, p.caller); err != nil {
 		return err
+	}
+	if p.endUser { // has no messages, but the agents with the person's states may have dead letters
+		return s.o.DeadLetters.Erase(ctx)
 	}
 	// The second removal and revocation cover the sessions and messages from the time in which the first ones spread.
 	_, err = s.o.Store.RemoveMemberships(ctx, p.name)
 	if err != nil {
 		return err
 	}
-	return errors.Join(s.revokeUser(ctx, p.name), s.o.Store.EraseCopies(ctx, p.name), s.o.Store.DeletePrivateReports(ctx, p.caller),
-		s.purgeDeadLetters(ctx, deadletter.Filter{Source: p.caller}), s.purgeDeadLetters(ctx, deadletter.Filter{Prefix: p.caller}))
+	return errors.Join(s.revokeUser(ctx, p.name), s.o.Store.EraseCopies(ctx, p.name), s.o.Store.DeletePrivateReports(ctx, p.caller), s.o.DeadLetters.Erase(ctx))
 }
 
 // countFiles counts a person's uploads and the files of the person's calls, as an internal export does.
@@ -232,21 +233,6 @@ func (s *Service) revokeGrants(ctx context.Context, f store.GrantFilter) error {
 func (s *Service) apiKeysOf(ctx context.Context, user string) ([]trust.Key, error) {
 	keys, err := s.o.Credentials.ListKeys(ctx, store.KeyCursor{}, store.MaxAPIKeys)
 	return slices.DeleteFunc(keys, func(k trust.Key) bool { return k.Claims.User != user }), err
-}
-
-func (s *Service) purgeDeadLetters(ctx context.Context, f deadletter.Filter) error {
-	for from := uint64(0); ; {
-		list, next, err := s.o.DeadLetters.List(ctx, from, maxPage, f)
-		if errors.Is(err, deadletter.ErrNoQueue) {
-			return nil
-		}
-		for i := 0; i < len(list) && err == nil; i++ {
-			_, err = s.o.DeadLetters.Purge(ctx, list[i].Position, list[i].Position)
-		}
-		if from = next; err != nil || next == 0 {
-			return err
-		}
-	}
 }
 
 // remaining lists the data that an erasure leaves.

@@ -31,10 +31,14 @@ func (s *Service) withdrawOwnMessages(ctx context.Context, agents []address.Addr
 	return nil
 }
 
-// eraseTimerTasks removes the tasks that would launch some agents for their timers.
-func (s *Service) eraseTimerTasks(ctx context.Context, agents []address.Address) error {
+// retireStates removes the tasks that would launch some agents for their timers. It also supersedes the records that
+// they have stored before their program had agent.ForUser, which would otherwise take the place of the erased ones.
+func (s *Service) retireStates(ctx context.Context, agents []address.Address) error {
 	for _, a := range agents {
-		if _, err := s.o.Tasks.Operator.Erase(ctx, store.TaskFilter{Creator: a.String(), Type: agentstate.TimerTask}); err != nil {
+		if err := agentstate.Supersede(ctx, s.o.Store, a); err != nil {
+			return err
+		}
+		if _, err := s.o.Tasks.Operator.Erase(ctx, store.TaskFilter{Creator: a.String(), Type: store.TimerTaskType}); err != nil {
 			return err
 		}
 	}

@@ -76,7 +76,7 @@ func (s *Service) deadLettered(ctx context.Context, x *locate.Status) (letter *a
 	if x.State != inspect.StateAcked && x.Disposition != inspect.DeadLettered {
 		return nil, ""
 	}
-	list, err := s.deadLettersOf(ctx, &x.Found, deadLookupStaleness)
+	list, err := s.deadLettersOf(ctx, &x.Found)
 	for _, d := range list {
 		if d.Reason != deadletter.Trigger {
 			return deadLetter(&d), fmt.Sprintf("dead-lettered after %d deliveries (%s): see dead letter %d", d.Attempts, d.Reason, d.Position)
@@ -86,24 +86,21 @@ func (s *Service) deadLettered(ctx context.Context, x *locate.Status) (letter *a
 		ctx, cancel := context.WithTimeout(ctx, deadSearchTimeout)
 		defer cancel()
 		var removed bool
-		if removed, err = s.o.DeadLetters.Removed(ctx, x.Topic, x.Position, deadLookupStaleness); removed {
+		if removed, err = s.o.DeadLetters.Existed(ctx, x.MessageID, x.Topic, x.Position); removed {
 			x.State, x.Reason = inspect.StateRefused, locate.ReasonDeadLettered
 		}
 	}
-	if err != nil && !errors.Is(err, deadletter.ErrNoQueue) {
+	if err != nil {
 		return nil, "acknowledged or dead-lettered; the search of the dead letters timed out"
 	}
 	return nil, ""
 }
 
 // deadLettersOf returns the dead letters of a message: that of its receiver, and those of triggers. After an error, some may be missing.
-func (s *Service) deadLettersOf(ctx context.Context, m *inspect.Found, stale time.Duration) ([]deadletter.Record, error) {
+func (s *Service) deadLettersOf(ctx context.Context, m *inspect.Found) ([]deadletter.Record, error) {
 	ctx, cancel := context.WithTimeout(ctx, deadSearchTimeout)
 	defer cancel()
-	list, next, err := s.o.DeadLetters.List(ctx, 0, topology.MaxTriggers+1, deadletter.Filter{Prefix: m.Topic, Original: &m.Position, Stale: stale})
-	if errors.Is(err, deadletter.ErrNoQueue) {
-		return nil, nil
-	}
+	list, next, err := s.o.DeadLetters.List(ctx, 0, topology.MaxTriggers+1, deadletter.Filter{MessageID: m.MessageID, Prefix: m.Topic, Original: &m.Position})
 	if next > 0 {
 		err = cmp.Or(err, errors.New("the search of the dead letters is incomplete"))
 	}

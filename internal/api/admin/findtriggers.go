@@ -21,7 +21,7 @@ import (
 
 // addTriggers adds what the triggers have made of a stored event.
 func (s *Service) addTriggers(ctx context.Context, place *adminv1.MessagePlace, e *inspect.Found) {
-	letters := sync.OnceValues(func() ([]deadletter.Record, error) { return s.deadLettersOf(ctx, e, 0) })
+	letters := sync.OnceValues(func() ([]deadletter.Record, error) { return s.deadLettersOf(ctx, e) })
 	reads := func(d *forward.Definition) bool { return d.From.Takes(e.Topic) }
 	for _, t := range s.o.Triggers {
 		// A trigger that calls into the workspace may have a misspelt from.

@@ -78,7 +78,7 @@ func (s *Service) serveState(context.Context, []byte) []byte {
 		g.FirstTokenMs = s.o.Tasks.Stats().FirstToken.Since(s.o.Now().Add(-census.Recent))
 	}
 	for _, d := range s.o.Router.SlowDeliveries(slowAfter, maxNamed) {
-		g.SlowDeliveries = append(g.SlowDeliveries, &adminv1.SlowDelivery{Address: d.Topic, OpenMs: d.ForMS})
+		g.SlowDeliveries = append(g.SlowDeliveries, &adminv1.SlowDelivery{Address: d.Topic, OpenMs: d.ForMS, FailedTries: int32(d.Tries)})
 	}
 	if s.o.State != nil {
 		g.Ready, g.Dependencies = s.o.State()

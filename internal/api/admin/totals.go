@@ -6,6 +6,8 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"errors"
+	"maps"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -37,10 +39,12 @@ func (s *Service) Totals(ctx context.Context, request *adminv1.TotalsRequest) (*
 		lost                                        []store.Loss
 		unserved                                    []census.Unserved
 		limits, webhooks, failures, losses, workers census.Total
+		inPlace                                     map[string]bool
 		warnings                                    sync.WaitGroup
 	)
 	if request.GetWithWarnings() {
 		warnings.Go(func() { routes = s.routeWaits(ctx) })
+		warnings.Go(func() { inPlace = s.o.Finder.RetriedInPlace(ctx) })
 		warnings.Go(func() { near, limits.At, limits.Err = s.o.Census.NearLimits(ctx) })
 		warnings.Go(func() { endpoints, webhooks.At, webhooks.Err = s.o.Census.Webhooks(ctx) })
 		warnings.Go(func() { failing, failures.At, failures.Err = s.o.Census.Failures(ctx) })
@@ -84,7 +88,7 @@ func (s *Service) Totals(ctx context.Context, request *adminv1.TotalsRequest) (*
 			note("unserved", workers)
 		}
 		if failures.Err == nil {
-			r.Failures, r.Tasks = failureCounts(failing), callCounts(failing.AllTasks)
+			r.Failures, r.Tasks = failureCounts(failing, inPlace), callCounts(failing.AllTasks)
 		}
 	}
 	for _, u := range unserved[:min(len(unserved), maxNamed)] {
@@ -123,12 +127,27 @@ func (s *Service) blockingTasks() (tasks []*adminv1.BlockingTask) {
 	return tasks[:min(len(tasks), maxBlockingTasks)]
 }
 
-func failureCounts(f census.Failures) *adminv1.FailureCounts {
-	counts := &adminv1.FailureCounts{FailingLaunches: int64(len(f.Launches)), FailedTasks: f.AllTasks.Failed}
+// withRetriedInPlace appends the addresses that have no stored retry, but whose consumer retries a message in place.
+func withRetriedInPlace(stored []store.RetryCount, inPlace map[string]bool) []store.RetryCount {
+	others, all := maps.Clone(inPlace), slices.Clone(stored)
+	for _, r := range stored {
+		delete(others, r.Address)
+	}
+	for _, address := range slices.Sorted(maps.Keys(others)) {
+		all = append(all, store.RetryCount{Address: address, Retries: 1})
+	}
+	return all
+}
+
+func failureCounts(f census.Failures, inPlace map[string]bool) *adminv1.FailureCounts {
+	counts := &adminv1.FailureCounts{FailingLaunches: int64(len(f.Launches)), FailedTasks: f.AllTasks.Failed, SilentTasks: f.SilentTasks}
+	for _, t := range f.Silent {
+		counts.Silent = append(counts.Silent, &adminv1.SilentTask{TaskId: t.ID, Worker: t.Worker, SinceMs: t.SinceMS})
+	}
 	for _, l := range f.Launches[:min(len(f.Launches), maxNamed)] {
 		counts.Launches = append(counts.Launches, &adminv1.FailingLaunch{Address: l.Target, TaskId: l.TaskID})
 	}
-	for i, r := range f.Retried {
+	for i, r := range withRetriedInPlace(f.Retried, inPlace) {
 		counts.RetriedMessages += r.Retries
 		if i < maxNamed {
 			counts.Retried = append(counts.Retried, &adminv1.RetriedAddress{Address: r.Address, Messages: r.Retries})
@@ -168,10 +187,15 @@ func (s *Service) ListBacklogs(ctx context.Context, r *adminv1.ListBacklogsReque
 	if err != nil {
 		return nil, err
 	}
+	inPlace := s.o.Finder.RetriedInPlace(ctx)
 	for _, b := range matching {
 		_, held := s.o.Leases.Holder(b.Address)
+		retrying := b.Retrying
+		if inPlace[b.Address] {
+			retrying = max(retrying, 1) // an earlier session may have left a stored retry of the same message
+		}
 		page.Backlogs = append(page.Backlogs, &adminv1.Backlog{
-			Address: b.Address, Messages: b.Messages, Retrying: b.Retrying, OldestMs: b.OldestMS, Connected: held || b.HasWorkers,
+			Address: b.Address, Messages: b.Messages, Retrying: retrying, OldestMs: b.OldestMS, Connected: held || b.HasWorkers,
 		})
 	}
 	return page, nil

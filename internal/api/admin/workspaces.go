@@ -92,7 +92,7 @@ func (s *Service) ListWorkspaces(ctx context.Context, r *adminv1.ListWorkspacesR
 
 func storageOf(u store.WorkspaceUsage, limit int64) *adminv1.WorkspaceStorage {
 	return &adminv1.WorkspaceStorage{
-		Quota: limit, Total: u.Total(), Messages: u[quota.Messages], DeadLetters: u[quota.DeadLetters],
+		Quota: limit, Total: u.Total(), Messages: u[quota.Messages], DeadLetters: u[store.UsageDeadLetters],
 		Tasks: u[store.UsageTasks], TaskEvents: u[store.UsageTaskEvents], Keys: u[store.UsageKeys], Cards: u[store.UsageCards], Grants: u[store.UsageGrants], Files: u[store.UsageFiles],
 	}
 }

@@ -134,8 +134,9 @@ func (w *writer) limit(d time.Duration, final bool) {
 func (w *writer) Write(p []byte) (written int, err error) {
 	defer w.limit(0, false)
 	if uncovered := int64(len(p)) - w.charge.handler.Load(); uncovered > operationCost {
-		w.charge.claim.Adjust(responseCopies * uncovered)
-		defer w.charge.claim.Adjust(-responseCopies * uncovered)
+		claim := w.charge.forWrite()
+		claim.Adjust(responseCopies * uncovered)
+		defer claim.Adjust(-responseCopies * uncovered)
 	}
 	for first := true; err == nil && (first || written < len(p)); first = false {
 		w.limit(w.timeout, false)

@@ -34,6 +34,17 @@ type charge struct {
 	claim   *budget.Claim
 	handler atomic.Int64
 	decoded func(*aetherv1.StoredEvent) int64 // may be nil
+	// unread covers the events of a call that the request follows. streams is set once it follows the call's output.
+	unread  *budget.Claim
+	streams atomic.Bool
+}
+
+// forWrite returns the claim for a write of the response.
+func (c *charge) forWrite() *budget.Claim {
+	if c.streams.Load() {
+		return c.unread
+	}
+	return c.claim
 }
 
 type chargeKey struct{}

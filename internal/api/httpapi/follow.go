@@ -63,7 +63,7 @@ func (s *sink) Send(b *aetherv1.TaskEventBatch) {
 		return
 	}
 	cost := s.charge.costOf(b.GetEvents()...)
-	if full := s.charge.claim.Grow(cost); full != nil {
+	if full := s.charge.unread.Grow(cost); full != nil {
 		s.closed = true
 		s.batches <- charged{full: full}
 		return
@@ -76,7 +76,7 @@ func (s *sink) close() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for s.closed = true; len(s.batches) > 0; {
-		s.charge.claim.Adjust(-(<-s.batches).cost)
+		s.charge.unread.Adjust(-(<-s.batches).cost)
 	}
 }
 
@@ -102,6 +102,9 @@ func (c *Caller) Stream(ctx context.Context, id string, from *aetherv1.LivePosit
 
 func (c *Caller) follow(ctx context.Context, r *aetherv1.SubscribeTaskEvents) iter.Seq2[Update, error] {
 	return func(yield func(Update, error) bool) {
+		if !r.GetSkipOutput() {
+			c.charge.streams.Store(true)
+		}
 		for backoffs := 0; ; backoffs++ {
 			before, position := r.GetAfterSeq(), r.GetPosition()
 			full, err := c.followOnce(ctx, r, c.completing(ctx, yield))
@@ -151,7 +154,7 @@ func (c *Caller) followOnce(ctx context.Context, r *aetherv1.SubscribeTaskEvents
 				return false, why
 			}
 			more := yieldBatch(b.TaskEventBatch, r, yield)
-			if c.charge.claim.Adjust(-b.cost); !more {
+			if c.charge.unread.Adjust(-b.cost); !more {
 				return false, nil
 			}
 			if b.GetEnd() == aetherv1.TaskEventBatch_END_ERROR {

@@ -302,6 +302,8 @@ func (f *Frontend) serve(w http.ResponseWriter, r *http.Request, route Route, ne
 	defer c.closeAccounts()
 	c.charge, held.claim = held, s.Memory.Claim(c.credential.Source(&c.Principal))
 	defer held.claim.Release()
+	held.unread = held.claim.Unread()
+	defer held.unread.Release()
 	out := &writer{ResponseWriter: w, control: http.NewResponseController(w), timeout: f.o.WriteTimeout, charge: held}
 	c.baseURL, c.linksOnly = f.BaseURL(r), route.LinksOnly
 	body, rejected := f.bodyOf(c, out, r, route)

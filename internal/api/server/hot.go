@@ -29,6 +29,7 @@ const (
 	sendAwaitReply   = 106
 	sendSequence     = 107
 	sendResumesFrom  = 108
+	sendReportDrop   = 540
 
 	ackUpTo         = 1 // in DeliveryAck
 	heartbeatSentAt = 1 // in Heartbeat
@@ -165,6 +166,8 @@ func (h *hotDecoder) parseSend(b []byte) bool {
 				s.TtlMs = int64(v)
 			case sendAwaitReply:
 				s.AwaitReply = v != 0
+			case sendReportDrop:
+				s.ReportDrop = v != 0
 			case sendSequence:
 				s.Sequence = v
 			case sendResumesFrom:

@@ -76,6 +76,7 @@ func (s *Session) greet() error {
 		MaxPayloadBytes: uint64(s.m.o.Router.MaxPayload()), HeartbeatIntervalMs: s.heartbeat.Milliseconds(),
 		CredentialExpiresAtMs: s.lifetime.held.Load().expiresAtMs(), Epoch: s.lease.Epoch, Batch: s.batches != nil,
 		ResumeSecret: s.launch.resumeSecret, PublicUrl: s.publicURL, MarksErrors: true, PulseTicket: s.pulseTicket(), AgentScopedIds: true,
+		HistoryId: s.m.o.History(),
 	}
 	if s.kind == acl.User {
 		ack.Workspace = s.location.Load().workspace

@@ -27,15 +27,17 @@ const (
 	extensionDrain   = "urn:aether:drain"
 	extensionDelays  = "urn:aether:delays"
 
+	extensionOrder    = "urn:aether:order"
 	extensionInbox    = "urn:aether:inbox"
 	extensionWatchers = "urn:aether:watchers"
 	extensionOutages  = "urn:aether:outages"
 	extensionRecovery = "urn:aether:recovery"
+	extensionTries    = "urn:aether:tries"
 
 	extensionSchedules = "urn:aether:schedules"
 )
 
-var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionLive, extensionFiles, extensionJournal, extensionDeploys, extensionReports, extensionViewers, extensionDrain, extensionDelays, extensionWatchers, extensionInbox, extensionOutages, extensionRecovery, extensionSchedules, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
+var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionLive, extensionFiles, extensionJournal, extensionDeploys, extensionReports, extensionViewers, extensionDrain, extensionDelays, extensionOrder, extensionWatchers, extensionInbox, extensionOutages, extensionRecovery, extensionTries, extensionSchedules, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
 
 // negotiated reports whether the client declared a supported extension.
 func (s *Session) negotiated(uri string) bool {

@@ -17,13 +17,21 @@ import (
 // maxAcks bounds the individual acks, nacks and releases of one frame.
 const maxAcks = 10_000
 
+// maxReportedTries bounds the failed tries of a delivery, as the configuration bounds its attempts. More count as this many.
+const maxReportedTries = 10_000
+
 // acknowledge handles a frame of acks. Only an error gets a response.
 func (s *frameHandler) acknowledge(a *aetherv1.DeliveryAck) {
 	if len(a.GetIds())+len(a.GetNack())+len(a.GetReleased()) > maxAcks {
 		s.reject("", wireerr.New(wireerr.InvalidArgument, "a frame may acknowledge at most %d individual deliveries", maxAcks))
 		return
 	}
-	if a.GetUpTo() == 0 && len(a.GetIds()) == 0 && len(a.GetNack()) == 0 && len(a.GetReleased()) == 0 && a.GetPrefetch() == nil && !a.GetClosing() {
+	if a.GetFailedTry() != nil && !s.negotiated(extensionTries) {
+		s.reject("", wireerr.New(wireerr.InvalidArgument, "failed_try needs the extension %s", extensionTries))
+		return
+	}
+	settlesNothing := a.GetUpTo() == 0 && len(a.GetIds()) == 0 && len(a.GetNack()) == 0 && len(a.GetReleased()) == 0
+	if settlesNothing && a.GetPrefetch() == nil && !a.GetClosing() && a.GetFailedTry() == nil {
 		s.reject("", wireerr.New(wireerr.InvalidArgument, "an empty acknowledgement"))
 		return
 	}
@@ -50,6 +58,10 @@ func (s *Session) applyAcks(a *aetherv1.DeliveryAck) error {
 	if p := prefetchOf(a.GetPrefetch()); p != nil {
 		s.sub.SetPrefetch(*p)
 	}
+	if t := a.GetFailedTry(); t != nil {
+		tries := delivery.FailedTries{Count: int(min(t.GetTries(), maxReportedTries)), LastError: retry.ShortError(t.GetReason())}
+		keepFirst(s.box.Tried(t.GetDeliveryId(), tries))
+	}
 	for _, n := range a.GetNack() {
 		nack := s.box.Nack
 		if n.GetDeadLetter() {
@@ -63,9 +75,10 @@ func (s *Session) applyAcks(a *aetherv1.DeliveryAck) error {
 			s.m.o.Router.Dropped(nacked, n.GetReason())
 		default:
 			s.m.o.Router.Nacked(nacked, retry.Nack{
-				Consumer: s.identity, Error: diagnostic.Clean(n.GetReason(), diagnostic.MaxReason), DeadLetter: n.GetDeadLetter(),
+				Consumer: s.identity, Error: diagnostic.Clean(n.GetReason(), diagnostic.MaxReason), DeadLetter: n.GetDeadLetter(), Unhandled: n.GetUnhandled(),
 				Chosen: n.GetChosen() || n.Chosen == nil && n.GetDeadLetter(), // a client that omits chosen sets dead_letter only on request
 				After:  time.Duration(min(max(n.GetRetryAfterMs(), 0), retry.MaxDelay.Milliseconds())) * time.Millisecond,
+				Tries:  nacked.Tries,
 			})
 		}
 	}

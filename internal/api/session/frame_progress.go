@@ -163,7 +163,10 @@ func (s *frameHandler) reportLater(ctx context.Context, p *aetherv1.ProgressRepo
 // report publishes a report that has no task, or whose task the session holds. The caller holds
 // handling.
 func (s *frameHandler) report(p *aetherv1.ProgressReport, owned turn.Ownership) {
-	audience := router.Audience{Caller: owned.Caller, Viewer: owned.Viewer, Creator: owned.Creator, OtherCreators: owned.OtherCreators}
+	audience := router.Audience{
+		Caller: owned.Caller, Viewer: owned.Viewer, Creator: owned.Creator, OtherCreators: owned.OtherCreators,
+		Private: p.GetAttempt() != 0 && !p.GetBroadcast(), // the base protocol has no attempt
+	}
 	err := s.sender.Report(p, owned.Workspace, audience)
 	switch {
 	case p.GetTaskId() == "", !s.kind.Reports(): // no task was looked up

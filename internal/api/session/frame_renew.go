@@ -153,6 +153,7 @@ func (s *frameHandler) replaceCredential(h *heldCredential, p *acl.Principal) er
 		return err
 	}
 	s.principal.Workspaces, s.principal.Roles = p.Workspaces, p.Roles
+	s.sub.SetRoles(p.Roles)
 	s.http.SetWorkspaces(p.Workspaces)
 	if s.m.o.Tasks != nil {
 		s.m.o.Tasks.Queries.RecheckWatcher(s.taskCaller(nil))

@@ -3,6 +3,7 @@ package session
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 
 	"github.com/google/uuid"
 	"google.golang.org/protobuf/proto"
@@ -134,6 +135,8 @@ func (s *frameHandler) admitTask(m proto.Message, requestID string, size int) bo
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionSchedules)
 	case needsFiles(m) && !s.negotiated(extensionFiles):
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionFiles)
+	case creation.GetFollowsKey() != "" && creation.GetCall() == nil && sha256.Sum256([]byte(creation.GetFollowsKey())) != s.lastCreation:
+		err = wireerr.New(wireerr.RateLimited, "the creation of an earlier task was throttled; the request had no effect").After(jobRetry)
 	default:
 		err = cmp.Or(s.sender.Spend(s.principal.Workspace, messageCost(m), size), s.checkEndUser(endUserOf(m)))
 	}
@@ -178,6 +181,8 @@ func (s *frameHandler) taskOp(m proto.Message, requestID string) {
 	if err != nil {
 		s.reject(requestID, err)
 		done()
+	} else if r, ok := m.(*aetherv1.CreateTaskRequest); ok && r.GetCall() == nil {
+		s.lastCreation = sha256.Sum256([]byte(r.GetIdempotencyKey()))
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 	"google.golang.org/grpc/encoding/gzip"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
@@ -200,4 +201,17 @@ func TestUnreadSmallResponsesHoldOnlyTheirCallersShare(t *testing.T) {
 		t.Error("no session was ended")
 	}
 	s.sendLarge(agentAddress(0))
+}
+
+func TestManyStalledCallersThrottleNoRequestOfAnother(t *testing.T) {
+	t.Parallel()
+	const callers = 24 // their frames exceed the budget
+	s := newStalling(t)
+	for i := range callers {
+		s.token = s.Token(auth.Claims{ID: strconv.Itoa(i), Kind: auth.KindAgent, Workspaces: []string{"w"}, Impl: "a", Spec: "*"})
+		s.agent(i)
+		s.sendLarge(agentAddress(i))
+	}
+	s.sendLarge("ag::w::other::2")
+	gatewaytest.MustDial(t, s.Addr, s.AgentToken("w", "other"), gatewaytest.AgentInit("w", "other", "2")).Message()
 }

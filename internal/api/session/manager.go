@@ -67,12 +67,14 @@ type Sharing interface {
 	SendShared(frames [][]byte) error
 }
 
-// Options configure a [Manager]. Router, Presence, Verifier, Proxy and SharedSecret are required.
+// Options configure a [Manager]. Router, Presence, Verifier, Proxy, History and SharedSecret are required.
 type Options struct {
 	Router   *router.Router
 	Presence presence.Gateway // the caller starts it with the manager as its handler
 	Verifier *auth.Verifier
 	Proxy    *proxy.Service
+	// History is [store.Store.History].
+	History func() string
 	// SharedSecret returns a secret that all gateways share, and that never changes.
 	SharedSecret func(context.Context) (string, error)
 	// Failures throttles IP addresses whose logins fail; nil throttles none.

@@ -20,8 +20,8 @@ type Measuring interface {
 	AfterSent(func())
 }
 
-// claimMemory makes the session's claims for a caller. Unread frames have shares of their own, so that
-// they never throttle the caller's requests.
+// claimMemory makes the session's claims for a caller. Unread frames have a budget of their own, so that
+// they throttle no request of another caller.
 func (s *Session) claimMemory(caller string) {
 	memory := s.m.o.Memory
 	s.memory, s.unread = memory.Claim(caller), newUnread(memory, caller)

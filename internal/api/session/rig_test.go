@@ -66,6 +66,7 @@ func withRig(t *testing.T, test func(*testing.T, *rig)) {
 		r.Manager = NewManager(Options{
 			Router: routes, Presence: rigPresence{leases, r}, Verifier: verifier.WithIsolation(true), Proxy: relay, Peers: peers,
 			Revocations: r, Shares: db.Shares(), Now: r.now,
+			History: db.History,
 			SharedSecret: func(context.Context) (string, error) {
 				r.midHandshake()
 				return "secret", nil

@@ -76,6 +76,8 @@ type Session struct {
 	principal acl.Principal
 	addresses []string // those that the session reads; a workspace switch replaces them
 	reports   reports
+	// lastCreation is the digest of the idempotency key of the task whose creation was queued last.
+	lastCreation [32]byte
 
 	// Each of these synchronises its own fields.
 	lifetime   lifetime // the credential and its expiry

@@ -49,6 +49,7 @@ func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.I
 	}
 	if s.negotiated(extensionJobs) {
 		reads.Instance, reads.Prefetch, reads.DeadLetters = s.instance, prefetchOf(init.GetDelivery().GetPrefetch()), true
+		reads.DurableOnceTaking = reads.Prefetch != nil && !init.GetDelivery().GetNotDurable()
 	}
 	err := s.prepareRecovery(ctx, init.GetRecovery(), &reads)
 	if err != nil {

@@ -26,8 +26,8 @@ type unread struct {
 func newUnread(memory *budget.Budget, caller string) unread {
 	return unread{
 		caller:  caller,
-		mailbox: delivery.Shares{Responses: memory.Claim("unread by " + caller), Oversize: memory.Claim("queued for " + caller)},
-		sending: memory.Claim("sending to " + caller),
+		mailbox: delivery.Shares{Responses: memory.Claim("unread by " + caller).Unread(), Oversize: memory.Claim("queued for " + caller).Unread()},
+		sending: memory.Claim("sending to " + caller).Unread(),
 	}
 }
 

@@ -11,9 +11,7 @@ const DefaultAddr = "127.0.0.1:50051"
 
 // Example is the body of main in examples/echo, which a test compares.
 const Example = `	c, err := client.Connect(context.Background(), client.Options{
-		Addr:  cmp.Or(os.Getenv("AETHER_ADDR"), "127.0.0.1:50051"),
-		Token: os.Getenv("AETHER_TOKEN"), Identity: client.Agent("demo", "echo", "1"),
-		WaitForLog: true, Concurrency: 16,
+		Identity: client.Agent("demo", "echo", "1"), Concurrency: 16,
 		Handler: func(ctx context.Context, m *client.Message) error {
 			_, err := m.Reply(ctx, m.Payload)
 			return err

@@ -1,5 +1,6 @@
 // Package agentstate lets operators read and repair what the Go SDK's agent.State stores in a key. The SDK defines the
-// record in client/agent/state_record.go. This package knows only the members that it needs, and keeps all others.
+// record in client/agent/state_record.go, and the marker in state_move.go. This package knows only the members that it
+// needs, and keeps all others.
 package agentstate
 
 import (
@@ -13,10 +14,9 @@ import (
 )
 
 const (
-	// TimerTask is the type of the task that stands for an agent's timers.
-	TimerTask = "aether.timer"
-
 	recordVersion = 1
+	// markerVersion is that of the value which stays in the agent's own scope when the record moves to a user's.
+	markerVersion = 2
 	// maxContent is the SDK's limit on the state, the timers and the outbox. With more, each handler would fail.
 	maxContent = 960 << 10
 	// maxRecord is the size of the largest value of a stored key.
@@ -61,6 +61,29 @@ func Parse(value []byte) (r Record, err error) {
 		return Record{}, fmt.Errorf("%w: it has version %d", ErrUnreadable, r.Version)
 	}
 	return r, nil
+}
+
+// hasMoved reports whether a value is a marker that contains no record any more.
+func hasMoved(value []byte) bool {
+	var marker struct {
+		Version int             `json:"version"`
+		User    string          `json:"user"`
+		Moving  json.RawMessage `json:"moving"`
+	}
+	err := json.Unmarshal(value, &marker)
+	return err == nil && marker.Version == markerVersion && marker.User != "" && marker.Moving == nil
+}
+
+// superseded returns a record or a marker from which the agent moves nothing. It leaves any other value as it is.
+func superseded(value []byte) []byte {
+	var members map[string]json.RawMessage
+	if err := json.Unmarshal(value, &members); err != nil || members["version"] == nil {
+		return value
+	}
+	delete(members, "moving")
+	members["superseded"] = json.RawMessage("true")
+	next, _ := json.Marshal(members) // they were valid JSON
+	return next
 }
 
 // withState returns the successor of a valid record, with another state.

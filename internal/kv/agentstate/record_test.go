@@ -27,3 +27,17 @@ func TestSavedRepliesMakeRoomForAStateAndKeepTheirKeys(t *testing.T) {
 		}
 	}
 }
+
+func TestAnErasureEmptiesAMarkerAndOnlyFlagsARecord(t *testing.T) {
+	for stored, want := range map[string]string{
+		`{"version":1,"state":5}`:                           `{"state":5,"superseded":true,"version":1}`,
+		`{"version":2,"user":"ann","moving":{"version":1}}`: `{"superseded":true,"user":"ann","version":2}`,
+		`{"other":1}`: `{"other":1}`,
+		`damaged`:     `damaged`,
+	} {
+		got := superseded([]byte(stored))
+		if string(got) != want || hasMoved([]byte(stored)) || hasMoved(got) != strings.Contains(want, "ann") {
+			t.Errorf("%s becomes %s, want %s; it has moved before: %t, and after: %t", stored, got, want, hasMoved([]byte(stored)), hasMoved(got))
+		}
+	}
+}

@@ -44,21 +44,22 @@ func (s *Stored) User() string {
 	return s.Space.Owner
 }
 
-// Find returns the key of an agent's state, or [ErrNone]. If the agent's program has moved to another scope, the key
-// with the latest change counts.
+// Find returns the key of an agent's state, or [ErrNone]. If the agent has a record in both scopes, the one with the
+// latest change counts.
 func Find(ctx context.Context, from store.KV, a address.Address) (Stored, error) {
-	own := Stored{Space: store.KVSpace{Workspace: a.Workspace(), Scope: exclusiveScope, Owner: a.String()}}
+	own := Stored{Space: ownSpace(a)}
 	users := Stored{Space: store.KVSpace{Workspace: a.Workspace(), Scope: userScope, Implementation: a.Implementation()}}
 	var hasOwn, hasUsers bool
 	var err error
 	if own.KVRow, hasOwn, err = from.GetKV(ctx, own.Space, ownKey); err != nil {
 		return Stored{}, err
 	}
+	hasOwn = hasOwn && !hasMoved(own.Value)
 	users.Space.Owner, users.KVRow, hasUsers, err = from.FindKV(ctx, users.Space, userKeyPrefix+a.String())
 	switch {
 	case err != nil:
 		return Stored{}, err
-	case hasUsers && users.ChangedAt.After(own.ChangedAt):
+	case hasUsers && (!hasOwn || users.ChangedAt.After(own.ChangedAt)):
 		return users, nil
 	case hasOwn:
 		return own, nil
@@ -68,8 +69,7 @@ func Find(ctx context.Context, from store.KV, a address.Address) (Stored, error)
 
 // Replace gives a record another state, and returns the result. ifRevision may be nil.
 func Replace(ctx context.Context, in store.KV, s Stored, state []byte, ifRevision *uint64) (Stored, error) {
-	account := store.KVAccount{Name: store.KVWorkspaceAccount + s.Space.Workspace, Writer: s.Space.Workspace}
-	err := in.ChangeKV(ctx, s.Space, s.Key, account, func(now time.Time, current *store.KVRow) (store.KVChange, error) {
+	err := in.ChangeKV(ctx, s.Space, s.Key, accountOf(s.Space), func(now time.Time, current *store.KVRow) (store.KVChange, error) {
 		if current == nil {
 			return store.KVChange{}, ErrNone
 		}
@@ -85,6 +85,26 @@ func Replace(ctx context.Context, in store.KV, s Stored, state []byte, ifRevisio
 		return store.KVChange{Verb: store.KVPut, Value: s.Value}, err
 	})
 	return s, err
+}
+
+// Supersede keeps an agent from moving the record in its own scope to a user's, where it would undo her erasure.
+// It deletes no record, because any agent of the implementation can write the key that makes [AgentsOf] name this one.
+func Supersede(ctx context.Context, in store.KV, a address.Address) error {
+	space := ownSpace(a)
+	return in.ChangeKV(ctx, space, ownKey, accountOf(space), func(_ time.Time, current *store.KVRow) (store.KVChange, error) {
+		if current == nil {
+			return store.KVChange{}, nil
+		}
+		return store.KVChange{Verb: store.KVPut, Value: superseded(current.Value), Form: current.Form, ExpiresAt: current.ExpiresAt}, nil
+	})
+}
+
+func ownSpace(a address.Address) store.KVSpace {
+	return store.KVSpace{Workspace: a.Workspace(), Scope: exclusiveScope, Owner: a.String()}
+}
+
+func accountOf(space store.KVSpace) store.KVAccount {
+	return store.KVAccount{Name: store.KVWorkspaceAccount + space.Workspace, Writer: space.Workspace}
 }
 
 // AgentsOf returns the agents that keep their state in an owner's scope. It ignores a key that names an agent which

@@ -35,7 +35,7 @@ type Limits struct {
 	RouteMessages, RouteBytes, RoutePrincipals int
 }
 
-// Options configure a [Hub]. Only Limits and Topics are optional.
+// Options configure a [Hub]. Only Limits, Topics and ListsAgents are optional.
 type Options struct {
 	Limits     Limits
 	Topics     *topology.Table
@@ -44,6 +44,9 @@ type Options struct {
 	Rules      *policy.Book
 	Outcomes   *outcome.Table
 	Now        func() time.Time
+	// ListsAgents reports that auth.user_agents is set. A user then gets only the plain reports of the
+	// agents that she may reach.
+	ListsAgents bool
 	// The counters of deliveries, of expired messages and of malformed progress updates.
 	Delivered, Expired, Damaged *atomic.Uint64
 }
@@ -71,7 +74,9 @@ func (h *Hub) FairQueues() *fairqueue.Counters { return &h.fairQueues }
 func (h *Hub) newRing(name string) (_ *delivery.Ring, disconnect bool) {
 	if a, err := address.Parse(name); err == nil {
 		if s := h.o.Topics.Of(a); s != nil {
-			return delivery.NewRing(s.Ring, int(s.Bytes), &h.rings), s.OnLag == topology.Disconnect
+			declared, _ := h.o.Topics.DeclaredBounds(a)
+			messages := cmp.Or(declared, max(s.Ring, cmp.Or(h.o.Limits.RingMessages, ring.DefaultCapacity)))
+			return delivery.NewRing(messages, int(s.Bytes), &h.rings), s.OnLag == topology.Disconnect
 		}
 	}
 	return delivery.NewRing(h.o.Limits.RingMessages, h.o.Limits.RingBytes, &h.rings), false
@@ -81,7 +86,7 @@ func (h *Hub) newRing(name string) (_ *delivery.Ring, disconnect bool) {
 func (h *Hub) fairQueueOptions(name string) fairqueue.Options {
 	var messages, bytes int
 	if a, err := address.Parse(name); err == nil {
-		messages, bytes = h.o.Topics.FairBounds(a)
+		messages, bytes = h.o.Topics.DeclaredBounds(a)
 	}
 	limits := &h.o.Limits
 	return fairqueue.Options{

@@ -3,7 +3,7 @@ package broadcast
 import (
 	"bytes"
 	"encoding/binary"
-	"strings"
+	"slices"
 	"sync"
 
 	"google.golang.org/protobuf/encoding/protowire"
@@ -18,8 +18,8 @@ const (
 	fieldRecipient      = 11 // ProgressUpdate.recipient
 )
 
-// CallerKey is in the metadata of the envelope of a report on a call. Its value is the call's root caller.
-// Unless the report names a recipient, no other user gets it.
+// CallerKey is in the metadata of the envelope of a handler's report. Its value is the root caller of a call, or the
+// creator of a task. Unless the report names a recipient, no other user gets it.
 const CallerKey = "aether-caller"
 
 // ViewerKey and CreatorKey are in the metadata of the envelope of a report on a task. Unless the report names a
@@ -106,8 +106,8 @@ func (h *Hub) Recipient(identity, workspace []byte) *Recipient {
 }
 
 // DeliverProgress delivers an update to its recipient, whatever that one's filters are. An update
-// without a recipient goes to all listeners but its reporter. t is the topic of the update's
-// workspace, or nil.
+// without a recipient goes to the listeners that may read it, except its reporter. t is the topic of the
+// update's workspace, or nil.
 func (h *Hub) DeliverProgress(v *envelope.View, t *Topic) {
 	if h.o.Workspaces.Deleted(v.Workspace, v.Era) {
 		return
@@ -139,7 +139,7 @@ func (h *Hub) DeliverProgress(v *envelope.View, t *Topic) {
 // reaches reports whether an identity gets an update as a listener of the topic.
 func (t *Topic) reaches(identity []byte, v *envelope.View) bool {
 	l := t.bySource[string(identity)]
-	return l != nil && l.interest.Takes(t.audience.classes.Match(v.Subject))
+	return l != nil && l.interest.Takes(t.audience.classes.Match(v.Subject)) && t.hub.readersOf(v).include(l)
 }
 
 // deliverTo delivers an update to an identity, or to all windows of us::{user}.
@@ -172,17 +172,15 @@ func (h *Hub) deliverTo(name []byte, v *envelope.View, t *Topic) {
 // publishProgress delivers an update that names no recipient.
 func (t *Topic) publishProgress(v *envelope.View) {
 	reporter := t.bySource[string(v.Source)]
-	caller, onCall := v.Meta(CallerKey)
-	if !onCall {
+	readers := t.hub.readersOf(v)
+	if readers.all() || !slices.ContainsFunc(t.members, func(l *Listener) bool { return !readers.include(l) }) {
 		t.publish(v, reporter, nil, func() []byte { return progressFrame(v) })
 		return
 	}
-	user := caller[:max(bytes.LastIndex(caller, []byte("::")), 0)] // us::{user}, if the caller is one
 	matched := t.audience.classes.Match(v.Subject)
 	var listeners []*Listener
 	for _, l := range t.members {
-		isOtherUser := strings.HasPrefix(l.source, string(userPrefix)) && !l.isWindowOf(user)
-		if l != reporter && !isOtherUser && l.interest.Takes(matched) {
+		if l != reporter && l.interest.Takes(matched) && readers.include(l) {
 			listeners = append(listeners, l)
 		}
 	}

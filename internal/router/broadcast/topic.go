@@ -16,6 +16,8 @@ type Listener struct {
 	// Metrics limits a listener of the metrics to those of some workspaces, unless it is empty.
 	// It must not change after [Topic.Join].
 	Metrics acl.WorkspaceSet
+	// User is the principal of a user's listener, and nil for any other kind.
+	User *acl.Principal
 	// Recovers reports that the listener keeps a Bookmark, from which its client's next session continues.
 	Recovers bool
 	Bookmark Bookmark

@@ -1,122 +1,169 @@
 package deadletter_test
 
 import (
-	"context"
 	"errors"
-	"fmt"
 	"math"
-	"slices"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
+	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// operation calls the queue that [fill] has prepared, and returns a result to compare.
-type operation func(ctx context.Context, g *gateway, at []uint64) (any, error)
+type step = func(*world, *gateway)
 
-// fill stores the dead letters a, b, c and d, purges b, and returns their positions. g has read only a and b.
-func fill(w *world, g *gateway) []uint64 {
-	at := w.write(letter("a"), letter("b"))
-	g.listed()
-	at = append(at, w.write(letter("c"), tombstone(at[1], at[1]))[0])
-	return append(at, w.add("d")...)
-}
-
-// failEachRead lets each read of the log that an operation makes fail once, at its start and after each of its first
-// entries. The operation must fail or have the right result, and a retry after a failure must have that result.
-// remaining is the number of dead letters afterwards.
-func failEachRead(t *testing.T, prepare func(*world, *gateway) []uint64, run operation, want any, remaining int) {
+// failEachCall lets each call of the store that an operation makes fail once, before and after its effect. It repeats an
+// operation that has failed, and then checks the result.
+func failEachCall(t *testing.T, prepare step, run func(*world, *gateway) error, check step) {
 	t.Helper()
-	for read, reached := 1, true; reached; read++ {
-		for entries := atOpening; entries <= 2 && reached; entries++ {
+	for call, reached := int64(1), true; reached; call++ {
+		for _, commit := range []bool{false, true} {
 			inVirtualTime(t, func(w *world, g *gateway) {
-				at := prepare(w, g)
-				g.log.failRead(read, entries)
-				got, err := run(w.t.Context(), g, at)
-				reached = g.log.reads >= g.log.failingRead
-				when := fmt.Sprintf(" after read %d has failed at entry %d", read, entries)
-				if reached && entries == atOpening {
-					w.want("it fails"+when, err != nil, true)
-				}
-				g.log.failingRead = 0
+				prepare(w, g)
+				var calls atomic.Int64
+				w.store.SetFault(func(method string, run func() error) error {
+					if calls.Add(1) != call {
+						return run()
+					}
+					w.t.Logf("%s fails; it has an effect: %v", method, commit)
+					return storetest.FailNext(1, commit)(method, run)
+				})
+				err := run(w, g)
+				reached = calls.Load() >= call
+				w.store.SetFault(nil)
 				if err != nil {
-					got, err = run(w.t.Context(), g, at)
-					w.must(err)
+					w.wantError(err, storetest.ErrFault)
+					w.must(run(w, g))
 				}
-				w.want("the result"+when, got, want)
-				w.want("the count"+when, g.count(), remaining)
-				w.want("the open consumers"+when, g.log.consumers.Load(), 0)
+				check(w, g)
 			})
 		}
 	}
 }
 
-func TestListingSurvivesAFailedRead(t *testing.T) {
-	failEachRead(t, fill, func(ctx context.Context, g *gateway, _ []uint64) (any, error) {
-		pages, err := readPages(ctx, g.List, 0, 10, deadletter.Filter{})
-		return slices.Concat(pages...), err
-	}, []string{"a", "c", "d"}, 3)
-}
-
-func TestReverseListingSurvivesAFailedRead(t *testing.T) {
-	failEachRead(t, fill, func(ctx context.Context, g *gateway, _ []uint64) (any, error) {
-		pages, err := readPages(ctx, g.ListNewest, math.MaxUint64, 10, deadletter.Filter{})
-		return slices.Concat(pages...), err
-	}, []string{"d", "c", "a"}, 3)
-}
-
-func TestGetSurvivesAFailedRead(t *testing.T) {
-	failEachRead(t, fill, func(ctx context.Context, g *gateway, at []uint64) (any, error) {
-		r, err := g.Get(ctx, at[3])
-		if errors.Is(err, deadletter.ErrNotFound) {
-			return "not found", nil
+// failEachRead is failEachCall for the reads of the log, at their start and after each of their first entries.
+func failEachRead(t *testing.T, prepare step, run func(*world, *gateway) error, check step) {
+	t.Helper()
+	for read, reached := 1, true; reached; read++ {
+		for entries := atOpening; entries <= 1 && reached; entries++ {
+			inVirtualTime(t, func(w *world, g *gateway) {
+				prepare(w, g)
+				g.log.failRead(read, entries)
+				err := run(w, g)
+				reached = g.log.reads >= g.log.failingRead
+				if reached && entries == atOpening {
+					w.wantError(err, errFault)
+				}
+				g.log.failingRead = 0
+				if err != nil {
+					w.must(run(w, g))
+				}
+				check(w, g)
+				w.want("the open consumers", g.log.consumers.Load(), 0)
+			})
 		}
-		return r.Message.GetMessageId(), err
-	}, "d", 3)
-}
-
-func TestFindSurvivesAFailedRead(t *testing.T) {
-	failEachRead(t, fill, func(ctx context.Context, g *gateway, _ []uint64) (any, error) {
-		records, err := g.Find(ctx, "c", 0)
-		return idsOf(records), err
-	}, []string{"c"}, 3)
-}
-
-func TestRemovedSurvivesAFailedRead(t *testing.T) {
-	withAnotherTopic := func(w *world, g *gateway) []uint64 {
-		at := fill(w, g)
-		other := w.write(letter("other", to(alice)))[0]
-		w.write(tombstone(other, other))
-		return at
 	}
-	failEachRead(t, withAnotherTopic, func(ctx context.Context, g *gateway, _ []uint64) (any, error) {
-		return g.Removed(ctx, bob, 7, 0)
-	}, true, 3)
 }
 
-func TestCountSurvivesAFailedRead(t *testing.T) {
-	failEachRead(t, fill, func(ctx context.Context, g *gateway, _ []uint64) (any, error) { return g.Count(ctx) }, 3, 3)
+// fourLetters stores the dead letters a, b, c and d, and purges b. The table has only a and b. Ulla has sent d.
+func fourLetters(w *world, _ *gateway) {
+	at := w.write(letter("a"), letter("b"))
+	w.start().listed()
+	w.write(letter("c"), tombstone(at[1], at[1]))
+	w.write(letter("d", from(ulla, "other"), to("ag::other::i::a")))
 }
 
-func TestPurgeSurvivesAFailedRead(t *testing.T) {
-	failEachRead(t, fill, func(ctx context.Context, g *gateway, at []uint64) (any, error) { return g.Purge(ctx, 0, at[2]) }, 2, 1)
-}
+// third returns the position of c, which follows the first entry and a barrier record.
+func (w *world) third() uint64 { return uint64(streams.At(w.log.Entries(stream)[2].Offset, 0)) }
 
-func TestReplaySurvivesAFailedRead(t *testing.T) {
-	failEachRead(t, fill, func(ctx context.Context, g *gateway, at []uint64) (any, error) {
-		_, _, err := g.Replay(ctx, at[2])
-		return len(g.w.sends), err
-	}, 1, 2)
-}
-
-func TestReportSurvivesAFailedRead(t *testing.T) {
-	trimmed := func(w *world, g *gateway) []uint64 {
-		at := fill(w, g)
-		w.trim(at[3]) // c and the tombstone of b are removed unread
-		return at
+func TestOperationsFailOrHaveTheRightResult(t *testing.T) {
+	// result compares the result of an operation that has not failed.
+	result := func(w *world, got, want any, err error) error {
+		if err == nil {
+			w.want("the result", got, want)
+		}
+		return err
 	}
-	failEachRead(t, trimmed, func(ctx context.Context, g *gateway, _ []uint64) (any, error) {
-		err := g.report(ctx)
-		return g.w.totals(), err
-	}, totals{"w": 2, "": 1}, 1)
+	for name, c := range map[string]struct {
+		run       func(*world, *gateway) error
+		remaining string
+	}{
+		"list": {func(w *world, g *gateway) error {
+			pages, err := readPages(w.t.Context(), g.List, 0, 10, deadletter.Filter{})
+			return result(w, pages, "[[a c d]]", err)
+		}, "[a c d]"},
+		"list the newest": {func(w *world, g *gateway) error {
+			pages, err := readPages(w.t.Context(), g.ListNewest, math.MaxUint64, 10, deadletter.Filter{})
+			return result(w, pages, "[[d c a]]", err)
+		}, "[a c d]"},
+		"get": {func(w *world, g *gateway) error {
+			r, err := g.Get(w.t.Context(), w.third())
+			return result(w, r.Message.GetMessageId(), "c", err)
+		}, "[a c d]"},
+		"existed": {func(w *world, g *gateway) error {
+			found, err := g.Existed(w.t.Context(), "c", bob, 7)
+			return result(w, found, true, err)
+		}, "[a c d]"},
+		"count": {func(w *world, g *gateway) error {
+			n, err := g.Count(w.t.Context())
+			return result(w, n, 3, err)
+		}, "[a c d]"},
+		"purge": {func(w *world, g *gateway) error {
+			_, err := g.Purge(w.t.Context(), 0, w.third())
+			return err
+		}, "[d]"},
+		"replay": {func(w *world, g *gateway) error {
+			_, _, err := g.Replay(w.t.Context(), w.third())
+			if errors.Is(err, deadletter.ErrReplayed) {
+				err = nil
+			}
+			return result(w, len(w.sends), 1, err)
+		}, "[a d]"},
+		"erase": {func(w *world, g *gateway) error {
+			err := w.store.Revoke(w.t.Context(), store.Revocation{What: store.RevokedErased, ID: "ulla", Before: time.Now()})
+			if err == nil {
+				err = g.Jobs()[0].Run(w.t.Context())
+			}
+			return result(w, len(w.store.DeadLetterRows()), 3, err)
+		}, "[a c]"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			check := func(w *world, g *gateway) {
+				w.want("the dead letters", g.listed(), c.remaining)
+				w.want("those of the previous release", w.inStream(), c.remaining)
+			}
+			failEachCall(t, fourLetters, c.run, check)
+			failEachRead(t, fourLetters, c.run, check)
+		})
+	}
+}
+
+func TestTidyingFailsOrDoesAllItsWork(t *testing.T) {
+	failEachCall(t, func(w *world, g *gateway) {
+		w.finalize()
+		g.store(plain("old"))
+		pass(maxAge + maxAge/2)
+		g.fill("other", 1)
+		g.fill("", 3)
+		w.deleteWorkspace("other")
+	}, func(w *world, _ *gateway) error {
+		return w.start(roomFor(2, true)).tidy()
+	}, func(w *world, _ *gateway) {
+		w.want("the rows with content", w.contents(), []string{"1", "2"})
+		w.want("the losses", w.losses(), map[string]int64{"": 1})
+	})
+}
+
+func TestLossOfAnUnreadPartIsReportedDespiteAFailure(t *testing.T) {
+	prepare := func(w *world, g *gateway) {
+		g.listed()
+		w.trim(w.add("lost", "kept")[1])
+	}
+	run := func(w *world, g *gateway) error { return g.Import(w.t.Context()) }
+	check := func(w *world, _ *gateway) { w.want("a loss is reported", w.losses()[""] > 0, true) }
+	failEachCall(t, prepare, run, check)
+	failEachRead(t, prepare, run, check)
 }

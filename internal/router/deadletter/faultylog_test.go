@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -19,15 +20,13 @@ const atOpening = -1
 type faultyLog struct {
 	streams.Driver
 
-	// reads counts the calls of OpenConsumer and First. The one with the number failingRead fails, after failAfter entries.
+	mu sync.Mutex // guards reads during operations
+	// reads counts the calls of OpenConsumer. The one with the number failingRead fails, after failAfter entries.
 	reads, failingRead, failAfter int
-	// beforeRead, if set, runs at the start of each of those calls.
-	beforeRead func()
 	// entryDelay precedes each entry that a consumer receives.
 	entryDelay time.Duration
 
 	consumers       atomic.Int64 // those that are open
-	delivered       atomic.Int64 // counts the entries of all consumers
 	dropsTombstones atomic.Bool  // the broker neither stores nor confirms a tombstone
 	refusesWriters  atomic.Bool
 }
@@ -35,24 +34,11 @@ type faultyLog struct {
 // failRead makes the nth read from now on fail after some entries.
 func (d *faultyLog) failRead(n, entries int) { d.failingRead, d.failAfter = d.reads+n, entries }
 
-// beginRead reports whether the read must fail.
-func (d *faultyLog) beginRead() bool {
-	if d.beforeRead != nil {
-		d.beforeRead()
-	}
-	d.reads++
-	return d.reads == d.failingRead
-}
-
-func (d *faultyLog) First(ctx context.Context, partition int) (streams.Entry, error) {
-	if d.beginRead() {
-		return streams.Entry{}, errFault
-	}
-	return d.Driver.First(ctx, partition)
-}
-
 func (d *faultyLog) OpenConsumer(ctx context.Context, partition int, from streams.Start, handle func(streams.Entry)) (streams.Consumer, error) {
-	fails, remaining, delay := d.beginRead(), d.failAfter, d.entryDelay
+	d.mu.Lock()
+	d.reads++
+	fails, remaining, delay := d.reads == d.failingRead, d.failAfter, d.entryDelay
+	d.mu.Unlock()
 	if fails && remaining == atOpening {
 		return nil, errFault
 	}
@@ -62,7 +48,6 @@ func (d *faultyLog) OpenConsumer(ctx context.Context, partition int, from stream
 		time.Sleep(delay)
 		switch {
 		case !fails || remaining > 0:
-			d.delivered.Add(1)
 			handle(e)
 		case remaining == 0:
 			close(c.done)

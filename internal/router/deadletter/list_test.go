@@ -63,77 +63,6 @@ func TestPageHoldsAtMostFourMiB(t *testing.T) {
 	})
 }
 
-func TestPageHoldsAtLeastOneDeadLetter(t *testing.T) {
-	inVirtualTime(t, func(w *world, g *gateway) {
-		w.add("before")
-		w.write(letter("huge", sized(4<<20)))
-		w.add("after")
-		w.want("oldest first", g.oldestFirst(10, deadletter.Filter{}), [][]string{{"before"}, {"huge"}, {"after"}})
-		w.want("newest first", g.newestFirst(10, deadletter.Filter{}), [][]string{{"after"}, {"huge"}, {"before"}})
-	})
-}
-
-func TestListingReadsLittleMoreThanItsPage(t *testing.T) {
-	inVirtualTime(t, func(w *world, g *gateway) {
-		w.add(numbers(20)...)
-		w.write(letter("wanted", failed("position", 99)))
-		w.add(numbers(20)...)
-		g.listed()
-		indexed := deadletter.Filter{Stale: time.Hour}
-		one := deadletter.Filter{Stale: time.Hour, Original: new(uint64(99))}
-		none := deadletter.Filter{Stale: time.Hour, Original: new(uint64(100))}
-		for name, c := range map[string]struct {
-			list   lister
-			start  uint64
-			filter deadletter.Filter
-			most   int64
-		}{
-			"the oldest":      {g.List, 0, indexed, 4},
-			"the newest":      {g.ListNewest, math.MaxUint64, indexed, 4},
-			"one message":     {g.List, 0, one, 23},
-			"none":            {g.List, 0, none, 0},
-			"none, backwards": {g.ListNewest, math.MaxUint64, none, 0},
-		} {
-			g.log.entryDelay = time.Millisecond // so that a consumer receives at most one entry in advance
-			g.log.delivered.Store(0)
-			_, _, err := c.list(w.t.Context(), c.start, 2, c.filter)
-			w.must(err)
-			if n := g.log.delivered.Load(); n > c.most {
-				w.t.Errorf("%s: the listing has read %d entries, want at most %d", name, n, c.most)
-			}
-		}
-	})
-}
-
-func TestInterruptedListingReturnsThePageSoFar(t *testing.T) {
-	inVirtualTime(t, func(w *world, g *gateway) {
-		w.add(numbers(5)...)
-		g.listed()
-		g.log.entryDelay = time.Second
-		page, next, err := g.List(w.within(2500*time.Millisecond), 0, 10, deadletter.Filter{Stale: time.Hour})
-		w.must(err)
-		w.want("the page", idsOf(page), []string{"0", "1"})
-		rest, err := readPages(w.t.Context(), g.List, next, 10, deadletter.Filter{})
-		w.must(err)
-		w.want("the rest", rest, [][]string{{"2", "3", "4"}})
-	})
-}
-
-func TestInterruptedReverseListingReturnsThePageSoFar(t *testing.T) {
-	inVirtualTime(t, func(w *world, g *gateway) {
-		for i, id := range numbers(8) {
-			w.write(letter(id, failed("error", i%3)))
-		}
-		g.listed()
-		rare := deadletter.Filter{ErrorContains: "1", Stale: time.Hour}
-		g.log.failRead(1, atOpening)
-		_, _, err := g.ListNewest(w.t.Context(), math.MaxUint64, 2, rare)
-		w.wantError(err, errFault)
-		g.log.failRead(2, atOpening)
-		w.want("the pages", g.newestFirst(2, rare), [][]string{{"7"}, {"4", "1"}})
-	})
-}
-
 func TestGetFindsOnlyADeadLetterAtExactlyItsPosition(t *testing.T) {
 	inVirtualTime(t, func(w *world, g *gateway) {
 		at := w.write(letter("first"), barrier(), nil, letter("last"))
@@ -171,14 +100,56 @@ func TestNewWorkspaceSeesNoDeadLetterOfTheDeletedOne(t *testing.T) {
 	})
 }
 
-func TestDeadLettersBeyondTheIndexAreStillListedAndPurged(t *testing.T) {
-	inVirtualTime(t, func(w *world, _ *gateway) {
-		g, at := w.start(withSmallIndex), w.add(numbers(16)...)
-		w.want("the count of a full index", g.count(), 16)
-		w.add("16")
-		w.want("the count beyond it", g.count(), 15)
-		w.want("the dead letters", slices.Concat(g.oldestFirst(1, deadletter.Filter{})...), numbers(17))
-		w.want("the purged dead letters", g.purge(at[1], at[2]), 2)
-		w.want("the remaining ones", g.listed(), slices.Delete(numbers(17), 1, 3))
+func TestFindIncludesRemovedDeadLettersButNotThoseOfTriggers(t *testing.T) {
+	inVirtualTime(t, func(w *world, g *gateway) {
+		sent := func(m *message) { m.TimestampMs = 5 }
+		at := w.write(letter("m"), letter("other"), letter("m"), letter("m", failed("reason", deadletter.Trigger)), letter("m", sent))
+		g.purge(at[4], at[4])
+		g.replay(at[2])
+		w.want("the positions", g.find("m"), []uint64{at[4], at[2], at[0]})
+		w.want("those of an unknown id", len(g.find("unknown")), 0)
+		found, err := g.Find(w.t.Context(), "m")
+		w.must(err)
+		m := found[0].Message
+		w.want("the purged message", []any{m.GetMessageId(), m.GetSource(), m.GetTopic(), m.GetTimestampMs(), found[0].Original}, []any{"m", alice, bob, 5, 7})
+	})
+}
+
+func TestFindReturnsTheNewestSixteenOfAnySize(t *testing.T) {
+	inVirtualTime(t, func(w *world, g *gateway) {
+		var at []uint64
+		for range 17 {
+			at = append(at, w.write(letter("m", sized(300<<10)))...)
+		}
+		w.add(numbers(16)...)
+		w.want("the positions", g.find("m"), reversed(at[1:]))
+	})
+}
+
+func TestFindImportsAtMostOnceInTenSeconds(t *testing.T) {
+	inVirtualTime(t, func(w *world, g *gateway) {
+		w.add("m")
+		w.want("the first search", len(g.find("m")), 1)
+		w.add("m")
+		pass(9 * time.Second)
+		w.want("a search soon after", len(g.find("m")), 1)
+		pass(time.Second)
+		w.want("a later search", len(g.find("m")), 2)
+	})
+}
+
+func TestExistedNeedsTheIDTheTopicAndThePosition(t *testing.T) {
+	inVirtualTime(t, func(w *world, g *gateway) {
+		w.write(letter("m", failed("position", 1)), letter("m", failed("position", 2), failed("reason", deadletter.Trigger)))
+		g.purge(0, math.MaxUint64)
+		existed := func(id, topic string, original uint64) bool {
+			found, err := g.Existed(w.t.Context(), id, topic, original)
+			w.must(err)
+			return found
+		}
+		w.want("a purged message", existed("m", bob, 1), true)
+		w.want("another id", existed("other", bob, 1), false)
+		w.want("another topic", existed("m", alice, 1), false)
+		w.want("a trigger's dead letter", existed("m", bob, 2), false)
 	})
 }

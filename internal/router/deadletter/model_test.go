@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
-	"github.com/aether-gateway/gateway/internal/streams"
 )
 
 // model is the queue as a plain list.
@@ -58,9 +57,8 @@ func (m *model) step() {
 		m.anyGateway().replay(m.positions[i])
 		m.remove(i, i+1)
 	case 2:
+		m.anyGateway().count()
 		m.w.trim(m.positions[i])
-		first, _ := slices.BinarySearch(m.positions, uint64(streams.At(streams.Position(m.positions[i]).Offset(), 0)))
-		m.remove(0, first)
 	case 3:
 		m.gateways[0] = m.w.start()
 	default:

@@ -12,6 +12,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/policy"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -36,12 +37,7 @@ func (q *Queue) SetTriggers(triggers Triggers) { q.triggers = triggers }
 // not stored. After any other error, the message may be both sent and still listed.
 // It returns the ids of the replay and of the dead-lettered message.
 func (q *Queue) Replay(ctx context.Context, position uint64) (messageID, originalID string, err error) {
-	end, done, err := q.begin(ctx, reread)
-	if err != nil {
-		return "", "", err
-	}
-	defer done()
-	r, err := q.get(ctx, position, end)
+	r, err := q.Get(ctx, position)
 	if err != nil {
 		return "", "", err
 	}
@@ -55,11 +51,12 @@ func (q *Queue) Replay(ctx context.Context, position uint64) (messageID, origina
 	if err != nil {
 		return "", "", err
 	}
-	if err := q.remove(ctx, span{first: position, last: position, replayed: true}); err != nil {
+	err = q.remove(ctx, span{position, position, store.LetterReplayed})
+	if err != nil {
 		return "", "", err
 	}
 	if duplicate {
-		return "", "", ErrReplayed // by another gateway, or by an earlier call whose tombstone failed
+		return "", "", ErrReplayed // by another gateway, or by an earlier call that could not remove it
 	}
 	return id, r.Message.GetMessageId(), nil
 }
@@ -94,7 +91,7 @@ func (q *Queue) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id stri
 	e := envelope.Envelope{
 		Source: m.GetSource(), Payload: m.GetPayload(), Type: int32(m.GetMessageType()), Metadata: m.GetMetadata(), MessageID: id,
 		Workspace: m.GetWorkspace(), Subject: m.GetSubject(), AgentScoped: m.GetAgentScopedId(), Hops: m.GetHops(), TimestampMS: m.GetTimestampMs(),
-		Roles: m.GetRoles(), OwnerScoped: m.GetOwnerScopedId(),
+		Roles: m.GetRoles(), OwnerScoped: m.GetOwnerScopedId(), FirstStoredMS: cmp.Or(m.GetFirstStoredMs(), m.GetTimestampMs()),
 	}
 	if m.GetOnBehalfSubject() != nil {
 		e.OnBehalf, err = proto.Marshal(m.GetOnBehalfSubject())

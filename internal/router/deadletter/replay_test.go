@@ -90,7 +90,7 @@ func TestReplaySendsTheMessageAgainUnderANewID(t *testing.T) {
 		w.want("the address", sent.to, bob)
 		w.want("the envelope", sent.envelope, envelope.Envelope{
 			MessageID: id, Source: ulla, Workspace: "w", Payload: []byte("text"), Type: 2, TimestampMS: 5, Subject: "subject", Hops: 3,
-			Roles: []string{"clerk"}, AgentScoped: true, OwnerScoped: true, OnBehalf: sent.envelope.OnBehalf,
+			Roles: []string{"clerk"}, AgentScoped: true, OwnerScoped: true, OnBehalf: sent.envelope.OnBehalf, FirstStoredMS: 5,
 			Metadata: map[string]string{"colour": "red", envelope.ReplayOf: "m"},
 		})
 		w.want("the remaining dead letters", w.start().listed(), []string{"before", "after"})
@@ -124,8 +124,9 @@ func TestDeadLetterWithoutMetadataIsReplayed(t *testing.T) {
 
 func TestReplayOfAReplayNamesTheFirstMessage(t *testing.T) {
 	inVirtualTime(t, func(w *world, g *gateway) {
-		sent := g.replay(w.write(letter("second", func(m *message) { m.Metadata[envelope.ReplayOf] = "first" }))[0])
+		sent := g.replay(w.write(letter("second", func(m *message) { m.Metadata[envelope.ReplayOf], m.FirstStoredMs, m.TimestampMs = "first", 5, 9 }))[0])
 		w.want("the named message", sent.envelope.Metadata[envelope.ReplayOf], "first")
+		w.want("its time", sent.envelope.FirstStoredMS, int64(5))
 	})
 }
 
@@ -162,11 +163,13 @@ func TestConcurrentReplaysStoreOneMessage(t *testing.T) {
 
 func TestEachDeadLetterHasItsOwnReplayID(t *testing.T) {
 	inVirtualTime(t, func(w *world, g *gateway) {
-		for range 2 { // the recreated stream uses the positions again
+		for range 2 { // a restored database uses the positions again
+			restore := w.store.Backup()
 			for _, position := range w.add("m", "m") {
 				g.replay(position)
 			}
 			w.log.Lose(stream, 0)
+			restore()
 			pass(time.Minute)
 		}
 		w.want("the sends", len(w.sends), 4)

@@ -6,7 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"math"
+	"slices"
 	"strconv"
 	"testing"
 	"testing/synctest"
@@ -35,7 +37,7 @@ const (
 
 type message = aetherv1.MessageEnvelope
 
-// world is a log and a store in memory, with the workspaces "w" and "other".
+// world is a log and a store in memory, with the workspaces "w" and "other". Its upgrade is not final.
 type world struct {
 	t          *testing.T
 	log        *streamstest.Memory
@@ -43,7 +45,7 @@ type world struct {
 	members    *removedMembers
 	workspaces *workspace.Registry
 	logger     *slog.Logger // all gateways share it, and so its lock on lines
-	lines      bytes.Buffer // what the gateways have logged as errors
+	lines      bytes.Buffer // what the gateways have logged as warnings and errors
 	writers    uint64       // counts the gateways and the calls of write
 	sends      []send       // what the gateways have republished
 }
@@ -68,11 +70,23 @@ func inVirtualTime(t *testing.T, test func(w *world, g *gateway)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{t: t, log: streamstest.NewMemory(stream + 1), store: storetest.NewMemory(time.Now), members: new(removedMembers)}
-		w.logger = slog.New(slog.NewTextHandler(&w.lines, &slog.HandlerOptions{Level: slog.LevelError}))
+		w.store.SetFinal(false)
+		w.logger = slog.New(slog.NewTextHandler(&w.lines, &slog.HandlerOptions{Level: slog.LevelWarn}))
 		w.workspaces = workspace.New(workspace.Options{Workspaces: noWorkspaces{}, Members: w.members})
 		w.workspaces.Apply(store.Workspace{Name: "w"})
 		w.workspaces.Apply(store.Workspace{Name: "other"})
 		test(w, w.start())
+	})
+}
+
+func (w *world) finalize() { w.store.SetFinal(true) }
+
+// inBothPhases runs a test before and after the finalisation.
+func inBothPhases(t *testing.T, test func(w *world, g *gateway)) {
+	t.Helper()
+	eachCase(t, map[string]bool{"not final": false, "final": true}, func(w *world, g *gateway, final bool) {
+		w.store.SetFinal(final)
+		test(w, g)
 	})
 }
 
@@ -127,7 +141,16 @@ func (w *world) encode(m *message) []byte {
 
 func (w *world) decode(raw []byte, into proto.Message) { w.must(proto.Unmarshal(raw, into)) }
 
-// letter returns a dead letter from alice to bob, in the stored format.
+// plain returns a message from alice to bob.
+func plain(id string, changes ...func(*message)) *message {
+	m := &message{MessageId: id, Source: alice, Topic: bob, Workspace: "w", TimestampMs: time.Now().UnixMilli()}
+	for _, change := range changes {
+		change(m)
+	}
+	return m
+}
+
+// letter returns a dead letter from alice to bob, in the format of the stream.
 func letter(id string, changes ...func(*message)) *message {
 	m := &message{
 		Kind: aetherv1.MessageEnvelope_KIND_DEAD_LETTER, MessageId: id, Source: alice, Topic: bob, Workspace: "w",
@@ -160,7 +183,7 @@ func barrier() *message {
 	return &message{Kind: aetherv1.MessageEnvelope_KIND_MARKER, TimestampMs: time.Now().UnixMilli()}
 }
 
-// tombstone returns a tombstone in the stored format.
+// tombstone returns a tombstone in the format of the stream.
 func tombstone(first, last uint64) *message {
 	m := barrier()
 	m.Metadata = map[string]string{"aether-purge-from": fmt.Sprint(first), "aether-purge-to": fmt.Sprint(last)}
@@ -201,6 +224,39 @@ func (w *world) add(ids ...string) (positions []uint64) {
 	return positions
 }
 
+// inStream returns the message ids of the dead letters that the previous release lists.
+func (w *world) inStream() (ids []string) {
+	listed := map[uint64]string{}
+	for _, e := range w.log.Entries(stream) {
+		for it := streams.Open(e.Data); it.Next(); {
+			m := new(message)
+			if proto.Unmarshal(it.Bytes(), m) != nil {
+				continue
+			}
+			if m.GetKind() == aetherv1.MessageEnvelope_KIND_DEAD_LETTER {
+				listed[uint64(streams.At(e.Offset, it.Index()))] = m.GetMessageId()
+			} else if first, err := strconv.ParseUint(m.GetMetadata()["aether-purge-from"], 10, 64); err == nil {
+				last, _ := strconv.ParseUint(m.GetMetadata()["aether-purge-to"], 10, 64)
+				maps.DeleteFunc(listed, func(position uint64, _ string) bool { return first <= position && position <= last })
+			}
+		}
+	}
+	for _, position := range slices.Sorted(maps.Keys(listed)) {
+		ids = append(ids, listed[position])
+	}
+	return ids
+}
+
+// contents returns the message ids of the rows that have a message or an error.
+func (w *world) contents() (ids []string) {
+	for _, row := range w.store.DeadLetterRows() {
+		if len(row.Envelope)+len(row.LastError) > 0 {
+			ids = append(ids, row.MessageID)
+		}
+	}
+	return ids
+}
+
 func (w *world) entries() int { return len(w.log.Entries(stream)) }
 
 // trim removes the entries before that of a position, as retention does.
@@ -227,7 +283,7 @@ func (w *world) start(changes ...func(*deadletter.Options)) *gateway {
 	g := &gateway{w: w, log: &faultyLog{Driver: w.log.Driver()}}
 	o := deadletter.Options{
 		Driver: g.log, Partition: stream, Producer: fmt.Sprint(w.writers), Origin: w.writers, Timeout: confirmTimeout,
-		Workspaces: w.workspaces, MaxAge: maxAge, Losses: w.store, Republish: g.republish, Now: time.Now,
+		Workspaces: w.workspaces, MaxAge: maxAge, Store: w.store, Republish: g.republish, Now: time.Now,
 		Logger: w.logger,
 	}
 	for _, change := range changes {
@@ -242,9 +298,6 @@ func (w *world) start(changes ...func(*deadletter.Options)) *gateway {
 }
 
 func withoutStream(o *deadletter.Options) { o.Partition = stream + 1 }
-
-// withSmallIndex indexes 16 dead letters and 4 removed ones. A full index drops two at a time.
-func withSmallIndex(o *deadletter.Options) { o.MaxIndexed = 16 }
 
 func idsOf(records []deadletter.Record) (ids []string) {
 	for _, r := range records {
@@ -299,6 +352,17 @@ func (g *gateway) listed() []string {
 	return g.oldestFirst(1000, deadletter.Filter{})[0]
 }
 
+// positions returns those of all dead letters, oldest first.
+func (g *gateway) positions() (positions []uint64) {
+	g.w.t.Helper()
+	records, _, err := g.List(g.w.t.Context(), 0, 1000, deadletter.Filter{})
+	g.w.must(err)
+	for _, r := range records {
+		positions = append(positions, r.Position)
+	}
+	return positions
+}
+
 func (g *gateway) count() int {
 	g.w.t.Helper()
 	n, err := g.Count(g.w.t.Context())
@@ -316,17 +380,10 @@ func (g *gateway) purge(first, last uint64) int {
 // find returns the positions of the dead letters with a message id.
 func (g *gateway) find(id string) (positions []uint64) {
 	g.w.t.Helper()
-	records, err := g.Find(g.w.t.Context(), id, 0)
+	records, err := g.Find(g.w.t.Context(), id)
 	g.w.must(err)
 	for _, r := range records {
 		positions = append(positions, r.Position)
 	}
 	return positions
-}
-
-func (g *gateway) removed(topic string, original uint64) bool {
-	g.w.t.Helper()
-	found, err := g.Removed(g.w.t.Context(), topic, original, 0)
-	g.w.must(err)
-	return found
 }

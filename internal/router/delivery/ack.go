@@ -97,6 +97,8 @@ type Nacked struct {
 	// tail has not read yet it is [NoPosition], and Seq identifies the message.
 	Position int64
 	Seq      uint64
+	// Tries is the number of failed tries that the client has reported, or 0.
+	Tries int
 }
 
 // Nack fails a delivery. With requeue it stays open, and the inbox's owner redelivers it (see
@@ -128,6 +130,9 @@ func (m *Mailbox) nack(id uint64, requeue, last bool, reason string) (Nacked, er
 	}
 	r := m.ledger.at(record)
 	n := Nacked{Inbox: r.inbox, ID: record}
+	if tries := m.tried.of(record); tries != nil {
+		n.Tries = tries.Count
+	}
 	awaitsRetries := r.inbox != nil && r.inbox.Worker || m.votes.byRecord[record].AwaitsRetries
 	if last || !awaitsRetries {
 		m.vote(record, VoteNack, reason)

@@ -50,7 +50,7 @@ type Inbox struct {
 	// RepeatsSeq is the same for live deliveries without a position, as a sequence number of
 	// this gateway, or 0.
 	RepeatsSeq uint64
-	// Ballot, if set, returns the receiver's ballot in a tracked send. The mailbox's lock is held.
+	// Ballot, if set, returns the receiver's ballot in a tracked send or a request. The mailbox's lock is held.
 	Ballot func(*envelope.View) Ballot
 	// Owner is the caller's data, by which it recognises the inbox in [Batch.Feed].
 	Owner any

@@ -86,6 +86,7 @@ type Mailbox struct {
 
 	ledger    ledger
 	votes     votes
+	tried     reportedTries
 	unacked   int             // sent, without an ack or nack
 	alone     bool            // the last delivery that was taken has recordAlone
 	highest   uint64          // the ledger id of the last record taken from the lane

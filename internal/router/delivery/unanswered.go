@@ -7,6 +7,8 @@ type Unanswered struct {
 	Address  string
 	Position uint64
 	ForMS    int64
+	// Tries is nil unless the client retries it in place.
+	Tries *FailedTries
 }
 
 // Unanswered yields such deliveries, oldest first, if they have a position. A mailbox in Auto mode has
@@ -23,7 +25,7 @@ func (m *Mailbox) Unanswered(yield func(Unanswered) bool) {
 		if r.inbox == nil || r.position == none || r.flags&(recordSent|recordNacked|recordDone) != recordSent {
 			continue
 		}
-		if !yield(Unanswered{Address: r.inbox.Address, Position: uint64(r.position), ForMS: max(now-r.sentAt, 0)}) {
+		if !yield(Unanswered{Address: r.inbox.Address, Position: uint64(r.position), ForMS: max(now-r.sentAt, 0), Tries: m.tried.of(id)}) {
 			return
 		}
 	}

@@ -129,9 +129,9 @@ func (m *Mailbox) renumber(b *Batch, r *record) {
 	}
 }
 
-// register stores the ballot of a queued record, if its send is tracked.
+// register stores the ballot of a queued record, if its send is tracked or is a request.
 func (m *Mailbox) register(in *Inbox, v *envelope.View, id uint64) {
-	if v.Tracking == 0 || in.Ballot == nil {
+	if v.Tracking == 0 && !v.AwaitsReply || in.Ballot == nil {
 		return
 	}
 	b := in.Ballot(v)

@@ -13,7 +13,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
 	"github.com/aether-gateway/gateway/internal/router/topology"
-	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -172,25 +171,19 @@ func liesInEvent(err *wireerr.Error) bool {
 	return err.Code == wireerr.InvalidArgument || err.Code == wireerr.PayloadTooLarge || err.Code == wireerr.CallLimit
 }
 
-// deadLetter returns once the queue has an event. One that the queue can never take is only logged.
+// deadLetter returns once the queue has an event.
 func (t *Trigger) deadLetter(ctx context.Context, p *pending, cause *wireerr.Error) *wireerr.Error {
 	failure := deadletter.Failure{Reason: deadletter.Trigger, Original: uint64(p.position), Attempts: 1, LastError: cause.Message, FailedBy: t.ID()}
-	outcomes := make(chan streams.Outcome, 2) // Unknown, then Stored
-	err := t.o.Router.DeadLetters().Append(p.Raw(), failure, func(o streams.Outcome) { outcomes <- o })
-	if deadletter.Permanent(err) {
-		t.o.Logger.Error("an event can become neither a call nor a dead letter", "position", p.position, "reason", cause.Message, "error", err)
-		t.stats.Rejected.Add(1)
-		return nil
-	}
-	outcome := streams.Unknown
-	for err == nil && outcome == streams.Unknown {
+	outcome := make(chan error, 1)
+	err := t.o.Router.DeadLetters().Append(p.View, failure, func(err error) { outcome <- err })
+	if err == nil {
 		select {
-		case outcome = <-outcomes:
+		case err = <-outcome:
 		case <-ctx.Done():
 			err = ctx.Err()
 		}
 	}
-	if outcome != streams.Stored {
+	if err != nil {
 		return wireerr.New(wireerr.Unavailable, "the dead-letter queue is unavailable")
 	}
 	t.stats.Rejected.Add(1)

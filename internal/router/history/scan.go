@@ -29,6 +29,23 @@ type Visitor func(v *envelope.View, position int64) bool
 // on bytes ended the scan early; that is not an error. Of the entries that retention has removed, it visits
 // the messages that have copies. No lock is held during a visit.
 func (l *Log) Scan(ctx context.Context, from int64, visit Visitor) (complete bool, err error) {
+	return l.scanFrom(ctx, from, visit.onlyMessages)
+}
+
+// ScanRecords is [Log.Scan], or [Log.ScanSince] if since is not zero, for envelopes of all kinds.
+func (l *Log) ScanRecords(ctx context.Context, from int64, since time.Time, visit Visitor) (complete bool, err error) {
+	if since.IsZero() {
+		return l.scanFrom(ctx, from, visit)
+	}
+	return l.scanSince(ctx, since, visit)
+}
+
+// onlyMessages is the visitor for which a scan skips the gateways' own records.
+func (visit Visitor) onlyMessages(v *envelope.View, position int64) bool {
+	return v.Kind > envelope.Progress || visit(v, position)
+}
+
+func (l *Log) scanFrom(ctx context.Context, from int64, visit Visitor) (complete bool, err error) {
 	l.o.Lock.Lock()
 	end := *l.o.TailAt
 	var cached []streams.Entry
@@ -44,7 +61,7 @@ func (l *Log) Scan(ctx context.Context, from int64, visit Visitor) (complete boo
 		if stopped || err != nil {
 			return outcome(ctx, stopped, err)
 		}
-		return l.Scan(ctx, first, visit)
+		return l.scanFrom(ctx, first, visit)
 	}
 	if cached == nil {
 		return l.scanBroker(ctx, streams.From(streams.Position(max(from, 0)).Offset()), from, end, visit)
@@ -55,7 +72,7 @@ func (l *Log) Scan(ctx context.Context, from int64, visit Visitor) (complete boo
 			return false, nil
 		default:
 		}
-		if EndOf(e.Offset) >= from && !ScanEntry(e, from, visit) {
+		if EndOf(e.Offset) >= from && !scanEntry(e, from, visit) {
 			break
 		}
 	}
@@ -81,6 +98,10 @@ func (l *Log) ScanShort(ctx context.Context, from int64, visit Visitor) (complet
 
 // ScanSince is Scan from the entries that were stored at a time, or slightly earlier.
 func (l *Log) ScanSince(ctx context.Context, since time.Time, visit Visitor) (complete bool, err error) {
+	return l.scanSince(ctx, since, visit.onlyMessages)
+}
+
+func (l *Log) scanSince(ctx context.Context, since time.Time, visit Visitor) (complete bool, err error) {
 	end := l.Tail()
 	if end < 0 {
 		return true, nil
@@ -90,10 +111,14 @@ func (l *Log) ScanSince(ctx context.Context, since time.Time, visit Visitor) (co
 
 // ScanEntry visits the messages of one entry from a position on. It reports false if visit did.
 func ScanEntry(e streams.Entry, from int64, visit Visitor) bool {
+	return scanEntry(e, from, visit.onlyMessages)
+}
+
+func scanEntry(e streams.Entry, from int64, visit Visitor) bool {
 	var v envelope.View
 	for it := streams.Open(e.Data); it.Next(); {
 		position := int64(streams.At(e.Offset, it.Index()))
-		if position < from || v.Parse(it.Bytes()) != nil || v.Kind > envelope.Progress {
+		if position < from || v.Parse(it.Bytes()) != nil {
 			continue
 		}
 		if !visit(&v, position) {
@@ -140,7 +165,7 @@ func (l *Log) scanBroker(ctx context.Context, start streams.Start, from, end int
 			return false
 		}
 		next, read = e.Offset+1, read+len(e.Data)
-		complete = !ScanEntry(e, from, visit) || EndOf(e.Offset) >= end
+		complete = !scanEntry(e, from, visit) || EndOf(e.Offset) >= end
 		return !complete && read <= maxScanBytes
 	})
 	return outcome(ctx, complete, cmp.Or(err, failed))

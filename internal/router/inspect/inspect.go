@@ -66,10 +66,11 @@ type Options struct {
 	Deleted func(key string) func(backlog.Message) bool
 	// Progress implements [Inspector.Progress] from the router's sessions.
 	Progress func(topic string, position uint64) (s State, deliveries uint32, worker string, held bool)
-	// Open implements [Inspector.Open] from them.
-	Open       func(ctx context.Context, topic string) []Open
-	MaxPayload int
-	Now        func() time.Time
+	// RetriedInPlace and Open implement the methods of the same names from them.
+	RetriedInPlace func() []string
+	Open           func(ctx context.Context, topic string) []Open
+	MaxPayload     int
+	Now            func() time.Time
 	// LogReplacement is empty unless an operator has replaced the log.
 	LogReplacement store.LogReplacement
 }

@@ -24,6 +24,9 @@ type Open struct {
 	Nacks     int    `json:"nacks,omitempty"`
 	Crashes   int    `json:"crashes,omitempty"`
 	LastError string `json:"last_error,omitempty"`
+	// InPlace reports that the consumer retries the message itself. Tries and LastError are then from its report.
+	InPlace bool `json:"in_place,omitempty"`
+	Tries   int  `json:"tries,omitempty"`
 }
 
 // Longest sorts deliveries, and returns the n that have been open for longest.
@@ -34,6 +37,9 @@ func Longest(list []Open, n int) []Open {
 
 // Open returns the open deliveries of an address in this gateway's sessions.
 func (x *Inspector) Open(ctx context.Context, topic string) []Open { return x.o.Open(ctx, topic) }
+
+// RetriedInPlace returns the addresses whose consumer, in a session of this gateway, retries a message in place.
+func (x *Inspector) RetriedInPlace() []string { return x.o.RetriedInPlace() }
 
 // Retries returns the stored retries of an address or a pool, by position. Those of an event address are followed
 // by the failed ones of the engine for all workspaces, which may concern other addresses of the partition.

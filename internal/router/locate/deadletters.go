@@ -10,17 +10,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
-const (
-	// deadLetterStaleness is how old the index of the dead letters may be for a client's request. Each update
-	// writes to the log, and running gateways remember the newer dead letters as dispositions.
-	deadLetterStaleness = 10 * time.Second
-	// deadLetterTimeout bounds the search. The next search continues an update that has timed out.
-	deadLetterTimeout = time.Second
-)
+// deadLetterTimeout bounds the search.
+const deadLetterTimeout = time.Second
 
 // DeadLetters is the part of [deadletter.Queue] that a finder uses.
 type DeadLetters interface {
-	Find(ctx context.Context, messageID string, stale time.Duration) ([]deadletter.Record, error)
+	Find(ctx context.Context, messageID string) ([]deadletter.Record, error)
 }
 
 // mayBeDeadLettered reports whether a message would have this status after the gateways had forgotten its dead letter.
@@ -37,7 +32,7 @@ func (f *Finder) withDeadLetters(ctx context.Context, id string, list []Status, 
 	}
 	ctx, cancel := context.WithTimeout(ctx, deadLetterTimeout)
 	defer cancel()
-	letters, err := f.dead.Find(ctx, id, deadLetterStaleness)
+	letters, err := f.dead.Find(ctx, id)
 	for i := range list {
 		if err != nil && mayBeDeadLettered(list[i]) {
 			list[i].addReason("it may have been dead-lettered; the dead letters are temporarily unavailable")

@@ -66,6 +66,7 @@ type Router interface {
 	Progress(topic string, position uint64) (s inspect.State, deliveries uint32, worker string, held bool)
 	Disposition(topic string, origin, seq, position uint64) (_ inspect.Disposition, reason string)
 	Open(ctx context.Context, topic string) []inspect.Open
+	RetriedInPlace() []string
 	Retries(ctx context.Context, topic string) ([]store.Retry, error)
 	FindAt(ctx context.Context, topic string, positions []uint64) ([]inspect.Found, error)
 	CommittedUpTo(ctx context.Context, a address.Address) (position uint64, ok bool, err error)
@@ -106,6 +107,7 @@ func New(r Router, dir Directory, p *rpc.Peers, moves Moves, dead DeadLetters, n
 	p.Handle(kindProgress, f.serveProgress)
 	p.Handle(kindRejections, f.serveRejections)
 	p.Handle(kindOpen, f.serveOpen)
+	p.Handle(kindInPlace, f.serveInPlace)
 	return f
 }
 

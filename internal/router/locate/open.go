@@ -73,8 +73,11 @@ func (f *Finder) addDetails(s *Status, d *inspect.Open) {
 	}
 	if d != nil {
 		age := (time.Duration(d.ForMS) * time.Millisecond).Truncate(time.Second)
-		s.addReason(fmt.Sprintf("its receiver has had it for %v: a handler is still running, or none has started on it; "+
-			"a receiver that keeps the order may also be retrying it, which only its own log shows", age))
+		activity := "a handler is still running, or none has started on it"
+		if d.InPlace {
+			activity, s.handlerError = fmt.Sprintf("it is being retried before later messages (failed tries: %d)", d.Tries), d.LastError
+		}
+		s.addReason(fmt.Sprintf("its receiver has had it for %v: %s", age, activity))
 	}
 	switch {
 	case s.handlerError == "":

@@ -15,6 +15,8 @@ func TestPeerMessages(t *testing.T) {
 		testpeer.Constants(kindProgress, "dispositions", inspect.NoDisposition, inspect.Expired, inspect.Filtered, inspect.DeadLettered, inspect.Dropped, inspect.QueueFull),
 		testpeer.JSON[openRequest](kindOpen, "request"),
 		testpeer.JSON[[]inspect.Open](kindOpen, "response"),
+		testpeer.Empty(kindInPlace),
+		testpeer.JSON[[]string](kindInPlace, "response"),
 		testpeer.Text(kindRejections, "message-1"),
 		testpeer.JSON[[]inspect.Rejection](kindRejections, "response"),
 	)

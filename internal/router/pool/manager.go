@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -136,7 +137,8 @@ func (m *Manager) Join(ctx context.Context, address string, o WorkerOptions) (*W
 		return nil, err
 	}
 	w := &Worker{o: o, pool: p, joined: make(chan error, 1), left: make(chan struct{}), jobs: map[uint64]*job{}}
-	w.storePrefetch(o.Prefetch)
+	takes := w.storePrefetch(o.Prefetch)
+	w.durable = o.Durable || o.DurableOnceTaking && takes
 	o.Inbox.Worker, o.Inbox.Owner = true, w
 	o.Inbox.Done = func(position uint64) { p.post(event{worker: w, position: position}) }
 	p.size.Add(1)
@@ -227,8 +229,8 @@ func (m *Manager) announce(p *Pool, before, after *store.PoolState) {
 	}
 	if after.Durable && !before.Durable {
 		by := ""
-		for _, w := range p.workers {
-			if w.o.Durable {
+		for _, w := range slices.Concat(p.changes.left, p.workers) {
+			if w.durable {
 				by = w.o.Identity
 			}
 		}

@@ -115,7 +115,7 @@ func (pl *plan) best(r *store.Retry, empty bool) (best *slot) {
 		if _, held := s.senders[r.Sender]; held && r.Sender != 0 {
 			continue
 		}
-		avoided := r.Nacks > 0 && (s.w.failing || s.w.o.Identity == r.Consumer)
+		avoided := r.Nacks+r.Unhandled > 0 && (s.w.failing || s.w.o.Identity == r.Consumer)
 		if avoided && pl.policy.Last(r) && pl.healthyBesides(s.w) {
 			continue // a broken worker is always idle, and must not use the last attempt
 		}

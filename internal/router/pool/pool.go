@@ -76,6 +76,7 @@ type changes struct {
 	requeued []store.Retry
 	left     []*Worker
 	grace    bool // a worker that left may reconnect
+	durable  bool // a worker has asked for a durable pool after its join, and may have left since
 	compare  bool // the stored claims may differ from the local ones
 	urgent   bool // the round must not wait for more changes
 }
@@ -240,6 +241,11 @@ func (p *Pool) addWorker(w *Worker) {
 	w.since = time.Now()
 	p.workers = append(p.workers, w)
 	p.changes.urgent = true
+}
+
+// askForDurability makes the next round store the pool as durable.
+func (p *Pool) askForDurability(w *Worker) {
+	w.durable, p.changes.durable, p.changes.urgent = true, true, true
 }
 
 // removeWorker requeues the jobs of a worker whose session has ended. Only a job that

@@ -167,7 +167,7 @@ func (r *round) recordWorkers() {
 	if p.changes.grace {
 		state.GraceUntilMS = max(state.GraceUntilMS, r.now.Add(p.m.o.Grace).UnixMilli())
 	}
-	if len(p.workers) > 0 {
+	if len(p.workers) > 0 || p.changes.durable {
 		// A worker asks for durability once, so that an operator can end it. It asks again if
 		// the store has lost its join.
 		recorded := 0
@@ -177,8 +177,8 @@ func (r *round) recordWorkers() {
 			}
 		}
 		lost := memberOf(state, p.m.o.Gateway).Workers < recorded
-		durable := slices.ContainsFunc(p.workers, func(w *Worker) bool { return w.o.Durable && (lost || !w.answered) })
-		state.Durable = p.settings.durable(state.Durable || durable)
+		durable := slices.ContainsFunc(p.workers, func(w *Worker) bool { return w.durable && (lost || !w.answered) })
+		state.Durable = p.settings.durable(state.Durable || durable || p.changes.durable)
 	}
 	workers, healthy := 0, 0
 	for _, m := range state.Members {

@@ -30,8 +30,9 @@ type WorkerOptions struct {
 	// Inbox receives the worker's jobs. The pool sets its Done and Worker fields.
 	Inbox    *delivery.Inbox
 	Prefetch Prefetch
-	// Durable makes the pool durable.
-	Durable bool
+	// Durable makes the pool durable. DurableOnceTaking does so when the worker first asks for a job, and is
+	// no error for a pool that is declared not durable.
+	Durable, DurableOnceTaking bool
 }
 
 // Worker is one session's membership of a pool. Its methods are safe for concurrent use.
@@ -46,6 +47,7 @@ type Worker struct {
 	// The pool's goroutine owns the remaining fields.
 	answered bool // joined has its result
 	recorded bool // the join has succeeded
+	durable  bool // it has asked for a durable pool
 	since    time.Time
 	jobs     map[uint64]*job
 	unsent   []*job // claimed jobs that the mailbox has no room for yet, in order
@@ -67,15 +69,21 @@ type job struct {
 
 // SetPrefetch replaces the worker's prefetch.
 func (w *Worker) SetPrefetch(p Prefetch) {
-	w.storePrefetch(p)
+	first := w.storePrefetch(p)
+	if first && w.o.DurableOnceTaking {
+		w.pool.post(event{do: func() { w.pool.askForDurability(w) }})
+	}
 	w.pool.Wake()
 }
 
-func (w *Worker) storePrefetch(p Prefetch) {
+// storePrefetch reports whether the worker asks for its first job.
+func (w *Worker) storePrefetch(p Prefetch) (first bool) {
 	w.prefetch.Store(&p)
-	if p.Jobs > 0 && !w.counted.Swap(true) {
+	first = p.Jobs > 0 && !w.counted.Swap(true)
+	if first {
 		w.pool.takers.Add(1)
 	}
+	return first
 }
 
 // Wake reports that the worker's mailbox has room again.

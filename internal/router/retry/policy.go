@@ -20,6 +20,8 @@ const (
 	MaxDelay = time.Hour
 	// MaxPending is the number of retries at which an address gets no new messages.
 	MaxPending = 10_000
+	// MaxUnhandled is how often workers may lack a handler for a job before that uses its attempts.
+	MaxUnhandled = 20
 	// maxError bounds a handler's error in a message's status, in bytes. A dead letter has more of it.
 	maxError = 512
 )
@@ -53,21 +55,31 @@ type Nack struct {
 	Consumer, Error string
 	// Chosen reports that the consumer has chosen Error for the sender. Otherwise it may quote an exception.
 	Chosen bool
+	// Tries is the number of tries that the consumer has made of this delivery. 0 means one.
+	Tries int
 	// After replaces the backoff if it is positive.
 	After time.Duration
 	// DeadLetter dead-letters the message at once, without its remaining attempts.
 	DeadLetter bool
+	// Unhandled reports that a pool's worker has no handler for the job, although a newer worker may have one.
+	Unhandled bool
 }
 
 // Fail records a nack in r and sets the time of the next attempt. A handler that
 // returned did not crash its process, so the message is no longer a suspect.
 func (p Policy) Fail(r *store.Retry, n Nack, now time.Time) {
-	r.Nacks++
+	delays := p
+	if n.Unhandled && !n.DeadLetter && r.Unhandled < MaxUnhandled {
+		r.Unhandled++
+		delays = Default // a deploy takes its time, however quickly the pool retries a failure
+	} else {
+		r.Nacks += max(n.Tries, 1)
+	}
 	r.Suspicion, r.Loss, r.Holder = none, none, ""
 	r.Delivered, r.Consumer, r.LastError = true, n.Consumer, ShortError(n.Error)
 	after := min(n.After, MaxDelay)
 	if after <= 0 {
-		after = p.backoff(r.Nacks)
+		after = delays.backoff(r.Nacks + r.Unhandled)
 	}
 	r.DueMS = now.Add(after).UnixMilli() + 1 // rounded up
 }

@@ -112,3 +112,24 @@ func TestOnlyCrashesDeadLetterAMessageWithoutADelivery(t *testing.T) {
 		want(t, name, p.Crashed(&stored, &resolved), c.want)
 	}
 }
+
+func TestUnhandledJobUsesNoAttemptTwentyTimes(t *testing.T) {
+	t.Parallel()
+	quick := retry.Policy{MaxAttempts: 1, MaxCrashes: 1, InitialDelay: time.Millisecond, MaxDelay: time.Millisecond}
+	var r store.Retry
+	for i := range 20 {
+		quick.Fail(&r, retry.Nack{Unhandled: true}, time.UnixMilli(0))
+		want(t, "the unhandled deliveries", r.Unhandled, i+1)
+		want(t, "exhausted", quick.Exhausted(&r), false)
+		if delay, limit := time.Duration(r.DueMS-1)*time.Millisecond, min(200*time.Millisecond<<i, 30*time.Second); delay < limit*4/5 || delay > limit {
+			t.Errorf("delivery %d: delay %v", i+1, delay)
+		}
+	}
+	quick.Fail(&r, retry.Nack{Unhandled: true}, time.UnixMilli(0))
+	want(t, "the counts after the 21st", [2]int{r.Unhandled, r.Nacks}, [2]int{20, 1})
+	want(t, "the policy's own delay", r.DueMS <= 2, true)
+
+	r = store.Retry{}
+	quick.Fail(&r, retry.Nack{Unhandled: true, DeadLetter: true}, time.UnixMilli(0))
+	want(t, "the counts of a dead letter", [2]int{r.Unhandled, r.Nacks}, [2]int{0, 1})
+}

@@ -223,9 +223,9 @@ func (t *Table) Observable(a address.Address) bool {
 	return d == nil || d.Observers || !d.Given["observers"]
 }
 
-// FairBounds returns the declared bounds of an address's fair queues: messages per sender, and
-// bytes in total. 0 means not set.
-func (t *Table) FairBounds(a address.Address) (messages, bytes int) {
+// DeclaredBounds returns the declared bounds of an address's ring and fair queues: messages (per sender in
+// a fair queue), and bytes in total. 0 means not set.
+func (t *Table) DeclaredBounds(a address.Address) (messages, bytes int) {
 	d := t.find(a)
 	if d == nil {
 		return 0, 0

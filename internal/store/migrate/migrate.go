@@ -13,6 +13,7 @@ import (
 	"log/slog"
 	"slices"
 
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/migrations"
 	"github.com/pressly/goose/v3"
 )
@@ -49,7 +50,8 @@ func Up(ctx context.Context, engine Engine, db *sql.DB) error {
 // To applies or reverts migrations until the schema has a version, and logs each before it begins.
 // After an error, the earlier steps stay. It does not finalise. Gateways may serve only while it
 // applies migrations above [Baseline]; otherwise the caller keeps them out. It returns
-// [ErrBelowBaseline] and changes nothing if it would have to revert to a version below that.
+// [ErrBelowBaseline] and changes nothing if it would have to revert to a version below that, and
+// likewise [ErrDeadLetters].
 func To(ctx context.Context, engine Engine, db *sql.DB, version int64, log *slog.Logger) error {
 	all, err := Status(ctx, engine, db)
 	if err != nil {
@@ -60,15 +62,9 @@ func To(ctx context.Context, engine Engine, db *sql.DB, version int64, log *slog
 		return err
 	}
 	r := runner{engine: engine, db: db, files: files, log: log}
-	for _, m := range slices.Backward(all) {
-		if m.Version > version && !m.AppliedAt.IsZero() {
-			if version < Baseline {
-				return ErrBelowBaseline
-			}
-			if err := r.revert(ctx, m); err != nil {
-				return fmt.Errorf("migration %d was not reverted: %w", m.Version, err)
-			}
-		}
+	err = r.revertAbove(ctx, all, version)
+	if err != nil {
+		return err
 	}
 	for _, m := range all {
 		if m.Version <= version && m.AppliedAt.IsZero() {
@@ -97,6 +93,27 @@ func (r runner) apply(ctx context.Context, m Migration) error {
 		return r.applyBesideGateways(ctx, m)
 	}
 	return r.run(ctx, m, up, session{log: r.log})
+}
+
+// revertAbove reverts the applied migrations above a version. It makes its checks before it reverts the first.
+func (r runner) revertAbove(ctx context.Context, all []Migration, version int64) error {
+	applied := slices.DeleteFunc(slices.Clone(all), func(m Migration) bool { return m.Version <= version || m.AppliedAt.IsZero() })
+	if len(applied) > 0 && version < Baseline {
+		return ErrBelowBaseline
+	}
+	if slices.ContainsFunc(applied, func(m Migration) bool { return m.Version == store.VersionDeadLetters }) {
+		err := leaveDeadLetters(ctx, r.db)
+		if err != nil {
+			return err
+		}
+	}
+	for _, m := range slices.Backward(applied) {
+		err := r.revert(ctx, m)
+		if err != nil {
+			return fmt.Errorf("migration %d was not reverted: %w", m.Version, err)
+		}
+	}
+	return nil
 }
 
 func (r runner) revert(ctx context.Context, m Migration) error {

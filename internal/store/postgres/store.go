@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net"
 	"strconv"
+	"sync/atomic"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/base/socket"
@@ -50,6 +51,7 @@ type Store struct {
 	direct   *target // for connections that keep their session
 	begin    pgx.TxOptions
 	location location
+	history  atomic.Pointer[string] // Open sets it
 	secret   secret
 	o        Options
 	listener listener
@@ -90,6 +92,9 @@ func Open(ctx context.Context, url string, o Options) (*Store, error) {
 			if err := pooled.configure(ctx, conn); err != nil {
 				return err
 			}
+		}
+		if err := s.readHistory(ctx, conn); err != nil {
+			return err
 		}
 		return registerArrays(ctx, conn)
 	}
@@ -153,6 +158,9 @@ func (s *Store) check(ctx context.Context) error {
 	if err := checkSchema(ctx, conn); err != nil {
 		return err
 	}
+	if err := s.readHistory(ctx, conn); err != nil {
+		return err
+	}
 	s.location, err = locate(ctx, conn)
 	if err != nil || s.o.DirectURL == "" {
 		return err
@@ -208,7 +216,14 @@ func (s *Store) onConn(ctx context.Context, what string, fn func(context.Context
 }
 
 // Ping implements [store.Store]. A server that accepts no writes fails it.
-func (s *Store) Ping(ctx context.Context) error { return s.onConn(ctx, "ping", writable) }
+func (s *Store) Ping(ctx context.Context) error {
+	return s.onConn(ctx, "ping", func(ctx context.Context, conn *pgx.Conn) error {
+		if err := writable(ctx, conn); err != nil {
+			return err
+		}
+		return s.readHistory(ctx, conn)
+	})
+}
 
 // Close implements [store.Store]. It waits for running calls.
 func (s *Store) Close() error {

@@ -77,6 +77,9 @@ func (s *Store) Follow(subjects ...store.Subject) (changed <-chan struct{}, stop
 	return s.hub.Follow(subjects...)
 }
 
+// History implements [store.Store].
+func (s *Store) History() string { return store.NameHistory(s.file.History()) }
+
 // Ping implements [store.Store].
 func (s *Store) Ping(ctx context.Context) error {
 	if err := s.file.Err(); err != nil {

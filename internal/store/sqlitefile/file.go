@@ -20,6 +20,8 @@ type File struct {
 	lock  *os.File
 	write *sql.DB // one connection, which only the writer goroutine uses
 	read  *sql.DB
+	// history is [File.History].
+	history string
 	// marked reports that the file may carry the mark of an open file.
 	marked bool
 	// rewritten reports that [File.Shrink] has tried to rewrite the file.
@@ -115,6 +117,7 @@ func (f *File) open() (*Tx, error) {
 	if err := checkComplete(f.path); err != nil {
 		return nil, err
 	}
+	f.history = readHistory(f.path)
 	f.write, err = newPool(f.path, false, 1)
 	if err != nil {
 		return nil, err

@@ -16,6 +16,7 @@ var censusTests = []test{
 	{"CountRetries", countRetries},
 	{"TaskQueues", taskQueues},
 	{"FailingWork", failingWork},
+	{"SilentTasks", silentTasks},
 	{"RetryErrors", retryErrors},
 	{"TasksByID", tasksByID},
 }
@@ -125,6 +126,24 @@ func failingWork(t *testing.T, b *fixture) {
 	launches, err = b.s.FailingLaunches(t.Context(), task(10, "").CreatedAt, recovered.StartedAt)
 	if err != nil || !slices.Equal(launches, []store.FailingLaunch{{Pool: pool, Target: "e", TaskID: "second own"}}) {
 		t.Errorf("of the tasks that were their own launch, %v fail, %v", launches, err)
+	}
+}
+
+func silentTasks(t *testing.T, b *fixture) {
+	running := func(x store.Task) store.Task {
+		x.State, x.AssignedTo = store.TaskRunning, "worker"
+		return x
+	}
+	timer := running(task(0, "timer"))
+	timer.Type = store.TimerTaskType
+	b.createTask(task(0, "queued"), timer, running(launch(0, "launch", "a")), running(queuedCall(0, "call", "ann")), running(task(9, "new")),
+		running(task(0, "reports")), running(task(0, "has reported")), running(task(1, "never reported")), running(task(3, "third")))
+	at := func(i int) time.Time { return task(i, "").ChangedAt }
+	b.noError(b.s.BeatTasks(t.Context(), []store.TaskBeat{{ID: "reports", At: at(9)}, {ID: "has reported", At: at(2)}}))
+	longest, total, err := b.s.SilentTasks(t.Context(), at(5), 2)
+	want := []store.SilentTask{{ID: "never reported", Worker: "worker", SinceMS: at(1).UnixMilli()}, {ID: "has reported", Worker: "worker", SinceMS: at(2).UnixMilli()}}
+	if err != nil || total != 3 || !slices.Equal(longest, want) {
+		t.Errorf("%d tasks are silent, beginning with %v: %v", total, longest, err)
 	}
 }
 

@@ -5,11 +5,12 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-var controlTests = []test{{"ConcurrentAdmissions", concurrentAdmissions}, {"CallFailures", callFailures}}
+var controlTests = []test{{"ConcurrentAdmissions", concurrentAdmissions}, {"CallFailures", callFailures}, {"HeldBackUntil", heldBackUntil}}
 
 // queuedWrite creates a call, and returns a write of its stored form.
 func (b *fixture) queuedWrite(n int) *store.TaskWrite {
@@ -43,6 +44,34 @@ func concurrentAdmissions(t *testing.T, b *fixture) {
 	_, err := b.s.ChangeAgentControl(t.Context(), workerPool.Pool, "", func(c *store.AgentControl) { c.Running -= limit })
 	if left, _ := b.s.AgentControls(t.Context()); err != nil || len(left) > 0 {
 		t.Errorf("a control without an effect remains: %v, %v", left, err)
+	}
+}
+
+func heldBackUntil(t *testing.T, b *fixture) {
+	call := queuedCall(1, "call", "ann")
+	call.Mode, call.Target = store.TaskTargeted, "ag::w::worker::1"
+	pause := func(paused bool) {
+		_, err := b.s.ChangeAgentControl(t.Context(), call.Pool(), call.Target, func(c *store.AgentControl) { c.Paused = paused })
+		b.noError(err)
+	}
+	until := func(x store.Task) time.Time {
+		at, err := b.s.HeldBackUntil(t.Context(), &x)
+		b.noError(err)
+		return at
+	}
+	pause(true)
+	pause(false)
+	resumed, neighbour := until(call), call
+	neighbour.Target = "ag::w::worker::2"
+	if resumed.IsZero() || !until(neighbour).IsZero() {
+		t.Errorf("the call was held back until %v, and that of another agent until %v", resumed, until(neighbour))
+	}
+	for _, passed := range []time.Duration{time.Hour, time.Hour + time.Second} {
+		_, err := b.s.ExpireTasks(t.Context(), resumed.Add(passed), store.Retention{Tasks: time.Hour, Conversations: time.Minute})
+		b.noError(err)
+		if forgotten := until(call).IsZero(); forgotten != (passed > time.Hour) {
+			t.Errorf("after %v, forgotten is %v", passed, forgotten)
+		}
 	}
 }
 

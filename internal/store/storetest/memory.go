@@ -6,6 +6,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -19,8 +20,9 @@ import (
 // the suite. Under the race detector, the router's tests would take three times as long on SQLite.
 // It is safe for concurrent use.
 type Memory struct {
-	now   func() time.Time
-	fault atomic.Pointer[Fault]
+	now      func() time.Time
+	fault    atomic.Pointer[Fault]
+	restores atomic.Int64
 
 	mu sync.Mutex
 	memoryRows
@@ -40,13 +42,13 @@ type memoryRows struct {
 	ids          []idRow
 	witnesses    map[readerKey]store.Witness // the highest of each reader
 
-	listings       []stamped[segmentRow]
-	forwarders     map[string]store.Forwarder
-	copies         map[copyKey]store.Copy
-	copyMarks      map[int]store.CopyMark
-	erasures       map[string]int64          // the time of each user's erasure, in Unix milliseconds
-	losses         map[store.Loss]store.Loss // by kind and workspace
-	deadLetterMark store.DeadLetterMark
+	listings   []stamped[segmentRow]
+	forwarders map[string]store.Forwarder
+	copies     map[copyKey]store.Copy
+	copyMarks  map[int]store.CopyMark
+	erasures   map[string]int64          // the time of each user's erasure, in Unix milliseconds
+	losses     map[store.Loss]store.Loss // by kind and workspace
+	letters    letterRows
 }
 
 // stamped is a row with the time of its last write, in Unix milliseconds.
@@ -63,7 +65,7 @@ func NewMemory(now func() time.Time) *Memory {
 		pools: map[string]store.PoolState{}, retries: map[string]retryRows{}, marks: map[int]store.IndexMark{},
 		segments: map[string]map[int64]stamped[segmentRow]{}, ranges: map[string]stamped[rangeRow]{}, witnesses: map[readerKey]store.Witness{},
 		forwarders: map[string]store.Forwarder{}, copies: map[copyKey]store.Copy{}, copyMarks: map[int]store.CopyMark{},
-		erasures: map[string]int64{}, losses: map[store.Loss]store.Loss{},
+		erasures: map[string]int64{}, losses: map[store.Loss]store.Loss{}, letters: letterRows{generations: map[generation]bool{}},
 	}}
 }
 
@@ -77,14 +79,18 @@ func (m *Memory) Backup() (restore func()) {
 		positions: maps.Clone(m.positions), sessions: maps.Clone(m.sessions), pools: maps.Clone(m.pools), retries: cloneNested(m.retries),
 		marks: maps.Clone(m.marks), segments: cloneNested(m.segments), ranges: maps.Clone(m.ranges), ids: slices.Clone(m.ids), witnesses: maps.Clone(m.witnesses),
 		listings: slices.Clone(m.listings), forwarders: maps.Clone(m.forwarders), copies: maps.Clone(m.copies), copyMarks: maps.Clone(m.copyMarks),
-		erasures: maps.Clone(m.erasures), losses: maps.Clone(m.losses), deadLetterMark: m.deadLetterMark,
+		erasures: maps.Clone(m.erasures), losses: maps.Clone(m.losses), letters: m.letters.clone(),
 	}
 	return func() {
 		m.mu.Lock()
 		defer m.mu.Unlock()
 		m.memoryRows = backup
+		m.restores.Add(1)
 	}
 }
+
+// History implements [store.Store].
+func (m *Memory) History() string { return strconv.FormatInt(m.restores.Load(), 10) }
 
 func cloneNested[M ~map[K]V, K comparable, V any](byAddress map[string]M) map[string]M {
 	clone := make(map[string]M, len(byAddress))

@@ -97,7 +97,7 @@ func withdrawn(c store.Copy) store.Copy {
 	return c
 }
 
-// Revoke is [store.Revocations.Revoke], but keeps only erasures, because copies depend on them.
+// Revoke is [store.Revocations.Revoke], but keeps only erasures, because copies and dead letters depend on them.
 func (m *Memory) Revoke(ctx context.Context, r store.Revocation) error {
 	return m.call(ctx, "Revoke", func() error {
 		if r.What == store.RevokedErased {
@@ -259,17 +259,6 @@ func (m *Memory) addLosses(list []store.Loss) {
 		loss.Messages, loss.FoundMS = loss.Messages+m.losses[key].Messages, m.now().UnixMilli()
 		m.losses[key] = loss
 	}
-}
-
-// AddDeadLetterLosses implements [store.Losses].
-func (m *Memory) AddDeadLetterLosses(ctx context.Context, to store.DeadLetterMark, count func(store.DeadLetterMark) []store.Loss) error {
-	return m.call(ctx, "AddDeadLetterLosses", func() error {
-		if losses := count(m.deadLetterMark); len(losses) > 0 {
-			m.deadLetterMark = to
-			m.addLosses(losses)
-		}
-		return nil
-	})
 }
 
 // Losses implements [store.Losses].

@@ -39,7 +39,7 @@ func (m memoryEngine) WaitingAddresses(_ context.Context, prefix, _ string, _ in
 
 func TestMemory(t *testing.T) {
 	t.Parallel()
-	runTests(t, slices.Concat(positionTests, backlogTests, copyTests, sessionTests, poolTests), Engine{New: func(_ *testing.T, now func() time.Time) func() store.Store {
+	runTests(t, slices.Concat(positionTests, backlogTests, copyTests, deadLetterTests, sessionTests, poolTests), Engine{New: func(_ *testing.T, now func() time.Time) func() store.Store {
 		m := memoryEngine{Memory: NewMemory(now)}
 		return func() store.Store { return m }
 	}})

@@ -176,7 +176,7 @@ func poolRetriesAreSelected(t *testing.T, b *fixture) {
 func retriesAreKept(t *testing.T, b *fixture) {
 	const address = "ag::w::i::a"
 	ctx := t.Context()
-	full := store.Retry{Position: 7, Nacks: 1, Crashes: 2, Suspicion: 2, Loss: 3, Delivered: true, Sender: 1<<32 - 1, DueMS: 9, Holder: "h", Consumer: "c", DoneAhead: 4}
+	full := store.Retry{Position: 7, Nacks: 1, Crashes: 2, Unhandled: 5, Suspicion: 2, Loss: 3, Delivered: true, Sender: 1<<32 - 1, DueMS: 9, Holder: "h", Consumer: "c", DoneAhead: 4}
 	succeeds(t, b.s.ChangeRetries(ctx, store.LogRef{}, address, []store.Retry{{Position: 7}, {Position: 8}, {Position: 0}}, nil))
 	succeeds(t, b.s.ChangeRetries(ctx, store.LogRef{}, address, []store.Retry{full}, []uint64{8, 99}))
 	got, err := b.s.Retries(ctx, address)

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -22,15 +23,79 @@ func sharedKeys(t *testing.T, b *fixture) {
 	if found.ID != "first" || created || err != nil {
 		t.Fatalf("a second task with the key: %s, %v, %v", found.ID, created, err)
 	}
-	freed := b.change("first", func(x *store.Task) { x.SharedKey, x.OtherCreators = "", "ta::w::p::1 ta::w::p::22" })
-	b.createTask(sharing(4, "second", "key"))
-	freed.SharedKey = "key"
-	if _, done, err := UpdateTask(t.Context(), b.s, freed); done || err == nil {
-		t.Errorf("taking back a key that another task holds: %v, %v", done, err)
-	}
+	b.change("first", func(x *store.Task) { x.OtherCreators = "ta::w::p::1 ta::w::p::22" })
 	for identity, want := range map[string][]string{"ta::w::p::1": {"first"}, "ta::w::p::22": {"first"}, "ta::w::p::2": nil, "ta::w::p::_": nil} {
-		if got := b.listed(store.TaskFilter{SeenBy: []string{identity}, IDs: []string{"first", "second"}}); !slices.Equal(got, want) {
+		if got := b.listed(store.TaskFilter{SeenBy: []string{identity}, IDs: []string{"first", "other"}}); !slices.Equal(got, want) {
 			t.Errorf("by their ids, %s finds %q", identity, got)
+		}
+	}
+}
+
+// completeWithKeys stores tasks that have completed in second 1. The key of each is its id.
+func (b *fixture) completeWithKeys(ids ...string) {
+	for _, id := range ids {
+		done := sharing(0, id, id)
+		done.State, done.EndedAt, done.NotifiedRev, done.Spec = store.TaskCompleted, task(1, "").CreatedAt, 1, `{"viewer":"ann","fingerprint":"print"}`
+		b.createTask(done)
+	}
+}
+
+var keepKeys = store.Retention{Tasks: time.Minute, Completed: time.Second}
+
+func sharedKeyOutlastsItsCompletedTask(t *testing.T, b *fixture) {
+	b.completeWithKeys("key")
+	b.wantAfterExpiry(10, keepKeys)
+	b.wantUsage("w", store.UsageTasks, 256)
+	found, created, err := CreateTask(t.Context(), b.s, sharing(11, "late", "key"))
+	if created || err != nil || !found.OnlyKeyRemains() || found.ID != "key" || !found.EndedAt.Equal(task(1, "").CreatedAt) || found.Spec != `{"fingerprint":"print"}` {
+		t.Errorf("a late retry gets %+v, %v, %v", found, created, err)
+	}
+	b.wantAfterExpiry(60, keepKeys)
+	b.wantKey("key", true)
+	b.wantAfterExpiry(62, keepKeys)
+	b.wantKey("key", false)
+	b.wantUsage("w", store.UsageTasks, 0)
+	b.createTask(sharing(63, "new", "key"))
+	b.wantKey("key", true)
+}
+
+func (b *fixture) wantKey(key string, want bool) {
+	b.t.Helper()
+	if got, err := b.s.HasSharedKey(b.t.Context(), key); got != want || err != nil {
+		b.t.Errorf("the store has the key: %v, %v", got, err)
+	}
+}
+
+func keptKeysGoWithTheirWorkspace(t *testing.T, b *fixture) {
+	_, _, err := b.s.CreateWorkspace(t.Context(), "w", "operator")
+	b.succeeds(err)
+	b.completeWithKeys("key")
+	b.wantAfterExpiry(10, keepKeys)
+	_, err = b.s.DeleteWorkspace(t.Context(), "w")
+	b.succeeds(err)
+	_, err = b.s.PurgeWorkspaces(t.Context())
+	b.succeeds(err)
+	b.wantKey("key", false)
+}
+
+func retriesDuringTheExpiryFindTheirKeys(t *testing.T, b *fixture) {
+	var keys []string
+	for i := range 100 {
+		keys = append(keys, fmt.Sprint(i))
+	}
+	b.completeWithKeys(keys...)
+	var expiry sync.WaitGroup
+	defer expiry.Wait()
+	for i, key := range keys {
+		if i == 10 {
+			expiry.Go(func() {
+				if deleted, err := b.s.ExpireTasks(t.Context(), task(10, "").CreatedAt, keepKeys); deleted != int64(len(keys)) {
+					t.Errorf("the expiry has deleted %d tasks: %v", deleted, err)
+				}
+			})
+		}
+		if found, created, err := CreateTask(t.Context(), b.s, sharing(11, "late "+key, key)); found.ID != key || created {
+			t.Errorf("the key %s gets the task %q: %v", key, found.ID, err)
 		}
 	}
 }

@@ -32,7 +32,7 @@ type test struct {
 
 // Run runs the suite.
 func Run(t *testing.T, e Engine) {
-	runTests(t, slices.Concat(positionTests, backlogTests, copyTests, copyPurgeTests, censusTests, sessionTests, memberTests, keyTests, revocationTests, ruleTests, implementationTests, cardTests, grantTests, placementTests, triggerTests, feedTests, auditTests, storedTests, kvTests, workspaceTests, mailboxTests, poolTests, callQueueTests, controlTests, taskTests, treeTests, reportTests, taskEventTests, conversationTests, usageTests, webhookTests, scheduleTests, fileTests), e)
+	runTests(t, slices.Concat(positionTests, backlogTests, copyTests, copyPurgeTests, deadLetterTests, deadLetterUsageTests, censusTests, sessionTests, memberTests, keyTests, revocationTests, ruleTests, implementationTests, cardTests, grantTests, placementTests, triggerTests, feedTests, auditTests, storedTests, kvTests, workspaceTests, mailboxTests, poolTests, callQueueTests, controlTests, taskTests, treeTests, reportTests, taskEventTests, conversationTests, usageTests, webhookTests, scheduleTests, fileTests), e)
 }
 
 func runTests(t *testing.T, tests []test, e Engine) {

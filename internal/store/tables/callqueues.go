@@ -42,6 +42,8 @@ const (
 		and (mode = 'self' or nullif(nullif(state, 'assigned'), 'running') is not null) limit $3) as counted`
 )
 
+var isNoSuspect = "losses < " + strconv.Itoa(store.SuspectLosses)
+
 // queueForm selects a variant of the query of NextCalls, by [Options.Lateral] and [store.CallSelection.Tasks].
 type queueForm struct{ lateral, tasks bool }
 
@@ -96,7 +98,7 @@ func (t *Tables) NextCalls(ctx context.Context, s store.CallSelection) (store.Ca
 		q.where = append(q.where, "not "+needsNoJournal, "version = "+q.arg(*s.OnlyVersion))
 	}
 	if s.NoSuspects {
-		q.where = append(q.where, "losses < "+strconv.Itoa(store.SuspectLosses))
+		q.where = append(q.where, isNoSuspect)
 	}
 	among(q, "id", " not in ", s.Skip)
 	if s.Tasks {

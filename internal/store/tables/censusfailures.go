@@ -17,6 +17,11 @@ const (
 			where state = 'failed' and ended_at >= $1 and ended_at > 0 and ` + isPlainTask + ` group by 1, 2, 3`
 	isPlainTask = `owner || '' = '' and mode <> 'start'`
 
+	// The first line of conditions selects the index tasks_by_state.
+	selectSilentTasks = `select id, assigned_to, case when heartbeat_at > changed_at then heartbeat_at else changed_at end, count(*) over () from tasks
+		where state = 'running' and state <> 'completed' and created_at >= 0
+		and ` + isPlainTask + ` and task_type <> '` + store.TimerTaskType + `' and changed_at + 0 < $1 and heartbeat_at < $1 order by 3, 1 limit $2`
+
 	// The concatenation keeps the outer query on the index of failed tasks.
 	selectFailingLaunches = `select f.workspace, f.implementation, f.target, f.id,
 			case when f.task_type = 'replica' and f.creator = '' and f.started_at > 0 then f.ended_at else 0 end from tasks f
@@ -41,6 +46,14 @@ func (t *Tables) TaskCounts(ctx context.Context, failedSince time.Time) ([]store
 	return readRows(ctx, t, "count tasks by state", selectTaskCounts, []any{millis(failedSince)}, func(c *store.CallCount) []any {
 		return []any{&c.Workspace, &c.Implementation, (*string)(&c.State), &c.Calls}
 	})
+}
+
+// SilentTasks implements [store.Census].
+func (t *Tables) SilentTasks(ctx context.Context, since time.Time, limit int) (longest []store.SilentTask, total int64, err error) {
+	longest, err = readRows(ctx, t, "list silent tasks", selectSilentTasks, []any{millis(since), max(limit, 1)}, func(s *store.SilentTask) []any {
+		return []any{&s.ID, &s.Worker, &s.SinceMS, &total}
+	})
+	return longest, total, err
 }
 
 // FailingLaunches implements [store.Census].

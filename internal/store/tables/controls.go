@@ -65,6 +65,9 @@ func (t *Tables) ChangeAgentControl(ctx context.Context, pool store.Pool, target
 		if len(stored) > 0 {
 			c = stored[0]
 		}
+		if err := t.noteHeldBack(w, &c); err != nil {
+			return err
+		}
 		change(&c)
 		c.UpdatedMS = t.now()
 		changed, err := writeControl(w, &c)

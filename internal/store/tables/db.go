@@ -138,6 +138,8 @@ type Tables struct {
 	// announcer is nil without webhooks.
 	announcer atomic.Pointer[store.Announcer]
 	lookups   lookups
+	// final is a schema version that is known to be final, or 0.
+	final atomic.Int64
 	// Sessions that begin or end at the same time share these writes.
 	beginnings *batch.Calls[*beginning]
 	commits    *batch.Calls[store.Commit]

@@ -153,6 +153,8 @@ func (e *engine) scrape(s *tables.Tables) (calls int) {
 	e.succeeds(s.AllUsage(ctx))
 	e.succeeds(s.TaskCounts(ctx, timeOfCall(15*60)))
 	e.succeeds(s.FailingLaunches(ctx, timeOfCall(15*60), timeOfCall(10)))
+	_, _, err := s.SilentTasks(ctx, timeOfCall(15*60), 5)
+	e.must(err)
 	counts, err := s.CallCounts(ctx, timeOfCall(15*60))
 	e.must(err)
 	for _, n := range counts {

@@ -3,7 +3,6 @@ package tables
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"slices"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -17,38 +16,6 @@ const addLoss = `insert into message_losses (kind, workspace, messages, found_at
 // AddLosses implements [store.Losses].
 func (t *Tables) AddLosses(ctx context.Context, list []store.Loss) error {
 	return t.db.Transact(ctx, "record lost messages", func(w Writer) error { return t.addLosses(w, list) })
-}
-
-// deadLetterMarkSetting names the row of the [store.DeadLetterMark].
-const deadLetterMarkSetting = "lost_dead_letters"
-
-// AddDeadLetterLosses implements [store.Losses].
-func (t *Tables) AddDeadLetterLosses(ctx context.Context, to store.DeadLetterMark, count func(store.DeadLetterMark) []store.Loss) error {
-	next, err := json.Marshal(to)
-	if err != nil {
-		return err
-	}
-	return t.db.Transact(ctx, "record lost dead letters", func(w Writer) error {
-		var text string
-		_, err := one(w, settle, []any{deadLetterMarkSetting, "{}", t.now()}, &text) // locks the row
-		if err != nil {
-			return err
-		}
-		var stored store.DeadLetterMark
-		err = json.Unmarshal([]byte(text), &stored)
-		if err != nil {
-			return err
-		}
-		losses := count(stored)
-		if len(losses) == 0 {
-			return nil
-		}
-		_, err = w.Exec(replace, deadLetterMarkSetting, text, string(next), t.now())
-		if err != nil {
-			return err
-		}
-		return t.addLosses(w, losses)
-	})
 }
 
 // addLosses writes in one order, so that two transactions cannot wait for each other.

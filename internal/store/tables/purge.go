@@ -86,6 +86,10 @@ func (t *Tables) purge(ctx context.Context, name string) (total int64, err error
 			return total, err
 		}
 	}
+	err = t.purgeDeadLetters(ctx, name)
+	if err != nil {
+		return total, err
+	}
 	n, err := t.purgeTasks(ctx, name)
 	total += n
 	if err != nil {

@@ -148,7 +148,8 @@ func readRetries(r Reader, query string, args ...any) (list []store.Retry, err e
 		var position, suspicion, loss, delivered, sender, doneAhead int64
 		err := scan(&position, &x.Nacks, &x.Crashes, &suspicion, &loss, &delivered, &sender, &x.DueMS, &doneAhead, &x.Holder, &x.Consumer, &x.LastError)
 		x.Position, x.Suspicion, x.Loss = uint64(position), uint8(suspicion), uint8(loss)
-		x.Delivered, x.Sender, x.DoneAhead = delivered != 0, uint32(sender), uint64(doneAhead)
+		x.Delivered, x.Unhandled = delivered != 0, int(max(delivered-1, 0))
+		x.Sender, x.DoneAhead = uint32(sender), uint64(doneAhead)
 		list = append(list, x)
 		return err
 	})
@@ -187,8 +188,10 @@ func retryColumnsOf(list []store.Retry) ([]any, error) {
 		if err := checkTexts(x.Holder, x.Consumer, x.LastError); err != nil {
 			return nil, err
 		}
+		// The column also holds the count of unhandled deliveries. Release 1.0.0 only compares it with 0.
+		delivered := zeroOrOne(x.Delivered) + int64(x.Unhandled)
 		for i, n := range [...]int64{
-			int64(x.Position), int64(x.Nacks), int64(x.Crashes), int64(x.Suspicion), int64(x.Loss), zeroOrOne(x.Delivered), int64(x.Sender), x.DueMS,
+			int64(x.Position), int64(x.Nacks), int64(x.Crashes), int64(x.Suspicion), int64(x.Loss), delivered, int64(x.Sender), x.DueMS,
 			int64(x.DoneAhead),
 		} {
 			numbers[i] = append(numbers[i], n)

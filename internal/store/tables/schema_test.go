@@ -46,7 +46,7 @@ var taskIndexes = []struct {
 }{
 	{"tasks_pkey", "one task", query{"Task", []any{"id"}}},
 	{"tasks_by_key", "the task with an idempotency key", query{"ExistingTask", []any{&store.Task{IdempotencyKey: "k"}}}},
-	{"tasks_by_shared_key", "the task of an equal request from another process", query{"ExistingTask", []any{&store.Task{SharedKey: "k"}}}},
+	{"tasks_by_shared_key", "the task with the idempotency key of a user, a pool or a service", query{"ExistingTask", []any{&store.Task{SharedKey: "k"}}}},
 	{"tasks_by_token", "the task of a launched worker's token", query{"TaskByToken", []any{"hash"}}},
 	{"tasks_one_launch", "the active launch of an identity", query{"ExistingTask", []any{&store.Task{Launch: "a"}}}},
 	{"tasks_one_launch", "the replicas of a pattern, or of a dead launcher", list(filter{Launch: "ag::", Type: "replica", Active: true})},

@@ -33,9 +33,9 @@ const (
 	expireWaits = `delete from task_waits where (task, awaited) in
 		(select w.task, w.awaited from task_waits w left join tasks t on t.id = w.task where t.id is null limit $1)`
 
-	// expireCompleted keeps a task whose notice or completion event is unsent, or for which an open task waits. The
+	// deleteCompleted keeps a task whose notice or completion event is unsent, or for which an open task waits. The
 	// last condition skips a task that is retried meanwhile.
-	expireCompleted = `delete from tasks where id in (
+	deleteCompleted = `delete from tasks where id in (
 		select id from tasks c where owner = '' and nullif(state, 'completed') is null and ended_at < $1 and told >= rev
 			and not exists (select 1 from task_ends e where e.task_id = c.id)
 			and not exists (select 1 from task_waits w where w.awaited = c.id and (select o.ended_at from tasks o where o.id = w.task) = 0)
@@ -110,10 +110,14 @@ func (x expiry) bandOf(e expiredTask) int64 {
 // ExpireTasks implements [store.Tasks].
 func (t *Tables) ExpireTasks(ctx context.Context, now time.Time, keep store.Retention) (total int64, err error) {
 	if keep.Completed > 0 && keep.Completed < keep.Tasks {
-		total, err = t.deleteInBatches(ctx, "expire completed tasks", expireCompleted, millis(now.Add(-keep.Completed)), int64(expireBatch))
+		total, err = t.expireCompleted(ctx, now.Add(-keep.Completed))
 		if err != nil {
 			return total, err
 		}
+	}
+	_, err = t.expire(ctx, "expire the keys of deleted tasks", expireKeptKeys, now.Add(-keep.Tasks))
+	if err != nil {
+		return total, err
 	}
 	x := newExpiry(now, keep)
 	for _, band := range []int64{conversationBand, taskBand, commonBand} { // released children are in the last
@@ -124,6 +128,9 @@ func (t *Tables) ExpireTasks(ctx context.Context, now time.Time, keep store.Rete
 	}
 	return total, t.db.Write(ctx, "expire waits of tasks", func(w Writer) error {
 		if _, err := w.Exec(expireSuccessors, expireBatch); err != nil {
+			return err
+		}
+		if _, err := w.Exec(expireHeldBack, x.before[taskBand]); err != nil {
 			return err
 		}
 		_, err := w.Exec(expireWaits, expireBatch)

@@ -164,6 +164,9 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	q.modes(f.Modes)
 	among(q, "class", " not in ", f.NotClasses)
 	among(q, "customer", " not in ", f.NotCustomers)
+	if f.NoSuspects {
+		q.where = append(q.where, isNoSuspect)
+	}
 	for _, column := range [...][2]string{ // a fixed order lets equal filters share a prepared statement
 		{"task_type", f.Type},
 		{"owner", f.Owner},

@@ -91,8 +91,6 @@ func asCreated(task store.Task) store.Task {
 	return task
 }
 
-var selectBySharedKey = selectTasks + `where shared_key = $1 and shared_key <> ''`
-
 // ExistingTask implements [store.TaskWriter].
 func (t *Tables) ExistingTask(ctx context.Context, task *store.Task) (found store.Task, ok bool, err error) {
 	if task.ID != "" {
@@ -102,7 +100,7 @@ func (t *Tables) ExistingTask(ctx context.Context, task *store.Task) (found stor
 		found, ok, err = t.taskByKey(ctx, keyOf(task))
 	}
 	if err == nil && !ok && task.SharedKey != "" {
-		found, ok, err = t.task(ctx, selectBySharedKey, task.SharedKey)
+		found, ok, err = t.taskBySharedKey(ctx, task.SharedKey)
 	}
 	if err == nil && !ok && task.Launch != "" {
 		found, ok, err = t.task(ctx, selectLaunch, task.Launch)
@@ -333,6 +331,9 @@ func (t *Tables) purgeTasks(ctx context.Context, workspace string) (int64, error
 		}
 		if removed < expireBatch {
 			if _, err := t.PurgeTaskEvents(ctx, math.MaxInt64); err != nil {
+				return total, err
+			}
+			if _, err := t.deleteInBatches(ctx, "purge a workspace", purgedKeptKeys, workspace, expireBatch); err != nil {
 				return total, err
 			}
 			return total, t.db.Transact(ctx, "purge a workspace", func(w Writer) error {

@@ -9,7 +9,8 @@ import (
 var _ store.Usage = (*Tables)(nil)
 
 const (
-	selectUsage = `select workspace, kind, cast(sum(bytes) as bigint) from workspace_usage `
+	selectUsage = `select workspace, kind, cast(sum(bytes) as bigint) from (select workspace, kind, bytes from workspace_usage
+		union all select workspace, 'dead_letters', bytes from dead_letter_counts where workspace <> '') counted `
 	usageByKind = ` group by workspace, kind having sum(bytes) > 0`
 )
 

@@ -1,7 +1,6 @@
 package create
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 
@@ -89,34 +88,6 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 	return nil
 }
 
-// warnOfReusedKey logs a task that has the idempotency key of a different one. Unlike such a call, it is not rejected.
-func (s *Service) warnOfReusedKey(ctx context.Context, first, t *store.Task) {
-	var warning string
-	switch {
-	case s.differs(ctx, first, t):
-		warning = "a task is not created, because its idempotency key was used with another type, target or payload; give each task its own key"
-	case first.State.Over() && first.State != store.TaskCompleted && machine.SpecOf(first).StartAtMS != machine.SpecOf(t).StartAtMS:
-		warning = "a task is not created, because its idempotency key was used with another start time, for a task that was cancelled or has failed; put the time into the key"
-	}
-	if warning != "" && s.mayWarn(t.Workspace, t.Creator) {
-		s.o.Logger.Warn(warning, "creator", t.Creator, "workspace", t.Workspace, "first_task", first.ID)
-	}
-}
-
-// differs reports whether a stored task is known to have another type, target or payload than a drafted one.
-func (s *Service) differs(ctx context.Context, first, t *store.Task) bool {
-	if sameSharedKey(first, t) {
-		return false
-	}
-	bothOwn := t.Mode == store.TaskSelf && machine.SpecOf(first).Outlives != nil // the first may have moved to a queue
-	sameWorker := bothOwn || first.Target == t.Target && first.Implementation == t.Implementation
-	if first.IsCall() || first.Type != t.Type || !sameWorker {
-		return true
-	}
-	payload, err := s.o.Store.TaskPayload(ctx, first.ID)
-	return err == nil && !bytes.Equal(payload, t.Payload)
-}
-
 // startOrQueue stores a client's task. If a worker has room, the task is stored as assigned to it. Otherwise the
 // caller must dispatch it.
 func (s *Service) startOrQueue(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (stored store.Task, created, assigned bool, err error) {
@@ -175,10 +146,8 @@ func (s *Service) rejectedTool(ctx context.Context, c *access.Caller, r *aetherv
 // sameRequest reports whether two tasks have the same idempotency key.
 func sameRequest(a, b *store.Task) bool {
 	sameOwner := cmp.Or(a.Owner, a.Creator) == cmp.Or(b.Owner, b.Creator)
-	return a.IdempotencyKey != "" && a.IdempotencyKey == b.IdempotencyKey && sameOwner || sameSharedKey(a, b)
+	return a.IdempotencyKey != "" && a.IdempotencyKey == b.IdempotencyKey && sameOwner || a.SharedKey != "" && a.SharedKey == b.SharedKey
 }
-
-func sameSharedKey(a, b *store.Task) bool { return a.SharedKey != "" && a.SharedKey == b.SharedKey }
 
 // statusOf returns CreateTaskResponse.status for a new task.
 func statusOf(t *store.Task) string {

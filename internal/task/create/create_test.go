@@ -3,7 +3,6 @@ package create_test
 import (
 	"encoding/json"
 	"errors"
-	"log/slog"
 	"slices"
 	"strings"
 	"testing"
@@ -62,24 +61,6 @@ func TestInvalidRequestsNameTheirCause(t *testing.T) {
 		}
 		if n, err := c.Store.OpenTasks(t.Context(), "w"); n != 0 || err != nil {
 			t.Errorf("%d tasks were stored: %v", n, err)
-		}
-	})
-}
-
-func TestKeyOfAnotherTaskIsLogged(t *testing.T) {
-	var log strings.Builder
-	logged := func(o *task.Options) {
-		o.Logger = slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelWarn}))
-	}
-	tasktest.WithBoss(t, logged, func(t *testing.T, _ *tasktest.Cluster, boss *tasktest.Session) {
-		submit := func(kind, pool, payload string) string {
-			return tasktest.CreateTask(t, boss, &request{IdempotencyKey: "k", TaskType: kind, AssignmentMode: pooled, TargetImplementation: pool, Payload: []byte(payload)})
-		}
-		first := submit("a", "a", "a")
-		for want, r := range [][3]string{{"a", "a", "a"}, {"b", "a", "a"}, {"a", "b", "a"}, {"a", "a", "b"}} {
-			if id := submit(r[0], r[1], r[2]); id != first || strings.Count(log.String(), "first_task="+first) != want {
-				t.Errorf("%v: got task %s and the log %q; want %s and %d warnings", r, id, &log, first, want)
-			}
 		}
 	})
 }

@@ -129,7 +129,7 @@ func TestDelayedTasksHaveLimitsOfTheirOwn(t *testing.T) {
 			t.Helper()
 			for n := 0; ; n++ {
 				r := startingIn(time.Hour)
-				r.IdempotencyKey = fmt.Sprint(n)
+				r.IdempotencyKey = fmt.Sprint(by.Identity, " ", n)
 				response, err := boss.Node.Tasks.Creation.CreateFor(t.Context(), by, r)
 				if err != nil {
 					if n != want || err.Code != wireerr.QuotaExceeded {

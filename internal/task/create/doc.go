@@ -4,7 +4,8 @@
 // call to its parent (link.go), where a replay finds the child of an earlier run (child.go). It then checks the
 // limits of the tree and of the workspace (treelimit.go, openlimit.go), and passes the task to the dispatcher.
 //
-// Equal requests with one idempotency key merge into one task, even if they come from several processes (sharedkey.go).
+// An idempotency key names one task, even for several processes (sharedkey.go). A request for another task with that key
+// is rejected (sametask.go).
 //
 // A call with a context id is stored under the lock of its conversation. It may be blocked there until the
 // earlier calls have ended, and is in no queue meanwhile (package conversation).

@@ -99,7 +99,7 @@ func (s *Service) draft(c *access.Caller, r *aetherv1.CreateTaskRequest) (*store
 		SeparateLaunch: r.GetSeparateLaunch() || r.GetStartAtMs() != 0, MediaType: r.GetCall().GetMediaType(), Replaces: r.GetCall().GetReplaces(),
 		ReportTimeoutMS: r.GetReportTimeoutMs(), Viewer: r.GetViewer(), Notify: r.GetNotify(), StartAtMS: max(r.GetStartAtMs(), 0),
 		Traceparent: traceparentOf(r), BridgeWorkspaces: machine.BridgeWorkspaces(&c.Principal, to),
-		Watchers: r.GetWatchers(), ByReplica: !t.IsCall() && !belongsToProcess(r) && s.o.Access.Actor(c).IsReplica(),
+		Watchers: r.GetWatchers(), ByReplica: !t.IsCall() && !concernsProcess(r) && s.o.Access.Actor(c).IsReplica(),
 	}
 	roles := c.Principal.Roles.Kept(t.Workspace, to, s.o.Rules)
 	if len(roles) > 0 {

@@ -1,9 +1,11 @@
 package create
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -16,34 +18,81 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// belongsToProcess reports whether the outcome of a request for a task depends on the process that sends it.
-func belongsToProcess(r *aetherv1.CreateTaskRequest) bool {
-	return r.GetAssignmentMode() == aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_SELF_ASSIGN || r.GetTargetIdentity() != "" || r.GetNotify()
+// An idempotency key names one task of its owner in a workspace, however that task ends. The store enforces that
+// through [store.Task.SharedKey], which is a digest of these three.
+//
+// Release 1.0.0 has stored a digest of the whole request instead. A request that finds such a digest takes it, and so
+// does every request until the database is finalised, because a gateway of that release finds no other.
+
+// keyOwner returns the user, pool or service whose processes share the key of a drafted task. It returns "" if the key
+// belongs to the caller's address, which is so if the caller has no other processes, or the task needs this one.
+func (s *Service) keyOwner(c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task) string {
+	if r.GetTargetIdentity() != "" || t.Mode == store.TaskSelf && machine.SpecOf(t).Outlives == nil {
+		return ""
+	}
+	return s.o.Access.Actor(c).KeyOwner()
 }
 
-// shareKey makes a drafted task's idempotency key hold for the equal requests of all processes of its user, pool or
-// service.
-func (s *Service) shareKey(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task) *wireerr.Error {
-	owner := s.o.Access.Actor(c).KeyOwner()
-	if owner == "" || t.IsCall() || t.IdempotencyKey == "" || r.GetIdempotencyKeyDrawn() || belongsToProcess(r) {
+// keysAreFinal reports whether every gateway of the deployment finds a task by its key alone.
+func (s *Service) keysAreFinal(ctx context.Context) (bool, *wireerr.Error) {
+	err := s.o.Store.RequireFinal(ctx, store.VersionDeadLetters, "a task's idempotency key")
+	if _, notFinal := errors.AsType[*store.NotFinalError](err); notFinal {
+		return false, nil
+	}
+	return err == nil, s.o.Errors.Rejection(err)
+}
+
+// shareKey gives a drafted task the shared key under which the store finds the earlier task with its idempotency key.
+func (s *Service) shareKey(ctx context.Context, n *creation) *wireerr.Error {
+	r, t := n.request, n.task
+	if t.IsCall() || t.IdempotencyKey == "" || r.GetIdempotencyKeyDrawn() {
 		return nil
+	}
+	final, err := s.keysAreFinal(ctx)
+	if err != nil {
+		return err
 	}
 	var subject store.TaskGrant
 	if r.GetAuthorization().GetGrantId() != "" && s.o.Grants != nil {
-		var err *wireerr.Error
 		if subject, err = s.o.Grants.SubjectOf(ctx, r.GetAuthorization()); err != nil {
 			return err
 		}
 	}
-	spec := machine.SpecOf(t)
-	spec.SharedKey = sharedKeyOf(owner, t, spec, subject)
-	t.SharedKey, t.Spec = spec.SharedKey, spec.Encode()
+	owner, spec := s.keyOwner(n.caller, r, t), machine.SpecOf(t)
+	if owner != "" && !concernsProcess(r) {
+		spec.SharedKey = requestDigest(owner, t, spec, subject)
+	}
+	if final && spec.SharedKey != "" {
+		stored, err := s.o.Store.HasSharedKey(ctx, spec.SharedKey)
+		if err != nil {
+			return s.o.Errors.StoreError(err)
+		}
+		if !stored {
+			spec.SharedKey = ""
+		}
+	}
+	t.SharedKey = spec.SharedKey
+	if final && t.SharedKey == "" {
+		t.SharedKey = keyDigest(cmp.Or(owner, n.caller.Identity), t)
+		spec.Fingerprint = fingerprintOf(traitsOf(t, spec, subject, t.Payload))
+	}
+	t.Spec, n.sharesKey = spec.Encode(), owner != "" && t.SharedKey != ""
 	return nil
 }
 
-// sharedKeyOf returns the digest of the fields in which requests must be equal to merge. It leaves out the start time,
-// which a program often computes from its clock. The digest is stored, so its form must never change.
-func sharedKeyOf(owner string, t *store.Task, spec *machine.Spec, subject store.TaskGrant) string {
+// concernsProcess reports whether a request names its sender as the task's worker, its launcher or the receiver of its end.
+func concernsProcess(r *aetherv1.CreateTaskRequest) bool {
+	return r.GetAssignmentMode() == aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_SELF_ASSIGN || r.GetTargetIdentity() != "" || r.GetNotify()
+}
+
+// keyDigest returns the shared key of a task. It is stored, so its form must never change.
+func keyDigest(owner string, t *store.Task) string {
+	sum := sha256.Sum256(fmt.Appendf(nil, "%+q", []string{owner, t.Workspace, t.IdempotencyKey}))
+	return base64.RawURLEncoding.EncodeToString(sum[:18])
+}
+
+// requestDigest returns the shared key of release 1.0.0. It is stored, so its form must never change.
+func requestDigest(owner string, t *store.Task, spec *machine.Spec, subject store.TaskGrant) string {
 	h := sha256.New()
 	fmt.Fprintf(h, "%+q", []string{
 		owner, t.Workspace, t.IdempotencyKey, t.Type, t.Target, t.Implementation, t.ContextID, spec.Viewer, subject.SubjectType, subject.SubjectID,
@@ -55,43 +104,61 @@ func sharedKeyOf(owner string, t *store.Task, spec *machine.Spec, subject store.
 		}
 		fmt.Fprint(h, ";")
 	}
-	if done := spec.Done; done != nil {
-		fmt.Fprintf(h, "%+q%d", done.Name, slices.Sorted(slices.Values(done.On)))
-	}
-	fmt.Fprint(h, ";")
+	fmt.Fprint(h, completionText(spec.Done), ";")
 	h.Write(t.Payload)
 	return base64.RawURLEncoding.EncodeToString(h.Sum(nil)[:18])
 }
 
 func sortedSet(names []string) []string { return slices.Compact(slices.Sorted(slices.Values(names))) }
 
+// completionText returns the same text for equal requests of a completion event. done may be nil.
+func completionText(done *machine.CompletionEvent) string {
+	if done == nil {
+		return ""
+	}
+	return fmt.Sprintf("%+q%d", done.Name, slices.Sorted(slices.Values(done.On)))
+}
+
 // joinCreators makes the caller a creator of the earlier task that its request has found. The caller may have missed
-// that task's notices, so it gets the present state.
+// that task's notices and the message about its end, so it gets them again.
 func (s *Service) joinCreators(ctx context.Context, n *creation) *wireerr.Error {
-	if n.task.SharedKey == "" {
+	if !n.sharesKey {
 		return nil
 	}
-	if n.stored.Creator != n.caller.Identity && !machine.IsOtherCreator(&n.stored, n.caller.Identity) {
-		stored, err := s.addCreator(ctx, n.caller, n.stored.ID)
+	t, creator := &n.stored, n.caller.Identity
+	switch {
+	case t.OnlyKeyRemains():
+		described := *n.task // the request is like the one that has created the task
+		described.ID, described.State, described.EndedAt, described.ChangedAt = t.ID, t.State, t.EndedAt, t.EndedAt
+		t = &described
+	case t.Creator != creator && !machine.IsOtherCreator(t, creator):
+		stored, err := s.addCreator(ctx, n.caller, t)
 		if err != nil {
-			return s.o.Errors.StoreError(err) // if the task has just expired, the client's retry creates one
+			return s.o.Errors.StoreError(err) // if the task has just expired, the client's retry finds its key or creates one
 		}
-		n.stored = stored
+		*t = stored
 		s.o.Dispatcher.Refresh(ctx, &stored)
 	}
-	n.noticeFollows = s.o.Notices.NotifyRepeater(&n.stored, n.caller.Identity)
-	return nil
+	n.noticeFollows = s.o.Notices.NotifyRepeater(t, creator)
+	if n.stored.Creator == creator {
+		return nil
+	}
+	return s.o.Notices.SendEndTo(ctx, t, creator)
 }
 
 // addCreator adds one of this gateway's callers to a task at a time. Replicas that start together would otherwise use
 // up each other's tries, and those of the task's worker.
-func (s *Service) addCreator(ctx context.Context, c *access.Caller, id string) (store.Task, error) {
+func (s *Service) addCreator(ctx context.Context, c *access.Caller, t *store.Task) (store.Task, error) {
 	resume := permit.Yield(ctx)
-	unlock, err := s.o.Events.Lock(ctx, id)
+	unlock, err := s.o.Events.Lock(ctx, t.ID)
 	resume()
 	if err != nil {
 		return store.Task{}, err
 	}
 	defer unlock()
-	return s.o.Writer.Change(ctx, id, machine.AddCreator{By: s.o.Access.Actor(c), Offline: s.o.Access.Offline})
+	in := machine.AddCreator{By: s.o.Access.Actor(c), Offline: s.o.Access.Offline}
+	if !t.State.Over() && machine.SpecOf(t).Notify {
+		in.Offline = func(string) bool { return false } // the message about the end waits for an offline creator
+	}
+	return s.o.Writer.Change(ctx, t.ID, in)
 }

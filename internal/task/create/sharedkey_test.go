@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -87,41 +88,12 @@ func fullRequest(key string) *request {
 	return r
 }
 
-func TestOnlyEqualRequestsMerge(t *testing.T) {
+func TestKeyCountsPerWorkspace(t *testing.T) {
 	tasktest.WithBoss(t, withAllOptions, func(t *testing.T, _ *tasktest.Cluster, boss *tasktest.Session) {
-		for name, c := range map[string]struct {
-			change func(*request)
-			merges bool
-		}{
-			"nothing":               {func(*request) {}, true},
-			"the start time":        {func(r *request) { r.StartAtMs = time.Now().Add(time.Hour).UnixMilli() }, true},
-			"the trace":             {func(r *request) { r.Traceparent = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01" }, true},
-			"the order of watchers": {func(r *request) { r.Watchers = []string{"role::staff", "bob", "bob"} }, true},
-			"the grant":             {func(r *request) { r.Authorization = onBehalfOf("ann", "g2") }, true},
-			"the key":               {func(r *request) { r.IdempotencyKey += "2" }, false},
-			"the workspace":         {func(r *request) { r.Workspace = "other" }, false},
-			"the type":              {func(r *request) { r.TaskType = "export" }, false},
-			"the pool":              {func(r *request) { r.TargetImplementation = "exporter" }, false},
-			"the target":            {func(r *request) { r.AssignmentMode, r.TargetAgentId = targeted, "ag::w::importer::1" }, false},
-			"the payload":           {func(r *request) { r.Payload = []byte("april") }, false},
-			"a value of metadata":   {func(r *request) { r.Metadata["a"] = "2" }, false},
-			"a border in metadata":  {func(r *request) { r.Metadata = map[string]string{"a1": "", "b": "2"} }, false},
-			"the viewer":            {func(r *request) { r.Viewer = "cy" }, false},
-			"the watchers":          {func(r *request) { r.Watchers = r.Watchers[:1] }, false},
-			"the context":           {func(r *request) { r.ContextId = "d" }, false},
-			"no completion event":   {func(r *request) { r.CompletionEvent = nil }, false},
-			"the event's name":      {func(r *request) { r.CompletionEvent.EventName = "over" }, false},
-			"the event's statuses": {func(r *request) {
-				r.CompletionEvent.OnStatuses = []aetherv1.TaskStatus{aetherv1.TaskStatus_TASK_STATUS_FAILED}
-			}, false},
-			"the grant's subject": {func(r *request) { r.Authorization = onBehalfOf("bob", "g1") }, false},
-			"no grant":            {func(r *request) { r.Authorization = nil }, false},
-		} {
-			second := fullRequest(name)
-			c.change(second)
-			if got := createAs(t, boss.Node, "sv::web::1", fullRequest(name)) == createAs(t, boss.Node, "sv::web::2", second); got != c.merges {
-				t.Errorf("with a change of %s, the requests merge: %v", name, got)
-			}
+		elsewhere := fullRequest("k")
+		elsewhere.Workspace = "other"
+		if createAs(t, boss.Node, "sv::web::1", fullRequest("k")) == createAs(t, boss.Node, "sv::web::2", elsewhere) {
+			t.Error("two workspaces share a task")
 		}
 	})
 }
@@ -133,51 +105,58 @@ func (echoLauncher) Implementation(string, string) *store.Implementation { retur
 
 func (echoLauncher) CheckOverrides(string, string, map[string]string) error { return nil }
 
-func TestRequestsForAnOfflineAgentMergeByTheirLaunchParameters(t *testing.T) {
+func TestRequestsForAnOfflineAgentMustHaveTheSameLaunchParameters(t *testing.T) {
 	tasktest.WithBoss(t, nil, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
 		dispatcher := boss.Node.Tasks.Dispatcher()
 		dispatcher.SetLauncher(echoLauncher{dispatcher.Launcher()})
-		withModel := func(replica, model string) string {
-			r := &request{IdempotencyKey: "k", AssignmentMode: targeted, TargetAgentId: echo, LaunchParamOverrides: map[string]string{"model": model}}
-			return createAs(t, boss.Node, replica, r)
+		withModel := func(model string) *request {
+			return &request{IdempotencyKey: "k", AssignmentMode: targeted, TargetAgentId: echo, LaunchParamOverrides: map[string]string{"model": model}}
 		}
-		first := withModel("sv::web::1", "small")
+		first := createAs(t, boss.Node, "sv::web::1", withModel("small"))
 		if tasktest.Stored(t, c, first).Launch != echo {
 			t.Fatal("the first task is no launch")
 		}
-		if equal, other := withModel("sv::web::2", "small"), withModel("sv::web::3", "large"); equal != first || other == first {
-			t.Errorf("the task %s is %s for an equal request, and %s for other parameters", first, equal, other)
+		if equal, other := repeat(t, boss.Node, "sv::web::2", withModel("small"), first), repeat(t, boss.Node, "sv::web::3", withModel("large"), first); !equal || other {
+			t.Errorf("accepted: an equal request %v, other parameters %v", equal, other)
 		}
 	})
 }
 
-// A gateway that computed another digest would run the tasks of its predecessor again.
-func TestSharedKeyKeepsItsStoredForm(t *testing.T) {
-	tasktest.WithBoss(t, withAllOptions, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
-		if got := tasktest.Stored(t, c, createAs(t, boss.Node, "sv::web::1", fullRequest("order-7"))).SharedKey; got != "88S9DFdgdVBvFht6LRWSNtuT" {
-			t.Errorf("the digest is %s", got)
-		}
-	})
-}
-
-func TestRequestsThatBelongToAProcessHaveNoSharedKey(t *testing.T) {
-	tasktest.WithBoss(t, withAllOptions, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
+func TestKeyStaysWithAProcessThatItsTaskNeeds(t *testing.T) {
+	tasktest.WithBoss(t, withAllOptions, func(t *testing.T, _ *tasktest.Cluster, boss *tasktest.Session) {
 		for name, change := range map[string]func(*request){
-			"an own task": func(r *request) { r.AssignmentMode = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_SELF_ASSIGN },
-			"a delayed own task": func(r *request) {
-				r.AssignmentMode, r.StartAtMs = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_SELF_ASSIGN, 1
-			},
-			"notify":              func(r *request) { r.Notify = true },
+			"an own task":         func(r *request) { r.AssignmentMode = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_SELF_ASSIGN },
 			"target_identity":     func(r *request) { r.AssignmentMode, r.TargetAgentId, r.TargetIdentity = targeted, echo, echo },
 			"a key that is drawn": func(r *request) { r.IdempotencyKeyDrawn = true },
-			"no key":              func(r *request) { r.IdempotencyKey = "" },
-			"a call":              func(r *request) { r.Call = &aetherv1.CallRequest{} },
 		} {
 			r := keyed(name)
 			change(r)
-			if key := tasktest.Stored(t, c, createAs(t, boss.Node, "us::ann::1", r)).SharedKey; key != "" {
-				t.Errorf("%s has the shared key %s", name, key)
+			first := createAs(t, boss.Node, "us::ann::1", r)
+			if !repeat(t, boss.Node, "us::ann::1", r, first) || createAs(t, boss.Node, "us::ann::2", r) == first {
+				t.Errorf("with %s, the key does not belong to the window", name)
 			}
+		}
+	})
+}
+
+func TestOwnTaskThatOutlivesItsProcessSharesItsKey(t *testing.T) {
+	tasktest.WithBoss(t, nil, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
+		createOwn := func(identity string) (id string, worker *tasktest.Session, launch string) {
+			at, _ := address.Parse(identity)
+			worker = boss.Node.NewSession(identity)
+			replica, token, err := boss.Node.Tasks.Creation.StartReplica(t.Context(), &boss.Caller, at, machine.Spec{}, "")
+			if worker.Apps = true; err != nil || worker.Begin(token) != nil {
+				t.Fatal("the launch has failed:", err)
+			}
+			return tasktest.CreateTask(t, worker, &request{IdempotencyKey: "k", OutlivesProcess: true}), worker, replica.ID
+		}
+		first, worker, launch := createOwn("ta::w::p::1")
+		beside, _, _ := createOwn("ta::w::p::2")
+		worker.End(true)
+		boss.Node.Tasks.Writer.Change(t.Context(), launch, machine.ReplicaExited{})
+		time.Sleep(time.Minute)
+		if later, _, _ := createOwn("ta::w::p::3"); beside != first || later != first || tasktest.Stored(t, c, first).Mode != store.TaskPool {
+			t.Errorf("the task %s is %s beside its process, and %s after it", first, beside, later)
 		}
 	})
 }
@@ -216,6 +195,19 @@ func TestRequestIsRejectedUntilAConnectedCreatorMakesRoom(t *testing.T) {
 		c.SetOnline(window(7), nil)
 		if got := createAs(t, boss.Node, window(32), keyed("k")); got != id {
 			t.Errorf("the request gets %s, want %s", got, id)
+		}
+	})
+}
+
+func TestOfflineWindowThatAwaitsTheEndKeepsItsPlace(t *testing.T) {
+	tasktest.WithBoss(t, withAllOptions, func(t *testing.T, _ *tasktest.Cluster, boss *tasktest.Session) {
+		r := keyed("k")
+		r.Notify = true
+		for n := range 33 {
+			_, err := boss.Node.Tasks.Creation.CreateFor(t.Context(), process(fmt.Sprintf("us::ann::%0119d", n)), r)
+			if full := err != nil && err.Code == wireerr.QuotaExceeded; full != (n == 32) {
+				t.Fatalf("window %d: %v", n, err)
+			}
 		}
 	})
 }

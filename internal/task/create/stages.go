@@ -23,6 +23,8 @@ type creation struct {
 	task    *store.Task // the draft
 	to      address.Address
 	parent  *store.Task // or nil
+	// sharesKey reports that other processes of the caller's user, pool or service find the task by its key.
+	sharesKey bool
 
 	// Set by checkLimits. Each function releases the place that the task has reserved under a limit.
 	reservations []func()
@@ -67,10 +69,11 @@ func (s *Service) prepare(ctx context.Context, c *access.Caller, r *aetherv1.Cre
 	if err := s.delay(r, t); err != nil {
 		return nil, err
 	}
-	if err := s.shareKey(ctx, c, r, t); err != nil {
+	n := &creation{caller: c, request: r, task: t, to: to}
+	if err := s.shareKey(ctx, n); err != nil {
 		return nil, err
 	}
-	parent, err := s.setParent(ctx, c, r, t)
+	n.parent, err = s.setParent(ctx, c, r, t)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +81,7 @@ func (s *Service) prepare(ctx context.Context, c *access.Caller, r *aetherv1.Cre
 		return nil, err
 	}
 	conversation.Supply(t, history, s.o.MaxPayload())
-	return &creation{caller: c, request: r, task: t, to: to, parent: parent}, nil
+	return n, nil
 }
 
 // checkLimits applies the limits of the task's tree, budget, trigger and workspace.
@@ -148,14 +151,16 @@ func (s *Service) persist(ctx context.Context, n *creation) *wireerr.Error {
 // checkRetry compares the request with the earlier task that has its idempotency key.
 func (s *Service) checkRetry(ctx context.Context, n *creation) *wireerr.Error {
 	switch first, t := &n.stored, n.task; {
-	case first.Grant.SubjectType != t.Grant.SubjectType || first.Grant.SubjectID != t.Grant.SubjectID:
+	case !first.OnlyKeyRemains() && (first.Grant.SubjectType != t.Grant.SubjectType || first.Grant.SubjectID != t.Grant.SubjectID):
 		return wireerr.New(wireerr.KeyReused, "the idempotency key was used on behalf of another principal")
 	case n.caller.Trigger != nil:
 		s.warnOfReusedID(first, n.caller.Trigger)
 	case t.IsCall():
 		return s.sameCall(ctx, first, t)
 	case first.ID != n.firstID:
-		s.warnOfReusedKey(ctx, first, t)
+		if err := s.sameTask(ctx, n); err != nil {
+			return err
+		}
 		return s.joinCreators(ctx, n)
 	}
 	return nil

@@ -2,20 +2,16 @@ package create_test
 
 import (
 	"fmt"
-	"log/slog"
 	"strings"
+	"sync/atomic"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 )
 
 func TestReusedKeysOfOneClientHideNoOtherWarning(t *testing.T) {
 	var log strings.Builder
-	logged := func(o *task.Options) {
-		o.Logger = slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelWarn}))
-	}
-	tasktest.WithBoss(t, logged, func(t *testing.T, _ *tasktest.Cluster, boss *tasktest.Session) {
+	tasktest.WithBoss(t, duringUpgrade(new(atomic.Bool), &log), func(t *testing.T, _ *tasktest.Cluster, boss *tasktest.Session) {
 		for _, s := range []*tasktest.Session{boss, boss.Node.Connect("ag::w::other::1")} {
 			log.Reset()
 			for i := range 20 {

@@ -31,7 +31,8 @@ func (d *Dispatcher) assignLocal(ctx context.Context, t offer, w *Worker) bool {
 		return false
 	}
 	x := d.workers.reserve(w, t)
-	if x == nil && t.New { // it waits in the queue, behind the older ones
+	// A new task waits in the queue, behind the older ones. A suspect must not hold up those behind it.
+	if x == nil && (t.New || t.Suspect) {
 		d.later.serveTarget(targetQueue{identity: w.Identity, calls: t.Call})
 	}
 	return x != nil && d.assign(ctx, reservation{t, w, x})

@@ -96,7 +96,7 @@ func (ws *workers) bestOfPoolLocked(q candidateRequest) (best candidate, present
 		if !q.Calls && !w.adopted {
 			continue // its earlier tasks may fill its slots, and later tasks would overtake the ones that it then declines
 		}
-		if !w.accepts(q.needs) || w.declines(store.TaskPool, laneOf(q.Calls)) || slices.Contains(q.Missed, w.Identity) {
+		if !w.accepts(q.needs, laneOf(q.Calls)) || w.declines(store.TaskPool, laneOf(q.Calls)) || slices.Contains(q.Missed, w.Identity) {
 			continue
 		}
 		best.Room += w.room(store.TaskPool, laneOf(q.Calls))

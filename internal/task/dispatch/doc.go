@@ -53,7 +53,7 @@
 //
 // When a session ends, the dispatcher releases its tasks (release.go). A new session of the identity
 // adopts them (adopt.go); otherwise their deadline returns them to the queue or fails their
-// attempt. Calls that keep losing their workers are kept apart (suspect.go).
+// attempt. Calls and tasks that keep losing their workers are kept apart (suspect.go).
 //
 // A closing worker gets no further tasks (drain.go). A task that a launched process has created for itself goes to a
 // queue when that process has exited (owntask.go), and a delayed task at its start time (delay.go).

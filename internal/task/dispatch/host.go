@@ -23,7 +23,7 @@ const (
 	NoHost = "no host has taken it: none is connected, has room, or has a credential that covers the agent"
 
 	// awaitsTrial is that of a suspect; see hostsuspect.go.
-	awaitsTrial = "no host has taken it: its work has lost several hosts in a row, and a host runs only one such agent at a time"
+	awaitsTrial = "no host has taken it: its work has lost several hosts in a row, and a host starts only a few such agents at a time"
 
 	// kindHosts is the notice with the [hostOffer] of each host of a gateway that has room. It is repeated every
 	// second, and is valid for hostsTTL. It has at most maxOffers, and the other hosts only get their own gateway's launches.
@@ -109,9 +109,7 @@ func (ws *workers) returnHostRoom(w *Worker, launch string) {
 	if w.host != nil {
 		w.host.given--
 	}
-	if onTrial := w.trials.current; onTrial != nil && onTrial.ID == launch {
-		w.trials.current = nil
-	}
+	delete(w.trials.open, launch)
 }
 
 // reserveHost takes a slot of the best local host for a launch. The slot is nil if none has room, or if the launch is
@@ -131,7 +129,7 @@ func (d *Dispatcher) reserveHost(t *store.Task, profile string) reservation {
 		if !takesPart || w.Coverage.Includes == nil || !w.Coverage.Includes(agent) || w.declines(store.TaskStart, laneLaunches) {
 			continue
 		}
-		if w.trials.running() && w.trials.needsTrial(t, losses) {
+		if w.trials.needsTrial(t, losses) && !w.trials.admit(losses) {
 			continue
 		}
 		if o := w.hostOffer(); best == nil || o.precedes(bestOffer, t.ID) {

@@ -237,7 +237,7 @@ func (d *Dispatcher) failQueued(ctx context.Context, identity, why string) {
 			_, err := d.tasks.Change(ctx, tasks[i].ID, machine.TargetFailed{Why: why})
 			d.o.LogFailure("ending a task whose target cannot be launched failed", err)
 		}
-		if more {
+		if more && slices.ContainsFunc(tasks, func(t store.Task) bool { return !t.IsTimer() }) { // timers' tasks stay queued
 			d.later.failQueued(failedLaunch{identity: identity, why: why})
 		}
 	}

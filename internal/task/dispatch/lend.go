@@ -121,7 +121,7 @@ func (ws *workers) reserveLoan(q *loanRequest) (reservation, loanAnswer) {
 // does for the other methods of Worker in this file.
 func (w *Worker) mayBorrow(q *loanRequest) bool {
 	missed := slices.Contains(q.Missed, w.Identity) || slices.Contains(q.Missed, w.handler.mark)
-	return w.serves(q.Queue) && w.accepts(q.Call.needs) && !missed && (w.servesCalls() || !w.resumable.Load())
+	return w.serves(q.Queue) && w.accepts(q.Call.needs, laneCalls) && !missed && (w.servesCalls() || !w.resumable.Load())
 }
 
 // serves reports whether the worker takes tasks from a queue.

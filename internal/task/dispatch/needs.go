@@ -39,8 +39,8 @@ func (w *Worker) fits(n needs) bool {
 func (w *Worker) ReadsKeptState() bool { return w != nil && w.journal.Load() }
 
 // accepts reports whether the worker can run a task beside those that it has. The caller holds workers.mu.
-func (w *Worker) accepts(n needs) bool {
-	return w.fits(n) && !(n.Suspect && w.declinesSuspect())
+func (w *Worker) accepts(n needs, l lane) bool {
+	return w.fits(n) && !(n.Suspect && w.declinesSuspect(l))
 }
 
 // omit narrows a selection, because no worker accepts calls with these needs at the moment.

@@ -14,7 +14,7 @@ import (
 const assignPage = store.MaxCallsWanted
 
 // readQueue returns the next calls of a target or a pool, or its next other tasks. Of the selection,
-// only the queue, Wanted and SkipCallers apply to the latter. more is false if the selection has no further tasks.
+// only the queue, Wanted, NoSuspects and SkipCallers apply to the latter. more is false if the selection has no further tasks.
 func (d *Dispatcher) readQueue(ctx context.Context, q store.CallSelection, calls bool) (tasks []store.Task, more bool, err error) {
 	q.Tasks = !calls
 	if d.o.Controls.Restricts(q.CallQueue, calls) {
@@ -28,12 +28,19 @@ func (d *Dispatcher) readFront(ctx context.Context, q store.CallSelection) (task
 	if !q.Tasks || d.o.FairQueues && q.Target == "" {
 		return d.nextCalls(ctx, q)
 	}
-	f := store.TaskFilter{Target: q.Target, Modes: []store.TaskMode{store.TaskTargeted}, NoCalls: true, NotCustomers: q.SkipCallers}
+	f := tasksOfQueue(q.CallQueue)
+	f.NotCustomers, f.NoSuspects = q.SkipCallers, q.NoSuspects
+	tasks, err = d.o.Store.QueuedTasks(ctx, f, q.Wanted+1)
+	return tasks, len(tasks) > q.Wanted, err
+}
+
+// tasksOfQueue selects the tasks of a queue that are no calls.
+func tasksOfQueue(q store.CallQueue) store.TaskFilter {
+	f := store.TaskFilter{Target: q.Target, Modes: []store.TaskMode{store.TaskTargeted}, NoCalls: true}
 	if q.Target == "" {
 		f.Workspaces, f.Implementation, f.Modes[0] = []string{q.Pool.Workspace}, q.Pool.Implementation, store.TaskPool
 	}
-	tasks, err = d.o.Store.QueuedTasks(ctx, f, q.Wanted+1)
-	return tasks, len(tasks) > q.Wanted, err
+	return f
 }
 
 // servePool assigns a pool's queued calls, or its other tasks, while its workers have room. It asks for a

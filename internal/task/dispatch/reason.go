@@ -61,6 +61,8 @@ func (d *Dispatcher) Reason(t *store.Task) string {
 		return "it waits for the steps that were running when it was stopped"
 	case !assignable(t):
 		return "it waits for its next attempt"
+	case !t.IsCall() && t.Suspect():
+		return "it has lost several workers in a row, and waits for one that has room and runs no other such task"
 	case !t.IsCall():
 		return "it waits for a worker of " + machine.QueueAddress(t) + " that has room and has not rejected it"
 	}

@@ -5,8 +5,10 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // This file serves the queues that an operator has paused or limited; see package control. Their calls and
@@ -21,6 +23,29 @@ func (d *Dispatcher) restricted(t *store.Task) bool { return d.o.Controls.Restri
 // paused reports whether an operator has paused the queue of a call or task.
 func (d *Dispatcher) paused(t *store.Task) bool {
 	return d.restricted(t) && d.o.Controls.Paused(t.Queue(), t.IsCall())
+}
+
+// heldBackQueues has the results of [Dispatcher.heldBackUntil] during one sweep.
+type heldBackQueues map[rotatedQueue]time.Time
+
+// heldBackUntil returns the last time at which an operator held back the queue of a task, or zero. A limit holds
+// nothing back while the queue has no worker.
+func (d *Dispatcher) heldBackUntil(ctx context.Context, t *store.Task, known heldBackQueues) (until time.Time, err error) {
+	to, ok := addressOf(machine.QueueAddress(t))
+	if !ok || t.Mode == store.TaskStart {
+		return time.Time{}, nil
+	}
+	queue := rotatedQueue{CallQueue: t.Queue(), tasks: !t.IsCall()}
+	until, found := known[queue]
+	switch {
+	case found:
+	case d.paused(t), d.restricted(t) && !d.Unserved(ctx, to):
+		until = d.o.Now()
+	default:
+		until, err = d.o.Store.HeldBackUntil(ctx, t)
+	}
+	known[queue] = until
+	return until, err
 }
 
 // readAllowed is [Dispatcher.readFront] without what a pause or a limit holds back.

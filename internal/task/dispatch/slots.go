@@ -76,7 +76,7 @@ func (ws *workers) reserveCalls(w *Worker, calls []store.Task, all bool) []reser
 
 // reserve is [workers.reserve] without the check of the backlog. The caller holds workers.mu.
 func (w *Worker) reserve(o offer) *slot {
-	if w.slots[o.ID] != nil || w.left || !w.accepts(o.needs) || w.declines(o.Mode, o.lane()) {
+	if w.slots[o.ID] != nil || w.left || !w.accepts(o.needs, o.lane()) || w.declines(o.Mode, o.lane()) {
 		return nil
 	}
 	x := w.add(o.ID, w.Principal.Workspace, o.lane())
@@ -188,6 +188,9 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 		x.claimBy, x.unanswered = time.Time{}, false
 	}
 	w.setSuspect(x, t.Suspect())
+	if x.suspect {
+		x.watchedUntil = t.ChangedAt.Add(patienceWith(t))
+	}
 	ws.clock++
 	x.workspace, x.rev, x.stamp, ws.holders[t.ID] = t.Workspace, t.Rev, ws.clock, w
 	x.own, x.running = t.Mode == store.TaskSelf, t.State == store.TaskRunning

@@ -217,13 +217,17 @@ func (d *Dispatcher) failLongQueued(ctx context.Context) error {
 		return nil
 	}
 	old, err := d.o.Store.TasksQueuedBefore(ctx, expired, sweepPage)
-	admitted := admittedCalls{}
+	admitted, heldBack := admittedCalls{}, heldBackQueues{}
 	for i := range old {
 		ahead, err := d.exclusiveBefore(ctx, &old[i], admitted)
 		if err != nil {
 			return err
 		}
-		_, err = d.tasks.Change(ctx, old[i].ID, machine.QueueTimeout{BehindExclusive: ahead != ""})
+		until, err := d.heldBackUntil(ctx, &old[i], heldBack)
+		if err != nil {
+			return err
+		}
+		_, err = d.tasks.Change(ctx, old[i].ID, machine.QueueTimeout{BehindExclusive: ahead != "", HeldBackUntil: until})
 		d.o.LogFailure("ending an overdue queued task failed", err)
 	}
 	return err

@@ -112,11 +112,13 @@ func (d *Dispatcher) servePoolTasks(ctx context.Context, pool store.Pool) {
 		return
 	}
 	queue, room := store.CallQueue{Pool: pool}, min(max(room, 1), assignPage)
-	// If no worker takes the first tasks, for example because all have rejected them, a whole page follows.
-	for _, wanted := range slices.Compact([]int{room, assignPage}) {
-		tasks, more, err := d.readQueue(ctx, store.CallSelection{CallQueue: queue, Wanted: wanted}, false)
+	// If no worker takes the first tasks, for example because all have rejected them, a whole page follows. It omits
+	// the suspects if no worker takes those.
+	for read := (store.CallSelection{CallQueue: queue, Wanted: room}); ; {
+		tasks, more, err := d.readQueue(ctx, read, false)
 		d.o.LogFailure("reading a pool's queue failed", err)
-		assigned, full := d.assignToPool(ctx, tasks, all, &store.CallSelection{CallQueue: queue, Wanted: room})
+		taken := store.CallSelection{CallQueue: queue, Wanted: room, NoSuspects: read.NoSuspects}
+		assigned, full := d.assignToPool(ctx, tasks, all, &taken)
 		r.emptied = err == nil && !more && assigned == len(tasks)
 		r.failed = assigned == 0 && !r.emptied && !full
 		if r.emptied {
@@ -124,9 +126,9 @@ func (d *Dispatcher) servePoolTasks(ctx context.Context, pool store.Pool) {
 		} else if assigned > 0 && !full {
 			d.later.servePool(poolQueue{pool: pool})
 		}
-		if assigned > 0 || !more || full {
+		if assigned > 0 || !more || full || read.Wanted == assignPage && read.NoSuspects == taken.NoSuspects {
 			return
 		}
-		all = nil
+		all, read.Wanted, read.NoSuspects = nil, assignPage, taken.NoSuspects
 	}
 }

@@ -157,6 +157,7 @@ type slot struct {
 	sent          time.Time   // when the worker got the call's assignment
 	sentTurn      int64       // the turn of that assignment
 	claimBy       time.Time   // if the worker owes a claim to its pool: when the task returns to the queue
+	watchedUntil  time.Time   // of a stored suspect: see [taskPatience]
 	steps         []string    // of a call: some names of its stored steps
 	quiet         quiet
 	loan
@@ -392,7 +393,7 @@ func (ws *workers) selectionFor(w *Worker, calls bool) (q store.CallSelection, p
 			n++
 		}
 	}
-	q.Wanted, q.Plain, q.NoSuspects = min(n, assignPage), !w.fits(needs{Resumable: true}), calls && w.declinesSuspect()
+	q.Wanted, q.Plain, q.NoSuspects = min(n, assignPage), !w.fits(needs{Resumable: true}), w.declinesSuspect(laneOf(calls))
 	q.NoJournals = !q.Plain && !w.fits(anyJournal)
 	return q, w.taskBacklog.passed
 }

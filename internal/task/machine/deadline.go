@@ -138,18 +138,25 @@ func OnlyTimeDecides(t *store.Task, now time.Time) bool {
 	return Suspended(t.State) && w != nil && !w.IsHold() && w.woken(now)
 }
 
-// QueueTimeout fails a task that has been queued for the retention.
+// QueueTimeout fails a task that has been queued for the retention. The task of an agent's timers has no such limit.
 type QueueTimeout struct {
 	// BehindExclusive reports that the call waits for an exclusive one. That wait has no limit, so its time begins again.
 	BehindExclusive bool
+	// HeldBackUntil is the last time at which an operator held back the task's queue, or zero. The task's time begins
+	// again at that moment.
+	HeldBackUntil time.Time
 }
 
 func (in QueueTimeout) apply(c *Change) error {
 	if !ready(&c.Task) && !c.Task.Blocked() || c.now.Sub(c.Task.ChangedAt) < c.m.Retention {
 		return ErrUnchanged
 	}
-	if c.Task.Blocked() && (in.BehindExclusive || c.Task.Exclusive) {
+	if c.Task.IsTimer() || c.Task.Blocked() && (in.BehindExclusive || c.Task.Exclusive) {
 		c.Task.ChangedAt = c.now
+		return nil
+	}
+	if c.now.Sub(in.HeldBackUntil) < c.m.Retention {
+		c.Task.ChangedAt = in.HeldBackUntil
 		return nil
 	}
 	if c.Task.Held() { // a hold has no limit

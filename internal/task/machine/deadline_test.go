@@ -141,3 +141,16 @@ func TestTheDeadlineOfABlockedCallDoesNotRestartItsTimeout(t *testing.T) {
 		t.Errorf("the call is %s", call.State)
 	}
 }
+
+func TestTimeThatAnOperatorHoldsBackCountsTowardsNoTimeout(t *testing.T) {
+	t.Parallel()
+	old := changedBefore(2 * retention)
+	heldUntil := func(ago time.Duration) machine.Input { return machine.QueueTimeout{HeldBackUntil: stepTime.Add(-ago)} }
+	almost := retention - time.Millisecond
+	checkSteps(t, []stepCase{
+		{"a task that is held back", newTask(old), heldUntil(0), resultsIn(changedBefore(0))},
+		{"a call that was held back", newCall(old), heldUntil(almost), resultsIn(changedBefore(almost))},
+		{"the retention has passed since", newTask(old), heldUntil(retention), resultsIn(endsIn(store.TaskFailed))},
+		{"a task that was queued later", newTask(changedBefore(time.Second)), heldUntil(time.Minute), isUnchanged},
+	})
+}

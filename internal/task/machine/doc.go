@@ -12,13 +12,14 @@
 //   - delay.go: tasks that start later;
 //   - owntask.go: the tasks that a launched process has created for itself, and that outlive it;
 //   - silence.go: attempts whose worker reports nothing for their report timeout;
+//   - unhandled.go: the tasks of a pool whose worker has no handler for their type;
 //   - lifetime.go: calls whose time is up or whose parent has ended, and children that are made again;
 //   - gate.go: the calls of a conversation that queue behind, interrupt or replace each other;
 //   - trigger.go: the calls that triggers make of events;
 //   - wait.go: tasks that wait for a reply, a time or other tasks;
 //   - question.go and unseen.go: replies, the questions of children, and when a question's time starts;
 //   - input.go: callbacks, and further messages to a call;
-//   - replay.go: the steps and the lost workers of a resumable call;
+//   - replay.go: the steps of a resumable call, and the lost workers of a call or a task;
 //   - cleanup.go and linger.go: the clean-ups and retries that wait for the handler of an ended call;
 //   - keptstate.go: calls that commit their state at each question and at any end;
 //   - lost.go: writes that the database has lost;

@@ -31,7 +31,7 @@ const (
 	ServeTarget
 	// WakeDependents checks the tasks that wait for a call which has opened or closed a question, or is now [Parked].
 	WakeDependents
-	// AcquitSuspects lets the other suspects of a queue share workers, after a call has failed for its lost workers.
+	// AcquitSuspects lets the other suspects of a queue share workers, after a suspect has failed for its lost workers.
 	AcquitSuspects
 	// DoubtWorker checks whether the previous worker still claims its tasks, after its attempt had a report timeout.
 	DoubtWorker

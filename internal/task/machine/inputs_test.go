@@ -8,6 +8,7 @@ import (
 	"go/types"
 	"math/rand/v2"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -140,6 +141,7 @@ func (d *dice) operation(t *store.Task, op aetherv1.TaskOperation_OpType) *Opera
 	const asks, sleeps = aetherv1.WaitReason_WAIT_REASON_INPUT, aetherv1.WaitReason_WAIT_REASON_HIBERNATION
 	o := &Operation{By: d.actor(t), Handler: fmt.Sprint("mark", d.IntN(100)), Request: &aetherv1.TaskOperation{
 		Op: op, OperationId: fmt.Sprint(d.IntN(500)), Final: d.rarely(), Reason: oneOf(d.Rand, "", reasonNotRunning),
+		Failure: &aetherv1.HandlerFailure{Unhandled: d.rarely()},
 	}}
 	if !d.rarely() {
 		o.Request.Turn = uint64(t.Turn)
@@ -198,7 +200,7 @@ func (d *dice) anyInput(t *store.Task) Input {
 		ForgetOutput{},
 		AddCreator{By: agentActor(d.holder(oneOf(d.Rand, creator, "ag::w::boss::2")))},
 		WorkerExited{Identity: oneOf(r, worker, worker, creator), Session: t.HolderSession},
-		QueueTimeout{BehindExclusive: d.flip()},
+		QueueTimeout{BehindExclusive: d.flip(), HeldBackUntil: oneOf(r, time.Time{}, time.Time{}, d.now)},
 		Lapse{},
 		LostCommits{Turn: t.Turn + int64(r.IntN(2)), Reset: d.flip()},
 		DependenciesRead{},
@@ -226,6 +228,7 @@ func (d *dice) anyInput(t *store.Task) Input {
 	deadline.Silence = Silence{Heard: oneOf(r, time.Time{}, time.Time{}, d.now), Unsure: d.rarely()}
 	add(!t.DueAt.IsZero(), deadline, deadline, deadline)
 	add(t.Mode == store.TaskTargeted && !t.IsCall(), BecomeLaunch{})
+	add(strings.Contains(t.Wait, `"unseen"`), slices.Repeat([]Input{QuestionShown{}}, 20)...)
 	add(t.Delayed(), StartDenied{Rev: t.Rev, Cause: wireerr.New(wireerr.PermissionDenied, "removed")})
 	add(IsReplica(t), ReplicaExited{Failure: oneOf(r, "", "exit status 1\nits output")})
 	add(t.Link != "", CalledAgain{ParentAttempt: t.ParentAttempt + int32(r.IntN(2))})

@@ -204,11 +204,12 @@ func (c *Change) runUnconfirmed() error {
 	return nil
 }
 
-// TargetFailed fails a queued task because the launch of its target has failed.
+// TargetFailed fails a queued task because the launch of its target has failed. The task of an agent's timers waits
+// for the next launch instead.
 type TargetFailed struct{ Why string }
 
 func (in TargetFailed) apply(c *Change) error {
-	if c.Task.State != store.TaskQueued || c.Task.Delayed() {
+	if c.Task.State != store.TaskQueued || c.Task.Delayed() || c.Task.IsTimer() {
 		return ErrUnchanged
 	}
 	return c.move(Fail, cmp.Or(in.Why, "its worker could not be launched"))

@@ -60,10 +60,9 @@ type Change struct {
 	// OutOfAttempts reports that the task fails only because it has no attempt left.
 	OutOfAttempts bool
 
-	m        *Machine
-	now      time.Time
-	extra    Effects // those that a comparison of Before and Task does not show
-	needsKey bool    // see [Command.NeedsKey]
+	m     *Machine
+	now   time.Time
+	extra Effects // those that a comparison of Before and Task does not show
 }
 
 // Step applies an input to a task, which it does not modify. After an error nothing may be stored.
@@ -93,7 +92,6 @@ func (c *Change) settle() {
 	c.ensureDeadline()
 	c.ensureReportDeadline()
 	c.ensureErasure()
-	c.freeSharedKey()
 	if c.Task.Mode == store.TaskStart && c.Task.State == store.TaskQueued {
 		c.Task.Launch = c.Task.Target // it may have released its identity while it waited
 	}

@@ -95,6 +95,10 @@ func (c *Change) transition(o *Operation, has Role) error {
 	case aetherv1.TaskOperation_OP_TYPE_RETRY:
 		return c.retry(why)
 	case aetherv1.TaskOperation_OP_TYPE_CANCEL:
+		// A client cannot know whether the task has just ended. Only a client of the base protocol gets an error for that.
+		if t.State.Over() && o.By.Instance != "" {
+			return ErrUnchanged
+		}
 		return c.move(Cancel, why)
 	case aetherv1.TaskOperation_OP_TYPE_COMPLETE:
 		if denied := mayComplete(t, has, o.WroteState); denied != nil {
@@ -109,6 +113,9 @@ func (c *Change) transition(o *Operation, has Role) error {
 		why = c.recordFailure(r, cmp.Or(why, "it failed"))
 		if r.GetFinal() {
 			return c.move(Fail, why)
+		}
+		if r.GetFailure().GetUnhandled() && has&Assignee != 0 && mayPassOn(t) {
+			return c.passOn(why)
 		}
 		return c.failAttemptAfter(why, r.GetRetryAfterMs())
 	case aetherv1.TaskOperation_OP_TYPE_PAUSE:
@@ -193,15 +200,13 @@ type Command struct {
 	Reason string
 	// Exclusive makes a retried call exclusive.
 	Exclusive bool
-	// NeedsKey rejects the retry of a task whose shared key another task now holds.
-	NeedsKey bool
 }
 
 func (in Command) apply(c *Change) (err error) {
 	why := diagnostic.Clean(in.Reason, diagnostic.MaxReason)
 	switch w := DecodeWait(c.Task.Wait); {
 	case in.Event == Retry:
-		c.Task.Exclusive, c.needsKey = c.Task.Exclusive || in.Exclusive, in.NeedsKey
+		c.Task.Exclusive = c.Task.Exclusive || in.Exclusive
 		err = c.retry(why)
 	case in.Event == Resume && (w.journaled() || QuestionOf(c.Task.Wait).Restricted()):
 		return wireerr.New(wireerr.InvalidArgument, "only a reply or its time ends the call's question or sleep")

@@ -23,7 +23,7 @@ func TestRequestsThatEndATask(t *testing.T) {
 		{"so does its viewer", shownToAnn, operationBy(ann, doCancel), resultsIn(endsIn(store.TaskCancelled))},
 		{"who cannot complete it", shownToAnn, operationBy(ann, doComplete), isRefused(wireerr.PermissionDenied)},
 		{"a bystander cannot see it", running, operationBy(theBystander, doCancel), isRefused(wireerr.NotFound)},
-		{"it ends only once", newTask(endedOnWorker(store.TaskCompleted)), operationBy(theCaller, doCancel), isInvalid},
+		{"it ends only once", newTask(endedOnWorker(store.TaskCancelled)), operationBy(theCaller, doComplete), isInvalid},
 		{"an unknown operation does nothing", running, operationBy(theCaller, 99), isRefused(wireerr.PermissionDenied)},
 	})
 }

@@ -34,7 +34,7 @@ func TestAnOwnTaskMovesToAQueueWhenItsProcessHasExited(t *testing.T) {
 		{"that of its identity", newTask(outlivesWorker), machine.AssignCreator{Exited: true}, resultsIn(toIdentity).causing(machine.Dispatch)},
 		{"that of its pool", newTask(outlivesWorker, createdBy("ta::w::shop::1")), machine.AssignCreator{Exited: true}, resultsIn(toPool)},
 		{"an unclaimed one loses no attempt", newTask(outlivesWorker, assignedToWorker), exit, resultsIn(toIdentity, returnsToQueue)},
-		{"a running one does", newTask(outlivesWorker, runningOnWorker), exit, resultsIn(toIdentity, retriesAfterBackoff)},
+		{"a running one does", newTask(outlivesWorker, runningOnWorker), exit, resultsIn(toIdentity, retriesAfterBackoff, workersLost(1))},
 		{"a deadline finds the exit too", newTask(outlivesWorker, assignedToWorker, absent), dueAfterExit, resultsIn(toIdentity, returnsToQueue)},
 	})
 }
@@ -53,7 +53,7 @@ func TestAnOwnTaskWaitsForItsProcessUntilThatHasExited(t *testing.T) {
 			resultsIn(movesTo(store.TaskAssigned), atTurn(1), lastWorkerWas(theWorker), holderAbsentFor(0), nextCheck),
 		},
 		{"it checks again and again", newTask(outlivesWorker, assignedToWorker, absent), due, resultsIn(nextCheck)},
-		{"a running one has only the grace window", newTask(outlivesWorker, runningOnWorker, absent), due, resultsIn(retriesAfterBackoff)},
+		{"a running one has only the grace window", newTask(outlivesWorker, runningOnWorker, absent), due, resultsIn(retriesAfterBackoff, workersLost(1))},
 		{"a creator without an address has no queue", newTask(withoutAddress, assignedToWorker, absent), machine.Deadline{Rev: 1, Exited: true}, isUnchanged},
 		{"the reported exit of its worker", newTask(withoutAddress, runningOnWorker, absent), machine.WorkerExited{Identity: theWorker.Identity}, isUnchanged},
 	})

@@ -53,8 +53,11 @@ func beginReplay(r *store.Replay) {
 // resumable.
 func (c *Change) loseWorker(why string) error {
 	t := &c.Task
-	if !t.Replay.Required || t.State != store.TaskRunning {
+	switch {
+	case t.State != store.TaskRunning, t.IsTimer(), t.IsCall() && !t.Replay.Required:
 		return c.failAttempt(why)
+	case !t.IsCall():
+		return c.loseTaskWorker(why)
 	}
 	if t.Replay.Losses++; t.Replay.Losses >= maxLosses {
 		c.extra |= AcquitSuspects
@@ -63,12 +66,27 @@ func (c *Change) loseWorker(why string) error {
 	return c.move(Interrupt, why)
 }
 
-// Acquitted reports that another call has probably crashed the workers of a queued suspect. One more loss makes
-// it a suspect again. A call that has also lost a worker as its only suspect stays one.
+// loseTaskWorker fails the attempt of a running task that is no call. The next attempt keeps the count of the lost
+// workers, which any other failure resets. The timers of an agent count their crashes themselves.
+func (c *Change) loseTaskWorker(why string) error {
+	err := c.failAttempt(why)
+	c.Task.Replay.Losses = c.Before.Replay.Losses + 1
+	if c.Task.State.Over() && c.Before.Suspect() {
+		c.extra |= AcquitSuspects
+	}
+	return err
+}
+
+// OnLastAttempt reports whether one more lost worker would fail a task that is no call.
+func OnLastAttempt(t *store.Task) bool { return !t.IsCall() && t.Attempt >= t.MaxAttempts }
+
+// Acquitted reports that other work has probably crashed the workers of a queued suspect. One more loss makes
+// it a suspect again. Work that has also lost a worker as its only suspect stays one. So does a task on its last
+// attempt, because there may be a second guilty one.
 type Acquitted struct{}
 
 func (Acquitted) apply(c *Change) error {
-	if !ready(&c.Task) || c.Task.Replay.Losses != store.SuspectLosses {
+	if !ready(&c.Task) || c.Task.Replay.Losses != store.SuspectLosses || OnLastAttempt(&c.Task) {
 		return ErrUnchanged
 	}
 	c.Task.Replay.Losses--

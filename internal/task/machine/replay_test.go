@@ -97,6 +97,24 @@ func TestAcquittalClearsOnlyAQueuedCallThatHasJustBecomeASuspect(t *testing.T) {
 	f.fails(callInTurn(replayable, lostWorkers(store.SuspectLosses)), machine.Acquitted{}, machine.ErrUnchanged)
 }
 
+func TestTaskCountsItsLostWorkersAcrossAttempts(t *testing.T) {
+	t.Parallel()
+	exited := machine.WorkerExited{Identity: theWorker.Identity, Session: theWorker.Session}
+	running, suspect, last := allOptions(targetingWorker, runningOnWorker), lostWorkers(store.SuspectLosses), allowedAttempts(1)
+	const ends = machine.NotifyCreator | machine.Ended
+	checkSteps(t, []stepCase{
+		{"the first loss", newTask(running), exited, resultsIn(retriesAfterBackoff, lostWorkers(1))},
+		{"a suspect's loss", newTask(running, suspect), exited, resultsIn(retriesAfterBackoff, lostWorkers(3)).causing(machine.NotifyCreator)},
+		{"a handler's error clears it", newTask(running, suspect), operationBy(theWorker, doFail), resultsIn(retriesAfterBackoff, lostWorkers(0))},
+		{"a plain call counts none", newCall(running), exited, resultsIn(retriesAfterBackoff)},
+		{"a suspect's last loss acquits", newTask(running, suspect, last), exited, isAccepted.causing(ends | machine.AcquitSuspects)},
+		{"that of another task does not", newTask(running, lostWorkers(1), last), exited, isAccepted.causing(ends)},
+		{"an acquittal", newTask(suspect, atAttempt(2)), machine.Acquitted{}, resultsIn(lostWorkers(1))},
+		{"none on the last attempt", newTask(suspect, atAttempt(3)), machine.Acquitted{}, isUnchanged},
+		{"unless it is a call", newCall(suspect, atAttempt(3)), machine.Acquitted{}, resultsIn(lostWorkers(1))},
+	})
+}
+
 func TestRecordCountsStepsAndForgivesLostWorkers(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)

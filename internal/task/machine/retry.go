@@ -115,9 +115,12 @@ func (c *Change) failAttempt(why string) error {
 }
 
 // endAttempt ends a failed attempt. If attempts remain, it queues the next one after the policy's
-// backoff. Otherwise the task fails.
+// backoff. Otherwise the task fails. The task of an agent's timers always gets another attempt.
 func (c *Change) endAttempt(why string) error {
 	t := &c.Task
+	if t.IsTimer() {
+		t.MaxAttempts = max(t.MaxAttempts, t.Attempt+1)
+	}
 	spec, err := DecodeSpec(t.Spec)
 	if err != nil || t.Attempt >= t.MaxAttempts {
 		c.OutOfAttempts = err == nil

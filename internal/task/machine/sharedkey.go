@@ -10,8 +10,8 @@ import (
 )
 
 // A user's window, a pool's worker and a service's replica get a new address with each process, so an idempotency
-// key of that address would not survive a restart. Equal requests of such processes therefore merge into one task
-// through [store.Task.SharedKey].
+// key of that address would not survive a restart. Such processes therefore share their keys through
+// [store.Task.SharedKey].
 //
 // Unlike a call, that task does not belong to the whole pool. A creator may complete its task, so a worker could then
 // complete a task that it has lost to another. The task lists its creators instead.
@@ -86,42 +86,3 @@ func (in AddCreator) apply(c *Change) error {
 	t.OtherCreators = strings.Join(append(kept, in.By.Identity), " ")
 	return nil
 }
-
-// freeSharedKey lets another process ask again for work that was not done.
-func (c *Change) freeSharedKey() {
-	if t := &c.Task; t.State.Over() && t.State != store.TaskCompleted {
-		t.SharedKey = ""
-	}
-}
-
-// FreedKey returns the shared key that a task was created with and does not hold now, or "".
-func FreedKey(t *store.Task) string {
-	if t.SharedKey != "" || !strings.Contains(t.Spec, `"shared_key":`) {
-		return ""
-	}
-	return SpecOf(t).SharedKey
-}
-
-// WantedKey returns the shared key that a retry should take back, or "". The caller looks up the task that holds
-// it, and passes that to [Change.TakeKeyBack].
-func (c *Change) WantedKey() string {
-	if !c.Before.State.Over() || c.Task.State.Over() {
-		return ""
-	}
-	return FreedKey(&c.Task)
-}
-
-// TakeKeyBack gives a retried task its shared key. If holder, the id of another task with that key, is not empty,
-// the task runs without the key, unless its retry has [Command.NeedsKey].
-func (c *Change) TakeKeyBack(holder string) error {
-	switch {
-	case holder == "":
-		c.Task.SharedKey = c.WantedKey()
-	case c.needsKey:
-		return wireerr.New(wireerr.KeyReused, "the task %s now holds its idempotency key; `gateway tasks retry %s` runs it all the same", holder, c.Task.ID)
-	}
-	return nil
-}
-
-// TakesKeyBack reports whether the change gives the task a shared key, which a concurrent write may take first.
-func (c *Change) TakesKeyBack() bool { return c.Before.SharedKey == "" && c.Task.SharedKey != "" }

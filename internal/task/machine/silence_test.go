@@ -94,7 +94,7 @@ func TestAnySignOfLifePostponesAReportTimeout(t *testing.T) {
 		{"an absent worker keeps its grace window", newTask(expired, reported, holderAbsentFor(10*time.Second)), due, resultsIn(dueAfter(50 * time.Second))},
 		{
 			"and loses the task at its end", newTask(expired, reported, holderAbsentFor(grace)), due,
-			resultsIn(retriesAfterBackoff, clockStopped, workerHasFailed).because("its worker did not reconnect in time"),
+			resultsIn(retriesAfterBackoff, clockStopped, workerHasFailed, workersLost(1)).because("its worker did not reconnect in time"),
 		},
 	})
 }

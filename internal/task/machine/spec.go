@@ -37,8 +37,10 @@ type Spec struct {
 	Watchers []string `json:"watchers,omitempty"`
 	// ByReplica lets the other replicas of the creator's pool or service get, follow and cancel the task.
 	ByReplica bool `json:"by_replica,omitempty"`
-	// SharedKey is the [store.Task.SharedKey] with which the task was created.
+	// SharedKey repeats a [store.Task.SharedKey] in the form of release 1.0.0. That release clears the task's key at a
+	// failure, and restores it from here at a retry.
 	SharedKey string `json:"shared_key,omitempty"`
+	store.KeptSpec
 	// BridgeWorkspaces are those that the credential of a bridge has named; see [BridgeWorkspaces].
 	BridgeWorkspaces []string `json:"bridge_workspaces,omitempty"`
 	// TokenFor is the identity for which the creator got a token.

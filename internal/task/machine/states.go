@@ -39,7 +39,7 @@ const (
 	Resume
 	// Retry begins a new attempt of a task that has ended.
 	Retry
-	// Interrupt returns a running resumable call to the queue, within its attempt.
+	// Interrupt returns a running resumable call, or a task that no handler has taken, to the queue within its attempt.
 	Interrupt
 	// Join completes a call that has not run, because another call has read its event.
 	Join

@@ -18,7 +18,7 @@ func TestRulesThatFollowEveryInput(t *testing.T) {
 	replaced := func(task *store.Task) { task.ContextID, task.Gate = "chat", store.GateReplaced }
 	checkSteps(t, []stepCase{
 		{"an obsolete input changes nothing", newTask(), machine.Obsolete{}, isUnchanged},
-		{"a cancelled task frees its key", newTask(sharedKey("key")), operationBy(theCaller, doCancel), resultsIn(endsIn(store.TaskCancelled), sharedKey(""))},
+		{"a cancelled task keeps its key", newTask(sharedKey("key")), operationBy(theCaller, doCancel), resultsIn(endsIn(store.TaskCancelled))},
 		{"a replaced call does not run again", newCall(inState(store.TaskCancelled), replaced), operationBy(theCaller, doRetry), isRefused(wireerr.InvalidArgument)},
 		{"a hold stays", newCall(oldHold), assign, resultsIn(goesToWorker)},
 		{

@@ -41,29 +41,16 @@ type endMessage struct {
 	Reason   string `json:"reason"`
 }
 
-// messagesOf returns the messages that a task's creator has asked for at an end. They depend only on the end and on the
-// task's immutable fields, so the router recognises a retry. Their sender is the creator, as which no other client can send.
-func (s *Service) messagesOf(t *store.Task, end store.TaskEnd) (messages []*envelope.Envelope) {
+// messagesOf returns the messages that a task's creators have asked for at an end. They depend only on the end and on the
+// task's immutable fields, so the router recognises a retry. Their sender is a creator, as which no other client can send.
+func (s *Service) messagesOf(t *store.Task, end store.TaskEnd) []*envelope.Envelope {
 	spec, status := machine.SpecOf(t), string(end.State)
-	// The time tells two ends of one attempt apart, if a failover of the database has undone the first.
-	common := envelope.Envelope{Source: t.Creator, Workspace: t.Workspace, MessageID: fmt.Sprintf("%s-%d-%d", t.ID, end.Attempt, end.AtMS)}
-	if traceparent := cmp.Or(s.o.Traces.TraceparentOfWhole(t), spec.Traceparent); traceparent != "" {
-		common.Metadata = map[string]string{"traceparent": traceparent}
-	}
-	if spec.Notify && !s.erasedWithCreator(t, spec.Viewer) {
-		e := common
-		e.Topic, e.Subject, e.Metadata = t.Creator, "task."+status, map[string]string{"attempt": strconv.Itoa(int(end.Attempt))}
-		maps.Copy(e.Metadata, common.Metadata)
-		e.Payload = encode(endMessage{
-			TaskID: t.ID, TaskType: t.Type, Status: status, Reason: diagnostic.Clean(end.Reason, diagnostic.Limit(s.o.MaxPayload())),
-		})
-		messages = append(messages, &e)
-	}
+	messages := s.endMessages(t, spec, end, creatorsOf(t))
 	if done := spec.Done; done != nil && (len(done.On) == 0 || slices.Contains(done.On, int32(taskwire.Status(end.State)))) {
 		if spec.Metadata == nil {
 			spec.Metadata = map[string]string{}
 		}
-		e := common
+		e := s.envelopeOf(t, spec, end)
 		e.Topic, e.Type = "event::"+t.Workspace, int32(aetherv1.MessageType_MESSAGE_TYPE_EVENT)
 		e.Roles = spec.UserRoles.Of(acl.PersonOf(t.Creator)) // a trigger checks that she may call its target
 		e.Payload = encode(completion{
@@ -72,6 +59,35 @@ func (s *Service) messagesOf(t *store.Task, end store.TaskEnd) (messages []*enve
 				TaskID: t.ID, Status: status, TaskType: t.Type, CorrelationID: t.CorrelationID, RootTaskID: t.RootID, Metadata: spec.Metadata,
 			},
 		})
+		messages = append(messages, &e)
+	}
+	return messages
+}
+
+// envelopeOf returns what the messages about one end have in common.
+func (s *Service) envelopeOf(t *store.Task, spec *machine.Spec, end store.TaskEnd) envelope.Envelope {
+	// The time tells two ends of one attempt apart, if a failover of the database has undone the first.
+	e := envelope.Envelope{Source: t.Creator, Workspace: t.Workspace, MessageID: fmt.Sprintf("%s-%d-%d", t.ID, end.Attempt, end.AtMS)}
+	if traceparent := cmp.Or(s.o.Traces.TraceparentOfWhole(t), spec.Traceparent); traceparent != "" {
+		e.Metadata = map[string]string{"traceparent": traceparent}
+	}
+	return e
+}
+
+// endMessages returns the message about an end for each of some creators, if the task has notify.
+func (s *Service) endMessages(t *store.Task, spec *machine.Spec, end store.TaskEnd, creators []string) (messages []*envelope.Envelope) {
+	if !spec.Notify || s.erasedWithCreator(t, spec.Viewer) {
+		return nil
+	}
+	common, status := s.envelopeOf(t, spec, end), string(end.State)
+	payload := encode(endMessage{
+		TaskID: t.ID, TaskType: t.Type, Status: status, Reason: diagnostic.Clean(end.Reason, diagnostic.Limit(s.o.MaxPayload())),
+	})
+	for _, creator := range creators {
+		e := common
+		e.Source, e.Topic, e.Subject, e.Payload = creator, creator, "task."+status, payload
+		e.Metadata = map[string]string{"attempt": strconv.Itoa(int(end.Attempt))}
+		maps.Copy(e.Metadata, common.Metadata)
 		messages = append(messages, &e)
 	}
 	return messages

@@ -56,7 +56,7 @@ func (s *Service) NotifyCreator(before, after *store.Task) {
 
 // recipientsOf returns who gets the notices of a task's states. It names no window twice.
 func recipientsOf(t *store.Task) []string {
-	creators := append([]string{t.Creator}, strings.Fields(t.OtherCreators)...)
+	creators := creatorsOf(t)
 	switch viewer := machine.ViewerOf(t); {
 	case viewer == "":
 		return creators
@@ -65,6 +65,10 @@ func recipientsOf(t *store.Task) []string {
 	default:
 		return append(creators, "us::"+viewer)
 	}
+}
+
+func creatorsOf(t *store.Task) []string {
+	return append([]string{t.Creator}, strings.Fields(t.OtherCreators)...)
 }
 
 // NotifyRepeater sends the state of a task that runs or has ended to one creator, which has repeated the task's request.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"sync"
 
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -45,6 +46,31 @@ func (b *settledEnds) take() (ends []store.TaskEnd) {
 func (s *Service) AnnounceEnd(t *store.Task) {
 	if s.o.Emit != nil && machine.AnnouncesEnd(t) {
 		s.sendEnd(t, t.End(), func(err error) { s.o.Errors.LogFailure("the message about a task's end is delayed", err) })
+	}
+}
+
+// SendEndTo sends the message about a task's end to a creator that may have asked for it only after that end. It does
+// nothing for a task that is open or lacks notify. No sweep repeats this message, so SendEndTo waits for the log.
+func (s *Service) SendEndTo(ctx context.Context, t *store.Task, creator string) *wireerr.Error {
+	if !t.State.Over() {
+		return nil
+	}
+	messages := s.endMessages(t, machine.SpecOf(t), t.End(), []string{creator})
+	if len(messages) == 0 {
+		return nil
+	}
+	to, err := address.Parse(creator)
+	if err != nil {
+		return wireerr.New(wireerr.InvalidArgument, "notify: %v", err)
+	}
+	result := make(chan *wireerr.Error, 1)
+	s.o.Emit(to, messages[0], func(rejected *wireerr.Error) { result <- rejected })
+	defer permit.Yield(ctx)()
+	select {
+	case rejected := <-result:
+		return rejected
+	case <-ctx.Done():
+		return wireerr.New(wireerr.Unavailable, "the log has not confirmed the message about the end of the task %s", t.ID)
 	}
 }
 

@@ -48,6 +48,7 @@ func (s *Service) CountOpen(ctx context.Context, f store.TaskFilter, token strin
 }
 
 // openCalls returns a page of the open calls or tasks that match a filter, and the token of the next page.
+// The page omits what [Service.spareTimers] removes.
 func (s *Service) openCalls(ctx context.Context, f store.TaskFilter, token string) (calls []store.Task, next string, rejected *wireerr.Error) {
 	f.Calls, f.Active = !f.NoCalls, true
 	key := pagetoken.KeyOf(&f)
@@ -62,7 +63,8 @@ func (s *Service) openCalls(ctx context.Context, f store.TaskFilter, token strin
 	if len(calls) == taskwire.MaxPage {
 		next = pagetoken.Encode(writer.PageAfter(calls), key)
 	}
-	return calls, next, nil
+	calls, rejected = s.spareTimers(&f, calls)
+	return calls, next, rejected
 }
 
 // namesCleanup reports whether a filter means a clean-up that it matches: by its id, or by an agent that is not also

@@ -1,7 +1,6 @@
 package operator
 
 import (
-	"cmp"
 	"context"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -46,25 +45,21 @@ func (s *Service) Command(ctx context.Context, id string, command machine.Comman
 	if id == "" || len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
-	t, err := s.o.Turns.Request(ctx, id, writer.Update{Input: writer.Always(command)})
+	input := func(t *store.Task) (machine.Input, error) {
+		if rejected := s.checkNamedTimer(t); command.Event == machine.Cancel && rejected != nil {
+			return nil, rejected
+		}
+		return command, nil
+	}
+	t, err := s.o.Turns.Request(ctx, id, writer.Update{Input: input})
 	if err != nil {
 		return nil, err
 	}
 	moved := &Moved{s.o.Queries.InfoAfterChange(t), s.o.Waits.UnhandledEvents(ctx, t)}
 	if command.Event == machine.Retry {
-		moved.Warning = cmp.Or(s.keyWarning(ctx, t), retryWarning(t))
+		moved.Warning = retryWarning(t)
 	}
 	return moved, nil
-}
-
-// keyWarning returns the warning about a retried task that could not take its shared key back, or "".
-func (s *Service) keyWarning(ctx context.Context, t *store.Task) string {
-	key := machine.FreedKey(t)
-	if key == "" {
-		return ""
-	}
-	holder, _ := s.o.Writer.KeyHolder(ctx, key) // the retry is stored, so a failure only leaves the name out
-	return "its idempotency key now belongs to " + cmp.Or(holder, "another task") + ", which has the same request; the work may be done twice"
 }
 
 // Steps returns up to limit steps of any call, for an operator. They are ordered by name, and begin

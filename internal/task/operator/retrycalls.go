@@ -144,7 +144,7 @@ func (s *Service) retryCall(ctx context.Context, listed *store.Task, r *BulkRetr
 		if listed.Held() {
 			return machine.RetryHeld{Reason: r.Reason}, nil
 		}
-		retry := machine.Command{Event: machine.Retry, Reason: r.Reason, NeedsKey: true}
+		retry := machine.Command{Event: machine.Retry, Reason: r.Reason}
 		if !t.IsCall() { // it has neither steps nor a conversation, so each attempt runs its handler from the start
 			return retry, nil
 		}

@@ -4,6 +4,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/cascade"
+	"github.com/aether-gateway/gateway/internal/task/control"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/journal"
@@ -28,6 +29,7 @@ type Options struct {
 	Events        *taskevent.Service
 	Journals      *journal.Service
 	Conversations *conversation.Service
+	Controls      *control.Controls
 
 	// The options of package task describe these fields.
 	Store store.Tasks

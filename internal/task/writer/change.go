@@ -109,9 +109,6 @@ func (s *Service) Decide(ctx context.Context, t *store.Task, u Update) (c *machi
 	if err := s.startAgain(ctx, c); err != nil {
 		return nil, nil, err
 	}
-	if err := s.takeKeyBack(ctx, c); err != nil {
-		return nil, nil, err
-	}
 	if u.Events != nil {
 		events, err = u.Events(t)
 	}

@@ -12,9 +12,8 @@ import (
 )
 
 var (
-	errDown        = errors.New("the store is down")
-	errUniqueIndex = errors.New("another task has the shared key")
-	errNotAlone    = errors.New("the write must not share a transaction")
+	errDown     = errors.New("the store is down")
+	errNotAlone = errors.New("the write must not share a transaction")
 )
 
 // database is the part of the task store that the writer reaches, in memory. Unlike SQLite, it can lose its last
@@ -155,14 +154,11 @@ func (db *database) save(w *store.TaskWrite) error {
 	t := &w.Task
 	r := db.rows[t.ID]
 	_, conflicts := db.existing(t, !w.Create)
-	takesKey := !w.Create && t.SharedKey != "" && r.task.SharedKey == ""
 	switch {
-	case !w.Alone && (takesKey || t.Launch != "" || w.Restart != nil || w.Admission != nil || w.Joins()):
+	case !w.Alone && (t.Launch != "" || w.Restart != nil || w.Admission != nil || w.Joins()):
 		return errNotAlone
 	case w.Admission != nil && slices.ContainsFunc(db.controls, func(c store.AgentControl) bool { return c.Paused }):
 		return store.ErrHeldBack
-	case conflicts && takesKey:
-		return errUniqueIndex
 	case conflicts, !w.Create && !r.accepts(w):
 		return nil
 	case w.Restart != nil && w.Restart.JournalLength != nil && *w.Restart.JournalLength < int64(len(r.records)):

@@ -29,11 +29,7 @@ func (s *Service) write(ctx context.Context, c *machine.Change, events []store.T
 	if s.o.Controls.Governs(c.Before, &c.Task) {
 		return w, s.o.Controls.SaveAssignment(ctx, c.Before, w)
 	}
-	commit := s.Commit
-	if c.TakesKeyBack() {
-		commit = s.saveWithKey
-	}
-	err := commit(ctx, w)
+	err := s.Commit(ctx, w)
 	if errors.Is(err, store.ErrActive) && c.Relaunches() && c.CancelRelaunch() == nil {
 		return s.write(ctx, c, nil, Update{})
 	}

@@ -162,6 +162,7 @@ func TestStalledTransactionTimesOut(t *testing.T) {
 
 func TestRepeatedCreationGetsTheExistingTask(t *testing.T) {
 	withWriter(t, func(f *fixture) {
+		holdsKey := func(t *store.Task) { t.Owner, t.SharedKey = "", "order-7" }
 		f.create("first", holdsKey)
 		w := creation("second", holdsKey)
 		if err := f.Commit(f.ctx, w); err != nil || w.Done || w.Task.ID != "first" {

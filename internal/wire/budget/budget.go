@@ -1,5 +1,5 @@
-// Package budget bounds the memory that requests and unread frames hold, in all and for each caller. It
-// also estimates the decoded size of JSON and protobuf, so that a request is charged before it is decoded.
+// Package budget bounds the memory that requests hold, and separately that of unread frames, in all and for each
+// caller. It also estimates the decoded size of JSON and protobuf, so that a request is charged before it is decoded.
 //
 // The ordinary queues of deliveries have a budget of their own, in package delivery.
 package budget
@@ -28,6 +28,8 @@ const (
 // thus gets half of the budget for small requests, and about a third for large ones.
 type Budget struct {
 	limit int64
+	// unread is the budget of [Claim.Unread]. It is nil in that budget itself.
+	unread *Budget
 
 	mu    sync.Mutex
 	total int64
@@ -36,12 +38,15 @@ type Budget struct {
 	reservations reservations
 }
 
-// New returns a budget of limit bytes; 0 selects [Default].
+// New returns a budget of limit bytes for requests, and as many for unread frames; 0 selects [Default].
 func New(limit int64) *Budget {
 	if limit <= 0 {
 		limit = Default
 	}
-	return &Budget{limit: limit, held: map[string]int64{}, reservations: reservations{held: map[string]int64{}}}
+	return &Budget{
+		limit: limit, held: map[string]int64{}, reservations: reservations{held: map[string]int64{}},
+		unread: &Budget{limit: limit, held: map[string]int64{}},
+	}
 }
 
 // Claim is the charge of one request or session. It is safe for concurrent use, and must be released.
@@ -61,6 +66,17 @@ func (b *Budget) Claim(caller string) *Claim {
 		return nil
 	}
 	return &Claim{of: b, caller: caller}
+}
+
+// Unread returns an empty claim of the same caller for output that a client has yet to read. The client decides how
+// long that takes, so such claims have a budget of their own, and never throttle a request. A caller that holds nothing
+// in that budget always finds room, so stalled callers cannot stop one that reads. c must be the claim of a request,
+// and the result does not support [Claim.Reserve].
+func (c *Claim) Unread() *Claim {
+	if c == nil {
+		return nil
+	}
+	return c.of.unread.Claim(c.caller)
 }
 
 // Grow charges n more bytes. It is ERR_RATE_LIMITED if they do not fit now, and ERR_PAYLOAD_TOO_LARGE
@@ -84,6 +100,9 @@ func (c *Claim) checkRoom(n int64) *wireerr.Error {
 	own, needed := c.bytes+n, b.held[c.caller]-c.bytes
 	if most := b.limit / 2; own > most {
 		return wireerr.New(wireerr.PayloadTooLarge, "the request needs %d bytes of memory once it is decoded; the limit is %d", own, most)
+	}
+	if b.unread == nil && b.held[c.caller] == 0 {
+		return nil
 	}
 	if own > small {
 		needed = 2*needed + own/2

@@ -143,3 +143,23 @@ func FuzzMeasure(f *testing.F) {
 		}
 	})
 }
+
+func TestUnreadOutputStopsNeitherRequestsNorACallerThatReads(t *testing.T) {
+	t.Parallel()
+	b := New(0)
+	stalled := b.Claim("ann").Unread()
+	stalled.Adjust(Default)
+	if err := b.Claim("ann").Grow(Default / 4); err != nil {
+		t.Errorf("a request: %v", err)
+	}
+	reader := b.Claim("bob").Unread()
+	if err := reader.Grow(1 << 20); err != nil {
+		t.Errorf("the first output of a caller: %v", err)
+	}
+	if err := reader.Grow(1); err == nil || err.Code != wireerr.RateLimited {
+		t.Errorf("further output of that caller: %v", err)
+	}
+	if err := b.Claim("eve").Unread().Grow(Default); err == nil || err.Code != wireerr.PayloadTooLarge {
+		t.Errorf("output that can never fit: %v", err)
+	}
+}

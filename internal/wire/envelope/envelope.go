@@ -24,6 +24,8 @@ const (
 	Progress   Kind = 1
 	Marker     Kind = 2
 	DeadLetter Kind = 3
+	// DroppedRequest tells the session at its address that no reply will follow a request.
+	DroppedRequest Kind = 4
 )
 
 // Field numbers of aether.v1.MessageEnvelope.
@@ -53,6 +55,7 @@ const (
 	fieldAwaitReply  = 272
 	fieldRoles       = 390
 	fieldOwnerScoped = 500
+	fieldFirstStored = 620
 )
 
 // ReplayOf is the metadata key that marks an operator's replay. Its value is the id of the
@@ -100,13 +103,15 @@ type Envelope struct {
 	OwnerScoped bool
 	// Hops counts the handlers in a row that have sent a message to cause this one.
 	Hops uint32
-	// AwaitsReply marks a tracked request.
+	// AwaitsReply marks a request whose sender must learn that it was dropped.
 	AwaitsReply bool
 	// Tracking is the aether.v1.TrackingMode of a tracked send, or 0. UntilMS is its deadline.
 	Tracking uint8
 	UntilMS  int64
 	// Roles are those of a sending user. None is empty.
 	Roles []string
+	// FirstStoredMS is set in the replay of a dead letter. It is the TimestampMS of the first message.
+	FirstStoredMS int64
 }
 
 // Append appends the encoded envelope to dst.
@@ -158,7 +163,7 @@ func (e *Envelope) Append(dst []byte) []byte {
 	if e.OwnerScoped {
 		dst = appendVarint(dst, fieldOwnerScoped, 1)
 	}
-	return dst
+	return appendVarint(dst, fieldFirstStored, uint64(e.FirstStoredMS))
 }
 
 // View is a decoded envelope. Its slices alias the parsed bytes.
@@ -179,9 +184,10 @@ type View struct {
 	Hops        uint32
 	AwaitsReply bool
 	// Replayed marks an operator's replay of an earlier message.
-	Replayed bool
-	Tracking uint8
-	UntilMS  int64
+	Replayed      bool
+	Tracking      uint8
+	UntilMS       int64
+	FirstStoredMS int64
 
 	raw          []byte
 	metadataSize int // the size of the metadata in a frame
@@ -300,6 +306,8 @@ func (v *View) setVarint(field uint32, val uint64) {
 		v.AwaitsReply = val != 0
 	case fieldUntil:
 		v.UntilMS = int64(val)
+	case fieldFirstStored:
+		v.FirstStoredMS = int64(val)
 	}
 }
 

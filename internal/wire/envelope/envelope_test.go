@@ -25,6 +25,7 @@ func drawEnvelope(t *rapid.T) envelope.Envelope {
 		Era: rapid.Uint32().Draw(t, "era"), Tracking: rapid.Uint8Range(0, 3).Draw(t, "tracking"), UntilMS: rapid.Int64().Draw(t, "until"),
 		ByRetention: rapid.Bool().Draw(t, "retention"), Roles: rapid.SliceOfN(rapid.StringN(1, 128, 128), 0, 3).Draw(t, "roles"),
 		AgentScoped: rapid.Bool().Draw(t, "agent scoped"), OwnerScoped: rapid.Bool().Draw(t, "owner scoped"), Hops: rapid.Uint32().Draw(t, "hops"),
+		FirstStoredMS: rapid.Int64().Draw(t, "first stored"),
 	}
 	if rapid.Bool().Draw(t, "on behalf") {
 		e.OnBehalf, _ = proto.Marshal(&aetherv1.PrincipalRef{PrincipalType: "user", PrincipalId: text.Draw(t, "principal")})
@@ -53,7 +54,7 @@ func generated(e *envelope.Envelope) *aetherv1.MessageEnvelope {
 		Metadata: e.Metadata, Workspace: e.Workspace, MessageId: e.MessageID, Subject: e.Subject, Topic: e.Topic,
 		Origin: e.Origin, OriginSeq: e.Seq, ExpiresAtMs: e.ExpiresAtMS, Kind: aetherv1.MessageEnvelope_Kind(e.Kind), MessageIdDrawn: e.Drawn, WorkspaceEra: e.Era,
 		Tracking: aetherv1.TrackingMode(e.Tracking), TrackedUntilMs: e.UntilMS, ExpiresByRetention: e.ByRetention, Roles: e.Roles,
-		AgentScopedId: e.AgentScoped, OwnerScopedId: e.OwnerScoped, Hops: e.Hops,
+		AgentScopedId: e.AgentScoped, OwnerScopedId: e.OwnerScoped, Hops: e.Hops, FirstStoredMs: e.FirstStoredMS,
 	}
 }
 
@@ -99,7 +100,7 @@ func checkFrame(t *rapid.T, v *envelope.View, e *envelope.Envelope, d envelope.D
 		OnBehalfSubject: onBehalf(e),
 		SourceTopic:     e.Source, Payload: e.Payload, MessageType: aetherv1.MessageType(e.Type), Workspace: e.Workspace,
 		MessageId: e.MessageID, TimestampMs: e.TimestampMS, Topic: e.Topic, DeliveryId: d.ID,
-		Redelivered: d.Redelivered, Subject: e.Subject, Metadata: e.Metadata, Roles: e.Roles,
+		Redelivered: d.Redelivered, Subject: e.Subject, Metadata: e.Metadata, Roles: e.Roles, FirstStoredMs: e.FirstStoredMS,
 	}
 	if e.AgentScoped {
 		want.Key = v.Key() // key_test.go checks its value

@@ -22,6 +22,7 @@ const (
 	frameFailed      = 108
 	frameKey         = 270
 	frameRoles       = 390
+	frameFirstStored = 620
 )
 
 // Delivery holds the fields of a frame that do not come from the envelope.
@@ -64,7 +65,7 @@ func (v *View) AppendFrame(dst []byte, d Delivery) []byte {
 	if v.rolesSize > 0 {
 		dst = v.appendRepeated(dst, fieldRoles, frameRoles)
 	}
-	return dst
+	return appendVarint(dst, frameFirstStored, uint64(v.FirstStoredMS))
 }
 
 // FrameSize returns the number of bytes that AppendFrame appends.
@@ -85,6 +86,7 @@ func (v *View) messageSize(d Delivery) int {
 		sizeBytes(frameSubject, v.Subject) +
 		sizeVarint(frameFailed, uint64(d.Failed)) +
 		sizeBytes(frameKey, v.explicitKey()) +
+		sizeVarint(frameFirstStored, uint64(v.FirstStoredMS)) +
 		v.metadataSize + int(v.rolesSize)
 	if d.Redelivered || v.Replayed {
 		n += sizeVarint(frameRedelivered, 1)

@@ -189,7 +189,7 @@ var table = []Entry{
 	},
 	{
 		KeyReused, false, false, Client, codes.AlreadyExists,
-		"The idempotency key was used for another grant subject, or for a call with another target, payload or conversation.",
+		"The idempotency key was used for another task or call, such as one with another target, payload or grant subject.",
 	},
 	{
 		StaleQuestion, false, false, Client, codes.FailedPrecondition,

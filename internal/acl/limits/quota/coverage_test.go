@@ -20,6 +20,7 @@ const (
 	byDeployment = "a fixed number of rows per partition or deployment"
 	byAddresses  = "a small row per address: limits.addresses_per_workspace and streams.retention.max_age"
 	byMessages   = "a small part of each message in the log, which counts"
+	byLetters    = "a dead letter counts, and is always stored because it replaces a message that has counted"
 	byTokens     = "a small row per user or workspace that a credential names"
 	byAudit      = "truncated records at a limited rate: audit.retention"
 	byTasks      = "a fixed size per task, which counts"
@@ -53,10 +54,11 @@ var exemptTables = map[string]string{
 	"witnesses":          "a small row per commit, which the indexer removes within seconds",
 	"stored":             byCounts, "stored_upto": byDeployment,
 	"task_counts": "the counts of tasks", "kv_accounts": "the counts of keys", "workspace_bytes": "the counts of other kinds",
+	"dead_letter_counts": "the counts of dead letters", "dead_letter_mark": byDeployment,
 }
 
 // countedTables are those whose counts the usage tests of the store check.
-var countedTables = []string{"tasks", "task_events", "call_steps", "call_failures", "call_journal", "call_inputs", "call_state", "call_histories", "kv", "cards", "grants", "files", "call_words", "private_reports"}
+var countedTables = []string{"tasks", "task_events", "call_steps", "call_failures", "call_journal", "call_inputs", "call_state", "call_histories", "kv", "cards", "grants", "files", "call_words", "private_reports", "task_keys", "dead_letters"}
 
 // unguardedWrites has the bound of each write of the store that [guarded] does not override.
 var unguardedWrites = map[string]string{
@@ -64,11 +66,12 @@ var unguardedWrites = map[string]string{
 
 	"AddCopies": byMessages, "AddListing": byMessages, "SetSizes": byMessages, "EraseCopies": byMessages, "ReleaseCopies": byMessages, "RetireCopies": byMessages,
 	"AnnounceForwarders": byOperator, "DefineForwarder": byOperator, "RenameForwarder": byOperator, "ReplaceCopyMark": byDeployment,
+	"AddDeadLetters": byLetters, "ImportDeadLetters": byLetters, "EraseDeadLetters": noGrowth,
 	"AddLosses": "one row for each workspace and kind",
 
 	"AddRule": byOperator, "SetSuccessor": byOperator, "CreateAPIKey": byOperator, "PutImplementation": byOperator, "Revoke": byOperator,
 	"RevokeAPIKey": byOperator, "OverrideMembership": byOperator, "ReplayPosition": byOperator, "KeepUnread": byOperator, "ChangeAgentControl": byOperator,
-	"AddDeadLetterLosses": byTokens, "ReplacePlacement": byDeployment, "SettlePlacement": byDeployment, "RememberRetention": byDeployment, "ReplaceTriggerRecord": byOperator,
+	"ReplacePlacement": byDeployment, "SettlePlacement": byDeployment, "RememberRetention": byDeployment, "ReplaceTriggerRecord": byOperator,
 	"BeginSession": byAddresses, "ResumeSession": byAddresses, "TouchSessions": byAddresses, "Commit": byAddresses,
 	"CommitPast": byAddresses, "RewindPositions": byAddresses, "ChangePool": byAddresses, "SwapPool": byAddresses,
 	"AdvanceIndex": byMessages, "ResetIndex": byMessages, "PruneBacklog": byMessages, "ChangeRetries": byMessages,

@@ -40,7 +40,6 @@ type LogUsage interface {
 	QuotaFallback() string
 	// RecountMessages waits briefly until the figures omit the messages that have been finished lately.
 	RecountMessages(ctx context.Context)
-	DeadLetterBytes(ctx context.Context) (map[string]int64, error)
 }
 
 // Options configure a [Meter]. All but Limit are required.
@@ -62,10 +61,9 @@ type Meter struct {
 
 	mu sync.RWMutex
 	// accounts has the workspaces that have bytes in the store, or recent writes.
-	accounts    map[string]*account
-	deadLetters map[string]int64
-	reads       uint64 // the number of the last read of the store that began
-	polled      uint64 // the number of the last poll that succeeded
+	accounts map[string]*account
+	reads    uint64 // the number of the last read of the store that began
+	polled   uint64 // the number of the last poll that succeeded
 }
 
 // account is this gateway's view of one workspace's usage. Meter.mu guards it.
@@ -105,11 +103,10 @@ func (m *Meter) Limit() int64 { return m.o.Limit }
 func (m *Meter) BesideMessages(workspace string) int64 {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-	bytes := m.deadLetters[workspace]
 	if a := m.accounts[workspace]; a != nil {
-		bytes += a.stored + a.unseen()
+		return a.stored + a.unseen()
 	}
-	return bytes
+	return 0
 }
 
 // account returns a workspace's account. The lock is held.
@@ -133,7 +130,7 @@ func (m *Meter) exempt(w write) bool { return m.o.Limit <= 0 || w.workspace == "
 
 // room returns the bytes that a write's workspace may have in the store. The lock is held.
 func (m *Meter) room(w write) int64 {
-	room := m.o.Limit - m.log.MessageBytes(w.workspace) - m.deadLetters[w.workspace]
+	room := m.o.Limit - m.log.MessageBytes(w.workspace)
 	if w.purpose != newWork {
 		room += m.log.ForwardedBytes(w.workspace)
 	}

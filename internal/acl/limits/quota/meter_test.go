@@ -60,7 +60,7 @@ func (s *slowStore) write(ctx context.Context, m *Meter, bytes int64) error {
 }
 
 // fixedLog has the bytes of the workspace "w" in the log.
-type fixedLog struct{ messages, deadLetters atomic.Int64 }
+type fixedLog struct{ messages atomic.Int64 }
 
 func (*fixedLog) ForwardedBytes(string) int64           { return 0 }
 func (*fixedLog) QuotaFallback() string                 { return "" }
@@ -68,10 +68,6 @@ func (*fixedLog) RecountMessages(context.Context)       {}
 func (l *fixedLog) MessageBytes(workspace string) int64 { return l.AllMessageBytes()[workspace] }
 func (l *fixedLog) AllMessageBytes() map[string]int64 {
 	return map[string]int64{"w": l.messages.Load()}
-}
-
-func (l *fixedLog) DeadLetterBytes(context.Context) (map[string]int64, error) {
-	return map[string]int64{"w": l.deadLetters.Load()}, nil
 }
 
 func startMeter(t *testing.T, s store.Usage, log *fixedLog, gateways int) *Meter {
@@ -151,10 +147,9 @@ func TestLogAndStoreShareTheQuota(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, log := &slowStore{}, &fixedLog{}
 		m := startMeter(t, s, log, 2)
-		s.bytes.Store(1_000_000) // by another gateway
+		s.bytes.Store(2_500_000) // by another gateway
 		log.messages.Store(2_000_000)
-		log.deadLetters.Store(1_500_000)
-		time.Sleep(deadLetterInterval + time.Second)
+		time.Sleep(30 * storeInterval)
 		if got := m.BesideMessages("w"); got != 2_500_000 {
 			t.Errorf("messages see %d other bytes", got)
 		}
@@ -165,7 +160,7 @@ func TestLogAndStoreShareTheQuota(t *testing.T) {
 			t.Error(err)
 		}
 		all, err := m.Report(t.Context())
-		if u := all["w"]; err != nil || u.Total() != limit || u[Messages] != 2_000_000 || u[DeadLetters] != 1_500_000 {
+		if u := all["w"]; err != nil || u.Total() != limit || u[Messages] != 2_000_000 {
 			t.Errorf("the report is %v: %v", all, err)
 		}
 	})

@@ -8,10 +8,8 @@ import (
 )
 
 const (
-	// storeInterval is how often a meter reads the counts of all workspaces, and deadLetterInterval
-	// how often it reads the new dead letters.
-	storeInterval      = time.Second
-	deadLetterInterval = 30 * time.Second
+	// storeInterval is how often a meter reads the counts of all workspaces.
+	storeInterval = time.Second
 	// idleFactor lengthens an interval to a multiple of the last poll's duration, so that polls take
 	// a small part of the store's time with any number of workspaces.
 	idleFactor  = 50
@@ -27,10 +25,7 @@ func (m *Meter) Start(log LogUsage) []maintenance.Job {
 		return nil
 	}
 	_ = m.pollStore(context.Background()) // the next poll reports a lasting failure
-	return []maintenance.Job{
-		{Name: "read the storage usage", Every: storeInterval, Run: paced(m.pollStore)},
-		{Name: "read the size of dead letters", Every: deadLetterInterval, Run: paced(m.pollDeadLetters)},
-	}
+	return []maintenance.Job{{Name: "read the storage usage", Every: storeInterval, Run: paced(m.pollStore)}}
 }
 
 // paced skips the polls that are due within idleFactor times the duration of the last good one.
@@ -77,16 +72,4 @@ func (m *Meter) pollStore(ctx context.Context) error {
 	}
 	m.polled = read
 	return nil
-}
-
-func (m *Meter) pollDeadLetters(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, pollTimeout)
-	defer cancel()
-	bytes, err := m.log.DeadLetterBytes(ctx)
-	if err == nil {
-		m.mu.Lock()
-		defer m.mu.Unlock()
-		m.deadLetters = bytes
-	}
-	return err
 }

@@ -2,22 +2,14 @@ package quota
 
 import (
 	"context"
-	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// The kinds of data in the log.
-const (
-	Messages    store.UsageKind = "messages"
-	DeadLetters store.UsageKind = "dead_letters"
-)
+// Messages is the kind of data that is in the log.
+const Messages store.UsageKind = "messages"
 
-// deadLetterTimeout bounds how long a report waits for the log.
-const deadLetterTimeout = time.Second
-
-// Report returns the current usage of all workspaces that have bytes, also without a limit. While
-// the log is unavailable, it has the last count of the dead letters.
+// Report returns the current usage of all workspaces that have bytes, also without a limit.
 func (m *Meter) Report(ctx context.Context) (map[string]store.WorkspaceUsage, error) {
 	m.log.RecountMessages(ctx)
 	return m.Estimate(ctx)
@@ -29,23 +21,14 @@ func (m *Meter) Estimate(ctx context.Context) (map[string]store.WorkspaceUsage, 
 	if err != nil {
 		return nil, err
 	}
-	add := func(kind store.UsageKind, counts map[string]int64) {
-		for workspace, bytes := range counts {
-			if bytes <= 0 {
-				continue
-			}
-			if all[workspace] == nil {
-				all[workspace] = store.WorkspaceUsage{}
-			}
-			all[workspace][kind] = bytes
+	for workspace, bytes := range m.log.AllMessageBytes() {
+		if bytes <= 0 {
+			continue
 		}
+		if all[workspace] == nil {
+			all[workspace] = store.WorkspaceUsage{}
+		}
+		all[workspace][Messages] = bytes
 	}
-	add(Messages, m.log.AllMessageBytes())
-	ctx, cancel := context.WithTimeout(ctx, deadLetterTimeout)
-	defer cancel()
-	_ = m.pollDeadLetters(ctx)
-	m.mu.RLock()
-	defer m.mu.RUnlock()
-	add(DeadLetters, m.deadLetters)
 	return all, nil
 }

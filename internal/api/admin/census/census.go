@@ -112,13 +112,7 @@ func New(o Options) *Census {
 		slices.SortFunc(queues, LongestFirst)
 		return queues, err
 	}
-	c.deadLetters.count = func(ctx context.Context) (int, error) {
-		n, err := o.DeadLetters.Count(ctx)
-		if errors.Is(err, deadletter.ErrNoQueue) {
-			return 0, nil
-		}
-		return n, err
-	}
+	c.deadLetters.count = o.DeadLetters.Count
 	return c
 }
 

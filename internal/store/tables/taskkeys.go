@@ -1,0 +1,102 @@
+package tables
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// The table task_keys has the shared keys of deleted tasks. A trigger skips the insert of a task with such a key, so a
+// new task needs no read.
+
+const (
+	withSharedKey = `where shared_key = $1 and shared_key <> ''`
+	selectKeptKey = `select task_id, workspace, ended_at, spec from task_keys where shared_key = $1`
+	selectHeldKey = `select 1 from tasks ` + withSharedKey + ` union all select 1 from task_keys where shared_key = $1`
+
+	expireKeptKeys = `delete from task_keys where shared_key in (select shared_key from task_keys where ended_at < $1 order by ended_at limit $2)`
+	purgedKeptKeys = `delete from task_keys where shared_key in (select shared_key from task_keys where workspace = $1 limit $2)
+		and exists (select 1 from workspaces where name = $1 and deleted_at is not null)`
+
+	insertKeptKey = `insert into task_keys (shared_key, task_id, workspace, ended_at, spec) `
+)
+
+var selectBySharedKey = selectTasks + withSharedKey
+
+var keepKeys = &Bulk{
+	Row:  insertKeptKey + `values ($1, $2, $3, $4, $5)`,
+	Rows: insertKeptKey + `select * from unnest($1::text[], $2::text[], $3::text[], $4::bigint[], $5::text[])`,
+}
+
+// HasSharedKey implements [store.TaskKeys].
+func (t *Tables) HasSharedKey(ctx context.Context, key string) (bool, error) {
+	var one int64
+	return t.readRow(ctx, "look up the key of a task", selectHeldKey, []any{key}, &one)
+}
+
+// taskBySharedKey reads in the order in which an expiry moves a key, so it cannot miss one.
+func (t *Tables) taskBySharedKey(ctx context.Context, key string) (store.Task, bool, error) {
+	task, found, err := t.task(ctx, selectBySharedKey, key)
+	if found || err != nil {
+		return task, found, err
+	}
+	var ended int64
+	found, err = t.readRow(ctx, "read the key of a deleted task", selectKeptKey, []any{key}, &task.ID, &task.Workspace, &ended, &task.Spec)
+	if found {
+		task.State, task.SharedKey, task.EndedAt = store.TaskCompleted, key, timeOf(ended)
+	}
+	return task, found, err
+}
+
+// expireCompleted deletes the tasks that have completed before a time, and keeps their shared keys.
+func (t *Tables) expireCompleted(ctx context.Context, before time.Time) (total int64, err error) {
+	const what = "expire completed tasks"
+	err = t.RequireFinal(ctx, store.VersionDeadLetters, what)
+	if _, notFinal := errors.AsType[*store.NotFinalError](err); notFinal {
+		return t.expire(ctx, what, deleteCompleted, before) // release 1.0.0 would neither find a kept key nor purge it
+	}
+	for removed := int64(expireBatch); err == nil && removed == expireBatch; total += removed {
+		err = t.db.Transact(ctx, what, func(w Writer) (err error) {
+			removed, err = replaceWithKeys(w, before)
+			return err
+		})
+		if err != nil {
+			return total, err
+		}
+	}
+	return total, err
+}
+
+// replaceWithKeys deletes a batch of completed tasks, and stores their shared keys.
+func replaceWithKeys(w Writer, before time.Time) (removed int64, err error) {
+	const returning = ` returning shared_key, id, workspace, ended_at, case when shared_key = '' then '' else spec end`
+	var keys, ids, workspaces, specs []string
+	var ends []int64
+	err = w.Query(deleteCompleted+returning, []any{millis(before), int64(expireBatch)}, func(scan Scan) error {
+		var key, id, workspace, spec string
+		var ended int64
+		err := scan(&key, &id, &workspace, &ended, &spec)
+		removed++
+		if key != "" {
+			keys, ids, workspaces = append(keys, key), append(ids, id), append(workspaces, workspace)
+			ends, specs = append(ends, ended), append(specs, keptPartOf(spec))
+		}
+		return err
+	})
+	if err != nil || len(keys) == 0 {
+		return removed, err
+	}
+	_, err = w.Bulk(keepKeys, len(keys), nil, keys, ids, workspaces, ends, specs)
+	return removed, err
+}
+
+// keptPartOf reduces a spec to a [store.KeptSpec]. An unreadable spec counts as empty.
+func keptPartOf(spec string) string {
+	var kept store.KeptSpec
+	_ = json.Unmarshal([]byte(spec), &kept)
+	encoded, _ := json.Marshal(kept) // it has only a string
+	return string(encoded)
+}
