@@ -31,16 +31,6 @@ async def test_empty_end_user_finds_no_other_users_data(world, caplog):
     assert warned == ["call", "questions"]
 
 
-async def test_empty_key_is_logged_once(world, caplog):
-    user = await world.user()
-    await user.call(world.pool, "hello")
-    await user.call(world.pool, "hello", key="a")
-    assert "key is empty" not in caplog.text
-    for _ in range(2):
-        await user.call(world.pool, "hello", key="")
-    assert caplog.text.count("key is empty") == 1
-
-
 async def test_stream_at_its_end_is_logged(world, caplog):
     user, stream = await world.user(), io.BytesIO()
     await user.call(world.pool, "empty", files=[aether.File(stream)])

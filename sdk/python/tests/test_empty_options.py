@@ -1,6 +1,10 @@
 """Options whose empty value turns off a protection."""
 
+import contextlib
+
 import pytest
+
+import aether
 
 
 def warned(caplog):
@@ -20,28 +24,38 @@ async def listener(world):
     return world.pool
 
 
+def refused_if(empty: bool) -> contextlib.AbstractContextManager[object]:
+    refusal = pytest.raises(aether.InvalidArgument, match="key is empty")
+    return refusal if empty else contextlib.nullcontext()
+
+
 @pytest.mark.parametrize("value", [None, "a", ""])
 async def test_options_of_a_caller(world, caplog, listener, value):
     agent = await world.agent()
     key, context = ({} if value is None else {name: value} for name in ("key", "context_id"))
     for _ in range(2):
-        answer = await agent.call(listener, "hello", **key, **context)
-        await answer.send("more", **key)
-        await agent.tasks.create(**({"key": "b"} if value else key))
-    expected = ["call: key", "call: context_id", "answer.send: key", "tasks.create: key"]
-    assert warned(caplog) == (expected if value == "" else [])
+        answer = await agent.call(listener, "hello", **context)
+        with refused_if(value == ""):
+            await agent.call(listener, "hello", **key)
+        with refused_if(value == ""):
+            await answer.send("more", **key)
+        with refused_if(value == ""):
+            await agent.tasks.create(**({"key": "b"} if value else key))
+    assert warned(caplog) == (["call: context_id"] if value == "" else [])
 
 
 @pytest.mark.parametrize("resumable", [False, True])
 @pytest.mark.parametrize("key", [{}, {"key": ""}])
-async def test_options_of_a_handler(world, caplog, listener, resumable, key):
+async def test_options_of_a_handler(world, listener, resumable, key):
     def handle(call):
         if call.data:  # The agent is its own tool.
             return {"content": []}
-        call.tool(agent.address, "refund", **key)
-        return call.call(listener, "hello").send("more", **key)
+        with refused_if(bool(key)):
+            call.tool(agent.address, "refund", **key)
+        with refused_if(bool(key)):
+            call.call(listener, "hello").send("more", **key)
+        return "done"
 
     agent = await world.agent()
     agent.serve(handle, resumable=resumable)
-    await (await (await world.user()).call(agent.address, "")).text()
-    assert warned(caplog) == (["call: key", "answer.send: key"] if key else [])
+    assert await (await (await world.user()).call(agent.address, "")).text() == "done"

@@ -1,6 +1,7 @@
 """The times of `in_order`, and its blocking form. test/conformance has its other rules."""
 
 import asyncio
+import dataclasses
 import queue
 import types
 
@@ -49,7 +50,7 @@ class Tries:
 async def test_backoff_doubles_up_to_thirty_seconds(monkeypatch):
     tries = Tries(monkeypatch)
     results = [tries.fail() for _ in range(20)]
-    assert results == [None] * 19 + [Settlement.dead_letter("busy")]
+    assert results == [None] * 19 + [dataclasses.replace(Settlement.dead_letter("busy"), tries=20)]
     # The jitter takes a tenth off each delay.
     assert tries.delays == [0.18, 0.36, 0.72, 1.44, 2.88, 5.76, 11.52, 23.04] + [27] * 11
 

@@ -122,10 +122,10 @@ async def test_a_gateway_that_lacks_extensions_ends_the_client(
     assert len(hits) == 1
 
 
-async def test_the_option_recover_requires_its_extension(world: World) -> None:
+async def test_a_client_that_recovers_requires_that_extension(world: World) -> None:
     async with ingress({"grpc-status": "0"}, ack_with(EXTENSIONS)) as (address, _):
         with pytest.raises(aether.Unsupported, match="it lacks urn:aether:recovery;"):
-            await world.user(addr=address, recover=True)
+            await world.user(addr=address)
 
 
 async def test_a_proxys_error_is_final_before_the_first_session(world):
@@ -137,7 +137,7 @@ async def test_a_proxys_error_is_final_before_the_first_session(world):
 @pytest.mark.parametrize("mark", [{}, {"aether-gateway": "1"}], ids=["proxy", "gateway"])
 async def test_only_a_marked_status_ends_a_session_for_good(world, mark):
     async with ingress({"grpc-status": "7"} | mark, ack_with(EXTENSIONS)) as (address, _):
-        client = await world.user(addr=address)
+        client = await world.user(addr=address, recover=False)
         assert (await notice(client, aether.notices.Disconnected)).final == bool(mark)
         await client.close(0)
 

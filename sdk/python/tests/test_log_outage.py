@@ -7,6 +7,7 @@ import pytest
 
 import aether
 from aether import proto as pb
+from aether._base.posts import PostSet
 from aether._connection import status
 from aether._connection.options import Options
 from aether._messages import outgoing, sender, throttle
@@ -24,13 +25,16 @@ class Outage:
         self.link = fake(draining=False)
         connection = fake(
             options=Options(**options),
+            waits_for_log=options.get("wait_for_log", False),
+            loose_posts=PostSet(),
             routes={},
             link=None,
             loop=asyncio.get_running_loop(),
             session=fake(max_payload=1000),
             notifier=fake(put=self.notices.append),
         )
-        self.sender, self.routes = sender.Sender(connection), connection.routes
+        self.sender = sender.Sender(connection, names_pool_work=lambda _: False)
+        self.routes = connection.routes
 
     async def advance(self, seconds):
         for _ in range(int(seconds * 10)):
@@ -139,19 +143,3 @@ async def test_close_waits_for_buffered_posts_and_reports_them(monkeypatch):
     assert len(outage.sender.close(reason)) == 1500
     outage.sender.finish(reason)
     assert len(outage.notices) == 1500
-
-
-@pytest.mark.parametrize(
-    ("waits", "behind_post", "warnings"), [(False, False, 1), (False, True, 1), (True, False, 0)]
-)
-async def test_log_names_wait_for_log_once(monkeypatch, caplog, waits, behind_post, warnings):
-    outage = Outage(monkeypatch, wait_for_log=waits)
-    results = []
-    for to in "ab":
-        if behind_post:
-            await outage.sender.post(to, "1", {})
-        results.append((await outage.sender.submit(to, "2", {})).result)
-        await outage.advance(125)
-        outage.blocked_from = 0
-    assert all("wait_for_log" not in result.exception().message for result in results)
-    assert caplog.text.count("wait_for_log=True") == warnings

@@ -13,8 +13,8 @@ import aether
 
 # The fields that the recorded release lacks, with the values that its pickles must get.
 ADDED_FIELDS: dict[str, dict[str, object]] = {
-    "aether.Options": {"recover": False, "wait_for_log": False, "in_order": False},
-    "aether.connect": {"recover": False, "wait_for_log": False, "in_order": False},
+    "aether.Options": {"recover": None, "wait_for_log": None, "in_order": False},
+    "aether.connect": {"recover": None, "wait_for_log": None, "in_order": False},
     "aether.Progress": {"age": 0, "attempt": 0},
     "aether.TaskInfo": {
         "report_timeout": None,

@@ -2,6 +2,9 @@
 
 import asyncio
 
+import pytest
+
+import aether
 from world import forever, reconnected, take, texts
 
 
@@ -54,7 +57,7 @@ async def test_long_job_survives_reconnects(world):
 
 
 async def test_interrupted_job_costs_no_attempt(world):
-    worker, user = await world.worker(durable=True), await world.user()
+    worker, user = await world.worker(), await world.user()
     started = asyncio.Event()
 
     @worker.on_message
@@ -71,10 +74,26 @@ async def test_interrupted_job_costs_no_attempt(world):
     asyncio.get_running_loop().call_soon(closing.cancel)
     await asyncio.wait([closing])
     assert worker.closed
-    assert not (await user.send(world.pool, "kept")).no_consumers
+    await user.send(world.pool, "kept")
     successor = await world.worker()
     jobs = [await successor.receive() for _ in range(2)]
     assert {(job.text, job.attempt) for job in jobs} == {("interrupted", 1), ("kept", 1)}
+
+
+async def test_worker_can_keep_its_pool_from_becoming_durable(world):
+    worker, user = await world.worker(durable=False), await world.user()
+    await user.send(world.pool, "first")
+    (await worker.receive()).ack()
+    await worker.close()
+
+    async def keep_sending():
+        while True:  # The gateway records the departure after the close.
+            await user.send(world.pool, "late")
+
+    with pytest.raises(aether.NotFound) as raised:
+        await keep_sending()
+    assert raised.value.details == {"reason": "no_consumers"}
+    assert raised.value.not_stored
 
 
 async def test_polling_worker_gets_jobs(world):

@@ -116,7 +116,9 @@ async def test_close_delivers_unsent_acks(world, pooled):
     proxy.online = True
     assert await client.close()
     if pooled:  # A lost worker's job comes again only after a delay, so "second" would overtake it.
-        assert world.pool not in await world.command("pools", "list")
+        rows = [row.split() for row in (await world.command("pools", "list")).splitlines()]
+        workers_and_jobs = next(row[2:6] for row in rows if row[0] == world.pool)
+        assert workers_and_jobs == ["0"] * 4
     successor = await (world.worker() if pooled else world.agent(wait_for_identity=60))
     await (await world.user("bob")).send(world.pool if pooled else successor.address, "second")
     assert await texts(successor, 1) == ["second"]

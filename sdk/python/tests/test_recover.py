@@ -9,7 +9,7 @@ from aether.notices import Gap
 from world import notice, reconnected, texts
 
 
-@pytest.mark.parametrize(("recover", "expected"), [(True, ["2", "3"]), (False, ["3"])])
+@pytest.mark.parametrize(("recover", "expected"), [(None, ["2", "3"]), (False, ["3"])])
 async def test_missed_broadcasts_arrive_once(world, recover, expected):
     proxy, sender, to = await world.proxy(), await world.agent(), f"gu::{world.name}"
     witness = await world.user("witness")
@@ -46,7 +46,7 @@ async def test_a_restart_of_dev_loses_no_broadcast(own_world, how):
 
 async def test_too_much_gives_a_gap(world):
     proxy, sender, to = await world.proxy(), await world.agent(), f"gu::{world.name}"
-    user, witness = await world.user(addr=proxy.addr, recover=True), await world.user("witness")
+    user, witness = await world.user(addr=proxy.addr), await world.user("witness")
     proxy.go_offline()
     for _ in range(5):
         await sender.send(to, "x" * 900_000)

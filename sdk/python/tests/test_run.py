@@ -91,6 +91,38 @@ async def test_replicas_follow_the_queue_and_survive_a_kill(own_world, tmp_path)
         await until(at_zero)
 
 
+CONVERTER = """
+import asyncio, signal, aether
+
+SCRIPT = "echo began; read -r _; echo converted"
+
+async def main():
+    async with aether.connect() as client:
+        stopping = asyncio.Event()
+
+        async def convert(task):
+            child = await asyncio.create_subprocess_shell(SCRIPT, stdin=asyncio.subprocess.PIPE)
+            await stopping.wait()
+            await child.communicate(b"\\n")
+            assert child.returncode == 0
+
+        asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, stopping.set)
+        client.serve_tasks(convert)
+        await stopping.wait()
+
+asyncio.run(main())
+"""
+
+
+async def test_a_stop_lets_the_subprocess_of_a_handler_behind_a_script_finish(world):
+    user = await world.user()
+    command = ["sh", "-c", 'trap : TERM; "$0" -c "$1"; :', sys.executable, CONVERTER]
+    async with launcher(world, world.pool, "--stop-timeout", "60s", "--", *command) as output:
+        task_id = await user.tasks.create(pool="pool")
+        assert await output.readline() == b"began\n"
+    assert (await user.tasks.get(task_id)).status == "completed"
+
+
 async def test_only_operators_see_the_output_of_a_failed_command(world):
     user, address = await world.user(), world.agent_address()
     script = 'echo "no module named model; $AETHER_TASK_TOKEN" >&2; exit 3'

@@ -106,8 +106,8 @@ async def test_another_replica_finds_the_children(world, keyed):
 
     async def checkout(call):
         for index in range(2):
-            key = f"{call.id}/{index}" if keyed else ""
-            await call.write(await (await call.call(bank.address, "5 €", key=key)).text())
+            options = {"key": f"{call.id}/{index}"} if keyed else {}
+            await call.write(await (await call.call(bank.address, "5 €", **options)).text())
         if not first.closed:
             await forever()
 

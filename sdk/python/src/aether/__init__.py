@@ -34,7 +34,7 @@ from ._journal.schedules import Schedule
 from ._journal.state import CallState
 from ._journal.steps import StepOptions
 from ._main import run
-from ._messages.message import DeadLetter, Drop, Message, Principal, RetryAfter
+from ._messages.message import DeadLetter, Drop, Message, Principal, RetryAfter, Unhandled
 from ._messages.messagetype import MessageType
 from ._messages.metric import Metric, MetricEntry
 from ._messages.outgoing import Outcome, Receipt, SendOptions
@@ -170,6 +170,7 @@ __all__ = [
     "TurnEnded",
     "Unauthenticated",
     "Unavailable",
+    "Unhandled",
     "UnknownOutcome",
     "Unsupported",
     "WhenBusy",

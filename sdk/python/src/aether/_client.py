@@ -87,9 +87,9 @@ class Client:
     def __init__(self, options: Options) -> None:
         self._loop = asyncio.get_running_loop()
         self._connection = connection = Connection(options)
-        self._sender = Sender(connection)
+        self._sender = Sender(connection, self._names_pool_work)
         self._requests = Requests(connection, self._sender, lambda: bool(self._consumer.running))
-        receiver = Receiver(connection, self._sender, self._requests)
+        self._receiver = receiver = Receiver(connection, self._sender, self._requests)
         self._consumer: Consumer = Consumer(connection, receiver)
         self._scope = Scope(connection, receiver)
         self._end_users = EndUsers(self._connection.identity)
@@ -106,7 +106,7 @@ class Client:
         self._configured = asyncio.Event()
         self._listener: asyncio.Task[None] | None = None
 
-        self.tasks = Tasks(connection, task_notices, follows)
+        self.tasks = Tasks(connection, task_notices, follows, receiver)
         self.checkpoints = Checkpoints(connection)
         self.grants = Grants(connection)
 
@@ -114,13 +114,18 @@ class Client:
         connection.parts += [receiver, self._requests, self._sender, self._consumer, self._scope]
         connection.parts += [self._server, self._feeds, task_notices, follows, Renewal(connection)]
         connection.parts += [self._http, task_notices.reports, task_notices.served]
-        if options.recover:
+        if connection.recovers:
             connection.parts.append(Recovery(connection))
         connection.routes["kv"] = _keys.route_response
         connection.routes["config"] = self._on_config
 
     def __repr__(self) -> str:
         return f"<Client {self._connection.identity}>"
+
+    def _names_pool_work(self, message_id: str) -> bool:
+        """Any worker of the pool may repeat its work, so an id that names it is the pool's."""
+        served = self._task_notices.served
+        return self._receiver.has_job_in(message_id) or served.has_pool_task_in(message_id)
 
     @property
     def session(self) -> Session:
@@ -358,8 +363,8 @@ class Client:
         """Sends a message, and waits until the gateway has stored it.
 
         The client retries it across reconnects and waits out throttling, in order with the other
-        sends to that address. While the log is unavailable, it fails within 6 s unless the client
-        has `wait_for_log`. A dict or a list is sent as JSON.
+        sends to that address. The option `wait_for_log` describes what it does while the log is
+        unavailable. A dict or a list is sent as JSON.
         """
         return await self._sender.send(to, payload, options)
 
@@ -373,6 +378,10 @@ class Client:
         """Queues a message, and returns its id. A failure arrives as a `Rejected` notice.
 
         While the log is unavailable, the message waits until `timeout`, or else for two minutes.
+
+        The ack or the result of a handler or a step waits until the gateway has stored its posts,
+        and a post that fails makes it fail. A post outside a handler fails no work, but delays the
+        acks and results of the work that is open.
         """
         return await self._sender.post(to, payload, options)
 
@@ -380,7 +389,7 @@ class Client:
         """Sends a message, and returns the first reply, or raises `NoReply` after `timeout`.
 
         A handler may call it. Any principal that saw the request can reply, so check the reply's
-        `source` if that matters. With `track="first"`, a receiver's `Drop` ends the wait at once.
+        `source` if that matters. A receiver's `Drop` ends the wait at once.
         """
         return await self._requests.request(to, payload, options)
 

@@ -21,7 +21,7 @@ def run(
     *,
     task_handler: Callable[[Any], Any] | None = None,
     card: Card | None = None,
-    wait_for_log: bool = False,
+    wait_for_log: bool | None = None,
     **options: Unpack[ServeOptions],
 ) -> None:
     """Connects, serves a handler, and returns after SIGTERM, when its running steps have ended.
@@ -61,7 +61,7 @@ def run_until_stopped(
     card: Card | None,
     resources: Callable[[], contextlib.AbstractAsyncContextManager[None]] = contextlib.nullcontext,
     *,
-    wait_for_log: bool,
+    wait_for_log: bool | None,
 ) -> None:
     async def main() -> None:
         async with resources(), connect(card=card, wait_for_log=wait_for_log) as client:

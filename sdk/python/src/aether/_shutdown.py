@@ -126,6 +126,8 @@ class Shutdown:
         await self._tasks.served.drain()
         if sends := self._sender.close(Closed("the client is closed")):
             await asyncio.wait(sends)
+        if self._receiver.held:
+            await asyncio.wait(self._receiver.held)
 
     async def _hand_over(self) -> None:
         """Reports that the client ends on purpose, without a clean disconnect."""

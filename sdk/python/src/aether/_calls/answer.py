@@ -14,7 +14,7 @@ from .._connection.connection import Connection
 from .._connection.query import query
 from ..errors import AetherError, CallCancelled, CallFailed, InputRequired, InvalidArgument
 from . import ownedturn
-from .emptyoptions import warn_if_empty
+from .emptyoptions import checked_key, warn_if_empty
 from .enduser import OMITTED
 from .event import Content, Event, decode_value, encode_content, is_json
 from .feeds import Feeds
@@ -127,12 +127,12 @@ def build_call(
     """Checks the arguments of a call."""
     if unknown := options.keys() - CallOptions.__optional_keys__:
         raise TypeError(f"unexpected keyword argument {min(unknown)!r}")
-    warn_if_empty(connection, "call", key=options.get("key"), context_id=options.get("context_id"))
+    warn_if_empty(connection, "call", context_id=options.get("context_id"))
     media_type, payload = encode_content(content, options.get("media_type", ""))
     request = pb.CreateTaskRequest(
         payload=payload,
         context_id=check.text("context_id", options.get("context_id", ""), check.MAX_NAME),
-        idempotency_key=check.text("key", options.get("key", ""), check.MAX_NAME),
+        idempotency_key=checked_key(options.get("key", OMITTED)),
         metadata=check.mapping("metadata", options.get("metadata")),
         traceparent=trace.current(),
     )
@@ -361,8 +361,7 @@ class Answer:
             InvalidArgument: The call has ended, or its handler lacks `serve(messages=True)`.
             CallLimit: The call has 1,000 messages, or 16 MiB of them.
         """
-        warn_if_empty(self._connection, "answer.send", key=key)
-        key = check.text("key", key, check.MAX_NAME) or _new_id()
+        key = checked_key(key) or _new_id()
         media_type, data = encode_content(content, media_type)
         async with self._files.attach(media_type, data, files, "", self.id) as stored:
             kind, (media_type, data, refs) = pb.StoredEvent.KIND_INPUT, stored

@@ -8,6 +8,7 @@ from typing import Any
 
 from .. import proto as pb
 from .._base import fork
+from .._base.work import WorkRun
 from .._connection.confirmation import Confirmation
 from .._connection.connection import Connection
 from .._connection.query import query
@@ -58,6 +59,7 @@ class OwnedTurn:
         self, connection: Connection, assignment: pb.TaskAssignment, lose: Callable[[], None]
     ) -> None:
         self.connection = connection
+        self.work = WorkRun(assignment.task_id)
         # The join makes a new object, also of a single character, which Python would share.
         context_id = assignment.call.context_id
         self.context_id: str = "".join([*context_id, ""])

@@ -13,6 +13,7 @@ from typing import Any, TypeAlias
 from .. import notices
 from .. import proto as pb
 from .._base import exits, fork
+from .._base.posts import PostSet
 from .._base.time import Passes
 from .._version import __version__
 from ..errors import AetherError, Closed, Unauthenticated, Unavailable, Unsupported
@@ -24,7 +25,7 @@ from .link import Link
 from .liveness import ProofOfLife
 from .notifier import Notifier
 from .retry import ReconnectPolicy
-from .session import EXTENSIONS, Session
+from .session import EXTENSIONS, OPTIONAL_EXTENSIONS, Session
 from .transport import Endpoint
 
 log = logging.getLogger("aether")
@@ -40,6 +41,9 @@ class Part:
 
     def introduce(self, init: pb.InitConnection) -> None:
         """Adds to the first frame of a stream."""
+
+    def forget_history(self) -> None:
+        """The next session's store has another history, so a restore may have undone work."""
 
     def attach(self, link: Link) -> None:
         """A session begins."""
@@ -77,6 +81,10 @@ class Connection:
         """The credentials that the gateway accepted last."""
         self.workspace = self.identity.workspace or options.workspace
         self.notifier = Notifier()
+        self.loose_posts = PostSet()
+        """The posts that no handler has made."""
+        self.waits_for_log = bool(options.wait_for_log)
+        self.recovers = self.identity.kind == "us" if options.recover is None else options.recover
         self.warned_of_completion = False
         self.empty_options: set[tuple[str, str]] = set()
         """The methods and options of whose empty value the client has warned."""
@@ -89,6 +97,7 @@ class Connection:
         self.done = asyncio.Event()
         self._addresses = _options.resolve_addresses(options)
         self._position = 0
+        self._history = ""
         self._instance = str(uuid.uuid4())
         self._policy = ReconnectPolicy(options, self.credentials.renewable)
         self._changed = asyncio.Event()
@@ -115,6 +124,14 @@ class Connection:
         fork.connections.add(self)
         self._begin(link)
         self._supervisor = asyncio.create_task(self._supervise(link), name="aether-connection")
+
+    def note_handler(self) -> None:
+        """Makes sends wait for the log, because a handler that fails repeats its work.
+
+        A user is waiting for the outcome, and should see the error.
+        """
+        if self.options.wait_for_log is None and self.identity.kind != "us":
+            self.waits_for_log = True
 
     def connected(self) -> Link:
         """Returns the current link. It raises between two sessions."""
@@ -217,7 +234,9 @@ class Connection:
                 runtime=f"python{platform.python_version()}", os=sys.platform
             ),
             client_instance=self._instance,
-            extensions=[pb.ExtensionDeclaration(uri=uri) for uri in EXTENSIONS],
+            extensions=[
+                pb.ExtensionDeclaration(uri=uri) for uri in EXTENSIONS + OPTIONAL_EXTENSIONS
+            ],
             max_tasks=options.max_tasks,
             running_tasks=True,
             liveness=pb.LIVENESS_ENFORCED if options.proof_of_life else pb.LIVENESS_MONITORED,
@@ -242,7 +261,8 @@ class Connection:
             if not credentials:
                 error.add_note("Set AETHER_TOKEN, or pass token= to aether.connect.")
             raise
-        if missing := [e.uri for e in init.extensions if not link.supports(e.uri)]:
+        required = [e.uri for e in init.extensions if e.uri not in OPTIONAL_EXTENSIONS]
+        if missing := [uri for uri in required if not link.supports(uri)]:
             await link.close()
             raise Unsupported(
                 "the gateway is older than 1.0.0, which this SDK requires: "
@@ -260,7 +280,16 @@ class Connection:
         self._position += 1
         await asyncio.sleep(delay)
 
+    def _follow_history(self, history: str) -> None:
+        """A gateway that names no history continues the last one."""
+        if history and self._history and history != self._history:
+            log.info("the store may have been restored, so redelivered messages run again")
+            for part in self.parts:
+                part.forget_history()
+        self._history = history or self._history
+
     def _begin(self, link: Link) -> None:
+        self._follow_history(link.history)
         self.link, self.session = link, link.session
         if link.pulse_ticket:
             proof = ProofOfLife(link)

@@ -1,6 +1,7 @@
 """The credential of a client."""
 
 import asyncio
+import contextlib
 import os
 
 from .._base import checks as check
@@ -29,6 +30,7 @@ class Credentials:
         self._fixed: dict[str, str] = {}
         if task_token:
             self._fixed = {"token": _clean("task_token", task_token)}
+            _announce_process(task_token)
         elif api_key:
             self._fixed = {"x-api-key": _clean("api_key", api_key)}
         elif callable(token):
@@ -52,6 +54,23 @@ class Credentials:
                 raise
             message = f"the token source failed: {check.describe(error)}"
             raise Unauthenticated(message, code="CLIENT_TOKEN_SOURCE", retryable=True) from error
+
+
+def _announce_process(task_token: str) -> None:
+    """Tells the launcher that has issued a task token which process uses it.
+
+    The launcher stops that process before the rest of the replica, so that a handler's subprocess
+    can finish.
+    """
+    if task_token != os.environ.get("AETHER_TASK_TOKEN"):
+        return
+    # Another launcher sets no such variable, and a container lacks the file.
+    with contextlib.suppress(KeyError, OSError):
+        file = os.open(os.environ["AETHER_PID_FILE"], os.O_WRONLY | os.O_APPEND)
+        try:
+            os.write(file, b"%d\n" % os.getpid())
+        finally:
+            os.close(file)
 
 
 def _clean(name: str, credential: str) -> str:

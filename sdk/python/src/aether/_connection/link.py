@@ -65,6 +65,7 @@ class Link:
         self.pulse_ticket = ack.pulse_ticket
         self.recovery_ticket = ack.recovery_ticket
         self.first_workspace = ack.workspace
+        self.history = ack.history_id
         self.began = time.monotonic()
         self.heard_at = self.began
         """When the last frame arrived."""

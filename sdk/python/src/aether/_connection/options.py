@@ -100,8 +100,10 @@ class Options:
         echo: Also deliver this client's own broadcasts.
         recover: After a reconnect, deliver the `uw`, `gu`, `ga` and `metric` messages that were
             missed. If the gateway cannot supply them all, the client reports a `Gap` with the
-            reason `reconnected`.
-        durable: Makes a worker's pool keep its jobs while it has no worker.
+            reason `reconnected`. It is the default for a user.
+        durable: A durable pool keeps its jobs while it has no worker. By default, a worker makes
+            its pool durable when it first asks for a job. With true it does so at the connect, and
+            with false never.
         in_order: Keeps the order of messages across a retry. The client retries a failed message
             itself, with backoff, and handles no later one meanwhile. After 20 tries the message
             becomes a dead letter. A try during an outage of the gateway does not count, and
@@ -122,9 +124,9 @@ class Options:
         fail_fast: Raise `Throttled` at once instead of waiting and retrying.
         wait_for_log: Sends, requests and replies wait while the gateway's log is unavailable, as a
             `post` does. They keep their order, and are stored once. The wait ends at a send's
-            `timeout`, or after two minutes without one. Set it in a program whose handlers send,
-            because a handler that fails runs again. Without it, or with `fail_fast`, a send fails
-            within 6 s.
+            `timeout`, or after two minutes without one. Otherwise, or with `fail_fast`, a send
+            fails within 6 s. It is the default of a client that has a handler of messages, tasks
+            or calls, unless it is a user's.
         connect_timeout: Limits each connection attempt, and the first connection with all its
             attempts.
         wait_for_identity: How long the first connection waits for an identity that another session
@@ -165,8 +167,8 @@ class Options:
 
     filters: Sequence[Filter] = ()
     echo: bool = False
-    recover: bool = False
-    durable: bool = False
+    recover: bool | None = None
+    durable: bool | None = None
     in_order: bool = False
     max_unacked: int = 256
     max_tasks: int = 16
@@ -175,7 +177,7 @@ class Options:
     max_pending: int = _MAX_PENDING
     pending_bytes: int = 16 << 20
     fail_fast: bool = False
-    wait_for_log: bool = False
+    wait_for_log: bool | None = None
 
     connect_timeout: float = 10
     wait_for_identity: float = 0
@@ -239,9 +241,8 @@ def resolve_addresses(options: Options) -> list[str]:
 
 
 def resolve_transport(options: Options) -> Options:
-    """Applies a launcher's AETHER_CA or AETHER_PLAINTEXT to the gateway of the environment."""
-    chosen = options.addr is not None or options.tls is not None or options.allow_plaintext
-    if chosen or not os.environ.get("AETHER_IDENTITY"):
+    """Applies AETHER_CA or AETHER_PLAINTEXT to the gateway of the environment."""
+    if options.addr is not None or options.tls is not None or options.allow_plaintext:
         return options
     if authority := os.environ.get("AETHER_CA"):
         try:

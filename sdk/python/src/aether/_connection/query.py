@@ -12,6 +12,8 @@ from ..errors import AetherError, Throttled, UnknownOutcome
 from . import status
 from .connection import Connection
 from .link import Link
+from .session import ORDER
+from .window import Place
 
 
 async def query(
@@ -20,6 +22,7 @@ async def query(
     *,
     idempotent: bool,
     patient: bool = False,
+    place: Place | None = None,
 ) -> Any:
     """Waits for a session, sends a request, and returns the payload of its response.
 
@@ -29,21 +32,29 @@ async def query(
     Args:
         idempotent: Whether the request is safe to retry.
         patient: Wait out throttling even if the client has `fail_fast`.
+        place: Orders the tries of a task's creation among those of other creations.
     """
     backoff: Backoff | None = None
     unknown: UnknownOutcome | None = None
     while True:
+        if place is not None:
+            await place.await_turn()
         try:
             link = await connection.usable_link()
         except AetherError as reason:
             if unknown is not None:  # It says more about the outcome.
                 raise unknown from reason
             raise
+        if place is not None:
+            ordered = link.supports(ORDER) and not connection.options.fail_fast
+            frame.create_task.follows_key = place.follows() if ordered else ""
         try:
             return await ask(link, frame)
         except AetherError as error:
             if not idempotent:
                 raise
+            if place is not None:
+                place.requeue()
             if isinstance(error, UnknownOutcome) and link.ended.done():
                 unknown = error
                 continue

@@ -31,6 +31,15 @@ EXTENSIONS = (
 )
 """The extensions that every client requires. aether.v1.ExtensionDeclaration describes them."""
 
+ORDER = "urn:aether:order"
+TRIES = "urn:aether:tries"
+
+OPTIONAL_EXTENSIONS = (
+    ORDER,
+    TRIES,
+)
+"""Every client declares these, and uses them only in a session that supports them."""
+
 _FRAME_OVERHEAD = 64 << 10
 
 

@@ -7,7 +7,7 @@ from collections.abc import AsyncGenerator, Awaitable, Callable, Iterable
 
 from .. import proto as pb
 from .._calls.answer import Answer
-from .._calls.emptyoptions import warn_if_empty
+from .._calls.emptyoptions import checked_key
 from .._calls.enduser import OMITTED
 from .._calls.event import Content, Event, encode_content
 from .._calls.feeds import Feeds
@@ -96,7 +96,7 @@ class ChildAnswer(Answer):
         files: Iterable[Attachment] | None = None,
         key: str = OMITTED,
     ) -> None:
-        warn_if_empty(self._connection, "answer.send", key=key)
+        checked_key(key)
         send = functools.partial(super().send, content, media_type=media_type, files=files)
         run = self._engine()
         if run is None or not run.ordered or run.over:

@@ -4,6 +4,7 @@ import asyncio
 import collections
 import contextvars
 
+from .._base import work
 from .._calls.output import Source
 from .._calls.ownedturn import OwnedTurn
 from ..errors import InvalidArgument
@@ -31,6 +32,12 @@ class Step:
 
 
 current = contextvars.ContextVar[Step | None]("step", default=None)
+
+
+def enter(step: Step) -> None:
+    """Makes a step the current one for the rest of the task."""
+    current.set(step)
+    work.current.set(work.WorkRun(step.key, call=step.turn.work))
 
 
 def current_step(turn: OwnedTurn) -> Step | None:

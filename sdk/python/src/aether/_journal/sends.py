@@ -8,7 +8,7 @@ from .._base.threads import Function
 from .._connection import status
 from .._messages.message import RetryAfter
 from .._messages.outgoing import SendOptions
-from ..errors import AetherError, InvalidArgument, NotFound, StepFailed
+from ..errors import AetherError, InvalidArgument, StepFailed
 from . import pauses
 from .identity import step_key
 from .run import Run
@@ -72,10 +72,8 @@ class Send:
             return
         try:
             send = await self._run.shared.sender.submit(to, payload, options, hops=self._hops)
-            receipt = await send.result
+            await send.result
         except AetherError as error:
             if error.retryable or not error.code.startswith("ERR_"):
                 raise RetryAfter(RETRY) from error
             raise
-        if receipt.no_consumers:
-            raise NotFound(f"the pool {to} has no worker and is not durable")

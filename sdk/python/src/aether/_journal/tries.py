@@ -14,6 +14,7 @@ from typing import Any
 from .. import proto as pb
 from .._base import checks as check
 from .._base import threads
+from .._base.posts import WorkPosts
 from .._calls.output import Source
 from .._calls.stepcopy import StepCopy
 from .._calls.taskinfo import MAX_ATTEMPTS
@@ -169,7 +170,7 @@ class StepOperation(Operation):
             step = Step(self._run.turn, options.name)
             if self._run.ordered:
                 step.source.copy = StepCopy(step.name)
-            scope.current.set(step)
+            scope.enter(step)
             try:
                 value = await self._invoke(step, last=tries >= self._attempts)
             except BaseException as error:
@@ -223,16 +224,18 @@ class StepOperation(Operation):
 
     async def _invoke(self, step: Step, *, last: bool) -> object:
         try:
-            value: object = self._function.start()
-            if isinstance(value, asyncio.Future):
-                value = await self._join(value, last=last)
-            if inspect.isawaitable(value):  # Also from a lambda.
-                if self.cancelled:
-                    threads.discard(value)
-                    raise asyncio.CancelledError
-                limit = self._options.timeout
-                async with contextlib.nullcontext() if limit is None else asyncio.timeout(limit):
-                    value = await self.observer.watch(value)
+            async with WorkPosts(self._run.turn.connection.loose_posts):
+                value: object = self._function.start()
+                if isinstance(value, asyncio.Future):
+                    value = await self._join(value, last=last)
+                if inspect.isawaitable(value):  # Also from a lambda.
+                    if self.cancelled:
+                        threads.discard(value)
+                        raise asyncio.CancelledError
+                    limit = self._options.timeout
+                    timeout = contextlib.nullcontext() if limit is None else asyncio.timeout(limit)
+                    async with timeout:
+                        value = await self.observer.watch(value)
             step.source.require_whole_characters()
             return value
         finally:

@@ -35,8 +35,12 @@ class Settlement:
     delay: float = 0
     is_dead_letter: bool = False
     """With `REQUEUED`, it asks the gateway to skip the remaining attempts."""
+    is_unhandled: bool = False
+    """With `REQUEUED`, it leaves a job to a newer worker."""
     is_chosen: bool = True
     """False if the reason is an exception's text, which `tasks.hide_errors` keeps from users."""
+    tries: int = 1
+    """The tries of `in_order` that a dead letter has had."""
 
     @property
     def asks_for_retry(self) -> bool:
@@ -72,6 +76,9 @@ class AckLog:
         """The next flush announces that the client ends the session on purpose."""
         self.retrying = False
         """That announcement says that the client was retrying a message in place."""
+        self.reports_tries = False
+        """The session supports reports of failed tries."""
+        self._tries: list[pb.DeliveryAck] = []
         self._open: collections.OrderedDict[int, bool] = collections.OrderedDict()
         self._acked: list[int] = []
         self._released: list[int] = []
@@ -82,6 +89,11 @@ class AckLog:
         self._open[delivery_id] = windowed
         self.windowed += windowed
 
+    def tried(self, delivery_id: int, tries: int, reason: str, *nack: pb.Nack) -> None:
+        """Records the failed tries of a delivery, in a frame that also has its nack, if any."""
+        report = pb.FailedTry(delivery_id=delivery_id, tries=tries, reason=reason)
+        self._tries.append(pb.DeliveryAck(failed_try=report, nack=nack))
+
     def settle(self, delivery_id: int, settlement: Settlement) -> None:
         if delivery_id not in self._open:
             return
@@ -91,25 +103,30 @@ class AckLog:
         elif settlement.verdict is Verdict.RELEASED:
             self._released.append(delivery_id)
         else:
-            self._nacks.append(
-                pb.Nack(
-                    delivery_id=delivery_id,
-                    reason=settlement.reason,
-                    requeue=settlement.verdict is Verdict.REQUEUED,
-                    retry_after_ms=math.ceil(settlement.delay * 1000),
-                    dead_letter=settlement.is_dead_letter,
-                    chosen=settlement.is_chosen,
-                )
+            nack = pb.Nack(
+                delivery_id=delivery_id,
+                reason=settlement.reason,
+                requeue=settlement.verdict is Verdict.REQUEUED,
+                retry_after_ms=math.ceil(settlement.delay * 1000),
+                dead_letter=settlement.is_dead_letter,
+                unhandled=settlement.is_unhandled,
+                chosen=settlement.is_chosen,
             )
+            # The gateway keeps only the latest report, so no other must come between these two.
+            if self.reports_tries and settlement.is_dead_letter and settlement.tries > 1:
+                self.tried(delivery_id, settlement.tries, settlement.reason, nack)
+            else:
+                self._nacks.append(nack)
 
     def flush(self) -> list[pb.DeliveryAck]:
         """Returns the frames for the new settlements.
 
         Nacks and releases go first, so that a cumulative ack never covers an unprocessed delivery.
         """
-        if not (self._nacks or self._released or self._acked or self.closing):
+        if not (self._tries or self._nacks or self._released or self._acked or self.closing):
             return []
-        frames = [pb.DeliveryAck(nack=some) for some in _chunks(self._nacks, _NACKS_PER_FRAME)]
+        frames = self._tries
+        frames += (pb.DeliveryAck(nack=some) for some in _chunks(self._nacks, _NACKS_PER_FRAME))
         frames += (pb.DeliveryAck(released=ids) for ids in _chunks(self._released, _IDS_PER_FRAME))
         if self._acked:
             up_to = next(iter(self._open)) - 1 if self._open else self.last
@@ -119,7 +136,8 @@ class AckLog:
             frames += (pb.DeliveryAck(ids=ids) for ids in _chunks(beyond, _IDS_PER_FRAME))
         if self.closing:
             frames.append(pb.DeliveryAck(closing=True, retrying=self.retrying))
-        self._nacks, self._released, self._acked, self.closing = [], [], [], False
+        self._tries, self._nacks, self._released, self._acked = [], [], [], []
+        self.closing = False
         return frames
 
 

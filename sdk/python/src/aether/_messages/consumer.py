@@ -8,8 +8,9 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 
 from .. import notices
-from .._base import fork, trace
+from .._base import fork, trace, work
 from .._base.exits import Containment
+from .._base.posts import WorkPosts
 from .._base.threads import handling
 from .._connection.connection import Connection, Part
 from ..errors import AetherError, InvalidArgument
@@ -58,6 +59,7 @@ class Consumer(Part):
         if self._connection.options.in_order and (handler.explicit_acks or handler.concurrency > 1):
             raise InvalidArgument("in_order allows neither explicit_acks nor a concurrency above 1")
         self._handler = handler
+        self._connection.note_handler()
         self.offer()
         self._receiver.adapt()
 
@@ -84,6 +86,7 @@ class Consumer(Part):
                 self._waiters.remove(waiter)
                 self._receiver.adapt()
         self._polled_at = None
+        message._posts = WorkPosts(self._connection.loose_posts)
         return message
 
     def offer(self) -> None:
@@ -96,6 +99,7 @@ class Consumer(Part):
             message = self._receiver.take(self._busy_senders)
             if message is None:
                 return
+            message._handling = True
             if handler.ordered:
                 self._busy_senders.add(message.source)
             task = self._connection.loop.create_task(
@@ -133,6 +137,10 @@ class Consumer(Part):
         assert task is not None
         handling.set(self._connection)
         trace.enter(message._frame.metadata.get(trace.KEY, ""))
+        message._posts = WorkPosts(self._connection.loose_posts)
+        message._posts.enter()
+        run = message._begin_run()
+        work.current.set(run)
         try:
             with Containment():
                 await handler.function(message)
@@ -146,8 +154,11 @@ class Consumer(Part):
         else:
             if not handler.explicit_acks:
                 self._receiver.settle(message, ACK)
+        finally:
+            run.stored_ms = None  # An asyncio task that outlives the handler is no part of it.
         task.remove_done_callback(self.running.discard)
         self.running.discard(task)
         self._busy_senders.discard(message.source)
+        self._receiver.end_handling(message)
         self.offer()
         self._receiver.adapt()

@@ -4,6 +4,8 @@ import collections
 import hashlib
 
 from .. import proto as pb
+from .._base.posts import WorkPosts
+from .._base.work import WorkRun
 from .acks import Verdict
 from .message import Message, Origin
 
@@ -21,13 +23,17 @@ class Delivery(Message):
 
     __slots__ = (
         "_delivered_attempt",
+        "_handling",
         "_ids",
         "_job",
         "_key",
+        "_posts",
         "_session",
         "_settled",
         "_shared",
         "_since",
+        "_void",
+        "_work",
     )
 
     def __init__(self, frame: pb.IncomingMessage, origin: Origin, session: int) -> None:
@@ -43,9 +49,22 @@ class Delivery(Message):
         """It went to many receivers, and the gateway does not deliver it again."""
         self._job = False
         """It belongs to a pool, and counts against the prefetch."""
+        self._posts: WorkPosts | None = None
+        """Is set when the program gets the message."""
+        self._handling = False
+        """Its handler has started, and has not returned."""
+        self._void = False
+        """It belongs to an earlier history of the store, so its result does not count."""
         self._settled = False
         self._since = 0.0
         """When the job arrived or, later, started."""
+        self._work: WorkRun | None = None
+
+    def _begin_run(self) -> WorkRun:
+        """Begins a run. A broadcast's receivers share its key, so they get no automatic keys."""
+        stored_ms = self._frame.first_stored_ms or self._frame.timestamp_ms
+        self._work = WorkRun(self.key, None if self._shared or not self.id else stored_ms)
+        return self._work
 
     def _copy_for_retry(self) -> "Delivery":
         """Returns an unsettled copy, so that a late call on this one cannot end the next try."""
@@ -68,6 +87,10 @@ class DedupeWindow:
         self._limit = limit
         self._verdicts: dict[bytes, Verdict] = {}
         self._order: collections.deque[bytes] = collections.deque()
+
+    def clear(self) -> None:
+        self._verdicts.clear()
+        self._order.clear()
 
     def get(self, key: bytes) -> Verdict | None:
         return self._verdicts.get(key)

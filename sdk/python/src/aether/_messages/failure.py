@@ -5,7 +5,8 @@ from dataclasses import replace
 
 from .._base import checks as check
 from .acks import Settlement
-from .message import DeadLetter, Drop, Message, RetryAfter
+from .delivery import Delivery
+from .message import REPLY_TO, DeadLetter, Drop, Message, RetryAfter, Unhandled
 
 log = logging.getLogger("aether")
 
@@ -22,6 +23,10 @@ def is_chosen(drop: Drop) -> bool:
     return drop.__cause__ is None or bool(check.diagnostic(Exception(*drop.args)))
 
 
+def is_unhandled(error: BaseException) -> bool:
+    return any(isinstance(leaf, Unhandled) for leaf in leaves(error))
+
+
 def settlement_of(error: BaseException, attempt: int, subject: object) -> Settlement:
     """Translates a handler's exception, and logs one that is unexpected or drops a message.
 
@@ -31,6 +36,12 @@ def settlement_of(error: BaseException, attempt: int, subject: object) -> Settle
     if not all(isinstance(leaf, Drop | RetryAfter) for leaf in raised):
         log.warning("attempt %d at %r failed", attempt, subject, exc_info=error)
     letters = [leaf for leaf in raised if isinstance(leaf, DeadLetter)]
+    # The sender of a request is waiting, so a request never waits for a newer worker.
+    is_job = isinstance(subject, Delivery) and subject._job and REPLY_TO not in subject.metadata
+    if is_job and is_unhandled(error):
+        passed = Settlement.retry(letters[0])
+        log.warning("the handler left %r to another worker: %s", subject, passed.reason)
+        return replace(passed, is_unhandled=True, is_chosen=is_chosen(letters[0]))
     if letters and isinstance(subject, Message):
         letter = Settlement.dead_letter(letters[0])
         log.warning("the handler dead-lettered %r: %s", subject, letter.reason)

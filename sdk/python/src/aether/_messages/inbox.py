@@ -51,10 +51,12 @@ class Inbox:
     def first(self) -> Delivery | None:
         return next(iter(self._queue), None)
 
-    def take(self, busy_senders: Container[str] = ()) -> Delivery | None:
-        """Removes the oldest message whose sender is not busy."""
+    def take(
+        self, busy_senders: Container[str] = (), busy_keys: Container[bytes] = ()
+    ) -> Delivery | None:
+        """Removes the oldest message for which neither its sender nor its key is busy."""
         for message in self._queue:
-            if message.source not in busy_senders:
+            if message.source not in busy_senders and message._key not in busy_keys:
                 self._remove(message)
                 return message
         return None

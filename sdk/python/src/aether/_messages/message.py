@@ -54,6 +54,15 @@ class DeadLetter(Drop):
     """
 
 
+class Unhandled(DeadLetter):
+    """Raise it in a handler that does not know a task's type or a message's subject.
+
+    During a rolling deploy a newer worker may know it, so a pool's task or job returns to its pool.
+    That uses no attempt for the first 20 times, which take about six minutes. For a request, and
+    for all other work, it acts like `DeadLetter`.
+    """
+
+
 def _cause(error: Exception) -> str:
     """Describes the exception that an error was raised from; empty if there is none."""
     return "" if error.__cause__ is None else describe(error.__cause__)
@@ -201,7 +210,7 @@ class Message(MessageFields):
     async def reply(self, payload: Content, **options: Unpack[SendOptions]) -> Receipt:
         """Replies to the address in the `reply-to` metadata, or else to the sender.
 
-        The sender chooses that address. To reach only the verified sender, send to `source`.
+        The gateway rejects a `reply-to` that is not the sender's own address.
         Without `fail_fast`, it retries for up to a minute while the log is unavailable.
         A request takes one reply; use a call to stream an answer.
         """

@@ -28,13 +28,15 @@ _MAX_OUTAGE_BACKOFF = 5.0
 
 
 @dataclasses.dataclass(slots=True)
-class _FailedTries:
+class FailedTries:
     """Outlasts a session, so that a redelivery continues the count and the backoff."""
 
     key: bytes
     counted: int = 0
     uncounted: int = 0
     """Since the last counted one."""
+    reason: str = ""
+    """Of the last one."""
     backoff: asyncio.TimerHandle | None = None
 
 
@@ -49,7 +51,7 @@ class Ordering:
     def __init__(self, wake: Callable[[], None], log_is_down: Callable[[], bool]) -> None:
         self._wake = wake
         self._log_is_down = log_is_down
-        self._failed: _FailedTries | None = None
+        self._failed: FailedTries | None = None
         self._confirmation = Confirmation()
         self._confirming = False
         self._try_link: Link | None = None
@@ -66,7 +68,7 @@ class Ordering:
 
     def start_try(self, message: Delivery, link: Link | None) -> bool:
         """Numbers the next try of a message. Returns False if that try must wait for `wake`."""
-        failed = self._failures_of(message)
+        failed = self.failures_of(message)
         if link is None or link.ended.done() or (failed and failed.backoff):
             return False
         # A process that was frozen runs on before it has read the end of its session.
@@ -81,14 +83,16 @@ class Ordering:
 
     def end_try(self, message: Delivery, result: Settlement) -> Settlement | None:
         """Returns how to settle the message, or None if it gets another try."""
-        failed = self._failures_of(message)
+        failed = self.failures_of(message)
         if not result.asks_for_retry:
-            if failed:
-                self._forget()
-            return result
+            if failed is None:
+                return result
+            self._forget()
+            return dataclasses.replace(result, tries=failed.counted + 1)
         if failed is None:
             self._forget()
-            failed = self._failed = _FailedTries(message._key)
+            failed = self._failed = FailedTries(message._key)
+        failed.reason = result.reason
         if self._met_outage():
             backoff = _backoff(failed.uncounted, _MAX_OUTAGE_BACKOFF)
             failed.uncounted += 1
@@ -98,7 +102,7 @@ class Ordering:
         if failed.counted == _MAX_TRIES:
             log.warning("%r is a dead letter after its last try: %s", message, result.reason)
             self._forget()
-            return dataclasses.replace(result, is_dead_letter=True, delay=0)
+            return dataclasses.replace(result, is_dead_letter=True, delay=0, tries=_MAX_TRIES)
         delay = result.delay or backoff
         log.warning("retrying %r in %.1f s, before later ones: %s", message, delay, result.reason)
         failed.backoff = asyncio.get_running_loop().call_later(delay, self._end_backoff, failed)
@@ -108,14 +112,14 @@ class Ordering:
         if self._failed and self._failed.backoff:
             self._failed.backoff.cancel()
 
-    def _failures_of(self, message: Delivery) -> _FailedTries | None:
+    def failures_of(self, message: Delivery) -> FailedTries | None:
         return self._failed if self._failed and self._failed.key == message._key else None
 
     def _forget(self) -> None:
         self.stop()
         self._failed = None
 
-    def _end_backoff(self, failed: _FailedTries) -> None:
+    def _end_backoff(self, failed: FailedTries) -> None:
         failed.backoff = None
         self._wake()
 

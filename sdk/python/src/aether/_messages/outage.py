@@ -4,15 +4,10 @@ The gateway throttles a send that its log has failed. The sender retries it as i
 send.
 """
 
-import logging
-
 from .. import proto as pb
-from .._base.time import Stopwatch
 from .._connection import status
 from ..errors import AetherError
 from .outgoing import Outgoing
-
-log = logging.getLogger("aether")
 
 LIMIT = 120.0
 """How long a send that waits for the log does so, unless it has a timeout."""
@@ -21,25 +16,6 @@ BRIEF_LIMIT = 5.5
 _TRACKED_LIMIT = 0.8
 """Replaces that for a tracked send, and leaves the gateway its five seconds."""
 _REASON = "log_unavailable"
-_ADVICE_INTERVAL = 600.0
-
-
-class Advice:
-    """Names the option that would have kept a send waiting, at most once in ten minutes."""
-
-    def __init__(self) -> None:
-        self._given: Stopwatch | None = None
-
-    def give(self, send: Outgoing) -> None:
-        recently = self._given is not None and self._given.elapsed() < _ADVICE_INTERVAL
-        if recently or send.waits_for_log or send.fail_fast:
-            return
-        self._given = Stopwatch()
-        log.warning(
-            "a send to %s has failed because the gateway's log is unavailable; to make sends wait "
-            "for the log, set wait_for_log=True (docs/build/delivery.md#an-unavailable-log)",
-            send.to,
-        )
 
 
 def is_outage(error: AetherError) -> bool:

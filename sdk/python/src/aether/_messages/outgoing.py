@@ -13,6 +13,7 @@ from typing import Literal, TypeAlias, TypedDict
 from .. import proto as pb
 from .._base import checks as check
 from .._base.frozen import constructor
+from .._base.posts import Batch
 from .._base.time import Stopwatch
 from ..errors import AetherError, InvalidArgument, NotSent, UnknownOutcome
 from .messagetype import TYPES, MessageType
@@ -49,7 +50,9 @@ class SendOptions(TypedDict, total=False):
         message_id: An idempotency key; random by default. One above 64 bytes is replaced by its hex
             SHA-256.
         agent_scoped_id: All agents and tasks of this implementation share the id, and its first
-            message counts. So do the processes of a service, and the windows of a user.
+            message counts. So do the processes of a service, and the windows of a user. It is true
+            by default for an id that contains the key of a job, or the id of a pool's task, on
+            which the client is working.
         request_key: Makes a request to an agent with a state safe to repeat, for example after a
             timeout. If the same user or program has already used the key with this subject, the
             agent sends its first reply again, and runs no handler. Other receivers only find the
@@ -91,7 +94,8 @@ class Receipt:
         outcome: `stored`, unless the send was tracked.
         reason: Why the outcome is `nacked`.
         acked: How many of the `eligible` receivers of a tracked send had acknowledged it.
-        no_consumers: The pool has no worker and is not durable, so the job is discarded.
+        no_consumers: A tracked job is `nacked`, because its pool has no worker and is not durable.
+            Any other send raises `NotFound` then.
         calls_only: The pool's connected members take only calls. The client also logs a warning.
     """
 
@@ -209,6 +213,8 @@ class Outgoing:
         self.called = time.monotonic()
         self.outage_since: float | None = None
         self.is_post = False
+        self.batch: Batch | None = None
+        """Counts a post from its caller's return until the report of its outcome."""
         self.awaits_reply = False
         self.dropped = False
         """No receiver is left to answer this request."""
@@ -236,7 +242,7 @@ class Outgoing:
     def encode(self, resumes_from: int) -> bytes:
         """Returns the frame, and counts it."""
         send = self.frame.send
-        send.await_reply = self.awaits_reply
+        send.await_reply = send.report_drop = self.awaits_reply
         send.sequence = 0 if self.fail_fast else self.sequence
         send.resumes_from = resumes_from
         if not self.writes:

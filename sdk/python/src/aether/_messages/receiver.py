@@ -9,12 +9,16 @@ from typing import Protocol
 from .. import notices
 from .. import proto as pb
 from .._base.checks import Content
+from .._base.posts import WorkPosts
+from .._base.work import WorkRun
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
 from .._connection.options import encode_filters
+from .._connection.session import TRIES
 from ..errors import Unavailable
 from .acks import ACK, RELEASE, AckLog, NackLog, Settlement, Verdict
 from .delivery import DedupeWindow, Delivery
+from .failure import settlement_of
 from .inbox import Inbox
 from .message import Message
 from .ordering import Ordering
@@ -73,10 +77,14 @@ class Receiver(Part):
         self._broadcasts = DedupeWindow(window)
         self._open: dict[bytes, Delivery] = {}
         """The unsettled messages that the gateway would deliver again."""
+        self._undone: dict[bytes, Delivery] = {}
+        """The void messages whose handlers still run. A redelivery waits for them."""
         self._started_jobs: set[Delivery] = set()
         self._nacks = NackLog(options.max_unacked)
         self._unsent_acks: set[bytes] = set()
         """The messages acknowledged after their session's end. Each ack needs a redelivery."""
+        self.held: set[asyncio.Task[None]] = set()
+        """The settlements that wait for posts."""
         self._stopped = False
         self._interrupted = False
         self._ordering: Ordering | None = None
@@ -103,14 +111,33 @@ class Receiver(Part):
         delivery.filters.extend(self.filters)
         delivery.echo = bool(self._options.echo)
         delivery.durable = bool(self._options.durable)
+        delivery.not_durable = self._options.durable is False
         delivery.batch = True
         if self._connection.identity.kind == "ta":
             self._announced = self._wanted()
             delivery.prefetch.CopyFrom(self._announced.encode())
             delivery.prefetch.SetInParent()  # An absent prefetch would mean max_unacked.
 
+    def forget_history(self) -> None:
+        """Makes each redelivery a new message, and voids those that the program still has."""
+        for key, message in self._open.items():
+            message._void = True
+            if message._handling:
+                self._undone[key] = message
+        self._open.clear()
+        self._processed.clear()
+        self._unsent_acks.clear()
+        self._nacks = NackLog(self._options.max_unacked)
+
+    def end_handling(self, message: Delivery) -> None:
+        """A message's handler has returned."""
+        message._handling = False
+        if self._undone.get(message._key) is message:
+            del self._undone[message._key]
+
     def attach(self, link: Link) -> None:
         self._link = link
+        self._acks.reports_tries = link.supports(TRIES)
         if self._ordering is not None:
             self._ordering.attach()
         self._adaptive = self._connection.identity.kind == "ta"
@@ -164,7 +191,7 @@ class Receiver(Part):
         """Hands out the oldest message whose sender is not busy."""
         if self._stopped or not self._may_start_first():
             return None
-        message = self._inbox.take(busy_senders)
+        message = self._inbox.take(busy_senders, self._undone)
         if message is None:
             return None
         if message._shared and self._dropped:
@@ -177,9 +204,15 @@ class Receiver(Part):
         return message
 
     def _may_start_first(self) -> bool:
+        if self._ordering is not None and self.held:  # A post can still fail the last try.
+            return False
         if self._ordering is None or (first := self._inbox.first()) is None or first._shared:
             return True
         return self._ordering.start_try(first, self._link)
+
+    def has_job_in(self, message_id: str) -> bool:
+        """Whether an id contains the key of a job that the program is working on."""
+        return any(job.key in message_id for job in self._started_jobs)
 
     def adapt(self) -> None:
         """The consumer's demand has changed."""
@@ -187,12 +220,39 @@ class Receiver(Part):
             self._link.wake()
 
     def settle(self, message: Message, settlement: Settlement) -> None:
-        """Ends a delivery. Only the first settlement counts."""
+        """Ends a delivery, after the posts for it. Only the first settlement counts."""
         assert isinstance(message, Delivery)
+        posts = message._posts
+        if posts is not None and settlement.verdict is not Verdict.RELEASED:
+            if posts.ended:
+                return
+            posts.ended = True
+            if posts.has_any() and message._ids and not settlement.asks_for_retry:
+                hold = self._settle_after(posts, message, settlement)
+                self.held.add(self._connection.loop.create_task(hold))
+                return
+        self._settle_now(message, settlement)
+
+    async def _settle_after(self, posts: WorkPosts, message: Delivery, result: Settlement) -> None:
+        """Waits for a message's posts, while the next handler runs. A failed one is a nack."""
+        try:
+            failure = await posts.wait()
+        finally:
+            self.held.discard(asyncio.current_task(self._connection.loop))
+        if failure is not None and result.verdict is Verdict.ACKED:
+            result = settlement_of(failure, message.attempt, message)
+            self._connection.notifier.put(notices.HandlerFailed(message, failure))
+        self._settle_now(message, result)
+        self.consumer.offer()
+
+    def _settle_now(self, message: Delivery, settlement: Settlement) -> None:
         failed = settlement.verdict is Verdict.REQUEUED
         if message._settled or not message._ids or (failed and self._interrupted):
             return
         message._settled = True
+        if message._void:
+            self._started_jobs.discard(message)
+            return
         if not message._shared:
             self._open.pop(message._key, None)
             if self._ordering is not None:
@@ -220,11 +280,26 @@ class Receiver(Part):
         if not self._delays_acks(self._link):
             self._link.wake()
 
+    def run_of_message_in(self, key: str) -> WorkRun | None:
+        """Returns the run of an unsettled message whose key is a part of a task's key."""
+        if "::" not in key:  # The key of a message has its address.
+            return None
+        found = next((message for message in self._open.values() if message.key in key), None)
+        return None if found is None else found._work or found._begin_run()
+
     def _queue_retry(self, failed: Delivery) -> None:
         """Puts a message back, unless its session has ended. Then it waits for a redelivery."""
         if failed._session == self._session:
             retry = self._open[failed._key] = failed._copy_for_retry()
             self._inbox.put_first(retry)
+            self._report_tries(retry)
+
+    def _report_tries(self, message: Delivery) -> None:
+        """Tells the session why a message waits for another try, if it has failed before."""
+        failed = self._ordering.failures_of(message) if self._ordering else None
+        if failed and self._link is not None and self._acks.reports_tries:
+            self._acks.tried(message._ids[0], failed.counted, failed.reason)
+            self._link.wake()
 
     async def send(self, to: str, payload: Content, options: SendOptions) -> Receipt:
         return await self._sender.reply(to, payload, options)
@@ -331,6 +406,7 @@ class Receiver(Part):
         else:
             message._since = time.monotonic()
             self._inbox.put(message)
+            self._report_tries(message)
             self.consumer.offer()
             if message._job and self._review is None:
                 self._schedule_review(SHRINK_AFTER)

@@ -8,7 +8,7 @@ from .._connection.link import Link
 
 
 class Recovery(Part):
-    """Exists only with the option `recover`.
+    """Exists only in a client that recovers; see the option `recover`.
 
     A broadcast counts as received when it arrives, because the inbox keeps it across a reconnect.
     """

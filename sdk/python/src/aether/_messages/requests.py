@@ -34,6 +34,10 @@ _MAX_COPIES = 65_536
 """The original of a forgotten copy becomes a LateReply."""
 
 
+def _dropped(reason: str) -> NoReply:
+    return NoReply(f"the request was dropped: {reason}", details={"reason": "dropped"})
+
+
 class Requests(Part):
     """The pending requests of a client."""
 
@@ -51,6 +55,7 @@ class Requests(Part):
         self._stale: set[str] = set()
         """Ended requests that the gateway may still have registered."""
         self._resume = False
+        connection.routes["dropped_request"] = self._on_dropped
 
     async def request(self, to: str, payload: check.Content, options: SendOptions) -> Message:
         address = self._connection.session.address
@@ -106,20 +111,20 @@ class Requests(Part):
                 return reply.result()
             receipt = await send.result
             if send.dropped:
-                text = f"the request was dropped: {receipt.reason}"
-                raise send.label(NoReply(text, details={"reason": "dropped"}), not_stored=False)
+                raise _dropped(receipt.reason)
             if receipt.no_consumers:
-                error = NoReply(
+                raise NoReply(
                     "the pool has no worker and is not durable",
                     retryable=True,
                     details={"reason": "no_consumers"},
                 )
-                raise send.label(error, not_stored=False)
             async with asyncio.timeout_at(deadline):
                 return await reply
-        except TimeoutError:
-            error = NoReply("no reply within the timeout", retryable=True)
+        except NoReply as error:
             raise send.label(error, not_stored=False) from None
+        except TimeoutError:
+            late = NoReply("no reply within the timeout", retryable=True)
+            raise send.label(late, not_stored=False) from None
         finally:
             if not send.result.cancel() and not send.result.cancelled():
                 send.result.exception()
@@ -145,6 +150,11 @@ class Requests(Part):
             self._copies.add(message._key, Verdict.ACKED)
             reply.set_result(message)
         self._stale.discard(key)
+
+    def _on_dropped(self, link: Link, frame: pb.DroppedRequest) -> None:
+        if reply := self._end(frame.correlation_id):
+            reply.set_exception(_dropped(frame.reason))
+        self._stale.discard(frame.correlation_id)
 
     def _end(self, key: str) -> asyncio.Future[Message] | None:
         """Removes a request, and returns its future if the caller still waits."""

@@ -65,7 +65,7 @@ class Scope(Part):
     def _on_switched(self, link: Link, frame: pb.WorkspaceSwitched) -> None:
         stayed = frame.workspace == (self._connection.workspace or link.first_workspace)
         self._connection.workspace = frame.workspace
-        if not (stayed and self._connection.options.recover):
+        if not (stayed and self._connection.recovers):
             self._receiver.forget_broadcasts()
         link.resolve("switch_workspace", frame)
 

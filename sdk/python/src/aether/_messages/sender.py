@@ -4,11 +4,13 @@ import asyncio
 import collections
 import itertools
 import time
+from collections.abc import Callable
 
 from .. import notices
 from .. import proto as pb
 from .._base import fork, trace
 from .._base.checks import Content
+from .._base.posts import current_set
 from .._connection import batch
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
@@ -33,8 +35,9 @@ _REPLY_PATIENCE = 60.0
 class Sender(Part):
     """The send queue. It is bounded by count and bytes; further callers wait in order."""
 
-    def __init__(self, connection: Connection) -> None:
+    def __init__(self, connection: Connection, names_pool_work: Callable[[str], bool]) -> None:
         self._connection = connection
+        self._names_pool_work = names_pool_work
         self._options = connection.options
         self._sequences = itertools.count(1)
         self._pending: dict[str, Outgoing] = {}
@@ -43,7 +46,6 @@ class Sender(Part):
         self._overflow = Overflow()
         self._bytes = 0
         self._throttles: dict[str, Throttle] = {}
-        self._advice = outage.Advice()
         self._ticker: asyncio.TimerHandle | None = None
         self._closed: AetherError | None = None
         connection.routes["receipt"] = self._on_receipt
@@ -68,7 +70,7 @@ class Sender(Part):
                     or spent >= min(timeout or _REPLY_PATIENCE, _REPLY_PATIENCE)
                 ):
                     raise
-                options = options | {"message_id": error.message_id}
+                options = SendOptions(message_id=error.message_id) | options
                 if timeout:
                     options["timeout"] = timeout - spent
             await asyncio.sleep(_REPLY_RETRY)
@@ -77,7 +79,8 @@ class Sender(Part):
         if options.get("track") is not None:
             raise InvalidArgument("a post has no receipt, so it cannot track an outcome")
         send = await self.submit(to, payload, options, is_post=True)
-        send.result.add_done_callback(self._report_post)
+        send.batch = current_set(self._connection.loose_posts).add()
+        send.result.add_done_callback(lambda _: self._report_post(send))
         return send.message_id
 
     async def submit(
@@ -98,13 +101,15 @@ class Sender(Part):
                 trace.add_to(frame.send.metadata, traceparent)
             if options.get("agent_scoped_id"):
                 frame.send.hops = hops
+            elif "message_id" in options and "agent_scoped_id" not in options:
+                frame.send.agent_scoped_id = self._names_pool_work(options["message_id"])
         except AetherError as error:
             error.not_stored = True
             raise
         fail_fast = options.get("fail_fast", self._options.fail_fast)
         send = Outgoing(frame, next(self._sequences), fail_fast)
         send.awaits_reply, send.is_post = awaits_reply, is_post
-        send.waits_for_log = (is_post or self._options.wait_for_log) and not fail_fast
+        send.waits_for_log = (is_post or self._connection.waits_for_log) and not fail_fast
         if self._closed is not None:
             raise send.label(self._closed, not_stored=True)
         loop = self._connection.loop
@@ -138,10 +143,8 @@ class Sender(Part):
         for send in self._accepted():
             error = send.abandoned(str(reason))
             error.__cause__ = reason
-            is_post = send.result.remove_done_callback(self._report_post)
             self._fail(send, error)
-            if is_post:
-                self._report_post(send.result)  # The notices end before a callback would run.
+            self._report_post(send)  # The notices end before a callback would run.
 
     def attach(self, link: Link) -> None:
         self._unwritten = collections.OrderedDict(self._pending)
@@ -181,7 +184,6 @@ class Sender(Part):
                 throttle.outage = True
                 if not send.waits_for_log:
                     self._fail(send, outage.error_of(send))
-                    self._advice.give(send)
             self._schedule_tick()
         else:
             # An earlier session may have stored a copy.
@@ -301,7 +303,6 @@ class Sender(Part):
             if outage.is_overdue(send, now) and (expiries > 0 or not send.is_post):
                 expiries -= 1
                 self._fail(send, outage.error_of(send))
-                self._advice.give(send)
         for send in self._overflow.overdue(now, limit=max(expiries, 0)):
             self._fail(send, outage.error_of(send))
         self._buffer_posts()
@@ -340,7 +341,15 @@ class Sender(Part):
     def _on_receipt(self, link: Link, frame: pb.SendReceipt) -> None:
         send = self._pending.get(frame.request_id)
         if send is not None and not send.result.done():
-            send.result.set_result(send.receipt(frame))
+            receipt = send.receipt(frame)
+            if receipt.no_consumers and receipt.outcome == "stored" and not send.awaits_reply:
+                problem = f"the pool {send.to} has no worker and is not durable"
+                lost = NotFound(
+                    f"{problem}; connect a worker first", details={"reason": "no_consumers"}
+                )
+                send.result.set_exception(send.label(lost, not_stored=True))
+            else:
+                send.result.set_result(receipt)
             if throttle := self._throttles.get(send.to):
                 throttle.outage = False
 
@@ -356,13 +365,12 @@ class Sender(Part):
             )
         )
 
-    def _report_post(self, result: asyncio.Future[Receipt]) -> None:
-        if result.cancelled():
+    def _report_post(self, send: Outgoing) -> None:
+        """Reports the outcome of a post, once, to the program and to the work that has made it."""
+        counted, send.batch, result = send.batch, None, send.result
+        if counted is None:
             return
         error = result.exception()
-        if error is None and (receipt := result.result()).no_consumers:
-            problem = "the pool has no worker and is not durable"
-            error = NotFound(problem, details={"reason": "no_consumers"})
-            error.to, error.message_id, error.not_stored = receipt.to, receipt.message_id, True
         if isinstance(error, AetherError):
             self._connection.notifier.put(notices.Rejected(error))
+        counted.remove(error if isinstance(error, AetherError) else None)

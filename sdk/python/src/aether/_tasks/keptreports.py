@@ -40,6 +40,8 @@ class KeptReports(Part):
         """Sends a report now or in the next session. `attempt` is 0 if it is unknown."""
         kept = _Kept(pb.UpstreamMessage(progress=frame.progress))
         kept.frame.progress.attempt = attempt
+        # The added attempt must not make the report private.
+        kept.frame.progress.broadcast = not frame.progress.attempt
         self._drop(frame.progress.task_id)
         self._kept[frame.progress.task_id] = kept
         if len(self._kept) > _MAX_KEPT:

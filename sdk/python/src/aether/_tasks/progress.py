@@ -28,8 +28,8 @@ class ReportContent(TypedDict, total=False):
         summary: A line of text for the people who watch the task.
         completion: From 0 to 1.
         step: The step that the task has reached.
-        recipient: One agent, task or window, or `us::USER`. The default is the whole workspace, or
-            the viewer and the creator of a task that has a viewer.
+        recipient: One agent, task or window, or `us::USER`. The default is the task's creator, and
+            either its viewer or the workspace. A handler's report reaches no other user.
         request_id: Passed on to the receivers.
         metadata: Text values that the receivers get with the report.
         kind: Marks the report as one for a chat or for an application's page.
@@ -51,6 +51,7 @@ class Report(ReportContent, total=False):
     Attributes:
         task_id: A task that this principal works on.
         attempt: The attempt of that task. The gateway rejects the report if this attempt has ended.
+            A report with an attempt counts as that of the task's handler.
     """
 
     task_id: str

@@ -8,15 +8,16 @@ from typing import TypeAlias, Unpack
 
 from .. import proto as pb
 from .._base import checks as check
-from .._base import trace
+from .._base import trace, work
 from .._base.exits import Containment
+from .._base.posts import WorkPosts
 from .._base.threads import handling
 from .._calls.completion import clamped_completion
 from .._calls.taskinfo import TaskInfo
 from .._connection.connection import Connection
 from .._connection.query import query
 from .._messages.acks import Verdict
-from .._messages.failure import settlement_of
+from .._messages.failure import is_unhandled, settlement_of
 from .._worker.failure import describe_failure
 from ..errors import TurnEnded
 from .keptreports import KeptReports
@@ -66,8 +67,11 @@ class TaskRun(TaskRunFields):
         connection: Connection,
         reports: KeptReports,
         roles: tuple[str, ...] = (),
+        *,
+        pooled: bool = False,
     ) -> None:
         super().__init__(info, payload, roles)
+        self._pooled = pooled
         self._connection = connection
         self._reports = reports
         self._cancelled = False
@@ -113,12 +117,14 @@ class TaskRun(TaskRunFields):
     async def _handle(self, handler: TaskHandler, traceparent: str) -> None:
         handling.set(self._connection)
         trace.enter(traceparent)
+        work.current.set(work.WorkRun(self._info.id))
         result = pb.TaskOperation(
             op=pb.TaskOperation.OP_TYPE_COMPLETE, task_id=self._info.id, attempt=self._info.attempt
         )
         try:
             with Containment():
-                await handler(self)
+                async with WorkPosts(self._connection.loose_posts):
+                    await handler(self)
         except BaseException as error:
             if self._connection.is_interruption(error):
                 raise
@@ -135,6 +141,8 @@ class TaskRun(TaskRunFields):
         operation.final = settlement.verdict is Verdict.DROPPED
         operation.retry_after_ms = math.ceil(settlement.delay * 1000)
         describe_failure(operation, error)
+        if self._pooled and is_unhandled(error):
+            operation.final, operation.failure.unhandled = False, True
         return operation
 
 

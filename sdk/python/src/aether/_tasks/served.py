@@ -181,8 +181,9 @@ class ServedTask:
         """Returns the handler's result, or None if it was cancelled."""
         worker, assignment = self._worker, self._assignment
         task = dataclasses.replace(TaskInfo._decode(info), metadata=dict(assignment.metadata))
+        roles, pooled = tuple(assignment.roles), info.target_topic.startswith("tb::")
         run = TaskRun(
-            task, assignment.payload, worker.connection, worker.reports, tuple(assignment.roles)
+            task, assignment.payload, worker.connection, worker.reports, roles, pooled=pooled
         )
         self.run, self.watched = run, State.of(info)
         handling = run._start(self._handler, info.traceparent)

@@ -71,6 +71,10 @@ class TaskServer(Part):
             self._loops.add(loop)
             loop.add_done_callback(self._loops.discard)
 
+    def has_pool_task_in(self, message_id: str) -> bool:
+        """Whether an id contains that of a pool's task whose handler is running."""
+        return any(t.run and t.run._pooled and t.id in message_id for t in self.tasks.values())
+
     def heard(self, task_id: str, state: State, source: str) -> None:
         if task := self.tasks.get(task_id):
             task.heard(state, source)

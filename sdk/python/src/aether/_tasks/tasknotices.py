@@ -41,6 +41,9 @@ class TaskNotices(Part):
         connection.routes["progress_update"] = self._on_progress
         connection.routes["running_tasks"] = self._on_running
 
+    def forget_history(self) -> None:
+        self.tracker.forget_ended()
+
     def attach(self, link: Link) -> None:
         link.spawn(self._reconcile(link))
 
@@ -52,6 +55,7 @@ class TaskNotices(Part):
     def serve(self, handler: TaskHandler) -> None:
         """Gives a handler all tasks that the program has not taken up by hand."""
         self.served.serve(handler)
+        self._connection.note_handler()
         self._stop_offering()
         for task_id in self.served.tasks:
             self.tracker.release(task_id)

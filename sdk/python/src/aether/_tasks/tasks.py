@@ -8,13 +8,17 @@ from datetime import UTC, datetime, timedelta
 from .. import proto as pb
 from .._base import checks as check
 from .._base import trace
-from .._calls.emptyoptions import warn_if_empty
+from .._base.posts import current_set
+from .._calls.emptyoptions import checked_key, warn_if_empty
 from .._calls.enduser import OMITTED
 from .._calls.taskinfo import MAX_ATTEMPTS, STATUSES, TERMINAL, TaskInfo, TaskStatus
 from .._connection.connection import Connection
 from .._connection.query import query
+from .._connection.window import Window
+from .._messages.receiver import Receiver
 from ..errors import InvalidArgument, NotFound
 from .follows import Follows
+from .keys import keyed
 from .progress import checked_attempt
 from .state import State
 from .tasknotices import TaskNotices
@@ -31,12 +35,16 @@ class Tasks:
     A reason is never rejected: the SDK repairs it and truncates it to 16 KiB.
     """
 
-    def __init__(self, connection: Connection, notices: TaskNotices, follows: Follows) -> None:
+    def __init__(
+        self, connection: Connection, notices: TaskNotices, follows: Follows, receiver: Receiver
+    ) -> None:
+        self._receiver = receiver
         self._connection = connection
         self._notices = notices
         self._tracker = notices.tracker
         self._served = notices.served
         self._follows = follows
+        self._creations = Window()
 
     async def create(
         self,
@@ -64,9 +72,13 @@ class Tasks:
             target: The identity that runs the task.
             pool: The implementation whose workers run it. With neither, the creator runs it.
             workspace: Required if the creator has no workspace.
-            key: An idempotency key. A retry with the same key returns the first task. So does an
-                equal request from another window of the user, worker of the pool or replica of the
-                service, unless that task has failed or was cancelled.
+            key: An idempotency key. It names one task of the user, pool, service or agent in a
+                workspace, however that task ends. A repeat returns that task, and a request for
+                another task raises `InvalidArgument` with the code `ERR_KEY_REUSED`. In the
+                handler of a direct message or a job, a task without a key gets one that is the
+                same in each run. If the payload or the metadata differs between runs, pass a key
+                that contains `message.key`. The id of the task or call in hand, and
+                `call.step_key`, have the same effect.
             backoff: The seconds before the second attempt, 1 by default. It then doubles.
             launch_params: Override the launch parameters of a target that is launched on demand.
             separate_launch: Launch an offline target with a task of its own, so that the end of
@@ -90,7 +102,7 @@ class Tasks:
                 cancel it, and get no notices. The task needs a `viewer`, and a user may name no
                 watchers.
         """
-        warn_if_empty(self._connection, "tasks.create", key=key, viewer=viewer)
+        warn_if_empty(self._connection, "tasks.create", viewer=viewer)
         if target and pool:
             raise InvalidArgument("a task has a target or a pool, not both")
         # The gateway assigns a task with a start time like any other, also to its creator.
@@ -102,8 +114,7 @@ class Tasks:
             task_type=check.text("type", type, check.MAX_NAME),
             metadata=check.mapping("metadata", metadata),
             workspace=check.text("workspace", workspace, check.MAX_ADDRESS),
-            idempotency_key=check.text("key", key, check.MAX_NAME) or str(uuid.uuid4()),
-            idempotency_key_drawn=not key,
+            idempotency_key=checked_key(key),
             launch_param_overrides=check.mapping("launch_params", launch_params),
             separate_launch=bool(separate_launch),
             report_timeout_ms=_report_timeout_ms(report_timeout),
@@ -123,10 +134,18 @@ class Tasks:
             request.retry_policy.max_attempts = attempts
             request.retry_policy.initial_delay_ms = delay
         session_id = self._connection.session.id
-        response: pb.CreateTaskResponse = await query(
-            self._connection, pb.UpstreamMessage(create_task=request), idempotent=True
-        )
-        if not key or response.notice_follows or response.status not in TERMINAL:
+        with (
+            keyed(request, self._receiver.run_of_message_in),
+            self._creations.place(request) as place,
+        ):
+            response: pb.CreateTaskResponse = await query(
+                self._connection,
+                pb.UpstreamMessage(create_task=request),
+                idempotent=True,
+                place=place,
+            )
+        is_new = request.idempotency_key_drawn
+        if is_new or response.notice_follows or response.status not in TERMINAL:
             self._tracker.created(response.task_id, 1)
             self._notices.recheck(session_id)
             if runs_here:
@@ -178,11 +197,12 @@ class Tasks:
             self._tracker.claiming -= 1
 
     async def complete(self, task_id: str, *, attempt: int | None = None) -> TaskInfo:
-        """Completes a task.
+        """Completes a task, after the outcomes of the earlier posts.
 
         Pass the `attempt` of the assignment, so that a late result raises an error and does not end
         the next attempt. The default is the newest attempt that was assigned to this client.
         """
+        await current_set(self._connection.loose_posts).wait()
         return await self._end_attempt(_Operation.OP_TYPE_COMPLETE, task_id, "", attempt)
 
     async def fail(
@@ -196,7 +216,10 @@ class Tasks:
         return await self._end_attempt(_Operation.OP_TYPE_REJECT, task_id, reason)
 
     async def cancel(self, task_id: str, reason: object = "") -> TaskInfo:
-        """Cancels a task, whatever its attempt, and notifies its worker."""
+        """Cancels a task, whatever its attempt, and notifies its worker.
+
+        A task that has already ended stays as it is, and the result shows how it has ended.
+        """
         with self._tracker.ending(_checked(task_id)):
             return await self._move(_Operation.OP_TYPE_CANCEL, task_id, reason)
 

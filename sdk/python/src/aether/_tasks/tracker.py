@@ -76,6 +76,10 @@ class TaskTracker:
         """Forgets an assignment that the task handler has taken over."""
         self._assigned.pop(task_id, None)
 
+    def forget_ended(self) -> None:
+        """Accepts the tasks that a restore has opened again."""
+        self._ended.clear()
+
     def assigned(self, assignment: pb.TaskAssignment) -> bool:
         """Records an assignment, and returns whether it is new to the program."""
         status, known = status_of(assignment.status), self._assigned.get(assignment.task_id)

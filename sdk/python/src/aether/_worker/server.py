@@ -98,6 +98,7 @@ class Server(Part):
         if self._service is not None:
             raise InvalidArgument("the client already has a call handler")
         self._service = service
+        connection.note_handler()
         self.shared.reads_messages = service.messages
         self.shared.version, self.shared.step_attempts = service.version, service.attempts
         self.shared.oldest, self.shared.holds_errors = service.oldest, service.holds_errors

@@ -8,8 +8,9 @@ from typing import TypeAlias
 
 from .. import proto as pb
 from .._base import checks as check
-from .._base import trace
+from .._base import trace, work
 from .._base.exits import Containment, start_ordered
+from .._base.posts import WorkPosts
 from .._base.threads import handling
 from .._calls import ownedturn
 from .._calls.answer import operate
@@ -187,6 +188,7 @@ class Turn:
     async def _handle(self, handler: CallHandler) -> pb.TaskOperation:
         handling.set(self._connection)
         ownedturn.current.set(self._owned)
+        work.current.set(self._owned.work)
         handler_is_active.set(self._owned.is_active)
         try:
             await self._invoke(handler)
@@ -236,7 +238,8 @@ class Turn:
                 self._run.start(handler, self._settle, inferred_rules)
                 await self._run.require_version()
             with Containment():
-                result = await handler(self.call)
+                async with WorkPosts(self._connection.loose_posts):
+                    result = await handler(self.call)
             if not isinstance(result, NeedsInput):
                 await self._children.finish_relays()
             await self._write_result(result)

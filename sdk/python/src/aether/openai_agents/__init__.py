@@ -38,7 +38,7 @@ def run(
     agent: Agent[Any],
     *,
     card: Card | None = None,
-    wait_for_log: bool = False,
+    wait_for_log: bool | None = None,
     **options: Unpack[Options],
 ) -> None:
     """Connects with the environment's address, identity and token, and serves until SIGTERM.
