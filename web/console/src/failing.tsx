@@ -32,7 +32,7 @@ export function Failing({ overview, totals: { failures, unserved } }: { overview
     ...(failures?.launches ?? []).map((l): Row => row("launch", l.address, "launch failed", href(["tasks", l.taskId]))),
     ...unserved.map((u): Row => row("unserved", u.address, `no worker or launcher; work has waited for ${span(Number(overview.atMs - u.oldestMs))}`)),
     ...(failures?.retried ?? []).map((r): Row => row("retry", r.address, `${counted(r.messages, "message")} being retried`)),
-    ...slowDeliveries(overview).map((d): Row => row("slow", d.address, `a message open for ${span(Number(d.openMs))}`)),
+    ...slowDeliveries(overview).map((d): Row => row("slow", d.address, `a message open for ${span(Number(d.openMs))}${d.failedTries > 0 ? `, after ${counted(d.failedTries, "failed try", "failed tries")}` : ""}`)),
   ];
   return rows.length > 0 ? <Panel title="Failing or slow" class="card-list"><Table layout={layout} rows={rows} /></Panel> : null;
 }

@@ -11,7 +11,7 @@ export const longWaitMs = 15 * 60_000;
 const longCallWaitMs = 60_000;
 /** A loss in the log needs attention for as long as its alert lasts. */
 const recentLossMs = 24 * 60 * 60_000;
-/** The banner names this many of the fullest workspaces, and of the latest losses. */
+/** The banner names this many of the fullest workspaces, of the latest losses, and of the silent tasks. */
 const shownLimits = 3;
 
 /** One reason why the deployment is not healthy. */
@@ -64,6 +64,9 @@ export function findings(overview: OverviewResponse, totals: TotalsResponse): Fi
   }
 
   if (failedTasks > 0n) list.push({ about: "tasks-failed", tone: "amber", text: `${counted(failedTasks, "task")} failed in 15 min`, link: href(["tasks"], { state: "failed" }) });
+  for (const { taskId, sinceMs } of totals.failures?.silent.slice(0, shownLimits) ?? []) {
+    list.push({ tone: "amber", text: `the task ${taskId} has not reported for ${span(Number(overview.atMs - sinceMs))}`, link: href(["tasks", taskId]) });
+  }
   const [unserved] = totals.unserved;
   if (unserved) list.push({ tone: "amber", text: `${plain(unserved.address)} has neither a worker nor a launcher`, link: href(["addresses", unserved.address]) });
   if (retried[0]) list.push({ tone: "amber", text: `${counted(retriedMessages, "message is", "messages are")} being retried`, link: href(["addresses", retried[0].address]) });

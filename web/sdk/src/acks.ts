@@ -6,8 +6,8 @@ import { diagnostic } from "./base/text.js";
 
 type Ack = MessageInitShape<typeof DeliveryAckSchema>;
 
-/** What becomes of a delivery. A released job returns to its pool and costs no attempt. */
-export type Verdict = "acked" | "requeued" | "dead-lettered" | "dropped" | "released";
+/** What becomes of a delivery. A released job returns to its pool and costs no attempt. An unhandled one waits for a newer worker. */
+export type Verdict = "acked" | "requeued" | "unhandled" | "dead-lettered" | "dropped" | "released";
 
 const perFrame = 1000;
 /** Bounds the characters of the reasons in one frame; each takes up to three bytes. */
@@ -18,11 +18,14 @@ const reasonsPerFrame = 256 << 10;
  * oldest open delivery, singly beyond it. Bounded by what the gateway gives unacknowledged.
  */
 export class AckLog {
+  /** The session supports reports of failed tries. */
+  reportsTries: boolean = false;
+  #tries: Ack[] = [];
   #open = new Set<bigint>(); // rising, as they came
   #last = 0n;
   #told = 0n;
   #singles: bigint[] = [];
-  #nacks: { deliveryId: bigint; reason: string; requeue: boolean; retryAfterMs?: bigint; deadLetter?: boolean; chosen: boolean }[] = [];
+  #nacks: { deliveryId: bigint; reason: string; requeue: boolean; retryAfterMs?: bigint; deadLetter?: boolean; unhandled?: boolean; chosen: boolean }[] = [];
   #released: bigint[] = [];
   #wanted: Prefetch | undefined;
   #sent: Prefetch | undefined;
@@ -35,18 +38,26 @@ export class AckLog {
     return true;
   }
 
-  /** Ends a delivery; false if it was not open. `thrown` marks a reason that the program has not chosen for the sender. */
-  settle(id: bigint, verdict: Verdict, reason = "", retryAfterMs = 0, thrown: boolean = false): boolean {
+  /** Ends a delivery; false if it was not open. `thrown` marks a reason that the program has not chosen for the sender, and `tries` are those of `inOrder`. */
+  settle(id: bigint, verdict: Verdict, reason = "", retryAfterMs = 0, thrown: boolean = false, tries: number = 1): boolean {
     if (!this.#open.delete(id)) return false;
     if (verdict === "acked" || verdict === "released") {
       (verdict === "acked" ? this.#singles : this.#released).push(id);
       return true;
     }
     const deadLetter: boolean = verdict === "dead-lettered";
-    const requeue = verdict === "requeued" || deadLetter;
+    const unhandled: boolean = verdict === "unhandled";
+    const requeue = verdict === "requeued" || deadLetter || unhandled;
     const delay = requeue ? Math.ceil(clampMs(retryAfterMs)) : 0;
-    this.#nacks.push({ deliveryId: id, reason: diagnostic(reason), requeue, chosen: !thrown, ...(delay > 0 && { retryAfterMs: BigInt(delay) }), ...(deadLetter && { deadLetter }) });
+    this.#nacks.push({ deliveryId: id, reason: diagnostic(reason), requeue, chosen: !thrown, ...(delay > 0 && { retryAfterMs: BigInt(delay) }), ...(deadLetter && { deadLetter }), ...(unhandled && { unhandled }) });
+    // The gateway keeps only the latest report, so the nack shares its frame.
+    if (this.reportsTries && deadLetter && tries > 1) this.#tries.push({ failedTry: { deliveryId: id, tries }, nack: this.#nacks.splice(-1) });
     return true;
+  }
+
+  /** Records the failed tries of an open delivery. */
+  tried(id: bigint, tries: number, reason: string): void {
+    if (this.reportsTries) this.#tries.push({ failedTry: { deliveryId: id, tries, reason } });
   }
 
   /** Sets a pool worker's prefetch. The next flush sends it if it has changed. */
@@ -56,7 +67,7 @@ export class AckLog {
 
   /** How much there is to tell. */
   get settled(): number {
-    return this.#singles.length + this.#nacks.length + this.#released.length;
+    return this.#tries.length + this.#singles.length + this.#nacks.length + this.#released.length;
   }
 
   /** Whether there is something to tell. */
@@ -74,7 +85,7 @@ export class AckLog {
    * does not know yet.
    */
   flush(): Ack[] {
-    const frames: Ack[] = [];
+    const frames: Ack[] = this.#tries.splice(0);
     for (const nack of chunks(this.#nacks, (n) => n.reason.length)) frames.push({ nack });
     for (const released of chunks(this.#released)) frames.push({ released });
     let upTo = this.#last;

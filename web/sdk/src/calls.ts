@@ -8,6 +8,9 @@ import { deferred } from "./events.js";
 import { failureCode } from "./connection/failures.js";
 import type { Operation, SwitchOrder } from "./connection/switchorder.js";
 import { largeBytes } from "./connection/upload.js";
+import type { Place } from "./connection/window.js";
+import { CreationWindow } from "./connection/window.js";
+import { orderExtension, supports } from "./connection/extensions.js";
 import { encodable } from "./frame.js";
 import { UpstreamMessageSchema } from "./gen/aether/v1/gateway_pb.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
@@ -41,6 +44,8 @@ export const requestPrefix: string = "sdk-call-";
 interface Request extends Operation {
   /** The session that has got the frame last. */
   link?: Link;
+  /** Is set if the frame creates a task. */
+  place?: Place;
 }
 
 /** Frames that have an answer of their own, other than sends. */
@@ -49,6 +54,7 @@ export class Calls {
   readonly #queued = new Set<() => void>(); // wait for one of maxCalls, oldest first
   readonly #ends = new Set<(why: AetherError) => void>(); // one for each call
   readonly #waiting = new Map<string, Deferred<DownstreamMessage[]>>(); // by request id; bounded by maxCalls
+  readonly #creations: CreationWindow = new CreationWindow();
   #closed: AetherError | undefined;
 
   constructor(
@@ -93,6 +99,7 @@ export class Calls {
     this.#ends.add(late.reject);
     const request: Request = { isSwitch: frame.case === "switchWorkspace", mayBeFollowed: () => request.link?.alive === true };
     if (frame.case !== "reauthenticate") this.order.enter(request);
+    if (copy.case === "createTask" && !copy.value.call) request.place = this.#creations.enter(copy.value.idempotencyKey ?? "", size);
     try {
       if (queued) await Promise.race([turn.promise, late.promise]);
       return await Promise.race([this.run(request, copy, size + maxAdded, o.repeat, timeoutMs, over.signal), late.promise]);
@@ -102,6 +109,7 @@ export class Calls {
       cancel();
       this.#ends.delete(late.reject);
       this.order.leave(request);
+      if (request.place) this.#creations.leave(request.place);
       if (!this.#queued.delete(turn.resolve)) this.passTurn();
     }
   }
@@ -133,7 +141,9 @@ export class Calls {
   /** Tries until it has an answer, or until `over` aborts; the caller has its error by then. */
   private async run(request: Request, frame: Frame, size: number, repeat: Repeat, timeoutMs: number, over: AbortSignal): Promise<DownstreamMessage[]> {
     const pauses = new Backoff(this.clock, 100, 2000);
+    const { place } = request;
     while (!over.aborted) {
+      await (place && this.#creations.turn(place)); // any other request waits as long as an admitted creation, so it cannot overtake one
       const link = await this.connection.connected(timeoutMs);
       if (over.aborted) break;
       if (!this.order.allows(request)) {
@@ -142,6 +152,7 @@ export class Calls {
       }
       request.link = link;
       this.order.notify();
+      if (place && frame.case === "createTask") frame.value.followsKey = !this.failFast && supports(link.ack, orderExtension) ? place.follows : "";
       const again = typeof repeat === "boolean" ? repeat : repeat(link, frame);
       let hintMs = 0;
       try {
@@ -155,6 +166,7 @@ export class Calls {
         if (!again || !(e.code === "CLIENT_UNKNOWN_OUTCOME" || this.transient(e.details["code"] ?? e.code))) throw e;
         hintMs = e.retryAfterMs;
       }
+      if (place) place.admitted = false;
       await sleep(this.clock, pauses.next(hintMs), over);
     }
     return [];

@@ -8,7 +8,7 @@ import type { Environment } from "./environment.js";
 import { AetherError, clampMs, messageOf } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
-import { extensions, recoveryExtension } from "./connection/extensions.js";
+import { extensions, optionalExtensions, recoveryExtension } from "./connection/extensions.js";
 import type { Cursor } from "./connection/cursor.js";
 import { wireFilters } from "./filters.js";
 import type { InitConnectionSchema, Signal } from "./gen/aether/v1/connection_pb.js";
@@ -68,6 +68,8 @@ export interface ConnectionEvents {
   /** Returns the announcement of a closing session for the next handshake. */
   drainTasks(): { returnUnclaimed: boolean } | undefined;
   begun(link: Link): void;
+  /** It precedes `begun` if the store has another history, so that a restore may have undone work. */
+  historyChanged(): void;
   ended(link: Link): void;
   frame(link: Link, frame: DownstreamMessage): void;
   state(change: StateChange): void;
@@ -87,6 +89,7 @@ export class Connection {
   readonly credential: Credential;
   readonly #instance: string = randomId(); // identifies this client across its sessions
   readonly #extensions: readonly string[];
+  #history: string = "";
   #sessionId: string;
   #assignedId = ""; // of a pool worker
   #resumeSecret = ""; // proves the assigned id at a reconnect
@@ -352,6 +355,10 @@ export class Connection {
     this.tab?.remember(this.#sessionId);
     const next = this.#next;
     this.#next = deferred();
+    // A gateway that names no history continues the last one.
+    const history: string = link.ack.historyId || this.#history;
+    if (this.#history !== "" && history !== this.#history) this.events.historyChanged();
+    this.#history = history;
     this.events.begun(link);
     this.change({ state: "connected", resumed: link.ack.resumed });
     next.resolve();
@@ -377,7 +384,7 @@ export class Connection {
       workspace: this.workspace,
       clientInstance: this.#instance,
       // None is marked as required, because the gateway's own refusal would name only the first that it lacks.
-      extensions: this.#extensions.map((uri) => ({ uri })),
+      extensions: [...this.#extensions, ...optionalExtensions].map((uri) => ({ uri })),
       maxTasks: this.s.maxTasks,
       runningTasks: true,
       liveness: this.s.proofOfLife ? Liveness.ENFORCED : Liveness.MONITORED,
@@ -390,7 +397,7 @@ export class Connection {
         filters: wireFilters(this.filters),
         echo: this.s.echo,
         batch: true,
-        ...(this.s.pooled && { prefetch: this.events.prefetch(), durable: this.s.durable }),
+        ...(this.s.pooled && { prefetch: this.events.prefetch(), durable: this.s.durable === true, notDurable: this.s.durable === false }),
       },
     };
   }

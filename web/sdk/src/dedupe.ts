@@ -26,6 +26,10 @@ export class Remembered {
     this.#keys.delete(key);
   }
 
+  clear(): void {
+    this.#keys.clear();
+  }
+
   get size(): number {
     return this.#keys.size;
   }

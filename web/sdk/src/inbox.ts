@@ -6,13 +6,18 @@ import type { Link } from "./link.js";
 import type { MessageHome } from "./message.js";
 import { correlationId, Message, replyTo } from "./message.js";
 import { clampMs, messageOf } from "./errors.js";
+import { supports, triesExtension } from "./connection/extensions.js";
 import type { Prefetch } from "./connection/prefetch.js";
 import { Prefetcher } from "./connection/prefetch.js";
+import type { FailedTries } from "./messages/ordering.js";
 import { isBroadcast, Ordering } from "./messages/ordering.js";
 import type { Recovery } from "./messages/recovery.js";
-import { chosen, isDrop, nextAttemptOf, verdictOf } from "./messages/retry.js";
+import { chosen, isDrop, isUnhandled, nextAttemptOf, verdictOf } from "./messages/retry.js";
+import type { PostSet } from "./base/posts.js";
+import { WorkPosts } from "./base/posts.js";
 import { diagnostic } from "./base/text.js";
 import { inTrace } from "./base/trace.js";
+import { inWork, WorkRun } from "./base/work.js";
 import { Turns } from "./turns.js";
 
 /** Processes a message. If it throws, the gateway retries the message with backoff; see {@link retryAfter} and {@link drop}. */
@@ -31,10 +36,20 @@ interface Entry {
   /** Where it is to be acknowledged: a repeat, in a later session too, joins the one under way. */
   deliveries: { link: Link; id: bigint }[];
   settled: boolean;
+  /** Its handlers have started, and have not returned. */
+  handling?: boolean;
+  /** It belongs to an earlier history of the store, so its result does not count. */
+  isVoid?: boolean;
   /** A pool job, which this worker returns if it cannot start it. */
   job: boolean;
   /** With `inOrder`, the frame from which each try gets its message. A broadcast has none. */
   frame: IncomingMessage | undefined;
+  /** Is set when the handlers get the message. */
+  posts?: WorkPosts;
+  /** When the message was first stored. It is undefined for a broadcast, whose receivers share its key. */
+  storedMs: bigint | undefined;
+  /** The latest run of its handlers. */
+  work?: WorkRun;
 }
 
 /** A nack that a broken connection may have lost. */
@@ -46,10 +61,17 @@ interface SentNack {
   retryAt: number | undefined;
   verdict: Verdict;
   thrown: boolean;
+  /** The tries of `inOrder` that a dead letter has had. */
+  tries: number;
 }
 
 /** Order is kept for each sender and address. */
 const lineOf = ({ message }: Entry) => `${message.topic} ${message.source}`;
+
+/** The sender of a request is waiting, so a request never waits for a newer worker. */
+function failureOf({ job, message }: Entry, thrown: unknown): Verdict {
+  return job && !message.metadata[replyTo] && isUnhandled(thrown) ? "unhandled" : verdictOf(thrown);
+}
 
 /** What an inbox is made of. */
 export interface InboxParts {
@@ -66,6 +88,7 @@ export interface InboxParts {
   /** This principal is a pool worker. */
   pooled: boolean;
   recovery: Recovery | undefined;
+  loosePosts: PostSet;
   /** Whether senders take turns at an address. */
   fair(topic: string): boolean;
   /** Takes a message that answers a request. */
@@ -83,10 +106,13 @@ export interface InboxParts {
  * dropped with a notice.
  */
 export class Inbox {
+  /** The settlements that wait for posts. */
+  readonly held: Set<Promise<void>> = new Set();
   #queue: Entry[] = [];
   #shared = 0;
   readonly #turns = new Turns<Entry>();
   readonly #open = new Map<string, Entry>(); // to be acknowledged, and not settled
+  readonly #undone = new Map<string, Entry>(); // void, but their handlers still run; a redelivery waits for them
   readonly #entries = new WeakMap<Message, Entry>();
   readonly #nacks = new Map<string, SentNack>(); // the last maxUnacked, oldest first
   readonly #done: Remembered;
@@ -119,7 +145,7 @@ export class Inbox {
     });
     if (parts.inOrder) this.#ordering = new Ordering({ ...parts, wake: (): void => this.schedule() });
     this.#home = {
-      settle: (m, verdict, reason, retryAfterMs) => this.settle(m, verdict, reason, retryAfterMs),
+      settle: (m, verdict, reason, retryAfterMs) => this.settleAfterPosts(m, verdict, reason, retryAfterMs),
       send: (topic, payload, options) => parts.home.send(topic, payload, options),
     };
   }
@@ -139,6 +165,11 @@ export class Inbox {
   get prefetch(): Prefetch {
     if (this.#closed || this.#handlers.size === 0) return { jobs: 0, onePerSender: false };
     return this.#prefetcher.wanted(this.#handling, this.parts.concurrency - this.#handling);
+  }
+
+  /** Whether an id contains the key of a job that the program is working on. */
+  hasJobIn(messageId: string): boolean {
+    return this.#prefetcher.startedJobs.some((job: Entry): boolean => messageId.includes(job.message.key));
   }
 
   /** The number of handlers that run. */
@@ -163,6 +194,7 @@ export class Inbox {
   /** A session has begun. */
   begin(link: Link): void {
     this.#redeliveriesUntil = this.parts.clock.now() + redeliveryWaitMs;
+    link.acks.reportsTries = supports(link.ack, triesExtension);
     if (this.parts.pooled) this.#pool = link;
     this.#ordering?.begin(link);
     this.adapt();
@@ -177,6 +209,19 @@ export class Inbox {
     if (this.#ordering) this.forgetUnstartedTries();
   }
 
+  /** Makes each redelivery a new message, which keeps its place in the queue. Those of the earlier history are void. */
+  forgetHistory(): void {
+    for (const [key, entry] of this.#open) {
+      if (isBroadcast(entry.message.topic)) continue;
+      entry.isVoid = true;
+      this.#open.delete(key);
+      if (entry.handling) this.#undone.set(key, entry);
+    }
+    this.#done.clear();
+    this.#nacks.clear();
+    this.#unsentAcks.clear();
+  }
+
   /** Another process may finish these messages, so they wait for their redelivery. */
   private forgetUnstartedTries(): void {
     for (const entry of this.#queue) if (entry.frame) this.#open.delete(entry.key);
@@ -187,6 +232,12 @@ export class Inbox {
   /** Wraps a message of the gateway. Unless {@link deliver} has queued it, its ack and nack do nothing. */
   message(m: IncomingMessage): Message {
     return new Message(m, this.#home);
+  }
+
+  /** Returns the run of an unsettled message whose key is a part of a task's key. It serves code that has lost its handler's context. */
+  runOfMessageIn(key: string): WorkRun | undefined {
+    if (!key.includes("::")) return undefined; // the key of a message has its address
+    return [...this.#open.values()].find(({ work }: Entry): boolean => work?.isIn(key) === true)?.work;
   }
 
   /** Takes what the gateway has delivered. */
@@ -221,7 +272,8 @@ export class Inbox {
     const job = acked && link === this.#pool && m.topic.startsWith("tb::");
     if (job && this.#closed) return this.tell(link, id, "released", "");
     const frame: IncomingMessage | undefined = this.#ordering && acked && !isBroadcast(m.topic) ? m : undefined;
-    const entry: Entry = { message, key, deliveries: acked ? [{ link, id }] : [], settled: false, job, frame };
+    const storedMs: bigint | undefined = acked && m.messageId !== "" && !isBroadcast(m.topic) ? m.firstStoredMs || m.timestampMs : undefined;
+    const entry: Entry = { message, key, deliveries: acked ? [{ link, id }] : [], settled: false, job, frame, storedMs };
     this.#entries.set(message, entry);
     this.parts.recovery?.queued(message);
     if (acked) {
@@ -231,6 +283,7 @@ export class Inbox {
       if (this.#shared >= this.parts.sharedBuffer) this.dropOldest();
       this.#shared++;
     }
+    if (frame) this.reportTries(entry);
     if (job) this.#prefetcher.queued(entry);
     else if (this.#turns.hold(lineOf(entry), entry, this.parts.fair(m.topic))) return;
     this.#queue.push(entry);
@@ -259,13 +312,32 @@ export class Inbox {
     this.#pool?.ackNext();
   }
 
+  /** Settles a message for the program, once its posts have their outcomes. The next handler can run meanwhile. A failed post turns an ack into a nack. */
+  private settleAfterPosts(m: Message, verdict: Verdict, reason: string, retryAfterMs: number = 0, thrown: boolean = false): void {
+    const entry: Entry | undefined = this.#entries.get(m);
+    if (!entry?.posts || entry.posts.ended) return;
+    entry.posts.ended = true;
+    if (!entry.posts.hasAny || entry.deliveries.length === 0 || verdict === "requeued") return this.settle(m, verdict, reason, retryAfterMs, thrown);
+    const hold: Promise<void> = entry.posts.wait().then((failure: Error | undefined): void => {
+      this.held.delete(hold);
+      this.schedule();
+      if (!failure || verdict !== "acked") return this.settle(m, verdict, reason, retryAfterMs, thrown);
+      this.settle(m, "requeued", messageOf(failure), 0, true);
+      this.parts.failed(failure);
+    });
+    this.held.add(hold);
+  }
+
   private settle(m: Message, verdict: Verdict, reason: string, retryAfterMs = 0, thrown: boolean = false): void {
     const entry = this.#entries.get(m);
     if (!entry || entry.settled) return;
     entry.settled = true;
+    if (entry.isVoid) return this.#prefetcher.settled(entry, true);
     if (entry.deliveries.length === 0) return;
     this.#open.delete(entry.key);
+    let tries: number = 1;
     if (this.#ordering && entry.frame) {
+      tries += this.#ordering.failuresOf(entry.key)?.counted ?? 0;
       if (verdict === "requeued") {
         if (this.#ordering.fail(entry.key, m, diagnostic(reason), clampMs(retryAfterMs))) return this.queueRetry(entry);
         verdict = "dead-lettered";
@@ -274,26 +346,36 @@ export class Inbox {
       this.#ordering.settled(entry.key);
     }
     // What failed is forgotten, because it is to be processed again.
-    if (verdict === "requeued" || verdict === "dead-lettered") this.rememberNack(entry, verdict, reason, clampMs(retryAfterMs), thrown);
+    if (verdict === "requeued" || verdict === "unhandled" || verdict === "dead-lettered") this.rememberNack(entry, verdict, reason, clampMs(retryAfterMs), thrown, tries);
     else if (verdict !== "released") this.#done.add(entry.key);
     if (!entry.deliveries.at(-1)?.link.alive && verdict === "acked" && this.unsentAcks < this.parts.maxUnacked) this.#unsentAcks.add(entry.key);
-    entry.deliveries.forEach(({ link, id }) => this.tell(link, id, verdict, reason, retryAfterMs, thrown));
-    this.#prefetcher.settled(entry, verdict === "requeued");
+    entry.deliveries.forEach(({ link, id }) => this.tell(link, id, verdict, reason, retryAfterMs, thrown, tries));
+    this.#prefetcher.settled(entry, verdict === "requeued" || verdict === "unhandled");
     this.adapt();
   }
 
   /** Puts a failed message back at the head, unless its session has ended. Then it waits for a redelivery. */
   private queueRetry(failed: Entry): void {
     if (!failed.deliveries.at(-1)?.link.alive) return;
-    const retry: Entry = { ...failed, settled: false };
+    const retry: Entry = { ...failed, settled: false, handling: false };
     this.#open.set(retry.key, retry);
     this.#queue.unshift(retry);
+    this.reportTries(retry);
   }
 
-  private rememberNack({ key, message, deliveries }: Entry, verdict: Verdict, reason: string, retryAfterMs: number, thrown: boolean): void {
+  /** Tells the session why a message waits for another try, if it has failed before. */
+  private reportTries({ key, deliveries }: Entry): void {
+    const failed: FailedTries | undefined = this.#ordering?.failuresOf(key);
+    const latest: Entry["deliveries"][number] | undefined = deliveries.at(-1);
+    if (!failed || !latest) return;
+    latest.link.acks.tried(latest.id, failed.counted, failed.reason);
+    latest.link.ackSoon();
+  }
+
+  private rememberNack({ key, message, deliveries }: Entry, verdict: Verdict, reason: string, retryAfterMs: number, thrown: boolean, tries: number): void {
     const retryAt = retryAfterMs > 0 ? this.parts.clock.now() + retryAfterMs : undefined;
     this.#nacks.delete(key);
-    this.#nacks.set(key, { link: deliveries.at(-1)?.link, attempt: message.attempt, reason: diagnostic(reason), retryAt, verdict, thrown });
+    this.#nacks.set(key, { link: deliveries.at(-1)?.link, attempt: message.attempt, reason: diagnostic(reason), retryAt, verdict, thrown, tries });
     const [oldest] = this.#nacks.keys();
     if (oldest !== undefined && this.#nacks.size > this.parts.maxUnacked) this.#nacks.delete(oldest);
   }
@@ -303,12 +385,12 @@ export class Inbox {
     const nack = this.#nacks.get(key);
     if (!nack || nack.link === link || nack.attempt !== message.attempt) return false;
     nack.link = link;
-    this.tell(link, id, nack.verdict, nack.reason, nack.retryAt === undefined ? 0 : Math.max(nack.retryAt - this.parts.clock.now(), 1), nack.thrown);
+    this.tell(link, id, nack.verdict, nack.reason, nack.retryAt === undefined ? 0 : Math.max(nack.retryAt - this.parts.clock.now(), 1), nack.thrown, nack.tries);
     return true;
   }
 
-  private tell(link: Link, id: bigint, verdict: Verdict, reason: string, retryAfterMs = 0, thrown: boolean = false): void {
-    if (!link.acks.settle(id, verdict, reason, retryAfterMs, thrown)) return;
+  private tell(link: Link, id: bigint, verdict: Verdict, reason: string, retryAfterMs = 0, thrown: boolean = false, tries: number = 1): void {
+    if (!link.acks.settle(id, verdict, reason, retryAfterMs, thrown, tries)) return;
     if (link === this.#pool) link.ackNext();
     else link.ackSoon();
   }
@@ -348,8 +430,13 @@ export class Inbox {
   /** Starts handlers while there is room, each on the oldest message whose sender is free. */
   private dispatch(): void {
     while (!this.#closed && this.#handlers.size > 0 && this.#handling < this.parts.concurrency) {
-      const at: number = this.#queue.findIndex((e) => !this.#busy.has(e.message.source));
+      if (this.#ordering && this.held.size > 0) break; // a post can still fail the last try
+      const at: number = this.#queue.findIndex((e) => !this.#busy.has(e.message.source) && !this.#undone.has(e.key));
       const entry: Entry | undefined = this.#queue[at];
+      if (entry?.isVoid) {
+        this.remove(at);
+        continue;
+      }
       const message: Message | undefined = entry && this.messageForTry(entry);
       if (!entry || !message) break;
       this.remove(at);
@@ -371,24 +458,33 @@ export class Inbox {
 
   private async run(entry: Entry, message: Message): Promise<void> {
     this.#handling++;
+    entry.handling = true;
     this.parts.recovery?.dequeued(entry.message);
     if (this.#ordered) this.#busy.add(message.source);
     if (entry.deliveries.length === 0) this.#shared--;
     if (entry.job) this.#prefetcher.started(entry);
+    const work: WorkRun = new WorkRun(message.key, entry.storedMs);
+    entry.work = work;
+    const posts: WorkPosts = new WorkPosts(this.parts.loosePosts);
+    entry.posts = posts;
     let failure: { reason: unknown } | undefined;
     try {
-      for (const { handler } of [...this.#handlers]) await inTrace(message.metadata["traceparent"], () => handler(message));
+      for (const { handler } of [...this.#handlers]) await inTrace(message.metadata["traceparent"], () => posts.run(() => inWork(work, () => handler(message))));
     } catch (reason) {
       failure = { reason };
     }
+    work.storedMs = undefined; // code that outlives the handlers is no part of them
     this.#handling--;
+    entry.handling = false;
+    if (this.#undone.get(entry.key) === entry) this.#undone.delete(entry.key);
     this.#busy.delete(message.source);
     this.schedule();
     const next = nextAttemptOf(failure?.reason);
-    if (failure) this.settle(message, verdictOf(failure.reason), messageOf(failure.reason), next.delayMs, !isDrop(failure.reason));
-    else if (!this.parts.manual) this.settle(message, "acked", "");
+    const verdict: Verdict = failure ? failureOf(entry, failure.reason) : "acked";
+    if (failure) this.settleAfterPosts(message, verdict, messageOf(failure.reason), next.delayMs, !isDrop(failure.reason));
+    else if (!this.parts.manual) this.settleAfterPosts(message, "acked", "");
     if (this.#handling === 0) this.#idle.splice(0).forEach((f) => f());
-    if (next.dropped) console.warn(`aether: the handler ${verdictOf(failure?.reason)} the message ${message.id} from ${message.source}: ${messageOf(failure?.reason)}`);
+    if (next.dropped) console.warn(`aether: the handler ${verdict === "unhandled" ? "passed on" : verdict} the message ${message.id} from ${message.source}: ${messageOf(failure?.reason)}`);
     if (failure && !chosen(next)) this.parts.failed(failure.reason);
   }
 }

@@ -50,7 +50,7 @@ export type { Filter } from "./filters.js";
 export type { Handler } from "./inbox.js";
 export { Message } from "./message.js";
 export type { MessageKind } from "./messages/kind.js";
-export { deadLetter, drop, retryAfter } from "./messages/retry.js";
+export { deadLetter, drop, retryAfter, unhandled } from "./messages/retry.js";
 export type { DeadLetter, Gap, Progress, SignalNotice } from "./notices.js";
 export type { Receipt, SendOptions } from "./send.js";
 export type { Unsubscribe } from "./events.js";

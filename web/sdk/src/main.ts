@@ -1,4 +1,5 @@
 // The main function of a program that serves one handler.
+import * as known from "./base/known.js";
 import type { StateChange } from "./connection.js";
 import { processOptions } from "./connection/launch.js";
 import type { ConnectOptions } from "./options.js";
@@ -26,12 +27,13 @@ export interface RunOptions extends ServeOptions {
  * the running steps have ended. It rejects with the permanent failure that ends the session.
  */
 export async function run(handler: CallHandler | undefined, options: RunOptions = {}): Promise<void> {
-  const { connect: where, waitForLog = where?.waitForLog ?? false, closeTimeoutMs, taskHandler, ...serving } = options;
+  known.check(options, { ...known.serveOptions, connect: known.connectOptions, waitForLog: 0, closeTimeoutMs: 0, taskHandler: 0 });
+  const { connect: where, waitForLog, closeTimeoutMs, taskHandler, ...serving } = options;
   const [serveOption] = Object.keys(serving);
   if (!handler && serveOption) throw invalid(`the option ${serveOption} needs a handler of calls`);
   if (!handler && !taskHandler) throw invalid("run needs a handler or a taskHandler");
   const { strict = options.resumable ?? true, onError = strict ? "hold" : "fail", ...others } = serving;
-  const session: Session = await connect({ ...(where ?? processOptions()), waitForLog, ...(closeTimeoutMs !== undefined && { closeTimeoutMs }) });
+  const session: Session = await connect({ ...(where ?? processOptions()), ...(waitForLog !== undefined && { waitForLog }), ...(closeTimeoutMs !== undefined && { closeTimeoutMs }) });
   const closed = new Promise<StateChange>((resolve) => {
     session.on("state", (change: StateChange): void => {
       if (change.state === "closed") resolve(change);

@@ -1,3 +1,4 @@
+import * as known from "./base/known.js";
 import { messageOf } from "./errors.js";
 import type { IncomingMessage } from "./gen/aether/v1/messaging_pb.js";
 import type { MessageKind } from "./messages/kind.js";
@@ -94,6 +95,7 @@ export class Message {
    * it does not retry. The reason is repaired and truncated to 16 KiB. With `inOrder`, the session retries the message itself.
    */
   nack(options: { reason?: string; requeue?: boolean; retryAfterMs?: number } = {}): void {
+    known.check(options, { reason: 0, requeue: 0, retryAfterMs: 0 });
     this.#home.settle(this, options.requeue === false ? "dropped" : "requeued", messageOf(options.reason ?? ""), options.retryAfterMs);
   }
 
@@ -104,7 +106,7 @@ export class Message {
 
   /**
    * Sends a reply with the message's correlation id and type to the address in its `reply-to` metadata, or else to its
-   * sender. The sender chooses `reply-to`; to reach only the verified sender, send to {@link source}. A request
+   * sender. The gateway rejects a `reply-to` that is not the sender's own address. A request
    * accepts one reply; stream with `send`. Without `failFast`, it retries for up to a minute while the log is unavailable.
    */
   reply(payload: Uint8Array | string, options: SendOptions = {}): Promise<Receipt> {

@@ -42,10 +42,13 @@ export interface ServiceIdentity {
   specifier?: string;
 }
 
-/** The options of `connect`. `url`, a token and one of `user`, `agent`, `worker` and `service` are required. */
+/** The options of `connect`. `url`, a token and one of `user`, `agent`, `worker` and `service` are required, unless the environment has them; see `url`. */
 export interface ConnectOptions {
-  /** The gateway's HTTP URL, for example `https://gateway.example.com`, or a list of failover URLs of one deployment. */
-  url: string | readonly string[];
+  /**
+   * The gateway's HTTP URL, for example `https://gateway.example.com`, or a list of failover URLs of one deployment. If a Node
+   * program omits it, the environment provides it, and the credential and the identity unless they are set; see `launchOptions`.
+   */
+  url?: string | readonly string[];
   /** The credential: a JWT, an API key or a launch's task token. When it expires the session ends, unless {@link Session.reauthenticate} provides a new one. */
   token?: string;
   /** Fetches tokens, at connect and for renewals. */
@@ -63,7 +66,10 @@ export interface ConnectOptions {
   service?: ServiceIdentity;
   /** Connect as a task. Pool workers compete for the messages to `tb::WORKSPACE::IMPLEMENTATION`. */
   worker?: WorkerIdentity;
-  /** Makes a pool worker's pool durable: from then on it keeps its jobs while it has no worker. */
+  /**
+   * A durable pool keeps its jobs while it has no worker. By default, a worker makes its pool durable when it first asks for a job.
+   * With true it does so at the connect, and with false never.
+   */
   durable?: boolean;
   /**
    * How many messages the handlers process at once; default 1, at most 1024. Each sender's messages run in order, and
@@ -93,7 +99,7 @@ export interface ConnectOptions {
   /**
    * After a reconnect or a page's reload, delivers the `uw`, `gu` and `ga` messages that the session has missed, in order
    * for each address, or else a `gap` event. Gaps that arrive before the first listener wait for it. With `concurrency`
-   * or a fair filter, a reload repeats the broadcasts that had overtaken a queued one. Default false.
+   * or a fair filter, a reload repeats the broadcasts that had overtaken a queued one. It is the default for a user.
    */
   recover?: boolean;
   /** "auto": a message is acknowledged when its handlers have returned. "manual": by {@link Message.ack}. */
@@ -118,8 +124,8 @@ export interface ConnectOptions {
   failFast?: boolean;
   /**
    * Sends, requests and replies wait while the gateway's log is unavailable, as a post does. They keep their order, and are
-   * stored once. The wait ends at a send's `timeoutMs`, or after two minutes without one. Set it in a program whose handlers
-   * send, because a handler that fails runs again. Without it, or with `failFast`, a send fails within 6 s.
+   * stored once. The wait ends at a send's `timeoutMs`, or after two minutes without one. Otherwise, or with `failFast`, a send
+   * fails within 6 s. It is the default of a session that has a handler of messages, tasks or calls, unless it is a user's.
    */
   waitForLog?: boolean;
   /**
@@ -157,7 +163,7 @@ export interface Settings {
   identity: { user: string } | { agent: AgentIdentity } | { worker: WorkerIdentity } | { service: Required<ServiceIdentity> & { replica: boolean } };
   /** The identity is a pool worker. */
   pooled: boolean;
-  durable: boolean;
+  durable: boolean | undefined;
   concurrency: number;
   unordered: boolean;
   inOrder: boolean;
@@ -173,7 +179,7 @@ export interface Settings {
   proofOfLife: boolean;
   card: Card | undefined;
   failFast: boolean;
-  waitForLog: boolean;
+  waitForLog: boolean | undefined;
   sharedBuffer: number;
   maxPending: number;
   buffersPosts: boolean;
@@ -226,7 +232,7 @@ export function settle(o: ConnectOptions): Settings {
     urls,
     identity,
     pooled,
-    durable: o.durable ?? false,
+    durable: o.durable,
     concurrency,
     unordered: o.unordered ?? false,
     inOrder: o.inOrder ?? false,
@@ -234,7 +240,7 @@ export function settle(o: ConnectOptions): Settings {
     workspace: o.workspace ?? "",
     filters: [...(o.filters ?? [])],
     echo: o.echo ?? false,
-    recover: o.recover ?? false,
+    recover: o.recover ?? "user" in identity,
     tokenTimeoutMs: o.tokenTimeoutMs === undefined ? undefined : number("tokenTimeoutMs", 0, 3_600_000),
     manual: o.ack === "manual",
     maxUnacked: number("maxUnacked", Math.max(64, concurrency), 4096),
@@ -242,7 +248,7 @@ export function settle(o: ConnectOptions): Settings {
     proofOfLife: o.proofOfLife ?? false,
     card: o.card,
     failFast: o.failFast ?? false,
-    waitForLog: o.waitForLog ?? false,
+    waitForLog: o.waitForLog,
     sharedBuffer: number("sharedBuffer", 1024, 1 << 20),
     maxPending: number("maxPending", 1024, 4096),
     buffersPosts: o.maxPending === undefined,

@@ -6,9 +6,9 @@ import type { Operation, SwitchOrder } from "./connection/switchorder.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import type { Link } from "./link.js";
 import type { Outgoing, Receipt } from "./send.js";
-import { receiptOf } from "./send.js";
+import { resultOf } from "./send.js";
 import type { Delayed } from "./messages/outage.js";
-import { isOutage, OutageAdvice, outageError, outageLimitMs, outageTickMs, outwaited } from "./messages/outage.js";
+import { isOutage, outageError, outageLimitMs, outageTickMs, outwaited } from "./messages/outage.js";
 import { Throttle, throttledFrom } from "./messages/throttle.js";
 import { broken } from "./uplink.js";
 
@@ -42,7 +42,6 @@ export class Outbox {
   readonly #blockedPosts = new Set<Pending>(); // the queued posts that an outage would buffer
   #bufferedBytes: number = 0;
   readonly #throttles = new Map<string, Throttle>(); // by address, in the current session
-  readonly #advice: OutageAdvice = new OutageAdvice();
   #sequence = 0n;
   readonly #pending = new Map<string, Pending>(); // by request id, oldest first
   #bytes = 0;
@@ -141,7 +140,7 @@ export class Outbox {
     if (!p) return false;
     const throttle = this.#throttles.get(p.frame.targetTopic);
     if (throttle && payload.case === "receipt") throttle.outage = false;
-    if (payload.case === "receipt") this.finish(p, receiptOf(payload.value));
+    if (payload.case === "receipt") this.finish(p, resultOf(p, payload.value));
     else this.rejected(p, refusal(payload.value));
     this.pump();
     return true;
@@ -217,12 +216,7 @@ export class Outbox {
     if (!isOutage(error)) return this.limitWait(p);
     throttle.outage = true;
     this.#cancelOutageTick ??= this.clock.after(outageTickMs, () => this.limitOutages());
-    if (!p.waitsForLog) this.stopWaitingForLog(p);
-  }
-
-  private stopWaitingForLog(p: Pending): void {
-    this.finish(p, outageError(p));
-    this.#advice.give(p, this.clock.now());
+    if (!p.waitsForLog) this.finish(p, outageError(p));
   }
 
   /** Whether an outage of the log delays a send. A tracked send that is under way may be waiting for its receivers. */
@@ -240,7 +234,7 @@ export class Outbox {
       if (!this.#queued.has(p) && !this.awaitsLog(p)) continue;
       p.outageSince ??= now;
       p.metOutage = true;
-      if (outwaited(p, now)) this.stopWaitingForLog(p);
+      if (outwaited(p, now)) this.finish(p, outageError(p));
     }
     this.#cancelOutageTick = this.clock.after(outageTickMs, () => this.limitOutages());
     this.pump();
@@ -325,7 +319,7 @@ export class Outbox {
     this.#flying++;
     this.order.notify();
     try {
-      const flow = { sequence: this.waits(p) ? p.sequence : 0n, resumesFrom, awaitReply: p.awaitReply };
+      const flow = { sequence: this.waits(p) ? p.sequence : 0n, resumesFrom, awaitReply: p.awaitReply, reportDrop: p.awaitReply };
       const replies = await link.send({ case: "send", value: { ...p.frame, ...flow } }, p.bytes, p.abandoned.signal);
       // Without an answer the outcome comes later, on the stream.
       for (const r of replies) this.answer(r);

@@ -90,6 +90,12 @@ export class Requests {
     answer.resolve(m);
   }
 
+  /** Ends a request that no receiver will answer. */
+  dropped(correlation: string, reason: string): void {
+    this.#stale.delete(correlation);
+    this.end(correlation, false)?.reject(droppedError(reason));
+  }
+
   close(why: AetherError): void {
     for (const { answer } of this.#waiting.values()) answer.reject(why);
     this.#waiting.clear();
@@ -110,4 +116,9 @@ export class Requests {
     // This fails only with the session, and the next session registers again.
     this.#link?.send({ case: "awaitReplies", value }).catch((): void => undefined);
   }
+}
+
+/** The error of a request that its receiver has dropped. */
+export function droppedError(reason: string): AetherError {
+  return new AetherError("CLIENT_NO_REPLY", `the request was dropped: ${reason}`, { details: { reason: "dropped" } });
 }

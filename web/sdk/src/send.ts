@@ -19,7 +19,10 @@ export interface SendOptions {
   metadata?: Readonly<Record<string, string>>;
   /** The idempotency key: the gateway deduplicates sends with the same id. Generated if absent. One above 64 bytes is replaced by its hex SHA-256. */
   messageId?: string;
-  /** The id belongs to the agent and not to this process: all agents and workers of its implementation share it, and its first message counts. So do the processes of a service, and the windows of a user. */
+  /**
+   * The id belongs to the agent and not to this process: all agents and workers of its implementation share it, and its first message counts. So do the processes of a service, and the windows of a user.
+   * It is true by default for an id that contains the key of a job, or the id of a pool's task, on which the session is working.
+   */
   agentScopedId?: boolean;
   /**
    * Makes a request to an agent with a state safe to repeat, for example after a timeout. If the same user or program has already
@@ -68,7 +71,7 @@ export interface Receipt {
   /** The number of receivers that acknowledged, and of eligible receivers. */
   acked: number;
   eligible: number;
-  /** True if the address is a worker pool that has no worker and is not durable, so that no worker will receive the message. Absent otherwise. */
+  /** A job with `wait` is nacked, because its pool has no worker and is not durable. Any other send throws ERR_NOT_FOUND then. */
   noConsumers?: boolean;
   /** The pool's connected members take only calls. */
   callsOnly?: boolean;
@@ -189,8 +192,15 @@ const statuses: Record<SendReceipt_Status, Receipt["status"]> = {
   [SendReceipt_Status.TIMED_OUT]: "timedOut",
 };
 
-/** A receipt of the gateway. */
-export function receiptOf(r: SendReceipt): Receipt {
+/** What the gateway's receipt means for a send. A job that its pool has discarded fails, unless it is tracked or a request. */
+export function resultOf(send: Outgoing, r: SendReceipt): Receipt | AetherError {
+  const receipt: Receipt = receiptOf(r);
+  if (!r.noConsumers || receipt.status !== "stored" || send.awaitReply) return receipt;
+  const problem: string = `the pool ${send.frame.targetTopic} has no worker and is not durable; connect a worker first`;
+  return new AetherError("ERR_NOT_FOUND", problem, { details: { reason: "no_consumers" } });
+}
+
+function receiptOf(r: SendReceipt): Receipt {
   return {
     messageId: r.messageId,
     status: statuses[r.status] ?? "stored",

@@ -1,4 +1,5 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
+import * as known from "./base/known.js";
 import type { CredentialChange, State, StateChange } from "./connection.js";
 import { closed, Connection, reauthentication } from "./connection.js";
 import { Credential } from "./credential.js";
@@ -14,8 +15,8 @@ import type { FileOptions } from "./calls/files.js";
 import { Files, StoredFile } from "./calls/files.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import type { MessageStatus } from "./gen/aether/v1/messaging_pb.js";
-import type { TaskFilterSchema, TaskInfo, TaskQueryResponse, TaskQuerySchema } from "./gen/aether/v1/task_pb.js";
-import { TaskOperation_OpType as Op, TaskQuery_OpType } from "./gen/aether/v1/task_pb.js";
+import type { TaskInfo, TaskQueryResponse, TaskQuerySchema } from "./gen/aether/v1/task_pb.js";
+import { TaskFilterSchema, TaskOperation_OpType as Op, TaskQuery_OpType } from "./gen/aether/v1/task_pb.js";
 import { randomId } from "./ids.js";
 import type { Handler } from "./inbox.js";
 import { Inbox } from "./inbox.js";
@@ -27,7 +28,8 @@ import { TokenRequests } from "./connection/tokens.js";
 import { SwitchOrder } from "./connection/switchorder.js";
 import { webTransport } from "./connection/transport.js";
 import { sendReply } from "./messages/reply.js";
-import { processOptions } from "./connection/launch.js";
+import { processOptions, withEnvironment } from "./connection/launch.js";
+import { announceProcess } from "./connection/pidfile.js";
 import type { Link } from "./link.js";
 import { correlationId, replyTo } from "./message.js";
 import type { Message } from "./message.js";
@@ -40,7 +42,7 @@ import { deadLetterOf, gapOf, progressOf, signalOf } from "./notices.js";
 import type { ConnectOptions, Settings } from "./options.js";
 import { fitsHeader, invalid, settle } from "./options.js";
 import { Outbox } from "./outbox.js";
-import { Requests } from "./requests.js";
+import { droppedError, Requests } from "./requests.js";
 import type { Outgoing, Receipt, SendOptions } from "./send.js";
 import { outgoing } from "./send.js";
 import { claimPlace, Tab } from "./tab.js";
@@ -66,6 +68,7 @@ import type { CallServer, ServeOptions } from "./worker/serve.js";
 import { JournalCache } from "./journal/cache.js";
 import { Serving } from "./worker/serve.js";
 import { keepByteOrderMarks } from "./base/protobuftext.js";
+import { currentPosts, PostSet } from "./base/posts.js";
 import { onSigterm } from "./base/sigterm.js";
 import { mayGoUnawaited } from "./base/unawaited.js";
 import { Checkpoints } from "./services/checkpoints.js";
@@ -123,12 +126,14 @@ export interface CloseOptions {
 export function connect(): Promise<Session>;
 export function connect(options: ConnectOptions): Promise<Session>;
 export async function connect(options?: ConnectOptions): Promise<Session> {
-  return connectIn(platform(), options ?? processOptions());
+  known.check(options, known.connectOptions);
+  return connectIn(platform(), options ? withEnvironment(options) : processOptions());
 }
 
 /** {@link connect} in an environment that tests have made. @internal */
 export async function connectIn(env: Environment, options: ConnectOptions): Promise<Session> {
   const s = settle(options);
+  await announceProcess(options.token);
   const url = s.urls[0] as string;
   const place = await claimPlace(env, url);
   let tab: Tab | undefined;
@@ -176,6 +181,8 @@ export class Session {
   #ignoreSigterm: (() => void) | undefined;
   #config: Config | undefined;
   readonly #firstConfig: Deferred<Config> = deferred();
+  readonly #loosePosts: PostSet = new PostSet(); // those that no handler has made
+  #hasHandler: boolean = false;
   #keepalive = false;
   #warnedOfLateReply = false;
 
@@ -221,6 +228,7 @@ export class Session {
       logIsDown: (): boolean => this.#outbox.inOutage,
       pooled: s.pooled,
       recovery,
+      loosePosts: this.#loosePosts,
       answered: (correlation, m) => this.#requests.answered(correlation, m),
       self: () => this.address,
       dropped: (topic, dropped) => this.reportGap({ topic, reason: "lagged", dropped, firstMissing: undefined, firstAvailable: undefined }),
@@ -236,6 +244,10 @@ export class Session {
       prefetch: () => this.#inbox.prefetch,
       cursor: () => recovery?.cursor,
       drainTasks: () => this.#served.drainAnnouncement,
+      historyChanged: (): void => {
+        this.#inbox.forgetHistory();
+        this.#tasks.forgetEnded();
+      },
       begun: (link) => {
         // The timer runs after connect has resolved, and before the link reads on.
         for (const gap of recovery?.begin(link, this.workspace) ?? []) env.clock.after(0, () => this.reportGap(gap));
@@ -280,7 +292,7 @@ export class Session {
     this.#calls = new Calls(env.clock, this.#connection, s.failFast, order);
     this.#rpc = new Rpc(env.clock, this.#calls);
     this.#feeds = new Feeds(this.#rpc, this.#calls);
-    this.#serving = new Serving({ rpc: this.#rpc, feeds: this.#feeds, context, journals: new JournalCache(), send: this.send.bind(this) }, failed);
+    this.#serving = new Serving({ rpc: this.#rpc, feeds: this.#feeds, context, loosePosts: this.#loosePosts, journals: new JournalCache(), send: this.send.bind(this) }, failed);
     this.#follows = new Follows({
       rpc: this.#rpc,
       execute: (frame, o) => this.#calls.execute(frame, o),
@@ -294,7 +306,7 @@ export class Session {
       missed: (progress) => this.#emitter.emit("progress", progress),
     });
     const reports = new KeptReports(env.clock, this.#calls);
-    this.#served = new TaskServer({ rpc: this.#rpc, reports, tracker: this.#tasks, context, maxTasks: s.maxTasks, self: () => this.address, failed });
+    this.#served = new TaskServer({ rpc: this.#rpc, reports, tracker: this.#tasks, context, loosePosts: this.#loosePosts, maxTasks: s.maxTasks, self: () => this.address, failed });
   }
 
   /** @internal */
@@ -335,7 +347,7 @@ export class Session {
   on<K extends keyof SessionEvents>(name: K, listener: (event: SessionEvents[K]) => void): Unsubscribe;
   on(name: string, listener: (event: never) => unknown): Unsubscribe {
     if (name === "message") {
-      this.drainOnSigterm();
+      this.noteHandler();
       return this.#inbox.handle(listener as Handler);
     }
     if (name === "task") queueMicrotask(() => this.offerTasks());
@@ -347,18 +359,23 @@ export class Session {
    * Sends a message and resolves with its receipt. The SDK retries it across reconnects, with the same message id,
    * until `timeoutMs`. A rejection or a timeout throws an {@link AetherError}. With CLIENT_UNKNOWN_OUTCOME the message
    * may be stored, so retry with `error.messageId`. Sends to one address are stored in the order of the calls, also
-   * when the gateway throttles them. While the log is unavailable, it fails within 6 s unless the session has `waitForLog`.
+   * when the gateway throttles them. The option `waitForLog` describes what it does while the log is unavailable.
    */
   async send(topic: string, payload: Uint8Array | string, options: SendOptions = {}): Promise<Receipt> {
+    known.check(options, known.sendOptions);
     return this.#outbox.send(this.prepare(topic, payload, options), options.signal);
   }
 
   /**
    * Queues a message, and resolves with its id as soon as the queue has room. While the log is unavailable, the message
    * waits until `timeoutMs`, or else for two minutes. A failure arrives as the event "postFailed".
+   *
+   * The ack or the result of a handler or a step waits until the gateway has stored its posts, and a post that fails makes it fail.
+   * A post outside a handler, and any post in a browser, fails no work, but delays the acks and results of the work that is open.
    */
   async post(topic: string, payload: Uint8Array | string, options: SendOptions = {}): Promise<string> {
-    return post(this.#outbox, { ...this.prepare(topic, payload, options), waitsForLog: true }, options.signal, (error: AetherError): void => {
+    known.check(options, known.sendOptions);
+    return post(this.#outbox, { ...this.prepare(topic, payload, options), waitsForLog: true }, options.signal, currentPosts(this.#loosePosts), (error: AetherError): void => {
       if (this.#emitter.has("postFailed")) this.#emitter.emit("postFailed", error);
       else console.warn(`aether: a post to ${topic} has failed (${error.code}: ${error.message}); listen to "postFailed" to handle that`);
     });
@@ -369,6 +386,8 @@ export class Session {
    * per name. If that leaves no entry, nothing is sent, and the receipt has an empty `messageId`.
    */
   async sendMetric(metric: Metric, options: SendOptions = {}): Promise<Receipt> {
+    known.check(metric, known.metric);
+    known.check(options, known.sendOptions);
     const payload: Uint8Array | undefined = encodeMetric(metric);
     if (!payload) return { messageId: "", status: "stored", reason: "", duplicate: false, acked: 0, eligible: 0 };
     return this.send("metric::*", payload, options);
@@ -380,9 +399,16 @@ export class Session {
     return this.#config ?? this.#firstConfig.promise;
   }
 
+  /** Any worker of the pool may repeat its work, so a message id that names that work belongs to the pool. */
+  private namesPoolWork(messageId: string): boolean {
+    return this.#inbox.hasJobIn(messageId) || this.#served.hasPoolTaskIn(messageId);
+  }
+
   private prepare(topic: string, payload: Uint8Array | string, options: SendOptions): Outgoing {
     const o = outgoing(topic, payload, { ...options, failFast: options.failFast ?? this.s.failFast }, randomId);
-    o.waitsForLog = this.s.waitForLog;
+    // A handler that fails repeats its work. A user is waiting for the outcome, and should see the error.
+    o.waitsForLog = this.s.waitForLog ?? (this.#hasHandler && !("user" in this.s.identity));
+    if (options.messageId && options.agentScopedId === undefined) o.frame.agentScopedId = this.namesPoolWork(options.messageId);
     const limit = this.maxPayloadBytes;
     if (limit > 0 && o.frame.payload.length > limit) {
       throw new AetherError("ERR_PAYLOAD_TOO_LARGE", `the payload has ${o.frame.payload.length} bytes, more than ${limit}`, {
@@ -396,16 +422,17 @@ export class Session {
   /**
    * Sends a message and waits for the reply, which the receiver sends with {@link Message.reply}. Check the reply's
    * `source` if it matters who replied. `timeoutMs` covers the send and the reply. A handler may call it, because the
-   * reply bypasses the handlers, the acknowledgement window and the backlog. With `wait: "first"`, a receiver's `drop` ends the wait at once.
+   * reply bypasses the handlers, the acknowledgement window and the backlog. A receiver's `drop` ends the wait at once.
    */
   async request(topic: string, payload: Uint8Array | string, options: SendOptions = {}): Promise<Message> {
+    known.check(options, known.sendOptions);
     if (this.#requests.full) throw new AetherError("CLIENT_TOO_MANY_PENDING", "too many requests are in flight", { retryable: true });
     const correlation = this.#requests.newId();
     const metadata = { ...options.metadata, [correlationId]: correlation, [replyTo]: this.address };
     const timeoutMs = options.timeoutMs ?? 60_000;
     const sent = this.#outbox.send({ ...this.prepare(topic, payload, { ...options, metadata }), timeoutMs, hasTimeout: true, awaitReply: true }, options.signal);
     const kept = sent.then((receipt: Receipt): void => {
-      if (receipt.dropped) throw new AetherError("CLIENT_NO_REPLY", `the request was dropped: ${receipt.reason}`, { details: { reason: "dropped" } });
+      if (receipt.dropped) throw droppedError(receipt.reason);
       if (!receipt.noConsumers) return;
       throw new AetherError("CLIENT_NO_REPLY", "the pool has no worker and is not durable", { retryable: true, details: { reason: "no_consumers" } });
     });
@@ -423,6 +450,7 @@ export class Session {
 
   /** Replaces the filters atomically. */
   async setFilters(filters: readonly Filter[]): Promise<void> {
+    for (const filter of filters) known.check(filter, known.filter);
     const wrong = checkFilters(filters);
     if (wrong.length > 0) throw invalid(wrong.join("; "));
     await this.#calls.execute({ case: "updateFilters", value: { filters: wireFilters(filters) } }, { repeat: true });
@@ -453,6 +481,7 @@ export class Session {
 
   /** Lists the tasks that this principal can see. With `includeViewed`, a user also gets those that name her as their viewer. */
   async tasks(filter: MessageInitShape<typeof TaskFilterSchema> = {}): Promise<TaskInfo[]> {
+    known.check(filter as Record<string, unknown>, known.fieldsOf(TaskFilterSchema));
     if (typeof (filter?.includeViewed ?? false) !== "boolean") throw invalid("includeViewed must be true or false");
     return (await this.taskQuery({ op: TaskQuery_OpType.LIST, filter })).tasks;
   }
@@ -475,8 +504,11 @@ export class Session {
    * Creates a task, and returns its id. The creator gets `progress` events about it. The SDK retries this and the other
    * task operations across reconnects, without a second effect.
    */
-  createTask(spec: TaskSpec, options: CallOptions = {}): Promise<string> {
-    return createTask(this.#execute, spec, { maxPayload: this.#rpc.maxPayload, hasTaskHandler: this.#served.serves }, options);
+  async createTask(spec: TaskSpec, options: CallOptions = {}): Promise<string> {
+    known.check(spec, known.taskSpec);
+    known.check(options, known.callOptions);
+    const runOfMessageIn = (key: string) => this.#inbox.runOfMessageIn(key);
+    return createTask(this.#execute, spec, { maxPayload: this.#rpc.maxPayload, hasTaskHandler: this.#served.serves, runOfMessageIn }, options);
   }
 
   /**
@@ -490,46 +522,56 @@ export class Session {
   serveTasks(handler: TaskHandler): void {
     if (this.#closing || this.state === "closed") throw closed();
     this.#served.serve(handler);
-    this.drainOnSigterm();
+    this.noteHandler();
   }
 
   /** Reports that this worker has started an assigned task, or takes a task that is queued for it or its pool. */
-  claimTask(id: string, options: CallOptions = {}): Promise<TaskInfo> {
+  async claimTask(id: string, options: CallOptions = {}): Promise<TaskInfo> {
+    known.check(options, known.callOptions);
     return operateTask(this.#execute, Op.CLAIM, id, "", options);
   }
 
-  /** Marks a task as completed. */
-  completeTask(id: string, options: AttemptOptions = {}): Promise<TaskInfo> {
+  /** Marks a task as completed, after the outcomes of the earlier posts. */
+  async completeTask(id: string, options: AttemptOptions = {}): Promise<TaskInfo> {
+    known.check(options, known.attemptOptions);
+    const { pending } = currentPosts(this.#loosePosts);
+    if (pending) await pending;
     return operateTask(this.#execute, Op.COMPLETE, id, "", options);
   }
 
   /** Reports a failed attempt; a task with attempts left is queued again. Every reason is repaired and truncated to 16 KiB. */
-  failTask(id: string, reason: string, options: AttemptOptions = {}): Promise<TaskInfo> {
+  async failTask(id: string, reason: string, options: AttemptOptions = {}): Promise<TaskInfo> {
+    known.check(options, known.attemptOptions);
     return operateTask(this.#execute, Op.FAIL, id, reason, options);
   }
 
   /** Declines an assigned task. A pool task goes to another worker. */
-  rejectTask(id: string, reason = "", options: CallOptions = {}): Promise<TaskInfo> {
+  async rejectTask(id: string, reason = "", options: CallOptions = {}): Promise<TaskInfo> {
+    known.check(options, known.callOptions);
     return operateTask(this.#execute, Op.REJECT, id, reason, options);
   }
 
-  /** Cancels a task. Its worker gets a `progress` event. */
-  cancelTask(id: string, reason = "", options: CallOptions = {}): Promise<TaskInfo> {
+  /** Cancels a task. Its worker gets a `progress` event. A task that has already ended stays as it is, and the result shows how it has ended. */
+  async cancelTask(id: string, reason = "", options: CallOptions = {}): Promise<TaskInfo> {
+    known.check(options, known.callOptions);
     return operateTask(this.#execute, Op.CANCEL, id, reason, options);
   }
 
   /** Starts a new attempt of an ended task. Only its creator may. */
-  retryTask(id: string, options: CallOptions = {}): Promise<TaskInfo> {
+  async retryTask(id: string, options: CallOptions = {}): Promise<TaskInfo> {
+    known.check(options, known.callOptions);
     return operateTask(this.#execute, Op.RETRY, id, "", options);
   }
 
   /** Pauses a task until {@link resumeTask}. */
-  pauseTask(id: string, reason = "", options: CallOptions = {}): Promise<TaskInfo> {
+  async pauseTask(id: string, reason = "", options: CallOptions = {}): Promise<TaskInfo> {
+    known.check(options, known.callOptions);
     return operateTask(this.#execute, Op.PAUSE, id, reason, options);
   }
 
   /** Resumes a paused or waiting task. */
-  resumeTask(id: string, options: CallOptions = {}): Promise<TaskInfo> {
+  async resumeTask(id: string, options: CallOptions = {}): Promise<TaskInfo> {
+    known.check(options, known.callOptions);
     return operateTask(this.#execute, Op.RESUME, id, "", options);
   }
 
@@ -540,12 +582,14 @@ export class Session {
    * A session may have 64 subscriptions. A subscription outlasts its task's end, because the task may be retried, so call
    * {@link unfollowTask} when the task has ended.
    */
-  followTask(id: string, options: FollowOptions = {}): Promise<string> {
+  async followTask(id: string, options: FollowOptions = {}): Promise<string> {
+    known.check(options, { ...known.callOptions, descendants: 0 });
     return this.#follows.follow(id, options);
   }
 
   /** Ends a subscription of {@link followTask}. */
-  unfollowTask(subscription: string, options: CallOptions = {}): Promise<void> {
+  async unfollowTask(subscription: string, options: CallOptions = {}): Promise<void> {
+    known.check(options, known.callOptions);
     return this.#follows.unfollow(subscription, options);
   }
 
@@ -557,6 +601,8 @@ export class Session {
    */
   report(report: Report, options: CallOptions = {}): Promise<void> {
     return mayGoUnawaited(async (): Promise<void> => {
+      known.check(report, known.report);
+      known.check(options, known.callOptions);
       const { taskId } = report;
       if (taskId && !this.#serving.has(taskId)) return this.#served.report({ ...report, taskId }, options);
       await this.execute(reportFrame(report), options);
@@ -565,6 +611,7 @@ export class Session {
 
   /** Returns a key space of the key-value store. Users have no keys. */
   keys(space: KeySpace = {}): Keys {
+    known.check(space, { scope: 0, workspace: 0, user: 0, grant: 0 });
     return new Keys(this.#execute, space);
   }
 
@@ -574,19 +621,22 @@ export class Session {
    * running steps of a resumable one.
    */
   async serve(handler: CallHandler, options: ServeOptions = {}): Promise<CallServer> {
+    known.check(options, known.serveOptions);
     if (this.#closing) throw closed();
-    this.drainOnSigterm();
+    this.noteHandler();
     return this.#serving.serve(handler, options);
   }
 
   /** Stores a file for later calls. It expires after an hour unless a call contains it. `workspace` defaults to the principal's. */
   async upload(file: Blob, options: EndUserOptions & FileOptions & { workspace?: string } = {}): Promise<StoredFile> {
+    known.check(options, { ...known.conversationOptions, ...known.fileOptions });
     const files: Files = new Files(this.#rpc, endUserOf(options));
     return new StoredFile(await files.store(file, options), files);
   }
 
   /** Returns an own upload, or a file of the call `callId`. Any other is ERR_NOT_FOUND. */
   async file(id: string, options: EndUserOptions & { callId?: string } = {}): Promise<StoredFile> {
+    known.check(options, { ...known.endUserOptions, callId: 0 });
     return new Files(this.#rpc, this.endUserForLookup(options)).find(id, options.callId ?? "", options);
   }
 
@@ -596,7 +646,8 @@ export class Session {
     return endUserOf(isExplicit ? { endUser: options.endUser ?? "" } : options);
   }
 
-  private drainOnSigterm(): void {
+  private noteHandler(): void {
+    this.#hasHandler = true;
     if (!("user" in this.s.identity) && this.state !== "closed") this.#ignoreSigterm ??= onSigterm(() => this.terminate());
   }
 
@@ -612,6 +663,7 @@ export class Session {
    * begins with its first event, or after the event `afterSeq`; reading throws ERR_OUT_OF_RANGE if that is beyond the end.
    */
   async attach(taskId: string, options: EndUserOptions & Pick<AskOptions, "live"> & { afterSeq?: number } = {}): Promise<Answer> {
+    known.check(options, { ...known.endUserOptions, live: 0, afterSeq: 0 });
     const endUser = this.endUserForLookup(options);
     const answer = new Answer(taskId, this.#rpc, this.#feeds, { afterSeq: options.afterSeq, live: options.live, endUser });
     const { task } = await this.taskQuery({ op: TaskQuery_OpType.GET, taskId }, options);
@@ -625,6 +677,7 @@ export class Session {
    * With `omitContent`, only the `task` of each call is valid, which makes a poll cheap.
    */
   async conversation(contextId: string, options: ConversationOptions & { limit?: number; pageToken?: string; omitContent?: boolean } = {}): Promise<ConversationPage> {
+    known.check(options, { ...known.conversationOptions, limit: 0, pageToken: 0, omitContent: 0 });
     const { limit = 0, pageToken = "", workspace = "", omitContent = false } = options;
     return readConversation(this.#rpc, { contextId, limit, pageToken, workspace, omitContent, endUser: endUserOf(options) }, options);
   }
@@ -668,7 +721,11 @@ export class Session {
    */
   call(frame: Frame, options?: CallOptions): Promise<DownstreamMessage[]>;
   async call(first: string | Frame, second?: Content | CallOptions, options: AskOptions = {}): Promise<Answer | DownstreamMessage[]> {
-    if (typeof first !== "string") return this.execute(first, second as CallOptions | undefined);
+    if (typeof first !== "string") {
+      known.check(second as CallOptions | undefined, known.callOptions);
+      return this.execute(first, second as CallOptions | undefined);
+    }
+    known.check(options, known.askOptions);
     const { id, early } = await createCall(this.#rpc, this.#feeds, first, second as Content, options, this.#serving.parent(options?.contextId));
     return new Answer(id, this.#rpc, this.#feeds, { live: options.live, endUser: endUserOf(options), early });
   }
@@ -696,6 +753,7 @@ export class Session {
    * Unlike `close`, SIGTERM also waits for the running tasks of `claimTask`, except the one that launched the process.
    */
   async close(options: CloseOptions = {}): Promise<void> {
+    known.check(options, { timeoutMs: 0 });
     if (this.state === "closed") return;
     const timeoutMs = options.timeoutMs ?? this.s.closeTimeoutMs;
     const cancel = this.env.clock.after(timeoutMs, () => this.#overdue.abort());
@@ -717,6 +775,7 @@ export class Session {
     this.#served.cutOff();
     this.#outbox.refuse(closed());
     await Promise.race([this.#outbox.drained(), overdue]);
+    await Promise.race([Promise.all(this.#inbox.held), overdue]);
     if (this.#inbox.unsentAcks > 0) await this.awaitUnsentAcks();
     await Promise.race([this.#connection.link?.flush(), overdue]);
     const [calls, messages] = [this.#serving.running, this.#inbox.running];
@@ -749,6 +808,8 @@ export class Session {
         return this.#inbox.deliver(link, payload.value);
       case "reply":
         return this.#requests.copied(this.#inbox.message(payload.value));
+      case "droppedRequest":
+        return this.#requests.dropped(payload.value.correlationId, payload.value.reason);
       case "deadLetter":
         return this.#emitter.emit("deadLetter", deadLetterOf(payload.value));
       case "heartbeat":

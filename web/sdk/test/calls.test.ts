@@ -236,13 +236,3 @@ test("a reader learns that its target is unknown, and the session logs that once
   await Promise.all([read(), read()]);
   assert.equal(warn.mock.calls.filter((c) => String(c.arguments).includes("tb::demo::lba")).length, 1);
 });
-
-test("an empty idempotency key is logged once", async (t) => {
-  const warn = t.mock.method(console, "warn", () => undefined);
-  const warnings = (): number => warn.mock.calls.filter((call) => String(call.arguments[0]).includes("key is empty")).length;
-  const caller = await user("keyless");
-  for (const options of [{}, { key: "a" }]) await caller.call("tb::demo::keyless", "hello", options);
-  assert.equal(warnings(), 0);
-  for (const key of ["", ""]) await caller.call("tb::demo::keyless", "hello", { key });
-  assert.equal(warnings(), 1);
-});

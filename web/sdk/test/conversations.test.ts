@@ -78,8 +78,8 @@ describe("conversations", { concurrency: 8, timeout: hangGuardMs }, () => {
     });
     const [ann, bob] = [{ workspace: "demo", endUser: "ann" }, { workspace: "demo", endUser: "bob" }];
     const answer: Answer = await one.call(agent.address, "Hello", { contextId: "chat", endUser: "ann" });
-    await assert.rejects((await two.attach(answer.id, ann)).text(), { message: "ann?" });
-    await assert.rejects(two.attach(answer.id, bob), { code: "ERR_NOT_FOUND" });
+    await assert.rejects((await two.attach(answer.id, { endUser: "ann" })).text(), { message: "ann?" });
+    await assert.rejects(two.attach(answer.id, { endUser: "bob" }), { code: "ERR_NOT_FOUND" });
     for (const endUser of ["", undefined, null] as string[]) {
       await assert.rejects(two.attach(answer.id, { endUser }), { code: "ERR_INVALID_ARGUMENT", message: /endUser/ });
       await assert.rejects(two.file("id", { endUser }), { code: "ERR_INVALID_ARGUMENT", message: /endUser/ });

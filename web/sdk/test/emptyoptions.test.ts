@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Site } from "./sessions.js";
 
-test("each empty key or context id is logged once for a session", { timeout: 120_000 }, async (t) => {
+test("an empty key is an error, and an empty context id is logged once for a session", { timeout: 120_000 }, async (t) => {
   const site: Site = await Site.start();
   t.after(() => site.close());
   const warn = t.mock.method(console, "warn", () => undefined);
@@ -10,17 +10,23 @@ test("each empty key or context id is logged once for a session", { timeout: 120
   const [caller, parent] = [await site.agent("caller"), await site.agent("parent")];
   await (await site.replica("listener")).serve((call) => call.sleep(3_600_000), { strict: true, messages: true });
   let options: { key?: string; contextId?: string } = {};
-  await parent.serve(async (call) => (await call.call("tb::demo::listener", "", options)).send("more", options), { strict: true });
+  await parent.serve(async (call) => (await call.call("tb::demo::listener", "", options)).send("more"), { strict: true });
   const use = async (): Promise<void> => {
-    await (await caller.call("tb::demo::listener", "", options)).send("more", options);
-    await caller.createTask(options);
+    await (await caller.call("tb::demo::listener", "", options)).send("more");
+    await caller.createTask({});
     await (await caller.call(parent.address, "")).text();
   };
   await use();
   assert.deepEqual(warned(), []);
-  options = { key: "", contextId: "" };
+  options = { contextId: "" };
   await use();
   await use();
-  const ofCalls: string[] = ["a call's key", "a call's contextId", "a follow-up's key"];
-  assert.deepEqual(warned(), [...ofCalls, "a task's key", ...ofCalls]);
+  assert.deepEqual(warned(), ["a call's contextId", "a call's contextId"]);
+
+  options = { key: "" };
+  const refusal = { code: "ERR_INVALID_ARGUMENT", message: /key is empty/ };
+  await assert.rejects(caller.call("tb::demo::listener", "", options), refusal);
+  await assert.rejects((await caller.call("tb::demo::listener", "")).send("more", options), refusal);
+  await assert.rejects(caller.createTask(options), refusal);
+  await assert.rejects((await caller.call(parent.address, "")).text(), /key is empty/);
 });

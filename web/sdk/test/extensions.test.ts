@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { recoveryExtension } from "../src/connection/extensions.js";
+import { optionalExtensions, recoveryExtension } from "../src/connection/extensions.js";
 import type { AetherError, Session } from "../src/index.js";
 import type { Bench } from "./gateway.js";
 import { bench } from "./gateway.js";
@@ -32,9 +32,18 @@ test("a reconnect to a gateway that lacks an extension ends the session, and sen
   assert.deepEqual(b.gateway.streams.map(({ live, frames }) => [live, frames]), [[false, []], [false, []]]);
 });
 
-test("only a session with the option recover requires its extension", async () => {
+test("only a session that recovers requires that extension", async () => {
   const b: Bench = bench();
   b.gateway.lacks = [recoveryExtension];
-  await (await b.connect()).close();
-  await assert.rejects(b.connect({ recover: true }), refusal(recoveryExtension));
+  await (await b.connect({ recover: false })).close();
+  await assert.rejects(b.connect(), refusal(recoveryExtension));
+});
+
+test("a session declares its optional extensions, and works without them", async () => {
+  const b: Bench = bench();
+  b.gateway.lacks = [...optionalExtensions];
+  const session: Session = await b.connect();
+  const declared: string[] = b.gateway.stream.init.extensions.map(({ uri }) => uri);
+  assert.deepEqual(optionalExtensions.filter((uri: string): boolean => !declared.includes(uri)), []);
+  await session.close();
 });

@@ -120,7 +120,7 @@ export class FakeGateway {
   /** What ConnectionAck says beside the session's id. */
   ack: MessageInitShape<typeof ConnectionAckSchema> = { heartbeatIntervalMs: 15_000n, maxPayloadBytes: 1_000_000n };
   /** The extensions that it does not accept. */
-  lacks: readonly string[] = [];
+  lacks: readonly string[] = ["urn:aether:tries"];
   /** Refuses to subscribe. */
   refuse: ((init: InitConnection, token: string) => void | Promise<void>) | undefined;
   intercept: Interception | undefined;

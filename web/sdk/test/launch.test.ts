@@ -1,4 +1,7 @@
 import assert from "node:assert/strict";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { createClient } from "@connectrpc/connect";
 import { createGrpcWebTransport } from "@connectrpc/connect-web";
@@ -47,6 +50,40 @@ describe("a launched worker", { timeout: hangGuardMs }, () => {
     for (const name of Object.keys(env)) delete process.env[name];
     await worker.serve((call) => call.write(call.text));
     assert.equal(await answer.text(), "awake");
+    await worker.close();
+  });
+
+  test("a program that names its identity reads the environment, unless it names a gateway", async (t) => {
+    const env = { AETHER_URL: site.gateway.url, AETHER_TOKEN: site.gateway.user("bob") };
+    Object.assign(process.env, env);
+    t.after((): void => {
+      for (const name of Object.keys(env)) delete process.env[name];
+    });
+    const bob = await connect({ user: "bob", windowId: "w" });
+    assert.equal(bob.address, "us::bob::w");
+    await bob.close();
+    await (await connect({ user: "eve", token: site.gateway.user("eve") })).close();
+    await assert.rejects(connect({ user: "bob", url: site.gateway.url }), { message: "either token or tokenProvider is needed" });
+  });
+
+  test("tells its launcher which process uses the task token", async (t) => {
+    const directory: string = mkdtempSync(join(tmpdir(), "aether-"));
+    t.after(() => rmSync(directory, { recursive: true }));
+    const file: string = join(directory, "pids");
+    writeFileSync(file, "1\n");
+    await site.gateway.command("impl", "register", "--impl", "announced", "--profile", "node");
+    const answer = await (await site.user("ann")).call("tb::demo::announced", "awake");
+    const a: TaskAssignment = (await launches.next()).value;
+    const env = { AETHER_URL: site.gateway.url, AETHER_TASK_TOKEN: a.launchParams["auth_token"], AETHER_IDENTITY: a.assignedTo, AETHER_PID_FILE: file };
+    Object.assign(process.env, env);
+    t.after(() => {
+      for (const name of Object.keys(env)) delete process.env[name];
+    });
+    await site.user("bob");
+    const worker = await connect({ ...launchOptions(process.env), maxTasks: 1 });
+    assert.equal(readFileSync(file, "utf8"), `1\n${process.pid}\n`);
+    await worker.serve((call) => call.write(call.text));
+    await answer.text();
     await worker.close();
   });
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { AetherError } from "../src/index.js";
+import type { AetherError, Session } from "../src/index.js";
 import type { Bench } from "./gateway.js";
 import { bench } from "./gateway.js";
 
@@ -116,17 +116,29 @@ test("closeTimeoutMs limits a close", async () => {
   assert.equal(s.state, "closed");
 });
 
-for (const [waitForLog, warnings] of [[false, 1], [true, 0]] as const) {
-  test(`the console names waitForLog ${warnings} times if it is ${waitForLog}`, async (t) => {
-    const warn = t.mock.method(console, "warn", () => undefined);
-    const b = bench();
-    const s = await b.connect({ waitForLog });
-    failLog(b, "ERR_UNAVAILABLE");
-    const failed: string[] = [];
-    for (const text of ["1", "2"]) s.send("a", text).catch((e: AetherError) => failed.push(e.message));
-    await b.clock.advance(125_000);
-    assert.equal(failed.filter((message) => !message.includes("waitForLog")).length, 2);
-    assert.equal(warn.mock.calls.filter((call) => String(call.arguments[0]).includes("set waitForLog")).length, warnings);
-    await s.close();
+const agent = { user: undefined as never, windowId: undefined as never, agent: { workspace: "demo", implementation: "a", specifier: "1" } };
+const handle = (s: Session): unknown => s.on("message", (): void => undefined);
+
+for (const [name, options, register, waits] of [
+  ["an agent with a handler of messages", agent, handle, true],
+  ["an agent with a handler of tasks", agent, (s: Session): void => s.serveTasks((): void => undefined), true],
+  ["an agent with a handler of calls", agent, (s: Session): void => void s.serve((): void => undefined).catch((): void => undefined), true],
+  ["an agent without a handler", agent, (): void => undefined, false],
+  ["an agent that has turned it off", { ...agent, waitForLog: false }, handle, false],
+  ["a user with a handler", {}, handle, false],
+] as const) {
+  test(`${name} ${waits ? "waits" : "does not wait"} for the log`, async () => {
+    const b: Bench = bench();
+    const s: Session = await b.connect(options);
+    register(s);
+    const restore: () => void = failLog(b, "ERR_UNAVAILABLE");
+    const outcome: Promise<string> = s.send("a", "x").then((): string => "stored", (e: AetherError): string => e.code);
+    await b.clock.advance(20_000);
+    restore();
+    await b.clock.advance(2000);
+    assert.equal(await outcome, waits ? "stored" : "ERR_UNAVAILABLE");
+    const closed: Promise<void> = s.close();
+    await b.clock.advance(40_000);
+    await closed;
   });
 }

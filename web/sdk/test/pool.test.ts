@@ -124,6 +124,20 @@ describe("pool workers", { concurrency: 8, timeout: hangGuardMs }, () => {
     assert.equal(worker.address, address);
   });
 
+  test("a worker with durable: false does not make its pool durable", async (): Promise<void> => {
+    const worker: Session = await site.worker("fleeting", { durable: false });
+    const ran = new Log<string>();
+    worker.on("message", (m: Message): void => void ran.add(m.text()));
+    await submit("fleeting", ["first"]);
+    await ran.first(1);
+    await worker.close();
+    const sender: Session = await site.agent("fleeting-late");
+    const keepSending = async (): Promise<never> => {
+      for (;;) await sender.send("tb::demo::fleeting", "late"); // the gateway records the departure after the close
+    };
+    await assert.rejects(keepSending, { code: "ERR_NOT_FOUND", details: { reason: "no_consumers" } });
+  });
+
   test("a durable pool keeps its jobs without a worker, and runs one sender's jobs in parallel if unordered", async () => {
     await (await site.worker("kept", { durable: true })).close();
     await submit("kept", numbers(4));

@@ -203,7 +203,7 @@ export class Interpreter {
 
   async #child(variant: number, label: string, timeoutMs?: number): Promise<string> {
     const [key = ""] = this.outside.keysChildren ? label.split(" ") : [];
-    const child = await this.call.call(this.outside.childAddress, String(variant % 2), { key, metadata: { label } });
+    const child = await this.call.call(this.outside.childAddress, String(variant % 2), { ...(key && { key }), metadata: { label } });
     return child.text(timeoutMs ? { signal: AbortSignal.timeout(timeoutMs) } : {});
   }
 

@@ -40,7 +40,7 @@ const bothGaps = [`reconnected ${all}`, `reconnected ${own}`];
 
 test("a reconnect continues after all that has arrived", async () => {
   const p = page();
-  const gaps = gapsOf(await p.connect({ recover: true }));
+  const gaps = gapsOf(await p.connect());
   assert.equal(p.sent(), undefined);
   assert.ok(p.gateway.stream.init.extensions.some(({ uri }) => uri === recoveryExtension));
   p.broadcast(all, 0n);
@@ -59,7 +59,7 @@ test("a reconnect continues after all that has arrived", async () => {
 
 test("a reload continues after what the program has received", async () => {
   const p = page();
-  const session = await p.connect({ recover: true });
+  const session = await p.connect();
   const stop: () => void = session.on("message", () => stop());
   p.broadcast(all, 1n);
   p.heartbeat(2);
@@ -67,20 +67,20 @@ test("a reload continues after what the program has received", async () => {
   p.heartbeat(3);
   await settled();
   p.env.leave();
-  await p.connect({ recover: true });
+  await p.connect();
   assert.deepEqual(p.sent(), [2, { [all]: 1n }]);
 });
 
 test("a reload does not skip a broadcast that another sender's has overtaken", async () => {
   const p = page();
   const started: (bigint | undefined)[] = [];
-  (await p.connect({ recover: true, concurrency: 2 })).on("message", ({ position }) => new Promise<void>(() => started.push(position)));
+  (await p.connect({ concurrency: 2 })).on("message", ({ position }) => new Promise<void>(() => started.push(position)));
   p.broadcast(all, 1n);
   p.broadcast(all, 2n);
   p.gateway.stream.push({ case: "msg", value: { ...from("m3"), sourceTopic: "ag::demo::other::1", topic: all, position: 3n } });
   await settled();
   p.env.leave();
-  await p.connect({ recover: true });
+  await p.connect();
   assert.deepEqual([started, p.sent()], [[1n, 3n], [1, { [all]: 1n }]]);
 });
 
@@ -88,9 +88,9 @@ test("a damaged cursor gives gaps, which wait for the page's listener", async (t
   t.mock.method(console, "warn", () => undefined);
   for (const cursor of [undefined, 7, "{", '["AQ==",[["gu::demo","-1"]]]', '["?",[]]']) {
     const p = page();
-    await (await p.connect({ recover: true })).close();
+    await (await p.connect()).close();
     for (const [key, value] of p.items) p.items.set(key, JSON.stringify({ ...JSON.parse(value), cursor }));
-    const session = await p.connect({ recover: true });
+    const session = await p.connect();
     await p.clock.advance(100);
     const gaps = gapsOf(session);
     await settled();
@@ -98,14 +98,14 @@ test("a damaged cursor gives gaps, which wait for the page's listener", async (t
   }
 });
 
-test("a session without the option recovers nothing, and leaves no stale cursor", async () => {
+test("a session with the option off recovers nothing, and leaves no stale cursor", async () => {
   const p = page();
-  await (await p.connect({ recover: true })).close();
-  const session = await p.connect();
+  await (await p.connect()).close();
+  const session = await p.connect({ recover: false });
   const gaps = gapsOf(session);
   assert.deepEqual([await p.reconnect(), gaps], [undefined, []]);
   assert.ok(!p.gateway.stream.init.extensions.some(({ uri }) => uri === recoveryExtension));
   await session.close();
-  await p.connect({ recover: true });
+  await p.connect();
   assert.equal(p.sent(), undefined);
 });

@@ -86,8 +86,9 @@ describe("retries", { concurrency: 8, timeout: hangGuardMs }, () => {
 
   test("a receipt reports a pool without consumers", async (t: TestContext) => {
     const sender: Session = await agent(t, "lonely");
-    assert.equal((await sender.send("tb::demo::nobody", "job")).noConsumers, true);
-    await assert.rejects(sender.request("tb::demo::nobody", "job"), { code: "CLIENT_NO_REPLY", details: { reason: "no_consumers" } });
+    await assert.rejects(sender.send("tb::demo::unserved", "job"), { code: "ERR_NOT_FOUND", details: { reason: "no_consumers" } });
+    assert.equal((await sender.send("tb::demo::unserved", "job", { wait: "first" })).noConsumers, true);
+    await assert.rejects(sender.request("tb::demo::unserved", "job"), { code: "CLIENT_NO_REPLY", details: { reason: "no_consumers" } });
     assert.equal((await sender.send("ag::demo::nobody::1", "message")).noConsumers, undefined);
   });
 });

@@ -4,7 +4,7 @@ import { create, toBinary } from "@bufbuild/protobuf";
 import { Code, ConnectError } from "@connectrpc/connect";
 import { encodeEnvelope } from "@connectrpc/connect/protocol";
 import { sleep } from "../src/clock.js";
-import { extensions } from "../src/connection/extensions.js";
+import { extensions, recoveryExtension } from "../src/connection/extensions.js";
 import { BrowserReplySchema } from "../src/gen/aether/v1/browser_pb.js";
 import { DownstreamMessageSchema } from "../src/gen/aether/v1/gateway_pb.js";
 import { connectIn } from "../src/session.js";
@@ -42,7 +42,7 @@ test("uploads that are too slow together take turns", async () => {
 
 test("a large reply may take a minute, while the stream waits behind it", async (t) => {
   const { clock, env } = bench();
-  const negotiatedExtensions = extensions.map((uri) => ({ uri, supported: true }));
+  const negotiatedExtensions = [...extensions, recoveryExtension].map((uri) => ({ uri, supported: true }));
   const ack = toBinary(DownstreamMessageSchema, create(DownstreamMessageSchema, { payload: { case: "connectionAck", value: { negotiatedExtensions } } }));
   const task = { taskId: "x".repeat(600_000) };
   const reply = toBinary(BrowserReplySchema, create(BrowserReplySchema, { replies: [{ payload: { case: "taskQuery", value: { success: true, task } } }] }));

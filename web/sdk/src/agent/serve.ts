@@ -2,6 +2,7 @@ import type { ModelMessage, ToolApprovalRequestOutput, ToolApprovalResponse, Too
 // A named import would fail on an old version, before serveAgent can name it.
 import * as ai from "ai";
 import { BoundedCache } from "../base/boundedcache.js";
+import * as known from "../base/known.js";
 import { jsonType } from "../calls/content.js";
 import type { ChatMessage } from "../calls/history.js";
 import { encodeQuestion } from "../calls/question.js";
@@ -77,6 +78,7 @@ type Result = Awaited<ReturnType<Agent["stream"]>>;
  * - The model gets the content of a binary file other than a PDF only if the caller has declared its media type.
  */
 export async function serveAgent(session: Session, agent: { readonly settings: object }, options: AgentOptions = {}): Promise<CallServer> {
+  known.check(options, { ...known.adapterOptions, stream: 0, approvalText: 0, questionTimeoutMs: 0, input: 0, history: 0, callOptions: 0, approvers: 0 });
   requireSupportedVersion(ai.wrapLanguageModel);
   const settings = agent?.settings as Settings | undefined;
   if (!settings?.model) throw invalid("serveAgent takes a ToolLoopAgent");

@@ -1,6 +1,7 @@
 // A joined MCP server as a set of tools.
 import type { JSONSchema7, ToolSet } from "ai";
 import * as ai from "ai";
+import * as known from "../base/known.js";
 import { AetherError, is } from "../errors.js";
 import { digest } from "../journal/digests.js";
 import { invalid } from "../options.js";
@@ -22,7 +23,9 @@ const readable: readonly string[] = ["CLIENT_CALL_FAILED", "CLIENT_CALL_CANCELLE
  * `prefix` begins each tool's name, to keep the tools of two servers apart. Use the prefixed names in `activeTools` and
  * `toolApproval`. The tools are listed before `prepareCall` runs, so you can filter them there. Such an agent runs only under `serveAgent`.
  */
-export function tools(address: string, { prefix = "" }: { prefix?: string } = {}): ToolSet {
+export function tools(address: string, options: { prefix?: string } = {}): ToolSet {
+  known.check(options, { prefix: 0 });
+  const { prefix = "" } = options;
   if (!/^(ag|tu|tb)::/.test(address)) throw invalid(`${address} is not an address like ag::shop::crm::1`);
   const inputSchema = (): never => {
     throw invalid(`the tools of ${address} need a call; pass their agent to serveAgent`);

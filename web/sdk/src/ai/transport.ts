@@ -1,4 +1,5 @@
 import type { ChatRequestOptions, ChatTransport, UIMessage, UIMessageChunk } from "ai";
+import * as known from "../base/known.js";
 import type { CallOptions } from "../calls.js";
 import type { Answer } from "../calls/answer.js";
 import { denyForMessage, mayReply, readsNote, tryReply, withNote } from "../calls/approvals.js";
@@ -119,6 +120,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   readonly #warnings = new Set<string>();
 
   constructor(private readonly options: ChatTransportOptions<M>) {
+    known.check(options, { ...known.turnOptions, session: 0, to: 0, content: 0, replace: 0 });
     this.#stored = new StoredChats(options);
   }
 
@@ -153,9 +155,11 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   }
 
   /** The stored messages of the chat's last `limit` calls, oldest first, for the chat's `messages` option. */
-  async history(chatId: string, { limit = usualHistory, cursor, ...options }: CallOptions & { limit?: number; cursor?: string | undefined } = {}): Promise<History> {
+  async history(chatId: string, options: CallOptions & { limit?: number; cursor?: string | undefined } = {}): Promise<History> {
+    known.check(options, { ...known.callOptions, limit: 0, cursor: 0 });
+    const { limit = usualHistory, cursor, ...others } = options;
     if (!(Number.isInteger(limit) && limit >= 1)) throw invalid(`the limit is ${limit}`);
-    const { calls, nextPageToken } = await this.#stored.page(chatId, limit, options, cursor);
+    const { calls, nextPageToken } = await this.#stored.page(chatId, limit, others, cursor);
     const messages: History = [];
     for (const call of calls) messages.unshift(...(await this.#stored.messagesOf(call)));
     if (nextPageToken !== "") messages.cursor = nextPageToken;
@@ -172,6 +176,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
    * the gateway once a second while a question is open.
    */
   follow(chat: FollowedChat, options: FollowOptions = {}): () => void {
+    known.check(options, { intervalMs: 0 });
     const follower: Follower = new Follower(chat, this.#stored, this.options.session, options);
     follower.start();
     this.#followers.add(follower);

@@ -1,6 +1,10 @@
 import type { Lifetime } from "./lifetime.js";
+import type { PostStorage } from "./posts.js";
+import { keepPostsIn } from "./posts.js";
 import type { TraceStorage } from "./trace.js";
 import { keepTracesIn } from "./trace.js";
+import type { WorkStorage } from "./work.js";
+import { keepWorkIn } from "./work.js";
 
 /** The run of a handler to which running code belongs. */
 export interface Place {
@@ -14,21 +18,23 @@ export interface AsyncStorage<P extends Place = Place> {
 }
 
 interface AsyncHooks {
-  AsyncLocalStorage?: new () => AsyncStorage & TraceStorage;
+  AsyncLocalStorage?: new () => AsyncStorage & TraceStorage & PostStorage & WorkStorage;
 }
 
-interface Runtime extends AsyncHooks {
-  process?: { versions?: { node?: string }; getBuiltinModule?(name: string): AsyncHooks };
+interface Runtime {
+  process?: { versions?: { node?: string }; getBuiltinModule?(name: string): unknown };
 }
 
 let shared: Promise<AsyncStorage | undefined> | undefined;
 
 /** Returns the process's storage, or undefined in a browser. Sessions share it, because each instance slows every promise. */
 export function asyncStorage(): Promise<AsyncStorage | undefined> {
-  shared ??= load("node:async_hooks").then(
+  shared ??= load<AsyncHooks>("node:async_hooks").then(
     ({ AsyncLocalStorage }: AsyncHooks): AsyncStorage | undefined => {
       if (!AsyncLocalStorage) return undefined;
       keepTracesIn(new AsyncLocalStorage());
+      keepPostsIn(new AsyncLocalStorage());
+      keepWorkIn(new AsyncLocalStorage());
       return new AsyncLocalStorage();
     },
     (): undefined => undefined,
@@ -36,11 +42,14 @@ export function asyncStorage(): Promise<AsyncStorage | undefined> {
   return shared;
 }
 
-/** The name is a parameter, so that bundlers do not resolve it. Node has getBuiltinModule from 20.16 on. */
-async function load(name: string): Promise<AsyncHooks> {
-  const runtime = globalThis as Runtime;
-  if (!runtime.process?.versions?.node) return runtime;
-  return runtime.process.getBuiltinModule?.(name) ?? import(/* webpackIgnore: true */ /* @vite-ignore */ name);
+/**
+ * Returns a module of Node, and elsewhere the global object. The name is a parameter, so that bundlers do not resolve it.
+ * Node has getBuiltinModule from 20.16 on.
+ */
+export async function load<Module>(name: string): Promise<Partial<Module>> {
+  const { process } = globalThis as Runtime;
+  if (!process?.versions?.node) return globalThis as object;
+  return process.getBuiltinModule?.(name) ?? import(/* webpackIgnore: true */ /* @vite-ignore */ name);
 }
 
 /** Stands in for AsyncLocalStorage. It knows the place only until the function's first await. */

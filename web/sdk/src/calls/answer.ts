@@ -1,4 +1,5 @@
-import { warnIfEmpty } from "../base/emptyoptions.js";
+import { checkKey } from "../base/emptyoptions.js";
+import * as known from "../base/known.js";
 import type { CallOptions } from "../calls.js";
 import { rejection } from "../connection/responses.js";
 import { AetherError } from "../errors.js";
@@ -155,6 +156,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
    * while the call sleeps. `signal` stops the reading with its reason; the call continues.
    */
   events(options: ReadOptions = {}): AsyncGenerator<AnswerEvent, void> {
+    known.check(options, known.readOptions);
     return this.consume(this.batches(options.signal), options);
   }
 
@@ -202,6 +204,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
 
   /** Returns why the call has not started, for example because its target is offline or busy; "" unless it is queued or waits for room in the storage quota. */
   async queueReason(options: CallOptions = {}): Promise<string> {
+    known.check(options, known.callOptions);
     const { success, error, task } = await this.rpc.request({ case: "taskQuery", value: { op: Query.GET, taskId: this.id } }, "taskQuery", options);
     if (!success) throw rejection(error);
     return task?.queueReason ?? "";
@@ -229,6 +232,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
    * Pass `questionToken` too if another reader has read the question; this one remembers the token of its last question.
    */
   async reply(content: Content, options: CallOptions & FilesOptions & { question?: number | undefined; questionToken?: string | undefined } = {}): Promise<void> {
+    known.check(options, known.replyOptions);
     const named: number | undefined = options.question;
     if (named !== undefined && !(Number.isSafeInteger(named) && named > 0)) throw invalid(`${named} is not the id of a question`);
     const question: number = named ?? (this.question || (await this.#skippedQuestion(options)));
@@ -243,7 +247,8 @@ export class Answer implements AsyncIterable<AnswerEvent> {
    * call has ended, or if its handler lacks the option `messages`. A message that repeats `key` and the content has no effect.
    */
   async send(content: Content, options: CallOptions & FilesOptions & { key?: string } = {}): Promise<void> {
-    warnIfEmpty(this.rpc, "a follow-up", "key", options.key);
+    known.check(options, known.followUpOptions);
+    checkKey("a follow-up", options.key);
     const key: string = options.key || randomId();
     await this.#files.attach(content, { ...options, taskId: this.id }, (input) => {
       const value = { taskId: this.id, key, endUser: this.#endUser, message: { kind: Kind.INPUT, ...input } };
@@ -272,6 +277,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
 
   /** Cancels the call and its children, and aborts their handlers' signals. The output so far stays readable. Cancelling a call that has ended has no effect. */
   async cancel(options: CallOptions = {}): Promise<void> {
+    known.check(options, known.callOptions);
     try {
       await this.rpc.operate({ op: Op.CANCEL, taskId: this.id, endUser: this.#endUser }, options);
     } catch (e) {

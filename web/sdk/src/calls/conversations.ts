@@ -1,3 +1,4 @@
+import * as known from "../base/known.js";
 import type { CallOptions } from "../calls.js";
 import type { OpenQuestion as WireQuestion } from "../gen/aether/v1/application_pb.js";
 import { ConversationOperation_OpType as ConversationOp } from "../gen/aether/v1/application_pb.js";
@@ -50,13 +51,16 @@ export interface Conversation {
 const limit: number = 100;
 
 function scopeOf(o: ConversationOptions): { workspace: string; endUser: string } {
+  known.check(o, known.conversationOptions);
   return { workspace: o.workspace ?? "", endUser: endUserOf(o) };
 }
 
 function openQuestionOf(rpc: Rpc, { taskId, caller, event, target, workspace, contextId }: WireQuestion, endUser: string): OpenQuestion {
   const asked = event as StoredEvent;
-  const reply = (content: Content, options: CallOptions & FilesOptions = {}): Promise<void> =>
-    new Files(rpc, endUser).reply({ taskId, question: asked.seq, questionToken: asked.questionToken, endUser }, content, { ...options, workspace });
+  const reply = async (content: Content, options: CallOptions & FilesOptions = {}): Promise<void> => {
+    known.check(options, { ...known.callOptions, files: 0 });
+    return new Files(rpc, endUser).reply({ taskId, question: asked.seq, questionToken: asked.questionToken, endUser }, content, { ...options, workspace });
+  };
   return { ...questionOf(asked), callId: taskId, caller, target, workspace, contextId, askedAt: new Date(Number(asked.atMs)), reply };
 }
 

@@ -1,4 +1,4 @@
-import { warnIfEmpty } from "../base/emptyoptions.js";
+import { checkKey, warnIfEmpty } from "../base/emptyoptions.js";
 import { currentTrace } from "../base/trace.js";
 import type { CallOptions } from "../calls.js";
 import { rejection } from "../connection/responses.js";
@@ -100,7 +100,8 @@ export async function createCall(rpc: Rpc, feeds: Feeds, to: string, content: Co
     throw invalid("a call goes to an address such as ag::workspace::implementation::specifier or tb::workspace::implementation");
   }
   if (o.attempts !== undefined && !(Number.isInteger(o.attempts) && o.attempts >= 1 && o.attempts <= 100)) throw invalid("attempts must be 1 to 100");
-  for (const option of ["key", "contextId"] as const) warnIfEmpty(rpc, "a call", option, o[option]);
+  checkKey("a call", o.key);
+  warnIfEmpty(rpc, "a call", "contextId", o.contextId);
   const child: boolean = parent !== undefined && parent.link !== Link.UNSPECIFIED;
   const extras = {
     deadlineMs: o.deadlineMs === undefined ? 0n : milliseconds("deadlineMs", o.deadlineMs),

@@ -1,3 +1,4 @@
+import * as known from "../base/known.js";
 import type { CallOptions } from "../calls.js";
 import { AetherError } from "../errors.js";
 import type { FileRef } from "../gen/aether/v1/file_pb.js";
@@ -63,6 +64,7 @@ export class StoredFile implements AsyncIterable<Uint8Array> {
 
   /** Returns a URL that downloads the file as an attachment, without a credential, for ten minutes. */
   async link(options: CallOptions = {}): Promise<string> {
+    known.check(options, known.callOptions);
     return (await this.#transfers.ticket(this.#ref, options)).url;
   }
 
@@ -72,6 +74,7 @@ export class StoredFile implements AsyncIterable<Uint8Array> {
 
   /** Streams the bytes, across reconnects. */
   stream(options: CallOptions = {}): ReadableStream<Uint8Array> {
+    known.check(options, known.callOptions);
     const chunks: AsyncGenerator<Uint8Array, void> = this.#transfers.download(this.#ref, options);
     return new ReadableStream<Uint8Array>({
       async pull(controller): Promise<void> {
@@ -86,13 +89,8 @@ export class StoredFile implements AsyncIterable<Uint8Array> {
   }
 
   async bytes(options: CallOptions = {}): Promise<Uint8Array> {
-    const all: Uint8Array = new Uint8Array(this.size);
-    let offset: number = 0;
-    for await (const chunk of this.#transfers.download(this.#ref, options)) {
-      all.set(chunk, offset);
-      offset += chunk.length;
-    }
-    return all;
+    known.check(options, known.callOptions);
+    return readAll(this.#transfers, this.#ref, options);
   }
 
   async blob(options: CallOptions = {}): Promise<Blob> {
@@ -104,7 +102,8 @@ export class StoredFile implements AsyncIterable<Uint8Array> {
   }
 
   /** Deletes an own upload, unless a call contains it. */
-  discard(options: CallOptions = {}): Promise<void> {
+  async discard(options: CallOptions = {}): Promise<void> {
+    known.check(options, known.callOptions);
     return this.#transfers.discard(this.id, options);
   }
 }
@@ -122,7 +121,7 @@ export class Files extends Transfers {
   /** Returns content with the bytes that have travelled as a file in place of their placeholder. */
   async fetch<T extends WireContent>(content: T, o: RpcOptions): Promise<T> {
     const [first, ...files] = content.files;
-    return first?.content ? { ...content, mediaType: first.mediaType, data: await new StoredFile(first, this).bytes(o), files } : content;
+    return first?.content ? { ...content, mediaType: first.mediaType, data: await readAll(this, { ...first, content: false }, o), files } : content;
   }
 
   /** Uploads a file, unless the gateway has it. */
@@ -169,4 +168,14 @@ export class Files extends Transfers {
 /** Reports whether an error means that a file was erased or lost. @internal */
 export function isGone(error: unknown): boolean {
   return error instanceof AetherError && error.code === "ERR_NOT_FOUND";
+}
+
+async function readAll(transfers: Transfers, ref: FileRef, options: RpcOptions): Promise<Uint8Array> {
+  const all: Uint8Array = new Uint8Array(Number(ref.size));
+  let offset: number = 0;
+  for await (const chunk of transfers.download(ref, options)) {
+    all.set(chunk, offset);
+    offset += chunk.length;
+  }
+  return all;
 }

@@ -21,7 +21,16 @@ export const extensions: readonly string[] = [
   "urn:aether:watchers",
 ];
 
-/** Declared and required only with the option `recover`. */
+export const orderExtension: string = "urn:aether:order";
+export const triesExtension: string = "urn:aether:tries";
+
+/** Every session declares these, and uses them only if the gateway `supports` them. */
+export const optionalExtensions: readonly string[] = [
+  orderExtension,
+  triesExtension,
+];
+
+/** Declared and required only in a session that recovers; see the option `recover`. */
 export const recoveryExtension: string = "urn:aether:recovery";
 
 /** Whether the gateway has accepted an extension for this session. */

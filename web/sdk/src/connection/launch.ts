@@ -1,6 +1,9 @@
 import type { AgentIdentity, ConnectOptions } from "../options.js";
 import { invalid } from "../options.js";
 
+type Variables = Readonly<Record<string, string | undefined>>;
+type LaunchedIdentity = Pick<ConnectOptions, "worker"> & { agent?: AgentIdentity };
+
 /** The default addresses of a local gateway. */
 const local = { grpc: "127.0.0.1:50051", http: "http://127.0.0.1:8080" };
 
@@ -13,19 +16,43 @@ const local = { grpc: "127.0.0.1:50051", http: "http://127.0.0.1:8080" };
  * - AETHER_WORKSPACE, AETHER_IMPLEMENTATION and AETHER_SPECIFIER name an agent. Without a specifier they name a pool
  *   worker. If AETHER_IDENTITY is a `tu` address, they name that unique task. They default to the parts of AETHER_IDENTITY.
  */
-export function launchOptions(env: Readonly<Record<string, string | undefined>>): Pick<ConnectOptions, "url" | "token" | "worker"> & { agent?: AgentIdentity } {
-  const required = (name: string, fallback?: string): string => {
-    const value: string | undefined = env[name] || fallback;
-    if (!value) throw invalid(`${name} is not set`);
-    return value;
-  };
-  const urls: string = required("AETHER_URL", (env["AETHER_ADDR"] || local.grpc) === local.grpc ? local.http : undefined);
-  const access = { url: urls.split(","), token: env["AETHER_TASK_TOKEN"] || required("AETHER_TOKEN") };
+export function launchOptions(env: Variables): Required<Pick<ConnectOptions, "url">> & Pick<ConnectOptions, "token"> & LaunchedIdentity {
+  return { url: urlsIn(env), token: tokenIn(env), ...identityIn(env) };
+}
+
+function required(env: Variables, name: string, fallback?: string): string {
+  const value: string | undefined = env[name] || fallback;
+  if (!value) throw invalid(`${name} is not set`);
+  return value;
+}
+
+function urlsIn(env: Variables): string[] {
+  return required(env, "AETHER_URL", (env["AETHER_ADDR"] || local.grpc) === local.grpc ? local.http : undefined).split(",");
+}
+
+function tokenIn(env: Variables): string {
+  return env["AETHER_TASK_TOKEN"] || required(env, "AETHER_TOKEN");
+}
+
+function identityIn(env: Variables): LaunchedIdentity {
   const [kind, workspace, implementation, own]: (string | undefined)[] = env["AETHER_IDENTITY"]?.split("::") ?? [];
-  const pool = { workspace: required("AETHER_WORKSPACE", workspace), implementation: required("AETHER_IMPLEMENTATION", implementation) };
+  const pool = { workspace: required(env, "AETHER_WORKSPACE", workspace), implementation: required(env, "AETHER_IMPLEMENTATION", implementation) };
   const specifier: string | undefined = env["AETHER_SPECIFIER"] ?? (kind === "ta" ? undefined : own);
-  if (!specifier) return { ...access, worker: pool };
-  return kind === "tu" ? { ...access, worker: { ...pool, specifier } } : { ...access, agent: { ...pool, specifier } };
+  if (!specifier) return { worker: pool };
+  return kind === "tu" ? { worker: { ...pool, specifier } } : { agent: { ...pool, specifier } };
+}
+
+/**
+ * Completes the options of a Node program from its environment. It changes nothing if they have a URL, so the environment's
+ * credential goes only to the environment's gateway. @internal
+ */
+export function withEnvironment(o: ConnectOptions): ConnectOptions {
+  const { process } = globalThis as { process?: { env: Variables; versions?: { node?: string } } };
+  if (o.url !== undefined || !process?.versions?.node) return o;
+  const { env } = process;
+  const hasCredential: boolean = (o.token ?? o.tokenProvider) !== undefined;
+  const isLaunched: boolean = (o.user ?? o.agent ?? o.worker ?? o.service) === undefined && Boolean(env["AETHER_IDENTITY"]);
+  return { ...o, url: urlsIn(env), ...(!hasCredential && { token: tokenIn(env) }), ...(isLaunched && identityIn(env)) };
 }
 
 /** Returns the {@link launchOptions} of this process. @internal */

@@ -56,6 +56,11 @@ export class Prefetcher<Job> {
     };
   }
 
+  /** The jobs that a handler has taken, and that are not settled. */
+  get startedJobs(): Job[] {
+    return [...this.#started.keys()];
+  }
+
   /** A job has joined the queue. */
   queued(job: Job): void {
     this.#queued.set(job, this.parts.clock.now());

@@ -1,5 +1,7 @@
 import type { AsyncStorage, Place } from "../base/context.js";
+import type { PostSet } from "../base/posts.js";
 import { Lifetime, never } from "../base/lifetime.js";
+import { WorkRun } from "../base/work.js";
 import type { Feeds } from "../calls/feeds.js";
 import type { WireContent } from "../calls/files.js";
 import { Output } from "../calls/output.js";
@@ -19,6 +21,7 @@ export interface Host {
   feeds: Feeds;
   context: AsyncStorage<RunPlace>;
   journals: JournalCache;
+  loosePosts: PostSet;
   send(to: string, payload: Uint8Array | string, options: SendOptions): Promise<Receipt>;
 }
 
@@ -75,6 +78,8 @@ export abstract class RunState {
   readonly output: Output;
   /** Identifies the turn in a request. */
   readonly fence: { taskId: string; turn: bigint };
+  /** Has the keys of the tasks that the handler and its steps create. */
+  readonly work: WorkRun;
   runningSteps: number = 0;
   /** The gateway may have accepted a release, and given the slot to another call. */
   leaving: boolean = false;
@@ -91,6 +96,7 @@ export abstract class RunState {
     readonly turn: OwnedTurn,
   ) {
     this.fence = { taskId: assignment.taskId, turn: assignment.turn };
+    this.work = new WorkRun(assignment.taskId);
     this.output = new Output(host.rpc, assignment.taskId, assignment.turn);
   }
 

@@ -1,6 +1,8 @@
 import { create } from "@bufbuild/protobuf";
 import type { Branch, Lifetime } from "../base/lifetime.js";
+import { withPosts } from "../base/posts.js";
 import { diagnostic, maxDiagnostic } from "../base/text.js";
+import { inWork, WorkRun } from "../base/work.js";
 import { bytesOf, bytesType, jsonType, textOf } from "../calls/content.js";
 import type { WireContent } from "../calls/files.js";
 import type { Part } from "../calls/part.js";
@@ -191,7 +193,8 @@ export class StepAction implements Action {
     const { engine: { run }, work } = this;
     run.runningSteps++;
     try {
-      const value: unknown = await run.host.context.run({ run, step }, (): unknown => work(step));
+      const asWork = (): unknown => inWork(new WorkRun(step.key, undefined, run.work), (): unknown => work(step));
+      const value: unknown = await run.host.context.run({ run, step }, (): unknown => withPosts(run.host.loosePosts, asWork));
       if (step.refused) throw step.signal.reason;
       if (run.output.incomplete(step.name)) throw invalid("the output ends inside a surrogate pair");
       return value;

@@ -1,3 +1,4 @@
+import * as known from "../base/known.js";
 import { ActivityWriter } from "../calls/activity.js";
 import type { Attachment, FileOptions } from "../calls/files.js";
 import type { Output } from "../calls/output.js";
@@ -49,12 +50,20 @@ export class StepRun extends ActivityWriter implements Step {
     this.#output = output;
   }
 
-  readonly write = (text: string, options: { name?: string } = {}): Promise<void> => this.#write(() => this.#output.text(options.name ?? "", text, this.name));
+  readonly write = (text: string, options: { name?: string } = {}): Promise<void> => {
+    known.check(options, known.outputOptions);
+    return this.#write(() => this.#output.text(options.name ?? "", text, this.name));
+  };
 
-  readonly writeData = (mediaType: string, data: Uint8Array | string, options: { name?: string } = {}): Promise<void> =>
-    this.#write(() => this.#output.data(options.name ?? "", mediaType, data, this.name));
+  readonly writeData = (mediaType: string, data: Uint8Array | string, options: { name?: string } = {}): Promise<void> => {
+    known.check(options, known.outputOptions);
+    return this.#write(() => this.#output.data(options.name ?? "", mediaType, data, this.name));
+  };
 
-  readonly writeFile = (file: Attachment, options: FileOptions = {}): Promise<void> => this.#write(() => this.#output.file(file, options, this.name));
+  readonly writeFile = (file: Attachment, options: FileOptions = {}): Promise<void> => {
+    known.check(options, known.fileOptions);
+    return this.#write(() => this.#output.file(file, options, this.name));
+  };
 
   /** Keeps further writes for the request that stores the step, so a reader sees them only if it is stored. */
   withholdOutput(): void {

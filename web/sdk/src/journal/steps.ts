@@ -1,3 +1,4 @@
+import * as known from "../base/known.js";
 import { Lifetime, never } from "../base/lifetime.js";
 import { checkLabel } from "../calls/output.js";
 import type { Operation as TaskOperation } from "../calls/rpc.js";
@@ -101,6 +102,7 @@ export class Steps {
 }
 
 function checked(options: AnyStepOptions): AnyStepOptions {
+  known.check(options, { name: 0, attempts: 0, timeoutMs: 0, backoffMs: 0, parse: 0 });
   const { name, attempts = 1, timeoutMs, backoffMs = 0, parse } = options;
   checkLabel("the step's name", name);
   if (name === "") throw invalid("the step's name is empty");

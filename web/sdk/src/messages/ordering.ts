@@ -15,11 +15,13 @@ const jitter: number = 0.2;
 const maxOutageBackoffMs: number = 5000;
 
 /** Outlasts a session, so that a redelivery continues the count and the backoff. */
-interface FailedTries {
+export interface FailedTries {
   key: string;
   counted: number;
   /** Since the last counted one. */
   uncounted: number;
+  /** Of the last one. */
+  reason: string;
   /** It is set during the backoff. */
   cancelBackoff: (() => void) | undefined;
 }
@@ -66,7 +68,7 @@ export class Ordering {
 
   /** Returns the fields that number the next try of a message, or undefined if that try must wait for `wake`. */
   startTry(key: string): { failedAttempts: number; redelivered?: true } | undefined {
-    const failed: FailedTries | undefined = this.#failuresOf(key);
+    const failed: FailedTries | undefined = this.failuresOf(key);
     if (!this.#session?.link.alive || failed?.cancelBackoff) return undefined;
     const { link, confirmation } = this.#session;
     // A process that was frozen runs on before it has read the end of its session.
@@ -80,7 +82,8 @@ export class Ordering {
 
   /** A try has failed. Returns false if it was the last one. `delayMs` replaces the backoff unless it is 0. */
   fail(key: string, message: Message, reason: string, delayMs: number): boolean {
-    const failed: FailedTries = this.#failuresOf(key) ?? { key, counted: 0, uncounted: 0, cancelBackoff: undefined };
+    const failed: FailedTries = this.failuresOf(key) ?? { key, counted: 0, uncounted: 0, reason, cancelBackoff: undefined };
+    failed.reason = reason;
     this.#failed?.cancelBackoff?.();
     this.#failed = failed;
     let backoffMs: number;
@@ -109,7 +112,7 @@ export class Ordering {
 
   /** A message needs no further try. */
   settled(key: string): void {
-    if (this.#failuresOf(key)) this.#failed = undefined;
+    if (this.failuresOf(key)) this.#failed = undefined;
   }
 
   /** Ends the backoff's timer, which would keep the process alive. */
@@ -118,7 +121,8 @@ export class Ordering {
     this.#failed?.cancelBackoff?.();
   }
 
-  #failuresOf(key: string): FailedTries | undefined {
+  /** Returns the failed tries of a message, if it is the one that has failed last. */
+  failuresOf(key: string): FailedTries | undefined {
     return this.#failed?.key === key ? this.#failed : undefined;
   }
 

@@ -13,7 +13,6 @@ const briefLimitMs: number = 5500;
 const trackedLimitMs: number = 800;
 /** The gateway recognises a retry for ten minutes. */
 const retryWindowMs: number = 9 * 60_000;
-const adviceIntervalMs: number = 600_000;
 const reason: string = "log_unavailable";
 
 /** A send that an outage may delay. */
@@ -42,18 +41,4 @@ export function outageError(send: Delayed): AetherError {
   const details: Record<string, string> = { reason, topic: send.frame.targetTopic, message_id: send.frame.messageId };
   if (send.tried === 0) return new AetherError("ERR_UNAVAILABLE", "the log is unavailable; the message is not stored", { retryable: true, details });
   return new AetherError("ERR_PUBLISH_FAILED", "the log did not confirm the message in time; retry with the same messageId", { retryable: true, details });
-}
-
-/** Names the option that would have kept a send waiting, at most once in ten minutes. */
-export class OutageAdvice {
-  #givenAt: number = Number.NEGATIVE_INFINITY;
-
-  give(send: Delayed, now: number): void {
-    if (send.waitsForLog || now - this.#givenAt < adviceIntervalMs) return;
-    this.#givenAt = now;
-    console.warn(
-      `aether: a send to ${send.frame.targetTopic} has failed because the gateway's log is unavailable; ` +
-        "to make sends wait for the log, set waitForLog (docs/build/delivery.md#an-unavailable-log)",
-    );
-  }
 }

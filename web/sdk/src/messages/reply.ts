@@ -17,7 +17,7 @@ export async function sendReply(clock: Clock, options: SendOptions, send: (optio
       if (!(e instanceof AetherError) || !["ERR_UNAVAILABLE", "ERR_PUBLISH_FAILED"].includes(e.code)) throw e;
       const spent: number = Math.ceil(clock.now() - began) + retryMs;
       if (!e.retryable || !e.messageId || options.failFast || spent >= Math.min(options.timeoutMs ?? patienceMs, patienceMs)) throw e;
-      next.messageId = e.messageId;
+      next.messageId ??= e.messageId;
       if (options.timeoutMs !== undefined) next.timeoutMs = options.timeoutMs - spent;
       await sleep(clock, retryMs, options.signal);
     }

@@ -37,6 +37,24 @@ export function deadLetter(error: unknown): Error {
   return new DeadLetterError(error);
 }
 
+class UnhandledError extends DeadLetterError {
+  override readonly name: string = "UnhandledError";
+}
+
+/**
+ * Wraps a handler's error to say that this program does not know a task's type or a message's subject: `throw unhandled(error)`.
+ * During a rolling deploy a newer worker may know it, so a pool's task or job returns to its pool. That uses no attempt for the
+ * first 20 times, which take about six minutes. For a request, and for all other work, it acts like {@link deadLetter}.
+ */
+export function unhandled(error: unknown): Error {
+  return new UnhandledError(error);
+}
+
+/** Whether a thrown value has {@link unhandled}. */
+export function isUnhandled(thrown: unknown): boolean {
+  return wrappersOf(thrown).some((w: Wrapper): boolean => w instanceof UnhandledError);
+}
+
 /** Returns what a value that a handler has thrown means for its message. */
 export function verdictOf(thrown: unknown): "dead-lettered" | "dropped" | "requeued" {
   if (wrappersOf(thrown).some((w: Wrapper): boolean => w instanceof DeadLetterError)) return "dead-lettered";

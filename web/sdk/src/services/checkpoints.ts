@@ -1,3 +1,4 @@
+import * as known from "../base/known.js";
 import type { CallOptions } from "../calls.js";
 import type { Execute } from "../connection/responses.js";
 import { rejection, responseOf } from "../connection/responses.js";
@@ -23,8 +24,10 @@ export class Checkpoints {
   constructor(private readonly execute: Execute) {}
 
   /** Saves state under a key. Without `ttlMs`, the gateway's default applies. */
-  async save(key: string, data: Uint8Array | string, { ttlMs, ...options }: WriteOptions = {}): Promise<void> {
-    await this.operate(key, { op: Op.SAVE, data: encodeValue(data), ttl: ttlMs === undefined ? defaultTtl : ttlSeconds(ttlMs) }, options);
+  async save(key: string, data: Uint8Array | string, options: WriteOptions = {}): Promise<void> {
+    known.check(options, known.writeOptions);
+    const { ttlMs, ...others } = options;
+    await this.operate(key, { op: Op.SAVE, data: encodeValue(data), ttl: ttlMs === undefined ? defaultTtl : ttlSeconds(ttlMs) }, others);
   }
 
   /** Returns the checkpoint under a key, or undefined. */
@@ -44,6 +47,7 @@ export class Checkpoints {
   }
 
   private async operate(key: string, operation: { op: Op; data?: Uint8Array; ttl?: bigint }, options: CallOptions): Promise<CheckpointResponse> {
+    known.check(options, known.callOptions);
     const value = { ...operation, key: checkedKey(key), requestId: randomId() };
     const response: CheckpointResponse = responseOf(await this.execute({ case: "checkpointOp", value }, options), "checkpoint");
     if (!response.success) throw rejection(response.error);

@@ -1,4 +1,5 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
+import * as known from "../base/known.js";
 import type { CallOptions } from "../calls.js";
 import { bytesOf } from "../calls/content.js";
 import type { Execute } from "../connection/responses.js";
@@ -121,6 +122,7 @@ export class Keys {
 
   /** Returns a value; undefined if the key is missing or its value is empty. A counter is its number in decimal. */
   async get(key: string, options: CallOptions = {}): Promise<Uint8Array | undefined> {
+    known.check(options, known.callOptions);
     const { value } = await this.operate(key, { op: Op.GET }, options);
     return value.length > 0 ? value : undefined;
   }
@@ -137,6 +139,7 @@ export class Keys {
 
   /** Removes a key. A missing key is not an error. */
   async delete(key: string, options: CallOptions = {}): Promise<void> {
+    known.check(options, known.callOptions);
     await this.operate(key, { op: Op.DELETE }, options);
   }
 
@@ -148,6 +151,7 @@ export class Keys {
 
   /** Removes a key only if it holds `expected`. */
   async compareAndDelete(key: string, expected: Value, options: CallOptions = {}): Promise<Comparison> {
+    known.check(options, known.callOptions);
     const r: KVResponse = await this.operate(key, { op: Op.COMPARE_AND_DELETE, expectedValue: encodeValue(expected) }, options);
     return { applied: r.applied, current: r.value };
   }
@@ -171,11 +175,13 @@ export class Keys {
 
   /** Returns the size of a set; 0 if it does not exist. */
   async countMembers(key: string, options: CallOptions = {}): Promise<number> {
+    known.check(options, known.callOptions);
     return Number((await this.operate(key, { op: Op.SET_CARD }, options)).counterValue);
   }
 
   /** Yields the keys that begin with `prefix`, in byte order. It reads a page at a time, so it may miss concurrent changes. */
   async *list(prefix: string = "", options: CallOptions = {}): AsyncGenerator<{ key: string; value: Uint8Array }, void> {
+    known.check(options, known.callOptions);
     let cursor: string = "";
     do {
       const page: KVResponse = await this.operate(prefix, { op: Op.LIST, cursor }, options);
@@ -184,7 +190,9 @@ export class Keys {
     } while (cursor !== "");
   }
 
-  private async operate(key: string, operation: Operation, { ttlMs = 0, ...options }: WriteOptions): Promise<KVResponse> {
+  private async operate(key: string, operation: Operation, given: WriteOptions): Promise<KVResponse> {
+    known.check(given, known.writeOptions);
+    const { ttlMs = 0, ...options } = given;
     const value: Operation = { ...this.#space, ...operation, key: checkedKey(key), ttl: ttlSeconds(ttlMs), requestId: randomId() };
     try {
       return responseOf(await this.execute({ case: "kvOp", value }, options), "kv");

@@ -51,10 +51,10 @@ export class KeptReports {
    * gateway's error rejects the promise.
    */
   send(report: Report & { taskId: string }, attempt: number, options: CallOptions): Promise<void> {
-    const frameOf = (r: Report): Frame => prepare(reportFrame(r), Number(this.#link?.ack.maxPayloadBytes ?? 0));
+    const frameOf = (r: Report, broadcast?: boolean): Frame => prepare(reportFrame(r, broadcast), Number(this.#link?.ack.maxPayloadBytes ?? 0));
     const frame: Frame = frameOf(report);
     encodable(UpstreamMessageSchema, { payload: frame });
-    const kept: Kept = { taskId: report.taskId, frame: attempt ? frameOf({ ...report, attempt }) : frame, attempt };
+    const kept: Kept = { taskId: report.taskId, frame: attempt ? frameOf({ ...report, attempt }, !report.attempt) : frame, attempt };
     if (options.signal?.aborted) throw new AetherError("CLIENT_NOT_SENT", "aborted before it was sent");
     this.#drop(this.#kept.get(report.taskId));
     this.#kept.set(report.taskId, kept);

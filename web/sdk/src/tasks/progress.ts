@@ -10,7 +10,7 @@ import { checkedAttempt } from "./taskops.js";
 export interface Report {
   /** A task that this principal works on. */
   taskId?: string;
-  /** The attempt of that task. The gateway rejects the report if this attempt has ended. */
+  /** The attempt of that task. The gateway rejects the report if this attempt has ended. Among users, only the task's creator and viewer get a report with an attempt. */
   attempt?: number;
   state?: string;
   /** It is repaired and truncated to 16 KiB, as is the step's `detail`. */
@@ -18,7 +18,7 @@ export interface Report {
   /** 0 to 1. */
   completion?: number;
   step?: Partial<NonNullable<Progress["step"]>>;
-  /** One agent, task or window, or `us::USER` for all windows of a user. The default is the whole workspace, or the viewer and the creator of a task that has a viewer. */
+  /** One agent, task or window, or `us::USER` for all windows of a user. The default is the task's creator, and either its viewer or the workspace. A handler's report reaches no other user. */
   recipient?: string;
   metadata?: Readonly<Record<string, string>>;
   kind?: "chat" | "app";
@@ -44,8 +44,8 @@ const kinds: ReadonlyMap<string | undefined, ProgressKind> = new Map([
   ["app", ProgressKind.APP],
 ]);
 
-/** Validates a report, and returns its frame. */
-export function reportFrame(report: Report): Frame {
+/** Validates a report, and returns its frame. `broadcast` keeps the report's attempt from making it private. */
+export function reportFrame(report: Report, broadcast: boolean = false): Frame {
   const { taskId = "", state = "", summary = "", recipient = "" } = report;
   const { name = "", detail = "", sequence = 0, total = 0, type = "" } = report.step ?? {};
   const kind: ProgressKind | undefined = kinds.get(report.kind);
@@ -55,5 +55,5 @@ export function reportFrame(report: Report): Frame {
   const attempt: number = checkedAttempt(report.attempt);
   if (attempt && !taskId) throw invalid("attempt needs a taskId");
   const step = report.step && { step: { name, detail, sequence, totalSteps: total, stepType: type } };
-  return { case: "progress", value: { taskId, attempt, state, summary, completion, recipient, kind, metadata: { ...report.metadata }, ...step } };
+  return { case: "progress", value: { taskId, attempt, broadcast, state, summary, completion, recipient, kind, metadata: { ...report.metadata }, ...step } };
 }

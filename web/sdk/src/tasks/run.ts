@@ -1,6 +1,10 @@
+import * as known from "../base/known.js";
+import type { PostSet } from "../base/posts.js";
+import { withPosts } from "../base/posts.js";
 import { diagnostic } from "../base/text.js";
 import { inTrace } from "../base/trace.js";
 import { mayGoUnawaited } from "../base/unawaited.js";
+import { inWork, WorkRun } from "../base/work.js";
 import { clampedCompletion } from "../calls/completion.js";
 import type { Operation, Rpc } from "../calls/rpc.js";
 import { describeFailure } from "../calls/traceback.js";
@@ -10,7 +14,7 @@ import type { TaskAssignment, TaskInfo } from "../gen/aether/v1/task_pb.js";
 import { TaskOperation_OpType as Op } from "../gen/aether/v1/task_pb.js";
 import { randomId } from "../ids.js";
 import type { NextAttempt } from "../messages/retry.js";
-import { chosen, nextAttemptOf } from "../messages/retry.js";
+import { chosen, isUnhandled, nextAttemptOf } from "../messages/retry.js";
 import type { KeptReports } from "./keptreports.js";
 import type { Report, StoredReport } from "./progress.js";
 import { storedReportOf } from "./progress.js";
@@ -53,6 +57,7 @@ export interface TaskRun {
 export interface RunParts {
   readonly rpc: Rpc;
   readonly reports: KeptReports;
+  readonly loosePosts: PostSet;
   /** Gets the unexpected errors. */
   failed(error: unknown): void;
 }
@@ -73,6 +78,11 @@ export class Runner {
     return !this.result && !this.#life.signal.aborted;
   }
 
+  /** Any worker of a pool may run the task. */
+  get pooled(): boolean {
+    return this.info.targetTopic.startsWith("tb::");
+  }
+
   cancel(): void {
     if (this.running) this.#life.abort(runEnded());
   }
@@ -81,11 +91,13 @@ export class Runner {
   async handle(handler: TaskHandler, assignment: TaskAssignment): Promise<void> {
     let result: Operation = { op: Op.COMPLETE };
     try {
-      await inTrace(this.info.traceparent, (): unknown => handler(this.#view(assignment)));
+      const asWork = (): unknown => inWork(new WorkRun(this.info.taskId), (): unknown => handler(this.#view(assignment)));
+      await inTrace(this.info.traceparent, (): unknown => withPosts(this.parts.loosePosts, asWork));
     } catch (error) {
       const next: NextAttempt = nextAttemptOf(error);
       if (this.running && !chosen(next)) this.parts.failed(error);
       result = { op: Op.FAIL, final: next.dropped, retryAfterMs: BigInt(next.delayMs), ...describeFailure(error) };
+      if (this.pooled && isUnhandled(error)) result = { ...result, final: false, failure: { ...result.failure, unhandled: true } } as Operation;
     }
     // A reason from `fail` stays, because the handler may not have awaited it.
     if (this.running) this.result = this.#chosen ?? result;
@@ -110,7 +122,8 @@ export class Runner {
     };
   }
 
-  async #report(report: Report = {}): Promise<void> {
+  async #report(report: Omit<Report, "taskId" | "attempt"> = {}): Promise<void> {
+    known.check(report, known.reportOfRun);
     if (!this.running) throw runEnded();
     const { taskId, attempt } = this.info;
     const completion: number = clampedCompletion(report.completion ?? 0);

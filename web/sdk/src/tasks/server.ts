@@ -1,5 +1,6 @@
 import { create } from "@bufbuild/protobuf";
 import type { AsyncStorage } from "../base/context.js";
+import type { PostSet } from "../base/posts.js";
 import type { CallOptions } from "../calls.js";
 import type { Rpc } from "../calls/rpc.js";
 import { sleep } from "../clock.js";
@@ -43,6 +44,7 @@ export interface ServerParts extends RunParts {
 export class TaskServer implements Worker {
   readonly rpc: Rpc;
   readonly reports: KeptReports;
+  readonly loosePosts: PostSet;
   readonly failed: (error: unknown) => void;
   closing: boolean = false;
   drained: boolean = false;
@@ -57,11 +59,17 @@ export class TaskServer implements Worker {
   constructor(private readonly parts: ServerParts) {
     this.rpc = parts.rpc;
     this.reports = parts.reports;
+    this.loosePosts = parts.loosePosts;
     this.failed = parts.failed;
   }
 
   get serves(): boolean {
     return this.#handler !== undefined;
+  }
+
+  /** Whether an id contains that of a pool's task whose handler is running. */
+  hasPoolTaskIn(messageId: string): boolean {
+    return [...this.#tasks].some(([id, task]: [string, ServedTask]): boolean => task.runner?.pooled === true && messageId.includes(id));
   }
 
   get closed(): boolean {

@@ -1,4 +1,4 @@
-import { warnIfEmpty } from "../base/emptyoptions.js";
+import { checkKey, warnIfEmpty } from "../base/emptyoptions.js";
 import { currentTrace } from "../base/trace.js";
 import type { CallOptions } from "../calls.js";
 import { bytesOf } from "../calls/content.js";
@@ -7,6 +7,8 @@ import { rejection, responseOf } from "../connection/responses.js";
 import type { TaskAssignment, TaskInfo, TaskOperation_OpType, TaskStatus } from "../gen/aether/v1/task_pb.js";
 import { TaskAssignmentMode } from "../gen/aether/v1/task_pb.js";
 import { invalid } from "../options.js";
+import type { RunOfMessage } from "./taskkey.js";
+import { keyOfWork } from "./taskkey.js";
 
 const maxReportTimeoutMs: number = 7 * 24 * 3_600_000;
 const maxWatchers: number = 16;
@@ -24,8 +26,12 @@ export interface TaskSpec {
   /** Required if the creator has no workspace. */
   workspace?: string;
   /**
-   * An idempotency key: a repeated call returns the first task. So does an equal request from another window of the user, worker of
-   * the pool or replica of the service, unless that task has failed or was cancelled.
+   * An idempotency key. It names one task of the user, pool, service or agent in a workspace, however that task ends. A repeat
+   * returns that task, and a request for another task is ERR_KEY_REUSED.
+   *
+   * In the handler of a direct message or a job, a task without a key gets one that is the same in each run. In a browser, that
+   * holds only until the handler's first `await`. If the payload or the metadata differs between runs, pass a key that contains
+   * `message.key`. The id of the task or call in hand, and `step.key`, have the same effect.
    */
   key?: string;
   /** The maximum number of attempts, 1 to 100; default 1. */
@@ -106,6 +112,7 @@ export function assignedTaskOf(a: TaskAssignment): AssignedTask {
 interface Creator {
   maxPayload: number;
   hasTaskHandler: boolean;
+  runOfMessageIn: RunOfMessage;
 }
 
 /** Converts a start time for the protocol, in which 0 means none. */
@@ -116,7 +123,7 @@ function startAtMs(at: Date | undefined): bigint {
 }
 
 /** Creates a task, and returns its id. */
-export async function createTask(execute: Execute, spec: TaskSpec, { maxPayload, hasTaskHandler }: Creator, options: CallOptions): Promise<string> {
+export async function createTask(execute: Execute, spec: TaskSpec, { maxPayload, hasTaskHandler, runOfMessageIn }: Creator, options: CallOptions): Promise<string> {
   const { to, pool, attempts = 1, backoffMs = 0, reportTimeoutMs, viewer = "", watchers = [], notify = false } = spec;
   if (to !== undefined && pool !== undefined) throw invalid("a task targets an identity or a pool, not both");
   if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 100)) throw invalid("attempts must be 1 to 100");
@@ -129,7 +136,7 @@ export async function createTask(execute: Execute, spec: TaskSpec, { maxPayload,
   if (watchers.length > maxWatchers) throw invalid(`watchers has ${watchers.length} entries; the limit is ${maxWatchers}`);
   if (typeof notify !== "boolean") throw invalid("notify must be true or false");
   warnIfEmpty(execute, "a task", "viewer", spec.viewer);
-  warnIfEmpty(execute, "a task", "key", spec.key);
+  checkKey("a task", spec.key);
   const value = {
     ...(to !== undefined && { assignmentMode: TaskAssignmentMode.TARGETED, targetAgentId: to }),
     ...(pool !== undefined && { assignmentMode: TaskAssignmentMode.POOL, targetImplementation: pool }),
@@ -149,9 +156,16 @@ export async function createTask(execute: Execute, spec: TaskSpec, { maxPayload,
     outlivesProcess: hasTaskHandler && to === undefined && pool === undefined && spec.startAt === undefined,
     traceparent: currentTrace(),
   };
-  const response = responseOf(await execute({ case: "createTask", value }, options), "createTask");
-  if (!response.success) throw rejection(`${response.errorCode}: ${response.errorMessage}`);
-  return response.taskId;
+  const ofWork = keyOfWork(value, runOfMessageIn);
+  const marked = ofWork ? { ...value, idempotencyKey: ofWork.key, idempotencyKeyOfWork: true } : value;
+  try {
+    const response = responseOf(await execute({ case: "createTask", value: marked }, options), "createTask");
+    if (!response.success) throw rejection(`${response.errorCode}: ${response.errorMessage}`);
+    return response.taskId;
+  } catch (error) {
+    ofWork?.undo();
+    throw error;
+  }
 }
 
 /** Applies an operation to a task, and returns the task's new state. */

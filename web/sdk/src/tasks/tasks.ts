@@ -72,6 +72,12 @@ export class TaskTracker {
     void this.poll();
   }
 
+  /** Accepts the tasks that a restore has opened again. */
+  forgetEnded(): void {
+    this.#ended.clear();
+    this.#reported.clear();
+  }
+
   /** Records an assignment; false if the program already has it. */
   assigned(a: TaskAssignment): boolean {
     const known: Known | undefined = this.#open.get(a.taskId);

@@ -1,5 +1,8 @@
+import * as known from "../base/known.js";
 import { never } from "../base/lifetime.js";
+import { withPosts } from "../base/posts.js";
 import { inTrace } from "../base/trace.js";
+import { inWork } from "../base/work.js";
 import { ActivityWriter } from "../calls/activity.js";
 import type { Answer } from "../calls/answer.js";
 import type { Content } from "../calls/content.js";
@@ -128,18 +131,21 @@ export class Call extends ActivityWriter {
 
   /** Appends text to the main output, or to a named one such as "reasoning". A surrogate pair may be split across writes. */
   write(text: string, options: { name?: string } = {}): Promise<void> {
+    known.check(options, known.outputOptions);
     if (this.#run.released) return never();
     return (this.#run.engine && this.#writer()?.write(text, options)) ?? this.#run.output.text(options.name ?? "", text, "");
   }
 
   /** Adds a whole part, such as JSON or an image. A URL has the media type text/uri-list. */
   writeData(mediaType: string, data: Uint8Array | string, options: { name?: string } = {}): Promise<void> {
+    known.check(options, known.outputOptions);
     if (this.#run.released) return never();
     return this.#writer()?.writeData(mediaType, data, options) ?? this.#run.output.data(options.name ?? "", mediaType, data, "");
   }
 
   /** Adds a file to the output. A StoredFile is not copied. */
   writeFile(file: Attachment, options: FileOptions = {}): Promise<void> {
+    known.check(options, known.fileOptions);
     if (this.#run.released) return never();
     return this.#writer()?.writeFile(file, options) ?? this.#run.output.file(file, options, "");
   }
@@ -164,6 +170,7 @@ export class Call extends ActivityWriter {
    * adjacent messages of one role.
    */
   history(options: { finished?: boolean } = {}): Promise<ChatMessage[]> {
+    known.check(options, { finished: 0 });
     return this.#read((signal: AbortSignal) => readHistory(this.#run.host.rpc, this.id, options.finished ?? false, signal));
   }
 
@@ -222,11 +229,13 @@ export class Call extends ActivityWriter {
    * neither `catch` nor `finally` runs. The reply arrives in a new run of the handler.
    */
   async ask(text: string, options: QuestionOptions = {}): Promise<Reply> {
+    known.check(options, { ...known.waitOptions, data: 0, choices: 0, approvers: 0, timeoutMs: 0 });
     return ask(this.#run.durable("ask").engine, text, options);
   }
 
   /** Waits for up to 365 days without a worker: `signal` aborts, and a new run of the handler continues. The first run fixes when the sleep ends. A negative time is 0. */
   async sleep(ms: number, options: WaitOptions = {}): Promise<void> {
+    known.check(options, known.waitOptions);
     return sleep(this.#run.durable("sleep").engine, ms, options);
   }
 
@@ -235,6 +244,7 @@ export class Call extends ActivityWriter {
    * and sleeps of `work`, stops waiting for its steps and children, and throws CLIENT_TIMEOUT. It does not cancel a child.
    */
   async timeout<T>(ms: number, work: (signal: AbortSignal) => T, options: WaitOptions = {}): Promise<Awaited<T>> {
+    known.check(options, known.waitOptions);
     return await timeout(this.#run.durable("timeout").engine, ms, work, options);
   }
 
@@ -243,6 +253,7 @@ export class Call extends ActivityWriter {
    * run and attempt of this call. It throws ERR_NOT_IMPLEMENTED if the gateway lacks `http.public_url`. `repeats` keeps equal bodies.
    */
   callback(name: string, options: { repeats?: boolean } = {}): Promise<Callback> {
+    known.check(options, { repeats: 0 });
     this.#inputs ??= new Inputs(this.#run);
     return this.#inputs.callback(name, options.repeats ?? false);
   }
@@ -268,15 +279,18 @@ export class Call extends ActivityWriter {
    * does. A denied or expired approval and an unknown outcome are results with `isError`. Only a resumable handler waits for an approval.
    */
   async tool(to: string, name: string, args: Readonly<Record<string, unknown>> = {}, options: McpToolOptions = {}): Promise<McpToolResult> {
-    const named = options.toolCallId && { metadata: { "aether/tool-call-id": options.toolCallId } };
-    const child: Answer = await this.call(to, toolRequest(name, args), { ...options, ...named });
-    return (await child.json(options)) as McpToolResult;
+    known.check(options, { ...known.toolOptions, toolCallId: 0 });
+    const { toolCallId, ...others } = options;
+    const named = toolCallId && { metadata: { "aether/tool-call-id": toolCallId } };
+    const child: Answer = await this.call(to, toolRequest(name, args), { ...others, ...named });
+    return (await child.json(options.signal && { signal: options.signal })) as McpToolResult;
   }
 
   /** Lists the tools of a joined MCP server in a child call. Each run of the handler gets the same list. */
   async tools(to: string, options: Omit<McpToolOptions, "toolCallId"> = {}): Promise<McpTool[]> {
+    known.check(options, known.toolOptions);
     const child: Answer = await this.call(to, { mediaType: "application/json", data: new TextEncoder().encode('{"list":true}') }, options);
-    return ((await child.json(options)) as { tools: McpTool[] | null }).tools ?? [];
+    return ((await child.json(options.signal && { signal: options.signal })) as { tools: McpTool[] | null }).tools ?? [];
   }
 
   /** Reads a page of a call and the earlier calls of its conversation. @internal */
@@ -301,7 +315,7 @@ export class Call extends ActivityWriter {
     const call: Call = new Call(run, content.files.length > 0 ? await run.fetch(content) : content);
     await run.turn.confirm();
     if (run.engine) await run.engine.start();
-    await inTrace(call.traceparent, (): unknown => handler(call));
+    await inTrace(call.traceparent, (): unknown => withPosts(run.host.loosePosts, (): unknown => inWork(run.work, (): unknown => handler(call))));
     if (call.#children) await call.#children.finish();
   }
 

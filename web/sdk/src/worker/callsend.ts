@@ -1,4 +1,5 @@
 // The messages that a resumable handler sends, each as a step or as a part of one.
+import * as known from "../base/known.js";
 import { sleep as pause } from "../clock.js";
 import { AetherError, is, reasonOf } from "../errors.js";
 import { stepKey } from "../journal/digests.js";
@@ -6,7 +7,7 @@ import { sleep } from "../journal/pauses.js";
 import type { Step, StepRun } from "../journal/steprun.js";
 import { retryAfter, steersAttempt } from "../messages/retry.js";
 import { invalid } from "../options.js";
-import type { Receipt, SendOptions } from "../send.js";
+import type { SendOptions } from "../send.js";
 import type { Run } from "./run.js";
 
 /** The options of `call.send`. */
@@ -22,18 +23,18 @@ const retryMs: number = 5000;
 type Try = (messageId: string, signal: AbortSignal) => Promise<void>;
 
 export async function sendFromCall(run: Run, to: string, content: string | object, options: CallSendOptions): Promise<void> {
+  known.check(options, { key: 0, subject: 0, metadata: 0, ttlMs: 0 });
   if (typeof options?.key !== "string" || options.key === "") throw invalid("call.send needs the option key");
   if (run.ambiguous) throw invalid("the runtime cannot tell whether this send belongs to a running step; await the steps first");
   const payload: Uint8Array | string = payloadOf(content);
   const hops: number = (run.assignment.call?.hops ?? 0) + 1;
+  const { key: _, ...sending } = options;
   const once: Try = async (messageId, signal) => {
-    let receipt: Receipt;
     try {
-      receipt = await run.host.send(to, payload, { ...options, messageId, agentScopedId: true, hops, timeoutMs: retryMs, signal });
+      await run.host.send(to, payload, { ...sending, messageId, agentScopedId: true, hops, timeoutMs: retryMs, signal });
     } catch (e) {
       throw is(e, AetherError) && (e.retryable || !e.code.startsWith("ERR_")) ? retryAfter(e, retryMs) : e;
     }
-    if (receipt.noConsumers) throw new AetherError("ERR_NOT_FOUND", `the pool ${to} has no worker and is not durable`);
   };
   return run.step?.ended === false ? sendInStep(run, run.step, options.key, once) : sendAsStep(run, options.key, once);
 }

@@ -1,6 +1,7 @@
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { sha256 } from "@noble/hashes/sha2";
 import { concatBytes } from "@noble/hashes/utils";
+import * as known from "../base/known.js";
 import type { CallOptions } from "../calls.js";
 import { bytesOf, sameBytes } from "../calls/content.js";
 import { checkLabel } from "../calls/output.js";
@@ -89,6 +90,7 @@ export class CallState {
   }
 
   async #change(change: StateChange, options: CallOptions): Promise<void> {
+    known.check(options, known.callOptions);
     const { engine, step } = this.#run;
     checkLabel("the key", change.key);
     if (change.key === "") throw invalid("the key is empty");
@@ -111,6 +113,7 @@ export class CallState {
   }
 
   async #read(query: Query, options: CallOptions): Promise<CallStateResponse> {
+    known.check(options, known.callOptions);
     checkLabel("the key", query.key);
     const send = async (own: CallOptions): Promise<Uint8Array> => toBinary(CallStateResponseSchema, await this.#readWithChanges(query, own));
     return fromBinary(CallStateResponseSchema, await this.#operate("get", [query.op === Op.GET ? "get" : "list", query.key, query.after], options, send));

@@ -1,5 +1,6 @@
 import { create } from "@bufbuild/protobuf";
-import { warnIfEmpty } from "../base/emptyoptions.js";
+import { checkKey } from "../base/emptyoptions.js";
+import * as known from "../base/known.js";
 import type { Branch } from "../base/lifetime.js";
 import { never } from "../base/lifetime.js";
 import type { CallOptions } from "../calls.js";
@@ -53,6 +54,7 @@ export class ChildAnswer extends Answer {
   }
 
   override async *events(options: ReadOptions = {}): AsyncGenerator<AnswerEvent, void> {
+    known.check(options, known.readOptions);
     const run: Run = this.#run;
     if (run.over && !run.released) return yield* super.events(options);
     if (this.#child.afterEnd) throw invalid("a child with afterEnd starts only when this call has ended");
@@ -142,15 +144,17 @@ export class ChildAnswer extends Answer {
   }
 
   override async reply(content: Content, options: Parameters<Answer["reply"]>[1] = {}): Promise<void> {
+    known.check(options, known.replyOptions);
     await this.#change("reply", options, (own) => super.reply(content, { ...options, ...own }));
     this.#child.settled = false;
   }
 
   override async send(content: Content, options: Parameters<Answer["send"]>[1] = {}): Promise<void> {
+    known.check(options, known.followUpOptions);
     if (this.#run.released) return never();
     const engine: Engine | undefined = this.#run.engineOutsideSteps;
     if (!engine?.state.ordered || engine.state.over) return super.send(content, options);
-    warnIfEmpty(this.#run.host.rpc, "a follow-up", "key", options.key);
+    checkKey("a follow-up", options.key);
     const encoded = encodeContent(content);
     const id: string = engine.numbers.take(`send:${digest(this.#child.creation, encoded.mediaType, encoded.data)}`);
     // With this key, a run that repeats the request after a crash adds no second message.
@@ -158,6 +162,7 @@ export class ChildAnswer extends Answer {
   }
 
   override async cancel(options: CallOptions = {}): Promise<void> {
+    known.check(options, known.callOptions);
     await this.#change("cancel", options, (own) => super.cancel(own));
     this.#child.settled = true;
   }

@@ -1,4 +1,6 @@
 import { sha256 } from "@noble/hashes/sha2";
+import { checkKey } from "../base/emptyoptions.js";
+import * as known from "../base/known.js";
 import type { Answer } from "../calls/answer.js";
 import type { Content } from "../calls/content.js";
 import { bytesType, encodeContent, textOf } from "../calls/content.js";
@@ -40,11 +42,14 @@ export class Children {
     this.#numbers = run.engine?.numbers ?? new Numbers();
   }
 
-  async call(to: string, given: Content, { ...options }: ChildOptions): Promise<Answer> {
+  async call(to: string, given: Content, givenOptions: ChildOptions): Promise<Answer> {
+    known.check(givenOptions, { ...known.askOptions, relay: 0, detached: 0, afterEnd: 0 });
+    const options: ChildOptions = { ...givenOptions };
     const { run } = this;
     const { relay = false, detached = false, afterEnd = false, files = [], key } = options;
     run.outsideStep("call.call");
     if (afterEnd && relay) throw invalid("a child with afterEnd starts too late to be relayed");
+    checkKey("a call", key);
     if (key) checkLabel("the key", key);
     const content = encodeContent(given);
     const described: (string | Uint8Array)[] = files.length > 0 ? await this.#describe([...files]) : [];

@@ -1,5 +1,6 @@
 // Input into a running call: callbacks, and the further messages of the caller.
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
+import * as known from "../base/known.js";
 import { decodeText, textOf } from "../calls/content.js";
 import { checkLabel } from "../calls/output.js";
 import { Reply } from "../calls/question.js";
@@ -81,7 +82,9 @@ export class Inputs {
     return { name, url: textOf("", data), wait: (options = {}) => this.#wait(name, options) };
   }
 
-  async messages({ wait = false, signal }: MessagesOptions): Promise<Reply[]> {
+  async messages(options: MessagesOptions): Promise<Reply[]> {
+    known.check(options, { wait: 0, signal: 0 });
+    const { wait = false, signal } = options;
     const { run } = this;
     const { engine } = run.durable("messages");
     if (!run.readsMessages) throw invalid("messages needs the option messages of serve");
@@ -117,7 +120,9 @@ export class Inputs {
     return unseen.map((event) => new Reply(event, run.output.files));
   }
 
-  async #wait(name: string, { timeoutMs, signal }: CallbackWaitOptions): Promise<CallbackBody> {
+  async #wait(name: string, options: CallbackWaitOptions): Promise<CallbackBody> {
+    known.check(options, known.callOptions);
+    const { timeoutMs, signal } = options;
     const { engine } = this.run.durable("the wait for a callback");
     if (timeoutMs === undefined) return this.#nextBody(engine, name, signal);
     return timeout(engine, timeoutMs, (limit) => this.#nextBody(engine, name, limit), { key: digest("callback", name), ...(signal && { signal }) });

@@ -1,5 +1,6 @@
 // The later calls that a handler arranges for the person whom it is answering.
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
+import * as known from "../base/known.js";
 import type { AgentSchedule } from "../gen/aether/v1/schedule_pb.js";
 import { ScheduleListSchema, ScheduleOperation_OpType } from "../gen/aether/v1/schedule_pb.js";
 import { digest } from "../journal/digests.js";
@@ -66,7 +67,9 @@ export class Schedules {
 
   constructor(private readonly run: Run) {}
 
-  async put(text: string, { at, cron, timezone, name }: ScheduleOptions = {}): Promise<Schedule> {
+  async put(text: string, options: ScheduleOptions = {}): Promise<Schedule> {
+    known.check(options, { at: 0, cron: 0, timezone: 0, name: 0 });
+    const { at, cron, timezone, name } = options;
     const moment: unknown = at instanceof Date && !Number.isNaN(at.getTime()) ? at.toISOString() : at;
     const fields = texts({ text, at: moment ?? "", cron: cron ?? "", timezone: timezone ?? "", name: name ?? "" });
     const [stored] = await this.#perform("schedule", { op: ScheduleOperation_OpType.PUT, ...fields });
