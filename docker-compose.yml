@@ -1,7 +1,6 @@
 # Aether Gateway with all that it needs: two gateways behind a load balancer, on RabbitMQ,
 # PostgreSQL and Redis.
 #
-#   echo RABBITMQ_TAG=4.3 >> .env   # only for a new stack
 #   docker compose up --wait
 #
 # The gateway is then at 127.0.0.1:50051 (gRPC) and 127.0.0.1:8080 (HTTP). Containers in the stack's
@@ -210,9 +209,8 @@ services:
       postgres: {condition: service_healthy}
 
   rabbitmq:
-    # The default keeps the broker of an older stack unchanged; a new stack sets the tag in .env.
-    # Before you change the version of an existing volume, read docs/operate/upgrading.md.
-    image: rabbitmq:${RABBITMQ_TAG:-4.2}
+    # A volume never returns to an older version; see docs/operate/upgrading.md.
+    image: rabbitmq:${RABBITMQ_TAG:-4.3}
     logging: *logging
     restart: unless-stopped
     # The node's data belong to its name.

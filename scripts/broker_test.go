@@ -53,22 +53,19 @@ func startBroker(t *testing.T, dir, variables string) string {
 
 func TestBrokerChoosesHowToSync(t *testing.T) {
 	t.Parallel()
-	const eachWrite, fallback = "chattr -R +S data|sync -f data|syncing each write", "warning: cannot sync each write|syncing once a second|sleep 1"
+	const eachWrite = "chattr -R +S data|sync -f data|syncing each write"
 	for name, c := range map[string]struct {
 		mode           string
 		fakes          map[string]string
 		want, unwanted string // parts of the output, separated by "|"
 	}{
-		"default":       {want: eachWrite, unwanted: "sleep|warning"},
-		"always":        {mode: "always", want: eachWrite, unwanted: "sleep|warning"},
-		"misspelt":      {mode: "of", want: eachWrite + "|not 'of'", unwanted: "sleep"},
-		"second":        {mode: "second", want: "chattr -R -S data|syncing once a second|sleep 1", unwanted: "+S|warning"},
-		"off":           {mode: "off", want: "chattr -R -S data|not syncing", unwanted: "+S|sleep|sync -f"},
-		"chattr fails":  {fakes: map[string]string{"bin/chattr": "exit 1", "bin/lsattr": "echo ------ $1"}, want: fallback, unwanted: "syncing each write"},
-		"lost+found":    {fakes: map[string]string{"bin/chattr": `echo chattr "$@"; exit 1`}, want: eachWrite, unwanted: "sleep|warning"},
-		"lsattr fails":  {fakes: map[string]string{"bin/lsattr": "exit 1"}, want: fallback, unwanted: "syncing each write"},
-		"not inherited": {fakes: map[string]string{"bin/lsattr": "echo ------ data/S"}, want: fallback, unwanted: "syncing each write"},
-		"sync fails":    {mode: "second", fakes: map[string]string{"bin/sync": "exit 1"}, want: "warning: cannot sync data", unwanted: "syncing"},
+		"default":    {want: eachWrite, unwanted: "sleep|warning"},
+		"always":     {mode: "always", want: eachWrite, unwanted: "sleep|warning"},
+		"misspelt":   {mode: "of", want: eachWrite + "|not 'of'", unwanted: "sleep"},
+		"second":     {mode: "second", want: "chattr -R -S data|syncing once a second|sleep 1", unwanted: "+S|warning"},
+		"off":        {mode: "off", want: "chattr -R -S data|not syncing", unwanted: "+S|sleep|sync -f"},
+		"lost+found": {fakes: map[string]string{"bin/chattr": `echo chattr "$@"; exit 1`}, want: eachWrite, unwanted: "sleep|warning"},
+		"sync fails": {mode: "second", fakes: map[string]string{"bin/sync": "exit 1"}, want: "warning: cannot sync data", unwanted: "syncing"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := brokerSandbox(t, c.fakes, nil)
@@ -86,6 +83,34 @@ func TestBrokerChoosesHowToSync(t *testing.T) {
 			if files, _ := os.ReadDir(dir + "/data"); len(files) != 1 {
 				t.Errorf("the script has left files: %v", files)
 			}
+		})
+	}
+}
+
+func TestBrokerRefusesToStartUnlessItCanSyncAsAsked(t *testing.T) {
+	t.Parallel()
+	const fileSystem = "btrfs and ZFS do not"
+	for name, c := range map[string]struct {
+		fakes            map[string]string
+		variables, cause string
+	}{
+		"btrfs":        {fakes: map[string]string{"bin/lsattr": "echo ------ data/S"}, cause: fileSystem},
+		"ZFS":          {fakes: map[string]string{"bin/chattr": "exit 1", "bin/lsattr": "echo ------ $1"}, cause: fileSystem},
+		"lsattr fails": {fakes: map[string]string{"bin/lsattr": "exit 1"}, cause: fileSystem},
+		"no chattr":    {fakes: map[string]string{"alone/rabbitmq-server": "echo broker runs"}, variables: "PATH=alone", cause: "lacks chattr"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir := brokerSandbox(t, c.fakes, nil)
+			for _, mode := range []string{"", "always", "misspelt"} {
+				out, err := runIn(dir, "exec env SCRIPT_PID=$$ AETHER_BROKER_SYNC="+mode+" "+c.variables+" $(command -v bash) "+brokerScript+" data")
+				if err == nil || strings.Contains(out, "broker runs") || !strings.Contains(out, c.cause) || !strings.Contains(out, "AETHER_BROKER_SYNC=second") {
+					t.Errorf("in the mode %q, the script returns %v:\n%s", mode, err, out)
+				}
+			}
+			if files, _ := os.ReadDir(dir + "/data"); len(files) != 1 {
+				t.Errorf("the script has changed the files: %v", files)
+			}
+			startBroker(t, dir, "AETHER_BROKER_SYNC=second "+c.variables)
 		})
 	}
 }
@@ -185,7 +210,7 @@ func TestBrokerStartsWithItsDataWhateverFails(t *testing.T) {
 		})
 	}
 	t.Run("no other program exists", func(t *testing.T) {
-		check(t, brokerSandbox(t, map[string]string{"alone/rabbitmq-server": "echo broker runs"}, all), "PATH=alone")
+		check(t, brokerSandbox(t, map[string]string{"alone/rabbitmq-server": "echo broker runs"}, all), "PATH=alone AETHER_BROKER_SYNC=second")
 	})
 }
 

@@ -14,7 +14,6 @@ config:
   conversations:
     retention: forever
   tasks:
-    fair_queues: true
     hide_errors: true
   workspaces:
     isolate: true

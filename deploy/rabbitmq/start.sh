@@ -2,7 +2,7 @@
 # Starts the broker of docker-compose.yml so that its streams survive a power failure:
 #   deploy/rabbitmq/start.sh DATA-DIRECTORY
 # AETHER_BROKER_SYNC is always (the default), second or off; see docs/operate/deployment.md.
-# The broker must start even if a step fails, so this script does not use `set -e`.
+# The broker must start even if a repair fails, so this script does not use `set -e`.
 data=${1:-/var/lib/rabbitmq}
 shopt -s nullglob
 
@@ -54,16 +54,25 @@ repair_cookie() {
 	fi
 }
 
+# refuse CAUSE ends the script, because the broker would confirm messages that a power failure can lose.
+refuse() {
+	log "error: the broker does not start, because it cannot sync each write: $1"
+	log "to sync once a second instead, add AETHER_BROKER_SYNC=second to .env; a power failure can then lose the messages of that second"
+	exit 1
+}
+
 # The broker never syncs a stream, but the kernel syncs each write to a file with the attribute S.
 sync_each_write() {
-	local probe listing
+	local probe=$data/.sync-probe.$RANDOM listing
+	type chattr lsattr >/dev/null 2>&1 || refuse "the image lacks chattr or lsattr"
 	# The probe decides, because the status of chattr misleads both ways: it fails at root's lost+found,
 	# and it succeeds on btrfs, where new files do not inherit the attribute.
 	chattr -R +S "$data"
-	probe=$(mktemp "$data/.sync-probe.XXXXXX") || return
+	: >"$probe" || refuse "no file can be created in $data"
 	listing=$(lsattr "$probe")
 	rm -f "$probe"
-	[[ ${listing%% *} == *S* ]] || return
+	[[ ${listing%% *} == *S* ]] ||
+		refuse "new files in $data do not get the attribute of chattr +S. The file system ext4 supports that, but btrfs and ZFS do not"
 	sync -f "$data" # for what an earlier run has written without the attribute
 	log "syncing each write"
 }
@@ -98,10 +107,7 @@ second)
 	;;
 *)
 	[ "$mode" = always ] || log "warning: AETHER_BROKER_SYNC must be always, second or off, not '$mode'; using always"
-	if ! sync_each_write; then
-		log "warning: cannot sync each write, which needs chattr, lsattr, and a file system such as ext4"
-		sync_each_second
-	fi
+	sync_each_write
 	;;
 esac
 
