@@ -46,7 +46,7 @@ workers:
 
 # As many workers as the queue of tasks needs.
 workers-%:
-	@exec bin/gateway run --as tb::$*::worker --replicas 0..4 --signal command $(FLAGS) -- bin/app worker
+	@exec bin/gateway run --as tb::$*::worker --replicas 0..4 $(FLAGS) -- bin/app worker
 
 test: bin/.modules bin/gateway
 	go test .

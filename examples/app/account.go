@@ -42,7 +42,7 @@ func newAccount(self agent.Address) *agent.Agent {
 		}
 		return nil
 	}
-	account := agent.NewState[Account](a, agent.KeepUnknownFields(), agent.ForUser(self.Specifier)) // erasing the customer erases it
+	account := agent.NewState[Account](a, agent.ForUser(self.Specifier)) // erasing the customer erases it
 	agent.OnTx(account, "order.submit", startTask)
 	agent.OnTx(account, "order.labels", listLabels)
 	agent.OnMessage(a, "task.*", taskEnded)
@@ -54,7 +54,6 @@ func startTask(ctx context.Context, tx *agent.Tx[Account], order Order) (struct{
 	id, err := agent.CreateTask(ctx, tx.Client(), client.TaskSpec{
 		Pool:          "worker",
 		Type:          "import",
-		Key:           tx.Key(),       // a redelivered message gets the same task
 		Viewer:        self.Specifier, // no other user can see or cancel the task
 		Metadata:      map[string]string{"customer": self.Specifier},
 		Notify:        true, // the task's end goes to taskEnded

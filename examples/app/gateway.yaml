@@ -6,8 +6,6 @@ auth.user_agents: ["ag::*::account::{user}"]
 http.cors.origins: ["http://127.0.0.1:8000"]
 # A user does not see the text of an unexpected error, which could quote a secret.
 tasks.hide_errors: true
-# Customers take turns in a pool, so that one customer's many tasks do not delay the others.
-tasks.fair_queues: true
 # Workspaces share no stored keys.
 workspaces.isolate: true
 # An accepted order still starts after the customer's token has expired.

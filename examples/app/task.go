@@ -20,7 +20,6 @@ type Order struct {
 
 func newWorker() *agent.Agent {
 	a := agent.New()
-	a.RetryUnknown = true // during a deploy, a newer worker may know the task's type
 	agent.OnTask(a, "import", runImport)
 	return a
 }

@@ -5,19 +5,15 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"log"
-	"os"
 
 	"github.com/aether-gateway/gateway/client"
 )
 
 func main() {
 	c, err := client.Connect(context.Background(), client.Options{
-		Addr:  cmp.Or(os.Getenv("AETHER_ADDR"), "127.0.0.1:50051"),
-		Token: os.Getenv("AETHER_TOKEN"), Identity: client.Agent("demo", "echo", "1"),
-		WaitForLog: true, Concurrency: 16,
+		Identity: client.Agent("demo", "echo", "1"), Concurrency: 16,
 		Handler: func(ctx context.Context, m *client.Message) error {
 			_, err := m.Reply(ctx, m.Payload)
 			return err

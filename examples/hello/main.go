@@ -5,7 +5,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"log"
@@ -20,8 +19,6 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
 	c, err := client.Connect(ctx, client.Options{
-		Addr:     cmp.Or(os.Getenv("AETHER_ADDR"), "127.0.0.1:50051"),
-		Token:    os.Getenv("AETHER_TOKEN"),
 		Identity: client.Agent("demo", "hello", "1"),
 		Handler: func(ctx context.Context, m *client.Message) error {
 			_, err := m.Reply(ctx, fmt.Appendf(nil, "hello, %s", m.Payload))

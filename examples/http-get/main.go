@@ -5,7 +5,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -29,8 +28,6 @@ func run(ctx context.Context, args []string) error {
 		return errors.New("usage: http-get TARGET PATH")
 	}
 	c, err := client.Connect(ctx, client.Options{
-		Addr:     cmp.Or(os.Getenv("AETHER_ADDR"), "127.0.0.1:50051"),
-		Token:    os.Getenv("AETHER_TOKEN"),
 		Identity: client.Agent("demo", "reader", "1"),
 	})
 	if err != nil {

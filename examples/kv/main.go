@@ -9,7 +9,6 @@ import (
 	"encoding/binary"
 	"fmt"
 	"log"
-	"os"
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
@@ -24,12 +23,8 @@ func main() {
 func run() error {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
-	addr := os.Getenv("AETHER_ADDR")
-	if addr == "" {
-		addr = "127.0.0.1:50051"
-	}
 	c, err := client.Connect(ctx, client.Options{
-		Addr: addr, Token: os.Getenv("AETHER_TOKEN"), Identity: client.Agent("demo", "counter", "1"),
+		Identity: client.Agent("demo", "counter", "1"),
 	})
 	if err != nil {
 		return err

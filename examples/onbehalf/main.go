@@ -28,16 +28,12 @@ func main() {
 func run() error {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
-	addr := os.Getenv("AETHER_ADDR")
-	if addr == "" {
-		addr = "127.0.0.1:50051"
-	}
-	alice, err := client.Connect(ctx, client.Options{Addr: addr, Token: os.Getenv("AETHER_USER_TOKEN"), Identity: client.User("alice", "desk")})
+	alice, err := client.Connect(ctx, client.Options{Token: os.Getenv("AETHER_USER_TOKEN"), Identity: client.User("alice", "desk")})
 	if err != nil {
 		return err
 	}
 	defer alice.Close(ctx) //nolint:errcheck // it ends with the program
-	helper, err := client.Connect(ctx, client.Options{Addr: addr, Token: os.Getenv("AETHER_AGENT_TOKEN"), Identity: client.Agent("demo", "helper", "1")})
+	helper, err := client.Connect(ctx, client.Options{Token: os.Getenv("AETHER_AGENT_TOKEN"), Identity: client.Agent("demo", "helper", "1")})
 	if err != nil {
 		return err
 	}

@@ -1,4 +1,4 @@
-// Command pool is one worker of a durable pool. Start it in several terminals,
+// Command pool is one worker of a pool. Start it in several terminals,
 // and send jobs from another one:
 //
 //	AETHER_TOKEN=$(bin/gateway token create --kind task --workspace demo --impl render) go run ./examples/pool
@@ -10,7 +10,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"log"
@@ -26,10 +25,7 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	c, err := client.Connect(ctx, client.Options{
-		Addr:        cmp.Or(os.Getenv("AETHER_ADDR"), "127.0.0.1:50051"),
-		Token:       os.Getenv("AETHER_TOKEN"),
 		Identity:    client.Task("demo", "render"),
-		Durable:     true,
 		Concurrency: 2,
 		Unordered:   true,
 		Handler:     render,

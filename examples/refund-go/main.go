@@ -13,7 +13,7 @@ import (
 
 func main() {
 	// gateway run puts the address, the identity and the token into the environment.
-	if err := client.Run(context.Background(), client.Options{WaitForLog: true}, refund); err != nil {
+	if err := client.Run(context.Background(), client.Options{}, refund); err != nil {
 		log.Fatal(err)
 	}
 }

@@ -4,7 +4,7 @@
 run: build bin/gateway
 	@AETHER_WORKSPACES_ISOLATE=true bin/gateway dev & gateway=$$!; trap 'kill $$gateway' EXIT; \
 	until bin/gateway status >/dev/null 2>&1; do kill -0 $$gateway || exit; sleep 0.2; done; \
-	bin/gateway run --as tb::demo::refund --signal command -- node build/main.js
+	bin/gateway run --as tb::demo::refund -- node build/main.js
 
 test: build bin/gateway
 	node --test build/refund.test.js

@@ -20,16 +20,16 @@ import (
 
 func main() {
 	// The launcher passes the agent's address and token in the environment.
-	options := client.Options{Handler: takeOrder, TaskHandler: writeReport, WaitForLog: true}
+	options := client.Options{Handler: takeOrder, TaskHandler: writeReport}
 	if err := client.Run(context.Background(), options, nil); err != nil {
 		log.Fatal(err)
 	}
 }
 
-// takeOrder creates a task for a message. If the message is redelivered, Key prevents a second task.
+// takeOrder creates a task for a message. A redelivery of the message gets the same task.
 // If the process crashes, the task launches the agent again for its next attempt.
 func takeOrder(ctx context.Context, m *client.Message) error {
-	id, err := m.Client().CreateTask(ctx, client.TaskSpec{Type: "report", Payload: m.Payload, Key: m.Key(), Attempts: 3})
+	id, err := m.Client().CreateTask(ctx, client.TaskSpec{Type: "report", Payload: m.Payload, Attempts: 3})
 	if err != nil {
 		return err
 	}

@@ -85,7 +85,7 @@ def start_agents(*flags: str) -> None:
             join += [f"--approve={tool}={approvers}", "--self-approval=deny"]
         join += ["--", PYTHON, "tools.py", company]
         connectors.append(start(*join, stdout=subprocess.PIPE))
-    launch = [GATEWAY, "run", "--signal=command", *flags]
+    launch = [GATEWAY, "run", *flags]
     for name in product.INTERNAL_AGENTS:
         start(*launch, "--as", f"tb::{settings.WORKSPACE}::{name}", "--", PYTHON, f"{name}.py")
     start(*launch, "--as", settings.ASSISTANT, "--replicas=1..2", "--", PYTHON, "assistant.py")

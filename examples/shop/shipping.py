@@ -13,4 +13,4 @@ async def ship(call: aether.Call) -> str:
 
 
 if __name__ == "__main__":
-    aether.run(ship, wait_for_log=True)
+    aether.run(ship)

@@ -33,20 +33,16 @@ func main() {
 	defer cancel()
 	run := work
 	if *text != "" {
-		run = func(ctx context.Context, o client.Options) error { return ask(ctx, o, *text) }
+		run = func(ctx context.Context) error { return ask(ctx, *text) }
 	}
-	addr := os.Getenv("AETHER_ADDR")
-	if addr == "" {
-		addr = "127.0.0.1:50051"
-	}
-	if err := run(ctx, client.Options{Addr: addr, Token: os.Getenv("AETHER_TOKEN")}); err != nil && ctx.Err() == nil {
+	if err := run(ctx); err != nil && ctx.Err() == nil {
 		log.Fatal(err)
 	}
 }
 
 // work runs the assigned tasks one after the other. At SIGTERM it finishes the running one first.
-func work(ctx context.Context, o client.Options) error {
-	o.Identity = client.Task("demo", "counter")
+func work(ctx context.Context) error {
+	o := client.Options{Identity: client.Task("demo", "counter")}
 	o.MaxTasks = 1 // further tasks stay queued for the first worker that is free
 	o.TaskHandler = count
 	return client.Run(ctx, o, nil)
@@ -83,9 +79,9 @@ func count(ctx context.Context, task *client.TaskRun) error {
 }
 
 // ask creates a task that counts the words of a text. The task stays queued until a worker is free.
-func ask(ctx context.Context, o client.Options, text string) error {
+func ask(ctx context.Context, text string) error {
 	progress := make(chan client.Progress, 64)
-	o.Identity = client.Agent("demo", "boss", "1")
+	o := client.Options{Identity: client.Agent("demo", "boss", "1")}
 	o.OnNotice = func(n client.Notice) {
 		if p, ok := n.(client.Progressed); ok {
 			progress <- p.Progress

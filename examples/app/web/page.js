@@ -35,7 +35,6 @@ async function open() {
     tokenProvider: async ({ signal }) => (await fetchSession(signal)).token,
     tokenTimeoutMs: 10_000, // ask again if the backend hangs
     waitForLog: true, // a send waits while the gateway's broker restarts
-    recover: true, // get the broadcasts that were sent during a reconnect
   });
   const tasks = new Tasks(session, user, () => showTasks(tasks));
 

@@ -163,7 +163,7 @@ export class Tasks {
 
   /** Asks the agent for its labels. It keeps only the newest ones. */
   async #askLabels() {
-    const reply = await this.session.request(this.#agent, "{}", { subject: "order.labels", wait: "first", ttlMs: 60_000 });
+    const reply = await this.session.request(this.#agent, "{}", { subject: "order.labels", ttlMs: 60_000 });
     const labels = /** @type {Label[] | null} */ (reply.json()) ?? [];
     for (const label of labels) this.#labels.set(label.taskId, label);
     return labels;
