@@ -40,7 +40,7 @@ func TestNoBroadcastIsMissedInADeploy(t *testing.T) {
 	for i := range readers {
 		user := fmt.Sprint("user", i)
 		connect(i%2, client.Options{
-			Identity: client.User(user, "tab"), Recover: true, DedupeWindow: -1, Handler: readers[i].handle, OnNotice: readers[i].notice,
+			Identity: client.User(user, "tab"), DedupeWindow: -1, Handler: readers[i].handle, OnNotice: readers[i].notice,
 		}, map[string]any{"kind": "user", "user": user, "workspaces": []string{"news"}})
 	}
 	id, claims, err := principal("ag::news::sender::1")

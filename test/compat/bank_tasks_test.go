@@ -204,6 +204,8 @@ func (g *gateway) leavePoolsPaused(t *testing.T, open openCalls) {
 		line := "agents pause " + poolOf(impl) + " --reason " + pauseReason
 		if coversTasks {
 			line += " --tasks"
+		} else {
+			line += " --no-tasks"
 		}
 		g.operate(t, line)
 		open.IDs[impl+": call"] = try(creator.Call(creator.ctx, poolOf(impl), "call")).or(t).ID

@@ -166,7 +166,7 @@ func (o *opened) differences(path string, got, want any) (list []string) {
 		}
 	case float64:
 		if strings.HasSuffix(path, ".given_up_at_ms") {
-			break // The restore does not shift it, and nothing expires by it.
+			break // The restore does not shift it, and an imported dead letter's age counts from its import.
 		}
 		shifted := o.by.number(int64(want))
 		if shifted == int64(want) {
@@ -290,7 +290,7 @@ func (o *opened) expectTasks(t *testing.T) {
 		complete(p, state, attempt)
 	}
 
-	again := try(boss.CreateTask(ctx, client.TaskSpec{Pool: "batch", Type: "queued", Key: "queued"})).or(t)
+	again := try(boss.CreateTask(ctx, client.TaskSpec{Pool: "batch", Type: "queued", Key: "queued", Payload: []byte("input of queued")})).or(t)
 	equal(t, "task of a stored idempotency key", again, o.IDs["queued"])
 	takeAndComplete(o.worker(t, "batch"), "queued", 1)
 	takeAndComplete(clerk, "assigned", 1)

@@ -4,6 +4,7 @@ package compat
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -53,4 +54,62 @@ func (g *gateway) takeTurns(t *testing.T, env ...string) {
 	equal(t, "further messages", mailer.backlog(t, mailer, mailer.Address()), nil)
 	equal(t, "dead letters", len(g.list(t, "dead-letters list")), 0)
 	equal(t, "failed timer tasks", len(g.list(t, "tasks list --type aether.timer --status failed")), 0)
+}
+
+func TestAHostOfTheReleaseLosesNothingThatThisOneHasStored(t *testing.T) {
+	slow(t)
+	const cart, items = "ag::" + workspace + "::cart::alice", 300
+	g := startDev(t, try(current.gateway()).or(t), t.TempDir())
+	g.operate(t, "impl register --impl cart --hosted")
+	sender := g.agent(t, "sender")
+	// add sends an item with a key, and returns the number of items. It then adds one without a key.
+	add := func(key int) int {
+		t.Helper()
+		type summary struct{ Hours map[string]int }
+		_, err := agent.Send(sender.ctx, sender.Client, cart, "item.add", "", client.WithRequestKey(fmt.Sprint(key)))
+		check(t, err)
+		reply := try(agent.Request[summary](sender.ctx, sender.Client, cart, "item.add", "")).or(t)
+		equal(t, "the timers", reply.Hours, map[string]int{"soon": 1, "late": 24})
+		return try(agent.Request[int](sender.ctx, sender.Client, cart, "ticks.set", map[string]int{})).or(t) - 1
+	}
+	awaitLetter := func(host *process, reason string) (position any) {
+		t.Helper()
+		check(t, host.Await("the dead letter", func() bool {
+			letters := g.list(t, "dead-letters list")
+			if len(letters) == 1 && strings.Contains(fmt.Sprint(letters[0]), reason) {
+				position = letters[0]["position"]
+			}
+			return position != nil
+		}))
+		return position
+	}
+
+	host := g.startHost(t, current)
+	for key := range items - 1 {
+		try(agent.Send(sender.ctx, sender.Client, cart, "item.add", "", client.WithRequestKey(fmt.Sprint(key)))).or(t)
+	}
+	equal(t, "items", add(items-1), items)
+	try(agent.Request[int](sender.ctx, sender.Client, cart, "gift.send", "ag::elsewhere::cart::bob")).or(t)
+	refused := awaitLetter(host, "is refused")
+	host.terminate(t)
+
+	host = g.startHost(t, newest().version)
+	equal(t, "items after a repeat of a recent key, with the release", add(items-1), items+1)
+	g.operate(t, fmt.Sprintf("dead-letters replay %.0f", refused))
+	refused = awaitLetter(host, "no handler takes")
+	host.terminate(t)
+
+	host = g.startHost(t, current, "FOR_USER=alice")
+	equal(t, "items after a repeat of an older key, and a move", add(0), items+2)
+	g.operate(t, fmt.Sprintf("dead-letters replay %.0f", refused))
+	awaitLetter(host, "is refused")
+	host.terminate(t)
+
+	host = g.startHost(t, newest().version)
+	try(agent.Send(sender.ctx, sender.Client, cart, "item.add", "")).or(t)
+	check(t, host.Await("the refusal of the marker", func() bool { return strings.Contains(host.Log(), "needs a newer SDK") }))
+	host.terminate(t)
+
+	g.startHost(t, newest().version, "FOR_USER=alice")
+	equal(t, "items with the release, in the user's scope", add(items-1), items+4)
 }

@@ -46,7 +46,7 @@ func TestControlsOfTasksStrandNothingAfterARollback(t *testing.T) {
 	delayed := create(offline, client.TaskSpec{Type: "obsolete", StartAt: time.Now().Add(time.Hour)})
 	check(t, offline.Close(offline.ctx))
 
-	g.operate(t, "agents pause "+pool)
+	g.operate(t, "agents pause --no-tasks "+pool)
 	g.operate(t, "agents limit --running 1 "+pool)
 	queued := create(online, client.TaskSpec{Key: "queued"})
 	equal(t, "the task of a process that repeats the request", create(g.replica(t), client.TaskSpec{Key: "queued"}), queued)

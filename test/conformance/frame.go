@@ -38,6 +38,9 @@ type Frame struct {
 	Roles []string `json:"roles,omitempty"`
 
 	// A handler that gets the Text "relay:OP,REST" only passes "relay:REST" to its own address. OP is send, createTask or call.
+	// One that gets "tasks:LIST" performs each frame of that JSON list as "createTask". It first replaces {work} with the key of
+	// its message, or the id of its task or call, and {clock} with a text of this run. It emits "created" (Handle, and the ids
+	// or error codes as Texts), and waits for "finish". A call's handler repeats that in a step with two tries, with the step's key.
 	To       string            `json:"to,omitempty"`
 	Source   string            `json:"source,omitempty"`
 	Text     string            `json:"text,omitempty"`
@@ -53,7 +56,7 @@ type Frame struct {
 	Duplicate   bool   `json:"duplicate,omitempty"`
 	NoConsumers bool   `json:"noConsumers,omitempty"`
 	// Outcome is that of a receipt. In "finish" it is empty, "fail", "drop", "ask", "panic" or "exit".
-	// It can also be "deadLetter", or "wrappedDrop" for a drop with a text that the handler has not chosen.
+	// It can also be "deadLetter", "unhandled", or "wrappedDrop" for a drop with a text that the handler has not chosen.
 	Outcome string `json:"outcome,omitempty"`
 	DelayMs int    `json:"delayMs,omitempty"`
 	// Attempt is the number of an attempt or, in a command, the maximum.
@@ -80,6 +83,9 @@ type Frame struct {
 	// IncludeViewed is an option of "listTasks", which returns the ids as Texts. After "followTask", the client
 	// emits "changed" (Task, and either Status or a report's summary as Text).
 	IncludeViewed bool `json:"includeViewed,omitempty"`
+
+	// With To, "finish" makes the handler post each of Texts to that address before it returns. "createTasks" creates Number
+	// tasks for Pool without waiting for a response, and returns their ids as Texts.
 
 	// Old is the expected value of "swap". Applied reports that a conditional write took
 	// effect, or that a checkpoint exists.

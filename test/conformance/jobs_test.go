@@ -148,11 +148,3 @@ func poolKeepsItsJob(w *world) {
 	w.produce(w.pool(), "last")
 	w.wantJobs(append(jobs, "last"), old, next)
 }
-
-func durablePool(w *world) {
-	sender := w.connect(w.agent("a"))
-	sender.want("send", Frame{To: w.pool(), Text: "lost", Key: "1"}, Frame{Key: "1", Outcome: "stored", NoConsumers: true})
-	w.connect(Frame{Identity: w.worker().Identity, Durable: true}).do("close", Frame{})
-	sender.want("send", Frame{To: w.pool(), Text: "kept", Key: "2"}, Frame{Key: "2", Outcome: "stored"})
-	w.connect(w.worker()).wantMessages("kept")
-}

@@ -41,6 +41,10 @@ func inPython(module, name string) map[string]ownTest {
 	return map[string]ownTest{python: {"sdk/python/tests/test_" + module + ".py", "test_" + name}}
 }
 
+func inGo(file, name string) map[string]ownTest {
+	return map[string]ownTest{golang: {"client/" + file + "_test.go", name}}
+}
+
 // The limits of scaledDown.
 const (
 	openCalls = 100
@@ -59,10 +63,17 @@ var scenarios = []scenario{
 	{run: filters, shows: "Broadcasts with subject filters"},
 	{run: reconnects, shows: "Reconnects without loss, duplicates or reordering"},
 	{run: failover, shows: "Failover to another gateway"},
+	{run: restoredGateway, shows: "After a restore, finished and running messages run again, in order; a restart repeats none"},
+	{run: restoredTask, shows: "After a restore, a task that had ended is open again"},
 	{run: proxyErrors, shows: "A proxy's errors at a reconnect are retried"},
 	{run: rejectedReconnect, shows: "The gateway's rejection of a reconnect ends the client"},
 	{run: tokenRenewal, shows: "Token renewal"},
 	{run: throttling, shows: "Throttled sends wait and keep their order", own: true, settings: []string{"AETHER_RATE_MESSAGES=20"}},
+	{run: resultsWaitForPosts, shows: "An ack, and the result of a task, a call or a step, wait for the handler's throttled posts", own: true, settings: []string{"AETHER_RATE_MESSAGES=20"}},
+	{run: failedPosts, shows: "A post that fails makes its handler or step fail, and no other"},
+	{run: usersRecoverBroadcasts, shows: "A user gets the broadcasts that she has missed during a reconnect"},
+	{run: creationOrder, shows: "Many or large tasks that are created without waiting keep their order", inOwnSuite: inGo("task_window", "TestCreationsStayInOrderBelowTheGatewaysBounds")},
+	{run: throttledCreationOrder, shows: "Tasks keep that order when the gateway throttles them", own: true, settings: []string{"AETHER_RATE_MESSAGES=100"}, inOwnSuite: inGo("task_window", "TestCreationsAreRetriedInOrder")},
 	{run: requestBehindABacklog, shows: "Request and reply, also in a handler with a full window"},
 	{run: requestKey, shows: "A request that is repeated under its key gets the first reply of an agent with a state"},
 
@@ -70,6 +81,7 @@ var scenarios = []scenario{
 	{run: retries, shows: "Retries with a chosen delay; dead-letter notices"},
 	{run: orderAcrossRetries, shows: "In order: no message overtakes one that fails, crashes its handler or is nacked; each failure is logged"},
 	{run: orderAndFinalResults, shows: "In order: a drop, a dead letter and the twentieth failure end the tries; a replay arrives last; broadcasts get one try"},
+	{run: orderReportsItsTries, shows: "In order: operators see the failed tries and the last error, and a dead letter counts the tries"},
 	{run: orderAcrossABreak, shows: "In order: a try during a network break does not count, and replies to the handler still arrive"},
 	{run: orderInAStoreOutage, shows: "In order: a try during an outage of the store does not count"},
 	{run: orderAcrossProcesses, shows: "In order: a close does not wait for a backoff, the next process counts its own tries, and `retry.max_crashes` applies"},
@@ -81,9 +93,13 @@ var scenarios = []scenario{
 	{run: gracefulClose, shows: "Graceful close waits for handlers"},
 	{run: poolSharesJobs, shows: "Pool workers: no job waits behind a long one"},
 	{run: poolKeepsItsJob, shows: "Pool workers keep a running job across cuts, and return the others on close"},
-	{run: durablePool, shows: "Durable pools"},
+	{run: durablePool, shows: "A pool keeps the jobs that are sent while its only worker restarts; a job for a pool that has never had one fails"},
+	{run: idsOfAJob, shows: "A message id with the key of the job in hand belongs to the pool, and no other id does"},
+	{run: idsOfATask, shows: "So does one with the id of the pool's task in hand"},
+	{run: unhandledWork, shows: "A pool's job or task that a worker does not know uses no attempt; a request and a worker's own work fail at once"},
 
 	{run: taskAttempts, shows: "Tasks: create, claim, fail, retry and complete"},
+	{run: cancellingAnEndedTask, shows: "Cancelling a task that has ended changes nothing, and returns its state"},
 	{run: taskLimit, shows: "A limit on the tasks that a worker holds"},
 	{run: tasksAcrossABreak, shows: "Task operations and notices survive a network break"},
 	{run: handlersSeeRoles, shows: "The handlers of messages, calls and tasks see a user's roles"},
@@ -112,10 +128,16 @@ var scenarios = []scenario{
 	{run: keptReports, shows: "A task's newest report survives a network break"},
 	{run: followedTask, shows: "Following a task, also across a network break"},
 	{run: sharedKey, shows: "Another process's equal request gets the same task and its notices, even after the end"},
+	{run: oneKeyOneTask, shows: "A key names one task of a pool, however it ends; another payload is rejected"},
+	{run: automaticKeys, shows: "A message's redelivery and its replay create no second task, without a key"},
+	{run: automaticKeysOfAJob, shows: "A job's next worker creates no second task, even if the first had another SDK"},
+	{run: noAutomaticKeys, shows: "The handlers of a broadcast and of a task get no automatic keys"},
+	{run: keysOfWork, shows: "A key that contains that of the work in hand permits another payload in a later run, but not in the same one"},
 	{run: watchedTask, shows: "A task's watcher may get and follow it, but not list or cancel it"},
 	{run: viewedTask, shows: "A task's viewer gets its reports, and may get, list and cancel it"},
 	{run: notifiedCreator, shows: "A task's end waits as a message for its offline creator"},
 	{run: progress, shows: "Progress reports"},
+	{run: privateReports, shows: "A handler's report reaches no user but the task's creator, and a client's report reaches all, also after a network break"},
 	{run: keys, shows: "Key-value store"},
 	{run: checkpoints, shows: "Checkpoints"},
 	{run: orchestration, shows: "Orchestrators, which launch workers", lacking: []string{typescript}},
@@ -155,7 +177,7 @@ var scenarios = []scenario{
 	{run: loopOfEvents, shows: "`call.send` counts hops, so that a loop through a trigger ends", own: true, settings: loopSettings},
 	{run: schedulesSurviveCrashes, shows: "`call.schedule`, `schedules` and `unschedule` take effect once, with a crash before and after each", scaled: true},
 	{run: refusedSchedules, shows: "A replay repeats the refusal of a schedule, with its code; a schedule with `cron`"},
-	{run: droppedRequest, shows: "A tracked request outlasts a failed attempt, and ends at a drop"},
+	{run: droppedRequest, shows: "A request outlasts a failed attempt, and ends at a drop"},
 	{run: approvals, shows: "Questions with data, choices and approvers; the list of questions"},
 	{run: callbacks, shows: "Callbacks: early, equal and late bodies, and time limits"},
 	{run: callbackBesideOtherBranches, shows: "A callback beside a running step and beside an open question", inOwnSuite: inPython("input", "body_ends_a_race_with_another_branch")},

@@ -121,11 +121,13 @@ func loopOfEvents(w *world) {
 }
 
 func droppedRequest(w *world) {
-	requester, responder := w.connect(w.agent("a")), w.connect(w.agent("b"))
-	pending := requester.submit("request", Frame{To: responder.address, Text: "hold", Track: true})
-	responder.do("finish", Frame{Handle: responder.next("message").Handle, Outcome: "fail", Reason: "try again"})
-	responder.do("finish", Frame{Handle: responder.next("message").Handle, Outcome: "drop", Reason: "no such order"})
-	if result := requester.wait(pending); result.Code != "CLIENT_NO_REPLY" || !strings.Contains(result.Reason, "no such order") {
-		w.Errorf("the request has ended with %s, want the reason of the drop", show(result))
+	requester, responder, worker := w.connect(w.agent("a")), w.connect(w.agent("b")), w.connect(w.worker())
+	for _, tracked := range []bool{false, true} {
+		for to, receiver := range map[string]*peer{responder.address: responder, w.pool(): worker} {
+			pending := requester.submit("request", Frame{To: to, Text: "hold", Track: tracked})
+			receiver.do("finish", Frame{Handle: receiver.next("message").Handle, Outcome: "fail", Reason: "try again", DelayMs: 1})
+			receiver.do("finish", Frame{Handle: receiver.next("message").Handle, Outcome: "drop", Reason: "no such order"})
+			requester.wantDropped(pending, "no such order")
+		}
 	}
 }

@@ -51,6 +51,17 @@ func taskAttempts(w *world) {
 	w.connect(w.user("eve", "tab")).reject("getTask", task, "ERR_NOT_FOUND")
 }
 
+func cancellingAnEndedTask(w *world) {
+	creator, worker := w.connect(w.agent("a")), w.connect(w.agent("b"))
+	for _, end := range []struct{ command, status string }{{"completeTask", "completed"}, {"failTask", "failed"}, {"cancelTask", "cancelled"}} {
+		task := startTask(creator, worker)
+		worker.do(end.command, task)
+		ended := creator.do("getTask", task)
+		equal(w.T, "the result of the cancellation", creator.do("cancelTask", Frame{Task: task.Task, Reason: "too late"}).Status, end.status)
+		creator.want("getTask", task, ended)
+	}
+}
+
 func taskLimit(w *world) {
 	creator, worker := w.connect(w.agent("a")), w.connect(Frame{Identity: w.agent("b").Identity, MaxTasks: 1})
 	first := startTask(creator, worker)
@@ -119,6 +130,31 @@ func progress(w *world) {
 	worker.do("report", report)
 	report.Source = worker.address
 	equal(w.T, "the report", creator.awaitProgress(report.Task, "drawing"), report)
+}
+
+func privateReports(w *world) {
+	ann, eve := w.connect(w.user("ann", "tab")), w.connect(w.user("eve", "tab"))
+	worker := w.connect(withTaskHandler(w.agent("a")))
+	task, run := runTask(ann, worker, Frame{})
+	worker.do("report", Frame{Handle: run.Handle, Status: "private"})
+	ann.awaitProgress(task.Task, "private")
+	worker.do("report", Frame{Task: task.Task, Status: "for all"})
+	equal(w.T, "the first report to another user", eve.next("progress").Status, "for all")
+
+	worker.offline()
+	worker.do("report", Frame{Task: task.Task, Status: "repeated for all"})
+	worker.online()
+	eve.awaitProgress(task.Task, "repeated for all")
+
+	worker.offline()
+	worker.do("report", Frame{Handle: run.Handle, Status: "repeated"})
+	worker.online()
+	ann.awaitProgress(task.Task, "repeated")
+	worker.do("report", Frame{Status: "last"})
+	eve.awaitProgress("", "last")
+	if slices.ContainsFunc(eve.all("progress"), func(f Frame) bool { return f.Status == "repeated" }) {
+		w.Error("another user got the handler's report after a network break")
+	}
 }
 
 func orchestration(w *world) {

@@ -67,7 +67,7 @@ func deployApp(t *testing.T, tokenTTL time.Duration, settings []string) *appDepl
 	config := filepath.Join(d.dir, "gateway.yaml")
 	must(t, os.WriteFile(config, []byte(strings.ReplaceAll(contentOf(t, config), "127.0.0.1:8000", listen)), 0o600))
 
-	d.broker, d.database, d.redis = testservices.NewBroker(t), testservices.Postgres(t), testservices.Redis(t)
+	d.broker, d.database, d.redis = testservices.NewBroker(t), testservices.NewPostgres(t), testservices.Redis(t)
 	cluster := testgateway.New(t, settings...).With(
 		"AETHER_CONFIG="+config,
 		"AETHER_WORKSPACES_AUTO_CREATE=false",

@@ -120,7 +120,8 @@ func (l *inboxes) leave(c *client.Client) {
 func (a *inboxActor) observed(o client.Options) client.Options {
 	o.DedupeWindow, o.WaitForIdentity = -1, time.Minute
 	o.OnNotice = func(n client.Notice) {
-		if gap, ok := n.(client.Gap); ok {
+		// A user also hears of the broadcasts that she cannot recover, which are no part of her inbox.
+		if gap, ok := n.(client.Gap); ok && gap.Reason != "reconnected" {
 			a.ledger.noteGap(a.inbox, gap)
 		}
 	}

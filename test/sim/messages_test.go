@@ -7,12 +7,14 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"regexp"
 	"slices"
 	"sync"
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
@@ -77,19 +79,24 @@ type messages struct {
 	// known is the first connection of each address, and gaps the times of its gap notices.
 	known map[string]time.Time
 	gaps  map[string][]time.Time
-	// lostDeadLetters were lost with the end of the dead-letter stream.
-	lostDeadLetters map[*message]bool
+	// earlierDeadLetters are those from before a restore, which loses them if their gateway has stopped too.
+	earlierDeadLetters map[*message]bool
 }
 
 func newMessages(r *run) workload {
 	return &messages{
 		run: r, byID: map[string]*message{}, arrivals: map[string][]*message{},
-		known: map[string]time.Time{}, gaps: map[string][]time.Time{}, lostDeadLetters: map[*message]bool{},
+		known: map[string]time.Time{}, gaps: map[string][]time.Time{}, earlierDeadLetters: map[*message]bool{},
 	}
 }
 
 func (l *messages) start() {
 	l.timeline.watchLog(l.logLost)
+	l.timeline.watchRestores(func() {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		l.earlierDeadLetters = l.deadLetters()
+	})
 	for i, pause := range []time.Duration{0, 10 * time.Second, 60 * time.Second} {
 		l.supervise(l.receiver(fmt.Sprint("r", i), pause))
 	}
@@ -277,9 +284,10 @@ func (l *messages) transmit(p *process, m *message) (wait func() (final bool)) {
 		switch {
 		case client.SafeToRetry(err):
 			return false
+		case receipt.NoConsumers:
 		case err != nil:
 			l.violate("a valid send fails only with an error that is safe to retry", "%s: %v", m.id, err)
-		case !receipt.NoConsumers:
+		default:
 			m.receipts = append(m.receipts, time.Now())
 		}
 		m.confirmed = true
@@ -291,11 +299,7 @@ func (l *messages) logLost(c *cut) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for m := range l.within(c.entries) {
-		if c.partition == l.plan.partitions {
-			l.lostDeadLetters[m] = true
-		} else {
-			m.cuts = append(m.cuts, c)
-		}
+		m.cuts = append(m.cuts, c)
 	}
 }
 
@@ -321,7 +325,15 @@ func (l *messages) stored(first, last int) map[*message]bool {
 
 // deadLetters returns the messages that were dead-lettered. The caller holds mu.
 func (l *messages) deadLetters() map[*message]bool {
-	dead := l.stored(l.plan.partitions, l.plan.partitions)
-	maps.Copy(dead, l.lostDeadLetters)
+	page, err := l.w.Database.Store().DeadLetters(context.Background(), store.DeadLetterQuery{To: math.MaxUint64, Limit: math.MaxInt32, Brief: true})
+	if err != nil {
+		l.violate("the dead letters can be read", "%v", err)
+	}
+	dead := maps.Clone(l.earlierDeadLetters)
+	for _, letter := range page.Letters {
+		if m := l.byID[letter.MessageID]; m != nil {
+			dead[m] = true
+		}
+	}
 	return dead
 }

@@ -53,6 +53,7 @@ type timeline struct {
 	restores     []dataLoss
 	logLosses    []dataLoss
 	onLogLoss    []func(*cut)
+	onRestore    []func()
 }
 
 // disturb begins a disturbance. end ends its fault; the disturbance lasts for the recovery time more.
@@ -116,8 +117,19 @@ func (l *timeline) deadline(start time.Time, length time.Duration, scopes ...str
 
 func (l *timeline) restored(backup time.Time) {
 	l.mu.Lock()
-	defer l.mu.Unlock()
 	l.restores = append(l.restores, dataLoss{backup, time.Now()})
+	watchers := l.onRestore
+	l.mu.Unlock()
+	for _, f := range watchers {
+		f()
+	}
+}
+
+// watchRestores calls f just before each restore of the database.
+func (l *timeline) watchRestores(f func()) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.onRestore = append(l.onRestore, f)
 }
 
 // rolledBack reports whether a restore may have undone a commit of a period.

@@ -208,7 +208,7 @@ scenario('operator: Live counts tasks, and one search lists those of a customer'
 scenario('operator: a URL that names nothing says so', options, async ({ page }) => {
   const c = await Console.asOperator(page, 'live', operated);
   for (const [route, text] of [
-    ['nothing', 'Not found'], ['tasks/none', 'no such task'], ['dead-letters/x%', 'is not a position'], ['dead-letters/1', 'no such dead letter'],
+    ['nothing', 'Not found'], ['tasks/none', 'no such task'], ['dead-letters/x%', 'is not a position'], ['dead-letters/999999', 'no such dead letter'],
     ['keys/none', 'does not exist'], ['messages/none', 'No message with this id'], ['tasks?page=x&from=-1', 'token'], ['addresses/ag::none::a::1', 'has no backlog'],
   ]) {
     await c.open(route);

@@ -88,10 +88,10 @@ scenario('operator: a conversation leads to a traceback, and a pause shows', asy
   await c.says('failures', /followCues[\s\S]*<b>down<\/b>/);
   await usable(page);
 
-  await alone.run('agents', 'pause', `tb::${name}::agent`, '--reason', 'no provider');
+  await alone.run('agents', 'pause', `tb::${name}::agent`, '--reason', 'no provider', '--no-tasks');
   await c.open(`agents?workspace=${name}`);
   await c.says('replicas', /paused\s*no provider · only calls wait, and tasks go on/);
-  await alone.run('agents', 'pause', `tb::${name}::agent`, '--reason', 'no provider', '--tasks');
+  await alone.run('agents', 'pause', `tb::${name}::agent`, '--reason', 'no provider');
   await alone.run('agents', 'limit', `tb::${name}::agent`, '--per-caller', '1', '--tasks');
   await c.says('replicas', /calls and tasks wait · 1 per caller or customer · calls and tasks count/);
   await usableEverywhere(page, 'controls');

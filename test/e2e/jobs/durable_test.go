@@ -38,12 +38,14 @@ func TestPoolBacklogSurvivesRestartsOfAllGateways(t *testing.T) {
 	})
 }
 
-// awaitNoConsumers sends jobs named "probe" until a receipt reports no consumers.
+// awaitNoConsumers sends jobs named "probe" until one fails for lack of consumers.
 func (p *peer) awaitNoConsumers(tb testing.TB, pool string) {
 	tb.Helper()
 	waits.Await(tb, "a receipt with NoConsumers", func() bool {
 		receipt, err := p.Send(bounded(tb), pool, []byte("probe"))
-		must(tb, err)
+		if client.CodeOf(err) != client.CodeNotFound {
+			must(tb, err)
+		}
 		return receipt.NoConsumers
 	})
 }
@@ -54,7 +56,7 @@ func TestSenderLearnsThatAPoolHasNoConsumers(t *testing.T) {
 		producer := d.producer()
 		options := client.Options{Identity: d.worker(), Handler: log.handler("worker", nil)}
 		_, stderr, code := d.cliAs(d.token(d.agent("cli")), "send", "--as", d.agent("cli").Address(), "--to", d.pool(), "--text", "early")
-		if code != 0 || !strings.Contains(stderr, "warning") {
+		if code != 1 || !strings.Contains(stderr, "has no worker") {
 			t.Errorf("gateway send to a pool that never had a worker: exit code %d, %q", code, stderr)
 		}
 		_, err := producer.Request(bounded(t), d.pool(), []byte("question"))
@@ -62,30 +64,14 @@ func TestSenderLearnsThatAPoolHasNoConsumers(t *testing.T) {
 			t.Errorf("a request to that pool: %v", err)
 		}
 
-		// The only worker restarts. Each job is done or reported.
+		// The only worker restarts.
 		must(t, d.connect(options).Close(bounded(t)))
-		kept, reported := []string{"last"}, map[string]bool{"early": true}
-		send := func(job string) {
-			receipt, err := producer.Send(bounded(t), d.pool(), []byte(job))
-			must(t, err)
-			if reported[job] = receipt.NoConsumers; !receipt.NoConsumers {
-				kept = append(kept, job)
-			}
-		}
-		for _, job := range jobNames("job", 10) {
-			send(job)
-		}
-		producer.awaitNoConsumers(t, d.pool())
-		if send("late"); !reported["late"] {
-			t.Error("the pool has consumers again")
-		}
+		jobs := jobNames("job", 10)
+		producer.submit(t, d.pool(), jobs...)
 		d.connect(options)
-		producer.submit(t, d.pool(), "last")
-		log.await(t, kept...)
-		for _, run := range log.all() {
-			if reported[run.job] {
-				t.Errorf("%s was delivered although its receipt reported no consumers", run.job)
-			}
+		log.await(t, jobs...)
+		if runs := log.all(); len(runs) != len(jobs) {
+			t.Errorf("the worker ran %v; want only the accepted jobs", runs)
 		}
 	})
 }
@@ -184,6 +170,8 @@ func TestReplayToAPoolWithoutConsumersKeepsTheDeadLetter(t *testing.T) {
 		producer.submit(t, d.pool(), "job")
 		waits.Await(t, "the dead letter", func() bool { return len(noticesOf[client.DeadLettered](producer)) > 0 })
 		must(t, worker.Close(bounded(t)))
+		waits.Await(t, "the worker's departure", func() bool { return d.poolInfo().GetWorkers() == 0 })
+		d.cli("pools", "delete", d.pool())
 		producer.awaitNoConsumers(t, d.pool())
 		replay := []string{"dead-letters", "replay", "--all", "--prefix", d.pool()}
 		if _, stderr, code := d.cliAs(d.operatorToken(), replay...); code != 1 || !strings.Contains(stderr, "no worker") || len(d.deadLetters()) != 1 {

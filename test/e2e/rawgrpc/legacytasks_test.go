@@ -60,9 +60,16 @@ func testLegacyTasks(t *testing.T, g *gateway) {
 	if !legacy.Get(made, "create_task", "success").Bool() || id == "" || legacy.Get(made, "create_task", "status").String() != "pending_pool" {
 		t.Fatalf("created: %v", made)
 	}
-	again := boss.ask("create_task", "create_task", fields{"task_type": "count", "assignment_mode": pool, "target_implementation": "pool", "request_id": "c2", "idempotency_key": "k"})
-	if legacy.Get(again, "create_task", "task_id").String() != id {
+	repeat := func(payload string) *dynamicpb.Message {
+		return boss.ask("create_task", "create_task", fields{
+			"task_type": "count", "assignment_mode": pool, "target_implementation": "pool", "payload": []byte(payload), "request_id": "c2", "idempotency_key": "k",
+		})
+	}
+	if again := repeat("1 2 3"); legacy.Get(again, "create_task", "task_id").String() != id {
 		t.Errorf("the same key made %v", again)
+	}
+	if other := repeat("4 5 6"); legacy.Get(other, "create_task", "error_code").String() != "ERR_KEY_REUSED" {
+		t.Errorf("the same key with another payload made %v", other)
 	}
 	handed := worker.next("task_assignment")
 	if legacy.Get(handed, "task_assignment", "task_id").String() != id || string(legacy.Get(handed, "task_assignment", "payload").Bytes()) != "1 2 3" {

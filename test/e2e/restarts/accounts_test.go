@@ -88,7 +88,7 @@ func failOnce[T any](tx *agent.Tx[T]) error {
 
 func newAccount[A any](agent.Address) *agent.Agent {
 	a := agent.New()
-	state := agent.NewState[stored[A]](a, agent.KeepUnknownFields())
+	state := agent.NewState[stored[A]](a)
 	handleOrders(state)
 	onTransfer := func(subject string, apply func(*agent.Tx[stored[A]], transfer)) {
 		agent.OnTx(state, subject, func(_ context.Context, tx *agent.Tx[stored[A]], t transfer) (struct{}, error) {
@@ -159,7 +159,7 @@ func handleOrders[A any](state *agent.State[stored[A]]) {
 		}
 		return payment{Accepted: true, HasReceipt: hasReceipts}, failOnce(tx)
 	})
-	state.OnDeadline("expire.*", func(_ context.Context, tx *agent.Tx[stored[A]]) error {
+	state.OnTimer("expire.*", func(_ context.Context, tx *agent.Tx[stored[A]]) error {
 		id := strings.TrimPrefix(tx.Timer, "expire.")
 		change(tx, id, order{Payments: tx.State.Orders[id].Payments, Expired: true})
 		return failOnce(tx)

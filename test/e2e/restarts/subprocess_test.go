@@ -40,7 +40,7 @@ func TestReplacedLaunchersFailAndDelayNoTaskWithASubprocess(t *testing.T) {
 	t.Parallel()
 	s := newEmptyStudio(t, testservices.NewVirtualHost(t).URL())
 	launch := func(generation int) {
-		flags := []string{"--as", "tb::" + workspace + "::" + converters, "--replicas", "1", "--signal", "command"}
+		flags := []string{"--as", "tb::" + workspace + "::" + converters, "--replicas", "1"}
 		s.launchers[generation%2] = s.launch(generation%2, converters, flags, fmt.Sprint(generation))
 	}
 	launch(0)

@@ -130,7 +130,7 @@ func (s *sender) collect(ctx context.Context, open int) {
 		s.pending = s.pending[1:]
 		if p.pending != nil {
 			r, err := p.pending.Wait(context.Background()) // its own context ends it
-			if err == nil {
+			if err == nil || r.NoConsumers {
 				s.stored(p.Message, r)
 				continue
 			}
@@ -169,7 +169,7 @@ func (s *sender) insist(ctx context.Context, m check.Message) {
 		limited, cancel := context.WithTimeout(ctx, sendTimeout)
 		r, err := s.client.Send(limited, m.To, payload(m), client.WithMessageID(messageID(m)))
 		cancel()
-		if err == nil {
+		if err == nil || r.NoConsumers {
 			s.stored(m, r)
 			return
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// The steps are those of docs/operate/upgrading.md. The gateways keep running, and all messages are unread.
+// The volume gets no preparation, as in docs/operate/upgrading.md. The gateways keep running, and all messages are unread.
 func TestComposeUpgradesItsBroker(t *testing.T) {
 	if *nextRabbitMQ == "" {
 		t.Fatal("needs a second release of RabbitMQ in NEXT_RABBITMQ_PREFIX")
@@ -22,13 +22,11 @@ func TestComposeUpgradesItsBroker(t *testing.T) {
 		w.during(func() {})
 	}
 	w.during(func() {
-		s.rabbitmqctl("enable_feature_flag", "all")
 		s.stopBroker()
 		s.rabbitMQ = *nextRabbitMQ
 		s.startBroker()
 		s.awaitHealth("rabbitmq")
 	})
-	s.rabbitmqctl("enable_feature_flag", "all")
 	after := s.rabbitmqctl("version")
 	t.Logf("upgraded from %s to %s", before, after)
 	if after == before {

@@ -73,7 +73,6 @@ func TestCompose(t *testing.T) {
 	t.Run("the image runs dev", func(t *testing.T) { testDev(t, first) })
 }
 
-// testBrokerSync accepts the fallback only if the broker's user cannot give new files the attribute.
 func testBrokerSync(t *testing.T, c clone) {
 	succeeds := func(line string) bool {
 		_, err := c.try("docker", "compose", "exec", "-T", "--workdir", "/var/lib/rabbitmq", "rabbitmq", "sh", "-c", line)
@@ -87,13 +86,7 @@ func testBrokerSync(t *testing.T, c clone) {
 			t.Errorf("%s: the segments have the attribute: %t", message, has)
 		}
 	}
-	message := "syncing once a second"
-	supported := succeeds("mkdir probe && chattr +S probe && touch probe/new && lsattr probe/new | grep S")
-	if supported {
-		message = "syncing each write"
-	}
-	t.Log("by default:", message)
-	expect(message, supported)
+	expect("syncing each write", true)
 
 	c.run(t, "sh", "-c", "echo AETHER_BROKER_SYNC=off >.env")
 	c.compose(t, "up", "--wait", "rabbitmq", "gateway-1", "gateway-2")

@@ -69,17 +69,16 @@ func TestAgent(t *testing.T) {
 
 	t.Run("dead letters", func(t *testing.T) {
 		for _, c := range []struct {
-			from                             *client.Client
-			subject, payload, replyTo, cause string
+			from                    *client.Client
+			subject, payload, cause string
 		}{
-			{alice, "other", "1", "", `no handler takes the subject "other"`},
-			{alice, "math.root", `"x"`, "", "cannot be decoded as float64"},
-			{alice, "math.root", "", "", "cannot be decoded as float64"},
-			{alice, "math.root", "-1", "", "the reply cannot be encoded"},
-			{alice, "math.root", "1", "ag::demo::office::2", "not its sender"},
-			{deaf, "math.root", "1", "", "ERR_PERMISSION_DENIED"},
+			{alice, "other", "1", `no handler takes the subject "other"`},
+			{alice, "math.root", `"x"`, "cannot be decoded as float64"},
+			{alice, "math.root", "", "cannot be decoded as float64"},
+			{alice, "math.root", "-1", "the reply cannot be encoded"},
+			{deaf, "math.root", "1", "ERR_PERMISSION_DENIED"},
 		} {
-			_, err := c.from.Send(ctx, office, []byte(c.payload), client.WithSubject(c.subject), client.WithMetadata(map[string]string{client.ReplyTo: c.replyTo}))
+			_, err := c.from.Send(ctx, office, []byte(c.payload), client.WithSubject(c.subject))
 			must(t, err)
 			select {
 			case letter := <-letters:

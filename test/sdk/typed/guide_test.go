@@ -32,7 +32,7 @@ func newImporter() *agent.Agent {
 }
 
 func startImport(ctx context.Context, m *client.Message, upload Upload) error {
-	spec := client.TaskSpec{Pool: "importer", Type: "import", Key: m.Key(), Viewer: agent.ParseAddress(m.Source).User}
+	spec := client.TaskSpec{Pool: "importer", Type: "import", Viewer: agent.ParseAddress(m.Source).User}
 	_, err := agent.CreateTask(ctx, m.Client(), spec, upload)
 	return err
 }

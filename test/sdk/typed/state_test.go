@@ -36,7 +36,7 @@ func newCart(self agent.Address) *agent.Agent {
 		}
 		return nil
 	}
-	cart := agent.NewState[Cart](a, agent.KeepUnknownFields(), agent.ForUser(customer))
+	cart := agent.NewState[Cart](a, agent.ForUser(customer))
 	agent.OnTx(cart, "item.add", func(ctx context.Context, tx *agent.Tx[Cart], item string) (int, error) {
 		tx.State.Items = append(tx.State.Items, item)
 		tx.SetTimer("abandoned", time.Now().Add(24*time.Hour)) // each item postpones it
@@ -118,7 +118,7 @@ func handleOrders(shop *agent.State[Shop]) {
 		tx.StopTimer("expire." + id)
 		return accepted, nil
 	})
-	shop.OnDeadline("expire.#", func(ctx context.Context, tx *agent.Tx[Shop]) error {
+	shop.OnTimer("expire.#", func(ctx context.Context, tx *agent.Tx[Shop]) error {
 		delete(tx.State.Unpaid, strings.TrimPrefix(tx.Timer, "expire."))
 		return nil
 	})
@@ -129,7 +129,7 @@ func TestOrderIsPaidOnceOrExpires(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
 	defer cancel()
 	a := agent.New()
-	handleOrders(agent.NewState[Shop](a, agent.KeepUnknownFields()))
+	handleOrders(agent.NewState[Shop](a))
 	own, backend := g.Connect(t, client.Agent("demo", "shop", "1"), a.Configure), g.Connect(t, client.Agent("demo", "backend", "1"))
 	shop := own.Address()
 	pay := func(id, paymentID string) bool {
@@ -164,7 +164,7 @@ func newRoom(self agent.Address) *agent.Agent {
 	const maxMembers, maxLines, maxText = 100, 50, 1000
 
 	a := agent.New()
-	room := agent.NewState[Room](a, agent.KeepUnknownFields())
+	room := agent.NewState[Room](a)
 	agent.OnTx(room, "room.join", func(ctx context.Context, tx *agent.Tx[Room], _ struct{}) ([]Line, error) {
 		switch user := agent.ParseAddress(tx.Message.Source).User; {
 		case slices.Contains(tx.State.Members, user):

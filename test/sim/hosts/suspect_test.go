@@ -144,23 +144,31 @@ func TestOneCrashSlowsNoReturnAndSuspectsDelayNoOtherAgent(t *testing.T) {
 			s.Errorf("%d suspects run, want 1", n-20)
 		}
 		if !s.online("n9") {
-			s.wantReason(last, "only one such agent at a time")
+			s.wantReason(last, "only a few such agents at a time")
 		}
 		s.send("quick", "other")
 		s.within(atOnce, "an ordinary launch", f.finished.has(1))
 	})
 }
 
-func TestQuickSuspectsFollowEachOtherAtOnce(t *testing.T) {
+func TestEachFinishedTrialMakesRoomForAnother(t *testing.T) {
 	inScene(t, world.Options{}, func(s scene) {
-		f := s.startFragile(time.Second)
-		s.send("slow", numbered("n", 5)...)
-		for _, runs := range []int{5, 10} {
+		const agents, slowness = 100, 4 * time.Second
+		f := s.startFragile(slowness)
+		s.send("slow", numbered("n", agents)...)
+		for _, runs := range []int{agents, 2 * agents} {
 			s.within(grace+4*time.Second, "all agents", f.began.has(runs))
 			f.crash()
 		}
-		s.within(grace+4*time.Second, "the first suspect", f.began.has(11))
-		s.between(5*time.Second-atOnce, 8*time.Second, "one after another", f.finished.has(5))
+		s.within(grace+4*time.Second, "the first suspect", f.began.has(2*agents+1))
+		most := 0
+		s.within(8*(slowness+time.Second), "all work", func() bool {
+			most = max(most, f.began.count()-2*agents-f.finished.count())
+			return f.finished.count() == agents
+		})
+		if most != 32 {
+			s.Errorf("up to %d suspects ran at once, want 32", most)
+		}
 	})
 }
 

@@ -63,8 +63,8 @@ func TestLogNamesDurablePoolsWhenAJobIsDropped(t *testing.T) {
 		w.Host("worker").MustConnect(client.Options{Identity: client.Task(world.Workspace, "staffed")})
 		sender := w.Host("sender").MustConnect(client.Options{Identity: agent("sender")})
 		send := func(pool string, options ...client.SendOption) {
-			_, err := sender.Send(t.Context(), pools+pool, nil, options...)
-			check(t, err)
+			receipt, _ := sender.Send(t.Context(), pools+pool, nil, options...)
+			wantEqual(t, "the lack of consumers in "+pool, receipt.NoConsumers, pool != "staffed")
 		}
 		send("staffed")
 		wantEqual(t, "the warnings for a pool with a worker", count(advice), 0)

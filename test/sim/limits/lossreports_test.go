@@ -4,8 +4,6 @@ package limits
 
 import (
 	"bytes"
-	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -16,7 +14,6 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/gateway"
-	"github.com/aether-gateway/gateway/internal/router/deadletter"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
@@ -68,60 +65,6 @@ func TestReportsCountClosedWindowsApart(t *testing.T) {
 			wantEqual(t, "those of closed windows", lost["closed_window"].Messages, 1)
 			wantEqual(t, "the loss is recent", time.Since(time.Unix(lost["unread"].Latest, 0)).Abs() < 2*time.Minute, true)
 		}
-	})
-}
-
-func TestDeadLettersThatTheSizeLimitRemovesCountOnce(t *testing.T) {
-	var log logLines
-	o := world.Options{Gateways: 2, Logger: slog.New(slog.NewTextHandler(&log, nil)), Settings: map[string]string{
-		"streams.partitions": "1", "streams.retention.max_age": "5m", "retry.max_attempts": "1", "limits.stored_bytes_per_workspace": "0",
-	}}
-	inWorldWith(t, o, func(t *testing.T, w *world.World) {
-		const stream, poll = 1, 65 * time.Second
-		picky := w.Host("picky").MustConnect(client.Options{Identity: agent("picky"), Handler: func(context.Context, *client.Message) error { return errors.New("no") }})
-		fail := func(n int, wait time.Duration) {
-			for range n {
-				_, err := picky.Send(t.Context(), picky.Address(), nil)
-				check(t, err)
-			}
-			time.Sleep(wait)
-		}
-		wantLost := func(when string, n int64) {
-			t.Helper()
-			time.Sleep(poll)
-			losses, err := w.Database.Store().Losses(t.Context())
-			check(t, err)
-			var total int64
-			for _, loss := range losses {
-				wantEqual(t, "the kind", loss.Kind, "dead_letter")
-				total += loss.Messages
-			}
-			wantEqual(t, "the losses "+when, total, n)
-		}
-		fail(4, time.Second)
-		queue := w.Gateways[0].Core().Router.DeadLetters()
-		letters, _, err := queue.List(t.Context(), 0, 1, deadletter.Filter{})
-		check(t, err)
-		_, err = queue.Purge(t.Context(), letters[0].Position, letters[0].Position)
-		check(t, err)
-		time.Sleep(poll)
-		wantLost("after a purge", 0)
-		emptyStream(w, stream)
-		wantLost("after the removal", 3)
-		wantEqual(t, "the lines in the log", strings.Count(strings.Join(log.all(), ""), "has removed dead letters"), 1)
-
-		fail(2, 5*time.Minute)
-		emptyStream(w, stream)
-		wantLost("after an expiry", 3)
-
-		w.Log.Lose(stream, 0)
-		fail(2, 2*poll)
-		emptyStream(w, stream)
-		wantLost("in a recreated stream", 5)
-
-		fail(1, time.Second)
-		emptyStream(w, stream)
-		wantLost("before any gateway has read the dead letter", 6)
 	})
 }
 

@@ -254,7 +254,7 @@ func endTasks(t *testing.T, c *client.Client) (completed, failed string) {
 	return completed, failed
 }
 
-func TestCompletedTaskAndItsKeyExpireEarly(t *testing.T) {
+func TestCompletedTaskExpiresEarlyAndItsKeyStays(t *testing.T) {
 	for retention, expires := range map[string]bool{"auto": false, "10m": true} {
 		t.Run(retention, func(t *testing.T) {
 			inWorldWith(t, world.Options{Settings: map[string]string{"tasks.completed_retention": retention}}, func(t *testing.T, w *world.World) {
@@ -271,7 +271,7 @@ func TestCompletedTaskAndItsKeyExpireEarly(t *testing.T) {
 				wantEqual(t, "the failed task exists", exists(failed), true)
 				again, err := boss.CreateTask(t.Context(), client.TaskSpec{Key: "completed"})
 				check(t, err)
-				wantEqual(t, "its key creates a new task", again != completed, expires)
+				wantEqual(t, "the task of its key", again, completed)
 			})
 		})
 	}

@@ -102,8 +102,11 @@ func dial(t *testing.T, w *world.World, g *world.Gateway, id client.Identity, op
 func (p *peer) greet(w *world.World, id client.Identity, options ...option) error {
 	part := strings.Split(id.String(), "::")
 	init := gatewaytest.UserInit(part[1], part[2])
-	if part[0] == "ag" {
+	switch part[0] {
+	case "ag":
 		init = gatewaytest.AgentInit(part[1], part[2], part[3])
+	case "ta":
+		init.Identity = &aetherv1.InitConnection_Task{Task: &aetherv1.TaskIdentity{Workspace: part[1], Implementation: part[2]}}
 	}
 	withToken(w.Token(world.ClaimsOf(id)))(init)
 	for _, change := range options {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -124,8 +125,63 @@ func TestJobWaitsTwelveSecondsForItsWorkerAfterARestart(t *testing.T) {
 	})
 }
 
+func TestPoolKeepsJobsWhileItsOnlyWorkerAndAllGatewaysRestart(t *testing.T) {
+	// A worker with a handler asks for jobs in its handshake. This one asks later, and leaves at once.
+	askLater := func(t *testing.T, w *world.World) {
+		p := connect(t, w, w.Gateways[0], client.Task(world.Workspace, "render"), takingNoJobs)
+		p.write(&up{Payload: &aetherv1.UpstreamMessage_Ack{Ack: &aetherv1.DeliveryAck{Prefetch: &aetherv1.Prefetch{Jobs: 1}, Closing: true}}})
+		check(t, p.stream.CloseSend())
+	}
+	withHandler := func(t *testing.T, w *world.World) { check(t, hire(w, w.Gateways[0], 0).client.Close(t.Context())) }
+	for name, visit := range map[string]func(*testing.T, *world.World){"a later prefetch": askLater, "a handler": withHandler} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, 2, func(t *testing.T, w *world.World) {
+				visit(t, w)
+				time.Sleep(time.Second)
+				connect(t, w, w.Gateways[1], agent("first")).store(pool, "before")
+				for _, g := range w.Gateways {
+					g.Kill()
+					g.Start()
+					g.AwaitReady(time.Minute)
+				}
+				time.Sleep(time.Minute) // beyond the grace window
+				connect(t, w, w.Gateways[1], agent("second")).store(pool, "after")
+				now(t).within(time.Second, "the next worker gets both jobs", hire(w, w.Gateways[0], 0).jobs.has(2))
+			})
+		})
+	}
+}
+
+// takingNoJobs is the handshake of an SDK's worker without a message handler.
+func takingNoJobs(init *aetherv1.InitConnection) {
+	init.Extensions = append(init.Extensions, &aetherv1.ExtensionDeclaration{Uri: "urn:aether:jobs"})
+	init.Delivery.Prefetch = &aetherv1.Prefetch{}
+}
+
+func TestOnlyAWorkerThatAsksForAJobMakesItsPoolDurable(t *testing.T) {
+	for name, options := range map[string][]option{
+		"a client without an SDK":    nil,
+		"a worker that takes no job": {takingNoJobs},
+		"a worker that opts out": {takingNoJobs, func(init *aetherv1.InitConnection) {
+			init.Delivery.Prefetch.Jobs, init.Delivery.NotDurable = 1, true
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, 1, func(t *testing.T, w *world.World) {
+				g := w.Gateways[0]
+				check(t, connect(t, w, g, client.Task(world.Workspace, "render"), options...).stream.CloseSend())
+				time.Sleep(time.Second)
+				receipt := connect(t, w, g, agent("sender")).ask(message(pool, "job")).GetReceipt()
+				wantEqual(t, "the receipt's status", receipt.GetStatus(), aetherv1.SendReceipt_STATUS_STORED)
+				wantEqual(t, "no consumers", receipt.GetNoConsumers(), true)
+			})
+		})
+	}
+}
+
 func TestPoolKeepsJobsForThirtySecondsAfterItsLastWorkerIsLost(t *testing.T) {
-	inWorld(t, 2, func(t *testing.T, w *world.World) {
+	notDurable := map[string]string{"topics": "[{address: '" + pool + "', durable: false}]"}
+	inWorldWith(t, world.Options{Gateways: 2, Settings: notDurable}, func(t *testing.T, w *world.World) {
 		last, sender := hire(w, w.Gateways[0], 0), connect(t, w, w.Gateways[1], agent("sender"))
 		time.Sleep(15 * time.Second)
 		last.Crash()

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
-	typed "github.com/aether-gateway/gateway/client/agent"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -109,45 +108,6 @@ func TestATaskHandlerThatHangsLosesItsNextAttemptToAnotherWorker(t *testing.T) {
 		options.TaskHandler = slowTasks(&runs, time.Second)
 		w.Host("healthy").MustConnect(options, w.Gateways...)
 		now(t).within(15*time.Second, "the end", completesInAttempt(t, creator, id, 2))
-	})
-}
-
-func TestRetryUnknownLeavesAPoolsWorkToANewerWorker(t *testing.T) {
-	inWorld(t, 1, func(t *testing.T, w *world.World) {
-		const pool = "tb::" + world.Workspace + "::render"
-		start := func(name string, a *typed.Agent) *client.Client {
-			o := client.Options{Identity: client.Task(world.Workspace, "render"), Durable: true}
-			a.Configure(&o)
-			return w.Host(name).MustConnect(o)
-		}
-		old := start("old", &typed.Agent{RetryUnknown: true})
-		creator := w.Host("creator").MustConnect(client.Options{Identity: agent("creator")})
-		asked := time.Now()
-		_, err := typed.Request[int](t.Context(), creator, pool, "new", struct{}{})
-		if client.CodeOf(err) != client.CodeNoReply || time.Since(asked) > time.Second {
-			t.Errorf("the request ended after %v with %v", time.Since(asked), err)
-		}
-		pooled := mustCreate(t, creator, client.TaskSpec{Pool: "render", Type: "new", Attempts: 10})
-		targeted := mustCreate(t, creator, client.TaskSpec{For: old.Address(), Type: "new", Attempts: 10})
-		_, err = typed.Send(t.Context(), creator, pool, "new", struct{}{})
-		check(t, err)
-		time.Sleep(500 * time.Millisecond)
-		check(t, old.Close(t.Context()))
-
-		var jobs inbox[int]
-		newer := typed.New()
-		typed.OnTask(newer, "new", func(context.Context, *client.TaskRun, struct{}) error { return nil })
-		typed.OnMessage(newer, "new", func(_ context.Context, m *client.Message, _ struct{}) error {
-			jobs.add(m.Attempt)
-			return nil
-		})
-		start("newer", newer)
-		now(t).within(10*time.Second, "the job", jobs.has(1))
-		now(t).within(10*time.Second, "the task", completesInAttempt(t, creator, pooled, 2))
-		task, err := creator.Task(t.Context(), targeted)
-		if err != nil || task.Status != client.TaskFailed || task.Attempt != 1 {
-			t.Errorf("the task for the old worker is %+v, %v", task, err)
-		}
 	})
 }
 

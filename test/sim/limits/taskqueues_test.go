@@ -17,7 +17,7 @@ import (
 )
 
 func TestFairQueueLetsATaskPassAnotherCustomersBacklog(t *testing.T) {
-	inWorldWith(t, world.Options{Gateways: 2, Settings: map[string]string{"tasks.fair_queues": "true"}}, func(t *testing.T, w *world.World) {
+	inWorldWith(t, world.Options{Gateways: 2}, func(t *testing.T, w *world.World) {
 		host := w.Host("app")
 		backend := host.MustConnect(client.Options{Identity: agent("backend")}, w.Gateways[0])
 		newTaskCast(t, w) // Alice and Bob become members

@@ -15,10 +15,10 @@ import (
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
-// newShop returns a bank with the deadlines "expire.*", and a handler "slow" that takes a second.
+// newShop returns a bank with the timers "expire.*", and a handler "slow" that takes a second.
 func newShop() *bank {
 	b := newBank()
-	b.state.OnDeadline("expire.*", func(_ context.Context, tx *accountTx) error {
+	b.state.OnTimer("expire.*", func(_ context.Context, tx *accountTx) error {
 		tx.State.Fired = append(tx.State.Fired, fmt.Sprint(tx.Timer, " at ", tx.State.Balance))
 		return nil
 	})
@@ -57,7 +57,7 @@ func TestNoOrderThatWasPaidInTimeExpiresAfterAnAbsence(t *testing.T) {
 	})
 }
 
-func TestADeadlineWaitsForARetryThatAnEarlierProgramHasLeft(t *testing.T) {
+func TestATimerWaitsForARetryThatAnEarlierProgramHasLeft(t *testing.T) {
 	inScene(t, world.Options{}, func(s *scene) {
 		p := s.start(newShop().Agent)
 		s.request("alarm", alarm{"expire.order", 10 * time.Second})
@@ -138,7 +138,7 @@ func TestDoneBeforeFollowsTheOldestOpenMessageAndSharesItsBarriers(t *testing.T)
 	})
 }
 
-func TestADeadlineWaitsForTheLog(t *testing.T) {
+func TestATimerWaitsForTheLog(t *testing.T) {
 	inScene(t, world.Options{}, func(s *scene) {
 		s.start(newShop().Agent)
 		s.request("alarm", alarm{"expire.order", 5 * time.Second})

@@ -4,8 +4,15 @@ package state
 
 import (
 	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
 	"testing"
 	"time"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/client/agent"
@@ -71,6 +78,90 @@ func TestAnErasureLeavesNothingThatBeginsANewState(t *testing.T) {
 				s.check(err)
 				time.Sleep(settled)
 				s.want("a later message to itself", ends.all()[len(ends.all())-1], "task.later")
+			})
+		})
+	}
+}
+
+// export returns all files of a user's export.
+func (s *scene) export(user string) string {
+	s.t.Helper()
+	stream, err := s.operator().ExportUser(s.t.Context(), &adminv1.ExportUserRequest{User: user})
+	s.check(err)
+	var all strings.Builder
+	for {
+		part, err := stream.Recv()
+		if errors.Is(err, io.EOF) {
+			return all.String()
+		}
+		s.check(err)
+		all.Write(part.GetData())
+	}
+}
+
+func (s *scene) eraseUser(user string) (keys int64) {
+	s.t.Helper()
+	r, err := s.operator().EraseUser(s.t.Context(), &adminv1.EraseUserRequest{User: user})
+	s.check(err)
+	return r.GetErased().GetKeys()
+}
+
+func TestRequestKeysFollowAMoveAnExportAndAnErasure(t *testing.T) {
+	inScene(t, world.Options{Gateways: 2}, func(s *scene) {
+		charge := func(n int) {
+			for i := range n {
+				s.send("deposit", 1, client.WithRequestKey(fmt.Sprint(i)))
+			}
+		}
+		charge(300)
+		charge(20)
+		p := s.start(newBank().Agent)
+		s.request("alarm", alarm{"ring.once", time.Minute})
+		s.wantAccount(`{"balance":300}`)
+		s.check(p.Close(s.t.Context()))
+
+		p = s.start(newBank(agent.ForUser("maria")).Agent)
+		time.Sleep(2 * time.Second)
+		moved := s.stateOf(ann)
+		s.want("what an operator sees", []any{moved.GetUser(), moved.GetJson(), len(moved.GetTimers())}, `[maria {"balance":300} 1]`)
+		charge(20)
+		time.Sleep(time.Minute)
+		s.wantAccount(`{"balance":300,"fired":["ring.once"]}`)
+		s.wantText("her export", s.export("maria"), "aether.replies/")
+
+		s.want("erased keys", s.eraseUser("maria"), 2)
+		var own []string
+		for entry, err := range exclusiveKeys(p.Client).List(s.t.Context(), "") {
+			s.check(err)
+			own = append(own, entry.Key)
+		}
+		s.want("the agent's own keys", own, []string{stateKey})
+		_, err := s.operator().GetAgentState(s.t.Context(), &adminv1.GetAgentStateRequest{Address: ann})
+		s.want("the state", status.Code(err), codes.NotFound)
+		charge(2)
+		s.wantAccount(`{"balance":2}`)
+	})
+}
+
+// An SDK that moves no record has left one in each scope.
+func TestASupersededRecordDoesNotReturnAfterAnErasure(t *testing.T) {
+	for name, launched := range map[string]bool{"after the next launch": true, "before the next launch": false} {
+		t.Run(name, func(t *testing.T) {
+			inScene(t, world.Options{}, func(s *scene) {
+				p := s.start(agent.New())
+				users := p.Keys(client.KeySpace{Scope: client.ScopeUserWorkspace, User: "maria"})
+				s.check(exclusiveKeys(p.Client).Put(s.t.Context(), stateKey, []byte(`{"version":1,"state":{"balance":100}}`), 0))
+				s.check(users.Put(s.t.Context(), stateKey+"/"+ann, []byte(`{"version":1,"state":{"balance":7}}`), 0))
+				s.check(p.Close(s.t.Context()))
+				if launched {
+					p = s.start(newBank(agent.ForUser("maria")).Agent)
+					s.wantAccount(`{"balance":7}`)
+					s.check(p.Close(s.t.Context()))
+				}
+				s.eraseUser("maria")
+				p = s.start(newBank(agent.ForUser("maria")).Agent)
+				s.wantAccount(`{"balance":0}`)
+				s.want("a stored balance", strings.Contains(s.export("maria")+s.storedRecord(p), "balance"), false)
 			})
 		})
 	}

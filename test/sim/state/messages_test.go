@@ -64,14 +64,14 @@ func TestAHandlerCreatesOneTaskAndAcceptsItsEnd(t *testing.T) {
 		b := newBank()
 		var failed list[string]
 		create := func(ctx context.Context, tx *accountTx) error {
-			_, err := agent.CreateTask(ctx, tx.Client(), client.TaskSpec{Pool: "worker", Key: tx.Key(), Notify: true}, none{})
+			_, err := agent.CreateTask(ctx, tx.Client(), client.TaskSpec{Pool: "worker", Notify: true}, none{})
 			if len(failed.all())%2 == 0 {
 				err = errors.New("the first run fails")
 			}
 			failed.add(tx.Key())
 			return err
 		}
-		b.on("import", func(tx *accountTx) error { return create(s.t.Context(), tx) })
+		agent.OnTx(b.state, "import", func(ctx context.Context, tx *accountTx, _ none) (none, error) { return none{}, create(ctx, tx) })
 		b.state.OnTimer("import", create)
 		b.on("task.completed", func(tx *accountTx) error {
 			tx.State.Balance++

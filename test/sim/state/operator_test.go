@@ -7,6 +7,7 @@ import (
 	"encoding/base64"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/client/agent"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -42,7 +44,9 @@ func TestAnOperatorReadsAndReplacesAStateInEitherScope(t *testing.T) {
 					time.Sleep(10 * time.Second)
 					return nil
 				})
-				p := process{Client: s.Host("ann").MustConnect(s.options(ann, b.Agent, losingAcks), s.Gateways[1])}
+				var acking atomic.Bool // the next session gets the first messages again
+				tap := withTap(func(f *aetherv1.UpstreamMessage) bool { return f.GetAck() == nil || acking.Load() })
+				p := process{Client: s.Host("ann").MustConnect(s.options(ann, b.Agent, tap), s.Gateways[1])}
 				s.want("before the first write", s.replace("{}", nil), codes.NotFound)
 				s.send("deposit", 5)
 				s.send("alarm", alarm{"ring.second", time.Hour})
@@ -57,6 +61,7 @@ func TestAnOperatorReadsAndReplacesAStateInEitherScope(t *testing.T) {
 				for _, invalid := range []string{"", "{", "1 2", `"` + strings.Repeat("<", 200<<10) + `"`} {
 					s.want("an invalid state", s.replace(invalid, nil), codes.InvalidArgument)
 				}
+				acking.Store(true)
 				s.want("the replacement", s.replace(`{ "balance": 9007199254740993 }`, new(before.GetRevision())), codes.OK)
 				time.Sleep(2 * time.Second)
 				s.want("a new session", p.Session().ID != session && p.Err() == nil, true)

@@ -3,6 +3,7 @@
 package state
 
 import (
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -15,25 +16,42 @@ import (
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
-func TestADeniedSendIsLoggedAndSkipped(t *testing.T) {
-	inScene(t, world.Options{}, func(s *scene) {
+func TestADeniedSendBecomesADeadLetterAndItsReplayArrivesOnce(t *testing.T) {
+	inScene(t, world.Options{Gateways: 2}, func(s *scene) {
 		b := newBank()
 		b.on("spread", func(tx *accountTx) error {
-			tx.State.Balance++
-			tx.Send("ag::elsewhere::account::bob", "denied", 1)
-			tx.Send(senderAddress, "allowed", 2)
+			tx.Send("ag::elsewhere::account::bob", "credit", 1)
+			tx.Send("ga::elsewhere", "news", 2)
+			tx.Send("tb::"+world.Workspace+"::absent", "job", 3)
 			return nil
 		})
 		s.start(b.Agent)
-		s.want("the reply", s.request("spread", none{}), "{}")
-		s.wantAccount(`{"balance":1}`)
-		s.want("sends", s.from(ann), "[allowed 2]")
-		s.want("log lines", s.log.count("is skipped"), 1)
-
+		s.request("deposit", 9)
 		deny := &adminv1.Rule{Effect: "deny", Action: "send", Grammar: "strict", Principal: ann, Address: senderAddress}
-		_, err := s.Operator(s.Gateways[0]).AddRule(s.t.Context(), &adminv1.AddRuleRequest{Rule: deny})
+		added, err := s.operator().AddRule(s.t.Context(), &adminv1.AddRuleRequest{Rule: deny})
 		s.check(err)
+		time.Sleep(2 * time.Second)
+		s.send("withdraw", 4)
+		s.send("spread", none{})
 		s.wantText("a denied reply", s.request("deposit", 1), "the request is handled, but the reply cannot be sent")
+		time.Sleep(2 * time.Second)
+		refused := func() []*adminv1.DeadLetter {
+			return slices.DeleteFunc(s.deadLetters(), func(l *adminv1.DeadLetter) bool { return !strings.Contains(l.String(), "a replay sends it again") })
+		}
+		letters := refused()
+		s.want("dead letters, and skipped sends", []int{len(letters), s.log.count("is skipped")}, "[4 2]")
+
+		_, err = s.operator().RemoveRule(s.t.Context(), &adminv1.RemoveRuleRequest{Id: added.GetRule().GetId()})
+		s.check(err)
+		time.Sleep(time.Hour)
+		for _, letter := range letters {
+			_, err := s.operator().ReplayDeadLetter(s.t.Context(), &adminv1.ReplayDeadLetterRequest{Position: letter.GetPosition()})
+			s.check(err)
+		}
+		time.Sleep(2 * time.Second)
+		s.want("sends", s.from(ann), "[paid 4 left 5]")
+		s.want("sends that are still refused", len(refused()), 2)
+		s.wantAccount(`{"balance":6}`)
 	})
 }
 

@@ -71,21 +71,6 @@ func TestAStartReplacesATaskThatHasEnded(t *testing.T) {
 	})
 }
 
-func TestATimerWhoseTaskFoundNoWorkerFiresAtTheNextStart(t *testing.T) {
-	inScene(t, world.Options{Settings: map[string]string{"tasks.retention": "1m"}}, func(s *scene) {
-		p := s.start(newBank().Agent)
-		s.request("alarm", alarm{"ring.once", 5 * time.Second})
-		first := s.timerTasks(p, client.TaskQueued)[0].ID
-		s.check(p.Close(s.t.Context()))
-		time.Sleep(5 * time.Minute)
-		p = s.start(newBank().Agent)
-		time.Sleep(3 * time.Second)
-		s.wantAccount(`{"balance":0,"fired":["ring.once"]}`)
-		completed := s.timerTasks(p, client.TaskCompleted)
-		s.want("a new task has fired it", len(completed) == 1 && completed[0].ID != first, true)
-	})
-}
-
 func TestATimerWaitsWhileTheAgentHasMaxTasks(t *testing.T) {
 	inScene(t, world.Options{}, func(s *scene) {
 		b := newBank()

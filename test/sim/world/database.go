@@ -262,6 +262,9 @@ func (l *storeLink) Follow(subjects ...store.Subject) (changed <-chan struct{}, 
 	return l.hub.Follow(subjects...)
 }
 
+// History implements [store.Store]. Each restore opens another file.
+func (l *storeLink) History() string { return l.d.engine().History() }
+
 // Ping implements [store.Store].
 func (l *storeLink) Ping(ctx context.Context) error {
 	return l.Read(ctx, "ping", func(tables.Reader) error { return nil })

@@ -41,7 +41,7 @@ type World struct {
 	// Config is the configuration of every gateway.
 	Config   *config.Config
 	Gateways []*Gateway
-	// Log is the broker. Its last partition is the dead-letter queue.
+	// Log is the broker. Its last partition is the stream of dead letters of release 1.0.0.
 	Log      *streamstest.Memory
 	Database *Database
 	Redis    *memory.Server

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Prints the directory of the RabbitMQ release that docker-compose.yml names, or RABBITMQ_TAG. The first
+# Prints the directory of RabbitMQ 4.2, which is the newest release in conda-forge, or of RABBITMQ_TAG. The first
 # run installs conda-forge's build into the user's cache with micromamba. For a release that conda-forge lacks,
 # set RABBITMQ_PREFIX to a directory with Erlang in bin, and RabbitMQ in lib/rabbitmq.
 set -eu
@@ -10,8 +10,7 @@ if [ -n "${RABBITMQ_PREFIX:-}" ]; then
 	exit
 fi
 
-version=$(sed -n 's/^ *image: rabbitmq:.*:-\(.*\)}$/\1/p' docker-compose.yml)
-version=${RABBITMQ_TAG:-$version}
+version=${RABBITMQ_TAG:-4.2}
 rabbitmq=${XDG_CACHE_HOME:-$HOME/.cache}/aether-gateway/rabbitmq-$version
 if ! [ -e "$rabbitmq/.installed" ]; then
 	command -v micromamba >/dev/null || {

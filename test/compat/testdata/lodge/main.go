@@ -53,7 +53,15 @@ type summary struct {
 
 func newCart(agent.Address) *agent.Agent {
 	a := agent.New()
-	state := agent.NewState[cart](a)
+	var options []agent.StateOption
+	if user := os.Getenv("FOR_USER"); user != "" {
+		options = append(options, agent.ForUser(user))
+	}
+	state := agent.NewState[cart](a, options...)
+	agent.OnTx(state, "gift.send", func(_ context.Context, tx *agent.Tx[cart], to string) (int, error) {
+		tx.Send(to, "gift", len(tx.State.Items))
+		return len(tx.State.Items), nil
+	})
 	agent.OnTx(state, "item.add", func(_ context.Context, tx *agent.Tx[cart], item string) (summary, error) {
 		if len(tx.State.Items) == 0 {
 			for name, delay := range delays {

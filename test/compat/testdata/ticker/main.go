@@ -29,7 +29,7 @@ func connect(mode string) {
 		must(fmt.Fprintln(file, words...))
 	}
 	o := client.Options{Addr: os.Getenv("AETHER_ADDR"), Token: os.Getenv("AETHER_TOKEN"), Identity: client.Agent("acme", os.Getenv("NAME"), mode)}
-	o.WaitForLog = mode == "send"
+	o.NoWaitForLog = mode == "try"
 	o.OnNotice = func(n client.Notice) {
 		if refused, ok := n.(client.Refused); ok {
 			record(refused.Err.Code)

@@ -33,8 +33,8 @@ async def main() -> None:
     agent = f"acme/{os.environ['NAME']}"
     async with (
         aether.connect(agent=f"{agent}/post") as poster,
-        aether.connect(agent=f"{agent}/send", wait_for_log=True) as sender,
-        aether.connect(agent=f"{agent}/try") as impatient,
+        aether.connect(agent=f"{agent}/send") as sender,
+        aether.connect(agent=f"{agent}/try", wait_for_log=False) as impatient,
     ):
         serve(poster, "post")
         serve(sender, "send")

@@ -8,7 +8,7 @@ const { AETHER_URL: url = "", AETHER_TOKEN: token = "", EFFECTS: effects = "", N
 for (const mode of ["post", "send", "try"]) {
   const record = (line: string): void => appendFileSync(effects + mode, `${line}\n`);
   const failed = (error: AetherError): void => record(error.code);
-  const agent = await connect({ url, token, agent: { workspace: "acme", implementation, specifier: mode }, waitForLog: mode === "send" });
+  const agent = await connect({ url, token, agent: { workspace: "acme", implementation, specifier: mode }, ...(mode === "try" && { waitForLog: false }) });
   agent.on("postFailed", failed);
   agent.on("message", async (message: Message): Promise<void> => {
     record("run");

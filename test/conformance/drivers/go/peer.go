@@ -79,6 +79,11 @@ func (p *peer) await(ctx context.Context, r *handlerRun, event frame) (frame, er
 	p.emit(event)
 	select {
 	case end := <-r.finish:
+		for _, text := range end.Texts {
+			if _, err := p.Post(ctx, end.To, []byte(text)); err != nil {
+				return frame{}, err
+			}
+		}
 		return end, nil
 	case <-ctx.Done():
 		p.emit(frame{Event: "cancelled", Handle: event.Handle})
@@ -107,6 +112,9 @@ func (p *peer) relay(ctx context.Context, text string) (relayed bool, err error)
 }
 
 func (p *peer) onMessage(ctx context.Context, m *client.Message) error {
+	if strings.HasPrefix(string(m.Payload), tasksPrefix) {
+		return p.createTasks(ctx, string(m.Payload), m.Key())
+	}
 	relayed, err := p.relay(ctx, string(m.Payload))
 	if relayed {
 		return err
@@ -133,6 +141,8 @@ func failure(end frame, err error) error {
 		return client.Drop(errors.New(end.Reason))
 	case end.Outcome == "wrappedDrop":
 		return errors.Join(errors.New(end.Reason), client.Drop(errors.New("dropped")))
+	case end.Outcome == "unhandled":
+		return client.Unhandled(errors.New(end.Reason))
 	case end.Outcome == "deadLetter":
 		return client.DeadLetter(errors.New(end.Reason))
 	case end.DelayMs > 0:
@@ -144,6 +154,9 @@ func failure(end frame, err error) error {
 }
 
 func (p *peer) onCall(ctx context.Context, call *client.Call) error {
+	if strings.HasPrefix(call.Text, tasksPrefix) {
+		return p.createTasksOfCall(ctx, call)
+	}
 	relayed, err := p.relay(ctx, call.Text)
 	if relayed {
 		return err

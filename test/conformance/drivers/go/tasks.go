@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
@@ -66,6 +67,9 @@ func (p *peer) executeTask(ctx context.Context, f frame) (frame, error) {
 }
 
 func (p *peer) onTask(ctx context.Context, task *client.TaskRun) error {
+	if strings.HasPrefix(string(task.Payload), tasksPrefix) {
+		return p.createTasks(ctx, string(task.Payload), task.ID)
+	}
 	relayed, err := p.relay(ctx, string(task.Payload))
 	if relayed {
 		return err

@@ -7,6 +7,7 @@ import json
 import os
 import sys
 import traceback
+import uuid
 from datetime import UTC, datetime
 
 import aether
@@ -143,7 +144,10 @@ class Peer:
         run = self.runs[handle] = Run(subject, asyncio.get_running_loop().create_future())
         self.emit(event, handle=handle, **fields)
         try:
-            return await asyncio.shield(run.finish)
+            end = await asyncio.shield(run.finish)
+            for text in end.texts:
+                await self.client.post(end.to, text)
+            return end
         except asyncio.CancelledError:
             self.emit("cancelled", handle=handle)
             if fields.get("text") == "stubborn":
@@ -168,7 +172,30 @@ class Peer:
                 return False
         return True
 
+    async def create_tasks(self, text: str, work: str) -> None:
+        """Creates the tasks of a text for the work with a key, and waits for `finish`."""
+        listed = text.removeprefix("tasks:").replace("{work}", work)
+        results = []
+        for request in json.loads(listed.replace("{clock}", str(uuid.uuid4()))):
+            try:
+                results.append((await self.execute_task(Frame(request, op="createTask")))["task"])
+            except aether.AetherError as error:
+                results.append(error.code)
+        fail(await self.wait(None, "created", texts=results))
+
+    async def create_tasks_of_call(self, call: aether.Call) -> None:
+        """Creates them in the handler, and then in a step with two tries."""
+
+        async def in_step() -> None:
+            await self.create_tasks(call.text, call.step_key)
+
+        await self.create_tasks(call.text, call.id)
+        await call.step(aether.StepOptions("create", attempts=2, backoff=0.001), in_step)
+
     async def on_task(self, task):
+        if task.payload.startswith(b"tasks:"):
+            await self.create_tasks(task.payload.decode(), task.id)
+            return
         if await self.relay(task.payload.decode()):
             return
         fields = {
@@ -182,6 +209,9 @@ class Peer:
         fail(await self.wait(task, "task", **fields))
 
     async def on_message(self, m):
+        if m.text.startswith("tasks:"):
+            await self.create_tasks(m.text, m.key)
+            return
         if await self.relay(m.text):
             return
         fields = {"source": m.source, "to": m.topic, "key": m.id, "text": m.text, "roles": m.roles}
@@ -194,6 +224,9 @@ class Peer:
         fail(await self.wait(m, "message", **fields))
 
     async def on_call(self, call):
+        if call.text.startswith("tasks:"):
+            await self.create_tasks_of_call(call)
+            return
         if await self.relay(call.text):
             return
         fields = {"task": call.id, "source": call.caller, "text": call.text, "roles": call.roles}
@@ -419,6 +452,9 @@ class Peer:
                     options["start_at"] = datetime.fromtimestamp(f.startAtMs / 1000, UTC)
                 timeout = f.reportTimeoutMs / 1000 if f.reportTimeoutMs else None
                 return {"task": await tasks.create(f.text, report_timeout=timeout, **options)}
+            case "createTasks":
+                creations = [tasks.create(f.text, pool=f.pool) for _ in range(f.number)]
+                return {"texts": await asyncio.gather(*creations)}
             case "getTask":
                 return task_result(await tasks.get(f.task))
             case "lastReport":
@@ -496,6 +532,8 @@ def fail(end):
         raise aether.RetryAfter(end.delayMs / 1000, end.reason)
     if end.outcome == "wrappedDrop":
         raise aether.Drop from RuntimeError(end.reason)
+    if end.outcome == "unhandled":
+        raise aether.Unhandled(end.reason)
     if end.outcome == "deadLetter":
         raise aether.DeadLetter(end.reason)
     errors = {"drop": aether.Drop, "fail": RuntimeError, "panic": BaseException, "exit": SystemExit}

@@ -1,7 +1,7 @@
-import { connect, deadLetter, drop, retryAfter, TaskStatus } from "@aether-gateway/sdk";
+import { AetherError, connect, deadLetter, drop, retryAfter, TaskStatus, unhandled } from "@aether-gateway/sdk";
 import type { Answer, Call, CallRecord, ChatMessage, ConnectOptions, Keys, Message, Receipt, Report, Session, TaskInfo, TaskRun } from "@aether-gateway/sdk";
 import type { Command, Result } from "./frame.js";
-import { callOptions, decode, emit, given } from "./frame.js";
+import { callOptions, complete, decode, emit, given } from "./frame.js";
 import { runScript } from "./script.js";
 
 /** Replaces the SDK's limits, which a busy driver can exceed. The scenario bounds the wait. */
@@ -45,6 +45,7 @@ function fail(end: Command): void {
   if (end.outcome === "drop") throw drop(new Error(end.reason));
   if (end.outcome === "wrappedDrop") throw new Error(end.reason, { cause: drop("dropped") });
   if (end.outcome === "deadLetter") throw deadLetter(new Error(end.reason));
+  if (end.outcome === "unhandled") throw unhandled(new Error(end.reason));
   if (end.outcome === "fail") throw new Error(end.reason);
   if (end.outcome === "panic") throw Object.create(null);
   if (end.outcome === "exit") throw undefined;
@@ -143,12 +144,14 @@ export class Peer {
         const startAt: Date | undefined = c.startAtMs ? new Date(c.startAtMs) : undefined;
         return { task: await session.createTask(given({ to, pool, type: c.kind, payload: c.text, metadata, key, attempts: c.attempt, reportTimeoutMs, viewer, watchers, notify, startAt })) };
       }
+      case "createTasks":
+        return { texts: await Promise.all(Array.from({ length: c.number }, (): Promise<string> => session.createTask({ pool: c.pool ?? "", payload: c.text }, { timeoutMs }))) };
       case "getTask":
         return taskResult(await session.task(c.task));
       case "lastReport":
         return { lastReport: (await session.task(c.task)).lastReport?.message };
       case "listTasks":
-        return { texts: (await session.tasks(given({ includeViewed: c.includeViewed }))).map((task: TaskInfo): string => task.taskId) };
+        return { texts: (await session.tasks(given({ includeViewed: c.includeViewed, limit: 1000 }))).map((task: TaskInfo): string => task.taskId) };
       case "followTask":
         await session.followTask(c.task);
         return;
@@ -273,10 +276,10 @@ export class Peer {
   }
 
   /** Announces a run, and returns its "finish" command. */
-  private wait(run: Run, event: string, fields: Result): Promise<Command> {
+  private async wait(run: Run, event: string, fields: Result): Promise<Command> {
     const handle: number = this.#runs.push(run);
     const signal: AbortSignal | undefined = (run.call ?? run.task)?.signal;
-    return new Promise((resolve: (command: Command) => void, reject: (reason: unknown) => void): void => {
+    const end: Command = await new Promise((resolve: (command: Command) => void, reject: (reason: unknown) => void): void => {
       const cancelled = (): void => {
         this.emit("cancelled", { handle });
         if (fields["text"] !== "stubborn") reject(signal?.reason);
@@ -288,6 +291,8 @@ export class Peer {
       };
       this.emit(event, { ...fields, handle });
     });
+    for (const text of end.texts ?? []) await this.#session.post(end.to, text);
+    return end;
   }
 
   /** Performs the next operation of a relayed text. */
@@ -300,7 +305,23 @@ export class Peer {
     else await this.#session.call(to, rest);
   }
 
+  /** Creates the tasks of a text for the work with a key, and waits for "finish". */
+  private async createTasks(text: string, work: string): Promise<void> {
+    const requests: Partial<Command>[] = JSON.parse(text.slice("tasks:".length).replaceAll("{work}", work).replaceAll("{clock}", crypto.randomUUID()));
+    const codeOf = (error: unknown): Result => ({ task: error instanceof AetherError ? error.code : String(error) });
+    const texts: unknown[] = [];
+    for (const request of requests) texts.push(((await this.executeTask(complete({ ...request, op: "createTask" })).catch(codeOf)) as Result)["task"]);
+    fail(await this.wait({}, "created", { texts }));
+  }
+
+  /** Creates them in the handler, and then in a step with two tries. */
+  private async createTasksOfCall(call: Call): Promise<void> {
+    await this.createTasks(call.text, call.id);
+    await call.step({ name: "create", attempts: 2, backoffMs: 1 }, (step): Promise<void> => this.createTasks(call.text, step.key));
+  }
+
   private async onMessage(m: Message): Promise<void> {
+    if (m.text().startsWith("tasks:")) return this.createTasks(m.text(), m.key);
     if (/^relay:./.test(m.text())) return this.relay(m.text());
     const fields: Result = { source: m.source, roles: m.roles, to: m.topic, key: m.id, text: m.text(), subject: m.subject, metadata: m.metadata, attempt: m.attempt, ...(m.subject === "keyed" && { name: m.key }) };
     if (!m.text().startsWith("hold")) return this.emit("message", fields);
@@ -309,6 +330,7 @@ export class Peer {
   }
 
   private async onTask(task: TaskRun): Promise<void> {
+    if (decode(task.payload).startsWith("tasks:")) return this.createTasks(decode(task.payload), task.id);
     if (/^relay:./.test(decode(task.payload))) return this.relay(decode(task.payload));
     const { workspace, metadata, attempt } = task;
     const fields: Result = { task: task.id, kind: task.type, workspace, text: decode(task.payload), metadata, source: task.creator, roles: task.roles, attempt, lastReport: task.lastReport?.summary };
@@ -318,6 +340,7 @@ export class Peer {
   }
 
   private async onCall(call: Call): Promise<void> {
+    if (call.text.startsWith("tasks:")) return this.createTasksOfCall(call);
     if (/^relay:./.test(call.text)) return this.relay(call.text);
     const fields: Result = { task: call.id, source: call.caller, roles: call.roles, text: call.text, context: call.contextId, attempt: call.attempt, resumed: call.resumed };
     const end: Command = await this.wait({ call }, "call", fields);
