@@ -14,7 +14,7 @@ const aboutRelease = "The previous release runs the same workloads with its own 
 	"Above 1 the working tree is better: it is faster, or needs less CPU time or memory. Only the rounds that both have run count. " +
 	"A figure below the target is unclear, unless its whole interval is below it."
 
-// floorRelease is the target of every figure against the previous release.
+// floorRelease is the target of every figure against the previous release, except that of dead letters.
 const floorRelease = 0.95
 
 // headline is a figure by which two releases are compared. More is better if the unit is a rate.
@@ -56,6 +56,8 @@ func headlines(cell string) []headline {
 		return []headline{jobStatements, jobCPU}
 	case cellTaskSingle, cellTaskSingleTwo:
 		return []headline{taskTrips, {"time", "ms", tookMillis}}
+	case cellDeadLetters:
+		return []headline{allServersCPU}
 	case cellReports:
 		return []headline{{"statements for a report", "", statementsPerReport(phaseTenTasks)}}
 	case cellStrangers, cellLaunch:
@@ -141,7 +143,11 @@ func (r *report) againstVersion(c cell, system, title string) (rows []row) {
 		if !strings.HasSuffix(h.unit, "/s") {
 			w.divide(theirs, ours)
 		}
-		w.Target = c.judged(goal{AtLeast: floorRelease, ByInterval: true})
+		floor := floorRelease
+		if c.Name == cellDeadLetters {
+			floor = floorDeadLetters
+		}
+		w.Target = c.judged(goal{AtLeast: floor, ByInterval: true})
 		rows = append(rows, w)
 	}
 	return rows

@@ -22,5 +22,8 @@ ln -sfn "$root/.cache/python-bench" "$tree/.cache/python-bench"
 
 rm -rf "$tree"/bench/*.go "$tree/bench/python" "$tree/bench/customer" "$tree/bench/host"
 cp -R bench/*.go bench/python bench/customer bench/host "$tree/bench"
+# The workloads call the gateway as a browser does, with a library that the release has elsewhere.
+mkdir -p "$tree/test/protocols"
+cp -R test/protocols/grpcweb "$tree/test/protocols"
 # The workloads may import a module that the release's benchmark does not list.
 scripts/go.sh build -C "$tree/bench" -mod=mod -buildvcs=false -o ../bin/bench .

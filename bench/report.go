@@ -59,6 +59,7 @@ func (r *report) sections() []section {
 		{"Cold backlogs", aboutColdReturn, r.coldReturns()},
 		{"Quiet pools", aboutJobs, r.quietJobs()},
 		{"Tasks beside River", aboutPoolTasks, r.againstRiver()},
+		{"Handlers that store a task or a dead letter", aboutHandlers, r.handlerCosts()},
 		{"Ten times the size", aboutTenfold, r.tenfold()},
 		{"Throughput", "The benchmark's own client sends batches of 256-byte messages at saturation. `gateway` is `serve`, and `embedded` is `dev`. A message counts once it is stored, delivered and confirmed. `bound` is the throughput of `relay` and `raw` in series: 1/(1/relay + 1/raw).", r.throughputs()},
 		{"Latency", "One sender and one receiver at a fixed rate. p50 is the median of the rounds' medians; p99 is taken over the samples of all rounds.", r.delays()},
