@@ -33,7 +33,7 @@ const (
 
 // meter is a [tables.DB] that counts statements and passes each query to inspect.
 type meter struct {
-	tables.Writer // only Query, Exec and Pipeline are used
+	tables.Writer // only Query, Bulk, Exec and Pipeline are used
 	db            *sql.DB
 	inspect       func(query string, args []any)
 	lateral       bool // the engine is PostgreSQL
@@ -76,6 +76,9 @@ func (m *meter) Pipeline(steps ...tables.Step) error {
 			query += " returning id"
 		}
 		if _, records := s.Args[0].(tables.Records); m.lateral && !records {
+			if s.Bulk.Ordered && s.Bulk.Row != "" { // the read of a queue
+				m.inspect(s.Bulk.Rows, s.Args)
+			}
 			err = eachRow(m.db, s.Bulk.Rows, s.Args, s.Row)
 		} else {
 			_, err = tables.ByRow(s.N, s.Args, func(values []any) (int64, error) { return 0, eachRow(m.db, query, values, s.Row) })
@@ -93,6 +96,11 @@ func (m *meter) Query(query string, args []any, row func(tables.Scan) error) err
 	m.statements++
 	m.inspect(query, args)
 	return eachRow(m.db, query, args, row)
+}
+
+// Bulk is only for reads on SQLite.
+func (m *meter) Bulk(b *tables.Bulk, n int, row func(tables.Scan) error, args ...any) (int64, error) {
+	return tables.ByRow(n, args, func(values []any) (int64, error) { return 0, m.Query(b.Row, values, row) })
 }
 
 func eachRow(db *sql.DB, query string, args []any, row func(tables.Scan) error) error {

@@ -44,35 +44,21 @@ const (
 
 var isNoSuspect = "losses < " + strconv.Itoa(store.SuspectLosses)
 
-// queueForm selects a variant of the query of NextCalls, by [Options.Lateral] and [store.CallSelection.Tasks].
-type queueForm struct{ lateral, tasks bool }
+// The queries of NextCalls. Their parameters are After, Wanted and those of the conditions that replace {where}.
+var (
+	nextCalls = frontOfQueue("owner <> ''", "root_caller", "tree_id, created_at, id")
+	nextTasks = frontOfQueue("owner = '' and nullif(mode, 'pool') is null", "customer", "created_at, id")
+)
 
-// nextCallsQuery returns the query of NextCalls. Its parameters are After, Wanted and those of the conditions
-// that replace {where}.
-func nextCallsQuery(form queueForm) string {
-	text := nextCallsNested
-	if form.lateral {
-		text = nextCallsLateral
-	}
-	kind, caller, age := "owner <> ''", "root_caller", "tree_id, created_at, id"
-	if form.tasks {
-		kind, caller, age = "owner = '' and nullif(mode, 'pool') is null", "customer", "created_at, id"
-	}
+func frontOfQueue(kind, caller, age string) Bulk {
 	queue := `tasks where state = 'queued' and due_at = 0 and ` + kind + ` and {where}`
-	return strings.NewReplacer(
+	parts := strings.NewReplacer(
 		"{caller}", caller, "{age}", age,
 		"{queue}", queue, "{level}", queue+" and precedence = (select precedence from head)", "{select}", selectTasks,
 		"{after}", "$1", "{wanted}", "$2", "{callers}", strconv.Itoa(store.MaxCallers), "{most}", strconv.Itoa(store.MaxCallsWanted+1),
-	).Replace(text)
+	)
+	return Bulk{Row: parts.Replace(nextCallsNested), Rows: parts.Replace(nextCallsLateral), Ordered: true}
 }
-
-var nextCalls = func() map[queueForm]string {
-	queries := map[queueForm]string{}
-	for _, form := range []queueForm{{}, {lateral: true}, {tasks: true}, {lateral: true, tasks: true}} {
-		queries[form] = nextCallsQuery(form)
-	}
-	return queries
-}()
 
 // NextCalls implements [store.CallQueues].
 func (t *Tables) NextCalls(ctx context.Context, s store.CallSelection) (store.CallHeads, error) {
@@ -101,17 +87,25 @@ func (t *Tables) NextCalls(ctx context.Context, s store.CallSelection) (store.Ca
 		q.where = append(q.where, isNoSuspect)
 	}
 	among(q, "id", " not in ", s.Skip)
+	query, caller := nextCalls, "root_caller"
 	if s.Tasks {
-		among(q, "customer", " not in ", s.SkipCallers)
-	} else {
-		among(q, "root_caller", " not in ", s.SkipCallers)
+		query, caller = nextTasks, "customer"
 	}
+	among(q, caller, " not in ", s.SkipCallers)
 	if err := checkTexts(q.texts...); err != nil {
 		return store.CallHeads{}, err
 	}
-	query := nextCalls[queueForm{lateral: t.o.Lateral, tasks: s.Tasks}]
-	calls, err := t.listTasks(ctx, strings.ReplaceAll(query, "{where}", strings.Join(q.where, " and ")), q.args)
-	return headsOf(calls, &s), err
+	where := strings.Join(q.where, " and ")
+	query.Row, query.Rows = strings.ReplaceAll(query.Row, "{where}", where), strings.ReplaceAll(query.Rows, "{where}", where)
+	var calls []store.Task
+	err := t.db.Read(ctx, "read the front of a queue", func(r Reader) error {
+		calls = nil // the engine may repeat the read
+		return t.readByKey(r, Step{Bulk: &query, N: 1, Args: q.args, Row: scanTasks(func(call *store.Task) { calls = append(calls, *call) })})
+	})
+	if err != nil {
+		return store.CallHeads{}, err
+	}
+	return headsOf(calls, &s), nil
 }
 
 // headsOf orders and groups the rows of NextCalls.

@@ -255,6 +255,30 @@ func TestCostOfOtherCustomersTasks(t *testing.T) {
 	})
 }
 
+// PostgreSQL plans the read of a queue when a new database has a few hundred tasks and no statistics, and keeps that plan.
+func TestCostOfAQueueWithoutStatistics(t *testing.T) {
+	eachEngine(t, func(t *testing.T, e *engine) {
+		const customers, mostBlocks = 16, 400
+		selection := store.CallSelection{CallQueue: store.CallQueue{Pool: store.Pool{Workspace: "demo", Implementation: "bot"}}, Tasks: true, Wanted: 8}
+		for range 8 {
+			e.add(50, "ann", store.TaskQueued, func(t *store.Task) {
+				t.Owner, t.RootCaller, t.Target, t.AssignedTo, t.Mode = "", "", "", "", store.TaskPool
+				t.Customer = fmt.Sprintf("us::%d::", e.calls%customers)
+			})
+			c := e.measure(func(s *tables.Tables) error {
+				heads, err := s.NextCalls(t.Context(), selection)
+				if len(heads.Callers) != customers {
+					t.Errorf("the front has %d customers", len(heads.Callers))
+				}
+				return err
+			})
+			if c.blocks > mostBlocks {
+				t.Errorf("the front of %d tasks takes %d blocks", e.calls, c.blocks)
+			}
+		}
+	})
+}
+
 func TestCostOfQuota(t *testing.T) {
 	eachEngine(t, func(t *testing.T, e *engine) {
 		e.add(20, "ann", store.TaskRunning, nil)

@@ -226,6 +226,9 @@ func (m *meter) Pipeline(steps ...tables.Step) error {
 		m.run("set local enable_seqscan = off; set local enable_hashjoin = off; set local enable_mergejoin = off")
 	}
 	for _, s := range steps {
+		if m.e.postgres && s.Bulk.Ordered {
+			m.run("set local enable_sort = off; set local enable_incremental_sort = off; set local jit = off")
+		}
 		_, err := m.Bulk(s.Bulk, s.N, s.Row, s.Args...)
 		m.e.must(err)
 	}
