@@ -96,13 +96,41 @@ func (d *Dispatcher) revokeTokens(ctx context.Context) error {
 			return err
 		}
 		for _, w := range page {
-			if attempt, ok := attempts[w.Token.Task]; !ok || attempt != w.Token.Attempt {
-				ws.mu.Lock()
-				delete(ws.tokens, w)
-				ws.mu.Unlock()
-				w.Revoke("the task has ended or moved to another attempt")
+			if attempt, ok := attempts[w.Token.Task]; ok && attempt == w.Token.Attempt || d.finishesOtherWork(ctx, w) {
+				continue
 			}
+			ws.mu.Lock()
+			delete(ws.tokens, w)
+			ws.mu.Unlock()
+			w.Revoke("the task has ended or moved to another attempt")
 		}
 	}
 	return nil
+}
+
+// finishesOtherWork keeps further work from a worker whose token is no longer valid, and reports whether its session
+// may stay. It may if the token's task carried work and has ended, because the other tasks and calls that the worker
+// has taken must not fail for that. A further attempt needs the identity, and the end of a mere launch is an order to
+// stop. A client without the tasks extension may learn of a cancellation only by the end of its session.
+func (d *Dispatcher) finishesOtherWork(ctx context.Context, w *Worker) bool {
+	if holdsWork := d.workers.retire(w); !holdsWork || w.Instance == "" {
+		return false
+	}
+	t, found, err := d.o.Store.Task(ctx, w.Token.Task)
+	d.o.LogFailure("reading the task of a token failed", err)
+	return err != nil || found && t.Mode != store.TaskStart && t.State.Over()
+}
+
+// retire stops the assignment of work to a worker, and reports whether it still holds some. Its own tasks do not
+// count, because it could create one after another.
+func (ws *workers) retire(w *Worker) (holdsWork bool) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	w.retired = true
+	for _, x := range w.slots {
+		if !x.own && x.id != w.Token.Task {
+			return true
+		}
+	}
+	return false
 }

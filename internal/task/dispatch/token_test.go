@@ -170,3 +170,71 @@ func TestWorkerWithItsOwnCredentialTakesOverTheLaunch(t *testing.T) {
 		l.AwaitLaunch(echo, store.TaskCompleted, 1)
 	})
 }
+
+// launchWithNeighbour returns the launch of echo for one task, and its worker, which has also claimed a second task.
+// instance is empty for a client without the tasks extension.
+func (l *launches) launchWithNeighbour(instance string) (launch, neighbour *aetherv1.TaskAssignment, worker *tasktest.Session) {
+	l.t.Helper()
+	worker = l.a.NewSession(echo)
+	worker.Worker.Instance = instance
+	if err := worker.Begin(l.launchWork().GetLaunchParams()[dispatch.TokenParam]); err != nil {
+		l.t.Fatal(err)
+	}
+	launch = worker.Next()
+	tasktest.CreateTask(l.t, l.b.Connect("ag::w::boss::2"), &request{AssignmentMode: targeted, TargetAgentId: echo})
+	neighbour = worker.Next()
+	if err := tasktest.Operate(l.t, worker, aetherv1.TaskOperation_OP_TYPE_CLAIM, neighbour.GetTaskId()); err != nil {
+		l.t.Fatal(err)
+	}
+	return launch, neighbour, worker
+}
+
+func TestWorkerFinishesItsOtherTasksAfterTheTaskThatLaunchedIt(t *testing.T) {
+	for name, end := range map[string]machine.Event{"completed": machine.Complete, "failed": machine.Fail, "cancelled": machine.Cancel} {
+		t.Run(name, func(t *testing.T) {
+			withLaunches(t, func(t *testing.T, l *launches) {
+				launch, neighbour, worker := l.launchWithNeighbour("first")
+				if _, err := l.a.Tasks.Writer.Change(t.Context(), launch.GetTaskId(), machine.Command{Event: end}); err != nil {
+					t.Fatal(err)
+				}
+				time.Sleep(2 * time.Second)
+				later := tasktest.CreateTask(t, l.b.Connect("ag::w::boss::3"), &request{AssignmentMode: targeted, TargetAgentId: echo})
+				if worker.WantNone(time.Minute); len(worker.Revoked) > 0 {
+					t.Fatal("the session was closed while it ran another task")
+				}
+				if err := tasktest.Operate(t, worker, aetherv1.TaskOperation_OP_TYPE_COMPLETE, neighbour.GetTaskId()); err != nil {
+					t.Fatal(err)
+				}
+				if worker.WantNone(2 * time.Second); len(worker.Revoked) == 0 {
+					t.Error("the session outlives its work")
+				}
+				worker.End(false)
+				if next := l.AwaitLaunch(echo, store.TaskAssigned, 1); next.ID != later {
+					t.Errorf("the next launch is %s, and not the later task", next.ID)
+				}
+			})
+		})
+	}
+}
+
+func TestBusyWorkerOfALaunchIsClosed(t *testing.T) {
+	for name, c := range map[string]struct {
+		instance string
+		event    machine.Event
+	}{
+		"the next attempt needs the identity":                     {"first", machine.NextAttempt},
+		"a client without the extension hears of no cancellation": {"", machine.Cancel},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withLaunches(t, func(t *testing.T, l *launches) {
+				launch, _, worker := l.launchWithNeighbour(c.instance)
+				if _, err := l.a.Tasks.Writer.Change(t.Context(), launch.GetTaskId(), machine.Command{Event: c.event}); err != nil {
+					t.Fatal(err)
+				}
+				if time.Sleep(2 * time.Second); len(worker.Revoked) == 0 {
+					t.Error("the session stays open")
+				}
+			})
+		})
+	}
+}

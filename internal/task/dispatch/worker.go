@@ -84,6 +84,7 @@ type Worker struct {
 	taskBacklog      taskBacklog
 	turns            workspaceTurns
 	declinedSuspect  bool // a suspect may be queued because the worker runs another
+	retired          bool // its token is no longer valid, so it gets no further work
 	left             bool
 	host             *hostRoom // nil unless it has reported as a host
 	trials           trials
@@ -329,7 +330,7 @@ func (w *Worker) rank(calls bool) int {
 func (w *Worker) room(mode store.TaskMode, l lane) int {
 	c := &w.lanes[l]
 	switch {
-	case w.paused(), w.silent && mode == store.TaskPool, l == laneTasks && w.draining.Load():
+	case w.retired, w.paused(), w.silent && mode == store.TaskPool, l == laneTasks && w.draining.Load():
 		return 0
 	case l == laneLaunches && w.host != nil:
 		return min(c.limit-c.used, w.host.Free+w.host.Idle-w.host.given)
