@@ -66,6 +66,19 @@ func (b *fixture) wantKey(key string, want bool) {
 	}
 }
 
+func concurrentLookupsFindTheirOwnKeys(_ *testing.T, b *fixture) {
+	b.completeWithKeys("kept")
+	b.wantAfterExpiry(10, keepKeys)
+	b.createTask(sharing(11, "open", "held"))
+	var lookups []func()
+	for range rounds {
+		for key, want := range map[string]bool{"kept": true, "held": true, "unused": false} {
+			lookups = append(lookups, func() { b.wantKey(key, want) })
+		}
+	}
+	together(lookups...)
+}
+
 func keptKeysGoWithTheirWorkspace(t *testing.T, b *fixture) {
 	_, _, err := b.s.CreateWorkspace(t.Context(), "w", "operator")
 	b.succeeds(err)

@@ -38,6 +38,7 @@ var taskTests = []test{
 	{"SharedKeys", sharedKeys},
 	{"SharedKeyOutlastsItsCompletedTask", sharedKeyOutlastsItsCompletedTask},
 	{"KeptKeysGoWithTheirWorkspace", keptKeysGoWithTheirWorkspace},
+	{"ConcurrentLookupsFindTheirOwnKeys", concurrentLookupsFindTheirOwnKeys},
 	{"RetriesDuringTheExpiryFindTheirKeys", retriesDuringTheExpiryFindTheirKeys},
 	{"SharedKeysInConcurrentGroups", sharedKeysInConcurrentGroups},
 	{"PrivateReports", privateReports},

@@ -157,6 +157,7 @@ const gatherSessions = 16
 func New(db DB, o Options) *Tables {
 	t := &Tables{db: db, o: o}
 	t.lookups.byID.run, t.lookups.byKey.run, t.lookups.children.run = t.tasksByID, t.tasksByKey, t.countTrees
+	t.lookups.heldKeys.run = t.heldKeys
 	t.beginnings = batch.NewCalls(gatherSessions, t.beginAll)
 	t.commits = batch.NewCalls(gatherSessions, t.commitAll)
 	t.learnings = batch.NewCalls(gatherSessions, t.learnAll)

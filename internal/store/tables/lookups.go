@@ -7,11 +7,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// lookups are the reads that each child of a call needs. On PostgreSQL, concurrent ones share a round trip.
+// lookups are the reads that each child of a call needs, or each task with a key. On PostgreSQL, concurrent ones share a round trip.
 type lookups struct {
 	byID     sharedRead[string, store.Task]
 	byKey    sharedRead[taskKey, store.Task]
 	children sharedRead[treeQuery, int]
+	heldKeys sharedRead[string, struct{}]
 }
 
 // taskKey is the scope and the value of an idempotency key.

@@ -15,7 +15,6 @@ import (
 const (
 	withSharedKey = `where shared_key = $1 and shared_key <> ''`
 	selectKeptKey = `select task_id, workspace, ended_at, spec from task_keys where shared_key = $1`
-	selectHeldKey = `select 1 from tasks ` + withSharedKey + ` union all select 1 from task_keys where shared_key = $1`
 
 	expireKeptKeys = `delete from task_keys where shared_key in (select shared_key from task_keys where ended_at < $1 order by ended_at limit $2)`
 	purgedKeptKeys = `delete from task_keys where shared_key in (select shared_key from task_keys where workspace = $1 limit $2)
@@ -26,6 +25,12 @@ const (
 
 var selectBySharedKey = selectTasks + withSharedKey
 
+var selectHeldKeys = &Bulk{
+	Row: `select shared_key from tasks ` + withSharedKey + ` union all select shared_key from task_keys where shared_key = $1`,
+	Rows: `select n.key from unnest($1::text[]) as n (key), lateral (select from tasks where shared_key = n.key and shared_key <> ''
+		union all select from task_keys where shared_key = n.key limit 1) as held`,
+}
+
 var keepKeys = &Bulk{
 	Row:  insertKeptKey + `values ($1, $2, $3, $4, $5)`,
 	Rows: insertKeptKey + `select * from unnest($1::text[], $2::text[], $3::text[], $4::bigint[], $5::text[])`,
@@ -33,8 +38,24 @@ var keepKeys = &Bulk{
 
 // HasSharedKey implements [store.TaskKeys].
 func (t *Tables) HasSharedKey(ctx context.Context, key string) (bool, error) {
-	var one int64
-	return t.readRow(ctx, "look up the key of a task", selectHeldKey, []any{key}, &one)
+	if err := checkTexts(key); err != nil { // it must not fail the statement of other readers
+		return false, err
+	}
+	_, held, err := t.lookups.heldKeys.get(ctx, key)
+	return held, err
+}
+
+func (t *Tables) heldKeys(ctx context.Context, keys []string) (held map[string]struct{}, err error) {
+	held = map[string]struct{}{}
+	err = t.db.Read(ctx, "look up the key of a task", func(r Reader) error {
+		return t.readByKey(r, Step{Bulk: selectHeldKeys, N: len(keys), Args: []any{keys}, Row: func(scan Scan) error {
+			var key string
+			err := scan(&key)
+			held[key] = struct{}{}
+			return err
+		}})
+	})
+	return held, err
 }
 
 // taskBySharedKey reads in the order in which an expiry moves a key, so it cannot miss one.
