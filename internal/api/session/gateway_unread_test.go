@@ -5,6 +5,7 @@ package session_test
 import (
 	"context"
 	"crypto/rand"
+	"fmt"
 	"runtime"
 	"strconv"
 	"testing"
@@ -19,6 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 type rawStream = grpc.BidiStreamingClient[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage]
@@ -126,10 +128,14 @@ func TestUnreadDeliveriesHoldOnlyTheirCallersShare(t *testing.T) {
 	s.sendLarge("ag::w::other::2")
 	gatewaytest.MustDial(t, s.Addr, s.AgentToken("w", "other"), gatewaytest.AgentInit("w", "other", "2")).Message()
 	// The shares take 10 MiB. The rest is for the sessions, their clients and the log.
-	held := liveHeapMiB() - before
-	if t.Logf("%d stalled agents hold %d MiB", agents, held); held > 40 {
-		t.Error("want at most 40 MiB")
-	}
+	// A sample also counts what is allocated during the collection. When a share gains room, every waiting
+	// session reads its entry from the log, and all but one drop it again. So the heap must first settle.
+	testwait.Succeeds(t, func() error {
+		if held := liveHeapMiB() - before; held > 40 {
+			return fmt.Errorf("%d stalled agents hold %d MiB; want at most 40", agents, held)
+		}
+		return nil
+	})
 	var readers errgroup.Group
 	for _, st := range streams {
 		readers.Go(func() error { return s.readLarge(st, each) })
