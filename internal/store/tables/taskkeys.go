@@ -9,12 +9,18 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// The table task_keys has the shared keys of deleted tasks. A trigger skips the insert of a task with such a key, so a
-// new task needs no read.
+// The table task_keys has the shared keys of deleted tasks. The insert of a task with such a key does nothing, so a
+// new task needs no read. SQLite has a trigger for that, and PostgreSQL the condition hasFreeKey, which costs less.
 
 const (
 	withSharedKey = `where shared_key = $1 and shared_key <> ''`
 	selectKeptKey = `select task_id, workspace, ended_at, spec from task_keys where shared_key = $1`
+
+	// hasFreeKey is a condition for a new task n. It also looks for a task with the key, which a concurrent expiry may
+	// move to task_keys: the unique index would wait for that expiry, and then admit n. PostgreSQL could run
+	// "not exists" by hashing a whole table, so the subqueries are scalar.
+	hasFreeKey = `(n.shared_key = '' or coalesce((select false from task_keys where shared_key = n.shared_key),
+		(select false from tasks where shared_key = n.shared_key and shared_key <> ''), true))`
 
 	expireKeptKeys = `delete from task_keys where shared_key in (select shared_key from task_keys where ended_at < $1 order by ended_at limit $2)`
 	purgedKeptKeys = `delete from task_keys where shared_key in (select shared_key from task_keys where workspace = $1 limit $2)

@@ -26,7 +26,7 @@ func updateTasksFrom(parameter string) string {
 
 var insertTasks = &Bulk{
 	Row:  insertTaskInto + `values (` + listed(taskColumns, "$%[2]d", 1) + `, 0) on conflict do nothing`,
-	Rows: insertTaskInto + `select *, 0 from unnest($1::task_insert_v5[]) on conflict do nothing returning id`,
+	Rows: insertTaskInto + `select *, 0 from unnest($1::task_insert_v5[]) as n where ` + hasFreeKey + ` on conflict do nothing returning id`,
 	Echo: true,
 }
 
