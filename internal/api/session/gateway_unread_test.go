@@ -128,8 +128,8 @@ func TestUnreadDeliveriesHoldOnlyTheirCallersShare(t *testing.T) {
 	s.sendLarge("ag::w::other::2")
 	gatewaytest.MustDial(t, s.Addr, s.AgentToken("w", "other"), gatewaytest.AgentInit("w", "other", "2")).Message()
 	// The shares take 10 MiB. The rest is for the sessions, their clients and the log.
-	// A sample also counts what is allocated during the collection. When a share gains room, every waiting
-	// session reads its entry from the log, and all but one drop it again. So the heap must first settle.
+	// A sample also counts what the gateway allocates during the collection, such as the entries that a session
+	// reads from the log and drops again. A held frame stays until its agent reads, so it shows in every sample.
 	testwait.Succeeds(t, func() error {
 		if held := liveHeapMiB() - before; held > 40 {
 			return fmt.Errorf("%d stalled agents hold %d MiB; want at most 40", agents, held)
