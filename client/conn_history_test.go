@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"log/slog"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -84,4 +85,28 @@ func TestAResultOfAnEarlierHistoryIsVoid(t *testing.T) {
 			})
 		}
 	}
+}
+
+// The restored store may lack the message, so no redelivery would take its ack.
+func TestACloseAwaitsNoUnsentAckOfAnEarlierHistory(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		var logged strings.Builder
+		o := g.options()
+		o.Logger = slog.New(slog.NewTextHandler(&logged, nil))
+		c, p := g.connect(o, func() *peer { return g.welcomeTo("a") })
+		p.deliver(1, "m", "")
+		m, err := c.Receive(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		g.cut()
+		synctest.Wait()
+		m.Ack()
+		p = g.welcomeTo("b")
+		synctest.Wait()
+		g.close(c, p)
+		if strings.Contains(logged.String(), "unsent acks") {
+			t.Errorf("the log is:\n%s", &logged)
+		}
+	})
 }
