@@ -11,6 +11,8 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
+	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -83,5 +85,31 @@ func TestRequesterLearnsOfADropAfterItsReconnect(t *testing.T) {
 		g.Start()
 		now(t).within(time.Minute, "the end of the request", ended.has(1))
 		wantDropped(t, ended.all()[0], "no such order")
+	})
+}
+
+// A tracked request would report its drop too, but its receipt and its votes cost messages between the gateways.
+func TestAnsweredRequestIsNotTrackedAndCostsNoRecord(t *testing.T) {
+	inWorldWith(t, world.Options{Gateways: 2, Settings: map[string]string{"streams.partitions": "1"}}, func(t *testing.T, w *world.World) {
+		responder := w.Host("responder").MustConnect(client.Options{Identity: agent("responder"), Handler: func(ctx context.Context, m *client.Message) error {
+			_, err := m.Reply(ctx, nil)
+			return err
+		}}, w.Gateways[0])
+		requester := w.Host("requester").MustConnect(client.Options{Identity: agent("requester")}, w.Gateways[1])
+		_, err := requester.Request(t.Context(), responder.Address(), nil)
+		check(t, err)
+		time.Sleep(tick)
+		records, tracked := 0, false
+		for _, entry := range w.Log.Entries(0) {
+			for it := streams.Open(entry.Data); it.Next(); {
+				var v envelope.View
+				check(t, v.Parse(it.Bytes()))
+				if topic := string(v.Topic); topic == requester.Address() || topic == responder.Address() {
+					records, tracked = records+1, tracked || v.Tracking != 0
+				}
+			}
+		}
+		wantEqual(t, "the records of a request and its reply", records, 2)
+		wantEqual(t, "one of them is tracked", tracked, false)
 	})
 }

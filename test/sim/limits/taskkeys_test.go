@@ -38,6 +38,31 @@ func TestMessageThatReusesAnIDTomorrowGetsItsOwnTask(t *testing.T) {
 	})
 }
 
+// Their numbers alone would give each run's first task the same key.
+func TestTasksThatDifferOnlyInTheirMetadataKeepTheirKeysInAnyOrder(t *testing.T) {
+	inWorld(t, 1, func(t *testing.T, w *world.World) {
+		var tasks inbox[string]
+		c := w.Host("app").MustConnect(client.Options{Identity: agent("app"), Handler: func(ctx context.Context, m *client.Message) error {
+			for _, part := range []int{m.Attempt, 3 - m.Attempt} {
+				id, err := m.Client().CreateTask(ctx, client.TaskSpec{Pool: "absent", Metadata: map[string]string{"part": fmt.Sprint(part)}})
+				if tasks.add(id); err != nil {
+					return err
+				}
+			}
+			if m.Attempt == 1 {
+				return errors.New("the first run fails")
+			}
+			return nil
+		}})
+		_, err := c.Send(t.Context(), c.Address(), nil)
+		check(t, err)
+		time.Sleep(5 * time.Second)
+		if got := tasks.all(); len(got) != 4 || got[0] != got[3] || got[1] != got[2] || got[0] == got[1] {
+			t.Errorf("the parts 1, 2, 2 and 1 have the tasks %q", got)
+		}
+	})
+}
+
 func TestLoopWithoutAHandlerMayPutAClockIntoThePayload(t *testing.T) {
 	inWorld(t, 1, func(t *testing.T, w *world.World) {
 		c := w.Host("app").MustConnect(client.Options{Identity: agent("app")})

@@ -4,8 +4,11 @@ import { create } from "@bufbuild/protobuf";
 import { Code, ConnectError } from "@connectrpc/connect";
 import { StoredMessageSchema } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
 import { CallSchema } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
+import { OverviewResponseSchema } from "@aether-gateway/sdk/gen/aether/admin/v1/console_pb";
+import { TotalsResponseSchema } from "@aether-gateway/sdk/gen/aether/admin/v1/totals_pb";
 import { explain } from "../src/calltree.ts";
 import { maxPoints, points } from "../src/chart.tsx";
+import { Failing } from "../src/failing.tsx";
 import { follow } from "../src/poll.ts";
 import { maxBytes, maxMessages, preview, Shown, startable, watchedOf } from "../src/tail.tsx";
 import { completion } from "../src/reports.tsx";
@@ -35,6 +38,13 @@ test("how far a task is", () => {
   assert.equal(completion({ status: "running" }, { completion: 7 }), 1);
   assert.equal(completion({ status: "running" }, { completion: Number.NaN }), undefined);
   assert.equal(completion({ status: "completed" }, undefined), 1);
+});
+
+test("a slow delivery shows its failed tries", () => {
+  const slowDeliveries = [{ address: "a", openMs: 9000n, failedTries: 3 }, { address: "b", openMs: 8000n }];
+  const panel = Failing({ overview: create(OverviewResponseSchema, { gateways: [{ slowDeliveries }] }), totals: create(TotalsResponseSchema) });
+  const rows: { problem: string }[] = panel?.props.children.props.rows;
+  assert.deepEqual(rows.map((row) => row.problem), ["a message open for 9 s, after 3 failed tries", "a message open for 8 s"]);
 });
 
 test("a line stays in its box", () => {
