@@ -4,6 +4,7 @@ package conformance
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"reflect"
 	"runtime"
@@ -45,6 +46,15 @@ func inGo(file, name string) map[string]ownTest {
 	return map[string]ownTest{golang: {"client/" + file + "_test.go", name}}
 }
 
+// inEachSuite is for a scenario that needs a scripted gateway, a virtual clock or the environment of its own process.
+// Each file is a module's name, as for [inGo] and [inPython].
+func inEachSuite(goTest, pythonTest, typescriptTest ownTest) map[string]ownTest {
+	tests := map[string]ownTest{typescript: {"web/sdk/test/" + typescriptTest.file + ".test.ts", typescriptTest.name}}
+	maps.Copy(tests, inGo(goTest.file, goTest.name))
+	maps.Copy(tests, inPython(pythonTest.file, pythonTest.name))
+	return tests
+}
+
 // The limits of scaledDown.
 const (
 	openCalls = 100
@@ -65,12 +75,27 @@ var scenarios = []scenario{
 	{run: failover, shows: "Failover to another gateway"},
 	{run: restoredGateway, shows: "After a restore, finished and running messages run again, in order; a restart repeats none"},
 	{run: restoredTask, shows: "After a restore, a task that had ended is open again"},
+	{shows: "A gateway that names no history repeats no finished message", inOwnSuite: inEachSuite(
+		ownTest{"conn_history", "TestOnlyAnotherHistoryRepeatsAFinishedMessage"},
+		ownTest{"history", "only_another_history_repeats_a_finished_message"},
+		ownTest{"history", "only another history repeats a finished message"},
+	)},
 	{run: proxyErrors, shows: "A proxy's errors at a reconnect are retried"},
 	{run: rejectedReconnect, shows: "The gateway's rejection of a reconnect ends the client"},
 	{run: tokenRenewal, shows: "Token renewal"},
 	{run: throttling, shows: "Throttled sends wait and keep their order", own: true, settings: []string{"AETHER_RATE_MESSAGES=20"}},
 	{run: resultsWaitForPosts, shows: "An ack, and the result of a task, a call or a step, wait for the handler's throttled posts", own: true, settings: []string{"AETHER_RATE_MESSAGES=20"}},
 	{run: failedPosts, shows: "A post that fails makes its handler or step fail, and no other"},
+	{shows: "The next handler does not wait for the posts of the last one", inOwnSuite: inEachSuite(
+		ownTest{"message_posts", "TestAnAckWaitsForItsPostsButTheNextHandlerDoesNot"},
+		ownTest{"posts", "an_ack_waits_for_its_posts_and_the_next_handler_does_not"},
+		ownTest{"posts", "ack waits for its posts, and the next handler does not"},
+	)},
+	{shows: "A client with a handler waits for the log, unless it is a user's or has turned that off", inOwnSuite: inEachSuite(
+		ownTest{"message_outage", "TestAClientWithAHandlerWaitsForTheLog"},
+		ownTest{"posts", "a_client_with_a_handler_waits_for_the_log"},
+		ownTest{"outage", "an agent with a handler of messages"},
+	)},
 	{run: usersRecoverBroadcasts, shows: "A user gets the broadcasts that she has missed during a reconnect"},
 	{run: creationOrder, shows: "Many or large tasks that are created without waiting keep their order", inOwnSuite: inGo("task_window", "TestCreationsStayInOrderBelowTheGatewaysBounds")},
 	{run: throttledCreationOrder, shows: "Tasks keep that order when the gateway throttles them", own: true, settings: []string{"AETHER_RATE_MESSAGES=100"}, inOwnSuite: inGo("task_window", "TestCreationsAreRetriedInOrder")},
@@ -141,6 +166,16 @@ var scenarios = []scenario{
 	{run: keys, shows: "Key-value store"},
 	{run: checkpoints, shows: "Checkpoints"},
 	{run: orchestration, shows: "Orchestrators, which launch workers", lacking: []string{typescript}},
+	{shows: "A launched worker tells its launcher which process to stop first", inOwnSuite: inEachSuite(
+		ownTest{"conn_pidfile", "TestAWorkerTellsItsLauncherWhichProcessUsesTheTaskToken"},
+		ownTest{"run", "a_stop_lets_the_subprocess_of_a_handler_behind_a_script_finish"},
+		ownTest{"launch", "tells its launcher which process uses the task token"},
+	)},
+	{shows: "A program that names its identity reads the gateway's address and its token from the environment", inOwnSuite: inEachSuite(
+		ownTest{"conn_environment", "TestAProgramThatNamesItsIdentityReadsTheEnvironment"},
+		ownTest{"connect", "environment_supplies_address_and_api_key"},
+		ownTest{"launch", "a program that names its identity reads the environment"},
+	)},
 
 	{run: callOutputs, shows: "Calls: streamed text, named outputs and data"},
 	{run: callAttempts, shows: "Failed calls; a retry voids the earlier output"},
