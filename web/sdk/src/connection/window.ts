@@ -30,7 +30,7 @@ export class CreationWindow {
     return new Promise((resolve: () => void): void => {
       place.admitted = false;
       place.turn = resolve;
-      this.#admit();
+      this.#admit(place);
     });
   }
 
@@ -39,7 +39,8 @@ export class CreationWindow {
     this.#admit();
   }
 
-  #admit(): void {
+  /** `asking` does not await its turn yet. The later creations get theirs in a microtask, or they would resume before it. */
+  #admit(asking?: Place): void {
     let bytes: number = 0;
     let follows: string = "";
     for (const place of this.#places) {
@@ -47,6 +48,10 @@ export class CreationWindow {
         if (!place.turn || (bytes > 0 && bytes + place.bytes > maxBytes)) return;
         place.turn();
         Object.assign(place, { turn: undefined, admitted: true, follows });
+      }
+      if (place === asking) {
+        queueMicrotask((): void => this.#admit());
+        return;
       }
       bytes += place.bytes;
       follows = place.key;
