@@ -34,7 +34,7 @@ class Place:
     async def await_turn(self) -> None:
         """Waits until the next try may be written."""
         turn = self.turn = asyncio.get_running_loop().create_future()
-        self._window.admit()
+        self._window.admit(asking=self)
         # Earlier callers may have their turns, and not have run yet.
         await (asyncio.sleep(0) if turn.done() else turn)
 
@@ -69,7 +69,7 @@ class Window:
             place.left, place.previous = True, None
             self.admit()
 
-    def admit(self) -> None:
+    def admit(self, asking: Place | None = None) -> None:
         while self._waiting:
             place = self._waiting[0]
             if place.turn is None or place.turn.cancelled():
@@ -80,6 +80,10 @@ class Window:
             self._used += place.units
             place.turn.set_result(None)
             place.turn, place.admitted = None, True
+            if place is asking and self._waiting:
+                # It does not await its turn yet, so the later ones would resume before it.
+                asyncio.get_running_loop().call_soon(self.admit)
+                return
 
     def requeue(self, place: Place) -> None:
         self._withdraw(place)
