@@ -252,8 +252,9 @@ func (cm *committer) swap(ctx context.Context, next record) (mayBeStored bool, _
 		notify(cm.grown)
 	}
 	cm.unsent = next.Outbox
-	if history := cm.client.Session().History; history != cm.history { // the write has replaced a restored outbox
-		cm.history, cm.unsent = history, slices.Concat(cm.record.Outbox, next.Outbox)
+	// The write may have replaced a restored record. That restore has undone the sends of its outbox, and any later batch.
+	if history := cm.client.Session().History; history != cm.history {
+		cm.history, cm.unsent, cm.archive = history, slices.Concat(cm.record.Outbox, next.Outbox), nil
 	}
 	cm.stored, cm.record = value, next
 	return true, nil

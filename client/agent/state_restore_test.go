@@ -49,3 +49,20 @@ func TestARestoreThatKeepsTheRecordRepeatsItsOutbox(t *testing.T) {
 		})
 	}
 }
+
+func TestABatchThatARestoreHasUndoneIsStoredAgain(t *testing.T) {
+	inScene(t, func(s *scene) {
+		s.fillRecord(agentsKey)
+		s.start(newBank().Agent, func(o *client.Options) { o.MinBackoff, o.MaxBackoff = time.Millisecond, 100*time.Millisecond })
+		restore := s.backUp()
+		mend := s.failWith("write", fault{code: client.CodeInternal})
+		waiting := s.send("deposit", 1, withKey("257"))
+		time.Sleep(settled)
+		s.want("the batches before the restore", len(s.batches()), 1)
+		restore(0)
+		mend()
+		s.want("the message whose write has waited", s.await(waiting), "acked")
+		s.charge(258, 258)
+		s.want("a key that the record has dropped since", s.repeat(2), "[2]")
+	})
+}
