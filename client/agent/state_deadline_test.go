@@ -207,6 +207,28 @@ func TestOnlyGrowthDuringItsOwnWaitEndsTheWaitOfATimerButNotOfADeadline(t *testi
 	})
 }
 
+func TestATimerWithoutAHandlerKeepsWaitingWhileTheStateGrows(t *testing.T) {
+	inScene(t, func(s *scene) {
+		former := newShop()
+		former.state.OnTimer("retired", func(context.Context, *accountTx) error { return nil })
+		p := s.start(former.Agent)
+		s.request("alarm", alarm{"retired", time.Second})
+		s.stop(p)
+		s.send("slow", none{})
+		s.send("slow", none{})
+		s.send("grow", 300<<10)
+		s.send("slow", none{})
+		s.send("slow", none{})
+		last := s.send("slow", none{})
+		s.start(newShop().Agent)
+		time.Sleep(45 * time.Second)
+		s.want("the log during the backlog", &s.log, "")
+		s.want("the last message", s.await(last), "acked")
+		time.Sleep(2 * time.Second)
+		s.wantText("the log", &s.log, "no handler takes the timer")
+	})
+}
+
 func TestABatcherEmptiesItsStateDuringABacklogThatWouldFillIt(t *testing.T) {
 	const lines, size = 40, 32 << 10
 	for _, f := range []fault{{}, {silent: true}} {

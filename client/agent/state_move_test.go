@@ -39,6 +39,19 @@ func TestAReleaseThatAddsForUserMovesTheStateWithItsTimersKeysAndOutbox(t *testi
 	})
 }
 
+func TestAMoveTakesAllBatches(t *testing.T) {
+	inScene(t, func(s *scene) {
+		s.fillRecord(agentsKey)
+		p := s.start(newBank().Agent)
+		s.charge(257, 257)
+		s.stop(p)
+		first := s.batches()[0]
+		s.store(first+"0", s.stored(first))
+		s.start(newUsersBank())
+		s.want("the batches in the user's scope, and all", []int{strings.Count(fmt.Sprint(s.batches()), usersScope), len(s.batches())}, "[2 2]")
+	})
+}
+
 func TestNoFaultOfAnyStepOfAMoveLosesAnything(t *testing.T) {
 	run := func(faulty int, f fault) (steps int) {
 		inScene(t, func(s *scene) {
@@ -145,7 +158,9 @@ func TestAMoveThatCannotSucceedChangesNothing(t *testing.T) {
 	inUsersScope := func(_ string, f *upstream) bool { return f.GetKvOp().GetUserId() != "" }
 	for stored, cause := range map[string]string{
 		record:                       string(client.CodePermissionDenied),
+		`{"version":2}`:              "needs a newer SDK",
 		`{"version":3,"user":"ann"}`: "needs a newer SDK",
+		`{"version":3,"user":"ann","moving":{"version":1}}`: "needs a newer SDK",
 		`{"version":2,"user":"ann","moving":{"version":3}}`: "needs a newer SDK",
 	} {
 		inScene(t, func(s *scene) {

@@ -106,7 +106,11 @@ func newSpreader() *bank {
 	return b
 }
 
-const bob = "ag::w::account::bob"
+const (
+	bob = "ag::w::account::bob"
+	// everyAgent is a broadcast, which the agent skips if it takes a failure for a refusal.
+	everyAgent = "ga::w"
+)
 
 func isSendTo(address string) func(string, *upstream) bool {
 	return func(_ string, f *upstream) bool { return f.GetSend().GetTargetTopic() == address }
@@ -148,7 +152,7 @@ func TestASendWithoutAReceiptIsNeitherSkippedNorCleared(t *testing.T) {
 		inScene(t, func(s *scene) {
 			p := s.start(newSpreader().Agent)
 			s.failOnce("send", fault{silent: true})
-			spread := s.send("spread", []string{sender, sender})
+			spread := s.send("spread", []string{everyAgent, everyAgent})
 			time.Sleep(settled)
 			end(s, p)
 			s.start(newSpreader().Agent)
@@ -177,7 +181,7 @@ func TestClearingTheOutboxIsRetriedUnlessAnotherProcessHasWritten(t *testing.T) 
 func (s *scene) leaveOutbox() {
 	s.failOnce("send", fault{crash: true})
 	s.start(newSpreader().Agent)
-	s.broadcast("spread", []string{sender})
+	s.broadcast("spread", []string{everyAgent})
 	time.Sleep(settled)
 }
 

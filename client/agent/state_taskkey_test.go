@@ -75,3 +75,30 @@ func TestATimerThatIsRetriedCreatesNoFurtherTaskAndItsOwnTasksKeepNoKey(t *testi
 		s.want("the tasks", s.keyKinds(), "[aether.timer:drawn import:work import:work import:work aether.timer:drawn]")
 	})
 }
+
+func TestAGoroutineThatOutlivesItsHandlerGetsNoAutomaticKey(t *testing.T) {
+	inScene(t, func(s *scene) {
+		b := newBank()
+		b.state.OnTimer("import", func(ctx context.Context, tx *accountTx) error {
+			createLater(ctx, s, tx.Client())
+			return nil
+		})
+		agent.OnTx(b.state, "import", func(ctx context.Context, tx *accountTx, _ none) (none, error) {
+			createLater(ctx, s, tx.Client())
+			tx.SetTimer("import", time.Now().Add(time.Minute))
+			return none{}, nil
+		})
+		s.start(b.Agent)
+		s.request("import", none{})
+		time.Sleep(2 * time.Minute)
+		s.want("the tasks", s.keyKinds(), "[aether.timer:drawn import:drawn import:drawn]")
+	})
+}
+
+// createLater creates a task without a key after a second.
+func createLater(ctx context.Context, s *scene, c *client.Client) {
+	time.AfterFunc(time.Second, func() {
+		_, err := agent.CreateTask(context.WithoutCancel(ctx), c, client.TaskSpec{Pool: "worker", Type: "import"}, none{})
+		s.want("the error", err, nil)
+	})
+}

@@ -205,6 +205,23 @@ func TestAnOlderTypeKeepsTheFieldsOfANewerOne(t *testing.T) {
 	}
 }
 
+func TestAHandlerCanChangeAnElementThatAnArrayHasGained(t *testing.T) {
+	type seat struct {
+		ID    int
+		Taken bool
+	}
+	inScene(t, func(s *scene) {
+		s.store(agentsKey, `{"version":1,"state":[{"ID":1,"n":1}]}`)
+		a := agent.New()
+		agent.OnTx(agent.NewState[[2]seat](a), "take", func(_ context.Context, tx *agent.Tx[[2]seat], _ none) (none, error) {
+			tx.State[1].Taken = true
+			return none{}, nil
+		})
+		s.start(a)
+		s.want("the reply and the state", s.request("take", none{})+s.part("state"), `{}[{"ID":1,"Taken":false,"n":1},{"ID":0,"Taken":true}]`)
+	})
+}
+
 func TestUnknownFieldsKeepTheirDigitsAndTheKeyAlive(t *testing.T) {
 	inScene(t, func(s *scene) {
 		const state = `{"due":9007199254740993,"rate":0.10}`
@@ -218,9 +235,9 @@ func TestTheLogNamesEachListWhoseElementsCannotBeToldApartOnce(t *testing.T) {
 		ID   *int
 		Done bool
 	}
-	type lists struct{ Equal, Unsure, Trimmed, Known, Named, Replaced, Unnamed []item }
+	type lists struct{ Equal, Unsure, Trimmed, Known, Named, Replaced, Unnamed, Numbered []item }
 	const state = `{"Equal":[{"n":1},{"n":1}],"Unsure":[{"n":1},{"n":2}],"Trimmed":[{"n":1,"Done":true},{}],"Known":[{},{"Done":true,"n":1}],` +
-		`"Named":[{"ID":1,"n":1}],"Replaced":[{"ID":1,"n":1}],"Unnamed":[{"ID":null,"n":"secret"}]}`
+		`"Named":[{"ID":1,"n":1}],"Replaced":[{"ID":1,"n":1}],"Unnamed":[{"ID":null,"n":"secret"}],"Numbered":[{"n":1}]}`
 	inScene(t, func(s *scene) {
 		for range 2 { // as a host does, each time with a new State
 			a := agent.New()
@@ -228,6 +245,7 @@ func TestTheLogNamesEachListWhoseElementsCannotBeToldApartOnce(t *testing.T) {
 				l := &tx.State
 				l.Equal, l.Unsure, l.Trimmed = l.Equal[1:], l.Unsure[1:], l.Trimmed[1:]
 				l.Known[0].ID, l.Named[0].Done, l.Replaced[0].ID, l.Unnamed[0].Done = new(1), true, new(2), true
+				l.Numbered[0].ID = new(1)
 				return none{}, nil
 			})
 			s.store(agentsKey, `{"version":1,"state":`+state+`}`)
@@ -235,8 +253,8 @@ func TestTheLogNamesEachListWhoseElementsCannotBeToldApartOnce(t *testing.T) {
 			s.request("change", none{})
 			s.stop(p)
 		}
-		counts := []int{len(s.log.all()), s.log.count("field=Unsure"), s.log.count("field=Unnamed"), s.log.count("secret")}
-		s.want("lines, lines of each list, and values", counts, "[2 1 1 0]")
+		counts := []int{len(s.log.all()), s.log.count("field=Unsure"), s.log.count("field=Unnamed"), s.log.count("field=Numbered"), s.log.count("secret")}
+		s.want("lines, lines of each list, and values", counts, "[3 1 1 1 0]")
 		s.wantText("an id in capitals", s.part("state"), `"Named":[{"Done":true,"ID":1,"n":1}]`)
 	})
 }
