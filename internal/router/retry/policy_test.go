@@ -133,3 +133,11 @@ func TestUnhandledJobUsesNoAttemptTwentyTimes(t *testing.T) {
 	quick.Fail(&r, retry.Nack{Unhandled: true, DeadLetter: true}, time.UnixMilli(0))
 	want(t, "the counts of a dead letter", [2]int{r.Unhandled, r.Nacks}, [2]int{0, 1})
 }
+
+func TestEachTryThatAConsumerReportsUsesAnAttempt(t *testing.T) {
+	t.Parallel()
+	r := store.Retry{Nacks: 1}
+	retry.Default.Fail(&r, retry.Nack{Tries: 19}, time.UnixMilli(0))
+	want(t, "the failed attempts", retry.Failed(&r), 20)
+	want(t, "exhausted", retry.Default.Exhausted(&r), true)
+}
