@@ -99,20 +99,32 @@ func (q *Queue) addDuringImport(group []*pending) error {
 	if err != nil {
 		return err
 	}
-	if !final {
-		q.stream.appendLetters(q.ctx, group)
-		// The last import begins after the finalisation, so it misses the group only if that has happened meanwhile.
-		// An error would make the callers append their dead letters a second time.
-		final, err = q.isFinal(q.ctx)
-		for failures := 0; err != nil && delay.Sleep(q.ctx, delay.Backoff(failures)); failures++ {
-			final, err = q.isFinal(q.ctx)
-		}
-		if !final {
-			signal(q.wakeImport)
-			return err
-		}
+	if final {
+		return q.addAfterImport(group)
 	}
-	_, err = q.catchUp(q.ctx, 0)
+	q.stream.appendLetters(q.ctx, group)
+	// An error would make the callers append their dead letters a second time.
+	err = q.ensureImport(group)
+	for failures := 0; err != nil && delay.Sleep(q.ctx, delay.Backoff(failures)); failures++ {
+		err = q.ensureImport(group)
+	}
+	return err
+}
+
+// ensureImport makes sure that a group which the stream has stored reaches the table. The last import begins after the
+// finalisation, so it misses the group only if that has happened meanwhile.
+func (q *Queue) ensureImport(group []*pending) error {
+	final, err := q.isFinal(q.ctx)
+	if final {
+		return q.addAfterImport(group)
+	}
+	signal(q.wakeImport)
+	return err
+}
+
+// addAfterImport completes the import, and stores a group in the table.
+func (q *Queue) addAfterImport(group []*pending) error {
+	err := q.Import(q.ctx)
 	if err != nil {
 		return err
 	}

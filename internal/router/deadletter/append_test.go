@@ -127,6 +127,34 @@ func TestDeadLetterThatMeetsTheFinalisationIsStoredOnce(t *testing.T) {
 	})
 }
 
+// finalizeDuringAWrite holds back the stream's writes for a second, and then finalises the upgrade.
+func finalizeDuringAWrite(w *world, _ *gateway) {
+	w.log.Stall(true)
+	time.AfterFunc(time.Second, func() {
+		w.finalize()
+		w.log.Stall(false)
+	})
+}
+
+func TestDeadLetterThatMeetsTheFinalisationAndAFailureIsStoredOnce(t *testing.T) {
+	failEachCall(t, finalizeDuringAWrite, func(_ *world, g *gateway) error {
+		return <-g.append(plain("m"), deadletter.Failure{})
+	}, func(w *world, g *gateway) { w.want("the dead letters", g.listed(), []string{"m"}) })
+}
+
+func TestDeadLetterThatFailsAtTheFinalisationIsStoredOnlyByItsRetry(t *testing.T) {
+	inVirtualTime(t, func(w *world, g *gateway) {
+		w.store.SetFault(storetest.Only("RequireFinal", func(_ string, run func() error) error {
+			defer w.finalize()
+			return run()
+		}))
+		huge := plain("huge", sized(streams.MaxEnvelopeBytes))
+		w.wantError(<-g.append(huge, deadletter.Failure{}), streams.ErrTooLarge)
+		w.must(<-g.append(huge, deadletter.Failure{}))
+		w.want("the dead letters", g.listed(), []string{"huge"})
+	})
+}
+
 func TestEachFailureOfTheStoreLeavesOneDeadLetterAfterARetry(t *testing.T) {
 	for _, final := range []bool{false, true} {
 		failEachCall(t, func(w *world, _ *gateway) { w.store.SetFinal(final) }, func(w *world, g *gateway) error {
