@@ -52,7 +52,7 @@ func letterOf(v *envelope.View, f Failure, atMS int64) store.DeadLetter {
 	to, _ := address.Parse(l.Topic) // the zero address has no workspace
 	l.Workspace = cmp.Or(to.Workspace(), storable(string(v.Workspace)))
 	l.Sender, l.Receiver = userOf(l.Source), userOf(l.Topic)
-	if l.Sender == "" && l.Source == l.Topic { // the erasure of an agent's state covers its messages to itself
+	if l.Source == l.Topic { // the erasure of an agent's state covers its messages to itself
 		l.Sender = l.Source
 	}
 	l.Digest = digestOf(&l, v.Origin, v.Seq)
