@@ -159,7 +159,10 @@ func TestEachFailureOfTheStoreLeavesOneDeadLetterAfterARetry(t *testing.T) {
 	for _, final := range []bool{false, true} {
 		failEachCall(t, func(w *world, _ *gateway) { w.store.SetFinal(final) }, func(w *world, g *gateway) error {
 			return <-g.append(plain("m"), deadletter.Failure{})
-		}, func(w *world, g *gateway) { w.want("the dead letters", g.listed(), []string{"m"}) })
+		}, func(w *world, g *gateway) {
+			w.want("the dead letters", g.listed(), []string{"m"})
+			w.want("the stream has it", len(w.inStream()) > 0, !final)
+		})
 	}
 }
 
@@ -349,5 +352,20 @@ func TestCloseGivesUpAtItsDeadline(t *testing.T) {
 		outcomes := g.append(plain("m"), deadletter.Failure{})
 		_ = g.Close(w.within(time.Second))
 		w.wantError(<-outcomes, context.Canceled)
+	})
+}
+
+// The stream has the dead letter, but the last import may have missed it.
+func TestCloseConfirmsNoDeadLetterWhileTheStoreCannotTellWhetherTheUpgradeIsFinal(t *testing.T) {
+	inVirtualTime(t, func(w *world, g *gateway) {
+		w.store.SetFault(func(_ string, run func() error) error {
+			if w.entries() > 0 {
+				return storetest.ErrFault
+			}
+			return run()
+		})
+		outcomes := g.append(plain("m"), deadletter.Failure{})
+		_ = g.Close(w.within(time.Minute))
+		w.wantError(<-outcomes, storetest.ErrFault)
 	})
 }

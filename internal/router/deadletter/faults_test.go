@@ -167,3 +167,17 @@ func TestLossOfAnUnreadPartIsReportedDespiteAFailure(t *testing.T) {
 	failEachCall(t, prepare, run, check)
 	failEachRead(t, prepare, run, check)
 }
+
+func TestTombstoneOfARecreatedStreamSparesALostDeadLetterDespiteAFailure(t *testing.T) {
+	failEachCall(t, func(w *world, _ *gateway) {
+		w.add("lost")
+		w.start().listed()
+		w.log.Lose(stream, 0)
+		at := w.add("purged", "kept")
+		w.write(tombstone(at[0], at[0]))
+	}, func(w *world, g *gateway) error {
+		return g.Import(w.t.Context())
+	}, func(w *world, g *gateway) {
+		w.want("the dead letters", g.listed(), []string{"lost", "kept"})
+	})
+}

@@ -86,6 +86,19 @@ func TestTableKeepsWhatRetentionRemovesFromTheStream(t *testing.T) {
 	})
 }
 
+func TestStreamThatBeginsRightAfterTheMarkKeepsItsPositions(t *testing.T) {
+	inVirtualTime(t, func(w *world, g *gateway) {
+		at := w.add("a", "b")
+		g.listed()
+		at = append(at, w.add("c")...)
+		entries := w.log.Entries(stream)
+		w.want("the offset of c, after the barrier record", entries[3].Offset, entries[2].Offset+1)
+		w.trim(at[2])
+		w.want("the positions", g.positions(), at)
+		w.want("the losses", w.losses(), map[string]int64{})
+	})
+}
+
 func TestUnreadPartOfTheStreamIsALossUnlessItHasExpired(t *testing.T) {
 	type removal struct {
 		maxAge, after time.Duration
@@ -192,6 +205,32 @@ func TestOvertakenImportStoresEachDeadLetterOnce(t *testing.T) {
 	})
 }
 
+func TestOvertakenImportRemovesNothingWithAnEarlyTombstone(t *testing.T) {
+	inVirtualTime(t, func(w *world, g *gateway) {
+		w.write(tombstone(0, math.MaxUint64), letter("a"))
+		w.store.SetFault(storetest.Only("RequireFinal", func(_ string, run func() error) error {
+			w.store.SetFault(nil)
+			w.start().listed()
+			return run()
+		}))
+		w.want("the dead letters", g.listed(), []string{"a"})
+	})
+}
+
+func TestCompleteImportNeverBeginsAgain(t *testing.T) {
+	inVirtualTime(t, func(w *world, g *gateway) {
+		w.finalize()
+		g.log.entryDelay = time.Second
+		var callers sync.WaitGroup
+		for range 2 {
+			callers.Go(func() { g.count() })
+			pass(time.Millisecond)
+		}
+		callers.Wait()
+		w.want("the barrier records", w.entries(), 1)
+	})
+}
+
 func TestLongImportStoresItsProgress(t *testing.T) {
 	type part struct{ entries, letters, payload int }
 	eachCase(t, map[string]part{"many dead letters": {2, 250, 0}, "many bytes": {2, 1, 2 << 20}}, func(w *world, g *gateway, c part) {
@@ -210,6 +249,24 @@ func TestLongImportStoresItsProgress(t *testing.T) {
 		}))
 		g.count()
 		w.want("the imported entries after each write", stored, []int{2, 4, 5})
+	})
+}
+
+func TestStreamThatIsRecreatedDuringALongImportLosesNoDeadLetter(t *testing.T) {
+	inVirtualTime(t, func(w *world, g *gateway) {
+		var entry []*message
+		for _, id := range numbers(500) {
+			entry = append(entry, letter(id))
+		}
+		w.write(entry...)
+		w.store.SetFault(storetest.Only("ImportDeadLetters", func(_ string, run func() error) error {
+			w.store.SetFault(storetest.FailNext(1, false)) // the import ends after its first write
+			return run()
+		}))
+		w.wantError(g.Import(w.t.Context()), storetest.ErrFault)
+		w.log.Lose(stream, 0)
+		w.add("new")
+		w.want("the count", w.start().count(), 501)
 	})
 }
 
@@ -257,6 +314,19 @@ func TestEndIsThePositionOfItsOwnBarrierRecord(t *testing.T) {
 		time.AfterFunc(time.Second, func() { w.log.Stall(false) })
 		g.append(plain("own and earlier"), deadletter.Failure{})
 		pass(time.Millisecond)
+		end, err := g.End(w.t.Context())
+		w.must(err)
+		w.want("the end", end, uint64(streams.At(w.log.Entries(stream)[1].Offset, 0)))
+	})
+}
+
+func TestEndIsNotTheRecordOfAnotherGateway(t *testing.T) {
+	inVirtualTime(t, func(w *world, g *gateway) {
+		g.log.refusesWriters.Store(true)
+		time.AfterFunc(time.Second, func() {
+			w.add("other")
+			g.log.refusesWriters.Store(false)
+		})
 		end, err := g.End(w.t.Context())
 		w.must(err)
 		w.want("the end", end, uint64(streams.At(w.log.Entries(stream)[1].Offset, 0)))

@@ -36,7 +36,7 @@ func TestDeadLetterIsStoredAgainInADatabaseFromBeforeTheImport(t *testing.T) {
 	inVirtualTime(t, func(w *world, g *gateway) {
 		w.finalize()
 		restore := w.store.Backup()
-		sent := w.encode(plain("m"))
+		sent := w.encode(plain("m", sized(10)))
 		outcome, err := g.appendRaw(sent, deadletter.Failure{})
 		w.must(err)
 		w.must(<-outcome)
@@ -44,7 +44,19 @@ func TestDeadLetterIsStoredAgainInADatabaseFromBeforeTheImport(t *testing.T) {
 		restore()
 		g.runJobs()
 		pass(5 * time.Second)
-		w.want("the address", g.onlyRecord().Message.GetTopic(), bob)
+		w.want("the size of the payload", len(g.onlyRecord().Message.GetPayload()), 10)
+	})
+}
+
+func TestDeadLetterWhoseAppendHasFailedIsNotStoredLater(t *testing.T) {
+	inVirtualTime(t, func(w *world, g *gateway) {
+		w.finalize()
+		g.listed()
+		w.store.SetFault(storetest.FailNext(1, false))
+		w.wantError(<-g.append(plain("m"), deadletter.Failure{}), storetest.ErrFault)
+		w.store.Backup()()
+		w.must(g.restoreLost())
+		w.want("the count", g.count(), 0)
 	})
 }
 

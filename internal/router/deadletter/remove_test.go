@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/router/deadletter"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 )
@@ -114,6 +115,25 @@ func TestErasureDeletesTheRowsFromAndToAUser(t *testing.T) {
 		g.erase("ulla")
 		w.want("the dead letters", g.listed(), []string{"namesake", "agents"})
 		w.want("the rows", len(w.store.DeadLetterRows()), 2)
+	})
+}
+
+func TestErasureFailsUntilEachOfItsTombstonesIsConfirmed(t *testing.T) {
+	inVirtualTime(t, func(w *world, _ *gateway) {
+		w.write(letter("first", from(ulla, "w")), letter("second", from(ulla, "w")))
+		var g *gateway
+		g = w.start(func(o *deadletter.Options) {
+			o.Now = func() time.Time { // the log stores one tombstone before the queue makes the next, and then no more
+				time.Sleep(time.Second)
+				g.log.dropsTombstones.Store(len(w.inStream()) == 1)
+				return time.Now()
+			}
+		})
+		w.revoke("ulla")
+		w.wantError(g.Erase(w.within(time.Minute)), context.DeadlineExceeded)
+		w.want("those of the previous release", w.inStream(), []string{"second"})
+		w.must(w.start().Erase(w.t.Context()))
+		w.want("those after a repetition", len(w.inStream()), 0)
 	})
 }
 

@@ -146,12 +146,25 @@ func TestFloodIsTrimmedBeforeTheNextMinute(t *testing.T) {
 }
 
 func TestTrimCountsNoDeadLetterThatTheStreamHasPurged(t *testing.T) {
-	inVirtualTime(t, func(w *world, g *gateway) {
+	failEachCall(t, func(w *world, g *gateway) {
 		at := w.add("kept", "purged")
 		g.listed()
 		w.write(tombstone(at[1], math.MaxUint64))
-		w.must(w.start(roomFor(1, false)).tidy())
+	}, func(w *world, _ *gateway) error {
+		return w.start(roomFor(1, false)).tidy()
+	}, func(w *world, g *gateway) {
 		w.want("the dead letters", g.listed(), []string{"kept"})
+	})
+}
+
+func TestDeadLettersThatFillTheLimitToTheByteStay(t *testing.T) {
+	inVirtualTime(t, func(w *world, g *gateway) {
+		w.finalize()
+		g.store(plain("a", to("ag::w::i::other"), sized(2000)), plain("b", to("ag::other::i::w"), sized(2001)))
+		rows := w.store.DeadLetterRows()
+		w.want("the difference of their sizes", rows[1].Size()-rows[0].Size(), 1)
+		w.must(w.start(func(o *deadletter.Options) { o.MaxBytes = rows[0].Size() + rows[1].Size() }).tidy())
+		w.want("the dead letters", g.listed(), []string{"a", "b"})
 	})
 }
 
