@@ -174,16 +174,18 @@ func TestAtTheLimitOfStoredKeysARequestWaitsUntilTheOldestKeyIsNotNeeded(t *test
 }
 
 func TestAnOutageDoesNotShortenTheWindow(t *testing.T) {
-	inScene(t, func(s *scene) {
-		s.fillRecord(agentsKey)
-		mend := s.failWith("put", fault{code: client.CodeInternal})
-		s.start(newBank().Agent)
-		s.send("deposit", 1, withKey("new"))
-		s.send("deposit", 1, withKey("1"))
-		time.Sleep(15 * time.Minute)
-		mend()
-		s.wantAccount(`{"balance":257}`)
-	})
+	for _, kind := range []string{"list", "put"} {
+		inScene(t, func(s *scene) {
+			s.fillRecord(agentsKey)
+			mend := s.failWith(kind, fault{code: client.CodeInternal})
+			s.start(newBank().Agent)
+			s.send("deposit", 1, withKey("new"))
+			s.send("deposit", 1, withKey("1"))
+			time.Sleep(15 * time.Minute)
+			mend()
+			s.wantAccount(`{"balance":257}`)
+		})
+	}
 }
 
 // erase deletes all keys in ann's scope.
@@ -219,6 +221,7 @@ func TestAnErasureCoversTheBatchesAlsoOfAnAgentThatWaitsToStoreOne(t *testing.T)
 			s.want("the message and the batches", []any{s.await(deposit), s.batches()}, "[acked []]")
 			s.wantAccount(`{"balance":1}`)
 		}
+		s.want("panics in the log", s.log.count("panic"), 0)
 	})
 }
 
