@@ -199,10 +199,21 @@ func (x *Index) compare(ctx context.Context, at verified, barrier bool) (matches
 		return matches, err
 	}
 	valid, err := x.commonPrefix(ctx, at.mark, end)
-	if err != nil || x.rewinds.Load() != at.rewinds {
+	if err != nil {
 		return false, err
 	}
-	return false, x.beginReset(ctx, at.mark, valid)
+	return false, x.resetAfterLoss(ctx, at, valid)
+}
+
+// resetAfterLoss begins a reset from a low estimate of the last valid position, unless a rewind has intervened. The reset
+// keeps at least the part that retention has removed, because the unread messages of that part exist only as copies,
+// which a reset would delete.
+func (x *Index) resetAfterLoss(ctx context.Context, at verified, estimate int64) error {
+	removed, err := x.removedUpTo(ctx)
+	if err != nil || x.rewinds.Load() != at.rewinds {
+		return err
+	}
+	return x.beginReset(ctx, at.mark, max(estimate, min(removed, at.mark.Position)))
 }
 
 // findEntry reports whether the log has the entry that ends at a position. If not, it also returns

@@ -263,7 +263,7 @@ func TestResetNeverKeepsThePositionOfTheLostMark(t *testing.T) {
 }
 
 // A mark that a reset has lowered has no time.
-func TestLossBelowALoweredMarkVoidsAllPositions(t *testing.T) {
+func TestLossBelowALoweredMarkVoidsAllPositionsInTheLog(t *testing.T) {
 	inVirtualTime(t, func(_ *testing.T, w *world) {
 		g := w.start()
 		sent := w.outgrow(alice)
@@ -272,7 +272,7 @@ func TestLossBelowALoweredMarkVoidsAllPositions(t *testing.T) {
 		w.loseFrom(sent[1])
 		w.trimBefore(sent[0])
 		w.start()
-		w.wantReset(3, backlog.None)
+		w.wantReset(3, sent[0]-1)
 	})
 }
 

@@ -69,10 +69,10 @@ func (x *Index) audit(ctx context.Context, at verified) (matches bool, err error
 		}
 	}
 	switch {
+	case !matches:
+		return false, x.resetAfterLoss(ctx, at, valid)
 	case x.rewinds.Load() != at.rewinds:
 		return false, nil
-	case !matches:
-		return false, x.beginReset(ctx, at.mark, valid)
 	}
 	_ = x.o.Store.TrimWitnesses(ctx, x.o.Partition, list) // the next audit retries
 	return true, nil

@@ -196,6 +196,45 @@ func TestResetKeepsOnlyWhatTheLostWitnessHadVerified(t *testing.T) {
 	})
 }
 
+// A blocked route vouches only for its own position, which may be far behind. A reset to there would delete the copies
+// of all unread messages that the log no longer has.
+func TestResetKeepsWhatRetentionHasRemoved(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		g := w.start()
+		blockedAt := w.send(alice)
+		w.send(alice)
+		kept := w.send(alice)
+		g.flush()
+		w.trimBefore(kept)
+		lost := w.send(alice)
+		g.read()
+		ref := g.ref()
+		ref.Reader, ref.Base = backlog.NewReader(), blockedAt
+		w.commitIn(ref, "route", blockedAt)
+		w.loseFrom(lost)
+		w.start()
+		w.wantReset(2, kept-1)
+	})
+}
+
+// The broker has also removed entries that the index had not reached. No copy has come from those.
+func TestResetKeepsNothingAboveTheMark(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		g := w.start()
+		w.send(alice)
+		g.flush()
+		mark := w.mark().Position
+		w.send(alice)
+		kept, lost := w.send(alice), w.send(alice)
+		g.read()
+		g.consume(alice, lost)
+		w.trimBefore(kept)
+		w.loseFrom(lost)
+		w.start()
+		w.wantReset(2, mark)
+	})
+}
+
 func TestFailedCallVerifiesNothing(t *testing.T) {
 	inVirtualTime(t, func(_ *testing.T, w *world) {
 		g := w.start()
