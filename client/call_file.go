@@ -20,7 +20,7 @@ type File struct {
 	ID string
 	// CallID is the call through which this client reads the file; empty for its own upload.
 	CallID string
-	// Name is text that the uploader chose. Do not use it as a path.
+	// Name is text that the uploader chose. It can have slashes, but does not leave a folder to which you join it.
 	Name, MediaType string
 	Size            int64
 	SHA256          []byte

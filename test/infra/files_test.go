@@ -113,7 +113,7 @@ func passLargestFile(t *testing.T, store fileStore, tooLarge []byte) {
 	to, largest := "ag::"+workspace+"::worker::1", tooLarge[1:]
 	go worker.Serve(t.Context(), func(ctx context.Context, call *client.Call) error { //nolint:errcheck // it ends with the test
 		data, err := call.Files[0].Bytes(ctx)
-		return errors.Join(err, call.WriteFile(ctx, client.Upload{Name: "../" + call.Files[0].Name, Content: bytes.NewReader(data)}))
+		return errors.Join(err, call.WriteFile(ctx, client.Upload{Name: "in/../" + call.Files[0].Name, Content: bytes.NewReader(data)}))
 	})
 	before := map[*gateway]int{a: a.memory("VmRSS"), b: b.memory("VmRSS")}
 
@@ -160,7 +160,7 @@ func passLargestFile(t *testing.T, store fileStore, tooLarge []byte) {
 	for _, text := range []string{"", "note"} {
 		d.with("AETHER_ADDR="+a.GRPC, "AETHER_TOKEN="+d.agentOptions("cli"+text, a.GRPC).Token).
 			run(0, "call", "--to", to, "--file", writeFile(t, text+".txt", text), "--save-files", dir)
-		if saved, err := os.ReadFile(filepath.Join(dir, "1-.._"+text+".txt")); err != nil || string(saved) != text {
+		if saved, err := os.ReadFile(filepath.Join(dir, "1-in_.._"+text+".txt")); err != nil || string(saved) != text {
 			t.Errorf("gateway call saved %q, %v", saved, err)
 		}
 	}

@@ -72,7 +72,7 @@ func (s *Service) Announce(ctx context.Context, workspace, uploader string, r *a
 	}
 	now := s.o.Now()
 	f := store.File{
-		ID: newID(), Workspace: workspace, Uploader: uploader, Name: r.GetName(), MediaType: r.GetMediaType(), Size: int64(r.GetSize()),
+		ID: newID(), Workspace: workspace, Uploader: uploader, Name: localName(r.GetName()), MediaType: r.GetMediaType(), Size: int64(r.GetSize()),
 		Secret: rand.Text(), State: store.FileAnnounced, CreatedAt: now, DueAt: now.Add(TicketLifetime),
 	}
 	if err := s.o.Store.AddFile(ctx, f, r.GetTaskId()); err != nil {

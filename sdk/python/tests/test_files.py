@@ -68,7 +68,7 @@ async def test_files_pass_through_a_tree_and_to_a_later_replica(world, tmp_path)
     answer = await user.call(planner.address, "go", files=files, context_id="c", key="k")
     await answer.text()
     size, report = answer.files
-    assert (size.name, await size.read()) == ("../size.txt", b"1100000")
+    assert (size.name, await size.read()) == ("size.txt", b"1100000")
     assert (report.name, report.media_type) == ("report.pdf", "application/pdf")
     await report.save(tmp_path / "copy")
     assert (tmp_path / "copy").read_bytes() == LARGE

@@ -148,10 +148,10 @@ func TestSharedDataOutlivesItsFile(t *testing.T) {
 
 func TestLinkServesOnlyAnAttachment(t *testing.T) {
 	g, ann := start(t, echo)
-	f := must(ann.Upload(g.Ctx, client.Upload{Name: "../a\r\nb.js", Content: strings.NewReader("alert(1)")}))
+	f := must(ann.Upload(g.Ctx, client.Upload{Name: "in/../a\r\nb.js", Content: strings.NewReader("alert(1)")}))
 	_, ticket, _ := strings.Cut(must(f.Link(g.Ctx)), file.Path)
 	url := g.URL + file.Path + ticket
-	wantText(t, fetch(g, "GET", url, ""), "200 OK", "attachment; filename=.._a__b.js", "nosniff", "application/octet-stream", "body=alert(1)")
+	wantText(t, fetch(g, "GET", url, ""), "200 OK", "attachment; filename=in_.._a__b.js", "nosniff", "application/octet-stream", "body=alert(1)")
 	wantText(t, fetch(g, "GET", url, "bytes=5-"), "206 Partial", "body=(1)")
 	wantText(t, fetch(g, "PUT", url, ""), "401 Unauthorized")
 	wantText(t, fetch(g, "GET", g.URL+file.Path+f.ID, ""), "401 Unauthorized")

@@ -39,7 +39,7 @@ export class StoredFile implements AsyncIterable<Uint8Array> {
   readonly id: string;
   /** The call through which this principal reads it; "" for an own upload. */
   readonly callId: string;
-  /** Text that the uploader chose. Do not use it as a path. */
+  /** Text that the uploader chose. It can have slashes, but does not leave a folder to which you join it. */
   readonly name: string;
   readonly mediaType: string;
   readonly size: number;

@@ -94,7 +94,8 @@ class StoredFileFields:
     """A file that the gateway has. Attaching it to another call copies nothing.
 
     Attributes:
-        name: Text that the uploader chose. Do not use it as a path.
+        name: Text that the uploader chose. It can have slashes, but does not leave a folder to
+            which you join it.
         size: In bytes.
         sha256: The digest of the bytes, in hexadecimal.
     """
