@@ -59,7 +59,7 @@ func TestTheGuideLeadsToProduction(t *testing.T) {
 	testDeathOfALauncher(t, r.units["app-workers"])
 }
 
-// checkImportWithAnAbsentMember shares a folder with a user who has never connected, and so cannot be a watcher.
+// checkImportWithAnAbsentMember shares a folder with a user who has never connected, and who becomes a watcher all the same.
 func (r *reader) checkImportWithAnAbsentMember(t *testing.T) {
 	const send = "bin/gateway send --as us::carol::cli --to ag::live::folder::travel --wait --subject "
 	r.check(t, send+`folder.share --text '"erin"'`, `…"members":["carol","erin"]}`)

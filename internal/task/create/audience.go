@@ -31,7 +31,7 @@ func (s *Service) checkViewer(c *access.Caller, r *aetherv1.CreateTaskRequest, w
 	if p.Kind == acl.User {
 		return nil
 	}
-	return s.mayShow(p, "viewer", addressesOf(viewer, workspace))
+	return s.mayShow(p, addressesOf(viewer, workspace))
 }
 
 // addressesOf returns the addresses at which a user must be reachable to be shown a task, or nil if her id is invalid. A rule
@@ -45,11 +45,11 @@ func addressesOf(user, workspace string) []address.Address {
 	return []address.Address{window, windows}
 }
 
-// mayShow checks that a principal may send to the addresses of the users that an option names.
-func (s *Service) mayShow(p *acl.Principal, option string, users []address.Address) *wireerr.Error {
-	for _, to := range users {
+// mayShow checks that a principal may send to the addresses of a viewer.
+func (s *Service) mayShow(p *acl.Principal, addresses []address.Address) *wireerr.Error {
+	for _, to := range addresses {
 		if d := s.o.Decide(p, to); !d.Allowed {
-			return wireerr.New(wireerr.PermissionDenied, "%s: %s", option, d.Message(p, to))
+			return wireerr.New(wireerr.PermissionDenied, "viewer: %s", d.Message(p, to))
 		}
 	}
 	return nil
@@ -72,7 +72,6 @@ func (s *Service) checkWatchers(c *access.Caller, r *aetherv1.CreateTaskRequest,
 	case len(watchers) > maxWatchers:
 		return wireerr.New(wireerr.InvalidArgument, "watchers has %d entries; the limit is %d", len(watchers), maxWatchers)
 	}
-	var users []address.Address
 	for _, name := range r.GetWatchers() {
 		if role, isRole := strings.CutPrefix(name, machine.RolePrefix); isRole && acl.ValidRole(role) {
 			continue
@@ -81,9 +80,22 @@ func (s *Service) checkWatchers(c *access.Caller, r *aetherv1.CreateTaskRequest,
 		if addresses == nil {
 			return wireerr.New(wireerr.InvalidArgument, "watchers has %.64q; expected a user id, such as alice, or a role, such as role::staff", name)
 		}
-		users = append(users, addresses...)
+		if err := s.mayNameWatcher(&c.Principal, addresses); err != nil {
+			return err
+		}
 	}
-	return s.mayShow(&c.Principal, "watchers", users)
+	return nil
+}
+
+// mayNameWatcher checks that only a missing membership keeps a principal from a user's addresses. A watcher gets no
+// notices, and reads a task only from within its workspace, so her membership is checked then.
+func (s *Service) mayNameWatcher(p *acl.Principal, addresses []address.Address) *wireerr.Error {
+	for _, to := range addresses {
+		if d := s.o.Decide(p, to); !d.Allowed && d.Reason != acl.ReasonNotMember && d.Reason != acl.ReasonExpired {
+			return wireerr.New(wireerr.PermissionDenied, "watchers: %s", d.Message(p, to))
+		}
+	}
+	return nil
 }
 
 // checkNotify checks that a stored message can reach the caller, if its request asks for one.

@@ -55,14 +55,17 @@ func TestRejectedViewerOrNotifyCreatesNothing(t *testing.T) {
 	})
 }
 
-// onlyAnnAndBob is a router in which no other user is a member of a workspace.
+// onlyAnnAndBob is a router in which a rule denies every other user.
 type onlyAnnAndBob struct{ task.Router }
 
 func (onlyAnnAndBob) Decide(p *acl.Principal, to address.Address) acl.Decision {
-	if to.UserID() == "ann" || to.UserID() == "bob" {
+	switch to.UserID() {
+	case "":
+		return acl.DecideWith(p, to, nil, nil)
+	case "ann", "bob":
 		return acl.Decision{Allowed: true}
 	}
-	return acl.DecideWith(p, to, nil, nil)
+	return acl.Decision{Reason: acl.ReasonRule}
 }
 
 func TestRejectedWatchersCreateNothing(t *testing.T) {
@@ -83,7 +86,7 @@ func TestRejectedWatchersCreateNothing(t *testing.T) {
 			`watchers has "*"`:                  {&boss.Caller, watchedBy("*"), wireerr.InvalidArgument},
 			`watchers has "role::"`:             {&boss.Caller, watchedBy("role::"), wireerr.InvalidArgument},
 			`watchers has "role::a\n"`:          {&boss.Caller, watchedBy("role::a\n"), wireerr.InvalidArgument},
-			`watchers: user "eve" is not`:       {&boss.Caller, watchedBy("role::staff", "bob", "eve"), wireerr.PermissionDenied},
+			"watchers: a rule denies it":        {&boss.Caller, watchedBy("role::staff", "bob", "eve"), wireerr.PermissionDenied},
 			"watchers: a user may name none":    {tasktest.Person("ann"), watchedBy("role::staff"), wireerr.PermissionDenied},
 		} {
 			bad.r.AssignmentMode, bad.r.TargetAgentId = targeted, echo

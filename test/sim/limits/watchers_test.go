@@ -260,3 +260,25 @@ func TestWatchersNeedTheirExtensionAndOutlastAnErasure(t *testing.T) {
 		wantEqual(t, "the watchers that an operator sees", fmt.Sprint(operatorsView(t, w, id).GetWatchers()), "[bob]")
 	})
 }
+
+func TestAWatcherNeedsAMembershipOnlyWhenSheReads(t *testing.T) {
+	inWorld(t, 1, func(t *testing.T, w *world.World) {
+		g, ctx := w.Gateways[0], t.Context()
+		operator := w.Operator(g)
+		visit(t, w, "lapsed")
+		_, err := operator.RuleMember(ctx, &adminv1.RuleMemberRequest{Workspace: world.Workspace, User: "removed", Ruling: "out"})
+		check(t, err)
+		time.Sleep(2 * tokenLife)
+		listen(w, g, client.User("alice", "1"))
+		spec := client.TaskSpec{Pool: "importer", Viewer: "alice", Watchers: []string{"lapsed", "newcomer", "removed", "foreigner"}}
+		id := mustCreate(t, listen(w, g, agent("lab")).Client, spec)
+
+		elsewhere := func(c *auth.Claims) { c.Workspaces = []string{"elsewhere"} }
+		for _, name := range []string{"lapsed", "newcomer"} {
+			wantEqual(t, name, shown(listen(w, g, client.User(name, "1")).Task(ctx, id)), state)
+		}
+		for _, name := range []string{"removed", "foreigner"} {
+			wantEqual(t, name, shown(listen(w, g, client.User(name, "1"), elsewhere).Task(ctx, id)), missing)
+		}
+	})
+}
