@@ -29,7 +29,7 @@ type rule struct{ user, address string }
 // Allow lets all windows of a user send to some addresses, even if auth.user_agents leaves them out.
 // It accepts no patterns, so a user id such as "*" cannot widen a rule.
 //
-// To give each user an agent of her own, prefer an entry such as "ag::shop::account::{user}" in auth.user_agents.
+// To give each user an agent of her own, prefer an entry such as "shop::account::{user}" in auth.user_agents.
 // That stores nothing, whereas the gateway's rules.max limits the rules that Allow can add.
 //
 // If a rule is new, Allow takes two seconds, after which every gateway applies it. An Issuer adds

@@ -1,7 +1,7 @@
 # The settings that this application needs on every gateway.
 
 # A user reaches only her own agent, and no worker.
-auth.user_agents: ["ag::*::account::{user}"]
+auth.user_agents: ["*::account::{user}"]
 # The origin of the page.
 http.cors.origins: ["http://127.0.0.1:8000"]
 # A user does not see the text of an unexpected error, which could quote a secret.

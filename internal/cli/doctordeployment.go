@@ -72,7 +72,6 @@ func examineStore(ctx context.Context, r *report, cfg *config.Config, s store.St
 			r.ok("the placement is that of the stored messages")
 		}
 	}
-	examineWideEntries(ctx, r, cfg, s)
 	examineIsolation(ctx, r, cfg, s)
 	examineBudgets(ctx, r, s)
 	if x.retention {

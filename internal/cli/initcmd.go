@@ -22,7 +22,7 @@ type initCmd struct {
 	Dir       string   `arg:"" help:"The directory for gateway.yaml, signing.hs256 and the data."`
 	PublicURL string   `name:"public-url" required:"" placeholder:"URL" help:"The URL at which browsers and other systems reach the HTTP port, such as https://agents.example.com."`
 	Origin    []string `placeholder:"URL" help:"The origin of a web page that calls the gateway, such as https://app.example.com. Repeatable."`
-	UserAgent []string `placeholder:"NAME" help:"An agent that users may reach, such as shop::assistant, or ag::shop::account::{user} for an agent of her own; they are denied all others. Repeatable."`
+	UserAgent []string `placeholder:"NAME" help:"An agent that users may reach, such as shop::assistant, or shop::account::{user} for an agent of her own; they are denied all others. Repeatable."`
 	DataDir   string   `placeholder:"DIR" help:"Use the existing data directory of a stopped gateway dev. Its API keys stay valid, and its tokens do not."`
 }
 

@@ -70,7 +70,7 @@ var accessKeys = []Key{
 	{
 		Name: "auth.user_agents", Type: TypeNames,
 		Doc: "The agents that users may reach, such as `[shop::assistant]`; `*` stands for a workspace or an implementation. " +
-			"An entry such as `\"ag::shop::account::{user}\"` or `\"ag::shop::team::{role}\"` opens only the agents that are named after the user or her roles. Without `ag::`, it also opens their `tu` addresses. The gateway denies users all other " +
+			"An entry such as `\"shop::account::{user}\"` or `\"shop::team::{role}\"` opens only the agents that are named after the user or her roles. It opens their `ag` addresses, or their `tu` addresses if it begins with `tu::`. The gateway denies users all other " +
 			"agents, and broadcasts to agents. `[]` lists none. Without this key, a user can reach every agent of the workspace. See [security.md](../operate/security.md#which-agents-users-may-reach).",
 		field: func(c *Config) any { return &c.Auth.UserAgents },
 	},

@@ -8,7 +8,7 @@ import (
 )
 
 // AgentPatterns lists agents as WORKSPACE::IMPLEMENTATION, where * stands for a segment. An entry may end
-// in ::{user} or ::{role}, and may then begin with ag::. The list is nil if its key is not set, and empty if the key lists no agent.
+// in ::{user} or ::{role}, and may then begin with ag:: or tu::. The list is nil if its key is not set, and empty if the key lists no agent.
 type AgentPatterns []string
 
 // maxAgentPatterns bounds the list, because each send of a user scans it.
@@ -29,7 +29,7 @@ func parseAgentPatterns(raw any) (AgentPatterns, error) {
 		err := checkAgentPattern(item)
 		// A list in brackets is not valid YAML with a bare placeholder, so [list] has split it at its commas.
 		if strings.HasPrefix(items[0], "[") && strings.Count(item, "::") > 1 {
-			err = fmt.Errorf(`%q needs quotes inside brackets, as in ["ag::shop::account::{user}"]`, printable(item))
+			err = fmt.Errorf(`%q needs quotes inside brackets, as in ["shop::account::{user}"]`, printable(item))
 		}
 		if err != nil {
 			return nil, itemError(i, len(items), err)
@@ -41,8 +41,8 @@ func parseAgentPatterns(raw any) (AgentPatterns, error) {
 func checkAgentPattern(item string) error {
 	valid := func(segment string) bool { return segment == "*" || address.ValidSegment(segment) == nil }
 	unprefixed := item
-	if isNarrow(item) {
-		unprefixed = strings.TrimPrefix(item, "ag::")
+	if hasPrefix(item) {
+		_, unprefixed, _ = strings.Cut(item, "::")
 	}
 	workspace, rest, _ := strings.Cut(unprefixed, "::")
 	implementation, placeholder, limited := strings.Cut(rest, "::")
@@ -50,15 +50,15 @@ func checkAgentPattern(item string) error {
 	case !valid(workspace) || !valid(implementation):
 		return fmt.Errorf("%q is not WORKSPACE::IMPLEMENTATION, such as shop::assistant or *::assistant", printable(item))
 	case limited && (placeholder != "{user}" && placeholder != "{role}" || strings.ContainsAny(workspace+implementation, "{}")):
-		return fmt.Errorf("%q is neither WORKSPACE::IMPLEMENTATION nor ag::WORKSPACE::IMPLEMENTATION followed by ::{user} or ::{role}; there is no other placeholder", printable(item))
+		return fmt.Errorf("%q is not WORKSPACE::IMPLEMENTATION followed by ::{user} or ::{role}; there is no other placeholder, and only ag:: or tu:: may precede it", printable(item))
 	}
 	return nil
 }
 
-// isNarrow reports whether an entry opens only ag addresses. It has four segments, so an entry of a workspace that is
-// named ag is not narrow.
-func isNarrow(entry string) bool {
-	return strings.HasPrefix(entry, "ag::") && strings.Count(entry, "::") == 3
+// hasPrefix reports whether an entry begins with the prefix of its addresses. It then has four segments, unlike an
+// entry of a workspace that is named ag or tu.
+func hasPrefix(entry string) bool {
+	return (strings.HasPrefix(entry, "ag::") || strings.HasPrefix(entry, "tu::")) && strings.Count(entry, "::") == 3
 }
 
 // warnOfLiteralPlaceholders reports the entries that seem to have a placeholder in place of a name. They are
@@ -67,7 +67,7 @@ func (c *Config) warnOfLiteralPlaceholders() {
 	const key = "auth.user_agents"
 	for _, item := range c.Auth.UserAgents {
 		if strings.Count(item, "::") == 1 && strings.Contains(item, "{") {
-			text := fmt.Sprintf("%q is a literal name; a placeholder must be the last of four parts, as in ag::shop::account::{user}", printable(item))
+			text := fmt.Sprintf("%q is a literal name; a placeholder must be the last of three parts, as in shop::account::{user}", printable(item))
 			c.warnings = append(c.warnings, Problem{Key: key, Source: c.sources[key], Text: text})
 		}
 	}

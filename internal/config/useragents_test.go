@@ -55,15 +55,15 @@ func TestPlaceholdersOfUserAgents(t *testing.T) {
 	}
 	for _, entry := range []string{
 		"w::a::{group}", "w::a::{User}", "w::a::x-{user}", "w::a::*", "w::a::", "w::a::{user}::1", "{role}::a::{user}", "w::{x}::{role}", "[w::a::{user}",
-		"ag::w::a", "ag::w::a::1", "tu::w::a::{user}", "*::w::a::{user}", "ag::ag::w::a::{user}",
+		"ag::w::a", "ag::w::a::1", "tu::w::a", "ta::w::a::{user}", "*::w::a::{user}", "ag::ag::w::a::{user}",
 	} {
 		if _, err := read(entry + ",w::b"); err == nil || !strings.Contains(err.Error(), entry) {
 			t.Errorf("%s: %v", entry, err)
 		}
 	}
-	for entry, narrow := range map[string]bool{"ag::*::a::{user}": true, "ag::ag::a::{role}": true, "ag::a::{user}": false, "ag::a": false} {
-		if _, err := read(entry); err != nil || isNarrow(entry) != narrow {
-			t.Errorf("%s: narrow is %t, %v", entry, isNarrow(entry), err)
+	for _, entry := range []string{"ag::*::a::{user}", "tu::w::a::{user}", "ag::ag::a::{role}", "ag::a::{user}", "tu::a::{role}", "ag::a"} {
+		if _, err := read(entry); err != nil {
+			t.Errorf("%s: %v", entry, err)
 		}
 	}
 	if c, err := read("w::{user}"); err != nil || len(c.warnings) != 1 {

@@ -107,7 +107,7 @@ func syntaxError(err error, text string) error {
 	case strings.HasPrefix(word, "$"):
 		return fmt.Errorf(`is not valid YAML: line %d has a ${...} reference inside { } or [ ]; put that value in quotes, as in "${NAME}"`, n)
 	case word != "":
-		return fmt.Errorf(`is not valid YAML: line %d has an address with braces inside { } or [ ]; put that value in quotes, as in "ag::shop::account::{user}"`, n)
+		return fmt.Errorf(`is not valid YAML: line %d has an address with braces inside { } or [ ]; put that value in quotes, as in "shop::account::{user}"`, n)
 	}
 	const noBreakSpace = "is not valid YAML: line %d contains a no-break space; use plain spaces"
 	from := 1 // the parser does not name the first line

@@ -36,7 +36,7 @@ func TestPlaceholdersAndRolesAgreeWithTheOracle(t *testing.T) {
 		}
 		var listed policy.UserAgents
 		for range random.IntN(4) {
-			listed = append(listed, pick(pattern(), pick("", "ag::")+pattern()+pick("::{user}", "::{role}")))
+			listed = append(listed, pick(pattern(), pick("", "ag::", "tu::")+pattern()+pick("::{user}", "::{role}")))
 		}
 		set := load(t, policy.NewBook(stored, 0, listed))
 		common, local, second := role(), role(), pick("lab", "other")

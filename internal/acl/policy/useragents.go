@@ -9,34 +9,54 @@ import (
 )
 
 // UserAgents lists the agents that users may reach, each as WORKSPACE::IMPLEMENTATION, where * stands
-// for a segment. A third segment, {user} or {role}, limits an entry to the instances that are named after the
-// user or one of her roles. Such an entry opens the ag and tu addresses of those instances. With a fourth segment, as
-// in ag::shop::account::{user}, it opens only the ag addresses. A nil list restricts nothing, and an empty one lists
-// no agent.
+// for a segment. A third segment, {user} or {role}, limits an entry to the ag addresses that are named after the
+// user or one of her roles. Such an entry may begin with a prefix: tu::shop::report::{user} opens the tu address
+// instead. A nil list restricts nothing, and an empty one lists no agent.
 type UserAgents []string
+
+const (
+	userPlaceholder = "{user}"
+	rolePlaceholder = "{role}"
+)
+
+// entry is a parsed item of [UserAgents].
+type entry struct {
+	agent
+	placeholder string // "" if the entry opens all addresses of its agents
+	uniqueTasks bool   // the placeholder opens tu addresses, and no ag addresses
+}
+
+// parseEntry does not allocate.
+func parseEntry(text string) (e entry) {
+	if strings.Count(text, "::") == 3 { // with fewer segments, ag or tu is the name of a workspace
+		e.uniqueTasks = strings.HasPrefix(text, "tu::")
+		_, text, _ = strings.Cut(text, "::")
+	}
+	e.workspace, text, _ = strings.Cut(text, "::")
+	e.implementation, e.placeholder, _ = strings.Cut(text, "::")
+	return e
+}
+
+// concerns reports whether the entry is about the agent at an address, and about that kind of its instances.
+func (e entry) concerns(a address.Address) bool {
+	return e.covers(agentAt(a)) && (e.placeholder == "" || e.uniqueTasks == (a.Prefix() == address.PrefixUniqueTask))
+}
 
 // opening says which addresses of one agent the list opens.
 type opening struct{ all, ofUser, ofRoles bool }
 
 func (list UserAgents) openingOf(a address.Address) (o opening) {
-	for _, entry := range list {
-		if strings.Count(entry, "::") == 3 {
-			if a.Prefix() == address.PrefixUniqueTask {
-				continue
-			}
-			entry = strings.TrimPrefix(entry, "ag::")
-		}
-		workspace, rest, _ := strings.Cut(entry, "::")
-		implementation, placeholder, _ := strings.Cut(rest, "::")
-		if !(agent{workspace, implementation}).covers(agentAt(a)) {
+	for _, text := range list {
+		e := parseEntry(text)
+		if !e.concerns(a) {
 			continue
 		}
-		switch placeholder {
+		switch e.placeholder {
 		case "":
 			return opening{all: true}
-		case "{user}":
+		case userPlaceholder:
 			o.ofUser = true
-		case "{role}":
+		case rolePlaceholder:
 			o.ofRoles = true
 		}
 	}

@@ -39,11 +39,18 @@ func TestUserAgents(t *testing.T) {
 	}
 }
 
-func TestNarrowEntryOpensOnlyTheAgent(t *testing.T) {
-	set := bookWith(t, policy.UserAgents{"ag::*::account::{user}", "ag::cart::{user}"})
+func TestAPlaceholderOpensOneKindOfAddress(t *testing.T) {
+	t.Parallel()
+	set := bookWith(t, policy.UserAgents{
+		"*::account::{user}", "ag::shop::wallet::{user}", "tu::shop::report::{user}", "ag::cart::{user}", "tu::list::{user}", "shop::open",
+	})
 	for to, want := range map[string]bool{
 		"ag::shop::account::ann": true, "tu::shop::account::ann": false, "ag::shop::account::bob": false, "tb::shop::account": false,
-		"ag::ag::cart::ann": true, "tu::ag::cart::ann": true, "ag::shop::cart::ann": false, // the workspace is named ag
+		"ag::shop::wallet::ann": true, "tu::shop::wallet::ann": false,
+		"tu::shop::report::ann": true, "ag::shop::report::ann": false, "tu::shop::report::bob": false, "tb::shop::report": false,
+		"ag::ag::cart::ann": true, "tu::ag::cart::ann": false, "ag::shop::cart::ann": false, // the workspace is named ag
+		"ag::tu::list::ann": true, "tu::tu::list::ann": false, // the workspace is named tu
+		"ag::shop::open::bob": true, "tu::shop::open::bob": true,
 	} {
 		a, err := address.Parse(to)
 		if opens := !set.Unlisted(acl.Person{Name: "ann"}, a); opens != want || err != nil {
@@ -63,10 +70,11 @@ func TestOnlyAUserHasOwnInstances(t *testing.T) {
 
 func TestOwnInstances(t *testing.T) {
 	t.Parallel()
-	b, ann := bookWith(t, policy.UserAgents{"shop::a::{user}", "shop::*::{role}"}), inShop(t, "us::ann::1")
+	b, ann := bookWith(t, policy.UserAgents{"shop::a::{user}", "shop::*::{role}", "tu::shop::b::{role}"}), inShop(t, "us::ann::1")
 	ann.Roles = acl.RolesIn("shop", []string{"hr", "*", "a::b", "ann"})
 	for of, want := range map[string]string{
 		"tb::shop::a": "[ag::shop::a::ann ag::shop::a::hr]", "tu::shop::b::1": "[tu::shop::b::hr tu::shop::b::ann]", "tb::lab::a": "[]",
+		"tu::shop::a::1": "[]",
 	} {
 		if got := fmt.Sprint(b.OwnInstances(ann, parse(t, of))); got != want {
 			t.Errorf("of %s: %s", of, got)

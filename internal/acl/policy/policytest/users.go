@@ -26,15 +26,16 @@ func (u User) Reaches(to string, userAgents []string, rules []Rule) bool {
 // lists reports whether an entry of auth.user_agents opens an address to the user.
 func (u User) lists(entry, to string) bool {
 	pattern, part := strings.Split(entry, "::"), strings.Split(to, "::")
+	prefix := "ag"
 	if len(pattern) == 4 {
-		return pattern[0] == part[0] && u.lists(strings.Join(pattern[1:], "::"), to)
+		prefix, pattern = pattern[0], pattern[1:]
 	}
 	switch {
 	case !Matches("strict", pattern[0]+"::"+pattern[1], part[1]+"::"+part[2]):
 		return false
 	case len(pattern) == 2:
 		return true
-	case part[0] != "ag" && part[0] != "tu":
+	case part[0] != prefix:
 		return false
 	case pattern[2] == "{user}":
 		return part[3] == u.ID
