@@ -135,7 +135,7 @@ func (c *workspaceDeleteCmd) Run(p *program) error {
 type workspaceMembersCmd struct {
 	Workspace string   `arg:"" help:"The workspace."`
 	Add       []string `sep:"none" placeholder:"USER" help:"Make this user a member, regardless of their credentials."`
-	Remove    []string `sep:"none" placeholder:"USER" help:"Exclude this user, regardless of their credentials, end their sessions in the workspace, and cancel their open calls."`
+	Remove    []string `sep:"none" placeholder:"USER" help:"Exclude this user, regardless of their credentials, end their sessions in the workspace, and cancel their open calls and tasks."`
 	Clear     []string `name:"clear-override" sep:"none" placeholder:"USER" help:"Clear this user's membership override, so that their credentials decide again."`
 	limitFlag
 	outputFlag

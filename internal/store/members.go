@@ -39,6 +39,9 @@ type Membership struct {
 	// EndedOverrides counts the overrides that an operator has replaced or cleared. It thus shows a removal
 	// even after the user was admitted again.
 	EndedOverrides int64
+	// CancelsTasks reports that the user is removed, and that her tasks end with her calls. It is false for a
+	// removal by release 1.0.0, whose operator could rely on those tasks going on.
+	CancelsTasks bool
 	// ChangedAt is when Until or Override last changed.
 	ChangedAt time.Time
 }

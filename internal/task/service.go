@@ -85,7 +85,7 @@ type Options struct {
 	// Creator returns the principal in whose name an operator retries a task, or why it may no
 	// longer act in the workspace; nil: an operator's retry is not checked.
 	Creator func(identity, workspace string) (*acl.Principal, *wireerr.Error)
-	// Removed lists the users whose open calls are cancelled; nil: none. It does not block.
+	// Removed lists the users whose open calls and tasks are cancelled; nil: none. It does not block.
 	Removed func() []workspace.Removal
 	// Accepting reports whether the gateway can accept connections; nil: always.
 	// Deadlines do not expire while it cannot. It does not block.

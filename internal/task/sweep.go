@@ -24,7 +24,7 @@ func (s *Service) jobs() []maintenance.Job {
 		{Name: "repeat the notices to creators", Every: repairEvery, Elected: true, Run: s.Notices.RenotifyAll},
 		{Name: "repeat the notices to workers", Every: repairEvery, Run: s.Notices.RepeatStops},
 		{Name: "admit blocked calls", Every: repairEvery, Elected: true, Run: s.conversations.Sweep},
-		{Name: "cancel the calls of removed users", Every: time.Second, Elected: true, Run: s.Cascades.CancelCallsOfRemoved},
+		{Name: "cancel the work of removed users", Every: time.Second, Elected: true, Run: s.Cascades.CancelWorkOfRemoved},
 		{Name: "enforce budgets", Every: cascade.BudgetsEvery, Elected: true, Run: s.Cascades.SweepBudgets},
 		{Name: "settle the charges of removed budgets", Every: time.Minute, Elected: true, Run: s.Cascades.SettleCharges},
 	}

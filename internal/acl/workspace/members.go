@@ -233,6 +233,8 @@ type Removal struct {
 	User, Workspace string
 	// Seen is when this gateway loaded the membership's last change.
 	Seen time.Time
+	// CancelsTasks is that of [store.Membership].
+	CancelsTasks bool
 }
 
 // Removals lists the users for which [Members.Barred] holds.
@@ -241,7 +243,7 @@ func (m *Members) Removals() []Removal {
 	defer m.mu.RUnlock()
 	list := make([]Removal, 0, len(m.removals))
 	for who, seen := range m.removals {
-		list = append(list, Removal{who.User, who.Workspace, seen})
+		list = append(list, Removal{who.User, who.Workspace, seen, m.users[who.User][who.Workspace].CancelsTasks})
 	}
 	return list
 }

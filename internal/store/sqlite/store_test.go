@@ -102,6 +102,32 @@ func TestMovedAt(t *testing.T) {
 	}
 }
 
+func TestAnEarlierRemovalCancelsTasksOnlyOnceItIsRepeated(t *testing.T) {
+	t.Parallel()
+	ctx := t.Context()
+	file := openTables(t, t.TempDir()+"/gateway.db")
+	err := file.Exclusive(ctx, func(db *sql.DB) error {
+		_, err := db.Exec(`insert into members (user_id, workspace, until, ruling, change, changed_at) values ('ann', 'w', 0, 2, 0, 1)`)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := sqlite.Open(ctx, file, sqlite.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantAfter := func(change string, err error, cancels bool) {
+		t.Helper()
+		list, readErr := s.MembershipsOf(ctx, "ann")
+		if err != nil || readErr != nil || len(list) != 1 || list[0].CancelsTasks != cancels || list[0].EndedOverrides != 0 {
+			t.Errorf("after %s: %+v, %v, %v", change, list, err, readErr)
+		}
+	}
+	wantAfter("a newer token", s.LearnMembership(ctx, "ann", []string{"w"}, time.Now().Add(time.Hour)), false)
+	wantAfter("another removal", s.OverrideMembership(ctx, "ann", "w", store.OverrideOut), true)
+}
+
 // Beginning or touching a session renews its position, even if the position does not move.
 func TestPositionsLiveAsLongAsTheirSessions(t *testing.T) {
 	t.Parallel()

@@ -43,7 +43,7 @@ func in(user, workspace string, until time.Time) store.Membership {
 }
 
 func overridden(m store.Membership, r store.Override) store.Membership {
-	m.Override = r
+	m.Override, m.CancelsTasks = r, r == store.OverrideOut
 	return m
 }
 

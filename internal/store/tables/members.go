@@ -19,7 +19,7 @@ const (
 		on conflict (name) do update set value = counters.value + excluded.value returning value`
 	selectCounter = `select value from counters where name = $1`
 
-	selectMembers   = `select user_id, workspace, until, ruling, change, changed_at, ended_overrides from members `
+	selectMembers   = `select user_id, workspace, until, ruling, change, changed_at, ended_overrides, cancels_tasks from members `
 	selectMembersOf = selectMembers + `where user_id = $1 order by workspace`
 	selectOverrides = selectMembers + `where ruling = $1 order by workspace, user_id`
 	selectDeleted   = `select 1 from workspaces where name = $1 and deleted_at is not null`
@@ -29,11 +29,12 @@ const (
 	laterMember  = ` on conflict (user_id, workspace) do update set
 			until = excluded.until, change = excluded.change, changed_at = excluded.changed_at
 		where excluded.until > members.until`
-	overrideMember = insertMember + `values ($1, $2, 0, $3, $4, $5)
+	// overrideMember also applies a removal that repeats one of release 1.0.0, which has left the user's tasks.
+	overrideMember = `insert into members (user_id, workspace, until, ruling, change, changed_at, cancels_tasks) values ($1, $2, 0, $3, $4, $5, 1)
 		on conflict (user_id, workspace) do update set
-			ruling = excluded.ruling, change = excluded.change, changed_at = excluded.changed_at,
-			ended_overrides = members.ended_overrides + case when members.ruling = 0 then 0 else 1 end
-		where excluded.ruling <> members.ruling`
+			ruling = excluded.ruling, change = excluded.change, changed_at = excluded.changed_at, cancels_tasks = 1,
+			ended_overrides = members.ended_overrides + case when members.ruling in (0, excluded.ruling) then 0 else 1 end
+		where excluded.ruling <> members.ruling or members.ruling = 2 and members.cancels_tasks = 0`
 
 	expireMembers = `delete from members where until < $1 and changed_at < $1 and ruling = 0 and (user_id, workspace) in
 		(select user_id, workspace from members where until < $1 and changed_at < $1 and ruling = 0 limit $2)`
@@ -179,9 +180,10 @@ func (t *Tables) members(ctx context.Context, what, query string, args ...any) (
 func readMembers(r Reader, query string, args ...any) (all []member, err error) {
 	err = r.Query(query, args, func(scan Scan) error {
 		var m member
-		var override, changedAt int64
-		err := scan(&m.User, &m.Workspace, &m.until, &override, &m.change, &changedAt, &m.EndedOverrides)
+		var override, changedAt, cancelsTasks int64
+		err := scan(&m.User, &m.Workspace, &m.until, &override, &m.change, &changedAt, &m.EndedOverrides, &cancelsTasks)
 		m.Override, m.ChangedAt = store.Override(override), time.UnixMilli(changedAt)
+		m.CancelsTasks = m.Override == store.OverrideOut && cancelsTasks != 0
 		if m.until > 0 {
 			m.Until = time.UnixMilli(m.until)
 		}

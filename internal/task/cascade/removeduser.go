@@ -14,25 +14,41 @@ import (
 )
 
 const (
-	// removalSettles is the time after which a removed user can make no further call: every gateway
+	// removalSettles is the time after which a removed user can create no further call or task: every gateway
 	// has ended the user's sessions, and their last writes have timed out.
 	removalSettles = 30 * time.Second
-	// maxRemovalReads bounds the pages of calls that one run reads.
+	// maxRemovalReads bounds the pages of calls and tasks that one run reads.
 	maxRemovalReads = 10
 )
 
-// removal is this gateway's progress with the calls of a removed user. Only the membership is stored,
+// removal is this gateway's progress with the work of a removed user. Only the membership is stored,
 // so a newly elected gateway starts again with every removed user.
 type removal struct {
-	// after is the position in a pass over the user's calls, which began at passAt.
+	// filter and after are the position in a pass over [workOf] the user, which began at passAt.
+	filter int
 	after  store.TaskPage
 	passAt time.Time
 	// done is set by the end of a pass that began after the removal had settled.
 	done bool
 }
 
-// CancelCallsOfRemoved cancels the open calls of the users that an operator has removed from a workspace.
-func (s *Service) CancelCallsOfRemoved(ctx context.Context) error {
+func (r removal) betweenPasses() bool { return r.filter == 0 && r.after.ID == "" }
+
+// workOf returns the filters of what a removal cancels. They omit the launches that the user has triggered,
+// because those workers also serve other users.
+func workOf(who workspace.Removal) []store.TaskFilter {
+	user, in := machine.OwnerOfUser(who.User), []string{who.Workspace}
+	// The root caller also finds the detached children, which outlive the user's own calls.
+	filters := []store.TaskFilter{{RootCaller: user, Workspaces: in, Calls: true, Active: true}}
+	if who.CancelsTasks {
+		modes := []store.TaskMode{store.TaskSelf, store.TaskTargeted, store.TaskPool}
+		filters = append(filters, store.TaskFilter{Creator: user, Workspaces: in, NoCalls: true, Modes: modes, Active: true})
+	}
+	return filters
+}
+
+// CancelWorkOfRemoved cancels the open calls and tasks of the users that an operator has removed from a workspace.
+func (s *Service) CancelWorkOfRemoved(ctx context.Context) error {
 	current := map[workspace.Removal]removal{}
 	var pending []workspace.Removal
 	for _, who := range s.o.Removed() {
@@ -50,29 +66,29 @@ func (s *Service) CancelCallsOfRemoved(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if current[pending[0]] = r; r.after.ID == "" {
+		if current[pending[0]] = r; r.betweenPasses() {
 			pending = pending[1:]
 		}
 	}
 	return nil
 }
 
-// cancelPageOf cancels the next page of a removed user's calls, and returns the progress.
+// cancelPageOf cancels the next page of a removed user's work, and returns the progress.
 func (s *Service) cancelPageOf(ctx context.Context, who workspace.Removal, r removal) (removal, error) {
-	if r.after.ID == "" {
+	if r.betweenPasses() {
 		r.passAt = s.o.Now()
 	}
-	// The root caller also finds the detached children, which outlive the user's own calls.
-	f := store.TaskFilter{RootCaller: machine.OwnerOfUser(who.User), Workspaces: []string{who.Workspace}, Calls: true, Active: true}
-	calls, err := s.o.Store.Tasks(ctx, f, r.after, taskwire.MaxPage)
+	filters := workOf(who)
+	page, err := s.o.Store.Tasks(ctx, filters[r.filter], r.after, taskwire.MaxPage)
 	if err != nil {
 		return r, err
 	}
-	if len(calls) == taskwire.MaxPage {
-		r.after = writer.PageAfter(calls)
+	if len(page) == taskwire.MaxPage {
+		r.after = writer.PageAfter(page)
 	} else {
-		r.after, r.done = store.TaskPage{}, r.passAt.Sub(who.Seen) >= removalSettles
+		r.filter, r.after = (r.filter+1)%len(filters), store.TaskPage{}
 	}
-	_, err = s.o.Writer.CancelAll(ctx, calls, nil, "the user was removed from the workspace")
+	r.done = r.betweenPasses() && r.passAt.Sub(who.Seen) >= removalSettles
+	_, err = s.o.Writer.CancelAll(ctx, page, nil, "the user was removed from the workspace")
 	return r, err
 }

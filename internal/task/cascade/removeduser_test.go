@@ -2,6 +2,8 @@ package cascade_test
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -68,6 +70,40 @@ func TestRemovingAUserCancelsTheirCallsAlsoIfTheGatewayDies(t *testing.T) {
 		tasktest.Patience.Await(t, "a second removal cancels her calls", cancelled)
 		if elsewhere, others := openCallsOf(t, c, "ann", "other"), openCallsOf(t, c, "anna", "w"); elsewhere != taskwire.MaxPage || others != 1 {
 			t.Errorf("she has %d calls in another workspace, and another user has %d", elsewhere, others)
+		}
+	})
+}
+
+func TestARemovalCancelsEveryPageOfHerTasksUnlessAnEarlierReleaseHasMadeIt(t *testing.T) {
+	tasktest.Virtual(t, func(t *testing.T) {
+		var removed atomic.Pointer[[]workspace.Removal]
+		removed.Store(&[]workspace.Removal{})
+		c := tasktest.NewCluster(t)
+		c.Configure = func(o *task.Options) { o.Removed = func() []workspace.Removal { return *removed.Load() } }
+		n := c.Start("a", 0)
+		for user, count := range map[string]int{"ann": taskwire.MaxPage + 1, "anna": 1, "bob": 1} {
+			queueCallsOf(t, n, user, "w", "p", 1)
+			for range count {
+				r := &aetherv1.CreateTaskRequest{AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, TargetImplementation: "p"}
+				if _, err := n.Tasks.Creation.CreateFor(t.Context(), tasktest.Person(user), r); err != nil {
+					t.Fatal(err)
+				}
+			}
+		}
+		launch := store.Task{Workspace: "w", Mode: store.TaskStart, Creator: "us::ann::1", Implementation: "i", Target: "ag::w::i::1", Launch: "ag::w::i::1"}
+		if _, _, err := n.Tasks.Creation.Create(t.Context(), launch); err != nil {
+			t.Fatal(err)
+		}
+		removed.Store(&[]workspace.Removal{{User: "ann", Workspace: "w", Seen: time.Now(), CancelsTasks: true}, {User: "bob", Workspace: "w", Seen: time.Now()}})
+		time.Sleep(40 * time.Second)
+		open, err := c.Store.Tasks(t.Context(), store.TaskFilter{Active: true}, store.TaskPage{}, 10)
+		var got []string
+		for i := range open {
+			got = append(got, fmt.Sprint(strings.Split(open[i].Creator, "::")[1], " ", open[i].Mode, " ", open[i].IsCall()))
+		}
+		slices.Sort(got)
+		if want := []string{"ann start false", "anna pool false", "anna pool true", "bob pool false"}; err != nil || !slices.Equal(got, want) {
+			t.Errorf("the open work is %q, want %q; %v", got, want, err)
 		}
 	})
 }

@@ -41,7 +41,7 @@ type Service struct {
 	sweepDeadlinesLater func()
 	parentChore         func(id string)
 	sweptParent         string                                 // where SweepParents continues; only it uses this
-	removals            map[workspace.Removal]removal          // only CancelCallsOfRemoved uses it
+	removals            map[workspace.Removal]removal          // only CancelWorkOfRemoved uses it
 	sweptControls       [2]map[store.Pool][]store.AgentControl // of the last two runs of SweepChangedBudgets
 }
 

@@ -92,3 +92,21 @@ func TestRevocationEndsTheMemberGrace(t *testing.T) {
 		}
 	})
 }
+
+func TestTheQueuedTaskOfARemovedUserDoesNotStart(t *testing.T) {
+	inWorld(t, 2, func(t *testing.T, w *world.World) {
+		ids := map[string]string{}
+		for _, name := range []string{"alice", "bob"} {
+			ids[name] = mustCreate(t, listen(w, w.Gateways[0], client.User(name, "tab")).Client, client.TaskSpec{Pool: "importer"})
+		}
+		_, err := w.Operator(w.Gateways[1]).RuleMember(t.Context(), &adminv1.RuleMemberRequest{Workspace: world.Workspace, User: "alice", Ruling: "out"})
+		check(t, err)
+		time.Sleep(4 * time.Second)
+		var runs inbox[string]
+		w.Host("worker").MustConnect(client.Options{Identity: importer, TaskHandler: slowTasks(&runs, 0)})
+		time.Sleep(time.Minute)
+		wantEqual(t, "the runs", len(runs.all()), 1)
+		wantPastItsDelay(t, w, "of Alice", ids["alice"], "cancelled", "removed from the workspace")
+		wantPastItsDelay(t, w, "of Bob", ids["bob"], "completed", "")
+	})
+}

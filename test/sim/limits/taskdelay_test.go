@@ -42,13 +42,14 @@ func newTasksOfAbsentUsers(t *testing.T, w *world.World) tasksOfAbsentUsers {
 	operator := w.Operator(w.Gateways[0])
 	_, err := operator.RuleMember(t.Context(), &adminv1.RuleMemberRequest{Workspace: world.Workspace, User: "removed", Ruling: "out"})
 	check(t, err)
+	time.Sleep(4 * time.Second) // the removal cancels her own task
 	return tasksOfAbsentUsers{worker: worker, due: at, ids: ids}
 }
 
-func (x tasksOfAbsentUsers) wantOnlyTheRemovedFailed(t *testing.T, w *world.World) {
+func (x tasksOfAbsentUsers) wantOnlyTheRemovedEnded(t *testing.T, w *world.World) {
 	t.Helper()
 	for name, want := range map[string][2]string{
-		"by lapsed": {"completed", ""}, "for lapsed": {"queued", ""}, "by removed": {"failed", "no longer a member"}, "for removed": {"failed", "denied"},
+		"by lapsed": {"completed", ""}, "for lapsed": {"queued", ""}, "by removed": {"cancelled", "was removed"}, "for removed": {"failed", "denied"},
 	} {
 		wantPastItsDelay(t, w, name, x.ids[name], want[0], want[1])
 	}
@@ -62,7 +63,7 @@ func wantPastItsDelay(t *testing.T, w *world.World, name, id, state, reason stri
 	}
 }
 
-func TestADelayedTaskFailsForARemovedUserButNotForALapsedOne(t *testing.T) {
+func TestADelayedTaskEndsForARemovedUserButNotForALapsedOne(t *testing.T) {
 	o := world.Options{Settings: map[string]string{"workspaces.member_grace": "0s"}}
 	inWorldWith(t, o, func(t *testing.T, w *world.World) {
 		tasks := newTasksOfAbsentUsers(t, w)
@@ -72,7 +73,7 @@ func TestADelayedTaskFailsForARemovedUserButNotForALapsedOne(t *testing.T) {
 			t.Fatalf("the membership has not lapsed: %v", err)
 		}
 		time.Sleep(4 * time.Second)
-		tasks.wantOnlyTheRemovedFailed(t, w)
+		tasks.wantOnlyTheRemovedEnded(t, w)
 	})
 }
 
@@ -123,7 +124,7 @@ func TestAStartingGatewayJudgesNoDelayedTaskUntilItsCachesHaveLoaded(t *testing.
 				time.Sleep(20 * time.Second)
 				late.Store(false)
 				time.Sleep(time.Minute)
-				tasks.wantOnlyTheRemovedFailed(t, w)
+				tasks.wantOnlyTheRemovedEnded(t, w)
 			})
 		})
 	}
