@@ -151,22 +151,25 @@ func deleteWorkspace(t *testing.T, r *gatewaytest.Deployment) {
 	for _, peer := range []*gatewaytest.Peer{here, there, user} {
 		gatewaytest.ExpectDenied(t, peer, "WORKSPACE_DELETED")
 	}
+	for _, g := range []*gatewaytest.Gateway{r.A, r.B} { // the end of their tokens may have ended the sessions first
+		testwait.Eventually(t, "the gateway knows of the deletion", func() bool { return !g.Router.Workspaces().Exists("w") })
+	}
 	if code := gatewaytest.SendCode(service, gatewaytest.Chat("ag::w::echo::1", "late", "late")); code != "ERR_NOT_FOUND" {
 		t.Errorf("a send to a deleted workspace: %q", code)
 	}
 	if code := gatewaytest.SendCode(service, gatewaytest.Chat("ag::v::echo::1", "v", "v")); code != "" || string(bystander.Message().GetPayload()) != "v" {
 		t.Errorf("another workspace: %q", code)
 	}
-	for _, g := range []*gatewaytest.Gateway{r.A, r.B} {
-		if _, err := gatewaytest.Dial(t, g.Addr, g.AgentToken("w", "echo"), gatewaytest.AgentInit("w", "echo", "1")); status.Code(err) != codes.FailedPrecondition {
-			t.Errorf("an agent connects again: %v", err)
-		}
-	}
 	if _, _, err := r.A.Router.Workspaces().Create(ctx, "w", "test"); err == nil {
 		t.Error("the name was reusable at once")
 	}
 
 	r.Later.Add(int64(store.WorkspaceCooldown))
+	for _, g := range []*gatewaytest.Gateway{r.A, r.B} {
+		if _, err := gatewaytest.Dial(t, g.Addr, r.AgentToken(g, "w"), gatewaytest.AgentInit("w", "echo", "1")); status.Code(err) != codes.FailedPrecondition {
+			t.Errorf("an agent connects with a new token: %v", err)
+		}
+	}
 	r.Create(t, "w")
 	testwait.Eventually(t, "the first gateway knows of the new generation", func() bool {
 		era, exists := r.A.Router.Workspaces().Check("w")

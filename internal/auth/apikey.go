@@ -48,7 +48,7 @@ func (v *Verifier) verifyAPIKey(ctx context.Context, key string) (*Credential, e
 	if err := claims.check(); err != nil {
 		return nil, err
 	}
-	c := v.credential(&claims, TypeAPIKey)
+	c := v.issuedCredential(&claims, TypeAPIKey)
 	c.KeyID = id
 	return c, nil
 }

@@ -121,7 +121,7 @@ func (t *Certificates) credential(v *Verifier, chain []*x509.Certificate) (*Cred
 	claims := t.claims[found]
 	claims.Subject, claims.ID = cert.Subject.String(), cert.SerialNumber.Text(16)
 	claims.IssuedAt, claims.NotBefore, claims.ExpiresAt = cert.NotBefore, cert.NotBefore, cert.NotAfter
-	c := v.credential(&claims, TypeCertificate)
+	c := v.issuedCredential(&claims, TypeCertificate)
 	sum := sha256.Sum256(cert.Raw)
 	c.Fingerprint = hex.EncodeToString(sum[:])
 	if t.verify != nil {

@@ -44,6 +44,9 @@ type Credential struct {
 	isolated bool
 	// mapped reports that a [Provider] has derived the claims.
 	mapped bool
+	// issued reports that the credential can outlast its workspaces. A task token and a stored record end with
+	// theirs, and an anonymous credential is made for each connection.
+	issued bool
 	// trusted reports whether the signing key or CA is still accepted. Nil means yes.
 	trusted func() bool
 }

@@ -39,6 +39,8 @@ var (
 
 	// ErrRevoked means that the credential is genuine but was revoked.
 	ErrRevoked error = &codedError{codes.Unauthenticated, "the credential was " + wireerr.PhraseRevoked}
+	// ErrNarrowed means that the credential has lost some of its workspaces since it was verified.
+	ErrNarrowed error = &codedError{codes.Unavailable, "the credential now covers fewer workspaces, so reconnect"}
 	// ErrAPIKey does not reveal whether the key is unknown, revoked or expired.
 	ErrAPIKey error = &codedError{codes.Unauthenticated, "the API key is not accepted"}
 	// ErrTaskToken does not reveal whether the token is unknown or its attempt has ended.

@@ -50,7 +50,8 @@ type Options struct {
 type Verifier struct {
 	keys                KeySource
 	apiKeys             APIKeys
-	taskTokens          TaskTokens // nil rejects them all
+	taskTokens          TaskTokens   // nil rejects them all
+	deleted             DeletedSince // may be nil
 	certificates        *Certificates
 	anonymous, isolated bool
 	issuer, audience    string
@@ -129,7 +130,7 @@ func (v *Verifier) Verify(ctx context.Context, token string) (*Credential, error
 	if err != nil {
 		return nil, err
 	}
-	c := v.credential(&m.Claims, TypeToken)
+	c := v.issuedCredential(&m.Claims, TypeToken)
 	if t.provider != nil {
 		c.roles = v.mappedRoles(t.provider, &m)
 	}

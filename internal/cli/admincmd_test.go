@@ -207,7 +207,7 @@ func TestOperatorCommands(t *testing.T) {
 	}
 	failing(t, 1, "the user is unknown in this workspace", "workspace", "members", "team", "--clear-override", "unknown-user", "--data-dir", dir)
 	failing(t, 2, `invisible character, which is not allowed: "te\u200bam"`, "workspace", "create", "te\u200bam", "--data-dir", dir)
-	// Deleting a workspace revokes the keys scoped only to it, and warns about the others.
+	// Deleting a workspace revokes the keys scoped only to it.
 	createKey := func(name string, workspaces ...string) {
 		args := []string{"key", "create", "--name", name, "--kind", "orchestrator", "--impl", "i", "--spec", "*", "--data-dir", dir}
 		for _, ws := range workspaces {
@@ -218,7 +218,7 @@ func TestOperatorCommands(t *testing.T) {
 	createKey("alone", "team")
 	createKey("shared", "team", "demo")
 	code, out, stderr := command(nil, "", "workspace", "delete", "team", "--data-dir", dir)
-	if code != 0 || !strings.Contains(out, "1 API key scoped only to it was revoked") || !strings.Contains(stderr, "shared) also covers other workspaces") {
+	if code != 0 || !strings.Contains(out, "1 API key scoped only to it was revoked") || stderr != "" {
 		t.Errorf("deleted: exit %d, %q, %q", code, out, stderr)
 	}
 	for _, row := range rowsOf(t, dir, "key", "list") {

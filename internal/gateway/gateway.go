@@ -262,6 +262,7 @@ func New(o Options) *Gateway {
 	g.Audit = audit.New(audit.Options{Store: o.Store, Gateway: o.Name, Origin: o.Boot.String(), Keep: retentionSource(o), Logger: o.Logger})
 	g.Trust = trust.Keep(trust.Options{Store: o.Store, Feed: o.Store, MemberGrace: o.MemberGrace, Logger: o.Logger, Now: o.Now})
 	o.Verifier = o.Verifier.WithAPIKeys(g.Trust).WithIsolation(o.Isolate)
+	o.Verifier = o.Verifier.WithDeletions(g.Trust.DeletedSince)
 	operators := trust.Operators{Verifier: o.Verifier, Trust: g.Trust} // before task tokens are added
 	o.Pools.Grace = cmp.Or(o.Pools.Grace, o.TaskGrace)
 	g.Router = router.New(router.Options{

@@ -21,9 +21,11 @@ const (
 	// RevokedErased is all credentials of an erased user. It also withdraws their earlier messages. If its ID is
 	// the address of an agent whose state was erased with a user, it withdraws only that agent's messages to itself.
 	RevokedErased Revoked = "erased"
+	// RevokedWorkspace takes a workspace from the credentials that name it. Only [Workspaces.DeleteWorkspace] stores it.
+	RevokedWorkspace Revoked = "workspace"
 )
 
-// Valid reports whether r is a known kind.
+// Valid reports whether r is a kind that [Revocations.Revoke] takes.
 func (r Revoked) Valid() bool {
 	switch r {
 	case RevokedToken, RevokedSubject, RevokedUser, RevokedIdentity, RevokedErased:
@@ -35,7 +37,7 @@ func (r Revoked) Valid() bool {
 // Revocation invalidates credentials before they expire.
 type Revocation struct {
 	What Revoked
-	// ID is the token's id or fingerprint, the subject, the user, or the identity.
+	// ID is the token's id or fingerprint, the subject, the user, the identity or the workspace.
 	ID string
 	// Before exempts the credentials that were issued after it. It does not apply to
 	// [RevokedToken].
@@ -48,7 +50,8 @@ type Revocation struct {
 	At         time.Time
 }
 
-// MaxRevocations bounds the number of revocations, because each gateway caches all.
+// MaxRevocations bounds the number of revocations, because each gateway caches all. Those of deleted workspaces do not
+// count: they never expire, and must not keep an operator from revoking a credential.
 const MaxRevocations = 100_000
 
 // Revocations stores revocations. Changes are numbered as in [Members]. A revocation cannot be

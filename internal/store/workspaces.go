@@ -43,8 +43,8 @@ type Workspaces interface {
 	// returns a [CooldownError] for a name that was just deleted.
 	CreateWorkspace(ctx context.Context, name, by string) (w Workspace, created bool, err error)
 	// DeleteWorkspace deletes a workspace with its memberships, rules, grants, implementations,
-	// cards and pools. deleted is false if it does not exist. [Workspaces.PurgeWorkspaces]
-	// removes the remaining data.
+	// cards and pools, and stores a permanent [RevokedWorkspace]. deleted is false if it does not
+	// exist. [Workspaces.PurgeWorkspaces] removes the remaining data.
 	DeleteWorkspace(ctx context.Context, name string) (deleted bool, err error)
 	// Workspaces returns the existing workspaces, ordered by name.
 	Workspaces(ctx context.Context) ([]Workspace, error)

@@ -243,6 +243,7 @@ func TestDeletedWorkspaceLeavesNoDeadLettersOrOutput(t *testing.T) {
 	_, err = w.op.DeleteWorkspace(w.ctx, &adminv1.DeleteWorkspaceRequest{Name: "w"})
 	w.check(err)
 	<-served
+	testwait.Eventually(t, "the gateway knows of the deletion", func() bool { return !w.Router.Workspaces().Exists("w") })
 	for _, newest := range []bool{false, true} {
 		if page, err := w.op.ListDeadLetters(w.ctx, &adminv1.ListDeadLettersRequest{NewestFirst: newest}); err != nil || len(page.GetDeadLetters()) != 0 {
 			t.Errorf("dead letters of the deleted workspace: %v, %v", page, err)

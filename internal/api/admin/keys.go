@@ -156,9 +156,8 @@ func parseKeyToken(token string) (p store.KeyCursor, err error) {
 	return store.KeyCursor{CreatedAt: time.UnixMilli(ms), ID: id}, err
 }
 
-// revokeKeysOf revokes the keys that are scoped only to a deleted workspace, because they would be
-// valid in a new one of the same name. It returns their ids, and warns about failures and about
-// keys that also cover other workspaces.
+// revokeKeysOf revokes the keys that are scoped only to a deleted workspace. They no longer work, and their names
+// become free in this way. It returns their ids, and warns about failures.
 func (s *Service) revokeKeysOf(ctx context.Context, workspace string) (revoked, warnings []string) {
 	c := s.o.Credentials
 	if c == nil {
@@ -171,11 +170,7 @@ func (s *Service) revokeKeysOf(ctx context.Context, workspace string) (revoked, 
 	}
 	for i := range list {
 		k := &list[i]
-		if !k.RevokedAt.IsZero() || !k.ExpiresAt.IsZero() && !s.o.Now().Before(k.ExpiresAt) || !slices.Contains(k.Claims.Workspaces, workspace) {
-			continue
-		}
-		if len(k.Claims.Workspaces) > 1 {
-			warnings = append(warnings, fmt.Sprintf("the key %s (%s) also covers other workspaces and stays valid for a new workspace named %s: revoke it if that is not intended", k.ID, k.Name, workspace))
+		if !k.RevokedAt.IsZero() || !k.ExpiresAt.IsZero() && !s.o.Now().Before(k.ExpiresAt) || !slices.Equal(k.Claims.Workspaces, []string{workspace}) {
 			continue
 		}
 		_, _, err := c.RevokeKey(ctx, k.ID, operatorOf(ctx).Name)

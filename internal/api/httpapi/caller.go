@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -238,7 +239,12 @@ func (c *Caller) revoked() error {
 	if c.credential.Withdrawn() {
 		return auth.ErrRevoked
 	}
-	return c.s.Revocations.Revoked(c.credential, c.Identity)
+	err := c.s.Revocations.Revoked(c.credential, c.Identity)
+	// A request acts in one workspace, so it goes on if its credential loses another.
+	if deleted, ok := errors.AsType[*auth.DeletedError](err); ok && !deleted.Last && !slices.Contains(deleted.Workspaces, c.workspace) {
+		return nil
+	}
+	return err
 }
 
 // check returns why the caller may not, or may no longer, be served. It reads only memory.

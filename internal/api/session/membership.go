@@ -53,13 +53,17 @@ func (s *Session) endIfWorkspaceLost() bool {
 	generation, exists := r.Workspaces().Check(ws)
 	switch {
 	case !exists || generation != at.generation:
-		s.evict(codes.PermissionDenied, signalWorkspace, fmt.Sprintf("workspace %q was deleted", ws))
+		s.evictFromDeleted(ws)
 	case s.kind == acl.User && !r.Members().MayEnter(s.claimedID.UserID, ws, s.lifetime.held.Load().credential.Scope()):
 		s.evict(codes.PermissionDenied, signalMembership, fmt.Sprintf("the user has "+wireerr.PhraseNoMembership+" in workspace %q", ws))
 	default:
 		return false
 	}
 	return true
+}
+
+func (s *Session) evictFromDeleted(workspace string) {
+	s.evict(codes.PermissionDenied, signalWorkspace, fmt.Sprintf("workspace %q was deleted", workspace))
 }
 
 // accessInputs holds everything that the result of [Session.endIfWorkspaceLost] depends on.

@@ -1,6 +1,9 @@
 package session
 
 import (
+	"errors"
+	"slices"
+
 	"google.golang.org/grpc/codes"
 
 	"github.com/aether-gateway/gateway/internal/auth"
@@ -22,14 +25,20 @@ func (m *Manager) Recheck() {
 	}
 }
 
-// endIfRevoked ends a session whose credential is revoked, and reports whether it
-// is.
+// endIfRevoked ends a session whose credential is revoked or has lost a workspace, and reports whether
+// that is so.
 func (s *Session) endIfRevoked() bool {
 	err := s.m.revoked(s.lifetime.held.Load().credential, s.identity)
-	if err == nil {
+	deleted, isDeleted := errors.AsType[*auth.DeletedError](err)
+	switch workspace := s.location.Load().workspace; {
+	case err == nil:
 		return false
-	}
-	if s.evict(codes.Unauthenticated, "REVOKED", err.Error()) {
+	case isDeleted && slices.Contains(deleted.Workspaces, workspace):
+		s.evictFromDeleted(workspace)
+	case errors.Is(err, auth.ErrNarrowed):
+		// Its subscriptions and leases were checked against the former workspaces, so the client must reconnect.
+		s.end(cause{err: unavailable(0, "%v", err), flush: true, receipts: true})
+	case s.evict(codes.Unauthenticated, "REVOKED", err.Error()):
 		s.m.stats.CredentialsRevoked.Add(1)
 	}
 	return true

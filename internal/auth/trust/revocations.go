@@ -13,12 +13,18 @@ import (
 )
 
 // Revoked returns [auth.ErrRevoked] if the credential is revoked for the identity, which is
-// empty for operators. It returns [auth.ErrKeysUnavailable] before the first load.
+// empty for operators. It returns [auth.ErrKeysUnavailable] before the first load, and an
+// [auth.DeletedError] if the credential covers a workspace that it has lost.
 func (c *Credentials) Revoked(cr *auth.Credential, identity string) error {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	if !c.known {
 		return auth.ErrKeysUnavailable
+	}
+	// The loss of the last workspace says more than the revocation that follows it, but a lesser loss must hide none.
+	lost := cr.CheckDeletions(c.deletedSince)
+	if errors.Is(lost, auth.ErrRevoked) {
+		return lost
 	}
 	if cr.Type == auth.TypeAPIKey {
 		if k := c.keys[cr.KeyID]; k == nil || !k.stored.RevokedAt.IsZero() {
@@ -49,7 +55,20 @@ func (c *Credentials) Revoked(cr *auth.Credential, identity string) error {
 			return auth.ErrRevoked
 		}
 	}
-	return nil
+	return lost
+}
+
+// DeletedSince implements [auth.DeletedSince].
+func (c *Credentials) DeletedSince(workspace string, t time.Time) bool {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	return c.deletedSince(workspace, t)
+}
+
+// deletedSince is DeletedSince for a caller that holds mu.
+func (c *Credentials) deletedSince(workspace string, t time.Time) bool {
+	r, ok := c.revoked[revocationKey{store.RevokedWorkspace, workspace}]
+	return ok && !t.After(r.Before)
 }
 
 // UserRevoked reports whether an operator has revoked a user, or an API key of the user, at or after a time.

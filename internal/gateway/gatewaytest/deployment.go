@@ -71,10 +71,16 @@ func (r *Deployment) User(t *testing.T, g *Gateway, window string, workspaces ..
 	return Dial(t, g.Addr, g.UserToken("u", workspaces...), init)
 }
 
+// AgentToken returns a token for the implementation echo, which is issued at the time of the store's clock.
+func (r *Deployment) AgentToken(g *Gateway, workspace string) string {
+	issued := time.Now().Add(time.Duration(r.Later.Load()))
+	return g.Token(auth.Claims{Kind: auth.KindAgent, Workspaces: []string{workspace}, Impl: "echo", Spec: "*", IssuedAt: issued})
+}
+
 // Agent connects an agent of the implementation echo.
 func (r *Deployment) Agent(t *testing.T, g *Gateway, workspace, spec string) *Peer {
 	t.Helper()
-	return MustDial(t, g.Addr, g.AgentToken(workspace, "echo"), AgentInit(workspace, "echo", spec))
+	return MustDial(t, g.Addr, r.AgentToken(g, workspace), AgentInit(workspace, "echo", spec))
 }
 
 // Service connects a service, which may send to every workspace.

@@ -24,6 +24,7 @@ var workspaceTests = []test{
 	{"DeletionClearsMemberships", deletionClearsMemberships},
 	{"DeletedWorkspaceRejectsOverrides", deletedWorkspaceRejectsOverrides},
 	{"DeletionRemovesRules", deletionRemovesRules},
+	{"DeletionRevokesTheWorkspace", deletionRevokesTheWorkspace},
 	{"WorkspaceIsPurged", workspaceIsPurged},
 	{"WorkspaceExpires", workspaceExpires},
 	{"WorkspacesSurviveReopen", workspacesSurviveReopen},
@@ -222,6 +223,16 @@ func deletionClearsMemberships(t *testing.T, b *fixture) {
 		if m.Workspace != "w" || m.Member(sec(0)) || m.Override != store.NoOverride {
 			t.Errorf("%+v is left", m)
 		}
+	}
+}
+
+func deletionRevokesTheWorkspace(t *testing.T, b *fixture) {
+	b.delete("missing", false)
+	before := b.create("w", 0).CreatedAt
+	b.delete("w", true)
+	list, _ := b.revoked(0, 10)
+	if len(list) != 1 || list[0].What != store.RevokedWorkspace || list[0].ID != "w" || list[0].Before.Before(before) || !list[0].Until.IsZero() {
+		t.Errorf("the revocations are %+v", list)
 	}
 }
 

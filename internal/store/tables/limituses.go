@@ -23,7 +23,7 @@ var limitUses = []struct{ limit, query string }{
 	{store.LimitSubjectGrants, `select subject_type || ' ' || subject_id as holder, count(*) as used from grants group by subject_type, subject_id`},
 	{store.LimitGrants, ofDeployment + `grants`},
 	{store.LimitAPIKeys, ofDeployment + `api_keys`},
-	{store.LimitRevocations, ofDeployment + `revocations`},
+	{store.LimitRevocations, ofDeployment + countedRevocations},
 	{store.LimitImplementations, ofDeployment + `implementations`},
 	{store.LimitAgentControls, ofDeployment + `agent_controls`},
 	{store.LimitCards, ofEachWorkspace + `cards group by workspace`},

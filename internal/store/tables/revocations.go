@@ -14,8 +14,9 @@ const (
 	selectRevocationChanges = `select what, id, issued_before, until, reason, revoked_by, revoked_at, change from revocations
 		where change > $1 order by change limit $2`
 
-	countRevocations = `select count(*) from revocations`
-	revoke           = `insert into revocations (what, id, issued_before, until, reason, revoked_by, revoked_at, change)
+	countedRevocations = `revocations where what <> '` + string(store.RevokedWorkspace) + `'`
+	countRevocations   = `select count(*) from ` + countedRevocations
+	revoke             = `insert into revocations (what, id, issued_before, until, reason, revoked_by, revoked_at, change)
 		values ($1, $2, $3, $4, $5, $6, $7, $8)
 		on conflict (what, id) do update set
 			issued_before = case when excluded.issued_before > revocations.issued_before then excluded.issued_before else revocations.issued_before end,
@@ -57,6 +58,16 @@ func (t *Tables) Revoke(ctx context.Context, r store.Revocation) error {
 		changed, err := w.Exec(revoke, string(r.What), r.ID, millis(r.Before), until, r.Reason, r.By, now, number)
 		return signalIfChanged(w, changed, err, store.SubjectKeys)
 	})
+}
+
+// revokeWorkspace takes a deleted workspace from the credentials that were issued until now.
+func revokeWorkspace(w Writer, name string, now int64) error {
+	number, err := takeNumbers(w, revocationsCounter, 1)
+	if err != nil {
+		return err
+	}
+	changed, err := w.Exec(revoke, string(store.RevokedWorkspace), name, now, int64(noExpiry), "", "", now, number)
+	return signalIfChanged(w, changed, err, store.SubjectKeys)
 }
 
 // RevocationChanges implements [store.Revocations].

@@ -171,6 +171,9 @@ func (t *Tables) DeleteWorkspace(ctx context.Context, name string) (deleted bool
 		if _, err := w.Exec(deletePoolsIn, name); err != nil {
 			return err
 		}
+		if err := revokeWorkspace(w, name, now); err != nil {
+			return err
+		}
 		return w.Changed(store.SubjectWorkspaces)
 	})
 	return deleted && err == nil, err

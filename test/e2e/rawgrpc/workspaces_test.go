@@ -95,8 +95,12 @@ func TestServeWorkspaces(t *testing.T) {
 		}
 	}
 	for _, g := range []*gateway{a, b} {
-		if _, err := dial(t, g, clerk); statusOf(err).Code() != codes.FailedPrecondition {
-			t.Errorf("an agent in a deleted workspace: %v", err)
+		// A gateway learns of the deletion and of the token's end separately.
+		if !testwait.Within(patience, func() bool {
+			_, err = dial(t, g, clerk)
+			return statusOf(err).Code() != codes.FailedPrecondition
+		}) || statusOf(err).Code() != codes.Unauthenticated {
+			t.Errorf("an agent with a token from before the deletion: %v", err)
 		}
 	}
 	if out := a.operate("workspace", "list"); strings.Contains(out, ws) {
