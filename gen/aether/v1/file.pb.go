@@ -281,7 +281,8 @@ type FileRef struct {
 	// A call through which the client may read the file: the call contains it, or an earlier call of
 	// its conversation does. The uploader needs none.
 	TaskId string `protobuf:"bytes,2,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
-	// Text of at most 1,024 bytes, without NUL. It is no path.
+	// Text of at most 1,024 bytes, without NUL. Of a name that would leave the folder to which a program joins it,
+	// on Unix or Windows, the gateway keeps only the last part.
 	Name string `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`
 	// As StoredEvent.media_type.
 	MediaType string `protobuf:"bytes,4,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`

@@ -816,7 +816,7 @@ type CreateTaskRequest struct {
 	Traceparent string `protobuf:"bytes,450,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
 	// Extension urn:aether:watchers. Up to 16 user ids or role::NAME. These users may get and follow the task, and see
 	// what its viewer sees. They cannot list or cancel it, and get no notices. A role counts only in the task's workspace.
-	// The task needs a viewer, the creator must be allowed to send to each named user, and a user may name no watchers.
+	// The task needs a viewer, no rule may deny the creator a named user, and a user may name no watchers.
 	Watchers []string `protobuf:"bytes,500,rep,name=watchers,proto3" json:"watchers,omitempty"`
 	// idempotency_key is random, and serves only this client's retries. The gateway then saves the work of
 	// recognising the request from another process, and forgets the key with its task.

@@ -6355,7 +6355,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"stepNumber\x12\x1f\n" +
 	"\vtotal_steps\x18\n" +
 	" \x01(\x05R\n" +
-	"totalSteps2\xc82\n" +
+	"totalSteps2\xab3\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -6437,7 +6437,8 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\fListReplicas\x12$.aether.admin.v1.ListReplicasRequest\x1a%.aether.admin.v1.ListReplicasResponse\x12W\n" +
 	"\n" +
 	"ExportUser\x12\".aether.admin.v1.ExportUserRequest\x1a#.aether.admin.v1.ExportUserResponse0\x01\x12R\n" +
-	"\tEraseUser\x12!.aether.admin.v1.EraseUserRequest\x1a\".aether.admin.v1.EraseUserResponse\x12R\n" +
+	"\tEraseUser\x12!.aether.admin.v1.EraseUserRequest\x1a\".aether.admin.v1.EraseUserResponse\x12a\n" +
+	"\x0ePreviewErasure\x12&.aether.admin.v1.PreviewErasureRequest\x1a'.aether.admin.v1.PreviewErasureResponse\x12R\n" +
 	"\tListUsage\x12!.aether.admin.v1.ListUsageRequest\x1a\".aether.admin.v1.ListUsageResponse\x12O\n" +
 	"\bOverview\x12 .aether.admin.v1.OverviewRequest\x1a!.aether.admin.v1.OverviewResponse\x12X\n" +
 	"\vOpenConsole\x12#.aether.admin.v1.OpenConsoleRequest\x1a$.aether.admin.v1.OpenConsoleResponseB?Z=github.com/aether-gateway/gateway/gen/aether/admin/v1;adminv1b\x06proto3"
@@ -6576,49 +6577,51 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*ListReplicasRequest)(nil),            // 117: aether.admin.v1.ListReplicasRequest
 	(*ExportUserRequest)(nil),              // 118: aether.admin.v1.ExportUserRequest
 	(*EraseUserRequest)(nil),               // 119: aether.admin.v1.EraseUserRequest
-	(*ListUsageRequest)(nil),               // 120: aether.admin.v1.ListUsageRequest
-	(*OverviewRequest)(nil),                // 121: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 122: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 123: aether.admin.v1.ListBacklogsResponse
-	(*ExplainAddressResponse)(nil),         // 124: aether.admin.v1.ExplainAddressResponse
-	(*TotalsResponse)(nil),                 // 125: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 126: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 127: aether.admin.v1.DeletePoolResponse
-	(*ListTriggersResponse)(nil),           // 128: aether.admin.v1.ListTriggersResponse
-	(*ReplayTriggerResponse)(nil),          // 129: aether.admin.v1.ReplayTriggerResponse
-	(*ListSchedulesResponse)(nil),          // 130: aether.admin.v1.ListSchedulesResponse
-	(*DeleteScheduleResponse)(nil),         // 131: aether.admin.v1.DeleteScheduleResponse
-	(*RegisterImplementationResponse)(nil), // 132: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 133: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 134: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 135: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 136: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 137: aether.admin.v1.RemoveCardResponse
-	(*ControlAgentResponse)(nil),           // 138: aether.admin.v1.ControlAgentResponse
-	(*ListAgentControlsResponse)(nil),      // 139: aether.admin.v1.ListAgentControlsResponse
-	(*GetAgentStateResponse)(nil),          // 140: aether.admin.v1.GetAgentStateResponse
-	(*ReplaceAgentStateResponse)(nil),      // 141: aether.admin.v1.ReplaceAgentStateResponse
-	(*ListGrantsResponse)(nil),             // 142: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 143: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 144: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 145: aether.admin.v1.ListTaskQueuesResponse
-	(*RetryTasksResponse)(nil),             // 146: aether.admin.v1.RetryTasksResponse
-	(*CancelTasksResponse)(nil),            // 147: aether.admin.v1.CancelTasksResponse
-	(*ListCallsResponse)(nil),              // 148: aether.admin.v1.ListCallsResponse
-	(*CancelCallsResponse)(nil),            // 149: aether.admin.v1.CancelCallsResponse
-	(*ReassignCallsResponse)(nil),          // 150: aether.admin.v1.ReassignCallsResponse
-	(*RetryCallsResponse)(nil),             // 151: aether.admin.v1.RetryCallsResponse
-	(*GetTranscriptResponse)(nil),          // 152: aether.admin.v1.GetTranscriptResponse
-	(*ContinueCallResponse)(nil),           // 153: aether.admin.v1.ContinueCallResponse
-	(*ListCallFailuresResponse)(nil),       // 154: aether.admin.v1.ListCallFailuresResponse
-	(*ListCallStepsResponse)(nil),          // 155: aether.admin.v1.ListCallStepsResponse
-	(*LinkCallFileResponse)(nil),           // 156: aether.admin.v1.LinkCallFileResponse
-	(*ListReplicasResponse)(nil),           // 157: aether.admin.v1.ListReplicasResponse
-	(*ExportUserResponse)(nil),             // 158: aether.admin.v1.ExportUserResponse
-	(*EraseUserResponse)(nil),              // 159: aether.admin.v1.EraseUserResponse
-	(*ListUsageResponse)(nil),              // 160: aether.admin.v1.ListUsageResponse
-	(*OverviewResponse)(nil),               // 161: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 162: aether.admin.v1.OpenConsoleResponse
+	(*PreviewErasureRequest)(nil),          // 120: aether.admin.v1.PreviewErasureRequest
+	(*ListUsageRequest)(nil),               // 121: aether.admin.v1.ListUsageRequest
+	(*OverviewRequest)(nil),                // 122: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 123: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 124: aether.admin.v1.ListBacklogsResponse
+	(*ExplainAddressResponse)(nil),         // 125: aether.admin.v1.ExplainAddressResponse
+	(*TotalsResponse)(nil),                 // 126: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 127: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 128: aether.admin.v1.DeletePoolResponse
+	(*ListTriggersResponse)(nil),           // 129: aether.admin.v1.ListTriggersResponse
+	(*ReplayTriggerResponse)(nil),          // 130: aether.admin.v1.ReplayTriggerResponse
+	(*ListSchedulesResponse)(nil),          // 131: aether.admin.v1.ListSchedulesResponse
+	(*DeleteScheduleResponse)(nil),         // 132: aether.admin.v1.DeleteScheduleResponse
+	(*RegisterImplementationResponse)(nil), // 133: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 134: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 135: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 136: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 137: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 138: aether.admin.v1.RemoveCardResponse
+	(*ControlAgentResponse)(nil),           // 139: aether.admin.v1.ControlAgentResponse
+	(*ListAgentControlsResponse)(nil),      // 140: aether.admin.v1.ListAgentControlsResponse
+	(*GetAgentStateResponse)(nil),          // 141: aether.admin.v1.GetAgentStateResponse
+	(*ReplaceAgentStateResponse)(nil),      // 142: aether.admin.v1.ReplaceAgentStateResponse
+	(*ListGrantsResponse)(nil),             // 143: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 144: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 145: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 146: aether.admin.v1.ListTaskQueuesResponse
+	(*RetryTasksResponse)(nil),             // 147: aether.admin.v1.RetryTasksResponse
+	(*CancelTasksResponse)(nil),            // 148: aether.admin.v1.CancelTasksResponse
+	(*ListCallsResponse)(nil),              // 149: aether.admin.v1.ListCallsResponse
+	(*CancelCallsResponse)(nil),            // 150: aether.admin.v1.CancelCallsResponse
+	(*ReassignCallsResponse)(nil),          // 151: aether.admin.v1.ReassignCallsResponse
+	(*RetryCallsResponse)(nil),             // 152: aether.admin.v1.RetryCallsResponse
+	(*GetTranscriptResponse)(nil),          // 153: aether.admin.v1.GetTranscriptResponse
+	(*ContinueCallResponse)(nil),           // 154: aether.admin.v1.ContinueCallResponse
+	(*ListCallFailuresResponse)(nil),       // 155: aether.admin.v1.ListCallFailuresResponse
+	(*ListCallStepsResponse)(nil),          // 156: aether.admin.v1.ListCallStepsResponse
+	(*LinkCallFileResponse)(nil),           // 157: aether.admin.v1.LinkCallFileResponse
+	(*ListReplicasResponse)(nil),           // 158: aether.admin.v1.ListReplicasResponse
+	(*ExportUserResponse)(nil),             // 159: aether.admin.v1.ExportUserResponse
+	(*EraseUserResponse)(nil),              // 160: aether.admin.v1.EraseUserResponse
+	(*PreviewErasureResponse)(nil),         // 161: aether.admin.v1.PreviewErasureResponse
+	(*ListUsageResponse)(nil),              // 162: aether.admin.v1.ListUsageResponse
+	(*OverviewResponse)(nil),               // 163: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 164: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -6728,82 +6731,84 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	117, // 104: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
 	118, // 105: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
 	119, // 106: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
-	120, // 107: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
-	121, // 108: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	122, // 109: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 110: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 111: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 112: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 113: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 114: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	123, // 115: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	124, // 116: aether.admin.v1.Admin.ExplainAddress:output_type -> aether.admin.v1.ExplainAddressResponse
-	125, // 117: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 118: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 119: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 120: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 121: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 122: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 123: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 124: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 125: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	126, // 126: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	127, // 127: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	128, // 128: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
-	129, // 129: aether.admin.v1.Admin.ReplayTrigger:output_type -> aether.admin.v1.ReplayTriggerResponse
-	130, // 130: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
-	131, // 131: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
-	34,  // 132: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 133: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 134: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 135: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	44,  // 136: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	46,  // 137: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	48,  // 138: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	51,  // 139: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	53,  // 140: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	56,  // 141: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	59,  // 142: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	61,  // 143: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	63,  // 144: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	132, // 145: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	133, // 146: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	134, // 147: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	135, // 148: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	136, // 149: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	137, // 150: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	138, // 151: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
-	139, // 152: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
-	140, // 153: aether.admin.v1.Admin.GetAgentState:output_type -> aether.admin.v1.GetAgentStateResponse
-	141, // 154: aether.admin.v1.Admin.ReplaceAgentState:output_type -> aether.admin.v1.ReplaceAgentStateResponse
-	65,  // 155: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	142, // 156: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	143, // 157: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	144, // 158: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	69,  // 159: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	145, // 160: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	71,  // 161: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 162: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	146, // 163: aether.admin.v1.Admin.RetryTasks:output_type -> aether.admin.v1.RetryTasksResponse
-	147, // 164: aether.admin.v1.Admin.CancelTasks:output_type -> aether.admin.v1.CancelTasksResponse
-	76,  // 165: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	148, // 166: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
-	149, // 167: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
-	150, // 168: aether.admin.v1.Admin.ReassignCalls:output_type -> aether.admin.v1.ReassignCallsResponse
-	151, // 169: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
-	152, // 170: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
-	153, // 171: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
-	154, // 172: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
-	155, // 173: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
-	156, // 174: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
-	157, // 175: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
-	158, // 176: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
-	159, // 177: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
-	160, // 178: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
-	161, // 179: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	162, // 180: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	110, // [110:181] is the sub-list for method output_type
-	39,  // [39:110] is the sub-list for method input_type
+	120, // 107: aether.admin.v1.Admin.PreviewErasure:input_type -> aether.admin.v1.PreviewErasureRequest
+	121, // 108: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
+	122, // 109: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	123, // 110: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 111: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 112: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 113: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 114: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 115: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	124, // 116: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	125, // 117: aether.admin.v1.Admin.ExplainAddress:output_type -> aether.admin.v1.ExplainAddressResponse
+	126, // 118: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 119: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 120: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 121: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 122: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 123: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 124: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 125: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 126: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	127, // 127: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	128, // 128: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	129, // 129: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
+	130, // 130: aether.admin.v1.Admin.ReplayTrigger:output_type -> aether.admin.v1.ReplayTriggerResponse
+	131, // 131: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
+	132, // 132: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
+	34,  // 133: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 134: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 135: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 136: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 137: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 138: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 139: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 140: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 141: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 142: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 143: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 144: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 145: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	133, // 146: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	134, // 147: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	135, // 148: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	136, // 149: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	137, // 150: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	138, // 151: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	139, // 152: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
+	140, // 153: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
+	141, // 154: aether.admin.v1.Admin.GetAgentState:output_type -> aether.admin.v1.GetAgentStateResponse
+	142, // 155: aether.admin.v1.Admin.ReplaceAgentState:output_type -> aether.admin.v1.ReplaceAgentStateResponse
+	65,  // 156: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	143, // 157: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	144, // 158: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	145, // 159: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 160: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	146, // 161: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 162: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 163: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	147, // 164: aether.admin.v1.Admin.RetryTasks:output_type -> aether.admin.v1.RetryTasksResponse
+	148, // 165: aether.admin.v1.Admin.CancelTasks:output_type -> aether.admin.v1.CancelTasksResponse
+	76,  // 166: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	149, // 167: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	150, // 168: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	151, // 169: aether.admin.v1.Admin.ReassignCalls:output_type -> aether.admin.v1.ReassignCallsResponse
+	152, // 170: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
+	153, // 171: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
+	154, // 172: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
+	155, // 173: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
+	156, // 174: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	157, // 175: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
+	158, // 176: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
+	159, // 177: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
+	160, // 178: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
+	161, // 179: aether.admin.v1.Admin.PreviewErasure:output_type -> aether.admin.v1.PreviewErasureResponse
+	162, // 180: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
+	163, // 181: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	164, // 182: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	111, // [111:183] is the sub-list for method output_type
+	39,  // [39:111] is the sub-list for method input_type
 	39,  // [39:39] is the sub-list for extension type_name
 	39,  // [39:39] is the sub-list for extension extendee
 	0,   // [0:39] is the sub-list for field type_name

@@ -93,6 +93,7 @@ const (
 	Admin_ListReplicas_FullMethodName           = "/aether.admin.v1.Admin/ListReplicas"
 	Admin_ExportUser_FullMethodName             = "/aether.admin.v1.Admin/ExportUser"
 	Admin_EraseUser_FullMethodName              = "/aether.admin.v1.Admin/EraseUser"
+	Admin_PreviewErasure_FullMethodName         = "/aether.admin.v1.Admin/PreviewErasure"
 	Admin_ListUsage_FullMethodName              = "/aether.admin.v1.Admin/ListUsage"
 	Admin_Overview_FullMethodName               = "/aether.admin.v1.Admin/Overview"
 	Admin_OpenConsole_FullMethodName            = "/aether.admin.v1.Admin/OpenConsole"
@@ -174,8 +175,8 @@ type AdminClient interface {
 	CreateWorkspace(ctx context.Context, in *CreateWorkspaceRequest, opts ...grpc.CallOption) (*CreateWorkspaceResponse, error)
 	// ListWorkspaces lists the workspaces that exist, by name.
 	ListWorkspaces(ctx context.Context, in *ListWorkspacesRequest, opts ...grpc.CallOption) (*ListWorkspacesResponse, error)
-	// DeleteWorkspace deletes a workspace. This ends its sessions, removes its members and discards
-	// its pending messages. NOT_FOUND: no such workspace.
+	// DeleteWorkspace deletes a workspace. This ends its sessions, removes its members, discards its pending
+	// messages, and takes it from the credentials that were issued so far. NOT_FOUND: no such workspace.
 	DeleteWorkspace(ctx context.Context, in *DeleteWorkspaceRequest, opts ...grpc.CallOption) (*DeleteWorkspaceResponse, error)
 	// ListMembers lists the members and the excluded users of a workspace, ordered by user.
 	ListMembers(ctx context.Context, in *ListMembersRequest, opts ...grpc.CallOption) (*ListMembersResponse, error)
@@ -261,6 +262,9 @@ type AdminClient interface {
 	// EraseUser revokes a user's credentials, cancels their calls and deletes their data. A repetition
 	// finishes an erasure that has failed. ABORTED: new calls for the user keep arriving.
 	EraseUser(ctx context.Context, in *EraseUserRequest, opts ...grpc.CallOption) (*EraseUserResponse, error)
+	// PreviewErasure names the agents that EraseUser would erase with a user, and changes nothing. Both reject a keep
+	// that no {user} entry covers (INVALID_ARGUMENT), or whose agent has its state in the user's scope (FAILED_PRECONDITION).
+	PreviewErasure(ctx context.Context, in *PreviewErasureRequest, opts ...grpc.CallOption) (*PreviewErasureResponse, error)
 	// ListUsage lists the daily totals of calls.
 	ListUsage(ctx context.Context, in *ListUsageRequest, opts ...grpc.CallOption) (*ListUsageResponse, error)
 	// Overview returns the state of the deployment: gateways, dependencies, sessions and rates.
@@ -985,6 +989,16 @@ func (c *adminClient) EraseUser(ctx context.Context, in *EraseUserRequest, opts 
 	return out, nil
 }
 
+func (c *adminClient) PreviewErasure(ctx context.Context, in *PreviewErasureRequest, opts ...grpc.CallOption) (*PreviewErasureResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(PreviewErasureResponse)
+	err := c.cc.Invoke(ctx, Admin_PreviewErasure_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminClient) ListUsage(ctx context.Context, in *ListUsageRequest, opts ...grpc.CallOption) (*ListUsageResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(ListUsageResponse)
@@ -1091,8 +1105,8 @@ type AdminServer interface {
 	CreateWorkspace(context.Context, *CreateWorkspaceRequest) (*CreateWorkspaceResponse, error)
 	// ListWorkspaces lists the workspaces that exist, by name.
 	ListWorkspaces(context.Context, *ListWorkspacesRequest) (*ListWorkspacesResponse, error)
-	// DeleteWorkspace deletes a workspace. This ends its sessions, removes its members and discards
-	// its pending messages. NOT_FOUND: no such workspace.
+	// DeleteWorkspace deletes a workspace. This ends its sessions, removes its members, discards its pending
+	// messages, and takes it from the credentials that were issued so far. NOT_FOUND: no such workspace.
 	DeleteWorkspace(context.Context, *DeleteWorkspaceRequest) (*DeleteWorkspaceResponse, error)
 	// ListMembers lists the members and the excluded users of a workspace, ordered by user.
 	ListMembers(context.Context, *ListMembersRequest) (*ListMembersResponse, error)
@@ -1178,6 +1192,9 @@ type AdminServer interface {
 	// EraseUser revokes a user's credentials, cancels their calls and deletes their data. A repetition
 	// finishes an erasure that has failed. ABORTED: new calls for the user keep arriving.
 	EraseUser(context.Context, *EraseUserRequest) (*EraseUserResponse, error)
+	// PreviewErasure names the agents that EraseUser would erase with a user, and changes nothing. Both reject a keep
+	// that no {user} entry covers (INVALID_ARGUMENT), or whose agent has its state in the user's scope (FAILED_PRECONDITION).
+	PreviewErasure(context.Context, *PreviewErasureRequest) (*PreviewErasureResponse, error)
 	// ListUsage lists the daily totals of calls.
 	ListUsage(context.Context, *ListUsageRequest) (*ListUsageResponse, error)
 	// Overview returns the state of the deployment: gateways, dependencies, sessions and rates.
@@ -1398,6 +1415,9 @@ func (UnimplementedAdminServer) ExportUser(*ExportUserRequest, grpc.ServerStream
 }
 func (UnimplementedAdminServer) EraseUser(context.Context, *EraseUserRequest) (*EraseUserResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method EraseUser not implemented")
+}
+func (UnimplementedAdminServer) PreviewErasure(context.Context, *PreviewErasureRequest) (*PreviewErasureResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method PreviewErasure not implemented")
 }
 func (UnimplementedAdminServer) ListUsage(context.Context, *ListUsageRequest) (*ListUsageResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListUsage not implemented")
@@ -2632,6 +2652,24 @@ func _Admin_EraseUser_Handler(srv interface{}, ctx context.Context, dec func(int
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Admin_PreviewErasure_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(PreviewErasureRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).PreviewErasure(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_PreviewErasure_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).PreviewErasure(ctx, req.(*PreviewErasureRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _Admin_ListUsage_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(ListUsageRequest)
 	if err := dec(in); err != nil {
@@ -2952,6 +2990,10 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "EraseUser",
 			Handler:    _Admin_EraseUser_Handler,
+		},
+		{
+			MethodName: "PreviewErasure",
+			Handler:    _Admin_PreviewErasure_Handler,
 		},
 		{
 			MethodName: "ListUsage",

@@ -153,7 +153,9 @@ type UserData struct {
 	Keys        int64 `protobuf:"varint,4,opt,name=keys,proto3" json:"keys,omitempty"`
 	Memberships int64 `protobuf:"varint,5,opt,name=memberships,proto3" json:"memberships,omitempty"`
 	// Up to 20 other end users that have the same name. Their data is separate.
-	Namesakes     []string `protobuf:"bytes,6,rep,name=namesakes,proto3" json:"namesakes,omitempty"`
+	Namesakes []string `protobuf:"bytes,6,rep,name=namesakes,proto3" json:"namesakes,omitempty"`
+	// The addresses of the user's agents, whose stored keys count as the user's.
+	Agents        []string `protobuf:"bytes,7,rep,name=agents,proto3" json:"agents,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -230,10 +232,19 @@ func (x *UserData) GetNamesakes() []string {
 	return nil
 }
 
+func (x *UserData) GetAgents() []string {
+	if x != nil {
+		return x.Agents
+	}
+	return nil
+}
+
 // EraseUserRequest names a user.
 type EraseUserRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	User  string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"`
+	// Implementations whose agents keep their stored keys, although a {user} entry of auth.user_agents gives them to the user.
+	Keep          []string `protobuf:"bytes,2,rep,name=keep,proto3" json:"keep,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -275,6 +286,121 @@ func (x *EraseUserRequest) GetUser() string {
 	return ""
 }
 
+func (x *EraseUserRequest) GetKeep() []string {
+	if x != nil {
+		return x.Keep
+	}
+	return nil
+}
+
+// PreviewErasureRequest is the same as the EraseUserRequest that would follow.
+type PreviewErasureRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"`
+	Keep          []string               `protobuf:"bytes,2,rep,name=keep,proto3" json:"keep,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PreviewErasureRequest) Reset() {
+	*x = PreviewErasureRequest{}
+	mi := &file_aether_admin_v1_users_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PreviewErasureRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PreviewErasureRequest) ProtoMessage() {}
+
+func (x *PreviewErasureRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_users_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PreviewErasureRequest.ProtoReflect.Descriptor instead.
+func (*PreviewErasureRequest) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_users_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *PreviewErasureRequest) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *PreviewErasureRequest) GetKeep() []string {
+	if x != nil {
+		return x.Keep
+	}
+	return nil
+}
+
+// PreviewErasureResponse has the addresses of the user's agents.
+type PreviewErasureResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Those whose states the erasure would delete.
+	Agents []string `protobuf:"bytes,1,rep,name=agents,proto3" json:"agents,omitempty"`
+	// Those that keep would spare.
+	Kept          []string `protobuf:"bytes,2,rep,name=kept,proto3" json:"kept,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PreviewErasureResponse) Reset() {
+	*x = PreviewErasureResponse{}
+	mi := &file_aether_admin_v1_users_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PreviewErasureResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PreviewErasureResponse) ProtoMessage() {}
+
+func (x *PreviewErasureResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_users_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PreviewErasureResponse.ProtoReflect.Descriptor instead.
+func (*PreviewErasureResponse) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_users_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *PreviewErasureResponse) GetAgents() []string {
+	if x != nil {
+		return x.Agents
+	}
+	return nil
+}
+
+func (x *PreviewErasureResponse) GetKept() []string {
+	if x != nil {
+		return x.Kept
+	}
+	return nil
+}
+
 // EraseUserResponse describes a finished erasure.
 type EraseUserResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -287,7 +413,7 @@ type EraseUserResponse struct {
 
 func (x *EraseUserResponse) Reset() {
 	*x = EraseUserResponse{}
-	mi := &file_aether_admin_v1_users_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_users_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -299,7 +425,7 @@ func (x *EraseUserResponse) String() string {
 func (*EraseUserResponse) ProtoMessage() {}
 
 func (x *EraseUserResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_users_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_users_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -312,7 +438,7 @@ func (x *EraseUserResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EraseUserResponse.ProtoReflect.Descriptor instead.
 func (*EraseUserResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_users_proto_rawDescGZIP(), []int{4}
+	return file_aether_admin_v1_users_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *EraseUserResponse) GetErased() *UserData {
@@ -342,7 +468,7 @@ type RemainingData struct {
 
 func (x *RemainingData) Reset() {
 	*x = RemainingData{}
-	mi := &file_aether_admin_v1_users_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_users_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -354,7 +480,7 @@ func (x *RemainingData) String() string {
 func (*RemainingData) ProtoMessage() {}
 
 func (x *RemainingData) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_users_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_users_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -367,7 +493,7 @@ func (x *RemainingData) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemainingData.ProtoReflect.Descriptor instead.
 func (*RemainingData) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_users_proto_rawDescGZIP(), []int{5}
+	return file_aether_admin_v1_users_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *RemainingData) GetWhat() string {
@@ -410,7 +536,7 @@ type ListUsageRequest struct {
 
 func (x *ListUsageRequest) Reset() {
 	*x = ListUsageRequest{}
-	mi := &file_aether_admin_v1_users_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_users_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -422,7 +548,7 @@ func (x *ListUsageRequest) String() string {
 func (*ListUsageRequest) ProtoMessage() {}
 
 func (x *ListUsageRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_users_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_users_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -435,7 +561,7 @@ func (x *ListUsageRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListUsageRequest.ProtoReflect.Descriptor instead.
 func (*ListUsageRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_users_proto_rawDescGZIP(), []int{6}
+	return file_aether_admin_v1_users_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ListUsageRequest) GetBy() string {
@@ -491,7 +617,7 @@ type ListUsageResponse struct {
 
 func (x *ListUsageResponse) Reset() {
 	*x = ListUsageResponse{}
-	mi := &file_aether_admin_v1_users_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_users_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -503,7 +629,7 @@ func (x *ListUsageResponse) String() string {
 func (*ListUsageResponse) ProtoMessage() {}
 
 func (x *ListUsageResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_users_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_users_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -516,7 +642,7 @@ func (x *ListUsageResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListUsageResponse.ProtoReflect.Descriptor instead.
 func (*ListUsageResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_users_proto_rawDescGZIP(), []int{7}
+	return file_aether_admin_v1_users_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ListUsageResponse) GetUsage() []*Usage {
@@ -552,7 +678,7 @@ type Usage struct {
 
 func (x *Usage) Reset() {
 	*x = Usage{}
-	mi := &file_aether_admin_v1_users_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_users_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -564,7 +690,7 @@ func (x *Usage) String() string {
 func (*Usage) ProtoMessage() {}
 
 func (x *Usage) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_users_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_users_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -577,7 +703,7 @@ func (x *Usage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Usage.ProtoReflect.Descriptor instead.
 func (*Usage) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_users_proto_rawDescGZIP(), []int{8}
+	return file_aether_admin_v1_users_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Usage) GetDay() string {
@@ -633,16 +759,24 @@ const file_aether_admin_v1_users_proto_rawDesc = "" +
 	"\x12ExportUserResponse\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\x125\n" +
-	"\bexported\x18\x03 \x01(\v2\x19.aether.admin.v1.UserDataR\bexported\"\x9e\x01\n" +
+	"\bexported\x18\x03 \x01(\v2\x19.aether.admin.v1.UserDataR\bexported\"\xb6\x01\n" +
 	"\bUserData\x12\x12\n" +
 	"\x04user\x18\x01 \x01(\tR\x04user\x12\x14\n" +
 	"\x05calls\x18\x02 \x01(\x03R\x05calls\x12\x14\n" +
 	"\x05files\x18\x03 \x01(\x03R\x05files\x12\x12\n" +
 	"\x04keys\x18\x04 \x01(\x03R\x04keys\x12 \n" +
 	"\vmemberships\x18\x05 \x01(\x03R\vmemberships\x12\x1c\n" +
-	"\tnamesakes\x18\x06 \x03(\tR\tnamesakes\"&\n" +
+	"\tnamesakes\x18\x06 \x03(\tR\tnamesakes\x12\x16\n" +
+	"\x06agents\x18\a \x03(\tR\x06agents\":\n" +
 	"\x10EraseUserRequest\x12\x12\n" +
-	"\x04user\x18\x01 \x01(\tR\x04user\"\x84\x01\n" +
+	"\x04user\x18\x01 \x01(\tR\x04user\x12\x12\n" +
+	"\x04keep\x18\x02 \x03(\tR\x04keep\"?\n" +
+	"\x15PreviewErasureRequest\x12\x12\n" +
+	"\x04user\x18\x01 \x01(\tR\x04user\x12\x12\n" +
+	"\x04keep\x18\x02 \x03(\tR\x04keep\"D\n" +
+	"\x16PreviewErasureResponse\x12\x16\n" +
+	"\x06agents\x18\x01 \x03(\tR\x06agents\x12\x12\n" +
+	"\x04kept\x18\x02 \x03(\tR\x04kept\"\x84\x01\n" +
 	"\x11EraseUserResponse\x121\n" +
 	"\x06erased\x18\x01 \x01(\v2\x19.aether.admin.v1.UserDataR\x06erased\x12<\n" +
 	"\tremaining\x18\x02 \x03(\v2\x1e.aether.admin.v1.RemainingDataR\tremaining\"T\n" +
@@ -681,28 +815,30 @@ func file_aether_admin_v1_users_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_users_proto_rawDescData
 }
 
-var file_aether_admin_v1_users_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_aether_admin_v1_users_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
 var file_aether_admin_v1_users_proto_goTypes = []any{
-	(*ExportUserRequest)(nil),  // 0: aether.admin.v1.ExportUserRequest
-	(*ExportUserResponse)(nil), // 1: aether.admin.v1.ExportUserResponse
-	(*UserData)(nil),           // 2: aether.admin.v1.UserData
-	(*EraseUserRequest)(nil),   // 3: aether.admin.v1.EraseUserRequest
-	(*EraseUserResponse)(nil),  // 4: aether.admin.v1.EraseUserResponse
-	(*RemainingData)(nil),      // 5: aether.admin.v1.RemainingData
-	(*ListUsageRequest)(nil),   // 6: aether.admin.v1.ListUsageRequest
-	(*ListUsageResponse)(nil),  // 7: aether.admin.v1.ListUsageResponse
-	(*Usage)(nil),              // 8: aether.admin.v1.Usage
+	(*ExportUserRequest)(nil),      // 0: aether.admin.v1.ExportUserRequest
+	(*ExportUserResponse)(nil),     // 1: aether.admin.v1.ExportUserResponse
+	(*UserData)(nil),               // 2: aether.admin.v1.UserData
+	(*EraseUserRequest)(nil),       // 3: aether.admin.v1.EraseUserRequest
+	(*PreviewErasureRequest)(nil),  // 4: aether.admin.v1.PreviewErasureRequest
+	(*PreviewErasureResponse)(nil), // 5: aether.admin.v1.PreviewErasureResponse
+	(*EraseUserResponse)(nil),      // 6: aether.admin.v1.EraseUserResponse
+	(*RemainingData)(nil),          // 7: aether.admin.v1.RemainingData
+	(*ListUsageRequest)(nil),       // 8: aether.admin.v1.ListUsageRequest
+	(*ListUsageResponse)(nil),      // 9: aether.admin.v1.ListUsageResponse
+	(*Usage)(nil),                  // 10: aether.admin.v1.Usage
 }
 var file_aether_admin_v1_users_proto_depIdxs = []int32{
-	2, // 0: aether.admin.v1.ExportUserResponse.exported:type_name -> aether.admin.v1.UserData
-	2, // 1: aether.admin.v1.EraseUserResponse.erased:type_name -> aether.admin.v1.UserData
-	5, // 2: aether.admin.v1.EraseUserResponse.remaining:type_name -> aether.admin.v1.RemainingData
-	8, // 3: aether.admin.v1.ListUsageResponse.usage:type_name -> aether.admin.v1.Usage
-	4, // [4:4] is the sub-list for method output_type
-	4, // [4:4] is the sub-list for method input_type
-	4, // [4:4] is the sub-list for extension type_name
-	4, // [4:4] is the sub-list for extension extendee
-	0, // [0:4] is the sub-list for field type_name
+	2,  // 0: aether.admin.v1.ExportUserResponse.exported:type_name -> aether.admin.v1.UserData
+	2,  // 1: aether.admin.v1.EraseUserResponse.erased:type_name -> aether.admin.v1.UserData
+	7,  // 2: aether.admin.v1.EraseUserResponse.remaining:type_name -> aether.admin.v1.RemainingData
+	10, // 3: aether.admin.v1.ListUsageResponse.usage:type_name -> aether.admin.v1.Usage
+	4,  // [4:4] is the sub-list for method output_type
+	4,  // [4:4] is the sub-list for method input_type
+	4,  // [4:4] is the sub-list for extension type_name
+	4,  // [4:4] is the sub-list for extension extendee
+	0,  // [0:4] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_users_proto_init() }
@@ -716,7 +852,7 @@ func file_aether_admin_v1_users_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_users_proto_rawDesc), len(file_aether_admin_v1_users_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   9,
+			NumMessages:   11,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -123,7 +123,8 @@ export type FileRef = Message<"aether.v1.FileRef"> & {
   taskId: string;
 
   /**
-   * Text of at most 1,024 bytes, without NUL. It is no path.
+   * Text of at most 1,024 bytes, without NUL. Of a name that would leave the folder to which a program joins it,
+   * on Unix or Windows, the gateway keeps only the last part.
    *
    * @generated from field: string name = 3;
    */

@@ -228,7 +228,7 @@ export type CreateTaskRequest = Message<"aether.v1.CreateTaskRequest"> & {
   /**
    * Extension urn:aether:watchers. Up to 16 user ids or role::NAME. These users may get and follow the task, and see
    * what its viewer sees. They cannot list or cancel it, and get no notices. A role counts only in the task's workspace.
-   * The task needs a viewer, the creator must be allowed to send to each named user, and a user may name no watchers.
+   * The task needs a viewer, no rule may deny the creator a named user, and a user may name no watchers.
    *
    * @generated from field: repeated string watchers = 500;
    */

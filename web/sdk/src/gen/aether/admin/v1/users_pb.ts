@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/users.proto.
  */
 export const file_aether_admin_v1_users: GenFile = /*@__PURE__*/
-  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvdXNlcnMucHJvdG8SD2FldGhlci5hZG1pbi52MSIzChFFeHBvcnRVc2VyUmVxdWVzdBIMCgR1c2VyGAEgASgJEhAKCGludGVybmFsGAIgASgIIl0KEkV4cG9ydFVzZXJSZXNwb25zZRIMCgRwYXRoGAEgASgJEgwKBGRhdGEYAiABKAwSKwoIZXhwb3J0ZWQYAyABKAsyGS5hZXRoZXIuYWRtaW4udjEuVXNlckRhdGEibAoIVXNlckRhdGESDAoEdXNlchgBIAEoCRINCgVjYWxscxgCIAEoAxINCgVmaWxlcxgDIAEoAxIMCgRrZXlzGAQgASgDEhMKC21lbWJlcnNoaXBzGAUgASgDEhEKCW5hbWVzYWtlcxgGIAMoCSIgChBFcmFzZVVzZXJSZXF1ZXN0EgwKBHVzZXIYASABKAkicQoRRXJhc2VVc2VyUmVzcG9uc2USKQoGZXJhc2VkGAEgASgLMhkuYWV0aGVyLmFkbWluLnYxLlVzZXJEYXRhEjEKCXJlbWFpbmluZxgCIAMoCzIeLmFldGhlci5hZG1pbi52MS5SZW1haW5pbmdEYXRhIj4KDVJlbWFpbmluZ0RhdGESDAoEd2hhdBgBIAEoCRIQCgh1bnRpbF9tcxgCIAEoAxINCgV1bnRpbBgDIAEoCSJ8ChBMaXN0VXNhZ2VSZXF1ZXN0EgoKAmJ5GAEgASgJEhAKCHNpbmNlX21zGAIgASgDEhAKCHVudGlsX21zGAMgASgDEhEKCXdvcmtzcGFjZRgEIAEoCRIRCglwYWdlX3NpemUYBSABKAUSEgoKcGFnZV90b2tlbhgGIAEoCSJTChFMaXN0VXNhZ2VSZXNwb25zZRIlCgV1c2FnZRgBIAMoCzIWLmFldGhlci5hZG1pbi52MS5Vc2FnZRIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkidAoFVXNhZ2USCwoDZGF5GAEgASgJEgwKBG5hbWUYAiABKAkSDQoFY2FsbHMYAyABKAMSFAoMc3RvcmVkX2J5dGVzGAQgASgDEhQKDGlucHV0X3Rva2VucxgFIAEoAxIVCg1vdXRwdXRfdG9rZW5zGAYgASgDQj9aPWdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL2FkbWluL3YxO2FkbWludjFiBnByb3RvMw");
+  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvdXNlcnMucHJvdG8SD2FldGhlci5hZG1pbi52MSIzChFFeHBvcnRVc2VyUmVxdWVzdBIMCgR1c2VyGAEgASgJEhAKCGludGVybmFsGAIgASgIIl0KEkV4cG9ydFVzZXJSZXNwb25zZRIMCgRwYXRoGAEgASgJEgwKBGRhdGEYAiABKAwSKwoIZXhwb3J0ZWQYAyABKAsyGS5hZXRoZXIuYWRtaW4udjEuVXNlckRhdGEifAoIVXNlckRhdGESDAoEdXNlchgBIAEoCRINCgVjYWxscxgCIAEoAxINCgVmaWxlcxgDIAEoAxIMCgRrZXlzGAQgASgDEhMKC21lbWJlcnNoaXBzGAUgASgDEhEKCW5hbWVzYWtlcxgGIAMoCRIOCgZhZ2VudHMYByADKAkiLgoQRXJhc2VVc2VyUmVxdWVzdBIMCgR1c2VyGAEgASgJEgwKBGtlZXAYAiADKAkiMwoVUHJldmlld0VyYXN1cmVSZXF1ZXN0EgwKBHVzZXIYASABKAkSDAoEa2VlcBgCIAMoCSI2ChZQcmV2aWV3RXJhc3VyZVJlc3BvbnNlEg4KBmFnZW50cxgBIAMoCRIMCgRrZXB0GAIgAygJInEKEUVyYXNlVXNlclJlc3BvbnNlEikKBmVyYXNlZBgBIAEoCzIZLmFldGhlci5hZG1pbi52MS5Vc2VyRGF0YRIxCglyZW1haW5pbmcYAiADKAsyHi5hZXRoZXIuYWRtaW4udjEuUmVtYWluaW5nRGF0YSI+Cg1SZW1haW5pbmdEYXRhEgwKBHdoYXQYASABKAkSEAoIdW50aWxfbXMYAiABKAMSDQoFdW50aWwYAyABKAkifAoQTGlzdFVzYWdlUmVxdWVzdBIKCgJieRgBIAEoCRIQCghzaW5jZV9tcxgCIAEoAxIQCgh1bnRpbF9tcxgDIAEoAxIRCgl3b3Jrc3BhY2UYBCABKAkSEQoJcGFnZV9zaXplGAUgASgFEhIKCnBhZ2VfdG9rZW4YBiABKAkiUwoRTGlzdFVzYWdlUmVzcG9uc2USJQoFdXNhZ2UYASADKAsyFi5hZXRoZXIuYWRtaW4udjEuVXNhZ2USFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJInQKBVVzYWdlEgsKA2RheRgBIAEoCRIMCgRuYW1lGAIgASgJEg0KBWNhbGxzGAMgASgDEhQKDHN0b3JlZF9ieXRlcxgEIAEoAxIUCgxpbnB1dF90b2tlbnMYBSABKAMSFQoNb3V0cHV0X3Rva2VucxgGIAEoA0I/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM");
 
 /**
  * ExportUserRequest names a user.
@@ -116,6 +116,13 @@ export type UserData = Message<"aether.admin.v1.UserData"> & {
    * @generated from field: repeated string namesakes = 6;
    */
   namesakes: string[];
+
+  /**
+   * The addresses of the user's agents, whose stored keys count as the user's.
+   *
+   * @generated from field: repeated string agents = 7;
+   */
+  agents: string[];
 };
 
 /**
@@ -135,6 +142,13 @@ export type EraseUserRequest = Message<"aether.admin.v1.EraseUserRequest"> & {
    * @generated from field: string user = 1;
    */
   user: string;
+
+  /**
+   * Implementations whose agents keep their stored keys, although a {user} entry of auth.user_agents gives them to the user.
+   *
+   * @generated from field: repeated string keep = 2;
+   */
+  keep: string[];
 };
 
 /**
@@ -143,6 +157,58 @@ export type EraseUserRequest = Message<"aether.admin.v1.EraseUserRequest"> & {
  */
 export const EraseUserRequestSchema: GenMessage<EraseUserRequest> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_users, 3);
+
+/**
+ * PreviewErasureRequest is the same as the EraseUserRequest that would follow.
+ *
+ * @generated from message aether.admin.v1.PreviewErasureRequest
+ */
+export type PreviewErasureRequest = Message<"aether.admin.v1.PreviewErasureRequest"> & {
+  /**
+   * @generated from field: string user = 1;
+   */
+  user: string;
+
+  /**
+   * @generated from field: repeated string keep = 2;
+   */
+  keep: string[];
+};
+
+/**
+ * Describes the message aether.admin.v1.PreviewErasureRequest.
+ * Use `create(PreviewErasureRequestSchema)` to create a new message.
+ */
+export const PreviewErasureRequestSchema: GenMessage<PreviewErasureRequest> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_users, 4);
+
+/**
+ * PreviewErasureResponse has the addresses of the user's agents.
+ *
+ * @generated from message aether.admin.v1.PreviewErasureResponse
+ */
+export type PreviewErasureResponse = Message<"aether.admin.v1.PreviewErasureResponse"> & {
+  /**
+   * Those whose states the erasure would delete.
+   *
+   * @generated from field: repeated string agents = 1;
+   */
+  agents: string[];
+
+  /**
+   * Those that keep would spare.
+   *
+   * @generated from field: repeated string kept = 2;
+   */
+  kept: string[];
+};
+
+/**
+ * Describes the message aether.admin.v1.PreviewErasureResponse.
+ * Use `create(PreviewErasureResponseSchema)` to create a new message.
+ */
+export const PreviewErasureResponseSchema: GenMessage<PreviewErasureResponse> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_users, 5);
 
 /**
  * EraseUserResponse describes a finished erasure.
@@ -168,7 +234,7 @@ export type EraseUserResponse = Message<"aether.admin.v1.EraseUserResponse"> & {
  * Use `create(EraseUserResponseSchema)` to create a new message.
  */
 export const EraseUserResponseSchema: GenMessage<EraseUserResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_users, 4);
+  messageDesc(file_aether_admin_v1_users, 6);
 
 /**
  * RemainingData is data that an erasure does not delete.
@@ -199,7 +265,7 @@ export type RemainingData = Message<"aether.admin.v1.RemainingData"> & {
  * Use `create(RemainingDataSchema)` to create a new message.
  */
 export const RemainingDataSchema: GenMessage<RemainingData> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_users, 5);
+  messageDesc(file_aether_admin_v1_users, 7);
 
 /**
  * ListUsageRequest asks for a page of daily totals. A call counts on the UTC day of its creation.
@@ -251,7 +317,7 @@ export type ListUsageRequest = Message<"aether.admin.v1.ListUsageRequest"> & {
  * Use `create(ListUsageRequestSchema)` to create a new message.
  */
 export const ListUsageRequestSchema: GenMessage<ListUsageRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_users, 6);
+  messageDesc(file_aether_admin_v1_users, 8);
 
 /**
  * ListUsageResponse is a page of totals, by day and name. It may be empty although another follows.
@@ -275,7 +341,7 @@ export type ListUsageResponse = Message<"aether.admin.v1.ListUsageResponse"> & {
  * Use `create(ListUsageResponseSchema)` to create a new message.
  */
 export const ListUsageResponseSchema: GenMessage<ListUsageResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_users, 7);
+  messageDesc(file_aether_admin_v1_users, 9);
 
 /**
  * Usage is the total of some calls.
@@ -327,5 +393,5 @@ export type Usage = Message<"aether.admin.v1.Usage"> & {
  * Use `create(UsageSchema)` to create a new message.
  */
 export const UsageSchema: GenMessage<Usage> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_users, 8);
+  messageDesc(file_aether_admin_v1_users, 10);
 
