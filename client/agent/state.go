@@ -38,7 +38,8 @@ type stateConfig struct {
 }
 
 // ForUser stores the state in that user's scope [client.ScopeUserWorkspace], so that `gateway users export` and
-// `gateway users erase` cover it. The agent then reads the stored key before each handler, to notice an erasure.
+// `gateway users erase` cover it. An agent that a {user} entry of auth.user_agents gives her does not need that.
+// With ForUser, the agent reads the stored key before each handler, to notice an erasure.
 // If an earlier release has stored the state without ForUser, the agent moves it there when it next connects.
 //
 // All agents of the implementation in the workspace share that scope, so each can read and change the states of the

@@ -42,7 +42,7 @@ func newAccount(self agent.Address) *agent.Agent {
 		}
 		return nil
 	}
-	account := agent.NewState[Account](a, agent.ForUser(self.Specifier)) // erasing the customer erases it
+	account := agent.NewState[Account](a)
 	agent.OnTx(account, "order.submit", startTask)
 	agent.OnTx(account, "order.labels", listLabels)
 	agent.OnMessage(a, "task.*", taskEnded)

@@ -89,18 +89,19 @@ func warnOfWrongUser(p *program, d *adminv1.UserData) {
 
 type usersEraseCmd struct {
 	userArgument
-	Yes bool `help:"Confirm the erasure, which cannot be undone."`
+	Keep []string `sep:"none" placeholder:"IMPL" help:"Spare the user's agents of this implementation, such as a ledger. Repeatable."`
+	Yes  bool     `help:"Confirm the erasure, which cannot be undone. Without it, the command only names the agents that it would erase."`
 	outputFlag
 	adminFlags
 }
 
 // Run erases a user, and prints the remaining data. --timeout does not limit the erasure.
 func (c *usersEraseCmd) Run(p *program) error {
-	if !c.Yes {
-		return usagef("this would permanently delete the data of %.64q; add --yes to confirm", c.User)
-	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		r, err := o.EraseUser(ctx, &adminv1.EraseUserRequest{User: c.User})
+		if !c.Yes {
+			return c.preview(ctx, o)
+		}
+		r, err := o.EraseUser(ctx, &adminv1.EraseUserRequest{User: c.User, Keep: c.Keep})
 		if err != nil {
 			return fmt.Errorf("the user is not erased yet: %w", o.explain(err))
 		}
@@ -108,9 +109,31 @@ func (c *usersEraseCmd) Run(p *program) error {
 		if c.Output == "json" {
 			return writeJSON(p, object(r))
 		}
-		fmt.Fprintf(p.stdout, "erased %s\n\n", describeUserData(r.GetErased()))
+		fmt.Fprintf(p.stdout, "erased %s%s\n\n", describeUserData(r.GetErased()), listAgents(" with the state of ", r.GetErased().GetAgents()))
 		return table(p, c.Output, r.GetRemaining(), []string{"REMAINS", "UNTIL"}, func(d *adminv1.RemainingData) []string {
 			return []string{d.GetWhat(), cmp.Or(d.GetUntil(), "about "+time.UnixMilli(d.GetUntilMs()).UTC().Format(time.DateOnly))}
 		})
 	})
+}
+
+// preview returns the error that describes an unconfirmed erasure.
+func (c *usersEraseCmd) preview(ctx context.Context, o *operator) error {
+	r, err := once(ctx, o, o.PreviewErasure, &adminv1.PreviewErasureRequest{User: c.User, Keep: c.Keep})
+	if err != nil {
+		return err
+	}
+	advice := "add --yes to confirm"
+	if len(r.GetAgents()) > 0 {
+		advice += ", or --keep IMPL to spare an agent"
+	}
+	return usagef("this would permanently delete the data of %.64q%s%s; %s",
+		c.User, listAgents(" with the state of ", r.GetAgents()), listAgents(", and keep that of ", r.GetKept()), advice)
+}
+
+// listAgents returns some addresses after an introduction, or nothing if there are none.
+func listAgents(introduction string, addresses []string) string {
+	if len(addresses) == 0 {
+		return ""
+	}
+	return introduction + printable(strings.Join(addresses, ", "))
 }

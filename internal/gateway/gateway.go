@@ -326,7 +326,7 @@ func New(o Options) *Gateway {
 		Credentials: g.Trust, Revoked: func(c *auth.Credential) error { return g.Trust.Revoked(c, "") },
 		Sessions: g.Sessions, Router: g.Router, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),
-		State: o.State, Console: o.Console, Schedules: g.Schedules, Store: o.Store, Files: g.Files, LogRetention: o.Retention, LogSegments: o.LogSegments, Keep: retentionSource(o),
+		UserAgents: o.UserAgents, State: o.State, Console: o.Console, Schedules: g.Schedules, Store: o.Store, Files: g.Files, LogRetention: o.Retention, LogSegments: o.LogSegments, Keep: retentionSource(o),
 		DatabaseCopies: o.DatabaseCopies, Triggers: g.Triggers, Forwarder: g.Forwarder, HasEndpoint: g.Webhooks.HasEndpoint, Isolate: o.Isolate,
 	})
 	g.Grants.OnRevoked(g.Sessions.GrantsRevoked)

@@ -127,6 +127,9 @@ type Reports interface {
 	EndUsersNamed(ctx context.Context, name string, limit int) ([]string, error)
 	// OwnedKeys returns up to limit keys of an owner in all scopes, which follow after.
 	OwnedKeys(ctx context.Context, owner string, after OwnedKey, limit int) ([]OwnedKey, error)
+	// KeyOwners returns, in order, the owners of stored keys whose names have a prefix and a suffix. It reads the
+	// index entries of all owners with the prefix, which must not be empty.
+	KeyOwners(ctx context.Context, prefix, suffix string) ([]string, error)
 	// WrittenState returns up to limit entries that a call has written, whose keys follow after.
 	WrittenState(ctx context.Context, id, after string, limit int) ([]StateEntry, error)
 	// RemoveMemberships ends a user's memberships, and returns their number. It keeps exclusions.

@@ -63,6 +63,29 @@ func (list UserAgents) openingOf(a address.Address) (o opening) {
 	return o
 }
 
+// ofUsers returns the entries with {user}.
+func (list UserAgents) ofUsers() (entries []entry) {
+	for _, text := range list {
+		if e := parseEntry(text); e.placeholder == userPlaceholder {
+			entries = append(entries, e)
+		}
+	}
+	return entries
+}
+
+// GivesAny reports whether the list gives each user an agent of her own.
+func (list UserAgents) GivesAny() bool { return len(list.ofUsers()) > 0 }
+
+// GivesImplementation reports whether the list gives each user an agent of an implementation, in some workspace.
+func (list UserAgents) GivesImplementation(name string) bool {
+	return slices.ContainsFunc(list.ofUsers(), func(e entry) bool { return fitsSegment(e.implementation, name) })
+}
+
+// Gives reports whether a {user} entry gives a user the agent at an ag or tu address.
+func (list UserAgents) Gives(user string, a address.Address) bool {
+	return a.Specifier() == user && slices.ContainsFunc(list.ofUsers(), func(e entry) bool { return e.concerns(a) })
+}
+
 // Unlisted implements [acl.Rules]. If there is a list, a broadcast to agents is always unlisted.
 func (s *Set) Unlisted(who acl.Person, a address.Address) bool {
 	if s.userAgents == nil {

@@ -94,3 +94,29 @@ func TestOwnInstancesFollowTheirPlaceholder(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAUserEntryGivesAnAgent(t *testing.T) {
+	t.Parallel()
+	shared := policy.UserAgents{"shop::desk", "shop::team::{role}"}
+	list := append(policy.UserAgents{"*::account::{user}", "tu::shop::report::{user}"}, shared...)
+	if !list[:1].GivesAny() || shared.GivesAny() || policy.UserAgents(nil).GivesAny() {
+		t.Error("GivesAny must report exactly the lists with a {user} entry")
+	}
+	for name, want := range map[string]bool{"account": true, "report": true, "desk": false, "team": false, "other": false} {
+		if list.GivesImplementation(name) != want {
+			t.Errorf("the implementation %s: want %t", name, want)
+		}
+	}
+	if !(policy.UserAgents{"shop::*::{user}"}).GivesImplementation("other") {
+		t.Error("a wildcard does not cover an implementation")
+	}
+	for agent, want := range map[string]bool{
+		"ag::lab::account::ann": true, "ag::lab::account::bob": false, "tu::lab::account::ann": false,
+		"tu::shop::report::ann": true, "ag::shop::report::ann": false, "tu::lab::report::ann": false,
+		"ag::shop::desk::ann": false, "ag::shop::team::ann": false,
+	} {
+		if list.Gives("ann", parse(t, agent)) != want {
+			t.Errorf("%s: want %t", agent, want)
+		}
+	}
+}

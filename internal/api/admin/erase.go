@@ -15,7 +15,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/auth/trust"
 	"github.com/aether-gateway/gateway/internal/base/delay"
-	"github.com/aether-gateway/gateway/internal/kv/agentstate"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -70,6 +69,15 @@ func (s *Service) userData(ctx context.Context, p person) (*adminv1.UserData, er
 	return &adminv1.UserData{User: callerName(p.caller), Namesakes: slices.DeleteFunc(others, func(c string) bool { return c == p.caller })}, err
 }
 
+// erasure has the options and the results of one request.
+type erasure struct {
+	// keep lists the implementations whose agents are spared.
+	keep   []string
+	erased *adminv1.UserData
+	// ofAgents is what remains of the user's agents.
+	ofAgents []*adminv1.RemainingData
+}
+
 // EraseUser implements the service.
 func (s *Service) EraseUser(ctx context.Context, r *adminv1.EraseUserRequest) (*adminv1.EraseUserResponse, error) {
 	p, err := parsePerson(r.GetUser())
@@ -81,8 +89,9 @@ func (s *Service) EraseUser(ctx context.Context, r *adminv1.EraseUserRequest) (*
 		return nil, s.keyError("erase the user", err)
 	}
 	erased, err := s.userData(ctx, p)
+	x := &erasure{keep: r.GetKeep(), erased: erased}
 	if err == nil {
-		err = s.erase(ctx, p, erased)
+		err = s.erase(ctx, p, x)
 	}
 	if _, isStatus := status.FromError(err); !isStatus {
 		err = s.keyError("erase the user", err)
@@ -95,11 +104,16 @@ func (s *Service) EraseUser(ctx context.Context, r *adminv1.EraseUserRequest) (*
 	if err != nil {
 		s.o.Logger.Warn("erased data remains in the database's freed pages", "error", err)
 	}
-	return &adminv1.EraseUserResponse{Erased: erased, Remaining: s.remaining(ctx, p, keep, residue)}, nil
+	return &adminv1.EraseUserResponse{Erased: erased, Remaining: append(x.ofAgents, s.remaining(ctx, p, keep, residue)...)}, nil
 }
 
 // erase keeps no progress: each step finds its data in the store, so a repetition finishes the erasure.
-func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData) error {
+func (s *Service) erase(ctx context.Context, p person, x *erasure) error {
+	erased := x.erased
+	agents, err := s.planErasure(ctx, p, x.keep)
+	if err != nil {
+		return err
+	}
 	if !p.endUser {
 		err := s.revokeUser(ctx, p.name)
 		if err != nil {
@@ -111,7 +125,7 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 			return err
 		}
 	}
-	_, err := s.o.Store.DeleteSchedules(ctx, store.ScheduleFilter{Owner: p.caller})
+	_, err = s.o.Store.DeleteSchedules(ctx, store.ScheduleFilter{Owner: p.caller})
 	if err != nil {
 		return err
 	}
@@ -119,11 +133,7 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 	if erased.Files, err = s.countFiles(ctx, p); err != nil {
 		return err
 	}
-	agents, err := agentstate.AgentsOf(ctx, s.o.Store, store.KeyOwner(p.caller))
-	if err != nil {
-		return err
-	}
-	if err := s.withdrawOwnMessages(ctx, agents); err != nil {
+	if err := s.withdrawOwnMessages(ctx, agents.all()); err != nil {
 		return err
 	}
 	if err := s.eraseTasks(ctx, p, erased); err != nil {
@@ -142,11 +152,7 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 	if err := s.o.Store.ForgetRetryErrors(ctx); err != nil {
 		return err
 	}
-	// The second withdrawal covers the messages from the time in which the first one spread.
-	if err := errors.Join(s.withdrawOwnMessages(ctx, agents), s.retireStates(ctx, agents)); err != nil {
-		return err
-	}
-	if erased.Keys, err = s.o.Store.PurgeKV(ctx, store.KeyOwner(p.caller)); err != nil {
+	if err := s.eraseKeys(ctx, p, x); err != nil {
 		return err
 	}
 	if err := s.o.Store.ForgetCaller(ctx, p.caller); err != nil {
@@ -161,6 +167,26 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 		return err
 	}
 	return errors.Join(s.revokeUser(ctx, p.name), s.o.Store.EraseCopies(ctx, p.name), s.o.Store.DeletePrivateReports(ctx, p.caller), s.o.DeadLetters.Erase(ctx))
+}
+
+// eraseKeys deletes the stored keys of a person and of the person's agents.
+func (s *Service) eraseKeys(ctx context.Context, p person, x *erasure) error {
+	agents, err := s.agentsOf(ctx, p, x.keep) // the end of an erased task may have begun a state
+	if err != nil {
+		return err
+	}
+	x.erased.Agents = addressTexts(agents.all())
+	for _, a := range agents.kept {
+		x.ofAgents = append(x.ofAgents, &adminv1.RemainingData{What: "the stored keys of " + a.String(), Until: "you repeat the erasure without --keep"})
+	}
+	// The second withdrawal covers the messages from the time in which the first one spread.
+	if err := errors.Join(s.withdrawOwnMessages(ctx, agents.all()), s.retireStates(ctx, agents.all())); err != nil {
+		return err
+	}
+	if x.erased.Keys, err = s.o.Store.PurgeKV(ctx, store.KeyOwner(p.caller)); err != nil {
+		return err
+	}
+	return s.purgeAgents(ctx, agents.given, x)
 }
 
 // countFiles counts a person's uploads and the files of the person's calls, as an internal export does.

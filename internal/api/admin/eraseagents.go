@@ -4,12 +4,16 @@ import (
 	"context"
 	"time"
 
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/kv/agentstate"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
-// An erasure deletes the states that agents keep in the person's scope. A notice about one of her tasks, or a message
+// An erasure deletes the states of the person's [ownAgents]. A notice about one of her tasks, or a message
 // that such an agent has sent to itself, would begin a new state. So the agent's address is revoked as an erased user's id
 // is, which withdraws only its own earlier messages to itself. Those of other senders stay, because they may carry money.
 
@@ -40,6 +44,22 @@ func (s *Service) retireStates(ctx context.Context, agents []address.Address) er
 		}
 		if _, err := s.o.Tasks.Operator.Erase(ctx, store.TaskFilter{Creator: a.String(), Type: store.TimerTaskType}); err != nil {
 			return err
+		}
+	}
+	return nil
+}
+
+// purgeAgents deletes all stored keys of some agents, and counts them. An agent reads its own state once in a session,
+// so it must reconnect. purgeAgents reports each one that may have missed that, because a repetition would not find it.
+func (s *Service) purgeAgents(ctx context.Context, agents []address.Address, x *erasure) error {
+	for _, a := range agents {
+		n, err := s.o.Store.PurgeKV(ctx, a.String())
+		if x.erased.Keys += n; err != nil {
+			return err
+		}
+		_, err = s.kick(ctx, &adminv1.KickSessionRequest{Target: a.String(), Reason: "its state was erased", Reconnect: true})
+		if err != nil && status.Code(err) != codes.NotFound {
+			x.ofAgents = append(x.ofAgents, &adminv1.RemainingData{What: "the state of " + a.String() + " in its memory, if it runs", Until: "it reconnects"})
 		}
 	}
 	return nil

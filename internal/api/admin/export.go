@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"time"
 	"unicode/utf8"
@@ -244,11 +245,28 @@ func (x *export) writeFiles(ctx context.Context) error {
 }
 
 func (x *export) writeKeys(ctx context.Context) error {
+	agents, err := x.agentsOf(ctx, x.person, nil)
+	if err != nil {
+		return err
+	}
+	x.counts.Agents = addressTexts(agents.all())
 	x.begin("keys.jsonl")
+	err = x.writeKeysOf(ctx, store.KeyOwner(x.caller), nil)
+	for i := 0; i < len(agents.given) && err == nil; i++ {
+		a := agents.given[i]
+		err = x.writeKeysOf(ctx, a.String(), record{"agent": a.String(), "implementation": a.Implementation()})
+	}
+	return err
+}
+
+// writeKeysOf writes the keys of an owner, each with some further fields.
+func (x *export) writeKeysOf(ctx context.Context, owner string, fields record) error {
 	for after := (store.OwnedKey{}); ; {
-		keys, err := x.o.Store.OwnedKeys(ctx, store.KeyOwner(x.caller), after, exportValues)
+		keys, err := x.o.Store.OwnedKeys(ctx, owner, after, exportValues)
 		for _, after = range keys {
-			x.line(record{"workspace": after.Workspace, "implementation": after.Implementation, "key": after.Key}.with(after.Value))
+			r := record{"workspace": after.Workspace, "implementation": after.Implementation, "key": after.Key}
+			maps.Copy(r, fields)
+			x.line(r.with(after.Value))
 			x.counts.Keys++
 		}
 		if len(keys) < exportValues {

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
+	"github.com/aether-gateway/gateway/internal/acl/policy"
 	"github.com/aether-gateway/gateway/internal/api/admin/census"
 	"github.com/aether-gateway/gateway/internal/api/session"
 	"github.com/aether-gateway/gateway/internal/auth"
@@ -84,6 +85,8 @@ type Options struct {
 	HasEndpoint func(name string) bool
 	// Isolate is the setting workspaces.isolate.
 	Isolate bool
+	// UserAgents is the setting auth.user_agents.
+	UserAgents policy.UserAgents
 	// Store and Files hold the data of users.
 	Store store.Store
 	Files *file.Service

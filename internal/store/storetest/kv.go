@@ -25,6 +25,7 @@ var kvTests = []test{
 	{"KVAccounts", kvAccounts},
 	{"KVSwaps", kvSwaps},
 	{"KVIsFoundAmongAllOwners", kvIsFoundAmongAllOwners},
+	{"KVOwnersAreFoundByTheirEnds", kvOwnersAreFoundByTheirEnds},
 	{"RaceOfKVSwaps", raceOfKVSwaps},
 	{"KVRejections", kvRejections},
 	{"KVPurge", kvPurge},

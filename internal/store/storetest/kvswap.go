@@ -119,3 +119,17 @@ func kvIsFoundAmongAllOwners(t *testing.T, b *fixture) {
 		t.Errorf("an absent key: %t, %v", found, err)
 	}
 }
+
+func kvOwnersAreFoundByTheirEnds(t *testing.T, b *fixture) {
+	for _, owner := range []string{"", "ann", "ag::w::b::änn", "ag::v::a::änn", "ag::w::a::joänn", "ag::w::a::änna", "ag::w::a::%", "tu::w::a::änn", "ah::w::a::änn"} {
+		space := kvHere
+		space.Owner = owner
+		b.putKV(space, "first", "value", time.Time{})
+		b.putKV(space, "second", "value", time.Time{})
+	}
+	for suffix, want := range map[string]string{"::änn": "ag::v::a::änn ag::w::b::änn", "::%": "ag::w::a::%", "::a name that is longer than any owner": ""} {
+		if owners, err := b.s.KeyOwners(t.Context(), "ag::", suffix); strings.Join(owners, " ") != want || err != nil {
+			t.Errorf("the owners that end in %q are %q, %v", suffix, owners, err)
+		}
+	}
+}

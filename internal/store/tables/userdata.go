@@ -13,6 +13,8 @@ const (
 	selectOwnedKeys = `select workspace, scope, implementation, key, form, value from kv
 		where owner = $1 and owner <> '' and (workspace, scope, implementation, key) > ($2, $3, $4, $5) and (expires_at is null or expires_at > $6)
 		order by workspace, scope, implementation, key limit $7`
+	selectKeyOwners = `select distinct owner from kv where owner >= $1 and owner < $2 and owner <> ''
+		and substr(owner, length(owner) - length(cast($3 as text)) + 1) = cast($3 as text) order by 1`
 	selectWrittenState = `select key, value from call_state where task_id = $1 and key > $2 and deleted = 0 order by key limit $3`
 	// endMembership keeps the row, because the caches learn only of changed rows.
 	endMembership = `update members set until = 0, ruling = case when ruling = 2 then 2 else 0 end, change = $3, changed_at = $4
@@ -72,6 +74,15 @@ func (t *Tables) OwnedKeys(ctx context.Context, owner string, after store.OwnedK
 	return readRows(ctx, t, "list the keys of an owner", selectOwnedKeys, args, func(k *store.OwnedKey) []any {
 		return []any{&k.Workspace, &k.Scope, &k.Implementation, &k.Key, &k.Form, &k.Value}
 	})
+}
+
+// KeyOwners implements [store.Reports].
+func (t *Tables) KeyOwners(ctx context.Context, prefix, suffix string) ([]string, error) {
+	if err := checkTexts(prefix, suffix); err != nil {
+		return nil, err
+	}
+	below, _ := prefixEnd(prefix)
+	return t.scans().texts(ctx, "list the owners of keys", selectKeyOwners, prefix, below, suffix)
 }
 
 // WrittenState implements [store.Reports].

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -165,4 +166,94 @@ func TestASupersededRecordDoesNotReturnAfterAnErasure(t *testing.T) {
 			})
 		})
 	}
+}
+
+// givingAgents returns the options of a deployment with an auth.user_agents.
+func givingAgents(list string) world.Options {
+	return world.Options{Gateways: 2, Settings: map[string]string{"auth.user_agents": list}}
+}
+
+func TestTheAgentThatAnEntryGivesHerIsExportedAndErased(t *testing.T) {
+	for name, online := range map[string]bool{"while it runs": true, "while it is offline": false} {
+		t.Run(name, func(t *testing.T) {
+			inScene(t, givingAgents("*::account::{user}"), func(s *scene) {
+				p := s.start(newBank().Agent)
+				s.request("deposit", 4711)
+				s.request("alarm", alarm{"ring.monthly", 30 * 24 * time.Hour})
+				s.wantText("her export", s.export("ann"), `\"balance\":4711`)
+				s.want("the export of another user has it", strings.Contains(s.export("nn"), "4711"), false)
+				if !online {
+					s.check(p.Close(s.t.Context()))
+				}
+
+				s.want("erased keys", s.eraseUser("ann"), 1)
+				timers, err := s.operator().ListTasks(s.t.Context(), &adminv1.ListTasksRequest{TaskType: "aether.timer"})
+				s.check(err)
+				s.want("the timer tasks", len(timers.GetTasks()), 0)
+				if !online {
+					s.start(newBank().Agent)
+				}
+				time.Sleep(settled)
+				s.wantAccount(`{"balance":0}`)
+			})
+		})
+	}
+}
+
+func TestAnErasureCoversOnlyHerAgentsAndSparesTheKeptOnes(t *testing.T) {
+	const list = "*::account::{user},w::ledger::{user},lab::*::{user},tu::w::report::{user},w::team::{role},w::desk"
+	inScene(t, givingAgents(list), func(s *scene) {
+		ctx, keys := s.t.Context(), map[client.Identity]*client.Keys{}
+		erased := []client.Identity{
+			client.Agent("lab", "notes", "ann"), client.Agent("v", "account", "ann"), client.Agent("w", "account", "ann"), client.UniqueTask("w", "report", "ann"),
+		}
+		ledger := client.Agent("w", "ledger", "ann")
+		others := []client.Identity{
+			ledger, client.Agent("v", "ledger", "ann"), client.Agent("w", "account", "joann"), client.Agent("w", "account", "x:ann"),
+			client.Agent("w", "report", "ann"), client.Agent("w", "team", "ann"), client.Agent("w", "desk", "ann"),
+		}
+		for _, id := range slices.Concat(erased, others) {
+			keys[id] = exclusiveKeys(s.Host("agent").MustConnect(client.Options{Identity: id}))
+			s.check(keys[id].Put(ctx, "k", []byte("stored"), 0))
+		}
+		wantValue := func(ids []client.Identity, want string) {
+			for _, id := range ids {
+				value, err := keys[id].Get(ctx, "k")
+				s.check(err)
+				s.want(id.String(), string(value), want)
+			}
+		}
+
+		_, err := s.operator().EraseUser(ctx, &adminv1.EraseUserRequest{User: "ann", Keep: []string{"*"}})
+		s.want("a pattern to keep", status.Code(err), codes.InvalidArgument)
+		preview, err := s.operator().PreviewErasure(ctx, &adminv1.PreviewErasureRequest{User: "ann", Keep: []string{"ledger"}})
+		s.check(err)
+		s.want("the preview", []any{preview.GetAgents(), preview.GetKept()}, []any{erased, []client.Identity{ledger}})
+		_, err = s.operator().EraseUser(ctx, &adminv1.EraseUserRequest{User: "sv::web#ann"})
+		s.check(err)
+		wantValue(erased, "stored")
+
+		report, err := s.operator().EraseUser(ctx, &adminv1.EraseUserRequest{User: "ann", Keep: []string{"ledger"}})
+		s.check(err)
+		s.want("the erased agents", report.GetErased().GetAgents(), erased)
+		s.wantText("what remains", report.GetRemaining()[0].GetWhat(), ledger.String())
+		time.Sleep(2 * time.Second)
+		wantValue(erased, "")
+		wantValue(others, "stored")
+	})
+}
+
+func TestAnErasureThatCannotKeepAnAgentChangesNothing(t *testing.T) {
+	inScene(t, givingAgents("*::account::{user}"), func(s *scene) {
+		user := s.Host("ann").MustConnect(client.Options{Identity: client.User("ann", "tab"), Workspace: world.Workspace})
+		s.start(newBank(agent.ForUser("ann")).Agent)
+		s.request("deposit", 1)
+		for keep, want := range map[string]codes.Code{"accounts": codes.InvalidArgument, "account": codes.FailedPrecondition} {
+			_, err := s.operator().EraseUser(s.t.Context(), &adminv1.EraseUserRequest{User: "ann", Keep: []string{keep}})
+			s.want(keep, status.Code(err), want)
+		}
+		time.Sleep(3 * time.Second)
+		s.wantAccount(`{"balance":1}`)
+		s.want("the end of her session", user.Err(), nil)
+	})
 }
