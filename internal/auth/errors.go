@@ -66,7 +66,7 @@ var (
 	// ErrKeyFile reports an unusable key file to the operator. It never reaches a client.
 	ErrKeyFile error = &codedError{codes.FailedPrecondition, "the key file cannot be used"}
 	// ErrKeyAlgorithm reports a key of an unsupported algorithm.
-	ErrKeyAlgorithm error = &codedError{codes.FailedPrecondition, "unsupported key type; expected RSA (RS256, PS256), P-256 (ES256), Ed25519 (EdDSA), or an HS256 secret"}
+	ErrKeyAlgorithm error = &codedError{codes.FailedPrecondition, "unsupported key type; expected RSA, P-256, P-384, P-521, Ed25519, or an HS256 secret"}
 	// ErrCannotSign means that no secret or private key is available.
 	ErrCannotSign error = &codedError{codes.FailedPrecondition, "a public key cannot sign; specify the private key file"}
 	// ErrCertificates reports an invalid table of client certificates.

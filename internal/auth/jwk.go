@@ -34,7 +34,7 @@ type jwk struct {
 }
 
 // errForeign marks an entry for another use or algorithm.
-var errForeign = errors.New("it is not for RS256, PS256, ES256 or EdDSA signatures")
+var errForeign = errors.New("it is not for the signatures of a supported algorithm")
 
 // parseJWKS reads a set of public keys. It skips foreign entries silently, and lists invalid
 // ones in problems. A set without a usable key is an error.
@@ -60,6 +60,7 @@ func parseJWKS(document []byte) (keys []Key, problems []string, err error) {
 		case errors.Is(err, errForeign):
 		case err != nil:
 			problems = append(problems, fmt.Sprintf("entry %d, %.64q: %v", i+1, entry.ID, err))
+		case addAlgorithm(keys, k):
 		default:
 			keys = append(keys, k)
 			count[k.id]++
@@ -83,6 +84,18 @@ func parseJWKS(document []byte) (keys []Key, problems []string, err error) {
 	return keys, problems, nil
 }
 
+// addAlgorithm reports whether k repeats one of the RSA keys for another algorithm, and then adds that algorithm to the
+// earlier key. The order of the entries does not affect the algorithm to which the key's id is pinned.
+func addAlgorithm(keys []Key, k Key) bool {
+	i := slices.IndexFunc(keys, func(other Key) bool { return other.id == k.id && other.sum.value() == k.sum.value() })
+	if i < 0 || keys[i].supports(k.alg) {
+		return false
+	}
+	keys[i].published = slices.Concat(keys[i].published, k.published)
+	keys[i].alg = slices.Min(keys[i].published)
+	return true
+}
+
 // key converts the entry. The key type determines the algorithm, and an `alg` that does not
 // fit the type makes the entry foreign. A key without a `kid` gets its thumbprint as its id.
 func (j *jwk) key() (Key, error) {
@@ -94,9 +107,9 @@ func (j *jwk) key() (Key, error) {
 	}
 	var members map[string]string
 	switch {
-	case j.Type == "RSA" && (j.Algorithm == "" || j.Algorithm == RS256 || j.Algorithm == PS256):
+	case j.Type == "RSA" && (j.Algorithm == "" || slices.Contains(rsaAlgorithms, j.Algorithm)):
 		members = map[string]string{"n": j.N, "e": j.E}
-	case j.Type == "EC" && j.Curve == "P-256" && (j.Algorithm == "" || j.Algorithm == ES256):
+	case j.Type == "EC" && curveAlgorithms[j.Curve] != "" && (j.Algorithm == "" || j.Algorithm == curveAlgorithms[j.Curve]):
 		members = map[string]string{"x": j.X, "y": j.Y}
 	case j.Type == "OKP" && j.Curve == "Ed25519" && (j.Algorithm == "" || j.Algorithm == EdDSA || j.Algorithm == "Ed25519"):
 		members = map[string]string{"x": j.X}
@@ -108,9 +121,11 @@ func (j *jwk) key() (Key, error) {
 		return Key{}, errors.New("its parameters are not valid for its key type")
 	}
 	k, err := NewPublicKey(cmp.Or(j.ID, thumbprint), public)
-	k.anyPadding = k.alg == RS256 && j.Algorithm == ""
-	if err == nil && j.Algorithm == PS256 {
-		k.alg = PS256
+	if k.alg == RS256 {
+		k.published = rsaAlgorithms
+		if j.Algorithm != "" {
+			k.alg, k.published = j.Algorithm, []string{j.Algorithm}
+		}
 	}
 	return k, err
 }

@@ -270,7 +270,7 @@ func (j *JWKS) install(keys []Key, problems []string) {
 	now := j.o.Clock()
 	var accepted []Key
 	for _, k := range keys {
-		if p, ok := j.pins[k.id]; ok && p.alg != k.alg {
+		if p, ok := j.pins[k.id]; ok && !k.supports(p.alg) {
 			problems = append(problems, fmt.Sprintf("the key %.64q was for %s and is now for %s; it is not accepted", k.id, p.alg, k.alg))
 			continue
 		}

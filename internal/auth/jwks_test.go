@@ -116,7 +116,8 @@ func published(id string, pair crypto.Signer) map[string]any {
 		if err != nil {
 			panic(err)
 		}
-		m["kty"], m["crv"], m["x"], m["y"] = "EC", "P-256", b64(point[1:33]), b64(point[33:])
+		half := 1 + len(point)/2
+		m["kty"], m["crv"], m["x"], m["y"] = "EC", k.Params().Name, b64(point[1:half]), b64(point[half:])
 	case ed25519.PublicKey:
 		m["kty"], m["crv"], m["x"] = "OKP", "Ed25519", b64(k)
 	}

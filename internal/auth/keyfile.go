@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/base/input"
@@ -23,7 +24,7 @@ type KeyFile struct {
 	// directory.
 	ID string
 	// Algorithm is the required algorithm, or "" for any. HS256 marks the file as a secret
-	// whatever its name, and PS256 selects an RSA key's padding.
+	// whatever its name, and an RS or PS algorithm selects an RSA key's padding and hash.
 	Algorithm string
 }
 
@@ -48,7 +49,7 @@ func LoadKeyFiles(paths ...string) (*Keys, error) {
 // HS256, holds a secret of at least 32 bytes; see [input.Secret]. A secret that looks like
 // PEM, DER or JSON is rejected, so that a public key never becomes an HMAC secret. Any other
 // file is PEM with one public or private key, whose type determines the algorithm: RSA is
-// RS256, P-256 is ES256, and Ed25519 is EdDSA.
+// RS256, P-256 is ES256, P-384 is ES384, P-521 is ES512, and Ed25519 is EdDSA.
 //
 // In a directory, LoadKeys reads *.hs256 and *.pem, sorted by name. It reports all problems at
 // once. Errors wrap ErrKeyFile or ErrKeyAlgorithm, and never quote a file's content.
@@ -140,8 +141,8 @@ func (f *KeyFile) parse(content []byte) (Key, error) {
 		return Key{}, fmt.Errorf("%w: it is not PEM: %w; %s", ErrKeyFile, err, secretHint)
 	}
 	k, err := parsePEM(id, text)
-	if k.alg == RS256 && f.Algorithm == PS256 {
-		k.alg = PS256
+	if k.alg == RS256 && slices.Contains(rsaAlgorithms, f.Algorithm) {
+		k.alg = f.Algorithm
 	}
 	if err == nil && f.Algorithm != "" && k.alg != f.Algorithm {
 		return Key{}, fmt.Errorf("%w: it contains a key for %s, not for %s", ErrKeyFile, k.alg, f.Algorithm)

@@ -161,14 +161,14 @@ func TestKeysOfAllAlgorithms(t *testing.T) {
 
 func TestUnusableKeyPairs(t *testing.T) {
 	t.Parallel()
-	p384 := must[*ecdsa.PrivateKey](t)(ecdsa.GenerateKey(elliptic.P384(), rand.Reader))
+	p224 := must[*ecdsa.PrivateKey](t)(ecdsa.GenerateKey(elliptic.P224(), rand.Reader))
 	good := publicPEM(t, pairs()[EdDSA])
 	for name, c := range map[string]struct {
 		content string
 		want    error
 	}{
-		"P-384":                 {privatePEM(t, p384), ErrKeyAlgorithm},
-		"P-384, public":         {publicPEM(t, p384), ErrKeyAlgorithm},
+		"P-224":                 {privatePEM(t, p224), ErrKeyAlgorithm},
+		"P-224, public":         {publicPEM(t, p224), ErrKeyAlgorithm},
 		"two keys":              {good + publicPEM(t, pairs()[ES256]), ErrKeyFile},
 		"a pair in two blocks":  {good + privatePEM(t, pairs()[EdDSA]), ErrKeyFile},
 		"only parameters":       {toPEM("EC PARAMETERS", []byte{5, 0}), ErrKeyFile},

@@ -5,7 +5,6 @@ import (
 	"crypto"
 	"crypto/ecdsa"
 	"crypto/ed25519"
-	"crypto/elliptic"
 	"crypto/rsa"
 	"crypto/sha256"
 	"crypto/x509"
@@ -17,20 +16,34 @@ import (
 )
 
 // The supported algorithms. HS256 uses a secret. The others use key pairs: RSA with either
-// padding, ECDSA on P-256, and Ed25519.
+// padding, ECDSA on a NIST curve, and Ed25519.
 const (
 	HS256 = "HS256"
 	RS256 = "RS256"
+	RS384 = "RS384"
+	RS512 = "RS512"
 	PS256 = "PS256"
+	PS384 = "PS384"
+	PS512 = "PS512"
 	ES256 = "ES256"
+	ES384 = "ES384"
+	ES512 = "ES512"
 	EdDSA = "EdDSA"
 )
 
 // methods maps each supported algorithm to its implementation.
 var methods = map[string]jwt.SigningMethod{
-	HS256: jwt.SigningMethodHS256, RS256: jwt.SigningMethodRS256, ES256: jwt.SigningMethodES256, EdDSA: jwt.SigningMethodEdDSA,
-	PS256: jwt.SigningMethodPS256,
+	HS256: jwt.SigningMethodHS256, EdDSA: jwt.SigningMethodEdDSA,
+	RS256: jwt.SigningMethodRS256, RS384: jwt.SigningMethodRS384, RS512: jwt.SigningMethodRS512,
+	PS256: jwt.SigningMethodPS256, PS384: jwt.SigningMethodPS384, PS512: jwt.SigningMethodPS512,
+	ES256: jwt.SigningMethodES256, ES384: jwt.SigningMethodES384, ES512: jwt.SigningMethodES512,
 }
+
+// rsaAlgorithms are those that fit an RSA key.
+var rsaAlgorithms = []string{RS256, RS384, RS512, PS256, PS384, PS512}
+
+// curveAlgorithms maps the name of each supported curve to its only algorithm.
+var curveAlgorithms = map[string]string{"P-256": ES256, "P-384": ES384, "P-521": ES512}
 
 const (
 	minSecret = 32  // bytes
@@ -49,8 +62,8 @@ type Key struct {
 	issuer string
 	// kinds are those of [JWKSOptions].
 	kinds []string
-	// anyPadding marks an RSA key that was published without an algorithm.
-	anyPadding bool
+	// published has the algorithms for which a key set offers an RSA key: all of them, if it names none.
+	published []string
 	// check verifies signatures, and is a secret's bytes or a public key. sign is nil for a
 	// public key.
 	check, sign sealed[any]
@@ -82,8 +95,8 @@ func NewSigner(id string, private crypto.Signer) (Key, error) {
 }
 
 // NewPublicKey returns a key that only verifies. The algorithm is RS256 for an *rsa.PublicKey
-// of 2048 to 8192 bits, ES256 for an *ecdsa.PublicKey on P-256, and EdDSA for an
-// ed25519.PublicKey.
+// of 2048 to 8192 bits, ES256, ES384 or ES512 for an *ecdsa.PublicKey on P-256, P-384 or
+// P-521, and EdDSA for an ed25519.PublicKey.
 func NewPublicKey(id string, public crypto.PublicKey) (Key, error) {
 	if err := checkKeyID(id); err != nil {
 		return Key{}, err
@@ -97,10 +110,9 @@ func NewPublicKey(id string, public crypto.PublicKey) (Key, error) {
 		}
 		k.alg = RS256
 	case *ecdsa.PublicKey:
-		if p.Curve != elliptic.P256() {
-			return Key{}, fmt.Errorf("%w: the only supported elliptic curve is P-256", ErrKeyAlgorithm)
+		if k.alg = curveAlgorithms[p.Params().Name]; k.alg == "" {
+			return Key{}, fmt.Errorf("%w: the supported elliptic curves are P-256, P-384 and P-521", ErrKeyAlgorithm)
 		}
-		k.alg = ES256
 	case ed25519.PublicKey:
 		if len(p) != ed25519.PublicKeySize {
 			return Key{}, fmt.Errorf("%w: an Ed25519 key has %d bytes", ErrKeyAlgorithm, ed25519.PublicKeySize)
@@ -131,7 +143,7 @@ func (k Key) ID() string { return k.id }
 func (k Key) Algorithm() string { return k.alg }
 
 // supports reports whether the key may verify tokens of the algorithm.
-func (k Key) supports(alg string) bool { return alg == k.alg || alg == PS256 && k.anyPadding }
+func (k Key) supports(alg string) bool { return alg == k.alg || slices.Contains(k.published, alg) }
 
 // verifies reports whether the signature is valid under the key.
 func (k Key) verifies(method jwt.SigningMethod, signed string, signature []byte) bool {

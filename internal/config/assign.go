@@ -298,10 +298,13 @@ func itemError(i, n int, err error) error {
 	return fmt.Errorf("item %d of %d: %w", i+1, n, err)
 }
 
+// keyFileAlgorithms may precede the path of a key file. The content of a file determines any other algorithm.
+var keyFileAlgorithms = []string{"HS256", "RS256", "RS384", "RS512", "PS256", "PS384", "PS512"}
+
 func parseKeyFile(s string) (KeyFile, error) {
 	written, path, ok := strings.Cut(s, ":")
 	// A file whose name begins with "hs256:" stays in use.
-	if alg := strings.ToUpper(Keyword(written)); ok && (alg == "HS256" || alg == "PS256") && (alg == written || !input.Exists(s)) {
+	if alg := strings.ToUpper(Keyword(written)); ok && slices.Contains(keyFileAlgorithms, alg) && (alg == written || !input.Exists(s)) {
 		if path == "" {
 			return KeyFile{}, errors.New(alg + ": names no file")
 		}

@@ -241,7 +241,7 @@ type Names []string
 // KeyFile is a file with a key that verifies tokens.
 type KeyFile struct {
 	Path string
-	// Alg is "HS256" for a file declared as a secret, and "PS256" for an RSA key with PSS padding.
+	// Alg is "HS256" for a file declared as a secret, or the algorithm of an RSA key, such as "PS256".
 	// If it is empty, the file's name and content determine the algorithm.
 	Alg string
 }

@@ -92,3 +92,13 @@ func TestKeyFileThatLooksLikeAnAlgorithmStaysInUse(t *testing.T) {
 		t.Errorf("got %v, %v, want %v", got, err, want)
 	}
 }
+
+func TestKeyFileMayNameAnyRSAAlgorithm(t *testing.T) {
+	t.Parallel()
+	for _, alg := range []string{"RS256", "RS384", "RS512", "PS256", "PS384", "PS512"} {
+		got, err := ParseKeyFiles(alg + ":a.pem")
+		if want := []KeyFile{{Path: "a.pem", Alg: alg}}; err != nil || !reflect.DeepEqual(got, want) {
+			t.Errorf("got %v, %v, want %v", got, err, want)
+		}
+	}
+}

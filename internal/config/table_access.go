@@ -7,7 +7,8 @@ var accessKeys = []Key{
 	{
 		Name: "jwt.key_file", Type: TypeKeyFiles,
 		Doc: "Files with the keys that verify tokens, or directories of `*.pem` and `*.hs256` files. List several during key rotation. A " +
-			"PEM file holds a public or private key: RSA is RS256 (or write `PS256:PATH`), P-256 is ES256, Ed25519 is EdDSA. An HS256 secret has at least 32 " +
+			"PEM file holds a public or private key: RSA is RS256 (for another RS or PS algorithm, write it as in `PS256:PATH`), P-256 is ES256, " +
+			"P-384 is ES384, P-521 is ES512, Ed25519 is EdDSA. An HS256 secret has at least 32 " +
 			"bytes; name its file `*.hs256` or write `HS256:PATH`. The file name without its extension is the `kid`. The gateway reloads " +
 			"changed files within a second. `serve` requires this key, `auth.providers` or `auth.jwks_url`; `dev` creates a key in its data directory and " +
 			"also accepts these.",
@@ -37,7 +38,7 @@ var accessKeys = []Key{
 	{
 		Name: "auth.jwks_url", Type: TypeURL, Schemes: []string{"https", "http"},
 		Doc: "The URL of a JSON Web Key Set with keys that verify tokens: `https://HOST/PATH`, or `http://` for loopback only. The gateway " +
-			"uses its RSA (RS256, PS256), P-256 (ES256) and Ed25519 (EdDSA) keys. The tokens must have the gateway's own claims.",
+			"uses its keys for the RS, PS and ES algorithms, and its Ed25519 (EdDSA) keys. The tokens must have the gateway's own claims.",
 		field: func(c *Config) any { return &c.Auth.JWKSURL },
 	},
 	{
