@@ -2,7 +2,7 @@ import { clone } from "@bufbuild/protobuf";
 import type { Clock } from "./clock.js";
 import { Backoff, sleep } from "./clock.js";
 import type { Connection } from "./connection.js";
-import { AetherError, refusal } from "./errors.js";
+import { AetherError, abortError, abortedEarly, refusal } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
 import { failureCode } from "./connection/failures.js";
@@ -28,7 +28,7 @@ const defaultTimeoutMs = 30_000;
 export interface CallOptions {
   /** The timeout of the call, including retries and time without a connection; default 30 s. */
   timeoutMs?: number;
-  /** Aborts the wait. The gateway may still apply the frame. */
+  /** Aborts the wait with CLIENT_ABORTED. The gateway may still apply the frame. */
   signal?: AbortSignal;
 }
 
@@ -82,15 +82,15 @@ export class Calls {
     const copy: Frame = clone(UpstreamMessageSchema, message).payload;
     const timeoutMs = o.timeoutMs ?? defaultTimeoutMs;
     if (!(timeoutMs >= 1)) throw invalid(`timeoutMs is ${timeoutMs}`);
-    if (o.signal?.aborted) throw new AetherError("CLIENT_NOT_SENT", "aborted before it was sent");
+    if (o.signal?.aborted) throw abortedEarly(o.signal);
     if (this.#running >= maxCalls && this.failFast) {
       throw new AetherError("CLIENT_TOO_MANY_PENDING", `${maxCalls} calls are already in flight`, { retryable: true });
     }
     const late = deferred<never>();
     const over = new AbortController();
-    const giveUp = (why: string) => late.reject(new AetherError("CLIENT_UNKNOWN_OUTCOME", why, { retryable: true }));
+    const giveUp = (why: string) => late.reject(abortError(o.signal, request.link ? "unknown" : "not_sent") ?? new AetherError("CLIENT_UNKNOWN_OUTCOME", why, { retryable: true }));
     const cancel = this.clock.after(timeoutMs, () => giveUp(`no response within ${timeoutMs} ms`));
-    const aborted = (): void => giveUp("aborted by the caller");
+    const aborted = (): void => giveUp("no response before the signal timed out");
     o.signal?.addEventListener("abort", aborted);
     const turn = deferred<void>();
     const queued = this.#running >= maxCalls;

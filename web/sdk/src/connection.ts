@@ -5,7 +5,7 @@ import { Backoff, sleep } from "./clock.js";
 import { Credential } from "./credential.js";
 import { Refusals } from "./connection/refusals.js";
 import type { Environment } from "./environment.js";
-import { AetherError, clampMs, messageOf } from "./errors.js";
+import { AetherError, abortError, clampMs, messageOf } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
 import { extensions, optionalExtensions, recoveryExtension } from "./connection/extensions.js";
@@ -158,8 +158,9 @@ export class Connection {
       if (signal?.aborted) giveUp();
       const first = await this.first(over.signal);
       void this.supervise(first);
-    } catch (e) {
-      this.finish(e as AetherError);
+    } catch (thrown) {
+      const e: AetherError = abortError(signal, "not_sent") ?? (thrown as AetherError);
+      this.finish(e);
       throw e;
     } finally {
       cancel();

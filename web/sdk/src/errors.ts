@@ -18,6 +18,11 @@ export type ClientCode =
   | "CLIENT_NOT_SENT"
   /** The call timed out before the gateway responded; retry with the same message id. */
   | "CLIENT_UNKNOWN_OUTCOME"
+  /**
+   * The program has aborted the operation's `signal`, whose reason is the cause. `details.outcome` is "not_sent", or
+   * "unknown" if the gateway may still apply the operation. A signal of `AbortSignal.timeout` counts as a timeout instead.
+   */
+  | "CLIENT_ABORTED"
   /** A request got no reply; the request itself may have been processed. */
   | "CLIENT_NO_REPLY"
   /** A call to an agent failed; the message is the reason. */
@@ -81,6 +86,17 @@ export interface AetherErrorInit {
   details?: Readonly<Record<string, string>>;
   messageId?: string;
   cause?: unknown;
+}
+
+/** Returns the error of an operation that the program has aborted, and undefined for a signal that is live or has timed out. */
+export function abortError(signal: AbortSignal | undefined, outcome: "not_sent" | "unknown"): AetherError | undefined {
+  if (!signal?.aborted || (is(signal.reason, DOMException) && signal.reason.name === "TimeoutError")) return undefined;
+  return new AetherError("CLIENT_ABORTED", "aborted by the caller", { cause: signal.reason, details: { outcome } });
+}
+
+/** Returns the error of an operation whose signal had aborted before it began. */
+export function abortedEarly(signal: AbortSignal): AetherError {
+  return abortError(signal, "not_sent") ?? new AetherError("CLIENT_NOT_SENT", "the signal timed out before it was sent");
 }
 
 /** An error frame of the gateway. */

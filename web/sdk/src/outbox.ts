@@ -1,5 +1,5 @@
 import type { Clock } from "./clock.js";
-import { AetherError, refusal } from "./errors.js";
+import { AetherError, abortError, abortedEarly, refusal } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
 import type { Operation, SwitchOrder } from "./connection/switchorder.js";
@@ -63,7 +63,7 @@ export class Outbox {
   send(o: Outgoing, signal?: AbortSignal): Promise<Receipt> {
     const id = o.frame.messageId;
     if (this.#closed) return Promise.reject(this.#closed.of(id));
-    if (signal?.aborted) return Promise.reject(new AetherError("CLIENT_NOT_SENT", "aborted before it was sent", { messageId: id }));
+    if (signal?.aborted) return Promise.reject(abortedEarly(signal).of(id));
     const room = this.#queued.size === 0 && this.#pending.size < this.maxPending && this.#bytes + o.bytes <= this.maxBytes;
     if (!room && !this.waits(o)) return Promise.reject(this.full().of(id));
     const p: Pending = {
@@ -83,7 +83,9 @@ export class Outbox {
     const giveUp = (why: string) => {
       p.abandoned.abort();
       const code = p.tried ? "CLIENT_UNKNOWN_OUTCOME" : "CLIENT_NOT_SENT";
-      if (p.buffered || (!p.link && this.throttleOf(p)?.outage)) this.finish(p, outageError(p));
+      const abort: AetherError | undefined = abortError(signal, p.tried ? "unknown" : "not_sent");
+      if (abort) this.finish(p, abort);
+      else if (p.buffered || (!p.link && this.throttleOf(p)?.outage)) this.finish(p, outageError(p));
       else this.finish(p, (p.tried ? undefined : this.obstacle(p)) ?? new AetherError(code, why, { retryable: true }));
       this.pump();
     };
@@ -91,7 +93,7 @@ export class Outbox {
       if (p.hasTimeout || !p.waitsForLog || p.outageSince === undefined) giveUp(`no response within ${o.timeoutMs} ms`);
       else cancel = this.clock.after(outageLimitMs, () => giveUp(`no response within ${o.timeoutMs + outageLimitMs} ms`));
     });
-    const aborted = () => giveUp("aborted by the caller");
+    const aborted = () => giveUp("no response before the signal timed out");
     signal?.addEventListener("abort", aborted);
     p.cancel = () => {
       cancel();

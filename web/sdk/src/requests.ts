@@ -1,6 +1,6 @@
 import type { Clock } from "./clock.js";
 import { messageKey, Remembered } from "./dedupe.js";
-import { AetherError } from "./errors.js";
+import { AetherError, abortError } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
 import { randomId } from "./ids.js";
@@ -51,9 +51,9 @@ export class Requests {
     this.#waiting.set(correlation, { answer, began: this.clock.now() });
     const fail = (reason: unknown): void => this.end(correlation, true)?.reject(reason);
     sent.catch(fail);
-    const giveUp = (why: string) => fail(new AetherError("CLIENT_NO_REPLY", why, { retryable: true }));
+    const giveUp = (why: string) => fail(abortError(signal, "unknown") ?? new AetherError("CLIENT_NO_REPLY", why, { retryable: true }));
     const cancel = this.clock.after(timeoutMs, () => giveUp(`no reply within ${timeoutMs} ms`));
-    const aborted = () => giveUp("aborted by the caller");
+    const aborted = () => giveUp("no reply before the signal timed out");
     signal?.addEventListener("abort", aborted);
     try {
       return await answer.promise;

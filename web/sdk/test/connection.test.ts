@@ -109,7 +109,7 @@ test("connect gives up after its time, when it is told to, and says what was wro
   const aborted = failure(b.connect({ signal: given.signal }));
   await settled();
   given.abort();
-  assert.equal((await aborted).code, "CLIENT_CONNECTION");
+  assert.deepEqual([(await aborted).code, (await aborted).retryable], ["CLIENT_ABORTED", false]);
 
   const provider = failure(b.connect({ tokenProvider: () => new Promise(() => undefined), connectTimeoutMs: 3000 }));
   await b.clock.advance(3000);

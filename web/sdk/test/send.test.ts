@@ -189,7 +189,7 @@ test("a send ends with its time: not sent, or with an unknown outcome", async ()
   const given = new AbortController();
   const aborted = refusalOf(s.send(to, "z", { signal: given.signal }));
   given.abort();
-  assert.equal((await aborted).code, "CLIENT_NOT_SENT");
+  assert.deepEqual([(await aborted).code, (await aborted).details], ["CLIENT_ABORTED", { outcome: "not_sent" }]);
   await b.clock.advance(1000);
   assert.equal((await waiting).code, "CLIENT_NOT_SENT");
   await b.clock.advance(2000);

@@ -2,7 +2,7 @@ import type { CallOptions, Calls } from "../calls.js";
 import type { Clock } from "../clock.js";
 import { sleep } from "../clock.js";
 import { prepare } from "../connection/operations.js";
-import { AetherError } from "../errors.js";
+import { AetherError, abortedEarly } from "../errors.js";
 import { encodable } from "../frame.js";
 import { UpstreamMessageSchema } from "../gen/aether/v1/gateway_pb.js";
 import type { Link } from "../link.js";
@@ -55,7 +55,7 @@ export class KeptReports {
     const frame: Frame = frameOf(report);
     encodable(UpstreamMessageSchema, { payload: frame });
     const kept: Kept = { taskId: report.taskId, frame: attempt ? frameOf({ ...report, attempt }, !report.attempt) : frame, attempt };
-    if (options.signal?.aborted) throw new AetherError("CLIENT_NOT_SENT", "aborted before it was sent");
+    if (options.signal?.aborted) throw abortedEarly(options.signal);
     this.#drop(this.#kept.get(report.taskId));
     this.#kept.set(report.taskId, kept);
     const [oldest] = this.#kept.values();
