@@ -33,7 +33,6 @@ async function open() {
     user,
     workspace,
     tokenProvider: async ({ signal }) => (await fetchSession(signal)).token,
-    tokenTimeoutMs: 10_000, // ask again if the backend hangs
     waitForLog: true, // a send waits while the gateway's broker restarts
   });
   const tasks = new Tasks(session, user, () => showTasks(tasks));

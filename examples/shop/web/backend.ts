@@ -37,7 +37,7 @@ export function connectToGateway({ url, user }: Account): Promise<Session> {
     location.reload();
     throw new Error("You are signed out.");
   }
-  return connect({ url, user, tokenProvider, tokenTimeoutMs: 10_000 });
+  return connect({ url, user, tokenProvider });
 }
 
 /** Returns "Ann" for "acme/ann". */

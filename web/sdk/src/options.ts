@@ -17,7 +17,7 @@ export type TokenReason =
 
 /**
  * Returns a token that will stay valid for some time. A provider that caches tokens must return a new one if the reason
- * is "refused". Calls are never concurrent, unless one exceeds `tokenTimeoutMs`. With that option, `signal` aborts at the
+ * is "refused". Calls are never concurrent, unless one exceeds `tokenTimeoutMs`. `signal` aborts at that
  * timeout or the session's end; pass it to `fetch`.
  */
 export type TokenProvider = (why: { reason: TokenReason; signal?: AbortSignal }) => string | Promise<string>;
@@ -55,7 +55,7 @@ export interface ConnectOptions {
   tokenProvider?: TokenProvider;
   /**
    * The timeout of one call of `tokenProvider`, after which the SDK aborts its signal and calls it again. The SDK still
-   * uses a late answer. By default there is no timeout, so a call that hangs keeps the session from reconnecting.
+   * uses a late answer. The default is 10 s.
    */
   tokenTimeoutMs?: number;
   /** The user id; the token must belong to this user. */
@@ -172,7 +172,7 @@ export interface Settings {
   filters: readonly Filter[];
   echo: boolean;
   recover: boolean;
-  tokenTimeoutMs: number | undefined;
+  tokenTimeoutMs: number;
   manual: boolean;
   maxUnacked: number;
   maxTasks: number;
@@ -241,7 +241,7 @@ export function settle(o: ConnectOptions): Settings {
     filters: [...(o.filters ?? [])],
     echo: o.echo ?? false,
     recover: o.recover ?? "user" in identity,
-    tokenTimeoutMs: o.tokenTimeoutMs === undefined ? undefined : number("tokenTimeoutMs", 0, 3_600_000),
+    tokenTimeoutMs: number("tokenTimeoutMs", 10_000, 3_600_000),
     manual: o.ack === "manual",
     maxUnacked: number("maxUnacked", Math.max(64, concurrency), 4096),
     maxTasks: number("maxTasks", 16, 1024),

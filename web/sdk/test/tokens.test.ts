@@ -41,11 +41,15 @@ test("a late token counts, during the backoff and during the next request", asyn
   }
 });
 
-test("without tokenTimeoutMs, requests stay serial and the SDK warns", async (t) => {
-  const warn = t.mock.method(console, "warn", () => undefined);
-  const { clock, requests } = await reconnecting({});
-  await clock.advance(600_000);
-  assert.deepEqual([requests.length, warn.mock.callCount()], [1, 1]);
+test("by default, a token request may hang for ten seconds", async () => {
+  const { clock, requests, session } = await reconnecting({});
+  await clock.advance(9999);
+  assert.deepEqual(requests.map(({ signal }) => signal?.aborted), [false]);
+  await clock.advance(1001);
+  assert.deepEqual(requests.map(({ signal }) => signal?.aborted), [true, false]);
+  requests[1]?.answer("second");
+  await clock.advance(0);
+  assert.equal(session.state, "connected");
 });
 
 test("a wrong tokenTimeoutMs or recover is rejected", async () => {

@@ -4,9 +4,6 @@ import type { Deferred } from "../events.js";
 import { deferred } from "../events.js";
 import type { TokenProvider, TokenReason } from "../options.js";
 
-/** Without a timeout, the SDK warns of a request that takes this long. */
-const warnAfterMs: number = 10_000;
-
 /** Calls a token provider. Its requests overlap only after one has timed out. */
 export class TokenRequests {
   #waiting: Deferred<string> | undefined;
@@ -19,7 +16,7 @@ export class TokenRequests {
   constructor(
     private readonly clock: Clock,
     private readonly provider: TokenProvider,
-    private readonly timeoutMs: number | undefined,
+    private readonly timeoutMs: number,
   ) {}
 
   /** Returns a token. Concurrent callers share one request. */
@@ -59,10 +56,10 @@ export class TokenRequests {
       fail(`did not answer within ${timeoutMs} ms`);
       stop();
     };
-    const cancelTimer = timeoutMs === undefined ? this.clock.after(warnAfterMs, warn) : this.clock.after(timeoutMs, timeOut);
+    const cancelTimer = this.clock.after(timeoutMs, timeOut);
     this.#stops.add(stop);
     try {
-      const token: unknown = await provider(timeoutMs === undefined ? { reason } : { reason, signal: abort.signal });
+      const token: unknown = await provider({ reason, signal: abort.signal });
       if (typeof token !== "string" || token === "") fail("returned no token");
       else if (this.#answers === answersBefore) this.take(token);
     } catch (cause) {
@@ -78,8 +75,4 @@ export class TokenRequests {
     else this.#late = token;
     this.#waiting = undefined;
   }
-}
-
-function warn(): void {
-  console.warn(`aether: the token provider has not answered for ${warnAfterMs / 1000} s, and the session waits for it; set tokenTimeoutMs to retry such a request`);
 }
