@@ -400,6 +400,13 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: hangGuardMs }, () => {
     assert.deepEqual([stale.error, stale.lines.at(-1)], [undefined, "Done. (completed)"]);
   });
 
+  test("follow rejects the result of useChat", async () => {
+    const { aether, id, status, messages, resumeStream } = await (await serve("hook", () => undefined))();
+    const rendered = { id, status, messages, resumeStream, setMessages: (): void => undefined };
+    // @ts-expect-error The type rejects it too.
+    assert.throws(() => aether.follow(rendered)(), { code: "ERR_INVALID_ARGUMENT", message: /new Chat/ });
+  });
+
   test("body and metadata reach the handler, an edit warns, and the history has a cursor", async (t) => {
     const warn = t.mock.method(console, "warn", () => undefined);
     const chat = await (await serve("ned", ({ metadata }) => assert.deepEqual({ ...metadata }, { "ai.body": '{"model":"m"}', "ai.metadata": "7" })))();

@@ -14,6 +14,8 @@ export interface FollowedChat {
   readonly status: ChatStatus;
   messages: UIMessage[];
   resumeStream(): Promise<void>;
+  /** Rules out the result of `useChat`, which is a copy from one render. */
+  readonly setMessages?: "follow needs the result of new Chat(...), not that of useChat";
 }
 
 /** The options of `follow`. */
@@ -43,6 +45,7 @@ export class Follower {
 
   constructor(private readonly chat: FollowedChat, private readonly stored: StoredChats, private readonly session: Session, { intervalMs = defaultIntervalMs }: FollowOptions) {
     if (!(typeof intervalMs === "number" && intervalMs >= 0)) throw invalid(`intervalMs must be 0 or a positive number, not ${intervalMs}`);
+    if ("setMessages" in chat) throw invalid("follow cannot update the result of useChat; create the chat with new Chat(...), and pass it to both follow and useChat({ chat })");
     this.#intervalMs = intervalMs;
     this.#newCalls = new NewCalls(chat.id, stored);
   }

@@ -167,7 +167,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   }
 
   /**
-   * Keeps an idle chat up to date, and returns the function that stops it.
+   * Keeps an idle chat up to date, and returns the function that stops it. `chat` is the result of `new Chat`, not that of `useChat`.
    *
    * It adds the turns that began elsewhere: a reminder, a schedule's call, or a message from another window. It looks for them
    * every ten seconds while the page is visible, and at once when the page becomes visible or the session reconnects.
