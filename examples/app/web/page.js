@@ -50,6 +50,10 @@ async function open() {
     query.set("workspace", session.workspace);
     history.replaceState(null, "", `?${query}`);
   };
+  session.on("workspace", ({ workspace, error }) => {
+    menu.value = workspace;
+    if (error) showProblem(`You have left your workspace: ${error.message}.`);
+  });
   /** @type {HTMLFormElement} */
   const form = $("#order");
   form.onsubmit = (event) => {

@@ -53,6 +53,7 @@ export class Tasks {
     session.on("deadLetter", ({ messageId }) => this.#failOrder(messageId));
     session.on("state", () => this.refresh());
     session.on("gap", () => this.refresh());
+    session.on("workspace", ({ error }) => error && this.#reload()); // she is no longer a member
     addEventListener("storage", () => this.refresh()); // another tab has changed the orders
     setInterval(() => this.#poll().catch(console.warn), 5000);
     void this.refresh();
@@ -93,6 +94,10 @@ export class Tasks {
   /** @param {string} workspace */
   async switchTo(workspace) {
     await this.session.switchWorkspace(workspace);
+    await this.#reload();
+  }
+
+  async #reload() {
     this.#tasks = [];
     this.loaded = false;
     this.changed();
@@ -108,7 +113,7 @@ export class Tasks {
   /** Reads the newest tasks. Calls during a read cause one further read. */
   async refresh() {
     this.#stale = true;
-    if (this.#refreshing || this.session.state !== "connected") return;
+    if (this.#refreshing || this.session.state !== "connected" || !this.session.workspace) return;
     this.#refreshing = true;
     try {
       while (this.#stale) {

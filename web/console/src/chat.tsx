@@ -112,7 +112,7 @@ function Workspace({ talk }: { talk: Talk }) {
       <datalist id="workspaces">{talk.credential.workspaces.map((w) => <option key={w} value={w} />)}</datalist>
       <button type="submit" class="small" disabled={busy || wanted.trim() === "" || wanted.trim() === talk.workspace || talk.link.state !== "connected"}>Switch</button>
       {noWorkspace(talk)}
-      <Trouble text={error} id="workspace-error" />
+      <Trouble text={error || talk.workspaceLoss} id="workspace-error" />
     </form>
   );
 }

@@ -40,6 +40,8 @@ export class Talk {
   /** With whom the user is talking: what they send is no news. */
   current = "";
   workspace = "";
+  /** Why the session has had to leave its last workspace, or "". */
+  workspaceLoss: string = "";
   #session: Session | undefined;
   #forgotten = false;
   #over = new AbortController();
@@ -162,6 +164,7 @@ export class Talk {
     });
     session.on("workspace", (w) => {
       this.workspace = w.workspace;
+      this.workspaceLoss = w.error?.message ?? "";
       if (!this.#forgotten) kept.set(`${this.#key}.workspace`, w.workspace);
       this.#changed();
     });

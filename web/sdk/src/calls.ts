@@ -135,6 +135,11 @@ export class Calls {
 
   close(why: AetherError): void {
     this.#closed = why;
+    this.fail(why);
+  }
+
+  /** Ends the open calls. */
+  fail(why: AetherError): void {
     this.#ends.forEach((end) => end(why));
   }
 

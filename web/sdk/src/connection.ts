@@ -59,6 +59,14 @@ export interface CredentialChange {
   error?: AetherError;
 }
 
+/** A change of a user's workspace. */
+export interface WorkspaceChange {
+  /** The workspace in which the session is now; "" for none. */
+  workspace: string;
+  /** Set if the session had to leave its workspace, because the user is no longer a member. It has the gateway's reason. */
+  error?: AetherError;
+}
+
 /** Who is told of what a connection does. */
 export interface ConnectionEvents {
   /** Returns a pool worker's prefetch for the next handshake. */
@@ -74,6 +82,10 @@ export interface ConnectionEvents {
   frame(link: Link, frame: DownstreamMessage): void;
   state(change: StateChange): void;
   credential(change: CredentialChange): void;
+  /** The user has lost her workspace, and the gateway offers a session in another one. It precedes `begun`, and throws to end the session instead. */
+  relocating(why: AetherError): void;
+  /** The session has continued outside a workspace that the user has lost. */
+  relocated(change: WorkspaceChange): void;
   /** It is over; undefined after close. */
   finished(why: AetherError | undefined): void;
 }
@@ -96,6 +108,8 @@ export class Connection {
   #hadSession: boolean = false;
   #place = 0;
   #forced: AetherError | undefined;
+  /** The workspace that the gateway has denied the user, until the session is in a workspace again. No handshake asks for it. */
+  #lost: { workspace: string; error: AetherError } | undefined;
   #comeBack = 0; // when a gateway that ends wants its clients back, by the clock
   #renewing = false;
   /** The link of the last expiry warning, until a renewal begins for it. */
@@ -134,6 +148,11 @@ export class Connection {
 
   get sessionId(): string {
     return this.#sessionId;
+  }
+
+  /** The user's workspace, or "". */
+  get location(): string {
+    return this.workspace || this.startWorkspace;
   }
 
   /** The principal's address. */
@@ -267,12 +286,13 @@ export class Connection {
         this.#forced = undefined;
         e = usedMeanwhile();
       }
+      const isLoss: boolean = this.noteLoss(e === why ? undefined : e);
       if (this.#forced) return this.finish(this.#forced);
-      const reason = this.again(e, refused);
+      const reason = isLoss ? "connect" : this.again(e, refused);
       const duplicate = e.code === "CLIENT_DUPLICATE_IDENTITY";
       if (duplicate) heldSince ??= this.env.clock.now();
       const held = duplicate && this.env.clock.now() - (heldSince ?? 0) >= heldForMs;
-      if (!reason || held) return this.finish(e);
+      if (!reason || held) return this.finish(e.code === "ERR_PERMISSION_DENIED" ? (this.#lost?.error ?? e) : e);
       // A token that has expired is replaced at once: nothing is wrong.
       const renewed = e === why && reason === "refused" && lasted >= renewAfterMs;
       const comeBack = this.#comeBack - this.env.clock.now();
@@ -290,6 +310,36 @@ export class Connection {
       }
       if (this.#stop.signal.aborted) return undefined;
     }
+  }
+
+  /**
+   * Reports whether a user may just have lost her workspace, so that a handshake without it is worth trying. A signal says so.
+   * If she was offline, or her new token lacks the workspace, the gateway only denies the handshake that asks for it.
+   */
+  private noteLoss(handshake: AetherError | undefined): boolean {
+    if (!("user" in this.s.identity) || this.#lost) return false;
+    const error: AetherError | undefined = this.#forced ?? handshake;
+    const isLoss: boolean = this.#forced ? error?.details["code"] === "MEMBERSHIP_REVOKED" : error?.code === "ERR_PERMISSION_DENIED" && this.workspace !== "";
+    if (!error || !isLoss) return false;
+    this.#lost = { workspace: this.location, error };
+    this.#forced = undefined;
+    return true;
+  }
+
+  /** Follows a handshake after a loss into the gateway's choice: the token's only workspace, or none. Returns the change, if there is one. */
+  private relocate(workspace: string): WorkspaceChange | undefined {
+    const [lost, before] = [this.#lost, this.location];
+    if (!lost) return undefined;
+    const isReadmitted: boolean = workspace === lost.workspace;
+    if (workspace !== "" && !isReadmitted) this.events.relocating(lost.error);
+    this.enter(workspace);
+    if (workspace === before) return undefined;
+    return isReadmitted ? { workspace } : { workspace, error: lost.error };
+  }
+
+  private enter(workspace: string): void {
+    this.workspace = workspace;
+    if (workspace !== "") this.#lost = undefined;
   }
 
   /** Why a token is asked for if it is worth trying again after e; else undefined. */
@@ -338,7 +388,7 @@ export class Connection {
         events: {
           accepted: (link) => this.begin(link),
           frame: (link, frame) => this.events.frame(link, frame),
-          switched: (workspace) => (this.workspace = workspace),
+          switched: (workspace) => this.enter(workspace),
           refused: (link, token) => this.refused(link, token),
         },
       },
@@ -347,6 +397,7 @@ export class Connection {
   }
 
   private begin(link: Link): void {
+    const relocation: WorkspaceChange | undefined = this.relocate(link.ack.workspace);
     this.link = link;
     this.#hadSession = true;
     this.#sessionId = link.ack.sessionId;
@@ -362,6 +413,7 @@ export class Connection {
     this.#history = history;
     this.events.begun(link);
     this.change({ state: "connected", resumed: link.ack.resumed });
+    if (relocation) this.events.relocated(relocation);
     next.resolve();
   }
 
@@ -382,7 +434,7 @@ export class Connection {
               : { case: "user", value: { userId: id.user, windowId: this.tab?.windowId ?? this.s.windowId } },
       resumeSecret: this.#resumeSecret,
       resumeSessionId: this.tab?.successor || this.#sessionId,
-      workspace: this.workspace,
+      workspace: this.#lost ? "" : this.workspace,
       clientInstance: this.#instance,
       // None is marked as required, because the gateway's own refusal would name only the first that it lacks.
       extensions: [...this.#extensions, ...optionalExtensions].map((uri) => ({ uri })),

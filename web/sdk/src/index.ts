@@ -45,7 +45,7 @@ export type { Report, StoredReport } from "./tasks/progress.js";
 export type { TaskHandler, TaskRun } from "./tasks/run.js";
 export type { FollowOptions, TaskChange } from "./tasks/follows.js";
 export type { CallOptions } from "./calls.js";
-export type { CredentialChange, State, StateChange } from "./connection.js";
+export type { CredentialChange, State, StateChange, WorkspaceChange } from "./connection.js";
 export type { Filter } from "./filters.js";
 export type { Handler } from "./inbox.js";
 export { Message } from "./message.js";

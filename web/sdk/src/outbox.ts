@@ -161,6 +161,11 @@ export class Outbox {
   /** Refuses everything, and gives up what waits. */
   close(why: AetherError): void {
     this.refuse(why);
+    this.fail(why);
+  }
+
+  /** Gives up what waits. */
+  fail(why: AetherError): void {
     for (const p of [...this.#pending.values(), ...this.#queued]) {
       // Whoever sent it has to know whether it may have been stored.
       const code = p.tried ? "CLIENT_UNKNOWN_OUTCOME" : why.code;

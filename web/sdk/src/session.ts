@@ -1,6 +1,6 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import * as known from "./base/known.js";
-import type { CredentialChange, State, StateChange } from "./connection.js";
+import type { CredentialChange, State, StateChange, WorkspaceChange } from "./connection.js";
 import { closed, Connection, reauthentication } from "./connection.js";
 import { Credential } from "./credential.js";
 import type { Environment } from "./environment.js";
@@ -95,7 +95,11 @@ export interface SessionEvents {
   state: StateChange;
   signal: SignalNotice;
   credential: CredentialChange;
-  workspace: { workspace: string };
+  /**
+   * The user has switched her workspace, or has lost it. After a loss, the session is in no workspace until `switchWorkspace`.
+   * If her token names only one other workspace, the session moves there instead, but without a listener it ends.
+   */
+  workspace: WorkspaceChange;
   deadLetter: DeadLetter;
   /** The gateway assigned a task to this worker. Tasks that arrive before the first listener wait for it. There is no such event with `serveTasks`, or after SIGTERM. */
   task: AssignedTask;
@@ -272,6 +276,17 @@ export class Session {
       },
       state: (change) => this.#emitter.emit("state", change),
       credential: (change) => this.#emitter.emit("credential", change),
+      relocating: (why: AetherError): void => {
+        // What the page sends is meant for the workspace that it shows.
+        if (!this.#emitter.has("workspace")) throw why;
+        this.#outbox.fail(why);
+        this.#requests.close(why);
+        this.#calls.fail(why);
+      },
+      relocated: (change: WorkspaceChange): void => {
+        if (this.#emitter.has("workspace")) this.#emitter.emit("workspace", change);
+        else if (change.error) console.warn(`aether: the session has left its workspace (${change.error.message}); listen to "workspace" to handle that`);
+      },
       finished: (why) => {
         const e = why ?? closed();
         this.#firstConfig.reject(e);
@@ -330,7 +345,7 @@ export class Session {
 
   /** The user's workspace; "" if the user has none. */
   get workspace(): string {
-    return this.#connection.workspace || this.#connection.startWorkspace;
+    return this.#connection.location;
   }
 
   /** The largest payload that the gateway accepts; 0 while there is no connection. */

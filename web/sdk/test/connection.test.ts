@@ -229,7 +229,7 @@ test("a gateway that goes says when to come back", async () => {
 });
 
 test("what an operator has ended stays ended", async () => {
-  for (const code of ["KICKED", "REVOKED", "SUPERSEDED", "MEMBERSHIP_REVOKED"]) {
+  for (const code of ["KICKED", "REVOKED", "SUPERSEDED", "WORKSPACE_DELETED"]) {
     const b = bench();
     const s = await b.connect();
     b.gateway.stream.push({ case: "signal", value: { type: 0, reason: "enough", code } });
