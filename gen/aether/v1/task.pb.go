@@ -1099,6 +1099,10 @@ type CallRequest struct {
 	EndUser string `protobuf:"bytes,144,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
 	// The W3C trace context. A linked call without one inherits that of its parent.
 	Traceparent string `protobuf:"bytes,145,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
+	// Extension urn:aether:edits. With replaces: the last call of the conversation that the caller has
+	// seen. The gateway rejects the request with ERR_CONVERSATION_CHANGED if that call is not among the
+	// replaced ones, or if a later call exists that no schedule of an agent has made.
+	LastSeen string `protobuf:"bytes,146,opt,name=last_seen,json=lastSeen,proto3" json:"last_seen,omitempty"`
 	// Extension urn:aether:files. At most 32 attachments.
 	Files []*FileRef `protobuf:"bytes,161,rep,name=files,proto3" json:"files,omitempty"`
 	// Also subscribes to the call, if that needs no read; see CreateTaskResponse.subscribed.
@@ -1182,6 +1186,13 @@ func (x *CallRequest) GetEndUser() string {
 func (x *CallRequest) GetTraceparent() string {
 	if x != nil {
 		return x.Traceparent
+	}
+	return ""
+}
+
+func (x *CallRequest) GetLastSeen() string {
+	if x != nil {
+		return x.LastSeen
 	}
 	return ""
 }
@@ -5032,7 +5043,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xf4\x02\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x92\x03\n" +
 	"\vCallRequest\x12\x1d\n" +
 	"\n" +
 	"media_type\x18\x01 \x01(\tR\tmediaType\x12.\n" +
@@ -5042,7 +5053,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\twhen_busy\x18\x8e\x01 \x01(\x0e2\x13.aether.v1.WhenBusyR\bwhenBusy\x12\x1b\n" +
 	"\breplaces\x18\x8f\x01 \x01(\tR\breplaces\x12\x1a\n" +
 	"\bend_user\x18\x90\x01 \x01(\tR\aendUser\x12!\n" +
-	"\vtraceparent\x18\x91\x01 \x01(\tR\vtraceparent\x12)\n" +
+	"\vtraceparent\x18\x91\x01 \x01(\tR\vtraceparent\x12\x1c\n" +
+	"\tlast_seen\x18\x92\x01 \x01(\tR\blastSeen\x12)\n" +
 	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\x12:\n" +
 	"\tsubscribe\x18\xaa\x01 \x01(\v2\x1b.aether.v1.CallSubscriptionR\tsubscribe\"\xe2\x01\n" +
 	"\n" +

@@ -21,6 +21,10 @@ func Draft(r *aetherv1.CallRequest, t *store.Task) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, "replaces needs a context_id")
 	case len(r.GetReplaces()) > maxID:
 		return wireerr.New(wireerr.InvalidArgument, "replaces has %d bytes; the limit is %d", len(r.GetReplaces()), maxID)
+	case r.GetLastSeen() != "" && r.GetReplaces() == "":
+		return wireerr.New(wireerr.InvalidArgument, "last_seen needs replaces")
+	case len(r.GetLastSeen()) > maxID:
+		return wireerr.New(wireerr.InvalidArgument, "last_seen has %d bytes; the limit is %d", len(r.GetLastSeen()), maxID)
 	case t.ContextID != "":
 		t.Gate, t.Exclusive = gate, r.GetWhenBusy() == aetherv1.WhenBusy_WHEN_BUSY_EXCLUSIVE
 	}

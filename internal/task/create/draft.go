@@ -97,7 +97,7 @@ func (s *Service) draft(c *access.Caller, r *aetherv1.CreateTaskRequest) (*store
 	spec := &machine.Spec{
 		Metadata: r.GetMetadata(), Overrides: r.GetLaunchParamOverrides(), Retry: policy, TokenFor: tokenIdentity(r), Done: done,
 		SeparateLaunch: r.GetSeparateLaunch() || r.GetStartAtMs() != 0, MediaType: r.GetCall().GetMediaType(), Replaces: r.GetCall().GetReplaces(),
-		ReportTimeoutMS: r.GetReportTimeoutMs(), Viewer: r.GetViewer(), Notify: r.GetNotify(), StartAtMS: max(r.GetStartAtMs(), 0),
+		LastSeen: r.GetCall().GetLastSeen(), ReportTimeoutMS: r.GetReportTimeoutMs(), Viewer: r.GetViewer(), Notify: r.GetNotify(), StartAtMS: max(r.GetStartAtMs(), 0),
 		Traceparent: traceparentOf(r), BridgeWorkspaces: machine.BridgeWorkspaces(&c.Principal, to),
 		Watchers: r.GetWatchers(), ByReplica: !t.IsCall() && !concernsProcess(r) && s.o.Access.Actor(c).IsReplica(),
 	}

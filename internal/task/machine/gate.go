@@ -214,6 +214,8 @@ func replacedBy(view *store.ThreadView) ([]*verdict, error) {
 		return nil, wireerr.New(wireerr.CallLimit, "replaces: a call can replace at most %d calls", store.MaxReplaced)
 	case len(view.Below) > store.MaxReplacedBelow:
 		return nil, wireerr.New(wireerr.CallLimit, "replaces: the replaced calls can have at most %d descendants in conversations", store.MaxReplacedBelow)
+	case spec.LastSeen != "" && hasUnseen(view.Replaced, spec.LastSeen):
+		return nil, wireerr.New(wireerr.ConversationChanged, "the conversation has changed, and the replacement would remove a call that you have not seen")
 	}
 	var all []*verdict
 	for i := range view.Replaced {
@@ -226,6 +228,16 @@ func replacedBy(view *store.ThreadView) ([]*verdict, error) {
 		}
 	}
 	return all, nil
+}
+
+// hasUnseen reports whether calls, which are oldest first, lack lastSeen or have a later call that is no reminder.
+func hasUnseen(calls []store.Task, lastSeen string) bool {
+	for i := len(calls) - 1; i >= 0; i-- {
+		if t := &calls[i]; t.ID == lastSeen || !SetByAgent(t) {
+			return t.ID != lastSeen
+		}
+	}
+	return true
 }
 
 // outlastsReplacement reports whether the call t stays when a new call replaces first and all later calls. Only a

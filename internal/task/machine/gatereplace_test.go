@@ -46,6 +46,25 @@ func TestEditReplacesACallAndAllLaterOnes(t *testing.T) {
 	}.check(t)
 }
 
+func TestEditRemovesNoCallThatItsCallerHasNotSeen(t *testing.T) {
+	t.Parallel()
+	edit := func(lastSeen string, options ...taskOption) store.ThreadView {
+		done := inState(store.TaskCompleted)
+		view := editOf(nil, chatCall("b", store.GateReleased, done), chatCall("c", store.GateReleased, append(options, done)...))
+		view.New.Spec = (&machine.Spec{Replaces: "b", LastSeen: lastSeen}).Encode()
+		return view
+	}
+	const replaced, rejected = "b:replaced c:replaced new:admitted", string(wireerr.ConversationChanged)
+	arrangeCases{
+		"she has seen all":           {edit("c"), replaced},
+		"a later call":               {edit("b"), rejected},
+		"a later reminder":           {edit("b", agentsReminder), replaced},
+		"a reminder that she saw":    {edit("c", agentsReminder), replaced},
+		"a call of her own schedule": {edit("b", fromSchedule), rejected},
+		"her last call is gone":      {edit("gone"), rejected},
+	}.check(t)
+}
+
 func TestEditReplacesTheDescendantsOnWhichNoOtherCallHasBuilt(t *testing.T) {
 	t.Parallel()
 	view := editOf(nil, chatCall("b", store.GateAdmitted, atWork))

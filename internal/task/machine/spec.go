@@ -65,6 +65,8 @@ type Spec struct {
 	HistoryBytes int `json:"history_bytes,omitempty"`
 	// Replaces is the call from which on this one replaces its conversation.
 	Replaces string `json:"replaces,omitempty"`
+	// LastSeen is the last call that the replacement may remove, apart from reminders. Empty allows all.
+	LastSeen string `json:"last_seen,omitempty"`
 	// Trigger is set if a trigger has made the call. Hops are those of its event; a linked call inherits them.
 	Trigger *Trigger `json:"trigger,omitempty"`
 	Hops    uint32   `json:"hops,omitempty"`

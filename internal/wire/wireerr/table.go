@@ -39,6 +39,7 @@ const (
 	KeyReused             Code = "ERR_KEY_REUSED"
 	StaleQuestion         Code = "ERR_STALE_QUESTION"
 	ConversationBusy      Code = "ERR_CONVERSATION_BUSY"
+	ConversationChanged   Code = "ERR_CONVERSATION_CHANGED"
 	CallLimit             Code = "ERR_CALL_LIMIT"
 	BudgetExceeded        Code = "ERR_BUDGET_EXCEEDED"
 )
@@ -198,6 +199,10 @@ var table = []Entry{
 	{
 		ConversationBusy, false, false, Client, codes.FailedPrecondition,
 		"An earlier call of the conversation is queued or running, and `when_busy` is `reject`. The gateway stored nothing. Call again when that call has ended.",
+	},
+	{
+		ConversationChanged, false, false, Client, codes.FailedPrecondition,
+		"A call with `replaces` would remove a later call than its `last_seen`, such as a message from another window. The gateway stored nothing. Show the conversation again.",
 	},
 	{
 		CallLimit, false, false, Policy, codes.ResourceExhausted,

@@ -136,8 +136,8 @@ func TestTable(t *testing.T) {
 			t.Errorf("%s: Lookup gives %+v, %v", e.Code, got, ok)
 		}
 	}
-	if len(seen) != 30 {
-		t.Errorf("%d codes, want 30", len(seen))
+	if len(seen) != 31 {
+		t.Errorf("%d codes, want 31", len(seen))
 	}
 	if _, ok := Lookup("ERR_SOMETHING"); ok {
 		t.Error("an unknown code is found")

@@ -123,10 +123,11 @@ class CallParent(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., turn: _Optional[int] = ..., link: _Optional[_Union[CallParent.Link, str]] = ..., ordinal: _Optional[int] = ..., after_end: bool = ...) -> None: ...
 
 class CallRequest(_message.Message):
-    __slots__ = ["deadline_ms", "end_user", "files", "media_type", "parent", "replaces", "subscribe", "traceparent", "when_busy"]
+    __slots__ = ["deadline_ms", "end_user", "files", "last_seen", "media_type", "parent", "replaces", "subscribe", "traceparent", "when_busy"]
     DEADLINE_MS_FIELD_NUMBER: _ClassVar[int]
     END_USER_FIELD_NUMBER: _ClassVar[int]
     FILES_FIELD_NUMBER: _ClassVar[int]
+    LAST_SEEN_FIELD_NUMBER: _ClassVar[int]
     MEDIA_TYPE_FIELD_NUMBER: _ClassVar[int]
     PARENT_FIELD_NUMBER: _ClassVar[int]
     REPLACES_FIELD_NUMBER: _ClassVar[int]
@@ -136,13 +137,14 @@ class CallRequest(_message.Message):
     deadline_ms: int
     end_user: str
     files: _containers.RepeatedCompositeFieldContainer[_file_pb2.FileRef]
+    last_seen: str
     media_type: str
     parent: CallParent
     replaces: str
     subscribe: CallSubscription
     traceparent: str
     when_busy: WhenBusy
-    def __init__(self, media_type: _Optional[str] = ..., parent: _Optional[_Union[CallParent, _Mapping]] = ..., deadline_ms: _Optional[int] = ..., when_busy: _Optional[_Union[WhenBusy, str]] = ..., replaces: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., subscribe: _Optional[_Union[CallSubscription, _Mapping]] = ...) -> None: ...
+    def __init__(self, media_type: _Optional[str] = ..., parent: _Optional[_Union[CallParent, _Mapping]] = ..., deadline_ms: _Optional[int] = ..., when_busy: _Optional[_Union[WhenBusy, str]] = ..., replaces: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., last_seen: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., subscribe: _Optional[_Union[CallSubscription, _Mapping]] = ...) -> None: ...
 
 class CallSubscription(_message.Message):
     __slots__ = ["explain_queue", "live", "max_bytes", "subscription_id"]
