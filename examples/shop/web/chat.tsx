@@ -25,7 +25,7 @@ export async function openChat(session: Session, agent: string, wanted: string |
     if (recent.push(conversation) === maxRecent) break;
   }
   const id = wanted || recent[0]?.contextId || "first";
-  const transport = new AetherChatTransport({ session, to: agent, replace: true });
+  const transport = new AetherChatTransport({ session, to: agent });
   const messages = await transport.history(id);
   const chat = new Chat({ id, transport, messages, sendAutomaticallyWhen: lastAssistantMessageIsCompleteWithApprovalResponses });
   return { chat, transport, firstCursor: messages.cursor, recent };
@@ -40,7 +40,7 @@ function explain(reason: string): { text: string; remedy?: "retry" | "new chat" 
   return reason.includes("today") ? { text: "You have reached today's limit. Please come back tomorrow." } : { text: "This chat is too long.", remedy: "new chat" };
 }
 
-/** A retry is a new message. After `regenerate()`, the agent would forget the tools that have run, and run them again. */
+/** A retry is a new message, so that the chat still shows the tools that the failed answer has run. */
 function retryText(messages: CallMessage[]): string {
   const firstAnswer = messages.findIndex(({ metadata }) => metadata?.callId === messages.at(-1)?.metadata?.callId);
   const reminder = messages[firstAnswer]?.metadata?.schedule;

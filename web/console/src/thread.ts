@@ -261,7 +261,8 @@ export class Thread {
   }
 
   async #call({ key, text, uploads: files, replaces }: Outgoing): Promise<void> {
-    const answer = await this.session.call(this.address, text, { contextId: this.contextId, key, files, live: true, replaces: replaces?.id });
+    const replacement = replaces && { replaces: replaces.id, lastSeen: (this.calls.at(-1) ?? replaces).id };
+    const answer = await this.session.call(this.address, text, { contextId: this.contextId, key, files, live: true, ...replacement });
     if (this.#closed || this.calls.some((c) => c.id === answer.id)) return;
     const call = new FollowedCall(new Transcript(answer.id, Date.now(), text, files), () => Promise.resolve(answer), this.changed);
     const kept = replaces && this.calls.includes(replaces) ? this.calls.indexOf(replaces) : this.calls.length;

@@ -348,6 +348,11 @@ export class Session {
     return this.#connection.location;
   }
 
+  /** Whether the gateway checks a call's option `lastSeen`. @internal */
+  get checksEdits(): boolean {
+    return this.#rpc.checksEdits;
+  }
+
   /** The largest payload that the gateway accepts; 0 while there is no connection. */
   get maxPayloadBytes(): number {
     return Number(this.#connection.link?.ack.maxPayloadBytes ?? 0n);

@@ -207,12 +207,12 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: hangGuardMs }, () => {
     assert.equal(chat.lines.at(-1), "two three (cancelled)");
   });
 
-  test("with replace, a regenerated or edited message takes the place of its call", async () => {
+  test("a regenerated or edited message takes the place of its call", async () => {
     const agent = await site.agent("ida");
     let runs = 0;
     await agent.serve((call) => call.write(`${call.text}${++runs}`));
     const open = async (): Promise<Chat> => {
-      const transport = new AetherChatTransport({ session: await site.user("ida"), to: agent.address, replace: true });
+      const transport = new AetherChatTransport({ session: await site.user("ida"), to: agent.address });
       return new Chat(transport, await transport.history("chat"));
     };
     const chat = await open();
@@ -407,14 +407,11 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: hangGuardMs }, () => {
     assert.throws(() => aether.follow(rendered)(), { code: "ERR_INVALID_ARGUMENT", message: /new Chat/ });
   });
 
-  test("body and metadata reach the handler, an edit warns, and the history has a cursor", async (t) => {
-    const warn = t.mock.method(console, "warn", () => undefined);
+  test("body and metadata reach the handler, and the history has a cursor", async () => {
     const chat = await (await serve("ned", ({ metadata }) => assert.deepEqual({ ...metadata }, { "ai.body": '{"model":"m"}', "ai.metadata": "7" })))();
     const extras = { body: { model: "m" }, metadata: 7 };
     await chat.sendMessage({ text: "a" }, extras);
-    await chat.sendMessage({ text: "b", messageId: chat.messages[0]?.id ?? "" }, extras);
-    // The other tests of this suite run at the same time, and may warn too.
-    assert.equal(warn.mock.calls.filter((call) => /replace: true/.test(String(call.arguments))).length, 1);
+    await chat.sendMessage({ text: "b" }, extras);
     const last = await chat.aether.history("chat", { limit: 1 });
     const first = await chat.aether.history("chat", { cursor: last.cursor });
     assert.deepEqual([new Chat(chat.aether, [...first, ...last]).lines, first.cursor], [["a", " (completed)", "b", " (completed)"], undefined]);

@@ -110,8 +110,8 @@ class Desk {
     this.session = await site.open({ url, token: site.gateway.user(this.name), user: this.name, workspace: "demo", ...intercepted(this.meter.interceptor) });
   }
 
-  async open(options: { replace?: boolean } = {}): Promise<Chat> {
-    const transport = new AetherChatTransport({ session: this.session, to: this.agent.address, ...options });
+  async open(): Promise<Chat> {
+    const transport = new AetherChatTransport({ session: this.session, to: this.agent.address });
     return new Chat(transport, await transport.history("chat"));
   }
 
@@ -196,7 +196,7 @@ describe("an open chat", { concurrency: 4, timeout: hangGuardMs }, () => {
   for (const state of ["finished", "running"]) {
     test(`shows a ${state} reminder once that a regenerated answer removes before the next poll`, () =>
       Desk.play(`regenerated-${state}`, {}, async (desk) => {
-        const chat: Chat = await desk.open({ replace: true });
+        const chat: Chat = await desk.open();
         await chat.sendMessage({ text: "remind" });
         await (await desk.open()).sendMessage({ text: "hello" });
         desk.follow(chat, { intervalMs: 3_600_000 });

@@ -1,9 +1,11 @@
 import type { ChatStatus, UIMessage } from "ai";
 import type { CallRecord } from "../calls/history.js";
+import { randomId } from "../ids.js";
 import { invalid } from "../options.js";
 import type { Session } from "../session.js";
 import type { Merged } from "./newcalls.js";
 import { NewCalls } from "./newcalls.js";
+import type { PageCalls } from "./pagecalls.js";
 import type { CallMessage, CallMetadata } from "./parts.js";
 import { metadataOf } from "./parts.js";
 import type { StoredChats } from "./stored.js";
@@ -43,11 +45,11 @@ export class Follower {
   /** The first poll finds out which calls are old, so a hidden page makes it too. */
   #hasPolled: boolean = false;
 
-  constructor(private readonly chat: FollowedChat, private readonly stored: StoredChats, private readonly session: Session, { intervalMs = defaultIntervalMs }: FollowOptions) {
+  constructor(private readonly chat: FollowedChat, private readonly stored: StoredChats, private readonly page: PageCalls, private readonly session: Session, { intervalMs = defaultIntervalMs }: FollowOptions) {
     if (!(typeof intervalMs === "number" && intervalMs >= 0)) throw invalid(`intervalMs must be 0 or a positive number, not ${intervalMs}`);
     if ("setMessages" in chat) throw invalid("follow cannot update the result of useChat; create the chat with new Chat(...), and pass it to both follow and useChat({ chat })");
     this.#intervalMs = intervalMs;
-    this.#newCalls = new NewCalls(chat.id, stored);
+    this.#newCalls = new NewCalls(chat.id, stored, page);
   }
 
   start(): void {
@@ -57,6 +59,7 @@ export class Follower {
       if (this.session.state === "connected") this.#pollSoon();
     });
     signal.addEventListener("abort", unsubscribe);
+    this.page.addShown(this.chat.messages);
     this.#pollAfter(0);
   }
 
@@ -69,6 +72,21 @@ export class Follower {
   async prepareEdit(chatId: string): Promise<void> {
     if (chatId !== this.chat.id) return;
     await this.#newCalls.saveUnseenReminders();
+    this.#dueAt = 0;
+  }
+
+  /**
+   * Brings back the calls that a chat has dropped for a rejected edit. An edited text stays as an unsent message, under
+   * a new id because its original returns too. The request of a regenerated answer needs no such copy.
+   */
+  undoEdit(chatId: string, messageId: string, isEdited: boolean, callIds: readonly string[]): void {
+    const { chat } = this;
+    if (chatId !== chat.id || this.#intervalMs === 0) return;
+    chat.messages = chat.messages.flatMap((m: UIMessage): UIMessage[] => {
+      if (m.id !== messageId) return [m];
+      return isEdited ? [{ ...m, id: randomId() }] : [];
+    });
+    this.#newCalls.showAgain(callIds);
     this.#dueAt = 0;
   }
 
@@ -89,6 +107,7 @@ export class Follower {
   /** It ignores errors: the session reports a lost connection, and the next poll tries again. */
   async #poll(): Promise<void> {
     this.#timer = undefined;
+    this.page.addShown(this.chat.messages);
     for (const [callId, message] of this.#idle ? this.#openCalls() : []) {
       await this.#catchUp(callId, message).catch((): undefined => undefined);
     }
@@ -110,6 +129,7 @@ export class Follower {
     const last: UIMessage | undefined = merged.messages.at(-1);
     // An answer may have changed in place meanwhile.
     chat.messages = merged.messages.map((m: UIMessage): UIMessage => chat.messages[before.indexOf(m)] ?? m);
+    this.page.addShown(merged.messages);
     if (last !== before.at(-1) && isWorking(metadataOf(last))) await chat.resumeStream();
   }
 

@@ -1,6 +1,7 @@
 import type { UIMessage } from "ai";
 import type { CallRecord } from "../calls/history.js";
 import type { TaskInfo } from "../gen/aether/v1/task_pb.js";
+import type { PageCalls } from "./pagecalls.js";
 import type { CallMessage, CallMetadata } from "./parts.js";
 import { isPending, metadataOf, scheduleOf } from "./parts.js";
 import type { StoredChats } from "./stored.js";
@@ -32,29 +33,41 @@ export class NewCalls {
   #settledAt: string | undefined;
   /** The reminders that an edit may have removed from the conversation before the chat has shown them, by their calls. */
   readonly #unseen = new Map<string, CallMessage[]>();
+  /** The calls that the chat has dropped for an edit that was then rejected. */
+  readonly #dropped = new Set<string>();
+  /** When the oldest call of the first merge was created. */
+  #beganAt: bigint = 0n;
 
-  constructor(private readonly chatId: string, private readonly stored: StoredChats) {}
+  constructor(private readonly chatId: string, private readonly stored: StoredChats, private readonly page: PageCalls) {}
 
   /** Returns undefined if the conversation has no new call. That costs one small request. */
   async merge(shown: readonly UIMessage[]): Promise<Merged | undefined> {
     if (this.#unseen.size === 0 && this.#settledAt !== undefined && this.#settledAt === ((await this.stored.tasks(this.chatId, 1))[0]?.taskId ?? "")) return undefined;
     const isOld = (task: TaskInfo): boolean => startOf(shown, task) >= 0 || this.#known?.has(task.taskId) === true;
+    const dropped: string[] = [...this.#dropped];
     const tasks: TaskInfo[] = await this.#recent(isOld);
+    await this.page.confirmed(); // an own call can be listed before its id is known
     const started: TaskInfo[] = tasks.filter((task: TaskInfo): boolean => !isPending(task));
-    // A page may have loaded little history or none. What precedes its messages is not new.
-    const oldest: number = started.findLastIndex(isOld);
-    const messages: UIMessage[] = await this.#insert(oldest < 0 && this.#known ? started : started.slice(0, oldest + 1), shown);
+    const messages: UIMessage[] = await this.#insert(this.#inView(started, isOld), shown);
     const unseen: string[] = [...this.#unseen.keys()];
     const removed: string[] = unseen.filter((id: string): boolean => !messages.some((m: UIMessage): boolean => metadataOf(m).callId === id));
     const edit: number = messages.findLastIndex((m: UIMessage): boolean => m.role === "user");
     messages.splice(Math.max(edit, 0), 0, ...removed.flatMap((id: string): CallMessage[] => this.#unseen.get(id) ?? []));
     const accept = (): void => {
       for (const id of unseen) this.#unseen.delete(id);
+      for (const id of dropped) this.#dropped.delete(id);
+      if (!this.#known) this.#beganAt = tasks.at(-1)?.createdAt ?? 0n;
       const ids: string[] = [...started.map((task: TaskInfo): string => task.taskId), ...shown.map((m: UIMessage): string => metadataOf(m).callId ?? "")];
       this.#known = new Set([...(this.#known ?? []), ...ids]);
       this.#settledAt = started.length === tasks.length ? (tasks[0]?.taskId ?? "") : undefined;
     };
     return { messages, accept };
+  }
+
+  /** Makes the next merge add these calls, even if the chat has shown or made them. */
+  showAgain(callIds: readonly string[]): void {
+    for (const id of callIds) this.#dropped.add(id);
+    this.#settledAt = undefined;
   }
 
   /** Reads the reminders that no merge has seen, for the next merge. An edit removes all later calls, and they would not come again. */
@@ -87,9 +100,23 @@ export class NewCalls {
     for (const depth of depths) {
       tasks = await this.stored.tasks(this.chatId, depth);
       const last: TaskInfo | undefined = tasks[depth - 1];
-      if (!last || (this.#known ? this.#known.has(last.taskId) : isOld(last))) break;
+      if (!last || (this.#dropped.size === 0 && (this.#known ? this.#known.has(last.taskId) : isOld(last)))) break;
     }
     return tasks;
+  }
+
+  /** Omits the calls that precede the chat's messages, because a page may have loaded little history or none. */
+  #inView(tasks: readonly TaskInfo[], isOld: (task: TaskInfo) => boolean): TaskInfo[] {
+    const known: Set<string> | undefined = this.#known;
+    const oldest: number = tasks.findLastIndex((task: TaskInfo): boolean => this.#dropped.has(task.taskId) || (known ? known.has(task.taskId) : isOld(task)));
+    // The chat was empty, or an edit has removed all that it knew.
+    if (oldest < 0 && known) return tasks.filter(({ createdAt }: TaskInfo): boolean => createdAt >= this.#beganAt);
+    return tasks.slice(0, oldest + 1);
+  }
+
+  /** A call that the chat has shown or made, and lacks now, is one that she has edited away. */
+  #isNew({ taskId }: TaskInfo): boolean {
+    return this.#dropped.has(taskId) || !(this.#known?.has(taskId) || this.page.isOwn(taskId));
   }
 
   /** Adds the missing ones of some calls, which come newest first. */
@@ -102,8 +129,7 @@ export class NewCalls {
     for (const [depth, task] of tasks.entries()) {
       const start: number = startOf(shown, task);
       if (start >= 0) position = start;
-      // Her next message can overtake a reminder. Any other call before a message of hers is one that she has edited away.
-      else if (!this.#known?.has(task.taskId) && (position === shown.length || scheduleOf(task) !== undefined)) missing.push({ taskId: task.taskId, position, depth });
+      else if (this.#isNew(task)) missing.push({ taskId: task.taskId, position, depth });
     }
     const messages: UIMessage[] = [...shown];
     const calls: CallRecord[] = missing.length > 0 ? (await this.stored.page(this.chatId, (missing.at(-1)?.depth ?? 0) + 1)).calls : [];

@@ -12,9 +12,17 @@ import { isPending, scheduleOf, statusOf } from "./parts.js";
 /** The largest page of a conversation. */
 const maxPage: number = 100;
 
+/** The most calls that one call can replace. */
+const maxReplaced: number = 1000;
+
 /** Reads the calls of a transport's chats. */
 export class StoredChats {
   constructor(private readonly options: { session: Session; to: string; endUser?: string | undefined; live?: boolean }) {}
+
+  /** Whether the gateway rejects a replacement that would remove a call unseen. */
+  get checksEdits(): boolean {
+    return this.options.session.checksEdits;
+  }
 
   /** Returns the chat's last calls that `wanted` accepts, or those before a cursor, newest first. By default it omits the pending reminders. */
   async page(chatId: string, limit: number, options: CallOptions & { omitContent?: boolean } = {}, cursor: string = "", wanted = (task: TaskInfo): boolean => !isPending(task)): Promise<ConversationPage> {
@@ -33,6 +41,21 @@ export class StoredChats {
   async tasks(chatId: string, limit: number): Promise<TaskInfo[]> {
     const { calls } = await this.page(chatId, limit, { omitContent: true }, "", (): boolean => true);
     return calls.map((call: CallRecord): TaskInfo => call.task);
+  }
+
+  /** Returns a call and all later ones, newest first, or none if the chat lacks it. It includes the pending reminders. */
+  async since(chatId: string, callId: string, options: { omitContent?: boolean } = {}): Promise<CallRecord[]> {
+    const later: CallRecord[] = [];
+    let cursor: string = "";
+    do {
+      // The pages double, because an edit usually concerns one of the last calls.
+      const { calls, nextPageToken } = await this.page(chatId, later.length + 1, options, cursor, (): boolean => true);
+      const end: number = calls.findIndex(({ task }: CallRecord): boolean => task.taskId === callId);
+      if (end >= 0) return [...later, ...calls.slice(0, end + 1)];
+      later.push(...calls);
+      cursor = nextPageToken;
+    } while (cursor !== "" && later.length < maxReplaced);
+    return [];
   }
 
   /** Returns the call that Stop means. A reminder may have come and gone while the call before it waits. */

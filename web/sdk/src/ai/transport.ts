@@ -9,14 +9,18 @@ import type { Attachment } from "../calls/files.js";
 import type { CallRecord } from "../calls/history.js";
 import type { Question } from "../calls/question.js";
 import { toolApprovalOf } from "../calls/toolevents.js";
+import { AetherError } from "../errors.js";
 import { TaskStatus } from "../gen/aether/v1/task_pb.js";
 import { invalid } from "../options.js";
 import type { Session } from "../session.js";
 import type { Turn } from "./chunks.js";
 import { streamOf } from "./chunks.js";
+import type { Replacement } from "./edits.js";
+import { changedCode, Edit } from "./edits.js";
 import { filesOf } from "./fileparts.js";
 import type { FollowedChat, FollowOptions } from "./follow.js";
 import { Follower } from "./follow.js";
+import { PageCalls } from "./pagecalls.js";
 import type { CallMessage } from "./parts.js";
 import { metadataOf, repliesOf, requestedCall, scheduleOf } from "./parts.js";
 import { StoredChats } from "./stored.js";
@@ -29,7 +33,10 @@ export interface ChatTransportOptions<M extends UIMessage = CallMessage> extends
   to: string;
   /** Converts a user message into the content of a call. The default joins its text parts, sends its file parts as files, and rejects other parts. */
   content?: (message: M) => Content;
-  /** A regenerated or edited request replaces its call, so that call and the later ones leave the stored conversation. */
+  /**
+   * Whether a regenerated or edited request replaces its call, so that this call and the later ones leave the stored conversation.
+   * By default it does, unless one of them has reported a tool call that may have run. With true it always does, and with false never.
+   */
   replace?: boolean;
   /** Shows text before the gateway has stored it; default true. */
   live?: boolean;
@@ -113,7 +120,7 @@ function openQuestion({ task, messages }: CallRecord): Question | undefined {
  */
 export class AetherChatTransport<M extends UIMessage = CallMessage> implements ChatTransport<M> {
   readonly resumeStreamIsReplay: boolean = true;
-  readonly #sending = new Set<Promise<unknown>>(); // calls and replies that the gateway has not confirmed
+  readonly #page: PageCalls = new PageCalls();
   readonly #requests = new Map<string, string>(); // the call of each user message, by the ids of chat and message
   readonly #stored: StoredChats;
   readonly #followers = new Set<Follower>();
@@ -127,29 +134,32 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   /**
    * Makes a call, sends the response to an approval, or replies if the last assistant message is a question. A reply fails as in `Answer.reply` if another
    * window has answered that question. A message at an open approval denies it. The chat's `stop()` ends only the reading.
+   *
+   * An edit fails with ERR_CONVERSATION_CHANGED if it would remove a call, other than a reminder, that the page has not got from
+   * this transport or shown in a followed chat.
    */
   async sendMessages(request: Request<M>): Promise<ReadableStream<UIMessageChunk>> {
     const { chatId, messages, messageId } = request;
     const message: M | undefined = messages.find((m: M): boolean => m.id === messageId) ?? messages.at(-1);
     const turn: Promise<Turn> = message?.role === "user" ? this.send(request, message, (this.options.content ?? plainText)(message)) : this.approve(chatId, message);
-    const forget = (): boolean => this.#sending.delete(turn);
-    this.#sending.add(turn);
-    turn.then(forget, forget); // the stream reports its error
+    this.#page.addShown(messages);
+    this.#page.track(turn);
     return streamOf(turn, this.options.session.address, request.abortSignal);
   }
 
   /** Replays the chat's last answer from its start, also if it has ended, and follows it. Returns null for a chat without calls. */
   async reconnectToStream({ chatId, abortSignal }: Parameters<ChatTransport<M>["reconnectToStream"]>[0]): Promise<ReadableStream<UIMessageChunk> | null> {
     const options: CallOptions = abortSignal ? { signal: abortSignal } : {};
-    await Promise.allSettled(this.#sending);
+    await this.#page.confirmed();
     const call: CallRecord | undefined = await this.#stored.last(chatId, options);
     if (!call) return null;
+    this.#page.addSeen(call.task.taskId);
     return streamOf(Promise.resolve({ answer: await this.#stored.attach(call, options), index: repliesOf(call), schedule: scheduleOf(call.task) }), this.options.session.address, abortSignal);
   }
 
   /** Cancels the chat's last call, from any window, but no reminder that has yet to start. Its handler's signal aborts, and its streams end with the status "cancelled". */
   async cancel(chatId: string): Promise<void> {
-    await Promise.allSettled(this.#sending);
+    await this.#page.confirmed();
     const call: CallRecord | undefined = await this.#stored.stoppable(chatId);
     if (call) await (await this.#stored.attach(call)).cancel();
   }
@@ -163,6 +173,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     const messages: History = [];
     for (const call of calls) messages.unshift(...(await this.#stored.messagesOf(call)));
     if (nextPageToken !== "") messages.cursor = nextPageToken;
+    this.#page.addShown(messages);
     return messages;
   }
 
@@ -177,7 +188,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
    */
   follow(chat: FollowedChat, options: FollowOptions = {}): () => void {
     known.check(options, { intervalMs: 0 });
-    const follower: Follower = new Follower(chat, this.#stored, this.options.session, options);
+    const follower: Follower = new Follower(chat, this.#stored, this.#page, this.options.session, options);
     follower.start();
     this.#followers.add(follower);
     return (): void => {
@@ -205,27 +216,38 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   }
 
   private async send(request: Request<M>, message: M, content: Content): Promise<Turn> {
-    const { chatId, messages, trigger, messageId } = request;
+    const { chatId, messages } = request;
     const { session, to, content: convert, replace, ...options } = this.options;
     const files: Attachment[] = convert ? [] : await filesOf(session, message);
     const extras: Record<string, string> = extrasOf(request, message);
     const key: string = JSON.stringify([chatId, message.id]);
-    const replaces: string | undefined = replace ? (this.#requests.get(key) ?? requestedCall(message.id)) : undefined;
+    const edited: string | undefined = this.#requests.get(key) ?? requestedCall(message.id);
     const previous: M | undefined = messages.findLast(mayAwaitReply);
-    if (previous && !replaces && metadataOf(previous).status === "waiting_input") {
+    if (previous && !edited && metadataOf(previous).status === "waiting_input") {
       const followsFailure: boolean = messages.slice(messages.indexOf(previous), -1).some((m: M): boolean => m.role === "user");
       const replied: Turn | undefined = await this.reply(chatId, previous, content, files, followsFailure);
       if (replied && Object.keys(extras).length > 0) this.warn("a reply carries no body or metadata; the handler keeps those of its call");
       if (replied) return replied;
     }
-    if (replace === undefined && (trigger === "regenerate-message" || messageId !== undefined)) {
-      this.warn("the agent still remembers the message that was edited or regenerated; set the option replace: true");
-    }
-    if (replaces) for (const follower of this.#followers) await follower.prepareEdit(chatId);
     const metadata: Record<string, string> = { ...options.metadata, ...extras };
-    const answer: Answer = await session.call(to, content, { ...options, metadata, live: options.live ?? true, contextId: chatId, files, ...(replaces && { replaces }) });
-    if (replace && this.#requests.set(key, answer.id).size > maxRemembered) this.#requests.delete(this.#requests.keys().next().value as string);
+    const call = (replacement: Replacement): Promise<Answer> => session.call(to, content, { ...options, metadata, live: options.live ?? true, contextId: chatId, files, ...replacement });
+    const answer: Answer = await (edited && replace !== false ? this.edit(request, message, edited, call) : call({}));
+    this.#page.addOwn(answer.id);
+    if (this.#requests.set(key, answer.id).size > maxRemembered) this.#requests.delete(this.#requests.keys().next().value as string);
     return { answer, index: 0 };
+  }
+
+  /** Makes the call of an edited or regenerated message, whose earlier version is the request of `callId`. */
+  private async edit({ chatId, trigger }: Request<M>, message: M, callId: string, call: (replacement: Replacement) => Promise<Answer>): Promise<Answer> {
+    for (const follower of this.#followers) await follower.prepareEdit(chatId);
+    const edit: Edit = new Edit(chatId, callId, this.#stored, this.#page);
+    try {
+      return await call(await (this.options.replace ? edit.replaceAlways() : edit.replaceIfSafe()));
+    } catch (e) {
+      if (!(e instanceof AetherError && e.code === changedCode)) throw e;
+      for (const follower of this.#followers) follower.undoEdit(chatId, message.id, trigger === "submit-message", edit.affected);
+      throw e;
+    }
   }
 
   /**

@@ -63,7 +63,7 @@ export const endUserOptions = { ...callOptions, endUser: 0 } as const;
 export const conversationOptions = { ...endUserOptions, workspace: 0 } as const;
 /** The options of a call that a chat's transport passes on. */
 export const turnOptions = { attempts: 0, metadata: 0, deadlineMs: 0, whenBusy: 0, priority: 0, endUser: 0, live: 0 } as const;
-export const askOptions = { ...callOptions, ...turnOptions, contextId: 0, key: 0, replaces: 0, traceparent: 0, files: 0 } as const;
+export const askOptions = { ...callOptions, ...turnOptions, contextId: 0, key: 0, replaces: 0, lastSeen: 0, traceparent: 0, files: 0 } as const;
 export const readOptions = { signal: 0, onQueued: 0 } as const;
 export const replyOptions = { ...callOptions, files: 0, question: 0, questionToken: 0 } as const;
 export const followUpOptions = { ...callOptions, files: 0, key: 0 } as const;

@@ -48,6 +48,8 @@ export interface AskOptions extends EndUserOptions, FilesOptions {
   whenBusy?: WhenBusy;
   /** The id of a call of the same conversation. That call and all later ones are cancelled, and leave the conversation. */
   replaces?: string;
+  /** With `replaces`: the last call that the user has seen. If the conversation has a later one that is no reminder, the error is ERR_CONVERSATION_CHANGED. */
+  lastSeen?: string;
   priority?: Priority;
   /** Yields text before it is stored, with `seq` 0. If it is never stored, a "reset" and the stored output follow. */
   live?: boolean;
@@ -107,6 +109,7 @@ export async function createCall(rpc: Rpc, feeds: Feeds, to: string, content: Co
     deadlineMs: o.deadlineMs === undefined ? 0n : milliseconds("deadlineMs", o.deadlineMs),
     whenBusy: wireWhenBusy(o.whenBusy),
     replaces: o.replaces ?? "",
+    lastSeen: o.lastSeen ?? "",
     endUser: endUserOf(o),
     traceparent: o.traceparent ?? "",
   };

@@ -4,6 +4,7 @@ import type { CallOptions, Calls } from "../calls.js";
 import { requestPrefix } from "../calls.js";
 import type { Clock } from "../clock.js";
 import { Backoff, sleep } from "../clock.js";
+import { editsExtension, supports } from "../connection/extensions.js";
 import type { ResponseKind, ResponseOf } from "../connection/responses.js";
 import { rejection, responseOf } from "../connection/responses.js";
 import { AetherError } from "../errors.js";
@@ -32,6 +33,8 @@ export class Rpc {
   url: string = "";
   /** The live output of the last session. */
   pieces: Pieces | undefined;
+  /** Whether the gateway of the last session checks the option `lastSeen`. */
+  checksEdits: boolean = false;
   #requests: number = 0;
 
   constructor(
@@ -44,6 +47,7 @@ export class Rpc {
     this.maxPayload = Number(link.ack.maxPayloadBytes);
     this.pieces = new Pieces(link);
     this.url = link.url;
+    this.checksEdits = supports(link.ack, editsExtension);
   }
 
   /** Sends a frame with a new request id, and returns its response. */

@@ -21,11 +21,13 @@ export const extensions: readonly string[] = [
   "urn:aether:watchers",
 ];
 
+export const editsExtension: string = "urn:aether:edits";
 export const orderExtension: string = "urn:aether:order";
 export const triesExtension: string = "urn:aether:tries";
 
 /** Every session declares these, and uses them only if the gateway `supports` them. */
 export const optionalExtensions: readonly string[] = [
+  editsExtension,
   orderExtension,
   triesExtension,
 ];
