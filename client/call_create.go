@@ -105,6 +105,12 @@ func Replacing(callID string) CallOption {
 	return func(r *aetherv1.CreateTaskRequest) { r.Call.Replaces = callID }
 }
 
+// LastSeen names the last call that the user has seen, for a call with [Replacing]. If the
+// conversation has a later one that is no reminder, the error is CodeConversationChanged.
+func LastSeen(callID string) CallOption {
+	return func(r *aetherv1.CreateTaskRequest) { r.Call.LastSeen = callID }
+}
+
 // Priority orders queued calls. A user's priority orders only that user's calls.
 type Priority string
 
@@ -197,7 +203,7 @@ func (c *Client) newCallRequest(ctx context.Context, to, text string, opts []Cal
 		e, checkText("the address", to, maxAddress), checkContent(call.GetMediaType(), r.GetPayload()), checkMap("the metadata", r.GetMetadata()),
 		checkText("the context id", r.GetContextId(), maxTaskText), checkText("the key", r.GetIdempotencyKey(), maxTaskText),
 		checkText("the replaced call", call.GetReplaces(), maxID), checkText("the traceparent", call.GetTraceparent(), maxTaskText),
-		checkWhenBusy(call.GetWhenBusy()),
+		checkText("the last seen call", call.GetLastSeen(), maxID), checkWhenBusy(call.GetWhenBusy()),
 	); e != nil {
 		return nil, e
 	}

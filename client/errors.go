@@ -46,6 +46,9 @@ const (
 	CodeBudgetExceeded   Code = "ERR_BUDGET_EXCEEDED"
 	CodeNotImplemented   Code = "ERR_NOT_IMPLEMENTED"
 
+	// CodeConversationChanged: a replacement would remove a later call than that of [LastSeen].
+	CodeConversationChanged Code = "ERR_CONVERSATION_CHANGED"
+
 	codeKV Code = "KV_ERROR"
 
 	// CodeDuplicateIdentity: another session holds this identity.

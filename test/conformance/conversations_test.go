@@ -68,6 +68,22 @@ func conversationState(w *world) {
 	bob.want("read", remember(bob, "y", ""), Frame{Text: "xy"})
 }
 
+func editOfAChangedConversation(w *world) {
+	laptop, phone, agent := w.connect(w.user("ann", "laptop")), w.connect(w.user("ann", "phone")), w.scripted(w.agent("a"))
+	remember := func(text, replaces, lastSeen string) Frame {
+		request := script(Frame{Op: "remember", Key: "said", Text: text})
+		return Frame{To: agent.address, Text: request, Context: "chat", Replaces: replaces, LastSeen: lastSeen}
+	}
+	first := laptop.do("call", remember("a", "", ""))
+	laptop.want("read", first, Frame{Text: "a"})
+	phone.want("read", phone.do("call", remember("b", "", "")), Frame{Text: "ab"})
+
+	laptop.reject("call", remember("x", first.Task, first.Task), "ERR_CONVERSATION_CHANGED")
+	last := laptop.do("call", remember("c", "", ""))
+	laptop.want("read", last, Frame{Text: "abc"})
+	laptop.want("read", laptop.do("call", remember("x", first.Task, last.Task)), Frame{Text: "x"})
+}
+
 func listedConversations(w *world) {
 	tab, agent := w.connect(w.user("ann", "tab")), w.connect(w.agent("a")).serve()
 	say := func(context, text string) Frame {

@@ -103,12 +103,13 @@ type Frame struct {
 	// Units makes "write" pass the first Units code units of Text, one per write.
 	Units int `json:"units,omitempty"`
 
-	// Resumable, Messages and WhenBusy are options of "serve". WhenBusy and the next three are options of "call".
+	// Resumable, Messages and WhenBusy are options of "serve". WhenBusy and the next four are options of "call".
 	// EndUser also applies to "attach", "questions" and the commands about conversations.
 	Resumable  bool   `json:"resumable,omitempty"`
 	Messages   bool   `json:"messages,omitempty"`
 	WhenBusy   string `json:"whenBusy,omitempty"`
 	Replaces   string `json:"replaces,omitempty"`
+	LastSeen   string `json:"lastSeen,omitempty"`
 	DeadlineMs int    `json:"deadlineMs,omitempty"`
 	EndUser    string `json:"endUser,omitempty"`
 	// Finished makes "history" leave out the calls that did not complete.

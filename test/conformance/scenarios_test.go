@@ -223,6 +223,7 @@ var scenarios = []scenario{
 	{run: triggeredCalls, shows: "A trigger makes calls, and one of them reads the events behind it", own: true, settings: []string{joinTrigger}},
 	{run: finishedHistory, shows: "A history without failed calls, whose roles alternate"},
 	{run: conversationState, shows: "A conversation's state has no trace of failed or replaced calls"},
+	{run: editOfAChangedConversation, shows: "An edit removes no call that its user has not seen"},
 	{run: listedConversations, shows: "Listing, renaming and deleting conversations"},
 	{run: conversationsExpireWhole, shows: "A conversation in use keeps its beginning (at full size)", scaled: true, long: true},
 	{run: replicasShareKeys, shows: "A replica repeats no sub-call of one that was killed", scaled: true},

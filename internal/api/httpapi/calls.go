@@ -39,6 +39,7 @@ type Request struct {
 	WhenBusy aetherv1.WhenBusy
 	Priority aetherv1.TaskPriority
 	Replaces string
+	LastSeen string
 	// Label lets [Caller.Find] find the call.
 	Label string
 	// History has the earlier messages of a call without a ContextID, oldest first.
@@ -119,7 +120,8 @@ func (c *Caller) withRequest(ctx context.Context, r Request, use func(context.Co
 		defer cancel()
 		create.Payload = content.GetData()
 		create.Call = &aetherv1.CallRequest{
-			MediaType: content.GetMediaType(), Files: content.GetFiles(), DeadlineMs: r.Deadline.Milliseconds(), WhenBusy: r.WhenBusy, Replaces: r.Replaces,
+			MediaType: content.GetMediaType(), Files: content.GetFiles(), DeadlineMs: r.Deadline.Milliseconds(), WhenBusy: r.WhenBusy,
+			Replaces: r.Replaces, LastSeen: r.LastSeen,
 		}
 		return use(ctx, create)
 	})

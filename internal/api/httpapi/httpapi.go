@@ -200,7 +200,7 @@ var statuses = map[wireerr.Code]int{
 	wireerr.QuotaExceeded: http.StatusTooManyRequests, wireerr.Unavailable: http.StatusServiceUnavailable, wireerr.NotImplemented: http.StatusNotImplemented,
 	wireerr.KeyReused: http.StatusConflict, wireerr.StaleQuestion: http.StatusConflict, wireerr.ConversationBusy: http.StatusConflict,
 	wireerr.TurnEnded: http.StatusConflict, wireerr.CallLimit: http.StatusConflict, wireerr.OutOfRange: http.StatusBadRequest,
-	wireerr.BudgetExceeded: http.StatusTooManyRequests,
+	wireerr.BudgetExceeded: http.StatusTooManyRequests, wireerr.ConversationChanged: http.StatusConflict,
 }
 
 // RejectionOf returns an error of this package with its HTTP status.

@@ -25,6 +25,7 @@ type callRequest struct {
 	Deadline  float64           `json:"deadline,omitempty" minimum:"0.001" maximum:"31536000" doc:"The seconds after which the call fails."`
 	WhenBusy  string            `json:"when_busy,omitempty" enum:"parallel,queue,exclusive,interrupt,reject" doc:"What happens while an earlier call of the conversation is open."`
 	Replaces  string            `json:"replaces,omitempty" maxLength:"128" doc:"The id of a call that leaves the conversation, together with all later ones."`
+	LastSeen  string            `json:"last_seen,omitempty" maxLength:"128" doc:"With replaces: the last call that the user has seen. A later call that is no reminder gives status 409."`
 	Priority  string            `json:"priority,omitempty" enum:"xlow,low,normal,high,preempt"`
 }
 
@@ -36,7 +37,13 @@ func (c *callRequest) check() error {
 	if c.Replaces != "" && c.ContextID == "" {
 		return wireerr.InvalidField("replaces", "it needs a context_id")
 	}
-	return cmp.Or(httpapi.CheckName("context_id", c.ContextID), httpapi.CheckName("replaces", c.Replaces), httpapi.CheckName("media_type", c.MediaType))
+	if c.LastSeen != "" && c.Replaces == "" {
+		return wireerr.InvalidField("last_seen", "it needs replaces")
+	}
+	return cmp.Or(
+		httpapi.CheckName("context_id", c.ContextID), httpapi.CheckName("replaces", c.Replaces),
+		httpapi.CheckName("last_seen", c.LastSeen), httpapi.CheckName("media_type", c.MediaType),
+	)
 }
 
 // requestOf checks and converts the body of a call.
@@ -50,7 +57,7 @@ func (r *request) requestOf(body *callRequest) (httpapi.Request, error) {
 		return httpapi.Request{}, err
 	}
 	return httpapi.Request{
-		To: to, ContextID: body.ContextID, Metadata: body.Metadata, Replaces: body.Replaces,
+		To: to, ContextID: body.ContextID, Metadata: body.Metadata, Replaces: body.Replaces, LastSeen: body.LastSeen,
 		MediaType: cmp.Or(body.MediaType, in.MediaType), Data: in.Data, Files: in.Files,
 		Attempts: body.Attempts, Deadline: time.Duration(body.Deadline * float64(time.Second)),
 		WhenBusy: aetherv1.WhenBusy(aetherv1.WhenBusy_value["WHEN_BUSY_"+strings.ToUpper(body.WhenBusy)]),

@@ -63,6 +63,18 @@ func TestCallsAndTheirOptions(t *testing.T) {
 	ann.Post(callAndWait, say("history", `"context_id":"c","replaces":"`+slow.At("id")+`"`)).Want(200, "status=completed", "text=")
 }
 
+func TestAnEditRemovesNoCallAfterItsLastSeen(t *testing.T) {
+	t.Parallel()
+	ann := httpapitest.Start(t, rest.New).Serve().User("ann")
+	first := ann.Post(callAndWait, say("hi", `"context_id":"c"`)).Want(200).At("id")
+	second := ann.Post(callAndWait, say("hi", `"context_id":"c"`)).Want(200).At("id")
+	edit := func(lastSeen string) string {
+		return say("history", `"context_id":"c","replaces":"`+first+`","last_seen":"`+lastSeen+`"`)
+	}
+	ann.Post(callAndWait, edit(first)).Want(409, "error.code=ERR_CONVERSATION_CHANGED")
+	ann.Post(callAndWait, edit(second)).Want(200, "status=completed", "text=")
+}
+
 func TestAReplyReachesOnlyItsQuestion(t *testing.T) {
 	t.Parallel()
 	s := httpapitest.Start(t, rest.New).Serve()
@@ -156,6 +168,7 @@ func TestBadInputNamesItsFieldAndStartsNoCall(t *testing.T) {
 		{"deadline", say("hi", `"deadline":-1`)},
 		{"when_busy", say("hi", `"when_busy":"wait"`)},
 		{"replaces", say("hi", `"replaces":"x"`)},
+		{"last_seen", say("hi", `"context_id":"c","last_seen":"x"`)},
 		{"media_type", say("hi", `"media_type":"application/json"`)},
 		{"metadata.a", say("hi", `"metadata":{"a":1}`)},
 		{"metadata", say("hi", `"metadata":{"a":"`+strings.Repeat("x", 20_000)+`"}`)},

@@ -110,7 +110,8 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 
 func callOptions(f frame) []client.CallOption {
 	opts := []client.CallOption{
-		client.InConversation(f.Context), client.WithCallKey(f.Key), client.WithWhenBusy(client.WhenBusy(f.WhenBusy)), client.Replacing(f.Replaces),
+		client.InConversation(f.Context), client.WithCallKey(f.Key), client.WithWhenBusy(client.WhenBusy(f.WhenBusy)),
+		client.Replacing(f.Replaces), client.LastSeen(f.LastSeen),
 	}
 	if f.Attempt > 0 {
 		opts = append(opts, client.WithCallAttempts(f.Attempt))

@@ -30,7 +30,8 @@ class Frame(dict):
 
     def call_options(self):
         options = self.options(context_id="context", key="key", attempts="attempt")
-        options |= self.options(when_busy="whenBusy", replaces="replaces", end_user="endUser")
+        options |= self.options(when_busy="whenBusy", end_user="endUser")
+        options |= self.options(replaces="replaces", last_seen="lastSeen")
         return options | {"deadline": self.deadlineMs / 1000 if self.deadlineMs else None}
 
 

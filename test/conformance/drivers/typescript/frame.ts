@@ -60,6 +60,7 @@ export interface Command {
   messages?: boolean;
   whenBusy?: WhenBusy;
   replaces?: string;
+  lastSeen?: string;
   deadlineMs?: number;
   endUser?: string;
   finished?: boolean;
@@ -88,7 +89,7 @@ export function decode(data: Uint8Array | undefined): string {
 }
 
 export function callOptions(c: Command): AskOptions {
-  return given({ contextId: c.context, key: c.key, attempts: c.attempt, whenBusy: c.whenBusy, replaces: c.replaces, deadlineMs: c.deadlineMs, endUser: c.endUser });
+  return given({ contextId: c.context, key: c.key, attempts: c.attempt, whenBusy: c.whenBusy, replaces: c.replaces, lastSeen: c.lastSeen, deadlineMs: c.deadlineMs, endUser: c.endUser });
 }
 
 export function emit(frame: Result): void {

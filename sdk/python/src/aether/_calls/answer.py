@@ -57,6 +57,8 @@ class CallOptions(TypedDict, total=False):
         replaces: The id of a call that leaves the conversation, together with all later ones. Their
             calls to other agents leave too, unless they are detached or the other agent's
             conversation has since moved on.
+        last_seen: With `replaces`, the last call that the user has seen. If the conversation has a
+            later one that is no reminder, the error has the code `ERR_CONVERSATION_CHANGED`.
         end_user: The person for whom a service calls. It gives no rights.
         priority: Orders queued calls. That of a user orders only the user's own calls.
         live: Yields text before it is stored, with `seq` 0. If it is never stored, a `reset`
@@ -74,6 +76,7 @@ class CallOptions(TypedDict, total=False):
     deadline: float | None
     when_busy: WhenBusy | None
     replaces: str
+    last_seen: str
     end_user: str
     priority: Priority | None
     live: bool
@@ -164,6 +167,8 @@ def _set_apps_options(call: pb.CallRequest, options: CallOptions) -> None:
         call.deadline_ms = check.milliseconds("deadline", deadline)
     if (when_busy := options.get("when_busy")) is not None:
         call.when_busy = check.choice("when_busy", when_busy, WHEN_BUSY)
+    if "last_seen" in options:
+        call.last_seen = check.text("last_seen", options["last_seen"], check.MAX_ID)
     if "replaces" in options:
         call.replaces = check.text("replaces", options["replaces"], check.MAX_ID)
     if "end_user" in options:
