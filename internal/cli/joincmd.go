@@ -68,7 +68,7 @@ func (c *joinCmd) protocol() (joinProtocol, error) {
 	case c.MCP != "":
 		return joinMCP("--mcp", &mcpjoin.HTTP{Policy: policy}, c.MCP), nil
 	case c.MCPStdio:
-		return joinMCP("--mcp-stdio", &mcpjoin.Stdio{MaxCallers: c.maxCallers(), Policy: policy}, ""), nil
+		return joinMCP("--mcp-stdio", &mcpjoin.Stdio{MaxCallers: c.maxCallers(), NeverEvicts: c.PerCaller, Policy: policy}, ""), nil
 	}
 	return joinProtocol{}, usagef("specify the server's protocol, such as --http URL")
 }

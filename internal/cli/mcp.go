@@ -19,8 +19,9 @@ const defaultMaxCallers = 16
 
 type joinMCPFlags struct {
 	MCPTokenFile string `name:"mcp-token-file" placeholder:"FILE" help:"With --mcp: a file with the bearer token that the server requires."`
-	PerCaller    bool   `help:"With --mcp-stdio: give each user, end user or other caller a process of its own, which stops after --idle."`
-	MaxCallers   *int   `placeholder:"N" help:"With --per-caller: the most callers at once (default: 16)."`
+	Shared       bool   `help:"With --mcp-stdio: let all callers share one process, instead of one for each. Use it only for a server without private state."`
+	PerCaller    bool   `help:"With --mcp-stdio: never stop a caller's process to make room for another caller. It still stops after --idle."`
+	MaxCallers   *int   `placeholder:"N" help:"With --mcp-stdio: the most callers that have a process at once (default: 16). For a further caller, the process that has been idle longest stops."`
 
 	Tools           []string `sep:"none" placeholder:"TOOL,..." help:"Offer only these tools of an MCP server, and deny all others."`
 	Approve         []string `sep:"none" placeholder:"TOOL=APPROVER,..." help:"Run this tool only after one of these people approves: a user's id, an end user such as sv::web#maria, or the word user for the person who made the request. Repeatable."`
@@ -33,10 +34,12 @@ func (f *joinMCPFlags) check(c *joinCmd) error {
 	switch {
 	case f.MCPTokenFile != "" && c.MCP == "":
 		return usagef("--mcp-token-file needs --mcp")
-	case f.PerCaller && !c.MCPStdio:
-		return usagef("--per-caller needs --mcp-stdio")
-	case f.MaxCallers != nil && (!f.PerCaller || *f.MaxCallers < 1):
-		return usagef("--max-callers needs --per-caller and a positive number")
+	case (f.Shared || f.PerCaller || f.MaxCallers != nil) && !c.MCPStdio:
+		return usagef("--shared, --per-caller and --max-callers need --mcp-stdio")
+	case f.Shared && (f.PerCaller || f.MaxCallers != nil):
+		return usagef("--shared runs one process, so it excludes --per-caller and --max-callers")
+	case f.MaxCallers != nil && *f.MaxCallers < 1:
+		return usagef("--max-callers needs a positive number")
 	case f.ToolTimeout != "" && c.MCP == "" && !c.MCPStdio:
 		return usagef("--tool-timeout needs --mcp or --mcp-stdio")
 	case f.SelfApproval == "deny" && len(f.Approve) == 0:
@@ -87,7 +90,7 @@ func (f *joinMCPFlags) policy() (p mcpjoin.Policy, err error) {
 // maxCallers returns [mcpjoin.Stdio.MaxCallers].
 func (f *joinMCPFlags) maxCallers() int {
 	switch {
-	case !f.PerCaller:
+	case f.Shared:
 		return 0
 	case f.MaxCallers == nil:
 		return defaultMaxCallers

@@ -69,6 +69,13 @@ func (s *Server) Stop() {
 	}
 }
 
+// IdleSince returns when the server's last work has ended. idle is false while it has work.
+func (s *Server) IdleSince() (since time.Time, idle bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.released, s.users == 0
+}
+
 // Unused reports whether the server has neither work nor a process.
 func (s *Server) Unused() bool {
 	s.mu.Lock()

@@ -66,7 +66,8 @@ type Server struct {
 	closed   bool
 	children map[*Server]bool
 	users    int
-	idleFor  uint64 // counts the idle periods, so that a late timer of an earlier one has no effect
+	released time.Time // when a user has last left
+	idleFor  uint64    // counts the idle periods, so that a late timer of an earlier one has no effect
 	timer    *time.Timer
 	idled    func()   // may be nil
 	current  *process // the last start; may be nil
@@ -150,6 +151,7 @@ func (s *Server) Hold() (release func()) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		s.users--
+		s.released = time.Now()
 		s.watchIdle()
 	})
 }
@@ -238,14 +240,14 @@ func (s *Server) Close() {
 	}
 	s.mu.Unlock()
 	children.Wait()
-	if s.parent != nil {
-		s.parent.mu.Lock()
-		delete(s.parent.children, s)
-		s.parent.mu.Unlock()
-	}
 	if p != nil {
 		p.stop(errClosed)
 		<-p.done
+	}
+	if s.parent != nil { // only now, so that closing the parent also waits for the exit
+		s.parent.mu.Lock()
+		delete(s.parent.children, s)
+		s.parent.mu.Unlock()
 	}
 	s.transport.CloseIdleConnections()
 }

@@ -282,7 +282,7 @@ func (l *link) addressee(m message) (to *inbox, why string) {
 			}
 		}
 		if len(owners) != 1 || owner == "" || task != "" {
-			return nil, "callers share this process, and the connector cannot tell whom to ask; retry, or join with --per-caller"
+			return nil, "callers share this process, and the connector cannot tell whom to ask; retry, or join without --shared"
 		}
 	}
 	var latest *call

@@ -27,8 +27,6 @@ const heartbeat = 10 * time.Second
 type relay struct {
 	hub   *hub
 	seats *seats
-	// separatesEndUsers makes each end user of a service a caller of its own.
-	separatesEndUsers bool
 	// about is the server's handshake, and stored its catalog. Both are set before the first host calls.
 	about  object
 	stored *catalog.Catalog
@@ -60,7 +58,7 @@ func (y *relay) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	id := r.Header.Get(catalog.SessionHeader)
 	session, hasSession := catalog.ParseDeferred(id)
 	x.host = host{owner: ownerOf(r), caller: r.Header.Get(client.HTTPCallerHeader), person: r.Header.Get(httpcall.UserHeader), approver: r.Header.Get(approverHeader)}
-	if y.separatesEndUsers && isEndUser(x.host.person) {
+	if y.seats.limit > 0 && isEndUser(x.host.person) {
 		x.host.owner = x.host.person // the end users of a service may still share a session's id
 	}
 	x.host.session = digest(x.host.owner + " " + id)

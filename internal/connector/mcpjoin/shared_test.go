@@ -60,7 +60,7 @@ func TestSharedServerAsksOnlyACertainCaller(t *testing.T) {
 			if _, asked := ann.pop(); asked != reachesAnn {
 				t.Fatalf("%s: ann is asked: %v", when, asked)
 			}
-			if !reachesAnn && !strings.Contains((<-s.got).Error.Message, "--per-caller") {
+			if !reachesAnn && !strings.Contains((<-s.got).Error.Message, "without --shared") {
 				t.Errorf("%s: the server's error names no remedy", when)
 			}
 		}

@@ -15,7 +15,9 @@ type Stdio struct {
 	// MaxCallers gives each caller a process of its own, and bounds their number. With 0, all callers
 	// share one process.
 	MaxCallers int
-	Policy     Policy
+	// NeverEvicts keeps an idle process although a further caller needs its place.
+	NeverEvicts bool
+	Policy      Policy
 
 	relay *relay
 	tools *toolbox
@@ -26,18 +28,17 @@ var _ join.StdioConnector = (*Stdio)(nil)
 // Prepare implements [join.Connector].
 func (s *Stdio) Prepare(ctx context.Context, server *join.Server, o *client.Options) error {
 	s.relay = newRelay()
-	s.relay.seats = &seats{shared: &seat{server: server}, limit: s.MaxCallers, own: map[string]*seat{}, spawn: func(own *seat, owner string) *join.Server {
+	s.relay.seats = &seats{shared: &seat{server: server}, limit: s.MaxCallers, neverEvicts: s.NeverEvicts, own: map[string]*seat{}, spawn: func(own *seat, owner string) *join.Server {
 		return server.Child(func(ctx context.Context, stdin io.WriteCloser, stdout io.ReadCloser) error {
 			return s.attach(ctx, own, owner, stdin, stdout)
 		})
 	}}
-	s.relay.separatesEndUsers = s.MaxCallers > 0
 	s.tools = &toolbox{policy: s.Policy, server: server}
 	if err := s.relay.prepare(ctx, s.tools, o); err != nil {
 		return err
 	}
 	if s.MaxCallers == 0 {
-		server.Logger().Info("all callers share one process and its state; --per-caller gives each its own")
+		server.Logger().Info("all callers share one process and its state, because of --shared")
 		return nil
 	}
 	server.Stop() // it has served only to read the catalog

@@ -125,7 +125,7 @@ func (t *toolbox) acquire(ctx context.Context, h host) (release func(), err erro
 	}
 	_, release, err = t.seats.acquire(ctx, h)
 	if errors.Is(err, errSeatsTaken) {
-		return nil, &delay.PostponedError{Reason: "the tool waits until another caller's process stops; see the connector's --max-callers and --idle", For: seatPoll}
+		return nil, &delay.PostponedError{Reason: "the tool waits until another caller's process makes room; see the connector's --max-callers and --idle", For: seatPoll}
 	}
 	return release, err
 }

@@ -254,6 +254,8 @@ func TestJoinRejectsAServerThatIsNotMCP(t *testing.T) {
 		"the server did not start":                        {"--as", "ag::shop::files::1", "--mcp-stdio", "--", "echo", "nonsense"},
 		"/wrong/.well-known/agent-card.json":              {"--as", "ag::shop::files::1", "--a2a", server.URL + "/wrong"},
 		"needs a command":                                 {"--as", "ag::shop::files::1", "--mcp-stdio"},
+		"excludes --per-caller":                           {"--as", "ag::shop::files::1", "--mcp-stdio", "--shared", "--per-caller", "--", "echo"},
+		"need --mcp-stdio":                                {"--as", "ag::shop::files::1", "--mcp", server.URL, "--shared"},
 		"kinds of address":                                {"--as", "sv::files::1", "--mcp", server.URL},
 	} {
 		p := start(t, []string{"AETHER_TOKEN=unused"}, append([]string{testservices.Gateway(t), "join", "--addr", testservices.FreeAddr(t)}, args...)...)

@@ -70,8 +70,8 @@ func (g *gateway) joinStdio(name, flags string, command []string) (string, *proc
 
 func testFeatures(t *testing.T, server stock, hosts []stock) {
 	g := startGateway(t)
-	shared, _ := g.joinStdio("shared", "", server.server(t))
-	own, _ := g.joinStdio("own", "--per-caller", server.server(t))
+	shared, _ := g.joinStdio("shared", "--shared", server.server(t))
+	own, _ := g.joinStdio("own", "", server.server(t))
 	for _, host := range hosts {
 		steps := "large,header,log,progress,cancel"
 		// In the modern revision, FastMCP itself lacks these in the form that the server uses.
@@ -95,7 +95,7 @@ func testTasks(t *testing.T, s stock) {
 	must(t, err)
 	s.want(t, "task", "", s.python, script)
 	g := startGateway(t)
-	for name, flags := range map[string]string{"shared": "", "own": "--per-caller"} {
+	for name, flags := range map[string]string{"shared": "--shared", "own": ""} {
 		url, _ := g.joinStdio(name, flags, []string{s.python, script})
 		s.want(t, "task", g.as("ann"), url)
 	}
@@ -108,7 +108,7 @@ func testState(t *testing.T, server, host stock) {
 	host.wantOutput(t, again, "visit", "", direct...)
 
 	g, command := startGateway(t), server.server(t)
-	url, connector := g.joinStdio("idle", "--idle 500ms", command)
+	url, connector := g.joinStdio("idle", "--shared --idle 500ms", command)
 	connector.await(t, "all callers share one process", 1)
 	host.want(t, "visit", g.as("ann"), url)
 	testwait.Eventually(t, "the saved state", func() bool {
@@ -117,7 +117,7 @@ func testState(t *testing.T, server, host stock) {
 	})
 	host.wantOutput(t, again, "visit", g.as("bob"), url)
 
-	url, connector = g.joinStdio("own", "--per-caller", server.server(t))
+	url, connector = g.joinStdio("own", "", server.server(t))
 	connector.await(t, "each caller gets a process", 1)
 	host.want(t, "visit", g.as("ann"), url)
 	host.want(t, "visit", g.as("bob"), url)

@@ -207,7 +207,7 @@ func testStockTools(t *testing.T, project nodeProject) {
 	file, bin := filepath.Join(t.TempDir(), "refunds"), filepath.Join(string(project), "node_modules/.bin")
 	must(t, os.WriteFile(file, []byte("end"), 0o600))
 	s := &shop{gateway: startGateway(t), server: []string{
-		"--mcp-stdio", "--per-caller", "--tools", "read_text_file,edit_file", "--approve", "edit_file=maria",
+		"--mcp-stdio", "--tools", "read_text_file,edit_file", "--approve", "edit_file=maria",
 		"--", filepath.Join(bin, "node"), filepath.Join(bin, "mcp-server-filesystem"), filepath.Dir(file),
 	}}
 	s.startConnector()

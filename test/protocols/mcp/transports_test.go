@@ -3,15 +3,70 @@
 package mcp
 
 import (
+	"context"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 )
+
+func TestTwentyUsersInTurnGetTheirOwnProcesses(t *testing.T) {
+	t.Parallel()
+	g := startGateway(t)
+	url, connector := g.join("files", serverKinds["stdio"](t)...)
+	process := func(user int) string {
+		return g.host(url, g.user(fmt.Sprint("user", user), "shop"), legacy).call("process", nil).text
+	}
+	users := map[string]int{}
+	for user := range 20 {
+		pid := process(user)
+		if other, shared := users[pid]; shared {
+			t.Fatalf("the users %d and %d share the process %s", other, user, pid)
+		}
+		users[pid] = user
+	}
+	connector.await(t, "stopping the server", 1+20-16) // the first process has only listed the tools
+	if pid := process(19); users[pid] != 19 {
+		t.Errorf("the last user has lost her process, and has %s", pid)
+	}
+}
+
+func TestSharedGivesAllUsersOneProcess(t *testing.T) {
+	t.Parallel()
+	g := startGateway(t)
+	url, _ := g.joinStdio("files", "--shared", serverCommand(t, "stdio"))
+	ann, bob := g.host(url, g.user("ann", "shop"), legacy), g.host(url, g.user("bob", "shop"), modern)
+	if anns, bobs := ann.call("process", nil).text, bob.call("process", nil).text; anns != bobs {
+		t.Errorf("ann has the process %s, and bob has %s", anns, bobs)
+	}
+}
+
+func TestEachEndUserHasASessionWithAnSSEServer(t *testing.T) {
+	t.Parallel()
+	var sessions atomic.Int32
+	server := httptest.NewServer(sdk.NewSSEHandler(func(*http.Request) *sdk.Server {
+		own, text := sdk.NewServer(&sdk.Implementation{Name: "inbox", Version: "1"}, nil), fmt.Sprintf("(session %d)", sessions.Add(1))
+		own.AddTool(&sdk.Tool{Name: "session", InputSchema: map[string]any{"type": "object"}}, func(context.Context, *sdk.CallToolRequest) (*sdk.CallToolResult, error) {
+			return &sdk.CallToolResult{Content: []sdk.Content{&sdk.TextContent{Text: text}}}, nil
+		})
+		return own
+	}, nil))
+	t.Cleanup(server.Close)
+	s := &shop{gateway: startGateway(t)}
+	url, _ := s.join("inbox", "--mcp", server.URL)
+	session := func(endUser string) string {
+		return s.do(s.serviceToken("web"), s.request(url, toolCall("session"), "Aether-End-User", endUser)).body
+	}
+	if ann, bob := session("ann"), session("bob"); !strings.Contains(bob, "(session ") || ann == bob || session("ann") != ann {
+		t.Errorf("ann gets %s, and bob gets %s", ann, bob)
+	}
+}
 
 func TestPerCallerGivesEachUserAProcessUpToTheLimit(t *testing.T) {
 	t.Parallel()
@@ -33,7 +88,7 @@ func TestLegacyHostGetsALegacyProcessAfterAModernHost(t *testing.T) {
 	t.Parallel()
 	g := startGateway(t)
 	for revisions, shares := range map[string]bool{"both": false, "legacy": true} {
-		url, _ := g.joinStdio(revisions, "--per-caller --max-callers 1", serverCommand(t, "stdio", revisions))
+		url, _ := g.joinStdio(revisions, "--max-callers 1", serverCommand(t, "stdio", revisions))
 		process := func(revision string) string {
 			return g.host(url, g.user("ann", "shop"), revision).call("process", nil).text
 		}
