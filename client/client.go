@@ -57,8 +57,6 @@ type Client struct {
 
 	launcherWakes chan struct{} // see [Client.LauncherWakes]
 
-	ignoredUserWarning sync.Once // see [Client.Keys]
-
 	mu         sync.Mutex // a leaf: nothing else is locked while it is held
 	session    Session
 	current    *link  // nil between sessions

@@ -38,7 +38,7 @@ type KeySpace struct {
 	Scope Scope // 0 is ScopeWorkspace
 	// Workspace is for principals that have no workspace, such as services.
 	Workspace string
-	// User is for the scopes of one user.
+	// User needs one of the scopes of one user. With any other, each operation fails with CodeInvalidArgument.
 	User string
 	// Grant accesses the keys on behalf of the grant's subject, which must also have
 	// access to them. Empty means no grant.
@@ -64,11 +64,6 @@ type Keys struct {
 // Keys returns the keys of a space. Agents, tasks, services, workflow engines
 // and metrics bridges have keys.
 func (c *Client) Keys(space KeySpace) *Keys {
-	if space.User != "" && !slices.Contains(userScopes, space.Scope) {
-		c.ignoredUserWarning.Do(func() {
-			c.opts.failureLog().Warn("the scope of a KeySpace ignores User, so all users share its keys; set a scope such as ScopeUserWorkspace")
-		})
-	}
 	return &Keys{c: c, space: space}
 }
 
@@ -84,6 +79,9 @@ func seconds(ttl time.Duration) (int64, *Error) {
 }
 
 func (k *Keys) do(ctx context.Context, op *aetherv1.KVOperation, ttl time.Duration) (*aetherv1.KVResponse, error) {
+	if k.space.User != "" && !slices.Contains(userScopes, k.space.Scope) {
+		return nil, refused(CodeInvalidArgument, "all users share the keys of this scope, so it takes no User; set Scope to ScopeUserWorkspace, or omit User")
+	}
 	var e *Error
 	op.Ttl, e = seconds(ttl)
 	if e != nil {

@@ -6,6 +6,7 @@ func keys(w *world) {
 	a, b := w.connect(w.agent("a")), w.connect(w.agent("b")) // they share an implementation
 	a.want("get", Frame{Key: "k/1"}, Frame{})
 	a.do("put", Frame{Key: "k/1", Text: "öne"})
+	a.reject("put", Frame{Key: "k/1", Text: "private", User: "alice"}, "ERR_INVALID_ARGUMENT") // all users share the default scope
 	b.want("get", Frame{Key: "k/1"}, Frame{Text: "öne"})
 	b.want("putIfAbsent", Frame{Key: "k/1", Text: "other"}, Frame{})
 	b.want("putIfAbsent", Frame{Key: "k/2", Text: "two"}, Frame{Applied: true})

@@ -49,15 +49,14 @@ async def test_implementations_share_a_workspace_scope(world):
     assert await reader.keys().get("k") == b""
 
 
-async def test_a_scope_that_ignores_its_user_warns_once(world, caplog):
+async def test_a_user_needs_a_scope_of_one_user(world):
     agent = await world.agent()
-    agent.keys()
     for scope in ("user", "user_workspace", "user_shared", "user_workspace_shared"):
         agent.keys(scope, user="ann")
-    assert "ignores user" not in caplog.text
-    agent.keys(user="ann")
-    agent.keys(user="bob")
-    assert caplog.text.count("ignores user") == 1
+    for shared in ((), ("global",), ("workspace_shared",), ("exclusive",)):
+        for user in ("ann", ""):
+            with pytest.raises(aether.InvalidArgument, match='"user_workspace"'):
+                agent.keys(*shared, user=user)
 
 
 async def test_key_errors_are_typed(world):

@@ -32,15 +32,17 @@ func TestBadIdentifiersAndPayloadsAreRejectedBeforeTheWire(t *testing.T) {
 			"list tasks":    func(s string) error { _, _, err := c.Tasks(ctx, client.TaskFilter{Type: s}); return err },
 			"get key":       func(s string) error { return errorOf(keys.Get(ctx, s)) },
 			"put key":       func(s string) error { return keys.Put(ctx, s, nil, 0) },
-			"key space":     func(s string) error { return c.Keys(client.KeySpace{User: s}).Delete(ctx, "k") },
-			"purge":         func(s string) error { return errorOf(c.PurgeIdentity(ctx, s)) },
-			"checkpoint":    func(s string) error { return c.SaveCheckpoint(ctx, s, nil, 0) },
-			"checkpoints":   func(s string) error { return errorOf(c.Checkpoints(ctx, s)) },
-			"progress":      func(s string) error { return c.Report(ctx, client.Progress{State: s}) },
-			"delegate":      func(s string) error { return errorOf(c.IssueGrant(ctx, s, client.GrantTerms{})) },
-			"grant terms":   func(s string) error { return issue(client.GrantTerms{Addresses: []string{s}}) },
-			"derive grant":  func(s string) error { return errorOf(c.DeriveGrant(ctx, s, "ann", client.GrantTerms{})) },
-			"revoke grant":  func(s string) error { return errorOf(c.RevokeGrant(ctx, s)) },
+			"key space": func(s string) error {
+				return c.Keys(client.KeySpace{Scope: client.ScopeUser, User: s}).Delete(ctx, "k")
+			},
+			"purge":        func(s string) error { return errorOf(c.PurgeIdentity(ctx, s)) },
+			"checkpoint":   func(s string) error { return c.SaveCheckpoint(ctx, s, nil, 0) },
+			"checkpoints":  func(s string) error { return errorOf(c.Checkpoints(ctx, s)) },
+			"progress":     func(s string) error { return c.Report(ctx, client.Progress{State: s}) },
+			"delegate":     func(s string) error { return errorOf(c.IssueGrant(ctx, s, client.GrantTerms{})) },
+			"grant terms":  func(s string) error { return issue(client.GrantTerms{Addresses: []string{s}}) },
+			"derive grant": func(s string) error { return errorOf(c.DeriveGrant(ctx, s, "ann", client.GrantTerms{})) },
+			"revoke grant": func(s string) error { return errorOf(c.RevokeGrant(ctx, s)) },
 		}
 		want := func(name string, err error, codes ...client.Code) {
 			t.Helper()

@@ -14,15 +14,12 @@ describe("tasks, keys and checkpoints", { concurrency: 8, timeout: hangGuardMs }
   });
   after(() => site.close());
 
-  test("a scope that ignores its user warns once", async (t) => {
+  test("a user needs a scope of one user", async () => {
     const agent = await site.agent("forgetful");
-    const warn = t.mock.method(console, "warn", (): void => undefined);
-    agent.keys();
     for (const scope of ["user", "userWorkspace", "userShared", "userWorkspaceShared"] as const) agent.keys({ scope, user: "ann" });
-    assert.equal(warn.mock.callCount(), 0);
-    agent.keys({ user: "ann" });
-    agent.keys({ user: "bob" });
-    assert.equal(warn.mock.callCount(), 1);
+    for (const shared of [{}, { scope: "global" }, { scope: "workspaceShared" }, { scope: "exclusive" }] as const) {
+      for (const user of ["ann", ""]) assert.throws(() => agent.keys({ ...shared, user }), { code: "ERR_INVALID_ARGUMENT", message: /"userWorkspace"/ });
+    }
   });
 
   test("a task waits for a listener, is retried after a failure, and reports progress", async () => {

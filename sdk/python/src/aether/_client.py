@@ -531,16 +531,21 @@ class Client:
     # State
 
     def keys(
-        self, scope: KeyScope = "workspace", *, workspace: str = "", user: str = "", grant: str = ""
+        self,
+        scope: KeyScope = "workspace",
+        *,
+        workspace: str = "",
+        user: str = OMITTED,
+        grant: str = "",
     ) -> Keys:
         """Returns the keys of a scope.
 
         Args:
             workspace: For a principal that has no workspace.
-            user: For the scopes of one user.
+            user: Needs one of the scopes of one user, such as `user_workspace`.
             grant: The id of a grant, to access the keys on behalf of its subject.
         """
-        return Keys(self._connection, scope, workspace, user, grant)
+        return Keys(self._connection, scope, workspace, user, grant, names_user=user is not OMITTED)
 
     async def purge_identity(self, identity: str = "") -> int:
         """Deletes the private keys and checkpoints of an identity, by default this client's."""

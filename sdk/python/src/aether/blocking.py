@@ -280,7 +280,7 @@ class Client(View[_client.Client]):
         scope: _keys.KeyScope = "workspace",
         *,
         workspace: str = "",
-        user: str = "",
+        user: str = OMITTED,
         grant: str = "",
     ) -> Keys:
         return Keys(

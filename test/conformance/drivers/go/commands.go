@@ -150,7 +150,7 @@ func (p *peer) questions(ctx context.Context, f frame) (result frame, _ error) {
 
 func (p *peer) executeState(ctx context.Context, f frame) (result frame, err error) {
 	var value []byte
-	switch keys := p.Keys(client.KeySpace{}); f.Op {
+	switch keys := p.Keys(client.KeySpace{User: f.User}); f.Op {
 	case "get":
 		value, err = keys.Get(ctx, f.Key)
 	case "put":

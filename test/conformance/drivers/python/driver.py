@@ -484,7 +484,7 @@ class Peer:
         return None
 
     async def execute_state(self, f):
-        keys, checkpoints = self.client.keys(), self.client.checkpoints
+        keys, checkpoints = self.client.keys(**f.options(user="user")), self.client.checkpoints
         match f.op:
             case "get":
                 return {"text": (await keys.get(f.key)).decode()}

@@ -62,6 +62,7 @@ export interface Command {
   replaces?: string;
   lastSeen?: string;
   deadlineMs?: number;
+  user?: string;
   endUser?: string;
   finished?: boolean;
   scripted?: boolean;

@@ -175,7 +175,7 @@ export class Peer {
   }
 
   private async executeState(c: Command): Promise<unknown> {
-    const keys: Keys = this.#session.keys();
+    const keys: Keys = this.#session.keys(given({ user: c.user }));
     const { checkpoints } = this.#session;
     switch (c.op) {
       case "get":

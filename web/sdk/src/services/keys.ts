@@ -48,7 +48,7 @@ export interface KeySpace {
   scope?: Scope;
   /** Defaults to the principal's workspace. */
   workspace?: string;
-  /** For the scopes of one user. */
+  /** Needs one of the scopes of one user, such as `userWorkspace`. */
   user?: string;
   /** Accesses the keys on behalf of this grant's subject, which must also have access to them. */
   grant?: string;
@@ -72,8 +72,6 @@ type Operation = Exclude<MessageInitShape<typeof KVOperationSchema>, { $typeName
 
 const maxKey: number = 512;
 const maxValue: number = 1 << 20;
-
-let warnedOfIgnoredUser: boolean = false;
 
 /** Validates the key of a value or a checkpoint. */
 export function checkedKey(key: string): string {
@@ -110,14 +108,14 @@ export class Keys {
   /** @internal */
   constructor(
     private readonly execute: Execute,
-    { scope = "workspace", workspace = "", user = "", grant }: KeySpace,
+    { scope = "workspace", workspace = "", user, grant }: KeySpace,
   ) {
     if (!Object.hasOwn(scopes, scope)) throw invalid(`the scope is ${String(scope)}`);
-    if (user && !scope.startsWith("user") && !warnedOfIgnoredUser) {
-      warnedOfIgnoredUser = true;
-      console.warn(`aether: the scope ${scope} ignores user, so all users share these keys; pass a scope such as "userWorkspace"`);
+    // An empty user counts too, because `call.user` is empty in an end user's call.
+    if (user !== undefined && !scope.startsWith("user")) {
+      throw invalid(`all users share the keys of the scope ${scope}, so it takes no user; pass the scope "userWorkspace", or omit user`);
     }
-    this.#space = { scope: scopes[scope], workspace, userId: user, ...(grant && { authorization: { authorityMode: "on_behalf_of", grantId: grant } }) };
+    this.#space = { scope: scopes[scope], workspace, userId: user ?? "", ...(grant && { authorization: { authorityMode: "on_behalf_of", grantId: grant } }) };
   }
 
   /** Returns a value; undefined if the key is missing or its value is empty. A counter is its number in decimal. */

@@ -1,7 +1,5 @@
 """The key-value store."""
 
-import functools
-import logging
 from collections.abc import AsyncIterator
 from typing import Literal, TypeAlias
 
@@ -12,8 +10,6 @@ from .._connection.link import Link
 from .._connection.query import query
 from .._messages.outgoing import on_behalf
 from ..errors import InvalidArgument
-
-log = logging.getLogger("aether")
 
 KeyScope: TypeAlias = Literal[
     "workspace",
@@ -57,7 +53,14 @@ class Keys:
     """
 
     def __init__(
-        self, connection: Connection, scope: KeyScope, workspace: str, user: str, grant: str
+        self,
+        connection: Connection,
+        scope: KeyScope,
+        workspace: str,
+        user: str,
+        grant: str,
+        *,
+        names_user: bool,
     ) -> None:
         self._connection = connection
         self._space = _Op(
@@ -66,8 +69,12 @@ class Keys:
             user_id=check.text("user", user, check.MAX_ADDRESS),
             authorization=on_behalf(grant) if grant else None,
         )
-        if user and not scope.startswith("user"):
-            _warn_of_ignored_user(scope)
+        # An empty user counts too, because `call.user` is empty in an end user's call.
+        if names_user and not scope.startswith("user"):
+            raise InvalidArgument(
+                f"all users share the keys of the scope {scope}, so it takes no user; "
+                'pass the scope "user_workspace", or omit user'
+            )
 
     async def get(self, key: str) -> bytes:
         """Returns a value, which is empty for a missing key. A counter is a decimal number."""
@@ -155,15 +162,6 @@ class Keys:
             self._connection, pb.UpstreamMessage(kv_op=op), idempotent=op.op in _READS
         )
         return response
-
-
-@functools.cache  # It warns once for each scope.
-def _warn_of_ignored_user(scope: KeyScope) -> None:
-    log.warning(
-        "keys: the scope %s ignores user, so all users share these keys; "
-        "pass a scope such as user_workspace",
-        scope,
-    )
 
 
 def _value(value: check.Payload) -> bytes:
