@@ -36,7 +36,7 @@ type questionName struct {
 
 // Attach returns the answer of an earlier call, from its first event. It works in any
 // process and at any gateway, until the task expires. CodeNotFound: the call does not
-// exist or belongs to another principal or end user.
+// exist or belongs to another principal or end user. An end user's call needs [WithEndUser].
 func (c *Client) Attach(ctx context.Context, id string, opts ...AttachOption) (*Answer, error) {
 	endUser, e := endUserOf(ctx)
 	if e != nil {
@@ -49,11 +49,24 @@ func (c *Client) Attach(ctx context.Context, id string, opts ...AttachOption) (*
 	if endUser != "" && info.EndUser != endUser {
 		return nil, &Error{Code: CodeNotFound, Message: "the end user has no such call"}
 	}
+	if endUser == "" && c.needsEndUser(info) {
+		return nil, errEndUsersCall()
+	}
 	a := &Answer{ID: id, c: c, endUser: endUser}
 	for _, opt := range opts {
 		opt(a)
 	}
 	return a, nil
+}
+
+// needsEndUser reports whether the client is a service, and a service has made the call for an end user. The gateway
+// shows such a call to its service without that name, so that the service can manage it as a task.
+func (c *Client) needsEndUser(call *TaskInfo) bool {
+	return c.opts.Identity.kind == kindService && call.EndUser != "" && strings.HasPrefix(call.Creator, "sv::")
+}
+
+func errEndUsersCall() *Error {
+	return &Error{Code: CodeNotFound, Message: "the call belongs to an end user; name her with WithEndUser"}
 }
 
 // Answer reads the stored output of a call. It needs no closing.

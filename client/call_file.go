@@ -67,11 +67,20 @@ func (x transfers) store(ctx context.Context, u Upload) (*File, error) {
 }
 
 // File returns an own upload, or a file of a call or of the earlier calls of its conversation. Any other
-// is CodeNotFound.
+// is CodeNotFound. A file of an end user's call needs [WithEndUser].
 func (c *Client) File(ctx context.Context, id, callID string) (*File, error) {
 	endUser, e := endUserOf(ctx)
 	if e := cmp.Or(e, checkText("the file's id", id, maxID), checkText("the call's id", callID, maxID)); e != nil {
 		return nil, e
+	}
+	if callID != "" && endUser == "" && c.opts.Identity.kind == kindService {
+		info, err := c.Task(ctx, callID)
+		if err != nil {
+			return nil, err
+		}
+		if c.needsEndUser(info) {
+			return nil, errEndUsersCall()
+		}
 	}
 	x := transfers{c: c, endUser: endUser}
 	t, err := x.request(ctx, aetherv1.FileRequest_OP_TYPE_DOWNLOAD, &aetherv1.FileRef{Id: id, TaskId: callID})

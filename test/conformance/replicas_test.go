@@ -41,6 +41,9 @@ func serviceReplicasShareCalls(w *world) {
 		two.want("read", two.do("attach", Frame{Task: call.Task, EndUser: endUser}), Frame{Text: "hi"})
 		two.want("conversation", Frame{Workspace: w.ws, Context: "chat", EndUser: endUser}, Frame{Texts: []string{"caller:" + request.Text, "agent:hi"}})
 		two.reject("attach", Frame{Task: call.Task, EndUser: "bob"}, "ERR_NOT_FOUND")
+		if endUser != "" {
+			two.reject("attach", Frame{Task: call.Task}, "ERR_NOT_FOUND")
+		}
 	}
 	two.want("conversation", Frame{Workspace: w.ws, Context: "chat", EndUser: "bob"}, Frame{})
 }

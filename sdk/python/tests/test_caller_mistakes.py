@@ -8,27 +8,51 @@ import pytest
 import aether
 
 
-async def test_empty_end_user_finds_no_other_users_data(world, caplog):
-    backend = await world.service()
+@pytest.mark.parametrize("empty", ["", None])
+async def test_an_empty_end_user_is_an_error_for_a_service(world, empty):
+    backend, named = await world.service(), {"workspace": world.name, "end_user": empty}
     anns = await backend.call(world.pool, "hello", end_user="ann")
-    upload = await backend.upload(aether.File(b"x", name="a"), workspace=world.name, end_user="ann")
-    for empty in ("", None):
+    for use in (
+        lambda: backend.call(world.pool, "hello", context_id="chat", end_user=empty),
+        lambda: backend.attach(anns.id, end_user=empty),
+        lambda: backend.upload(aether.File(b"x", name="a"), **named),
+        lambda: backend.file("id", end_user=empty),
+        lambda: anext(backend.questions(**named), None),
+        lambda: anext(backend.conversation("chat", **named), None),
+        lambda: anext(backend.conversations(**named), None),
+        lambda: backend.rename_conversation("chat", "Trip", **named),
+        lambda: backend.delete_conversation("chat", **named),
+    ):
         with pytest.raises(aether.InvalidArgument, match="end_user"):
-            await backend.attach(anns.id, end_user=empty)
-        with pytest.raises(aether.InvalidArgument, match="end_user"):
-            await backend.file(upload.id, end_user=empty)
+            await use()
 
-    await backend.attach(anns.id)
-    assert [question async for question in backend.questions()] == []
     user = await world.user()
     await user.attach((await user.call(world.pool, "hello", end_user="")).id, end_user="")
-    assert "end_user is empty" not in caplog.text
 
-    for _ in range(2):
-        await backend.call(world.pool, "hello", end_user="")
-        assert [question async for question in backend.questions(end_user="")] == []
-    warned = [text.split(":")[0] for text in caplog.messages if "end_user is empty" in text]
-    assert warned == ["call", "questions"]
+
+async def test_a_service_reads_an_end_users_call_only_in_her_name(world):
+    backend = await world.service()
+    upload = await backend.upload(aether.File(b"x", name="a"), workspace=world.name, end_user="ann")
+    anns = await backend.call(world.pool, "hello", files=[upload], end_user="ann")
+    with pytest.raises(aether.NotFound, match="end_user"):
+        await backend.attach(anns.id)
+    with pytest.raises(aether.NotFound, match="end_user"):
+        await backend.file(upload.id, call_id=anns.id)
+    assert await (await backend.file(upload.id, call_id=anns.id, end_user="ann")).read() == b"x"
+
+    await backend.attach((await backend.call(world.pool, "its own")).id)
+    await backend.tasks.cancel(anns.id)
+    assert (await backend.tasks.get(anns.id)).status == "cancelled"
+
+
+async def test_an_agent_attaches_to_the_call_that_it_has_made_for_an_end_user(world):
+    async def handle(call):
+        if call.text == "inner":
+            return call.end_user
+        return await (await agent.attach((await agent.call(agent.address, "inner")).id)).text()
+
+    agent, backend = await world.serving(handle, resumable=False), await world.service()
+    assert await (await backend.call(agent.address, "outer", end_user="ann")).text() == "ann"
 
 
 async def test_stream_at_its_end_is_logged(world, caplog):

@@ -305,7 +305,7 @@ export class Session {
       },
     });
     this.#calls = new Calls(env.clock, this.#connection, s.failFast, order);
-    this.#rpc = new Rpc(env.clock, this.#calls);
+    this.#rpc = new Rpc(env.clock, this.#calls, "service" in s.identity);
     this.#feeds = new Feeds(this.#rpc, this.#calls);
     this.#serving = new Serving({ rpc: this.#rpc, feeds: this.#feeds, context, loosePosts: this.#loosePosts, journals: new JournalCache(), send: this.send.bind(this) }, failed);
     this.#follows = new Follows({
@@ -650,20 +650,25 @@ export class Session {
   /** Stores a file for later calls. It expires after an hour unless a call contains it. `workspace` defaults to the principal's. */
   async upload(file: Blob, options: EndUserOptions & FileOptions & { workspace?: string } = {}): Promise<StoredFile> {
     known.check(options, { ...known.conversationOptions, ...known.fileOptions });
-    const files: Files = new Files(this.#rpc, endUserOf(options));
+    const files: Files = new Files(this.#rpc, endUserOf(this.#rpc, options));
     return new StoredFile(await files.store(file, options), files);
   }
 
   /** Returns an own upload, or a file of the call `callId`. Any other is ERR_NOT_FOUND. */
   async file(id: string, options: EndUserOptions & { callId?: string } = {}): Promise<StoredFile> {
     known.check(options, { ...known.endUserOptions, callId: 0 });
-    return new Files(this.#rpc, this.endUserForLookup(options)).find(id, options.callId ?? "", options);
+    const endUser: string = endUserOf(this.#rpc, options);
+    if (options.callId && !endUser && this.#rpc.isService) await this.requireCall(options.callId, endUser, options);
+    return new Files(this.#rpc, endUser).find(id, options.callId ?? "", options);
   }
 
-  /** Without an end user, a service finds the data of all. So `endUser: visitor?.id` must not pass for an omitted option. */
-  private endUserForLookup(options: EndUserOptions): string {
-    const isExplicit: boolean = "service" in this.s.identity && "endUser" in options;
-    return endUserOf(isExplicit ? { endUser: options.endUser ?? "" } : options);
+  /** Hides an end user's call unless `endUser` names her. The gateway shows it, so that her service can manage it as a task. */
+  private async requireCall(taskId: string, endUser: string, options: CallOptions): Promise<void> {
+    const { task } = await this.taskQuery({ op: TaskQuery_OpType.GET, taskId }, options);
+    if (endUser && task?.endUser !== endUser) throw new AetherError("ERR_NOT_FOUND", `there is no task ${taskId}`);
+    if (!endUser && this.#rpc.isService && task?.endUser && task.creatorActorId.startsWith("sv::")) {
+      throw new AetherError("ERR_NOT_FOUND", "the call belongs to an end user; name her with endUser");
+    }
   }
 
   private noteHandler(): void {
@@ -681,13 +686,13 @@ export class Session {
   /**
    * Returns the answer of an earlier call. ERR_NOT_FOUND if it does not exist or belongs to another principal. The answer
    * begins with its first event, or after the event `afterSeq`; reading throws ERR_OUT_OF_RANGE if that is beyond the end.
+   * An end user's call needs `endUser`.
    */
   async attach(taskId: string, options: EndUserOptions & Pick<AskOptions, "live"> & { afterSeq?: number } = {}): Promise<Answer> {
     known.check(options, { ...known.endUserOptions, live: 0, afterSeq: 0 });
-    const endUser = this.endUserForLookup(options);
+    const endUser = endUserOf(this.#rpc, options);
     const answer = new Answer(taskId, this.#rpc, this.#feeds, { afterSeq: options.afterSeq, live: options.live, endUser });
-    const { task } = await this.taskQuery({ op: TaskQuery_OpType.GET, taskId }, options);
-    if (endUser && task?.endUser !== endUser) throw new AetherError("ERR_NOT_FOUND", `there is no task ${taskId}`);
+    await this.requireCall(taskId, endUser, options);
     return answer;
   }
 
@@ -699,7 +704,7 @@ export class Session {
   async conversation(contextId: string, options: ConversationOptions & { limit?: number; pageToken?: string; omitContent?: boolean } = {}): Promise<ConversationPage> {
     known.check(options, { ...known.conversationOptions, limit: 0, pageToken: 0, omitContent: 0 });
     const { limit = 0, pageToken = "", workspace = "", omitContent = false } = options;
-    return readConversation(this.#rpc, { contextId, limit, pageToken, workspace, omitContent, endUser: endUserOf(options) }, options);
+    return readConversation(this.#rpc, { contextId, limit, pageToken, workspace, omitContent, endUser: endUserOf(this.#rpc, options) }, options);
   }
 
   /** Yields this principal's conversations, last used first. */
@@ -747,7 +752,7 @@ export class Session {
     }
     known.check(options, known.askOptions);
     const { id, early } = await createCall(this.#rpc, this.#feeds, first, second as Content, options, this.#serving.parent(options?.contextId));
-    return new Answer(id, this.#rpc, this.#feeds, { live: options.live, endUser: endUserOf(options), early });
+    return new Answer(id, this.#rpc, this.#feeds, { live: options.live, endUser: endUserOf(this.#rpc, options), early });
   }
 
   private execute(frame: Frame, options: CallOptions = {}): Promise<DownstreamMessage[]> {

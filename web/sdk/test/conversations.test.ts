@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
+import { AetherChatTransport } from "../src/ai/index.js";
 import { deferred } from "../src/events.js";
 import type { Answer, AskOptions, ChatMessage, Session } from "../src/index.js";
+import { Chat } from "./chats.js";
 import { bench } from "./gateway.js";
 import { hangGuardMs } from "./server.js";
 import { collect, Log, Site } from "./sessions.js";
@@ -80,9 +82,23 @@ describe("conversations", { concurrency: 8, timeout: hangGuardMs }, () => {
     const answer: Answer = await one.call(agent.address, "Hello", { contextId: "chat", endUser: "ann" });
     await assert.rejects((await two.attach(answer.id, { endUser: "ann" })).text(), { message: "ann?" });
     await assert.rejects(two.attach(answer.id, { endUser: "bob" }), { code: "ERR_NOT_FOUND" });
+    await assert.rejects(two.attach(answer.id), { code: "ERR_NOT_FOUND", message: /endUser/ });
+    await assert.rejects(two.file("id", { callId: answer.id }), { code: "ERR_NOT_FOUND", message: /endUser/ });
     for (const endUser of ["", undefined, null] as string[]) {
-      await assert.rejects(two.attach(answer.id, { endUser }), { code: "ERR_INVALID_ARGUMENT", message: /endUser/ });
-      await assert.rejects(two.file("id", { endUser }), { code: "ERR_INVALID_ARGUMENT", message: /endUser/ });
+      const empty = { workspace: "demo", endUser };
+      for (const use of [
+        () => two.call(agent.address, "Hello", { contextId: "chat", endUser }),
+        () => two.attach(answer.id, { endUser }),
+        () => two.upload(new Blob(["x"]), empty),
+        () => two.file("id", { endUser }),
+        () => two.conversation("chat", empty),
+        () => collect(two.conversations(empty)),
+        () => collect(two.questions(empty)),
+        () => two.renameConversation("chat", "Trip", empty),
+        () => two.deleteConversation("chat", empty),
+      ]) {
+        await assert.rejects(use, { code: "ERR_INVALID_ARGUMENT", message: /endUser/ });
+      }
     }
     assert.deepEqual([await collect(two.conversations(bob)), await collect(two.questions(bob))], [[], []]);
     await two.renameConversation("chat", "Trip", ann);
@@ -93,5 +109,17 @@ describe("conversations", { concurrency: 8, timeout: hangGuardMs }, () => {
     assert.equal((await two.conversation("chat", ann)).calls.length, 1);
     await one.deleteConversation("chat", ann);
     assert.deepEqual(await collect(two.conversations(ann)), []);
+  });
+
+  test("a backend's transport resends a stored file in the name of its end user", async () => {
+    const web: Session = await site.open({ token: site.gateway.replicas("service", "web"), service: { implementation: "web" } });
+    const agent: Session = await site.agent("filer");
+    await agent.serve((call) => call.write(`${call.files.length} file`));
+    const upload = await web.upload(new File(["x"], "a.txt"), { workspace: "demo", endUser: "cy" });
+    const first: Answer = await web.call(agent.address, "Look.", { files: [upload], endUser: "cy" });
+    const chat = new Chat(new AetherChatTransport({ session: web, to: agent.address, endUser: "cy" }), []);
+    const providerMetadata = { aether: { id: upload.id, callId: first.id } };
+    await chat.sendMessage({ text: "Again.", files: [{ type: "file", mediaType: "text/plain", url: "", providerMetadata }] });
+    assert.deepEqual([chat.error, chat.lines.at(-1)], [undefined, "1 file (completed)"]);
   });
 });

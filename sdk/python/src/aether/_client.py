@@ -249,7 +249,7 @@ class Client:
         it. In a handler it inherits the user and the trace context; `Call.call` makes a child.
         """
         if "end_user" in options:
-            self._end_users.for_scope("call", options["end_user"])
+            self._end_users.checked("call", options["end_user"])
         return await make_call(self._connection, self._feeds, to, content, options)
 
     async def attach(
@@ -257,24 +257,23 @@ class Client:
     ) -> Answer:
         """Returns the answer of an earlier call, from the event after the `seq` in `after`.
 
-        With `end_user`, the call of another end user is `NotFound`, and a service must not pass an
-        empty one. `live` is as for `call`.
+        An end user's call is `NotFound`, unless `end_user` names her. `live` is as for `call`.
         """
         check.integer("after", after, 0, check.MAX_INT64)
-        end_user = self._end_users.for_lookup("attach", end_user)
+        end_user = self._end_users.checked("attach", end_user)
         if end_user:
             check.text("the task id", call_id, check.MAX_ID)
             async for _ in self._feeds.read(call_id, 0, end_user=end_user, outline=True):
                 pass
         else:
-            await self.tasks.get(call_id)
+            self._end_users.require_no_end_user("attach", await self.tasks.get(call_id))
         return Answer(self._connection, self._feeds, call_id, after, end_user, live=live)
 
     async def upload(
         self, file: File, *, workspace: str = "", end_user: str = OMITTED
     ) -> StoredFile:
         """Stores a file for later calls. It expires after an hour unless a call contains it."""
-        end_user = self._end_users.for_scope("upload", end_user)
+        end_user = self._end_users.checked("upload", end_user)
         if not isinstance(file, File):
             raise InvalidArgument(f"upload takes an aether.File, not {type(file).__name__}")
         files = Files(self._connection, scope(workspace, end_user)["end_user"])
@@ -282,19 +281,21 @@ class Client:
 
     async def file(self, file_id: str, *, call_id: str = "", end_user: str = OMITTED) -> StoredFile:
         """Returns an own upload, or a file of the call `call_id`. Any other is `NotFound`."""
-        end_user = self._end_users.for_lookup("file", end_user)
+        end_user = self._end_users.checked("file", end_user)
+        if call_id and not end_user and self._end_users.is_service:
+            self._end_users.require_no_end_user("file", await self.tasks.get(call_id))
         return await Files(self._connection, end_user).find(file_id, call_id)
 
     def questions(self, *, workspace: str = "", end_user: str = OMITTED) -> AsyncIterator[Question]:
         """Iterates over the open questions that this principal may answer, newest call first."""
-        end_user = self._end_users.for_scope("questions", end_user)
+        end_user = self._end_users.checked("questions", end_user)
         return list_questions(self._connection, pb.ListQuestions(**scope(workspace, end_user)))
 
     def conversation(
         self, context_id: str, *, workspace: str = "", end_user: str = OMITTED
     ) -> AsyncIterator[CallRecord]:
         """Iterates over this principal's calls in a conversation, newest first."""
-        end_user = self._end_users.for_scope("conversation", end_user)
+        end_user = self._end_users.checked("conversation", end_user)
         check.text("context_id", context_id, check.MAX_NAME, required=True)
         request = pb.ConversationQuery(context_id=context_id, **scope(workspace, end_user))
         return read_conversation(self._connection, request)
@@ -303,7 +304,7 @@ class Client:
         self, *, workspace: str = "", end_user: str = OMITTED
     ) -> AsyncIterator[Conversation[Question]]:
         """Iterates over this principal's conversations, last used first."""
-        end_user = self._end_users.for_scope("conversations", end_user)
+        end_user = self._end_users.checked("conversations", end_user)
         request = pb.ListConversations(**scope(workspace, end_user))
         return list_conversations(self._connection, request)
 
@@ -311,7 +312,7 @@ class Client:
         self, context_id: str, title: str, *, workspace: str = "", end_user: str = OMITTED
     ) -> None:
         """Sets the title of a conversation, or raises `NotFound`."""
-        end_user = self._end_users.for_scope("rename_conversation", end_user)
+        end_user = self._end_users.checked("rename_conversation", end_user)
         rename = pb.ConversationOperation(
             op=pb.ConversationOperation.OP_TYPE_RENAME,
             title=check.text("title", title, check.MAX_NAME),
@@ -323,7 +324,7 @@ class Client:
         self, context_id: str, *, workspace: str = "", end_user: str = OMITTED
     ) -> None:
         """Cancels a conversation's open calls, and erases its calls, their trees and its state."""
-        end_user = self._end_users.for_scope("delete_conversation", end_user)
+        end_user = self._end_users.checked("delete_conversation", end_user)
         delete = pb.ConversationOperation(
             op=pb.ConversationOperation.OP_TYPE_DELETE, **scope(workspace, end_user)
         )

@@ -26,9 +26,9 @@ export async function linked(e: AnswerEvent): Promise<LinkedEvent> {
   return { ...e, fileParts };
 }
 
-async function fileOf(session: Session, { url, mediaType, filename, providerMetadata }: FileUIPart): Promise<File | StoredFile> {
+async function fileOf(session: Session, { url, mediaType, filename, providerMetadata }: FileUIPart, endUser: string | undefined): Promise<File | StoredFile> {
   const { id, callId } = providerMetadata?.["aether"] ?? {};
-  if (typeof id === "string" && typeof callId === "string") return session.file(id, { callId });
+  if (typeof id === "string" && typeof callId === "string") return session.file(id, { callId, ...(endUser !== undefined && { endUser }) });
   // A transport on a server must not fetch the URLs that its users name.
   if (!/^(?:data|blob):/.test(url)) throw invalid("a file part needs a data: or blob: URL");
   const response: Response = await fetch(url).catch((): never => {
@@ -38,6 +38,6 @@ async function fileOf(session: Session, { url, mediaType, filename, providerMeta
 }
 
 /** Returns the files of a user message. Those from the history are not uploaded again. */
-export function filesOf(session: Session, { parts }: UIMessage): Promise<(File | StoredFile)[]> {
-  return Promise.all(parts.filter((part) => part.type === "file").map((part: FileUIPart) => fileOf(session, part)));
+export function filesOf(session: Session, { parts }: UIMessage, endUser: string | undefined): Promise<(File | StoredFile)[]> {
+  return Promise.all(parts.filter((part) => part.type === "file").map((part: FileUIPart) => fileOf(session, part, endUser)));
 }

@@ -218,7 +218,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   private async send(request: Request<M>, message: M, content: Content): Promise<Turn> {
     const { chatId, messages } = request;
     const { session, to, content: convert, replace, ...options } = this.options;
-    const files: Attachment[] = convert ? [] : await filesOf(session, message);
+    const files: Attachment[] = convert ? [] : await filesOf(session, message, options.endUser);
     const extras: Record<string, string> = extrasOf(request, message);
     const key: string = JSON.stringify([chatId, message.id]);
     const edited: string | undefined = this.#requests.get(key) ?? requestedCall(message.id);

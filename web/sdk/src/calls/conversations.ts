@@ -50,9 +50,9 @@ export interface Conversation {
 /** The gateway's largest page. */
 const limit: number = 100;
 
-function scopeOf(o: ConversationOptions): { workspace: string; endUser: string } {
+function scopeOf(rpc: Rpc, o: ConversationOptions): { workspace: string; endUser: string } {
   known.check(o, known.conversationOptions);
-  return { workspace: o.workspace ?? "", endUser: endUserOf(o) };
+  return { workspace: o.workspace ?? "", endUser: endUserOf(rpc, o) };
 }
 
 function openQuestionOf(rpc: Rpc, { taskId, caller, event, target, workspace, contextId }: WireQuestion, endUser: string): OpenQuestion {
@@ -65,7 +65,7 @@ function openQuestionOf(rpc: Rpc, { taskId, caller, event, target, workspace, co
 }
 
 export async function* listQuestions(rpc: Rpc, o: ConversationOptions): AsyncGenerator<OpenQuestion, void> {
-  const scope = scopeOf(o);
+  const scope = scopeOf(rpc, o);
   let pageToken: string = "";
   do {
     const page = await rpc.request({ case: "listQuestions", value: { ...scope, limit, pageToken } }, "questionList", o);
@@ -75,7 +75,7 @@ export async function* listQuestions(rpc: Rpc, o: ConversationOptions): AsyncGen
 }
 
 export async function* listConversations(rpc: Rpc, o: ConversationOptions): AsyncGenerator<Conversation, void> {
-  const scope = scopeOf(o);
+  const scope = scopeOf(rpc, o);
   let pageToken: string = "";
   do {
     const page = await rpc.request({ case: "listConversations", value: { ...scope, limit, pageToken } }, "conversationList", o);
@@ -96,5 +96,5 @@ export function deleteConversation(rpc: Rpc, contextId: string, o: ConversationO
 
 async function change(rpc: Rpc, op: ConversationOp, contextId: string, title: string, o: ConversationOptions): Promise<void> {
   checkLabel("the title", title);
-  await rpc.request({ case: "conversationOp", value: { ...scopeOf(o), op, contextId, title } }, "callDone", o);
+  await rpc.request({ case: "conversationOp", value: { ...scopeOf(rpc, o), op, contextId, title } }, "callDone", o);
 }

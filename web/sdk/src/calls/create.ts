@@ -82,10 +82,14 @@ export function wireWhenBusy(name: WhenBusy | undefined): WireWhenBusy {
   return lookUp("whenBusy", whenBusy, name);
 }
 
-/** Validates the option `endUser`. An empty one is an error, because it would select the calls of no end user. */
-export function endUserOf({ endUser }: EndUserOptions): string {
-  if (endUser !== undefined && (typeof endUser !== "string" || endUser === "")) throw invalid("endUser must be a string that is not empty");
-  return endUser ?? "";
+/**
+ * Validates the option `endUser`. An empty one is an error, because all such visitors would share the service's own calls.
+ * For the same reason, a service's `endUser: visitor?.id` must not pass for an omitted option.
+ */
+export function endUserOf({ isService }: Rpc, o: EndUserOptions): string {
+  const given: boolean = o.endUser !== undefined || (isService && "endUser" in o);
+  if (given && (typeof o.endUser !== "string" || o.endUser === "")) throw invalid("endUser must be a string that is not empty; omit the option to act as the service itself");
+  return o.endUser ?? "";
 }
 
 /** The ids of a stored call and of the subscription that began with it. */
@@ -110,7 +114,7 @@ export async function createCall(rpc: Rpc, feeds: Feeds, to: string, content: Co
     whenBusy: wireWhenBusy(o.whenBusy),
     replaces: o.replaces ?? "",
     lastSeen: o.lastSeen ?? "",
-    endUser: endUserOf(o),
+    endUser: endUserOf(rpc, o),
     traceparent: o.traceparent ?? "",
   };
   const value = {

@@ -40,6 +40,8 @@ export class Rpc {
   constructor(
     readonly clock: Clock,
     private readonly calls: Calls,
+    /** Only a service has end users. */
+    readonly isService: boolean,
   ) {}
 
   /** A session has begun. */

@@ -1,12 +1,9 @@
 """The argument `end_user`, for which "" is a likely mistake: the id of an anonymous visitor."""
 
-import logging
-
 from .._base import checks as check
 from .._connection.identity import Identity
-from ..errors import InvalidArgument
-
-log = logging.getLogger("aether")
+from ..errors import InvalidArgument, NotFound
+from .taskinfo import TaskInfo
 
 
 class _Omitted(str):
@@ -22,29 +19,22 @@ class EndUsers:
     """Checks the end users of one client. Only a service has any."""
 
     def __init__(self, identity: Identity) -> None:
-        self._is_service = identity.kind == "sv"
-        self._warned: set[str] = set()
+        self.is_service = identity.kind == "sv"
 
-    def for_lookup(self, method: str, end_user: str) -> str:
-        """Checks the argument of a method that would find any end user's data without it."""
-        if self._is_empty(end_user):
-            raise InvalidArgument(
-                f"{method}: end_user is empty, which would give access to the data of every end "
-                "user; pass an id, or omit the argument to act as the service itself"
-            )
-        return end_user or ""
-
-    def for_scope(self, method: str, end_user: str) -> str:
-        """Checks the argument of any other method. It warns once for each method."""
-        if self._is_empty(end_user) and method not in self._warned:
-            self._warned.add(method)
-            log.warning(
-                "%s: end_user is empty, so all such visitors share the service's own calls and "
-                "conversations; give each visitor an id, or omit the argument",
-                method,
-            )
-        return end_user or ""
-
-    def _is_empty(self, end_user: str) -> bool:
+    def checked(self, method: str, end_user: str) -> str:
+        """Returns the argument of a method, which is "" if the service acts for itself."""
         check.text("end_user", end_user, check.MAX_NAME)
-        return self._is_service and not end_user and end_user is not OMITTED
+        if self.is_service and not end_user and end_user is not OMITTED:
+            raise InvalidArgument(
+                f"{method}: end_user is empty, so all such visitors would share their calls and "
+                "conversations; give each an id, or omit the argument to act as the service itself"
+            )
+        return end_user or ""
+
+    def require_no_end_user(self, method: str, call: TaskInfo) -> None:
+        """Hides an end user's call from a service that has not named her.
+
+        The gateway shows it, so that the service can manage the call as a task.
+        """
+        if self.is_service and call.end_user and call.creator.startswith("sv::"):
+            raise NotFound(f"{method}: the call belongs to an end user; name her with end_user")
