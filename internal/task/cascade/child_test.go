@@ -10,9 +10,11 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -63,6 +65,40 @@ func TestAnotherReplicaGetsTheSameChildren(t *testing.T) {
 		keyed.IdempotencyKey = "order"
 		_, err := f.try(other.s, keyed)
 		f.want(err, wireerr.KeyReused)
+	})
+}
+
+func TestAHandlersKeyGivesNoCallerTheCallOfAnother(t *testing.T) {
+	withForest(t, nil, func(f *forest) {
+		worker, ann, bob := f.serve(f.a, "ag::w::planner::1", false), f.user, f.a.NewSession("us::bob::tab")
+		worker.Replica = true // its calls without a link then belong to the pool too
+		bobs, _ := address.Parse(bob.Identity)
+		bob.Principal, bob.Worker = acl.Principal{Kind: acl.User, Address: bobs, Workspace: "w"}, nil
+		serve := func(caller *tasktest.Session) *treeTurn {
+			f.call(caller, f.callTo("tb::w::planner", "root"))
+			return f.run(worker)
+		}
+		balance := func(x *treeTurn) (string, *wireerr.Error) {
+			r := x.request(linkPlain, "tb::w::bank", "balance")
+			r.IdempotencyKey = "balance"
+			return f.try(worker, r)
+		}
+		forAnn := serve(ann)
+		first, err := balance(forAnn)
+		f.want(err, "")
+		stopped := serve(bob)
+		f.want(f.cancel(bob, stopped.id), "") // its handler's calls then get no link
+		for _, x := range []*treeTurn{serve(bob), serve(f.serve(f.a, "ag::w::other::1", false)), stopped} {
+			_, err = balance(x)
+			f.want(err, wireerr.KeyReused)
+		}
+
+		f.want(f.cancel(ann, forAnn.id), "")
+		for _, x := range []*treeTurn{serve(ann), forAnn} {
+			if id, err := balance(x); err != nil || id != first {
+				f.t.Errorf("Ann gets %q, %v; want her call %s", id, err, first)
+			}
+		}
 	})
 }
 

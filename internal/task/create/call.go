@@ -55,6 +55,9 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 	if first.IsChild() && (t.Link == "" || first.ParentID != t.ParentID) {
 		return wireerr.New(wireerr.KeyReused, "the idempotency key was used for a child of another call")
 	}
+	if earlier, now := handlersCaller(first), handlersCaller(t); earlier != now && earlier != "" && now != "" {
+		return wireerr.New(wireerr.KeyReused, "the idempotency key was used by a handler for another user or caller; put the id of the handler's call into the key")
+	}
 	payload, err := s.o.Store.TaskPayload(ctx, first.ID)
 	if err != nil {
 		return s.o.Errors.StoreError(err)
@@ -66,6 +69,15 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 		return wireerr.New(wireerr.KeyReused, "the idempotency key was used with another target, payload or conversation")
 	}
 	return nil
+}
+
+// handlersCaller returns the person or other caller for whom a handler has made a call, or "" if no handler is known
+// to have made it. A call that got no link, for example after Stop, still has its person.
+func handlersCaller(t *store.Task) string {
+	if person := machine.SpecOf(t).MadeFor; person != "" || t.Link == "" {
+		return person
+	}
+	return t.RootCaller
 }
 
 // precedenceOf returns how far a new call or task goes before those of other callers. A user's priority must not

@@ -190,7 +190,7 @@ var table = []Entry{
 	},
 	{
 		KeyReused, false, false, Client, codes.AlreadyExists,
-		"The idempotency key was used for another task or call, such as one with another target, payload or grant subject.",
+		"The idempotency key was used for another task or call, such as one with another target, payload or grant subject, or one that a handler has made for another user.",
 	},
 	{
 		StaleQuestion, false, false, Client, codes.FailedPrecondition,
