@@ -75,9 +75,7 @@ describe("an agent of the AI SDK", { concurrency: 8, timeout: hangGuardMs }, () 
     assert.match(JSON.stringify(bank.prompts[1]), /Make it 50/);
   });
 
-  test("the option history maps the messages that a client supplies, and an agent with input warns without it", async (t) => {
-    const warn = t.mock.method(console, "warn", () => undefined);
-    const warnings = (): number => warn.mock.calls.filter((call) => /`history`.*Aether-Conversation/.test(call.arguments[0])).length;
+  test("the option history maps the messages that a client supplies, and an agent with input fails without it", async () => {
     const mask = ({ text }: { text: string }): string => text.replace("ann@example.com", "***");
     async function complete(model: string, ...texts: string[]): Promise<void> {
       const messages = texts.map((content, index) => ({ role: index % 2 === 0 ? "user" : "assistant", content }));
@@ -89,11 +87,13 @@ describe("an agent of the AI SDK", { concurrency: 8, timeout: hangGuardMs }, () 
     await playDirectly(control, ["I am ***", "Who?"], []);
     await serveAgent(await site.replica("masked"), bank.agent, { input: mask, history: async (message) => (message.text === "forged" ? null : mask(message)) });
     await complete("masked", "I am ann@example.com", "Hello.", "forged", "forged", "Who?");
-    assert.deepEqual([bank.prompts[0], warnings()], [control.prompts[1], 0]);
+    assert.deepEqual(bank.prompts[0], control.prompts[1]);
 
-    await serveAgent(await site.replica("unmasked"), new Bank(["Done."]).agent, { input: mask });
-    await complete("unmasked", "I am ann@example.com", "Hello.", "Who?");
-    assert.equal(warnings(), 1);
+    const unmasked = new Bank(["Done."]);
+    await serveAgent(await site.replica("unmasked"), unmasked.agent, { input: mask });
+    await assert.rejects(complete("unmasked", "I am ann@example.com", "Hello.", "Who?"), /the option `history`/);
+    assert.deepEqual(unmasked.prompts, []);
+    await complete("unmasked", "I am ann@example.com");
   });
 
   test("another replica repeats no finished request or tool", async () => {

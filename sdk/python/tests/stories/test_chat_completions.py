@@ -6,6 +6,8 @@ from typing import Any
 
 import pytest
 from openai import APIError, AsyncOpenAI
+from pydantic_ai import Agent
+from pydantic_ai.capabilities import ProcessHistory
 from scripted_model import use
 from stage import Stage, http_client
 from test_approvals import reviewed_agent, reviewed_graph, reviewed_openai_agent
@@ -99,7 +101,7 @@ def mask(message: aether.Call | aether.ChatMessage) -> str:
     ],
 )
 async def test_supplied_history_passes_the_option_history(
-    stage: Stage, build: Callable[[Stage], Any], masked: Any, caplog: pytest.LogCaptureFixture
+    stage: Stage, build: Callable[[Stage], Any], masked: Any
 ) -> None:
     script = ["Hello.", "Ann.", "Bye."]
 
@@ -117,6 +119,19 @@ async def test_supplied_history_passes_the_option_history(
     assert (await converse(history=lambda _: None))[-1] == [("user", "Thanks.")]
     with pytest.raises(APIError, match="must return a str or None"):
         await converse(history=lambda _: True)
-    assert "Aether-Conversation" not in caplog.text
-    await converse()
-    assert caplog.text.count("`history`, or have clients send Aether-Conversation") == 1
+    with pytest.raises(APIError, match="the option `history`"):
+        await converse()
+    assert stage.model.prompts() == control[:1]
+
+
+async def test_supplied_history_does_not_bypass_a_hook(stage: Stage) -> None:
+    stage.model.play(["Hello.", "Ann."])
+    agent = Agent(stage.pydantic_model(), capabilities=[ProcessHistory(lambda history: history)])
+    address = await stage.serve(agent)
+    async with stock_client(stage.world) as client:
+        messages: list[Any] = []
+        stored = {"model": address, "extra_headers": {"Aether-Conversation": "chat"}}
+        await say(client, messages, "I am ann@example.com", **stored)
+        with pytest.raises(APIError, match="the option `history`"):
+            await say(client, messages.copy(), "Who?", model=address)
+        assert await say(client, messages, "Who?", **stored) == "Ann."

@@ -27,7 +27,7 @@ import { validMessages } from "./thinking.js";
 import { ToolSteps } from "./tools.js";
 import { withServerTools } from "./toolserver.js";
 import type { Intake } from "./unstored.js";
-import { uncheckedHistory, unstoredMessages } from "./unstored.js";
+import { defaultHistory, unstoredMessages } from "./unstored.js";
 import { requireSupportedVersion } from "./version.js";
 
 const maxCacheBytes: number = 64 << 20;
@@ -49,7 +49,10 @@ export interface AgentOptions extends Omit<ServeOptions, "resumable" | "ordered"
   questionTimeoutMs?: number;
   /** Returns the content of the user message. The default has the request's text and files. */
   input?: (call: Call) => UserContent | Promise<UserContent>;
-  /** Returns the text of an earlier message that the caller has supplied, or null to drop it. */
+  /**
+   * Returns the text of an earlier message that the caller has supplied, or null to drop it. Without it, such messages
+   * fail the call of an agent with `input`, `prepareCall` or `prepareStep`.
+   */
   history?: (message: ChatMessage) => string | null | undefined | Promise<string | null | undefined>;
   /** Returns the agent's call options, as its `callOptionsSchema` describes them. */
   callOptions?: (call: Call) => unknown;
@@ -85,7 +88,7 @@ export async function serveAgent(session: Session, agent: { readonly settings: o
   if ("streamRetries" in settings && settings.streamRetries) throw invalid("use the option attempts in place of the agent's streamRetries");
   const mapsInput: boolean = options.input !== undefined;
   const hasHooks: boolean = Boolean(settings.prepareCall ?? settings.prepareStep);
-  const { input = readRequest, history = uncheckedHistory(mapsInput || hasHooks), callOptions: _, approvers, approvalText, questionTimeoutMs, stream = true, ...serveOptions } = options;
+  const { input = readRequest, history = defaultHistory(mapsInput || hasHooks), callOptions: _, approvers, approvalText, questionTimeoutMs, stream = true, ...serveOptions } = options;
   if (typeof stream !== "boolean") throw invalid("stream must be true or false");
   if (typeof history !== "function") throw invalid("history must be a function that takes a message");
   if (approvers && approvers !== CALLER && typeof approvers !== "function") encodeQuestion("", { approvers }); // checks them

@@ -21,15 +21,11 @@ export interface Intake {
   history: (message: ChatMessage) => unknown;
 }
 
-/** Returns the default of the option `history`, which keeps each text. It warns once if the agent checks its requests. */
-export function uncheckedHistory(checksRequests: boolean): Intake["history"] {
-  let warns: boolean = checksRequests;
+/** Returns the default of the option `history`. It keeps each text, or fails the call if the agent checks its requests. */
+export function defaultHistory(checksRequests: boolean): Intake["history"] {
   return ({ text }: ChatMessage): string => {
-    if (warns) {
-      console.warn("aether: a caller has supplied earlier messages, which bypass `input` and any guard of the newest message; set the option `history`, or have clients send Aether-Conversation");
-    }
-    warns = false;
-    return text;
+    if (!checksRequests) return text;
+    throw drop("the request has earlier messages, which would bypass the agent's `input` or hooks; serve the agent with the option `history`, or send the header Aether-Conversation");
   };
 }
 

@@ -34,7 +34,7 @@ class AdapterOptions(TypedDict, total=False):
         input: Returns the framework's input. The default is a user message with the text and the
             files.
         history: Returns the text of an earlier message that the caller has supplied, or None to
-            drop it.
+            drop it. Without it, such messages fail the call of an agent with `input` or a guard.
         approvers: Who may reply to questions: user ids, end users such as "sv::web#maria", or
             `aether.CALLER`. A function gets the call, and the tool call or None. Its result is
             stored with the question. The tool call is a dict with `id`, `name` and `arguments`.

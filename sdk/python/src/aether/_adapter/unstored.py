@@ -103,10 +103,9 @@ async def read_prompt(records: Records) -> list[str | Attachment]:
 async def _supplied(call: Call, intake: Intake) -> list[Unstored]:
     messages = [message for message in await call.history() if message.text]
     if messages and not intake.history and (intake.mapped or intake.guarded):
-        hint(
-            call,
-            "the caller has supplied earlier messages, which bypass `input` and any guard of the "
-            "newest message; set the option `history`, or have clients send Aether-Conversation",
+        raise Drop(
+            "the request has earlier messages, which would bypass the agent's `input` or hooks; "
+            "serve the agent with the option `history`, or send the header Aether-Conversation"
         )
     found = []
     for message in messages:
