@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
+	"strings"
 	"sync"
 
 	"golang.org/x/sync/semaphore"
@@ -64,7 +66,10 @@ func (u *toolUse) listTools(ctx context.Context) (object, error) {
 func (u *toolUse) perform(ctx context.Context) (result object, err error) {
 	for u.round = 1; result == nil && err == nil; u.round++ {
 		var v verdict
-		v, err = client.RunStep(ctx, u.call, u.step(journalid.ToolCheck), func(context.Context, *client.Call) (verdict, error) { return u.check(), nil })
+		v, err = client.RunStep(ctx, u.call, u.step(journalid.ToolCheck), func(ctx context.Context, _ *client.Call) (verdict, error) {
+			rejection := u.rejectUnknownTool(ctx)
+			return u.check(), rejection
+		})
 		if v.Refusal != "" {
 			result = outcome(outcomeRefused, "%s", v.Refusal)
 		} else if v.Approvers != nil {
@@ -75,6 +80,24 @@ func (u *toolUse) perform(ctx context.Context) (result object, err error) {
 		}
 	}
 	return result, err
+}
+
+// rejectUnknownTool rejects a request without arguments that names no visible tool. Such a request may be mistyped,
+// or meant for another worker of the pool. An SDK's request goes to the server, so that a model can read the error.
+func (u *toolUse) rejectUnknownTool(ctx context.Context) error {
+	if u.Explicit || u.round > 1 {
+		return nil
+	}
+	tools, err := u.list(ctx, u.client, u.host.owner)
+	names := make([]string, len(tools))
+	for i, tool := range tools {
+		names[i] = objectOf(tool).text("name")
+	}
+	isUnknown := err == nil && !slices.Contains(names, u.Name) // without a list, the server decides
+	if !isUnknown {
+		return nil
+	}
+	return u.call.Reject(fmt.Sprintf("the MCP server has no tool %q; its tools are: %s", u.Name, strings.Join(names, ", ")))
 }
 
 // step returns the name of a step in this round.

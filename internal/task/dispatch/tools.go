@@ -17,8 +17,8 @@ type listedTools map[string][]string
 // candidatesByPayload is [Dispatcher.candidates] for a pool with an MCP server's connector. It narrows q to the
 // connectors if the call asks for a tool, and otherwise to the other workers.
 //
-// A request such as {"name": "two"} suits both. A connector that lists the tool gets it if the pool has no other
-// worker and cannot launch one. Once the call has steps, it stays with the kind of worker that has stored them.
+// A request such as {"name": "two"} suits both. A connector gets it if the pool has no other worker and cannot
+// launch one. Once the call has steps, it stays with the kind of worker that has stored them.
 func (d *Dispatcher) candidatesByPayload(ctx context.Context, t *store.Task, q *candidateRequest, listed listedTools) (all []candidate, absent bool) {
 	payload, err := d.o.Store.TaskPayload(ctx, t.ID)
 	if d.o.LogFailure("reading the input of a task failed", err); err != nil {
@@ -41,7 +41,7 @@ func (d *Dispatcher) candidatesByPayload(ctx context.Context, t *store.Task, q *
 		}
 	}
 	if absent && !d.CanLaunchFor(t) {
-		if connectors := d.connectorsFor(ctx, request, *q, listed); len(connectors) > 0 {
+		if connectors := d.connectorsFor(ctx, t, request, *q, listed); len(connectors) > 0 {
 			q.OnlyTools = new(true)
 			return connectors, false
 		}
@@ -49,14 +49,19 @@ func (d *Dispatcher) candidatesByPayload(ctx context.Context, t *store.Task, q *
 	return all, absent
 }
 
-// connectorsFor returns the candidates among a pool's connectors that can answer a request.
-func (d *Dispatcher) connectorsFor(ctx context.Context, request catalog.ToolRequest, q candidateRequest, listed listedTools) []candidate {
+// connectorsFor returns the candidates among a pool's connectors that can answer a request. If none lists the tool,
+// it returns all for a new call, which a connector then rejects. A call that has run waits for its worker instead.
+func (d *Dispatcher) connectorsFor(ctx context.Context, t *store.Task, request catalog.ToolRequest, q candidateRequest, listed listedTools) []candidate {
 	q.OnlyTools = new(true)
 	connectors, _ := d.candidates(ctx, q)
-	return slices.DeleteFunc(connectors, func(c candidate) bool {
+	able := slices.DeleteFunc(slices.Clone(connectors), func(c candidate) bool {
 		if _, known := listed[c.Identity]; !known {
 			listed[c.Identity], _ = card.Tools(ctx, d.o.Store, c.Identity)
 		}
 		return !request.List && !slices.Contains(listed[c.Identity], request.Name)
 	})
+	if len(able) == 0 && machine.NeverRan(t) {
+		return connectors
+	}
+	return able
 }

@@ -39,8 +39,7 @@ func TestConnectorGetsAnAmbiguousRequestOnlyWithoutOtherWorkers(t *testing.T) {
 	const pool, alice, two = "tb::w::echo", `{"name":"Alice"}`, `{"name":"two"}`
 	withDispatching(t, nil, func(t *testing.T, d *dispatching) {
 		connector, ann := d.connector(), d.caller(d.b, "ann")
-		ann.call(pool, alice)
-		for _, request := range []string{two, `{"Name":"two","Arguments":{}}`, `{"name":"two","list":false}`, `{"list":true,"arguments":null}`} {
+		for _, request := range []string{two, alice, `{"Name":"two","Arguments":{}}`, `{"name":"two","list":false}`, `{"list":true,"arguments":null}`} {
 			id := ann.call(pool, request)
 			time.Sleep(100 * time.Millisecond)
 			if tasktest.Stored(t, d.Cluster, id).State == store.TaskQueued {
@@ -49,9 +48,24 @@ func TestConnectorGetsAnAmbiguousRequestOnlyWithoutOtherWorkers(t *testing.T) {
 			connector.wantRun(request)
 		}
 		worker := d.server(d.b, "ag::w::echo::2", oneAtATime())
+		ann.call(pool, alice)
 		ann.call(pool, two) // the worker is busy
 		connector.WantNone(time.Second)
 		worker.wantRun(alice, two)
+	})
+}
+
+func TestAmbiguousRequestThatHasRunWaitsForItsWorker(t *testing.T) {
+	const request = `{"name":"Alice"}`
+	withDispatching(t, nil, func(t *testing.T, d *dispatching) {
+		connector, worker := d.connector(), d.server(d.b, "ag::w::echo::2", oneAtATime())
+		call := callTo("tb::w::echo", request)
+		call.RetryPolicy = &aetherv1.RetryPolicy{MaxAttempts: 2}
+		tasktest.CreateTask(t, d.caller(d.b, "ann").Session, call)
+		worker.start().failWith("the worker restarts")
+		worker.End(true)
+		connector.WantNone(time.Minute)
+		d.server(d.b, "ag::w::echo::3", oneAtATime()).wantRun(request)
 	})
 }
 

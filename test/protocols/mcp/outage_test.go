@@ -281,3 +281,23 @@ func TestToolRequestWithoutArguments(t *testing.T) {
 		return strings.Contains(string(ledger), "refund{}")
 	})
 }
+
+func TestMistypedToolWithoutArgumentsFailsAndNamesTheTools(t *testing.T) {
+	t.Parallel()
+	const pool = "tb::shop::crm"
+	s := openRemote(t, "--tools", "refund,person")
+	ann := s.customer("ann")
+	answers := []*client.Answer{ann.send(crm, `{"name":"refnd"}`), ann.send(pool, `{"name":"purge"}`)} // purge is hidden
+
+	// One read of the queue passes at most 64 calls that no worker takes.
+	for range 70 {
+		answers = append(answers, ann.send(pool, `{"name":"refnd"}`))
+	}
+	for _, answer := range answers {
+		if _, err := answer.Text(ann.ctx); err == nil || !strings.Contains(err.Error(), "its tools are: person, refund") {
+			t.Fatalf("the call ends with %v", err)
+		}
+	}
+	wantPrefix(t, ann.read(ann.send(pool, `{"name":"refund"}`)), "refund{}")
+	s.wantLedger("refund{}")
+}
