@@ -30,7 +30,8 @@ var (
 // Parse returns, in UTC, the moment that a text names: a calendar date, then optionally a time of day and
 // an offset. A date alone means the start of its day.
 //
-// A text without an offset is a time in zone, as for [time.Date]. If zone is nil, such a text is [ErrNoOffset].
+// A text without an offset is a time in zone. If the clocks skip or repeat that time, it has the offset from before
+// the change. If zone is nil, such a text is [ErrNoOffset].
 func Parse(text string, zone *time.Location) (time.Time, error) {
 	text = strings.ToUpper(text) // RFC 3339 allows t and z
 	for _, layout := range times {
@@ -41,24 +42,37 @@ func Parse(text string, zone *time.Location) (time.Time, error) {
 		}
 	}
 	for _, layout := range slices.Concat(times, dates) {
-		if !matches(layout, text) {
+		wall, err := time.Parse(layout, text)
+		if err != nil {
 			continue
 		}
 		if zone == nil {
 			return time.Time{}, ErrNoOffset
 		}
-		moment, err := time.ParseInLocation(layout, text, zone)
-		return moment.UTC(), err
+		return momentOf(wall, zone), nil
 	}
 	return time.Time{}, ErrInvalid
 }
 
-// IsDate reports whether a text is a date without a time of day.
-func IsDate(text string) bool {
-	return slices.ContainsFunc(dates, func(layout string) bool { return matches(layout, text) })
+// momentOf returns when the clocks of a zone show a time, which is given as if it were in UTC. At a change of the
+// clocks, the choice of [time.Date] depends on whether the zone is east or west of Greenwich.
+func momentOf(wall time.Time, zone *time.Location) time.Time {
+	withOffsetAt := func(t time.Time) time.Time {
+		_, offset := t.In(zone).Zone()
+		return wall.Add(-time.Duration(offset) * time.Second)
+	}
+	showsWall := func(t time.Time) bool { return withOffsetAt(t).Equal(t) }
+	early, late := withOffsetAt(wall.AddDate(0, 0, -1)), withOffsetAt(wall.AddDate(0, 0, 1))
+	if showsWall(late) && !showsWall(early) {
+		return late
+	}
+	return early
 }
 
-func matches(layout, text string) bool {
-	_, err := time.Parse(layout, text)
-	return err == nil
+// IsDate reports whether a text is a date without a time of day.
+func IsDate(text string) bool {
+	return slices.ContainsFunc(dates, func(layout string) bool {
+		_, err := time.Parse(layout, text)
+		return err == nil
+	})
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"testing"
 	"time"
+	_ "time/tzdata" // the host may lack the zones
 )
 
 var tokyo = time.FixedZone("Tokyo", 9*3600)
@@ -26,6 +27,30 @@ func TestEveryFormGivesItsMoment(t *testing.T) {
 			if got, err := Parse(text, tokyo); err != nil || got.UTC().Format(time.RFC3339Nano) != want {
 				t.Errorf("%s is %v (%v), want %s", text, got.UTC(), err, want)
 			}
+		}
+	}
+}
+
+func TestATimeAtAChangeOfTheClocksHasTheEarlierOffset(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ zone, text, want string }{
+		{"America/New_York", "2024-03-10T01:59", "2024-03-10T06:59"},
+		{"America/New_York", "2024-03-10T02:30", "2024-03-10T07:30"}, // skipped
+		{"America/New_York", "2024-03-10T03:00", "2024-03-10T07:00"},
+		{"America/New_York", "2024-11-03T01:30", "2024-11-03T05:30"}, // repeated
+		{"America/New_York", "2024-11-03T02:00", "2024-11-03T07:00"},
+		{"Europe/Berlin", "2024-03-31T02:30", "2024-03-31T01:30"},       // skipped
+		{"Europe/Berlin", "2024-10-27T02:30", "2024-10-27T00:30"},       // repeated
+		{"America/Santiago", "2024-09-08", "2024-09-08T04:00"},          // the day has no midnight
+		{"Australia/Lord_Howe", "2024-10-06T02:15", "2024-10-05T15:45"}, // half an hour is skipped
+		{"Pacific/Auckland", "2024-09-29T03:00", "2024-09-28T14:00"},
+	} {
+		zone, err := time.LoadLocation(c.zone)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, err := Parse(c.text, zone); err != nil || got.Format("2006-01-02T15:04") != c.want {
+			t.Errorf("%s in %s is %v (%v), want %s", c.text, c.zone, got, err, c.want)
 		}
 	}
 }
