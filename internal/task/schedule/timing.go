@@ -36,12 +36,34 @@ var (
 		"@monthly": "0 0 1 * *", "@yearly": "0 0 1 1 *", "@annually": "0 0 1 1 *",
 	}
 	fullNames = regexp.MustCompile(`(?i)(mon|tues|wednes|thurs|fri|satur|sun)day|january|february|march|april|june|july|august|(septem|octo|novem|decem)ber`)
+	// cycles has the fields that repeat after a fixed number of values, by their position in an expression.
+	cycles = map[int]struct{ first, all, step string }{0: {"0", "0-59", "/60"}, 1: {"0", "0-23", "/24"}, 3: {"1", "1-12", "/12"}}
 )
+
+// withoutWholeSteps replaces a step that spans its whole field, such as every 24 hours, with the only value that it
+// matches. The parser rejects such a step. It also rejects a longer one, which a crontab cannot express.
+func withoutWholeSteps(expression string) string {
+	fields := strings.Fields(expression)
+	for i, field := range fields {
+		cycle, isCyclic := cycles[i]
+		start, isWhole := strings.CutSuffix(field, cycle.step)
+		switch {
+		case !isCyclic || !isWhole || start == "":
+			continue
+		case start == "*" || start == cycle.all:
+			fields[i] = cycle.first
+		case !strings.ContainsAny(start, "*?,-/"):
+			fields[i] = start
+		}
+		expression = strings.Join(fields, " ")
+	}
+	return expression
+}
 
 // ParseTiming converts a caller's spellings to the stored ones.
 func ParseTiming(expression, at, timezone string, every int64) (Timing, error) {
 	short := fullNames.ReplaceAllStringFunc(expression, func(name string) string { return name[:3] })
-	t := Timing{Cron: cmp.Or(macros[strings.ToLower(expression)], short), Every: every}
+	t := Timing{Cron: cmp.Or(macros[strings.ToLower(expression)], withoutWholeSteps(short)), Every: every}
 	zone, err := loadZone(timezone)
 	if err != nil || zone == time.Local { // each gateway could have another local zone
 		return t, wireerr.InvalidField("timezone", "%.64q is not a name such as Europe/Berlin", timezone)

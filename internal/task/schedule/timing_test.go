@@ -38,3 +38,22 @@ func TestTimes(t *testing.T) {
 		}
 	}
 }
+
+// Release 1.0.0 cannot parse such a step, so the stored expression must not have it.
+func TestAStepThatSpansItsFieldMatchesOnce(t *testing.T) {
+	t.Parallel()
+	const rejected = ""
+	for expression, want := range map[string]string{
+		"0 */24 * * *": "0 0 * * *", "0 0-23/24 * * *": "0 0 * * *", "30 9/24 * * *": "30 9 * * *", "*/60 */24 1 */12 *": "0 0 1 1 *",
+		"*/24 */12 */12 * *": "*/24 */12 */12 * *", "0  9 * * *": "0  9 * * *",
+		"0 */48 * * *": rejected, "*/90 * * * *": rejected, "0 24/24 * * *": rejected, "0 0-99/24 * * *": rejected, "0 /24 * * *": rejected,
+	} {
+		timing, err := ParseTiming(expression, "", "", 0)
+		if err == nil {
+			_, err = timing.first(time.Now())
+		}
+		if (err != nil) != (want == rejected) || err == nil && timing.Cron != want {
+			t.Errorf("%q is stored as %q (%v), want %q", expression, timing.Cron, err, want)
+		}
+	}
+}
