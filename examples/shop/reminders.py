@@ -11,11 +11,12 @@ tools = FunctionToolset[aether.Call](id="reminders")
 
 
 def zone_of(call: aether.Call) -> ZoneInfo:
-    """The page sends its time zone with each message. Any other caller gets UTC."""
+    """The page sends its time zone with each message. Other calls, such as reminders, get UTC."""
+    name = json.loads(call.metadata.get("ai.body", "{}")).get("timezone", "UTC")
     try:
-        return ZoneInfo(json.loads(call.metadata["ai.body"])["timezone"])
+        return ZoneInfo(name)
     except (KeyError, OSError, TypeError, ValueError):
-        return ZoneInfo("UTC")
+        raise aether.Drop(f"The time zone {name!r} is unknown.") from None
 
 
 def clock(ctx: RunContext[aether.Call]) -> str:
@@ -33,7 +34,7 @@ async def set_reminder(
         name: Two or three words. A reminder replaces the one that has the same name.
         note: What you will need to know then.
         at: The local time in ISO 8601, for a single reminder.
-        cron: In place of `at`, five crontab fields. The repetition ends after 90 days.
+        cron: In place of `at`, five crontab fields.
     """
     zone = zone_of(ctx.deps)
     try:

@@ -66,6 +66,7 @@ async def test_installed_sdk_runs_a_call(world, sources, source, tmp_path):
         "grpcio",
         "protobuf",
         "pydantic",
+        "tzdata",
         "webencodings",
     ]
 
