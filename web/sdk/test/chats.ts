@@ -45,7 +45,7 @@ export class Chat extends AbstractChat<CallMessage> {
   async respond(approved: boolean): Promise<void> {
     const id = this.lastMessage?.parts.filter(isToolUIPart).find((p) => p.state === "approval-requested")?.approval?.id ?? assert.fail("no approval");
     await this.addToolApprovalResponse({ id, approved });
-    await this.#changed.until(() => this.lastMessage?.metadata?.status === "completed" || this.lastMessage?.metadata?.questionId !== Number(id));
+    await this.#changed.until(() => this.lastMessage?.metadata?.status === "completed" || this.lastMessage?.metadata?.questionId !== Number(id.split(":").at(-1)));
     while (this.status === "streaming") await new Promise(setImmediate);
   }
 

@@ -30,7 +30,8 @@ interface OpenTool extends ToolInvocation {
 const toolPart = ({ id, name, arguments: input }: ToolInvocation, state: object): ToolUIPart =>
   ({ type: `tool-${name}`, toolCallId: id, input, providerExecuted: true, ...state }) as ToolUIPart;
 
-const approvalOf = ({ id, text }: Question): { id: string; requestReason: string } => ({ id: String(id), requestReason: text });
+/** The AI SDK gives a response to the chat's first open approval with that id, so the id names the call as well as the question. */
+const approvalOf = (callId: string, { id, text }: Question): { id: string; requestReason: string } => ({ id: `${callId}:${id}`, requestReason: text });
 
 /**
  * Folds the valid events of a call, in their order, into chat messages. The stream and the history both use it. A reply begins
@@ -59,7 +60,7 @@ export class Fold {
     if (e.asked) {
       this.#ask(e.asked);
     } else if (e.kind === "input" && pending) {
-      const approval = { ...approvalOf(pending.asked), approved: textOf(e.mediaType, e.data) === "approve" };
+      const approval = { ...approvalOf(this.callId, pending.asked), approved: textOf(e.mediaType, e.data) === "approve" };
       pending.tool.approval = approval;
       if (!approval.approved) this.#show(pending.tool, { state: "output-denied", approval });
       if (!approval.approved && e.note) this.#beginAfterDenial(e.note);
@@ -88,7 +89,7 @@ export class Fold {
     const parts: Part[] = this.#last.parts.flatMap((part: Part): Part[] => {
       if (!isTool(part) || part.state !== "input-available") return [part];
       // The AI SDK sends an approval only when no other tool call of the message is unfinished.
-      if (pending) return part.toolCallId === pending.tool.id ? [toolPart(pending.tool, { state: "approval-requested", approval: approvalOf(pending.asked) })] : [];
+      if (pending) return part.toolCallId === pending.tool.id ? [toolPart(pending.tool, { state: "approval-requested", approval: approvalOf(this.callId, pending.asked) })] : [];
       if (status === "completed") return [this.#withoutResult(part)];
       return status === "failed" || status === "cancelled" ? [{ ...part, state: "output-error", errorText: `the call ended as ${status}` } as Part] : [part];
     });

@@ -8,6 +8,7 @@ import { NewCalls } from "./newcalls.js";
 import type { PageCalls } from "./pagecalls.js";
 import type { CallMessage, CallMetadata } from "./parts.js";
 import { metadataOf } from "./parts.js";
+import { hasUnsentResponse, isResumable, keepApprovalLast } from "./reminders.js";
 import type { StoredChats } from "./stored.js";
 
 /** The members of the AI SDK's `Chat` that `follow` uses. */
@@ -44,6 +45,7 @@ export class Follower {
   #dueAt: number = 0;
   /** The first poll finds out which calls are old, so a hidden page makes it too. */
   #hasPolled: boolean = false;
+  #respond: ((message: UIMessage) => Promise<unknown>) | undefined;
 
   constructor(private readonly chat: FollowedChat, private readonly stored: StoredChats, private readonly page: PageCalls, private readonly session: Session, { intervalMs = defaultIntervalMs }: FollowOptions) {
     if (!(typeof intervalMs === "number" && intervalMs >= 0)) throw invalid(`intervalMs must be 0 or a positive number, not ${intervalMs}`);
@@ -52,7 +54,9 @@ export class Follower {
     this.#newCalls = new NewCalls(chat.id, stored, page);
   }
 
-  start(): void {
+  /** `respond` sends the response to the approval in a message. */
+  start(respond: (message: UIMessage) => Promise<unknown>): void {
+    this.#respond = respond;
     const { signal } = this.#stopping;
     globalThis.document?.addEventListener("visibilitychange", (): void => this.#pollSoon(), { signal });
     const unsubscribe = this.session.on("state", (): void => {
@@ -109,6 +113,7 @@ export class Follower {
     this.#timer = undefined;
     this.page.addShown(this.chat.messages);
     for (const [callId, message] of this.#idle ? this.#openCalls() : []) {
+      if (hasUnsentResponse(message, this.chat.messages)) await this.#respond?.(message).catch((): undefined => undefined);
       await this.#catchUp(callId, message).catch((): undefined => undefined);
     }
     const isWatched: boolean = !(this.#hasPolled && globalThis.document?.hidden);
@@ -126,6 +131,7 @@ export class Follower {
     merged.accept();
     this.#hasPolled = true;
     if (merged.messages.length === before.length) return;
+    keepApprovalLast(merged.messages);
     const last: UIMessage | undefined = merged.messages.at(-1);
     // An answer may have changed in place meanwhile.
     chat.messages = merged.messages.map((m: UIMessage): UIMessage => chat.messages[before.indexOf(m)] ?? m);
@@ -137,7 +143,7 @@ export class Follower {
   #openCalls(): [string, UIMessage][] {
     const { messages } = this.chat;
     const lastByCall = new Map(messages.map((m: UIMessage): [string, UIMessage] => [metadataOf(m).callId ?? "", m]));
-    return [...lastByCall].filter(([, m]): boolean => metadataOf(m).status === "waiting_input" || (isWorking(metadataOf(m)) && m !== messages.at(-1)));
+    return [...lastByCall].filter(([, m]): boolean => metadataOf(m).status === "waiting_input" || (isWorking(metadataOf(m)) && !isResumable(m, messages)));
   }
 
   async #catchUp(callId: string, shown: UIMessage): Promise<void> {
@@ -152,8 +158,8 @@ export class Follower {
     const start: number = all.findIndex((m: CallMessage): boolean => m.id === shown.id);
     const [before, now] = [metadataOf(shown), metadataOf(all.at(-1))];
     if (start < 0 || (now.status === before.status && now.questionId === before.questionId)) return;
-    const isLast: boolean = position === chat.messages.length - 1;
+    const resumes: boolean = isResumable(shown, chat.messages);
     chat.messages = chat.messages.toSpliced(position, 1, ...all.slice(start));
-    if (isLast && isWorking(now)) await chat.resumeStream();
+    if (resumes && isWorking(now)) await chat.resumeStream();
   }
 }

@@ -23,6 +23,7 @@ import { Follower } from "./follow.js";
 import { PageCalls } from "./pagecalls.js";
 import type { CallMessage } from "./parts.js";
 import { metadataOf, repliesOf, requestedCall, scheduleOf } from "./parts.js";
+import { keepApprovalLast } from "./reminders.js";
 import { StoredChats } from "./stored.js";
 
 /** The options of {@link AetherChatTransport}. Those of `session.call` apply to each call. */
@@ -113,7 +114,7 @@ function openQuestion({ task, messages }: CallRecord): Question | undefined {
  * | has failed | the agent's `reason`; the chat's own status is `error` |
  *
  * The answer to a reminder, which the agent has set with `call.schedule`, has the schedule's name as `metadata.schedule`. The
- * chat does not show its request.
+ * chat does not show its request. It stands before the turn of an approval that is still open.
  *
  * If the user types a message at an open approval, an agent with a framework adapter gets the text as the reason for the
  * denial. Any other agent gets the text as a new call, unless its question's data contains `reads_note: true`.
@@ -172,6 +173,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     const { calls, nextPageToken } = await this.#stored.page(chatId, limit, others, cursor);
     const messages: History = [];
     for (const call of calls) messages.unshift(...(await this.#stored.messagesOf(call)));
+    keepApprovalLast(messages);
     if (nextPageToken !== "") messages.cursor = nextPageToken;
     this.#page.addShown(messages);
     return messages;
@@ -184,12 +186,12 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
    * every ten seconds while the page is visible, and at once when the page becomes visible or the session reconnects.
    *
    * It also continues an answer when an approver, another window, a timeout or a cancellation closes its question. For that, it asks
-   * the gateway once a second while a question is open.
+   * the gateway once a second while a question is open. If two approvals are open, it sends the response to the earlier one, which the AI SDK does not.
    */
   follow(chat: FollowedChat, options: FollowOptions = {}): () => void {
     known.check(options, { intervalMs: 0 });
     const follower: Follower = new Follower(chat, this.#stored, this.#page, this.options.session, options);
-    follower.start();
+    follower.start((message: UIMessage): Promise<Turn> => this.approve(chat.id, message as M));
     this.#followers.add(follower);
     return (): void => {
       this.#followers.delete(follower);
@@ -204,7 +206,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     const call: CallRecord | undefined = await this.#stored.find(chatId, callId);
     if (!call) throw invalid("the call of this approval is not among the chat's last calls");
     const answer: Answer = await this.#stored.attach(call);
-    const question: number = Number(approval.id);
+    const question: number = Number(approval.id.split(":").at(-1));
     const open: Question | undefined = openQuestion(call);
     let noted: boolean = false;
     if (!approval.approved && approval.reason && open?.id === question && readsNote(open)) {
@@ -279,7 +281,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
 
   /**
    * Updates an earlier message of the chat in place, because a stream can change only its own message. A closed approval
-   * would otherwise keep its buttons, and take the response to a later one with the same id.
+   * would otherwise keep its buttons.
    */
   private async refresh(chatId: string, shown: M): Promise<void> {
     const call: CallRecord | undefined = await this.#stored.find(chatId, metadataOf(shown).callId);
