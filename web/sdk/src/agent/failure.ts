@@ -3,13 +3,16 @@ import { reasonOf } from "../errors.js";
 import { WaitReason } from "../gen/aether/v1/task_pb.js";
 import type { Engine } from "../journal/engine.js";
 import { Operation } from "../journal/operation.js";
+import { modelWait } from "../journal/waits.js";
 import { drop, retryAfter } from "../messages/retry.js";
 import { isOutage, isRefusal, retryAfterOf } from "./modelerrors.js";
 
 const maxOutageMs: number = 3_600_000;
+/** The metadata key of a call that a schedule has made. */
+const scheduleKey: string = "aether.schedule";
 const notice: string = "The model is unavailable. The call waits, and will then continue.";
 
-/** Throws the handler's error, or releases the call if an outage would otherwise hold it. */
+/** Throws the handler's error, or releases the call if an outage would otherwise hold or lose it. */
 export async function failOrWait(engine: Engine, request: number, error: unknown): Promise<never> {
   const { run: { mode, assignment }, state, waits } = engine;
   const holds: boolean = Boolean(mode.holdsErrors) && (waits.anyEnded || state.followsApproval);
@@ -21,7 +24,9 @@ export async function failOrWait(engine: Engine, request: number, error: unknown
   }
   if (!isOutage(error)) throw error;
   if (attemptsRemain) throw retryAfter(error, retryAfterOf(error));
-  if (holds) await backOff(engine, `model:${assignment.attempt}.${request}:`, error);
+  // A caller who can ask again gets the error instead.
+  const isUnattended: boolean = assignment.call?.trigger !== undefined || scheduleKey in assignment.metadata;
+  if (holds || isUnattended) await backOff(engine, `${modelWait}${assignment.attempt}.${request}:`, error);
   throw error;
 }
 

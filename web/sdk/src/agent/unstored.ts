@@ -10,6 +10,8 @@ import { readRequest } from "./request.js";
 
 /** The metadata key of a call that has no conversation, and brings its earlier messages. */
 const givenHistory: string = "aether.history";
+/** The metadata key of a call whose request is the agent's note to itself. */
+const reminderName: string = "aether.schedule.name";
 const pageCalls: number = 4;
 const searchedPages: number = 5;
 /** The bytes of the files of all stopped requests. The model learns only the names of further ones. */
@@ -56,6 +58,8 @@ export async function unstoredMessages(call: Call, memory: Memory, { mapsInput, 
   for await (const record of earlierCalls(call)) {
     const { taskId, status } = record.task;
     collecting &&= !stored.has(taskId) && isUnanswered(record);
+    // If the model read the note of a cancelled reminder, it would deliver the reminder after all.
+    if (collecting && status === TaskStatus.CANCELLED && reminderName in record.task.metadata) continue;
     if (collecting) {
       const request = record.messages[0] as ChatMessage;
       messages.unshift({ role: "user", content: await contentOf(request, room) });

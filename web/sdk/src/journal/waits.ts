@@ -19,6 +19,8 @@ import { isTimer, Kind, newEntry, newResult, typeOf } from "./order.js";
 import type { Work } from "./work.js";
 
 export const maxWaitMs: number = 365 * 86_400_000;
+/** Begins the key of each wait of an adapter for its unavailable model. */
+export const modelWait: string = "model:";
 /** How long other branches may start new work while a question waits to be shown. */
 const patienceMs: number = 5000;
 /** How long a call then waits at the question, before those branches go on. */
@@ -95,9 +97,9 @@ export class Waits {
     for (const wait of waits) this.#ended.set(wait.key, [...(this.#ended.get(wait.key) ?? []), wait]);
   }
 
-  /** Whether a call without an order has waited in an earlier turn. */
+  /** Whether a call without an order has waited in an earlier turn, other than for its model. */
   get anyEnded(): boolean {
-    return this.#ended.size > 0;
+    return this.endedKeys.some((key: string): boolean => !key.startsWith(modelWait));
   }
 
   get endedKeys(): string[] {

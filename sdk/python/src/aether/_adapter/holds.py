@@ -1,4 +1,4 @@
-"""Holds the call of a strict adapter, where any other adapter would fail it."""
+"""Keeps a call whose agent has raised: it waits for its model, or a strict adapter holds it."""
 
 from .._base import checks as check
 from .._messages.failure import leaves
@@ -27,6 +27,15 @@ class Misfit(Drop):
     """This code cannot continue the call, although the code that began it could."""
 
 
+async def answer_or_wait(handler: CallHandler, call: Call) -> object:
+    try:
+        return await handler(call)
+    except Exception as error:
+        if not _is_outcome(error):
+            await outages.release(call, error)
+        raise
+
+
 async def answer_or_hold(handler: CallHandler, call: Call) -> object:
     host.require_resumable(call, "an agent")
     try:
@@ -34,15 +43,17 @@ async def answer_or_hold(handler: CallHandler, call: Call) -> object:
     except Exception as error:
         if misfits := [leaf for leaf in leaves(error) if isinstance(leaf, Misfit)]:
             raise HoldCall(str(misfits[0])) from None
-        is_outcome = any(
-            isinstance(leaf, _OUTCOMES) or type(leaf).__name__ in _LIMITS
-            for leaf in _with_causes(error)
-        )
-        if is_outcome or not outages.would_hold(call):
+        if _is_outcome(error) or not outages.would_hold(call):
             raise
-        await outages.release(call, error)
         # The node or tool may have had its effect, so no restart may run it again.
         raise HoldCall(f"the agent raises {check.describe(error)}", until_retry=True) from error
+
+
+def _is_outcome(error: Exception) -> bool:
+    return any(
+        isinstance(leaf, _OUTCOMES) or type(leaf).__name__ in _LIMITS
+        for leaf in _with_causes(error)
+    )
 
 
 def _with_causes(error: Exception) -> list[BaseException | None]:

@@ -26,6 +26,9 @@ from .._worker.call import Call
 
 Relay = Callable[[pb.StoredEvent], Awaitable[None]]
 
+MODEL_WAIT = "model:"
+"""Begins the key of each wait for an unavailable model."""
+
 # The worker
 
 
@@ -72,7 +75,8 @@ def attempts_remain(call: Call) -> bool:
 
 def has_waited(call: Call) -> bool:
     """Whether an earlier turn has ended at a question or a sleep, or a tool was approved."""
-    return bool(_run_of(call).waits.ended) or APPROVED in _run_of(call).log.steps
+    has_paused = any(not key.startswith(MODEL_WAIT) for key in ended_waits(call))
+    return has_paused or APPROVED in _run_of(call).log.steps
 
 
 def keep_worker(call: Call, until: asyncio.Future[Any]) -> None:

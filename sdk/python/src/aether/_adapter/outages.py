@@ -1,4 +1,4 @@
-"""Waits for a model that is unavailable, where its error would hold the call.
+"""Waits for a model that is unavailable, where its error would hold or lose the call.
 
 The backoff grows from a second to a minute, and honours `Retry-After`.
 
@@ -27,6 +27,8 @@ log = logging.getLogger("aether")
 
 _MAX_RELEASED, _MAX_WITH_WORKER, _MAX_BACKOFF = 3600, 300, 60
 _WAITING = "The model is unavailable. The call waits, and will then continue."
+_SCHEDULE = "aether.schedule"
+"""The metadata key of a call that a schedule has made."""
 _REQUEST = "_aether_request"
 """The attribute by which a model's error differs from the same error of a tool."""
 
@@ -50,6 +52,12 @@ def would_hold(call: Call) -> bool:
     return host.holds_errors(call) and host.has_waited(call) and not host.attempts_remain(call)
 
 
+def waits_out(call: Call) -> bool:
+    """Whether a call waits for its model. A caller who can ask again gets the error instead."""
+    is_unattended = call.trigger is not None or _SCHEDULE in call.metadata
+    return would_hold(call) or (is_unattended and not host.attempts_remain(call))
+
+
 def mark(error: Exception, request: object) -> None:
     """Allows a release if the error ends the agent. `request` must be the same in each turn."""
     for cause in causes(error):
@@ -62,7 +70,7 @@ def own_step(call: Call, request: object) -> Iterator[None]:
     try:
         yield
     except Exception as error:
-        if not (would_hold(call) and is_outage(error)):
+        if not (waits_out(call) and is_outage(error)):
             raise
         mark(error, request)
         raise Unstored(0) from error
@@ -72,7 +80,7 @@ async def release(call: Call, error: Exception) -> None:
     """Ends the turn until the next try of a marked request. Returns if there will be none."""
     if request := next(filter(None, (getattr(c, _REQUEST, None) for c in causes(error))), None):
         # The key of each wait has its time, so later turns know when the outage began.
-        prefix = f"model:{digest(call.attempt, request)}:"
+        prefix = f"{host.MODEL_WAIT}{digest(call.attempt, request)}:"
         now = host.clock_of(call).now_ms()
         times = (key[len(prefix) :] for key in host.ended_waits(call) if key.startswith(prefix))
         if delay := next_delay(call, error, min(map(int, times), default=now), _MAX_RELEASED):

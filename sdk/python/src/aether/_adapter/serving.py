@@ -18,7 +18,7 @@ from .._worker.call import Call
 from .._worker.turn import CallHandler
 from ..errors import InvalidArgument
 from . import host
-from .holds import answer_or_hold
+from .holds import answer_or_hold, answer_or_wait
 from .outages import honour_retry_after
 from .refusals import report_refusal
 from .segments import Cache
@@ -93,7 +93,7 @@ class Service:
         if approvers is not CALLER and not callable(approvers):
             build_question("?", None, None, approvers, None)  # Checks them.
         passed: Any = {"strict": False} | {k: v for k, v in options.items() if k in _PASSED}
-        handler = self.handler
+        handler: CallHandler = functools.partial(answer_or_wait, self.handler)
         if passed["strict"]:
             handler, passed["on_error"] = functools.partial(answer_or_hold, handler), "hold"
         handler = functools.partial(honour_retry_after, handler)

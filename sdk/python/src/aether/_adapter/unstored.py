@@ -28,6 +28,8 @@ from .serving import resolve
 
 _GIVEN_HISTORY = "aether.history"
 """The metadata key of a call that has no conversation, and brings its earlier messages."""
+_REMINDER = "aether.schedule.name"
+"""The metadata key of a call whose request is the agent's note to itself."""
 _PAGE, _SEARCHED_CALLS = 4, 20
 _MAX_ATTACHED = 4 << 20
 """The bytes of the files of all stopped requests. The model learns only the names of others."""
@@ -130,7 +132,8 @@ async def _find_stopped(records: Records) -> tuple[CallRecord | None, list[ChatM
         async for record in calls:
             collecting = collecting and record.task.id not in stored and _is_unanswered(record)
             if collecting:
-                requests.insert(0, record.messages[0])
+                if not _is_cancelled_reminder(record):
+                    requests.insert(0, record.messages[0])
             elif record.task.id == unfinished and record.task.status == "cancelled":
                 cut = record
             if not collecting and (not unfinished or record.task.id <= unfinished):
@@ -157,6 +160,11 @@ def _is_unanswered(record: CallRecord) -> bool:
     task = record.task
     stopped = task.status == "cancelled" or (task.status == "failed" and task.started is None)
     return stopped and len(record.messages) == 1
+
+
+def _is_cancelled_reminder(record: CallRecord) -> bool:
+    """If the model read such a note, it would deliver the reminder after all."""
+    return record.task.status == "cancelled" and _REMINDER in record.task.metadata
 
 
 async def _read(request: ChatMessage, room: int) -> list[str | Attachment]:

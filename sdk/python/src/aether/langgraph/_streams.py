@@ -116,7 +116,7 @@ class _Request:
         return self.reporter.shortener.retries(error, self._messages, may_retry=may_retry)
 
     def wait(self, error: Exception) -> Future[bool]:
-        if not (outages.would_hold(self.reporter.call) and is_outage(error)):
+        if not (outages.waits_out(self.reporter.call) and is_outage(error)):
             raise error
         waiting = self.reporter.wait_for_model(self._run_id, error)
         return asyncio.run_coroutine_threadsafe(waiting, self.reporter.loop)
