@@ -15,11 +15,11 @@ import (
 
 // ScheduleOptions are the options of [Call.Schedule]. Set either At or Cron.
 type ScheduleOptions struct {
-	// At is the time of a single call, within the next 90 days.
+	// At is the time of a single call, within the next year.
 	At time.Time
-	// Cron has the five fields of a crontab. The calls end after 90 days.
+	// Cron has the five fields of a crontab. The calls end when the person has made no call herself for 90 days.
 	Cron string
-	// Timezone is the IANA zone of Cron, such as Europe/Berlin. The default is UTC.
+	// Timezone is the IANA zone of Cron, such as Europe/Berlin. Cron requires it.
 	Timezone string
 	// Name makes the schedule replace the one with the same name. By default it gets a new name.
 	Name string
@@ -43,8 +43,9 @@ type Schedule struct {
 //
 // It works inside a step, and a repeat after a crash changes nothing. Outside a step of a resumable handler, it is a step.
 //
-// CodeInvalidArgument: the time has passed or is too far ahead. CodePermissionDenied: no user or end user has made this
-// call in a conversation, or a schedule has made it. CodeQuotaExceeded: the person or the workspace has too many schedules.
+// CodeInvalidArgument: the time has passed or is too far ahead, or Cron has no Timezone. CodePermissionDenied: no user or
+// end user has made this call in a conversation, or a schedule has made it. CodeQuotaExceeded: the person or the workspace
+// has too many schedules.
 func (call *Call) Schedule(ctx context.Context, text string, o ScheduleOptions) (Schedule, error) {
 	request := &aetherv1.ScheduleOperation{Op: aetherv1.ScheduleOperation_OP_TYPE_PUT, Name: o.Name, Text: text, Cron: o.Cron, Timezone: o.Timezone}
 	if !o.At.IsZero() {
@@ -63,8 +64,9 @@ func (call *Call) Schedules(ctx context.Context) ([]Schedule, error) {
 	return call.operateSchedules(ctx, "schedules", &aetherv1.ScheduleOperation{Op: aetherv1.ScheduleOperation_OP_TYPE_LIST})
 }
 
-// Unschedule removes one of [Call.Schedules], and reports whether there was one. If the worker dies just after the
-// removal, the repeat reports false. Outside a step of a resumable handler, it is a step.
+// Unschedule removes one of [Call.Schedules], and cancels a call of that schedule that is due but has not started. It
+// reports whether there was either. If the worker dies just after the removal, the repeat reports false. Outside a step
+// of a resumable handler, it is a step.
 func (call *Call) Unschedule(ctx context.Context, name string) (bool, error) {
 	removed, err := call.operateSchedules(ctx, "unschedule", &aetherv1.ScheduleOperation{Op: aetherv1.ScheduleOperation_OP_TYPE_DELETE, Name: name})
 	return len(removed) > 0, err

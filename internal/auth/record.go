@@ -53,6 +53,17 @@ func (c *Credential) RecordForCall(workspace, specifier string, roles []string) 
 	return encoded
 }
 
+// RenewRoles returns a [Credential.Record] with the roles that renew makes of its stored ones. The record still names the
+// same credential, so a revocation of that finds it. An API key has roles of its own, which stay.
+func RenewRoles(encoded json.RawMessage, renew func(stored []string) []string) (json.RawMessage, error) {
+	var r record
+	if err := json.Unmarshal(encoded, &r); err != nil || r.Type == TypeAPIKey {
+		return encoded, err
+	}
+	r.Roles = renew(r.Roles)
+	return json.Marshal(r)
+}
+
 // FromRecord returns the credential of a [Credential.Record]. It verifies nothing, so the record must come
 // from the gateway's own store. The result is never withdrawn, because providers rotate their keys.
 func (v *Verifier) FromRecord(encoded json.RawMessage) (*Credential, error) {

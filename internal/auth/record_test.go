@@ -38,3 +38,18 @@ func TestTheRecordOfACallLeavesTheCredentialAsItIs(t *testing.T) {
 		t.Errorf("an anonymous caller has the record %s", record)
 	}
 }
+
+func TestRenewedRolesLeaveTheCredentialAndAnAPIKeyAsTheyAre(t *testing.T) {
+	t.Parallel()
+	v := &Verifier{}
+	for kind, want := range map[Type]string{TypeToken: "staff", TypeAPIKey: "hr"} {
+		record := v.credential(&Claims{ID: "first", Kind: KindUser, User: "ann", Workspaces: []string{"demo"}}, kind).RecordForCall("demo", "", []string{"hr"})
+		renewed, err := RenewRoles(record, func([]string) []string { return []string{"staff"} })
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c, err := v.FromRecord(renewed); err != nil || c.ID != "first" || len(c.Roles) != 1 || c.Roles[0] != want {
+			t.Errorf("the record is %s, want the role %s: %v", renewed, want, err)
+		}
+	}
+}

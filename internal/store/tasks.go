@@ -302,6 +302,8 @@ type TaskFilter struct {
 	RootIDs []string `json:",omitempty"`
 	// OfTriggers matches the calls that a trigger has made, and their descendants. It has no index.
 	OfTriggers bool `json:",omitempty"`
+	// NotScheduled omits the calls that a schedule has made, by the form of their idempotency keys. It has no index.
+	NotScheduled bool `json:",omitempty"`
 	// Held matches the calls that are [Task.Held].
 	Held bool `json:",omitempty"`
 	// ShowsHold matches, among open calls, those for which [Task.ShowsHold] is true.

@@ -82,7 +82,7 @@ func schedulesSurviveCrashes(w *world) {
 
 func refusedSchedules(w *world) {
 	caller, worker := w.connect(w.user("ann", "tab")), w.strictScripts(w.driver, w.agent("a"))
-	past, far := remind("", "past", time.Now().Add(-time.Hour)), remind("", "far", time.Now().AddDate(0, 0, 91))
+	past, far := remind("", "past", time.Now().Add(-time.Hour)), remind("", "far", time.Now().AddDate(1, 0, 2))
 	call := caller.chat(worker.address, past, far, step("tool", past), unschedule(""), Frame{Op: "ask", Text: "Go on?"}, listSchedules)
 	caller.question(call, "Go on?")
 	caller.do("answer", reply(call, 0, "ok"))
@@ -91,6 +91,8 @@ func refusedSchedules(w *world) {
 	caller.want("read", caller.start(worker.address, listSchedules), Frame{Text: "ERR_PERMISSION_DENIED"})
 
 	cron := Frame{Op: "schedule", Text: "news", Kind: "0 9 * * FRI", Subject: "Europe/Berlin"}
+	withoutZone := Frame{Op: "schedule", Text: "news", Kind: cron.Kind}
+	caller.want("read", caller.chat(worker.address, withoutZone), Frame{Text: invalid})
 	if got := caller.do("read", caller.chat(worker.address, cron)).Text; !strings.HasSuffix(got, "00000 0 9 * * FRI Europe/Berlin chat)") {
 		w.Errorf("the schedule is %s", got)
 	}

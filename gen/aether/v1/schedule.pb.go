@@ -30,7 +30,8 @@ const (
 	ScheduleOperation_OP_TYPE_UNSPECIFIED ScheduleOperation_OpType = 0
 	// Creates a schedule, or replaces the one with the same name. A call that a schedule has made is denied.
 	ScheduleOperation_OP_TYPE_PUT ScheduleOperation_OpType = 1
-	// Deletes a pending schedule.
+	// Deletes a pending schedule, and cancels its calls that have not started. If only such a call was left, the
+	// schedule in the response has only its name and its conversation.
 	ScheduleOperation_OP_TYPE_DELETE ScheduleOperation_OpType = 2
 	// Lists the pending schedules of all of the person's conversations, the earliest first.
 	ScheduleOperation_OP_TYPE_LIST ScheduleOperation_OpType = 3
@@ -95,7 +96,7 @@ type ScheduleOperation struct {
 	// A time in ISO 8601. Set either at or cron.
 	At   string `protobuf:"bytes,7,opt,name=at,proto3" json:"at,omitempty"`
 	Cron string `protobuf:"bytes,8,opt,name=cron,proto3" json:"cron,omitempty"`
-	// The IANA zone of cron (default UTC), or of an at without an offset.
+	// An IANA zone. It is required with cron, and with an at that has no offset.
 	Timezone string `protobuf:"bytes,9,opt,name=timezone,proto3" json:"timezone,omitempty"`
 	// Identifies the request within its call. A PUT changes nothing if the schedule was set with the same key and text.
 	Key           string `protobuf:"bytes,10,opt,name=key,proto3" json:"key,omitempty"`

@@ -50,7 +50,7 @@ func TestABadScheduleNamesItsField(t *testing.T) {
 		`"every":60,"timezone":"UTC"`:           "timezone",
 		`"every":60.5`:                          "every",
 		`"every":59`:                            "every",
-		`"every":9000000`:                       "every",
+		`"every":31536001`:                      "every",
 		`"at":"tomorrow"`:                       "at",
 		`"at":"1970-01-01T00:00:00Z"`:           "at",
 		`"at":"2999-01-01T00:00:00Z"`:           "at",

@@ -16,6 +16,7 @@ var callQueueTests = []test{
 	{"IdleCalls", idleCalls},
 	{"TasksOfCustomers", tasksOfCustomers},
 	{"CallsOfTriggers", callsOfTriggers},
+	{"CallsThatNoScheduleHasMade", callsThatNoScheduleHasMade},
 	{"KnownWorker", knownWorker},
 }
 
@@ -112,6 +113,15 @@ func callsOfTriggers(t *testing.T, b *fixture) {
 	b.createTask(root, child, queuedCall(2, "other", "a"))
 	f := store.TaskFilter{Workspaces: []string{"w"}, States: []store.TaskState{store.TaskQueued, store.TaskRunning}, OfTriggers: true}
 	if n, err := b.s.CountTasks(t.Context(), f, 10); n != 2 || err != nil {
+		t.Errorf("%d calls, %v", n, err)
+	}
+}
+
+func callsThatNoScheduleHasMade(t *testing.T, b *fixture) {
+	fired, similar := queuedCall(0, "fired", "a"), queuedCall(1, "similar", "a")
+	fired.IdempotencyKey, similar.IdempotencyKey = "schedule:01a22a5c-9c41-7b07-8f3e-52d6c1e07a94:7", "schedule:daily:7"
+	b.createTask(fired, similar, queuedCall(2, "other", "a"))
+	if n, err := b.s.CountTasks(t.Context(), store.TaskFilter{Workspaces: []string{"w"}, NotScheduled: true}, 10); n != 2 || err != nil {
 		t.Errorf("%d calls, %v", n, err)
 	}
 }

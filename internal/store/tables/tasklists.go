@@ -235,6 +235,9 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	if f.OfTriggers {
 		q.where = append(q.where, "(select origin.spec from tasks origin where origin.id = tasks.tree_id) like '%"+store.TriggerMark+"%'")
 	}
+	if f.NotScheduled {
+		q.where = append(q.where, "idempotency_key not like 'schedule:________-____-____-____-____________:%'")
+	}
 	if f.Held {
 		q.where = append(q.where, isOnHold)
 	}

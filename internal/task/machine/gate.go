@@ -300,12 +300,13 @@ func (calls thread) admit() {
 
 // mustWait reports whether call i waits for a call that occupies the thread, or for an earlier one
 // that is queued. Ancestors and descendants do not wait for each other. A schedule's new call also waits
-// for an earlier call that has a question for the schedule's owner; see [thread.supersede].
+// for an earlier call that has a question for the schedule's owner; see [thread.supersede]. The call of a schedule that
+// an agent has set passes that question, because a reminder must come on time.
 func (calls thread) mustWait(i int) bool {
 	v := calls[i]
 	for k, other := range calls {
 		switch {
-		case k < i && v.awaitsReplyTo(other):
+		case k < i && v.awaitsReplyTo(other) && !SetByAgent(v.call):
 			return true
 		case k == i, !other.contends(), v.descendsFrom(other), other.descendsFrom(v):
 		case other.occupies(), k < i && !calls.waitsForAncestor(other, v):

@@ -26,7 +26,7 @@ func (in UnreadableState) apply(c *Change) error {
 
 // supersede cancels the calls that wait at a question, if the caller sends the new call next in place of a reply.
 // The call of a schedule cancels nothing, because its owner has not chosen its moment and may still want to reply.
-// It finds the conversation busy instead; see [thread.mustWait].
+// It waits or passes instead; see [thread.mustWait].
 func (calls thread) supersede(next *store.Task) {
 	for _, v := range calls {
 		if asksSenderOf(v.call, next) && !Scheduled(next) {

@@ -46,6 +46,18 @@ func TestMessageInPlaceOfAReplyCancelsTheQuestionOfACallThatKeepsState(t *testin
 	}.check(t)
 }
 
+func TestReminderPassesAnOpenQuestion(t *testing.T) {
+	t.Parallel()
+	reminder := func(earlier store.Task) store.ThreadView {
+		return threadOf(arrivingCall(store.GateQueue, agentsReminder), earlier)
+	}
+	arrangeCases{
+		"a new reminder":    {reminder(askingWithState()), "new:admitted"},
+		"a stored one":      {threadOf(nil, askingWithState(), chatCall("b", store.GateQueue, agentsReminder)), "b:admitted"},
+		"an exclusive call": {reminder(chatCall("a", store.GateAdmitted, keepingState, atAQuestion, exclusiveCall)), "new:queue"},
+	}.check(t)
+}
+
 func TestCallOfAScheduleWaitsForItsOwnersReply(t *testing.T) {
 	t.Parallel()
 	scheduled := func(gate store.Gate) store.ThreadView {

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -83,23 +82,6 @@ func (s *Service) pending(ctx context.Context, call *store.Task, f store.Schedul
 	return found, err
 }
 
-// deleteForAgent leaves a schedule that has fired, because the step that has set it may still be repeated.
-func (s *Service) deleteForAgent(ctx context.Context, worker *access.Caller, call *store.Task, name string) ([]*Schedule, error) {
-	f, err := named(call, name)
-	if err != nil {
-		return nil, err
-	}
-	found, err := s.pending(ctx, call, f)
-	if err != nil || len(found) == 0 {
-		return nil, err
-	}
-	_, err = s.o.Store.DeleteSchedules(ctx, f)
-	if err == nil {
-		s.o.Audit.Record(audit.Event{Kind: audit.Task, Actor: worker.Identity, Action: "delete schedule", Target: f.Name, Outcome: audit.OK})
-	}
-	return found, err
-}
-
 // putForAgent stores a schedule as if the call's owner had defined it with the credential of that call.
 func (s *Service) putForAgent(ctx context.Context, call *store.Task, r *aetherv1.ScheduleOperation) (*Schedule, error) {
 	switch {
@@ -141,6 +123,9 @@ func (s *Service) putForAgent(ctx context.Context, call *store.Task, r *aetherv1
 func (s *Service) timingOf(r *aetherv1.ScheduleOperation) (Timing, error) {
 	if (r.GetAt() == "") == (r.GetCron() == "") {
 		return Timing{}, wireerr.InvalidField("at", "set either at, such as 2030-01-31T09:00:00+01:00, or cron, such as 0 9 * * FRI")
+	}
+	if r.GetCron() != "" && r.GetTimezone() == "" {
+		return Timing{}, wireerr.InvalidField("timezone", "cron has no offset from UTC; set the user's zone, such as Europe/Berlin, or UTC")
 	}
 	timing, err := ParseTiming(r.GetCron(), r.GetAt(), r.GetTimezone(), 0)
 	if err == nil {

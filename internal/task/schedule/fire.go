@@ -28,6 +28,9 @@ const (
 	checkPage = 256
 	// retryAfter is the delay after a call that a limit or an outage has prevented.
 	retryAfter = 15 * time.Second
+	// ignoredAfter is how long the question of a reminder delays the next call of the same schedule. It bounds the
+	// open questions that a frequent schedule can leave.
+	ignoredAfter = 30 * time.Minute
 )
 
 // Jobs returns the periodic work.
@@ -86,23 +89,25 @@ func (s *Service) PauseDenied(ctx context.Context) error {
 	}
 }
 
-// visit deletes, checks or fires a schedule, and stores the result.
+// visit renews a schedule, then deletes, checks or fires it, and stores the result.
 func (s *Service) visit(ctx context.Context, seen *Schedule, now time.Time) error {
-	if seen.expiredAt(now) {
-		_, err := s.o.Store.DeleteSchedules(ctx, store.ScheduleFilter{ID: seen.ID, Version: seen.Version})
+	if err := s.renew(ctx, seen, now); err != nil {
 		return err
 	}
-	var callID string
-	caller, rejected := s.o.Admit(seen)
-	if rejected == nil && !seen.Next.After(now) {
-		callID, rejected = s.fire(ctx, seen, caller, strconv.FormatInt(seen.Next.UnixMilli(), 10))
+	if seen.expiredAt(now) {
+		return s.expire(ctx, seen)
 	}
+	callID, rejected := s.fireIfDue(ctx, seen, now)
 	if rejected != nil {
 		s.o.Refusals.Add(rejected.Code)
 	}
 	stored, err := s.change(ctx, store.ScheduleFilter{ID: seen.ID}, func(x *Schedule) error {
 		switch {
+		case x.ID == "" && callID != "" && seen.setBy() != "": // the deletion may have looked for this call too early
+			_, err := s.cancelUnstarted(ctx, callID)
+			return cmp.Or(err, errUnchanged)
 		case x.Revision == seen.Revision:
+			x.Expires, x.Searched, x.Credential = seen.Expires, seen.Searched, seen.Credential
 			x.record(callID, rejected, now)
 		case x.ID != "" && callID > x.LastCall: // the owner has changed it meanwhile, and the next time must still wait for this call
 			x.LastCall = callID
@@ -120,6 +125,18 @@ func (s *Service) visit(ctx context.Context, seen *Schedule, now time.Time) erro
 		})
 	}
 	return err
+}
+
+// fireIfDue checks the credential of a schedule that is not paused, and returns its call if its next time has come.
+func (s *Service) fireIfDue(ctx context.Context, x *Schedule, now time.Time) (callID string, rejected *wireerr.Error) {
+	if x.Paused != "" {
+		return "", nil
+	}
+	caller, rejected := s.o.Admit(x)
+	if rejected != nil || x.Next.After(now) {
+		return "", rejected
+	}
+	return s.fire(ctx, x, caller, strconv.FormatInt(x.Next.UnixMilli(), 10))
 }
 
 // Run makes the call of a caller's schedule now. Requests with the same key, and concurrent ones without, make one call.
@@ -152,7 +169,8 @@ func (s *Service) fire(ctx context.Context, x *Schedule, caller *access.Caller, 
 	if err != nil {
 		return "", wireerr.New(wireerr.Unavailable, "its last call cannot be read").Because(err)
 	}
-	if found && !last.State.Over() {
+	isIgnored := machine.SetByAgent(&last) && last.Phase() == store.PhaseAsking && s.now().Sub(last.ChangedAt) >= ignoredAfter
+	if found && !last.State.Over() && !isIgnored {
 		return "", wireerr.New(wireerr.ConversationBusy, "its last call has not ended")
 	}
 	request, err := x.Call()

@@ -96,13 +96,14 @@ func (x *Schedule) setTimes(d Definition, isPerson bool, now time.Time) (err err
 	switch {
 	case x.Next.IsZero():
 	case isPerson:
-		x.Expires = now.Add(personalLifetime)
+		x.Searched = now
+		x.keepAfter(now)
 	default:
 		x.Expires = time.Time{}
 	}
 	if x.expiredAt(x.Next) && !d.Paused {
-		return wireerr.InvalidField(d.Timing.field(), "the schedule of a user or an end user expires after %d days, which is before its next time; write a time before %s",
-			personalLifetime/(24*time.Hour), x.Expires.Format(time.RFC3339))
+		return wireerr.InvalidField(d.Timing.field(), "the schedule of a user or an end user must fire within a year; write a time before %s",
+			horizon(now).Format(time.RFC3339))
 	}
 	x.Paused = ""
 	if d.Paused {

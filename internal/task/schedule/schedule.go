@@ -2,7 +2,8 @@
 //
 // A firing is an ordinary call whose idempotency key names the schedule and the time. A gateway makes the call
 // first, and then stores the next time, so neither a crash nor a second gateway loses or repeats one (fire.go).
-// A handler can set a schedule in the name of the person whom it is answering (byagent.go).
+// A handler can set a schedule in the name of the person whom it is answering (byagent.go). A person's schedule lasts
+// for as long as she makes calls herself (lifetime.go).
 package schedule
 
 import (
@@ -17,8 +18,6 @@ import (
 )
 
 const (
-	// personalLifetime is how long the schedule of a user or an end user lasts after its last definition.
-	personalLifetime = 90 * 24 * time.Hour
 	// keepFinished is how long a schedule stays readable after its only time.
 	keepFinished = 7 * 24 * time.Hour
 	// keepFinishedOfAgent replaces it if an agent has set the schedule. That counts against the limits, and only a
@@ -48,6 +47,8 @@ type Schedule struct {
 	// Next is its next time, and Expires is when the gateway deletes it. Either may be zero.
 	Next    time.Time `json:"next,omitzero"`
 	Expires time.Time `json:"expires,omitzero"`
+	// Searched is the time up to which [Service.renew] has seen the calls of the owner. Release 1.0.0 drops it.
+	Searched time.Time `json:"searched,omitzero"`
 	// LastCall is the id of its newest call, or empty.
 	LastCall string `json:"last_call,omitempty"`
 	// Skipped is set if a time has had no call since then.

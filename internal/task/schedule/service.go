@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/query"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -33,13 +34,17 @@ type Options struct {
 	Store interface {
 		store.Schedules
 		Task(ctx context.Context, id string) (store.Task, bool, error)
+		Tasks(ctx context.Context, f store.TaskFilter, after store.TaskPage, limit int) ([]store.Task, error)
 	}
+	Writer   *writer.Service
 	Access   *access.Service
 	Creation *create.Service
 	Queries  *query.Service
 	Files    *file.Service
 	// Admit returns the caller of a schedule, or the reason why it may no longer act. It does not block.
 	Admit func(*Schedule) (*access.Caller, *wireerr.Error)
+	// RenewRoles returns a [Schedule.Credential] with the roles that renew makes of its stored ones.
+	RenewRoles func(credential json.RawMessage, renew func(stored []string) []string) (json.RawMessage, error)
 	// Ready reports whether the gateway has loaded its rules and members.
 	Ready func() bool
 	// MaxPerWorkspace bounds the schedules of each workspace; 0 selects [DefaultMaxPerWorkspace].

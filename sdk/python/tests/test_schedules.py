@@ -42,10 +42,11 @@ def test_each_form_of_a_time(agent_tester: AgentTester, timing: dict[str, Any]) 
         ({"at": f"{NOON:%Y-%m-%d}"}, "add one, or set timezone"),
         ({"at": "Friday"}, "such as 2030-01-31T09:00:00Z"),
         ({"at": NOON - timedelta(days=3)}, "write a time after"),
-        ({"at": NOON + timedelta(days=90)}, "write a time before"),
+        ({"at": NOON + timedelta(days=367)}, "write a time before"),
         ({"at": date(2030, 1, 1)}, "must be a datetime or a text such as"),
         ({"at": 3600}, "must be a datetime or a text such as"),
         ({"cron": "@daily", "timezone": TOKYO}, "timezone"),
+        ({"cron": "@daily"}, "set the user's zone"),
         ({}, "set either at"),
     ],
 )
@@ -67,7 +68,8 @@ def test_a_plain_handler_sets_lists_and_cancels(agent_tester: AgentTester, perso
     def handler(call: aether.blocking.Call) -> str:
         if name := call.metadata.get("aether.schedule.name"):
             return f"{call.text.splitlines()[1]} {call.unschedule(name)} {call.unschedule(name)}"
-        call.step("tool", lambda: call.schedule("news", cron=f"0 0 {NOON.day} * *", name="a/b"))
+        cron = f"0 0 {NOON.day} * *"
+        call.step("tool", lambda: call.schedule("news", cron=cron, timezone="UTC", name="a/b"))
         return " ".join(x.name for x in call.schedules())
 
     assert agent_tester.call(handler, context_id="chat", strict=True, **person).text == "a/b"

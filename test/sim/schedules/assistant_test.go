@@ -47,7 +47,7 @@ func atDeskWith(t *testing.T, settings map[string]string, run func(*desk)) {
 // serve starts an agent. The text of a call is the position of its handler in d.handlers.
 func (d *desk) serve(id client.Identity, opts ...client.ServeOption) *world.Host {
 	host := d.Host(id.String())
-	agent := host.MustConnect(client.Options{Identity: id}, d.Gateways[1], d.Gateways[0])
+	agent := host.MustConnect(d.forYears(id), d.Gateways[1], d.Gateways[0])
 	go agent.Serve(host.Context(), func(ctx context.Context, call *client.Call) error {
 		d.mu.Lock()
 		handler := d.onFire

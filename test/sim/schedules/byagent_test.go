@@ -102,7 +102,7 @@ func TestAFiredCallMayListAndCancelButNotSet(t *testing.T) {
 			results <- fmt.Sprint(len(list), removed, err)
 			return nil
 		})
-		d.must(nil, d.run(d.user("ann"), sets("poll", client.ScheduleOptions{Cron: "* * * * *"})))
+		d.must(nil, d.run(d.user("ann"), sets("poll", client.ScheduleOptions{Cron: "* * * * *", Timezone: "UTC"})))
 		d.wantFired(5*time.Minute, "ann chat poll")
 		if got := <-results; got != "1 true <nil>" {
 			d.t.Error(got)
@@ -119,11 +119,12 @@ func TestABadScheduleSaysWhatToWriteAndStoresNothing(t *testing.T) {
 			want string
 		}{
 			{"tea", in(-time.Second), "at: it has passed; write a time after 2000-01-01T00:00"},
-			{"tea", in(91 * day), "write a time before 2000-03-31T00:00"},
-			{"tea", client.ScheduleOptions{Cron: "0 9 1 12 *"}, "cron: the schedule of a user"},
+			{"tea", in(368 * day), "write a time before 2001-01-02T00:00"},
+			{"tea", client.ScheduleOptions{Cron: "0 9 29 2 */7", Timezone: "UTC"}, "cron: the schedule of a user"},
+			{"tea", client.ScheduleOptions{Cron: "0 9 * * *"}, "timezone: cron has no offset from UTC; set the user's zone"},
 			{"tea", client.ScheduleOptions{}, "set either at, such as"},
 			{"tea", client.ScheduleOptions{At: time.Now().Add(day), Cron: "@daily"}, "set either at, such as"},
-			{"tea", client.ScheduleOptions{Cron: "daily"}, "five fields"},
+			{"tea", client.ScheduleOptions{Cron: "daily", Timezone: "UTC"}, "five fields"},
 			{"tea", client.ScheduleOptions{Cron: "@daily", Timezone: "Mars"}, "such as Europe/Berlin"},
 			{"", in(day), "text: it must have 1 to 12288 bytes"},
 			{strings.Repeat("x", 12289), in(day), "text: it must have 1 to 12288 bytes"},
@@ -133,7 +134,7 @@ func TestABadScheduleSaysWhatToWriteAndStoresNothing(t *testing.T) {
 			d.wantError(d.run(ann, sets(c.text, c.o)), client.CodeInvalidArgument, c.want)
 		}
 		d.wantSchedules(0)
-		d.must(nil, d.run(ann, sets(strings.Repeat("x", 12288), named(strings.Repeat("x", 238), 89*day))))
+		d.must(nil, d.run(ann, sets(strings.Repeat("x", 12288), named(strings.Repeat("x", 238), 365*day))))
 
 		// The time of a schedule that has fired has passed too, although it equals the stored one.
 		once := named("tea", time.Minute)
@@ -373,7 +374,7 @@ func TestRemindersCountAgainstTheLimits(t *testing.T) {
 }
 
 // A gateway drops the members that it does not know, when it stores the next time of a schedule. So a new member would
-// be lost during a rolling upgrade.
+// be lost during a rolling upgrade. [TestAScheduleOfThePreviousReleaseIsRenewed] covers the loss of "searched".
 func TestAReminderKeepsItsStoredMembers(t *testing.T) {
 	atDesk(t, func(d *desk) {
 		d.must(nil, d.run(d.user("ann"), sets("tea", in(time.Minute))))
@@ -381,7 +382,7 @@ func TestAReminderKeepsItsStoredMembers(t *testing.T) {
 		d.must(nil, err)
 		var members map[string]any
 		d.must(nil, json.Unmarshal([]byte(rows[0].Document), &members))
-		if got := strings.Join(slices.Sorted(maps.Keys(members)), " "); got != "credential expires next request revision timing to" {
+		if got := strings.Join(slices.Sorted(maps.Keys(members)), " "); got != "credential expires next request revision searched timing to" {
 			d.t.Errorf("the members are %s", got)
 		}
 	})

@@ -82,7 +82,7 @@ func inShopWith(t *testing.T, settings map[string]string, run func(*shop)) {
 			s.frontend.Store(o.Frontend)
 		}})
 		host := s.Host("agent")
-		agent := host.MustConnect(client.Options{Identity: client.Task("w", "shop")}, s.Gateways...)
+		agent := host.MustConnect(s.forYears(client.Task("w", "shop")), s.Gateways...)
 		go agent.Serve(host.Context(), func(_ context.Context, call *client.Call) error {
 			if call.Text == "ask" {
 				return call.NeedsInput("Well?")
@@ -93,9 +93,17 @@ func inShopWith(t *testing.T, settings map[string]string, run func(*shop)) {
 	})
 }
 
+// forYears returns the options of an agent whose token outlasts the jumps of the clocks.
+func (s *shop) forYears(id client.Identity) client.Options {
+	claims := world.ClaimsOf(id)
+	claims.ExpiresAt = time.Now().AddDate(3, 0, 0)
+	return client.Options{Identity: id, Token: s.Token(claims)}
+}
+
 // send makes a request as a user, with a token that expires after ten seconds.
 func (s *shop) send(user, method, path, body string) httpapitest.JSON {
-	token := s.Token(auth.Claims{ID: "token-of-" + user, Kind: auth.KindUser, User: user, Roles: s.roles, Workspaces: []string{"w"}, IssuedAt: time.Now(), ExpiresAt: time.Now().Add(10 * time.Second)})
+	now := time.Now().Add(time.Duration(s.ahead.Load()))
+	token := s.Token(auth.Claims{ID: "token-of-" + user, Kind: auth.KindUser, User: user, Roles: s.roles, Workspaces: []string{"w"}, IssuedAt: time.Now(), ExpiresAt: now.Add(10 * time.Second)})
 	request, response := httptest.NewRequest(method, "http://localhost/v1/ws/w/"+path, strings.NewReader(body)), httptest.NewRecorder()
 	request.Header = http.Header{"Authorization": {"Bearer " + token}, "Content-Type": {"application/json"}}
 	rest.New(s.frontend.Load()).ServeHTTP(response, request)

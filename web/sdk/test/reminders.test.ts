@@ -1,14 +1,16 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import { tool } from "ai";
+import { APICallError, isToolUIPart, tool } from "ai";
 import { z } from "zod";
+import type { AgentOptions } from "../src/agent/index.js";
 import { serveAgent } from "../src/agent/index.js";
 import type { FollowOptions } from "../src/ai/index.js";
 import { AetherChatTransport } from "../src/ai/index.js";
 import { deferred } from "../src/events.js";
 import type { Call, ServeOptions, Session } from "../src/index.js";
 import { InputRequired } from "../src/index.js";
+import type { Response as ModelResponse } from "./bank.js";
 import { Bank, uses } from "./bank.js";
 import { assertReloads, Chat } from "./chats.js";
 import { hangGuardMs, Network } from "./server.js";
@@ -36,15 +38,15 @@ async function fire(user: string, agent: string): Promise<string> {
 
 describe("the schedules of a handler", { concurrency: 4, timeout: hangGuardMs }, () => {
   for (const kind of ["at", "cron"]) {
-    test(`a tool of the AI SDK sets one with ${kind}, and it waits for an open approval`, async () => {
+    test(`a tool of the AI SDK sets one with ${kind}, and it passes an open approval`, async () => {
       const timing = kind === "at" ? { at: inAnHour().toISOString() } : { cron: `0 ${(new Date().getUTCHours() + 2) % 24} * * *` };
       const remind = tool({
         inputSchema: z.object({ at: z.string().optional(), cron: z.string().optional() }),
         contextSchema: z.custom<{ call: Call }>(),
-        execute: async (input, { context }) => (await context.call.schedule("Tea is ready.", { ...input, name: "tea" })).name,
+        execute: async (input, { context }) => (await context.call.schedule("Tea is ready.", { ...input, timezone: "UTC", name: "tea" })).name,
       });
       const prepareCall = ({ options, ...settings }: { options: Call; tools: object }) => ({ ...settings, tools: { ...settings.tools, remind }, toolsContext: { remind: { call: options } } });
-      const bank = new Bank([uses(["r", "remind", JSON.stringify(timing)]), "I will.", [500], "Paid.", "Your tea!"], { prepareCall });
+      const bank = new Bank([uses(["r", "remind", JSON.stringify(timing)]), "I will.", [500], "Your tea!", "Paid."], { prepareCall });
       const [name, to] = [`tool-${kind}`, `tb::demo::tool-${kind}`];
       await serveAgent(await site.replica(name), bank.agent, { strict: true, callOptions: (call) => call });
       const user: Session = await site.user(name);
@@ -52,10 +54,11 @@ describe("the schedules of a handler", { concurrency: 4, timeout: hangGuardMs },
       const paying = await user.call(to, "Pay.", { contextId: "chat" });
       await assert.rejects(paying.text(), InputRequired);
       const reminder = await user.attach(await fire(name, to));
-      assert.match((await user.task(reminder.id)).queueReason, /conversation/);
+      assert.doesNotMatch((await user.task(reminder.id)).queueReason, /conversation/);
+      assert.deepEqual([await reminder.text(), bank.paid], ["Your tea!", []]);
+      assert.match(JSON.stringify(bank.prompts.at(-1)), /Remind me.*The request is pending.*The user did not write it.*Tea is ready/);
       await paying.reply("approve");
-      assert.deepEqual([await paying.text(), await reminder.text(), bank.paid], ["Wait.\n\nPaid.", "Your tea!", [500]]);
-      assert.match(JSON.stringify(bank.prompts.at(-1)), /Remind me.*Paid.*The user did not write it.*Tea is ready/);
+      assert.deepEqual([await paying.text(), bank.paid], ["Wait.\n\nPaid.", [500]]);
     });
   }
 
@@ -71,6 +74,113 @@ describe("the schedules of a handler", { concurrency: 4, timeout: hangGuardMs },
       await call.write(JSON.stringify(await call.schedules()));
     }, { strict: true });
     assert.equal(await (await (await site.user("mistakes")).call(agent.address, "", { contextId: "chat" })).text(), "[]");
+  });
+});
+
+/** A user whose agent of the AI SDK has set the daily reminder "tea". Its model then follows the script. */
+async function withReminder(name: string, script: ModelResponse[], options: AgentOptions = {}): Promise<{ bank: Bank; to: string; user: Session; agent: Session }> {
+  const remind = tool({
+    inputSchema: z.object({}),
+    contextSchema: z.custom<{ call: Call }>(),
+    execute: async (_, { context }) => (await context.call.schedule("Tea is ready.", { cron: `0 ${(new Date().getUTCHours() + 2) % 24} * * *`, timezone: "UTC", name: "tea" })).name,
+  });
+  const prepareCall = ({ options: call, ...settings }: { options: Call; tools: object }) => ({ ...settings, tools: { ...settings.tools, remind }, toolsContext: { remind: { call } } });
+  const bank = new Bank([uses(["r", "remind", "{}"]), "I will.", ...script], { prepareCall, maxRetries: 0 });
+  const [agent, user, to] = [await site.replica(name), await site.user(name), `tb::demo::${name}`];
+  await serveAgent(agent, bank.agent, { ...options, callOptions: (call) => call });
+  await (await user.call(to, "Remind me.", { contextId: "chat" })).text();
+  return { bank, to, user, agent };
+}
+
+function unavailable(responseHeaders: Record<string, string> = {}): ModelResponse {
+  return () => Promise.reject(new APICallError({ message: "unavailable", url: "", requestBodyValues: {}, statusCode: 503, responseHeaders }));
+}
+
+describe("the reminder of an agent of the AI SDK", { concurrency: 4, timeout: hangGuardMs }, () => {
+  for (const strict of [false, true]) {
+    test(`waits for its model for up to an hour, and her message does not, ${strict ? "with" : "without"} strict`, async () => {
+      const name: string = `outage-${strict}`;
+      const { to, user } = await withReminder(name, [unavailable(), unavailable(), "Your tea!", unavailable(), unavailable({ "retry-after": "3600" })], { strict });
+      await assert.rejects((await user.call(to, "Hello.", { contextId: "chat" })).text(), { code: "CLIENT_CALL_FAILED" });
+      assert.equal(await (await user.attach(await fire(name, to))).text(), "Your tea!");
+      // A held call would keep the schedule from firing again.
+      await assert.rejects((await user.attach(await fire(name, to))).text(), { code: "CLIENT_CALL_FAILED" });
+    });
+  }
+
+  test("does not reach the model once it is cancelled", async () => {
+    const { bank, to, user, agent } = await withReminder("declined", ["Hello."]);
+    await agent.close();
+    await (await user.call(to, "Stopped.", { contextId: "chat" })).cancel();
+    await (await user.attach(await fire("declined", to))).cancel();
+    await serveAgent(await site.replica("declined"), bank.agent, { callOptions: (call) => call });
+    assert.equal(await (await user.call(to, "Hi.", { contextId: "chat" })).text(), "Hello.");
+    const prompt: string = JSON.stringify(bank.prompts.at(-1));
+    assert.deepEqual([prompt.includes("Stopped."), prompt.includes("did not write it")], [true, false]);
+  });
+
+  for (const place of ["the open page", "a reloaded page", "another window"]) {
+    test(`leaves the approval that it has passed to be answered in ${place}`, async (t) => {
+      const name: string = place.replaceAll(" ", "-");
+      const { bank, to, user } = await withReminder(name, [[500], "Your tea!", "Paid."]);
+      const paying = deferred<void>();
+      bank.receipt = (): Promise<void> | undefined => (place === "another window" ? paying.promise : undefined);
+      const open = async (): Promise<Chat> => {
+        const transport = new AetherChatTransport({ session: user, to });
+        return new Chat(transport, await transport.history("chat"));
+      };
+      let chat: Chat = await open();
+      await chat.sendMessage({ text: "Pay." });
+      if (place !== "a reloaded page") t.after(chat.aether.follow(chat, { intervalMs: 20 }));
+      await (await user.attach(await fire(name, to))).text();
+      if (place === "a reloaded page") {
+        chat = await open();
+        await chat.resumeStream();
+      }
+      await until(() => chat.lines.includes("Your tea! (completed)") && chat.status === "ready");
+      assert.deepEqual(chat.lines.slice(2), ["Your tea! (completed)", "Pay.", "Wait. (waiting_input)"]);
+      if (place === "another window") {
+        await (await user.attach(chat.lastMessage?.metadata?.callId ?? "")).reply("approve");
+        await until(() => chat.lastMessage?.metadata?.status !== "waiting_input");
+        paying.resolve();
+      } else {
+        await chat.respond(true);
+      }
+      await until(() => chat.lastMessage?.metadata?.status === "completed");
+      assert.deepEqual([bank.paid, chat.lines.length], [[500], 5]);
+    });
+  }
+
+  for (const order of [[500, 700], [700, 500]]) {
+    test(`keeps its own approval apart from the one that it has passed, if she approves ${order.join(" before ")}`, async (t) => {
+      const name: string = `both-${order[0]}`;
+      const { bank, to, user } = await withReminder(name, [[500], [700], "Paid.", "Paid."]);
+      const transport = new AetherChatTransport({ session: user, to });
+      const chat = new Chat(transport, await transport.history("chat"));
+      await chat.sendMessage({ text: "Pay." });
+      t.after(transport.follow(chat, { intervalMs: 20 }));
+      await fire(name, to);
+      const openApprovals = () => chat.messages.flatMap((m) => m.parts.filter(isToolUIPart)).filter((part) => part.state === "approval-requested");
+      await until(() => openApprovals().length === 2 && chat.status === "ready");
+      for (const [i, amount] of order.entries()) {
+        const part = openApprovals().find(({ input }) => (input as { amount: number }).amount === amount);
+        await chat.addToolApprovalResponse({ id: part?.approval?.id ?? assert.fail("no approval"), approved: true });
+        await until(() => chat.lines.filter((line) => line.endsWith("Paid. (completed)")).length > i && chat.status === "ready");
+        assert.deepEqual(bank.paid, order.slice(0, i + 1));
+      }
+    });
+  }
+});
+
+describe("a triggered call of the AI SDK", { timeout: hangGuardMs }, () => {
+  test("waits for its model", async (t) => {
+    const own: Site = await Site.start({ AETHER_TRIGGERS: JSON.stringify([{ name: "pay", from: "event::demo", call: "tb::demo::payer" }]) });
+    t.after(() => own.close());
+    const [bank, agent] = [new Bank([unavailable(), [5], "Paid."], { maxRetries: 0 }), await own.replica("payer")];
+    await serveAgent(agent, bank.agent);
+    await agent.send("event::demo", "Pay.");
+    await until(async () => /completed|failed/.test(await own.gateway.command("calls", "list")));
+    assert.deepEqual(bank.paid, [5]);
   });
 });
 
@@ -252,17 +362,15 @@ describe("an open chat", { concurrency: 4, timeout: hangGuardMs }, () => {
     }));
 
   for (const keepState of [true, false]) {
-    test(`gives her reply to the open question, while a reminder ${keepState ? "waits for it" : "stands after it"}`, () =>
+    test(`gives her reply to the open question, while a reminder stands after it, ${keepState ? "with" : "without"} kept state`, () =>
       Desk.play(`reply-${keepState}`, { keepState }, async (desk) => {
         const chat: Chat = await desk.remind();
         await chat.sendMessage({ text: "ask" });
         desk.follow(chat);
         await desk.fire();
-        await (keepState ? desk.afterPolls() : until(() => chat.lines.at(-1) === tea && chat.status === "ready"));
+        await until(() => chat.lines.at(-1) === tea && chat.status === "ready");
         await chat.sendMessage({ text: "green" });
-        await until(() => chat.lines.includes(tea));
-        const [question, reply] = [["ask", "Which? (waiting_input)"], ["green", "green (completed)"]];
-        assert.deepEqual(chat.lines.slice(2), keepState ? [...question, ...reply, tea] : [...question, tea, ...reply]);
+        assert.deepEqual(chat.lines.slice(2), ["ask", "Which? (waiting_input)", tea, "green", "green (completed)"]);
       }));
   }
 });

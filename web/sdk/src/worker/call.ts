@@ -217,7 +217,10 @@ export class Call extends ActivityWriter {
     return this.#schedules.list();
   }
 
-  /** Removes one of {@link schedules}, and returns whether there was one. If the worker dies just after the removal, the repeat returns false. Outside a step of a resumable handler, it is a step. */
+  /**
+   * Removes one of {@link schedules}, and cancels a call of that schedule that is due but has not started. It returns whether there was either.
+   * If the worker dies just after the removal, the repeat returns false. Outside a step of a resumable handler, it is a step.
+   */
   unschedule(name: string): Promise<boolean> {
     return this.#schedules.delete(name);
   }

@@ -11,11 +11,11 @@ import type { Run } from "./run.js";
 
 /** The options of `call.schedule`. Set either `at` or `cron`. */
 export interface ScheduleOptions {
-  /** The time of a single call, within the next 90 days. A text is in ISO 8601, and needs an offset or `timezone`. */
+  /** The time of a single call, within the next year. A text is in ISO 8601, and needs an offset or `timezone`. */
   at?: Date | string | undefined;
-  /** The five fields of a crontab. The calls end after 90 days. */
+  /** The five fields of a crontab. The calls end when the person has made no call herself for 90 days. */
   cron?: string | undefined;
-  /** The IANA zone of `cron` (default UTC), or of an `at` without an offset, such as Europe/Berlin. */
+  /** An IANA zone, such as Europe/Berlin. `cron` requires it, and so does an `at` without an offset. */
   timezone?: string | undefined;
   /** Makes the schedule replace the one with the same name. By default it gets a new name. */
   name?: string | undefined;

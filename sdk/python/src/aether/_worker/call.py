@@ -263,9 +263,10 @@ class Call(CallFields):
         Args:
             text: A note to the agent itself, which must make sense without the history. The later
                 call gets it after a line that names its author.
-            at: The time of a single call, within the next 90 days. A text is in ISO 8601.
-            cron: In place of `at`, the five fields of a crontab. The calls end after 90 days.
-            timezone: The IANA zone of `cron` (default UTC), or of an `at` that has no offset.
+            at: The time of a single call, within the next year. A text is in ISO 8601.
+            cron: In place of `at`, the five fields of a crontab. The calls end when the person has
+                made no call herself for 90 days.
+            timezone: An IANA zone. `cron` requires it, and so does an `at` that has no offset.
             name: Replaces the schedule that has this name. By default the schedule gets a new one.
 
         Raises:
@@ -286,10 +287,10 @@ class Call(CallFields):
         return await self._operate_schedules(pb.ScheduleOperation(op="OP_TYPE_LIST"))
 
     async def unschedule(self, name: str) -> bool:
-        """Removes one of `schedules`, and returns whether there was one.
+        """Removes one of `schedules`, and cancels a call of it that is due but has not started.
 
-        If the worker dies just after the removal, the repeat returns False. Outside a step of a
-        resumable handler, it is a step.
+        It returns whether there was either. If the worker dies just after the removal, the repeat
+        returns False. Outside a step of a resumable handler, it is a step.
         """
         check.utf8("name", name)
         request = pb.ScheduleOperation(op="OP_TYPE_DELETE", name=name)

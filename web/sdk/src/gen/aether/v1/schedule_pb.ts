@@ -70,7 +70,7 @@ export type ScheduleOperation = Message<"aether.v1.ScheduleOperation"> & {
   cron: string;
 
   /**
-   * The IANA zone of cron (default UTC), or of an at without an offset.
+   * An IANA zone. It is required with cron, and with an at that has no offset.
    *
    * @generated from field: string timezone = 9;
    */
@@ -110,7 +110,8 @@ export enum ScheduleOperation_OpType {
   PUT = 1,
 
   /**
-   * Deletes a pending schedule.
+   * Deletes a pending schedule, and cancels its calls that have not started. If only such a call was left, the
+   * schedule in the response has only its name and its conversation.
    *
    * @generated from enum value: OP_TYPE_DELETE = 2;
    */
