@@ -32,9 +32,6 @@ func examineConfig(r *report, cfg *config.Config, problems config.Problems) {
 	for _, note := range slices.Concat(cfg.Warnings(), cfg.Notes(), app.ExposedPasswords(cfg)) {
 		r.add(levelWarning, note.String(), "")
 	}
-	if !cfg.Tasks.HideErrors && !cfg.IsSet("tasks.hide_errors") {
-		r.add(levelWarning, "users get the text of a handler's exception, which can quote a secret", "set tasks.hide_errors to true, or to false if that is intended")
-	}
 	if cfg.Auth.UserAgents == nil {
 		r.add(levelWarning, app.AllAgentsOpenWarning, app.UserAgentsAdvice)
 	}

@@ -70,6 +70,19 @@ func TestDefaults(t *testing.T) {
 	}
 }
 
+func TestOnlyDevShowsUsersTheErrorsOfHandlers(t *testing.T) {
+	t.Parallel()
+	for mode, hides := range map[Mode]bool{Dev: false, Serve: true} {
+		c, err := Load(Options{Mode: mode, Environ: required})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c.Tasks.HideErrors != hides {
+			t.Errorf("%s hides errors: %t", mode, c.Tasks.HideErrors)
+		}
+	}
+}
+
 func TestLaterLayersWin(t *testing.T) {
 	t.Parallel()
 	file := writeFile(t, "grpc_addr: 127.0.0.1:1\nhttp_addr: 127.0.0.1:2\nstreams:\n  partitions: 7\n  retention: {max_age: 2d}\n")

@@ -28,7 +28,7 @@ func TestAnEmptyValueThatOpensSomethingIsReported(t *testing.T) {
 		{variable: "AETHER_AUTH_USER_AGENTS=", want: "auth.user_agents"},
 		{file: "auth.jwks_kinds: []", variable: "AETHER_AUTH_JWKS_URL=https://id.example/keys", want: "auth.jwks_kinds"},
 		{file: "tls:\n  cert_file:\n  key_file:\n", want: "tls.cert_file"},
-		{file: "tasks.hide_errors:", want: "tasks.hide_errors"},
+		{file: "workspaces.isolate:", want: "workspaces.isolate"},
 		{file: provider + "    require:\n    # groups: staff\n", want: "auth.providers[0].require"},
 		{file: "triggers:\n- name: t\n  from: event::w\n  call: tb::w::a\n  filter:\n", want: "triggers[0].filter"},
 		{file: provider},

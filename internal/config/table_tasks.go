@@ -74,10 +74,10 @@ var taskKeys = []Key{
 		field: func(c *Config) any { return &c.Tasks.FairQueues },
 	},
 	{
-		Name: "tasks.hide_errors", Type: TypeBool, Default: "false",
+		Name: "tasks.hide_errors", Type: TypeBool, Default: "true", DevDefault: "false",
 		Doc: "When a handler fails the call of a user or an end user, or a task that a user created or views, store a generic text with its id as the reason, unless the handler chose " +
 			"the text, as with `Drop`. Also replace a message handler's exception in a user's receipts and dead-letter notices. " +
-			"Operators still read the cause. Turn it on in production, because an exception can quote a secret.",
+			"An exception can quote a secret. Operators still read the cause.",
 		field: func(c *Config) any { return &c.Tasks.HideErrors },
 	},
 	{

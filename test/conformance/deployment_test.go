@@ -23,7 +23,8 @@ type deployment struct {
 type starter func(t *testing.T, settings ...string) *deployment
 
 func configure(t *testing.T, settings ...string) testgateway.Deployment {
-	d := testgateway.New(t, "AETHER_FILES_MAX_SIZE=1000000", "AETHER_LOG_LEVEL=warn").With(settings...)
+	// The scenarios read, as users, what each SDK reports of a handler's error.
+	d := testgateway.New(t, "AETHER_FILES_MAX_SIZE=1000000", "AETHER_LOG_LEVEL=warn", "AETHER_TASKS_HIDE_ERRORS=false").With(settings...)
 	return d.With("AETHER_SESSION_INIT_TIMEOUT=" + longestWait.String()) // a driver may be slow
 }
 

@@ -31,7 +31,7 @@ const (
 func TestProviderOutage(t *testing.T) {
 	begin(t)
 	outage, files := writeFile(t, "outage", ""), filepath.Join(t.TempDir(), "files")
-	d := deploy(t, "AETHER_REDIS_URL="+testservices.Redis(t).URL(), "AETHER_TASKS_HIDE_ERRORS=true", "AETHER_FILES_URL="+files)
+	d := deploy(t, "AETHER_REDIS_URL="+testservices.Redis(t).URL(), "AETHER_FILES_URL="+files)
 	a, b := d.pair()
 	alerts, operator, ann := startPrometheus(t, a, b), d.operator(a), d.user("ann", b)
 	replicas := []*testservices.Daemon{d.writer(a, outage), d.writer(b, outage)}

@@ -133,6 +133,7 @@ func (r *run) run(t *testing.T) {
 	began := time.Now()
 	triggers := slices.DeleteFunc(slices.Clone(eventWorkloads), func(name string) bool { return !slices.Contains(r.plan.workloads, name) })
 	settings := map[string]string{"streams.partitions": fmt.Sprint(r.plan.partitions), "triggers": eventload.Setting(triggers...)}
+	settings["tasks.hide_errors"] = "false" // the users judge the cause of each failure
 	turnsOver := slices.Contains(r.plan.workloads, inboxWorkload)
 	if turnsOver {
 		maps.Copy(settings, inboxSettings)

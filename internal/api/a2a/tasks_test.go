@@ -46,7 +46,8 @@ func TestEveryBinding(t *testing.T) {
 			s := openShop(t)
 			c := s.Client(binding, a2atest.Path, s.UserToken("alice", "shop"))
 			want(t, s.Send(c, ask("hi", "")), a2a.TaskStateCompleted, "<hi>", "")
-			want(t, s.Send(c, ask("fail", "")), a2a.TaskStateFailed, "", "out of ink")
+			failed := s.Send(c, ask("fail", ""))
+			want(t, failed, a2a.TaskStateFailed, "", "the agent could not complete the call "+string(failed.ID))
 			want(t, a2atest.Read(t, c.SendStreamingMessage(s.Ctx, ask("reject", "")), nil), a2a.TaskStateRejected, "", "not my job")
 
 			// A cut stream cancels nothing, and a subscription continues without a gap.
@@ -198,7 +199,8 @@ func TestNewAttemptReplacesTheArtifacts(t *testing.T) {
 	want(t, a2atest.Read(t, s.As("alice").SendStreamingMessage(s.Ctx, ask("flaky", "")), nil), a2a.TaskStateCompleted, "<flaky>", "")
 	// Without the card's request there is one attempt.
 	s = openShop(t)
-	want(t, s.Send(s.As("alice"), ask("flaky", "")), a2a.TaskStateFailed, "void", "try again")
+	failed := s.Send(s.As("alice"), ask("flaky", ""))
+	want(t, failed, a2a.TaskStateFailed, "void", "the agent could not complete the call "+string(failed.ID))
 }
 
 func TestRetryMakesANewTask(t *testing.T) {

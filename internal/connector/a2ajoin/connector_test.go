@@ -29,6 +29,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/connector/a2ajoin"
 	"github.com/aether-gateway/gateway/internal/connector/join"
+	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
@@ -146,7 +147,8 @@ func (f *fixture) forget(binding string) {
 
 func start(t *testing.T, binding string, streaming bool, timeout time.Duration, options ...func(*fixture)) *fixture {
 	t.Helper()
-	f := &fixture{Gateway: a2atest.Start(t, httpapi.Options{}), t: t, timeout: timeout, proceed: make(chan struct{}, 1), cancelled: make(chan struct{}, 8)}
+	showErrors := func(o *gateway.Options) { o.HideErrors = false } // the tests read the connector's errors as a user
+	f := &fixture{Gateway: a2atest.Start(t, httpapi.Options{}, showErrors), t: t, timeout: timeout, proceed: make(chan struct{}, 1), cancelled: make(chan struct{}, 8)}
 	f.forget(binding)
 	// The card names a host that does not exist, so the connector works only if it ignores that.
 	endpoint := a2atest.Bindings[binding]

@@ -119,7 +119,7 @@ func newDeployment(t *testing.T, s *servers, exclusive bool) *deployment {
 func startServers(tb testing.TB, kind string, settings []string) *servers {
 	tb.Helper()
 	s := &servers{kind: kind}
-	d := testgateway.New(tb, settings...)
+	d := testgateway.New(tb, "AETHER_TASKS_HIDE_ERRORS=false").With(settings...) // users read the same errors on both kinds
 	if kind == dev {
 		s.gateways = []*testgateway.Gateway{d.StartDev(tb)}
 		return s

@@ -37,7 +37,8 @@ func inScene(t *testing.T, test func(*scene)) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 		defer cancel()
-		s := &scene{World: world.New(t, world.Options{Logger: slog.New(slog.DiscardHandler)}), t: t, ctx: ctx}
+		showErrors := map[string]string{"tasks.hide_errors": "false"} // as on the gateway of onProcess
+		s := &scene{World: world.New(t, world.Options{Settings: showErrors, Logger: slog.New(slog.DiscardHandler)}), t: t, ctx: ctx}
 		s.ann = s.Host("ann").MustConnect(client.Options{Identity: client.User("ann", "1")})
 		test(s)
 	})

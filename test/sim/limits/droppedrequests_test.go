@@ -43,7 +43,7 @@ func wantDropped(t *testing.T, err error, reason string) {
 }
 
 func TestDroppedRequestFailsAtOnce(t *testing.T) {
-	inWorldWith(t, world.Options{Gateways: 2, Settings: map[string]string{"tasks.hide_errors": "true"}}, func(t *testing.T, w *world.World) {
+	inWorld(t, 2, func(t *testing.T, w *world.World) {
 		for _, id := range []client.Identity{agent("responder"), client.Task(world.Workspace, "render")} {
 			w.Host("responder").MustConnect(client.Options{Identity: id, Handler: endRequest}, w.Gateways[0])
 		}

@@ -149,7 +149,7 @@ func TestExportAndErasureCoverViewedTasksAndPrivateReports(t *testing.T) {
 }
 
 func TestHandlersErrorIsHiddenFromUsersAndTheAudit(t *testing.T) {
-	inWorldWith(t, world.Options{Settings: map[string]string{"tasks.hide_errors": "true"}}, func(t *testing.T, w *world.World) {
+	inWorld(t, 1, func(t *testing.T, w *world.World) {
 		c := newTaskCast(t, w)
 		for cause, x := range map[string]struct {
 			creator *peer
