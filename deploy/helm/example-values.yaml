@@ -11,10 +11,6 @@ config:
   redis:
     url: redis://redis:6379
   # deploy/recommended.env explains these settings.
-  conversations:
-    retention: forever
-  tasks:
-    hide_errors: true
   workspaces:
     isolate: true
     member_grace: 1d

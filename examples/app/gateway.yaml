@@ -4,8 +4,6 @@
 auth.user_agents: ["*::account::{user}"]
 # The origin of the page.
 http.cors.origins: ["http://127.0.0.1:8000"]
-# A user does not see the text of an unexpected error, which could quote a secret.
-tasks.hide_errors: true
 # Workspaces share no stored keys.
 workspaces.isolate: true
 # An accepted order still starts after the customer's token has expired.

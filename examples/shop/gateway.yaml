@@ -25,11 +25,6 @@ workspaces:
   # Messages to a user are still stored for this long after the user's token has expired. A former member
   # who has another workspace could read them, so remove such a user with "gateway workspace members".
   member_grace: 1d
-tasks:
-  # Users do not see the text of a handler's exception, which can quote a secret.
-  hide_errors: true
-conversations:
-  retention: forever
 search:
   enabled: true
 limits:

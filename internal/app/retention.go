@@ -11,10 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-const (
-	TaskRetentionKey         = "tasks.retention"
-	ConversationRetentionKey = "conversations.retention"
-)
+const TaskRetentionKey = "tasks.retention"
 
 // settleRetention stores the retention settings that cfg sets, and gives cfg the remembered values
 // of the others. It must run before anything that deletes data.

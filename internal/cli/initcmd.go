@@ -50,13 +50,7 @@ http:
 # The agents that users may reach. Without this key, they reach all agents of their workspace.
 %s
 
-tasks:
-  # Users do not see the text of a handler's exception, which can quote a secret.
-  hide_errors: true
-%sconversations:
-  # How long an idle conversation stays, such as 400d.
-  retention: forever
-search:
+%ssearch:
   # Users and support staff find chats by their words.
   enabled: true
 streams:
@@ -82,8 +76,9 @@ workspaces:
 #   url: postgres://aether@db.example.com/aether
 `
 
-// manyTasksConfig continues the section tasks. Only a new directory gets it, because it would delete existing tasks.
-const manyTasksConfig = `  # A completed task takes storage quota for this long.
+// manyTasksConfig is only for a new directory, because it would delete existing tasks.
+const manyTasksConfig = `tasks:
+  # A completed task takes storage quota for this long.
   completed_retention: 1d
 audit:
   # Audit records count against no quota, so a task that completes gets none of its own.

@@ -14,7 +14,7 @@ import (
 var limitWords = map[string]struct{ items, rejected, fix string }{
 	census.StoredBytesKey: {
 		"", "new calls and messages, and running calls wait for room, which `gateway calls list` shows",
-		"raise " + census.StoredBytesKey + ", or make room; `gateway workspace usage` shows what it stores",
+		census.StoredBytesAdvice,
 	},
 	census.OpenTasksKey: {"open tasks", "new calls", "raise " + census.OpenTasksKey + ", or end some; `gateway tasks queues` shows which workers are missing"},
 	census.AddressesKey: {

@@ -17,6 +17,7 @@ func TestStartsRememberTheRetention(t *testing.T) {
 		{"", "conversations.retention is not set, so the gateway keeps the earlier value forever"},
 		{"auto", "conversations.retention falls from forever to auto"},
 		{"", ""},
+		{"400d", "conversations.retention falls from auto to 400d"}, // for the conversations of users
 	} {
 		environ := []string{"AETHER_CONVERSATIONS_RETENTION=" + start.setting}
 		g := launch(t, environ, "dev", "--data-dir", dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0")

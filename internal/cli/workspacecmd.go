@@ -81,7 +81,7 @@ func (c *workspaceUsageCmd) Run(p *program) error {
 		slices.SortStableFunc(all, func(a, b *adminv1.Workspace) int {
 			return cmp.Compare(b.GetStorage().GetTotal(), a.GetStorage().GetTotal())
 		})
-		header := []string{"WORKSPACE", "STORED", "QUOTA", "MESSAGES", "DEAD LETTERS", "TASKS", "TASK EVENTS", "KEYS", "CARDS", "GRANTS", "FILES"}
+		header := []string{"WORKSPACE", "STORED", "QUOTA", "MESSAGES", "DEAD LETTERS", "TASKS AND CONVERSATIONS", "THEIR EVENTS", "KEYS", "CARDS", "GRANTS", "FILES"}
 		return table(p, c.Output, all, header, func(w *adminv1.Workspace) []string {
 			s := w.GetStorage()
 			row := []string{w.GetName(), byteSize(s.GetTotal()), "none"}

@@ -194,7 +194,7 @@ type Config struct {
 		tasksettings.Settings
 	}
 	Conversations struct {
-		// Retention is negative for that of tasks; see [Config.ConversationRetention].
+		// Retention is negative for auto; see [Config.ConversationRetention].
 		Retention time.Duration
 	}
 	Search struct {

@@ -5,12 +5,15 @@ import (
 	"time"
 )
 
-// ConversationRetention returns how long an idle conversation is kept, which may be [Forever].
-func (c *Config) ConversationRetention() time.Duration {
+const conversationRetentionKey = "conversations.retention"
+
+// ConversationRetention returns how long an idle conversation is kept, which may be [Forever]. ofPeople applies to
+// those of users and end users.
+func (c *Config) ConversationRetention() (ofPeople, ofOthers time.Duration) {
 	if c.Conversations.Retention < 0 {
-		return c.Tasks.Retention
+		return Forever, c.Tasks.Retention
 	}
-	return c.Conversations.Retention
+	return c.Conversations.Retention, c.Conversations.Retention
 }
 
 // warnOfLongCompletedRetention reports a value that has no effect. It is no error, because gateway init writes the
@@ -37,7 +40,7 @@ func (c *Config) RetentionValues() map[string]int64 {
 // RetentionChange is a key for which the store's value has replaced the configuration's.
 type RetentionChange struct {
 	Key, Configured, Remembered string
-	// KeepsMore reports that the remembered value keeps more data than the configured one.
+	// KeepsMore reports that the remembered value keeps some data that the configured one deletes.
 	KeepsMore bool
 }
 
@@ -55,7 +58,8 @@ func (c *Config) ApplyRetention(remembered map[string]int64) (changes []Retentio
 			_ = assign(k, k.field(c), k.DefaultIn(c.Mode)) // undoes an earlier call; Load has checked the default
 		}
 		own := c.number(k)
-		keepsMore := c.extent(k, value) > c.extent(k, *own)
+		limitsPeople := k.Name == conversationRetentionKey && value < 0 && *own >= 0 && *own != int64(Forever)
+		keepsMore := limitsPeople || c.extent(k, value) > c.extent(k, *own)
 		if value == *own || !keepsMore && !c.IsSet(k.Name) {
 			continue
 		}

@@ -89,7 +89,8 @@ var taskKeys = []Key{
 	},
 	{
 		Name: "conversations.retention", Type: TypeDuration, Default: auto, Min: seconds(60), Max: int64(10 * 365 * day), Auto: true, Forever: true, Remembered: true,
-		Doc:   "How long a [conversation](../build/conversations.md#retention) is kept after its last call has ended. `auto` is `tasks.retention`.",
+		Doc: "How long a [conversation](../build/conversations.md#retention) is kept after its last call has ended. `auto` keeps those of users and end users " +
+			"forever, and those of triggers, agents and services for `tasks.retention`.",
 		field: func(c *Config) any { return &c.Conversations.Retention },
 	},
 	{

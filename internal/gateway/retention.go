@@ -13,8 +13,9 @@ func retentionOf(cfg *config.Config) func(map[string]int64) store.Retention {
 	return func(remembered map[string]int64) store.Retention {
 		c := configured
 		c.ApplyRetention(remembered)
+		ofPeople, ofOthers := c.ConversationRetention()
 		return store.Retention{
-			Tasks: c.Tasks.Retention, Completed: c.Tasks.CompletedRetention, Conversations: c.ConversationRetention(), MaxAge: c.Tasks.MaxAge, Audit: c.Audit.Retention,
+			Tasks: c.Tasks.Retention, Completed: c.Tasks.CompletedRetention, Conversations: ofOthers, People: ofPeople, MaxAge: c.Tasks.MaxAge, Audit: c.Audit.Retention,
 		}
 	}
 }

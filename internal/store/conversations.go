@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"errors"
+	"strings"
 	"time"
 )
 
@@ -35,6 +36,12 @@ func (t *Task) InConversation() bool { return t.ContextID != "" && t.IsCall() }
 
 // ConversationKey identifies a conversation. Owner is a [Task.ConversationOwner].
 type ConversationKey struct{ Workspace, Owner, ContextID string }
+
+// OfPerson reports whether a user or an end user has the conversation, or an agent has it for one of them. The owner then
+// names that person after a space.
+func (k ConversationKey) OfPerson() bool {
+	return strings.HasPrefix(k.Owner, "us::") || strings.Contains(k.Owner, " us::") || strings.Contains(k.Owner, EndUserMark)
+}
 
 // Thread identifies the calls of one conversation to one target. Target is empty for a pool.
 type Thread struct {

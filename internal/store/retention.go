@@ -9,10 +9,12 @@ import (
 type Retention struct {
 	// Tasks runs from the end of a task, and Conversations from the end of a conversation's last call.
 	Tasks, Conversations time.Duration
+	// People replaces Conversations for those that are [ConversationKey.OfPerson], if it is longer.
+	People time.Duration
 	// Completed replaces Tasks for the completed tasks that are not calls, if it is positive and shorter.
 	Completed time.Duration
 	// MaxAge limits how long a conversation keeps a call after that call's own end. A longer
-	// Tasks or Conversations takes precedence.
+	// Tasks, Conversations or People takes precedence.
 	MaxAge time.Duration
 	// Audit applies to audit records; 0 keeps them forever.
 	Audit time.Duration

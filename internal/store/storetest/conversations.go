@@ -31,6 +31,7 @@ var conversationTests = []test{
 	{"CallStateLimit", callStateLimit},
 	{"ExpireConversations", expireConversations},
 	{"KeepConversations", keepConversations},
+	{"KeepOnlyPeoplesConversations", keepOnlyPeoplesConversations},
 	{"CompletedRetention", completedRetention},
 	{"ExpireConversationsBeforeTasks", expireConversationsBeforeTasks},
 	{"RememberRetention", rememberRetention},

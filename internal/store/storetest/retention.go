@@ -48,6 +48,34 @@ func keepConversations(_ *testing.T, b *fixture) {
 	b.wantConversations()
 }
 
+func keepOnlyPeoplesConversations(_ *testing.T, b *fixture) {
+	add := func(id, owner string, ended int) {
+		call := tripCall(1, id)
+		call.Owner, call.ConversationOwner = owner, owner
+		b.addCall(call)
+		b.endCall(id, store.TaskCompleted, ended)
+	}
+	for id, owner := range map[string]string{
+		"a-user": "us::u::", "b-end-user": "sv::web#ann", "c-for-a-user": "tb::w::desk us::u::",
+		"d-service": "sv::web", "e-for-a-service": "tb::w::desk sv::web", "f-agent": "ag::w::us::1",
+	} {
+		add(id, owner, 2)
+	}
+	add("g-service-again", "sv::web", 100)
+	forever := store.Retention{Tasks: 5 * time.Second, MaxAge: time.Hour, Conversations: math.MaxInt64}
+	b.wantAfterExpiry(50, forever, "a-user", "b-end-user", "c-for-a-user", "d-service", "e-for-a-service", "f-agent", "g-service-again")
+
+	// The others expire although they were kept for good, and only once they are idle.
+	keep := store.Retention{Tasks: 5 * time.Second, MaxAge: time.Hour, Conversations: 5 * time.Second, People: math.MaxInt64}
+	b.wantAfterExpiry(103, keep, "a-user", "b-end-user", "c-for-a-user", "d-service", "g-service-again")
+	b.wantAfterExpiry(10_000, keep, "a-user", "b-end-user", "c-for-a-user")
+
+	// One retention for all reaches the people's conversations too.
+	keep.Conversations, keep.People = 20_000*time.Second, 20_000*time.Second
+	b.wantAfterExpiry(20_000, keep, "a-user", "b-end-user", "c-for-a-user")
+	b.wantAfterExpiry(20_003, keep)
+}
+
 func expireConversationsBeforeTasks(_ *testing.T, b *fixture) {
 	b.addEndedChat()
 	keep := store.Retention{Tasks: 100 * time.Second, Conversations: 5 * time.Second}

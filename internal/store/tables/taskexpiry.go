@@ -11,8 +11,8 @@ import (
 // that column when it finds a call that its conversation keeps. It thus visits such a call once in each
 // retention period, not in each run.
 //
-// Conversations and other tasks can have different retentions, but they share one index. Each task starts in
-// the index's common band, which the expiry reads up to the shorter retention. It moves a task with the longer
+// People's conversations, other conversations and other tasks can have different retentions, but they share one index.
+// Each task starts in the index's common band, which the expiry reads up to the shortest retention. It moves a task with a longer
 // one to the band of its kind, by adding the band's offset to expires_from. It reads that band only up to the
 // kind's current retention, so kept tasks cost nothing, and a changed retention applies to them at once.
 //
@@ -21,6 +21,7 @@ const (
 	commonBand       int64 = 0
 	conversationBand int64 = 1 << 50
 	taskBand         int64 = 2 << 50
+	personBand       int64 = 3 << 50
 )
 
 const (
@@ -83,28 +84,36 @@ type expiredBatch struct {
 type expiry struct {
 	// before has the time for each band before which a retention must have begun to be over.
 	before map[int64]int64
-	// linger is how long after a call's end its conversation can still restart its retention.
-	linger int64
+	// linger has, for each kind of conversation, how long after a call's end it can still restart the call's retention.
+	linger map[int64]int64
 }
 
 func newExpiry(now time.Time, keep store.Retention) expiry {
-	tasks, conversations := now.Add(-keep.Tasks).UnixMilli(), now.Add(-keep.Conversations).UnixMilli()
-	return expiry{
-		before: map[int64]int64{commonBand: max(tasks, conversations), conversationBand: conversations, taskBand: tasks},
-		linger: (max(keep.MaxAge, keep.Tasks, keep.Conversations) - keep.Conversations).Milliseconds(),
+	x := expiry{before: map[int64]int64{commonBand: now.Add(-min(keep.Tasks, keep.Conversations)).UnixMilli()}, linger: map[int64]int64{}}
+	for kind, retention := range map[int64]time.Duration{taskBand: keep.Tasks, conversationBand: keep.Conversations, personBand: max(keep.Conversations, keep.People)} {
+		x.before[kind] = now.Add(-retention).UnixMilli()
+		x.linger[kind] = (max(keep.MaxAge, keep.Tasks, retention) - retention).Milliseconds()
 	}
+	return x
+}
+
+// kindOf returns the band of a task's kind. A person's conversation is a kind of its own only while it has its own retention.
+func (x expiry) kindOf(e expiredTask) int64 {
+	switch {
+	case e.key.ContextID == "":
+		return taskBand
+	case x.before[personBand] != x.before[conversationBand] && e.key.OfPerson():
+		return personBand
+	}
+	return conversationBand
 }
 
 // bandOf returns the band that has a task's retention.
 func (x expiry) bandOf(e expiredTask) int64 {
-	band := conversationBand
-	if e.key.ContextID == "" {
-		band = taskBand
+	if kind := x.kindOf(e); x.before[kind] != x.before[commonBand] {
+		return kind
 	}
-	if x.before[band] == x.before[commonBand] {
-		return commonBand
-	}
-	return band
+	return commonBand
 }
 
 // ExpireTasks implements [store.Tasks].
@@ -120,7 +129,7 @@ func (t *Tables) ExpireTasks(ctx context.Context, now time.Time, keep store.Rete
 		return total, err
 	}
 	x := newExpiry(now, keep)
-	for _, band := range []int64{conversationBand, taskBand, commonBand} { // released children are in the last
+	for _, band := range []int64{personBand, conversationBand, taskBand, commonBand} { // released children are in the last
 		removed, err := t.expireBand(ctx, x, band)
 		if total += removed; err != nil {
 			return total, err
@@ -157,13 +166,12 @@ func (t *Tables) expireBand(ctx context.Context, x expiry, band int64) (total in
 
 // readExpired reads a batch. It reads a conversation's other calls only for a call that is old enough to be deleted.
 func readExpired(r Reader, x expiry, band, now int64) (*expiredBatch, error) {
-	before := x.before[conversationBand]
 	b := &expiredBatch{lastEnd: map[store.ConversationKey]int64{}, withState: map[store.ConversationKey]bool{}}
 	var workspaces, owners, contexts []string
 	err := r.Query(selectExpired, []any{band, band + x.before[band], expireBatch}, func(scan Scan) error {
 		var e expiredTask
 		err := scan(&e.id, &e.ended, &e.key.Workspace, &e.key.Owner, &e.key.ContextID)
-		if _, seen := b.lastEnd[e.key]; !seen && e.key.ContextID != "" && e.ended < before {
+		if _, seen := b.lastEnd[e.key]; !seen && e.key.ContextID != "" && e.ended < x.before[x.kindOf(e)] {
 			b.lastEnd[e.key] = 0
 			workspaces, owners, contexts = append(workspaces, e.key.Workspace), append(owners, e.key.Owner), append(contexts, e.key.ContextID)
 		}
@@ -179,7 +187,7 @@ func readExpired(r Reader, x expiry, band, now int64) (*expiredBatch, error) {
 		err := scan(&key.Workspace, &key.Owner, &key.ContextID, &end, &state)
 		b.lastEnd[key], b.withState[key] = end, state != 0
 		return err
-	}, workspaces, owners, contexts, max(now, before))
+	}, workspaces, owners, contexts, max(now, x.before[conversationBand]))
 	return b, err
 }
 
@@ -191,7 +199,7 @@ func (t *Tables) expireBatch(ctx context.Context, x expiry, b *expiredBatch) (re
 	postponed, stateful := map[string]int64{}, map[store.ConversationKey][]string{}
 	for _, e := range b.tasks {
 		band := x.bandOf(e)
-		from := max(e.ended, min(b.lastEnd[e.key], e.ended+x.linger))
+		from := max(e.ended, min(b.lastEnd[e.key], e.ended+x.linger[x.kindOf(e)]))
 		switch {
 		case from >= x.before[band]:
 			postponed[e.id] = band + from

@@ -39,8 +39,15 @@ func TestLogWarnsFromEightyPercentOfALimit(t *testing.T) {
 						check(t, err)
 					}
 					time.Sleep(35 * time.Second)
-					if step.percent != "" && (len(logged) == 0 || !strings.Contains(<-logged, "workspace="+world.Workspace+" setting="+key+" percent="+step.percent)) {
-						t.Errorf("no warning at %s%%", step.percent)
+					if step.percent != "" {
+						if len(logged) == 0 {
+							t.Fatalf("no warning at %s%%", step.percent)
+						}
+						line := <-logged
+						namesChats := strings.Contains(line, "conversations.retention")
+						if !strings.Contains(line, "workspace="+world.Workspace+" setting="+key+" percent="+step.percent) || namesChats == (key == "tasks.max_open") {
+							t.Errorf("the warning at %s%% is %s", step.percent, line)
+						}
 					}
 					if len(logged) > 0 {
 						t.Errorf("unexpected: %s", <-logged)

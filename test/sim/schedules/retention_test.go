@@ -6,8 +6,37 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/test/sim/world"
 )
+
+func TestByDefaultOnlyThePeoplesChatsOutlastTheTasks(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.send("ann", "POST", "calls", `{"to":"shop","text":"hi","context_id":"chat"}`)
+		s.send("bob", "POST", "calls", `{"to":"shop","text":"hi"}`)
+		agent := s.Host("nightly").MustConnect(client.Options{Identity: client.Agent(world.Workspace, "nightly", "1")})
+		run, err := agent.Call(s.t.Context(), "tb::"+world.Workspace+"::shop", "hi", client.InConversation("report"))
+		s.must(nil, err)
+		time.Sleep(time.Second)
+		isStored := func() bool {
+			_, found, err := s.Database.Store().Task(s.t.Context(), run.ID)
+			s.must(nil, err)
+			return found
+		}
+		if !isStored() {
+			s.t.Fatal("the agent's call is not stored")
+		}
+
+		s.ahead.Store(int64(400 * 24 * time.Hour))
+		time.Sleep(time.Minute + time.Second)
+		s.wantCalls("ann", 1)
+		s.wantCalls("bob", 0)
+		if isStored() {
+			s.t.Error("the agent's conversation has outlasted tasks.retention")
+		}
+	})
+}
 
 // The running gateways have the default settings. The test stores what the start of a further one would.
 func TestRunningGatewaysFollowTheRememberedRetention(t *testing.T) {

@@ -18,6 +18,10 @@ const (
 	AddressesKey   = "limits.addresses_per_workspace"
 )
 
+// StoredBytesAdvice is the remedy for a workspace that is near its storage quota.
+const StoredBytesAdvice = "raise " + StoredBytesKey + ", or make room; `gateway workspace usage` shows what it stores, " +
+	"and users' conversations stay unless conversations.retention limits them"
+
 const (
 	// nearPercent is the use of a limit from which it is near. The alert rules have the same threshold.
 	nearPercent = 80
@@ -121,8 +125,11 @@ func (l *limitLog) check(ctx context.Context) error {
 		id := n.Workspace + " " + n.Key
 		last, known := l.warned[id]
 		if !known || n.Percent() >= last.percent+remindPercent || time.Since(last.at) >= remindAfter {
-			l.logger.Warn("a workspace is near a limit at which the gateway refuses new calls",
-				"workspace", n.Workspace, "setting", n.Key, "percent", n.Percent(), "used", n.Used, "limit", n.Limit)
+			details := []any{"workspace", n.Workspace, "setting", n.Key, "percent", n.Percent(), "used", n.Used, "limit", n.Limit}
+			if n.Key == StoredBytesKey {
+				details = append(details, "fix", StoredBytesAdvice)
+			}
+			l.logger.Warn("a workspace is near a limit at which the gateway refuses new calls", details...)
 			last = warning{percent: n.Percent(), at: time.Now()}
 		}
 		warned[id] = last
