@@ -24,15 +24,13 @@ type Principal struct {
 	EndUser string
 	// Represented marks the subject of a grant, for whom another principal makes the request.
 	Represented bool
-	// Isolated reports that the gateway has the setting workspaces.isolate.
-	Isolated bool
 }
 
-// Confined reports whether workspaces.isolate keeps the principal from what lies outside its workspaces.
-// It spares a credential for all workspaces, and a bridge or metrics bridge whose credential names none.
+// Confined reports whether the principal is kept from what lies outside its workspaces.
+// That spares a credential for all workspaces, and a bridge or metrics bridge whose credential names none.
 func (p *Principal) Confined() bool {
 	unnamedBridge := p.Kind.IsBridge() && p.Workspaces.IsEmpty()
-	return p.Isolated && !p.Workspaces.IsAll() && !unnamedBridge
+	return !p.Workspaces.IsAll() && !unnamedBridge
 }
 
 // Exempt reports whether the principal is a bridge to which the workspace rule does not apply.

@@ -110,9 +110,9 @@ func TestCoversWorkspace(t *testing.T) {
 		{&acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.All()}, "receiver0", false},
 		{&acl.Principal{Kind: acl.Bridge}, "a", true},
 		{&acl.Principal{Kind: acl.Bridge}, "*", false},
-		{&acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("a")}, "b", true},
-		{&acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("a"), Isolated: true}, "a", true},
-		{&acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("a"), Isolated: true}, "b", false},
+		{&acl.Principal{Kind: acl.Bridge, Workspaces: acl.All()}, "b", true},
+		{&acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("a")}, "a", true},
+		{&acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("a")}, "b", false},
 		{&acl.Principal{Kind: acl.MetricsBridge}, "a", false},
 	}
 	for _, c := range cases {
@@ -124,7 +124,7 @@ func TestCoversWorkspace(t *testing.T) {
 
 func TestAConfinedBridgeReachesOnlyItsWorkspaces(t *testing.T) {
 	t.Parallel()
-	bridge := &acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("own"), Isolated: true}
+	bridge := &acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("own")}
 	memberships := members{"here": {"own"}, "there": {"other"}}
 	// Each address has its result without rules, and that with an allow rule.
 	for to, want := range map[string][2]acl.Reason{

@@ -20,6 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -30,13 +31,13 @@ type tenants struct {
 	isolated bool
 }
 
-// withAndWithoutIsolation runs a test with workspaces.isolate, and without it as the control.
+// withAndWithoutIsolation runs a test with workspaces.isolate, and with the default settings.
 func withAndWithoutIsolation(t *testing.T, test func(*testing.T, tenants)) {
 	t.Parallel()
 	for _, isolated := range []bool{true, false} {
 		t.Run(fmt.Sprint("isolate=", isolated), func(t *testing.T) {
 			frontend, url := gatewaytest.WithFrontend(t, httpapi.Options{}, rest.New)
-			g := gatewaytest.Start(t, frontend, func(o *gateway.Options) { o.Isolate = isolated })
+			g := gatewaytest.Start(t, frontend, func(o *gateway.Options) { o.Keys.Isolate = isolated })
 			for _, name := range []string{"demo", "other"} {
 				_, _, err := g.Router.Workspaces().Create(t.Context(), name, "test")
 				check(t, err)
@@ -211,14 +212,14 @@ func TestIsolationOfTheRequestsOfEveryKind(t *testing.T) {
 			check(t, err)
 			for name, credential := range map[string]string{"token": g.Token(c), "API key": key.GetApiKey()} {
 				for request, permitted := range g.tryDemo(t, credential, init) {
-					if permitted != (kind == acl.Bridge && !g.isolated) {
-						t.Errorf("%s with %s: %s is permitted: %t", kind, name, request, permitted)
+					if permitted {
+						t.Errorf("%s with %s: %s is permitted", kind, name, request)
 					}
 				}
 			}
 		}
 		e, err := operator.ExplainSend(t.Context(), &adminv1.ExplainSendRequest{Identity: "br::bot::1", Workspaces: []string{"other"}, Address: "ga::demo"})
-		if err != nil || e.GetAllowed() == g.isolated {
+		if err != nil || e.GetAllowed() {
 			t.Errorf("the explanation is %v, %v", e, err)
 		}
 	})
@@ -240,6 +241,28 @@ func TestIsolationLeavesABridgeWhatItsCredentialCovers(t *testing.T) {
 	})
 }
 
+func TestTheDeadLetterOfAnUnconfinedBridgeReplaysWithoutARule(t *testing.T) {
+	t.Parallel()
+	g := tenants{Gateway: gatewaytest.Start(t, func(o *gateway.Options) { o.Retry.MaxAttempts = 1 })}
+	claims, init := clientOf(t, acl.Service, "1", "demo")
+	init.Delivery = &aetherv1.DeliveryOptions{AckMode: aetherv1.AckMode_ACK_MODE_CLIENT}
+	service := gatewaytest.MustDial(t, g.Addr, g.Token(claims), init)
+	message := gatewaytest.Chat("sv::bot::1", "x", "m")
+	message.AppWorkspace = "demo"
+	g.connect(t, acl.Bridge, "1", "*").Send(message)
+	service.Acknowledge(&aetherv1.DeliveryAck{Nack: []*aetherv1.Nack{{DeliveryId: service.Message().GetDeliveryId(), Requeue: true}}})
+	testwait.Eventually(t, "the dead letter is stored", func() bool { return g.Router.Stats().DeadLetters.Load() == 1 })
+
+	operator := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
+	list, err := operator.ListDeadLetters(t.Context(), &adminv1.ListDeadLettersRequest{})
+	check(t, err)
+	_, err = operator.ReplayDeadLetter(t.Context(), &adminv1.ReplayDeadLetterRequest{Position: list.GetDeadLetters()[0].GetPosition()})
+	check(t, err)
+	if m := service.Message(); m.GetWorkspace() != "demo" {
+		t.Errorf("the replay is %v", m)
+	}
+}
+
 func TestIsolationOfWhatBridgesReceive(t *testing.T) {
 	withAndWithoutIsolation(t, func(t *testing.T, g tenants) {
 		metrics, earlier := g.connect(t, acl.MetricsBridge, "1", "other"), &gatewaytest.TaskClient{Peer: g.connect(t, acl.Bridge, "1", "*")}
@@ -248,7 +271,7 @@ func TestIsolationOfWhatBridgesReceive(t *testing.T) {
 				t.Fatal(code)
 			}
 		}
-		if m := metrics.Message(); (m.GetWorkspace() == "other") != g.isolated {
+		if m := metrics.Message(); m.GetWorkspace() != "other" {
 			t.Errorf("the first metric is %v", m)
 		}
 
@@ -257,10 +280,10 @@ func TestIsolationOfWhatBridgesReceive(t *testing.T) {
 		bridge := &gatewaytest.TaskClient{Peer: g.connect(t, acl.Bridge, "1", "other")}
 		listed := bridge.Query(&aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_LIST}).GetTasks()
 		found := bridge.Query(&aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id}).GetTask()
-		if (len(listed) == 0) != g.isolated || (found == nil) != g.isolated {
+		if len(listed) > 0 || found != nil {
 			t.Errorf("the bridge lists %v, and finds %v", listed, found)
 		}
-		for workspace, want := range map[string]bool{"other": true, "demo": !g.isolated} {
+		for workspace, want := range map[string]bool{"other": true, "demo": false} {
 			if got := g.Router.Broadcasts().Recipient([]byte("br::bot::1"), []byte(workspace)) != nil; got != want {
 				t.Errorf("the notices of %s reach the bridge: %t", workspace, got)
 			}
@@ -276,11 +299,11 @@ func TestIsolationSurvivesARenewal(t *testing.T) {
 			if _, err := p.Reauthenticate(g.Token(same)); err != nil {
 				t.Errorf("%s renews its token: %v", kind, err)
 			}
-			if code := gatewaytest.SendCode(p, gatewaytest.Chat("ga::demo", "x", "x")); (code == "") != (kind == acl.Bridge && !g.isolated) {
+			if code := gatewaytest.SendCode(p, gatewaytest.Chat("ga::demo", "x", "x")); code != "ERR_PERMISSION_DENIED" {
 				t.Errorf("%s sends after the renewal: %q", kind, code)
 			}
 			changed, _ := clientOf(t, kind, "1", "demo")
-			if _, err := p.Reauthenticate(g.Token(changed)); strings.Contains(err.GetMessage(), "reconnect") != g.isolated {
+			if _, err := p.Reauthenticate(g.Token(changed)); !strings.Contains(err.GetMessage(), "reconnect") {
 				t.Errorf("%s changes its workspaces: %v", kind, err)
 			}
 		}

@@ -69,15 +69,15 @@ func TestRemovalOverridesAllowRules(t *testing.T) {
 		}
 		operator := removeBob(t, g.Gateway, "demo")
 		for request, permitted := range try("after") {
-			if permitted != (before[request] && !g.isolated) {
-				t.Errorf("after the removal, %q is permitted: %t", request, permitted)
+			if permitted {
+				t.Errorf("after the removal, %q is permitted", request)
 			}
 		}
 		if code := gatewaytest.SendCode(bob.Peer, gatewaytest.Chat("us::carol::1", "x", "x")); code != "" {
 			t.Errorf("a send to the member of a third workspace: %s", code)
 		}
 		e, err := operator.ExplainSend(t.Context(), &adminv1.ExplainSendRequest{Identity: window.String(), Workspaces: []string{"other"}, Address: pool.String()})
-		if err != nil || e.GetAllowed() == g.isolated || strings.Contains(e.GetReason(), "removed") != g.isolated {
+		if err != nil || e.GetAllowed() || !strings.Contains(e.GetReason(), "removed") {
 			t.Errorf("the explanation is %v, %v", e, err)
 		}
 	})
@@ -86,7 +86,7 @@ func TestRemovalOverridesAllowRules(t *testing.T) {
 func TestRemovalStopsTheReplayOfWhatARuleAllowed(t *testing.T) {
 	t.Parallel()
 	const to = "ag::w::echo::2"
-	g := gatewaytest.Start(t, func(o *gateway.Options) { o.Isolate, o.Retry.MaxAttempts = true, 1 })
+	g := gatewaytest.Start(t, func(o *gateway.Options) { o.Retry.MaxAttempts = 1 })
 	gatewaytest.AddRule(t, g, allowRule("us::bob::*", "send", to))
 	receiver := agentOf(t, g, "2")
 	gatewaytest.MustDial(t, g.Addr, g.UserToken("bob", "sandbox"), gatewaytest.UserInit("bob", "1")).Send(gatewaytest.Chat(to, "m", "m"))

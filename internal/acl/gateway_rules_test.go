@@ -16,6 +16,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/policy/policytest"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
@@ -188,9 +189,10 @@ func TestPermissionMatrixOnTwoGateways(t *testing.T) {
 	t.Logf("%d decisions, %d of them stored", asked, yes)
 
 	// The consumers of exclusive addresses get exactly the stored messages.
+	claims, asBridge := clientOf(t, acl.Bridge, "last", auth.AllWorkspaces)
+	bridge := gatewaytest.MustDial(t, c.B.Addr, c.B.Token(claims), asBridge)
 	for _, ws := range append(owns, "third") {
 		to := policytest.Address("ag", ws, "")
-		bridge := all[len(all)-1].peer
 		bridge.Send(gatewaytest.Chat(to, "last", "last"))
 		bridge.Receipt()
 		init := gatewaytest.AgentInit(ws, "reader", "r")

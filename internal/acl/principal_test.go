@@ -12,16 +12,15 @@ func TestWhoIsConfinedAndHasNamesakes(t *testing.T) {
 		p                   acl.Principal
 		confined, namesakes bool
 	}{
-		{acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.Workspaces("w")}, false, true},
-		{acl.Principal{Kind: acl.Service, Workspaces: acl.Workspaces("w")}, false, false},
-		{acl.Principal{Kind: acl.Service, Workspaces: acl.Workspaces("w"), Isolated: true}, true, true},
-		{acl.Principal{Kind: acl.Service, Workspaces: acl.All(), Isolated: true}, false, false},
-		{acl.Principal{Kind: acl.Service, Isolated: true}, true, true},
-		{acl.Principal{Kind: acl.Bridge, Isolated: true}, false, false},
-		{acl.Principal{Kind: acl.MetricsBridge, Isolated: true}, false, false},
-		{acl.Principal{Kind: acl.MetricsBridge, Workspaces: acl.Workspaces("w"), Isolated: true}, true, true},
-		{acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("w"), Isolated: true}, true, true},
-		{acl.Principal{Kind: acl.User, Workspaces: acl.Workspaces("w"), Isolated: true}, true, false},
+		{acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.All()}, false, true},
+		{acl.Principal{Kind: acl.Service, Workspaces: acl.Workspaces("w")}, true, true},
+		{acl.Principal{Kind: acl.Service, Workspaces: acl.All()}, false, false},
+		{acl.Principal{Kind: acl.Service}, true, true},
+		{acl.Principal{Kind: acl.Bridge}, false, false},
+		{acl.Principal{Kind: acl.MetricsBridge}, false, false},
+		{acl.Principal{Kind: acl.MetricsBridge, Workspaces: acl.Workspaces("w")}, true, true},
+		{acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("w")}, true, true},
+		{acl.Principal{Kind: acl.User, Workspaces: acl.Workspaces("w")}, true, false},
 	} {
 		if c.p.Confined() != c.confined || c.p.HasNamesakes() != c.namesakes {
 			t.Errorf("%+v: confined %t, namesakes %t", c.p, c.p.Confined(), c.p.HasNamesakes())

@@ -99,7 +99,7 @@ func (d Decision) Message(p *Principal, a address.Address) string {
 			return fmt.Sprintf("the address is in workspace %q, the sender in %q", a.Workspace(), p.Workspace)
 		}
 		if a.Workspace() == "" {
-			return fmt.Sprintf("%s is in no workspace, so with workspaces.isolate the sender needs an access rule that allows it", a) + allowHint(p, a)
+			return fmt.Sprintf("%s is in no workspace, so a sender whose credential names workspaces needs an access rule that allows it", a) + allowHint(p, a)
 		}
 		return fmt.Sprintf("the address is in workspace %q, which the sender's credential does not cover", a.Workspace())
 	case ReasonExpired:

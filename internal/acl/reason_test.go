@@ -14,7 +14,7 @@ func TestADenialSaysWhatIsWrong(t *testing.T) {
 	agent := &acl.Principal{Kind: acl.Agent, Workspace: "own"}
 	service := &acl.Principal{Kind: acl.Service, Workspaces: acl.Workspaces("own")}
 	engine := &acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.Workspaces("own")}
-	confined := &acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("own"), Isolated: true}
+	confined := &acl.Principal{Kind: acl.Bridge, Workspaces: acl.Workspaces("own")}
 	memberships := lapsing{lapses: map[string]acl.Lapse{"gone": acl.Expired}}
 	for _, c := range []struct {
 		p        *acl.Principal
@@ -29,7 +29,7 @@ func TestADenialSaysWhatIsWrong(t *testing.T) {
 		{agent, "metric::receiver0", "metrics are sent to metric::* or metric::{workspace}"},
 		{service, "ga::other", `the address is in workspace "other", which the sender's credential does not cover`},
 		{engine, "us::bob::w", `user "bob" is not a member of a workspace that the sender's credential covers`},
-		{confined, "sv::i::s", "sv::i::s is in no workspace, so with workspaces.isolate the sender needs an access rule that allows it"},
+		{confined, "sv::i::s", "sv::i::s is in no workspace, so a sender whose credential names workspaces needs an access rule that allows it"},
 		{&acl.Principal{Kind: acl.User}, "ga::own", "the sender has no current workspace; switch to one first"},
 		{&acl.Principal{Kind: acl.Service}, "ga::own", "the sender's credential covers no workspace"},
 		{&acl.Principal{Kind: acl.MetricsBridge}, "ga::own", "metrics bridges may not send to all agents of a workspace (ga)"},
@@ -74,7 +74,6 @@ func TestADenialHasWordsForEverySenderAndPrefix(t *testing.T) {
 func TestADenialSuggestsARuleOnlyForAServiceOrBridge(t *testing.T) {
 	t.Parallel()
 	confined := senderIn(t, "bridge", "own")
-	confined.Isolated = true
 	agent := senderIn(t, "agent", "own")
 	for _, c := range []struct {
 		from     *acl.Principal

@@ -160,7 +160,6 @@ func TestCanOpenAgreesWithTheDecisions(t *testing.T) {
 	memberships := members{"user-of-other": {"other"}}
 	for _, kind := range acltest.Kinds() {
 		p := senderIn(t, kind.String(), "own")
-		p.Isolated = true // a bridge would otherwise need no rule
 		for _, prefix := range address.Prefixes() {
 			to := parse(t, strings.ReplaceAll(targets[prefix.String()], "WS", "other"))
 			opened := acl.DecideWith(p, to, memberships, fixedEffect(acl.Allow)).Allowed

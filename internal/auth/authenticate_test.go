@@ -130,7 +130,7 @@ func TestCertificateEntries(t *testing.T) {
 	first, second := good, good
 	first.Impl, second.Impl = "first", "second"
 	table := must[*Certificates](t)(NewCertificates(nil, CertificateEntry{Email: "coder@example", Claims: first}, CertificateEntry{Subject: "CN=coder,O=Acme", Claims: second}))
-	if c, err := table.credential(&Verifier{clock: func() time.Time { return now }, isolated: true}, certificate(t)); err != nil || c.Impl != "first" || !c.isolated {
+	if c, err := table.credential(&Verifier{clock: func() time.Time { return now }}, certificate(t)); err != nil || c.Impl != "first" {
 		t.Errorf("%v, %v", c, err)
 	}
 }

@@ -40,8 +40,6 @@ type Credential struct {
 
 	scope acl.WorkspaceSet
 	roles *acl.Roles
-	// isolated is [acl.Principal.Isolated].
-	isolated bool
 	// mapped reports that a [Provider] has derived the claims.
 	mapped bool
 	// issued reports that the credential can outlast its workspaces. A task token and a stored record end with
@@ -57,7 +55,7 @@ func (c *Credential) Withdrawn() bool { return c.trusted != nil && !c.trusted() 
 
 // credential returns a credential of type t with these claims.
 func (v *Verifier) credential(c *Claims, t Type) *Credential {
-	return &Credential{Claims: *c, Type: t, scope: c.scope(), roles: c.ownRoles(), isolated: v.isolated}
+	return &Credential{Claims: *c, Type: t, scope: c.scope(), roles: c.ownRoles()}
 }
 
 // fingerprint hashes a well-formed token without its signature.
@@ -101,7 +99,7 @@ func (c *Credential) Bind(id Identity) (acl.Principal, error) {
 		}
 		return acl.Principal{}, fmt.Errorf("%w: %s", ErrNotCovered, part)
 	}
-	p := acl.Principal{Kind: id.Kind, Address: a, Workspaces: c.scope, Roles: c.roles, Isolated: c.isolated}
+	p := acl.Principal{Kind: id.Kind, Address: a, Workspaces: c.scope, Roles: c.roles}
 	if a.IsZero() && id.Kind != acl.Task {
 		p.Identity = id.String()
 	}

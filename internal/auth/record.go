@@ -33,7 +33,7 @@ func (c *Credential) Record(workspace string, roles []string) (json.RawMessage, 
 	if c.scope.Covers(workspace) {
 		r.Workspaces = []string{workspace}
 	} else if c.Kind == KindBridge && len(c.Workspaces) > 0 {
-		r.Workspaces = c.Workspaces[:1] // a bridge that names none would escape workspaces.isolate
+		r.Workspaces = c.Workspaces[:1] // a bridge that names none would reach all
 	}
 	if c.Type == TypeAPIKey {
 		r.ExpiresAt = c.ExpiresAt

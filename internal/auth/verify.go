@@ -48,17 +48,17 @@ type Options struct {
 
 // Verifier checks credentials. It is immutable and safe for concurrent use.
 type Verifier struct {
-	keys                KeySource
-	apiKeys             APIKeys
-	taskTokens          TaskTokens   // nil rejects them all
-	deleted             DeletedSince // may be nil
-	certificates        *Certificates
-	anonymous, isolated bool
-	issuer, audience    string
-	providers           map[string]*Provider // by issuer
-	leeway              time.Duration
-	clock               func() time.Time
-	parser              *jwt.Parser
+	keys             KeySource
+	apiKeys          APIKeys
+	taskTokens       TaskTokens   // nil rejects them all
+	deleted          DeletedSince // may be nil
+	certificates     *Certificates
+	anonymous        bool
+	issuer, audience string
+	providers        map[string]*Provider // by issuer
+	leeway           time.Duration
+	clock            func() time.Time
+	parser           *jwt.Parser
 }
 
 // NewVerifier checks the options and returns a Verifier.
@@ -92,13 +92,6 @@ func NewVerifier(o Options) (*Verifier, error) {
 		v.clock = time.Now
 	}
 	return v, nil
-}
-
-// WithIsolation returns a copy of the verifier whose credentials set [acl.Principal.Isolated] to the given value.
-func (v *Verifier) WithIsolation(isolated bool) *Verifier {
-	clone := *v
-	clone.isolated = isolated
-	return &clone
 }
 
 // Verify checks an API key, a task token or a JWT, which it distinguishes by prefix. For a JWT

@@ -96,11 +96,7 @@ func examineIsolation(ctx context.Context, r *report, cfg *config.Config, s stor
 	if r.failed(err) || len(workspaces) < 2 {
 		return
 	}
-	bridges := "bridge or metrics bridge"
-	if cfg.Auth.ScopeMetrics {
-		bridges = "bridge"
-	}
-	r.add(levelWarning, fmt.Sprintf("the %d workspaces share the key scopes user and global, and a %s reaches them all, whichever its credential names", len(workspaces), bridges),
+	r.add(levelWarning, fmt.Sprintf("the %d workspaces share the key scopes user and global", len(workspaces)),
 		"set workspaces.isolate to true, once your agents use the scopes user_workspace and workspace instead")
 }
 

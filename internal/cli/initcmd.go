@@ -65,7 +65,7 @@ limits:
 workspaces:
   # The first credential that names a workspace creates it.
   auto_create: true
-  # Clients cannot use the key scopes that all workspaces share, and a bridge stays in its workspaces.
+  # Clients cannot use the key scopes that all workspaces share.
   isolate: true
   # Messages to a user are still stored for this long after the user's token has expired. A former member
   # who has another workspace could read them, so remove such a user with "gateway workspace members".

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestANewSiteIsolatesWorkspacesAndCommandsWarnOtherwise(t *testing.T) {
+func TestANewSiteIsolatesWorkspacesAndDoctorWarnsOtherwise(t *testing.T) {
 	t.Parallel()
 	const off = "AETHER_WORKSPACES_ISOLATE=false"
 	s := initSite(t)
@@ -25,16 +25,10 @@ func TestANewSiteIsolatesWorkspacesAndCommandsWarnOtherwise(t *testing.T) {
 	expectWarning(true, s.with(off), "doctor")
 	expectWarning(false, s, "doctor")
 
-	const bridge, metrics = "token create --kind bridge --impl i --spec 1", "token create --kind metrics_bridge --spec 1"
-	for _, create := range []string{bridge, metrics} {
-		expectWarning(true, s.with(off), create+" --workspace other")
-		expectWarning(create == bridge, s.with(off, "AETHER_AUTH_SCOPE_METRICS=true"), create+" --workspace other")
-		expectWarning(false, s, create+" --workspace other")
-		expectWarning(false, s.with(off), create+" --workspace *")
-		expectWarning(false, s.with(off), create)
-	}
-	expectWarning(false, s.with(off), "token create --kind service --impl i --spec 1 --workspace other")
+	g.stop(t)
 
+	g = s.with(off).serve()
+	const bridge = "token create --kind bridge --impl i --spec 1"
 	token := strings.TrimSpace(succeed(t, s.client(g), strings.Fields(bridge+" --workspace other")...))
 	_, _, stderr := command(s.client(g), "", "send", "--token", token, "--as", "br::i::1", "--to", "ag::demo::bot::1", "--text", "x")
 	if !strings.Contains(stderr, "ERR_PERMISSION_DENIED") {

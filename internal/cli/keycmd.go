@@ -33,7 +33,6 @@ func (c *keyCreateCmd) Run(p *program) error {
 	}
 	c.warnOfRepeats(p)
 	c.warnOfRoles(p, c.Role)
-	c.warnOfWorkspaces(p)
 	claims := c.claims()
 	key := &adminv1.Key{
 		Name: c.Name, Kind: claims.Kind, Workspaces: claims.Workspaces, Implementation: claims.Impl, Specifier: claims.Spec, User: claims.User,

@@ -103,16 +103,6 @@ func (f *identityFlags) warnOfRoles(p *program, roles []string) {
 	}
 }
 
-// warnOfWorkspaces warns that a bridge may reach more workspaces than it names, unless the configuration rules that out.
-func (f *identityFlags) warnOfWorkspaces(p *program) {
-	if p.config.Workspaces.Isolate || slices.Contains(f.claims().Workspaces, auth.AllWorkspaces) {
-		return
-	}
-	if f.Kind == auth.KindBridge || f.Kind == auth.KindMetricsBridge && !p.config.Auth.ScopeMetrics {
-		fmt.Fprintf(p.stderr, "warning: --workspace may have no effect: by default a %s reaches all workspaces; set workspaces.isolate on the gateways\n", f.Kind)
-	}
-}
-
 // claims returns the token claims for the principal.
 func (f *identityFlags) claims() auth.Claims {
 	c := auth.Claims{Kind: f.Kind, Workspaces: slices.Clone(f.Workspace), Impl: f.Impl, Spec: f.Spec, User: f.User}
@@ -151,7 +141,6 @@ func (c *tokenCreateCmd) Run(p *program) error {
 	}
 	c.warnOfRepeats(p)
 	c.warnOfRoles(p, c.Role)
-	c.warnOfWorkspaces(p)
 	claims := c.claims()
 	claims.Subject, claims.Roles = c.Subject, c.Role
 	claims.Issuer, claims.Audience = c.issuer(p), []string{c.audience(p)}

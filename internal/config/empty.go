@@ -16,8 +16,7 @@ var openWhenEmpty = map[string]string{
 	userAgentsKey:        "users reach every agent of their workspace",
 	"auth.jwks_kinds":    "the issuer behind auth.jwks_url may assert any kind of principal",
 	"tls.cert_file":      "the ports serve without TLS",
-	"auth.scope_metrics": "a metrics bridge gets the metrics of all workspaces",
-	"workspaces.isolate": "all workspaces share the key scopes user and global, and every bridge reaches them all",
+	"workspaces.isolate": "all workspaces share the key scopes user and global",
 }
 
 // openOptions says the same of the options in the entries of a list, by the list's key.

@@ -77,7 +77,7 @@ var accessKeys = []Key{
 	},
 	{
 		Name: "auth.scope_metrics", Type: TypeBool, Default: "false",
-		Doc:   "A metrics bridge whose credential names workspaces gets only their metrics. Set it on all gateways.",
+		Doc:   "Has no effect: a metrics bridge whose credential names workspaces always gets only their metrics.",
 		field: func(c *Config) any { return &c.Auth.ScopeMetrics },
 	},
 	{
@@ -114,8 +114,7 @@ var accessKeys = []Key{
 	},
 	{
 		Name: "workspaces.isolate", Type: TypeBool, Default: "false",
-		Doc: "Deny the key scopes `user` and `global`, which all workspaces share, to clients that are limited to some workspaces. " +
-			"Limit a bridge or metrics bridge to the workspaces that its credential names, if it names any. Let a user's removal from a workspace override allow rules. Set it on all gateways.",
+		Doc:   "Deny the key scopes `user` and `global`, which all workspaces share, to clients that are limited to some workspaces. Set it on all gateways.",
 		field: func(c *Config) any { return &c.Workspaces.Isolate },
 	},
 	{

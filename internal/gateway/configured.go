@@ -23,7 +23,7 @@ func Configured(cfg *config.Config) Options {
 	tasks.AuditOmitsCompleted = !cfg.Audit.CompletedTasks
 	return Options{
 		Placement: Placement(cfg), MaxRules: int(cfg.Rules.Max), Failures: failures(cfg), AutoCreate: cfg.Workspaces.AutoCreate, MemberGrace: cfg.Workspaces.MemberGrace,
-		UserAgents: cfg.Auth.UserAgents, ScopeMetrics: cfg.Auth.ScopeMetrics, Isolate: cfg.Workspaces.Isolate,
+		UserAgents: cfg.Auth.UserAgents,
 		GrantLimits: GrantLimits{
 			PerSubject: int(cfg.Grants.MaxPerSubject), Lifetime: min(cfg.Grants.Lifetime, cfg.Grants.MaxLifetime), MaxLifetime: cfg.Grants.MaxLifetime,
 		},
@@ -52,7 +52,7 @@ func Configured(cfg *config.Config) Options {
 		Routes: cfg.Routes, Topics: cfg.Topics, Triggers: cfg.Triggers, MaxSchedules: int(cfg.Limits.SchedulesPerWorkspace),
 		Keys: kv.Options{
 			Keys: cfg.Limits.KeysPerWorkspace, Bytes: int64(cfg.Limits.KeyBytesPerWorkspace), CheckpointTTL: cfg.KV.CheckpointTTL,
-			SharedScopes: cfg.KV.SharedScopes,
+			SharedScopes: cfg.KV.SharedScopes, Isolate: cfg.Workspaces.Isolate,
 		},
 		AdmissionRate: int(cfg.Admission.Rate), InitTimeout: cfg.Session.InitTimeout, WriteTimeout: cfg.Session.WriteTimeout, HeartbeatInterval: cfg.Session.HeartbeatInterval,
 		KeepaliveTime: cfg.Session.KeepaliveTime, KeepaliveTimeout: cfg.Session.KeepaliveTimeout,

@@ -77,10 +77,6 @@ type Options struct {
 	MaxRules int
 	// UserAgents lists the agents that users may reach, as auth.user_agents does; nil means all.
 	UserAgents []string
-	// ScopeMetrics is [session.Options.ScopeMetrics].
-	ScopeMetrics bool
-	// Isolate is the setting workspaces.isolate; see [acl.Principal.Confined].
-	Isolate bool
 	// StartAttempts bounds the attempts of one launch, and StartBudgets the launches per minute.
 	StartAttempts int32
 	StartBudgets  orchestrator.Budgets
@@ -261,7 +257,7 @@ func New(o Options) *Gateway {
 	o.Store = g.Quota.Guard(o.Store) // every part writes through it
 	g.Audit = audit.New(audit.Options{Store: o.Store, Gateway: o.Name, Origin: o.Boot.String(), Keep: retentionSource(o), Logger: o.Logger})
 	g.Trust = trust.Keep(trust.Options{Store: o.Store, Feed: o.Store, MemberGrace: o.MemberGrace, Logger: o.Logger, Now: o.Now})
-	o.Verifier = o.Verifier.WithAPIKeys(g.Trust).WithIsolation(o.Isolate)
+	o.Verifier = o.Verifier.WithAPIKeys(g.Trust)
 	o.Verifier = o.Verifier.WithDeletions(g.Trust.DeletedSince)
 	operators := trust.Operators{Verifier: o.Verifier, Trust: g.Trust} // before task tokens are added
 	o.Pools.Grace = cmp.Or(o.Pools.Grace, o.TaskGrace)
@@ -270,7 +266,7 @@ func New(o Options) *Gateway {
 		Workspaces: o.Store, AutoCreate: o.AutoCreate, UserAgents: o.UserAgents, MemberGrace: workspace.Grace{Period: o.MemberGrace, Revoked: g.Trust.UserRevoked},
 		Erasures: g.Trust, Presence: o.Presence, Boot: o.Boot, Refusals: g.refusals,
 		MaxPayload: o.MaxPayload, CacheBytes: o.CacheBytes, Shared: o.Shared, Pools: o.Pools, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
-		MaxMessageIDs: o.MaxMessageIDs, LogReplacement: o.LogReplacement, Isolate: o.Isolate, HideErrors: o.HideErrors,
+		MaxMessageIDs: o.MaxMessageIDs, LogReplacement: o.LogReplacement, HideErrors: o.HideErrors,
 		Retention: o.Retention, RetentionBytes: o.RetentionBytes, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,
 		Tracer: o.Tracer, Topics: topology.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable, BesideMessages: g.Quota.BesideMessages,
 		Keeping: keeper.Settings{
@@ -307,7 +303,7 @@ func New(o Options) *Gateway {
 	g.Sessions = session.NewManager(session.Options{
 		Grants: g.Grants, Tasks: g.Tasks, Schedules: g.Schedules, Shares: o.Store.Shares(), Workers: o.Workers, Launchers: g.Orchestration, Cards: g.Cards, Proxy: g.Proxy, SharedSecret: o.Store.CallbackKey,
 		Router: g.Router, Presence: o.Presence, Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Logger: o.Logger, Version: o.Version, Now: o.Now,
-		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval, ScopeMetrics: o.ScopeMetrics,
+		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval,
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow, TaskGrace: o.TaskGrace, Peers: g.Peers,
 		QueueBytes: o.QueueBytes, Budget: g.Buffers, Memory: g.memory, Relay: g.startRelay(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV, Refusals: g.refusals,
 		History: o.Store.History,
@@ -327,7 +323,7 @@ func New(o Options) *Gateway {
 		Sessions: g.Sessions, Router: g.Router, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),
 		UserAgents: o.UserAgents, State: o.State, Console: o.Console, Schedules: g.Schedules, Store: o.Store, Files: g.Files, LogRetention: o.Retention, LogSegments: o.LogSegments, Keep: retentionSource(o),
-		DatabaseCopies: o.DatabaseCopies, Triggers: g.Triggers, Forwarder: g.Forwarder, HasEndpoint: g.Webhooks.HasEndpoint, Isolate: o.Isolate,
+		DatabaseCopies: o.DatabaseCopies, Triggers: g.Triggers, Forwarder: g.Forwarder, HasEndpoint: g.Webhooks.HasEndpoint,
 	})
 	g.Grants.OnRevoked(g.Sessions.GrantsRevoked)
 	g.Trust.OnChange(func() {

@@ -12,7 +12,7 @@ import (
 func (g *Gateway) startGrants(o Options) {
 	g.Grants = grants.New(grants.Options{
 		Store: o.Store, Feed: o.Store, Decide: g.Router.Decide, Rules: g.Router.Rules(), Members: g.Router.Members(), Presence: o.Presence,
-		Revoked: g.proofRevoked, TaskEnded: taskEnded(o), Audit: g.Audit, Logger: o.Logger, Now: o.Now, Isolate: o.Isolate,
+		Revoked: g.proofRevoked, TaskEnded: taskEnded(o), Audit: g.Audit, Logger: o.Logger, Now: o.Now,
 		MaxPerSubject: o.GrantLimits.PerSubject, Lifetime: o.GrantLimits.Lifetime, MaxLifetime: o.GrantLimits.MaxLifetime,
 	})
 	g.Router.SetAuthorities(g.Grants)

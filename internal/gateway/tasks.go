@@ -16,12 +16,9 @@ import (
 )
 
 func (g *Gateway) startTasks(o Options) {
-	creator := func(identity, workspace string) (*acl.Principal, *wireerr.Error) {
-		return g.creator(identity, workspace, o.Isolate)
-	}
 	g.Tasks = task.New(task.Options{
 		Store: o.Store, Router: g.Router, Rules: g.Router.Rules(), Peers: g.Peers, Presence: o.Presence, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
-		Exists: g.Router.Workspaces().Exists, Creator: creator, Removed: g.Router.Members().Removals, Grants: taskGrants{g.Grants}, Maintenance: g.Maintenance,
+		Exists: g.Router.Workspaces().Exists, Creator: g.creator, Removed: g.Router.Members().Removals, Grants: taskGrants{g.Grants}, Maintenance: g.Maintenance,
 		Accepting: g.accepting, Reserve: g.Quota.ReserveEvents, HasRoom: g.Quota.HasRoom, Emit: g.Router.Emit, ErasedSince: g.Router.Workspaces().ErasedSince,
 		NewToken: auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention, Keep: retentionSource(o),
 		Settings: o.Settings, Files: g.Files, ClaimWait: o.ClaimWait, Shares: o.Store.Shares(),
@@ -31,7 +28,7 @@ func (g *Gateway) startTasks(o Options) {
 }
 
 // creator implements [task.Options.Creator].
-func (g *Gateway) creator(identity, workspace string, isolate bool) (*acl.Principal, *wireerr.Error) {
+func (g *Gateway) creator(identity, workspace string) (*acl.Principal, *wireerr.Error) {
 	p, err := policy.PrincipalOf(identity, workspace)
 	switch {
 	case err != nil:
@@ -39,7 +36,6 @@ func (g *Gateway) creator(identity, workspace string, isolate bool) (*acl.Princi
 	case p.Kind == acl.User && g.Router.Members().Barred(p.Address.UserID(), workspace):
 		return nil, wireerr.New(wireerr.PermissionDenied, "the task's creator %s is no longer a member of workspace %q", identity, workspace)
 	}
-	p.Isolated = isolate
 	return p, nil
 }
 

@@ -124,7 +124,7 @@ func (s *Service) place(c *Caller, scope aetherv1.KVOperation_Scope, workspace, 
 	}
 	sp := &pl.space
 	sp.Scope = uint8(scope)
-	if (sp.Scope == scopeGlobal || sp.Scope == scopeUser) && c.Principal.Confined() {
+	if (sp.Scope == scopeGlobal || sp.Scope == scopeUser) && s.o.Isolate && c.Principal.Confined() {
 		return place{}, wireerr.New(wireerr.PermissionDenied,
 			"workspaces.isolate denies the scope %s, which all workspaces share; use the scope user_workspace or workspace", scopeName)
 	}

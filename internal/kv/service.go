@@ -43,6 +43,8 @@ type Options struct {
 	Keys, Bytes int64
 	// SharedScopes makes all implementations share the scopes GLOBAL and WORKSPACE.
 	SharedScopes bool
+	// Isolate denies the scopes GLOBAL and USER, which all workspaces share, to a principal that is confined to some.
+	Isolate bool
 	// CheckpointTTL is the lifetime of a checkpoint that requests the default. Zero means no expiry.
 	CheckpointTTL time.Duration
 	Logger        *slog.Logger

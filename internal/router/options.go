@@ -58,8 +58,6 @@ type Options struct {
 	MaxRules int
 	// UserAgents is [policy.UserAgents].
 	UserAgents []string
-	// Isolate is the setting workspaces.isolate, with which a user's removal overrides allow rules.
-	Isolate bool
 	// HideErrors is the setting tasks.hide_errors, which keeps the exceptions of handlers from users.
 	HideErrors bool
 	Logger     *slog.Logger

@@ -82,9 +82,7 @@ func New(o Options) *Router {
 	r.workspaces = workspace.New(workspace.Options{
 		Workspaces: o.Workspaces, Members: o.Members, Grace: o.MemberGrace, AutoCreate: o.AutoCreate, Spawn: r.spawn, Now: r.now, Logger: r.log,
 	})
-	if o.Isolate {
-		r.rules.Isolate(r.workspaces.Members())
-	}
+	r.rules.SetRemovals(r.workspaces.Members())
 	r.outcomes = outcome.New(outcome.Options{
 		Origin: r.origin, Gateways: o.Presence, InstanceOf: func(origin uint64) string { return Boot(origin).String() },
 		Limits: o.Tracked, Topics: o.Topics, HideErrors: o.HideErrors, Now: r.now, Spawn: r.spawn,

@@ -4,10 +4,7 @@ package sdk_test
 
 import (
 	"context"
-	"log/slog"
 	"reflect"
-	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -78,35 +75,9 @@ func TestMetricReachesTheBridgeWithItsWorkspace(t *testing.T) {
 	}
 }
 
-// logLines is a log's writer that a test can read.
-type logLines struct{ sync.Map }
-
-func (l *logLines) Write(line []byte) (int, error) {
-	l.Store(string(line), true)
-	return len(line), nil
-}
-
-func TestLogWarnsThatWorkspacesDoNotLimitAMetricsBridge(t *testing.T) {
-	t.Parallel()
-	var lines logLines
-	g := gatewaytest.Start(t, func(o *gateway.Options) { o.Logger = slog.New(slog.NewTextHandler(&lines, nil)) })
-	for name, scope := range map[string][]string{"limited": {"own"}, "plain": nil, "all": {"*"}} {
-		connect(t, client.Options{Addr: g.Addr, Token: g.Token(workspaces(auth.KindMetricsBridge, "", scope...)), Identity: client.MetricsBridge(name)})
-	}
-	var warnings []string
-	for line := range lines.Range {
-		if strings.Contains(line.(string), "auth.scope_metrics") {
-			warnings = append(warnings, line.(string))
-		}
-	}
-	if len(warnings) != 1 || !strings.Contains(warnings[0], "limited") {
-		t.Errorf("the warnings are %q", warnings)
-	}
-}
-
 func TestBridgeGetsOnlyTheMetricsOfItsWorkspaces(t *testing.T) {
 	t.Parallel()
-	g := gatewaytest.Start(t, func(o *gateway.Options) { o.ScopeMetrics = true })
+	g := gatewaytest.Start(t)
 	bridge := func(name string, scope ...string) *client.Client {
 		return connect(t, client.Options{Addr: g.Addr, Token: g.Token(workspaces(auth.KindMetricsBridge, "", scope...)), Identity: client.MetricsBridge(name)})
 	}

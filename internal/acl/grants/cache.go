@@ -160,7 +160,6 @@ func (s *Service) entryOf(g store.Grant) *entry {
 		s.o.Logger.Error("unreadable grant in the database; denying its use", "grant", g.ID, "error", err)
 		e = &entry{Grant: g, unreadable: true}
 	}
-	e.subject.Isolated = s.o.Isolate
 	e.void.Store(e.unreadable || s.isVoid(e))
 	return e
 }

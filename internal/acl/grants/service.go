@@ -48,8 +48,6 @@ type Options struct {
 	Logger    *slog.Logger
 	Now       func() time.Time
 
-	// Isolate sets [acl.Principal.Isolated] for the subjects of grants.
-	Isolate bool
 	// MaxPerSubject limits the grants of one subject, including those that ended in the last
 	// hour. The default is 1000.
 	MaxPerSubject int

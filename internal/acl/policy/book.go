@@ -18,7 +18,7 @@ type Book struct {
 	store      store.Rules // nil means no rules
 	limit      int
 	userAgents UserAgents
-	removals   Removals // nil without workspaces.isolate
+	removals   Removals // may be nil
 
 	set atomic.Pointer[Set]
 

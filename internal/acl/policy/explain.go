@@ -44,7 +44,7 @@ func (s *Set) Explain(p *acl.Principal, a address.Address, m acl.Members) Explan
 		}
 	}
 	if !e.Decision.Allowed && s.separates(p, a) {
-		e.Text += "; an operator has removed the user from the workspace, so with workspaces.isolate no allow rule applies"
+		e.Text += "; an operator has removed the user from the workspace, so no allow rule applies"
 	}
 	return e
 }

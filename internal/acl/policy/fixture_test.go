@@ -68,6 +68,7 @@ var testSenders = []policytest.Sender{
 	{Kind: "orchestrator", Identity: "orc::impl::1", Covers: []string{"own"}, App: "own"},
 	{Kind: "service", Identity: "sv::impl::1", Covers: []string{"own"}, App: "own"},
 	{Kind: "bridge", Identity: "br::impl::1", Covers: []string{"own"}, App: "own"},
+	{Kind: "bridge", Identity: "br::impl::2", App: "own"},
 }
 
 func principalOf(t testing.TB, s policytest.Sender) *acl.Principal {

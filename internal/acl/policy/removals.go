@@ -14,9 +14,9 @@ type Removals interface {
 	BarredFromUser(user, other string) bool
 }
 
-// Isolate applies workspaces.isolate: no allow rule, whatever its action, connects a user with a workspace that
+// SetRemovals makes a removal win: no allow rule, whatever its action, connects a user with a workspace that
 // has removed her. Call it before the first load.
-func (b *Book) Isolate(r Removals) { b.removals = r }
+func (b *Book) SetRemovals(r Removals) { b.removals = r }
 
 // separates reports whether a removal overrides the allow rules for a principal and an address.
 func (s *Set) separates(p *acl.Principal, a address.Address) bool {

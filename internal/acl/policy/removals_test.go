@@ -15,17 +15,17 @@ var removedFromLab = world{policytest.World{
 	Barred:  map[string][]string{"ann": {"lab"}},
 }}
 
-func isolatedBook(t *testing.T, rules ...string) *policy.Book {
+func bookWithRemovals(t *testing.T, removals policy.Removals, rules ...string) *policy.Book {
 	t.Helper()
 	b := policy.NewBook(storeWith(rules...), 0, nil)
-	b.Isolate(removedFromLab)
+	b.SetRemovals(removals)
 	return load(t, b)
 }
 
 func TestARemovalOverridesOnlyTheAllowRulesBetweenTheUserAndTheWorkspace(t *testing.T) {
 	t.Parallel()
 	rules := []string{"allow *::* send *::* subtree", "allow *::* observe *::* subtree", "deny *::* status:read *::* subtree"}
-	isolated, shared := isolatedBook(t, rules...), bookWith(t, nil, rules...)
+	after, before := bookWithRemovals(t, removedFromLab, rules...), bookWith(t, nil, rules...)
 	for _, c := range []struct {
 		from, to string
 		want     acl.Effect
@@ -47,22 +47,22 @@ func TestARemovalOverridesOnlyTheAllowRulesBetweenTheUserAndTheWorkspace(t *test
 	} {
 		p, to := inShop(t, c.from), parse(t, c.to)
 		for _, action := range []acl.Action{acl.ActionSend, acl.ActionObserve} {
-			if got := isolated.Effect(p, action, to); got != c.want {
+			if got := after.Effect(p, action, to); got != c.want {
 				t.Errorf("%s, %s, %s: %s, want %s", c.from, action, c.to, got, c.want)
 			}
 		}
-		if got := isolated.Effect(p, acl.ActionStatusRead, to); got != acl.Deny {
+		if got := after.Effect(p, acl.ActionStatusRead, to); got != acl.Deny {
 			t.Errorf("%s to %s: a deny rule has the effect %s", c.from, c.to, got)
 		}
-		if got := shared.Effect(p, acl.ActionSend, to); got != acl.Allow {
-			t.Errorf("%s to %s, without workspaces.isolate: %s", c.from, c.to, got)
+		if got := before.Effect(p, acl.ActionSend, to); got != acl.Allow {
+			t.Errorf("%s to %s, without the removal: %s", c.from, c.to, got)
 		}
 	}
 }
 
 func TestExplainNamesARemovalOnlyIfItMatters(t *testing.T) {
 	t.Parallel()
-	s := isolatedBook(t, "allow us::ann::* send tb::lab::a").Set()
+	s := bookWithRemovals(t, removedFromLab, "allow us::ann::* send tb::lab::a").Set()
 	for _, c := range []struct {
 		from, to       string
 		allowed, named bool

@@ -24,7 +24,7 @@ type Set struct {
 	// agent, which closes it to all people whom no allow rule names.
 	reserved   agentPatterns
 	userAgents UserAgents
-	removals   Removals // see [Book.Isolate]; may be nil
+	removals   Removals // see [Book.SetRemovals]; may be nil
 }
 
 var _ acl.Rules = (*Set)(nil)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -37,7 +38,11 @@ func TestMatrixWithRules(t *testing.T) {
 	total, stored := 0, 0
 	for round := range 30 {
 		rules := policytest.Rules(r, 4*round, identities(testSenders), good)
-		s := setOf(t, rules)
+		var texts []string
+		for _, x := range rules {
+			texts = append(texts, strings.Join([]string{x.Effect, x.Principal, x.Action, x.Address, x.Grammar}, " "))
+		}
+		s := bookWithRemovals(t, world{testWorld}, texts...).Set()
 		for _, sender := range testSenders {
 			p := principalOf(t, sender)
 			for _, to := range all {

@@ -39,7 +39,6 @@ func (s *Service) ExplainSend(ctx context.Context, r *adminv1.ExplainSendRequest
 	if len(r.GetRoles()) > 0 && p.Kind != acl.User {
 		return nil, status.Errorf(codes.InvalidArgument, "only users have roles, and %.64q is not a user", r.GetIdentity())
 	}
-	p.Isolated = s.o.Isolate
 	set := s.o.Rules.Set()
 	if set == nil {
 		return nil, status.Error(codes.Unavailable, "the rules are not loaded yet; try again in a moment")

@@ -83,8 +83,6 @@ type Options struct {
 	Forwarder *forward.Forwarder
 	// HasEndpoint reports whether the configuration has a webhook endpoint.
 	HasEndpoint func(name string) bool
-	// Isolate is the setting workspaces.isolate.
-	Isolate bool
 	// UserAgents is the setting auth.user_agents.
 	UserAgents policy.UserAgents
 	// Store and Files hold the data of users.

@@ -117,7 +117,7 @@ func (s *frameHandler) renewWith(presented auth.Presented) error {
 	}
 	if s.kind.IsBridge() && (s.principal.Confined() || principal.Confined()) && !sameScope(s.principal.Workspaces, principal.Workspaces) {
 		// Its subscriptions to metrics and tasks were checked against these workspaces.
-		return wireerr.New(wireerr.PermissionDenied, "the credential is for other workspaces; with workspaces.isolate, a bridge must reconnect to change them")
+		return wireerr.New(wireerr.PermissionDenied, "the credential is for other workspaces; a bridge must reconnect to change them")
 	}
 	s.handling.Lock()
 	err = s.checkCovers(&principal)

@@ -115,8 +115,6 @@ type Options struct {
 	KV *kv.Service
 	// Version is the server version in the ConnectionAck.
 	Version string
-	// ScopeMetrics limits a metrics bridge to the workspaces that its credential names, if it names any.
-	ScopeMetrics bool
 
 	// AdmissionRate limits new sessions per second; 0 is no limit.
 	AdmissionRate int

@@ -44,7 +44,7 @@ type rig struct {
 	lastLease    presence.Lease
 }
 
-// withRig runs a test on a gateway that isolates its workspaces w and v.
+// withRig runs a test on a gateway with the workspaces w and v.
 func withRig(t *testing.T, test func(*testing.T, *rig)) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -64,7 +64,7 @@ func withRig(t *testing.T, test func(*testing.T, *rig)) {
 		peers := rpc.NewPeers(leases, nil)
 		relay := proxy.New(proxy.Options{Network: leases, Peers: peers})
 		r.Manager = NewManager(Options{
-			Router: routes, Presence: rigPresence{leases, r}, Verifier: verifier.WithIsolation(true), Proxy: relay, Peers: peers,
+			Router: routes, Presence: rigPresence{leases, r}, Verifier: verifier, Proxy: relay, Peers: peers,
 			Revocations: r, Shares: db.Shares(), Now: r.now,
 			History: db.History,
 			SharedSecret: func(context.Context) (string, error) {

@@ -30,11 +30,8 @@ func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.I
 		s.addresses = append(s.addresses, reads.Workers)
 	}
 	s.events = reads.Events
-	if s.kind == acl.MetricsBridge && (m.o.ScopeMetrics || s.principal.Confined()) {
+	if s.kind == acl.MetricsBridge && s.principal.Confined() {
 		reads.Metrics = s.principal.Workspaces
-	} else if named := s.principal.Workspaces.Names(); s.kind == acl.MetricsBridge && len(named) > 0 {
-		m.o.Logger.Warn("a metrics bridge gets the metrics of all workspaces, although its credential names only some; set workspaces.isolate or auth.scope_metrics to limit it",
-			"identity", s.identity, "workspaces", named)
 	}
 	reads.Identity, reads.Lease, reads.Echo = address.LeaseName(s.identity, s.home), s.lease, init.GetDelivery().GetEcho()
 	reads.Filters, reads.Observer = filters, s.principal
@@ -70,7 +67,7 @@ func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.I
 
 // receivesProgressOf implements [router.Reads.Covers]. It follows the renewals of the credential.
 func (s *Session) receivesProgressOf(workspace string) bool {
-	p := acl.Principal{Kind: s.kind, Isolated: s.principal.Isolated, Workspaces: s.lifetime.held.Load().credential.Scope()}
+	p := acl.Principal{Kind: s.kind, Workspaces: s.lifetime.held.Load().credential.Scope()}
 	return !p.Confined() || p.Workspaces.Covers(workspace)
 }
 

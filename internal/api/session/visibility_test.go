@@ -47,7 +47,6 @@ func TestMessageStatusIsHiddenFromNamesakesAndStrangers(t *testing.T) {
 
 func TestScopedMetricsBridgeGetsOnlyItsWorkspace(t *testing.T) {
 	withRig(t, func(t *testing.T, r *rig) {
-		r.o.Verifier, r.o.ScopeMetrics = r.o.Verifier.WithIsolation(false), true
 		own, other := r.connect(metricsBridgeOf("1", "w")), r.connect(metricsBridgeOf("2", "v"))
 		payload, err := proto.Marshal(&aetherv1.Metric{Entries: []*aetherv1.MetricEntry{{Name: "n", Qty: 1}}})
 		r.must(err)

@@ -132,6 +132,9 @@ func (q *Queue) senderOf(m *aetherv1.MessageEnvelope, to address.Address) (*acl.
 	if err != nil {
 		return nil, wireerr.New(wireerr.InvalidPrincipal, "its sender: %v", err)
 	}
+	if p.Kind == acl.Bridge { // the message's workspace would confine it, although its credential may not have
+		p.Workspaces = acl.All()
+	}
 	if p.Kind == acl.User && q.o.Workspaces.Members().Barred(p.Address.UserID(), p.Workspace) {
 		return nil, wireerr.New(wireerr.PermissionDenied, "its sender%s is no longer a member of workspace %q: an operator removed them", forSubject(m), p.Workspace)
 	}

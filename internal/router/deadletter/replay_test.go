@@ -115,6 +115,13 @@ func TestMessageOutsideAllWorkspacesIsReplayed(t *testing.T) {
 	})
 }
 
+func TestWorkspaceOfAMessageDoesNotConfineItsBridge(t *testing.T) {
+	inVirtualTime(t, func(w *world, g *gateway) {
+		sent := g.replay(w.write(letter("m", from("br::mail::1", "w"), to("sv::mail::1")))[0])
+		w.want("the bridge is exempt", sent.sender.Exempt(), true)
+	})
+}
+
 func TestDeadLetterWithoutMetadataIsReplayed(t *testing.T) {
 	inVirtualTime(t, func(w *world, g *gateway) {
 		sent := g.replay(w.write(letter("m", func(m *message) { m.Metadata = nil }))[0])

@@ -119,7 +119,7 @@ func (c *Change) creatorMaySend() *wireerr.Error {
 	return nil
 }
 
-// BridgeWorkspaces returns the workspaces to which workspaces.isolate limits a bridge, for the later checks of its
+// BridgeWorkspaces returns the workspaces to which a bridge is confined, for the later checks of its
 // task. They matter only if the worker's address names no workspace, because any other is in the task's.
 func BridgeWorkspaces(creator *acl.Principal, worker address.Address) []string {
 	if creator.Kind != acl.Bridge || creator.Workspaces.IsAll() || worker.IsZero() || worker.Workspace() != "" {

@@ -14,7 +14,7 @@ import (
 )
 
 func TestMetricsBridgeRecoversTheMetricsOfItsWorkspaces(t *testing.T) {
-	o := world.Options{Gateways: 2, Settings: map[string]string{"workspaces.isolate": "true"}}
+	o := world.Options{Gateways: 2}
 	inWorldWith(t, o, func(t *testing.T, w *world.World) {
 		restarted, steady := w.Gateways[0], w.Gateways[1]
 		bridge := func(name, workspace string) *inbox[string] {

@@ -157,43 +157,39 @@ func TestAStartTimeMustLieWithinTheGrant(t *testing.T) {
 }
 
 func TestTheTasksOfALimitedBridgeAreCheckedWithItsWorkspaces(t *testing.T) {
-	for _, isolate := range []string{"true", "false"} {
-		t.Run("isolate "+isolate, func(t *testing.T) {
-			inWorldWith(t, world.Options{Settings: map[string]string{"workspaces.isolate": isolate}}, func(t *testing.T, w *world.World) {
-				operator := w.Operator(w.Gateways[0])
-				rule, err := operator.AddRule(t.Context(), &adminv1.AddRuleRequest{Rule: &adminv1.Rule{
-					Effect: "allow", Principal: "br::chat::limited", Action: "send", Address: "sv::mail::1", Grammar: "strict",
-				}})
-				check(t, err)
-				delayed, cancelled := map[string]string{}, map[string]string{}
-				for name, workspaces := range map[string][]string{"limited": {world.Workspace}, "everywhere": {auth.AllWorkspaces}, "unnamed": nil} {
-					token := w.Token(auth.Claims{Kind: auth.KindBridge, Impl: "chat", Spec: name, Workspaces: workspaces})
-					bridge := w.Host(name).MustConnect(client.Options{Identity: client.Bridge("chat", name), Token: token})
-					spec := client.TaskSpec{For: "sv::mail::1", Workspace: world.Workspace}
-					cancelled[name] = mustCreate(t, bridge, spec)
-					_, err = operator.MoveTask(t.Context(), &adminv1.MoveTaskRequest{TaskId: cancelled[name], Action: "cancel"})
-					check(t, err)
-					spec.StartAt = time.Now().Add(5 * time.Second)
-					delayed[name] = mustCreate(t, bridge, spec)
-				}
-				_, err = operator.RemoveRule(t.Context(), &adminv1.RemoveRuleRequest{Id: rule.GetRule().GetId()})
-				check(t, err)
-				time.Sleep(8 * time.Second)
-				for name := range delayed {
-					denied := name == "limited" && isolate == "true"
-					if denied {
-						wantPastItsDelay(t, w, name, delayed[name], "failed", "denied")
-					} else {
-						wantPastItsDelay(t, w, name, delayed[name], "queued", "")
-					}
-					_, err = operator.MoveTask(t.Context(), &adminv1.MoveTaskRequest{TaskId: cancelled[name], Action: "retry"})
-					if (err != nil) != denied {
-						t.Errorf("the retry of the task of the %s bridge: %v", name, err)
-					}
-				}
-			})
-		})
-	}
+	inWorld(t, 1, func(t *testing.T, w *world.World) {
+		operator := w.Operator(w.Gateways[0])
+		rule, err := operator.AddRule(t.Context(), &adminv1.AddRuleRequest{Rule: &adminv1.Rule{
+			Effect: "allow", Principal: "br::chat::limited", Action: "send", Address: "sv::mail::1", Grammar: "strict",
+		}})
+		check(t, err)
+		delayed, cancelled := map[string]string{}, map[string]string{}
+		for name, workspaces := range map[string][]string{"limited": {world.Workspace}, "everywhere": {auth.AllWorkspaces}, "unnamed": nil} {
+			token := w.Token(auth.Claims{Kind: auth.KindBridge, Impl: "chat", Spec: name, Workspaces: workspaces})
+			bridge := w.Host(name).MustConnect(client.Options{Identity: client.Bridge("chat", name), Token: token})
+			spec := client.TaskSpec{For: "sv::mail::1", Workspace: world.Workspace}
+			cancelled[name] = mustCreate(t, bridge, spec)
+			_, err = operator.MoveTask(t.Context(), &adminv1.MoveTaskRequest{TaskId: cancelled[name], Action: "cancel"})
+			check(t, err)
+			spec.StartAt = time.Now().Add(5 * time.Second)
+			delayed[name] = mustCreate(t, bridge, spec)
+		}
+		_, err = operator.RemoveRule(t.Context(), &adminv1.RemoveRuleRequest{Id: rule.GetRule().GetId()})
+		check(t, err)
+		time.Sleep(8 * time.Second)
+		for name := range delayed {
+			denied := name == "limited"
+			if denied {
+				wantPastItsDelay(t, w, name, delayed[name], "failed", "denied")
+			} else {
+				wantPastItsDelay(t, w, name, delayed[name], "queued", "")
+			}
+			_, err = operator.MoveTask(t.Context(), &adminv1.MoveTaskRequest{TaskId: cancelled[name], Action: "retry"})
+			if (err != nil) != denied {
+				t.Errorf("the retry of the task of the %s bridge: %v", name, err)
+			}
+		}
+	})
 }
 
 func TestADelayedTaskForAUserOutsideItsWorkspaceIsRejected(t *testing.T) {

@@ -108,11 +108,12 @@ func (w World) byDefault(s Sender, to string) bool {
 	if !hasCell(s.Kind, part[0]) {
 		return false
 	}
-	if s.Kind == "bridge" {
-		return true
-	}
 	switch {
+	case s.Kind == "bridge" && len(s.Covers) == 0:
+		return true
 	case to == "metric::receiver0":
+		return s.Kind == "bridge"
+	case part[0] == "sv" || part[0] == "br":
 		return false
 	case to == "metric::*":
 		return len(reach(s)) > 0
@@ -137,6 +138,8 @@ func (w World) openable(s Sender, to string) bool {
 		return false
 	case scoped(s.Kind) && s.Workspace == "":
 		return false
+	case part[0] == "uw":
+		return !slices.Contains(w.Barred[part[1]], s.Workspace)
 	case part[0] != "us":
 		return true
 	}
