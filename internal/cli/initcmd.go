@@ -22,7 +22,7 @@ type initCmd struct {
 	Dir       string   `arg:"" help:"The directory for gateway.yaml, signing.hs256 and the data."`
 	PublicURL string   `name:"public-url" required:"" placeholder:"URL" help:"The URL at which browsers and other systems reach the HTTP port, such as https://agents.example.com."`
 	Origin    []string `placeholder:"URL" help:"The origin of a web page that calls the gateway, such as https://app.example.com. Repeatable."`
-	UserAgent []string `placeholder:"NAME" help:"An agent that users may reach, such as shop::assistant, or shop::account::{user} for an agent of her own; they are denied all others. Repeatable."`
+	UserAgent []string `placeholder:"NAME" help:"An agent that users may reach, such as shop::assistant, or shop::account::{user} for an agent of her own; they are denied all others. Repeatable; without it, they reach none."`
 	DataDir   string   `placeholder:"DIR" help:"Use the existing data directory of a stopped gateway dev. Its API keys stay valid, and its tokens do not."`
 }
 
@@ -47,8 +47,8 @@ http:
     # The web pages that may call the gateway.
     origins: [%s]
 
-# The agents that users may reach. Without this key, they reach all agents of their workspace.
-%s
+# The agents that users may reach, such as [shop::assistant]. They are denied all others.
+auth.user_agents: [%s]
 
 %ssearch:
   # Users and support staff find chats by their words.
@@ -146,8 +146,8 @@ func (c *initCmd) Run(p *program) error {
 	if !isInside {
 		fmt.Fprintf(p.stdout, "data_dir is an absolute path, so a copy of %s would use the same data.\n", dir)
 	}
-	if strings.Join(c.UserAgent, "") == "" {
-		fmt.Fprintf(p.stderr, "gateway: warning: %s; %s\n", app.AllAgentsOpenWarning, app.UserAgentsAdvice)
+	if len(cfg.Auth.UserAgents) == 0 {
+		fmt.Fprintf(p.stdout, "Users can reach no agent yet. To open one, edit %s, and %s.\n", file, app.UserAgentsAdvice)
 	}
 	return sqlitefile.SyncDir(dir)
 }
@@ -165,16 +165,12 @@ func (c *initCmd) configuration(data, key string) (*config.Config, error) {
 
 // initialText returns the text of gateway.yaml.
 func (c *initCmd) initialText(cfg *config.Config, data, key string, sizes initialSizes) string {
-	origins := make([]string, len(cfg.HTTP.Origins))
-	for i, origin := range cfg.HTTP.Origins {
-		origins[i] = strconv.Quote(string(origin))
-	}
 	manyTasks := manyTasksConfig
 	if c.DataDir != "" {
 		manyTasks = ""
 	}
-	return fmt.Sprintf(initialConfig, yamlScalar(data), yamlScalar(key), yamlScalar(cfg.HTTP.PublicURL), strings.Join(origins, ", "),
-		userAgentsYAML(cfg.Auth.UserAgents), manyTasks, sizes.streams, sizes.stream, sizes.quota)
+	return fmt.Sprintf(initialConfig, yamlScalar(data), yamlScalar(key), yamlScalar(cfg.HTTP.PublicURL), yamlItems(cfg.HTTP.Origins),
+		yamlItems(cfg.Auth.UserAgents), manyTasks, sizes.streams, sizes.stream, sizes.quota)
 }
 
 // prepareData creates the database, so that serve can take a missing one for a mistake. It does not migrate that of dev.
@@ -201,14 +197,11 @@ func (c *initCmd) prepareData(ctx context.Context, cfg *config.Config, path stri
 	return sizes, dir.NameLog(ctx)
 }
 
-// userAgentsYAML returns the key for the file that init writes, as a comment if it is not set.
-func userAgentsYAML(agents config.AgentPatterns) string {
-	if agents == nil {
-		return "# auth:\n#   user_agents: [shop::assistant]"
+// yamlItems returns the inside of a list in brackets.
+func yamlItems[T ~string](items []T) string {
+	quoted := make([]string, len(items))
+	for i, item := range items {
+		quoted[i] = strconv.Quote(string(item))
 	}
-	quoted := make([]string, len(agents))
-	for i, agent := range agents {
-		quoted[i] = strconv.Quote(agent)
-	}
-	return "auth:\n  user_agents: [" + strings.Join(quoted, ", ") + "]"
+	return strings.Join(quoted, ", ")
 }

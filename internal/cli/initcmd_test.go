@@ -33,7 +33,7 @@ type site struct {
 func initSite(t *testing.T, flags ...string) site {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "my site #1")
-	succeed(t, nil, append([]string{"init", dir, "--public-url", "https://agents.example.com"}, flags...)...)
+	succeed(t, nil, append([]string{"init", dir, "--public-url", "https://agents.example.com", "--user-agent", "w::i"}, flags...)...)
 	return site{t: t, dir: dir, data: filepath.Join(dir, "data"), environ: freePorts}
 }
 

@@ -19,7 +19,7 @@ import (
 // settingsOf returns the values of a configuration file by the names of their variables.
 func settingsOf(section map[string]any, prefix string, settings map[string]string) map[string]string {
 	for key, value := range section {
-		name := prefix + "_" + strings.ToUpper(key)
+		name := prefix + "_" + strings.ToUpper(strings.ReplaceAll(key, ".", "_"))
 		if inner, ok := value.(map[string]any); ok {
 			settingsOf(inner, name, settings)
 			continue
@@ -30,7 +30,7 @@ func settingsOf(section map[string]any, prefix string, settings map[string]strin
 	return settings
 }
 
-// safeSettingsOfInit returns what init writes, without paths, URLs, sizes and conveniences.
+// safeSettingsOfInit returns what init writes, without paths, URLs, agents, sizes and conveniences.
 func safeSettingsOfInit(t *testing.T) map[string]string {
 	t.Helper()
 	text, err := os.ReadFile(initSite(t).config())
@@ -39,7 +39,7 @@ func safeSettingsOfInit(t *testing.T) map[string]string {
 	noError(t, yaml.Unmarshal(text, &file))
 	settings := settingsOf(file, "AETHER", map[string]string{})
 	for _, name := range []string{
-		"PATHS_FROM_FILE", "DATA_DIR", "JWT_KEY_FILE", "HTTP_PUBLIC_URL", "HTTP_CORS_ORIGINS",
+		"PATHS_FROM_FILE", "DATA_DIR", "JWT_KEY_FILE", "HTTP_PUBLIC_URL", "HTTP_CORS_ORIGINS", "AUTH_USER_AGENTS",
 		"STREAMS_RETENTION_MAX_BYTES", "LIMITS_STORED_BYTES_PER_WORKSPACE", "SEARCH_ENABLED", "WORKSPACES_AUTO_CREATE",
 	} {
 		delete(settings, "AETHER_"+name)

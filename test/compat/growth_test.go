@@ -33,7 +33,7 @@ type site struct {
 func initSite(t *testing.T, data string) *site {
 	t.Helper()
 	s := &site{dir: t.TempDir(), data: data}
-	try(command(t, testservices.Gateway(t), nil, "init", s.dir, "--data-dir", data, "--public-url", "http://127.0.0.1")).or(t)
+	try(command(t, testservices.Gateway(t), nil, "init", s.dir, "--data-dir", data, "--public-url", "http://127.0.0.1", "--user-agent", "*::*")).or(t)
 	return s
 }
 

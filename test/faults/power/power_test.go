@@ -18,7 +18,7 @@ import (
 func TestOneServerLosesNothing(t *testing.T) {
 	m := newMachine(t)
 	program := testservices.Gateway(t)
-	output(t, testservices.Command(m.disk, nil, program, "init", "prod", "--public-url", "http://127.0.0.1:8080"))
+	output(t, testservices.Command(m.disk, nil, program, "init", "prod", "--public-url", "http://127.0.0.1:8080", "--user-agent", "*::*"))
 	gateway := func(args ...string) *exec.Cmd {
 		return testservices.Command(m.disk, []string{"AETHER_CONFIG=prod/gateway.yaml"}, program, args...)
 	}

@@ -27,7 +27,7 @@ func oneServer(t *testing.T, test func(t *testing.T, s *site, database string)) 
 		t.Run(store, func(t *testing.T) {
 			t.Parallel()
 			s, database := newSite(t, "serve", "--config", "prod/gateway.yaml"), ""
-			s.gateway("init", "prod", "--public-url", "http://127.0.0.1")
+			s.gateway("init", "prod", "--public-url", "http://127.0.0.1", "--user-agent", "*::*")
 			if store == "postgres" {
 				database = testservices.Postgres(t).URL()
 				s.Env = append(s.Env, "AETHER_POSTGRES_URL="+database)
