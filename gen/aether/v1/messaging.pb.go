@@ -1141,8 +1141,11 @@ type MessageEnvelope struct {
 	OwnerScopedId bool `protobuf:"varint,500,opt,name=owner_scoped_id,json=ownerScopedId,proto3" json:"owner_scoped_id,omitempty"`
 	// See IncomingMessage.
 	FirstStoredMs int64 `protobuf:"varint,620,opt,name=first_stored_ms,json=firstStoredMs,proto3" json:"first_stored_ms,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	// Set in a message to a user that only workspaces.member_grace has admitted. The gateway delivers it
+	// once she is a member of one of these workspaces.
+	AwaitedWorkspaces []string `protobuf:"bytes,731,rep,name=awaited_workspaces,json=awaitedWorkspaces,proto3" json:"awaited_workspaces,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *MessageEnvelope) Reset() {
@@ -1355,6 +1358,13 @@ func (x *MessageEnvelope) GetFirstStoredMs() int64 {
 		return x.FirstStoredMs
 	}
 	return 0
+}
+
+func (x *MessageEnvelope) GetAwaitedWorkspaces() []string {
+	if x != nil {
+		return x.AwaitedWorkspaces
+	}
+	return nil
 }
 
 // Metric is the payload of a METRIC message.
@@ -2280,7 +2290,7 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\v\n" +
-	"\t_position\"\xa0\t\n" +
+	"\t_position\"\xd0\t\n" +
 	"\x0fMessageEnvelope\x12\x16\n" +
 	"\x06source\x18\x01 \x01(\tR\x06source\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -2310,7 +2320,8 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"awaitReply\x12\x15\n" +
 	"\x05roles\x18\x86\x03 \x03(\tR\x05roles\x12'\n" +
 	"\x0fowner_scoped_id\x18\xf4\x03 \x01(\bR\rownerScopedId\x12'\n" +
-	"\x0ffirst_stored_ms\x18\xec\x04 \x01(\x03R\rfirstStoredMs\x1a;\n" +
+	"\x0ffirst_stored_ms\x18\xec\x04 \x01(\x03R\rfirstStoredMs\x12.\n" +
+	"\x12awaited_workspaces\x18\xdb\x05 \x03(\tR\x11awaitedWorkspaces\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"l\n" +

@@ -167,7 +167,7 @@ class IncomingMessage(_message.Message):
     def __init__(self, source_topic: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., timestamp_ms: _Optional[int] = ..., topic: _Optional[str] = ..., delivery_id: _Optional[int] = ..., redelivered: bool = ..., subject: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., position: _Optional[int] = ..., failed_attempts: _Optional[int] = ..., key: _Optional[str] = ..., roles: _Optional[_Iterable[str]] = ..., first_stored_ms: _Optional[int] = ...) -> None: ...
 
 class MessageEnvelope(_message.Message):
-    __slots__ = ["agent_scoped_id", "await_reply", "expires_at_ms", "expires_by_retention", "first_stored_ms", "hops", "kind", "message_id", "message_id_drawn", "message_type", "metadata", "no_consumers", "on_behalf_subject", "origin", "origin_seq", "owner_scoped_id", "payload", "roles", "source", "subject", "timestamp_ms", "topic", "tracked_until_ms", "tracking", "workspace", "workspace_era"]
+    __slots__ = ["agent_scoped_id", "await_reply", "awaited_workspaces", "expires_at_ms", "expires_by_retention", "first_stored_ms", "hops", "kind", "message_id", "message_id_drawn", "message_type", "metadata", "no_consumers", "on_behalf_subject", "origin", "origin_seq", "owner_scoped_id", "payload", "roles", "source", "subject", "timestamp_ms", "topic", "tracked_until_ms", "tracking", "workspace", "workspace_era"]
     class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     class MetadataEntry(_message.Message):
@@ -178,6 +178,7 @@ class MessageEnvelope(_message.Message):
         value: str
         def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
     AGENT_SCOPED_ID_FIELD_NUMBER: _ClassVar[int]
+    AWAITED_WORKSPACES_FIELD_NUMBER: _ClassVar[int]
     AWAIT_REPLY_FIELD_NUMBER: _ClassVar[int]
     EXPIRES_AT_MS_FIELD_NUMBER: _ClassVar[int]
     EXPIRES_BY_RETENTION_FIELD_NUMBER: _ClassVar[int]
@@ -210,6 +211,7 @@ class MessageEnvelope(_message.Message):
     WORKSPACE_FIELD_NUMBER: _ClassVar[int]
     agent_scoped_id: bool
     await_reply: bool
+    awaited_workspaces: _containers.RepeatedScalarFieldContainer[str]
     expires_at_ms: int
     expires_by_retention: bool
     first_stored_ms: int
@@ -234,7 +236,7 @@ class MessageEnvelope(_message.Message):
     tracking: TrackingMode
     workspace: str
     workspace_era: int
-    def __init__(self, source: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., timestamp_ms: _Optional[int] = ..., metadata: _Optional[_Mapping[str, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., subject: _Optional[str] = ..., topic: _Optional[str] = ..., origin: _Optional[int] = ..., origin_seq: _Optional[int] = ..., expires_at_ms: _Optional[int] = ..., kind: _Optional[_Union[MessageEnvelope.Kind, str]] = ..., message_id_drawn: bool = ..., workspace_era: _Optional[int] = ..., tracking: _Optional[_Union[TrackingMode, str]] = ..., tracked_until_ms: _Optional[int] = ..., expires_by_retention: bool = ..., no_consumers: bool = ..., agent_scoped_id: bool = ..., hops: _Optional[int] = ..., await_reply: bool = ..., roles: _Optional[_Iterable[str]] = ..., owner_scoped_id: bool = ..., first_stored_ms: _Optional[int] = ...) -> None: ...
+    def __init__(self, source: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., timestamp_ms: _Optional[int] = ..., metadata: _Optional[_Mapping[str, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., subject: _Optional[str] = ..., topic: _Optional[str] = ..., origin: _Optional[int] = ..., origin_seq: _Optional[int] = ..., expires_at_ms: _Optional[int] = ..., kind: _Optional[_Union[MessageEnvelope.Kind, str]] = ..., message_id_drawn: bool = ..., workspace_era: _Optional[int] = ..., tracking: _Optional[_Union[TrackingMode, str]] = ..., tracked_until_ms: _Optional[int] = ..., expires_by_retention: bool = ..., no_consumers: bool = ..., agent_scoped_id: bool = ..., hops: _Optional[int] = ..., await_reply: bool = ..., roles: _Optional[_Iterable[str]] = ..., owner_scoped_id: bool = ..., first_stored_ms: _Optional[int] = ..., awaited_workspaces: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class MessageStatus(_message.Message):
     __slots__ = ["deliveries", "message_id", "reason", "request_id", "state", "stored_at_ms", "topic"]
