@@ -10,7 +10,6 @@ config:
     stream_url: rabbitmq-stream://aether@rabbitmq:5552/%2f
   redis:
     url: redis://redis:6379
-  # deploy/recommended.env explains these settings.
+  # deploy/recommended.env explains this setting.
   workspaces:
     isolate: true
-    member_grace: 1d

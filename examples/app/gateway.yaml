@@ -6,5 +6,3 @@ auth.user_agents: ["*::account::{user}"]
 http.cors.origins: ["http://127.0.0.1:8000"]
 # Workspaces share no stored keys.
 workspaces.isolate: true
-# An accepted order still starts after the customer's token has expired.
-workspaces.member_grace: 1d

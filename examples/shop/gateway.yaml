@@ -22,9 +22,6 @@ auth:
 workspaces:
   # Clients cannot use the key scopes that all workspaces share.
   isolate: true
-  # Messages to a user are still stored for this long after the user's token has expired. A former member
-  # who has another workspace could read them, so remove such a user with "gateway workspace members".
-  member_grace: 1d
 search:
   enabled: true
 limits:

@@ -11,7 +11,8 @@ const (
 	NoLapse Lapse = iota
 	// Expired means that workspaces.member_grace has passed too.
 	Expired
-	// InGrace means that others may still send to the user. It permits nothing else.
+	// InGrace means that others may still send to the user. It permits nothing else, and what they send waits
+	// until she is a member again.
 	InGrace
 )
 

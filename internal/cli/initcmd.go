@@ -67,9 +67,6 @@ workspaces:
   auto_create: true
   # Clients cannot use the key scopes that all workspaces share.
   isolate: true
-  # Messages to a user are still stored for this long after the user's token has expired. A former member
-  # who has another workspace could read them, so remove such a user with "gateway workspace members".
-  member_grace: 1d
 
 # To grow: stop the gateway, set this URL, and run "gateway move --config FILE".
 # postgres:

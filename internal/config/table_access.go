@@ -118,10 +118,9 @@ var accessKeys = []Key{
 		field: func(c *Config) any { return &c.Workspaces.Isolate },
 	},
 	{
-		Name: "workspaces.member_grace", Type: TypeDuration, Default: "0s", Min: 0, Max: int64(30 * day),
-		Doc: "How long the gateway still stores messages to a user after the user's last token for the workspace has expired. " +
-			"It permits the user nothing, and removing or revoking the user ends it. " +
-			"A former member who still has a token for another workspace can read these messages.",
+		Name: "workspaces.member_grace", Type: TypeDuration, Default: "7d", Min: 0, Max: int64(30 * day),
+		Doc: "How long the gateway still accepts messages and tasks for a user after her last token for the workspace has expired. " +
+			"They wait until she is a member again. Removing, revoking or erasing her ends the grace. The default applies once the upgrade is final.",
 		field: func(c *Config) any { return &c.Workspaces.MemberGrace },
 	},
 

@@ -23,7 +23,7 @@ func Configured(cfg *config.Config) Options {
 	tasks.AuditOmitsCompleted = !cfg.Audit.CompletedTasks
 	return Options{
 		Placement: Placement(cfg), MaxRules: int(cfg.Rules.Max), Failures: failures(cfg), AutoCreate: cfg.Workspaces.AutoCreate, MemberGrace: cfg.Workspaces.MemberGrace,
-		UserAgents: cfg.Auth.UserAgents,
+		GraceAwaitsFinal: !cfg.IsSet("workspaces.member_grace"), UserAgents: cfg.Auth.UserAgents,
 		GrantLimits: GrantLimits{
 			PerSubject: int(cfg.Grants.MaxPerSubject), Lifetime: min(cfg.Grants.Lifetime, cfg.Grants.MaxLifetime), MaxLifetime: cfg.Grants.MaxLifetime,
 		},

@@ -20,7 +20,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/grants"
 	"github.com/aether-gateway/gateway/internal/acl/limits"
 	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
-	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/api/admin"
 	"github.com/aether-gateway/gateway/internal/api/admin/census"
 	"github.com/aether-gateway/gateway/internal/api/hook"
@@ -73,6 +72,9 @@ type Options struct {
 	AutoCreate bool
 	// MemberGrace is how long messages to a user are stored after the user's last token has expired.
 	MemberGrace time.Duration
+	// GraceAwaitsFinal holds MemberGrace back until no gateway of release 1.0.0 can run. Such a gateway would
+	// deliver these messages to a former member.
+	GraceAwaitsFinal bool
 	// MaxRules bounds the access rules.
 	MaxRules int
 	// UserAgents lists the agents that users may reach, as auth.user_agents does; nil means all.
@@ -263,7 +265,7 @@ func New(o Options) *Gateway {
 	o.Pools.Grace = cmp.Or(o.Pools.Grace, o.TaskGrace)
 	g.Router = router.New(router.Options{
 		Driver: o.Driver, Placement: o.Placement, Store: o.Store, Members: o.Store, Feed: o.Store, Rules: o.Store, MaxRules: o.MaxRules, Logger: o.Logger,
-		Workspaces: o.Store, AutoCreate: o.AutoCreate, UserAgents: o.UserAgents, MemberGrace: workspace.Grace{Period: o.MemberGrace, Revoked: g.Trust.UserRevoked},
+		Workspaces: o.Store, AutoCreate: o.AutoCreate, UserAgents: o.UserAgents, MemberGrace: g.memberGrace(o),
 		Erasures: g.Trust, Presence: o.Presence, Boot: o.Boot, Refusals: g.refusals,
 		MaxPayload: o.MaxPayload, CacheBytes: o.CacheBytes, Shared: o.Shared, Pools: o.Pools, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
 		MaxMessageIDs: o.MaxMessageIDs, LogReplacement: o.LogReplacement, HideErrors: o.HideErrors,

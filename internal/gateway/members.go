@@ -3,7 +3,9 @@ package gateway
 import (
 	"context"
 
+	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/cache"
 )
 
@@ -34,4 +36,15 @@ func (g *Gateway) announceMembers() {
 		defer cancel()
 		_ = g.announcements.Lookup(ctx)
 	})
+}
+
+// memberGrace returns the grace of users whose tokens have expired.
+func (g *Gateway) memberGrace(o Options) workspace.Grace {
+	grace := workspace.Grace{Period: o.MemberGrace, Revoked: g.Trust.UserRevoked}
+	if o.GraceAwaitsFinal {
+		grace.Applies = func(ctx context.Context) bool { // after a failure, the next refresh asks again
+			return o.Store.RequireFinal(ctx, store.VersionDeadLetters, "the default of workspaces.member_grace") == nil
+		}
+	}
+	return grace
 }

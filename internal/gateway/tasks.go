@@ -18,7 +18,7 @@ import (
 func (g *Gateway) startTasks(o Options) {
 	g.Tasks = task.New(task.Options{
 		Store: o.Store, Router: g.Router, Rules: g.Router.Rules(), Peers: g.Peers, Presence: o.Presence, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
-		Exists: g.Router.Workspaces().Exists, Creator: g.creator, Removed: g.Router.Members().Removals, Grants: taskGrants{g.Grants}, Maintenance: g.Maintenance,
+		Exists: g.Router.Workspaces().Exists, Creator: g.creator, WorkspacesOf: g.Router.Members().WorkspacesOf, Removed: g.Router.Members().Removals, Grants: taskGrants{g.Grants}, Maintenance: g.Maintenance,
 		Accepting: g.accepting, Reserve: g.Quota.ReserveEvents, HasRoom: g.Quota.HasRoom, Emit: g.Router.Emit, ErasedSince: g.Router.Workspaces().ErasedSince,
 		NewToken: auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention, Keep: retentionSource(o),
 		Settings: o.Settings, Files: g.Files, ClaimWait: o.ClaimWait, Shares: o.Store.Shares(),

@@ -62,6 +62,8 @@
 //   - S9: A session that recovers gets each broadcast after its bookmark, or a gap. A bookmark passes only the
 //     frames that the pump has written.
 //   - S10: A finished message that the position cannot pass leaves the backlog index, and loses its copy.
+//   - S11: A message that only a user's grace has admitted reaches her window only while she is a member of a
+//     workspace that it awaits. The window's other messages pass it.
 //   - C1: Positions are in the store, only rise, and are fenced by the epoch.
 //   - C2: A log that was recreated or lost its end is reported as a gap, also to receivers that were offline.
 //   - C3: The stored index lists every unfinished message up to its mark. Both change in one transaction.

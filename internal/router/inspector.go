@@ -51,9 +51,13 @@ func (r *Router) stateOf(topic string, position uint64) (s inspect.State, delive
 }
 
 func (in *inbox) stateOf(position uint64, tailAt int64) (s inspect.State, deliveries uint32) {
-	if row, found := in.retries.Get(position); found && retry.Failed(&row) > 0 {
+	row, isRetry := in.retries.Get(position)
+	if _, done := retry.AsDone(&row); isRetry && !done { // the watermark says nothing about it
 		_, attempts := isOpen(in.Inbox, position)
-		return inspect.StateDelivered, max(attempts, uint32(retry.Failed(&row)))
+		if attempts = max(attempts, uint32(retry.Failed(&row))); attempts == 0 {
+			return inspect.StateStored, 0
+		}
+		return inspect.StateDelivered, attempts
 	}
 	if in.Watermark(tailAt) >= int64(position) {
 		return inspect.StateAcked, 0

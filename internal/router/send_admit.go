@@ -53,6 +53,7 @@ func (s *Sender) admit(to address.Address, e *envelope.Envelope, msg *aetherv1.S
 			return nil, err
 		}
 	}
+	e.AwaitedWorkspaces = s.r.AwaitedWorkspaces(s.principal, to, e.Workspace)
 	return grant, s.r.stamp(to, e)
 }
 
@@ -142,4 +143,18 @@ func (s *Sender) decideMetrics(to address.Address, workspace string) *wireerr.Er
 // rules.
 func (r *Router) Decide(p *acl.Principal, to address.Address) acl.Decision {
 	return acl.DecideWith(p, to, r.workspaces.Members(), r.rules)
+}
+
+// AwaitedWorkspaces returns the [envelope.Envelope.AwaitedWorkspaces] of a send that [Router.Decide] has allowed. It is
+// nil unless only the receiver's grace allows the send. own is the message's workspace, or "".
+func (r *Router) AwaitedWorkspaces(p *acl.Principal, to address.Address, own string) []string {
+	members := r.workspaces.Members()
+	if to.Prefix() != address.PrefixUser || p.Exempt() || members.InWorkspace(to.UserID(), own) || r.rules.Effect(p, acl.ActionSend, to) == acl.Allow {
+		return nil
+	}
+	reach := p.Workspaces
+	if p.Kind.WorkspaceScoped() {
+		reach = acl.Workspaces(p.Workspace)
+	}
+	return members.Awaited(to.UserID(), reach, own)
 }

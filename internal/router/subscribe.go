@@ -157,7 +157,8 @@ func (s *Subscription) add(p *partition, topic, key string, o startPoint) *inbox
 	in.Now, in.Expired = s.r.nowMS, p.expired
 	in.Void = in.noteWithheld(s.r.workspaces.Obsolete(topic))
 	in.Ballot = p.ballot
-	in.Done, in.Paused, in.fetcher = in.retryDone, in.retries.Full, p.history.NewFetcher()
+	in.Withholds, in.Postpone = s.r.withholds, in.postpone
+	in.Done, in.Paused, in.fetcher = in.retryDone, in.isFull, p.history.NewFetcher()
 	in.Narrow(p.excluded(s.reads.Filters.Of(topic)))
 	earlier := s.r.redeliveries.get(key)
 	in.Repeats, in.RepeatsSeq = earlier.position, earlier.seq

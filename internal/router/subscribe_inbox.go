@@ -24,9 +24,10 @@ type inbox struct {
 	hash   uint64 // of topic
 	target target
 
-	retries retries
-	pruning pruning
-	fetcher history.Fetcher // owned by the subscription's retryQueue
+	retries   retries
+	postponed postponed
+	pruning   pruning
+	fetcher   history.Fetcher // owned by the subscription's retryQueue
 
 	lastStamped atomic.Pointer[stampedMessage] // see timestampAt
 

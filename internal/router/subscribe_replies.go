@@ -179,7 +179,7 @@ func (w *Replies) match(v *envelope.View) (string, bool) {
 	if to, _ := v.Meta(replyToKey); len(to) > 0 && string(v.Source) == w.in.topic {
 		return "", false // the session's request to itself
 	}
-	if v.Expired(w.in.p.r.nowMS()) || w.in.Void != nil && w.in.Void(v) {
+	if v.Expired(w.in.p.r.nowMS()) || w.in.Void != nil && w.in.Void(v) || w.in.Withholds(v) {
 		return "", false
 	}
 	return string(id), true

@@ -131,12 +131,19 @@ func (in *inbox) deadLetter(row *store.Retry, last retry.Nack, done func()) {
 
 // scheduleRetry queues a retry for delivery when it is due.
 func (in *inbox) scheduleRetry(row *store.Retry) {
-	position := row.Position
-	in.sub.retryQueue.Add(time.Until(time.UnixMilli(row.DueMS)), func() time.Duration {
-		in.retries.due = append(in.retries.due, position)
-		if len(in.retries.due) == 1 {
+	in.scheduleRetries(time.Until(time.UnixMilli(row.DueMS)), row.Position)
+}
+
+// scheduleRetries queues some retries for delivery in their order, after a delay.
+func (in *inbox) scheduleRetries(after time.Duration, positions ...uint64) {
+	if len(positions) == 0 {
+		return
+	}
+	in.sub.retryQueue.Add(after, func() time.Duration {
+		if len(in.retries.due) == 0 {
 			in.sub.retryQueue.Add(0, in.deliverDue)
 		}
+		in.retries.due = append(in.retries.due, positions...)
 		return 0
 	})
 }
@@ -167,6 +174,8 @@ func (in *inbox) deliverDue() time.Duration {
 			in.ReportGap(store.GapRetention, int64(position))
 		case err != nil:
 			return fetchRetry
+		case in.mustWait(&v):
+			in.postpone(&v, position)
 		case !in.Deliver(&v, position, historyOf(&row)):
 			return retryPoll
 		default:
@@ -253,6 +262,7 @@ func (in *inbox) resumeRetries() {
 	}
 	reads, policy, start := &in.sub.reads, in.p.r.retryPolicy(in.topic), in.At()
 	inTurn := map[uint64]bool{} // read only from here on
+	var undelayed []uint64
 	for _, row := range rows {
 		stored := row
 		retry.Resolve(&row, reads.Resumed || row.Holder != "" && row.Holder == reads.Instance)
@@ -270,10 +280,14 @@ func (in *inbox) resumeRetries() {
 			in.deadLetter(&row, retry.Nack{}, in.Mailbox().Recheck)
 		case ahead && row.Nacks == 0:
 			inTurn[row.Position] = true
+		case row.DueMS == 0:
+			undelayed = append(undelayed, row.Position)
 		default:
 			in.scheduleRetry(&row)
 		}
 	}
+	slices.Sort(undelayed)
+	in.scheduleRetries(0, undelayed...)
 	in.Earlier = func(position uint64) (h delivery.History, skip bool) {
 		turn, listed := inTurn[position]
 		if !listed || int64(position) > in.intact.Load() {

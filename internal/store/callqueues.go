@@ -46,6 +46,8 @@ type CallSelection struct {
 	After string
 	// Wanted is the number of calls that can be assigned.
 	Wanted int
+	// Workspaces limits a target's queue to the calls of these workspaces, unless it is empty.
+	Workspaces []string
 	// NoJournals omits the calls that need a worker with the ordered journal.
 	NoJournals bool
 	// Plain omits the calls that need a resumable handler, NoSuspects the suspects, and Skip those with

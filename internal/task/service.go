@@ -85,6 +85,8 @@ type Options struct {
 	// Creator returns the principal in whose name an operator retries a task, or why it may no
 	// longer act in the workspace; nil: an operator's retry is not checked.
 	Creator func(identity, workspace string) (*acl.Principal, *wireerr.Error)
+	// WorkspacesOf is [machine.Machine.WorkspacesOf].
+	WorkspacesOf func(user string) []string
 	// Removed lists the users whose open calls and tasks are cancelled; nil: none. It does not block.
 	Removed func() []workspace.Removal
 	// Accepting reports whether the gateway can accept connections; nil: always.
@@ -204,7 +206,7 @@ func New(o Options) *Service {
 	s.errors = taskwire.NewErrors(s.ctx, s.o.Logger, o.Audit)
 	s.machine = machine.Machine{
 		Grace: s.o.Grace, StartDeadline: s.o.StartDeadline, Retention: s.o.Retention,
-		Rules: o.Rules, Decide: o.Router.Decide, Creator: o.Creator, Random: rand.Float64, HideErrors: o.HideErrors,
+		Rules: o.Rules, Decide: o.Router.Decide, Creator: o.Creator, WorkspacesOf: o.WorkspacesOf, Random: rand.Float64, HideErrors: o.HideErrors,
 	}
 	s.chores = chore.NewQueue(s.ctx, chore.Options{Concurrency: o.Shares.Chores(), Timeout: writer.StoreTimeout, OnDrop: func() { s.stats.Dropped.Add(1) }})
 	s.findAwaitedLater = chore.DefineSingle(s.chores, s.findAwaited)

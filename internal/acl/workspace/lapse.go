@@ -1,10 +1,14 @@
 package workspace
 
 import (
+	"context"
+	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // rememberLapses is how long a membership counts as [acl.Expired]. The cache then forgets it, to save memory.
@@ -16,6 +20,15 @@ type Grace struct {
 	Period time.Duration
 	// Revoked reports whether a user was revoked at or after a time. It may take only leaf locks, and may be nil.
 	Revoked func(user string, since time.Time) bool
+	// Applies, if set, holds the grace back until it has reported true once. [Members.Refresh] calls it.
+	Applies func(context.Context) bool
+}
+
+// checkGrace starts the grace if it applies by now.
+func (m *Members) checkGrace(ctx context.Context) {
+	if m.graceHeldBack.Load() && m.grace.Applies(ctx) {
+		m.graceHeldBack.Store(false)
+	}
 }
 
 // Lapse implements [acl.Members].
@@ -43,8 +56,42 @@ func (m *Members) lapseOf(known store.Membership) acl.Lapse {
 		return acl.NoLapse
 	case m.grace.Revoked != nil && m.grace.Revoked(known.User, known.ChangedAt):
 		return acl.NoLapse
-	case m.now().Before(known.Until.Add(m.grace.Period)):
+	case !m.graceHeldBack.Load() && m.now().Before(known.Until.Add(m.grace.Period)):
 		return acl.InGrace
 	}
 	return acl.Expired
+}
+
+// Awaited returns the [envelope.Envelope.AwaitedWorkspaces] of an admitted message to a user, whose sender reaches a
+// set of workspaces. It returns nil if she is a member of one of them. own is the message's workspace, or "".
+func (m *Members) Awaited(user string, reach acl.WorkspaceSet, own string) (former []string) {
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+	now := m.now()
+	for ws, known := range m.users[user] {
+		switch {
+		case !reach.Covers(ws):
+		case known.Member(now) && m.registry.Exists(ws):
+			return nil
+		default:
+			former = append(former, ws)
+		}
+	}
+	switch {
+	case slices.Contains(former, own):
+		return []string{own}
+	case reach.IsAll(): // any membership admits the message, and a user who reads it has one
+		return nil
+	}
+	slices.Sort(former)
+	return former
+}
+
+// Withholds reports whether a message waits for its receiver to be a member again. It takes only leaf locks.
+func (m *Members) Withholds(v *envelope.View) bool {
+	if !v.AwaitsMembership {
+		return false
+	}
+	to, err := address.Parse(string(v.Topic))
+	return err != nil || !m.InAny(to.UserID(), acl.Workspaces(v.AwaitedWorkspaces()...))
 }

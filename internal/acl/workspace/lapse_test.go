@@ -2,6 +2,7 @@ package workspace
 
 import (
 	"errors"
+	"slices"
 	"testing"
 	"time"
 
@@ -44,6 +45,37 @@ func TestGraceOnlyLetsOthersReachAUser(t *testing.T) {
 		}
 		if members.InAny(user, acl.All()) || members.InWorkspace(user, "w") {
 			t.Errorf("%s is a member", user)
+		}
+	}
+}
+
+func TestAMessageAwaitsOnlyTheFormerWorkspacesThatItsSenderReaches(t *testing.T) {
+	t.Parallel()
+	ctx, now := t.Context(), time.Now()
+	members := New(Options{Members: openStore(t), Grace: Grace{Period: time.Hour}}).Members()
+	err := errors.Join(
+		members.Learn(ctx, "absent", []string{"u", "v", "w"}, now),
+		members.Learn(ctx, "moved", []string{"w"}, now),
+		members.Learn(ctx, "moved", []string{"v"}, now.Add(time.Hour)),
+	)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		user  string
+		reach acl.WorkspaceSet
+		own   string
+		want  []string
+	}{
+		{"absent", acl.Workspaces("v", "w"), "w", []string{"w"}},
+		{"absent", acl.Workspaces("v", "w"), "", []string{"v", "w"}},
+		{"absent", acl.All(), "w", []string{"w"}},
+		{"absent", acl.All(), "", nil},
+		{"moved", acl.Workspaces("w"), "w", []string{"w"}},
+		{"moved", acl.Workspaces("v", "w"), "w", nil},
+	} {
+		if got := members.Awaited(c.user, c.reach, c.own); !slices.Equal(got, c.want) {
+			t.Errorf("%+v: got %q", c, got)
 		}
 	}
 }

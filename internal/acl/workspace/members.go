@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -22,6 +23,8 @@ type Members struct {
 	registry *Registry
 	announce func(context.Context) // may be nil
 	grace    Grace
+
+	graceHeldBack atomic.Bool // see [Grace.Applies]
 
 	refreshing chan struct{} // holds a value during a refresh
 
@@ -114,6 +117,7 @@ func (m *Members) Refresh(ctx context.Context) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+	m.checkGrace(ctx)
 	for {
 		m.mu.RLock()
 		cursor := m.cursor
@@ -186,6 +190,19 @@ func (m *Members) InAny(user string, set acl.WorkspaceSet) bool {
 		}
 	}
 	return false
+}
+
+// WorkspacesOf returns the workspaces of which a user is a member, in no order.
+func (m *Members) WorkspacesOf(user string) (names []string) {
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+	now := m.now()
+	for ws, known := range m.users[user] {
+		if known.Member(now) && m.registry.Exists(ws) {
+			names = append(names, ws)
+		}
+	}
+	return names
 }
 
 // Added reports whether an operator has added a user to a workspace.

@@ -78,6 +78,7 @@ func New(o Options) *Registry {
 		now: o.Now, store: o.Members, registry: r, users: memberships{}, joining: map[string]int{}, removals: map[Loss]time.Time{},
 		refreshing: make(chan struct{}, 1), grace: o.Grace,
 	}
+	r.members.graceHeldBack.Store(o.Grace.Applies != nil)
 	if o.Now == nil {
 		r.members.now = time.Now
 	}

@@ -60,6 +60,11 @@ func (s *Session) isConnected(ref *aetherv1.PrincipalRef) (bool, *wireerr.Error)
 	if d := acl.Permit(&s.principal, acl.ActionStatusRead, to, r.Decide(&s.principal, to), r.Rules()); !d.Allowed {
 		return false, wireerr.New(wireerr.PermissionDenied, "%s", d.Message(&s.principal, to))
 	}
+	// A former member can be connected only to other workspaces, which her grace does not reveal.
+	byRule := acl.Permit(&s.principal, acl.ActionStatusRead, to, acl.Decision{}, r.Rules()).Allowed
+	if !byRule && len(r.AwaitedWorkspaces(&s.principal, to, s.principal.Workspace)) > 0 {
+		return false, nil
+	}
 	held, certain := s.m.o.Presence.Held(to.String())
 	if !held && !certain {
 		return false, wireerr.New(wireerr.Unavailable, "connection status is temporarily unavailable")

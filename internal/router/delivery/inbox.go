@@ -44,6 +44,10 @@ type Inbox struct {
 	// Void, if set, reports the messages that must no longer be delivered. They count as done.
 	// The mailbox's lock is held.
 	Void func(*envelope.View) bool
+	// Withholds, if set, reports the messages that must not be delivered yet. Such a message does not hold up the
+	// others: Postpone takes it over once it has a position, and the watermark may then pass it. The mailbox's lock is held.
+	Withholds func(*envelope.View) bool
+	Postpone  func(v *envelope.View, position uint64)
 	// Repeats is the highest position that an earlier session was sent but did not commit, or
 	// [NoPosition]. Messages up to it are flagged as redelivered.
 	Repeats int64
@@ -267,6 +271,13 @@ func (in *Inbox) Stored(v *envelope.View, position uint64, own bool) bool {
 	if !skip && in.Earlier != nil {
 		h, skip = in.Earlier(position)
 	}
+	if !skip && in.withheld(v) {
+		if in.paused() {
+			return false
+		}
+		in.Postpone(v, position)
+		skip = true
+	}
 	if skip {
 		in.finish(int64(position)) // so a later session with another filter does not get it either
 		return true
@@ -372,6 +383,10 @@ func (in *Inbox) obsolete(v *envelope.View, position int64) bool {
 	return in.Void != nil && in.Void(v) || in.expired(v, position)
 }
 
+func (in *Inbox) withheld(v *envelope.View) bool {
+	return v.AwaitsMembership && in.Withholds != nil && in.Withholds(v)
+}
+
 // Live offers a message before it is stored (S3). If fence is above seen, the highest seq that
 // the tail has read, the inbox holds the message until [Inbox.Unfence] (S2). If Live reports
 // false, there is no room, and the inbox must fall back to the log.
@@ -395,6 +410,9 @@ func (in *Inbox) live(v *envelope.View) bool {
 	if in.obsolete(v, none) || in.unwanted != nil && in.unwanted(v) {
 		in.expect(v.Seq, 0)
 		return true
+	}
+	if in.withheld(v) {
+		return true // the tail will read it from the log
 	}
 	id, ok := in.box.offer(in, v, none, History{Redelivered: in.isAnnounced(v.Seq)}, 0)
 	if ok {

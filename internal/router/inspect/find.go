@@ -38,6 +38,8 @@ type Found struct {
 	// Obsolete reports that it is no longer delivered: its workspace was deleted, or its receiver was
 	// removed from that.
 	Obsolete bool
+	// Withheld reports that it is not delivered until its receiver is a member again.
+	Withheld bool `json:"-"`
 	// NoConsumers reports that its pool did not keep it.
 	NoConsumers bool
 	// UnreadableType reports a hook's event that has no type, and whose body is not valid JSON.
@@ -169,7 +171,7 @@ func (x *Inspector) appendMatch(list []Found, id string, p *Partition, v *envelo
 	obsolete := x.o.Workspaces.Obsolete(string(v.Topic))
 	return append(list, Found{
 		MessageID: id, Source: string(v.Source), Topic: string(v.Topic), Workspace: string(v.Workspace), Position: uint64(position),
-		Subject: string(v.Subject), Key: v.Key(), NoConsumers: v.NoConsumers,
+		Subject: string(v.Subject), Key: v.Key(), NoConsumers: v.NoConsumers, Withheld: x.o.Workspaces.Members().Withholds(v),
 		TimestampMS: v.TimestampMS, ExpiresAtMS: v.ExpiresAtMS, Origin: v.Origin, Seq: v.Seq, Obsolete: obsolete != nil && obsolete(v),
 		UnreadableType: string(v.Source) == topology.HookSource+string(v.Subject) && !json.Valid(v.Payload),
 	})

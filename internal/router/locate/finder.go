@@ -204,6 +204,8 @@ func (f *Finder) status(ctx context.Context, m inspect.Found) Status {
 		case s.Disposition != inspect.NoDisposition:
 		case s.State == inspect.StateStored && expired:
 			s.State, s.Reason = inspect.StateExpired, reasonExpired
+		case s.State == inspect.StateStored && m.Withheld:
+			s.Reason = "its receiver's membership has expired; it waits until she signs in to the workspace again"
 		case s.State == inspect.StateAcked && f.checkSkipped(ctx, &s):
 		case s.State == inspect.StateAcked && expired:
 			s.Reason = "acknowledged or expired; the gateway remembers expiries only briefly"

@@ -54,6 +54,8 @@ func nextCalls(_ *testing.T, b *fixture) {
 	b.wantHeads(store.CallSelection{CallQueue: workerPool, After: "a", Wanted: 2}, true, []string{"begun", "new"}, []string{"urgent", "child"})
 	b.wantHeads(store.CallSelection{CallQueue: workerPool, After: "z", Plain: true, Skip: []string{"urgent"}}, true, []string{"child"}, []string{"new"})
 	b.wantHeads(store.CallSelection{CallQueue: targeted.Queue(), Wanted: 1}, false, []string{"targeted"})
+	b.wantHeads(store.CallSelection{CallQueue: targeted.Queue(), Wanted: 1, Workspaces: []string{"x", "w"}}, false, []string{"targeted"})
+	b.wantHeads(store.CallSelection{CallQueue: targeted.Queue(), Wanted: 1, Workspaces: []string{"x"}}, false)
 
 	first := queuedCall(10, "first", "z")
 	first.Precedence = 10

@@ -70,6 +70,7 @@ func (t *Tables) NextCalls(ctx context.Context, s store.CallSelection) (store.Ca
 		q.where = []string{"mode <> 'targeted'", "workspace = " + q.arg(s.Pool.Workspace), "implementation = " + q.arg(s.Pool.Implementation)}
 	} else {
 		q.where = []string{"mode <> 'pool'", "target = " + q.arg(s.Target)}
+		among(q, "workspace || ''", " in ", s.Workspaces) // the target's index must lead the read
 	}
 	if s.Plain {
 		q.where = append(q.where, "needs_resumable = 0")

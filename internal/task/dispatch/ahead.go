@@ -29,8 +29,11 @@ type unstored struct {
 }
 
 // createAssigned stores a new task and gives it to a worker of this gateway. It returns nil and stores
-// nothing if [workers.reserveNew] finds no slot.
+// nothing if [workers.reserveNew] finds no slot, or if the task waits for a membership.
 func (d *Dispatcher) createAssigned(ctx context.Context, t *store.Task) (*Started, error) {
+	if d.o.Machine.AwaitsMembership(t) {
+		return nil, nil
+	}
 	w, x := d.workers.reserveNew(t)
 	if x == nil {
 		return nil, nil

@@ -14,7 +14,7 @@ import (
 const assignPage = store.MaxCallsWanted
 
 // readQueue returns the next calls of a target or a pool, or its next other tasks. Of the selection,
-// only the queue, Wanted, NoSuspects and SkipCallers apply to the latter. more is false if the selection has no further tasks.
+// only the queue, Wanted, Workspaces, NoSuspects and SkipCallers apply to the latter. more is false if the selection has no further tasks.
 func (d *Dispatcher) readQueue(ctx context.Context, q store.CallSelection, calls bool) (tasks []store.Task, more bool, err error) {
 	q.Tasks = !calls
 	if d.o.Controls.Restricts(q.CallQueue, calls) {
@@ -30,6 +30,9 @@ func (d *Dispatcher) readFront(ctx context.Context, q store.CallSelection) (task
 	}
 	f := tasksOfQueue(q.CallQueue)
 	f.NotCustomers, f.NoSuspects = q.SkipCallers, q.NoSuspects
+	if q.Target != "" {
+		f.Workspaces = q.Workspaces
+	}
 	tasks, err = d.o.Store.QueuedTasks(ctx, f, q.Wanted+1)
 	return tasks, len(tasks) > q.Wanted, err
 }
@@ -221,6 +224,11 @@ func (d *Dispatcher) serveTarget(ctx context.Context, identity string, calls boo
 	} else if online, _ := d.o.Presence.Held(identity); online && !calls {
 		q.Wanted = assignPage
 	} // otherwise the first task launches the identity, or makes its gateway serve the queue
+	workspaces, limited := d.o.Machine.WorkspacesOfWindow(identity)
+	if limited && len(workspaces) == 0 {
+		return
+	}
+	q.Workspaces = workspaces // a task that waits for a membership must not hold up the others
 	tasks, more, err := d.readQueue(ctx, q, calls)
 	for err == nil && w != nil && d.skipOtherVersion(w, tasks, &q) {
 		tasks, more, err = d.readQueue(ctx, q, calls)

@@ -53,6 +53,8 @@ func (d *Dispatcher) Reason(t *store.Task) string {
 		return machine.StartText(t)
 	case d.paused(t):
 		return d.o.Controls.Reason(t)
+	case d.o.Machine.AwaitsMembership(t):
+		return "it waits until its user signs in to the workspace again"
 	case t.Blocked():
 		return "its conversation is busy"
 	case machine.AwaitsBudget(t):

@@ -7,6 +7,7 @@
 //   - operation.go and claim.go: the requests of clients and operators, with the permission checks
 //     of permit.go and the fences of idempotency.go;
 //   - holder.go: assignments, and sessions that end or reconnect;
+//   - membership.go: the tasks of a window whose user is no member of their workspace;
 //   - launch.go: the launch of an offline identity;
 //   - deadline.go: deadlines that have passed;
 //   - delay.go: tasks that start later;

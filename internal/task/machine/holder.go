@@ -62,7 +62,7 @@ type AssignWorker struct {
 
 func (in AssignWorker) apply(c *Change) error {
 	t := &c.Task
-	if !ready(t) || t.Mode == store.TaskStart {
+	if !ready(t) || t.Mode == store.TaskStart || c.m.AwaitsMembership(t) {
 		return invalidTransition(Assign, t.State)
 	}
 	t.Exclusive = t.Exclusive || in.Exclusive && t.InConversation()

@@ -22,6 +22,8 @@ type Machine struct {
 	// Creator returns the principal in whose name an operator retries a task, or why it may no
 	// longer act in the workspace; nil: an operator's retry is not checked.
 	Creator func(identity, workspace string) (*acl.Principal, *wireerr.Error)
+	// WorkspacesOf returns the workspaces of which a user is a member; nil: every user is a member of all.
+	WorkspacesOf func(user string) []string
 	// HideErrors keeps the errors of handlers from users and end users.
 	HideErrors bool
 	// Random returns a number in [0, 1) for the jitter of a backoff.

@@ -56,6 +56,7 @@ const (
 	fieldRoles       = 390
 	fieldOwnerScoped = 500
 	fieldFirstStored = 620
+	fieldAwaited     = 731
 )
 
 // ReplayOf is the metadata key that marks an operator's replay. Its value is the id of the
@@ -112,6 +113,9 @@ type Envelope struct {
 	Roles []string
 	// FirstStoredMS is set in the replay of a dead letter. It is the TimestampMS of the first message.
 	FirstStoredMS int64
+	// AwaitedWorkspaces marks a message to a user that only her grace has admitted. It waits until she is a member
+	// of one of them. None is empty.
+	AwaitedWorkspaces []string
 }
 
 // Append appends the encoded envelope to dst.
@@ -163,7 +167,11 @@ func (e *Envelope) Append(dst []byte) []byte {
 	if e.OwnerScoped {
 		dst = appendVarint(dst, fieldOwnerScoped, 1)
 	}
-	return appendVarint(dst, fieldFirstStored, uint64(e.FirstStoredMS))
+	dst = appendVarint(dst, fieldFirstStored, uint64(e.FirstStoredMS))
+	for _, workspace := range e.AwaitedWorkspaces {
+		dst = appendBytes(dst, fieldAwaited, workspace)
+	}
+	return dst
 }
 
 // View is a decoded envelope. Its slices alias the parsed bytes.
@@ -183,6 +191,8 @@ type View struct {
 	OwnerScoped bool
 	Hops        uint32
 	AwaitsReply bool
+	// AwaitsMembership reports that the envelope has [View.AwaitedWorkspaces].
+	AwaitsMembership bool
 	// Replayed marks an operator's replay of an earlier message.
 	Replayed      bool
 	Tracking      uint8
@@ -269,6 +279,8 @@ func (v *View) setBytes(field uint32, val []byte) {
 		v.Subject = val
 	case fieldTopic:
 		v.Topic = val
+	case fieldAwaited:
+		v.AwaitsMembership = true
 	case fieldRoles:
 		v.rolesSize += int32(sizeTag(frameRoles) + sizeLength(len(val)))
 	}
@@ -313,3 +325,16 @@ func (v *View) setVarint(field uint32, val uint64) {
 
 // Expired reports whether the message's expiry has passed.
 func (v *View) Expired(nowMS int64) bool { return v.ExpiresAtMS != 0 && nowMS > v.ExpiresAtMS }
+
+// AwaitedWorkspaces returns [Envelope.AwaitedWorkspaces].
+func (v *View) AwaitedWorkspaces() (names []string) {
+	if !v.AwaitsMembership {
+		return nil
+	}
+	eachBytesField(v.raw, func(field protowire.Number, name []byte) {
+		if field == fieldAwaited {
+			names = append(names, string(name))
+		}
+	})
+	return names
+}

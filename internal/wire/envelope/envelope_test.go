@@ -25,7 +25,7 @@ func drawEnvelope(t *rapid.T) envelope.Envelope {
 		Era: rapid.Uint32().Draw(t, "era"), Tracking: rapid.Uint8Range(0, 3).Draw(t, "tracking"), UntilMS: rapid.Int64().Draw(t, "until"),
 		ByRetention: rapid.Bool().Draw(t, "retention"), Roles: rapid.SliceOfN(rapid.StringN(1, 128, 128), 0, 3).Draw(t, "roles"),
 		AgentScoped: rapid.Bool().Draw(t, "agent scoped"), OwnerScoped: rapid.Bool().Draw(t, "owner scoped"), Hops: rapid.Uint32().Draw(t, "hops"),
-		FirstStoredMS: rapid.Int64().Draw(t, "first stored"),
+		FirstStoredMS: rapid.Int64().Draw(t, "first stored"), AwaitedWorkspaces: rapid.SliceOfN(rapid.StringN(1, 20, 60), 0, 3).Draw(t, "awaited"),
 	}
 	if rapid.Bool().Draw(t, "on behalf") {
 		e.OnBehalf, _ = proto.Marshal(&aetherv1.PrincipalRef{PrincipalType: "user", PrincipalId: text.Draw(t, "principal")})
@@ -54,7 +54,7 @@ func generated(e *envelope.Envelope) *aetherv1.MessageEnvelope {
 		Metadata: e.Metadata, Workspace: e.Workspace, MessageId: e.MessageID, Subject: e.Subject, Topic: e.Topic,
 		Origin: e.Origin, OriginSeq: e.Seq, ExpiresAtMs: e.ExpiresAtMS, Kind: aetherv1.MessageEnvelope_Kind(e.Kind), MessageIdDrawn: e.Drawn, WorkspaceEra: e.Era,
 		Tracking: aetherv1.TrackingMode(e.Tracking), TrackedUntilMs: e.UntilMS, ExpiresByRetention: e.ByRetention, Roles: e.Roles,
-		AgentScopedId: e.AgentScoped, OwnerScopedId: e.OwnerScoped, Hops: e.Hops, FirstStoredMs: e.FirstStoredMS,
+		AgentScopedId: e.AgentScoped, OwnerScopedId: e.OwnerScoped, Hops: e.Hops, FirstStoredMs: e.FirstStoredMS, AwaitedWorkspaces: e.AwaitedWorkspaces,
 	}
 }
 
@@ -79,6 +79,9 @@ func TestSameAsGenerated(t *testing.T) {
 		var v envelope.View
 		if err := v.Parse(b); err != nil {
 			t.Fatal(err)
+		}
+		if got := v.AwaitedWorkspaces(); !slices.Equal(got, e.AwaitedWorkspaces) {
+			t.Fatalf("the view awaits %q, want %q", got, e.AwaitedWorkspaces)
 		}
 		d := envelope.Delivery{
 			ID: rapid.Uint64().Draw(t, "delivery"), Position: rapid.Uint64().Draw(t, "position"),

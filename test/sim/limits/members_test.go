@@ -34,7 +34,7 @@ func wantDenial(t *testing.T, sender *client.Client, user, want string) {
 }
 
 func TestDenialSaysThatAMembershipHasExpired(t *testing.T) {
-	inWorld(t, 1, func(t *testing.T, w *world.World) {
+	inWorldWith(t, world.Options{Settings: map[string]string{"workspaces.member_grace": "1m"}}, func(t *testing.T, w *world.World) {
 		visit(t, w, "alice")
 		time.Sleep(2 * time.Minute) // the gateway tidies its cache
 		sender := w.Host("agent").MustConnect(client.Options{Identity: agent("1")})
@@ -73,8 +73,7 @@ func TestMessagesAreStoredDuringTheMemberGrace(t *testing.T) {
 }
 
 func TestRevocationEndsTheMemberGrace(t *testing.T) {
-	o := world.Options{Gateways: 2, Settings: map[string]string{"workspaces.member_grace": "1d"}}
-	inWorldWith(t, o, func(t *testing.T, w *world.World) {
+	inWorld(t, 2, func(t *testing.T, w *world.World) {
 		sender := w.Host("agent").MustConnect(client.Options{Identity: agent("1")}, w.Gateways[1])
 		for user, revocation := range map[string]*adminv1.RevokeRequest{
 			"ann": {What: "user", Id: "ann"}, "bob": {What: "subject", Id: "bob"}, "eve": {What: "identity", Id: "us::eve"},

@@ -199,7 +199,7 @@ func TestReportToAnAbsentUserIsAHeartbeat(t *testing.T) {
 	t.Parallel()
 	for cause, stored := range map[string]string{"expiry": "row 3", "rule": "", "removal": ""} {
 		t.Run(cause, func(t *testing.T) {
-			inWorld(t, 1, func(t *testing.T, w *world.World) {
+			inWorldWith(t, world.Options{Settings: map[string]string{"workspaces.member_grace": "0s"}}, func(t *testing.T, w *world.World) {
 				claims := world.ClaimsOf(client.User("carol", "1"))
 				claims.ExpiresAt = time.Now().Add(10 * time.Second)
 				connect(t, w, w.Gateways[0], client.User("carol", "1"), withToken(w.Token(claims)))
