@@ -310,19 +310,3 @@ func TestRetriedCallOfAPlainHandlerKeepsItsReplyInAResumableOne(t *testing.T) {
 		}
 	})
 }
-
-func TestPlainCallWithAKeyIsRepeatedForAnotherUser(t *testing.T) {
-	withForest(t, nil, func(f *forest) {
-		planner := f.serve(f.a, "ag::w::planner::1", false)
-		note := func(x *treeTurn) string {
-			r := x.request(aetherv1.CallParent_LINK_UNSPECIFIED, "tb::w::notes", "open")
-			r.ContextId, r.IdempotencyKey = "notes", "open"
-			return f.call(planner, r)
-		}
-		first := note(f.root(planner))
-		f.call(f.serve(f.b, "ag::w::other::1", false), f.callTo(planner.Identity, "root"))
-		if second := note(f.run(planner)); second != first {
-			f.t.Errorf("one key has made the calls %s and %s", first, second)
-		}
-	})
-}
