@@ -276,15 +276,24 @@ func TestLossBelowALoweredMarkVoidsAllPositionsInTheLog(t *testing.T) {
 	})
 }
 
+// The reset opens the log twice: to estimate the last valid position, and to learn what retention has removed.
 func TestResetWaitsUntilTheLogCanBeRead(t *testing.T) {
-	inVirtualTime(t, func(_ *testing.T, w *world) {
+	inCases(t, map[string]int{"the estimate": 1, "the log's start": 2}, func(_ *testing.T, w *world, failing int) {
 		g := w.start()
 		lost := w.outgrow(alice)[0]
 		g.flush()
 		before := w.mark()
 		w.loseFrom(lost)
 		g = w.unverified()
-		w.failLog("OpenConsumer")
+		opened := 0
+		w.onLog = func(call string) error {
+			if call == "OpenConsumer" {
+				if opened++; opened == failing {
+					return errLog
+				}
+			}
+			return nil
+		}
 		w.wantError(g.verify(), errLog)
 		w.want("the mark", w.mark(), before)
 	})
