@@ -148,11 +148,29 @@ func (cm *committer) rotateBatches(ctx context.Context, stored time.Time) error 
 	if b != nil && b.newest >= replies[0].At || !cm.record.overflows(stored) {
 		return nil
 	}
-	newest := replies[len(replies)-1]
-	name := fmt.Sprintf("%s%013d-%x", batchPrefix(cm.client.Address()), newest.At, newest.Key)
-	if err := cm.keys.Put(ctx, name, assemble(replies), replyLifetime); err != nil {
-		return err
+	name, err := cm.putBatch(ctx, replies)
+	if err == nil {
+		a.add(name, replies)
 	}
-	a.add(name, replies)
-	return nil
+	return err
+}
+
+// archiveAgain follows a write that has met a restore. The restore may have undone the batch that made room for that
+// write, so it stores the replies of the replaced record again, and forgets the index.
+func (cm *committer) archiveAgain(ctx context.Context, replies []savedReply) error {
+	cm.archive = nil
+	if len(replies) < maxReplies {
+		return nil
+	}
+	return cm.persist(ctx, "storing the older request keys", func() error {
+		_, err := cm.putBatch(ctx, replies)
+		return err
+	})
+}
+
+// putBatch stores a batch. The same replies get the same name.
+func (cm *committer) putBatch(ctx context.Context, replies []savedReply) (name string, _ error) {
+	newest := replies[len(replies)-1]
+	name = fmt.Sprintf("%s%013d-%x", batchPrefix(cm.client.Address()), newest.At, newest.Key)
+	return name, cm.keys.Put(ctx, name, assemble(replies), replyLifetime)
 }

@@ -251,12 +251,13 @@ func (cm *committer) swap(ctx context.Context, next record) (mayBeStored bool, _
 	if len(next.State)/growthStep > len(cm.record.State)/growthStep {
 		notify(cm.grown)
 	}
-	cm.unsent = next.Outbox
+	former := cm.record
+	cm.stored, cm.record, cm.unsent = value, next, next.Outbox
 	// The write may have replaced a restored record. That restore has undone the sends of its outbox, and any later batch.
 	if history := cm.client.Session().History; history != cm.history {
-		cm.history, cm.unsent, cm.archive = history, slices.Concat(cm.record.Outbox, next.Outbox), nil
+		cm.history, cm.unsent = history, slices.Concat(former.Outbox, next.Outbox)
+		return true, cm.archiveAgain(ctx, former.Replies)
 	}
-	cm.stored, cm.record = value, next
 	return true, nil
 }
 

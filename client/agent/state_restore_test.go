@@ -62,6 +62,7 @@ func TestABatchThatARestoreHasUndoneIsStoredAgain(t *testing.T) {
 		restore(0)
 		mend()
 		s.want("the message whose write has waited", s.await(waiting), "acked")
+		s.want("the key that this write has displaced", s.repeat(1), "[1]")
 		s.charge(258, 258)
 		s.want("a key that the record has dropped since", s.repeat(2), "[2]")
 	})
