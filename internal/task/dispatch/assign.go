@@ -30,6 +30,12 @@ func (d *Dispatcher) assignLocal(ctx context.Context, t offer, w *Worker) bool {
 	if !d.workers.adopted(w) && !d.adoptAll(ctx, []*Worker{w}) {
 		return false
 	}
+	if t.Mode == store.TaskTargeted && t.lane() == laneTasks && !t.New { // another gateway is serving the queue
+		if !w.beginRound(ctx) {
+			return false
+		}
+		defer w.endRound()
+	}
 	x := d.workers.reserve(w, t)
 	// A new task waits in the queue, behind the older ones. A suspect must not hold up those behind it.
 	if x == nil && (t.New || t.Suspect) {

@@ -26,6 +26,19 @@ type seatedTask struct {
 	Identity string `json:"identity"`
 }
 
+// beginRound waits until no other round assigns tasks of the worker's own queue, and reports false if ctx ends first.
+// A round skips the tasks that another has reserved, so it would otherwise deliver later ones before those.
+func (w *Worker) beginRound(ctx context.Context) bool {
+	select {
+	case w.round <- struct{}{}:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
+
+func (w *Worker) endRound() { <-w.round }
+
 // assignToSeats assigns each task to the seat with its index, and reports for each whether its worker has got it.
 func (d *Dispatcher) assignToSeats(ctx context.Context, tasks []store.Task, seats []candidate) []bool {
 	groups, index := map[string][]seatedTask{}, map[string]int{}

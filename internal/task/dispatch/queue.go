@@ -244,7 +244,11 @@ func (d *Dispatcher) serveTarget(ctx context.Context, identity string, calls boo
 		for i := range tasks {
 			group[i] = seatedTask{offerOf(&tasks[i]), identity}
 		}
+		if !w.beginRound(ctx) {
+			return
+		}
 		assigned := len(d.assignGroup(ctx, group))
+		w.endRound()
 		progress = assigned > 0
 		if assigned == len(group) && !more {
 			d.workers.endTaskBacklog(w, passed)

@@ -1,6 +1,7 @@
 package dispatch_test
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -95,6 +96,39 @@ func TestPausedTasksWaitWithTheReasonAndKeepTheirOrder(t *testing.T) {
 		d.control(echoTasks, store.AgentControl{})
 		if got := received(w); !slices.Equal(got, []string{"first", "second"}) {
 			t.Errorf("after the pause, the worker got %q", got)
+		}
+	})
+}
+
+// lateReads delays a gateway's reads of queues, and delays those of payloads further.
+type lateReads struct{ tappedTasks }
+
+func (s lateReads) QueuedTasks(ctx context.Context, f store.TaskFilter, limit int) ([]store.Task, error) {
+	time.Sleep(10 * time.Millisecond)
+	return s.tappedTasks.QueuedTasks(ctx, f, limit)
+}
+
+func (s lateReads) TaskPayload(ctx context.Context, id string) ([]byte, error) {
+	time.Sleep(100 * time.Millisecond)
+	return s.tappedTasks.TaskPayload(ctx, id)
+}
+
+// Both gateways serve the queue after a resume. The worker's gateway reads it while it delivers the other's first offer.
+func TestTwoGatewaysThatServeOneQueueKeepItsOrder(t *testing.T) {
+	configure := func(o *task.Options) {
+		tasktest.NoSweeps(o)
+		if o.Presence.Self().ID == "a" {
+			o.Store = lateReads{o.Store}
+		}
+	}
+	withDispatching(t, configure, func(t *testing.T, d *dispatching) {
+		w, ann := d.slotWorker(d.a, echo, 8), d.caller(d.b, "ann")
+		d.control(echoTasks, tasksPaused)
+		want := ann.queueTasks(echo, 3)
+		w.WantNone(time.Second)
+		d.control(echoTasks, store.AgentControl{})
+		if got := received(w); !slices.Equal(got, want) {
+			t.Errorf("the worker got %q, want %q", got, want)
 		}
 	})
 }

@@ -75,6 +75,8 @@ type Worker struct {
 	retrying       atomic.Bool // DeliveryAck.retrying
 	draining       atomic.Bool // it has sent DrainTasks
 	returnsTasks   atomic.Bool // DrainTasks.return_unclaimed
+	// round is a lock; see [Worker.beginRound].
+	round chan struct{}
 	// workers.mu guards the remaining fields.
 	slots            map[string]*slot // by task id; bounded by the open tasks of workspaces
 	lanes            [laneCount]capacity
@@ -210,7 +212,7 @@ func (ws *workers) init() {
 
 // register lets a worker take tasks.
 func (d *Dispatcher) register(w *Worker) {
-	w.d, w.slots, w.whenBusy.storing = d, map[string]*slot{}, make(chan struct{}, 1)
+	w.d, w.slots, w.whenBusy.storing, w.round = d, map[string]*slot{}, make(chan struct{}, 1), make(chan struct{}, 1)
 	w.lanes[laneTasks].limit, w.lanes[laneLaunches].limit = w.MaxTasks, maxLaunches
 	w.lanes[laneTasks].poolBacklog = true
 	d.workers.mu.Lock()
