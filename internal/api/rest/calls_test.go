@@ -44,7 +44,8 @@ func TestCallsAndTheirOptions(t *testing.T) {
 	ann.Post(callAndWait, `{"to":"ag::shop::billing::1","text":null,"data":{"n":12345678901234567891}}`).Want(200, `text=application/json{"n":12345678901234567891}`)
 	ann.Post(callAndWait, say("outputs", `"metadata":{"a":"b"}`)).Want(200, "text=<b>\n\nbold", "outputs.reasoning=hm", "metadata.a=b",
 		"data.#=2", "data.0.json.due=7", "data.1.base64=AP8=", "usage.input_tokens=13", "usage.output_tokens=24")
-	ann.Post(callAndWait, say("flaky", `"attempts":1`)).Want(200, "status=failed", "error.message=try again")
+	failed := ann.Post(callAndWait, say("flaky", `"attempts":1`))
+	failed.Want(200, "status=failed", "error.message=the agent could not complete the call "+failed.At("id"))
 
 	uri := ann.Do("PUT", "/files/ws/shop/a.json", "[1]").Want(200).At("uri")
 	withFiles := say("see", `"files":[{"uri":"`+uri+`"},{"name":"b.png","base64":"AP8"}]`)
