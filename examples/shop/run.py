@@ -79,7 +79,7 @@ def start_agents(*flags: str) -> None:
     connectors = []
     for company, details in settings.COMPANIES.items():
         join = [GATEWAY, "join", "--as", settings.tools_address(company), "--mcp-stdio"]
-        join += ["--shared"]  # one process for all customers, so tools.py keeps no data in memory
+        join += ["--shared"]  # one process for all users, so tools.py keeps no data in memory
         approvers = ",".join(details["managers"])
         join += ["--tool-timeout=2m"]  # a tool that hangs would otherwise hold up its chat
         for tool in product.NEEDS_APPROVAL:
