@@ -137,7 +137,7 @@ fuzz: ## Run each fuzz test for FUZZTIME (10s)
 # The packages that decide whether confirmed work is kept, repeated or shown. docs/internals/mutation.md has their standard.
 GUARDED_PACKAGES = $(addprefix internal/,router/keeper router/deadletter router/retry router/dedup router/backlog \
 	task/writer task/access task/machine acl acl/policy)
-GUARDED_CODE = $(filter-out %_test.go,$(wildcard $(addsuffix /*.go,$(GUARDED_PACKAGES)) client/agent/state*.go))
+GUARDED_CODE = $(filter-out %_test.go,$(wildcard $(addsuffix /*.go,$(GUARDED_PACKAGES)) client/agent/state*.go client/internal/jsonfields/fields.go))
 
 .PHONY: mutate
 ifdef GUARDED

@@ -67,8 +67,6 @@ type callServer struct {
 	busy map[*callTurn]bool
 	// borrowed is how many of them run in the slot of an ancestor, beyond the concurrency.
 	borrowed int
-	// narrowedTypes are the types of results for which it has logged a lost field.
-	narrowedTypes sync.Map
 }
 
 // serving is a client's part as a worker for calls.

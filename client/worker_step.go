@@ -1,7 +1,6 @@
 package client
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -10,12 +9,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"reflect"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/client/internal/journal"
+	"github.com/aether-gateway/gateway/client/internal/jsonfields"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
@@ -86,11 +84,11 @@ func RunStepWith[T any](ctx context.Context, call *Call, o StepOptions, fn func(
 	s := &stepRun{StepOptions: o, call: call, run: r}
 	s.decode = func(step *aetherv1.CallStep) {
 		value, mismatch = decodeStep[T](step)
-		switch {
-		case mismatch != nil && r.Strict():
+		if mismatch == nil && s.try == nil {
+			mismatch = checkFields[T](step)
+		}
+		if mismatch != nil && r.Strict() {
 			r.Fail(journal.Diverged(fmt.Sprintf("the stored result of the step %q is no %T: %v", o.Name, zero, mismatch)))
-		case mismatch == nil && s.try == nil:
-			warnOfLostField(s, step, &value)
 		}
 	}
 	s.invoke = func(ctx context.Context, call *Call) (*aetherv1.CallStep, error) {
@@ -143,32 +141,15 @@ func decodeStep[T any](step *aetherv1.CallStep) (value T, err error) {
 	return value, err
 }
 
-// warnOfLostField logs a stored field that the result's type lacks, once for each type.
-func warnOfLostField[T any](s *stepRun, step *aetherv1.CallStep, value *T) {
+// checkFields rejects a stored result in which a field of T has another name, because that field would read as zero.
+func checkFields[T any](step *aetherv1.CallStep) error {
 	if step.GetMediaType() == mediaBytes {
-		return
+		return nil
 	}
-	field := unknownField[T](step.GetData())
-	if field == "" {
-		return
+	if r, found := jsonfields.FindRename[T](step.GetData()); found {
+		return fmt.Errorf("its field %q would be lost, and %q would be empty; keep the old field until the open calls have ended", r.Lost, r.Empty)
 	}
-	current, _ := json.Marshal(value)      // without an encoding, the field counts as lost
-	if unknownField[T](current) == field { // the type's MarshalJSON adds it
-		return
-	}
-	_, warned := s.call.turn.server.narrowedTypes.LoadOrStore(reflect.TypeFor[T](), true)
-	if !warned {
-		s.run.Logger.Warn("the stored result of a step has a field that its type has lost", "task", s.call.ID, "step", s.Name, "field", field)
-	}
-}
-
-// unknownField returns the first field of some JSON that T lacks, or "". Only the text of an error has its name.
-func unknownField[T any](data []byte) string {
-	decoder := json.NewDecoder(bytes.NewReader(data))
-	decoder.DisallowUnknownFields()
-	err := decoder.Decode(new(T))
-	_, quoted, _ := strings.Cut(fmt.Sprint(err), "unknown field ")
-	return strings.Trim(quoted, `"`)
+	return nil
 }
 
 // digest is the SHA-256 of a list, in base64url. The keys of calls in the old form depend on it, so it must

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/aether-gateway/gateway/client/internal/jsonfields"
 	"github.com/aether-gateway/gateway/internal/base/loglimit"
 )
 
@@ -94,11 +95,11 @@ func (m *merger) mergeObject(t reflect.Type, path string, v versions) json.RawMe
 			added[key] = m.merge(t.Elem(), path, versions{value, before[key], after[key]})
 			continue
 		}
-		switch field, known := jsonFieldsOf(t).find(key); {
+		switch field, known := jsonfields.Of(t).Find(key); {
 		case !known && before[key] == nil && after[key] == nil: // a MarshalJSON method can write keys that no field has
 			added[key] = m.keep(join(path, key), value)
-		case known && (key == field.name || stored[field.name] == nil):
-			added[field.name] = m.mergeField(field, path, versions{value, before[field.name], after[field.name]})
+		case known && (key == field.Name || stored[field.Name] == nil):
+			added[field.Name] = m.mergeField(field, path, versions{value, before[field.Name], after[field.Name]})
 		}
 	}
 	maps.DeleteFunc(added, func(_ string, value json.RawMessage) bool { return value == nil })
@@ -119,15 +120,15 @@ func (m *merger) keep(path string, value json.RawMessage) json.RawMessage {
 
 // mergeField treats a field that the encoder has omitted as its zero value. A struct with the option omitzero still
 // exists then, unless the handler has removed the embedded pointer that leads to it.
-func (m *merger) mergeField(field jsonField, path string, v versions) json.RawMessage {
-	zero := func() json.RawMessage { return assemble(reflect.New(field.typ).Interface()) }
-	if v.after == nil && (v.before == nil || !field.behindPointer) {
+func (m *merger) mergeField(field jsonfields.Field, path string, v versions) json.RawMessage {
+	zero := func() json.RawMessage { return assemble(reflect.New(field.Type).Interface()) }
+	if v.after == nil && (v.before == nil || !field.BehindPointer) {
 		v.after = zero()
 	}
 	if v.before == nil {
 		v.before = zero()
 	}
-	return m.merge(field.typ, join(path, field.name), v)
+	return m.merge(field.Type, join(path, field.Name), v)
 }
 
 // mergeList recognises an unchanged element by its encoding and a changed one by its id, wherever the handler has moved it.

@@ -5,6 +5,7 @@ package handlers
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -341,20 +342,29 @@ func TestAHeldRetryRestartsNoChild(t *testing.T) {
 	})
 }
 
-func TestALostFieldIsLogged(t *testing.T) {
+func TestARenamedFieldHoldsTheCall(t *testing.T) {
+	type old struct{ ID, Currency string }
 	inScene(t, func(s *scene) {
-		answer, r := s.replyAfterDeploy(s.deploy(nil, returning[struct{ ID, Currency string }]), returning[struct{ ID string }])
-		s.want(answer, "", "")
-		s.check(r.Close(s.ctx))
-		if !strings.Contains(r.log.String(), "step=charge field=Currency") {
-			s.t.Errorf("the log is %q", r.log.String())
-		}
+		answer, renamed := s.replyAfterDeploy(s.deploy(nil, returning[old]), returning[struct{ ID, Unit string }])
+		s.wantHeld(answer)
+		s.deploy(renamed, returning[struct{ ID, Currency, Unit string }])
+		s.want(answer, "{7 EUR }", "")
+	})
+	inScene(t, func(s *scene) {
+		answer, _ := s.replyAfterDeploy(s.deploy(nil, returning[old]), returning[struct{ ID string }])
+		s.want(answer, "{7}", "")
 	})
 }
 
 func returning[T any](ctx context.Context, call *client.Call) error {
-	_, _ = client.RunStep(ctx, call, "charge", func(context.Context, *client.Call) (zero T, _ error) { return zero, nil })
+	charge, _ := client.RunStep(ctx, call, "charge", func(context.Context, *client.Call) (result T, _ error) {
+		err := json.Unmarshal([]byte(`{"ID":"7","Currency":"EUR"}`), &result)
+		return result, err
+	})
 	_, err := call.Ask(ctx, "Ship?")
+	if err == nil {
+		fmt.Fprint(call, charge)
+	}
 	return err
 }
 

@@ -1,4 +1,4 @@
-package agent
+package jsonfields
 
 import (
 	"bytes"
@@ -51,21 +51,21 @@ type (
 
 // encoding/json is the judge: it must know the same keys, and decode each into a field of the same type.
 func TestTheFieldsOfAStructAreThoseOfTheDecoder(t *testing.T) {
-	fields := jsonFieldsOf(reflect.TypeOf(everyTag{number: 1, private: 1}))
+	fields := Of(reflect.TypeOf(everyTag{number: 1, private: 1}))
 	for _, key := range []string{
 		"Both", "Hidden", "onlyleft", "Tagged", "Other", "Deep", "Loop", "Left", "right", "Number", "outer", "Renamed", "Named", "Inner", "Skipped",
 		"-", "Dash", "Option", "a'b", "Invalid", "É 1.$", "Signs", "twin", "TWIN", "Twin", "private", "",
 		"a", "€", "Euros", "zero", "Flat", "Lifted",
 	} {
-		field, known := fields.find(key)
+		field, known := fields.Find(key)
 		value := json.RawMessage("null")
 		if known {
-			value = assemble(reflect.New(field.typ).Interface())
+			value, _ = json.Marshal(reflect.New(field.Type).Interface())
 		}
 		strict := json.NewDecoder(bytes.NewReader(fmt.Appendf(nil, `{%q:%s}`, key, value)))
 		strict.DisallowUnknownFields()
 		err := strict.Decode(&everyTag{})
-		if known != (err == nil) || field.behindPointer != (key == "Deep") {
+		if known != (err == nil) || field.BehindPointer != (key == "Deep") {
 			t.Errorf("the key %q has the field %+v, but the decoder's error is %v", key, field, err)
 		}
 	}

@@ -1,4 +1,5 @@
-package agent
+// Package jsonfields knows which fields of a Go type encoding/json reads and writes.
+package jsonfields
 
 import (
 	"cmp"
@@ -10,34 +11,34 @@ import (
 	"sync"
 )
 
-// jsonField is a field that encoding/json reads and writes. That package does not export its list of them.
-type jsonField struct {
-	name string
-	typ  reflect.Type
+// Field is a field that encoding/json reads and writes. That package does not export its list of them.
+type Field struct {
+	Name string
+	Type reflect.Type
 	// rank is lower for the field that hides the others of its name: the least deeply embedded, and then the tagged one.
 	rank int
-	// behindPointer means that the field belongs to a struct that is embedded as a pointer.
-	behindPointer bool
+	// BehindPointer means that the field belongs to a struct that is embedded as a pointer.
+	BehindPointer bool
 }
 
-// jsonFields are in the order of their declaration.
-type jsonFields []jsonField
+// Fields are in the order of their declaration.
+type Fields []Field
 
-// fieldsByType holds the jsonFields of each reflect.Type that a state has contained.
+// fieldsByType holds the Fields of each reflect.Type that has been asked for.
 var fieldsByType sync.Map
 
-// jsonFieldsOf returns the fields of a struct, with those of its embedded structs.
-func jsonFieldsOf(t reflect.Type) jsonFields {
+// Of returns the fields of a struct, with those of its embedded structs.
+func Of(t reflect.Type) Fields {
 	cached, _ := fieldsByType.Load(t)
-	if fields, found := cached.(jsonFields); found {
+	if fields, found := cached.(Fields); found {
 		return fields
 	}
 	all := declaredFields([]reflect.Type{t}, false)
-	visible := jsonFields{}
+	visible := Fields{}
 	for _, field := range all {
 		rivals := 0 // with the field itself
 		for _, other := range all {
-			if other.name == field.name && other.rank <= field.rank {
+			if other.Name == field.Name && other.rank <= field.rank {
 				rivals++
 			}
 		}
@@ -50,7 +51,7 @@ func jsonFieldsOf(t reflect.Type) jsonFields {
 }
 
 // declaredFields also returns hidden fields. Each struct of chain embeds the next one, and the fields are the last one's.
-func declaredFields(chain []reflect.Type, behindPointer bool) (fields jsonFields) {
+func declaredFields(chain []reflect.Type, behindPointer bool) (fields Fields) {
 	for declared := range chain[len(chain)-1].Fields() {
 		target, isPointer := declared.Type, declared.Type.Kind() == reflect.Pointer
 		if isPointer {
@@ -66,7 +67,7 @@ func declaredFields(chain []reflect.Type, behindPointer bool) (fields jsonFields
 			if name == "" {
 				rank++
 			}
-			fields = append(fields, jsonField{name: cmp.Or(name, declared.Name), typ: declared.Type, rank: rank, behindPointer: behindPointer})
+			fields = append(fields, Field{Name: cmp.Or(name, declared.Name), Type: declared.Type, rank: rank, BehindPointer: behindPointer})
 		case !slices.Contains(chain, target):
 			fields = append(fields, declaredFields(append(chain, target), behindPointer || isPointer)...)
 		}
@@ -82,7 +83,10 @@ func readTag(tag string) (name string, embeds bool) {
 	content := reflect.StructOf([]reflect.StructField{{Name: inner, Type: reflect.TypeFor[bool]()}})
 	probe := reflect.New(reflect.StructOf([]reflect.StructField{{Name: outer, Type: content, Tag: reflect.StructTag("json:" + strconv.Quote(tag))}}))
 	probe.Elem().Field(0).Field(0).SetBool(true) // the tag may omit a zero value
-	for key := range parts[map[string]json.RawMessage](assemble(probe.Interface())) {
+	var object map[string]json.RawMessage
+	encoded, _ := json.Marshal(probe.Interface()) // without an encoding, the tag has no name
+	_ = json.Unmarshal(encoded, &object)
+	for key := range object {
 		if key == inner {
 			return "", true
 		}
@@ -93,14 +97,14 @@ func readTag(tag string) (name string, embeds bool) {
 	return "", false
 }
 
-// find returns the field into which a key is decoded.
-func (fields jsonFields) find(key string) (field jsonField, known bool) {
-	i := slices.IndexFunc(fields, func(f jsonField) bool { return f.name == key })
+// Find returns the field into which a key is decoded.
+func (fields Fields) Find(key string) (field Field, known bool) {
+	i := slices.IndexFunc(fields, func(f Field) bool { return f.Name == key })
 	if i < 0 {
-		i = slices.IndexFunc(fields, func(f jsonField) bool { return strings.EqualFold(f.name, key) })
+		i = slices.IndexFunc(fields, func(f Field) bool { return strings.EqualFold(f.Name, key) })
 	}
 	if i < 0 {
-		return jsonField{}, false
+		return Field{}, false
 	}
 	return fields[i], true
 }
