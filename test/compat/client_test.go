@@ -13,8 +13,9 @@ func TestReleasedClientWorks(t *testing.T) {
 	slow(t)
 	r, program := newest(), testservices.Gateway(t)
 	for mode, start := range map[string]func(t *testing.T) *gateway{
-		"dev":   func(t *testing.T) *gateway { return startDev(t, program, t.TempDir()) },
-		"serve": func(t *testing.T) *gateway { return newServers(t).serve(t, program) },
+		"dev": func(t *testing.T) *gateway { return startDev(t, program, t.TempDir()) },
+		// The programs read a handler's exception as a user, which serve allows only with this setting.
+		"serve": func(t *testing.T) *gateway { return newServers(t).serve(t, program, "AETHER_TASKS_HIDE_ERRORS=false") },
 	} {
 		t.Run(mode, func(t *testing.T) {
 			t.Parallel()
