@@ -28,6 +28,22 @@ type letterLoad struct {
 
 	mu   sync.Mutex
 	sent [2][]string // the subjects of the stored messages, by gateway
+	// fastUntil is the number of stored messages up to which a sender uses each tick. It then uses every twentieth,
+	// because the release lists letters slowly: at a constant rate, each listing would make the next one longer.
+	fastUntil [2]int
+}
+
+// hurry lets each sender store a hundred further messages at its full rate.
+func (l *letterLoad) hurry() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.fastUntil = [2]int{len(l.sent[0]) + 100, len(l.sent[1]) + 100}
+}
+
+func (l *letterLoad) isDue(sender, tick int) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return len(l.sent[sender]) < l.fastUntil[sender] || tick%20 == 0
 }
 
 func startLetterLoad(t *testing.T, gateways [2]*gateway) *letterLoad {
@@ -45,7 +61,9 @@ func startLetterLoad(t *testing.T, gateways [2]*gateway) *letterLoad {
 			pace := time.NewTicker(50 * time.Millisecond)
 			defer pace.Stop()
 			for n := 0; ctx.Err() == nil; n++ {
-				<-pace.C
+				if <-pace.C; !l.isDue(i, n) {
+					continue
+				}
 				subject := fmt.Sprintf("load.%d.%d", i, n)
 				if _, err := p.Send(t.Context(), p.Address(), nil, client.WithSubject(subject)); err == nil {
 					l.mu.Lock()
@@ -69,6 +87,7 @@ func (l *letterLoad) snapshot() [2][]string {
 func (l *letterLoad) awaitMore() {
 	l.t.Helper()
 	before := l.snapshot()
+	l.hurry()
 	testwait.Eventually(l.t, "both gateways store messages", func() bool {
 		now := l.snapshot()
 		return len(now[0]) > len(before[0])+3 && len(now[1]) > len(before[1])+3
@@ -148,7 +167,6 @@ func TestDeadLettersBesideTheLastReleaseAndAfterARollback(t *testing.T) {
 	r := &rollout{servers: newServers(t), t: t}
 	r.db = r.connect()
 	gateways := [2]*gateway{r.serve(t, previous), r.serve(t, previous)}
-	replace := func(i int, program string) { gateways[i] = gateways[i].replaceWith(t, program) }
 	at := map[string]string{}
 	for _, name := range []string{"kept", "replayedbynew", "purgedbyold", "erasedbyold", "erasedbynew"} {
 		at[name] = gateways[0].leaveLetterOf(t, name)
@@ -165,7 +183,12 @@ func TestDeadLettersBesideTheLastReleaseAndAfterARollback(t *testing.T) {
 		equal(t, "the rows of "+name, r.column("select d::text from dead_letters d where d::text ~ $1", traces), []string{})
 	}
 	load := startLetterLoad(t, gateways)
+	replace := func(i int, program string) {
+		load.hurry()
+		gateways[i] = gateways[i].replaceWith(t, program)
+	}
 
+	load.hurry()
 	try(command(t, next, r.env(), "migrate", "up")).or(t)
 	replace(0, next)
 	upgraded, released := gateways[0], gateways[1]
@@ -184,6 +207,7 @@ func TestDeadLettersBesideTheLastReleaseAndAfterARollback(t *testing.T) {
 	replace(0, next)
 	replace(1, next)
 	load.expectOn(gateways[0])
+	load.hurry()
 	try(command(t, next, r.env(), "migrate", "finalize")).or(t)
 	load.awaitMore()
 	load.finish(gateways[0])
