@@ -270,7 +270,7 @@ func (a *Answer) JSON(ctx context.Context, v any) error {
 }
 
 // Reply answers the last question that was read, and the call continues. If none was read,
-// it answers the open one. The errors are those of [Answer.ReplyTo].
+// it answers the call's first question, so that a repeat cannot approve a later one. The errors are those of [Answer.ReplyTo].
 func (a *Answer) Reply(ctx context.Context, text string) error {
 	return a.ReplyData(ctx, "", []byte(text))
 }
@@ -282,7 +282,7 @@ func (a *Answer) ReplyData(ctx context.Context, mediaType string, data []byte) e
 }
 
 // ReplyFiles answers the question that has this id with a text and attachments. The id 0 selects the last question
-// that was read, or the open one if none was. [Answer.ReplyTo] lists the errors.
+// that was read, or the call's first if none was. [Answer.ReplyTo] lists the errors.
 func (a *Answer) ReplyFiles(ctx context.Context, question uint64, text string, files ...*File) error {
 	if question == 0 {
 		return a.replyToLast(ctx, "", []byte(text), files...)
@@ -290,19 +290,45 @@ func (a *Answer) ReplyFiles(ctx context.Context, question uint64, text string, f
 	return a.reply(ctx, a.nameOf(question), "", []byte(text), files...)
 }
 
-func (a *Answer) replyToLast(ctx context.Context, mediaType string, data []byte, files ...*File) error {
+func (a *Answer) replyToLast(ctx context.Context, mediaType string, data []byte, files ...*File) (err error) {
 	question := a.lastQuestion()
-	if question.id == 0 && a.after > 0 {
-		stored := &Answer{ID: a.currentID(), c: a.c, endUser: a.endUser, seq: a.after - 1}
-		err := stored.read(ctx, func(e AnswerEvent) bool {
-			question.id = e.Question
-			return false
-		})
-		if err != nil {
+	if question.id == 0 {
+		if question.id, err = a.unreadQuestion(ctx); err != nil {
 			return err
 		}
 	}
 	return a.reply(ctx, question, mediaType, data, files...)
+}
+
+// unreadQuestion returns the question that a reader answers if it has read none. That is the event of [AfterEvent] if
+// it is a question, and otherwise the call's first. It is 0 while the call is paused, because a pause has no id.
+func (a *Answer) unreadQuestion(ctx context.Context) (id uint64, _ error) {
+	feed := (&Answer{c: a.c, endUser: a.endUser}).batches(a.currentID(), 0)
+	feed.storedOnly, feed.skipOutput = true, true
+	defer feed.close()
+	paused := false
+	for {
+		batch, err := feed.next(ctx)
+		if err != nil {
+			return 0, err
+		}
+		for _, stored := range batch.GetEvents() {
+			e := newEvent(stored)
+			if e.Question != 0 && e.Seq == a.after {
+				return e.Question, nil
+			}
+			if e.Kind == EventStatus {
+				id, paused = cmp.Or(id, e.Question), stored.GetPaused()
+			}
+		}
+		if end := batch.GetEnd(); end != aetherv1.TaskEventBatch_END_UNSPECIFIED && end != aetherv1.TaskEventBatch_END_LIMIT {
+			break
+		}
+	}
+	if paused {
+		return 0, nil
+	}
+	return id, nil
 }
 
 // ReplyTo answers the question with that id; 0 is CodeInvalidArgument. If the question is

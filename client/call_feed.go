@@ -134,6 +134,8 @@ type batchReader struct {
 	id     string
 	// storedOnly makes the next subscription end when it has sent the stored events.
 	storedOnly bool
+	// skipOutput makes it omit text and data.
+	skipOutput bool
 
 	// The last event that next has returned.
 	after    uint64
@@ -227,7 +229,7 @@ func (r *batchReader) subscribe(ctx context.Context) error {
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SubscribeTaskEvents{SubscribeTaskEvents: &aetherv1.SubscribeTaskEvents{
 				RequestId: request, SubscriptionId: id, TaskId: r.id, AfterSeq: r.after, Until: until,
 				MaxBytes: feedBytes, OmitTask: true, EndUser: a.endUser, Live: a.live, Position: r.position,
-				AfterAtMs: r.passed.timeOf(r.after), ExplainQueue: true,
+				AfterAtMs: r.passed.timeOf(r.after), ExplainQueue: true, SkipOutput: r.skipOutput,
 			}}}
 		},
 		trying: trying, idempotent: true, patient: true, concurrent: true,

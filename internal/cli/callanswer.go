@@ -224,6 +224,28 @@ func askedError(p *program, to *target, call string, q *client.Question) error {
 	return fmt.Errorf("%s\nreply with %s", strings.Join(lines, "\n"), p.suggest(participantFlags, reply+" --text REPLY", values...))
 }
 
+// reply answers the question of --question, or else the one at which the attached call waits.
+func (c *callCmd) reply(ctx context.Context, conn *client.Client, answer *client.Answer) error {
+	var open uint64
+	if c.Question == nil {
+		task, err := answer.Task(ctx)
+		if err != nil {
+			return err
+		}
+		if task.Status == client.TaskWaitingInput || task.Status == "waiting_authority" {
+			reader, err := conn.Attach(ctx, c.Attach) // answer must still print the call from its beginning
+			if err != nil {
+				return err
+			}
+			_, err = reader.Text(ctx)
+			if e, ok := errors.AsType[*client.Error](err); ok && e.Question != nil {
+				open = e.Question.ID
+			}
+		}
+	}
+	return answer.ReplyFiles(ctx, open, c.Text, c.uploads...)
+}
+
 // questionToApprove returns the open question of the attached call for an approver, or nil.
 // An inbox lists a child's question only under the child, but a reply that names it may go to the parent.
 // Any question of the inbox can carry that reply, and the gateway checks the approver.

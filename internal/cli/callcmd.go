@@ -226,7 +226,7 @@ func (c *callCmd) begin(ctx context.Context, conn *client.Client, options []clie
 	if c.Attach != "" {
 		answer, err := conn.Attach(ctx, c.Attach, reading...)
 		if err == nil && c.hasInput() {
-			err = answer.ReplyFiles(ctx, 0, c.Text, c.uploads...)
+			err = c.reply(ctx, conn, answer)
 		}
 		return answer, err
 	}

@@ -54,16 +54,25 @@ func staleReplies(w *world) {
 	phone.reject("answer", reply(call, 0, "late"), "ERR_STALE_QUESTION")
 	phone.do("answer", reply(call, second, "no"))
 
-	// A reader that has seen no question answers the open one.
-	for _, after := range []int64{0, 1} {
-		agent.ask("no", "", "sure?")
-		tab.question(call, "sure?")
-		phone.do("attach", Frame{Task: call.Task, Number: after})
-		phone.do("answer", reply(call, 0, "no"))
-	}
 	agent.answer(agent.next("call"), "kept")
 	tab.want("read", call, Frame{Text: "plan read kept"})
 	phone.wantUnbrokenSession()
+}
+
+// A double click attaches and replies twice, and the call has asked its next question in between.
+func repliesWithoutAQuestion(w *world) {
+	agent, tab, call, _ := asked(w, 0)
+	backend := w.connect(w.user("ann", "backend"))
+	backend.do("attach", call)
+	backend.do("answer", reply(call, 0, "yes"))
+	agent.ask("yes", "read ", "drop?")
+	tab.question(call, "drop?")
+	for _, after := range []int64{0, 1} {
+		backend.do("attach", Frame{Task: call.Task, Number: after})
+		backend.reject("answer", reply(call, 0, "yes"), "ERR_STALE_QUESTION")
+	}
+	tab.do("answer", reply(call, 0, "no"))
+	equal(w.T, "the second reply", agent.next("call").Text, "no")
 }
 
 func replyAcrossABreak(w *world) {

@@ -189,6 +189,7 @@ var scenarios = []scenario{
 	{run: lingeringIsLoad, shows: "A pool counts such a handler as load"},
 	{run: cursor, shows: "Attaching after a given event; a cursor beyond the end is an error"},
 	{run: staleReplies, shows: "A reply answers only the question that its reader saw"},
+	{run: repliesWithoutAQuestion, shows: "A reply whose reader saw no question answers only the first"},
 	{run: replyAcrossABreak, shows: "A reply that is resent after a reconnect answers no later question"},
 	{run: retryAtAQuestion, shows: "A retry of a call that was stopped at a question asks it again"},
 	{run: retriedTurn, shows: "A retry keeps the output of the finished turns"},

@@ -52,6 +52,11 @@ func TestCallCommandNamesItsQuestion(t *testing.T) {
 		run("ERR_STALE_QUESTION", "--attach", id, "--question", second[3], "--question-token", first[5], "--text", "yes")
 		run("no luck", append(second, "keep")...)
 
+		// Without --question, the command answers the open question, also if that is not the first.
+		other := run("Read the logs?", "--to", agent.Address(), "--text", "go")[1]
+		run("Drop the database?", "--attach", other, "--text", "read")
+		run("no luck", "--attach", other, "--text", "keep")
+
 		d.cli("tasks", "retry", id)
 		if out, errs, _ := d.cliAs(d.token(ann), "call", "--as", ann.String(), "--attach", id); out != "[go][read][keep]" {
 			t.Errorf("after a retry the answer is %q: %s", out, errs)

@@ -226,7 +226,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
 
   /**
    * Answers the question whose id is `question`; 0 is ERR_INVALID_ARGUMENT. The default is the last question that was read,
-   * or the open one if none was. If that question is closed, for example because another window has replied, it throws
+   * or the call's first if none was, so that a repeat cannot approve a later one. If that question is closed, for example because another window has replied, it throws
    * ERR_STALE_QUESTION while the call waits at another question, and ERR_INVALID_ARGUMENT while it waits at none.
    * A reply outside the question's choices is ERR_INVALID_ARGUMENT, and the question stays open.
    * Pass `questionToken` too if another reader has read the question; this one remembers the token of its last question.
@@ -235,7 +235,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     known.check(options, known.replyOptions);
     const named: number | undefined = options.question;
     if (named !== undefined && !(Number.isSafeInteger(named) && named > 0)) throw invalid(`${named} is not the id of a question`);
-    const question: number = named ?? (this.question || (await this.#skippedQuestion(options)));
+    const question: number = named ?? (this.question || (await this.#unreadQuestion(options)));
     const questionToken: string = options.questionToken || (question === this.question && this.questionToken) || "";
     if (typeof questionToken !== "string") throw invalid("questionToken is not a string");
     this.feeds.dropEarly(this.cursor.early); // it would end at the question
@@ -256,19 +256,27 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     });
   }
 
-  /** Returns the id of the event after which this reader attached, if that is a question; otherwise 0. */
-  async #skippedQuestion({ signal, timeoutMs = 30_000 }: CallOptions): Promise<number> {
-    if (this.#afterSeq === 0) return 0;
+  /**
+   * Returns the question that a reader answers if it has read none. That is the event after which it has attached if that
+   * is a question, and otherwise the call's first. It is 0 while the call is paused, because a pause has no id.
+   */
+  async #unreadQuestion({ signal, timeoutMs = 30_000 }: CallOptions): Promise<number> {
     const reading: AbortController = new AbortController();
     const abort = (): void => reading.abort(signal?.aborted ? signal.reason : new AetherError("CLIENT_NOT_SENT", "the reply was not sent in time", { retryable: true }));
     const timer: ReturnType<typeof setTimeout> = setTimeout(abort, Math.min(timeoutMs, 2 ** 31 - 1));
     signal?.addEventListener("abort", abort);
     try {
       signal?.throwIfAborted();
-      for await (const batch of this.feeds.read(this.id, this.#endUser, (): Cursor => ({ afterSeq: BigInt(this.#afterSeq - 1) }), reading.signal)) {
-        if (batch.events[0]) return eventOf(batch.events[0]).question ?? 0;
+      let first: number = 0;
+      let paused: boolean = false;
+      for await (const stored of this.feeds.stored(this.id, this.#endUser, { afterSeq: 0n, skipOutput: true }, reading.signal)) {
+        if (stored.kind !== Kind.STATUS) continue;
+        const { question = 0 } = eventOf(stored);
+        if (question !== 0 && question === this.#afterSeq) return question;
+        first ||= question;
+        paused = stored.paused;
       }
-      return 0;
+      return paused ? 0 : first;
     } finally {
       clearTimeout(timer);
       signal?.removeEventListener("abort", abort);

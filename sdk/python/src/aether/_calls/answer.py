@@ -329,7 +329,8 @@ class Answer:
 
         Args:
             question: The question's id, such as `InputRequired.id`. The default is the last
-                question that was read, or the open one if none was.
+                question that was read. If none was, it is the call's first, so that a repeated
+                reply cannot approve a later one.
             question_token: Its `InputRequired.token`. Pass it if another `Answer` has read the
                 question; this one remembers the token of its last question.
 
@@ -340,7 +341,7 @@ class Answer:
             PermissionDenied: The question has approvers, and this principal is none of them.
         """
         if question is None:
-            question = self.question or await self._skipped_question()
+            question = self.question or await self._unread_question()
         else:
             check.integer("question", question, 1, check.MAX_INT64)
         token = question_token or (self.question_token if question == self.question else "")
@@ -424,15 +425,23 @@ class Answer:
         if status.question:
             self.question, self.question_token = status.question, status.question_token
 
-    async def _skipped_question(self) -> int:
-        """Returns the id of the event after which this reader attached, if that is a question."""
-        if self._after:
-            batches = self._feeds.read(self.id, self._after - 1, end_user=self._end_user)
-            async with contextlib.aclosing(batches):
-                async for batch in batches:
-                    if batch.events:
-                        return Event._decode(batch.events[0]).question
-        return 0
+    async def _unread_question(self) -> int:
+        """Returns the question that a reader answers if it has read none.
+
+        That is the event after which it has attached if that is a question, and otherwise the
+        call's first. It is 0 while the call is paused, because a pause has no id.
+        """
+        first, paused = 0, False
+        batches = self._feeds.read(self.id, 0, end_user=self._end_user, outline=True)
+        async with contextlib.aclosing(batches):
+            async for batch in batches:
+                for stored in batch.events:
+                    if stored.kind == pb.StoredEvent.KIND_STATUS:
+                        question = Event._decode(stored).question
+                        if question and question == self._after:
+                            return question
+                        first, paused = first or question, stored.paused
+        return 0 if paused else first
 
     def _take(self, stored: pb.StoredEvent, files: Files | None) -> Event:
         event = Event._decode(stored, files)
