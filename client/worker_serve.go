@@ -31,8 +31,7 @@ func ServeAttempts(n int) ServeOption { return func(s *callServer) { s.attempts 
 // New code uses [ServeStrict], which implies it.
 func ServeResumable() ServeOption { return func(s *callServer) { s.resumable = true } }
 
-// ServeWhenBusy sets the default for the calls of one conversation. Without it, that is
-// BusyQueue for a resumable handler and BusyParallel otherwise.
+// ServeWhenBusy sets the default for the calls of one conversation. Without it, that is BusyQueue.
 func ServeWhenBusy(w WhenBusy) ServeOption { return func(s *callServer) { s.whenBusy = w.proto() } }
 
 const (

@@ -30,9 +30,10 @@ func queueCall(t *testing.T, s *Service, attempts int32) string {
 	return created.ID
 }
 
+// serve runs calls in parallel, because those of queueCall are in one conversation.
 func (x *session) serve(t *testing.T, concurrency uint32) {
 	t.Helper()
-	if err := x.s.Turns.ServeCalls(&x.Caller, &aetherv1.ServeCalls{Concurrency: concurrency}); err != nil {
+	if err := x.s.Turns.ServeCalls(&x.Caller, &aetherv1.ServeCalls{Concurrency: concurrency, WhenBusy: aetherv1.WhenBusy_WHEN_BUSY_PARALLEL}); err != nil {
 		t.Fatal(err)
 	}
 	x.s.chores.Wait()

@@ -8,7 +8,7 @@ import (
 
 func whenBusy(w *world) {
 	tab, phone, agent := w.connect(w.user("ann", "tab")), w.connect(w.user("ann", "phone")), w.connect(w.agent("a"))
-	agent.do("serve", Frame{Concurrency: 4, WhenBusy: "queue"})
+	agent.do("serve", Frame{Concurrency: 4})
 	say := func(text, whenBusy string) Frame {
 		return Frame{To: agent.address, Text: text, Context: "trip", WhenBusy: whenBusy}
 	}

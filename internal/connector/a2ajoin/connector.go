@@ -89,7 +89,9 @@ func (c *Connector) Serve(ctx context.Context, gateway *client.Client, ready fun
 	c.restore(ctx)
 	served := make(chan error, 1)
 	go func() {
-		served <- gateway.Serve(context.WithoutCancel(ctx), c.answer, client.ServeConcurrency(concurrency), client.ServeAttempts(attempts))
+		// The joined agent decides itself whether the tasks of one context may overlap.
+		served <- gateway.Serve(context.WithoutCancel(ctx), c.answer,
+			client.ServeConcurrency(concurrency), client.ServeAttempts(attempts), client.ServeWhenBusy(client.BusyParallel))
 	}()
 	ready()
 	select {

@@ -58,9 +58,23 @@ func TestQueueRunsTheCallsOfAConversationOneAtATime(t *testing.T) {
 	})
 }
 
-func TestCallerTightensAParallelTarget(t *testing.T) {
+func TestCallsOfAPlainHandlerQueueByDefault(t *testing.T) {
 	tasktest.Virtual(t, func(t *testing.T) {
 		c := servedChat(t, aetherv1.WhenBusy_WHEN_BUSY_UNSPECIFIED)
+		one := c.say("one")
+		c.say("two")
+		c.starts("one")
+		own := c.child(one, "own")
+		c.starts("own")
+		c.complete(own)
+		c.complete(one)
+		c.starts("two")
+	})
+}
+
+func TestCallerTightensAParallelTarget(t *testing.T) {
+	tasktest.Virtual(t, func(t *testing.T) {
+		c := servedChat(t, busyParallel)
 		one, two := c.say("one"), c.say("two")
 		_, err := c.create(c.a, c.user, "queued", whenBusy(busyQueue)) // beside the worker, where a call can skip the queue
 		c.want(err, "")
@@ -240,7 +254,7 @@ func TestOnlyANewDefaultReachesTheStore(t *testing.T) {
 		c.say("first")
 		c.sayFails(wireerr.ConversationBusy)
 
-		c.want(c.a.Tasks.Turns.ServeCalls(&c.agent.Caller, &aetherv1.ServeCalls{Concurrency: 8}), "")
+		c.want(c.a.Tasks.Turns.ServeCalls(&c.agent.Caller, &aetherv1.ServeCalls{Concurrency: 8, WhenBusy: busyParallel}), "")
 		synctest.Wait()
 		c.say("second")
 		c.starts("first", "second")

@@ -79,7 +79,7 @@ func (w *Worker) setDefault(r *aetherv1.ServeCalls) *wireerr.Error {
 	if err != nil || r.GetConcurrency() == 0 || w.OnlyTools { // a worker that stops serving leaves the default, and so does a connector
 		return err
 	}
-	if r.GetResumable() && r.GetWhenBusy() == aetherv1.WhenBusy_WHEN_BUSY_UNSPECIFIED {
+	if r.GetWhenBusy() == aetherv1.WhenBusy_WHEN_BUSY_UNSPECIFIED {
 		gate = store.GateQueue
 	}
 	w.whenBusy.exclusive.Store(r.GetWhenBusy() == aetherv1.WhenBusy_WHEN_BUSY_EXCLUSIVE)

@@ -182,7 +182,7 @@ class Client:
             resumable: The handler's side effects are in `Call.step`. After a question, a sleep, a
                 deploy or a crash, any replica runs it again from its first line.
             when_busy: For a call whose conversation has a queued or running call. The default is
-                `queue` for a resumable handler, and `parallel` otherwise.
+                `queue`.
             keep_state: Later calls see a resumable call's `Call.state` even if it waits, fails or
                 is cancelled. A new message cancels a call whose question its sender could answer.
             messages: The resumable handler reads `Call.messages`, so callers may use `Answer.send`.

@@ -44,7 +44,7 @@ export interface ServeOptions {
    * step has failed, after `gateway calls retry`. `drop`, an expiry and a child's failure still fail it. The default is "fail".
    */
   onError?: "fail" | "hold";
-  /** The default for the calls of a conversation: "queue" for a resumable handler, and "parallel" otherwise. */
+  /** What a call does while its conversation has a queued or running call. The default is "queue". */
   whenBusy?: WhenBusy;
   /**
    * With `resumable`: what a call writes to `call.state` also counts if it asks, fails or is cancelled. A new call cancels an earlier
