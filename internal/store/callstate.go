@@ -45,7 +45,8 @@ type StateWrite struct {
 // those of a call that was retried after its end, if they would undo the writes of others.
 //
 // The writes of a call with [Replay.KeepsState] count whenever it has no worker. If it first used the state
-// with that flag, each of its turns also sees the writes that count by then.
+// with that flag, each of its turns also sees the writes that count by then. So does each turn in the first
+// attempt of a call with [Replay.Journal].
 type CallState interface {
 	// ReadState returns up to limit entries as a call sees them, in the order of their keys. Those after
 	// the first have at most maxBytes. It returns [ErrNotFound] if the call does not exist.

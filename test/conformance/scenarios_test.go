@@ -220,6 +220,7 @@ var scenarios = []scenario{
 	{run: messagesToACall, shows: "Messages to a running call and to a child; the mark of an unread one"},
 	{run: inputAcrossLanguages, shows: "Another SDK continues a call with callbacks and messages"},
 	{run: whenBusy, shows: "A busy conversation queues, rejects or interrupts"},
+	{run: stateAfterAWait, shows: "After a wait, a handler reads what other calls have written meanwhile"},
 	{run: exclusiveCalls, shows: "An exclusive call keeps its conversation at a question"},
 	{run: triggeredCalls, shows: "A trigger makes calls, and one of them reads the events behind it", own: true, settings: []string{joinTrigger}},
 	{run: finishedHistory, shows: "A history without failed calls, whose roles alternate"},

@@ -65,6 +65,19 @@ func retriedEvents(w *world, owner, worker *peer, send func(subject, text string
 	equal(w.T, "the basket has both items", strings.Contains(w.deployment.operate(w.T, "tasks", "show", last.Task), "OUTPUT\nab\n"), true)
 }
 
+func stateAfterAWait(w *world) {
+	caller, agent := w.connect(w.user("ann", "tab")), w.scripted(w.agent("a"))
+	say := func(actions ...Frame) Frame {
+		return caller.do("call", Frame{To: agent.address, Context: "c", Text: script(actions...)})
+	}
+	first := say(Frame{Op: "remember", Key: "opened"}, Frame{Op: "ask", Text: "Sure?"}, addItem("a"))
+	caller.question(first, "Sure?")
+	caller.want("read", say(addItem("b")), Frame{Text: "b"})
+	caller.do("answer", reply(first, 0, "ok"))
+	caller.do("read", first)
+	caller.want("read", say(addItem("c")), Frame{Text: "bac"})
+}
+
 func exclusiveCalls(w *world) {
 	caller, agent := w.connect(w.user("ann", "tab")), w.scripted(w.agent("a"))
 	add := func(item string) Frame { return Frame{Op: "remember", Key: "basket", Text: item} }

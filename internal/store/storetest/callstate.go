@@ -41,6 +41,28 @@ func firstReadOpensTheState(t *testing.T, b *fixture) {
 	}
 }
 
+func journaledCallGetsANewSnapshotInEachTurn(t *testing.T, b *fixture) {
+	var all store.StateRange
+	journaled, plain := tripCall(1, "journaled"), tripCall(2, "plain")
+	journaled.Turn, journaled.Attempt, journaled.Replay.Journal, plain.Turn, plain.Attempt = 1, 1, true, 1, 1
+	waiting, unjournaled := b.addCall(journaled), b.addCall(plain)
+	b.setState(waiting, "own=1")
+	b.wantState(unjournaled, all, "")
+	complete := func(n int, id, write string) {
+		b.setState(b.addCall(tripCall(n, id)), write)
+		b.endCall(id, store.TaskCompleted, n+1)
+	}
+	complete(3, "during the wait", "a=1")
+	b.wantState(waiting, all, "own=1")
+	waiting.Turn, unjournaled.Turn = 2, 2
+	b.wantState(waiting, all, "a=1 own=1")
+	b.wantState(unjournaled, all, "") // its replay reads again, and must take the same path
+
+	complete(5, "before the retry", "a=2")
+	waiting.Turn, waiting.Attempt = 3, 2
+	b.wantState(waiting, all, "a=1 own=1")
+}
+
 func journalsShareAWriteWithState(t *testing.T, b *fixture) {
 	var all store.StateRange
 	b.setState(b.addCall(tripCall(1, "first")), "a=1", "b=1")

@@ -26,6 +26,7 @@ var conversationTests = []test{
 	{"PinHistory", pinHistory},
 	{"CallState", callState},
 	{"KeptState", keptState},
+	{"JournaledCallGetsANewSnapshotInEachTurn", journaledCallGetsANewSnapshotInEachTurn},
 	{"StateOfARetriedCall", stateOfARetriedCall},
 	{"DescendantsOfReplacedCalls", descendantsOfReplacedCalls},
 	{"CallStateLimit", callStateLimit},

@@ -101,8 +101,11 @@ func stateThread(call *store.Task) store.Thread {
 	return th
 }
 
-// lastTurnOfBase returns [stateView.turn] for a view that a call opens now.
-func lastTurnOfBase(call *store.Task) int64 { return call.Turn * flag(call.Replay.KeepsState) }
+// lastTurnOfBase returns [stateView.turn] for a view that a call opens now. A replay takes its earlier reads from the
+// journal, so a later turn may see newer writes. A retry keeps its base, from which isOutdated learns what it has missed.
+func lastTurnOfBase(call *store.Task) int64 {
+	return call.Turn * flag(call.Replay.KeepsState || call.Replay.Journal && call.Attempt == 1)
+}
 
 // openedIn returns the first attempt whose end outdates a view that a call opens now. A trigger's call that has
 // started again is thus merged with overlapping calls as in its first attempt.
