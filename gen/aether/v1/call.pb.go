@@ -201,7 +201,7 @@ type ServeCalls struct {
 	// The handler is resumable; see application.proto.
 	Resumable bool `protobuf:"varint,140,opt,name=resumable,proto3" json:"resumable,omitempty"`
 	// The default for calls to this worker's address and pool, which the gateway stores. Unspecified
-	// means QUEUE for a resumable handler, and PARALLEL otherwise.
+	// means QUEUE.
 	WhenBusy WhenBusy `protobuf:"varint,141,opt,name=when_busy,json=whenBusy,proto3,enum=aether.v1.WhenBusy" json:"when_busy,omitempty"`
 	// With resumable: the worker implements journal.proto.
 	Journal bool `protobuf:"varint,210,opt,name=journal,proto3" json:"journal,omitempty"`

@@ -105,7 +105,7 @@ export type ServeCalls = Message<"aether.v1.ServeCalls"> & {
 
   /**
    * The default for calls to this worker's address and pool, which the gateway stores. Unspecified
-   * means QUEUE for a resumable handler, and PARALLEL otherwise.
+   * means QUEUE.
    *
    * @generated from field: aether.v1.WhenBusy when_busy = 141;
    */
