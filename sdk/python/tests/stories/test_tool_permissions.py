@@ -249,7 +249,8 @@ async def try_the_hidden_tool(shop: Shop, user: aether.Client) -> None:
     text = await shop.say(user, plan(search, search, by_request))
     assert text.startswith("orders.search done | orders.search done | ")
     # The request has no arguments, so it fails with the names of the visible tools.
-    assert "has no tool" in text and "its tools are: orders.search, refund, ship" in text
+    assert "has no tool" in text
+    assert "its tools are: orders.search, refund, ship" in text
     assert text.count("purge") == 1
     assert shop.offered() == {"bot", "billing", "crm", "orders_search", "refund", "ship"}
     with contextlib.suppress(aether.CallFailed):  # The OpenAI Agents SDK raises an error.
