@@ -107,7 +107,8 @@ async def calls(agent: aether.Client, worker: aether.Client) -> None:
     assert await raised(aether.InputRequired, answer.text()) == "Which?"
     await answer.reply("this")
     assert await raised(aether.InputRequired, answer.text()) == "Sure?"
-    await (await agent.attach(answer.id)).reply("yes")  # without having read the question
+    # A reader that has not read the question names it, because it is not the call's first.
+    await (await agent.attach(answer.id)).reply("yes", question=answer.question)
     assert await answer.text() == "plan;done"
     await raised(aether.InvalidArgument, answer.reply("again"))
 
