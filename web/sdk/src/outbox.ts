@@ -164,7 +164,7 @@ export class Outbox {
     this.fail(why);
   }
 
-  /** Gives up what waits. */
+  /** Fails all pending and queued sends with an error. */
   fail(why: AetherError): void {
     for (const p of [...this.#pending.values(), ...this.#queued]) {
       // Whoever sent it has to know whether it may have been stored.
