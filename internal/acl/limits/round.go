@@ -31,7 +31,7 @@ func (l *Limiter) run() {
 	}
 	tick := time.NewTicker(every)
 	defer tick.Stop()
-	pause := time.NewTimer(0)
+	pause := time.NewTimer(minRoundInterval)
 	defer pause.Stop()
 	wake := l.wake
 	swept := l.o.Now()

@@ -115,15 +115,14 @@ func (r *Runner) Elected() bool {
 func (r *Runner) repeat(job Job) {
 	due := time.NewTimer(job.interval())
 	defer due.Stop()
-	if job.AtStart {
-		due.Reset(0)
-	}
 	var warned time.Time // zero unless the last run failed
-	for {
-		select {
-		case <-r.ctx.Done():
-		case <-due.C:
-		case <-job.Wake:
+	for waits := !job.AtStart; ; waits = true {
+		if waits {
+			select {
+			case <-r.ctx.Done():
+			case <-due.C:
+			case <-job.Wake:
+			}
 		}
 		if r.ctx.Err() != nil {
 			return

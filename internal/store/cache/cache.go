@@ -67,18 +67,18 @@ func (c *Cache) Close() {
 }
 
 func (c *Cache) run(ctx context.Context, changed <-chan struct{}) {
-	retry := time.NewTimer(0)
+	retry := time.NewTimer(retryInterval)
+	retry.Stop()
 	defer retry.Stop()
-	if changed != nil {
-		retry.Stop() // a feed sends a first signal by itself
-	}
 	known, failing := false, false
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-changed:
-		case <-retry.C:
+	for waits := changed != nil; ; waits = true { // a feed sends a first signal by itself
+		if waits {
+			select {
+			case <-ctx.Done():
+				return
+			case <-changed:
+			case <-retry.C:
+			}
 		}
 		err := c.refresh(ctx)
 		switch {
