@@ -7,6 +7,8 @@ import "context"
 type TaskKeys interface {
 	// HasSharedKey reports whether a task has the key, or has left it behind.
 	HasSharedKey(ctx context.Context, key string) (bool, error)
+	// FirstSharedKey returns the least of those keys in the order of their bytes, or "" if there is none.
+	FirstSharedKey(ctx context.Context) (string, error)
 	// RequireFinal is that of [Store].
 	RequireFinal(ctx context.Context, version int64, feature string) error
 }

@@ -66,6 +66,22 @@ func (b *fixture) wantKey(key string, want bool) {
 	}
 }
 
+func firstSharedKeyIsThatOfATaskOrAKeptOne(t *testing.T, b *fixture) {
+	wantFirst := func(want string) {
+		t.Helper()
+		if got, err := b.s.FirstSharedKey(t.Context()); got != want || err != nil {
+			t.Errorf("the first key is %q, not %q: %v", got, want, err)
+		}
+	}
+	b.createTask(task(0, "plain"))
+	wantFirst("")
+	b.createTask(sharing(1, "tilde", "~A"), sharing(2, "lower case", "z"))
+	wantFirst("z")
+	b.completeWithKeys("Z")
+	b.wantAfterExpiry(10, keepKeys, "lower case", "plain", "tilde")
+	wantFirst("Z")
+}
+
 func concurrentLookupsFindTheirOwnKeys(_ *testing.T, b *fixture) {
 	b.completeWithKeys("kept")
 	b.wantAfterExpiry(10, keepKeys)

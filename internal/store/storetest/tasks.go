@@ -40,6 +40,7 @@ var taskTests = []test{
 	{"KeptKeysGoWithTheirWorkspace", keptKeysGoWithTheirWorkspace},
 	{"ConcurrentLookupsFindTheirOwnKeys", concurrentLookupsFindTheirOwnKeys},
 	{"RetriesDuringTheExpiryFindTheirKeys", retriesDuringTheExpiryFindTheirKeys},
+	{"FirstSharedKeyIsThatOfATaskOrAKeptOne", firstSharedKeyIsThatOfATaskOrAKeptOne},
 	{"SharedKeysInConcurrentGroups", sharedKeysInConcurrentGroups},
 	{"PrivateReports", privateReports},
 	{"TaskEnds", taskEnds},

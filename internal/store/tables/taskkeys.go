@@ -16,6 +16,9 @@ const (
 	withSharedKey = `where shared_key = $1 and shared_key <> ''`
 	selectKeptKey = `select task_id, workspace, ended_at, spec from task_keys where shared_key = $1`
 
+	selectFirstKey = `select coalesce(min(shared_key), '') from (select min(shared_key) as shared_key from tasks where shared_key <> ''
+		union all select min(shared_key) from task_keys) as first_keys`
+
 	// hasFreeKey is a condition for a new task n. It also looks for a task with the key, which a concurrent expiry may
 	// move to task_keys: the unique index would wait for that expiry, and then admit n. PostgreSQL could run
 	// "not exists" by hashing a whole table, so the subqueries are scalar.
@@ -49,6 +52,12 @@ func (t *Tables) HasSharedKey(ctx context.Context, key string) (bool, error) {
 	}
 	_, held, err := t.lookups.heldKeys.get(ctx, key)
 	return held, err
+}
+
+// FirstSharedKey implements [store.TaskKeys].
+func (t *Tables) FirstSharedKey(ctx context.Context) (key string, err error) {
+	_, err = t.readRow(ctx, "read the first key of a task", selectFirstKey, nil, &key)
+	return key, err
 }
 
 func (t *Tables) heldKeys(ctx context.Context, keys []string) (held map[string]struct{}, err error) {

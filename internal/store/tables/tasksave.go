@@ -24,10 +24,19 @@ func updateTasksFrom(parameter string) string {
 		from unnest(` + parameter + `::task_update_v4[]) as u where t.id = u.id and t.rev = u.rev`
 }
 
-var insertTasks = &Bulk{
-	Row:  insertTaskInto + `values (` + listed(taskColumns, "$%[2]d", 1) + `, 0) on conflict do nothing`,
-	Rows: insertTaskInto + `select *, 0 from unnest($1::task_insert_v5[]) as n where ` + hasFreeKey + ` on conflict do nothing returning id`,
-	Echo: true,
+// PostgreSQL prepares the subqueries of [hasFreeKey] at each execution, so only a group with a shared key gets them.
+var (
+	insertTasks      = insertTasksIf("true")
+	insertKeyedTasks = insertTasksIf(hasFreeKey)
+)
+
+// insertTasksIf returns the insert of new tasks. PostgreSQL skips a task n that fails the condition.
+func insertTasksIf(condition string) *Bulk {
+	return &Bulk{
+		Row:  insertTaskInto + `values (` + listed(taskColumns, "$%[2]d", 1) + `, 0) on conflict do nothing`,
+		Rows: insertTaskInto + `select *, 0 from unnest($1::task_insert_v5[]) as n where ` + condition + ` on conflict do nothing returning id`,
+		Echo: true,
+	}
 }
 
 var updateTasks = &Bulk{Row: updateTaskRow, Rows: updateTaskRows + ` returning t.id`, Echo: true}
@@ -107,13 +116,17 @@ func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step 
 	}
 	// Two gateways may insert the same shared keys under different ids, and each waits for the other's uncommitted key.
 	slices.SortStableFunc(creating, func(a, b *store.TaskWrite) int { return cmp.Compare(a.Task.SharedKey, b.Task.SharedKey) })
+	insert := insertTasks
 	for _, w := range creating {
 		inserts = append(inserts, argsOf(taskColumns, &w.Task, writeID))
+		if w.Task.SharedKey != "" {
+			insert = insertKeyedTasks
+		}
 	}
 	return slices.Concat(
 		t.joinSteps(joining, writeID, ws.markDone),
 		[]Step{
-			{insertTasks, len(inserts), ws.markDone, []any{inserts}},
+			{insert, len(inserts), ws.markDone, []any{inserts}},
 			t.updateStep(updates, writeID, ws.markDone),
 			{updateLaunches, len(launches), ws.markDone, []any{launches}},
 		},

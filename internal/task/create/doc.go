@@ -5,7 +5,7 @@
 // limits of the tree and of the workspace (treelimit.go, openlimit.go), and passes the task to the dispatcher.
 //
 // An idempotency key names one task, even for several processes (sharedkey.go). A request for another task with that key
-// is rejected (sametask.go).
+// is rejected (sametask.go). The keys that the previous release has stored are found too (earlierkey.go).
 //
 // A call with a context id is stored under the lock of its conversation. It may be blocked there until the
 // earlier calls have ended, and is in no queue meanwhile (package conversation).

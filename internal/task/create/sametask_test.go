@@ -189,11 +189,49 @@ func TestKeysKeepTheirEarlierFormUntilTheUpgradeIsFinal(t *testing.T) {
 	})
 }
 
+// countedLookups is a store that counts the look-ups of single keys.
+type countedLookups struct {
+	allTasks
+	count *atomic.Int64
+}
+
+func (c countedLookups) HasSharedKey(ctx context.Context, key string) (bool, error) {
+	c.count.Add(1)
+	return c.allTasks.HasSharedKey(ctx, key)
+}
+
+func TestCreationsLookForTheEarlierFormOnlyWhileSuchAKeyRemains(t *testing.T) {
+	var final atomic.Bool
+	var lookups atomic.Int64
+	options := func(o *task.Options) {
+		withAllOptions(o)
+		o.Store = countedLookups{upgrade{o.Store, &final}, &lookups}
+	}
+	tasktest.WithBoss(t, options, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
+		earlier := createAs(t, boss.Node, "sv::web::1", keyed("earlier"))
+		final.Store(true)
+		createAs(t, boss.Node, "sv::web::1", keyed("beside it"))
+		completeAndDelete(t, c, earlier)
+		time.Sleep(time.Second)
+		if !repeat(t, boss.Node, "sv::web::2", keyed("earlier"), earlier) || lookups.Load() != 2 {
+			t.Errorf("beside a key of the earlier form, two creations have made %d look-ups", lookups.Load())
+		}
+		if _, err := c.Store.ExpireTasks(t.Context(), time.Now(), store.Retention{Tasks: time.Minute}); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(time.Second)
+		createAs(t, boss.Node, "sv::web::1", keyed("after it"))
+		if lookups.Load() != 2 {
+			t.Error("a creation still looks for the earlier form")
+		}
+	})
+}
+
 // A gateway that computed another digest or fingerprint would run or reject the tasks of its predecessor.
 func TestSharedKeyKeepsItsStoredForm(t *testing.T) {
 	tasktest.WithBoss(t, withAllOptions, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
 		stored := tasktest.Stored(t, c, createAs(t, boss.Node, "sv::web::1", fullRequest("order-7")))
-		if got := stored.SharedKey + " " + machine.SpecOf(&stored).Fingerprint; got != "HA3_aPxtW3FJJjyuWlEqo55y 1wbssPHV.eKUELCqo" {
+		if got := stored.SharedKey + " " + machine.SpecOf(&stored).Fingerprint; got != "~HA3_aPxtW3FJJjyuWlEqo55y 1wbssPHV.eKUELCqo" {
 			t.Errorf("the digest and the fingerprint are %s", got)
 		}
 	})

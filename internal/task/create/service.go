@@ -3,6 +3,7 @@ package create
 import (
 	"context"
 	"log/slog"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/singleflight"
@@ -87,6 +88,7 @@ type Service struct {
 	delayed     openTasks // see countDelayed
 	counting    singleflight.Group
 	growing     growingTrees
+	earlierKeys atomic.Pointer[earlierKeys]
 	triggering  *permit.Pool // all triggers together use the store as much as one session
 
 	warnings loglimit.Limiter // see mayWarn

@@ -7,7 +7,6 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -20,9 +19,9 @@ import (
 
 // An idempotency key names one task of its owner in a workspace, however that task ends. The store enforces that
 // through [store.Task.SharedKey], which is a digest of these three.
-//
-// Release 1.0.0 has stored a digest of the whole request instead. A request that finds such a digest takes it, and so
-// does every request until the database is finalised, because a gateway of that release finds no other.
+
+// keyPrefix begins each result of [keyDigest]. It sorts after every result of [requestDigest].
+const keyPrefix = "~"
 
 // keyOwner returns the user, pool or service whose processes share the key of a drafted task. It returns "" if the key
 // belongs to the caller's address, which is so if the caller has no other processes, or the task needs this one.
@@ -60,15 +59,9 @@ func (s *Service) shareKey(ctx context.Context, n *creation) *wireerr.Error {
 	}
 	owner, spec := s.keyOwner(n.caller, r, t), machine.SpecOf(t)
 	if owner != "" && !concernsProcess(r) {
-		spec.SharedKey = requestDigest(owner, t, spec, subject)
-	}
-	if final && spec.SharedKey != "" {
-		stored, err := s.o.Store.HasSharedKey(ctx, spec.SharedKey)
+		spec.SharedKey, err = s.earlierDigest(ctx, final, func() string { return requestDigest(owner, t, spec, subject) })
 		if err != nil {
-			return s.o.Errors.StoreError(err)
-		}
-		if !stored {
-			spec.SharedKey = ""
+			return err
 		}
 	}
 	t.SharedKey = spec.SharedKey
@@ -80,33 +73,10 @@ func (s *Service) shareKey(ctx context.Context, n *creation) *wireerr.Error {
 	return nil
 }
 
-// concernsProcess reports whether a request names its sender as the task's worker, its launcher or the receiver of its end.
-func concernsProcess(r *aetherv1.CreateTaskRequest) bool {
-	return r.GetAssignmentMode() == aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_SELF_ASSIGN || r.GetTargetIdentity() != "" || r.GetNotify()
-}
-
 // keyDigest returns the shared key of a task. It is stored, so its form must never change.
 func keyDigest(owner string, t *store.Task) string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%+q", []string{owner, t.Workspace, t.IdempotencyKey}))
-	return base64.RawURLEncoding.EncodeToString(sum[:18])
-}
-
-// requestDigest returns the shared key of release 1.0.0. It is stored, so its form must never change.
-func requestDigest(owner string, t *store.Task, spec *machine.Spec, subject store.TaskGrant) string {
-	h := sha256.New()
-	fmt.Fprintf(h, "%+q", []string{
-		owner, t.Workspace, t.IdempotencyKey, t.Type, t.Target, t.Implementation, t.ContextID, spec.Viewer, subject.SubjectType, subject.SubjectID,
-	})
-	fmt.Fprintf(h, "%+q", sortedSet(spec.Watchers))
-	for _, m := range []map[string]string{spec.Metadata, spec.Overrides} {
-		for _, name := range slices.Sorted(maps.Keys(m)) {
-			fmt.Fprintf(h, "%+q%+q", name, m[name])
-		}
-		fmt.Fprint(h, ";")
-	}
-	fmt.Fprint(h, completionText(spec.Done), ";")
-	h.Write(t.Payload)
-	return base64.RawURLEncoding.EncodeToString(h.Sum(nil)[:18])
+	return keyPrefix + base64.RawURLEncoding.EncodeToString(sum[:18])
 }
 
 func sortedSet(names []string) []string { return slices.Compact(slices.Sorted(slices.Values(names))) }
