@@ -10,6 +10,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -26,6 +27,15 @@ func (c *Caller) Approval(ctx context.Context, id string, question uint64) (*Cal
 		return nil, wireerr.New(wireerr.NotFound, "there is no such task")
 	}
 	return call, asError(c.charge.hold(c.charge.costOf(call.Events...)))
+}
+
+// Decision returns what has become of a question of the caller's own call, or of one that has asked the caller.
+// Any other question is ERR_NOT_FOUND.
+func (c *Caller) Decision(ctx context.Context, id string, question uint64, token string) (query.Decision, error) {
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	decision, err := c.s.Tasks.Queries.Decision(ctx, c.task, query.QuestionName{Workspace: c.workspace, Call: id, ID: question, Token: token})
+	return decision, asError(err)
 }
 
 // ReadOrApproval is [Caller.Read] for the caller's own call, and otherwise [Caller.Approval] for the

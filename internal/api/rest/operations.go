@@ -75,6 +75,12 @@ func operations() []operation {
 			body:       Content{}, results: map[int]any{http.StatusOK: call{}, http.StatusAccepted: call{}, http.StatusNoContent: nil}, streams: true,
 		},
 		{
+			method: http.MethodGet, path: "/calls/{id}/questions/{question}", id: "get_decision", serve: (*request).getDecision,
+			summary:    "Read whether a question is open, or who has made which choice. Its approvers may read that too.",
+			parameters: []parameter{callParam, questionParam},
+			results:    map[int]any{http.StatusOK: decision{}},
+		},
+		{
 			method: http.MethodPost, path: "/calls/{id}/messages", id: "send_message", serve: (*request).sendMessage,
 			summary:    "Add a message to an open call whose handler reads messages. It answers no question.",
 			parameters: []parameter{callParam, messageKeyParam},

@@ -305,7 +305,7 @@ export class Session {
       },
     });
     this.#calls = new Calls(env.clock, this.#connection, s.failFast, order);
-    this.#rpc = new Rpc(env.clock, this.#calls, "service" in s.identity);
+    this.#rpc = new Rpc(env.clock, this.#calls, "service" in s.identity, () => this.#connection.credential.token);
     this.#feeds = new Feeds(this.#rpc, this.#calls);
     this.#serving = new Serving({ rpc: this.#rpc, feeds: this.#feeds, context, loosePosts: this.#loosePosts, journals: new JournalCache(), send: this.send.bind(this) }, failed);
     this.#follows = new Follows({

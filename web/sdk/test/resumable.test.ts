@@ -107,7 +107,9 @@ describe("a resumable handler", { concurrency: 8, timeout: hangGuardMs }, () => 
     await assert.rejects(answer.reply("1"), { code: "ERR_PERMISSION_DENIED" });
     const [question, ...others] = await collect(boss.questions());
     assert.deepEqual([question?.callId, question?.data, question?.approvers, others], [answer.id, Uint8Array.of(7), ["boss"], []]);
+    assert.deepEqual(await question?.decision(), { status: "open", by: "", choice: "" });
     await question?.reply({ mediaType: "application/json", data: new TextEncoder().encode("[1]") });
+    assert.deepEqual(await question?.decision(), { status: "answered", by: "boss", choice: "" });
     assert.equal(await answer.text(), "CLIENT_QUESTION_EXPIRED boss [1]");
   });
 

@@ -67,6 +67,16 @@ export function decodeValue(mediaType: string, data: Uint8Array): unknown {
   return mediaType === jsonType ? JSON.parse(decoder.decode(data)) : data;
 }
 
+/**
+ * Parses JSON for display. A number that JavaScript would show with other digits, such as 12345678901234567891 or 49.50,
+ * becomes a string with the digits of the text. Malformed JSON throws a SyntaxError.
+ */
+export function parseExact(json: string): unknown {
+  JSON.parse(json); // the pattern below holds only for valid JSON
+  const keep = (token: string): string => (token.startsWith('"') || String(Number(token)) === token ? token : `"${token}"`);
+  return JSON.parse(json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, keep));
+}
+
 export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && a.every((byte: number, at: number): boolean => byte === b[at]);
 }

@@ -6,6 +6,8 @@ import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
 import type { Content } from "./content.js";
 import type { EndUserOptions } from "./create.js";
 import { endUserOf } from "./create.js";
+import type { Decision } from "./decision.js";
+import { readDecision } from "./decision.js";
 import type { FilesOptions } from "./files.js";
 import { Files } from "./files.js";
 import { checkLabel } from "./output.js";
@@ -32,6 +34,8 @@ export interface OpenQuestion extends Question {
   readonly askedAt: Date;
   /** Answers this question and no other. It throws if the question is closed or the reply is not among its choices; `Answer.reply` lists the codes. */
   reply(content: Content, options?: CallOptions & FilesOptions): Promise<void>;
+  /** Reads what has become of the question, for example which colleague has decided first. It makes one try. */
+  decision(options?: CallOptions): Promise<Decision>;
 }
 
 /** An entry in the list of conversations. */
@@ -61,7 +65,11 @@ function openQuestionOf(rpc: Rpc, { taskId, caller, event, target, workspace, co
     known.check(options, { ...known.callOptions, files: 0 });
     return new Files(rpc, endUser).reply({ taskId, question: asked.seq, questionToken: asked.questionToken, endUser }, content, { ...options, workspace });
   };
-  return { ...questionOf(asked), callId: taskId, caller, target, workspace, contextId, askedAt: new Date(Number(asked.atMs)), reply };
+  const decision = async (options: CallOptions = {}): Promise<Decision> => {
+    known.check(options, known.callOptions);
+    return readDecision(rpc, { workspace, callId: taskId, id: Number(asked.seq), token: asked.questionToken, endUser }, options);
+  };
+  return { ...questionOf(asked), callId: taskId, caller, target, workspace, contextId, askedAt: new Date(Number(asked.atMs)), reply, decision };
 }
 
 export async function* listQuestions(rpc: Rpc, o: ConversationOptions): AsyncGenerator<OpenQuestion, void> {

@@ -19,6 +19,8 @@ export interface Question {
   readonly text: string;
   /** Parsed JSON, or a Uint8Array of another media type; undefined if the question has none. */
   readonly data: unknown;
+  /** The text of `data` if that is JSON. Show `parseExact(json)` to a person, because `data` has large numbers rounded. */
+  readonly json?: string | undefined;
   /** The valid replies; empty if any reply is valid. */
   readonly choices: readonly string[];
   /** The users who may reply; empty if the caller replies. */
@@ -51,6 +53,7 @@ export class InputRequired extends AetherError implements Question {
   readonly token: string | undefined;
   readonly text: string;
   readonly data: unknown;
+  readonly json: string | undefined;
   readonly choices: readonly string[];
   readonly approvers: readonly string[];
 
@@ -61,6 +64,7 @@ export class InputRequired extends AetherError implements Question {
     this.token = question?.token;
     this.text = text;
     this.data = question?.data;
+    this.json = question?.json;
     this.choices = question?.choices ?? [];
     this.approvers = question?.approvers ?? [];
   }
@@ -101,7 +105,8 @@ export class Reply {
 /** The question that a status event asks. */
 export function questionOf({ seq, data: text, question, questionToken }: StoredEvent): Question {
   const data: unknown = question?.mediaType ? decodeValue(question.mediaType, question.data) : undefined;
-  return { id: Number(seq), ...(questionToken && { token: questionToken }), text: textOf("", text), data, choices: question?.choices ?? [], approvers: question?.approvers ?? [] };
+  const json = question?.mediaType === jsonType && { json: textOf("", question.data) };
+  return { id: Number(seq), ...(questionToken && { token: questionToken }), text: textOf("", text), data, ...json, choices: question?.choices ?? [], approvers: question?.approvers ?? [] };
 }
 
 /** A validated question, as a worker sends it. */

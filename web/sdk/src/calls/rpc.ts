@@ -42,6 +42,8 @@ export class Rpc {
     private readonly calls: Calls,
     /** Only a service has end users. */
     readonly isService: boolean,
+    /** Returns the credential in use. */
+    readonly token: () => string,
   ) {}
 
   /** A session has begun. */

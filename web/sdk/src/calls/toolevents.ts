@@ -1,7 +1,7 @@
 // Reads the standard data events. An agent can write any bytes under their media types, so each reader checks the shape.
 import { reportType } from "./activity.js";
 import type { AnswerEvent } from "./answer.js";
-import { textOf } from "./content.js";
+import { parseExact, textOf } from "./content.js";
 import type { Question } from "./question.js";
 
 /** An agent's use of a tool. */
@@ -32,19 +32,28 @@ function invocationOf(value: unknown): ToolInvocation | undefined {
 }
 
 /** Parses JSON, and returns undefined if it is malformed. @internal */
-export function parsed(data: Uint8Array): unknown {
+export function parsed(data: Uint8Array, parse: (json: string) => unknown = JSON.parse): unknown {
   try {
-    return JSON.parse(textOf("", data));
+    return parse(textOf("", data));
   } catch {
     return undefined;
   }
 }
 
 /** Returns the tool call, tool result or token counts of an event; undefined for any other event. */
-export function standardEventOf({ kind, mediaType, data }: AnswerEvent): StandardEvent | undefined {
+export function standardEventOf(event: AnswerEvent): StandardEvent | undefined {
+  return readStandard(event, JSON.parse);
+}
+
+/** Is {@link standardEventOf} for display: the numbers of a tool's arguments and result keep their digits, as with `parseExact`. */
+export function exactEventOf(event: AnswerEvent): StandardEvent | undefined {
+  return readStandard(event, parseExact);
+}
+
+function readStandard({ kind, mediaType, data }: AnswerEvent, parse: (json: string) => unknown): StandardEvent | undefined {
   const type: string | undefined = /^application\/vnd\.aether\.(tool-call|tool-result|usage)\+json$/.exec(mediaType)?.[1];
   if (kind !== "data" || type === undefined) return undefined;
-  const value: unknown = parsed(data);
+  const value: unknown = parsed(data, type === "usage" ? JSON.parse : parse);
   const { id, result, error, model, input_tokens: inputTokens, output_tokens: outputTokens } = fieldsOf(value);
   if (type === "tool-call") {
     const invocation: ToolInvocation | undefined = invocationOf(value);
@@ -74,4 +83,9 @@ export function reportOf({ kind, mediaType, data }: AnswerEvent): CallReport | u
 /** Returns the tool call that a question asks to approve or deny; undefined for any other question. */
 export function toolApprovalOf({ data, choices }: Question): ToolInvocation | undefined {
   return choices.includes("approve") && choices.includes("deny") ? invocationOf(fieldsOf(data)["tool_call"]) : undefined;
+}
+
+/** Is {@link toolApprovalOf} for display: the numbers of the arguments keep their digits, as with `parseExact`. */
+export function exactApprovalOf(question: Question): ToolInvocation | undefined {
+  return toolApprovalOf(question.json ? { ...question, data: parseExact(question.json) } : question);
 }
