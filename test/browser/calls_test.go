@@ -39,6 +39,10 @@ func (a *actor) serve(ctx context.Context, does string) {
 		handler, option = refund, client.ServeResumable()
 	case "confirm":
 		handler, option = confirm, client.ServeResumable()
+	case "pay":
+		handler, option = pay, client.ServeResumable()
+	case "remind":
+		handler = remind
 	case "plan":
 		handler, option = a.plan, client.ServeResumable()
 	case "repeat":

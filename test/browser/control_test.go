@@ -189,7 +189,10 @@ func (g *gateway) fault(kind string) error {
 		g.link.Cut()
 	case "hole": // keep connections open but forward nothing
 		g.link.Blackhole(true)
+	case "mute": // forward only the requests
+		g.link.HoldDown(true)
 	case "none":
+		g.link.HoldDown(false)
 		g.link.Blackhole(false)
 		g.link.Refuse(false)
 	default:

@@ -141,6 +141,20 @@ export class Console {
     return this.box.fill(text);
   }
 
+  /** Sends a text in the conversation on display. */
+  async write(text) {
+    await this.type(text);
+    await this.box.press('Enter');
+  }
+
+  /** Presses a button whenever it is offered, until something appears. */
+  pressUntil(name, result) {
+    return eventually(`the result of ${name}`, async () => {
+      await this.button(name).evaluateAll((all) => all[0]?.click());
+      return (await result.count()) > 0;
+    });
+  }
+
   async #send(mode, to, text) {
     await this.to(to);
     const button = this.get('view-chat').getByRole('button', { name: mode });

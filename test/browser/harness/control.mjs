@@ -68,7 +68,7 @@ export class Gateway {
     return this.#ask('kill');
   }
 
-  /** "cut": connections break and none comes about; "break": they break; "hole": silence; "none". */
+  /** "cut": connections break and none comes about; "break": they break; "hole": silence; "mute": no responses; "none". */
   network(fault) {
     return this.#ask('network', { fault });
   }

@@ -9,5 +9,5 @@ scenario('the boss approves the order in the console', { gateways: [b] }, async 
   await boss.openInbox();
   await boss.says('request', 'Order a teapot?');
   await boss.button('approve').click();
-  await boss.get('request').waitFor({ state: 'detached' });
+  await boss.says('outcome', 'by you');
 });

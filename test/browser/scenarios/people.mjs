@@ -87,14 +87,14 @@ scenario('chat: an approver answers the question of another user’s call', asyn
   }
   await c.button('Stop').click();
   await withStatus('cancelled', 2);
-  await c.button('Cancel this request').nth(1).click();
+  await c.button('Stop this request').nth(1).click();
   await withStatus('cancelled', 1);
   await boss.openInbox();
   await boss.says('request', 'send_mail');
   await usableEverywhere(boss.page, 'approver');
   await boss.button('deny').click();
   await c.says('tool', 'denied');
-  await boss.get('request').waitFor({ state: 'detached' });
+  await boss.says('outcome', 'Denied by you.');
 });
 
 scenario('chat: files return to the form after a failure, and can be sent without text', async ({ page, name }) => {
@@ -125,6 +125,6 @@ scenario('chat: a double click replies once, and a revocation hides the conversa
   await page.getByText(/sending/i).waitFor({ state: 'detached' });
   assert.doesNotMatch(await c.get('view-chat').innerText(), /reply failed/);
   await alone.run('token', 'revoke', '--user', name);
-  await c.says('view-chat', 'The session has ended.');
+  await c.says('signin-error', 'revoked');
   assert.equal(await c.get('call').count(), 0);
 });

@@ -24,6 +24,23 @@ scenario('a user signs in, outlasts a token, and signs out for the next user', {
   await c.chatSays(/^connected as us::kim::/);
 });
 
+scenario('a sign-in returns to its URL, and a denied refresh leads to the form and keeps the draft', { gateways: [gateway] }, async ({ page, watch }) => {
+  const c = await signInAs(page, watch, 'ida', '/#/inbox');
+  await c.view('inbox');
+  await page.getByRole('link', { name: 'Chat' }).click();
+  await c.type('half a message');
+  await page.evaluate(() => {
+    const stored = sessionStorage.getItem('aether.console.user');
+    sessionStorage.setItem('aether.console.user', stored.replace(/^.*/, 'outdated').replace(/"refresh":"/, '$&withdrawn'));
+  });
+  await page.reload();
+  await c.says('signin-error', 'expired');
+  await page.getByRole('button', { name: 'Sign in with Acme' }).click();
+  await page.getByRole('button', { name: 'Continue' }).click();
+  await c.chatSays(/^connected/);
+  assert.equal(await c.box.inputValue(), 'half a message');
+});
+
 scenario('a cancelled sign-in, a foreign response and a rejected token say why', { gateways: [gateway] }, async ({ page, watch }) => {
   const c = await toProvider(page, watch);
   await page.getByRole('link', { name: 'Cancel' }).click();

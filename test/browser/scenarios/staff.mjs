@@ -34,7 +34,7 @@ async function approveOnAPhone(page) {
   await request.getByLabel('Note').fill('Sorry about the kettle.');
   await look(maria, 'inbox');
   await request.getByRole('button', { name: 'approve' }).click();
-  await maria.get('request').filter({ hasText: '8842' }).waitFor({ state: 'detached' });
+  await request.getByText('Approved by you.').waitFor();
   await page.close();
 }
 

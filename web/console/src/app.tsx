@@ -1,13 +1,15 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { operator } from "./admin.ts";
 import { Chat } from "./chat.tsx";
-import { exchange, forgetAll, takeLink, useCredential, type SignInLink } from "./credentials.ts";
+import { exchange, forgetAll, takeLink, useCredential, useWantedView, whyEnded, type SignInLink } from "./credentials.ts";
 import { plain } from "./format.ts";
 import { promptNextTime } from "./oidc.ts";
 import { Page } from "./page.tsx";
 import { href, replace, useRoute } from "./route.ts";
 import { sections } from "./sections.ts";
+import { shared } from "./shared.ts";
 import { Need, Welcome } from "./signin.tsx";
+import { signOutOtherTabs, useSignOutByOtherTab } from "./signout.ts";
 import { Talk, type Connect } from "./talk.ts";
 
 /** What the page is made of; a preview puts others in their places. */
@@ -31,7 +33,7 @@ export function App({ link, signingIn, parts = { operator } }: { link: SignInLin
   const [exchanging, setExchanging] = useState(signingIn !== undefined || (link?.code ?? "") !== "");
   const [error, setError] = useState(link?.error ?? "");
   const route = useRoute();
-  const view = shownView(route.path[0], ops !== undefined, ops?.viewer);
+  const view = shownView(route.path[0], ops !== undefined || whyEnded("operator") !== "", ops?.viewer);
   const offered = ops?.viewer ? sections.filter((s) => s.forViewers || (isUsersView(s.name) && user)) : sections;
   const section = offered.find((s) => s.name === view);
   const View = section?.views[Math.max(0, route.path.length - 1)];
@@ -76,15 +78,18 @@ export function App({ link, signingIn, parts = { operator } }: { link: SignInLin
   const talk = useTalkOf(user, parts.connect);
 
   const leave = () => {
+    signOutOtherTabs();
     talk?.close(true);
     forgetAll();
     if (user?.provider || ops?.provider) promptNextTime();
     // Whoever comes next begins at the view that their credential is for.
     replace("");
   };
-
-  if (exchanging || (!ops && !user)) return <Welcome error={error} busy={exchanging} admin={parts.operator} />;
+  useSignOutByOtherTab(ops, user, leave);
   const needed = isUsersView(view) ? !talk : !admin;
+  useWantedView(needed && !exchanging && route.path.length > 0 ? href(route.path, route.query) : "");
+
+  if (exchanging || (!ops && !user)) return <Welcome error={error || whyEnded("user") || whyEnded("operator")} busy={exchanging} admin={parts.operator} />;
   return (
     <div class={ops ? "shell" : "shell no-menu"}>
       <header class="top">
@@ -154,12 +159,8 @@ type Mode = "light" | "dark";
 const themeKey = "aether.console.theme";
 
 function storedTheme(): Mode | undefined {
-  try {
-    const mode = localStorage.getItem(themeKey);
-    return mode === "light" || mode === "dark" ? mode : undefined;
-  } catch {
-    return undefined;
-  }
+  const mode = shared.get(themeKey);
+  return mode === "light" || mode === "dark" ? mode : undefined;
 }
 
 /** Applies the theme that was chosen, if one was. */
@@ -177,11 +178,7 @@ function Theme() {
       onClick={() => {
         document.documentElement.dataset["theme"] = next;
         set(next);
-        try {
-          localStorage.setItem(themeKey, next);
-        } catch {
-          // It holds until the page is left.
-        }
+        shared.set(themeKey, next);
       }}
     >
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d={mode === "dark" ? "M12 4V2m0 20v-2M4 12H2m20 0h-2M6 6 4.6 4.6m14.8 14.8L18 18M6 18l-1.4 1.4M19.4 4.6 18 6M16 12a4 4 0 1 1-8 0 4 4 0 0 1 8 0z" : "M20 14a8 8 0 1 1-10-10 7 7 0 0 0 10 10z"} /></svg>

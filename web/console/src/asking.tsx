@@ -1,4 +1,4 @@
-import { type Question, toolApprovalOf } from "@aether-gateway/sdk";
+import { exactApprovalOf, parseExact, type Question, toolApprovalOf } from "@aether-gateway/sdk";
 import type { JSX } from "preact";
 import { Payload } from "./content.tsx";
 import { Data } from "./data.tsx";
@@ -12,9 +12,9 @@ export function wordingOf(asked: Question): string {
 
 /** Shows the subject of a question: the tool call to approve, or its data. */
 export function Subject({ asked }: { asked: Question }): JSX.Element | null {
-  const tool = toolApprovalOf(asked);
+  const tool = exactApprovalOf(asked);
   if (asked.data instanceof Uint8Array) return <Payload label="Data of the question" bytes={asked.data} />;
-  if (!tool) return asked.data === undefined ? null : <Data label="Data of the question" value={asked.data} />;
+  if (!tool) return asked.data === undefined ? null : <Data label="Data of the question" value={asked.json ? parseExact(asked.json) : asked.data} />;
   return <><p class="note">Tool: <code><Name text={line(tool.name)} /></code></p><Data label="Arguments" value={tool.arguments} /></>;
 }
 

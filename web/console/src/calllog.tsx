@@ -1,15 +1,19 @@
 import type { Progress } from "@aether-gateway/sdk";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { Action } from "./action.tsx";
 import { Choices, Subject, wordingOf } from "./asking.tsx";
 import { Data, structured } from "./data.tsx";
 import { personName } from "./directory.ts";
+import { changeDraft, dropDraft, type Outgoing, type QuestionName, useDraft } from "./drafts.ts";
 import { Editor } from "./editor.tsx";
-import { DraftFiles, StoredFiles } from "./files.tsx";
+import { explain, wording } from "./failure.ts";
+import { DraftFiles, FileNames, StoredFiles } from "./files.tsx";
+import type { FollowedCall } from "./followedcall.ts";
 import { plain } from "./format.ts";
 import { Markdown, Scrollable } from "./markdown.tsx";
 import { ProgressReport } from "./messagelog.tsx";
-import type { FollowedCall, Question, Thread } from "./thread.ts";
+import type { Thread } from "./thread.ts";
 import { ToolCard } from "./toolcard.tsx";
 import type { Passage } from "./transcript.ts";
 import { Name, Time } from "./ui.tsx";
@@ -23,59 +27,83 @@ interface Props {
   /** Replaces a queued call with a message. */
   sendAsMessage: (call: FollowedCall) => void;
   /** Replies to a question with one of its choices. It is absent while no reply can be sent. */
-  choose: ((question: Question, choice: string) => void) | undefined;
+  choose: ((question: QuestionName, choice: string) => void) | undefined;
   /** Replaces a call and all later ones with a request. It is absent while none can be sent. */
   replace: ((call: FollowedCall, text: string) => void) | undefined;
+  /** Cancels one call. It is absent while that cannot be done. */
+  stop: ((call: FollowedCall) => void) | undefined;
+  retry: (message: Outgoing) => void;
+  discard: (message: Outgoing, toForm: boolean) => void;
 }
 
 /** Shows the calls of a conversation. */
-export function CallLog({ thread, developer, progress, loadEarlier, sendAsMessage, choose, replace }: Props) {
+export function CallLog({ thread, developer, progress, loadEarlier, sendAsMessage, choose, replace, stop, retry, discard }: Props) {
   return (
     <>
       {thread.hasEarlier ? <button type="button" class="small earlier" onClick={loadEarlier}>Show earlier calls</button> : null}
       {thread.calls.map((call) => (
         <Call
-          key={call.id} call={call} asksUser={thread.asksUser(call)} last={call === thread.calls.at(-1)} progress={progress.find((p) => p.taskId === call.id)}
-          sendAsMessage={() => sendAsMessage(call)} developer={developer} choose={choose} replace={replace}
-          cancel={call.transcript.ended || thread.answering.includes(call) ? undefined : () => void thread.stop([call])}
+          key={call.id} thread={thread} call={call} progress={progress.find((p) => p.taskId === call.id)}
+          sendAsMessage={() => sendAsMessage(call)} developer={developer} choose={choose} replace={replace} stop={stop}
         />
       ))}
-      {thread.sending.map(({ key, text, files }) => (
-        <div key={key} class="bubble out state-sending">
-          <p class="bubble-text"><bdi>{plain(text)}</bdi></p>
-          <DraftFiles files={files} />
-          <p class="bubble-foot">{files.length > 0 ? "uploading…" : "sending…"}</p>
-        </div>
-      ))}
+      {thread.outgoing.map((message) => <Unconfirmed key={message.key} message={message} retry={retry} discard={discard} />)}
     </>
   );
 }
 
-interface CallProps extends Pick<Props, "choose" | "replace" | "developer"> {
-  call: FollowedCall;
-  asksUser: boolean;
-  /** It is the newest call of its conversation. */
-  last: boolean;
-  progress: Progress | undefined;
-  sendAsMessage: () => void;
-  /** It is absent if the call has ended, or if Stop cancels it. */
-  cancel: (() => void) | undefined;
+/** Shows a message that is being sent, or that waits for Retry. */
+function Unconfirmed({ message, retry, discard }: { message: Outgoing } & Pick<Props, "retry" | "discard">) {
+  const { text, files, lostFiles, failure } = message;
+  return (
+    <div class={failure ? "bubble out state-refused" : "bubble out state-sending"} data-testid="unconfirmed">
+      <p class="bubble-text"><bdi>{plain(text)}</bdi></p>
+      <DraftFiles files={files} />
+      <FileNames names={lostFiles} />
+      {failure ? (
+        <>
+          <p class="refusal" role="alert">This message is not confirmed. {failure}</p>
+          <div class="buttons">
+            <button type="button" class="small" onClick={() => discard(message, false)}>Discard</button>
+            {lostFiles.length > 0
+              ? <button type="button" class="small primary" onClick={() => discard(message, true)}>Edit</button>
+              : <button type="button" class="small primary" onClick={() => retry(message)}>Retry</button>}
+          </div>
+        </>
+      ) : <p class="bubble-foot">{files.length > 0 ? "uploading…" : "sending…"}</p>}
+    </div>
+  );
 }
 
-function Call({ call, developer, asksUser, last, progress, sendAsMessage, choose, replace, cancel }: CallProps) {
+interface CallProps extends Pick<Props, "thread" | "choose" | "replace" | "stop" | "developer"> {
+  call: FollowedCall;
+  progress: Progress | undefined;
+  sendAsMessage: () => void;
+}
+
+function Call({ thread, call, developer, progress, sendAsMessage, choose, replace, stop }: CallProps) {
   const t = call.transcript;
   const report = t.report ?? (t.working ? progress : undefined);
-  const [editing, setEditing] = useState(false);
+  const editKey = thread.editKey(call);
+  const edited = useDraft(editKey).text;
+  const [editing, setEditing] = useState(edited !== "");
+  const edit = (text: string | undefined): void => {
+    setEditing(text !== undefined);
+    if (text === undefined) dropDraft(editKey);
+    else changeDraft(editKey, { text });
+  };
   // Another application may have sent data, which the chat cannot send again.
   const request = t.passages[0]?.attachments.length === 0 ? t.passages[0].text : undefined;
-  const edit = request === undefined ? null : <button type="button" class="quiet" disabled={!replace} onClick={() => setEditing(true)}>Edit</button>;
+  const editButton = request === undefined ? null : <button type="button" class="quiet" disabled={!replace} onClick={() => edit(request)}>Edit</button>;
+  // The form's Stop turns to the next message, so a request that waits for an approver has a button of its own from the start.
+  const hasOwnStop = !t.ended && (!thread.answering.includes(call) || t.passages.some((p) => p.asked?.approvers.length));
   return (
     // aria-busy keeps a screen reader from reading each token.
     <div class="call" data-testid="call" data-id={t.id} data-status={t.status} aria-busy={t.working}>
-      {editing ? <Editor request={request ?? ""} save={replace && ((text) => replace(call, text))} cancel={() => setEditing(false)} /> : null}
+      {editing ? <Editor text={edited} setText={edit} warning={thread.warningFor(call)} save={replace && ((text) => replace(call, text))} cancel={() => edit(undefined)} /> : null}
       {t.passages.map((p, i) => editing && i === 0 ? null : p.tool ? <ToolCard key={`${i}${p.kind}`} tool={p.tool} transcript={t} /> : (
-        <Bubble key={`${i}${p.kind}`} passage={p} action={i === 0 ? edit : null}>
-          {asksUser && p === t.question && p.asked ? <Choices asked={p.asked} choose={choose && ((choice) => choose({ call, id: p.seq, token: p.asked?.token, text: p.text }, choice))} /> : null}
+        <Bubble key={`${i}${p.kind}`} passage={p} action={i === 0 ? editButton : null}>
+          {p === t.question && p.asked && thread.asksUser(call) ? <Choices asked={p.asked} choose={choose && ((choice) => choose({ callId: t.id, id: p.seq, token: p.asked?.token }, choice))} /> : null}
         </Bubble>
       ))}
       {report && !t.ended ? <ProgressReport progress={report} /> : null}
@@ -83,19 +111,28 @@ function Call({ call, developer, asksUser, last, progress, sendAsMessage, choose
         <p class="call-status">This answer is long, and its end is not loaded. <button type="button" class="small" onClick={() => void call.follow()}>Show all</button></p>
       ) : null}
       <Status call={call} developer={developer} sendAsMessage={sendAsMessage} />
-      {cancel ? <button type="button" class="quiet" onClick={cancel}>Cancel this request</button> : null}
-      {last && t.ended && request !== undefined ? <button type="button" class="quiet" disabled={!replace} onClick={() => replace?.(call, request)}>Regenerate</button> : null}
+      {hasOwnStop ? <button type="button" class="quiet" disabled={!stop} onClick={() => stop?.(call)}>Stop this request</button> : null}
+      {call === thread.calls.at(-1) && t.ended && request !== undefined ? <Regenerate warning={thread.warningFor(call)} run={replace && (() => replace(call, request))} /> : null}
     </div>
   );
 }
 
+/** Asks first if there is a warning. `run` is absent while no request can be sent. */
+function Regenerate({ warning, run }: { warning: string; run: (() => void) | undefined }) {
+  if (warning === "") return <button type="button" class="quiet" disabled={!run} onClick={run}>Regenerate</button>;
+  return <Action small label="Regenerate" question="Regenerate the answer?" disabled={!run} run={() => Promise.resolve(undefined)} done={() => run?.()}>{warning}</Action>;
+}
+
 export function Bubble({ passage: p, action, children }: { passage: Passage; action?: ComponentChildren; children?: ComponentChildren }) {
   const input = p.kind === "input";
+  const text = p.asked ? wordingOf(p.asked) : p.text;
+  // Markdown would drop characters from what the user decides on.
+  const isLiteral = input || Boolean(p.asked?.choices.length || p.asked?.approvers.length);
   return (
     <div class={input && !p.approver ? "bubble out" : `bubble in ${p.kind}`} data-testid={p.kind}>
       {p.kind === "question" ? <p class="label">Question</p> : null}
       {p.approver ? <p class="label">Reply from <Name text={personName(p.approver)} /></p> : null}
-      {input ? <p class="bubble-text"><bdi>{plain(p.text)}</bdi></p> : <Markdown text={p.asked ? wordingOf(p.asked) : p.text} />}
+      {isLiteral ? <p class="bubble-text"><bdi>{plain(text)}</bdi></p> : <Markdown text={text} />}
       {p.asked ? <Subject asked={p.asked} /> : null}
       {p.asked?.approvers.length ? <p class="note">Only these users may reply: <Name text={[...new Set(p.asked.approvers.map(personName))].join(", ")} /></p> : null}
       <StoredFiles files={p.files} />
@@ -114,7 +151,10 @@ export function Bubble({ passage: p, action, children }: { passage: Passage; act
 
 /** Returns the colour and the words for the status of a call. A completed call with output needs none. */
 function statusOf({ transcript: t, disconnected, queueReason, error }: FollowedCall, developer: boolean): readonly [tone: string, text: string] | undefined {
-  if (error !== "") return ["red", error];
+  if (error) return ["red", wording(error, developer)];
+  // An agent's reason can be an error of the protocol, with its code.
+  const code = developer ? undefined : /\b(?:ERR|CLIENT)_[A-Z_]+/.exec(t.reason)?.[0];
+  const reason = code === undefined ? t.reason : explain(code);
   if (t.held && !t.ended) return ["amber", "The call waits for a fix of the agent, and will then continue."];
   switch (t.status) {
     case "queued":
@@ -130,10 +170,10 @@ function statusOf({ transcript: t, disconnected, queueReason, error }: FollowedC
     case "completed":
       return t.passages.at(-1)?.kind === "output" || t.truncated ? undefined : ["grey", "The agent finished without an answer."];
     case "cancelled":
-      return ["grey", t.reason === "" ? "Stopped." : `Stopped: ${t.reason}`];
+      return ["grey", reason === "" ? "Stopped." : `Stopped: ${reason}`];
     case "failed":
     case "rejected":
-      return ["red", `Failed: ${t.reason || "the agent gave no reason"}`];
+      return ["red", `Failed: ${reason || "the agent gave no reason"}`];
     case "waiting_input":
       return ["amber", t.question === undefined ? "Paused." : t.question.asked?.approvers.length ? "Waiting for an approver." : "Waiting for your reply."];
     default:

@@ -1,9 +1,10 @@
-import { AetherError } from "@aether-gateway/sdk";
 import { useEffect, useState } from "preact/hooks";
 import { ChatHead } from "./chathead.tsx";
 import { agentName } from "./directory.ts";
+import { codeOf, explain, failureOf, wording, type Failure } from "./failure.ts";
 import { counted } from "./format.ts";
 import { Inbox } from "./inbox.tsx";
+import { useNews } from "./news.ts";
 import { Pane } from "./pane.tsx";
 import { ProviderButton } from "./providers.tsx";
 import { href } from "./route.ts";
@@ -26,6 +27,7 @@ export function Chat({ talk, inbox, operates }: { talk: Talk; inbox: boolean; op
   const { value: agents, error: agentsError } = useAgents(talk);
   const { directory, error, announce } = useDirectory(talk.session, talk.workspace);
   const selection = useSelection(talk, directory, operates);
+  const news = useNews(talk, directory, inbox ? undefined : selection.conversation?.contextId);
   const [listsShown, showLists] = useState(false);
   const usual = directory?.conversations[0]?.target ?? talk.history.others()[0] ?? agents?.[0]?.address;
   const connected = talk.link.state === "connected";
@@ -35,10 +37,10 @@ export function Chat({ talk, inbox, operates }: { talk: Talk; inbox: boolean; op
     if (selection.to === "" && directory?.ready && usual !== undefined) selection.setTo(usual);
   }, [usual, directory?.ready]);
 
-  if (talk.link.state === "closed" && talk.link.error.includes("revoked")) {
-    return <div class="view chat" data-testid="view-chat"><h1 class="sr">Chat</h1><Notice talk={talk} /><Trouble text={talk.link.error} /></div>;
+  if (inbox) {
+    const trouble: string = talk.link.state === "reconnecting" ? "You are offline, so this list may be out of date." : connected ? error : "";
+    return <Inbox user={talk.credential.user} directory={directory} agents={agents} announce={announce}><Notice talk={talk} /><Trouble text={trouble} /></Inbox>;
   }
-  if (inbox) return <Inbox directory={directory} agents={agents} announce={announce}><Notice talk={talk} /><Trouble text={talk.link.error || error} /></Inbox>;
   const { workspaces } = talk.credential;
   const hasOneWorkspace: boolean = workspaces.length === 1 && workspaces[0] === talk.workspace;
   return (
@@ -50,14 +52,14 @@ export function Chat({ talk, inbox, operates }: { talk: Talk; inbox: boolean; op
         <div class="talks">
           <button type="button" class="small narrow-only" onClick={() => showLists(false)}>Back to the conversation</button>
           <Sidebar
-            talk={talk} agents={agents} directory={directory} error={connected && talk.workspace !== "" ? error || agentsError : ""} selection={selection}
+            talk={talk} agents={agents} directory={directory} error={connected && talk.workspace !== "" ? error || agentsError : ""} selection={selection} news={news}
             showMore={() => { directory?.extend(); announce(); }} chosen={() => showLists(false)}
           />
-          {selection.developer || !hasOneWorkspace ? <Workspace talk={talk} /> : null}
+          {selection.developer || !hasOneWorkspace ? <Workspace talk={talk} developer={selection.developer} /> : null}
           <label class="developer note"><input type="checkbox" checked={selection.developer} onChange={(e) => selection.setDeveloper(e.currentTarget.checked)} /> Developer tools</label>
         </div>
         <div class="talking">
-          <ChatHead talk={talk} selection={selection} name={agentName(agents, selection.address)} announce={announce} showLists={() => showLists(true)} />
+          <ChatHead talk={talk} selection={selection} name={agentName(agents, selection.address)} announce={announce} hasNews={news.size > 0} showLists={() => showLists(true)} />
           <Pane talk={talk} directory={directory} announce={announce} selection={selection} agents={agents} />
         </div>
       </div>
@@ -73,7 +75,7 @@ function Notice({ talk }: { talk: Talk }) {
   if (!closed && !provider) return <Renewal talk={talk} />;
   return (
     <div class="renewal">
-      <p>{closed ? "The session has ended." : "Your sign-in expires soon."}</p>
+      <p>{closed ? talk.link.failure?.text ?? "The session has ended." : "Your sign-in expires soon."}</p>
       {closed ? <button type="button" class="small" onClick={() => void talk.open()}>Reconnect</button> : null}
       {provider ? <ProviderButton small issuer={provider.issuer} label="Sign in again" /> : <button type="button" class="small" onClick={() => signOut("user")}>Use another token</button>}
     </div>
@@ -86,9 +88,9 @@ function noWorkspace(talk: Talk) {
   return talk.address === "" ? <Badge tone="grey">not connected</Badge> : <Badge tone="amber">no workspace</Badge>;
 }
 
-function Workspace({ talk }: { talk: Talk }) {
+function Workspace({ talk, developer }: { talk: Talk; developer: boolean }) {
   const [wanted, want] = useState("");
-  const [error, setError] = useState("");
+  const [error, setError] = useState<Failure>();
   const [busy, setBusy] = useState(false);
   useEffect(() => want(talk.workspace), [talk.workspace]);
   const go = async (e: Event) => {
@@ -96,11 +98,11 @@ function Workspace({ talk }: { talk: Talk }) {
     const name = wanted.trim();
     if (name === "" || name === talk.workspace) return;
     setBusy(true);
-    setError("");
+    setError(undefined);
     try {
       await talk.switchTo(name);
     } catch (x) {
-      setError(x instanceof AetherError ? `${x.code}: ${x.message}` : String(x));
+      setError(failureOf("The workspace could not be opened.", x));
     }
     setBusy(false);
   };
@@ -112,7 +114,7 @@ function Workspace({ talk }: { talk: Talk }) {
       <datalist id="workspaces">{talk.credential.workspaces.map((w) => <option key={w} value={w} />)}</datalist>
       <button type="submit" class="small" disabled={busy || wanted.trim() === "" || wanted.trim() === talk.workspace || talk.link.state !== "connected"}>Switch</button>
       {noWorkspace(talk)}
-      <Trouble text={error || talk.workspaceLoss} id="workspace-error" />
+      <Trouble text={wording(error ?? talk.workspaceLoss, developer)} id="workspace-error" />
     </form>
   );
 }
@@ -126,7 +128,7 @@ function Renewal({ talk }: { talk: Talk }) {
       await talk.renew(token.trim());
       signIn("user", token.trim(), talk.credential.user);
     } catch (x) {
-      setError(x instanceof Error ? x.message : String(x));
+      setError(explain(codeOf(x)));
     }
   };
   return (

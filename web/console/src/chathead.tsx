@@ -1,7 +1,9 @@
 import type { JSX } from "preact";
 import { Action } from "./action.tsx";
+import { dropDraft } from "./drafts.ts";
+import { rethrow } from "./failure.ts";
 import { line } from "./format.ts";
-import type { Talk } from "./talk.ts";
+import type { Link, Talk } from "./talk.ts";
 import { Name } from "./ui.tsx";
 import type { Selection } from "./useselection.ts";
 
@@ -12,26 +14,32 @@ interface Props {
   name: string;
   /** Notifies the directory and the other tabs of a change. */
   announce: () => void;
+  /** Another conversation has something new. */
+  hasNews: boolean;
   /** Shows the lists, which a narrow window hides. */
   showLists: () => void;
 }
 
+const states: Record<Link["state"], string> = { connecting: "connecting", connected: "connected", reconnecting: "offline, reconnecting", closed: "not connected" };
+
 /** Shows the title of the conversation, the state of the connection, and the conversation's actions. */
-export function ChatHead({ talk, selection, name, announce, showLists }: Props): JSX.Element {
+export function ChatHead({ talk, selection, name, announce, hasNews, showLists }: Props): JSX.Element {
   const { link, session } = talk;
   const { conversation, address, contextId, calls } = selection;
   const tone: string = link.state === "connected" ? "green" : link.state === "closed" ? "red" : "amber pulse";
   const rename = async (value: (field: string) => string): Promise<undefined> => {
-    await session?.renameConversation(contextId, value("title"));
+    await session?.renameConversation(contextId, value("title")).catch(rethrow);
   };
   const remove = async (): Promise<undefined> => {
-    await session?.deleteConversation(contextId);
+    await session?.deleteConversation(contextId).catch(rethrow);
+    dropDraft(selection.draftKey);
     selection.open(address);
     announce();
   };
   return (
     <header class="chat-head">
-      <button type="button" class="icon narrow-only" aria-label="Agents and conversations" onClick={showLists}>
+      <button type="button" class="icon narrow-only" aria-label="Agents and conversations" aria-describedby={hasNews ? "has-news" : undefined} onClick={showLists}>
+        {hasNews ? <><i class="dot tone-accent" /><span class="sr" id="has-news">Another conversation has a new message.</span></> : null}
         <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M4 6h16M4 12h16M4 18h16" /></svg>
       </button>
       <div class="talk-text">
@@ -39,8 +47,9 @@ export function ChatHead({ talk, selection, name, announce, showLists }: Props):
         <p class="status-line note" role="status" data-testid="chat-state">
           <i class={`dot tone-${tone}`} />
           <span>
-            {link.state === "closed" ? "not connected" : link.state}
-            {link.state === "connected" ? selection.developer && <span class={calls ? "sr" : undefined}> as <Name text={talk.address} /></span> : link.error && `: ${line(link.error)}`}
+            {states[link.state]}
+            {selection.developer && link.state === "connected" ? <span class={calls ? "sr" : undefined}> as <Name text={talk.address} /></span> : null}
+            {selection.developer && link.failure ? `: ${line(link.failure.detail)}` : null}
           </span>
         </p>
       </div>

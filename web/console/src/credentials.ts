@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { baseUrl } from "./base.ts";
+import { shared } from "./shared.ts";
 
 /** A credential, and what it says of itself; what it really proves the gateway decides. */
 export interface Credential {
@@ -69,7 +70,7 @@ class Kept {
 
   get(name: string): string {
     try {
-      return sessionStorage.getItem(name) ?? this.#memory.get(name) ?? "";
+      return this.#memory.get(name) ?? sessionStorage.getItem(name) ?? "";
     } catch {
       return this.#memory.get(name) ?? "";
     }
@@ -121,6 +122,7 @@ export function credential(role: Role): Credential | undefined {
 /** Signs in; user names whose token it is, if it does not say so itself. */
 export function signIn(role: Role | "viewer", token: string, user = "", provider?: ProviderSignIn): void {
   const viewer = role === "viewer";
+  kept.set(endedKey(viewer ? "operator" : role), "");
   kept.set(names[viewer ? "operator" : role], [token, user, provider ? JSON.stringify(provider) : "", viewer ? role : ""].join("\n").trimEnd());
   changed.dispatchEvent(new Event("change"));
 }
@@ -130,6 +132,17 @@ export function signOut(role: Role): void {
   kept.set(names[role], "");
   changed.dispatchEvent(new Event("change"));
 }
+
+const endedKey = (role: Role): string => `${names[role]}.ended`;
+
+/** Forgets a credential that the gateway has rejected. The URL and the drafts stay for the next sign-in. */
+export function endSignIn(role: Role, why: string = "Your sign-in has expired or was revoked. Sign in again to continue."): void {
+  kept.set(endedKey(role), why);
+  signOut(role);
+}
+
+/** Returns why the last sign-in of a role has ended, or "". */
+export const whyEnded = (role: Role): string => kept.get(endedKey(role));
 
 /** Forgets both credentials, and all else that the tab kept. */
 export function forgetAll(): void {
@@ -165,10 +178,28 @@ export function linkOf(hash: string): SignInLink | undefined {
   return { code, error: code === "" ? "The link is incomplete or has extra characters. Copy it again." : "" };
 }
 
+const wantedKey: string = "aether.console.wanted";
+
+/** While a sign-in form is shown, makes a sign-in link lead to the form's URL, in whichever tab it opens. `fragment` is "" otherwise. */
+export function useWantedView(fragment: string): void {
+  useEffect(() => {
+    if (fragment === "") return undefined;
+    const forget = (): void => {
+      if (shared.get(wantedKey) === fragment) shared.set(wantedKey, "");
+    };
+    shared.set(wantedKey, fragment);
+    addEventListener("pagehide", forget);
+    return () => {
+      removeEventListener("pagehide", forget);
+      forget();
+    };
+  }, [fragment]);
+}
+
 /** Reads the fragment of the page's address; a code is taken out of it at once. */
 export function takeLink(): SignInLink | undefined {
   const link = linkOf(location.hash);
-  if (link) history.replaceState(null, "", `${location.pathname}#/`);
+  if (link) history.replaceState(null, "", location.pathname + (shared.get(wantedKey) || "#/"));
   return link;
 }
 

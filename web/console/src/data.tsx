@@ -1,4 +1,5 @@
 // Shows JSON values as tables and lists, for readers who are not programmers.
+import { parseExact } from "@aether-gateway/sdk";
 import type { JSX } from "preact";
 import { Block } from "./content.tsx";
 import { Name } from "./ui.tsx";
@@ -7,10 +8,10 @@ import { Name } from "./ui.tsx";
 const maxDepth: number = 5;
 const maxLength: number = 20_000;
 
-/** Returns the object or list that a text encodes, or else the text. Parsing would round a number of 16 digits. */
+/** Returns the object or list that a text encodes, or else the text. */
 export function structured(text: string): unknown {
   try {
-    return /^\s*[[{]/.test(text) && !/[:,[]\s*-?\d{16}/.test(text) ? JSON.parse(text) : text;
+    return /^\s*[[{]/.test(text) ? parseExact(text) : text;
   } catch {
     return text;
   }

@@ -9,8 +9,10 @@ export interface Agent {
 }
 
 export async function listAgents(token: string, workspace: string, signal: AbortSignal): Promise<Agent[]> {
-  const response: Response = await fetch(`${baseUrl}/console/agents/${encodeURIComponent(workspace)}`, { headers: { authorization: `Bearer ${token}` }, credentials: "omit", signal });
-  if (!response.ok) throw new AetherError("CLIENT_CONNECTION", `The agents could not be listed: ${await response.text()}`);
+  const response: Response = await fetch(`${baseUrl}/console/agents/${encodeURIComponent(workspace)}`, { headers: { authorization: `Bearer ${token}` }, credentials: "omit", signal })
+    .catch((cause: unknown) => Promise.reject(new AetherError("CLIENT_CONNECTION", String(cause), { cause })));
+  const code: string = response.status === 401 ? "ERR_UNAUTHENTICATED" : response.status === 403 ? "ERR_PERMISSION_DENIED" : "ERR_UNAVAILABLE";
+  if (!response.ok) throw new AetherError(code, `The agents could not be listed: ${await response.text()}`);
   return (await response.json()) as Agent[];
 }
 
@@ -57,6 +59,8 @@ export class Directory {
   hasMoreRequests = false;
   /** The first listing has succeeded or failed. */
   ready = false;
+  /** A listing has succeeded. */
+  listed = false;
   #limit = listed;
 
   constructor(private readonly session: Pick<Session, "tasks" | "conversations" | "questions">) {}
@@ -76,6 +80,7 @@ export class Directory {
       this.hasMore = conversations.length > limit;
       this.requests = questions.slice(0, limit).filter((q) => q.contextId === "");
       this.hasMoreRequests = questions.length > limit;
+      this.listed = true;
     } finally {
       this.ready = true;
     }

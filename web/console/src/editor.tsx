@@ -1,18 +1,21 @@
 import type { JSX } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useId, useRef } from "preact/hooks";
 
 interface Props {
-  request: string;
+  text: string;
+  setText: (text: string) => void;
+  /** What the replacement does not undo, or withdraws; "" if there is nothing. */
+  warning: string;
   /** Sends the changed request. It is absent while nothing can be sent. */
   save: ((text: string) => void) | undefined;
   cancel: () => void;
 }
 
-/** Changes an earlier request. It keeps the draft after a failure, and disappears with its call otherwise. */
-export function Editor({ request, save, cancel }: Props): JSX.Element {
-  const [text, setText] = useState(request);
+/** Changes an earlier request. It stays after a failure, and disappears with its call otherwise. */
+export function Editor({ text, setText, warning, save, cancel }: Props): JSX.Element {
   const box = useRef<HTMLTextAreaElement>(null);
   useEffect(() => box.current?.focus(), []);
+  const note: string = useId();
   const ready = save !== undefined && text.trim() !== "";
   const submit = (e: Event): void => {
     e.preventDefault();
@@ -25,8 +28,8 @@ export function Editor({ request, save, cancel }: Props): JSX.Element {
   };
   return (
     <form class="editor" onSubmit={submit}>
-      <textarea ref={box} aria-label="Edited request" value={text} onInput={(e) => setText(e.currentTarget.value)} onKeyDown={onKeyDown} />
-      <p class="note">This removes the answer and all that follows. It does not undo what the agent has done.</p>
+      <textarea ref={box} aria-label="Edited request" aria-describedby={note} value={text} onInput={(e) => setText(e.currentTarget.value)} onKeyDown={onKeyDown} />
+      <p id={note} class={warning ? "banner tone-amber" : "note"}>This removes the answer and all that follows. {warning || "It does not undo what the agent has done."}</p>
       <div class="buttons">
         <button type="button" class="small" onClick={cancel}>Cancel</button>
         <button type="submit" class="small primary" disabled={!ready}>Send again</button>

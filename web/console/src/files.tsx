@@ -1,6 +1,7 @@
 import type { StoredFile } from "@aether-gateway/sdk";
 import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
+import { codeOf, explain } from "./failure.ts";
 import { line, size } from "./format.ts";
 import { Name, Trouble } from "./ui.tsx";
 
@@ -21,7 +22,7 @@ export function StoredFiles({ files }: { files: readonly Downloadable[] }): JSX.
     setError("");
     file.link().then(
       (href) => Object.assign(document.createElement("a"), { href, download: file.name }).click(),
-      (e: Error) => setError(`The download failed: ${e.message}`),
+      (e: unknown) => setError(`The download failed. ${explain(codeOf(e))}`),
     );
   };
   return (
@@ -30,6 +31,12 @@ export function StoredFiles({ files }: { files: readonly Downloadable[] }): JSX.
       <Trouble text={error} />
     </div>
   );
+}
+
+/** Names the files that a reload has taken from a message. */
+export function FileNames({ names }: { names: readonly string[] }): JSX.Element | null {
+  if (names.length === 0) return null;
+  return <div class="files">{names.map((name, i) => <span key={`${i}${name}`} class="file"><Name text={line(name) || "file"} /></span>)}</div>;
 }
 
 /** Shows files that the gateway has not stored yet. */

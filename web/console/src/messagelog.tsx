@@ -1,16 +1,17 @@
 import type { Progress } from "@aether-gateway/sdk";
 import type { Entry, State } from "./conversation.ts";
+import { explain } from "./failure.ts";
 import { line, plain } from "./format.ts";
 import { Address, Empty, Name, Time } from "./ui.tsx";
 
 /** Shows the plain messages that this tab has exchanged with an address. */
-export function MessageLog({ address, entries, progress }: { address: string; entries: readonly Entry[]; progress: Progress | undefined }) {
+export function MessageLog({ address, entries, progress, developer }: { address: string; developer: boolean; entries: readonly Entry[]; progress: Progress | undefined }) {
   return (
     <>
       {entries.length === 0 ? (
         <Empty title="No messages yet."><p>Your messages are stored until <Name text={address} /> receives them.</p></Empty>
       ) : null}
-      {entries.map((e) => <Bubble key={`${e.state === "in" ? "<" : ">"}${e.id}`} entry={e} />)}
+      {entries.map((e) => <Bubble key={`${e.state === "in" ? "<" : ">"}${e.id}`} entry={e} developer={developer} />)}
       {progress ? <ProgressReport progress={progress} /> : null}
     </>
   );
@@ -36,7 +37,7 @@ const marks: Record<State, string> = {
 /** How many characters of a rejected message are shown. */
 const maxRefused = 300;
 
-function Bubble({ entry: e }: { entry: Entry }) {
+function Bubble({ entry: e, developer }: { entry: Entry; developer: boolean }) {
   const out = e.state !== "in";
   // An oversized message must not hide the reason of its rejection.
   const text = e.state === "refused" && e.text.length > maxRefused ? Array.from(e.text.slice(0, maxRefused * 2)).slice(0, maxRefused).join("") : e.text;
@@ -44,7 +45,7 @@ function Bubble({ entry: e }: { entry: Entry }) {
     <div class={`bubble ${out ? "out" : "in"} state-${e.state}`} data-testid="bubble" data-dir={out ? "out" : "in"} data-state={e.state} data-id={e.id}>
       <p class={e.binary ? "bubble-text binary" : "bubble-text"}><bdi class="text">{plain(text)}</bdi>{e.cut || text !== e.text ? <span class="note"> (truncated)</span> : null}</p>
       {e.reason ? (
-        <p class="refusal"><code>{plain(e.code)}</code> {plain(e.reason)}{e.hint ? <span class="hint"> {e.hint}</span> : null}</p>
+        <p class="refusal">{developer ? <><code>{plain(e.code)}</code> {plain(e.reason)}{e.hint ? <span class="hint"> {e.hint}</span> : null}</> : explain(e.code)}</p>
       ) : null}
       <p class="bubble-foot">
         {e.via ? <><Address text={e.via} /> · </> : null}

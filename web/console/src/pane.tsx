@@ -1,12 +1,14 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { CallLog } from "./calllog.tsx";
 import { type Agent, agentName, type Directory } from "./directory.ts";
+import { changeDraft, dropDraft, hasContent, readDraft, type Typed, untyped, useDraft } from "./drafts.ts";
+import { wording } from "./failure.ts";
 import { AttachButton, DraftFiles, maxFiles } from "./files.tsx";
+import type { FollowedCall } from "./followedcall.ts";
 import { line } from "./format.ts";
 import { MessageLog } from "./messagelog.tsx";
 import { useScroll } from "./scroll.ts";
 import type { Talk } from "./talk.ts";
-import type { FollowedCall, Question } from "./thread.ts";
 import { Empty, Field, Name, Trouble } from "./ui.tsx";
 import { useThread } from "./usecalls.ts";
 import { type Mode, type Selection, takesCalls } from "./useselection.ts";
@@ -20,20 +22,28 @@ interface Props {
   agents: readonly Agent[] | undefined;
 }
 
+/** For how long the log's buttons are disabled after a click, in milliseconds. The second tap of a double tap could hit the button of the next question. */
+const settleMs = 600;
+
 /** Shows the calls or the messages with one address, and the form that adds to them. */
 export function Pane({ talk, directory, announce, selection, agents }: Props) {
-  const { to, setTo, address, calls, contextId, developer, setMode: chooseMode } = selection;
+  const { to, setTo, address, calls, contextId, draftKey, developer, setMode: chooseMode } = selection;
   const entries = talk.history.entries.filter((e) => e.with === address);
-  const thread = useThread(talk.session, directory, calls ? address : "", contextId);
+  const thread = useThread(talk.session, directory, { address: calls ? address : "", contextId, draftKey });
 
-  const [text, setText] = useState("");
-  const [files, setFiles] = useState<readonly File[]>([]);
+  // A draft follows the selection only until that names a recipient: while the chat loads, or while a developer corrects an address.
+  const isKnown = !developer || !agents || selection.conversation !== undefined || entries.length > 0 || agents.some((a) => a.address === address);
+  const provisional = address === "" || !(directory?.ready ? isKnown : selection.pinned);
+  const draft = useDraft(draftKey, provisional);
+  const { text, files, lostFiles } = draft;
+  useEffect(() => {
+    if (hasContent(draft) && directory?.listed && !provisional) selection.pin();
+  }, [draftKey, hasContent(draft), directory?.listed, provisional]);
+  const [settling, setSettling] = useState(false);
   /** The user has sent the draft before the chat was ready for it. */
   const [deferred, setDeferred] = useState(false);
   const [problem, setProblem] = useState("");
   const box = useRef<HTMLTextAreaElement>(null);
-  /** The question that was shown when the user began to type. */
-  const draftFor = useRef<Question>();
   const log = useScroll(`${calls} ${contextId}`, thread?.calls[0]?.id);
 
   useEffect(() => {
@@ -42,7 +52,7 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
   }, [talk, address, calls]);
 
   const closed = talk.link.state === "closed";
-  const canSend = text.trim() !== "" || (calls && files.length > 0);
+  const isSendable = (typed: Typed): boolean => typed.lostFiles.length === 0 && (typed.text.trim() !== "" || (calls && typed.files.length > 0));
   const ready = talk.session !== undefined && (!calls || thread !== undefined);
   /** The chat has not yet chosen its first recipient. */
   const choosing = !directory?.ready || (agents === undefined && talk.workspace !== "");
@@ -50,28 +60,23 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
   const question = thread?.question;
 
   const send = async () => {
+    const typed = readDraft(draftKey); // it may have moved here since this drawing
+    const canSend = isSendable(typed);
     const obstacle = closed ? "The message was not sent, because the session has ended." : address === "" && !choosing ? "Choose an agent first." : "";
     setProblem(canSend ? obstacle : "");
     setDeferred(canSend && obstacle === "" && !ready);
     if (!canSend || obstacle !== "" || !ready) return;
-    setText("");
+    changeDraft(draftKey, thread ? untyped : { text: "" });
     box.current?.focus();
     log.toEnd();
     if (!thread) {
       chooseMode("messages");
-      await talk.send(address, text);
+      await talk.send(address, typed.text);
       return;
     }
     selection.open(address, contextId);
-    const begun = draftFor.current;
-    draftFor.current = undefined;
-    const answered = begun && thread.calls.includes(begun.call) ? begun : question;
-    setFiles([]);
-    // The draft returns to the form after a failure, for a correction or a retry.
-    if (!(await thread.send(text, answered, files))) {
-      setText((typed) => (typed === "" ? text : `${text}\n${typed}`));
-      setFiles((added) => [...files, ...added]);
-    }
+    const isShown = thread.calls.some((c) => c.id === typed.question?.callId);
+    await thread.send({ ...typed, question: isShown ? typed.question : question });
     announce();
   };
   useEffect(() => {
@@ -84,7 +89,7 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
   const attach = (added: FileList | null) => {
     const all = [...files, ...Array.from(added ?? [])];
     setProblem(all.length > maxFiles ? `A message can have at most ${maxFiles} files.` : "");
-    if (all.length <= maxFiles) setFiles(all);
+    if (all.length <= maxFiles) changeDraft(draftKey, { files: all, lostFiles: lostFiles.filter((name) => !all.some((f) => f.name === name)) });
     box.current?.focus();
   };
   /** Attaches dropped or pasted files. Text that is copied from a document may come with a picture of itself. */
@@ -93,16 +98,13 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
     e.preventDefault();
     attach(data.files);
   };
-  const choose = async (asked: Question, choice: string) => {
+  /** Runs the action of a button in the log, which then disappears. */
+  const act = async (run: () => Promise<unknown>, scroll: boolean = true): Promise<void> => {
     box.current?.focus();
-    log.toEnd();
-    await thread?.send(choice, asked);
-    announce();
-  };
-  const replace = async (call: FollowedCall, request: string): Promise<void> => {
-    box.current?.focus();
-    log.toEnd();
-    await thread?.replace(call, request);
+    if (scroll) log.toEnd();
+    setSettling(true);
+    setTimeout(() => setSettling(false), settleMs);
+    await run();
     announce();
   };
   const stop = async () => {
@@ -126,9 +128,10 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
     if (address === "") {
       return <Empty title="Choose an agent."><p>Select one from the list{developer ? <>, or enter an address in “To”, such as <code>ag::demo::greeter::1</code></> : null}.</p></Empty>;
     }
-    if (!calls) return <MessageLog address={address} entries={entries} progress={talk.progress.get(address)} />;
-    if (!thread || !(thread.loaded || thread.sending.length > 0)) return closed || thread?.error ? null : <Empty title="Loading…" />;
-    if (thread.calls.length + thread.sending.length === 0) {
+    if (!calls) return <MessageLog developer={developer} address={address} entries={entries} progress={talk.progress.get(address)} />;
+    if (!thread || !(thread.loaded || thread.outgoing.length > 0)) return closed || thread?.error ? null : <Empty title="Loading…" />;
+    if (thread.calls.length + thread.outgoing.length === 0) {
+      if (thread.deleted) return <Empty title="This conversation was deleted."><p class="note">A message begins a new one.</p></Empty>;
       return (
         <Empty title={`Ask ${line(agentName(agents, address))}`}>
           <p><Name text={agents?.find((a) => a.address === address)?.description ?? ""} /></p>
@@ -136,11 +139,14 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
         </Empty>
       );
     }
-    const busy = closed || thread.sending.length > 0;
+    const busy = closed || settling || thread.outgoing.some((o) => o.failure === "");
     return (
       <CallLog
         thread={thread} developer={developer} progress={[...talk.progress.values()]} loadEarlier={() => void loadEarlier()} sendAsMessage={(c) => void sendAsMessage(c)}
-        choose={busy ? undefined : (asked, choice) => void choose(asked, choice)} replace={busy ? undefined : (call, request) => void replace(call, request)}
+        choose={busy ? undefined : (asked, choice) => void act(() => thread.choose(asked, choice))}
+        replace={busy ? undefined : (call, request) => void act(async () => (await thread.replace(call, request)) && dropDraft(thread.editKey(call)))}
+        stop={closed || settling ? undefined : (call) => void act(() => thread.stop([call]), false)}
+        retry={(message) => void act(() => thread.retry(message))} discard={(message, toForm) => void act(async () => thread.discard(message, toForm))}
       />
     );
   };
@@ -165,9 +171,15 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
             <Modes mode={calls ? "calls" : "messages"} choose={chooseMode} takesCalls={takesCalls(address)} unread={talk.unread.get(address) ?? 0} />
           </div>
         ) : null}
-        <Trouble text={problem || (thread?.error ?? "")} id="call-error" />
+        <Trouble text={problem || wording(thread?.error, developer)} id="call-error" />
         {question === undefined ? null : <p class="replying" id="replying">Replying to: <Name text={line(question.text)} /></p>}
-        {calls ? <DraftFiles files={files} remove={(file) => setFiles(files.filter((f) => f !== file))} /> : null}
+        {calls ? <DraftFiles files={files} remove={(file) => changeDraft(draftKey, { files: files.filter((f) => f !== file) })} /> : null}
+        {lostFiles.length > 0 ? (
+          <p class="note" role="status">
+            The page was reloaded. Attach these files again: <Name text={lostFiles.map((name) => line(name)).join(", ")} />{" "}
+            <button type="button" class="small" onClick={() => { changeDraft(draftKey, { lostFiles: [] }); box.current?.focus(); }}>Leave them out</button>
+          </p>
+        ) : null}
         <div class="compose-text">
           {calls ? <AttachButton add={attach} /> : null}
           <label class="field grow">
@@ -175,10 +187,8 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
             <textarea
               ref={box} rows={1} enterkeyhint="send" value={text} aria-describedby={question === undefined ? undefined : "replying"}
               placeholder={question ? "Write a reply" : canStop ? "Esc to stop" : "Write a message"}
-              onInput={(e) => {
-                if (text === "") draftFor.current = question;
-                setText(e.currentTarget.value);
-              }}
+              // A draft answers the question that was shown when the user began to type.
+              onInput={(e) => changeDraft(draftKey, { text: e.currentTarget.value, ...(text === "" && { question }) })}
               onKeyDown={(e) => {
                 if (e.isComposing) return;
                 if (e.key === "Escape" && canStop) void stop();
@@ -189,7 +199,7 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
             />
           </label>
           {canStop ? <button type="button" onClick={() => void stop()}>Stop</button> : null}
-          <button type="submit" class="primary" disabled={!canSend}>{deferred ? "Sending…" : question === undefined ? "Send" : "Reply"}</button>
+          <button type="submit" class="primary" disabled={!isSendable(draft)}>{deferred ? "Sending…" : question === undefined ? "Send" : "Reply"}</button>
         </div>
       </form>
     </>

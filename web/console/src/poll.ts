@@ -1,5 +1,7 @@
+import { Code, ConnectError } from "@connectrpc/connect";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { final, reasonOf, refused } from "./admin.ts";
+import { endSignIn } from "./credentials.ts";
 
 /** What was asked for last, and why there is nothing newer. */
 export interface Polled<T> {
@@ -15,6 +17,11 @@ export interface Polled<T> {
 const maxPause = 5000;
 /** How long one answer may take. */
 const patience = 10_000;
+
+/** Leads to the sign-in form if the operators' service has rejected the credential. */
+function checkSignIn(e: unknown): void {
+  if (e instanceof ConnectError && e.code === Code.Unauthenticated) endSignIn("operator");
+}
 
 /**
  * Asks again and again while the page can be seen, one question at a time, and anew when
@@ -49,6 +56,7 @@ export function usePoll<T>(ask: (signal: AbortSignal) => Promise<T>, every: numb
         pause = every;
       } catch (e) {
         if (over.signal.aborted) return;
+        checkSignIn(e);
         setError(reasonOf(e));
         pause = refused(e) || (final(e) && !Number.isFinite(every)) ? Number.POSITIVE_INFINITY : Math.min(pause * 2, maxPause);
       } finally {
@@ -100,6 +108,7 @@ export function follow<T>(
       if (!over.signal.aborted) state("The gateway closed the stream.", false, false);
     } catch (e) {
       if (over.signal.aborted) return;
+      checkSignIn(e);
       state(reasonOf(e), false, final(e));
       if (final(e)) return;
     }

@@ -13,6 +13,8 @@ interface Props {
   /** Why a list could not be loaded. */
   error: string;
   selection: Selection;
+  /** The context ids of the conversations that have something new. */
+  news: ReadonlySet<string>;
   showMore: () => void;
   /** Called after the user has chosen an entry. */
   chosen: () => void;
@@ -27,7 +29,7 @@ function day(at: Date): string {
 }
 
 /** Lists the agents and the user's conversations. */
-export function Sidebar({ talk, agents, directory, error, selection: s, showMore, chosen }: Props): JSX.Element {
+export function Sidebar({ talk, agents, directory, error, selection: s, news, showMore, chosen }: Props): JSX.Element {
   const conversations: readonly Conversation[] = directory?.conversations ?? [];
   const peers: readonly string[] = talk.history.others().slice(0, maxPeers);
   const entry = (key: string, here: boolean, open: () => void, content: ComponentChildren): JSX.Element => (
@@ -52,7 +54,7 @@ export function Sidebar({ talk, agents, directory, error, selection: s, showMore
       </nav>
       <nav class="conversation-list" aria-label="Conversations">
         <p class="label">Conversations</p>
-        {directory?.ready && conversations.length + peers.length === 0 ? <p class="note">No conversations yet.</p> : null}
+        {directory?.listed && conversations.length + peers.length === 0 ? <p class="note">No conversations yet.</p> : null}
         <ul>
           {peers.map((a) => entry(`messages ${a}`, !s.calls && a === s.address, () => s.openMessages(a), (
             <>
@@ -64,6 +66,7 @@ export function Sidebar({ talk, agents, directory, error, selection: s, showMore
             <>
               <span class="talk-text"><Name text={line(c.title) || "Untitled"} /><Name class="note" text={`${agentName(agents, c.target)} · ${day(c.lastUsed)}`} /></span>
               {c.question ? <Badge tone="amber">Question</Badge> : null}
+              {news.has(c.contextId) ? <span class="unread">New</span> : null}
             </>
           )))}
         </ul>

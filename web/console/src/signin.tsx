@@ -1,8 +1,17 @@
 import { useState } from "preact/hooks";
 import { operator, reasonOf } from "./admin.ts";
-import { claimsOf, credentialOf, kindOf, signIn, type Role } from "./credentials.ts";
+import { claimsOf, credentialOf, kindOf, signIn, whyEnded, type Role } from "./credentials.ts";
+import { listAgents } from "./directory.ts";
+import { codeOf, explain } from "./failure.ts";
 import { ProviderButtons, useProviders } from "./providers.tsx";
 import { Field, Trouble } from "./ui.tsx";
+
+/** Throws if the gateway rejects a user's token. The chat reports any other failure, such as a lost connection. */
+async function checkUserToken(token: string): Promise<void> {
+  const [workspace = "default"] = credentialOf(token).workspaces.filter((w) => w !== "*");
+  const code: string = await listAgents(token, workspace, AbortSignal.timeout(10_000)).then(() => "", codeOf);
+  if (code === "ERR_UNAUTHENTICATED") throw new Error(explain(code));
+}
 
 /**
  * Finds out what a token is good for, and signs in; an error says why it is not. Where one
@@ -10,6 +19,8 @@ import { Field, Trouble } from "./ui.tsx";
  */
 export async function enter(token: string, user: string, role: Role | "any", admin: typeof operator): Promise<void> {
   const kind = kindOf(token);
+  // Each JWT begins with these characters.
+  if (token.startsWith("eyJ") && claimsOf(token) === undefined) throw new Error("This token is incomplete. Copy all of it again.");
   if (role === "operator" && kind === "user") {
     throw new Error("This is a user token, but this view needs an operator token. Nothing was changed.");
   }
@@ -21,6 +32,7 @@ export async function enter(token: string, user: string, role: Role | "any", adm
   }
   if (kind === "user") {
     if (credentialOf(token).user === "") throw new Error("This token names no user.");
+    await checkUserToken(token);
     signIn("user", token);
     return;
   }
@@ -89,8 +101,8 @@ export function Need({ role, admin }: { role: Role; admin: typeof operator }) {
             ? <><code>gateway token create --kind operator</code> creates one; <code>gateway console</code> prints a link that signs in with both.</>
             : <><code>gateway token create --kind user --user alice --workspace demo</code> creates one.</>}
         </p>
-        {role === "user" ? <ProviderButtons providers={providers ?? []} /> : null}
-        <SignIn role={role} admin={admin} />
+        <ProviderButtons providers={providers ?? []} />
+        <SignIn role={role} error={whyEnded(role)} admin={admin} />
       </section>
     </div>
   );

@@ -1,8 +1,9 @@
-import { AetherError, connect, type ConnectOptions, type Progress, type Session } from "@aether-gateway/sdk";
+import { AetherError, connect, type ConnectOptions, type Progress, type Session, type TokenReason } from "@aether-gateway/sdk";
 import { baseUrl } from "./base.ts";
-import { credentialOf, kept, type Credential } from "./credentials.ts";
+import { credential as storedCredential, credentialOf, endSignIn, kept, type Credential } from "./credentials.ts";
 import { hintOf, History, type State } from "./conversation.ts";
 import { randomId } from "./directory.ts";
+import { explain, failureOf, type Failure } from "./failure.ts";
 import { payload } from "./format.ts";
 import { refreshToken } from "./oidc.ts";
 import { unhurried } from "./unhurried.ts";
@@ -11,8 +12,7 @@ import { unhurried } from "./unhurried.ts";
 export interface Link {
   state: "connecting" | "connected" | "reconnecting" | "closed";
   /** Why it is not connected. */
-  error: string;
-  code: string;
+  failure?: Failure | undefined;
 }
 
 /** When it is asked, after a send, how far the message is, in milliseconds. */
@@ -34,14 +34,14 @@ export class Talk {
   readonly history: History;
   readonly progress = new Map<string, Progress & { at: number }>();
   readonly unread = new Map<string, number>();
-  link: Link = { state: "connecting", error: "", code: "" };
+  link: Link = { state: "connecting" };
   /** Set while the credential is about to expire. */
   expiring = false;
   /** With whom the user is talking: what they send is no news. */
   current = "";
   workspace = "";
-  /** Why the session has had to leave its last workspace, or "". */
-  workspaceLoss: string = "";
+  /** Why the session has had to leave its last workspace. */
+  workspaceLoss: Failure | undefined;
   #session: Session | undefined;
   #forgotten = false;
   #over = new AbortController();
@@ -82,7 +82,7 @@ export class Talk {
   }
 
   async open(workspaces: readonly string[] = this.credential.workspaces): Promise<void> {
-    this.link = { state: "connecting", error: "", code: "" };
+    this.link = { state: "connecting" };
     this.#changed();
     const wanted = kept.get(`${this.#key}.workspace`);
     const workspace = workspaces.includes(wanted) ? wanted : workspaces[0];
@@ -90,7 +90,7 @@ export class Talk {
       const session = await this.dial({
         url: baseUrl,
         ...(this.credential.provider?.refresh
-          ? { tokenProvider: ({ reason }) => (reason === "connect" ? this.credential.token : this.#refresh()), tokenTimeoutMs: 30_000 } // an abort could lose a rotated refresh token
+          ? { tokenProvider: ({ reason }) => (reason === "connect" ? this.credential.token : this.#refresh(reason)), tokenTimeoutMs: 30_000 } // an abort could lose a rotated refresh token
           : { token: this.credential.token }),
         user: this.credential.user,
         ...(workspace && workspace !== "*" ? { workspace } : {}),
@@ -107,32 +107,48 @@ export class Talk {
       // A provider's groups may name workspaces that do not exist.
       const barred = e instanceof AetherError && ["ERR_INVALID_ARGUMENT", "ERR_PERMISSION_DENIED"].includes(e.code);
       if (barred && workspaces.length > 1) return this.open(workspaces.filter((w) => w !== workspace));
-      this.#ended(e);
+      this.#report("closed", e);
     }
   }
 
-  async #refresh(): Promise<string> {
+  async #refresh(reason: TokenReason): Promise<string> {
     try {
       const token = await refreshToken();
       this.credential = { ...this.credential, token };
       return token;
     } catch (e) {
       this.expiring = true;
+      const stored = storedCredential("user");
+      if (reason === "refused" && stored?.token === this.credential.token && !stored.provider?.refresh) this.#rejected();
       this.#changed();
       throw e;
     }
   }
 
-  #ended(e: unknown): void {
-    const error = e instanceof AetherError ? e : undefined;
-    this.link = { state: "closed", error: error?.message ?? (e instanceof Error ? e.message : String(e)), code: error?.code ?? "" };
+  #report(state: Link["state"], e: unknown): void {
+    this.link = { state, failure: e === undefined ? undefined : failureOf("", e) };
     this.#changed();
+    const isRejection: boolean = e instanceof AetherError && (e.code === "ERR_UNAUTHENTICATED" || e.details["code"] === "REVOKED");
+    if (state === "closed" && isRejection) this.#rejected();
+  }
+
+  /** The gateway no longer accepts the credential. Unless the tab has got a newer one, the user must sign in again. */
+  #rejected(): void {
+    const stored = storedCredential("user");
+    if (this.#over.signal.aborted || stored?.user !== this.credential.user) return;
+    if (stored.token === this.credential.token) {
+      endSignIn("user", this.#session ? undefined : explain("ERR_UNAUTHENTICATED"));
+      return;
+    }
+    this.credential = stored;
+    this.expiring = false;
+    void this.open();
   }
 
   #attend(session: Session): void {
     this.#session = session;
     this.workspace = session.workspace;
-    this.link = { state: "connected", error: "", code: "" };
+    this.link = { state: "connected" };
     session.on("message", (m) => {
       const other = m.source;
       // One that was shown before the page was loaded anew comes again if its acknowledgement was lost.
@@ -154,17 +170,14 @@ export class Talk {
       if (this.progress.size > maxSources && oldest !== undefined) this.progress.delete(oldest);
       this.#changed();
     });
-    session.on("state", (s) => {
-      this.link = { state: s.state, error: s.error?.message ?? "", code: s.error?.code ?? "" };
-      this.#changed();
-    });
+    session.on("state", (s) => this.#report(s.state, s.error));
     session.on("credential", (c) => {
       this.expiring = c.state !== "renewed" && (this.expiring || !this.credential.provider?.refresh);
       this.#changed();
     });
     session.on("workspace", (w) => {
       this.workspace = w.workspace;
-      this.workspaceLoss = w.error?.message ?? "";
+      this.workspaceLoss = w.error && failureOf("You no longer have access to your last workspace.", w.error, "");
       if (!this.#forgotten) kept.set(`${this.#key}.workspace`, w.workspace);
       this.#changed();
     });

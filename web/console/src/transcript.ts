@@ -1,5 +1,5 @@
 import {
-  type AnswerEvent, type CallRecord, type CallReport, type Question, reportOf, type StoredFile, standardEventOf, TaskStatus, type ToolInvocation, type ToolOutcome, toolApprovalOf,
+  type AnswerEvent, type CallRecord, type CallReport, exactEventOf, type Question, reportOf, type StoredFile, TaskStatus, type ToolInvocation, type ToolOutcome, toolApprovalOf,
 } from "@aether-gateway/sdk";
 import { payload } from "./format.ts";
 
@@ -115,10 +115,25 @@ export class Transcript {
   }
 
   /** Reports whether the reply to a tool call's approval was "deny". */
-  denied({ id }: ToolUse): boolean {
+  denied(tool: ToolUse): boolean {
+    return this.#approvalOf(tool) === "deny";
+  }
+
+  /** The tool calls that have run, or may have. */
+  get toolsRun(): ToolUse[] {
+    const hasRun = (tool: ToolUse): boolean => {
+      const approval = this.#approvalOf(tool);
+      return approval === undefined ? tool.outcome !== undefined || !this.question : approval === "approve";
+    };
+    return this.passages.flatMap(({ tool }) => (tool && hasRun(tool) ? [tool] : []));
+  }
+
+  /** Returns the reply to a tool call's approval; "" if it has none, and undefined if the agent has not asked. */
+  #approvalOf({ id }: ToolUse): string | undefined {
     const at = this.passages.findLastIndex((p) => p.asked && toolApprovalOf(p.asked)?.id === id);
-    const reply = at < 0 ? undefined : this.passages[at + 1];
-    return reply?.kind === "input" && reply.text === "deny";
+    if (at < 0) return undefined;
+    const reply = this.passages[at + 1];
+    return reply?.kind === "input" ? reply.text : "";
   }
 
   /** Returns an empty transcript of the same request, to which all events can be applied. */
@@ -167,7 +182,7 @@ export class Transcript {
 
   /** Applies a tool call, a tool result, token counts or a report, and reports whether the event was one. */
   #standard(e: AnswerEvent): boolean {
-    const event = standardEventOf(e);
+    const event = exactEventOf(e);
     if (!event) {
       const report = reportOf(e);
       this.report = report ?? this.report;

@@ -26,9 +26,10 @@ void test("people have names without addresses", () => {
   assert.deepEqual(["initech/ida", "sv::web#a#b", "us::kim::tab", "ag::shop::clerk::1"].map(personName), ["initech/ida", "a#b", "kim", "clerk"]);
 });
 
-void test("a text becomes a table only if that changes no value", () => {
+void test("a text becomes a table with its exact numbers", () => {
   assert.deepEqual(structured(' {"id": "12345678901234567890"}'), { id: "12345678901234567890" });
-  for (const text of ['{"id": 12345678901234567890}', "1.50", "[draft]"]) assert.equal(structured(text), text);
+  assert.deepEqual(structured('{"id": 12345678901234567890}'), { id: "12345678901234567890" });
+  for (const text of ["1.50", "[draft]"]) assert.equal(structured(text), text);
 });
 
 void test("usage adds up over the days", () => {
