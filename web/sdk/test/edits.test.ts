@@ -145,6 +145,52 @@ describe("a chat on two devices", { concurrency: 4, timeout: hangGuardMs }, () =
     assert.deepEqual([codeOf(chat), (await open()).lines], ["ERR_CONVERSATION_CHANGED", turns("phone")]);
   });
 
+  test("removes the turns that the phone has edited away, and those of a deleted conversation", async (t) => {
+    const open = await serve("removed");
+    const phone: Chat = await open();
+    for (const text of ["a", "b", "c", "d", "e", "f", "g", "ask"]) await phone.sendMessage({ text });
+    const { chat, poll } = await followed(t, open);
+    await edit(phone, 12, "edited");
+    await poll();
+    assert.deepEqual(chat.lines, turns("a", "b", "c", "d", "e", "f", "edited"));
+    await (await site.user("removed")).deleteConversation("chat");
+    await poll();
+    assert.deepEqual(chat.lines, []);
+    await chat.sendMessage({ text: "between two polls" });
+    await (await site.user("removed")).deleteConversation("chat");
+    await poll();
+    assert.deepEqual(chat.lines, []);
+  });
+
+  test("keeps the messages that the page has stored itself, although their calls are gone", async (t) => {
+    const open = await serve("own-store");
+    const earlier: Chat = await open();
+    await earlier.sendMessage({ text: "a" });
+    await (await site.user("own-store")).deleteConversation("chat");
+    const { chat } = await followed(t, async (device) => new Chat((await open(device)).aether, earlier.messages));
+    assert.deepEqual(chat.lines, turns("a"));
+  });
+
+  test("shows a turn again that Regenerate has kept because of its tool", async (t) => {
+    const open = await serve("kept");
+    await (await open()).sendMessage({ text: "pay" });
+    const { chat, poll } = await followed(t, open);
+    await chat.regenerate();
+    await poll();
+    const shown = (c: Chat): string[] => c.messages.map((m) => m.id);
+    assert.deepEqual([chat.lines, shown(chat)], [turns("pay", "pay"), shown(await open())]);
+  });
+
+  test("cancels the call that the page names, and no later one", async () => {
+    const open = await serve("named");
+    const chat: Chat = await open();
+    await chat.sendMessage({ text: "ask" });
+    const later = await (await site.user("named")).call("ag::demo::named::1", "ask", { contextId: "chat" });
+    await assert.rejects(later.text(), { code: "CLIENT_NEEDS_INPUT" });
+    await chat.aether.cancel("chat", chat.lastMessage?.metadata?.callId);
+    assert.deepEqual((await open()).messages.flatMap((m) => m.metadata?.status ?? []), ["cancelled", "waiting_input"]);
+  });
+
   test("rejects lastSeen without replaces, and one that is too long", async () => {
     const session: Session = await site.user("invalid");
     for (const options of [{ lastSeen: "x" }, { replaces: "x", lastSeen: "x".repeat(5000) }]) {
@@ -172,6 +218,9 @@ describe("a chat on two devices", { concurrency: 4, timeout: hangGuardMs }, () =
       const chat: Chat = await open(device);
       for (const text of ["a", later]) await chat.sendMessage({ text });
       if (approved !== undefined) await chat.respond(approved);
+      const hasRunTool: boolean = later.includes("pay") || approved === true;
+      const withdrawsRequest: boolean = replaces && later === "ask" && approved === undefined;
+      assert.deepEqual(await chat.aether.previewEdit("chat", chat.messages[0]?.id ?? ""), { hasRunTool, withdrawsRequest });
       await edit(chat, 0, "edited");
       assert.deepEqual([chat.lines, requests(await open())], [turns("edited"), replaces ? ["edited"] : ["a", later, "edited"]]);
     });

@@ -12,6 +12,14 @@ import type { StoredChats } from "./stored.js";
 /** The options with which a call replaces others. Without them, it joins the end of its conversation. */
 export type Replacement = Pick<AskOptions, "replaces" | "lastSeen">;
 
+/** What an edit of a message, or a regeneration of its answer, would do to that turn and the later ones. */
+export interface EditPreview {
+  /** One of them may have run a tool, which no edit undoes. By default the conversation then keeps them all. */
+  hasRunTool: boolean;
+  /** The edit would cancel one that is still open, such as a request that waits for an approval. */
+  withdrawsRequest: boolean;
+}
+
 /** The code with which the transport, like the gateway, rejects an edit that would remove a turn unseen. */
 export const changedCode: string = "ERR_CONVERSATION_CHANGED";
 
@@ -45,6 +53,14 @@ export class Edit {
   /** The ids of the calls that the chat has dropped for this edit, or has yet to show. */
   get affected(): string[] {
     return this.#calls.map(({ task }: CallRecord): string => task.taskId);
+  }
+
+  /** Changes nothing. `replace` is the transport's option. */
+  async preview(replace: boolean | undefined): Promise<EditPreview> {
+    await this.#list();
+    const hasRunTool: boolean = await this.#hasRunTool();
+    const replaces: boolean = replace ?? (this.stored.checksEdits && !hasRunTool);
+    return { hasRunTool, withdrawsRequest: replaces && this.#calls.some(({ task }: CallRecord): boolean => !task.completedAt && !isPending(task)) };
   }
 
   /** Replaces the calls, whatever they have done. */

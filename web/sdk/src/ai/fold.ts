@@ -108,7 +108,7 @@ export class Fold {
     const approval: boolean = asked !== undefined && toolApprovalOf(asked) !== undefined;
     const choices: readonly string[] = asked && !approval && mayReply(asked, this.address) ? asked.choices : [];
     const question = asked && (approval || status === "waiting_input" ? questionMetadata({ ...asked, data: approval ? undefined : asked.data, choices }) : { questionId: asked.id });
-    return { callId: this.callId, status, ...question, ...(asked?.token && { questionToken: asked.token }), ...(usage && { usage }) };
+    return { callId: this.callId, status, ...question, ...(approval && asked?.json && { approvalJson: asked.json }), ...(asked?.token && { questionToken: asked.token }), ...(usage && { usage }) };
   }
 
   #begin(request: Part[], parts: Part[]): void {

@@ -1,5 +1,6 @@
 import type { ChatStatus, UIMessage } from "ai";
 import type { CallRecord } from "../calls/history.js";
+import { isGone } from "../calls/files.js";
 import { randomId } from "../ids.js";
 import { invalid } from "../options.js";
 import type { Session } from "../session.js";
@@ -32,7 +33,7 @@ const questionIntervalMs: number = 1000;
 
 const isWorking = ({ status }: Partial<CallMetadata>): boolean => status === "running" || status === "queued";
 
-/** Updates a chat when a question is closed or a turn begins elsewhere. The chat has no open stream at a question, because it could not send then. */
+/** Updates a chat when a question is closed or a turn begins or is removed elsewhere. The chat has no open stream at a question, because it could not send then. */
 export class Follower {
   /** The version of each open call that the chat is known to show. */
   readonly #versions = new WeakMap<UIMessage, string>();
@@ -94,6 +95,19 @@ export class Follower {
     this.#dueAt = 0;
   }
 
+  /**
+   * Brings back the calls that a chat has dropped for an edit which has not replaced them. The edited message gets a new id,
+   * because its original returns too. Returns false if it does not follow that chat.
+   */
+  showKept(chatId: string, messageId: string, newId: string, callIds: readonly string[]): boolean {
+    const { chat } = this;
+    if (chatId !== chat.id || this.#intervalMs === 0) return false;
+    chat.messages = chat.messages.map((m: UIMessage): UIMessage => (m.id === messageId ? { ...m, id: newId } : m));
+    this.#newCalls.showAgain(callIds);
+    this.#dueAt = 0;
+    return true;
+  }
+
   get #idle(): boolean {
     return !this.#stopping.signal.aborted && (this.chat.status === "ready" || this.chat.status === "error");
   }
@@ -130,7 +144,7 @@ export class Follower {
     if (!merged || !this.#idle || !isUnchanged) return;
     merged.accept();
     this.#hasPolled = true;
-    if (merged.messages.length === before.length) return;
+    if (merged.messages.length === before.length && merged.messages.every((m: UIMessage, i: number): boolean => m === before[i])) return;
     keepApprovalLast(merged.messages);
     const last: UIMessage | undefined = merged.messages.at(-1);
     // An answer may have changed in place meanwhile.
@@ -148,13 +162,17 @@ export class Follower {
 
   async #catchUp(callId: string, shown: UIMessage): Promise<void> {
     const { chat, stored } = this;
-    const version: string = await stored.versionOf(callId);
+    const version: string = await stored.versionOf(callId).catch((error: unknown): string => {
+      if (!isGone(error)) throw error;
+      return "deleted";
+    });
     if (version === this.#versions.get(shown)) return;
     const call: CallRecord | undefined = await stored.find(chat.id, callId);
     const all: CallMessage[] = call ? await stored.messagesOf(call) : [];
     const position: number = chat.messages.indexOf(shown);
     if (!this.#idle || position < 0) return;
     this.#versions.set(shown, version);
+    if (!call) this.#dueAt = 0; // the next merge removes it
     const start: number = all.findIndex((m: CallMessage): boolean => m.id === shown.id);
     const [before, now] = [metadataOf(shown), metadataOf(all.at(-1))];
     if (start < 0 || (now.status === before.status && now.questionId === before.questionId)) return;

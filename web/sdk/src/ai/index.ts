@@ -3,6 +3,7 @@
  *
  * @packageDocumentation
  */
+export type { EditPreview } from "./edits.js";
 export type { FollowedChat, FollowOptions } from "./follow.js";
 export type { CallMessage, CallMetadata } from "./parts.js";
 export type { ChatTransportOptions, History } from "./transport.js";

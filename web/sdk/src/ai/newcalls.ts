@@ -12,7 +12,7 @@ const depths: readonly number[] = [5, 100];
 /** An edit waits for a running reminder in at most this many pauses. */
 const [maxPauses, pauseMs] = [60, 500];
 
-/** A chat's messages with the calls that began elsewhere. */
+/** A chat's messages with the calls that began elsewhere, and without those that were removed elsewhere. */
 export interface Merged {
   messages: UIMessage[];
   /** Records that the chat shows these messages, so that a call which she then edits away does not return. */
@@ -25,7 +25,14 @@ function startOf(messages: readonly UIMessage[], { taskId }: TaskInfo): number {
   return answer > 0 && messages[answer - 1]?.role === "user" ? answer - 1 : answer;
 }
 
-/** Finds the calls of one conversation that a schedule or another window has made. */
+/** The last calls of a conversation, newest first. */
+interface Recent {
+  tasks: TaskInfo[];
+  /** The conversation has no earlier call. */
+  isComplete: boolean;
+}
+
+/** Finds the calls of one conversation that a schedule or another window has made, and those that another window has removed. */
 export class NewCalls {
   /** The calls that earlier merges have dealt with. It is undefined before the first. */
   #known: Set<string> | undefined;
@@ -33,22 +40,28 @@ export class NewCalls {
   #settledAt: string | undefined;
   /** The reminders that an edit may have removed from the conversation before the chat has shown them, by their calls. */
   readonly #unseen = new Map<string, CallMessage[]>();
-  /** The calls that the chat has dropped for an edit that was then rejected. */
+  /** Those reminders, which the chat goes on showing. It is bounded by her edits. */
+  readonly #rescued = new Set<string>();
+  /** The calls that the chat has dropped for an edit that was then rejected, or has not replaced them. */
   readonly #dropped = new Set<string>();
   /** When the oldest call of the first merge was created. */
   #beganAt: bigint = 0n;
 
   constructor(private readonly chatId: string, private readonly stored: StoredChats, private readonly page: PageCalls) {}
 
-  /** Returns undefined if the conversation has no new call. That costs one small request. */
+  /** Returns undefined if the conversation has not changed. That costs one small request. */
   async merge(shown: readonly UIMessage[]): Promise<Merged | undefined> {
-    if (this.#unseen.size === 0 && this.#settledAt !== undefined && this.#settledAt === ((await this.stored.tasks(this.chatId, 1))[0]?.taskId ?? "")) return undefined;
+    // An own call can have come and gone since the last merge.
+    const isSettled: boolean = this.#unseen.size === 0 && shown.every((m: UIMessage): boolean => m.role !== "assistant" || this.#known?.has(metadataOf(m).callId ?? "") === true);
+    if (isSettled && this.#settledAt !== undefined && this.#settledAt === ((await this.stored.tasks(this.chatId, 1))[0]?.taskId ?? "")) return undefined;
     const isOld = (task: TaskInfo): boolean => startOf(shown, task) >= 0 || this.#known?.has(task.taskId) === true;
     const dropped: string[] = [...this.#dropped];
-    const tasks: TaskInfo[] = await this.#recent(isOld);
+    const recent: Recent = await this.#recent(isOld);
+    const { tasks } = recent;
+    for (const { taskId } of tasks) this.page.addStored(taskId);
     await this.page.confirmed(); // an own call can be listed before its id is known
     const started: TaskInfo[] = tasks.filter((task: TaskInfo): boolean => !isPending(task));
-    const messages: UIMessage[] = await this.#insert(this.#inView(started, isOld), shown);
+    const messages: UIMessage[] = await this.#insert(this.#inView(started, isOld), this.#withoutRemoved(shown, recent));
     const unseen: string[] = [...this.#unseen.keys()];
     const removed: string[] = unseen.filter((id: string): boolean => !messages.some((m: UIMessage): boolean => metadataOf(m).callId === id));
     const edit: number = messages.findLastIndex((m: UIMessage): boolean => m.role === "user");
@@ -76,7 +89,7 @@ export class NewCalls {
     if (!known) return;
     const isUnseen = (task: TaskInfo): boolean => scheduleOf(task) !== undefined && !isPending(task) && !known.has(task.taskId);
     const findUnseen = async (): Promise<TaskInfo[]> => {
-      const tasks: TaskInfo[] = await this.#recent((): boolean => false);
+      const { tasks } = await this.#recent((): boolean => false);
       const oldest: number = tasks.findLastIndex((task: TaskInfo): boolean => known.has(task.taskId));
       return (oldest < 0 ? tasks : tasks.slice(0, oldest)).filter(isUnseen);
     };
@@ -91,18 +104,33 @@ export class NewCalls {
       const last: CallMetadata | undefined = messages.at(-1)?.metadata;
       if (last && !completedAt) last.status = "cancelled"; // by the edit
       this.#unseen.set(taskId, messages);
+      this.#rescued.add(taskId);
     }
   }
 
   /** Returns the last calls, newest first, back to one that an earlier merge or the history has dealt with. */
-  async #recent(isOld: (task: TaskInfo) => boolean): Promise<TaskInfo[]> {
+  async #recent(isOld: (task: TaskInfo) => boolean): Promise<Recent> {
     let tasks: TaskInfo[] = [];
     for (const depth of depths) {
       tasks = await this.stored.tasks(this.chatId, depth);
       const last: TaskInfo | undefined = tasks[depth - 1];
-      if (!last || (this.#dropped.size === 0 && (this.#known ? this.#known.has(last.taskId) : isOld(last)))) break;
+      if (!last) return { tasks, isComplete: true };
+      if (this.#dropped.size === 0 && (this.#known ? this.#known.has(last.taskId) : isOld(last))) break;
     }
-    return tasks;
+    return { tasks, isComplete: false };
+  }
+
+  /** Omits the turns that another window has edited away, or has deleted with their conversation. The ids of calls ascend. */
+  #withoutRemoved(shown: readonly UIMessage[], { tasks, isComplete }: Recent): UIMessage[] {
+    const listed = new Set(tasks.map((task: TaskInfo): string => task.taskId));
+    const oldest: string = isComplete ? "" : (tasks.at(-1)?.taskId ?? "");
+    const isRemoved = (m: UIMessage | undefined): boolean => {
+      const { callId = "" } = metadataOf(m);
+      const isRescued: boolean = this.#rescued.has(callId) && tasks.length > 0;
+      return this.page.wasStored(callId) && callId > oldest && !listed.has(callId) && !isRescued;
+    };
+    // A user message belongs to the answer after it, unless that is a reminder.
+    return shown.filter((m: UIMessage, i: number): boolean => (m.role === "user" ? !isRemoved(shown[i + 1]) || metadataOf(shown[i + 1]).schedule !== undefined : !isRemoved(m)));
   }
 
   /** Omits the calls that precede the chat's messages, because a page may have loaded little history or none. */

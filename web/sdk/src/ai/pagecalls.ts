@@ -9,16 +9,23 @@ const maxCalls: number = 10_000;
 export class PageCalls {
   readonly #own: Remembered = new Remembered(maxCalls);
   readonly #seen: Remembered = new Remembered(maxCalls);
+  readonly #stored: Remembered = new Remembered(maxCalls);
   /** The calls and replies that the gateway has not confirmed. */
   readonly #sending = new Set<Promise<unknown>>();
 
   addOwn(callId: string): void {
     this.#own.add(callId);
+    this.#stored.add(callId);
     this.#seen.add(callId);
   }
 
   addSeen(callId: string): void {
     this.#seen.add(callId);
+  }
+
+  /** Records that a conversation has had a call. A page that stores messages itself can also show calls that have long expired. */
+  addStored(callId: string): void {
+    this.#stored.add(callId);
   }
 
   addShown(messages: readonly UIMessage[]): void {
@@ -27,6 +34,10 @@ export class PageCalls {
 
   isOwn(callId: string): boolean {
     return this.#own.has(callId);
+  }
+
+  wasStored(callId: string): boolean {
+    return this.#stored.has(callId);
   }
 
   isSeen(callId: string): boolean {

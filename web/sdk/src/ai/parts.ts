@@ -30,6 +30,8 @@ export interface CallMetadata {
   choices?: string[];
   /** The JSON data of that question, or a data URL of its bytes. */
   questionData?: unknown;
+  /** The JSON text of the data of the message's last approval. Show `parseExact(approvalJson).tool_call.arguments`, because a part's `input` has large numbers rounded. */
+  approvalJson?: string;
   /** The users who may answer that question, if it names any. */
   approvers?: string[];
   /** The name of the schedule that has caused this message, if the agent has set it. No user message precedes this one. */

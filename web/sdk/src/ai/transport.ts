@@ -15,15 +15,16 @@ import { invalid } from "../options.js";
 import type { Session } from "../session.js";
 import type { Turn } from "./chunks.js";
 import { streamOf } from "./chunks.js";
-import type { Replacement } from "./edits.js";
+import type { EditPreview, Replacement } from "./edits.js";
 import { changedCode, Edit } from "./edits.js";
 import { filesOf } from "./fileparts.js";
 import type { FollowedChat, FollowOptions } from "./follow.js";
 import { Follower } from "./follow.js";
 import { PageCalls } from "./pagecalls.js";
 import type { CallMessage } from "./parts.js";
-import { metadataOf, repliesOf, requestedCall, scheduleOf } from "./parts.js";
+import { messageId, metadataOf, repliesOf, requestedCall, scheduleOf } from "./parts.js";
 import { keepApprovalLast } from "./reminders.js";
+import { untilResponse, whenOnline } from "./sending.js";
 import { StoredChats } from "./stored.js";
 
 /** The options of {@link AetherChatTransport}. Those of `session.call` apply to each call. */
@@ -136,12 +137,15 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
    * Makes a call, sends the response to an approval, or replies if the last assistant message is a question. A reply fails as in `Answer.reply` if another
    * window has answered that question. A message at an open approval denies it. The chat's `stop()` ends only the reading.
    *
+   * While the session reconnects, it waits for 30 seconds, and then fails with CLIENT_NOT_SENT. If the connection breaks during
+   * a send, the chat stays "submitted" until the gateway responds. So a retry of a failed message never sends it twice.
+   *
    * An edit fails with ERR_CONVERSATION_CHANGED if it would remove a call, other than a reminder, that the page has not got from
    * this transport or shown in a followed chat.
    */
   async sendMessages(request: Request<M>): Promise<ReadableStream<UIMessageChunk>> {
-    const { chatId, messages, messageId } = request;
-    const message: M | undefined = messages.find((m: M): boolean => m.id === messageId) ?? messages.at(-1);
+    const { chatId, messages } = request;
+    const message: M | undefined = messages.find((m: M): boolean => m.id === request.messageId) ?? messages.at(-1);
     const turn: Promise<Turn> = message?.role === "user" ? this.send(request, message, (this.options.content ?? plainText)(message)) : this.approve(chatId, message);
     this.#page.addShown(messages);
     this.#page.track(turn);
@@ -158,11 +162,21 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     return streamOf(Promise.resolve({ answer: await this.#stored.attach(call, options), index: repliesOf(call), schedule: scheduleOf(call.task) }), this.options.session.address, abortSignal);
   }
 
-  /** Cancels the chat's last call, from any window, but no reminder that has yet to start. Its handler's signal aborts, and its streams end with the status "cancelled". */
-  async cancel(chatId: string): Promise<void> {
-    await this.#page.confirmed();
-    const call: CallRecord | undefined = await this.#stored.stoppable(chatId);
+  /**
+   * Cancels a call of the chat, from any window. Its handler's signal aborts, and its streams end with the status "cancelled".
+   * `callId` comes from a message's metadata. The default is the chat's last call, but no reminder that has yet to start.
+   */
+  async cancel(chatId: string, callId?: string): Promise<void> {
+    if (callId === undefined) await this.#page.confirmed();
+    const call: CallRecord | undefined = callId === undefined ? await this.#stored.stoppable(chatId) : (await this.#stored.since(chatId, callId, { omitContent: true })).at(-1);
     if (call) await (await this.#stored.attach(call)).cancel();
+  }
+
+  /** Reports what an edit of a user message, or a regeneration of its answer, would do now, so that the page can warn the user first. */
+  async previewEdit(chatId: string, userMessageId: string): Promise<EditPreview> {
+    const callId: string | undefined = this.callOf(chatId, userMessageId);
+    if (callId === undefined) return { hasRunTool: false, withdrawsRequest: false };
+    return new Edit(chatId, callId, this.#stored, this.#page).preview(this.options.replace);
   }
 
   /** The stored messages of the chat's last `limit` calls, oldest first, for the chat's `messages` option. */
@@ -172,6 +186,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     if (!(Number.isInteger(limit) && limit >= 1)) throw invalid(`the limit is ${limit}`);
     const { calls, nextPageToken } = await this.#stored.page(chatId, limit, others, cursor);
     const messages: History = [];
+    for (const { task } of calls) this.#page.addStored(task.taskId);
     for (const call of calls) messages.unshift(...(await this.#stored.messagesOf(call)));
     keepApprovalLast(messages);
     if (nextPageToken !== "") messages.cursor = nextPageToken;
@@ -182,8 +197,9 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   /**
    * Keeps an idle chat up to date, and returns the function that stops it. `chat` is the result of `new Chat`, not that of `useChat`.
    *
-   * It adds the turns that began elsewhere: a reminder, a schedule's call, or a message from another window. It looks for them
-   * every ten seconds while the page is visible, and at once when the page becomes visible or the session reconnects.
+   * It adds the turns that began elsewhere: a reminder, a schedule's call, or a message from another window. It removes the turns
+   * that another window has edited away or deleted. It looks for both every ten seconds while the page is visible,
+   * and at once when the page becomes visible or the session reconnects.
    *
    * It also continues an answer when an approver, another window, a timeout or a cancellation closes its question. For that, it asks
    * the gateway once a second while a question is open. If two approvals are open, it sends the response to the earlier one, which the AI SDK does not.
@@ -203,6 +219,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     const [approval] = message?.parts.flatMap((part) => ("toolCallId" in part && part.state === "approval-responded" ? [part.approval] : [])) ?? [];
     if (!message || !approval) throw invalid("the last message is not a user message, and has no response to an approval; a reminder cannot be regenerated");
     const { callId, questionToken } = metadataOf(message);
+    await whenOnline(this.options.session);
     const call: CallRecord | undefined = await this.#stored.find(chatId, callId);
     if (!call) throw invalid("the call of this approval is not among the chat's last calls");
     const answer: Answer = await this.#stored.attach(call);
@@ -210,20 +227,20 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     const open: Question | undefined = openQuestion(call);
     let noted: boolean = false;
     if (!approval.approved && approval.reason && open?.id === question && readsNote(open)) {
-      noted = await tryReply(answer, { ...open, token: questionToken }, withNote("deny", approval.reason));
+      noted = await tryReply(answer, { ...open, token: questionToken }, withNote("deny", approval.reason), untilResponse);
     }
     if (noted) await this.refresh(chatId, message);
-    else await answer.reply(approval.approved ? "approve" : "deny", { question, questionToken });
+    else await answer.reply(approval.approved ? "approve" : "deny", { ...untilResponse, question, questionToken });
     return { answer, index: repliesOf(call) + 1 };
   }
 
   private async send(request: Request<M>, message: M, content: Content): Promise<Turn> {
     const { chatId, messages } = request;
     const { session, to, content: convert, replace, ...options } = this.options;
+    await whenOnline(session);
     const files: Attachment[] = convert ? [] : await filesOf(session, message, options.endUser);
     const extras: Record<string, string> = extrasOf(request, message);
-    const key: string = JSON.stringify([chatId, message.id]);
-    const edited: string | undefined = this.#requests.get(key) ?? requestedCall(message.id);
+    const edited: string | undefined = this.callOf(chatId, message.id);
     const previous: M | undefined = messages.findLast(mayAwaitReply);
     if (previous && !edited && metadataOf(previous).status === "waiting_input") {
       const followsFailure: boolean = messages.slice(messages.indexOf(previous), -1).some((m: M): boolean => m.role === "user");
@@ -232,19 +249,32 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
       if (replied) return replied;
     }
     const metadata: Record<string, string> = { ...options.metadata, ...extras };
-    const call = (replacement: Replacement): Promise<Answer> => session.call(to, content, { ...options, metadata, live: options.live ?? true, contextId: chatId, files, ...replacement });
-    const answer: Answer = await (edited && replace !== false ? this.edit(request, message, edited, call) : call({}));
+    const call = (replacement: Replacement): Promise<Answer> => session.call(to, content, { ...options, ...untilResponse, metadata, live: options.live ?? true, contextId: chatId, files, ...replacement });
+    const { answer, requestId } = edited && replace !== false ? await this.edit(request, message, edited, call) : { answer: await call({}), requestId: message.id };
     this.#page.addOwn(answer.id);
-    if (this.#requests.set(key, answer.id).size > maxRemembered) this.#requests.delete(this.#requests.keys().next().value as string);
+    if (this.#requests.set(JSON.stringify([chatId, requestId]), answer.id).size > maxRemembered) this.#requests.delete(this.#requests.keys().next().value as string);
     return { answer, index: 0 };
   }
 
-  /** Makes the call of an edited or regenerated message, whose earlier version is the request of `callId`. */
-  private async edit({ chatId, trigger }: Request<M>, message: M, callId: string, call: (replacement: Replacement) => Promise<Answer>): Promise<Answer> {
+  /** Returns the call whose request a user message is; undefined for a reply or an unsent message. */
+  private callOf(chatId: string, userMessageId: string): string | undefined {
+    return this.#requests.get(JSON.stringify([chatId, userMessageId])) ?? requestedCall(userMessageId);
+  }
+
+  /** Makes the call of an edited or regenerated message, whose earlier version is the request of `callId`. It also returns the id that the message has afterwards. */
+  private async edit({ chatId, trigger }: Request<M>, message: M, callId: string, call: (replacement: Replacement) => Promise<Answer>): Promise<{ answer: Answer; requestId: string }> {
     for (const follower of this.#followers) await follower.prepareEdit(chatId);
     const edit: Edit = new Edit(chatId, callId, this.#stored, this.#page);
     try {
-      return await call(await (this.options.replace ? edit.replaceAlways() : edit.replaceIfSafe()));
+      const replacement: Replacement = await (this.options.replace ? edit.replaceAlways() : edit.replaceIfSafe());
+      const answer: Answer = await call(replacement);
+      const newId: string = `${messageId(answer.id, 0)}:user`;
+      let requestId: string = message.id;
+      for (const follower of replacement.replaces ? [] : this.#followers) {
+        const isShown: boolean = follower.showKept(chatId, message.id, newId, edit.affected);
+        if (isShown) requestId = newId;
+      }
+      return { answer, requestId };
     } catch (e) {
       if (!(e instanceof AetherError && e.code === changedCode)) throw e;
       for (const follower of this.#followers) follower.undoEdit(chatId, message.id, trigger === "submit-message", edit.affected);
@@ -266,7 +296,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     const isOpen: boolean = call.task.status === TaskStatus.WAITING_INPUT && (openQuestion(call)?.id ?? 0) === questionId;
     if (asked && toolApprovalOf(asked) && !asked.choices.includes(content as string)) {
       const text: string | undefined = typeof content === "string" && files.length === 0 ? content : undefined;
-      const delivered: boolean = isOpen && (await denyForMessage(turn.answer, asked, address, text));
+      const delivered: boolean = isOpen && (await denyForMessage(turn.answer, asked, address, text, untilResponse));
       await this.refresh(chatId, shown);
       return delivered ? turn : undefined;
     }
@@ -275,17 +305,20 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     if (expired || superseded || (followsFailure && !isOpen) || stopped.includes(call.task.status)) return undefined;
     // A pause has no id. Its reply must not answer a question that the call has asked since.
     const paused: boolean = questionId === 0 && !call.messages.at(-1)?.question;
-    await turn.answer.reply(content, { question: paused ? undefined : questionId, questionToken, files });
+    await turn.answer.reply(content, { ...untilResponse, question: paused ? undefined : questionId, questionToken, files });
     return turn;
   }
 
   /**
    * Updates an earlier message of the chat in place, because a stream can change only its own message. A closed approval
-   * would otherwise keep its buttons.
+   * would otherwise keep its buttons. It ignores errors, because a reply that the gateway has taken must not fail.
    */
   private async refresh(chatId: string, shown: M): Promise<void> {
-    const call: CallRecord | undefined = await this.#stored.find(chatId, metadataOf(shown).callId);
-    const current: CallMessage | undefined = call && (await this.#stored.messagesOf(call)).find((m: CallMessage): boolean => m.id === shown.id);
+    const read = async (): Promise<CallMessage | undefined> => {
+      const call: CallRecord | undefined = await this.#stored.find(chatId, metadataOf(shown).callId);
+      return call && (await this.#stored.messagesOf(call)).find((m: CallMessage): boolean => m.id === shown.id);
+    };
+    const current: CallMessage | undefined = await read().catch((): undefined => undefined);
     if (!Object.isFrozen(shown)) Object.assign(shown, current);
   }
 

@@ -1,4 +1,5 @@
 // What a chat does when its user types a message at an open approval.
+import type { CallOptions } from "../calls.js";
 import { AetherError } from "../errors.js";
 import type { Answer } from "./answer.js";
 import type { Content } from "./content.js";
@@ -26,9 +27,9 @@ export function withNote(choice: string, note: string): Content {
 }
 
 /** Returns false if the question is closed, or does not accept this reply. @internal */
-export async function tryReply(answer: Answer, { id, token }: Question, content: Content): Promise<boolean> {
+export async function tryReply(answer: Answer, { id, token }: Question, content: Content, options: CallOptions = {}): Promise<boolean> {
   try {
-    await answer.reply(content, { question: id, questionToken: token });
+    await answer.reply(content, { ...options, question: id, questionToken: token });
     return true;
   } catch (e) {
     if (e instanceof AetherError && ["ERR_INVALID_ARGUMENT", "ERR_STALE_QUESTION"].includes(e.code)) return false;
@@ -39,11 +40,11 @@ export async function tryReply(answer: Answer, { id, token }: Question, content:
 /**
  * Denies a tool call, because the caller with `address` has sent a message instead of a choice. `text` is that message if it is only text.
  * If the agent reads notes, it gets the text with the denial, and the result is true. Otherwise this function reads the answer to its end,
- * denies the caller's further approvals, and returns false: send the message as a new call.
+ * denies the caller's further approvals, and returns false: send the message as a new call. `options` apply to the reply that has the text.
  */
-export async function denyForMessage(answer: Answer, asked: Question, address: string, text: string | undefined): Promise<boolean> {
+export async function denyForMessage(answer: Answer, asked: Question, address: string, text: string | undefined, options: CallOptions = {}): Promise<boolean> {
   if (text && readsNote(asked)) {
-    const delivered: boolean = await tryReply(answer, asked, withNote("deny", text));
+    const delivered: boolean = await tryReply(answer, asked, withNote("deny", text), options);
     if (delivered) return true;
   }
   for (let denials = 0; denials < maxDenials; denials++) {
