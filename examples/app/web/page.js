@@ -11,9 +11,15 @@ const query = new URLSearchParams(location.search);
 const customer = query.get("customer") ?? "alice";
 fillSelect($("#customer"), new Set(["alice", "bob", customer]), customer);
 $("#customer").onchange = () => {
-  query.set("customer", $("#customer").value);
-  location.search = query.toString();
+  const next = new URLSearchParams(query);
+  next.set("customer", $("#customer").value);
+  $("#customer").value = customer; // Back can restore this page as it is now
+  location.search = next.toString();
 };
+
+/** @type {HTMLFormElement} */
+const form = $("#order");
+keepValues(form, `form ${customer}`);
 
 /**
  * @param {AbortSignal | null} signal
@@ -21,7 +27,7 @@ $("#customer").onchange = () => {
  */
 async function fetchSession(signal = null) {
   const response = await fetch(`session?${new URLSearchParams({ customer })}`, { method: "POST", signal });
-  if (!response.ok) throw new Error(await response.text());
+  if (!response.ok) throw Object.assign(new Error(await response.text()), { code: response.status === 401 ? "ERR_UNAUTHENTICATED" : undefined });
   return response.json();
 }
 
@@ -39,7 +45,7 @@ async function open() {
 
   showConnection(session.state);
   session.on("state", () => showConnection(session.state));
-  void session.ended.then((error) => error && showProblem(`${error.message}. Reload the page to connect again.`));
+  void session.ended.then((error) => error && showProblem("The connection has ended. Reload the page to connect again."));
 
   /** @type {HTMLSelectElement} */
   const menu = $("#workspace");
@@ -52,10 +58,8 @@ async function open() {
   };
   session.on("workspace", ({ workspace, error }) => {
     menu.value = workspace;
-    if (error) showProblem(`You have left your workspace: ${error.message}.`);
+    if (error) showProblem("You no longer have access to your workspace.");
   });
-  /** @type {HTMLFormElement} */
-  const form = $("#order");
   form.onsubmit = (event) => {
     event.preventDefault();
     void act($("#start"), () => tasks.start(valuesOf(form)));
@@ -73,9 +77,13 @@ function showTasks(tasks) {
     $("h3", row).textContent = $("progress", row).ariaLabel = task.title;
     $("progress", row).value = task.completion;
     $(".detail", row).textContent = task.detail;
-    $("button", row).hidden = !task.cancellable;
-    $("button", row).ariaLabel = `Cancel ${task.title}`;
-    $("button", row).onclick = () => act($("button", row), () => tasks.cancel(task.id));
+    for (const button of row.querySelectorAll("button")) {
+      const action = task.actions.find((name) => name === button.name);
+      button.hidden = !action;
+      button.ariaLabel = `${button.textContent} ${task.title}`;
+      // A double click could reach the row that has taken the place of this one.
+      button.onclick = (/** @type {MouseEvent} */ { detail }) => action && detail < 2 && act(button, () => tasks[action](task.id));
+    }
     return row;
   });
   // Rows stay in place, so that a button keeps its focus.
@@ -86,7 +94,21 @@ function showTasks(tasks) {
 
 /** @param {string} state */
 function showConnection(state) {
-  $("#connection").dataset.state = $("#connection").textContent = state;
+  $("#connection").dataset.state = state;
+  $("#connection").textContent = state === "reconnecting" ? "offline, reconnecting" : state;
+}
+
+/**
+ * Shows the customer what an error means for her. The SDK's own texts are for programmers.
+ * @param {any} error
+ */
+function showError(error) {
+  console.warn(error);
+  if (error.code === "ERR_QUOTA_EXCEEDED") showProblem("This workspace has reached its storage quota.");
+  else if (error.code === "ERR_UNAUTHENTICATED") showProblem("You are not signed in.");
+  else if (error.code === "ERR_PERMISSION_DENIED") showProblem("You are not allowed to do that.");
+  else if (error.code === "CLIENT_TOO_MANY_TABS") showProblem("Too many tabs are open. Please close one.");
+  else showProblem(error.retryable || !error.code ? "The service cannot be reached at the moment." : "Something went wrong. Please try again.");
 }
 
 /** @param {string} text */
@@ -103,7 +125,7 @@ async function act(control, action) {
   if (control.ariaDisabled) return;
   control.ariaDisabled = "true";
   showProblem("");
-  await action().catch((error) => showProblem(error.message));
+  await action().catch(showError);
   control.ariaDisabled = null;
 }
 
@@ -114,6 +136,23 @@ function valuesOf(form) {
   /** @param {HTMLInputElement} field */
   const read = (field) => ({ checkbox: field.checked, number: field.valueAsNumber })[field.type] ?? field.value;
   return Object.fromEntries([...fields].map((field) => [field.name, read(field)]));
+}
+
+/**
+ * Keeps what she has entered across a reload of this tab.
+ * @param {HTMLFormElement} form
+ * @param {string} key
+ */
+function keepValues(form, key) {
+  try {
+    for (const [name, value] of Object.entries(JSON.parse(sessionStorage.getItem(key) ?? "{}"))) {
+      const field = $(`[name="${name}"]`, form);
+      if (field) field[field.type === "checkbox" ? "checked" : "value"] = value;
+    }
+    form.oninput = () => sessionStorage.setItem(key, JSON.stringify(valuesOf(form)));
+  } catch (error) {
+    console.warn(error); // the browser blocks site data
+  }
 }
 
 /**
@@ -131,7 +170,7 @@ async function keepTrying() {
     await open();
     showProblem("");
   } catch (error) {
-    showProblem(/** @type {Error} */ (error).message);
+    showError(error);
     setTimeout(keepTrying, 3000);
   }
 }

@@ -5,12 +5,13 @@ import { TaskStatus } from "./aether.js";
 
 /** @import { Session, TaskInfo } from "./aether.js" */
 /** @typedef {{taskId: string, messageId: string, title: string}} Label As in account.go. */
-/** @typedef {{id: string, agent: string, title: string, sentAt: number, failed?: boolean}} Order The message that asks for a task. */
-/** @typedef {{id: string, title: string, status: string, completion: number, detail: string, open: boolean, cancellable: boolean}} Row */
+/** @typedef {{id: string, agent: string, title: string, sentAt: number, failed?: boolean, unconfirmed?: string}} Order The message that asks for a task. `unconfirmed` is its payload, until the gateway has stored it. */
+/** @typedef {{id: string, title: string, status: string, completion: number, detail: string, open: boolean, actions: ("retry" | "remove" | "cancel")[]}} Row */
 
 const ended = [TaskStatus.COMPLETED, TaskStatus.FAILED, TaskStatus.CANCELLED, TaskStatus.REJECTED];
 const messageStates = ["unknown", "stored", "delivered", "acked", "expired", "refused"]; // by their number in a MessageStatus
 const orderLifeMs = 7 * 24 * 3600 * 1000; // the gateway's default retention of messages and tasks
+const doubleClickMs = 1000;
 
 export class Tasks {
   /** Whether the tasks of the present workspace have been read. */
@@ -23,6 +24,9 @@ export class Tasks {
   #labels = new Map(); // by task id; null while the page asks for it, or if the agent has none
   /** @type {Set<string>} */
   #checking = new Set(); // the ids of the orders that the page is asking about
+  /** @type {Set<string>} */
+  #sending = new Set(); // the ids of the orders that this page is sending
+  #lastStart = { payload: "", at: 0 };
   /** @type {Order[]} */
   #unstoredOrders = []; // for a browser that blocks site data
   #refreshing = false;
@@ -60,7 +64,7 @@ export class Tasks {
   }
 
   /**
-   * The messages that the gateway has accepted, and whose tasks no tab has seen yet. They outlast a closed tab.
+   * The messages whose tasks no tab has seen yet. They outlast a closed tab.
    * @returns {Order[]}
    */
   get #orders() {
@@ -80,9 +84,44 @@ export class Tasks {
    * @param {Record<string, unknown>} fields the values of the form
    */
   async start(fields) {
-    const agent = this.#agent;
-    const { messageId } = await this.session.send(agent, JSON.stringify(fields), { subject: "order.submit" });
-    this.#keepOrders([{ id: messageId, agent, title: String(fields.title ?? ""), sentAt: Date.now() }, ...this.#orders]);
+    const payload = JSON.stringify(fields);
+    if (payload === this.#lastStart.payload && Date.now() - this.#lastStart.at < doubleClickMs) return;
+    this.#lastStart = { payload, at: Date.now() };
+    const id = crypto.getRandomValues(new BigUint64Array(2)).join("-");
+    const same = this.#orders.find((order) => order.unconfirmed === payload && order.agent === this.#agent); // she tries again
+    await this.#send(same ?? { id, agent: this.#agent, title: String(fields.title ?? ""), sentAt: Date.now(), unconfirmed: payload });
+  }
+
+  /** @param {string} id an unconfirmed order */
+  async retry(id) {
+    const order = this.#orders.find((order) => order.id === id);
+    if (order) await this.#send(order);
+  }
+
+  /** @param {string} id an order */
+  async remove(id) {
+    this.#keepOrders(this.#orders.filter((order) => order.id !== id));
+  }
+
+  /**
+   * Lists an order, and sends it. The agent recognises a repeat by its key, so a retry starts no second task.
+   * @param {Order} order
+   */
+  async #send(order) {
+    const { id, agent, unconfirmed } = order;
+    if (!unconfirmed) return;
+    this.#sending.add(id);
+    this.#keepOrders(this.#orders.some((other) => other.id === id) ? this.#orders : [order, ...this.#orders]);
+    try {
+      await this.session.send(agent, unconfirmed, { subject: "order.submit", messageId: id, requestKey: id });
+      this.#keepOrders(this.#orders.map((other) => (other.id === id ? { ...other, unconfirmed: "" } : other)));
+    } catch (error) {
+      if (!Object(error).retryable) await this.remove(id); // the gateway has rejected it
+      throw error;
+    } finally {
+      this.#sending.delete(id);
+      this.changed();
+    }
   }
 
   /** @param {string} id */
@@ -139,7 +178,7 @@ export class Tasks {
     if (this.session.state !== "connected") return;
     if (this.#stale || this.list().some((row) => row.open)) await this.refresh();
     for (const order of this.#orders) {
-      if (order.failed || this.#checking.has(order.id)) continue;
+      if (order.failed || order.unconfirmed || this.#checking.has(order.id)) continue;
       this.#checking.add(order.id);
       void this.#checkOrder(order).catch(console.warn).finally(() => this.#checking.delete(order.id));
     }
@@ -155,7 +194,7 @@ export class Tasks {
     if (state === "stored" || state === "delivered" || agent !== this.#agent) return;
     if ((await this.#askLabels()).some((label) => label.messageId === id)) {
       await this.refresh(); // the task may also be too new
-      this.#keepOrders(this.#orders.filter((order) => order.id !== id));
+      await this.remove(id);
     } else if (state === "acked") {
       this.#failOrder(id); // the agent has dropped it
     }
@@ -208,9 +247,12 @@ export class Tasks {
    * @param {Order} order
    * @returns {Row}
    */
-  #describeOrder({ id, title, failed }) {
-    const detail = failed ? "The task could not be started" : "Waiting for your agent";
-    return { id, title, status: failed ? "failed" : "accepted", completion: 0, detail, open: !failed, cancellable: false };
+  #describeOrder({ id, title, failed, unconfirmed }) {
+    const row = { id, title, completion: 0, open: !failed, actions: [] };
+    if (failed) return { ...row, status: "failed", detail: "The task could not be started", actions: ["remove"] };
+    if (!unconfirmed) return { ...row, status: "accepted", detail: "Waiting for your agent" };
+    if (this.#sending.has(id)) return { ...row, status: "sending", detail: "Waiting for the server" };
+    return { ...row, status: "unconfirmed", detail: "This may not have arrived", actions: ["retry", "remove"] };
   }
 
   /**
@@ -222,7 +264,8 @@ export class Tasks {
     const report = live && live.progress >= (lastReport?.progress ?? 0) ? live : lastReport;
     const open = !ended.includes(status);
     const title = this.#labels.get(id)?.title || `Task ${id.slice(-6)}`;
-    const row = { id, title, status: TaskStatus[status].toLowerCase(), completion: report?.progress ?? 0, open, cancellable: open };
+    /** @type {Omit<Row, "detail">} */
+    const row = { id, title, status: TaskStatus[status].toLowerCase(), completion: report?.progress ?? 0, open, actions: open ? ["cancel"] : [] };
     if (status === TaskStatus.COMPLETED) return { ...row, completion: 1, detail: report?.progress === 1 ? report.message : "Done" };
     if (status === TaskStatus.QUEUED) return { ...row, detail: "Waiting for a worker" };
     return { ...row, detail: open ? (report?.message ?? "Starting") : error };

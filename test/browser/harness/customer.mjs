@@ -120,6 +120,6 @@ export class Customer {
   }
 
   cancel({ id }) {
-    return this.page.evaluate((id) => document.getElementById(id).querySelector('button').click(), id);
+    return this.page.evaluate((id) => document.getElementById(id).querySelector('[name=cancel]').click(), id);
   }
 }

@@ -3,7 +3,9 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { usableEverywhere } from '../harness/looks.mjs';
-import { scenario } from '../harness/scenario.mjs';
+import { keepPagesInHistory, scenario } from '../harness/scenario.mjs';
+
+keepPagesInHistory();
 
 const { APP: app, GATEWAY_URL: gateway, BROWSER_PICTURES: pictures } = process.env;
 
@@ -29,7 +31,7 @@ async function loseTasks() {
   const { send } = prototype;
   prototype.tasks = async () => [];
   prototype.send = function (to, payload, options) {
-    return payload.includes('Unwanted') ? send.call(this, to, '{}', { subject: 'task.completed' }) : send.call(this, to, payload, options);
+    return payload.includes('Unwanted') ? send.call(this, to, '{}', { ...options, subject: 'task.completed' }) : send.call(this, to, payload, options);
   };
 }
 
@@ -101,4 +103,61 @@ scenario('app: tasks survive a reload and a lost connection, and stay with their
 
   await row(carol, 'Unlisted').waitFor({ state: 'detached' });
   await shows(carol, 'Unwanted', 'could not be started');
+});
+
+scenario('app: a double click starts one import', options, async ({ page }) => {
+  await page.clock.setFixedTime(new Date()); // both clicks fall into one moment
+  await page.goto(`${app}/?customer=dana`);
+  await start(page, 'Once', 1);
+  await shows(page, 'Once', 'completed');
+  await page.getByRole('button', { name: 'Start import' }).click();
+  await start(page, 'Next', 1);
+  await shows(page, 'Next', 'completed');
+  assert.deepEqual(await page.getByRole('heading', { level: 3 }).allInnerTexts(), ['Next', 'Once']);
+});
+
+scenario('app: Back shows the customer of the list, and a reload keeps her form', options, async ({ page }) => {
+  await page.goto(`${app}/?customer=fay`);
+  await start(page, 'Hers', 1);
+  await page.getByLabel('Name').fill('Typed');
+  await page.getByLabel('Customer').selectOption('bob');
+  await isEmpty(page);
+  assert.equal(await page.getByLabel('Name').inputValue(), 'March invoices');
+  await page.evaluate(() => void setTimeout(() => history.back()));
+  await shows(page, 'Hers', 'completed');
+  assert.equal(await page.getByLabel('Customer').inputValue(), 'fay');
+  await page.reload();
+  assert.equal(await page.getByLabel('Name').inputValue(), 'Typed');
+});
+
+scenario('app: an order stays in the list during a network cut, and Retry starts it once', options, async ({ context, page }) => {
+  await page.clock.install();
+  await page.goto(`${app}/?customer=eve`);
+  await isEmpty(page);
+  await page.route(`${gateway}/**`, (route) => route.abort());
+  await page.evaluate(() => window.stop());
+  await page.getByText('offline').waitFor();
+  await submit(page, 'May invoices', 1);
+  await shows(page, 'May', 'sending');
+  await page.clock.fastForward(61_000);
+  await shows(page, 'May', 'This may not have arrived');
+  assert.equal(await page.getByRole('alert').textContent(), 'The service cannot be reached at the moment.');
+  await usableEverywhere(page, 'app-offline');
+
+  // Her other tab retries first, but this one never learns of that, as after a lost response.
+  const other = await context.newPage();
+  await other.goto(`${app}/?customer=eve`);
+  await page.evaluate(() => {
+    const stale = localStorage.getItem('orders eve');
+    Object.defineProperty(window, 'localStorage', { value: { getItem: () => stale, setItem() {} } });
+  });
+  await submit(other, 'May invoices', 1); // the same order again is a retry too
+  await shows(other, 'May', 'completed');
+  await page.unrouteAll();
+  await page.getByRole('button', { name: 'Retry May' }).press('Enter');
+  await page.evaluate(() => dispatchEvent(new Event('online')));
+  await row(page, 'May').getByText('sending').waitFor({ state: 'detached' });
+  await start(other, 'June invoices', 1);
+  await shows(other, 'June', 'completed');
+  assert.deepEqual(await other.getByRole('heading', { level: 3 }).allInnerTexts(), ['June invoices', 'May invoices']);
 });
