@@ -44,10 +44,13 @@ def report_payment(gateway_url: str, order: str) -> None:
 def pay(request: requests.Request) -> HTMLResponse:
     """Takes no money, so it works only in the demo."""
     order, status, body = request.query_params.get("order", ""), 200, FORM
+    found = orders.orders_of(request.app.state.signed_in_person(request) or "").get(order)
     if not settings.DEMO:
         status, body = 501, "This shop has no payment provider yet."
-    elif order not in orders.orders_of(request.app.state.signed_in_person(request) or ""):
+    elif not found:
         status, body = 404, "You have no such order."
+    elif found["status"] != "unpaid":
+        status, body = 409, f"This order is already {found['status']}, so there is nothing to pay."
     elif request.method == "POST":
         report_payment(settings.GATEWAY_URL, order)
         body = "Thank you. We will ship your order now."

@@ -1,5 +1,6 @@
 """Tools with which the assistant speaks later. The gateway stores each reminder as a schedule."""
 
+import hashlib
 import json
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -31,12 +32,14 @@ async def set_reminder(
     """Makes you speak to the user later. You then get the note, and answer it.
 
     Args:
-        name: Two or three words. A reminder replaces the one that has the same name.
+        name: Two or three words. To move a reminder, cancel it and set another.
         note: What you will need to know then.
         at: The local time in ISO 8601, for a single reminder.
         cron: In place of `at`, five crontab fields.
     """
     zone = zone_of(ctx.deps)
+    # A schedule replaces the one of the same name, so only an exact repeat may get that name.
+    name += " " + hashlib.sha256(json.dumps([note, at, cron]).encode()).hexdigest()[:6]
     try:
         stored = await ctx.deps.schedule(note, at=at, cron=cron, timezone=zone.key, name=name)
     except (aether.InvalidArgument, aether.PermissionDenied, aether.QuotaExceeded) as error:
@@ -53,9 +56,10 @@ async def list_reminders(ctx: RunContext[aether.Call]) -> list[str]:
 
 @tools.tool
 async def cancel_reminder(ctx: RunContext[aether.Call], name: str) -> str:
-    """Cancels the reminder that has this name."""
-    await ctx.deps.unschedule(name)
-    return "No reminder of that name is pending any more."
+    """Cancels the reminder that has this name, exactly as `list_reminders` gives it."""
+    if await ctx.deps.unschedule(name):
+        return "The reminder is cancelled."
+    return f'No reminder with the name "{name}" is pending.'
 
 
 def time_of(reminder: aether.Schedule, zone: ZoneInfo) -> str:

@@ -40,7 +40,9 @@ def respond(messages: list[ModelMessage]) -> str | DeltaToolCall:
         return "I cannot reach the orders right now."
     if str(last.content).startswith("The tool did not run"):
         return "I am sorry, but I cannot refund it without a manager's approval."
-    if last.tool_name == "refund" or last.outcome != "success":
+    if last.outcome != "success":  # The error's text is for a model, and not for a customer.
+        return "I am sorry, but something went wrong. Please ask for your orders again later."
+    if last.tool_name == "refund":
         return str(last.content)
 
     orders = json.loads(str(last.content))
@@ -64,12 +66,29 @@ def respond(messages: list[ModelMessage]) -> str | DeltaToolCall:
     return f'Which order do you mean? Write "Refund" and one of these numbers:\n\n{listing}'
 
 
+def list_or_cancel(request: str, pending: list[str]) -> str | DeltaToolCall:
+    """Each line of `pending` begins with a reminder's name."""
+    listing = "\n".join(f"- {line}" for line in pending)
+    wish = re.search(r"cancel\b.*?\breminders?\b(?: to\b)?(.*)", request, re.I)
+    if not wish:
+        return f"These are your reminders:\n\n{listing}" if pending else "You have no reminders."
+    words = wish[1].strip(' ".?!')
+    names = [line.partition(": ")[0] for line in pending if words.lower() in line.lower()]
+    if len(names) > 1:
+        return f'Which one? Write "Cancel the reminder" and one of these names:\n\n{listing}'
+    if not (names or words):
+        return "You have no reminders."
+    return DeltaToolCall("cancel_reminder", json.dumps({"name": names[0] if names else words}))
+
+
 def respond_about_reminders(messages: list[ModelMessage]) -> str | DeltaToolCall | None:
-    """Sets, delivers or recalls a reminder. Returns None for any other request."""
+    """Sets, lists, cancels, delivers or recalls a reminder. Returns None for any other request."""
     parts = [part for message in messages for part in message.parts]
-    if isinstance(parts[-1], ToolReturnPart):
-        return str(parts[-1].content) if parts[-1].tool_name == "set_reminder" else None
     requests = [str(part.content) for part in parts if isinstance(part, UserPromptPart)]
+    if isinstance(last := parts[-1], ToolReturnPart):
+        if last.tool_name == "list_reminders":
+            return list_or_cancel(requests[-1], last.content)
+        return str(last.content) if last.tool_name.endswith("_reminder") else None
     notes = [text.partition("\n")[2] for text in requests if text.startswith(NOTE)]
     if requests[-1].startswith(NOTE):
         return f"Time to {notes[-1]}."
@@ -78,13 +97,15 @@ def respond_about_reminders(messages: list[ModelMessage]) -> str | DeltaToolCall
     ):
         at = datetime.now(UTC) + timedelta(**{f"{wish[2].lower()}s": int(wish[1])})
         note = wish[3].rstrip(".")
-        arguments = {"name": note[:40], "note": note, "at": at.isoformat()}
+        arguments = {"name": note[:40].replace(":", ""), "note": note, "at": at.isoformat()}
         return DeltaToolCall("set_reminder", json.dumps(arguments))
     if "remind" not in requests[-1].lower():
         return None
     if notes and "did you" in requests[-1].lower():
         return f"I reminded you to {notes[-1]}."
-    return 'Write, for example, "Remind me in 1 minute to call the bank".'
+    if re.search(r"\breminders\b|\b(cancel|list|show)\b.*\breminder\b", requests[-1], re.I):
+        return DeltaToolCall("list_reminders", "{}")
+    return 'Write, for example, "Remind me in 1 minute to call the bank" or "List my reminders".'
 
 
 async def stream(

@@ -29,6 +29,17 @@ def test_a_reminder_arrives_in_the_chat(app: str) -> None:
     assert user.api(f"calls/{call_id}?wait=120")["text"] == "Time to call the bank."
 
 
+def test_a_user_lists_and_cancels_reminders_with_the_same_words(app: str) -> None:
+    user = Person(app, "acme/flo")
+    for hours in (1, 2):
+        user.say(f"Remind me in {hours} hours to call the bank")
+    listing = user.say("List my reminders")["text"].splitlines()
+    first, _ = (line[2:].partition(": ")[0] for line in listing if line.startswith("- "))
+    assert 'No reminder with the name "tea"' in user.say("Cancel the reminder tea")["text"]
+    assert user.say(f"Cancel the reminder {first}")["text"] == "The reminder is cancelled."
+    assert len(user.api("schedules")["schedules"]) == 1
+
+
 def test_the_budget_stops_a_user(app: str) -> None:
     """Each request to the scripted model counts as 50 model tokens or more."""
     user = Person(app, "acme/di")
