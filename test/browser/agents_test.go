@@ -47,8 +47,8 @@ type part struct {
 	As string `json:"as"`
 	// Does is "echo" (replies with the text), "work" (handles assigned tasks as [stage.report]
 	// directs), or "" (records messages). For calls it is "serve" (follows cues), "serve twice"
-	// (with two attempts), "repeat" (responds with the request), "approve", "approve tool", "confirm", "pay" or "remind".
-	// "fail" nacks every message that is not a replay, with the message's text as the reason.
+	// (with two attempts), "repeat" (responds with the request), "approve", "approve tool", "approve exactly", "confirm",
+	// "pay" or "remind". "fail" nacks every message that is not a replay, with the message's text as the reason.
 	Does string `json:"does"`
 	// Card is announced if it is set.
 	Card *client.Card `json:"card"`

@@ -35,6 +35,8 @@ func (a *actor) serve(ctx context.Context, does string) {
 		handler, option = approve, client.ServeResumable()
 	case "approve tool":
 		handler, option = approveTool, client.ServeResumable()
+	case "approve exactly":
+		handler, option = approveExactly, client.ServeResumable()
 	case "refund":
 		handler, option = refund, client.ServeResumable()
 	case "confirm":
@@ -87,6 +89,13 @@ func approveTool(ctx context.Context, call *client.Call) error {
 		return err
 	}
 	_, err := call.Ask(ctx, "Send it?", client.AskData(map[string]any{"tool_call": tool}), client.AskChoices("approve", "deny"), client.AskApprovers(call.Text))
+	return err
+}
+
+// approveExactly asks the users whom the request names to approve arguments that JavaScript or Markdown would change.
+func approveExactly(ctx context.Context, call *client.Call) error {
+	data := json.RawMessage(`{"tool_call":{"id":"1","name":"pay","arguments":{"account":12345678901234567891,"memo":"a*b*c  <b>"}}}`)
+	_, err := call.Ask(ctx, "Pay it?", client.AskData(data), client.AskChoices("approve", "deny"), client.AskApprovers(strings.Fields(call.Text)...))
 	return err
 }
 

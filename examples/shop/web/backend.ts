@@ -1,5 +1,6 @@
 // The requests to backend.py, and the connection to the gateway that they permit.
 import { connect, type Session } from "@aether-gateway/sdk";
+import { Notice } from "./errors";
 
 export interface Profile {
   user: string;
@@ -16,13 +17,20 @@ export interface Account extends Profile {
 }
 
 async function request<T>(path: string, options?: RequestInit): Promise<T> {
-  const response = await fetch(`api/${path}`, options);
-  if (!response.ok) throw new Error(await response.text());
+  const response = await fetch(`api/${path}`, options).catch(() => undefined);
+  if (response?.status === 401 || response?.status === 403) throw new Notice(await response.text());
+  if (!response?.ok) throw new Notice("The server cannot be reached. Check your connection, and try again.");
   return response.json();
 }
 
-export function post(path: string, body: object = {}): Promise<unknown> {
-  return request(path, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
+// All tabs share the cookie, but each has a token of its own. So a tab reloads when another signs in or out, and after Back.
+const tabs = new BroadcastChannel("account");
+tabs.onmessage = () => location.reload();
+addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
+
+export async function changeAccount(path: "sign-in" | "sign-out", body: object = {}): Promise<void> {
+  await request(path, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
+  tabs.postMessage(path);
 }
 
 export function loadSession(signal: AbortSignal | null = null): Promise<{ account?: Account; demoPeople?: Profile[] }> {

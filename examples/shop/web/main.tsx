@@ -1,8 +1,10 @@
 // Chooses the page: sign-in, the inbox or the chat.
-import { type ReactNode, useState } from "react";
+import type { Session } from "@aether-gateway/sdk";
+import { type ReactNode, useEffect, useState } from "react";
 import { createRoot } from "react-dom/client";
-import { connectToGateway, loadSession, nameOf, type Profile, post } from "./backend";
+import { changeAccount, connectToGateway, loadSession, nameOf, type Profile } from "./backend";
 import { ChatPage, openChat } from "./chat";
+import { explain } from "./errors";
 import { Inbox } from "./inbox";
 
 /** Opens the first page, and forgets the chat in the URL. */
@@ -11,7 +13,7 @@ const goHome = (): void => location.assign(location.pathname);
 function SignIn({ demoPeople }: { demoPeople: Profile[] | undefined }): ReactNode {
   const [error, setError] = useState<Error>();
   const [typedUser, setTypedUser] = useState("");
-  const signIn = (fields: object): void => void post("sign-in", fields).then(() => location.reload(), setError);
+  const signIn = (fields: object): void => void changeAccount("sign-in", fields).then(() => location.reload(), setError);
   return (
     <main className="card narrow">
       <h1>Sign in</h1>
@@ -28,9 +30,16 @@ function SignIn({ demoPeople }: { demoPeople: Profile[] | undefined }): ReactNod
           <button type="submit" className="primary">Sign in</button>
         </form>
       )}
-      <p role="alert">{error?.message}</p>
+      <p role="alert">{explain(error)}</p>
     </main>
   );
+}
+
+function Connection({ session }: { session: Session }): ReactNode {
+  const [state, setState] = useState(session.state);
+  useEffect(() => session.on("state", () => setState(session.state)), [session]);
+  if (state === "connected") return <p role="status" />;
+  return <p role="status">{state === "closed" ? "You are disconnected. Please reload the page." : "You are offline. Reconnecting…"}</p>;
 }
 
 async function load(): Promise<ReactNode> {
@@ -45,17 +54,24 @@ async function load(): Promise<ReactNode> {
   return (
     <>
       <header>
-        <b>{account.company}</b>
+        <div><b>{account.company}</b> <span className="note">{nameOf(account.user)}</span></div>
         {isApprover && <a href="?chat" aria-current={!showsInbox && "page"}>Chat</a>}
         {isApprover && <a href="?inbox" aria-current={showsInbox && "page"}>Inbox</a>}
-        <span className="note">{nameOf(account.user)}</span>
-        <button type="button" onClick={() => void post("sign-out").then(goHome)}>Sign out</button>
+        <button type="button" onClick={() => void changeAccount("sign-out").then(goHome, (error) => alert(`You are still signed in. ${explain(error)}`))}>Sign out</button>
+        <Connection session={session} />
       </header>
-      {showsInbox ? <Inbox session={session} /> : <ChatPage account={account} {...await openChat(session, account.agent, query.get("chat"))} />}
+      {showsInbox ? <Inbox session={session} user={account.user} /> : <ChatPage session={session} account={account} {...await openChat(session, account, query.get("chat"))} />}
     </>
   );
 }
 
+// The first click can put another button under the pointer, so the second one of a double click does nothing.
+addEventListener("click", (event) => {
+  if (event.detail < 2 || !(event.target instanceof Element && event.target.closest("button"))) return;
+  event.preventDefault();
+  event.stopPropagation();
+}, { capture: true });
+
 const root = createRoot(document.getElementById("app") as HTMLElement);
 root.render(<p className="note narrow">Connecting…</p>);
-root.render(await load().catch((error: Error) => <p role="alert" className="card narrow">The assistant is unavailable: {error.message}</p>));
+root.render(await load().catch((error: Error) => <p role="alert" className="card narrow">{explain(error)} <a href={location.href}>Reload</a></p>));

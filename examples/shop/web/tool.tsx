@@ -1,9 +1,10 @@
 // Shows a tool call to a person.
+import { parseExact } from "@aether-gateway/sdk";
 import type { ReactNode } from "react";
 
-/** Returns the tool call in a question's data, if the question is an approval. */
-export function toolCallOf(data: unknown): { name: string; arguments: unknown } | undefined {
-  return Object(data).tool_call;
+/** Returns the tool call in a question's JSON, if the question is an approval. Its numbers keep all their digits. */
+export function toolCallOf(json = "null"): { name: string; arguments: unknown } | undefined {
+  return Object(parseExact(json)).tool_call;
 }
 
 /** Returns "Send mail" for "send_mail". */

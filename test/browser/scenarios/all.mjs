@@ -11,6 +11,7 @@ import './inbox.mjs';
 import './drafts.mjs';
 import './credentials.mjs';
 import './customers.mjs';
+import './template.mjs';
 import './staff.mjs';
 import './markdown.mjs';
 import './inert.mjs';

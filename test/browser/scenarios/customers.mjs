@@ -4,38 +4,10 @@ import assert from 'node:assert/strict';
 import { focused, usable } from '../harness/access.mjs';
 import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
-import { alone, userToken } from '../harness/control.mjs';
-import { known, long, scenario } from '../harness/scenario.mjs';
+import { alone } from '../harness/control.mjs';
+import { ReactChat } from '../harness/reactchat.mjs';
+import { long, scenario } from '../harness/scenario.mjs';
 import { Visit } from '../harness/visit.mjs';
-
-/** The page of examples/shop, with a stand-in for its backend. */
-class ReactChat {
-  constructor(page) {
-    this.page = page;
-  }
-
-  static async open(page, user, agent) {
-    const account = { user, agent, company: 'Acme', suggestions: [], url: await alone.origin(), token: await userToken(user, agent.split('::')[1]) };
-    await page.route('**/api/session', (route) => route.fulfill({ json: { account } }));
-    await page.goto(`${known}/shop/`);
-    return new ReactChat(page);
-  }
-
-  button(name) {
-    return this.page.getByRole('button', { name, exact: true });
-  }
-
-  async send(text) {
-    await this.page.getByLabel('Message').fill(text);
-    await this.button('Send').click();
-  }
-
-  /** Waits until the nth answer has a text. */
-  async answers(n, text) {
-    await this.page.locator('.assistant').nth(n - 1).getByText(text).waitFor();
-    assert.equal(await this.page.getByRole('alert').textContent(), '');
-  }
-}
 
 // The agent of these scenarios takes the text of a request as the id of its approver.
 
@@ -117,7 +89,7 @@ scenario('customers: on the React page, an approver has a chat, and an inbox wit
   await boss.page.getByRole('heading', { name: 'Send it?' }).waitFor();
   await boss.button('Approve').click();
   await boss.page.getByText('No request is waiting').waitFor();
-  assert.equal((await boss.page.evaluate(focused))?.name, 'Inbox');
+  assert.match((await boss.page.evaluate(focused))?.name, /^Send it\?/, 'the card has the focus');
   await boss.page.getByRole('link', { name: 'Chat' }).click();
   await boss.send(`${name}-boss`);
   await boss.answers(1, 'Send it?');
@@ -142,8 +114,9 @@ scenario('customers: the React page shows a queued call, replaces an edited one,
   await chat.answers(1, 'Waiting for the assistant.');
   const agent = await Agent.enter(name);
   await (await agent.turn()).complete();
-  page.once('dialog', (dialog) => dialog.accept('right'));
   await chat.button('Edit').click();
+  await page.getByLabel('Edited text').fill('right');
+  await chat.button('Save').click();
   const edited = await agent.turn();
   assert.deepEqual([edited.text, edited.history], ['right', 0]);
   await edited.complete();

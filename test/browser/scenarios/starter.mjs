@@ -43,6 +43,9 @@ async function refund(ann, manager) {
   await ann.getByText('Order 8842 is refunded.').waitFor();
   await waiting.waitFor({ state: 'detached' });
   await look(ann, 'shop-refunded');
+  const payment = await ann.request.post(`${shop}/pay?order=8842`);
+  assert.equal(payment.status(), 409);
+  assert.match(await payment.text(), /already refunded/);
 }
 
 async function pay(ann) {
@@ -73,6 +76,21 @@ async function deny(ann, manager) {
   await look(ann, 'shop-denied');
 }
 
+async function remindInAnotherChat(ann) {
+  await say(ann, 'Remind me in 1 hour to water the plants');
+  await ann.getByText('The reminder is set').waitFor();
+  await button(ann, 'Stop').waitFor({ state: 'detached' });
+  await button(ann, 'New chat').click();
+  await ann.getByText('How can we help?').waitFor();
+  const { account } = await (await ann.request.get(`${shop}/api/session`)).json();
+  const [url, headers] = [`${gateway}/v1/ws/app/schedules`, { authorization: `Bearer ${account.token}` }];
+  const { schedules } = await (await ann.request.get(url, { headers })).json();
+  await ann.request.post(`${url}/${encodeURIComponent(schedules[0].name)}/run`, { headers });
+  await ann.evaluate(() => document.dispatchEvent(new Event('visibilitychange'))); // the page polls at once
+  await ann.getByRole('link', { name: 'New in: Show my orders' }).click();
+  await ann.getByText('Time to water the plants.').waitFor();
+}
+
 const options = { gateways: [shop, gateway].map((url) => ({ origin: () => url })), context: { viewport: desktop } };
 
 scenario('shop: a manager decides on a phone, and a payment starts an agent that the customer cannot call', options, async ({ context, page: ann, watch }) => {
@@ -87,4 +105,5 @@ scenario('shop: a manager decides on a phone, and a payment starts an agent that
   await refund(ann, manager);
   await pay(ann);
   await deny(ann, manager);
+  await remindInAnotherChat(ann);
 });
