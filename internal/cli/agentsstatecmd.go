@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf16"
 
@@ -97,6 +98,9 @@ func readState(p *program, path string) (string, error) {
 	return compact.String(), nil
 }
 
+// overdueAfter leaves an agent the time to fire a timer.
+const overdueAfter = 10 * time.Second
+
 func printAgentState(p *program, output string, s *adminv1.AgentState) error {
 	state := json.RawMessage(cmp.Or(s.GetJson(), "null"))
 	if output == "json" {
@@ -123,7 +127,11 @@ func printAgentState(p *program, output string, s *adminv1.AgentState) error {
 		return err
 	}
 	return table(p, output, s.GetTimers(), []string{"TIMER", "DUE", "FAILURES"}, func(t *adminv1.AgentTimer) []string {
-		return []string{t.GetName(), clock(t.GetAtMs()), strconv.Itoa(int(t.GetFailures()))}
+		due := clock(t.GetAtMs())
+		if time.Since(time.UnixMilli(t.GetAtMs())) > overdueAfter {
+			due += " (overdue)"
+		}
+		return []string{t.GetName(), due, strconv.Itoa(int(t.GetFailures()))}
 	})
 }
 

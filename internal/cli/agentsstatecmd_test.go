@@ -8,8 +8,10 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/api/a2a/a2atest"
 	"github.com/aether-gateway/gateway/internal/base/input/inputtest"
 )
@@ -63,5 +65,15 @@ func TestAgentsStatePrintsAndReplacesAState(t *testing.T) {
 	expect("", "", 0, `"cents": 2`)
 	for _, content := range inputtest.Forms(state) {
 		expect("", "--replace "+write(t, file, string(content))+" -o json", 0, `"state":{"name":"Hélène 😀"}`)
+	}
+}
+
+func TestAgentStateMarksAnOverdueTimer(t *testing.T) {
+	t.Parallel()
+	var out strings.Builder
+	timers := []*adminv1.AgentTimer{{Name: "late", AtMs: 1000}, {Name: "next", AtMs: time.Now().Add(24 * time.Hour).UnixMilli()}}
+	err := printAgentState(&program{stdout: &out}, "table", &adminv1.AgentState{Timers: timers})
+	if late, next, _ := strings.Cut(out.String(), "next"); err != nil || !strings.Contains(late, "(overdue)") || strings.Contains(next, "overdue") {
+		t.Errorf("got %v:\n%s", err, &out)
 	}
 }

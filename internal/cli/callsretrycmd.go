@@ -47,8 +47,9 @@ type callsRetryCmd struct {
 	callFilterFlags
 	Since               *string `placeholder:"WHEN" help:"Only calls that failed after this time: a duration before now, such as 90m, a UTC date, or a time such as 2026-01-31T14:00:00Z."`
 	Until               *string `placeholder:"WHEN" help:"Only calls that failed before this time."`
-	Error               *string `placeholder:"TEXT" help:"Only calls whose cause contains this text."`
+	Error               *string `placeholder:"TEXT" help:"Only calls whose cause contains this text, ignoring case."`
 	IncludeNonResumable bool    `help:"Also retry calls that are not resumable. Their handlers repeat all their side effects."`
+	AcceptStateLoss     bool    `help:"Also retry calls that could lose their writes of the conversation's state, because another call has changed it."`
 	DryRun              bool    `help:"List what would be retried and skipped, and change nothing."`
 	Yes                 bool    `help:"Confirm the retry of all calls that match. Without it, the command only counts them."`
 	Reason              string  `default:"retried by an operator" placeholder:"WHY" help:"The reason, which the callers receive. To select calls by why they failed, use --error."`
@@ -62,7 +63,7 @@ func (c *callsRetryCmd) request() (*adminv1.RetryCallsRequest, error) {
 	until, untilErr := untilFlag(c.Until)
 	r := &adminv1.RetryCallsRequest{
 		Filter: f, FailedSinceMs: since, FailedUntilMs: until, Reason: c.Reason, IncludeNonResumable: c.IncludeNonResumable,
-		DryRun: c.DryRun || c.Call == nil && !c.Yes,
+		AcceptStateLoss: c.AcceptStateLoss, DryRun: c.DryRun || c.Call == nil && !c.Yes,
 	}
 	if until != 0 && until < since {
 		return nil, usagef("--until is before --since, so no call can match")

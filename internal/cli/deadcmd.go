@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strconv"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
@@ -16,15 +17,29 @@ type deadCmd struct {
 
 // deadFilter selects dead letters; all given flags must match.
 type deadFilter struct {
-	Reason string `keyword:"" placeholder:"REASON" help:"Filter by reason: rejected (nacked by its receiver), unfinished (nacked by workers), crashed (its consumers died), trigger (a trigger could make no call of it), or unclaimed (no worker claimed it)."`
-	Source string `placeholder:"PREFIX" help:"Only senders whose address begins with this."`
-	Error  string `placeholder:"TEXT" help:"Only dead letters whose last error contains this text."`
-	Since  string `placeholder:"WHEN" help:"Only messages that were dead-lettered after this time: a duration before now, such as 2d, a UTC date, or a time such as 2026-01-31T14:00:00Z."`
+	Address *string `placeholder:"ADDRESS" help:"Only dead letters of exactly this address."`
+	Reason  string  `keyword:"" placeholder:"REASON" help:"Filter by reason: rejected (nacked by its receiver), unfinished (nacked by workers), crashed (its consumers died), trigger (a trigger could make no call of it), or unclaimed (no worker claimed it)."`
+	Source  string  `placeholder:"PREFIX" help:"Only senders whose address begins with this."`
+	Error   string  `placeholder:"TEXT" help:"Only dead letters whose last error contains this text, ignoring case."`
+	Since   string  `placeholder:"WHEN" help:"Only messages that were dead-lettered after this time: a duration before now, such as 2d, a UTC date, or a time such as 2026-01-31T14:00:00Z."`
 }
 
 func (f *deadFilter) request(prefix string) (*adminv1.ListDeadLettersRequest, error) {
 	since, err := sinceFlag(f.Since)
-	return &adminv1.ListDeadLettersRequest{Prefix: prefix, Reason: f.Reason, Source: f.Source, ErrorContains: f.Error, SinceMs: since}, err
+	r := &adminv1.ListDeadLettersRequest{Prefix: prefix, Reason: f.Reason, Source: f.Source, ErrorContains: f.Error, SinceMs: since}
+	if f.Address != nil {
+		if r.Address = *f.Address; r.GetAddress() == "" {
+			return nil, usagef("--address is empty")
+		}
+	}
+	return r, err
+}
+
+// lettersOf returns the dead letters of a page. It applies the request's address, which a gateway of 1.0.0 ignores.
+func lettersOf(request *adminv1.ListDeadLettersRequest, page *adminv1.ListDeadLettersResponse) []*adminv1.DeadLetter {
+	return slices.DeleteFunc(page.GetDeadLetters(), func(d *adminv1.DeadLetter) bool {
+		return request.GetAddress() != "" && d.GetMessage().GetTopic() != request.GetAddress()
+	})
 }
 
 type deadListCmd struct {
@@ -46,7 +61,9 @@ func (c *deadListCmd) Run(p *program) error {
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		o.timeout, request.NewestFirst = max(o.timeout, logTimeout), c.Newest
-		all, err := gather(ctx, o, o.ListDeadLetters, request, c.Limit, (*adminv1.ListDeadLettersResponse).GetDeadLetters)
+		all, err := gather(ctx, o, o.ListDeadLetters, request, c.Limit, func(page *adminv1.ListDeadLettersResponse) []*adminv1.DeadLetter {
+			return lettersOf(request, page)
+		})
 		if err != nil {
 			return err
 		}

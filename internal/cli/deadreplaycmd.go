@@ -14,7 +14,7 @@ import (
 type deadReplayCmd struct {
 	Positions []uint64 `arg:"" optional:"" name:"position" help:"The positions that dead-letters list shows."`
 	All       bool     `help:"Instead of positions: all dead letters that exist now and match the filters."`
-	Prefix    string   `placeholder:"PREFIX" help:"Only addresses that begin with this, such as tb::w::."`
+	Prefix    string   `placeholder:"PREFIX" help:"Only addresses that begin with this, such as tb::w::. For one address, use --address."`
 	deadFilter
 	outputFlag
 	adminFlags
@@ -60,7 +60,7 @@ func deadPositions(ctx context.Context, o *operator, request *adminv1.ListDeadLe
 		if err != nil {
 			return nil, err
 		}
-		for _, d := range page.GetDeadLetters() {
+		for _, d := range lettersOf(request, page) {
 			positions = append(positions, d.GetPosition())
 		}
 		request.PageToken = page.GetNextPageToken()

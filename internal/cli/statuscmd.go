@@ -104,7 +104,9 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 		return err
 	}
 	fmt.Fprintf(o.p.stdout, "\nThe largest backlogs (%s shows more):\n", o.p.suggest(operatorFlags, "backlog list"))
-	return printBacklogs(o.p, "table", largest.GetBacklogs())
+	err = printBacklogs(o.p, "table", largest.GetBacklogs())
+	printOmitted(o.p, largest.GetTotalAddresses(), len(largest.GetBacklogs()))
+	return err
 }
 
 // warnOfWaits prints the work that waits for room in a storage quota or in a launcher.

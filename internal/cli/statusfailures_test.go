@@ -27,3 +27,21 @@ func TestStatusNamesSilentTasks(t *testing.T) {
 		t.Errorf("the status is %q", out.String())
 	}
 }
+
+func TestStatusSaysHowMuchItOmits(t *testing.T) {
+	t.Parallel()
+	var out strings.Builder
+	warnOfFailures(&program{stdout: &out}, &adminv1.TotalsResponse{
+		Unserved: []*adminv1.UnservedAddress{{Address: "tb::w::a"}}, UnservedCount: 2,
+		Failures: &adminv1.FailureCounts{
+			SilentTasks: 3, Silent: []*adminv1.SilentTask{{TaskId: "t1"}},
+			FailingLaunches: 4, Launches: []*adminv1.FailingLaunch{{Address: "tb::w::b", TaskId: "t2"}},
+			RetriedMessages: 9, RetriedAddresses: 5, Retried: []*adminv1.RetriedAddress{{Address: "tb::w::c"}},
+		},
+	})
+	for _, want := range []string{"and 1 more", "and 2 more", "and 3 more", "and 4 more"} {
+		if !strings.Contains(out.String(), "\n    "+want+"\n") {
+			t.Errorf("the status lacks %q:\n%s", want, &out)
+		}
+	}
+}

@@ -85,7 +85,11 @@ func taskCommands(t *testing.T, dir, addr string) {
 	if code := <-watch.exit; code != 0 {
 		t.Errorf("watch ended with %d\n%s", code, watch.stderr)
 	}
-	only("queued", 2, "retry", id)
+	only("queued", 2, "retry", id, "--attempt", "1", "--accept-state-loss")
+	failing(t, 1, "the task is queued in attempt 2, not in attempt 1", "tasks", "cancel", id, "--attempt", "1", "--data-dir", dir)
+	failing(t, 2, "--attempt must be at least 1", "tasks", "cancel", id, "--attempt", "0", "--data-dir", dir)
+	failing(t, 2, "--attempt needs the id", "tasks", "cancel", "--attempt", "1", "--yes", "--data-dir", dir)
+	failing(t, 2, "--accept-state-loss needs the id", "tasks", "retry", "--accept-state-loss", "--data-dir", dir)
 	only("cancelled", 2, "cancel", id)
 	failing(t, 1, "the task is cancelled: it has already ended", "tasks", "cancel", id, "--data-dir", dir)
 	for _, command := range []string{"show", "watch", "retry", "cancel"} {

@@ -38,19 +38,26 @@ func (f *taskSelectionFlags) selection() (selection *adminv1.TaskSelection, err 
 type moveTasks struct {
 	Task *string `arg:"" optional:"" help:"The id of the task (default: all tasks that match, without calls)."`
 	taskSelectionFlags
-	Yes    bool   `help:"Confirm the change of all tasks that match. Without it, the command only counts them."`
-	Reason string `placeholder:"WHY" help:"The reason, which the task's creator receives."`
+	Attempt *int32 `placeholder:"N" help:"With an id: change the task only if this is still its attempt. A task that has completed in a later attempt than its first is retried only with this flag."`
+	Yes     bool   `help:"Confirm the change of all tasks that match. Without it, the command only counts them."`
+	Reason  string `placeholder:"WHY" help:"The reason, which the task's creator receives."`
 	outputFlag
 	adminFlags
 }
 
-// moveOne changes the task that the command names.
-func (c *moveTasks) moveOne(p *program, action string, since *string) error {
+// moveOne completes a request with the task that the command names, and sends it.
+func (c *moveTasks) moveOne(p *program, request *adminv1.MoveTaskRequest, since *string) error {
 	if c.To != nil || c.Type != nil || c.Workspace != nil || since != nil {
 		return usagef("specify either the id of a task, or --to, --type, --workspace and --since")
 	}
+	if c.Attempt != nil {
+		if request.IfAttempt = *c.Attempt; *c.Attempt < 1 {
+			return usagef("--attempt must be at least 1")
+		}
+	}
 	return c.withID(p, "task", c.Task, func(ctx context.Context, o *operator) error {
-		r, err := once(ctx, o, o.MoveTask, &adminv1.MoveTaskRequest{TaskId: *c.Task, Action: action, Reason: c.Reason})
+		request.TaskId, request.Reason = *c.Task, c.Reason
+		r, err := once(ctx, o, o.MoveTask, request)
 		if err != nil {
 			return err
 		}
@@ -63,6 +70,8 @@ func (c *moveTasks) moveOne(p *program, action string, since *string) error {
 func (c *moveTasks) selectionSince(since *string) (selection *adminv1.TaskSelection, sinceMS int64, err error) {
 	selection, err = c.selection()
 	switch {
+	case c.Attempt != nil:
+		err = usagef("--attempt needs the id of a task")
 	case err != nil || since == nil:
 	case *since == "":
 		err = usagef("--since is empty")
@@ -78,6 +87,8 @@ type tasksRetryCmd struct {
 	moveTasks
 	Since  *string `placeholder:"WHEN" help:"Only tasks that failed after this time: a duration before now, such as 90m, a UTC date, or a time such as 2026-01-31T14:00:00Z."`
 	DryRun bool    `help:"List what would be retried and skipped, and change nothing."`
+
+	AcceptStateLoss bool `help:"With the id of a call: retry it even if it could lose its writes of the conversation's state, because another call has changed it."`
 }
 
 // Run retries a task, or all failed tasks that match.
@@ -86,7 +97,10 @@ func (c *tasksRetryCmd) Run(p *program) error {
 		return usagef("specify either the id of a task or --dry-run")
 	}
 	if c.Task != nil {
-		return c.moveOne(p, "retry", c.Since)
+		return c.moveOne(p, &adminv1.MoveTaskRequest{Action: "retry", AcceptStateLoss: c.AcceptStateLoss}, c.Since)
+	}
+	if c.AcceptStateLoss {
+		return usagef("--accept-state-loss needs the id of a call; for many calls, use `gateway calls retry`")
 	}
 	selection, since, err := c.selectionSince(c.Since)
 	if err != nil {
@@ -149,7 +163,7 @@ type tasksCancelCmd struct {
 // Run cancels a task, or all open tasks that match.
 func (c *tasksCancelCmd) Run(p *program) error {
 	if c.Task != nil {
-		return c.moveOne(p, "cancel", c.Since)
+		return c.moveOne(p, &adminv1.MoveTaskRequest{Action: "cancel"}, c.Since)
 	}
 	selection, since, err := c.selectionSince(c.Since)
 	if err != nil {

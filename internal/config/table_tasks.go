@@ -94,7 +94,7 @@ var taskKeys = []Key{
 		field: func(c *Config) any { return &c.Conversations.Retention },
 	},
 	{
-		Name: "search.enabled", Type: TypeBool, Default: "false",
+		Name: "search.enabled", Type: TypeBool, Default: "false", DevDefault: "true",
 		Doc:   "Keep a full-text index of the requests, questions, answers and metadata of root calls, also of those that are already stored. Set it on every gateway.",
 		field: func(c *Config) any { return &c.Search.Enabled },
 	},

@@ -38,6 +38,18 @@ type StateWrite struct {
 	Delete bool
 }
 
+// Snapshot describes the view of the state that the retry of a call would keep. A greater value is older.
+type Snapshot int
+
+const (
+	// NoSnapshot means that the retry cannot lose its writes to an earlier view.
+	NoSnapshot Snapshot = iota
+	// CurrentSnapshot has all writes of other calls.
+	CurrentSnapshot
+	// OutdatedSnapshot lacks a write for which the store may delete those of the retry.
+	OutdatedSnapshot
+)
+
 // CallState stores the private state of threads. A call without a context id is a thread by itself.
 //
 // A call sees its own writes, and below them those of the calls that had completed when it first
@@ -53,6 +65,8 @@ type CallState interface {
 	ReadState(ctx context.Context, call *Task, r StateRange, limit, maxBytes int) (entries []StateEntry, more bool, err error)
 	// HasDraftState reports whether a call has writes that its completion would commit.
 	HasDraftState(ctx context.Context, id string) (bool, error)
+	// SnapshotOfRetry describes the view of a call that has ended.
+	SnapshotOfRetry(ctx context.Context, call *Task) (Snapshot, error)
 	// HasKeptState reports whether a thread has writes of a call with [Replay.KeepsState].
 	HasKeptState(ctx context.Context, th Thread) (bool, error)
 	// WriteState stores a write of a call, unless allowed returns an error for the stored call. The call

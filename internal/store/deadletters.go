@@ -66,10 +66,12 @@ func (l *DeadLetter) Size() int64 {
 
 // DeadLetterFilter selects dead letters. The zero value selects all.
 type DeadLetterFilter struct {
+	// Address is the exact address.
+	Address string
 	// Prefix and Source are the beginnings of the address and of the sender's address.
 	Prefix, Source string
 	Reason         string
-	// ErrorContains is a part of the last error.
+	// ErrorContains is a part of the last error, in any case.
 	ErrorContains string
 	// Since is the earliest time of dead-lettering.
 	Since time.Time

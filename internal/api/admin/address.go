@@ -35,6 +35,7 @@ func (s *Service) ExplainAddress(ctx context.Context, r *adminv1.ExplainAddressR
 		if err != nil {
 			return nil, s.storeError("look for a consumer", err)
 		}
+		response.Unserved = response.GetOfflineReason() != "" && s.o.Tasks != nil && s.o.Tasks.Dispatcher().Unserved(ctx, a)
 	}
 	for _, m := range list {
 		response.Messages = append(response.Messages, &adminv1.OpenMessage{

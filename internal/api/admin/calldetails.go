@@ -136,12 +136,12 @@ func (s *Service) GetTranscript(ctx context.Context, r *adminv1.GetTranscriptReq
 	if !call.IsCall() {
 		return nil, status.Error(codes.InvalidArgument, "the task is not a call, so it has no transcript")
 	}
-	page, rejected := s.o.Tasks.Operator.ConversationOf(ctx, call, r.GetPageToken())
+	page, replaced, rejected := s.o.Tasks.Operator.ConversationOf(ctx, call, r.GetPageToken())
 	if rejected != nil {
 		return nil, taskStatus(rejected)
 	}
 	s.recordRead(ctx, "calls read transcript", call.ID, callerName(call.RootCaller))
-	return masked(ctx, &adminv1.GetTranscriptResponse{Entries: page.GetEntries(), NextPageToken: page.GetNextPageToken()}), nil
+	return masked(ctx, &adminv1.GetTranscriptResponse{Entries: page.GetEntries(), NextPageToken: page.GetNextPageToken(), Replaced: replaced}), nil
 }
 
 // LinkCallFile implements the service.

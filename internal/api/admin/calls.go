@@ -86,7 +86,7 @@ func callMessage(t *store.Task, i *aetherv1.TaskInfo) *adminv1.Call {
 		CreatedAt: i.GetCreatedAt(), Reason: cmp.Or(i.GetQueueReason(), t.Reason), StepCount: t.Replay.Steps,
 		CreatedAtMs: unixMilli(t.CreatedAt), StartedAtMs: unixMilli(t.StartedAt), EndedAtMs: unixMilli(t.EndedAt), DeadlineAtMs: unixMilli(t.DeadlineAt),
 		DueAtMs: unixMilli(t.DueAt), DisconnectedAtMs: unixMilli(t.DisconnectedAt), RootId: append(machine.SpecOf(t).Ancestors, t.ID)[0],
-		Held: t.Held(), AwaitedInput: machine.AwaitedInput(t),
+		Held: t.Held(), AwaitedInput: machine.AwaitedInput(t), Replaced: machine.Replaced(t),
 	}
 	if t.Link != "" {
 		c.ParentId = t.ParentID

@@ -22,6 +22,9 @@ import (
 // deadTimeout bounds a call about dead letters, which may have to read many of them.
 const deadTimeout = 30 * time.Second
 
+// maxErrorFilter bounds the filter on an error's text, which becomes a pattern of the database.
+const maxErrorFilter = 4096
+
 // ListDeadLetters implements the service.
 func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLettersRequest) (*adminv1.ListDeadLettersResponse, error) {
 	from := uint64(0)
@@ -31,8 +34,11 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 			return nil, status.Error(codes.InvalidArgument, "invalid page_token")
 		}
 	}
+	if n := len(r.GetErrorContains()); n > maxErrorFilter {
+		return nil, status.Errorf(codes.InvalidArgument, "the filter on the error has %d bytes; the limit is %d", n, maxErrorFilter)
+	}
 	f := deadletter.Filter{
-		Prefix: r.GetPrefix(), Reason: r.GetReason(),
+		Address: r.GetAddress(), Prefix: r.GetPrefix(), Reason: r.GetReason(),
 		Source: r.GetSource(), ErrorContains: r.GetErrorContains(), Since: time.UnixMilli(r.GetSinceMs()),
 	}
 	switch f.Reason {
@@ -51,7 +57,7 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 	if err != nil {
 		err = s.deadError("read the dead letters", err)
 	}
-	s.recordAction(ctx, audit.Operate, "dead-letters list", r.GetPrefix(), err)
+	s.recordAction(ctx, audit.Operate, "dead-letters list", cmp.Or(r.GetAddress(), r.GetPrefix()), err)
 	if err != nil {
 		return nil, err
 	}

@@ -68,7 +68,10 @@ func bulkRetry(r *adminv1.RetryCallsRequest) (operator.BulkRetry, error) {
 	if slices.ContainsFunc(f.States, func(s store.TaskState) bool { return s != store.TaskFailed }) {
 		err = status.Error(codes.InvalidArgument, "only failed calls are retried in bulk")
 	}
-	retry := operator.BulkRetry{Filter: f, Cause: r.GetErrorContains(), Reason: r.GetReason(), NonResumable: r.GetIncludeNonResumable(), DryRun: r.GetDryRun()}
+	retry := operator.BulkRetry{
+		Filter: f, Cause: r.GetErrorContains(), Reason: r.GetReason(), NonResumable: r.GetIncludeNonResumable(),
+		AcceptStateLoss: r.GetAcceptStateLoss(), DryRun: r.GetDryRun(),
+	}
 	if ms := r.GetFailedSinceMs(); ms != 0 {
 		retry.Filter.ChangedAfter = time.UnixMilli(ms)
 	}

@@ -78,7 +78,7 @@ func TestOperatorReadsHandlersErrorsUntilAnErasure(t *testing.T) {
 	}
 	testwait.Eventually(t, "the count", func() bool {
 		totals, _ := op.Totals(ctx, &adminv1.TotalsRequest{WithWarnings: true})
-		return totals.GetFailures().GetRetriedMessages() == 2 && len(totals.GetFailures().GetRetried()) == 2
+		return totals.GetFailures().GetRetriedMessages() == 2 && len(totals.GetFailures().GetRetried()) == 2 && totals.GetFailures().GetRetriedAddresses() == 2
 	})
 
 	if _, err := op.EraseUser(ctx, &adminv1.EraseUserRequest{User: strings.Split(sender, "::")[1]}); err != nil {

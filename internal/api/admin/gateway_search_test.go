@@ -137,7 +137,7 @@ func searchChats(t *testing.T, d desk) {
 	httpapitest.Check(t, waiting.Reply(d.Ctx, "903"))
 	d.say(ann, bot, "corrected", chat, client.Replacing(typo.ID))
 	d.finds("refund 903 shipped", waiting.ID)
-	d.finds("typo")
+	d.finds("typo", typo.ID)
 	d.User("ann").Get("conversations?q=typo").Want(200, "conversations.#=0")
 
 	for _, query := range []string{"?!", strings.Repeat("a", 2000)} {

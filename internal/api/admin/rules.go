@@ -3,6 +3,7 @@ package admin
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strconv"
 
 	"google.golang.org/grpc/codes"
@@ -37,6 +38,11 @@ func ruleOf(r store.Rule) *adminv1.Rule {
 	return x
 }
 
+// describeRule names a stored rule in the audit log.
+func describeRule(r store.Rule) string {
+	return fmt.Sprintf("%d: %s %s %s %s (%s)", r.ID, r.Effect, r.Principal, r.Action, r.Address, r.Grammar)
+}
+
 // AddRule implements the service.
 func (s *Service) AddRule(ctx context.Context, r *adminv1.AddRuleRequest) (*adminv1.AddRuleResponse, error) {
 	x := r.GetRule()
@@ -50,7 +56,11 @@ func (s *Service) AddRule(ctx context.Context, r *adminv1.AddRuleRequest) (*admi
 	if err != nil {
 		err = s.ruleError("add the rule", err)
 	}
-	s.recordAction(ctx, audit.Rule, "rule add", x.GetEffect()+" "+x.GetPrincipal()+" "+x.GetAction()+" "+x.GetAddress(), err)
+	target := x.GetEffect() + " " + x.GetPrincipal() + " " + x.GetAction() + " " + x.GetAddress()
+	if err == nil {
+		target = describeRule(added.Rule)
+	}
+	s.recordAction(ctx, audit.Rule, "rule add", target, err)
 	if err != nil {
 		return nil, err
 	}
@@ -104,13 +114,16 @@ func (s *Service) ListRules(ctx context.Context, r *adminv1.ListRulesRequest) (*
 // RemoveRule implements the service.
 func (s *Service) RemoveRule(ctx context.Context, r *adminv1.RemoveRuleRequest) (*adminv1.RemoveRuleResponse, error) {
 	rule, found, err := s.o.Rules.Remove(ctx, r.GetId())
+	target := strconv.FormatInt(r.GetId(), 10)
 	switch {
 	case err != nil:
 		err = s.ruleError("remove the rule", err)
 	case !found:
 		err = status.Errorf(codes.NotFound, "there is no rule %d", r.GetId())
+	default:
+		target = describeRule(rule)
 	}
-	s.recordAction(ctx, audit.Rule, "rule remove", strconv.FormatInt(r.GetId(), 10), err)
+	s.recordAction(ctx, audit.Rule, "rule remove", target, err)
 	if err != nil {
 		return nil, err
 	}

@@ -34,20 +34,23 @@ func (s *Service) addSearch(ctx context.Context, f *store.TaskFilter, r *adminv1
 		}
 	}
 	terms, rejected := s.o.Tasks.Search().Query(r.GetSearch())
-	f.Terms, f.NotReplaced = terms, len(terms) > 0
+	f.Terms = terms
 	return taskStatus(rejected)
 }
 
 // newestOfEachChat omits the calls whose conversation has a newer match, on this page or on an earlier one.
+// It keeps each replaced call, whose work the newer ones do not show.
 func (s *Service) newestOfEachChat(ctx context.Context, f store.TaskFilter, page *query.Page, isFirst bool) (*query.Page, error) {
 	kept, seen := &query.Page{Next: page.Next}, map[store.ConversationKey]bool{}
+	f.NotReplaced = true
 	for i, call := range page.Rows {
 		key := call.Thread().ConversationKey
-		if seen[key] {
+		inChat := call.InConversation() && !machine.Replaced(&call)
+		if inChat && seen[key] || machine.ReaderOf(&call) != "" { // the reader has that call's event
 			continue
 		}
-		seen[key] = call.InConversation()
-		if call.InConversation() && !isFirst {
+		seen[key] = seen[key] || inChat
+		if inChat && !isFirst {
 			f.Workspaces, f.ConversationOwner, f.ContextID, f.ByID = []string{key.Workspace}, key.Owner, key.ContextID, false
 			newest, err := s.o.Store.Tasks(ctx, f, store.TaskPage{}, 1)
 			if err != nil {

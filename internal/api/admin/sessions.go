@@ -149,7 +149,11 @@ func (s *Service) describe(i session.Info) *adminv1.Session {
 // KickSession implements the service.
 func (s *Service) KickSession(ctx context.Context, r *adminv1.KickSessionRequest) (*adminv1.KickSessionResponse, error) {
 	response, err := s.kick(ctx, r)
-	s.recordAction(ctx, audit.Operate, "sessions kick", r.GetTarget(), err)
+	target, detail := r.GetTarget(), ""
+	if ended := response.GetSessions(); len(ended) == 1 { // the request may name only its id
+		target, detail = ended[0].GetIdentity(), "session "+ended[0].GetSessionId()
+	}
+	s.recordActionDetail(ctx, audit.Operate, "sessions kick", target, detail, err)
 	return response, err
 }
 

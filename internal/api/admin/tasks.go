@@ -22,6 +22,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/operator"
 	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -103,8 +104,17 @@ func taskStatus(err *wireerr.Error) error {
 	if err == nil {
 		return nil
 	}
-	if errors.Is(err, machine.ErrInvalidTransition) { // the request is valid, but not in the task's state
+	switch {
+	case errors.Is(err, machine.ErrInvalidTransition): // the request is valid, but not in the task's state
 		return status.Error(codes.FailedPrecondition, err.Message)
+	case errors.Is(err, operator.ErrOtherAttempt):
+		return status.Error(codes.Aborted, err.Message)
+	case errors.Is(err, operator.ErrStateLoss):
+		st := status.New(codes.FailedPrecondition, err.Message+"; to retry it all the same, add --accept-state-loss")
+		if with, err := st.WithDetails(&adminv1.StateLoss{Reason: err.Message}); err == nil {
+			st = with
+		}
+		return st.Err()
 	}
 	return status.Error(err.GRPC(), err.Message)
 }
@@ -234,7 +244,11 @@ func (s *Service) MoveTask(ctx context.Context, r *adminv1.MoveTaskRequest) (*ad
 	default:
 		return nil, status.Errorf(codes.InvalidArgument, "unknown action %.64q; expected retry or cancel", r.GetAction())
 	}
-	moved, refusal := t.Operator.Command(ctx, r.GetTaskId(), machine.Command{Event: e, Reason: r.GetReason()})
+	guards := []operator.Guard{operator.AtAttempt(r.GetIfAttempt())}
+	if e == machine.Retry && !r.GetAcceptStateLoss() {
+		guards = append(guards, t.Operator.KeepWrites)
+	}
+	moved, refusal := t.Operator.Command(ctx, r.GetTaskId(), machine.Command{Event: e, Reason: r.GetReason()}, guards...)
 	err = taskStatus(refusal)
 	s.recordAction(ctx, audit.Operate, "task "+r.GetAction(), r.GetTaskId(), err)
 	if err != nil {

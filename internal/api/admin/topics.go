@@ -49,6 +49,9 @@ func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) 
 		case a.Prefix().Mode() == address.Exclusive:
 			exclusive = append(exclusive, a)
 			_, x.Connected = s.o.Leases.Holder(name)
+			if end, known := s.o.Inspector.End(a); known {
+				x.EndPosition = &end
+			}
 		case a.Prefix() == address.PrefixTaskBroadcast:
 			pools[name] = x
 		}

@@ -91,8 +91,12 @@ func (s *Service) Totals(ctx context.Context, request *adminv1.TotalsRequest) (*
 			r.Failures, r.Tasks = failureCounts(failing, inPlace), callCounts(failing.AllTasks)
 		}
 	}
-	for _, u := range unserved[:min(len(unserved), maxNamed)] {
-		if s.o.Now().Sub(time.UnixMilli(u.OldestMS)) > census.UnservedAfter {
+	for _, u := range unserved {
+		if s.o.Now().Sub(time.UnixMilli(u.OldestMS)) <= census.UnservedAfter {
+			continue
+		}
+		r.UnservedCount++
+		if len(r.GetUnserved()) < maxNamed {
 			r.Unserved = append(r.Unserved, &adminv1.UnservedAddress{Address: u.Address, OldestMs: u.OldestMS})
 		}
 	}
@@ -149,6 +153,7 @@ func failureCounts(f census.Failures, inPlace map[string]bool) *adminv1.FailureC
 	}
 	for i, r := range withRetriedInPlace(f.Retried, inPlace) {
 		counts.RetriedMessages += r.Retries
+		counts.RetriedAddresses++
 		if i < maxNamed {
 			counts.Retried = append(counts.Retried, &adminv1.RetriedAddress{Address: r.Address, Messages: r.Retries})
 		}

@@ -52,6 +52,12 @@ func (x *Inspector) Skip(ctx context.Context, a address.Address, lease presence.
 	return first, last, x.o.Store.Commit(ctx, []store.Commit{{Identity: key, Address: key, Position: last, Epoch: lease.Epoch, Log: log}})
 }
 
+// End returns the last position that this gateway has read of an address's partition, if it knows one.
+func (x *Inspector) End(a address.Address) (position uint64, known bool) {
+	log, err := x.partitionOf(a.String()).Index.Log()
+	return uint64(log.Position), err == nil && log.Position != history.None
+}
+
 // skipRetries deletes the retries of an address up to a position, or all of them. It returns the
 // lowest of first and their positions.
 func (x *Inspector) skipRetries(ctx context.Context, log store.LogRef, key string, to *uint64, first uint64) (uint64, error) {

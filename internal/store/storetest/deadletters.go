@@ -179,7 +179,8 @@ func deadLettersAreFilteredAndPaged(_ *testing.T, b *fixture) {
 		deadLetter("late", func(l *letter) { l.DeadMS = 7 }), deadLetter("original", func(l *letter) { l.Original = 9 }))
 	for f, want := range map[store.DeadLetterFilter]string{
 		{Prefix: "tb::ü%"}: "topic", {Prefix: "%"}: "", {Source: "us::"}: "source", {Reason: "crashed"}: "reason", {ErrorContains: "Timeout"}: "error",
-		{ErrorContains: "timeout"}: "", {Since: time.UnixMilli(7)}: "late", {Original: new(uint64(9))}: "original", {MessageID: "a"}: "a",
+		{ErrorContains: "tIMEOUT OF 5%"}: "error", {ErrorContains: "time*"}: "", {Address: "tb::ü%::i"}: "topic", {Address: "tb::ü%"}: "",
+		{Since: time.UnixMilli(7)}: "late", {Original: new(uint64(9))}: "original", {MessageID: "a"}: "a",
 		{MessageID: "a", Original: new(uint64(9))}: "",
 	} {
 		l.wants(store.DeadLetterQuery{DeadLetterFilter: f}, want)

@@ -135,7 +135,8 @@ func (m *Memory) eraseLetter(l *store.DeadLetter) {
 func selects(q *store.DeadLetterQuery, l *store.DeadLetter) bool {
 	hasState := l.State == store.LetterListed || q.Removed && l.State != store.LetterErased
 	return hasState && q.From <= l.Position && l.Position <= q.To &&
-		strings.HasPrefix(l.Topic, q.Prefix) && strings.HasPrefix(l.Source, q.Source) && strings.Contains(l.LastError, q.ErrorContains) &&
+		strings.HasPrefix(l.Topic, q.Prefix) && strings.HasPrefix(l.Source, q.Source) && (q.Address == "" || l.Topic == q.Address) &&
+		strings.Contains(strings.ToLower(l.LastError), strings.ToLower(q.ErrorContains)) &&
 		(q.Reason == "" || l.Reason == q.Reason) && (q.MessageID == "" || l.MessageID == q.MessageID) &&
 		(q.Original == nil || l.Original == *q.Original) && l.DeadMS >= q.Since.UnixMilli()
 }
@@ -165,7 +166,7 @@ func (m *Memory) DeadLetters(ctx context.Context, q store.DeadLetterQuery) (stor
 			page.Letters = append(page.Letters, l)
 		}
 		return page
-	}, q.Prefix, q.Source, q.Reason, q.ErrorContains)
+	}, q.Address, q.Prefix, q.Source, q.Reason, q.ErrorContains)
 }
 
 // eachListed passes the listed dead letters from one position to another to visit, which may change them.

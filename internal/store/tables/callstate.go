@@ -49,14 +49,19 @@ const (
 
 	// isOutdated finds a write n that a call c has not seen, if c was retried after its end. Only a write of the same
 	// key counts if the two calls run in parallel or are in one tree, because such calls expect to be merged.
-	isOutdated = `select 1 from tasks c where id = $1
-		and exists (select 1 from task_events where task_id = $1 and kind = 'status' and name in ('failed', 'cancelled', 'rejected')
-			and task_events.attempt >= (select opened_in from call_state_bases where task_id = $1))
-		and exists (select 1 from call_state n where n.workspace = c.workspace and n.owner = c.conversation_owner and n.context_id = c.context_id
-			and n.implementation = c.implementation and n.target = c.target
-			and n.version > (select base from call_state_bases where task_id = $1) and n.version < ` + pending + `
-			and (exists (select 1 from call_state where task_id = $1 and key = n.key)
-				or c.gate <> '' and not exists (select 1 from tasks where id = n.task_id and tree_id = c.tree_id)))`
+	isOutdated = `select 1 from tasks c where id = $1 and ` + hasEndedOnView + `
+		and exists (` + unseenWrites + ` and (` + ofWrittenKey + ` or c.gate <> '' and ` + ofOtherTree + `))`
+	// selectSnapshot is isOutdated before the retry, which may still write any key.
+	selectSnapshot = `select case when exists (` + unseenWrites + ` and (` + ofWrittenKey + ` or ` + ofOtherTree + `)) then 1 else 0 end
+		from tasks c where id = $1 and keeps_state = 0 and ` + hasEndedOnView
+
+	hasEndedOnView = `exists (select 1 from task_events where task_id = $1 and kind = 'status' and name in ('failed', 'cancelled', 'rejected')
+		and task_events.attempt >= (select opened_in from call_state_bases where task_id = $1))`
+	unseenWrites = `select 1 from call_state n where n.workspace = c.workspace and n.owner = c.conversation_owner and n.context_id = c.context_id
+		and n.implementation = c.implementation and n.target = c.target
+		and n.version > (select base from call_state_bases where task_id = $1) and n.version < ` + pending
+	ofWrittenKey = `exists (select 1 from call_state where task_id = $1 and key = n.key)`
+	ofOtherTree  = `not exists (select 1 from tasks where id = n.task_id and tree_id = c.tree_id)`
 
 	// No call can replace an expired one, so the versions below its writes are needed no more.
 	deleteHidden = `delete from call_state as s where ` + isConversation + ` and exists (select 1 from call_state n
@@ -315,6 +320,30 @@ func (t *Tables) HasDraftState(ctx context.Context, id string) (bool, error) {
 	}
 	keys, err := readRows(ctx, t, "look for the state of a call", selectDraft, []any{id}, func(key *string) []any { return []any{key} })
 	return len(keys) > 0, err
+}
+
+// SnapshotOfRetry implements [store.CallState].
+func (t *Tables) SnapshotOfRetry(ctx context.Context, call *store.Task) (snapshot store.Snapshot, err error) {
+	if !call.InConversation() {
+		return store.NoSnapshot, nil
+	}
+	err = t.db.Transact(ctx, "examine the state of a call", func(w Writer) error {
+		if _, err := t.commitState(w, call.Thread().ConversationKey); err != nil {
+			return err
+		}
+		var outdated int64
+		found, err := one(w, selectSnapshot, []any{call.ID}, &outdated)
+		switch {
+		case !found:
+			snapshot = store.NoSnapshot
+		case outdated == 0:
+			snapshot = store.CurrentSnapshot
+		default:
+			snapshot = store.OutdatedSnapshot
+		}
+		return err
+	})
+	return snapshot, err
 }
 
 const selectCallWithKeptState = `select id from tasks where ` + ofConversation + ` and implementation = $4 and target = $5 and keeps_state = 1

@@ -180,7 +180,7 @@ func (t *Tables) insertLetters(w Writer, list []store.DeadLetter, positions []in
 }
 
 // letterConditions returns the conditions of a query, without its range.
-func letterConditions(query *store.DeadLetterQuery) *taskQuery {
+func (t *Tables) letterConditions(query *store.DeadLetterQuery) *taskQuery {
 	q := &taskQuery{where: []string{`state = ''`}}
 	if query.Removed {
 		q.where[0] = `state <> 'erased'`
@@ -190,10 +190,13 @@ func letterConditions(query *store.DeadLetterQuery) *taskQuery {
 			q.where = append(q.where, strings.ReplaceAll(condition, "?", q.arg(value)))
 		}
 	}
+	add(query.Address != "", `topic = ?`, query.Address)
 	add(query.Prefix != "", `substr(topic, 1, length(cast(? as text))) = ?`, query.Prefix)
 	add(query.Source != "", `substr(source, 1, length(cast(? as text))) = ?`, query.Source)
 	add(query.Reason != "", `reason = ?`, query.Reason)
-	add(query.ErrorContains != "", `replace(last_error, ?, '') <> last_error`, query.ErrorContains)
+	if query.ErrorContains != "" {
+		q.where = append(q.where, t.containsInAnyCase(q, "last_error", query.ErrorContains))
+	}
 	add(!query.Since.IsZero(), `dead_at >= ?`, query.Since.UnixMilli())
 	add(query.MessageID != "", `message_id = ?`, []byte(query.MessageID))
 	if query.Original != nil {
@@ -205,7 +208,7 @@ func letterConditions(query *store.DeadLetterQuery) *taskQuery {
 // DeadLetters implements [store.DeadLetters].
 func (t *Tables) DeadLetters(ctx context.Context, query store.DeadLetterQuery) (page store.DeadLetterPage, err error) {
 	const what = "list dead letters"
-	q := letterConditions(&query)
+	q := t.letterConditions(&query)
 	if err := checkTexts(q.texts...); err != nil {
 		return page, err
 	}

@@ -47,10 +47,12 @@ func (s *Service) History(ctx context.Context, r Reader, call *store.Task, q *ae
 	return s.page(ctx, r, CallsOf(call.Thread().ConversationKey), call, q)
 }
 
-// Around returns a page of the whole conversation of any call, newest first. A call outside a conversation is alone.
+// Around returns a page of the whole conversation of any call, newest first, with the calls that have left it.
+// A call outside a conversation is alone.
 func (s *Service) Around(ctx context.Context, call *store.Task, token string) (*aetherv1.ConversationResponse, error) {
 	f := CallsOf(call.Thread().ConversationKey)
-	if !call.InConversation() || call.Gate == store.GateReplaced {
+	f.NotReplaced = false
+	if !call.InConversation() {
 		f = store.TaskFilter{IDs: []string{call.ID}}
 	}
 	return s.page(ctx, Reader{staff: true}, f, nil, &aetherv1.ConversationQuery{PageToken: token})

@@ -95,6 +95,10 @@ func ReaderOf(t *store.Task) string {
 	return ""
 }
 
+// Replaced reports whether a later call has taken the place of t in its conversation. A call whose event another
+// one has read has the same gate, but its request still counts.
+func Replaced(t *store.Task) bool { return t.Gate == store.GateReplaced && ReaderOf(t) == "" }
+
 // ErrNotBehind rejects the record of a read that the gateway has not offered.
 func ErrNotBehind() *wireerr.Error {
 	return wireerr.New(wireerr.InvalidArgument, "joined names a call that does not wait behind this one")

@@ -2,6 +2,7 @@ package operator
 
 import (
 	"context"
+	"errors"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -40,8 +41,28 @@ type Moved struct {
 	Warning string
 }
 
-// Command applies an operator's command to any task.
-func (s *Service) Command(ctx context.Context, id string, command machine.Command) (*Moved, *wireerr.Error) {
+// Guard examines the revision of a task that a command is about to change. It may reject the command, or amend it.
+type Guard func(context.Context, *store.Task, *machine.Command) error
+
+// ErrOtherAttempt is the cause of the error with which [AtAttempt] rejects a command.
+var ErrOtherAttempt = errors.New("operator: the task has another attempt")
+
+// AtAttempt returns the guard that limits a command to the attempt that the operator has seen. With 0, it rejects only
+// the retry of a task that a later attempt has completed, because the operator may have seen the earlier one fail.
+func AtAttempt(seen int32) Guard {
+	return func(_ context.Context, t *store.Task, command *machine.Command) error {
+		switch {
+		case seen != 0 && t.Attempt != seen:
+			return wireerr.New(wireerr.InvalidArgument, "the task is %s in attempt %d, not in attempt %d; nothing was changed", t.State, t.Attempt, seen).Because(ErrOtherAttempt)
+		case seen == 0 && command.Event == machine.Retry && t.State == store.TaskCompleted && t.Attempt > 1:
+			return wireerr.New(wireerr.InvalidArgument, "attempt %d has completed the task; to run it once more, add --attempt %[1]d", t.Attempt).Because(ErrOtherAttempt)
+		}
+		return nil
+	}
+}
+
+// Command applies an operator's command to any task, unless a guard rejects it.
+func (s *Service) Command(ctx context.Context, id string, command machine.Command, guards ...Guard) (*Moved, *wireerr.Error) {
 	if id == "" || len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
@@ -49,17 +70,19 @@ func (s *Service) Command(ctx context.Context, id string, command machine.Comman
 		if rejected := s.checkNamedTimer(t); command.Event == machine.Cancel && rejected != nil {
 			return nil, rejected
 		}
-		return command, nil
+		guarded := command
+		for _, guard := range guards {
+			if err := guard(ctx, t, &guarded); err != nil {
+				return nil, err
+			}
+		}
+		return guarded, nil
 	}
 	t, err := s.o.Turns.Request(ctx, id, writer.Update{Input: input})
 	if err != nil {
 		return nil, err
 	}
-	moved := &Moved{s.o.Queries.InfoAfterChange(t), s.o.Waits.UnhandledEvents(ctx, t)}
-	if command.Event == machine.Retry {
-		moved.Warning = retryWarning(t)
-	}
-	return moved, nil
+	return &Moved{s.o.Queries.InfoAfterChange(t), s.o.Waits.UnhandledEvents(ctx, t)}, nil
 }
 
 // Steps returns up to limit steps of any call, for an operator. They are ordered by name, and begin
@@ -100,10 +123,23 @@ func (s *Service) CountSteps(ctx context.Context, calls []store.Task) *wireerr.E
 	return s.o.Errors.Rejection(err)
 }
 
-// ConversationOf returns a page of the conversation of any call.
-func (s *Service) ConversationOf(ctx context.Context, call *store.Task, token string) (*aetherv1.ConversationResponse, *wireerr.Error) {
+// ConversationOf returns a page of the conversation of any call, and the ids of the replaced calls on it.
+func (s *Service) ConversationOf(ctx context.Context, call *store.Task, token string) (page *aetherv1.ConversationResponse, replaced []string, rejected *wireerr.Error) {
 	page, err := s.o.Conversations.Around(ctx, call, token)
-	return page, s.o.Errors.Rejection(err)
+	if err != nil || len(page.GetEntries()) == 0 {
+		return page, nil, s.o.Errors.Rejection(err)
+	}
+	var ids []string
+	for _, entry := range page.GetEntries() {
+		ids = append(ids, entry.GetTask().GetTaskId())
+	}
+	calls, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
+	for i := range calls {
+		if machine.Replaced(&calls[i]) {
+			replaced = append(replaced, calls[i].ID)
+		}
+	}
+	return page, replaced, s.o.Errors.Rejection(err)
 }
 
 // Events returns a page of a task's events to an operator.

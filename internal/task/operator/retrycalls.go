@@ -3,6 +3,7 @@ package operator
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -29,14 +30,16 @@ const (
 // failed tasks instead.
 type BulkRetry struct {
 	Filter store.TaskFilter
-	// Until omits the calls that failed later, unless it is zero. Cause omits those whose cause lacks this text.
+	// Until omits the calls that failed later, unless it is zero. Cause omits those whose cause lacks this text, in any case.
 	Until time.Time
 	Cause string
 	// Reason is for the callers.
 	Reason string
 	// NonResumable also retries the calls whose handlers would repeat their work.
 	NonResumable bool
-	DryRun       bool
+	// AcceptStateLoss also retries the calls that [Service.KeepWrites] rejects.
+	AcceptStateLoss bool
+	DryRun          bool
 }
 
 // Retried is the result of a [BulkRetry] for one call or task.
@@ -71,24 +74,26 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 	}
 	calls = slices.DeleteFunc(calls, func(t store.Task) bool {
 		independent := t.Link != store.LinkChild || t.Held()
-		return !independent || !strings.Contains(t.Reason, r.Cause) || !r.Until.IsZero() && t.ChangedAt.After(r.Until)
+		return !independent || !strings.Contains(strings.ToLower(t.Reason), strings.ToLower(r.Cause)) || !r.Until.IsZero() && t.ChangedAt.After(r.Until)
 	})
 	results = make([]Retried, len(calls))
 	var group errgroup.Group
 	group.SetLimit(retriesAtOnce)
 	for _, sequence := range byKey(calls) {
 		group.Go(func() error {
+			followsRetry := false
 			for _, i := range sequence {
 				result := &results[i]
 				result.ID, result.Target = calls[i].ID, machine.QueueAddress(&calls[i])
-				retried, err := s.retryCall(ctx, &calls[i], &r)
+				retried, loss, err := s.retryCall(ctx, &calls[i], &r, followsRetry)
+				followsRetry = followsRetry || err == nil
 				switch rejected := s.o.Errors.Rejection(err); {
 				case rejected != nil && taskwire.ServerFault(rejected):
 					return rejected
 				case rejected != nil:
 					result.Skipped = rejected.Message
 				case !calls[i].Held():
-					result.StartsAgain, result.Warning = machine.StartsAgain(retried), withQuotaWarning(retryWarning(retried), calls[i].Reason)
+					result.StartsAgain, result.Warning = machine.StartsAgain(retried), withQuotaWarning(loss, calls[i].Reason)
 				}
 			}
 			return nil
@@ -130,12 +135,13 @@ func (s *Service) failedOrHeld(ctx context.Context, f store.TaskFilter, after st
 }
 
 // retryCall retries the attempt that a list has shown. A dry run makes the same decision, and stores nothing.
-func (s *Service) retryCall(ctx context.Context, listed *store.Task, r *BulkRetry) (*store.Task, error) {
+// loss describes a loss of state that the operator has accepted, or is empty.
+func (s *Service) retryCall(ctx context.Context, listed *store.Task, r *BulkRetry, followsRetry bool) (retried *store.Task, loss string, err error) {
 	if listed.Link == store.LinkDetached && !machine.IsCleanup(listed) && !listed.Held() {
-		return nil, notRetried("it is a detached child, and its parent may have acted on the failure; see `tasks retry`")
+		return nil, "", notRetried("it is a detached child, and its parent may have acted on the failure; see `tasks retry`")
 	}
 	if listed.Link == store.LinkPlain && !listed.Held() {
-		return nil, notRetried("the handler of another call has made it, and may have acted on the failure; see `tasks retry`")
+		return nil, "", notRetried("the handler of another call has made it, and may have acted on the failure; see `tasks retry`")
 	}
 	u := writer.Update{Input: func(t *store.Task) (machine.Input, error) {
 		if t.Attempt != listed.Attempt {
@@ -152,17 +158,26 @@ func (s *Service) retryCall(ctx context.Context, listed *store.Task, r *BulkRetr
 		if err == nil && machine.HasEventKey(t) { // the key's next retry must not begin while this one sleeps
 			retry.Exclusive, err = s.hasLater(ctx, t, store.TaskFailed)
 		}
-		return retry, err
+		if err == nil {
+			err = s.keepWrites(ctx, t, &retry, followsRetry)
+		}
+		if !errors.Is(err, ErrStateLoss) {
+			return retry, err
+		}
+		if loss = s.o.Errors.Rejection(err).Message; !r.AcceptStateLoss {
+			return nil, notRetried(loss + "; see --accept-state-loss")
+		}
+		return retry, nil
 	}}
 	if !r.DryRun {
 		t, err := s.o.Writer.Update(ctx, listed.ID, u)
-		return &t, err
+		return &t, loss, err
 	}
 	c, _, err := s.o.Writer.Decide(ctx, listed, u)
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
-	return &c.Task, nil
+	return &c.Task, loss, nil
 }
 
 // checkLastTurn rejects the retry of root if that would take the conversation of t back. A person's later turn
@@ -198,11 +213,20 @@ func (s *Service) checkSafeRetry(ctx context.Context, root, t *store.Task, nonRe
 	if t.Turn > 0 && !t.Replay.Required && !nonResumable {
 		return notRetried("it is not resumable, so its handler would repeat its work; see --include-non-resumable")
 	}
-	return s.checkSafeChildren(ctx, root, t, nonResumable)
+	return s.eachRetriedChild(ctx, t, func(child *store.Task) error {
+		switch rejected := s.o.Errors.Rejection(s.checkSafeRetry(ctx, root, child, nonResumable)); {
+		case rejected == nil:
+			return nil
+		case taskwire.ServerFault(rejected):
+			return rejected
+		default:
+			return notRetried("its child to " + machine.QueueAddress(child) + " may run again, and " + rejected.Message)
+		}
+	})
 }
 
-// checkSafeChildren rejects a retry that may run one of the call's children again, if that is not safe.
-func (s *Service) checkSafeChildren(ctx context.Context, root, parent *store.Task, nonResumable bool) error {
+// eachRetriedChild visits the children that the retry of a call may run again, until visit fails.
+func (s *Service) eachRetriedChild(ctx context.Context, parent *store.Task, visit func(*store.Task) error) error {
 	unfinished := store.TaskFilter{ChildrenOf: []string{parent.ID}, NotStates: []store.TaskState{store.TaskCompleted}}
 	for after := (store.TaskPage{}); ; {
 		children, err := s.o.Store.Tasks(ctx, unfinished, after, retryPage)
@@ -214,12 +238,8 @@ func (s *Service) checkSafeChildren(ctx context.Context, root, parent *store.Tas
 			if child.Link == store.LinkDetached && !child.State.Over() { // it continues; the other open ones are being cancelled
 				continue
 			}
-			switch rejected := s.o.Errors.Rejection(s.checkSafeRetry(ctx, root, child, nonResumable)); {
-			case rejected == nil:
-			case taskwire.ServerFault(rejected):
-				return rejected
-			default:
-				return notRetried("its child to " + machine.QueueAddress(child) + " may run again, and " + rejected.Message)
+			if err := visit(child); err != nil {
+				return err
 			}
 		}
 		if len(children) < retryPage {

@@ -26,19 +26,18 @@ func byKey(calls []store.Task) (sequences [][]int) {
 
 // hasLater reports whether a later call of a thread is in a state. The events that another call has read do not count.
 func (s *Service) hasLater(ctx context.Context, t *store.Task, state store.TaskState) (bool, error) {
-	later, err := s.o.Store.Tasks(ctx, store.TaskFilter{
-		Workspaces: []string{t.Workspace}, ConversationOwner: t.ConversationOwner, ContextID: t.ContextID, Calls: true, NotReplaced: true,
-		Implementation: t.Implementation, Target: t.Target, Modes: []store.TaskMode{t.Mode}, States: []store.TaskState{state}, OldestFirst: true,
-	}, store.TaskPage{CreatedAt: t.CreatedAt, ID: t.ID}, 1)
+	f := callsOfThread(t)
+	f.States, f.OldestFirst = []store.TaskState{state}, true
+	later, err := s.o.Store.Tasks(ctx, f, store.TaskPage{CreatedAt: t.CreatedAt, ID: t.ID}, 1)
 	return len(later) > 0, err
 }
 
-// retryWarning returns what a call that was just retried may leave undone, or "".
-func retryWarning(t *store.Task) string {
-	if !machine.HasEventKey(t) || machine.StartsAgain(t) || t.Replay.KeepsState {
-		return ""
+// callsOfThread returns the filter of the calls that share a conversation and a target with t.
+func callsOfThread(t *store.Task) store.TaskFilter {
+	return store.TaskFilter{
+		Workspaces: []string{t.Workspace}, ConversationOwner: t.ConversationOwner, ContextID: t.ContextID, Calls: true, NotReplaced: true,
+		Implementation: t.Implementation, Target: t.Target, Modes: []store.TaskMode{t.Mode},
 	}
-	return "it keeps its finished work; if it has used its key's state, and another call has changed that since, its writes of the state are dropped"
 }
 
 // unhandledBy returns the warning about a call that was just cancelled, or "".

@@ -90,7 +90,7 @@ func windows(text string) iter.Seq2[int, int] {
 			if !yield(starts[0], end) {
 				return
 			}
-			starts = slices.Delete(starts, 0, windowWords+1-maxSequence)
+			starts = slices.Delete(starts, 0, windowWords+1-maxGroups)
 		}
 		if len(starts) > 0 {
 			yield(starts[0], len(text))

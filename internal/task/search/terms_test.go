@@ -54,6 +54,9 @@ func TestOtherSpellingsFindAText(t *testing.T) {
 		{"ORD-4714, order #55 and SKU 77", "ORD4714|order#55|SKU-77|sku77|4714,55", "ORD-55|4714-55"},
 		{"AB12CD34 for 88.42", "ab12cd34|AB-12-CD-34|88.42|88,42", "8842|42.88|AB34"},
 		{"INV-2025-001 was paid in 2026", "INV-2025-001|inv/2025/001|2025-001|INV2025001|inv 2026 001", "INV-2026-001|2026-001|INV2026"},
+		{"parcel 1Z-999-AA1 of 3", "1Z999AA1|1z-999-aa1", "1Z999AA2|1Z999AA13"},
+		{"parcel 1Z999AA1", "1Z-999-AA1|1z999aa1", "1Z-999-AA2|999"},
+		{"1Z 999 AA1 01 2345 6784 or AB-12-34-56", "1Z999AA10123456784|AB123456", "AB123457"},
 		{"INV-2026-002 and PO-2026-001", "PO-2026-001|INV-2026", "INV-2026-001"},
 		{"ann@example.com, bob@example.org", "ann@example.com|example.org", "ann@example.org"},
 		{"Delivery_9931.pdf", "9931|delivery-9931|Delivery_9931.PDF", "9931.doc"},
@@ -148,6 +151,7 @@ func FuzzQuery(f *testing.F) {
 func TestAnExcerptHasItsMatchAtAnyPlace(t *testing.T) {
 	for query, text := range map[string]string{
 		"inv/2026/001": "INV-2026-001", "mueller": "MÜLLER", "schröder": "Schroeder", "aarhus": "Århus", "01715550199": "0171 555 0199",
+		"1Z999AA10123456784": "1Z 999 AA1 01 2345 6784", "1Z-999-AA1": "1Z999AA1",
 		"strasse": "Straße", "4716": "٤٧١٦", "退款": "退款", "คืนเงิน": "คืน เงิน", "환불": "환불",
 	} {
 		for before := range 70 {

@@ -191,7 +191,7 @@ func spellings(text string) (all, runs []span) {
 			}
 		}
 	}
-	return all, runsOf(text, parts)
+	return append(all, codeSpellings(text, written)...), runsOf(text, parts)
 }
 
 // wanted returns the spellings that a match of a query must have. The parts of an identifier, which has a digit or

@@ -41,6 +41,20 @@ func TestUnservedWorkIsReportedAfterFiveMinutes(t *testing.T) {
 		host.MustConnect(client.Options{Identity: agent("offline")}, w.Gateways[1])
 		time.Sleep(10 * time.Second)
 		wantEqual(t, "the addresses once the agent is online", unserved(), pool)
+
+		for address, want := range map[string]bool{pool: true, "tb::" + world.Workspace + "::busy": false} {
+			explained, err := w.Operator(w.Gateways[0]).ExplainAddress(t.Context(), &adminv1.ExplainAddressRequest{Address: address})
+			check(t, err)
+			wantEqual(t, address+" is unserved", explained.GetUnserved(), want)
+		}
+		for _, name := range []string{"p1", "p2", "p3", "p4", "p5", "p6"} {
+			_, err := sender.CreateTask(t.Context(), client.TaskSpec{Pool: name})
+			check(t, err)
+		}
+		time.Sleep(310 * time.Second)
+		if totals := totalsWithWarnings(t, w); len(totals.GetUnserved()) != 5 || totals.GetUnservedCount() != 7 {
+			t.Errorf("the totals name %d of %d addresses, want 5 of 7", len(totals.GetUnserved()), totals.GetUnservedCount())
+		}
 	})
 }
 

@@ -161,8 +161,9 @@ func TestRetryKeepsFinishedWork(t *testing.T) {
 				s.fillBasket(work, useDatabase)
 				s.sendAll("1", "2")
 				s.expect()
-				s.expectText(s.retryCalls(true)[1].GetWarning(), "its writes of the state are dropped")
-				s.retryCalls(false)
+				for _, dryRun := range []bool{true, false} {
+					s.expectText(s.retryCalls(dryRun)[1].GetSkipped(), "could lose its writes of the state; see --accept-state-loss")
+				}
 				s.expectBasket("1")
 			})
 		})

@@ -1015,8 +1015,11 @@ type Topic struct {
 	// When the oldest pending message was sent; 0 if there is none, if the search timed out, and for
 	// a pool.
 	OldestUnreadMs int64 `protobuf:"varint,6,opt,name=oldest_unread_ms,json=oldestUnreadMs,proto3" json:"oldest_unread_ms,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// For a single consumer: the end of its partition just before the count. As SkipMailRequest.to_position,
+	// it spares the messages that have arrived since. It is absent if the gateway does not know it.
+	EndPosition   *uint64 `protobuf:"varint,7,opt,name=end_position,json=endPosition,proto3,oneof" json:"end_position,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Topic) Reset() {
@@ -1087,6 +1090,13 @@ func (x *Topic) GetBacklogExact() bool {
 func (x *Topic) GetOldestUnreadMs() int64 {
 	if x != nil {
 		return x.OldestUnreadMs
+	}
+	return 0
+}
+
+func (x *Topic) GetEndPosition() uint64 {
+	if x != nil && x.EndPosition != nil {
+		return *x.EndPosition
 	}
 	return 0
 }
@@ -1888,11 +1898,13 @@ type ListDeadLettersRequest struct {
 	PageToken string `protobuf:"bytes,4,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
 	// The beginning of their sender's address.
 	Source string `protobuf:"bytes,5,opt,name=source,proto3" json:"source,omitempty"`
-	// A text that their last error contains.
+	// A text that their last error contains, ignoring case; at most 4,096 bytes.
 	ErrorContains string `protobuf:"bytes,6,opt,name=error_contains,json=errorContains,proto3" json:"error_contains,omitempty"`
 	// The earliest time at which they were dead-lettered.
-	SinceMs       int64 `protobuf:"varint,7,opt,name=since_ms,json=sinceMs,proto3" json:"since_ms,omitempty"`
-	NewestFirst   bool  `protobuf:"varint,8,opt,name=newest_first,json=newestFirst,proto3" json:"newest_first,omitempty"`
+	SinceMs     int64 `protobuf:"varint,7,opt,name=since_ms,json=sinceMs,proto3" json:"since_ms,omitempty"`
+	NewestFirst bool  `protobuf:"varint,8,opt,name=newest_first,json=newestFirst,proto3" json:"newest_first,omitempty"`
+	// Their exact address. A gateway of 1.0.0 ignores it, so check the address of each result.
+	Address       string `protobuf:"bytes,9,opt,name=address,proto3" json:"address,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1981,6 +1993,13 @@ func (x *ListDeadLettersRequest) GetNewestFirst() bool {
 		return x.NewestFirst
 	}
 	return false
+}
+
+func (x *ListDeadLettersRequest) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
 }
 
 // ListDeadLettersResponse is a page of dead letters, by default the oldest first. A page may be
@@ -5527,10 +5546,15 @@ type MoveTaskRequest struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	TaskId string                 `protobuf:"bytes,1,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
 	// retry or cancel.
-	Action        string `protobuf:"bytes,2,opt,name=action,proto3" json:"action,omitempty"`
-	Reason        string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Action string `protobuf:"bytes,2,opt,name=action,proto3" json:"action,omitempty"`
+	Reason string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
+	// The Task.attempt that the operator has seen, or 0. If the task has another one, the result is ABORTED. It is
+	// required to retry a task that has completed in a later attempt than its first.
+	IfAttempt int32 `protobuf:"varint,4,opt,name=if_attempt,json=ifAttempt,proto3" json:"if_attempt,omitempty"`
+	// Retry a call even if that could lose its writes of the conversation's state.
+	AcceptStateLoss bool `protobuf:"varint,5,opt,name=accept_state_loss,json=acceptStateLoss,proto3" json:"accept_state_loss,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *MoveTaskRequest) Reset() {
@@ -5584,11 +5608,71 @@ func (x *MoveTaskRequest) GetReason() string {
 	return ""
 }
 
+func (x *MoveTaskRequest) GetIfAttempt() int32 {
+	if x != nil {
+		return x.IfAttempt
+	}
+	return 0
+}
+
+func (x *MoveTaskRequest) GetAcceptStateLoss() bool {
+	if x != nil {
+		return x.AcceptStateLoss
+	}
+	return false
+}
+
+// StateLoss is a detail of MoveTask's error. It says that the retry needs accept_state_loss.
+type StateLoss struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Why the call's writes could be lost.
+	Reason        string `protobuf:"bytes,1,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StateLoss) Reset() {
+	*x = StateLoss{}
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[74]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StateLoss) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StateLoss) ProtoMessage() {}
+
+func (x *StateLoss) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[74]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StateLoss.ProtoReflect.Descriptor instead.
+func (*StateLoss) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{74}
+}
+
+func (x *StateLoss) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 // MoveTaskResponse is the updated task.
 type MoveTaskResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Task  *Task                  `protobuf:"bytes,1,opt,name=task,proto3" json:"task,omitempty"`
-	// As GetTaskResponse.warning after a cancellation, and RetriedCall.warning after a retry.
+	// As GetTaskResponse.warning, after a cancellation.
 	Warning       string `protobuf:"bytes,2,opt,name=warning,proto3" json:"warning,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -5596,7 +5680,7 @@ type MoveTaskResponse struct {
 
 func (x *MoveTaskResponse) Reset() {
 	*x = MoveTaskResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5608,7 +5692,7 @@ func (x *MoveTaskResponse) String() string {
 func (*MoveTaskResponse) ProtoMessage() {}
 
 func (x *MoveTaskResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5621,7 +5705,7 @@ func (x *MoveTaskResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveTaskResponse.ProtoReflect.Descriptor instead.
 func (*MoveTaskResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{74}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *MoveTaskResponse) GetTask() *Task {
@@ -5648,7 +5732,7 @@ type WatchTaskRequest struct {
 
 func (x *WatchTaskRequest) Reset() {
 	*x = WatchTaskRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5660,7 +5744,7 @@ func (x *WatchTaskRequest) String() string {
 func (*WatchTaskRequest) ProtoMessage() {}
 
 func (x *WatchTaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5673,7 +5757,7 @@ func (x *WatchTaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchTaskRequest.ProtoReflect.Descriptor instead.
 func (*WatchTaskRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{75}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *WatchTaskRequest) GetTaskId() string {
@@ -5694,7 +5778,7 @@ type WatchTaskResponse struct {
 
 func (x *WatchTaskResponse) Reset() {
 	*x = WatchTaskResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5706,7 +5790,7 @@ func (x *WatchTaskResponse) String() string {
 func (*WatchTaskResponse) ProtoMessage() {}
 
 func (x *WatchTaskResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5719,7 +5803,7 @@ func (x *WatchTaskResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchTaskResponse.ProtoReflect.Descriptor instead.
 func (*WatchTaskResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{76}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *WatchTaskResponse) GetTask() *Task {
@@ -5757,7 +5841,7 @@ type TaskProgress struct {
 
 func (x *TaskProgress) Reset() {
 	*x = TaskProgress{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[77]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5769,7 +5853,7 @@ func (x *TaskProgress) String() string {
 func (*TaskProgress) ProtoMessage() {}
 
 func (x *TaskProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[77]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5782,7 +5866,7 @@ func (x *TaskProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskProgress.ProtoReflect.Descriptor instead.
 func (*TaskProgress) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{77}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *TaskProgress) GetSource() string {
@@ -5946,14 +6030,16 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"page_token\x18\x03 \x01(\tR\tpageToken\"l\n" +
 	"\x12ListTopicsResponse\x12.\n" +
 	"\x06topics\x18\x01 \x03(\v2\x16.aether.admin.v1.TopicR\x06topics\x12&\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"\xb8\x01\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"\xf1\x01\n" +
 	"\x05Topic\x12\x14\n" +
 	"\x05topic\x18\x01 \x01(\tR\x05topic\x12\x12\n" +
 	"\x04rate\x18\x02 \x01(\x01R\x04rate\x12\x1c\n" +
 	"\tconnected\x18\x03 \x01(\bR\tconnected\x12\x18\n" +
 	"\abacklog\x18\x04 \x01(\x04R\abacklog\x12#\n" +
 	"\rbacklog_exact\x18\x05 \x01(\bR\fbacklogExact\x12(\n" +
-	"\x10oldest_unread_ms\x18\x06 \x01(\x03R\x0eoldestUnreadMs\"N\n" +
+	"\x10oldest_unread_ms\x18\x06 \x01(\x03R\x0eoldestUnreadMs\x12&\n" +
+	"\fend_position\x18\a \x01(\x04H\x00R\vendPosition\x88\x01\x01B\x0f\n" +
+	"\r_end_position\"N\n" +
 	"\x12FindMessageRequest\x12\x1d\n" +
 	"\n" +
 	"message_id\x18\x01 \x01(\tR\tmessageId\x12\x19\n" +
@@ -6017,7 +6103,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\amessage\x18\x05 \x01(\v2\x1e.aether.admin.v1.StoredMessageR\amessage\x12\x1d\n" +
 	"\n" +
 	"last_error\x18\x06 \x01(\tR\tlastError\x12\x1b\n" +
-	"\tfailed_by\x18\a \x01(\tR\bfailedBy\"\x81\x02\n" +
+	"\tfailed_by\x18\a \x01(\tR\bfailedBy\"\x9b\x02\n" +
 	"\x16ListDeadLettersRequest\x12\x16\n" +
 	"\x06prefix\x18\x01 \x01(\tR\x06prefix\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x1b\n" +
@@ -6027,7 +6113,8 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x06source\x18\x05 \x01(\tR\x06source\x12%\n" +
 	"\x0eerror_contains\x18\x06 \x01(\tR\rerrorContains\x12\x19\n" +
 	"\bsince_ms\x18\a \x01(\x03R\asinceMs\x12!\n" +
-	"\fnewest_first\x18\b \x01(\bR\vnewestFirst\"\x81\x01\n" +
+	"\fnewest_first\x18\b \x01(\bR\vnewestFirst\x12\x18\n" +
+	"\aaddress\x18\t \x01(\tR\aaddress\"\x81\x01\n" +
 	"\x17ListDeadLettersResponse\x12>\n" +
 	"\fdead_letters\x18\x01 \x03(\v2\x1b.aether.admin.v1.DeadLetterR\vdeadLetters\x12&\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"2\n" +
@@ -6327,11 +6414,16 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\tapprovers\x18\f \x03(\tR\tapprovers\x12\x0e\n" +
 	"\x02by\x18\r \x01(\tR\x02by\x12\x19\n" +
 	"\bchild_id\x18\x0e \x01(\tR\achildId\x12/\n" +
-	"\x05files\x18\x0f \x03(\v2\x19.aether.admin.v1.CallFileR\x05files\"Z\n" +
+	"\x05files\x18\x0f \x03(\v2\x19.aether.admin.v1.CallFileR\x05files\"\xa5\x01\n" +
 	"\x0fMoveTaskRequest\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x16\n" +
 	"\x06action\x18\x02 \x01(\tR\x06action\x12\x16\n" +
-	"\x06reason\x18\x03 \x01(\tR\x06reason\"W\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\x12\x1d\n" +
+	"\n" +
+	"if_attempt\x18\x04 \x01(\x05R\tifAttempt\x12*\n" +
+	"\x11accept_state_loss\x18\x05 \x01(\bR\x0facceptStateLoss\"#\n" +
+	"\tStateLoss\x12\x16\n" +
+	"\x06reason\x18\x01 \x01(\tR\x06reason\"W\n" +
 	"\x10MoveTaskResponse\x12)\n" +
 	"\x04task\x18\x01 \x01(\v2\x15.aether.admin.v1.TaskR\x04task\x12\x18\n" +
 	"\awarning\x18\x02 \x01(\tR\awarning\"+\n" +
@@ -6455,7 +6547,7 @@ func file_aether_admin_v1_admin_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_admin_proto_rawDescData
 }
 
-var file_aether_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 80)
+var file_aether_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 81)
 var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*ServerInfoRequest)(nil),              // 0: aether.admin.v1.ServerInfoRequest
 	(*ServerInfoResponse)(nil),             // 1: aether.admin.v1.ServerInfoResponse
@@ -6531,107 +6623,108 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*GetTaskResponse)(nil),                // 71: aether.admin.v1.GetTaskResponse
 	(*StoredEvent)(nil),                    // 72: aether.admin.v1.StoredEvent
 	(*MoveTaskRequest)(nil),                // 73: aether.admin.v1.MoveTaskRequest
-	(*MoveTaskResponse)(nil),               // 74: aether.admin.v1.MoveTaskResponse
-	(*WatchTaskRequest)(nil),               // 75: aether.admin.v1.WatchTaskRequest
-	(*WatchTaskResponse)(nil),              // 76: aether.admin.v1.WatchTaskResponse
-	(*TaskProgress)(nil),                   // 77: aether.admin.v1.TaskProgress
-	nil,                                    // 78: aether.admin.v1.StoredMessage.MetadataEntry
-	nil,                                    // 79: aether.admin.v1.Task.MetadataEntry
-	(*TriggerOutcome)(nil),                 // 80: aether.admin.v1.TriggerOutcome
-	(*v1.CallTrigger)(nil),                 // 81: aether.v1.CallTrigger
-	(*CallFile)(nil),                       // 82: aether.admin.v1.CallFile
-	(*ListBacklogsRequest)(nil),            // 83: aether.admin.v1.ListBacklogsRequest
-	(*ExplainAddressRequest)(nil),          // 84: aether.admin.v1.ExplainAddressRequest
-	(*TotalsRequest)(nil),                  // 85: aether.admin.v1.TotalsRequest
-	(*ListPoolsRequest)(nil),               // 86: aether.admin.v1.ListPoolsRequest
-	(*DeletePoolRequest)(nil),              // 87: aether.admin.v1.DeletePoolRequest
-	(*ListTriggersRequest)(nil),            // 88: aether.admin.v1.ListTriggersRequest
-	(*ReplayTriggerRequest)(nil),           // 89: aether.admin.v1.ReplayTriggerRequest
-	(*ListSchedulesRequest)(nil),           // 90: aether.admin.v1.ListSchedulesRequest
-	(*DeleteScheduleRequest)(nil),          // 91: aether.admin.v1.DeleteScheduleRequest
-	(*RegisterImplementationRequest)(nil),  // 92: aether.admin.v1.RegisterImplementationRequest
-	(*ListImplementationsRequest)(nil),     // 93: aether.admin.v1.ListImplementationsRequest
-	(*RemoveImplementationRequest)(nil),    // 94: aether.admin.v1.RemoveImplementationRequest
-	(*ListAgentsRequest)(nil),              // 95: aether.admin.v1.ListAgentsRequest
-	(*PutCardRequest)(nil),                 // 96: aether.admin.v1.PutCardRequest
-	(*RemoveCardRequest)(nil),              // 97: aether.admin.v1.RemoveCardRequest
-	(*ControlAgentRequest)(nil),            // 98: aether.admin.v1.ControlAgentRequest
-	(*ListAgentControlsRequest)(nil),       // 99: aether.admin.v1.ListAgentControlsRequest
-	(*GetAgentStateRequest)(nil),           // 100: aether.admin.v1.GetAgentStateRequest
-	(*ReplaceAgentStateRequest)(nil),       // 101: aether.admin.v1.ReplaceAgentStateRequest
-	(*ListGrantsRequest)(nil),              // 102: aether.admin.v1.ListGrantsRequest
-	(*RevokeGrantRequest)(nil),             // 103: aether.admin.v1.RevokeGrantRequest
-	(*IssueGrantRequest)(nil),              // 104: aether.admin.v1.IssueGrantRequest
-	(*ListTaskQueuesRequest)(nil),          // 105: aether.admin.v1.ListTaskQueuesRequest
-	(*RetryTasksRequest)(nil),              // 106: aether.admin.v1.RetryTasksRequest
-	(*CancelTasksRequest)(nil),             // 107: aether.admin.v1.CancelTasksRequest
-	(*ListCallsRequest)(nil),               // 108: aether.admin.v1.ListCallsRequest
-	(*CancelCallsRequest)(nil),             // 109: aether.admin.v1.CancelCallsRequest
-	(*ReassignCallsRequest)(nil),           // 110: aether.admin.v1.ReassignCallsRequest
-	(*RetryCallsRequest)(nil),              // 111: aether.admin.v1.RetryCallsRequest
-	(*GetTranscriptRequest)(nil),           // 112: aether.admin.v1.GetTranscriptRequest
-	(*ContinueCallRequest)(nil),            // 113: aether.admin.v1.ContinueCallRequest
-	(*ListCallFailuresRequest)(nil),        // 114: aether.admin.v1.ListCallFailuresRequest
-	(*ListCallStepsRequest)(nil),           // 115: aether.admin.v1.ListCallStepsRequest
-	(*LinkCallFileRequest)(nil),            // 116: aether.admin.v1.LinkCallFileRequest
-	(*ListReplicasRequest)(nil),            // 117: aether.admin.v1.ListReplicasRequest
-	(*ExportUserRequest)(nil),              // 118: aether.admin.v1.ExportUserRequest
-	(*EraseUserRequest)(nil),               // 119: aether.admin.v1.EraseUserRequest
-	(*PreviewErasureRequest)(nil),          // 120: aether.admin.v1.PreviewErasureRequest
-	(*ListUsageRequest)(nil),               // 121: aether.admin.v1.ListUsageRequest
-	(*OverviewRequest)(nil),                // 122: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 123: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 124: aether.admin.v1.ListBacklogsResponse
-	(*ExplainAddressResponse)(nil),         // 125: aether.admin.v1.ExplainAddressResponse
-	(*TotalsResponse)(nil),                 // 126: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 127: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 128: aether.admin.v1.DeletePoolResponse
-	(*ListTriggersResponse)(nil),           // 129: aether.admin.v1.ListTriggersResponse
-	(*ReplayTriggerResponse)(nil),          // 130: aether.admin.v1.ReplayTriggerResponse
-	(*ListSchedulesResponse)(nil),          // 131: aether.admin.v1.ListSchedulesResponse
-	(*DeleteScheduleResponse)(nil),         // 132: aether.admin.v1.DeleteScheduleResponse
-	(*RegisterImplementationResponse)(nil), // 133: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 134: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 135: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 136: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 137: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 138: aether.admin.v1.RemoveCardResponse
-	(*ControlAgentResponse)(nil),           // 139: aether.admin.v1.ControlAgentResponse
-	(*ListAgentControlsResponse)(nil),      // 140: aether.admin.v1.ListAgentControlsResponse
-	(*GetAgentStateResponse)(nil),          // 141: aether.admin.v1.GetAgentStateResponse
-	(*ReplaceAgentStateResponse)(nil),      // 142: aether.admin.v1.ReplaceAgentStateResponse
-	(*ListGrantsResponse)(nil),             // 143: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 144: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 145: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 146: aether.admin.v1.ListTaskQueuesResponse
-	(*RetryTasksResponse)(nil),             // 147: aether.admin.v1.RetryTasksResponse
-	(*CancelTasksResponse)(nil),            // 148: aether.admin.v1.CancelTasksResponse
-	(*ListCallsResponse)(nil),              // 149: aether.admin.v1.ListCallsResponse
-	(*CancelCallsResponse)(nil),            // 150: aether.admin.v1.CancelCallsResponse
-	(*ReassignCallsResponse)(nil),          // 151: aether.admin.v1.ReassignCallsResponse
-	(*RetryCallsResponse)(nil),             // 152: aether.admin.v1.RetryCallsResponse
-	(*GetTranscriptResponse)(nil),          // 153: aether.admin.v1.GetTranscriptResponse
-	(*ContinueCallResponse)(nil),           // 154: aether.admin.v1.ContinueCallResponse
-	(*ListCallFailuresResponse)(nil),       // 155: aether.admin.v1.ListCallFailuresResponse
-	(*ListCallStepsResponse)(nil),          // 156: aether.admin.v1.ListCallStepsResponse
-	(*LinkCallFileResponse)(nil),           // 157: aether.admin.v1.LinkCallFileResponse
-	(*ListReplicasResponse)(nil),           // 158: aether.admin.v1.ListReplicasResponse
-	(*ExportUserResponse)(nil),             // 159: aether.admin.v1.ExportUserResponse
-	(*EraseUserResponse)(nil),              // 160: aether.admin.v1.EraseUserResponse
-	(*PreviewErasureResponse)(nil),         // 161: aether.admin.v1.PreviewErasureResponse
-	(*ListUsageResponse)(nil),              // 162: aether.admin.v1.ListUsageResponse
-	(*OverviewResponse)(nil),               // 163: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 164: aether.admin.v1.OpenConsoleResponse
+	(*StateLoss)(nil),                      // 74: aether.admin.v1.StateLoss
+	(*MoveTaskResponse)(nil),               // 75: aether.admin.v1.MoveTaskResponse
+	(*WatchTaskRequest)(nil),               // 76: aether.admin.v1.WatchTaskRequest
+	(*WatchTaskResponse)(nil),              // 77: aether.admin.v1.WatchTaskResponse
+	(*TaskProgress)(nil),                   // 78: aether.admin.v1.TaskProgress
+	nil,                                    // 79: aether.admin.v1.StoredMessage.MetadataEntry
+	nil,                                    // 80: aether.admin.v1.Task.MetadataEntry
+	(*TriggerOutcome)(nil),                 // 81: aether.admin.v1.TriggerOutcome
+	(*v1.CallTrigger)(nil),                 // 82: aether.v1.CallTrigger
+	(*CallFile)(nil),                       // 83: aether.admin.v1.CallFile
+	(*ListBacklogsRequest)(nil),            // 84: aether.admin.v1.ListBacklogsRequest
+	(*ExplainAddressRequest)(nil),          // 85: aether.admin.v1.ExplainAddressRequest
+	(*TotalsRequest)(nil),                  // 86: aether.admin.v1.TotalsRequest
+	(*ListPoolsRequest)(nil),               // 87: aether.admin.v1.ListPoolsRequest
+	(*DeletePoolRequest)(nil),              // 88: aether.admin.v1.DeletePoolRequest
+	(*ListTriggersRequest)(nil),            // 89: aether.admin.v1.ListTriggersRequest
+	(*ReplayTriggerRequest)(nil),           // 90: aether.admin.v1.ReplayTriggerRequest
+	(*ListSchedulesRequest)(nil),           // 91: aether.admin.v1.ListSchedulesRequest
+	(*DeleteScheduleRequest)(nil),          // 92: aether.admin.v1.DeleteScheduleRequest
+	(*RegisterImplementationRequest)(nil),  // 93: aether.admin.v1.RegisterImplementationRequest
+	(*ListImplementationsRequest)(nil),     // 94: aether.admin.v1.ListImplementationsRequest
+	(*RemoveImplementationRequest)(nil),    // 95: aether.admin.v1.RemoveImplementationRequest
+	(*ListAgentsRequest)(nil),              // 96: aether.admin.v1.ListAgentsRequest
+	(*PutCardRequest)(nil),                 // 97: aether.admin.v1.PutCardRequest
+	(*RemoveCardRequest)(nil),              // 98: aether.admin.v1.RemoveCardRequest
+	(*ControlAgentRequest)(nil),            // 99: aether.admin.v1.ControlAgentRequest
+	(*ListAgentControlsRequest)(nil),       // 100: aether.admin.v1.ListAgentControlsRequest
+	(*GetAgentStateRequest)(nil),           // 101: aether.admin.v1.GetAgentStateRequest
+	(*ReplaceAgentStateRequest)(nil),       // 102: aether.admin.v1.ReplaceAgentStateRequest
+	(*ListGrantsRequest)(nil),              // 103: aether.admin.v1.ListGrantsRequest
+	(*RevokeGrantRequest)(nil),             // 104: aether.admin.v1.RevokeGrantRequest
+	(*IssueGrantRequest)(nil),              // 105: aether.admin.v1.IssueGrantRequest
+	(*ListTaskQueuesRequest)(nil),          // 106: aether.admin.v1.ListTaskQueuesRequest
+	(*RetryTasksRequest)(nil),              // 107: aether.admin.v1.RetryTasksRequest
+	(*CancelTasksRequest)(nil),             // 108: aether.admin.v1.CancelTasksRequest
+	(*ListCallsRequest)(nil),               // 109: aether.admin.v1.ListCallsRequest
+	(*CancelCallsRequest)(nil),             // 110: aether.admin.v1.CancelCallsRequest
+	(*ReassignCallsRequest)(nil),           // 111: aether.admin.v1.ReassignCallsRequest
+	(*RetryCallsRequest)(nil),              // 112: aether.admin.v1.RetryCallsRequest
+	(*GetTranscriptRequest)(nil),           // 113: aether.admin.v1.GetTranscriptRequest
+	(*ContinueCallRequest)(nil),            // 114: aether.admin.v1.ContinueCallRequest
+	(*ListCallFailuresRequest)(nil),        // 115: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallStepsRequest)(nil),           // 116: aether.admin.v1.ListCallStepsRequest
+	(*LinkCallFileRequest)(nil),            // 117: aether.admin.v1.LinkCallFileRequest
+	(*ListReplicasRequest)(nil),            // 118: aether.admin.v1.ListReplicasRequest
+	(*ExportUserRequest)(nil),              // 119: aether.admin.v1.ExportUserRequest
+	(*EraseUserRequest)(nil),               // 120: aether.admin.v1.EraseUserRequest
+	(*PreviewErasureRequest)(nil),          // 121: aether.admin.v1.PreviewErasureRequest
+	(*ListUsageRequest)(nil),               // 122: aether.admin.v1.ListUsageRequest
+	(*OverviewRequest)(nil),                // 123: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 124: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 125: aether.admin.v1.ListBacklogsResponse
+	(*ExplainAddressResponse)(nil),         // 126: aether.admin.v1.ExplainAddressResponse
+	(*TotalsResponse)(nil),                 // 127: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 128: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 129: aether.admin.v1.DeletePoolResponse
+	(*ListTriggersResponse)(nil),           // 130: aether.admin.v1.ListTriggersResponse
+	(*ReplayTriggerResponse)(nil),          // 131: aether.admin.v1.ReplayTriggerResponse
+	(*ListSchedulesResponse)(nil),          // 132: aether.admin.v1.ListSchedulesResponse
+	(*DeleteScheduleResponse)(nil),         // 133: aether.admin.v1.DeleteScheduleResponse
+	(*RegisterImplementationResponse)(nil), // 134: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 135: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 136: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 137: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 138: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 139: aether.admin.v1.RemoveCardResponse
+	(*ControlAgentResponse)(nil),           // 140: aether.admin.v1.ControlAgentResponse
+	(*ListAgentControlsResponse)(nil),      // 141: aether.admin.v1.ListAgentControlsResponse
+	(*GetAgentStateResponse)(nil),          // 142: aether.admin.v1.GetAgentStateResponse
+	(*ReplaceAgentStateResponse)(nil),      // 143: aether.admin.v1.ReplaceAgentStateResponse
+	(*ListGrantsResponse)(nil),             // 144: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 145: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 146: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 147: aether.admin.v1.ListTaskQueuesResponse
+	(*RetryTasksResponse)(nil),             // 148: aether.admin.v1.RetryTasksResponse
+	(*CancelTasksResponse)(nil),            // 149: aether.admin.v1.CancelTasksResponse
+	(*ListCallsResponse)(nil),              // 150: aether.admin.v1.ListCallsResponse
+	(*CancelCallsResponse)(nil),            // 151: aether.admin.v1.CancelCallsResponse
+	(*ReassignCallsResponse)(nil),          // 152: aether.admin.v1.ReassignCallsResponse
+	(*RetryCallsResponse)(nil),             // 153: aether.admin.v1.RetryCallsResponse
+	(*GetTranscriptResponse)(nil),          // 154: aether.admin.v1.GetTranscriptResponse
+	(*ContinueCallResponse)(nil),           // 155: aether.admin.v1.ContinueCallResponse
+	(*ListCallFailuresResponse)(nil),       // 156: aether.admin.v1.ListCallFailuresResponse
+	(*ListCallStepsResponse)(nil),          // 157: aether.admin.v1.ListCallStepsResponse
+	(*LinkCallFileResponse)(nil),           // 158: aether.admin.v1.LinkCallFileResponse
+	(*ListReplicasResponse)(nil),           // 159: aether.admin.v1.ListReplicasResponse
+	(*ExportUserResponse)(nil),             // 160: aether.admin.v1.ExportUserResponse
+	(*EraseUserResponse)(nil),              // 161: aether.admin.v1.EraseUserResponse
+	(*PreviewErasureResponse)(nil),         // 162: aether.admin.v1.PreviewErasureResponse
+	(*ListUsageResponse)(nil),              // 163: aether.admin.v1.ListUsageResponse
+	(*OverviewResponse)(nil),               // 164: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 165: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
 	2,   // 1: aether.admin.v1.KickSessionResponse.sessions:type_name -> aether.admin.v1.Session
 	9,   // 2: aether.admin.v1.TailResponse.message:type_name -> aether.admin.v1.StoredMessage
-	78,  // 3: aether.admin.v1.StoredMessage.metadata:type_name -> aether.admin.v1.StoredMessage.MetadataEntry
+	79,  // 3: aether.admin.v1.StoredMessage.metadata:type_name -> aether.admin.v1.StoredMessage.MetadataEntry
 	10,  // 4: aether.admin.v1.StoredMessage.progress:type_name -> aether.admin.v1.StoredProgress
 	13,  // 5: aether.admin.v1.ListTopicsResponse.topics:type_name -> aether.admin.v1.Topic
 	16,  // 6: aether.admin.v1.FindMessageResponse.messages:type_name -> aether.admin.v1.MessagePlace
-	80,  // 7: aether.admin.v1.MessagePlace.triggers:type_name -> aether.admin.v1.TriggerOutcome
+	81,  // 7: aether.admin.v1.MessagePlace.triggers:type_name -> aether.admin.v1.TriggerOutcome
 	9,   // 8: aether.admin.v1.PeekMailResponse.messages:type_name -> aether.admin.v1.StoredMessage
 	9,   // 9: aether.admin.v1.DeadLetter.message:type_name -> aether.admin.v1.StoredMessage
 	23,  // 10: aether.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> aether.admin.v1.DeadLetter
@@ -6651,26 +6744,26 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	54,  // 24: aether.admin.v1.RemoveRuleResponse.rule:type_name -> aether.admin.v1.Rule
 	54,  // 25: aether.admin.v1.ExplainSendResponse.rules:type_name -> aether.admin.v1.Rule
 	66,  // 26: aether.admin.v1.ListAuditResponse.records:type_name -> aether.admin.v1.AuditRecord
-	79,  // 27: aether.admin.v1.Task.metadata:type_name -> aether.admin.v1.Task.MetadataEntry
-	77,  // 28: aether.admin.v1.Task.last_report:type_name -> aether.admin.v1.TaskProgress
+	80,  // 27: aether.admin.v1.Task.metadata:type_name -> aether.admin.v1.Task.MetadataEntry
+	78,  // 28: aether.admin.v1.Task.last_report:type_name -> aether.admin.v1.TaskProgress
 	67,  // 29: aether.admin.v1.ListTasksResponse.tasks:type_name -> aether.admin.v1.Task
 	67,  // 30: aether.admin.v1.GetTaskResponse.task:type_name -> aether.admin.v1.Task
 	72,  // 31: aether.admin.v1.GetTaskResponse.events:type_name -> aether.admin.v1.StoredEvent
 	72,  // 32: aether.admin.v1.GetTaskResponse.request:type_name -> aether.admin.v1.StoredEvent
-	77,  // 33: aether.admin.v1.GetTaskResponse.unkept_report:type_name -> aether.admin.v1.TaskProgress
-	81,  // 34: aether.admin.v1.GetTaskResponse.trigger:type_name -> aether.v1.CallTrigger
-	82,  // 35: aether.admin.v1.StoredEvent.files:type_name -> aether.admin.v1.CallFile
+	78,  // 33: aether.admin.v1.GetTaskResponse.unkept_report:type_name -> aether.admin.v1.TaskProgress
+	82,  // 34: aether.admin.v1.GetTaskResponse.trigger:type_name -> aether.v1.CallTrigger
+	83,  // 35: aether.admin.v1.StoredEvent.files:type_name -> aether.admin.v1.CallFile
 	67,  // 36: aether.admin.v1.MoveTaskResponse.task:type_name -> aether.admin.v1.Task
 	67,  // 37: aether.admin.v1.WatchTaskResponse.task:type_name -> aether.admin.v1.Task
-	77,  // 38: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
+	78,  // 38: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
 	0,   // 39: aether.admin.v1.Admin.ServerInfo:input_type -> aether.admin.v1.ServerInfoRequest
 	3,   // 40: aether.admin.v1.Admin.ListSessions:input_type -> aether.admin.v1.ListSessionsRequest
 	5,   // 41: aether.admin.v1.Admin.KickSession:input_type -> aether.admin.v1.KickSessionRequest
 	7,   // 42: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
 	11,  // 43: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
-	83,  // 44: aether.admin.v1.Admin.ListBacklogs:input_type -> aether.admin.v1.ListBacklogsRequest
-	84,  // 45: aether.admin.v1.Admin.ExplainAddress:input_type -> aether.admin.v1.ExplainAddressRequest
-	85,  // 46: aether.admin.v1.Admin.Totals:input_type -> aether.admin.v1.TotalsRequest
+	84,  // 44: aether.admin.v1.Admin.ListBacklogs:input_type -> aether.admin.v1.ListBacklogsRequest
+	85,  // 45: aether.admin.v1.Admin.ExplainAddress:input_type -> aether.admin.v1.ExplainAddressRequest
+	86,  // 46: aether.admin.v1.Admin.Totals:input_type -> aether.admin.v1.TotalsRequest
 	14,  // 47: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
 	17,  // 48: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
 	19,  // 49: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
@@ -6679,12 +6772,12 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	26,  // 52: aether.admin.v1.Admin.GetDeadLetter:input_type -> aether.admin.v1.GetDeadLetterRequest
 	28,  // 53: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
 	30,  // 54: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
-	86,  // 55: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
-	87,  // 56: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
-	88,  // 57: aether.admin.v1.Admin.ListTriggers:input_type -> aether.admin.v1.ListTriggersRequest
-	89,  // 58: aether.admin.v1.Admin.ReplayTrigger:input_type -> aether.admin.v1.ReplayTriggerRequest
-	90,  // 59: aether.admin.v1.Admin.ListSchedules:input_type -> aether.admin.v1.ListSchedulesRequest
-	91,  // 60: aether.admin.v1.Admin.DeleteSchedule:input_type -> aether.admin.v1.DeleteScheduleRequest
+	87,  // 55: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
+	88,  // 56: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
+	89,  // 57: aether.admin.v1.Admin.ListTriggers:input_type -> aether.admin.v1.ListTriggersRequest
+	90,  // 58: aether.admin.v1.Admin.ReplayTrigger:input_type -> aether.admin.v1.ReplayTriggerRequest
+	91,  // 59: aether.admin.v1.Admin.ListSchedules:input_type -> aether.admin.v1.ListSchedulesRequest
+	92,  // 60: aether.admin.v1.Admin.DeleteSchedule:input_type -> aether.admin.v1.DeleteScheduleRequest
 	33,  // 61: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
 	35,  // 62: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
 	37,  // 63: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
@@ -6698,51 +6791,51 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	58,  // 71: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
 	60,  // 72: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
 	62,  // 73: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
-	92,  // 74: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
-	93,  // 75: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
-	94,  // 76: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
-	95,  // 77: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
-	96,  // 78: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
-	97,  // 79: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
-	98,  // 80: aether.admin.v1.Admin.ControlAgent:input_type -> aether.admin.v1.ControlAgentRequest
-	99,  // 81: aether.admin.v1.Admin.ListAgentControls:input_type -> aether.admin.v1.ListAgentControlsRequest
-	100, // 82: aether.admin.v1.Admin.GetAgentState:input_type -> aether.admin.v1.GetAgentStateRequest
-	101, // 83: aether.admin.v1.Admin.ReplaceAgentState:input_type -> aether.admin.v1.ReplaceAgentStateRequest
+	93,  // 74: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
+	94,  // 75: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
+	95,  // 76: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
+	96,  // 77: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
+	97,  // 78: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
+	98,  // 79: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
+	99,  // 80: aether.admin.v1.Admin.ControlAgent:input_type -> aether.admin.v1.ControlAgentRequest
+	100, // 81: aether.admin.v1.Admin.ListAgentControls:input_type -> aether.admin.v1.ListAgentControlsRequest
+	101, // 82: aether.admin.v1.Admin.GetAgentState:input_type -> aether.admin.v1.GetAgentStateRequest
+	102, // 83: aether.admin.v1.Admin.ReplaceAgentState:input_type -> aether.admin.v1.ReplaceAgentStateRequest
 	64,  // 84: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
-	102, // 85: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
-	103, // 86: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
-	104, // 87: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
+	103, // 85: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
+	104, // 86: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
+	105, // 87: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
 	68,  // 88: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
-	105, // 89: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
+	106, // 89: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
 	70,  // 90: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
 	73,  // 91: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	106, // 92: aether.admin.v1.Admin.RetryTasks:input_type -> aether.admin.v1.RetryTasksRequest
-	107, // 93: aether.admin.v1.Admin.CancelTasks:input_type -> aether.admin.v1.CancelTasksRequest
-	75,  // 94: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	108, // 95: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
-	109, // 96: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
-	110, // 97: aether.admin.v1.Admin.ReassignCalls:input_type -> aether.admin.v1.ReassignCallsRequest
-	111, // 98: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
-	112, // 99: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
-	113, // 100: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
-	114, // 101: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
-	115, // 102: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
-	116, // 103: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
-	117, // 104: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
-	118, // 105: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
-	119, // 106: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
-	120, // 107: aether.admin.v1.Admin.PreviewErasure:input_type -> aether.admin.v1.PreviewErasureRequest
-	121, // 108: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
-	122, // 109: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	123, // 110: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	107, // 92: aether.admin.v1.Admin.RetryTasks:input_type -> aether.admin.v1.RetryTasksRequest
+	108, // 93: aether.admin.v1.Admin.CancelTasks:input_type -> aether.admin.v1.CancelTasksRequest
+	76,  // 94: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	109, // 95: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
+	110, // 96: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
+	111, // 97: aether.admin.v1.Admin.ReassignCalls:input_type -> aether.admin.v1.ReassignCallsRequest
+	112, // 98: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
+	113, // 99: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
+	114, // 100: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
+	115, // 101: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
+	116, // 102: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
+	117, // 103: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
+	118, // 104: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
+	119, // 105: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
+	120, // 106: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
+	121, // 107: aether.admin.v1.Admin.PreviewErasure:input_type -> aether.admin.v1.PreviewErasureRequest
+	122, // 108: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
+	123, // 109: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	124, // 110: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
 	1,   // 111: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
 	4,   // 112: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
 	6,   // 113: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
 	8,   // 114: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
 	12,  // 115: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	124, // 116: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	125, // 117: aether.admin.v1.Admin.ExplainAddress:output_type -> aether.admin.v1.ExplainAddressResponse
-	126, // 118: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	125, // 116: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	126, // 117: aether.admin.v1.Admin.ExplainAddress:output_type -> aether.admin.v1.ExplainAddressResponse
+	127, // 118: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
 	15,  // 119: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
 	18,  // 120: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
 	20,  // 121: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
@@ -6751,12 +6844,12 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	27,  // 124: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
 	29,  // 125: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
 	31,  // 126: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	127, // 127: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	128, // 128: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	129, // 129: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
-	130, // 130: aether.admin.v1.Admin.ReplayTrigger:output_type -> aether.admin.v1.ReplayTriggerResponse
-	131, // 131: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
-	132, // 132: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
+	128, // 127: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	129, // 128: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	130, // 129: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
+	131, // 130: aether.admin.v1.Admin.ReplayTrigger:output_type -> aether.admin.v1.ReplayTriggerResponse
+	132, // 131: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
+	133, // 132: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
 	34,  // 133: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
 	36,  // 134: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
 	38,  // 135: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
@@ -6770,43 +6863,43 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	59,  // 143: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
 	61,  // 144: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
 	63,  // 145: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	133, // 146: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	134, // 147: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	135, // 148: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	136, // 149: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	137, // 150: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	138, // 151: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	139, // 152: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
-	140, // 153: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
-	141, // 154: aether.admin.v1.Admin.GetAgentState:output_type -> aether.admin.v1.GetAgentStateResponse
-	142, // 155: aether.admin.v1.Admin.ReplaceAgentState:output_type -> aether.admin.v1.ReplaceAgentStateResponse
+	134, // 146: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	135, // 147: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	136, // 148: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	137, // 149: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	138, // 150: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	139, // 151: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	140, // 152: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
+	141, // 153: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
+	142, // 154: aether.admin.v1.Admin.GetAgentState:output_type -> aether.admin.v1.GetAgentStateResponse
+	143, // 155: aether.admin.v1.Admin.ReplaceAgentState:output_type -> aether.admin.v1.ReplaceAgentStateResponse
 	65,  // 156: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	143, // 157: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	144, // 158: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	145, // 159: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	144, // 157: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	145, // 158: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	146, // 159: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
 	69,  // 160: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	146, // 161: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	147, // 161: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
 	71,  // 162: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 163: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	147, // 164: aether.admin.v1.Admin.RetryTasks:output_type -> aether.admin.v1.RetryTasksResponse
-	148, // 165: aether.admin.v1.Admin.CancelTasks:output_type -> aether.admin.v1.CancelTasksResponse
-	76,  // 166: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	149, // 167: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
-	150, // 168: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
-	151, // 169: aether.admin.v1.Admin.ReassignCalls:output_type -> aether.admin.v1.ReassignCallsResponse
-	152, // 170: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
-	153, // 171: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
-	154, // 172: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
-	155, // 173: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
-	156, // 174: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
-	157, // 175: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
-	158, // 176: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
-	159, // 177: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
-	160, // 178: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
-	161, // 179: aether.admin.v1.Admin.PreviewErasure:output_type -> aether.admin.v1.PreviewErasureResponse
-	162, // 180: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
-	163, // 181: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	164, // 182: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	75,  // 163: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	148, // 164: aether.admin.v1.Admin.RetryTasks:output_type -> aether.admin.v1.RetryTasksResponse
+	149, // 165: aether.admin.v1.Admin.CancelTasks:output_type -> aether.admin.v1.CancelTasksResponse
+	77,  // 166: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	150, // 167: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	151, // 168: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	152, // 169: aether.admin.v1.Admin.ReassignCalls:output_type -> aether.admin.v1.ReassignCallsResponse
+	153, // 170: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
+	154, // 171: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
+	155, // 172: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
+	156, // 173: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
+	157, // 174: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	158, // 175: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
+	159, // 176: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
+	160, // 177: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
+	161, // 178: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
+	162, // 179: aether.admin.v1.Admin.PreviewErasure:output_type -> aether.admin.v1.PreviewErasureResponse
+	163, // 180: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
+	164, // 181: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	165, // 182: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
 	111, // [111:183] is the sub-list for method output_type
 	39,  // [39:111] is the sub-list for method input_type
 	39,  // [39:39] is the sub-list for extension type_name
@@ -6832,6 +6925,7 @@ func file_aether_admin_v1_admin_proto_init() {
 	file_aether_admin_v1_totals_proto_init()
 	file_aether_admin_v1_triggers_proto_init()
 	file_aether_admin_v1_users_proto_init()
+	file_aether_admin_v1_admin_proto_msgTypes[13].OneofWrappers = []any{}
 	file_aether_admin_v1_admin_proto_msgTypes[19].OneofWrappers = []any{
 		(*SkipMailRequest_Count)(nil),
 		(*SkipMailRequest_ToPosition)(nil),
@@ -6852,7 +6946,7 @@ func file_aether_admin_v1_admin_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_admin_proto_rawDesc), len(file_aether_admin_v1_admin_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   80,
+			NumMessages:   81,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

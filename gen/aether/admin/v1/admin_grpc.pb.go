@@ -229,7 +229,8 @@ type AdminClient interface {
 	ListTaskQueues(ctx context.Context, in *ListTaskQueuesRequest, opts ...grpc.CallOption) (*ListTaskQueuesResponse, error)
 	// GetTask returns a task. NOT_FOUND: no such task.
 	GetTask(ctx context.Context, in *GetTaskRequest, opts ...grpc.CallOption) (*GetTaskResponse, error)
-	// MoveTask retries or cancels a task. INVALID_ARGUMENT: the task's state does not allow it.
+	// MoveTask retries or cancels a task. FAILED_PRECONDITION: the task's state does not allow it, or the retry could
+	// lose a call's writes; see StateLoss. ABORTED: see MoveTaskRequest.if_attempt.
 	MoveTask(ctx context.Context, in *MoveTaskRequest, opts ...grpc.CallOption) (*MoveTaskResponse, error)
 	// RetryTasks begins a new attempt for a page of failed tasks that are not calls.
 	RetryTasks(ctx context.Context, in *RetryTasksRequest, opts ...grpc.CallOption) (*RetryTasksResponse, error)
@@ -1159,7 +1160,8 @@ type AdminServer interface {
 	ListTaskQueues(context.Context, *ListTaskQueuesRequest) (*ListTaskQueuesResponse, error)
 	// GetTask returns a task. NOT_FOUND: no such task.
 	GetTask(context.Context, *GetTaskRequest) (*GetTaskResponse, error)
-	// MoveTask retries or cancels a task. INVALID_ARGUMENT: the task's state does not allow it.
+	// MoveTask retries or cancels a task. FAILED_PRECONDITION: the task's state does not allow it, or the retry could
+	// lose a call's writes; see StateLoss. ABORTED: see MoveTaskRequest.if_attempt.
 	MoveTask(context.Context, *MoveTaskRequest) (*MoveTaskResponse, error)
 	// RetryTasks begins a new attempt for a page of failed tasks that are not calls.
 	RetryTasks(context.Context, *RetryTasksRequest) (*RetryTasksResponse, error)

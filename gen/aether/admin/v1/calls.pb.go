@@ -224,6 +224,8 @@ type Call struct {
 	Version *uint32 `protobuf:"varint,29,opt,name=version,proto3,oneof" json:"version,omitempty"`
 	// "callback" or "message" while it waits for such input. Then due_at_ms is only the gateway's next check.
 	AwaitedInput string `protobuf:"bytes,40,opt,name=awaited_input,json=awaitedInput,proto3" json:"awaited_input,omitempty"`
+	// An edit or a regeneration has removed it from its conversation. That has not undone its work.
+	Replaced bool `protobuf:"varint,43,opt,name=replaced,proto3" json:"replaced,omitempty"`
 	// The start of its request, if that is text.
 	Title string `protobuf:"bytes,22,opt,name=title,proto3" json:"title,omitempty"`
 	// The tokens that its handler has reported in all attempts, without those of its children.
@@ -442,6 +444,13 @@ func (x *Call) GetAwaitedInput() string {
 		return x.AwaitedInput
 	}
 	return ""
+}
+
+func (x *Call) GetReplaced() bool {
+	if x != nil {
+		return x.Replaced
+	}
+	return false
 }
 
 func (x *Call) GetTitle() string {
@@ -970,8 +979,8 @@ type ListCallsRequest struct {
 	// Only the root calls that have all words of this text, which needs search.enabled. If the text has the id of
 	// a call, only that call.
 	Search string `protobuf:"bytes,6,opt,name=search,proto3" json:"search,omitempty"`
-	// With search: only the newest match of each conversation, and a child's root in place of the child. A page may
-	// then be empty although another one follows.
+	// With search: only the newest match of each conversation and the replaced matches, and a child's root in place
+	// of the child. A page may then be empty although another one follows.
 	Chats         bool `protobuf:"varint,7,opt,name=chats,proto3" json:"chats,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1109,11 +1118,13 @@ func (x *GetTranscriptRequest) GetPageToken() string {
 	return ""
 }
 
-// GetTranscriptResponse has the calls as their caller sees them, newest first. A call outside a conversation is alone.
+// GetTranscriptResponse has the calls as their caller has seen them, newest first. A call outside a conversation is alone.
 type GetTranscriptResponse struct {
 	state         protoimpl.MessageState  `protogen:"open.v1"`
 	Entries       []*v1.ConversationEntry `protobuf:"bytes,1,rep,name=entries,proto3" json:"entries,omitempty"`
 	NextPageToken string                  `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	// The ids of the entries with Call.replaced, which their caller sees no more.
+	Replaced      []string `protobuf:"bytes,3,rep,name=replaced,proto3" json:"replaced,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1160,6 +1171,13 @@ func (x *GetTranscriptResponse) GetNextPageToken() string {
 		return x.NextPageToken
 	}
 	return ""
+}
+
+func (x *GetTranscriptResponse) GetReplaced() []string {
+	if x != nil {
+		return x.Replaced
+	}
+	return nil
 }
 
 // ListCallsResponse is a page of calls.
@@ -2053,17 +2071,19 @@ type RetryCallsRequest struct {
 	// Only the calls that failed after and before these times.
 	FailedSinceMs int64 `protobuf:"varint,2,opt,name=failed_since_ms,json=failedSinceMs,proto3" json:"failed_since_ms,omitempty"`
 	FailedUntilMs int64 `protobuf:"varint,3,opt,name=failed_until_ms,json=failedUntilMs,proto3" json:"failed_until_ms,omitempty"`
-	// Only the calls whose cause contains this text.
+	// Only the calls whose cause contains this text, ignoring case.
 	ErrorContains string `protobuf:"bytes,4,opt,name=error_contains,json=errorContains,proto3" json:"error_contains,omitempty"`
 	// The callers receive it.
 	Reason string `protobuf:"bytes,5,opt,name=reason,proto3" json:"reason,omitempty"`
 	// Also retry the calls that are not resumable, whose handlers repeat all their work.
 	IncludeNonResumable bool `protobuf:"varint,6,opt,name=include_non_resumable,json=includeNonResumable,proto3" json:"include_non_resumable,omitempty"`
 	// Change nothing.
-	DryRun        bool   `protobuf:"varint,7,opt,name=dry_run,json=dryRun,proto3" json:"dry_run,omitempty"`
-	PageToken     string `protobuf:"bytes,8,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	DryRun    bool   `protobuf:"varint,7,opt,name=dry_run,json=dryRun,proto3" json:"dry_run,omitempty"`
+	PageToken string `protobuf:"bytes,8,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	// Also retry the calls that could lose their writes of the conversation's state.
+	AcceptStateLoss bool `protobuf:"varint,9,opt,name=accept_state_loss,json=acceptStateLoss,proto3" json:"accept_state_loss,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *RetryCallsRequest) Reset() {
@@ -2150,6 +2170,13 @@ func (x *RetryCallsRequest) GetPageToken() string {
 		return x.PageToken
 	}
 	return ""
+}
+
+func (x *RetryCallsRequest) GetAcceptStateLoss() bool {
+	if x != nil {
+		return x.AcceptStateLoss
+	}
+	return false
 }
 
 // RetryCallsResponse lists the matching calls of a page.
@@ -2629,7 +2656,7 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\tend_users\x18\f \x01(\bR\bendUsers\x12\x1d\n" +
 	"\n" +
 	"context_id\x18\r \x01(\tR\tcontextId\x12\x12\n" +
-	"\x04held\x18\x0e \x01(\bR\x04held\"\xd8\b\n" +
+	"\x04held\x18\x0e \x01(\bR\x04held\"\xf4\b\n" +
 	"\x04Call\x12\x17\n" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x16\n" +
 	"\x06status\x18\x02 \x01(\tR\x06status\x12\x1c\n" +
@@ -2658,7 +2685,8 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\aroot_id\x18\x15 \x01(\tR\x06rootId\x12\x12\n" +
 	"\x04held\x18\x1c \x01(\bR\x04held\x12\x1d\n" +
 	"\aversion\x18\x1d \x01(\rH\x00R\aversion\x88\x01\x01\x12#\n" +
-	"\rawaited_input\x18( \x01(\tR\fawaitedInput\x12\x14\n" +
+	"\rawaited_input\x18( \x01(\tR\fawaitedInput\x12\x1a\n" +
+	"\breplaced\x18+ \x01(\bR\breplaced\x12\x14\n" +
 	"\x05title\x18\x16 \x01(\tR\x05title\x12!\n" +
 	"\finput_tokens\x18\x17 \x01(\x03R\vinputTokens\x12#\n" +
 	"\routput_tokens\x18\x18 \x01(\x03R\foutputTokens\x123\n" +
@@ -2720,10 +2748,11 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\x14GetTranscriptRequest\x12\x17\n" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x1d\n" +
 	"\n" +
-	"page_token\x18\x02 \x01(\tR\tpageToken\"w\n" +
+	"page_token\x18\x02 \x01(\tR\tpageToken\"\x93\x01\n" +
 	"\x15GetTranscriptResponse\x126\n" +
 	"\aentries\x18\x01 \x03(\v2\x1c.aether.v1.ConversationEntryR\aentries\x12&\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"\x9f\x01\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x1a\n" +
+	"\breplaced\x18\x03 \x03(\tR\breplaced\"\x9f\x01\n" +
 	"\x11ListCallsResponse\x12+\n" +
 	"\x05calls\x18\x01 \x03(\v2\x15.aether.admin.v1.CallR\x05calls\x12&\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x14\n" +
@@ -2794,7 +2823,7 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\aattempt\x18\x01 \x01(\x05R\aattempt\x12\x13\n" +
 	"\x05at_ms\x18\x02 \x01(\x03R\x04atMs\x12\x14\n" +
 	"\x05cause\x18\x03 \x01(\tR\x05cause\x12\x1c\n" +
-	"\ttraceback\x18\x04 \x01(\tR\ttraceback\"\xc3\x02\n" +
+	"\ttraceback\x18\x04 \x01(\tR\ttraceback\"\xef\x02\n" +
 	"\x11RetryCallsRequest\x123\n" +
 	"\x06filter\x18\x01 \x01(\v2\x1b.aether.admin.v1.CallFilterR\x06filter\x12&\n" +
 	"\x0ffailed_since_ms\x18\x02 \x01(\x03R\rfailedSinceMs\x12&\n" +
@@ -2804,7 +2833,8 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\x15include_non_resumable\x18\x06 \x01(\bR\x13includeNonResumable\x12\x17\n" +
 	"\adry_run\x18\a \x01(\bR\x06dryRun\x12\x1d\n" +
 	"\n" +
-	"page_token\x18\b \x01(\tR\tpageToken\"p\n" +
+	"page_token\x18\b \x01(\tR\tpageToken\x12*\n" +
+	"\x11accept_state_loss\x18\t \x01(\bR\x0facceptStateLoss\"p\n" +
 	"\x12RetryCallsResponse\x122\n" +
 	"\x05calls\x18\x01 \x03(\v2\x1c.aether.admin.v1.RetriedCallR\x05calls\x12&\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"\x95\x01\n" +

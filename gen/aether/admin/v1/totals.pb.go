@@ -123,7 +123,9 @@ type TotalsResponse struct {
 	Tasks *CallCounts `protobuf:"bytes,40,opt,name=tasks,proto3" json:"tasks,omitempty"`
 	// The five addresses whose work has waited for longest, if that is more than five minutes. Each
 	// implementation appears once.
-	Unserved      []*UnservedAddress `protobuf:"bytes,41,rep,name=unserved,proto3" json:"unserved,omitempty"`
+	Unserved []*UnservedAddress `protobuf:"bytes,41,rep,name=unserved,proto3" json:"unserved,omitempty"`
+	// The number of all such implementations.
+	UnservedCount int64 `protobuf:"varint,42,opt,name=unserved_count,json=unservedCount,proto3" json:"unserved_count,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -310,6 +312,13 @@ func (x *TotalsResponse) GetUnserved() []*UnservedAddress {
 		return x.Unserved
 	}
 	return nil
+}
+
+func (x *TotalsResponse) GetUnservedCount() int64 {
+	if x != nil {
+		return x.UnservedCount
+	}
+	return 0
 }
 
 // UnservedAddress is an agent, a unique task or a pool that has work, but neither a worker nor a launcher.
@@ -576,6 +585,8 @@ type FailureCounts struct {
 	// The messages that have failed an attempt and await another, and the five addresses with the most.
 	RetriedMessages int64             `protobuf:"varint,4,opt,name=retried_messages,json=retriedMessages,proto3" json:"retried_messages,omitempty"`
 	Retried         []*RetriedAddress `protobuf:"bytes,5,rep,name=retried,proto3" json:"retried,omitempty"`
+	// The number of all addresses that have such messages.
+	RetriedAddresses int64 `protobuf:"varint,6,opt,name=retried_addresses,json=retriedAddresses,proto3" json:"retried_addresses,omitempty"`
 	// The running tasks that have not reported for an hour, and the five that have been silent for longest.
 	// They do not include calls, launches and the tasks of timers.
 	SilentTasks   int64         `protobuf:"varint,10,opt,name=silent_tasks,json=silentTasks,proto3" json:"silent_tasks,omitempty"`
@@ -647,6 +658,13 @@ func (x *FailureCounts) GetRetried() []*RetriedAddress {
 		return x.Retried
 	}
 	return nil
+}
+
+func (x *FailureCounts) GetRetriedAddresses() int64 {
+	if x != nil {
+		return x.RetriedAddresses
+	}
+	return 0
 }
 
 func (x *FailureCounts) GetSilentTasks() int64 {
@@ -885,7 +903,9 @@ type ExplainAddressResponse struct {
 	// The ten deliveries that have been open for longest, and then the ten oldest other retries.
 	Messages []*OpenMessage `protobuf:"bytes,2,rep,name=messages,proto3" json:"messages,omitempty"`
 	// A gateway did not report its deliveries.
-	Incomplete    bool `protobuf:"varint,3,opt,name=incomplete,proto3" json:"incomplete,omitempty"`
+	Incomplete bool `protobuf:"varint,3,opt,name=incomplete,proto3" json:"incomplete,omitempty"`
+	// The address has no worker for tasks and no launcher either, so offline_reason also explains its queued tasks.
+	Unserved      bool `protobuf:"varint,4,opt,name=unserved,proto3" json:"unserved,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -937,6 +957,13 @@ func (x *ExplainAddressResponse) GetMessages() []*OpenMessage {
 func (x *ExplainAddressResponse) GetIncomplete() bool {
 	if x != nil {
 		return x.Incomplete
+	}
+	return false
+}
+
+func (x *ExplainAddressResponse) GetUnserved() bool {
+	if x != nil {
+		return x.Unserved
 	}
 	return false
 }
@@ -1714,7 +1741,7 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\n" +
 	"\x1caether/admin/v1/totals.proto\x12\x0faether.admin.v1\x1a\x1baether/admin/v1/calls.proto\"4\n" +
 	"\rTotalsRequest\x12#\n" +
-	"\rwith_warnings\x18\x01 \x01(\bR\fwithWarnings\"\x9e\t\n" +
+	"\rwith_warnings\x18\x01 \x01(\bR\fwithWarnings\"\xc5\t\n" +
 	"\x0eTotalsResponse\x12)\n" +
 	"\x10backlog_messages\x18\x01 \x01(\x03R\x0fbacklogMessages\x12+\n" +
 	"\x11backlog_addresses\x18\x02 \x01(\x03R\x10backlogAddresses\x12*\n" +
@@ -1741,7 +1768,8 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\x16closed_window_messages\x18  \x01(\x03R\x14closedWindowMessages\x12>\n" +
 	"\x19oldest_awaited_message_ms\x18! \x01(\x03H\x00R\x16oldestAwaitedMessageMs\x88\x01\x01\x121\n" +
 	"\x05tasks\x18( \x01(\v2\x1b.aether.admin.v1.CallCountsR\x05tasks\x12<\n" +
-	"\bunserved\x18) \x03(\v2 .aether.admin.v1.UnservedAddressR\bunservedB\x1c\n" +
+	"\bunserved\x18) \x03(\v2 .aether.admin.v1.UnservedAddressR\bunserved\x12%\n" +
+	"\x0eunserved_count\x18* \x01(\x03R\runservedCountB\x1c\n" +
 	"\x1a_oldest_awaited_message_ms\"H\n" +
 	"\x0fUnservedAddress\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x1b\n" +
@@ -1758,13 +1786,14 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\tRouteWait\x12\x14\n" +
 	"\x05route\x18\x01 \x01(\tR\x05route\x12\x1c\n" +
 	"\tworkspace\x18\x02 \x01(\tR\tworkspace\x12\x1b\n" +
-	"\toldest_ms\x18\x03 \x01(\x03R\boldestMs\"\xd7\x02\n" +
+	"\toldest_ms\x18\x03 \x01(\x03R\boldestMs\"\x84\x03\n" +
 	"\rFailureCounts\x12!\n" +
 	"\ffailed_tasks\x18\x01 \x01(\x03R\vfailedTasks\x12)\n" +
 	"\x10failing_launches\x18\x02 \x01(\x03R\x0ffailingLaunches\x12:\n" +
 	"\blaunches\x18\x03 \x03(\v2\x1e.aether.admin.v1.FailingLaunchR\blaunches\x12)\n" +
 	"\x10retried_messages\x18\x04 \x01(\x03R\x0fretriedMessages\x129\n" +
-	"\aretried\x18\x05 \x03(\v2\x1f.aether.admin.v1.RetriedAddressR\aretried\x12!\n" +
+	"\aretried\x18\x05 \x03(\v2\x1f.aether.admin.v1.RetriedAddressR\aretried\x12+\n" +
+	"\x11retried_addresses\x18\x06 \x01(\x03R\x10retriedAddresses\x12!\n" +
 	"\fsilent_tasks\x18\n" +
 	" \x01(\x03R\vsilentTasks\x123\n" +
 	"\x06silent\x18\v \x03(\v2\x1b.aether.admin.v1.SilentTaskR\x06silent\"X\n" +
@@ -1780,13 +1809,14 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x1a\n" +
 	"\bmessages\x18\x02 \x01(\x03R\bmessages\"1\n" +
 	"\x15ExplainAddressRequest\x12\x18\n" +
-	"\aaddress\x18\x01 \x01(\tR\aaddress\"\x99\x01\n" +
+	"\aaddress\x18\x01 \x01(\tR\aaddress\"\xb5\x01\n" +
 	"\x16ExplainAddressResponse\x12%\n" +
 	"\x0eoffline_reason\x18\x01 \x01(\tR\rofflineReason\x128\n" +
 	"\bmessages\x18\x02 \x03(\v2\x1c.aether.admin.v1.OpenMessageR\bmessages\x12\x1e\n" +
 	"\n" +
 	"incomplete\x18\x03 \x01(\bR\n" +
-	"incomplete\"\x92\x01\n" +
+	"incomplete\x12\x1a\n" +
+	"\bunserved\x18\x04 \x01(\bR\bunserved\"\x92\x01\n" +
 	"\vOpenMessage\x12\x1d\n" +
 	"\n" +
 	"message_id\x18\x01 \x01(\tR\tmessageId\x12\x1a\n" +
