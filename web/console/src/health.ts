@@ -24,16 +24,20 @@ export interface Finding {
   link?: string;
 }
 
-const shownSlow: number = 5;
-
 /** Returns the slowest delivery of each of the addresses that take longest, in that order. */
 export function slowDeliveries(overview: OverviewResponse): SlowDelivery[] {
   const all: SlowDelivery[] = overview.gateways.flatMap((g) => g.slowDeliveries).sort((a, b) => Number(b.openMs - a.openMs));
-  return all.filter((d) => all.find((other) => other.address === d.address) === d).slice(0, shownSlow);
+  return all.filter((d) => all.find((other) => other.address === d.address) === d);
 }
 
 function linkTo(workspace: string): Pick<Finding, "link"> {
   return workspace ? { link: href(["workspaces", workspace]) } : {};
+}
+
+/** Returns the finding that counts those which the banner omits, if there are any. */
+function omitted(all: number | bigint, one: string, many: string): Finding[] {
+  const n: number = Number(all) - shownLimits;
+  return n > 0 ? [{ tone: "amber", text: `and ${counted(n, `more ${one}`, `more ${many}`)}` }] : [];
 }
 
 function lossFinding({ kind, workspace, messages, foundAtMs }: MessageLoss): Finding {
@@ -56,19 +60,25 @@ export function findings(overview: OverviewResponse, totals: TotalsResponse): Fi
   if (lostAt > 0 && Number(overview.atMs) - lostAt < recentLossMs) list.push({ tone: "red", text: `the log has lost entries (found at ${time(lostAt)})` });
 
   const losses: MessageLoss[] = totals.messageLosses.filter((loss) => loss.kind !== "closed_window" && overview.atMs - loss.foundAtMs < recentLossMs);
-  list.push(...losses.slice(0, shownLimits).map(lossFinding));
+  list.push(...losses.slice(0, shownLimits).map(lossFinding), ...omitted(losses.length, "loss", "losses"));
 
   for (const { workspace, holder, key, used, limit } of totals.nearLimits.slice(0, shownLimits)) {
     const text = `${plain(holder || `workspace ${workspace}`)} uses ${(100n * used) / limit}% of ${key}`;
     list.push({ tone: used >= limit ? "red" : "amber", text, ...linkTo(workspace) });
   }
+  list.push(...omitted(totals.nearLimits.length, "limit is near", "limits are near"));
 
   if (failedTasks > 0n) list.push({ about: "tasks-failed", tone: "amber", text: `${counted(failedTasks, "task")} failed in 15 min`, link: href(["tasks"], { state: "failed" }) });
   for (const { taskId, sinceMs } of totals.failures?.silent.slice(0, shownLimits) ?? []) {
     list.push({ tone: "amber", text: `the task ${taskId} has not reported for ${span(Number(overview.atMs - sinceMs))}`, link: href(["tasks", taskId]) });
   }
+  list.push(...omitted(totals.failures?.silentTasks ?? 0, "silent task", "silent tasks"));
   const [unserved] = totals.unserved;
-  if (unserved) list.push({ tone: "amber", text: `${plain(unserved.address)} has neither a worker nor a launcher`, link: href(["addresses", unserved.address]) });
+  if (unserved) {
+    const others: number = Math.max(Number(totals.unservedCount), totals.unserved.length) - 1;
+    const subject: string = others > 0 ? `${plain(unserved.address)} and ${counted(others, "other address", "other addresses")} have` : `${plain(unserved.address)} has`;
+    list.push({ tone: "amber", text: `${subject} neither a worker nor a launcher`, link: href(["addresses", unserved.address]) });
+  }
   if (retried[0]) list.push({ tone: "amber", text: `${counted(retriedMessages, "message is", "messages are")} being retried`, link: href(["addresses", retried[0].address]) });
   const [slowest] = slowDeliveries(overview);
   if (slowest && slowest.openMs >= longWaitMs) {

@@ -2,7 +2,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { exact } from "./format.ts";
-import { type Loaded, useLoad } from "./load.ts";
+import { type Loaded, refreshAll, useLoad } from "./load.ts";
 import { Status } from "./page.tsx";
 import { filter, href, type Route } from "./route.ts";
 import { type Layout, Table } from "./table.tsx";
@@ -87,7 +87,7 @@ export function List<T>({ route, page, layout, empty, children }: ListProps<T>):
     <section class="panel list" aria-label={layout.label} aria-busy={page.value === undefined && page.error === ""}>
       <div class="toolbar">
         {children}
-        <button type="button" class="small refresh" onClick={page.again}>Refresh</button>
+        <button type="button" class="small refresh" onClick={refreshAll}>Refresh</button>
       </div>
       <Status of={page} />
       <Trouble text={shown?.warning ?? ""} />

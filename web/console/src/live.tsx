@@ -19,6 +19,8 @@ import { queueLayout } from "./views/tasks.tsx";
 
 /** The rows of a ranking. */
 const top = 5;
+/** The gateway names this many of the busiest addresses. */
+const maxBusiest: number = 20;
 
 /** Within this time the gateway returns the counts that it has, so that a hung dependency does not hide its own status. */
 const totalsTimeout = 4000;
@@ -181,7 +183,7 @@ const brokenParts = (list: readonly GatewayState[]) => list.reduce((n, g) => n +
 
 function busiest(o: OverviewResponse): string {
   const n = o.busiest.length;
-  return n === 0 ? "no recent messages" : `to ${n}${n === 20 ? " or more" : ""} ${n === 1 ? "address" : "addresses"}`;
+  return n === 0 ? "no recent messages" : `to ${n}${n === maxBusiest ? " or more" : ""} ${n === 1 ? "address" : "addresses"}`;
 }
 
 function byKind(o: OverviewResponse): Map<string, Map<string, number>> {
@@ -340,9 +342,11 @@ const busyLayout: Layout<OverviewResponse["busiest"][number]> = {
 
 function Busiest({ overview }: { overview: OverviewResponse }) {
   if (overview.busiest.length === 0) return null;
+  const omitted: number = overview.busiest.length - top;
   return (
     <Panel title="Busiest addresses" aside={<a class="more-link" href={href(["addresses"], { order: "name" })}>All addresses</a>}>
       <Table layout={busyLayout} rows={overview.busiest.slice(0, top)} />
+      {omitted > 0 ? <p class="note">and {overview.busiest.length === maxBusiest ? "at least " : ""}{omitted} more</p> : null}
     </Panel>
   );
 }

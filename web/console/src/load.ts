@@ -1,4 +1,5 @@
 import { Code, ConnectError } from "@connectrpc/connect";
+import { useEffect } from "preact/hooks";
 import { usePoll } from "./poll.ts";
 
 /** The refresh interval of live data, in milliseconds. */
@@ -16,20 +17,32 @@ export interface Loaded<T> {
   again: () => void;
 }
 
+const mounted = new Set<() => void>();
+
+/** Loads all data of the view again, so that no part of it is older than another. */
+export function refreshAll(): void {
+  for (const again of mounted) again();
+}
+
 /**
- * Loads a value, and loads it again when `key` changes and every `every` milliseconds.
+ * Loads a value, and loads it again when `key` changes, at {@link refreshAll}, and every `every` milliseconds.
  * The value stays as it is while a dialog is open, because a refresh could remove the dialog's row.
  */
 export function useLoad<T>(load: (signal: AbortSignal) => Promise<T>, every: number, key = ""): Loaded<T> {
   const { value, error, again } = usePoll(async (signal): Promise<{ key: string; data: T }> => {
-    if (value?.key === key && document.querySelector("dialog[open]")) return value;
+    const kept = (): typeof value => (value?.key === key && document.querySelector("dialog[open]") ? value : undefined);
     try {
-      return { key, data: await load(signal) };
+      const loaded = kept() ?? { key, data: await load(signal) };
+      return kept() ?? loaded;
     } catch (e) {
       // ConnectError.from would report a bad URL as an unknown failure of the gateway.
       throw e instanceof RangeError ? new ConnectError(e.message, Code.InvalidArgument) : e;
     }
   }, every, [key]);
+  useEffect(() => {
+    mounted.add(again);
+    return () => void mounted.delete(again);
+  }, []);
   const current = value?.key === key;
   return { value: current ? value.data : undefined, previous: current || error !== "" ? undefined : value?.data, error, again };
 }

@@ -25,27 +25,53 @@ export interface Seen {
   dropped: number;
 }
 
+/** A place at which an unknown number of messages is missing. */
+export interface Gap {
+  key: number;
+  why: string;
+}
+
 /** Messages as they come, within bounds. */
 export class Shown {
-  #list: Seen[] = [];
+  #list: (Seen | Gap)[] = [];
   #bytes = 0;
   #next = 1;
+  /** Older entries have been dropped. */
+  #overflowed: boolean = false;
 
-  get list(): readonly Seen[] {
+  get list(): readonly (Seen | Gap)[] {
     return this.#list;
   }
 
   add(message: StoredMessage, dropped: number): void {
-    this.#list.unshift({ key: this.#next++, message, dropped });
-    this.#bytes += message.payload.length;
+    this.#insert({ key: this.#next++, message, dropped });
+  }
+
+  addGap(why: string): void {
+    this.#insert({ key: this.#next++, why });
+  }
+
+  /** Takes over the entries of another list. */
+  append(later: Shown): void {
+    if (later.#overflowed) this.addGap("Messages are missing here: too many arrived during the pause.");
+    for (const entry of later.list.toReversed()) this.#insert({ ...entry, key: this.#next++ });
+    later.clear();
+  }
+
+  #insert(entry: Seen | Gap): void {
+    const bytesOf = (e: Seen | Gap | undefined): number => (e && "message" in e ? e.message.payload.length : 0);
+    this.#list.unshift(entry);
+    this.#bytes += bytesOf(entry);
     while (this.#list.length > maxMessages || (this.#bytes > maxBytes && this.#list.length > 1)) {
-      this.#bytes -= this.#list.pop()?.message.payload.length ?? 0;
+      this.#bytes -= bytesOf(this.#list.pop());
+      this.#overflowed = true;
     }
   }
 
   clear(): void {
     this.#list = [];
     this.#bytes = 0;
+    this.#overflowed = false;
   }
 }
 
@@ -109,11 +135,14 @@ export function Tail({ admin, route }: ViewProps) {
       redraw((n) => n + 1);
     });
     const where = watched.target.includes("::") ? { address: watched.target } : { workspace: watched.target };
+    let started: boolean = false;
     const stop = follow(
       (signal) => admin.tail({ ...where, subjects: watched.subjects }, { signal }),
       (r) => {
-        if (!r.message) return;
-        (still.current ? waiting : shown).current.add(r.message, Number(r.dropped));
+        const to: Shown = (still.current ? waiting : shown).current;
+        if (r.message) to.add(r.message, Number(r.dropped));
+        else if (started) to.addGap("Messages may be missing here: the connection was interrupted."); // each stream begins with an empty response
+        started = true;
         draw.soon();
       },
       (error, flows, over) => setState({ error, flows, over }),
@@ -134,8 +163,7 @@ export function Tail({ admin, route }: ViewProps) {
   // What cannot be watched is not.
   const active = state.over ? undefined : watched;
   const goOn = () => {
-    for (const s of [...waiting.current.list].reverse()) shown.current.add(s.message, s.dropped);
-    waiting.current.clear();
+    shown.current.append(waiting.current);
     setHeld(0);
     pause(false);
   };
@@ -182,7 +210,9 @@ export function Tail({ admin, route }: ViewProps) {
           </Empty>
         ) : (
           <ol class="messages" reversed>
-            {list.slice(0, more ? maxMessages : drawn).map((s) => <Row key={s.key} seen={s} open={open === s.key} toggle={setOpen} />)}
+            {list.slice(0, more ? maxMessages : drawn).map((s) => (
+              "message" in s ? <Row key={s.key} seen={s} open={open === s.key} toggle={setOpen} /> : <li key={s.key} class="gap" data-testid="gap">{s.why}</li>
+            ))}
           </ol>
         )}
         {list.length > drawn ? (

@@ -46,6 +46,8 @@ test("a deployment is healthy only if little waits and all counts succeed", () =
   assert.deepEqual(found({ backlogMessages: 100_000n, deadLetters: 1n }), ["red: 1 dead letter", "amber: 100,000 pending messages"]);
   assert.deepEqual(found({ queuedTasks: 1n, oldestQueuedTaskMs: atMs - BigInt(longWaitMs) }), ["amber: a queued task has waited for 15 min"]);
   assert.deepEqual(found({ failures: { silent: [{ taskId: "t1", sinceMs: atMs - 7_200_000n }] } }), ["amber: the task t1 has not reported for 2 h"]);
+  assert.deepEqual(found({ failures: { silentTasks: 5n } }), ["amber: and 2 more silent tasks"]);
+  assert.deepEqual(found({ unserved: [{ address: "tb::w::a" }], unservedCount: 7n }), ["amber: tb::w::a and 6 other addresses have neither a worker nor a launcher"]);
   assert.deepEqual(found({ unavailable: ["dead_letters"] }), ["amber: the dead letters could not be counted"]);
   assert.deepEqual(found({}, ["b"]), ["red: 1 gateway is not ready"]);
 });

@@ -14,11 +14,21 @@ import { maxBytes, maxMessages, preview, Shown, startable, watchedOf } from "../
 import { completion } from "../src/reports.tsx";
 import { unhurried } from "../src/unhurried.ts";
 
+const idsOf = (shown: Shown): string[] => shown.list.map((entry) => ("message" in entry ? entry.message.messageId : "gap"));
+
+test("the messages that a pause could not keep leave a gap", () => {
+  const [shown, waiting] = [new Shown(), new Shown()];
+  shown.add(create(StoredMessageSchema, { messageId: "before" }), 0);
+  for (const messageId of ["lost", "kept"]) waiting.add(create(StoredMessageSchema, { messageId, payload: new Uint8Array(maxBytes / 2 + 1) }), 0);
+  shown.append(waiting);
+  assert.deepEqual([idsOf(shown), idsOf(waiting)], [["kept", "gap", "before"], []]);
+});
+
 test("what is shown of a flood is bounded, the newest first", () => {
   const shown = new Shown();
   for (let i = 0; i < maxMessages + 10; i++) shown.add(create(StoredMessageSchema, { messageId: String(i) }), i === 3 ? 7 : 0);
   assert.equal(shown.list.length, maxMessages);
-  assert.equal(shown.list[0]?.message.messageId, String(maxMessages + 9));
+  assert.equal(idsOf(shown)[0], String(maxMessages + 9));
   const payload = new Uint8Array(1 << 20);
   for (let i = 0; i < 100; i++) shown.add(create(StoredMessageSchema, { payload }), 0);
   assert.ok(shown.list.length <= maxBytes / payload.length);

@@ -1,7 +1,8 @@
 import type { StoredMessage, Topic } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
+import type { Pool } from "@aether-gateway/sdk/gen/aether/admin/v1/pools_pb";
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import { Action } from "../action.tsx";
+import type { Operator } from "../admin.ts";
 import { MessageDetail } from "../content.tsx";
 import { counted, exact, rate } from "../format.ts";
 import { List, useRows } from "../list.tsx";
@@ -21,7 +22,6 @@ const exclusive = /^(ag|tu|ta|us|sv|br|event)::/;
 /** An address or a pool with its backlog. */
 export function AddressPage({ admin, route }: ViewProps): JSX.Element {
   const address = route.path[1] ?? "";
-  const [purges, setPurges] = useState(0);
   const loaded = useLoad(async (signal) => {
     // An address sorts before all others that begin with it.
     const first = { prefix: address, pageSize: 1 };
@@ -33,6 +33,7 @@ export function AddressPage({ admin, route }: ViewProps): JSX.Element {
   if (pool) {
     facts.unshift(
       ["Pending", `${exact(pool.backlog)}${pool.backlogExact ? "" : "+"}`], ["In flight", exact(pool.inFlight)], ["Retrying", exact(pool.retrying)],
+      ["Queued tasks and calls", exact(pool.queuedTasks + pool.queuedCalls)], ["Running tasks and calls", exact(pool.runningTasks + pool.runningCalls)],
       ["Workers", exact(pool.workers)], ["Durable", pool.durable ? "yes" : "no"],
     );
   } else if (topic && exclusive.test(address)) {
@@ -40,22 +41,7 @@ export function AddressPage({ admin, route }: ViewProps): JSX.Element {
   }
   const isEngine: boolean = address.startsWith("event::*/");
   const note: string = isEngine ? "These are the events that the workflow engine for all workspaces reads from one partition." : "This address has no backlog and no recent messages.";
-  const purged = (): void => {
-    setPurges(purges + 1);
-    loaded.again();
-  };
-  const actions = pool ? (
-    <Action label="Delete pool" question={`Delete the pool ${address}?`} destructive done={loaded.again} run={async () => void (await admin.deletePool({ address }))}>
-      The gateway drops its {counted(pool.backlog, "pending job")}, and the pool is no longer durable.
-    </Action>
-  ) : topic && exclusive.test(address) && (
-    <Action
-      label="Purge backlog" question={`Purge the backlog of ${address}?`} destructive disabled={topic.backlog === 0n} done={purged}
-      run={async () => void (await admin.skipMail({ address, extent: { case: "all", value: true } }))}
-    >
-      Its {counted(topic.backlog, "pending message")} will not be delivered. Its consumer must be offline.
-    </Action>
-  );
+  const actions = pool ? <DeletePool admin={admin} pool={pool} /> : topic && exclusive.test(address) && <PurgeBacklog admin={admin} topic={topic} />;
   return (
     <Page id="address" parent={["Addresses", href(["addresses"])]} title={<Address text={address} />} actions={actions}>
       <Status of={loaded} />
@@ -63,15 +49,42 @@ export function AddressPage({ admin, route }: ViewProps): JSX.Element {
         <section class="panel figures" aria-label="Summary" data-testid="summary">
           {topic || pool ? <Facts facts={facts} /> : <p class="note">{note}</p>}
           <Related links={[
-            ["Dead letters", href(["dead-letters"], { prefix: address })], ["Tasks", href(["tasks"], tasksOf(address))],
+            ["Dead letters", href(["dead-letters"], { address })], ["Tasks", href(["tasks"], tasksOf(address))],
             ["Sessions", href(["sessions"], { prefix: address.replace(/^tb::(.*)/s, "ta::$1::") })], ["Watch new messages", href(["tail"], { target: address })],
           ]} />
         </section>
       ) : null}
       {pool || exclusive.test(address) ? <AddressCauses admin={admin} address={address} hasBacklog={Boolean(topic?.backlog || pool?.backlog)} /> : null}
       {/^(ag|tu)::/.test(address) ? <StoredState admin={admin} address={address} /> : null}
-      {exclusive.test(address) && !isEngine ? <Pending key={purges} admin={admin} route={route} topic={topic} /> : null}
+      {exclusive.test(address) && !isEngine ? <Pending admin={admin} route={route} topic={topic} /> : null}
     </Page>
+  );
+}
+
+const jobsOf = (pool: Pool | undefined): bigint => (pool ? pool.backlog + pool.retrying : 0n);
+
+function DeletePool({ admin, pool }: { admin: Operator; pool: Pool }): JSX.Element {
+  const { address } = pool;
+  const changed = async (): Promise<string | false> => {
+    const jobs: bigint = jobsOf((await admin.listPools({ prefix: address, pageSize: 1 })).pools.find((p) => p.address === address));
+    return jobs > jobsOf(pool) && `The pool has ${counted(jobs, "pending job")} by now.`;
+  };
+  return (
+    <Action label="Delete pool" question={`Delete the pool ${address}?`} destructive changed={changed} run={async () => void (await admin.deletePool({ address }))}>
+      The gateway drops its {counted(jobsOf(pool), "pending job")}, and the pool is no longer durable. Its tasks and calls stay.
+    </Action>
+  );
+}
+
+/** Without the position at which the count ends, a purge could not spare later messages, so the button is then disabled. */
+function PurgeBacklog({ admin, topic: { topic: address, backlog, backlogExact, endPosition } }: { admin: Operator; topic: Topic }): JSX.Element {
+  return (
+    <Action
+      label="Purge backlog" question={`Purge the backlog of ${address}?`} destructive disabled={backlog === 0n || endPosition === undefined}
+      run={async () => void (await admin.skipMail({ address, extent: { case: "toPosition", value: endPosition ?? 0n } }))}
+    >
+      Its {counted(backlog, "pending message")}{backlogExact ? "" : " or more"} will not be delivered. Messages that arrive from now on stay. Its consumer must be offline.
+    </Action>
   );
 }
 

@@ -6,16 +6,20 @@ import { Block } from "../content.tsx";
 import { type Loaded, once, useLoad } from "../load.ts";
 import { Facts } from "../page.tsx";
 import { type Layout, Table } from "../table.tsx";
-import { Name, Panel, Time, Trouble } from "../ui.tsx";
+import { Badge, Name, Panel, Time, Trouble } from "../ui.tsx";
 
-const layout: Layout<AgentTimer> = {
+/** An agent may take this long to fire a timer, in milliseconds. */
+const overdueAfter: number = 10_000;
+
+/** `readAt` is when the timers were read. One that is due later may have fired since. */
+const layoutAt = (readAt: number): Layout<AgentTimer> => ({
   id: "timers", label: "Timers", keyOf: (t: AgentTimer): string => t.name,
   columns: [
     { title: "Timer", class: "wide", cell: (t: AgentTimer): JSX.Element => <Name text={t.name} /> },
-    { title: "Due", cell: (t: AgentTimer): JSX.Element => <Time ms={t.atMs} /> },
+    { title: "Due", cell: (t: AgentTimer): JSX.Element => <><Time ms={t.atMs} /> {readAt - Number(t.atMs) > overdueAfter ? <Badge tone="amber">overdue</Badge> : null}</> },
     { title: "Failures", class: "number", cell: (t: AgentTimer): number => t.failures },
   ],
-};
+});
 
 /** Indents JSON without parsing it, because JavaScript would round its large numbers. */
 function indented(json: string): string {
@@ -32,24 +36,27 @@ function indented(json: string): string {
   });
 }
 
-/** The state and the timers that an agent has stored, if there are any. Each read is audited, so it is not repeated. */
+/** The state and the timers that an agent has stored, if there are any. Each read is audited, so only Refresh repeats it. */
 export function StoredState({ admin, address }: { admin: Operator; address: string }): JSX.Element {
-  const { value: state, error }: Loaded<AgentState | undefined> = useLoad(async (signal: AbortSignal) => {
+  const { value, error }: Loaded<{ state: AgentState | undefined; readAt: number } | undefined> = useLoad(async (signal: AbortSignal) => {
     try {
-      return (await admin.getAgentState({ address }, { signal })).state;
+      const readAt: number = Date.now();
+      return { state: (await admin.getAgentState({ address }, { signal })).state, readAt };
     } catch (e: unknown) {
       if (ConnectError.from(e).code === Code.NotFound) return undefined;
       throw e;
     }
   }, once);
-  if (!state) return <Trouble text={error} />;
+  if (!value?.state) return <Trouble text={error} />;
+  const { state, readAt } = value;
   return (
     <>
-      <Panel title="State">
+      <Panel title="State" aside={<span class="note">as of <Time ms={readAt} /></span>}>
+        <Trouble text={error} />
         <Facts facts={[["Revision", state.revision.toString()], ["Written", <Time key="written" ms={state.changedAtMs} />], ["In the scope of the user", state.user]]} />
         {state.json ? <Block label="State" text={indented(state.json)} /> : <p class="note">The state is the zero value.</p>}
       </Panel>
-      {state.timers.length > 0 ? <Panel title="Timers" class="card-list"><Table layout={layout} rows={state.timers} /></Panel> : null}
+      {state.timers.length > 0 ? <Panel title="Timers" class="card-list"><Table layout={layoutAt(readAt)} rows={state.timers} /></Panel> : null}
     </>
   );
 }

@@ -1,7 +1,7 @@
 import type { Call } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
 import { Code, ConnectError } from "@connectrpc/connect";
 import type { JSX } from "preact";
-import { Action } from "../action.tsx";
+import { Action, Result } from "../action.tsx";
 import type { Operator } from "../admin.ts";
 import { agentOf, explain, type Node, stateOf, treeOf, userOf } from "../calltree.ts";
 import { counted, exact, line } from "../format.ts";
@@ -12,8 +12,9 @@ import { href } from "../route.ts";
 import { Name, Panel } from "../ui.tsx";
 import { CallFailures } from "./callfailures.tsx";
 import { CallHold } from "./callhold.tsx";
-import { titleOf, took } from "./calls.tsx";
+import { replacedBadge, titleOf, took } from "./calls.tsx";
 import { CallTimeline } from "./calltimeline.tsx";
+import { otherAttempt, Retry, type ShownAttempt } from "./retry.tsx";
 import { statusBadge, toneOf } from "./tasks.tsx";
 
 const maxCauses = 3;
@@ -36,8 +37,8 @@ export function CallPage({ admin, route, viewer = false }: ViewProps): JSX.Eleme
   return (
     <Page
       id="call" parent={["Calls", href(["calls"])]} about={<Name text={id} class="id" />}
-      title={node ? <><Name text={titleOf(node.call)} /> {statusBadge(stateOf(node.call))}</> : "Call"}
-      actions={node && !viewer && <Actions admin={admin} call={node.call} nodes={nodes} done={loaded.again} />}
+      title={node ? <><Name text={titleOf(node.call)} /> {statusBadge(stateOf(node.call))} {node.call.replaced ? replacedBadge() : null}</> : "Call"}
+      actions={node && !viewer && <Actions admin={admin} call={node.call} nodes={nodes} />}
     >
       <Status of={loaded} />
       {node ? (
@@ -67,24 +68,28 @@ function tokens(calls: readonly Call[], prefix = ""): string {
 /** Reports whether a call is a clean-up whose parent is still open. No other call waits for one before it has begun. */
 const awaitsParent = (c: Call): boolean => c.link === "detached" && c.status === "waiting_dependency" && c.startedAtMs === 0n;
 
-function Actions({ admin, call, nodes, done }: { admin: Operator; call: Call; nodes: readonly Node[]; done: () => void }): JSX.Element {
+const attemptOf = (c: Call): ShownAttempt => ({ noun: "call", id: c.callId, attempt: c.attempt });
+
+function Actions({ admin, call, nodes }: { admin: Operator; call: Call; nodes: readonly Node[] }): JSX.Element {
   const open = nodes.filter((n) => !ended.has(n.call.status) && !awaitsParent(n.call)).length;
-  const cancel = async (reason: string): Promise<undefined> => {
-    // The root does not end its detached and plain descendants.
-    const independent = nodes.filter((n) => n.call.link !== "child" && !ended.has(n.call.status) && !awaitsParent(n.call));
-    for (const n of independent) await admin.cancelCalls({ filter: { callId: n.call.callId }, reason });
-    return undefined;
+  // The root does not end its detached and plain descendants.
+  const independent: Call[] = nodes.map((n) => n.call).filter((c) => c.link !== "child" && !ended.has(c.status) && !awaitsParent(c));
+  const changed = async (): Promise<string | false> => (await Promise.all(independent.map((c) => otherAttempt(admin, attemptOf(c))))).find(Boolean) ?? false;
+  const cancel = async (reason: string): Promise<JSX.Element | undefined> => {
+    let cancelled = 0n;
+    for (const { callId } of independent) cancelled += (await admin.cancelCalls({ filter: { callId }, reason })).cancelled;
+    return cancelled > 0n ? undefined : <Result title="Nothing was cancelled"><p>The calls have ended meanwhile.</p></Result>;
   };
   return (
     <>
       {ended.has(call.status) && call.status !== "completed" ? (
-        <Action label="Retry" confirm="Retry the call" question={`Retry the call to ${agentOf(call)}?`} done={done} run={async () => void (await admin.moveTask({ taskId: call.callId, action: "retry" }))}>
+        <Retry admin={admin} shown={attemptOf(call)} question={`Retry the call to ${agentOf(call)}?`}>
           The handler runs again in the caller's name. It repeats every side effect that is not in a stored step.
-        </Action>
+        </Retry>
       ) : null}
       {open > 0 ? (
         <Action
-          label="Cancel" confirm="Cancel the tree" question={`Cancel the tree with its ${counted(open, "open call")}?`} destructive done={done}
+          label="Cancel" confirm="Cancel the tree" question={`Cancel the tree with its ${counted(open, "open call")}?`} destructive changed={changed}
           inputs={[{ name: "reason", label: "Reason" }]} run={(value) => cancel(value("reason") || "cancelled by an operator")}
         >
           The gateway stops the handlers, also those of detached calls. The caller receives the reason, and waiting clean-ups start.

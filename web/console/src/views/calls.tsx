@@ -7,7 +7,7 @@ import { live, once } from "../load.ts";
 import { Page, type ViewProps, when } from "../page.tsx";
 import { href } from "../route.ts";
 import type { Layout } from "../table.tsx";
-import { Name } from "../ui.tsx";
+import { Badge, Name } from "../ui.tsx";
 import { statusBadge } from "./tasks.tsx";
 
 const waiting = ["waiting_input", "waiting_authority", "waiting_dependency", "hibernated"];
@@ -18,6 +18,9 @@ export const titleOf = (c: Call): string => line(c.title, 100) || `Call to ${age
 /** Returns the time from a call's request to its end or to the present. */
 export const took = (c: Call): string => elapsed((Number(c.endedAtMs) || Date.now()) - Number(c.createdAtMs));
 
+/** Marks a call that an edit or a regeneration has removed from its chat. */
+export const replacedBadge = (): JSX.Element => <Badge tone="violet">replaced</Badge>;
+
 const layout: Layout<Call> = {
   id: "calls", label: "Calls", keyOf: (c) => c.callId, linkOf: (c) => href(["calls", c.callId]),
   columns: [
@@ -25,7 +28,7 @@ const layout: Layout<Call> = {
       title: "Request", class: "wide",
       cell: (c) => <span class="stacked"><Name text={titleOf(c)} /><Name text={gist(explain(c))} class={c.status === "failed" || (c.status === "completed" && c.failedDescendant) ? "note why bad-text" : "note why"} /></span>,
     },
-    { title: "State", cell: (c) => statusBadge(stateOf(c)) },
+    { title: "State", cell: (c) => <span class="stacked">{statusBadge(stateOf(c))}{c.replaced ? replacedBadge() : null}</span> },
     { title: "User", cell: (c) => <Name text={userOf(c)} /> },
     { title: "Agent", cell: (c) => <span class="stacked"><Name text={agentOf(c)} /><Name class="note" text={c.parentId ? `${c.workspace} · sub-call` : c.workspace} /></span> },
     {
@@ -41,7 +44,7 @@ function Match({ call }: { call: Call }): JSX.Element {
   return <span class="stacked"><Name text={line(call.chatTitle, 100) || titleOf(call)} /><bdi class="name note why">{pieces}</bdi></span>;
 }
 
-/** The results of a search for words are chats. Each opens at its newest match. */
+/** The results of a search for words are chats. Each opens at its newest match. A replaced call is a result by itself. */
 const matches: Layout<Call> = {
   ...layout, linkOf: (c) => href(["calls", c.callId, "transcript"]),
   columns: [{ title: "Chat", class: "wide", cell: (c) => <Match call={c} /> }, ...layout.columns.slice(1).filter((c) => c.title !== "Tokens")],

@@ -50,28 +50,29 @@ async function replayAll(admin: Operator, list: readonly DeadLetter[]): Promise<
 
 /** The dead-letter queue, the newest first. */
 export function DeadLetters({ admin, route }: ViewProps): JSX.Element {
-  const { prefix, source, reason, error: errorContains, hours } = route.query;
-  const filtered = Boolean(prefix || source || reason || errorContains || hours);
+  const { address, prefix, source, reason, error: errorContains, hours } = route.query;
+  const filtered = Boolean(address || prefix || source || reason || errorContains || hours);
   const page = useRows(route, once, async (paging, signal) => {
     const [r, totals] = await Promise.all([
-      admin.listDeadLetters({ ...paging, newestFirst: true, prefix, source, reason, errorContains, sinceMs: sinceMs(route) }, { signal }),
+      admin.listDeadLetters({ ...paging, newestFirst: true, address, prefix, source, reason, errorContains, sinceMs: sinceMs(route) }, { signal }),
       // The list is useful without its total.
       filtered ? undefined : admin.totals({}, { signal, timeoutMs: 1000 }).catch(() => undefined),
     ]);
-    return { rows: r.deadLetters, next: r.nextPageToken, total: totals?.deadLetters };
+    // A gateway of 1.0.0 ignores the address.
+    return { rows: r.deadLetters.filter((d) => !address || d.message?.topic === address), next: r.nextPageToken, total: totals?.deadLetters };
   });
   const rows = page.value?.rows ?? [];
   const actions = (
     <>
-      <Action label="Replay this page" question={`Replay the ${counted(rows.length, "dead letter")} on this page?`} disabled={rows.length === 0} run={() => replayAll(admin, rows)} done={page.again}>
+      <Action label="Replay this page" question={`Replay the ${counted(rows.length, "dead letter")} on this page?`} disabled={rows.length === 0} run={() => replayAll(admin, rows)}>
         The gateway sends each message again in its sender's name, and removes its dead letter.
       </Action>
-      {filtered ? null : (
+      {filtered || route.query["page"] ? null : (
         <Action
-          label="Purge all" question="Delete all dead letters?" destructive disabled={rows.length === 0} done={page.again}
-          run={async () => <Result title={`Deleted ${counted((await admin.purgeDeadLetters({ extent: { case: "all", value: true } })).purged, "dead letter")}`} />}
+          label="Purge all" question="Delete all dead letters?" destructive disabled={rows.length === 0}
+          run={async () => <Result title={`Deleted ${counted((await admin.purgeDeadLetters({ extent: { case: "toPosition", value: rows[0]?.position ?? 0n } })).purged, "dead letter")}`} />}
         >
-          This deletes the dead letters of all workspaces, on all pages. They cannot be replayed afterwards.
+          This deletes the dead letters of all workspaces, on all pages, up to the newest one in this list. They cannot be replayed afterwards.
         </Action>
       )}
     </>
@@ -79,6 +80,7 @@ export function DeadLetters({ admin, route }: ViewProps): JSX.Element {
   return (
     <Page id="dead-letters" title="Dead letters" about="Messages that failed their last attempt, the newest first." actions={actions}>
       <List route={route} page={page} layout={layout} empty={filtered ? "No dead letter matches." : "There are no dead letters."}>
+        {address ? <Search route={route} name="address" label="To (exactly)" /> : null}
         <Search route={route} name="prefix" label="To (prefix)" placeholder="ag::demo::" />
         <Search route={route} name="source" label="From (prefix)" placeholder="us::alice::" />
         <Search route={route} name="error" label="Error contains" />
@@ -130,7 +132,7 @@ export function DeadLetterPage({ admin, route }: ViewProps): JSX.Element {
             ]} />
             <p class="label">Last error</p>
             {d.lastError ? <Block label="Last error" text={d.lastError} /> : <p class="note">The consumer gave no reason.</p>}
-            <Related links={[["Other dead letters of this address", href(["dead-letters"], { prefix: d.message?.topic })]]} />
+            <Related links={[["Other dead letters of this address", href(["dead-letters"], { address: d.message?.topic })]]} />
           </Panel>
           {d.message ? <Panel title="Message"><MessageDetail message={d.message} /></Panel> : null}
         </div>

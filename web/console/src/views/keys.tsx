@@ -1,6 +1,6 @@
 import type { Key } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
 import type { JSX } from "preact";
-import { Action, type Input, Result } from "../action.tsx";
+import { Action, type Input, Result, type Values } from "../action.tsx";
 import type { Operator } from "../admin.ts";
 import { Copyable } from "../content.tsx";
 import { List, useRows } from "../list.tsx";
@@ -29,17 +29,26 @@ const layout: Layout<Key> = {
 
 const lifetimes: Readonly<Record<string, number>> = { "in 30 days": 30, "in 1 day": 1, "in 365 days": 365, never: 0 };
 
+/** The fields that each kind of credential needs. */
+const kinds: Readonly<Record<string, readonly string[]>> = {
+  agent: ["workspaces", "implementation", "specifier"], task: ["workspaces", "implementation"], user: ["user"], service: ["implementation", "specifier"],
+  bridge: ["implementation", "specifier"], orchestrator: ["implementation", "specifier"], workflow_engine: ["specifier"], metrics_bridge: ["specifier"],
+  viewer: ["workspaces"], operator: [],
+};
+
+const claim = (name: string, label: string, hint?: string): Input => ({ name, label, hint, required: (value: Values) => kinds[value("kind")]?.includes(name) ?? false });
+
 const inputs: readonly Input[] = [
   { name: "name", label: "Name", required: true },
-  { name: "kind", label: "Kind", options: ["agent", "task", "user", "service", "bridge", "orchestrator", "workflow_engine", "metrics_bridge", "operator"] },
-  { name: "workspaces", label: "Workspaces", hint: "Separate them with spaces; * means all." },
-  { name: "implementation", label: "Implementation" },
-  { name: "specifier", label: "Specifier" },
-  { name: "user", label: "User", hint: "Only for the kind user." },
+  { name: "kind", label: "Kind", options: Object.keys(kinds) },
+  claim("workspaces", "Workspaces", "Separate them with spaces. * means all, except for an agent, a task, a user or a viewer."),
+  claim("implementation", "Implementation"),
+  claim("specifier", "Specifier", "* means all."),
+  claim("user", "User", "Only for the kind user."),
   { name: "expires", label: "Expires", options: Object.keys(lifetimes) },
 ];
 
-async function createKey(admin: Operator, value: (name: string) => string): Promise<JSX.Element> {
+async function createKey(admin: Operator, value: Values): Promise<JSX.Element> {
   const days = lifetimes[value("expires")] ?? 0;
   const r = await admin.createKey({
     key: {
@@ -57,7 +66,7 @@ export function Keys({ admin, route }: ViewProps): JSX.Element {
     return { rows: r.keys, next: r.nextPageToken };
   });
   return (
-    <Page id="keys" title="API keys" actions={<Action label="Create key" question="Create an API key" inputs={inputs} run={(value) => createKey(admin, value)} done={page.again} />}>
+    <Page id="keys" title="API keys" actions={<Action label="Create key" question="Create an API key" inputs={inputs} run={(value) => createKey(admin, value)} />}>
       <List route={route} page={page} layout={layout} empty="There are no API keys."><h2>In order of creation</h2></List>
     </Page>
   );
@@ -69,7 +78,7 @@ export function KeyPage({ admin, route }: ViewProps): JSX.Element {
   const loaded = useLoad((signal) => find(`The key ${id}`, (pageToken) => admin.listKeys({ pageToken }, { signal }), (r) => r.keys.find((k) => k.keyId === id)), once);
   const k = loaded.value;
   const revoke = k?.revokedAt === 0n && (
-    <Action label="Revoke" question={`Revoke the key ${k.name || id}?`} destructive done={loaded.again} run={async () => void (await admin.revokeKey({ key: id }))}>
+    <Action label="Revoke" question={`Revoke the key ${k.name || id}?`} destructive run={async () => void (await admin.revokeKey({ key: id }))}>
       Its sessions end on every gateway within two seconds. This cannot be undone.
     </Action>
   );

@@ -1,9 +1,9 @@
 import type { ExplainSendResponse, Rule } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
 import type { JSX } from "preact";
-import { Action, type Input, Result } from "../action.tsx";
+import { Action, type Input, Result, type Values } from "../action.tsx";
 import type { Operator } from "../admin.ts";
 import { List, useRows } from "../list.tsx";
-import { find, once, useLoad } from "../load.ts";
+import { find, live, once, useLoad } from "../load.ts";
 import { Facts, Page, Status, text, type ViewProps, when } from "../page.tsx";
 import { filter, href } from "../route.ts";
 import { type Layout, Table } from "../table.tsx";
@@ -26,13 +26,13 @@ const layout: Layout<Rule> = {
 const inputs: readonly Input[] = [
   { name: "effect", label: "Effect", options: ["deny", "allow"] },
   { name: "principal", label: "Principal", hint: "A pattern over identities, such as us::alice::*", required: true },
-  { name: "action", label: "Action", options: ["send", "observe", "kv:read", "kv:write", "task:manage", "grant:issue", "status:read"] },
+  { name: "action", label: "Action", options: ["send", "call", "observe", "kv:read", "kv:write", "task:manage", "grant:issue", "status:read"] },
   { name: "address", label: "Address", hint: "A pattern over addresses, such as ag::demo::*::*", required: true },
   { name: "grammar", label: "Grammar", options: ["strict", "subtree"] },
   { name: "note", label: "Note" },
 ];
 
-async function addRule(admin: Operator, value: (name: string) => string): Promise<JSX.Element> {
+async function addRule(admin: Operator, value: Values): Promise<JSX.Element> {
   const r = await admin.addRule({ rule: Object.fromEntries(inputs.map(({ name }) => [name, value(name)])) });
   return <Result title={r.created ? `Added rule ${r.rule?.id}` : `Rule ${r.rule?.id} is identical; nothing was added`} warnings={r.warnings.map((w) => w.text)} />;
 }
@@ -43,7 +43,7 @@ export function Rules({ admin, route }: ViewProps): JSX.Element {
     const r = await admin.listRules(paging, { signal });
     return { rows: r.rules, next: r.nextPageToken };
   });
-  const add = <Action label="Add rule" question="Add a rule" inputs={inputs} run={(value) => addRule(admin, value)} done={page.again}>Every gateway applies it within two seconds.</Action>;
+  const add = <Action label="Add rule" question="Add a rule" inputs={inputs} run={(value) => addRule(admin, value)}>Every gateway applies it within two seconds.</Action>;
   return (
     <Page id="rules" title="Rules" about="Rules refine the default permissions. A deny rule always wins." actions={add}>
       <Explain admin={admin} route={route} />
@@ -72,7 +72,7 @@ function Explain({ admin, route }: ViewProps): JSX.Element {
   const asked = identity !== "" && address !== "";
   const key = JSON.stringify([identity, address, workspaces]);
   const loaded = useLoad(
-    async (signal) => (asked ? await admin.explainSend({ identity, address, workspaces: workspaces.split(/\s+/).filter(Boolean) }, { signal }) : null), once, key,
+    async (signal) => (asked ? await admin.explainSend({ identity, address, workspaces: workspaces.split(/\s+/).filter(Boolean) }, { signal }) : null), live, key,
   );
   const submit = (e: JSX.TargetedSubmitEvent<HTMLFormElement>): void => {
     e.preventDefault();
@@ -88,7 +88,7 @@ function Explain({ admin, route }: ViewProps): JSX.Element {
         <button type="submit" class="primary">Explain</button>
       </form>
       {asked ? <Status of={loaded} /> : null}
-      {loaded.value ? <Decision decision={loaded.value} /> : null}
+      {loaded.value && loaded.error === "" ? <Decision decision={loaded.value} /> : null}
     </Panel>
   );
 }

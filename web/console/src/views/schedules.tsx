@@ -41,10 +41,18 @@ export function Schedules({ admin, route }: ViewProps): JSX.Element {
 /** One schedule. */
 export function SchedulePage({ admin, route }: ViewProps): JSX.Element {
   const id = route.path[1] ?? "";
-  const loaded = useLoad((signal) => find(`Schedule ${id}`, (pageToken) => admin.listSchedules({ pageToken }, { signal }), (r) => r.schedules.find((x) => x.id === id)), once);
+  const read = (signal?: AbortSignal): Promise<Schedule> => find(`Schedule ${id}`, (pageToken) => admin.listSchedules({ pageToken }, { signal }), (r) => r.schedules.find((x) => x.id === id));
+  const loaded = useLoad(read, once);
   const s = loaded.value;
+  const changed = async (): Promise<string | false> => {
+    const { timing, target } = await read();
+    return (timing !== s?.timing || target !== s.target) && "Its owner has changed the schedule meanwhile.";
+  };
   const remove = s && (
-    <Action label="Delete schedule" question="Delete this schedule?" destructive done={() => { location.hash = href(["schedules"]); }} run={async () => void (await admin.deleteSchedule({ id }))}>
+    <Action
+      label="Delete schedule" question="Delete this schedule?" destructive changed={changed} done={() => { location.hash = href(["schedules"]); }}
+      run={async () => void (await admin.deleteSchedule({ id }))}
+    >
       It makes no further call to <Address text={s.target} />. Its open call continues, and its owner can create it again.
     </Action>
   );

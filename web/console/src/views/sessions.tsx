@@ -66,10 +66,15 @@ export function SessionPage({ admin, route }: ViewProps): JSX.Element {
   const identity = route.path[1] ?? "";
   const loaded = useLoad((signal) => admin.listSessions({ identityPrefix: identity, pageSize: 50 }, { signal }), live);
   const sessions = loaded.value?.sessions.filter((s) => s.identity === identity);
-  const kick = sessions?.length ? (
+  const shown: Session | undefined = sessions?.[0];
+  const changed = async (): Promise<string | false> => {
+    const now: ListSessionsResponse = await admin.listSessions({ identityPrefix: identity, pageSize: 50 });
+    return now.unanswered.length === 0 && !now.sessions.some((s) => s.sessionId === shown?.sessionId) && "This session has ended meanwhile.";
+  };
+  const kick = shown ? (
     <Action
-      label="Kick" question={`Disconnect ${identity}?`} destructive inputs={[{ name: "reason", label: "Reason", hint: "The client receives this text." }]} done={loaded.again}
-      run={async (value) => void (await admin.kickSession({ target: identity, reason: value("reason") }))}
+      label="Kick" question={`Disconnect ${identity}?`} destructive inputs={[{ name: "reason", label: "Reason", hint: "The client receives this text." }]} changed={changed}
+      run={async (value) => void (await admin.kickSession({ target: shown.sessionId, reason: value("reason") }))}
     >
       Its credential stays valid, so the client can connect again. Its unacknowledged messages stay pending.
     </Action>

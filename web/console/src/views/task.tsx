@@ -32,7 +32,7 @@ export function TaskPage({ admin, route }: ViewProps): JSX.Element {
   return (
     <Page
       id="task" parent={["Tasks", href(["tasks"])]} title={<><Name text={task?.taskType || "Task"} /> {task ? statusBadge(task.status) : null}</>}
-      about={<Name text={taskId} class="id" />} actions={task && <TaskAction admin={admin} task={task} done={loaded.again} />}
+      about={<Name text={taskId} class="id" />} actions={task && <TaskAction admin={admin} task={task} />}
     >
       <Status of={loaded} />
       {task ? (
@@ -69,6 +69,7 @@ function Summary({ task: t, unkept, isCall }: { task: Task; unkept: TaskProgress
       <Panel title="Summary">
         <Facts facts={[
           ["Reason", t.status !== "failed" && t.error], ["Queue reason", t.queueReason], ["Workspace", itemLink("workspaces", t.workspace)], ["Creator", addressLink(t.creatorActorId)], ["Target", addressLink(t.targetTopic)],
+          ["Viewer", t.viewer && <a href={href(["tasks"], { identity: t.viewer })}><Name text={t.viewer} /></a>], ["Watchers", t.watchers.join(", ")],
           ["Worker", addressLink(t.assignedTo)], ["Attempt", `${t.attempt} of ${Math.max(t.attempt, t.maxAttempts)}`], ["Created", when(t.createdAt)], ["Not before", when(t.startAtMs / 1000n)], ["Started", when(t.startedAt)],
           ["Paused", when(t.pausedAt)], ["Worker lost", when(t.disconnectedAt)], ["Ended", when(t.completedAt)], ["Duration", duration(t)],
           ["Last report", lastReportOf(t)], ["Later report", unkept ? `${reportAge(unkept)}; private, or not stored` : ""],

@@ -13,6 +13,7 @@ import { Reported } from "../reports.tsx";
 import { href } from "../route.ts";
 import type { Layout } from "../table.tsx";
 import { Address, Badge, Name } from "../ui.tsx";
+import { otherAttempt, Retry, type ShownAttempt } from "./retry.tsx";
 
 const tones: Readonly<Record<string, string>> = {
   queued: "grey", running: "accent", waiting_input: "amber", waiting_authority: "amber", waiting_dependency: "amber", hibernated: "violet",
@@ -32,27 +33,26 @@ export function duration(t: Task): string {
 }
 
 /** The button that cancels a task, or retries one that has ended without a result. */
-export function TaskAction({ admin, task, small, done }: { admin: Operator; task: Task; small?: boolean; done: () => void }): JSX.Element | null {
-  const { taskId } = task;
+export function TaskAction({ admin, task, small }: { admin: Operator; task: Task; small?: boolean }): JSX.Element | null {
+  const { taskId, attempt } = task;
+  const shown: ShownAttempt = { noun: "task", id: taskId, attempt };
   if (task.status === "completed") return null;
   if (ended.has(task.status)) {
-    return (
-      <Action key="retry" label="Retry" confirm="Retry the task" question={`Retry the task ${taskId}?`} small={small} done={done} run={async () => void (await admin.moveTask({ taskId, action: "retry" }))}>
-        A worker runs it again, and may repeat its side effects.
-      </Action>
-    );
+    return <Retry admin={admin} shown={shown} question={`Retry the task ${taskId}?`} small={small}>A worker runs it again, and may repeat its side effects.</Retry>;
   }
   return (
     <Action
-      label="Cancel" confirm="Cancel the task" question={`Cancel the task ${taskId}?`} destructive small={small} inputs={[{ name: "reason", label: "Reason" }]} done={done}
-      run={async (value) => void (await admin.moveTask({ taskId, action: "cancel", reason: value("reason") || "cancelled in the console" }))}
+      label="Cancel" confirm="Cancel the task" question={`Cancel the task ${taskId}?`} destructive small={small} inputs={[{ name: "reason", label: "Reason" }]}
+      changed={() => otherAttempt(admin, shown)}
+      run={async (value) => void (await admin.moveTask({ taskId, action: "cancel", ifAttempt: attempt, reason: value("reason") || "cancelled in the console" }))}
     >
       The gateway notifies its worker and its creator.
     </Action>
   );
 }
 
-function Outcome({ task }: { task: Task }): JSX.Element {
+/** The progress of a running task, or else why it waits or has ended. */
+export function Outcome({ task }: { task: Task }): JSX.Element {
   if (task.status === "running") return <span class="reported"><Reported task={task} /></span>;
   if (task.queueReason) return <Name class="note why" text={[task.queueReason, task.error].filter(Boolean).map(gist).join(" · ")} />;
   return <span class={toneOf(task.status) === "red" ? "bad-text" : ""}>{text(line(task.error))}</span>;
@@ -71,12 +71,12 @@ function TaskList({ admin, route }: ViewProps): JSX.Element {
     id: "tasks", label: "Tasks", keyOf: (t) => t.taskId, linkOf: (t) => href(["tasks", t.taskId]),
     attributesOf: (t) => ({ "data-testid": "task", "data-status": t.status }),
     columns: [
-      { title: "Task", cell: (t) => <span class="stacked"><Name text={t.taskType || "task"} /><span class="id">{t.taskId}</span></span> },
+      { title: "Task", cell: (t) => <span class="stacked"><Name text={t.taskType || "task"} /><span class="id">{t.taskId}</span>{t.viewer ? <Name class="note" text={`viewer: ${t.viewer}`} /> : null}</span> },
       { title: "Status", cell: (t) => <span class="stacked">{statusBadge(t.status)}{t.attempt > 1 ? <span class="note">attempt {t.attempt}</span> : null}</span> },
       { title: "Worker", cell: (t) => (t.assignedTo || t.targetTopic ? <Address text={t.assignedTo || t.targetTopic} /> : <span class="faint">unassigned in <Name text={t.workspace} /></span>) },
       { title: "Progress or reason", class: "wide", cell: (t) => <Outcome task={t} /> },
       { title: "Created", cell: (t) => <span class="stacked">{when(t.createdAt)}<span class="note">{ended.has(t.status) ? "took" : "for"} {duration(t)}</span></span> },
-      { title: "Action", cell: (t) => <TaskAction admin={admin} task={t} small done={page.again} /> },
+      { title: "Action", cell: (t) => <TaskAction admin={admin} task={t} small /> },
     ],
   };
   return (

@@ -27,11 +27,8 @@ export function Workspaces({ admin, route }: ViewProps): JSX.Element {
   const create = (
     <Action
       label="Create workspace" question="Create a workspace" inputs={[{ name: "name", label: "Name", required: true }]}
-      run={async (value) => {
-        await admin.createWorkspace({ name: value("name") });
-        location.hash = href(["workspaces", value("name")]);
-        return undefined;
-      }}
+      run={async (value) => ((await admin.createWorkspace({ name: value("name") })).created ? undefined : <Result title={`The workspace ${value("name")} exists already`} />)}
+      done={(value) => { location.hash = href(["workspaces", value("name")]); }}
     />
   );
   return (
@@ -44,13 +41,14 @@ export function Workspaces({ admin, route }: ViewProps): JSX.Element {
 /** A workspace with its storage and its members. */
 export function WorkspacePage({ admin, route }: ViewProps): JSX.Element {
   const name = route.path[1] ?? "";
-  const loaded = useLoad(
-    (signal) => find(`The workspace ${name}`, (pageToken) => admin.listWorkspaces({ pageToken, withStorage: true }, { signal }), (r) => r.workspaces.find((w) => w.name === name)), once,
-  );
+  const read = (signal?: AbortSignal): Promise<Workspace> =>
+    find(`The workspace ${name}`, (pageToken) => admin.listWorkspaces({ pageToken, withStorage: true }, { signal }), (r) => r.workspaces.find((w) => w.name === name));
+  const loaded = useLoad(read, once);
   const w = loaded.value;
   const remove = w && (
     <Action
       label="Delete workspace" question={`Delete the workspace ${name}?`} destructive typed={name} done={() => { location.hash = href(["workspaces"]); }}
+      changed={async () => (await read()).createdAt !== w.createdAt && "The workspace has been deleted meanwhile, and a new one has its name."}
       run={async () => {
         const r = await admin.deleteWorkspace({ name });
         return <Result title={`Deleted the workspace ${name}`} warnings={r.warnings}><p>The gateway revoked {counted(r.revokedKeys.length, "API key")}.</p></Result>;
@@ -100,15 +98,19 @@ function Members({ admin, route }: ViewProps): JSX.Element {
     return { rows: r.members, next: r.nextPageToken };
   });
   const override = async (user: string, ruling: string): Promise<undefined> => void (await admin.ruleMember({ workspace, user, ruling }));
+  const changed = async ({ user, ruling }: Member): Promise<string | false> => {
+    const now: Member = await find(`The member ${user}`, (pageToken) => admin.listMembers({ workspace, pageToken }), (r) => r.members.find((m) => m.user === user));
+    return now.ruling !== ruling && `The override has changed meanwhile, and is now: ${overrides[now.ruling] ?? "none"}.`;
+  };
   const actions = (m: Member): JSX.Element => (
     <span class="row-actions">
       {m.ruling === "out" ? null : (
-        <Action label="Exclude" question={`Exclude ${m.user} from ${workspace}?`} small destructive run={() => override(m.user, "out")} done={page.again}>
+        <Action label="Exclude" question={`Exclude ${m.user} from ${workspace}?`} small destructive changed={() => changed(m)} run={() => override(m.user, "out")}>
           This ends their sessions in the workspace. They cannot return, whatever their credential says.
         </Action>
       )}
       {overrides[m.ruling] ? (
-        <Action label="Clear override" question={`Clear the override for ${m.user}?`} small run={() => override(m.user, "none")} done={page.again}>
+        <Action label="Clear override" question={`Clear the override for ${m.user}?`} small changed={() => changed(m)} run={() => override(m.user, "none")}>
           Their credential then decides whether they are a member.
         </Action>
       ) : null}
@@ -127,7 +129,7 @@ function Members({ admin, route }: ViewProps): JSX.Element {
   return (
     <List route={route} page={page} layout={members} empty="This workspace has no members.">
       <h2>Members</h2>
-      <Action label="Add member" question={`Add a member to ${workspace}`} small inputs={[{ name: "user", label: "User", required: true }]} run={(value) => override(value("user"), "in")} done={page.again}>
+      <Action label="Add member" question={`Add a member to ${workspace}`} small inputs={[{ name: "user", label: "User", required: true }]} run={(value) => override(value("user"), "in")}>
         The user becomes a member, whatever their credential says.
       </Action>
     </List>
