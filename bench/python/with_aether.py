@@ -13,7 +13,7 @@ import aether
 _NAME = os.environ["BENCH_AGENT"]
 _TARGET = f"ag::{_NAME.replace('/', '::')}::agent"
 _POOL = f"tb::{_NAME.replace('/', '::')}"
-_RESUMABLE = {"resumable": True, "strict": True}
+_RESUMABLE = {"resumable": True, "strict": True}  # The SDK of 1.0.0 needs `strict` for these rules.
 
 
 class Caller:

@@ -30,5 +30,5 @@ async def agent(addr: str, specifier: str) -> AsyncIterator[None]:
         return StateGraph(MessagesState).add_node(model).set_entry_point("model").compile()
 
     async with aether.connect(addr=addr, agent=f"{_NAME}/{specifier}") as client:
-        langgraph.serve(client, build, strict=True)
+        langgraph.serve(client, build, strict=True)  # As in with_aether.py, for 1.0.0.
         yield

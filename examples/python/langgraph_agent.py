@@ -32,4 +32,4 @@ async def respond(state: MessagesState) -> MessagesState:
 graph = StateGraph(MessagesState).add_sequence([look_up, respond]).add_edge(START, "look_up")
 
 if __name__ == "__main__":
-    aether.langgraph.run(graph.compile(), strict=True)
+    aether.langgraph.run(graph.compile())

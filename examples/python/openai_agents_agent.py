@@ -29,4 +29,4 @@ def refund(order: str) -> str:
 agent = agents.Agent(name="refunds", model=MODEL, tools=[refund])
 
 if __name__ == "__main__":
-    aether.openai_agents.run(agent, strict=True)
+    aether.openai_agents.run(agent)

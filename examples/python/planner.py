@@ -34,4 +34,4 @@ graph = StateGraph(MessagesState).add_node(plan).add_node(ToolNode(tools))
 graph.add_edge(START, "plan").add_edge("tools", "plan")
 graph.add_conditional_edges("plan", tools_condition)
 
-aether.langgraph.run(graph.compile(), strict=True)
+aether.langgraph.run(graph.compile())

@@ -24,4 +24,4 @@ async def open_orders(context: RunContext[str]) -> int:
 
 
 if __name__ == "__main__":
-    aether.pydantic_ai.run(agent, deps=lambda call: call.user, strict=True)
+    aether.pydantic_ai.run(agent, deps=lambda call: call.user)

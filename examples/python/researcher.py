@@ -15,4 +15,4 @@ def search(query: str) -> str:
     return "Sales rose by 12% in May."
 
 
-aether.pydantic_ai.run(agent, strict=True)
+aether.pydantic_ai.run(agent)

@@ -21,6 +21,6 @@ def test_each_entry_is_booked_once(
     result: str,
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    outcome = agent_tester.call(refund, "40 EUR", strict=True, replies=[reply])
+    outcome = agent_tester.call(refund, "40 EUR", replies=[reply])
     assert outcome.text == f"I have {result} 40 EUR."
     assert Path("ledger.log").read_text() == f"reserved 40 EUR\n{result} 40 EUR\n"

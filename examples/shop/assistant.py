@@ -64,4 +64,4 @@ agent = Agent(
 
 if __name__ == "__main__":
     # The attempts outlast a restart of the model. They repeat no finished tool.
-    aether.pydantic_ai.run(agent, deps=lambda call: call, strict=True, attempts=6)
+    aether.pydantic_ai.run(agent, deps=lambda call: call, attempts=6)

@@ -71,6 +71,12 @@ async def world(gateway, no_leaks):
 
 
 @pytest.fixture
+def version_0(world: World) -> None:
+    """Makes the world's resumable handlers begin calls of version 0."""
+    world.version_0 = True
+
+
+@pytest.fixture
 async def own_world(program, tmp_path, no_leaks):
     """Returns a function that starts a gateway with settings, for this test alone."""
     worlds = []

@@ -1,4 +1,4 @@
-"""A clean-up waits for a retry only if its failure will leave the handler.
+"""In a call of version 0, a clean-up waits for a retry only if its failure will leave the handler.
 
 Python is the control: each booking first runs without the SDK, which shows whether it raises.
 """
@@ -13,6 +13,8 @@ from aether import StepFailed
 from aether._journal.run import Run
 from test_journal_retries import Shop, attempt_twice, cleanup, step
 from world import forever
+
+pytestmark = pytest.mark.usefixtures("version_0")
 
 
 class PlainCall:

@@ -101,7 +101,7 @@ async def test_step_of_a_later_version(world, version, audits):
     async def handler(call):
         await run(snippet, {"call": call, "audit": lambda: audited.append(call.id)})
 
-    agent = await world.serving(handler, resumable=True, strict=True, version=version)
+    agent = await world.serving(handler, resumable=True, version=version)
     for user in USERS:
         await (await (await world.user(user)).call(agent.address, "Go.")).text()
     assert len(set(audited)) == audits
@@ -111,7 +111,7 @@ async def test_concurrent_steps_in_a_replay(world):
     [snippet] = [code for code in excerpts("resumable.md") if code.startswith("async def quote")]
     names = {"asyncio": asyncio, "look_up": {"tea": 3, "milk": 1}.pop}  # A second lookup fails.
     await run(snippet, names)
-    agent = await world.serving(names["quote"], strict=True)
+    agent = await world.serving(names["quote"])
     answer = await (await world.user()).call(agent.address, ["tea", "milk", "tea"])
     assert (await asked(answer)).message == "Pay 4 EUR?"
     await answer.reply("yes")

@@ -55,7 +55,7 @@ async def test_repeated_request_to_a_hook_makes_no_second_call(own_world, tmp_pa
     await asyncio.to_thread(world.gateway.start)
     await asyncio.to_thread(post, "first")
     await asyncio.to_thread(post, "second")
-    await world.serving(handle, strict=True)
+    await world.serving(handle)
     assert await take(calls, 2) == [("first", "br::hook::git"), ("second", "br::hook::git")]
 
 
@@ -76,7 +76,7 @@ async def test_id_belongs_to_the_process_unless_it_is_agent_scoped(world):
     assert len(keys) == 5
 
 
-@pytest.mark.parametrize("mode", ["strict", "plain", "unordered", "in a step"])
+@pytest.mark.parametrize("mode", ["strict", "version 0", "unordered", "in a step"])
 async def test_send_waits_out_an_outage(world, monkeypatch, mode):
     user, runs, tries = await world.user(), [], []
 
@@ -87,7 +87,7 @@ async def test_send_waits_out_an_outage(world, monkeypatch, mode):
         runs.append(call.attempt)
         await (call.step("tool", tool, call) if mode == "in a step" else tool(call))
 
-    agent = await world.serving(handle, strict=mode in ("strict", "in a step"))
+    agent = await world.serving(handle, version_0=mode == "version 0")
     agent._server.shared.ordered = mode != "unordered"
     submit = agent._sender.submit
 
@@ -104,12 +104,12 @@ async def test_send_waits_out_an_outage(world, monkeypatch, mode):
     assert runs == ([1] if mode == "in a step" else [1, 1])
 
 
-@pytest.mark.parametrize("strict", [True, False])
-async def test_retry_of_the_call_repeats_a_refused_send(world, strict):
+@pytest.mark.parametrize("version_0", [False, True])
+async def test_retry_of_the_call_repeats_a_refused_send(world, version_0):
     async def handle(call):
         await call.send(world.pool, "job", key="job")
 
-    user, agent = await world.user(), await world.serving(handle, strict=strict)
+    user, agent = await world.user(), await world.serving(handle, version_0=version_0)
     answer = await user.call(agent.address, "")
     with pytest.raises(aether.CallFailed, match="no worker"):
         await answer.text()
@@ -125,7 +125,7 @@ def test_tester_lists_what_a_plain_handler_has_sent(agent_tester):
         call.step("tool", lambda: call.send("event::shop", "packed", key="paid"))
         call.sleep(60)
 
-    outcome = agent_tester.call(handle, strict=True)
+    outcome = agent_tester.call(handle)
     paid, packed = outcome.sent
     assert (paid.to, paid.subject, paid.json()) == ("event::shop", "order.7.paid", {"order": 7})
     assert (packed.text, outcome.text, outcome.json) == ("packed", "", None)
@@ -136,7 +136,7 @@ def test_tester_finds_a_message_that_differs_in_a_replay(agent_tester):
         await call.send("event::shop", str(uuid.uuid4()), key="paid")
 
     with pytest.raises(RunsDiffer, match="paid"):
-        agent_tester.call(handle, strict=True)
+        agent_tester.call(handle)
 
 
 async def test_report_is_checked_and_stays_out_of_the_history(world):

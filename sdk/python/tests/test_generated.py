@@ -6,7 +6,6 @@ An exception after any wait holds it, and it ends as usual after the rollback an
 AETHER_TEST_PROGRAMS sets the programs per test, and AETHER_TEST_FIRST_SEED the first of them.
 AETHER_TEST_LANES sets how many run at once.
 AETHER_TEST_SHRINK=1 prints the smallest form of the first program that fails.
-AETHER_TEST_STRICT=0 shows what the deploys do to handlers without `strict`.
 """
 
 import asyncio
@@ -43,7 +42,6 @@ from world import World, crash
 COUNT = int(os.environ.get("AETHER_TEST_PROGRAMS", "8"))
 FIRST_SEED = int(os.environ.get("AETHER_TEST_FIRST_SEED", "0"))
 LANES = int(os.environ.get("AETHER_TEST_LANES", "8"))
-STRICT_DEPLOYS = os.environ.get("AETHER_TEST_STRICT") != "0"
 UNCHANGED = [family for family in FAMILIES if family not in ("mutated", "repeatable")]
 FAULTS = 4
 """A fifth loss without a new step would fail the call."""
@@ -81,7 +79,7 @@ class Trial:
 
     def __init__(self, world: World, family: str, seed: int, program: Block, strict: bool) -> None:
         self.world = world
-        self.options: dict[str, Any] = {"strict": strict}
+        self.options: dict[str, Any] = {"version_0": not strict}
         self.attempts = 3
         self.wrongly_held = asyncio.Future[str]()
         self.name = f"p{next(names)}"
@@ -275,10 +273,11 @@ class Deploy(Trial):
     If that run has advanced the call, the old code may hold it. The changed code then returns.
     """
 
-    def __init__(self, world: World, family: str, seed: int, how: str, strict: bool) -> None:
+    def __init__(self, world: World, family: str, seed: int, how: str) -> None:
         generated = generate(random.Random(seed), family)
         ending = [["step", "charge", 0], ["ask", "last", 10], ["step", "ship", 0]]
-        super().__init__(world, family, seed, [["try", "all", 0, generated, []], *ending], strict)
+        program = [["try", "all", 0, generated, []], *ending]
+        super().__init__(world, family, seed, program, strict=True)
         self.attempts, self.fault_points = 1, set()
         self.fate = "undisturbed"
         self._how = how
@@ -377,7 +376,7 @@ class TypoDeploy(Deploy):
     """The code has a typo after the wait `site`. Its hold is followed by a rollback and a retry."""
 
     def __init__(self, world: World, seed: int, site: str = "", in_step: bool = False) -> None:
-        super().__init__(world, "repeatable", seed, "", strict=True)
+        super().__init__(world, "repeatable", seed, "")
         self.options["on_error"] = "hold"
         self._site, self._in_step = site, in_step
         self._held = asyncio.Event()
@@ -500,12 +499,12 @@ async def test_a_deploy_and_its_rollback_repeat_no_effect(world: World) -> None:
     async def judge(user: aether.Client, seed: int) -> str:
         how = CHANGES[seed % len(CHANGES)]
         family = ("repeatable", "durable")[seed // len(CHANGES) % 2]
-        trial = Deploy(world, family, seed, how, STRICT_DEPLOYS)
+        trial = Deploy(world, family, seed, how)
         verdict = await trial.run(user)
         fates[trial.fate] += 1
         if verdict or trial.fate != "held" or family != "repeatable":
             return verdict
-        twin = Deploy(world, family, seed, "", STRICT_DEPLOYS)
+        twin = Deploy(world, family, seed, "")
         verdict = await twin.run(user)
         if not verdict and trial.ending() != twin.ending():
             return f"other ending: {trial.ending()}, not {twin.ending()}"

@@ -29,7 +29,7 @@ RUN_ELSEWHERE = {
     "build/chat.md": (7, "test/packages/guides_test.go"),
     "build/conversations.md": (1, "sdk/python/tests/test_docs.py"),
     "build/frameworks.md": (5, "sdk/python/tests/stories/test_guide_excerpts.py"),
-    "build/langgraph.md": (2, "sdk/python/tests/stories/test_guide_excerpts.py"),
+    "build/langgraph.md": (1, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/openai-agents.md": (1, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/python.md": (7, "sdk/python/tests/test_docs.py"),
     "build/recipes.md": (9, "sdk/python/tests/test_recipes.py"),

@@ -1,7 +1,6 @@
-"""Where the frozen inference ends: at shared objects, changed files and strict calls."""
+"""Where the frozen inference ends: at shared objects and at strict calls."""
 
 import importlib
-import linecache
 import os
 import shutil
 import subprocess
@@ -69,7 +68,7 @@ async def test_a_cache_that_the_handler_imports_stays_out_of_the_journal(world, 
     async def handle(call):
         await call.step("load", importlib.import_module(name).crm.load, "alice")
 
-    await (await start(world, handle)).text()
+    await (await start(world, handle, version_0=True)).text()
     assert b"step:load" in journal
     assert b"Bob" not in journal
 
@@ -84,27 +83,24 @@ async def test_a_replay_does_not_append_to_a_list_in_a_large_global(world, modul
             await call.ask("Second?")
     """)
     program = importlib.import_module(name)
-    answer = await start(world, program.handle)
+    answer = await start(world, program.handle, version_0=True)
     await asked(answer)
     assert program.OUTBOX[12_400].pop() == "mail"
     await replying(answer, "yes", "yes")
     assert not program.OUTBOX[12_400]
 
 
-@pytest.mark.parametrize("strict", [False, True])
-async def test_a_token_is_stored_only_with_a_warning(world, journal, caplog, strict):
+@pytest.mark.parametrize("version_0", [False, True])
+async def test_only_a_call_of_version_0_stores_a_changed_argument(world, journal, version_0):
     class Api:
         def request(self):
             self.token = "secret"
 
     async def handle(call):
-        await call.step("first", Api().request)
-        await call.step("second", Api().request)
+        await call.step("request", Api().request)
 
-    await (await start(world, handle, strict=strict)).text()
-    warned = [record.args[0] for record in caplog.records if "a secret" in record.msg]
-    assert warned == ([] if strict else ["first"])
-    assert (b"secret" in journal) != strict
+    await (await start(world, handle, version_0=version_0)).text()
+    assert (b"secret" in journal) == version_0
 
 
 @pytest.mark.parametrize("folder", ["checkout", "site-packages"])
@@ -124,21 +120,7 @@ async def test_a_strict_handler_does_the_same_wherever_it_is_installed(world, mo
             return f"{returned} {cart.items}"
     """
     program = importlib.import_module(module(source, folder))
-    assert await replying(await start(world, program.handle, strict=True), "yes") == "1 0"
-
-
-async def test_a_changed_file_does_not_cost_a_running_worker_its_retry(world, module):
-    source = """
-        async def handle(call):
-            try:
-                return await call.step("work", lambda: str(1 // (call.attempt - 1)))
-            finally:
-                await call.step("unlock", list)
-    """
-    agent = await world.serving(importlib.import_module(module(source)).handle, attempts=2)
-    module("# A comment.\n" + textwrap.dedent(source))
-    linecache.checkcache()
-    assert await (await (await world.user()).call(agent.address, "")).text() == "1"
+    assert await replying(await start(world, program.handle), "yes") == "1 0"
 
 
 @pytest.mark.parametrize(
@@ -158,29 +140,42 @@ def test_a_repeated_write_is_compared_whole(end: bytes, only_start: bool, is_new
     assert second.note_change(StateChange(value=bytes(5000) + end), 1) == is_new
 
 
-@pytest.mark.parametrize(("strict", "expected"), [(False, "0 ['book']"), (True, "1 []")])
-async def test_a_call_keeps_the_rules_under_which_it_began(world, strict, expected):
+async def test_a_call_keeps_the_rules_under_which_it_began(world):
     async def handle(call):
         cart = []
         await call.step("add", cart.append, "book")
         await call.ask("Buy?")
+        await call.step("add more", cart.append, "pen")
+        await call.sleep(0)
         return f"{call.version} {cart}"
 
-    agent = await world.serving(handle, strict=strict)
-    answer = await (await world.user()).call(agent.address, "")
-    await asked(answer)
+    agent, user = await world.serving(handle, version_0=True), await world.user()
+    old = await user.call(agent.address, "")
+    await asked(old)
     await agent.close(60)
-    await world.serving(handle, strict=not strict)
-    await answer.reply("yes")
-    assert await answer.text() == expected
+    await world.serving(handle)
+    assert await replying(old, "yes") == "0 ['book', 'pen']"
+    assert await replying(await user.call(agent.address, ""), "yes") == "1 []"
 
 
-async def test_serve_recommends_strict_unless_the_author_has_chosen(world, caplog):
-    for number, options in enumerate([{"strict": False}, {"strict": True}, {"resumable": False}]):
-        await world.serving(print, f"bot{number}", **options)
-    assert "strict=True" not in caplog.text
-    await world.serving(print)
-    assert caplog.text.count("strict=True") == 1
+async def test_a_call_of_version_0_keeps_its_attempts(world):
+    """The handler now announces one attempt, and its `attempts` are the tries of a strict step."""
+    tries = []
+
+    async def handle(call):
+        await call.ask("Pay?")
+        await call.step("pay", lambda: tries.append(call.attempt) or 1 / 0)
+
+    agent, user = await world.serving(handle, attempts=2, version_0=True), await world.user()
+    old = await user.call(agent.address, "")
+    await asked(old)
+    await agent.close(60)
+    await world.serving(handle, attempts=2)
+    for answer, expected in (old, [1, 2]), (await user.call(agent.address, ""), [1, 1]):
+        tries.clear()
+        with pytest.raises(aether.CallFailed, match="ZeroDivisionError"):
+            await replying(answer, "yes")
+        assert tries == expected
 
 
 async def test_handler_without_an_order_has_a_version_and_can_hold(world: World) -> None:

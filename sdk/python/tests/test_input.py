@@ -199,11 +199,14 @@ async def test_new_attempt_keeps_the_url_and_the_body_and_does_not_pay_twice(sho
             raise aether.RetryAfter(0.001)
         return f"{body.json()['by']} {callback.url}"
 
-    answer, url = await shop.start(handle, attempts=2)
+    await shop.serve(handle)
+    answer = await (await shop.world.user()).call(shop.world.agent_address(), "buy", attempts=2)
+    url = await shop.urls.get()
     await post(url, '{"by": "transfer"}')
     assert (await answer.text(), cards) == (f"transfer {url}", [1])
 
 
+@pytest.mark.usefixtures("version_0")
 async def test_deploy_loses_no_body_and_no_message(shop):
     async def old(call, callback):
         await call.step("dropped", int)
@@ -319,15 +322,15 @@ def test_body_with_a_charset_that_python_names_differently(declared, used, text)
     assert body.text == text
 
 
-@pytest.mark.parametrize("strict", [True, False])
-async def test_wait_for_a_message_frees_the_worker(world, strict):
+@pytest.mark.parametrize("version_0", [False, True])
+async def test_wait_for_a_message_frees_the_worker(world, version_0):
     def handle(call):
         (first,) = call.messages(wait=True)
         call.write(f"{first.text} ")
         (second,) = call.messages(wait=True)
         return (first.files[0].read() + second.data).decode()
 
-    agent = await world.serving(handle, messages=True, strict=strict)
+    agent = await world.serving(handle, messages=True, version_0=version_0)
     answer = await (await world.user()).call(agent.address, "")
     await hibernated(answer)
     await answer.send("a", files=[aether.File(b"b", "b.txt")])
@@ -350,7 +353,7 @@ async def test_message_reaches_one_waiting_branch_while_a_step_runs(world):
 
         await asyncio.gather(listen(), listen(), call.step("work", work))
 
-    agent = await world.serving(handle, messages=True, strict=True)
+    agent = await world.serving(handle, messages=True)
     answer = await (await world.user()).call(agent.address, "")
     await running.wait()
     for text in "ab":
@@ -374,7 +377,7 @@ async def test_rejected_wait_for_a_message_fails_alike_in_a_replay(world, monkey
         return (await call.ask("What else?")).text
 
     monkeypatch.setattr(Log, "release", reject_once)
-    agent = await world.serving(handle, messages=True, strict=True)
+    agent = await world.serving(handle, messages=True)
     answer = await (await world.user()).call(agent.address, "")
     await asked(answer)
     await answer.reply("tea")

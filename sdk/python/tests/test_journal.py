@@ -16,9 +16,10 @@ from programs import race
 from world import World, asked, crash, forever, read_until, until
 
 
-async def start(world: World, handler, **options) -> aether.Answer:
-    agent = await world.serving(handler, **options)
-    return await (await world.user()).call(agent.address, "", context_id="c")
+async def start(world: World, handler, call_attempts: int = 0, **options) -> aether.Answer:
+    agent, user = await world.serving(handler, **options), await world.user()
+    retries = {"attempts": call_attempts} if call_attempts else {}
+    return await user.call(agent.address, "", context_id="c", **retries)
 
 
 async def replying(answer: aether.Answer, *replies: str) -> str:
@@ -82,7 +83,8 @@ async def test_race_keeps_its_winner(world, deploy):
         await call.sleep(0)
         return winner
 
-    assert (await (await start(world, handle)).text(), booked) == ("fast", ["fast"])
+    answer = await start(world, handle, version_0=deploy)  # A strict call would be held.
+    assert (await answer.text(), booked) == ("fast", ["fast"])
 
 
 @pytest.mark.parametrize("durable", [False, True], ids=["asyncio.timeout", "call.timeout"])
@@ -217,7 +219,7 @@ async def test_handled_failure_is_final(world):
         except aether.StepFailed as failure:
             raise aether.RetryAfter(0.01) from failure
 
-    await (await start(world, handle, attempts=3)).text()
+    await (await start(world, handle, call_attempts=3)).text()
     assert paid == ["wallet", "thanks"]
 
 
@@ -231,9 +233,10 @@ async def test_new_attempt_repeats_a_step_that_timed_out(world, durable):
             raise aether.RetryAfter(0.01) from error
         return "done"
 
-    assert await (await start(world, handle, attempts=20)).text() == "done"
+    assert await (await start(world, handle, call_attempts=20)).text() == "done"
 
 
+@pytest.mark.usefixtures("version_0")
 async def test_failure_is_final_before_the_fallback_has_its_effect(world):
     cards, declined, paying = [], asyncio.Event(), asyncio.Event()
 
@@ -252,8 +255,8 @@ async def test_failure_is_final_before_the_fallback_has_its_effect(world):
         await other
         await call.step("wallet", wallet)
 
-    agent = await world.serving(handle, attempts=2)
-    answer = await (await world.user()).call(agent.address, "")
+    agent = await world.serving(handle)
+    answer = await (await world.user()).call(agent.address, "", attempts=2)
     await paying.wait()
     await crash(agent)
     await world.serving(handle)

@@ -33,6 +33,7 @@ async def test_deploy_that_changes_the_greeting_repairs_the_text(world, monkeypa
 
 
 @pytest.mark.parametrize("new", ["ba-c", "-bc", "a-nbc", "c-ab", "ab-cf"])
+@pytest.mark.usefixtures("version_0")
 async def test_output_after_a_deploy_is_that_of_the_new_code(world, monkeypatch, new):
     monkeypatch.setattr(replay, "MARGIN", 0.05)
     program, ran = "fa-bc", []
@@ -62,6 +63,7 @@ async def test_output_after_a_deploy_is_that_of_the_new_code(world, monkeypatch,
     assert len(set(ran)) == len(ran)
 
 
+@pytest.mark.usefixtures("version_0")
 async def test_deploy_that_swaps_two_approvals_asks_again(world):
     actions, done = ["read", "drop"], []
 
@@ -77,6 +79,7 @@ async def test_deploy_that_swaps_two_approvals_asks_again(world):
     assert (await replying(answer, "yes", "no", "yes"), done) == ("drop? read? ", ["read"])
 
 
+@pytest.mark.usefixtures("version_0")
 async def test_handler_that_always_differs_fails_and_names_the_question(world):
     async def handle(call):
         await call.write(f"It is {time.time_ns()}. ")
@@ -86,6 +89,7 @@ async def test_handler_that_always_differs_fails_and_names_the_question(world):
         await replying(await start(world, handle, attempts=3), "1", "2", "3")
 
 
+@pytest.mark.usefixtures("version_0")
 async def test_deploy_cannot_use_what_an_earlier_run_gave_up(world, monkeypatch):
     monkeypatch.setattr(replay, "MARGIN", 0.05)
     limit = 0.01
@@ -102,6 +106,7 @@ async def test_deploy_cannot_use_what_an_earlier_run_gave_up(world, monkeypatch)
         await replying(answer, "no")
 
 
+@pytest.mark.usefixtures("version_0")
 async def test_operator_sees_a_divergence_and_exports_the_journal(world, tmp_path):
     names = iter(["old", "new"])
 

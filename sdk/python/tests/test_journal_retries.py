@@ -1,4 +1,4 @@
-"""A new attempt repeats a failure unless a later operation may have been its fallback."""
+"""In version 0, a retry repeats a failure unless a later operation may have been its fallback."""
 
 import asyncio
 import contextlib
@@ -8,6 +8,8 @@ import pytest
 import aether
 from programs import race
 from world import asked
+
+pytestmark = pytest.mark.usefixtures("version_0")
 
 
 class Shop:

@@ -32,6 +32,7 @@ async def crash_at(world, handle, reached: asyncio.Event) -> str:
 
 
 @pytest.mark.parametrize("second", ["step", "handler", "both"])
+@pytest.mark.usefixtures("version_0")
 async def test_change_that_another_branch_has_built_on_happens_once(world, second):
     added, stored, seen = asyncio.Event(), asyncio.Event(), []
 
@@ -61,6 +62,7 @@ async def test_change_that_another_branch_has_built_on_happens_once(world, secon
 
 
 @pytest.mark.parametrize("reads_in_a_step", [False, True])
+@pytest.mark.usefixtures("version_0")
 async def test_crash_between_the_handlers_read_and_its_change(world, reads_in_a_step):
     added, priced, changed = asyncio.Event(), asyncio.Event(), asyncio.Event()
 
@@ -93,6 +95,7 @@ async def test_crash_between_the_handlers_read_and_its_change(world, reads_in_a_
 
 
 @pytest.mark.parametrize(("again", "expected"), [("draft", "draft b"), ("final", "final")])
+@pytest.mark.usefixtures("version_0")
 async def test_repeated_step_skips_a_plain_write_only_if_it_is_the_same(world, again, expected):
     written, stored = asyncio.Event(), asyncio.Event()
 
@@ -114,6 +117,7 @@ async def test_repeated_step_skips_a_plain_write_only_if_it_is_the_same(world, a
     assert await crash_at(world, handle, stored) == expected
 
 
+@pytest.mark.usefixtures("version_0")
 async def test_next_try_after_a_failure_reads_and_writes_as_in_plain_python(world):
     logged, stored = asyncio.Event(), asyncio.Event()
 
@@ -139,6 +143,7 @@ async def test_next_try_after_a_failure_reads_and_writes_as_in_plain_python(worl
 
 
 @pytest.mark.parametrize("seed", range(12))
+@pytest.mark.usefixtures("version_0")
 async def test_tickets_are_those_of_an_undisturbed_run(world, seed):
     """Each step draws three numbers from one counter, under a lock."""
     rng, crashes = random.Random(seed), asyncio.Queue()
@@ -177,6 +182,7 @@ async def test_tickets_are_those_of_an_undisturbed_run(world, seed):
 
 @pytest.mark.parametrize("error", [ConnectionError(), aether.RetryAfter(0)])
 @pytest.mark.parametrize("failing", ["a", "b", "ab", "ac"])
+@pytest.mark.usefixtures("version_0")
 async def test_retry_of_a_collected_failure_loses_no_other_branchs_change(world, failing, error):
     paid, failures = [], set(failing)
 
@@ -206,6 +212,7 @@ async def test_retry_of_a_collected_failure_loses_no_other_branchs_change(world,
 
 
 @pytest.mark.parametrize("seed", range(16))
+@pytest.mark.usefixtures("version_0")
 async def test_each_branch_adds_one_item_whatever_a_retry_reorders(world, seed):
     rng, names = random.Random(seed), "abcde"
     failures, slots = (
@@ -249,6 +256,7 @@ async def test_each_branch_adds_one_item_whatever_a_retry_reorders(world, seed):
     assert sorted(stored) == sorted(beginning + names)
 
 
+@pytest.mark.usefixtures("version_0")
 async def test_step_that_reads_by_a_list_changes_its_key_once(world):
     added, stored = asyncio.Event(), asyncio.Event()
 

@@ -91,6 +91,7 @@ async def test_state_takes_values_beyond_a_frame(world, where):
     assert await (await start(world, handle, resumable=where != "plain")).text() == "True"
 
 
+@pytest.mark.usefixtures("version_0")
 async def test_worker_without_the_order_continues_a_call_and_hands_it_back(world):
     user, ran = await world.user(), []
 

@@ -16,7 +16,10 @@ from agents.mcp import MCPServerStdio
 import aether
 from aether.openai_agents._servers import connected_servers
 from stories.scripted_model import Response, use
+from test_journal import replying
 from test_openai_agents import PAY, Cart, Stage, stage
+from version0 import begin_version_0
+from world import asked
 
 __all__ = ["stage"]
 
@@ -47,7 +50,7 @@ async def test_function_gives_each_conversation_its_own_object(stage: Stage) -> 
     for _ in names:
         await agents.Runner.run(agent, "Add.", context=Cart(client=Basket()))
     control, stage.effects = stage.effects, []
-    await stage.serve(agent, context=lambda _: Cart(client=Basket()), strict=True)
+    await stage.serve(agent, context=lambda _: Cart(client=Basket()))
     for name in names:
         await chat(stage, "Add.", name=name)
     assert stage.effects == control == [1, 1]
@@ -57,13 +60,11 @@ async def test_object_in_the_context_is_named(
     stage: Stage, caplog: pytest.LogCaptureFixture
 ) -> None:
     stage.model.play(lambda _: "Yes.")
-    await stage.serve(stage.agent(), context=Cart(), strict=True)
+    await stage.serve(stage.agent(), context=Cart())
     assert "plain data" not in caplog.text
-    await stage.serve(stage.agent(), context=Cart(client=Basket()))
-    assert "in 'client', which all users share" in caplog.text
     with pytest.raises(aether.InvalidArgument, match="in 'client'"):
-        await stage.serve(stage.agent(), context=Cart(client=Basket()), strict=True)
-    await stage.serve(stage.agent(), context=lambda _: Cart(client=Basket()), strict=True)
+        await stage.serve(stage.agent(), context=Cart(client=Basket()))
+    await stage.serve(stage.agent(), context=lambda _: Cart(client=Basket()))
     await chat(stage, "One.", "Two.")
     assert caplog.text.count("in 'client', whose changes are lost") == 1
 
@@ -81,7 +82,7 @@ async def test_denial_of_a_hosted_tool_outlives_a_replay(stage: Stage) -> None:
     assert stage.model.requests[-1]["input"][-1]["approve"] is False
 
 
-async def test_strict_hooks_run_once(stage: Stage) -> None:
+async def test_hooks_run_once(stage: Stage) -> None:
     class Billing(agents.RunHooks):
         async def on_llm_end(self, *_: object) -> None:
             stage.effects.append("billed")
@@ -95,8 +96,26 @@ async def test_strict_hooks_run_once(stage: Stage) -> None:
 
     bank = stage.agent("bank", tools=[function_tool(stage.pay, needs_approval=True)], hooks=Audit())
     agent, script = stage.agent(handoffs=[bank]), [use("transfer_to_bank"), PAY, "Done."]
-    await stage.play(agent, script, "Pay.", replies="approve", hooks=Billing(), strict=True)
+    await stage.play(agent, script, "Pay.", replies="approve", hooks=Billing())
     assert stage.effects.count("billed") == 3
+
+
+async def test_call_of_version_0_runs_its_hooks_in_each_replay(stage: Stage) -> None:
+    """Its agent depends on that, because no step has stored what the hook does."""
+
+    class Equip(agents.AgentHooks):
+        async def on_start(self, context: Any, agent: Agent) -> None:
+            agent.instructions = "Be brief."
+
+    agent = stage.agent(tools=[function_tool(stage.pay, needs_approval=True)], hooks=Equip())
+    stage.model.play([PAY, PAY, "Done."])
+    await stage.serve(agent)
+    begin_version_0(stage._worker)
+    answer = await stage.call("Pay.")
+    await asked(answer)
+    await stage.serve(agent)
+    assert await replying(answer, "approve", "approve") == "Done."
+    assert stage.model.requests[-1]["messages"][0]["content"] == "Be brief."
 
 
 async def test_conversation_has_one_cache_key(stage: Stage) -> None:

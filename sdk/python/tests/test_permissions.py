@@ -25,8 +25,8 @@ async def test_an_unlisted_child_gets_files_and_replies(
     async def assist(call: aether.Call) -> str:
         return await (await call.call(refunds.address, "", files=call.files)).text()
 
-    refunds = await world.serving(refund, "refunds", strict=True)
-    assistant = await world.serving(assist, strict=True)
+    refunds = await world.serving(refund, "refunds")
+    assistant = await world.serving(assist)
     with pytest.raises(aether.PermissionDenied, match=r"auth\.user_agents"):
         await user.call(refunds.address, "")
     answer = await user.call(assistant.address, "", files=[aether.File(b"receipt")])
@@ -81,7 +81,7 @@ async def test_a_retry_under_a_higher_budget_pays_for_no_step_again(world: World
         await call.call(pool, "archive", detached=True)
         return "".join([await (await call.call(pool, page)).text() for page in "abcd"])
 
-    await world.serving(write, strict=True)
+    await world.serving(write)
     await world.command("agents", "limit", pool, "--tokens-per-call", "150")
     answer = await user.call(pool, "book")
     with pytest.raises(aether.CallFailed, match="ERR_BUDGET_EXCEEDED"):
@@ -120,7 +120,7 @@ async def test_a_retry_counts_each_report_once(world: World) -> None:
             raise aether.Drop("out of paper")
         return "done"
 
-    await world.serving(write, strict=True)
+    await world.serving(write)
     await world.command("agents", "limit", pool, "--tokens-per-call", "50")
     answer = await user.call(pool, "")
     with pytest.raises(aether.CallFailed, match="ERR_BUDGET_EXCEEDED"):

@@ -282,17 +282,17 @@ async def test_caller_sees_that_its_call_is_held_until_it_continues(world, caplo
     async def is_held():
         return answer.held
 
-    user, agent = await world.user(), await world.serving(handle, strict=True)
+    user, agent = await world.user(), await world.serving(handle)
     answer = await user.call(agent.address, "")
     await asked(answer)
     await agent.close()
-    broken = await world.serving(lambda _: 1 / 0, strict=True)
+    broken = await world.serving(lambda _: 1 / 0)
     await answer.reply("yes")
     reading = asyncio.create_task(answer.text())
     await until(is_held)
     assert (await answer.info()).held
     await broken.close()
-    await world.serving(handle, strict=True)
+    await world.serving(handle)
     assert (await reading, answer.held, (await answer.info()).held) == ("yes", False, False)
     assert [e.status async for e in await user.attach(answer.id) if e.held] == ["hibernated"]
     assert caplog.text.count("is held; it continues after a fix") == 1

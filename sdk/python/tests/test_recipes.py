@@ -104,7 +104,7 @@ async def test_join(own_world):
         handled.put_nowait(call.context_id)
 
     await variables["client"].close()
-    (await world.replica("shipper")).serve(ship_and_report, strict=True, messages=True)
+    (await world.replica("shipper")).serve(ship_and_report, resumable=True, messages=True)
     await send("7", "paid")
     while await handled.get() != "7":
         pass

@@ -30,7 +30,7 @@ def test_each_form_of_a_time(agent_tester: AgentTester, timing: dict[str, Any]) 
     async def handler(call: aether.Call) -> str:
         return repr(await call.schedule("tea", name="tea", **timing))
 
-    outcome = agent_tester.call(handler, context_id="chat", user="forms", strict=True)
+    outcome = agent_tester.call(handler, context_id="chat", user="forms")
     expected = aether.Schedule("tea", "tea", NOON, "", "", "chat", "")
     assert (outcome.text, outcome.schedules) == (repr(expected), [expected])
 
@@ -58,7 +58,7 @@ def test_a_bad_time_says_what_to_write(
             await call.schedule("tea", **timing)
         return raised.value.message
 
-    outcome = agent_tester.call(handler, context_id="chat", user="mistakes", strict=True)
+    outcome = agent_tester.call(handler, context_id="chat", user="mistakes")
     assert advice in outcome.text
     assert outcome.schedules == []
 
@@ -72,8 +72,8 @@ def test_a_plain_handler_sets_lists_and_cancels(agent_tester: AgentTester, perso
         call.step("tool", lambda: call.schedule("news", cron=cron, timezone="UTC", name="a/b"))
         return " ".join(x.name for x in call.schedules())
 
-    assert agent_tester.call(handler, context_id="chat", strict=True, **person).text == "a/b"
-    fired = agent_tester.call(handler, fire="a/b", strict=True, **person)
+    assert agent_tester.call(handler, context_id="chat", **person).text == "a/b"
+    fired = agent_tester.call(handler, fire="a/b", **person)
     assert (fired.text, fired.schedules) == ("news True False", [])
     with pytest.raises(AssertionError, match="no schedule 'a/b' is pending"):
         agent_tester.call(handler, fire="a/b", **person)

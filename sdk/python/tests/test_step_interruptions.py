@@ -180,6 +180,7 @@ async def test_retry_keeps_a_step_that_stop_meets_while_it_is_stored(
     assert (text, charges) == (f"Charged. {2 << 20}", [1])
 
 
+@pytest.mark.usefixtures("version_0")
 async def test_clean_up_that_a_deploy_has_reworded_runs_once(world):
     janitor = await world.serving(lambda call: call.text, "janitor")
     children = []
@@ -198,6 +199,7 @@ async def test_clean_up_that_a_deploy_has_reworded_runs_once(world):
 
 
 @pytest.mark.parametrize("attempts", [1, 2])
+@pytest.mark.usefixtures("version_0")
 async def test_stop_uses_no_attempt_and_makes_no_failure_final(world, attempts):
     tries, running = [], asyncio.Event()
 
@@ -265,14 +267,14 @@ async def test_state_waits_for_a_step_that_is_stored_after_its_time_limit(
         await call.ask("Go on?", key="go")
         return room
 
-    answer = await start(world, handle, strict=True)
+    answer = await start(world, handle)
     assert await replying(answer, "yes") == ("none" if deletes else "7")
 
 
-@pytest.mark.parametrize("strict", [True, False])
+@pytest.mark.parametrize("version_0", [False, True])
 @pytest.mark.parametrize("further", [False, True])
 async def test_step_that_ends_in_time_counts_although_it_is_stored_late(
-    world, monkeypatch, strict, further
+    world, monkeypatch, version_0, further
 ):
     ran, runs = [], []
     send, now_ms = Log._send, Run.now_ms
@@ -295,16 +297,16 @@ async def test_step_that_ends_in_time_counts_although_it_is_stored_late(
 
     monkeypatch.setattr(Log, "_send", slow)
     monkeypatch.setattr(Run, "now_ms", lambda run: runs.append(run) or now_ms(run))
-    agent = await world.serving(handle, resumable=True, strict=strict)
+    agent = await world.serving(handle, version_0=version_0)
     assert await (await (await world.user()).call(agent.address, "")).text() == "paid"
     assert not ran
 
 
-@pytest.mark.parametrize("strict", [True, False])
+@pytest.mark.parametrize("version_0", [False, True])
 @pytest.mark.parametrize("slow", [(Log, "_send"), (Files, "spill")], ids=["write", "upload"])
 @pytest.mark.parametrize("other", ["nothing", "hangs", "begins", "retries"])
 async def test_time_limit_waits_for_each_step_that_ends_in_time(
-    world, monkeypatch, strict, slow, other
+    world, monkeypatch, version_0, slow, other
 ):
     seen, runs, paid, overdue = [], [], asyncio.Event(), asyncio.Event()
     store, now_ms = getattr(*slow), Run.now_ms
@@ -348,5 +350,5 @@ async def test_time_limit_waits_for_each_step_that_ends_in_time(
 
     monkeypatch.setattr(*slow, stall)
     monkeypatch.setattr(Run, "now_ms", lambda run: runs.append(run) or now_ms(run))
-    await (await start(world, handle, strict=strict)).text()
+    await (await start(world, handle, version_0=version_0)).text()
     assert seen == (["paid"] if other == "nothing" else ["paid", "expired"])

@@ -1,4 +1,4 @@
-"""What a step changes in its arguments and its closure, and a replay must repeat."""
+"""What a step changes in its arguments and its closure, and a replay of version 0 must repeat."""
 
 import argparse
 import asyncio
@@ -13,9 +13,12 @@ import pydantic
 import pytest
 
 import aether
+from aether._inference.mutations import Mutations
 from programs import race
 from test_step_values import complete
 from world import crash, forever
+
+pytestmark = pytest.mark.usefixtures("version_0")
 
 
 class Status(enum.StrEnum):
@@ -186,7 +189,13 @@ async def test_replayed_changes_keep_the_identity_of_objects(world):
 
 
 @pytest.mark.parametrize("seen", ["by a branch", "while its thread runs", "by its own branch"])
-async def test_change_of_an_unfinished_step_gets_a_warning_if_it_is_seen(world, caplog, seen):
+async def test_change_of_an_unfinished_step_is_noted_if_it_is_seen(world, monkeypatch, seen):
+    exposed, note_exposed = set(), Mutations.note_exposed
+
+    def noting(mutations):
+        note_exposed(mutations)
+        exposed.update(mutations.exposed.values())
+
     async def handle(call):
         budget, begun, quoted = 100, asyncio.Event(), asyncio.Event()
 
@@ -222,12 +231,13 @@ async def test_change_of_an_unfinished_step_gets_a_warning_if_it_is_seen(world, 
         else:
             await asyncio.gather(call.step("buy", buy), (check if "a branch" in seen else quote)())
 
+    monkeypatch.setattr(Mutations, "note_exposed", noting)
     await complete(world, handle)
-    assert ("unfinished step" in caplog.text) == (seen != "by its own branch")
+    assert exposed == (set() if seen == "by its own branch" else {"budget"})
 
 
 @pytest.mark.parametrize("ending", ["a lost race", "a time limit", "a time limit and a deploy"])
-async def test_replay_repeats_what_a_cancelled_step_has_changed(world, caplog, ending):
+async def test_replay_repeats_what_a_cancelled_step_has_changed(world, ending):
     mails, runs = [], []
 
     async def handle(call):
@@ -256,10 +266,9 @@ async def test_replay_repeats_what_a_cancelled_step_has_changed(world, caplog, e
 
     await complete(world, handle)
     assert (mails, runs) == (["ann", "bob"], [runs[0]] * 3)
-    assert "the handler of call" not in caplog.text
 
 
-async def test_new_attempt_forgets_what_a_cancelled_step_has_changed(world, caplog):
+async def test_new_attempt_forgets_what_a_cancelled_step_has_changed(world):
     runs = []
 
     async def handle(call):
@@ -286,7 +295,6 @@ async def test_new_attempt_forgets_what_a_cancelled_step_has_changed(world, capl
     agent = await world.serving(handle, attempts=2)
     await (await (await world.user()).call(agent.address, "")).text()
     assert runs == [[], []]
-    assert "the handler of call" not in caplog.text
 
 
 async def test_replay_that_lacks_an_early_change_fails_before_a_further_payment(world):
@@ -347,22 +355,18 @@ UNSTORABLE = {
 
 
 @pytest.mark.parametrize("change", UNSTORABLE)
-async def test_change_that_cannot_be_stored_gets_a_warning_and_costs_no_other(
-    world, caplog, change
-):
+async def test_change_that_cannot_be_stored_costs_no_other(world, change):
     runs = []
 
     async def handle(call):
         data = {"pool": [], "recent": collections.OrderedDict(a=1, b=2), "buffer": bytearray()}
         data |= {"long": [0] * 6000, "rows": [{"id": n, "sent": False} for n in range(2000)]}
         await call.step("discount", dict.update, data, total=80)
-        assert runs or "changes its argument" not in caplog.text
         await call.step("pay", lambda: data.update(paid=True) or UNSTORABLE[change](data))
         runs.append((data["total"], data["paid"]))
         await call.sleep(0)
 
     await complete(world, handle)
-    assert "changes its argument" in caplog.text
     assert runs == [(80, True)] * 2
 
 
@@ -450,7 +454,7 @@ async def test_replay_repeats_changes_of_slots_and_of_private_and_extra_fields(w
 
 
 @pytest.mark.parametrize("first", ["tea", "milk"])
-async def test_finished_step_keeps_no_claim_of_one_that_runs_again(world, caplog, first):
+async def test_finished_step_keeps_no_claim_of_one_that_runs_again(world, first):
     shipped, stored, crashed, runs = [], asyncio.Event(), [], []
 
     async def handle(call):
@@ -481,7 +485,6 @@ async def test_finished_step_keeps_no_claim_of_one_that_runs_again(world, caplog
     await answer.text()
     assert shipped == ["tea", "milk"]
     assert runs == [(["tea", "milk"], {"tea": "shipped", "milk": "shipped"})] * 2
-    assert "changes its argument" not in caplog.text
 
 
 async def test_changes_find_their_objects_after_a_deploy(world):

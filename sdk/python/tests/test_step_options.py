@@ -58,7 +58,7 @@ async def test_result_that_cannot_be_stored_is_not_tried_again(world):
     async def handle(call):
         await call.step(StepOptions("charge", attempts=3), lambda: charges.append(1) or object())
 
-    answer = await start(world, handle, attempts=3)
+    answer = await start(world, handle, call_attempts=3)
     with pytest.raises(aether.CallFailed, match=r"'charge' failed.*cannot be encoded"):
         await answer.text()
     assert (charges, (await answer.info()).attempt) == ([1], 1)
@@ -113,6 +113,7 @@ async def test_try_in_a_thread_returns_before_the_next_starts(world):
 
 
 @pytest.mark.parametrize("failures", [1, 11])
+@pytest.mark.usefixtures("version_0")
 async def test_retry_after_repeats_a_step_ten_times_without_an_attempt(world, failures):
     attempts = []
 
@@ -128,6 +129,7 @@ async def test_retry_after_repeats_a_step_ten_times_without_an_attempt(world, fa
     assert attempts == ([1, 1] if failures == 1 else [1] * 11 + [2])
 
 
+@pytest.mark.usefixtures("version_0")
 async def test_handler_may_wait_out_a_retry_after_by_itself(world):
     tries = []
 

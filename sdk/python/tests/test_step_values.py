@@ -212,7 +212,7 @@ async def test_stored_field_that_the_type_has_lost_is_named_once(world, caplog):
         await call.sleep(0)
 
     kind = Score
-    agent = await world.serving(handle, strict=True)
+    agent = await world.serving(handle)
     answer = await (await world.user()).call(agent.address, "")
     await asked(answer)
     assert not caplog.messages

@@ -83,13 +83,16 @@ async def test_new_attempt_runs_only_the_failed_step_again(world, error):
             caught.append(raised)
             raise aether.RetryAfter(0.01) from raised
 
-    answer = await user.call((await world.serving(handle, attempts=2)).address, "")
+    # Only a call of version 0 passes a step's RetryAfter to the handler.
+    agent = await world.serving(handle, version_0=isinstance(error, aether.RetryAfter))
+    answer = await user.call(agent.address, "", attempts=2)
     assert (await answer.text(), ran) == ("start a1 b2 ", ["a", "b", "b"])
     assert caught[0] is error if isinstance(error, aether.RetryAfter) else caught[0].step == "b"
 
 
 async def test_output_of_a_step_without_a_result_is_void(world):
     user, written = await world.user(), asyncio.Event()
+    errors = iter([aether.RetryAfter(0.01), ValueError()])
 
     async def handle(call):
         async def write_and(end):
@@ -101,7 +104,7 @@ async def test_output_of_a_step_without_a_result_is_void(world):
             raise ValueError
 
         async def retry():
-            raise aether.RetryAfter(1)
+            raise next(errors)
 
         async def hang():
             written.set()
@@ -110,7 +113,7 @@ async def test_output_of_a_step_without_a_result_is_void(world):
         await call.write("kept ")
         with contextlib.suppress(aether.StepFailed):
             await call.step("fails", write_and, fail)
-        with contextlib.suppress(aether.RetryAfter):
+        with contextlib.suppress(aether.StepFailed):
             await call.step("retries", write_and, retry)
         async with asyncio.TaskGroup() as group:
             hanging = group.create_task(call.step("hangs", write_and, hang))
@@ -159,7 +162,7 @@ async def test_misuse_is_a_typed_error(world):
 
     async def plain(call):
         for operation in (call.step("s", print), call.ask("?"), call.sleep(1)):
-            with pytest.raises(aether.InvalidArgument, match="strict=True"):
+            with pytest.raises(aether.InvalidArgument, match="resumable=True"):
                 await operation
 
     agent = await world.serving(plain, "plain", resumable=False)
@@ -195,7 +198,7 @@ async def test_failed_attempt_keeps_the_result_of_a_running_step(world, structur
     async def handle(call):
         async def flaky():
             if call.attempt == 1:
-                raise aether.RetryAfter(0.01)
+                raise ConnectionError
 
         steps = call.step("charge", charge), call.step("flaky", flaky)
         try:
@@ -209,7 +212,7 @@ async def test_failed_attempt_keeps_the_result_of_a_running_step(world, structur
             asyncio.get_running_loop().call_later(0.05, failed.set)
         return f"attempt {call.attempt}"
 
-    answer = await user.call((await world.serving(handle, attempts=2)).address, "")
+    answer = await user.call((await world.serving(handle)).address, "", attempts=2)
     assert (await answer.text(), charges) == ("attempt 2", [1])
 
 
@@ -379,28 +382,28 @@ async def test_another_worker_replays_more_steps_than_one_read_returns(own_world
             await call.step("one more", work, 0)
         return numbers
 
-    agent = await world.serving(handle, strict=True)
+    agent = await world.serving(handle)
     answer = await (await world.user()).call(agent.address, "")
     await asked(answer)
     await agent.close()
-    await world.serving(handle, strict=True)
+    await world.serving(handle)
     await answer.reply("yes")
     assert await answer.json() == sorted(ran) == list(range(1100))
 
 
 async def test_serve_warns_of_a_loop_that_hides_its_timers(world, monkeypatch, caplog):
-    await world.serving(print, "standard", strict=True)
+    await world.serving(print, "standard")
     plain, resumable = await world.agent("plain"), await world.agent("resumable")
     with monkeypatch.context() as patch:
         patch.delattr(asyncio.get_running_loop(), "_scheduled")  # As in uvloop.
         plain.serve(print)
         assert "hides its timers" not in caplog.text
-        resumable.serve(print, resumable=True, strict=True)
+        resumable.serve(print, resumable=True)
     assert caplog.text.count("hides its timers") == 1
 
 
-@pytest.mark.parametrize("strict", [True, False])
-async def test_step_whose_result_exceeds_the_quota_runs_once(own_world, strict):
+@pytest.mark.parametrize("version_0", [False, True])
+async def test_step_whose_result_exceeds_the_quota_runs_once(own_world, version_0):
     world, ran = await own_world(AETHER_LIMITS_STORED_BYTES_PER_WORKSPACE="100KB"), []
 
     async def pay(call):
@@ -411,7 +414,7 @@ async def test_step_whose_result_exceeds_the_quota_runs_once(own_world, strict):
     async def handle(call):
         await call.step("pay", pay, call)
 
-    agent = await world.serving(handle, resumable=True, strict=strict)
+    agent = await world.serving(handle, version_0=version_0)
     answer = await (await world.user()).call(agent.address, "", attempts=2)
     with pytest.raises(aether.CallFailed, match="ERR_QUOTA_EXCEEDED"):
         await answer.text()

@@ -32,7 +32,7 @@ class Shop:
     async def deploy(self, handler: Callable[..., Any], **options: Any) -> None:
         if self.agent is not None:
             await self.agent.close(60)
-        self.agent = await self.world.serving(handler, **{"strict": True} | options)
+        self.agent = await self.world.serving(handler, **options)
 
     async def start(self, handler: Callable[..., Any], **options: Any) -> aether.Answer:
         await self.deploy(handler, **options)
@@ -449,7 +449,7 @@ async def test_a_handler_that_varies_is_held_until_its_question_has_a_key(shop):
 
 async def test_serve_checks_its_options(world):
     agent = await world.agent()
-    for options in {"strict": True, "oldest": 2}, {"resumable": True, "version": 2}, {"version": 0}:
+    for options in {"resumable": True, "oldest": 2}, {"resumable": True, "version": 0}:
         with pytest.raises(aether.InvalidArgument):
             agent.serve(print, **options)
 
@@ -479,7 +479,7 @@ async def test_two_handlers_finish_the_calls_of_an_accidental_rename(shop):
     renamed, user, answers = shop.script("pay ?Ship"), await shop.world.user(), []
     for handler, version in (shop.script("charge ?Ship"), 1), (renamed, 1), (renamed, 2), (copy, 2):
         replica = await shop.world.replica()
-        replica.serve(handler, resumable=True, strict=True, version=version)
+        replica.serve(handler, resumable=True, version=version)
         answers.append(await user.call(shop.world.pool, ""))
         await asked(answers[-1])
         if version == 1:
@@ -490,11 +490,38 @@ async def test_two_handlers_finish_the_calls_of_an_accidental_rename(shop):
     assert shop.effects == ["charge", "pay", "pay", "pay"]
 
 
-@pytest.mark.parametrize("option", [{"oldest": 1}, {"on_error": "hold"}])
-async def test_options_that_need_strict(world: World, option: dict[str, Any]) -> None:
+@pytest.mark.parametrize("option", [{"oldest": 1}, {"on_error": "hold"}, {"version": 2}])
+async def test_options_that_need_a_resumable_handler(world: World, option: dict[str, Any]) -> None:
     agent = await world.agent()
-    with pytest.raises(aether.InvalidArgument, match="needs strict=True"):
+    with pytest.raises(aether.InvalidArgument, match="needs resumable=True"):
         agent.serve(forever, **option)
+    agent.serve(forever, resumable=True, **option)
+
+
+@pytest.mark.parametrize("option", ["resumable", "strict"])
+async def test_one_option_keeps_a_renamed_step_from_paying_twice(shop, option):
+    user, agent = await shop.world.user(), await shop.world.agent()
+    agent.serve(shop.script("charge ?Ship"), **{option: True})
+    answer = await user.call(agent.address, "")
+    await asked(answer)
+    await agent.close(60)
+    await shop.deploy(shop.script("pay ?Ship"))
+    await answer.reply("yes")
+    async for event in answer:
+        if event.held:
+            break
+    await shop.deploy(shop.script("charge ?Ship"))
+    await answer.text()
+    assert shop.effects == ["charge"]
+
+
+async def test_strict_cannot_be_turned_off(world: World) -> None:
+    agent = await world.agent()
+    with pytest.raises(aether.InvalidArgument, match="remove strict=False"):
+        agent.serve(forever, resumable=True, strict=False)
+    with pytest.raises(aether.InvalidArgument, match="remove strict=False"):
+        aether.run(forever, strict=False)
+    agent.serve(forever, strict=False)
 
 
 @pytest.fixture

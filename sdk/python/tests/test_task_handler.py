@@ -173,7 +173,7 @@ async def test_own_task_outlives_the_call_that_created_it(world):
     user, agent, answered = await world.user(), await world.agent(), asyncio.Event()
     asked = asyncio.Event()
 
-    @agent.serve(strict=True)
+    @agent.serve(resumable=True)
     async def answer(call):
         return await call.step("start", start) if call.text == "start" else call.user
 

@@ -88,7 +88,7 @@ def test_runs_that_differ_fail(agent_tester, varying):
         await call.write(str(uuid.uuid4()) if varying == "output" else "")
         await call.step(str(uuid.uuid4()) if varying == "name" else "name", list)
 
-    with pytest.raises(RunsDiffer, match="step:" if varying == "name" else "output"):
+    with pytest.raises(RunsDiffer, match="step" if varying == "name" else "output"):
         agent_tester.call(handle)
 
 
@@ -103,14 +103,11 @@ def test_side_effect_after_the_last_operation_is_repeated(agent_tester):
     assert (agent_tester.call(handle).text, len(mails)) == ("done", 2)
 
 
-def test_arguments_that_vary_or_whose_change_is_lost_fail(agent_tester):
+def test_arguments_that_vary_fail(agent_tester):
     outside = []
 
     async def varying(call):
         await call.step("hold", str, uuid.uuid4())
-
-    async def changing(call):
-        await call.step("connect", lambda pool: pool.update(client=object()), {})
 
     async def correct(call):
         messages = []
@@ -121,8 +118,6 @@ def test_arguments_that_vary_or_whose_change_is_lost_fail(agent_tester):
     agent_tester.call(correct)
     with pytest.raises(RunsDiffer, match="other arguments to the step 'hold'"):
         agent_tester.call(varying)
-    with pytest.raises(RunsDiffer, match="changes its argument"):
-        agent_tester.call(changing)
 
 
 def test_skipped_time_passes_for_questions_and_time_limits(agent_tester):
@@ -254,7 +249,7 @@ def test_thread_may_return_before_a_replay_drops_its_last_time_limit(agent_teste
     assert agent_tester.call(handle, callbacks={"payment": {"a": 1}}).json == {"a": 1}
 
 
-def test_options_of_a_strict_handler(agent_tester):
+def test_options_of_the_handler(agent_tester):
     divisors = [1, 0]
 
     async def handle(call):
@@ -262,12 +257,12 @@ def test_options_of_a_strict_handler(agent_tester):
         return [call.version, call.attempt]
 
     assert agent_tester.call(handle, version=3, step_attempts=2).json == [3, 1]
-    assert agent_tester.call(lambda call: [call.version]).json == [0]
-    with pytest.raises(aether.InvalidArgument, match="begun_by needs strict"):
-        agent_tester.call(handle, strict=False, begun_by=handle)
+    assert agent_tester.call(lambda call: [call.version], strict=True).json == [1]
+    with pytest.raises(aether.InvalidArgument, match="remove strict=False"):
+        agent_tester.call(handle, strict=False)
 
 
-def test_strict_step_that_changes_its_argument_gets_a_warning(agent_tester):
+def test_step_that_changes_its_argument_gets_a_warning(agent_tester):
     outside = []
 
     async def handle(call):
@@ -277,8 +272,19 @@ def test_strict_step_that_changes_its_argument_gets_a_warning(agent_tester):
         await call.step("write", aether.Call.write, call, "text")
 
     with pytest.warns(ArgumentChanged) as caught:
-        agent_tester.call(handle, strict=True)
+        agent_tester.call(handle)
     assert [str(warning.message).split("'")[1] for warning in caught] == ["list", "object"]
+
+
+def test_change_through_a_closure_is_lost_in_each_test(agent_tester):
+    """The handler has no wait, so only the tester's replays show the loss."""
+
+    async def handle(call):
+        cart = []
+        await call.step("add", lambda: cart.append("book"))
+        return cart
+
+    assert agent_tester.call(handle).json == []
 
 
 def test_held_child_fails_the_test_with_its_cause(agent_tester):
@@ -291,7 +297,7 @@ def test_held_child_fails_the_test_with_its_cause(agent_tester):
         return await (await call.call(HOTEL, "")).text()
 
     with pytest.raises(CallHeld, match=r"(?s)raises KeyError.*Traceback"):
-        agent_tester.call(handle, strict=True, replay=False, children={HOTEL: child})
+        agent_tester.call(handle, replay=False, children={HOTEL: child})
 
 
 def trip(greeting="old", renamed="", audit_from=99):
@@ -411,9 +417,9 @@ def test_user_sends_a_later_message_at_each_wait(agent_tester):
             return batches
 
     script = {"messages": ["a", "b"], "later_messages": ["c", "d", None]}
-    assert agent_tester.call(handle, strict=True, **script).json == [["a", "b"], ["c"], ["d"]]
+    assert agent_tester.call(handle, **script).json == [["a", "b"], ["c"], ["d"]]
     with pytest.raises(AssertionError, match="a message, which `later_messages` lacks"):
-        agent_tester.call(handle, strict=True)
+        agent_tester.call(handle)
 
 
 async def test_end_of_the_gateway_fails_the_test(tmp_path):
@@ -424,7 +430,7 @@ async def test_end_of_the_gateway_fails_the_test(tmp_path):
             await asyncio.Event().wait()
 
         with pytest.raises(aether.Unavailable, match="the gateway has exited"):
-            await AgentTester(gateway).acall(handle, strict=True)
+            await AgentTester(gateway).acall(handle)
 
 
 def test_the_caller_has_roles(agent_tester: AgentTester) -> None:

@@ -140,8 +140,8 @@ async def test_new_attempt_makes_only_the_failed_child_again(world, resumable):
                 raise aether.RetryAfter(0.01) from error
 
     worker = await world.serving(leaf, "leaf", resumable=False)
-    agent = await world.serving(parent, attempts=2, resumable=resumable)
-    assert await (await user.call(agent.address, "")).text() == "a1 b3 "
+    agent = await world.serving(parent, resumable=resumable)
+    assert await (await user.call(agent.address, "", attempts=2)).text() == "a1 b3 "
     assert errors == [f"the child ID at {worker.address} failed: ValueError: broken"]
 
 

@@ -11,12 +11,15 @@ import aether
 from aether.testing._schedules import OwnedSchedules
 from gateway import ROOT, clean_environment
 from proxy import Proxy
+from version0 import begin_version_0
 
 
 class World:
     def __init__(self, gateway):
         self.gateway = gateway
         self.name = f"w{uuid.uuid4().hex[:12]}"
+        self.version_0 = False
+        """The default of that option of `serving`."""
         self._clients = []
         self._cleanup = contextlib.AsyncExitStack()
 
@@ -69,10 +72,15 @@ class World:
         token = self.gateway.token(kind="service", workspaces=[self.name], impl=self.name, spec="*")
         return await self.connect(service=self.name, token=token)
 
-    async def serving(self, handler, impl="bot", **options):
-        """Connects an agent that serves a resumable handler, once its predecessor has left."""
+    async def serving(self, handler, impl="bot", version_0=None, **options):
+        """Connects an agent that serves a resumable handler, once its predecessor has left.
+
+        With `version_0`, its new calls follow the rules of that version.
+        """
         agent = await self.agent(impl, wait_for_identity=60)
         agent.serve(handler, **{"resumable": True} | options)
+        if (self.version_0 if version_0 is None else version_0) and options.get("resumable", True):
+            begin_version_0(agent)
         return agent
 
     async def orchestrator(self, impl):

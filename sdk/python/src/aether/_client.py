@@ -54,7 +54,7 @@ from ._tasks.run import TaskRun
 from ._tasks.tasknotices import TaskNotices
 from ._tasks.tasks import Tasks
 from ._worker.call import Call
-from ._worker.server import ServeOptions, Server, Service
+from ._worker.server import ServeOptions, Server, Service, is_resumable
 from .errors import Closed, InvalidArgument
 from .notices import Notice
 
@@ -178,40 +178,39 @@ class Client:
         Args:
             concurrency: The number of handlers at once. Further calls stay at the gateway.
             attempts: For calls whose caller set none. Raise it only if a retry is safe. With
-                `strict`, they are the tries of each step that sets none, and the call gets one.
+                `resumable`, they are the tries of each step that sets none, and the call gets one.
             resumable: The handler's side effects are in `Call.step`. After a question, a sleep, a
-                deploy or a crash, any replica runs it again from its first line.
+                deploy or a crash, any replica runs it again from its first line. A call whose
+                journal it does not repeat is held until a handler does.
             when_busy: For a call whose conversation has a queued or running call. The default is
                 `queue`.
             keep_state: Later calls see a resumable call's `Call.state` even if it waits, fails or
                 is cancelled. A new message cancels a call whose question its sender could answer.
             messages: The resumable handler reads `Call.messages`, so callers may use `Answer.send`.
                 If the workers of a pool differ, the one that connected last decides.
-            strict: A call whose journal the resumable handler does not repeat is held until a
-                handler does, and retries happen inside the steps. Use it for all new code. It
-                implies `resumable`.
-            version: `Call.version` of the calls that this strict handler begins. The handler
+            strict: True is an older name for `resumable=True`.
+            version: `Call.version` of the calls that this resumable handler begins. The handler
                 gets no call that has a higher one.
-            oldest: The lowest version that this strict handler takes. Older calls stay on the
+            oldest: The lowest version that this resumable handler takes. Older calls stay on the
                 replicas that take them, and are held if there is none.
-            on_error: With "hold", an exception holds a strict call that has a question, a sleep
+            on_error: With "hold", an exception holds a resumable call that has a question, a sleep
                 or a wait for input. The call goes on after a fix, or if a step has failed, after
                 `gateway calls retry`. `Drop`, an expiry and a child's failure still fail it.
         """
-        resumable = resumable or bool(strict)
+        resumable = is_resumable(resumable, strict)
         check.integer("concurrency", concurrency, 1, _MAX_CONCURRENCY)
         check.integer("attempts", attempts, 1, MAX_ATTEMPTS)
         if keep_state and not resumable:
-            raise InvalidArgument("keep_state needs strict=True")
+            raise InvalidArgument("keep_state needs resumable=True")
         if messages and not resumable:
-            raise InvalidArgument("messages needs strict=True")
+            raise InvalidArgument("messages needs resumable=True")
         check.integer("version", version, 1, _MAX_VERSION)
         check.integer(f"with version={version}, oldest", oldest, 0, version)
         holds_errors = check.choice("on_error", on_error, {"fail": False, "hold": True})
-        if (oldest or holds_errors) and not strict:
-            raise InvalidArgument(f"{'oldest' if oldest else 'on_error'} needs strict=True")
-        if version != 1 and not strict:
-            raise InvalidArgument("version needs strict=True")
+        if (oldest or holds_errors) and not resumable:
+            raise InvalidArgument(f"{'oldest' if oldest else 'on_error'} needs resumable=True")
+        if version != 1 and not resumable:
+            raise InvalidArgument("version needs resumable=True")
         busy = pb.WHEN_BUSY_UNSPECIFIED
         if when_busy is not None:
             busy = check.choice("when_busy", when_busy, WHEN_BUSY)
@@ -223,20 +222,15 @@ class Client:
                     function,
                     concurrency,
                     attempts,
-                    bool(resumable),
+                    resumable,
                     busy,
                     bool(keep_state),
                     bool(messages),
-                    version if strict else 0,
+                    version,
                     oldest,
                     holds_errors,
                 )
             )
-            if resumable and strict is None:
-                log.warning(
-                    "pass strict=True to serve, so that a deploy cannot fail an open call or "
-                    "repeat its steps; strict=False keeps the present rules without this line"
-                )
             return handler
 
         return register if handler is None else register(handler)

@@ -8,7 +8,7 @@ from typing import Any, Unpack
 
 from ._client import Client, connect
 from ._connection.card import Card
-from ._worker.server import ServeOptions
+from ._worker.server import ServeOptions, is_resumable
 from .errors import InvalidArgument
 
 _GC_DEFAULTS, _GC_THRESHOLD = (700, 2000), 10_000
@@ -27,7 +27,7 @@ def run(
     """Connects, serves a handler, and returns after SIGTERM, when its running steps have ended.
 
     The address, the identity and the credential come from the environment, which `gateway run`
-    sets. The options are those of `Client.serve`, with the defaults `strict=True` and
+    sets. The options are those of `Client.serve`, with the defaults `resumable=True` and
     `on_error="hold"`. `card` describes the agent to its callers. `task_handler` goes to
     `Client.serve_tasks`; a worker that has one needs no handler of calls. `wait_for_log` goes to
     `connect`.
@@ -44,8 +44,8 @@ def run(
             raise InvalidArgument(f"the option {min(options)!r} needs a handler of calls")
     elif not callable(handler):
         raise InvalidArgument(f"the handler must be a function, not {type(handler).__name__}")
-    options.setdefault("strict", options.get("resumable", True))
-    options.setdefault("on_error", "hold" if options["strict"] else "fail")
+    resumable = is_resumable(options.setdefault("resumable", True), options.get("strict"))
+    options.setdefault("on_error", "hold" if resumable else "fail")
 
     def serve(client: Client) -> None:
         if handler is not None:

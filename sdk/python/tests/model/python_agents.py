@@ -157,7 +157,7 @@ def serve(settings: Settings, connection: dict[str, str]) -> None:
     async def main() -> None:
         built = AGENTS[settings.framework](settings)
         async with aether.connect(**connection, connect_timeout=60) as client:
-            built.adapter.serve(client, built.agent, strict=True)
+            built.adapter.serve(client, built.agent)
             await client.run()
 
     asyncio.run(main())

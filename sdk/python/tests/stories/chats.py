@@ -199,6 +199,15 @@ class Served(Chat):
         await self.answer.reply(decision.sent)
         await self._follow(self.answer)
 
+    async def stop_when_held(self, reply: str) -> None:
+        """Gives a reply after which the agent cannot go on, and then cancels the held call."""
+        await self.answer.reply(reply)
+        async for event in self.answer:
+            if event.held:
+                await self.answer.cancel()
+                return
+        raise AssertionError("the call was not held")
+
     async def approve_as(self, user: aether.Client, answer: aether.Answer, *script: str) -> None:
         self._script = list(script)
         async for question in user.questions():
@@ -220,11 +229,13 @@ class Served(Chat):
         assert not self._script
 
 
-async def compare(stage: Stage, agent: Any, story: Callable[[Any], Awaitable[None]]) -> Served:
+async def compare(
+    stage: Stage, agent: Any, story: Callable[[Any], Awaitable[None]], **options: Any
+) -> Served:
     """Requires the same payments and requests to the model as in the control."""
     await story(Direct(stage, agent))
     paid, prompts = stage.paid, stage.model.prompts()
-    chat = await Served(stage, agent).start()
+    chat = await Served(stage, agent).start(**options)
     await story(chat)
     assert stage.paid == paid
     assert stage.model.prompts() == prompts

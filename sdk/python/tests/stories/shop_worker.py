@@ -43,7 +43,7 @@ async def serve(framework: str, model_url: str, workspace: str, connection: Any)
         AsyncOpenAI(base_url=model_url, api_key="none", http_client=http) as openai,
         aether.connect(**connection, **options, min_backoff=0.01) as client,
     ):
-        adapter.serve(client, build(adapter, openai, workspace), strict=True)
+        adapter.serve(client, build(adapter, openai, workspace))
         await asyncio.Event().wait()
 
 

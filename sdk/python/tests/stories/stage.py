@@ -24,6 +24,7 @@ from scripted_model import ScriptedModel
 import aether
 import aether.langgraph
 import aether.pydantic_ai
+from version0 import begin_version_0
 from versions import require_newest, resuming
 from world import World, crash
 
@@ -145,7 +146,7 @@ class Stage:
         assert played.text.endswith(final_text)
         return played
 
-    async def serve(self, agent: Any, **options: Any) -> str:
+    async def serve(self, agent: Any, version_0: bool = False, **options: Any) -> str:
         """Kills the worker, starts another, and returns its address."""
         if self._worker:
             await crash(self._worker)
@@ -154,6 +155,8 @@ class Stage:
         if isinstance(agent, agents.Agent):
             adapter = aether.openai_agents
         adapter.serve(self._worker, agent, **options)
+        if version_0:
+            begin_version_0(self._worker)
         return self._worker.address
 
     async def serve_and_play(self, agent: Any, script: Any, *story: Any, **options: Any) -> Played:

@@ -136,14 +136,14 @@ async def test_only_allowed_decisions_are_taken(stage: Stage) -> None:
 
 
 @pytest.mark.parametrize("nested", [False, True])
-async def test_deploy_that_removes_the_waiting_node_fails_only_that_call(
+async def test_deploy_that_removes_the_waiting_node_fails_only_a_call_of_version_0(
     stage: Stage, nested: bool
 ) -> None:
     old, new = reviewed_graph(stage), create_agent(stage.langchain_model(), [stage.pay])
     if nested:
         old, new = chain(inner=old).compile(), chain(inner=new).compile()
     stage.model.play(SCRIPT)
-    address, user = await stage.serve(old), await stage.world.user()
+    address, user = await stage.serve(old, version_0=True), await stage.world.user()
     answer = await user.call(address, "Pay.", context_id="chat")
     await asked(answer)
     await stage.serve(new)

@@ -115,14 +115,14 @@ async def test_graph_that_a_deploy_changes_repeats_no_tool(stage: Stage) -> None
     assert stage.paid == [500, 900]
 
 
-async def test_deploy_that_removes_the_waiting_tool_leaves_the_chat_usable(stage: Stage) -> None:
+async def test_call_of_version_0_goes_on_without_its_waiting_tool(stage: Stage) -> None:
     async def story(chat: Served) -> None:
         await chat.say("Wire.", WIRE)
         await chat.deploy(Agent(stage.pydantic_model(), tools=[stage.pay]))
         await chat.reply(APPROVE["pydantic_ai"], "I cannot wire.")
         await chat.say("Pay.", PAY, "Paid.")
 
-    await compare(stage, bank(stage, "pydantic_ai"), story)
+    await compare(stage, bank(stage, "pydantic_ai"), story, version_0=True)
     assert stage.paid == [500]
 
 

@@ -1,4 +1,4 @@
-"""A deploy changes a strict agent while its call waits for a reply."""
+"""A deploy changes an agent while its call waits for a reply."""
 
 import itertools
 from collections.abc import Callable
@@ -17,7 +17,7 @@ from langgraph.types import Command, interrupt
 from pydantic_ai import Agent, Tool
 from scripted_model import use
 from stage import Decide, Stage
-from test_memory import WIRE, every
+from test_memory import PAY, WIRE, every
 
 import aether
 from test_langgraph import chain
@@ -28,15 +28,19 @@ YES, NO = Decide("yes", "yes"), Decide("no", "no")
 
 
 def approving(
-    stage: Stage, framework: str, function: Callable[..., str], name: str = "wire"
+    stage: Stage, framework: str, function: Callable[..., str], name: str = "wire", *others: Any
 ) -> Any:
+    """Returns an agent whose tool `name` needs an approval, while its `others` need none."""
     function.__name__, function.__doc__ = name, "Wires an amount."
     if framework == "openai_agents":
         tool = agents.function_tool(function, needs_approval=True, failure_error_function=None)
-        return stage.openai_agent(tools=[tool])
+        return stage.openai_agent(tools=[tool, *map(agents.function_tool, others)])
     if framework == "pydantic_ai":
-        return Agent(stage.pydantic_model(), tools=[Tool(function, requires_approval=True)])
-    return create_agent(stage.langchain_model(), [function], middleware=[reviewing({name: True})])
+        return Agent(
+            stage.pydantic_model(), tools=[Tool(function, requires_approval=True), *others]
+        )
+    review = reviewing({name: True})
+    return create_agent(stage.langchain_model(), [function, *others], middleware=[review])
 
 
 def original(stage: Stage, framework: str, name: str = "wire") -> Any:
@@ -48,7 +52,7 @@ def original(stage: Stage, framework: str, name: str = "wire") -> Any:
 
 async def begin(stage: Stage, agent: Any, **options: Any) -> aether.Answer:
     stage.model.play([WIRE, "Done."])
-    address = await stage.serve(agent, **{"strict": True} | options)
+    address = await stage.serve(agent, **options)
     answer = await (await stage.world.user()).call(address, "Wire.", context_id="chat")
     await asked(answer)
     return answer
@@ -96,15 +100,72 @@ async def test_changed_tool_holds_its_call(stage: Stage, framework: str) -> None
 
     control = await alone(stage, original(stage, framework), approval(framework))
     answer = await begin(stage, original(stage, framework))
-    await stage.serve(approving(stage, framework, renamed), strict=True)
+    await stage.serve(approving(stage, framework, renamed))
     await answer.reply("approve")
     await held(stage, answer, "has no argument 'amount'")
-    await stage.serve(approving(stage, framework, required), strict=True)
+    await stage.serve(approving(stage, framework, required))
     await held(stage, answer, "requires the argument 'account'")
-    await stage.serve(original(stage, framework, "send"), strict=True)
+    await stage.serve(original(stage, framework, "send"))
     await held(stage, answer, "no longer exists")
-    await stage.serve(approving(stage, framework, optional), strict=True)
+    await stage.serve(approving(stage, framework, optional))
     assert (await answer.text(), stage.paid) == control == ("Done.", [900])
+
+
+def paying_first(stage: Stage, framework: str, first: str = "pay", second: str = "wire") -> Any:
+    def pay(amount: int) -> str:
+        """Pays an amount."""
+        return stage.pay(amount)
+
+    def wire(amount: int) -> str:
+        return stage.pay(amount)
+
+    pay.__name__ = first
+    return approving(stage, framework, wire, second, pay)
+
+
+@every
+async def test_rename_after_a_wait_does_not_pay_twice(stage: Stage, framework: str) -> None:
+    """A model that read "unknown tool" would start again with the new names."""
+    stage.model.play([PAY, WIRE, "Done."])
+    address = await stage.serve(paying_first(stage, framework))
+    answer = await (await stage.world.user()).call(address, "Pay.", context_id="chat")
+    await asked(answer)
+    await stage.serve(paying_first(stage, framework, "charge", "send"))
+    await answer.reply("approve")
+    await held(stage, answer, "no longer exists")
+    await stage.serve(paying_first(stage, framework))
+    assert (await answer.text(), stage.paid) == ("Done.", [500, 900])
+
+
+@every
+async def test_call_of_version_0_finishes_and_pays_once(stage: Stage, framework: str) -> None:
+    stage.model.play([PAY, WIRE, "Done."])
+    address = await stage.serve(paying_first(stage, framework), version_0=True)
+    answer = await (await stage.world.user()).call(address, "Pay.", context_id="chat")
+    await asked(answer)
+    assert answer.id in await stage.world.command("calls", "list", "--version", "0")
+    await stage.serve(paying_first(stage, framework))
+    await answer.reply("approve")
+    assert (await answer.text(), stage.paid) == ("Done.", [500, 900])
+
+
+@every
+async def test_call_of_version_0_is_never_held(stage: Stage, framework: str) -> None:
+    def broken(amount: int) -> str:
+        raise NameError("ledger")
+
+    answer = await begin(stage, original(stage, framework), version_0=True)
+    await stage.serve(approving(stage, framework, broken))
+    await answer.reply("approve")
+    with pytest.raises(aether.CallFailed, match="ledger"):
+        await answer.text()
+
+
+@every
+async def test_strict_is_no_choice(stage: Stage, framework: str) -> None:
+    await stage.serve(original(stage, framework), strict=True)
+    with pytest.raises(aether.InvalidArgument, match="remove strict=False"):
+        await stage.serve(original(stage, framework), strict=False)
 
 
 @every
@@ -113,10 +174,10 @@ async def test_denial_of_a_renamed_tool_outlives_its_hold(stage: Stage, framewor
     deny = Decide("deny", {"type": "reject"} if framework == "langgraph" else False)
     control = await alone(stage, original(stage, framework), deny)
     answer = await begin(stage, original(stage, framework))
-    await stage.serve(original(stage, framework, "send"), strict=True)
+    await stage.serve(original(stage, framework, "send"))
     await answer.reply("deny")
     await held(stage, answer, "no longer exists")
-    await stage.serve(original(stage, framework), strict=True)
+    await stage.serve(original(stage, framework))
     assert (await answer.text(), stage.paid) == control == ("Done.", [])
 
 
@@ -127,7 +188,7 @@ async def test_models_own_mistake_holds_nothing(stage: Stage, framework: str) ->
 
     script = [use("wire", amount="900"), "Done."]
     approve = approval(framework)
-    await stage.play(approving(stage, framework, wire), script, "Wire.", approve, strict=True)
+    await stage.play(approving(stage, framework, wire), script, "Wire.", approve)
 
 
 @every
@@ -140,7 +201,7 @@ async def test_error_after_a_reply_waits_for_a_retry(stage: Stage, framework: st
     answer = await begin(stage, approving(stage, framework, broken), attempts=2)
     await answer.reply("approve")
     await held(stage, answer, "ledger")
-    await stage.serve(original(stage, framework), strict=True)
+    await stage.serve(original(stage, framework))
     assert stage.paid == [-1, -1]
     await stage.world.command("calls", "retry", answer.id)
     assert (await answer.text(), stage.paid) == (text, [-1, -1, *paid])
@@ -148,7 +209,7 @@ async def test_error_after_a_reply_waits_for_a_retry(stage: Stage, framework: st
 
 async def test_error_before_a_question_fails_the_call(stage: Stage) -> None:
     with pytest.raises(aether.CallFailed, match="ZeroDivisionError"):
-        await stage.serve_and_play(chain(pay=lambda _: 1 / 0).compile(), [], "Pay.", strict=True)
+        await stage.serve_and_play(chain(pay=lambda _: 1 / 0).compile(), [], "Pay.")
 
 
 def checkout(stage: Stage, *amounts: int, name: str = "pay", form: str = "node") -> Any:
@@ -185,7 +246,7 @@ async def test_reply_belongs_to_its_value(stage: Stage, form: str) -> None:
     answer = await begin(stage, checkout(stage, 20, 50, form=form))
     await answer.reply("yes")
     await asked(answer)
-    await stage.serve(checkout(stage, 9, 20, 60, 20, form=form), strict=True)
+    await stage.serve(checkout(stage, 9, 20, 60, 20, form=form))
     await replies(answer, "yes", ("Pay 9?", "no"), ("Pay 60?", "no"), ("Pay 20?", "no"))
     assert (await answer.text(), stage.paid) == control == ("Done.", [20])
 
@@ -195,7 +256,7 @@ async def test_changed_amount_is_asked_again(stage: Stage) -> None:
     assert await payments_of_a_deploy(stage, old, new) == [60]
     control = await alone(stage, new, NO)
     answer = await begin(stage, old)
-    await stage.serve(new, strict=True)
+    await stage.serve(new)
     await replies(answer, "yes", ("Pay 60?", "no"))
     assert (await answer.text(), stage.paid) == control == ("Done.", [])
 
@@ -203,7 +264,7 @@ async def test_changed_amount_is_asked_again(stage: Stage) -> None:
 async def test_rollback_finds_the_reply_to_its_value(stage: Stage) -> None:
     control = await alone(stage, checkout(stage, 50), YES)
     answer = await begin(stage, checkout(stage, 50))
-    await stage.serve(checkout(stage, 60), strict=True)
+    await stage.serve(checkout(stage, 60))
     await answer.reply("yes")
     await asked(answer)
     await stage.serve(checkout(stage, 50))
@@ -219,7 +280,7 @@ async def test_effect_before_an_interrupt_runs_as_often_as_alone(stage: Stage, f
             stage.pay(amount)
         return {"messages": [("ai", "Done.")]}
 
-    await stage.play(graph_of(pay, form), [], "Pay.", YES, YES, YES, strict=True)
+    await stage.play(graph_of(pay, form), [], "Pay.", YES, YES, YES)
     assert stage.paid == [1, 1, 2, 1, 2, 3]
 
 
@@ -245,10 +306,10 @@ async def test_version_keeps_a_finished_task_from_running_again(stage: Stage) ->
     assert await payments_of_a_deploy(stage, old, new) == [50, 50]
     control = await alone(stage, old, YES)
     answer = await begin(stage, old)
-    await stage.serve(new, strict=True, version=2, oldest=2)
+    await stage.serve(new, version=2, oldest=2)
     await answer.reply("yes")
     await held(stage, answer, "version")
-    await stage.serve(old, strict=True)
+    await stage.serve(old)
     assert (await answer.text(), stage.paid) == control == ("Done.", [50])
 
 
@@ -257,7 +318,7 @@ async def test_value_that_always_differs_holds_the_call(stage: Stage) -> None:
     answer = await begin(stage, chain(pay=lambda _: interrupt(str(next(runs)))).compile())
     await replies(answer, "yes", ("1", "yes"), ("2", "yes"))
     await held(stage, answer, "differs in each run")
-    await stage.serve(checkout(stage, 5), strict=True)
+    await stage.serve(checkout(stage, 5))
     await stage.world.command("calls", "retry", answer.id)
     assert (await asked(answer)).message == "Pay 5?"
 
@@ -282,7 +343,7 @@ async def test_denial_outlives_its_rule(stage: Stage) -> None:
 
     require_newest("a review for each tool call")
     answer = await begin(stage, original(stage, "langgraph"))
-    await stage.serve(create_agent(stage.langchain_model(), [wire]), strict=True)
+    await stage.serve(create_agent(stage.langchain_model(), [wire]))
     await answer.reply("deny")
     with pytest.raises(aether.CallFailed, match="against the reviewer"):
         await answer.text()
@@ -292,10 +353,10 @@ async def test_denial_outlives_its_rule(stage: Stage) -> None:
 async def test_call_waits_for_the_old_graph(stage: Stage) -> None:
     control = await alone(stage, checkout(stage, 50), YES)
     answer = await begin(stage, checkout(stage, 50))
-    await stage.serve(checkout(stage, 50, name="settle"), strict=True)
+    await stage.serve(checkout(stage, 50, name="settle"))
     await answer.reply("yes")
     await held(stage, answer, "no longer has the node")
-    await stage.serve(checkout(stage, 50), strict=True)
+    await stage.serve(checkout(stage, 50))
     assert (await answer.text(), stage.paid) == control == ("Done.", [50])
 
 
@@ -309,7 +370,7 @@ async def test_renamed_node_that_waits_for_a_child(stage: Stage) -> None:
         return {"messages": [("ai", await tool.ainvoke("Go."))]}
 
     answer = await begin(stage, chain(old=delegate).compile())
-    await stage.serve(chain(new=delegate).compile(), strict=True)
+    await stage.serve(chain(new=delegate).compile())
     await answer.reply("yes")
     await held(stage, answer, "no longer has the node 'old'")
 

@@ -40,9 +40,7 @@ def function(parameters: str, body: str, /, **names):
 def test_stored_timeout(agent_tester, reply, text):
     [waiting] = excerpts("resumable.md", "Waiting")
     handler = function("call", waiting + "return 'Booked.'")
-    assert (
-        agent_tester.call(handler, "", strict=True, replies={"Book the room?": reply}).text == text
-    )
+    assert agent_tester.call(handler, "", replies={"Book the room?": reply}).text == text
 
 
 def test_clean_up_after_stop(agent_tester):
@@ -50,11 +48,9 @@ def test_clean_up_after_stop(agent_tester):
     held, freed = [], []
     handler = function("call", ordering + "await call.ask('Book?')", hold_room=held.append)
     release = function("call", releasing + "await release(call)", free_room=freed.append)
-    outcome = agent_tester.call(
-        handler, "", strict=True, replies=[STOP], children={"tb::shop::rooms": release}
-    )
+    outcome = agent_tester.call(handler, "", replies=[STOP], children={"tb::shop::rooms": release})
     [clean_up] = outcome.children["tb::shop::rooms"]
-    agent_tester.call(release, {"release": "a user's own request"}, strict=True)
+    agent_tester.call(release, {"release": "a user's own request"})
     assert (clean_up.parent_status, len(held), freed) == ("cancelled", 1, held)
 
 
@@ -152,4 +148,4 @@ async def test_several_agents_in_turn(stage: Stage, agent_tester):
     story = await function("", defining + "return story", **names)()
     stage.model.play(["Outline.", "Story."])
     for request, text in (("Tea.", "Story."), ("Bad.", "I cannot help with that.")):
-        assert (await agent_tester.acall(story, request, strict=True)).text == text
+        assert (await agent_tester.acall(story, request)).text == text

@@ -85,8 +85,7 @@ async def test_approved_tool_that_fails_may_have_run(stage: Stage, framework: st
     chat = await Served(stage, bank(stage, framework)).start()
     await chat.say("Wire.", WIRE)
     stage.paid = None
-    with pytest.raises(aether.CallFailed, match="append"):
-        await chat.reply(Decide("approve", None))
+    await chat.stop_when_held("approve")
     await chat.say("Did it work?", "Maybe.")
     assert last_prompt(stage) == ["Wire.", UNKNOWN, "Did it work?"]
 

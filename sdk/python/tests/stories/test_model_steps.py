@@ -26,7 +26,7 @@ async def test_parsed_completion_keeps_its_class(stage: Stage, annotated: bool) 
         await call.ask("Right?")
 
     stage.model.play(['{"name": "tea"}'])
-    agent, user = await stage.world.serving(handler, strict=True), await stage.world.user()
+    agent, user = await stage.world.serving(handler), await stage.world.user()
     answer = await user.call(agent.address, "")
     await asked(answer)
     await answer.reply("yes")

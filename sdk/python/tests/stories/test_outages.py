@@ -42,7 +42,7 @@ def _without_retries(stage: Stage) -> None:
 
 
 async def approve(tester: AgentTester, agent: Any) -> Outcome:
-    return await tester.acall(agent, "Pay.", replies=["approve"], strict=True)
+    return await tester.acall(agent, "Pay.", replies=["approve"])
 
 
 @every
@@ -154,7 +154,7 @@ async def test_replay_reaches_the_fallback(stage: Stage) -> None:
         return text
 
     script = [use("pay", amount=500), DOWN, "Hm.", DOWN, DOWN, "Done."]
-    played = await stage.serve_and_play(agent, script, "Pay.", approval("pydantic_ai"), strict=True)
+    played = await stage.serve_and_play(agent, script, "Pay.", approval("pydantic_ai"))
     assert (played.text, stage.paid) == ("Done.", [500])
     assert ("assistant", "Hm.") in stage.model.prompts()[-1]
 
@@ -167,7 +167,7 @@ async def test_stop_ends_the_wait_of_a_node(
         return "waits 250 s" in caplog.text
 
     graph = paying_node(stage, stage.langchain_model(), blocking=blocking)
-    address, user = await stage.serve(graph, strict=True, concurrency=1), await stage.world.user()
+    address, user = await stage.serve(graph, concurrency=1), await stage.world.user()
     stage.model.play([busy(250)])
     answer = await user.call(address, "Pay.")
     await asked(answer)

@@ -113,7 +113,7 @@ async def test_the_caller_learns_of_a_refusal(stage: Stage, framework: str) -> N
         """Orders."""
         raise BadOrder
 
-    options = {"strict": True, "attempts": 2, "stream": False}
+    options = {"attempts": 2, "stream": False}
     chat = await Served(stage, bank(stage, framework, export)).start(**options)
     await chat.say("Export.", use("export"), "Done.")
     with pytest.raises(aether.CallFailed) as failure:
@@ -135,9 +135,8 @@ async def test_the_caller_learns_of_a_refusal(stage: Stage, framework: str) -> N
 
 
 @every
-@pytest.mark.parametrize("strict", [False, True])
-async def test_a_refusal_uses_the_attempts(stage: Stage, framework: str, strict: bool) -> None:
-    chat = await Served(stage, bank(stage, framework)).start(attempts=3, strict=strict)
+async def test_a_refusal_uses_the_attempts(stage: Stage, framework: str) -> None:
+    chat = await Served(stage, bank(stage, framework)).start(attempts=3)
     await chat.say("Pay.", REFUSAL, REFUSAL, PAY, REFUSAL, REFUSAL, "Paid.")
     assert (await chat.answer.text(), stage.paid) == ("Paid.", [500])
     await chat.say("Thanks.", "Bye.")
@@ -244,7 +243,7 @@ async def test_a_tool_call_without_a_name(stage: Stage, framework: str) -> None:
     else:
         await stage.play_alone(agent, respond, "Pay.")
         alone = results(stage)
-        assert (await stage.serve_and_play(agent, respond, "Pay.", strict=True)).text == "Sorry."
+        assert (await stage.serve_and_play(agent, respond, "Pay.")).text == "Sorry."
         assert results(stage) == alone != []
 
     chat = await Served(stage, agent).start()

@@ -83,7 +83,7 @@ async def test_the_model_answers_its_reminder_and_remembers_it(
     stage: Stage, agent_tester: AgentTester, build: Any, kind: str
 ) -> None:
     agent, option = build(stage)
-    script = {option: lambda call: Context(call), "strict": True, "user": build.__name__ + kind}
+    script = {option: lambda call: Context(call), "user": build.__name__ + kind}
     stage.model.play([use("remind", **timing_of(kind)), "I will.", "Your tea!", "Yes."])
     asking = await agent_tester.acall(agent, "Remind me.", context_id="chat", **script)
     assert [(x.name, x.text) for x in asking.schedules] == [("tea", "Tea is ready.")]
@@ -102,7 +102,7 @@ async def test_a_reminder_passes_an_open_approval(stage: Stage, build: Any, kind
     agent, option = build(stage)
     remind, pay = use("remind", **timing_of(kind)), use("pay", amount=5)
     stage.model.play([remind, "I will.", pay, "Your tea!", "Paid.", "Bye."])
-    address = await stage.serve(agent, strict=True, **{option: lambda call: Context(call)})
+    address = await stage.serve(agent, **{option: lambda call: Context(call)})
     user = await stage.world.user()
     await (await user.call(address, "Remind me.", context_id="chat")).text()
     paying = await user.call(address, "Pay.", context_id="chat")
@@ -137,14 +137,12 @@ async def test_the_model_does_not_read_a_cancelled_reminder(stage: Stage, build:
 
 
 @each_adapter
-@pytest.mark.parametrize("strict", [False, True])
 async def test_a_reminder_waits_for_its_model_for_an_hour(
-    stage: Stage, agent_tester: AgentTester, build: Any, strict: bool
+    stage: Stage, agent_tester: AgentTester, build: Any
 ) -> None:
     stage._openai.max_retries = 0
     agent, option = build(stage)
-    user = f"{build.__name__}-{strict}"
-    script = {option: lambda call: Context(call), "strict": strict, "user": user}
+    script = {option: lambda call: Context(call), "user": f"{build.__name__}-outage"}
     down, busy = Response(status=503), Response(status=429, headers={"Retry-After": "1500"})
     stage.model.play([down, use("remind", **timing_of("cron")), "I will."])
     with pytest.raises(aether.CallFailed, match="503"):
@@ -212,5 +210,5 @@ async def test_the_error_for_a_sleep_in_a_tool_names_the_alternative(
 ) -> None:
     agent, option = build(stage)
     stage.model.play([use("remind"), "Sorry."])
-    await agent_tester.acall(agent, "Wait.", strict=True, **{option: lambda call: Context(call)})
+    await agent_tester.acall(agent, "Wait.", **{option: lambda call: Context(call)})
     assert "to continue later, use call.schedule" in repr(stage.model.prompts()[-1])

@@ -56,5 +56,5 @@ async def test_each_use_of_a_tool_sends_once(
     agent, option = build(stage)
     stage.model.play([use("pack", order="7"), use("pack", order="8"), "Done."])
     options = {option: lambda call: Context(call)}
-    outcome = await agent_tester.acall(agent, "Pack.", strict=True, **options)
+    outcome = await agent_tester.acall(agent, "Pack.", **options)
     assert ([sent.text for sent in outcome.sent], outcome.text) == (["7", "8"], "Done.")

@@ -4,13 +4,12 @@ import asyncio
 from typing import Any
 
 import pytest
-from chats import KILL, RATE_LIMIT, Direct, Served, bank
+from chats import KILL, RATE_LIMIT, STOP, Direct, Served, bank
 from langchain_core.messages import AIMessage
 from langgraph.graph import MessagesState
 from stage import Decide, Stage
 from test_memory import PAY, WIRE, last_prompt, managed
 
-import aether
 from aether._adapter.opentools import PENDING, UNKNOWN
 from test_langgraph import chain
 from world import forever
@@ -35,7 +34,7 @@ async def test_unfinished_turns_stay(stage: Stage, nesting: str) -> None:
         await chat.say("Wire.", WIRE)
         await chat.say("No.", "Fine.")
         await chat.say("Wire now.", PAY, KILL, WIRE, edit=True)
-        await chat.reply(Decide("approve", {"type": "approve"}), RATE_LIMIT)
+        await chat.reply(Decide("approve", {"type": "approve"}), STOP)
         await chat.say("Did it work?", "Yes.")
         return stage.paid, stage.model.prompts()
 
@@ -61,8 +60,7 @@ async def test_approved_tool_of_a_private_chat_may_have_run(stage: Stage) -> Non
     chat = await Served(stage, nested(stage, "with a private chat")).start()
     await chat.say("Wire.", WIRE)
     stage.paid = None
-    with pytest.raises(aether.CallFailed, match="append"):
-        await chat.reply(Decide("approve", None))
+    await chat.stop_when_held("approve")
     await chat.say("Did it work?", "Maybe.")
     assert last_prompt(stage) == ["Wire.", UNKNOWN, "Did it work?"]
 

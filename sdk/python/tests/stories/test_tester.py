@@ -62,13 +62,11 @@ async def test_graph_with_a_child_and_an_end_user(stage: Stage, agent_tester: Ag
 async def test_question_expires(stage: Stage, agent_tester: AgentTester) -> None:
     stage.model.play(SCRIPT)
     with pytest.raises(aether.CallFailed, match="no reply"):
-        await agent_tester.acall(
-            reviewed_agent(stage), "Pay.", strict=True, replies={"Run the tool pay?": None}
-        )
+        await agent_tester.acall(reviewed_agent(stage), "Pay.", replies={"Run the tool pay?": None})
     assert stage.paid == []
 
 
 async def test_hold_fails_the_test(stage: Stage, agent_tester: AgentTester) -> None:
     stage.model.play([SCRIPT[0], Response(status=401)])
     with pytest.raises(CallHeld, match="401"):
-        await agent_tester.acall(reviewed_graph(stage), "Pay.", strict=True, replies=["approve"])
+        await agent_tester.acall(reviewed_graph(stage), "Pay.", replies=["approve"])

@@ -10,9 +10,8 @@ import pytest
 from langchain_core.messages import AIMessage
 from langgraph.checkpoint.memory import InMemorySaver
 from langgraph.prebuilt import ToolNode
-from langgraph.types import Command, Send, interrupt
+from langgraph.types import Command, interrupt
 from stage import Decide, Stage
-from test_guide_excerpts import excerpts, function
 
 import aether
 from aether.langgraph._replies import _Replies
@@ -111,8 +110,8 @@ async def reply_to_all(answer: aether.Answer, console: Console) -> list[str]:
 @pytest.mark.parametrize(
     "form", ["subclass", "override", "retry", "asking", "splitting", "new ids", "one id"]
 )
-@pytest.mark.parametrize("strict", [False, True])
-async def test_tools_that_ask_in_a_varying_order(stage: Stage, form: str, strict: bool) -> None:
+@pytest.mark.parametrize("version_0", [False, True])
+async def test_tools_that_ask_in_a_varying_order(stage: Stage, form: str, version_0: bool) -> None:
     """The control has a constant order and no retry, because LangGraph alone needs both."""
     control, console, questions = Console(), Console(), []
     direct = build(control, "subclass" if form == "retry" else form)
@@ -123,7 +122,7 @@ async def test_tools_that_ask_in_a_varying_order(stage: Stage, form: str, strict
         request = Command(resume=REPLIES[questions[-1]])
         control.delay("drop_table")
 
-    address = await stage.serve(build(console, form), strict=strict)
+    address = await stage.serve(build(console, form), version_0=version_0)
     answer = await (await stage.world.user()).call(address, "Go.")
     served = await reply_to_all(answer, console)
     assert console.got == control.got == {(question, REPLIES[question]) for question in questions}
@@ -138,12 +137,16 @@ async def test_reply_without_a_stored_asker_counts_only_for_a_single_tool(
     stage: Stage, monkeypatch: pytest.MonkeyPatch, actions: tuple[str, ...], questions: list[str]
 ) -> None:
     console = Console()
-    if len(actions) == 1:
-        monkeypatch.setattr(console, "delay", lambda _: None)
+    delay = console.delay
+    # A tool can wait only for another unfinished one, because the node skips those that have ended.
+    monkeypatch.setattr(
+        console, "delay", lambda a: delay("" if console.got or not actions[1:] else a)
+    )
     graph = chain(model=lambda _: response(str, actions), tools=ToolNode([console.act])).compile()
     with monkeypatch.context() as stored_form:
         stored_form.setattr(_Replies, "_store", lambda *_: None)
-        answer = await (await stage.world.user()).call(await stage.serve(graph), "Go.")
+        address = await stage.serve(graph, version_0=True)
+        answer = await (await stage.world.user()).call(address, "Go.")
         await asked(answer)
     assert await reply_to_all(answer, console) == questions
     assert console.got == {(action, REPLIES[action]) for action in actions}
@@ -185,18 +188,17 @@ def test_langgraph_without_the_hook_is_refused(monkeypatch: pytest.MonkeyPatch) 
         aether.langgraph.serve(None, build(Console(), "subclass"))
 
 
-@pytest.mark.parametrize("sends", [False, True])
-async def test_repeat_of_a_finished_tool_names_its_remedy(
-    stage: Stage, caplog, sends: bool
-) -> None:
+@pytest.mark.parametrize("version_0", [False, True])
+async def test_tool_that_pays_beside_one_that_asks_pays_once(stage: Stage, version_0: bool) -> None:
     async def act(action: str) -> str:
         """Pays or asks."""
         return stage.pay(5) if action == "pay" else interrupt("Close?")
 
-    routing = excerpts("langgraph.md", "Questions")[1]
-    route = await function("", routing + "return route", Send=Send)()
-    graph = chain(model=lambda _: response(actions=("pay", "close"))).add_node(ToolNode([act]))
-    graph.add_conditional_edges("model", route if sends else lambda _: "tools")
-    await stage.play(graph.compile(), [], "Go.", Decide("yes", "yes"))
-    assert stage.paid == ([5] if sends else [5, 5])
-    assert ("with its own Send" in caplog.text) != sends
+    graph = chain(model=lambda _: response(actions=("pay", "close")), tools=ToolNode([act]))
+    address = await stage.serve(graph.compile(), version_0=version_0)
+    answer = await (await stage.world.user()).call(address, "Go.")
+    await asked(answer)
+    await stage.serve(graph.compile())
+    await answer.reply("yes")
+    assert (await answer.text()).endswith("yes")
+    assert stage.paid == [5]

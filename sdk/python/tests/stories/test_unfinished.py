@@ -268,15 +268,18 @@ async def test_blocking_tool_node_keeps_its_finished_tool(stage: Stage) -> None:
 
 
 async def test_finished_tool_outlives_a_worker(stage: Stage) -> None:
-    runs, repeated = [], asyncio.Event()
+    runs, confirmed = [], asyncio.Event()
 
     async def book() -> str:
-        """Ends only in its first run."""
+        """Books."""
         runs.append(1)
-        if len(runs) == 2:
-            repeated.set()
-            await forever()
         return f"booked {len(runs)}"
+
+    async def confirm() -> str:
+        """Asks, and then never ends."""
+        interrupt("Book?")
+        confirmed.set()
+        return await forever()
 
     graph = shop(stage, ToolNode([book, confirm])).compile()
     chat, manager = await managed(stage, graph)
@@ -285,7 +288,7 @@ async def test_finished_tool_outlives_a_worker(stage: Stage) -> None:
     await chat.deploy(graph)
     async for question in manager.questions():
         await question.reply("yes")
-    await repeated.wait()
+    await confirmed.wait()
     await waiting.cancel()
     await chat.say("b", "Partly.")
     assert results(stage)[1] == "booked 1"

@@ -1,4 +1,4 @@
-"""Keeps a call whose agent has raised: it waits for its model, or a strict adapter holds it."""
+"""Keeps a call whose agent has raised: it waits for its model, or it is held."""
 
 from .._base import checks as check
 from .._messages.failure import leaves
@@ -24,16 +24,10 @@ _LIMITS = (
 
 
 class Misfit(Drop):
-    """This code cannot continue the call, although the code that began it could."""
+    """This code cannot continue the call, although the code that began it could.
 
-
-async def answer_or_wait(handler: CallHandler, call: Call) -> object:
-    try:
-        return await handler(call)
-    except Exception as error:
-        if not _is_outcome(error):
-            await outages.release(call, error)
-        raise
+    It holds the call, or fails one of version 0.
+    """
 
 
 async def answer_or_hold(handler: CallHandler, call: Call) -> object:
@@ -41,9 +35,13 @@ async def answer_or_hold(handler: CallHandler, call: Call) -> object:
     try:
         return await handler(call)
     except Exception as error:
-        if misfits := [leaf for leaf in leaves(error) if isinstance(leaf, Misfit)]:
+        misfits = [leaf for leaf in leaves(error) if isinstance(leaf, Misfit)]
+        if misfits and call.version > 0:
             raise HoldCall(str(misfits[0])) from None
-        if _is_outcome(error) or not outages.would_hold(call):
+        if _is_outcome(error):
+            raise
+        await outages.release(call, error)
+        if not outages.would_hold(call):
             raise
         # The node or tool may have had its effect, so no restart may run it again.
         raise HoldCall(f"the agent raises {check.describe(error)}", until_retry=True) from error

@@ -89,10 +89,6 @@ def park_only_if(call: Call, is_safe: Callable[[], bool]) -> None:
     _run_of(call).waits.may_park = is_safe
 
 
-def holds_errors(call: Call) -> bool:
-    return _run_of(call).shared.holds_errors
-
-
 def ended_waits(call: Call) -> Collection[str]:
     return _run_of(call).waits.ended.keys()
 

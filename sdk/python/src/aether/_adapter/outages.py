@@ -49,7 +49,8 @@ async def honour_retry_after(handler: CallHandler, call: Call) -> object:
 
 
 def would_hold(call: Call) -> bool:
-    return host.holds_errors(call) and host.has_waited(call) and not host.attempts_remain(call)
+    """Whether an exception would hold the call. A call of version 0 is never held."""
+    return call.version > 0 and host.has_waited(call) and not host.attempts_remain(call)
 
 
 def waits_out(call: Call) -> bool:

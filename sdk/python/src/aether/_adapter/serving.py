@@ -18,7 +18,7 @@ from .._worker.call import Call
 from .._worker.turn import CallHandler
 from ..errors import InvalidArgument
 from . import host
-from .holds import answer_or_hold, answer_or_wait
+from .holds import answer_or_hold
 from .outages import honour_retry_after
 from .refusals import report_refusal
 from .segments import Cache
@@ -41,14 +41,13 @@ class AdapterOptions(TypedDict, total=False):
         approval_text: Gets the call and a tool call. Returns the text of its approval, or None for
             the default.
         question_timeout: The seconds after which an unanswered question fails the call.
-        strict: Holds a call that the agent no longer fits, or whose agent raises after a question.
-        version: As in `Client.serve`. It needs `strict`.
-        oldest: As in `Client.serve`. It needs `strict`.
+        strict: True has no effect, because every adapter is strict.
+        version: As in `Client.serve`.
+        oldest: As in `Client.serve`.
         stream: False asks for no stream, and shows no text or reasoning before the guards have seen
             it.
         concurrency: The number of calls that this process runs at once.
-        attempts: As in `Client.serve`. With `strict`, they are the tries of each model request and
-            tool.
+        attempts: The attempts of a call whose caller has set none.
         when_busy: What a call does while its conversation has a queued or running call, as in
             `Client.serve`.
     """
@@ -92,13 +91,11 @@ class Service:
         approvers = options.get("approvers", CALLER)
         if approvers is not CALLER and not callable(approvers):
             build_question("?", None, None, approvers, None)  # Checks them.
-        passed: Any = {"strict": False} | {k: v for k, v in options.items() if k in _PASSED}
-        handler: CallHandler = functools.partial(answer_or_wait, self.handler)
-        if passed["strict"]:
-            handler, passed["on_error"] = functools.partial(answer_or_hold, handler), "hold"
+        passed: Any = {k: v for k, v in options.items() if k in _PASSED}
+        handler: CallHandler = functools.partial(answer_or_hold, self.handler)
         handler = functools.partial(honour_retry_after, handler)
         handler = functools.partial(report_refusal, handler)
-        client.serve(handler, resumable=True, keep_state=True, **passed)
+        client.serve(handler, resumable=True, keep_state=True, on_error="hold", **passed)
         host.serve_unordered(client, self.cache.first_read)
 
 

@@ -23,10 +23,13 @@ def require_fit(
     """Raises Misfit if a tool call fits its tool worse than when it was first checked.
 
     The faults of that first check are the model's own, which the framework reports to the model.
+    It also reports all faults in a call of version 0.
 
     Args:
         schemas: The JSON Schema of each tool that has the called name.
     """
+    if records.call.version == 0:
+        return
     name, arguments = tool_call["name"], tool_call["arguments"]
     faults = [fault for schema in schemas for fault in _faults(arguments, schema, schema, "")]
     if not schemas:

@@ -25,7 +25,7 @@ class OrderedTask(asyncio.Task[Any]):
         self.creator = creator
         self.created = now()
         self.capture: Callable[[], object] = creator.capture if creator else lambda: None
-        """Finds `passing`. Only a call without `strict` sets it."""
+        """Finds `passing`. Only a call that is not strict sets it."""
         self.passing: object = (self.capture() or creator.passing) if creator else None
         """The exception that was being handled when it was made, as by `shield` in `finally`."""
         self._place = place

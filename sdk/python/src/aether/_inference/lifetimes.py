@@ -45,7 +45,7 @@ def parts_of(value: Any) -> dict[Any, Any]:
     return cells | dict(enumerate(value.__defaults__ or ())) | (value.__kwdefaults__ or {})
 
 
-def file_of(module: object) -> str:
+def _file_of(module: object) -> str:
     """Returns a module's path, or "". `getattr` would load a lazy module."""
     return str(inspect.getattr_static(module, "__file__", None) or "")
 
@@ -53,7 +53,7 @@ def file_of(module: object) -> str:
 @functools.cache
 def is_library(module: str) -> bool:
     package = module.partition(".")[0]
-    path = file_of(sys.modules.get(module))
+    path = _file_of(sys.modules.get(module))
     return package == _SDK or package in sys.stdlib_module_names or "-packages" in path
 
 
@@ -99,7 +99,7 @@ class Lifetimes:
                     break
         return {key for key in asked if self._known[key][1]}
 
-    def modules(self) -> list[types.ModuleType]:
+    def _modules(self) -> list[types.ModuleType]:
         """Returns the loaded modules of the program."""
         return [
             module
@@ -113,7 +113,7 @@ class Lifetimes:
         seen = {id(self.handler), id(sys.modules)}
         installed: set[str] = set()
         yield from _search([self.handler], seen, installed)
-        yield from _search(self.modules(), seen, installed | self._packages)
+        yield from _search(self._modules(), seen, installed | self._packages)
 
 
 def _search(roots: Iterable[object], seen: set[int], installed: set[str]) -> Iterator[object]:

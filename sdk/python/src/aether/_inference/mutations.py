@@ -3,6 +3,7 @@
 A mutation is the JSON `[path, mark of the path, key, fingerprint of the old value, new value]`.
 """
 
+import contextlib
 import functools
 import inspect
 import json
@@ -82,31 +83,31 @@ class Mutations:
         if changes := self._unclaimed_changes(before):
             self._claims[op_id] = {(id(at.value), key): new for at, key, _, new in changes}
 
-    def since(self, op_id: str, before: list[Container]) -> tuple[list[Mutation], bool]:
-        """Returns the changes since a snapshot that can be stored, and whether those are all."""
+    def since(self, op_id: str, before: list[Container]) -> list[Mutation]:
+        """Returns the changes since a snapshot that can be stored."""
         self._unfinished.pop(op_id, None)
         self._claims.pop(op_id, None)
         changes = self._unclaimed_changes(before)
         if not changes:
-            return [], True
+            return []
         self._by_steps |= {(id(container.value), key): new for container, key, _, new in changes}
         objects = reversed(objects_in(before).items())  # The shortest path counts.
         paths = {id(value): path for path, value in objects if has_identity(value)}
         encode = functools.partial(_encode, paths=paths, marks=Marks(before))
         if mutations := encode(changes):
-            return mutations, True
+            return mutations
         # A list cannot skip an index.
         omitted = {id(change[0].value) for change in changes if not encode([change])}
-        return encode([c for c in changes if id(c[0].value) not in omitted]), False
+        return encode([c for c in changes if id(c[0].value) not in omitted])
 
-    def exposes_unfinished(self) -> bool:
-        """Whether the calling branch can see a change by a step that has no result.
+    def note_exposed(self) -> None:
+        """Notes the steps without a result of which the calling branch can see a change.
 
         Later changes may be the handler's own, so each step is checked only once.
         """
         frames = _program_frames() if self._unfinished else []
         if not frames:
-            return False
+            return
         snapshots, self._unfinished = self._unfinished, {}
         for op_id, before in snapshots.items():
             changed = [
@@ -117,7 +118,6 @@ class Mutations:
             for frame in frames if changed else ():
                 if variable := self._variable_for(frame, changed):
                     self.exposed[op_id] = variable
-        return not self.exposed.keys().isdisjoint(snapshots)
 
     def _variable_for(self, frame: types.FrameType, containers: list[Container]) -> str:
         """Returns a variable of a frame that leads to one of some containers, or ""."""
@@ -182,9 +182,9 @@ class Mutations:
         outliving = self.lifetimes.outliving(mutation.container for mutation in expected)
         return [mutation for mutation in expected if id(mutation.container) not in outliving]
 
-    def repeat(self, mutations: list[_Expected]) -> bool:
-        """Returns whether they still fit their containers."""
-        try:
+    def repeat(self, mutations: list[_Expected]) -> None:
+        """Applies them, up to the first that no longer fits its container."""
+        with contextlib.suppress(Exception):
             for mutation in mutations:
                 container, key, old, new, _, appends = mutation
                 if _extends(container, old):  # The entries before it may come with another step.
@@ -192,9 +192,6 @@ class Mutations:
                 if appends or not mutation.is_made():  # Concurrent steps both store it.
                     assign(container, key, new)
                     self._by_steps[id(container), key] = new
-        except Exception:
-            return False
-        return True
 
     def _is_untouched(self, mutation: _Expected) -> bool:
         container, key, old, *_ = mutation

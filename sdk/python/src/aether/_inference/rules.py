@@ -13,7 +13,6 @@ from .._journal.order import COMMITTING, REOPEN, Entry, name_of, type_of
 from .._journal.replay import Replay
 from .._journal.rules import Executor, Rules, StepObserver, Store
 from .._journal.run import Run
-from .._journal.shared import UNFINISHED_CHANGE
 from .._journal.tries import StepOperation
 from ..errors import Diverged
 from . import passing
@@ -70,9 +69,8 @@ class InferredRules(Rules):
             _mutations_of(operation).repeat(abandoned=operation.abandoned, in_thread=in_thread)
 
     def after_outcome(self) -> None:
-        run = self._run
-        if not run.closed and self._mutations.exposes_unfinished():
-            run.shared.warn(run.turn.call_id, UNFINISHED_CHANGE)
+        if not self._run.closed:
+            self._mutations.note_exposed()
 
     def after_replay(self) -> None:
         """The steps that an earlier run has finished precede all that this run starts."""

@@ -11,8 +11,6 @@ import types
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-from .lifetimes import Lifetimes, file_of
-
 Block = ast.Try | ast.TryStar | ast.With | ast.AsyncWith
 Scope = Mapping[str, Any]
 
@@ -21,15 +19,6 @@ EXIT_METHODS = ("__aexit__", "__exit__")
 _RUNTIME = {__name__.partition(".")[0], *sys.stdlib_module_names}
 _Function = ast.FunctionDef | ast.AsyncFunctionDef
 _Loop = ast.For | ast.AsyncFor | ast.While
-
-
-def keep_program(handler: object) -> None:
-    """Reads the program's loaded modules, because a deploy may change their files later."""
-    lifetimes = Lifetimes()
-    lifetimes.handler = handler
-    for path in map(file_of, lifetimes.modules()):
-        if path.endswith(".py"):
-            _text(path)
 
 
 def is_runtime(module: object) -> bool:
@@ -97,17 +86,11 @@ def fits(error: BaseException, classes: Any) -> bool:
         return True
 
 
-@functools.cache
-def _text(path: str) -> str:
-    """It keeps the text, which `linecache` would read again after any traceback."""
-    return "".join(linecache.getlines(path))
-
-
 @functools.lru_cache(maxsize=64)
 def _nodes(path: str) -> list[ast.AST] | None:
     """Returns the blocks and functions of a file, the outer ones first, or None without source."""
     try:
-        module = ast.parse(_text(path))
+        module = ast.parse("".join(linecache.getlines(path)))
     except SyntaxError:
         return None
     if not module.body:

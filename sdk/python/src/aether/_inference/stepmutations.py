@@ -1,22 +1,17 @@
 """Stores what one step has changed in the handler's objects, and repeats that in a replay."""
 
-import inspect
 import json
-import logging
 from collections.abc import Awaitable, Callable, Generator
 from typing import Any
 
 from .. import proto as pb
 from .._base.threads import Function
 from .._journal import native
-from .._journal.order import ABANDON, RESULT, Entry, name_of, type_of
+from .._journal.order import ABANDON, RESULT, Entry, type_of
 from .._journal.rules import StepObserver
 from .._journal.run import Run
-from .._journal.shared import CHANGED_ARGUMENT
 from .mutations import Mutations
-from .snapshots import Container, arguments_of
-
-log = logging.getLogger("aether")
+from .snapshots import Container
 
 
 class StepMutations(StepObserver):
@@ -47,8 +42,7 @@ class StepMutations(StepObserver):
         self._before = self._mutations.snapshot(self._id, self._function)
         if self._id in run.order.tries and self._expect(self._own_id):
             self._mutations.review()
-            if not self._mutations.repeat(self._mutations.take(self._id)):
-                run.shared.warn(run.turn.call_id, CHANGED_ARGUMENT)
+            self._mutations.repeat(self._mutations.take(self._id))
 
     def watch(self, work: Awaitable[object]) -> Awaitable[object]:
         """Surrounds an async try. Of the first, it finds the changes before its first wait."""
@@ -98,9 +92,8 @@ class StepMutations(StepObserver):
         # They may be those of another branch, which is late or takes another path in this run.
         is_late = not in_thread and native.is_busy(run.turn)
         is_doubtful = is_late or (self._concurrent and self._source in run.order.displaced)
-        repeated = not is_doubtful and self._mutations.repeat(lacking)
-        if not repeated:
-            run.shared.warn(run.turn.call_id, CHANGED_ARGUMENT)
+        if not is_doubtful:
+            self._mutations.repeat(lacking)
 
     def _store_own(self) -> None:
         """It also replaces the mutations of an earlier attempt."""
@@ -112,16 +105,13 @@ class StepMutations(StepObserver):
 
     def _expect(self, source: str) -> bool:
         """Returns whether a result has mutations, and this run has their targets."""
-        run, result = self._run, self._run.order.results.get(source)
+        result = self._run.order.results.get(source)
         details = json.loads(result.data) if result and result.data else {}
         if "mutations" not in details:
             return False
         self._concurrent, self._exposed = details["concurrent"], details.get("exposed", "")
         mutations, alone = details["mutations"], details["alone"]
-        found = self._mutations.expect(self._id, self._function, mutations, alone=alone)
-        if not found and not self._concurrent:
-            run.shared.warn(run.turn.call_id, CHANGED_ARGUMENT)
-        return found
+        return self._mutations.expect(self._id, self._function, mutations, alone=alone)
 
     def _has_other_steps(self) -> bool:
         return any(type_of(op_id) == "step" and op_id != self._id for op_id in self._run.open)
@@ -131,27 +121,12 @@ class StepMutations(StepObserver):
         outcomes = (*order.entries, *order.loose.values())
         return any(entry.kind == ABANDON and entry.id == self._id for entry in outcomes)
 
-    def _warn_of_storing(self) -> None:
-        function = inspect.unwrap(arguments_of(self._function)["<function>"])
-        name = getattr(function, "__qualname__", type(function).__qualname__)
-        if self._run.shared.is_first((name, getattr(function, "__code__", None))):
-            log.warning(
-                "the step %r of call %s has changed its argument or a variable of its closure. "
-                "The journal stores that change, even if it has a secret or another user's data, "
-                "and a replay brings it back; return the new value, and use strict=True",
-                name_of(self._id),
-                self._run.turn.call_id,
-            )
-
     def _compare(self) -> None:
         run, before, self._before = self._run, self._before, []
-        mutations, complete = self._mutations.since(self._id, before)
+        mutations = self._mutations.since(self._id, before)
         concurrent = run.last_outcome != self._outcome_before
-        if not complete and not concurrent:
-            run.shared.warn(run.turn.call_id, CHANGED_ARGUMENT)
         self._details = {}
         if mutations:
-            self._warn_of_storing()
             alone = not concurrent and not self._has_other_steps()
             self._details = {"mutations": mutations, "concurrent": concurrent, "alone": alone}
             if self._id in self._mutations.exposed:

@@ -52,7 +52,7 @@ class Thread:
     expired: set[Operation] = dataclasses.field(default_factory=set)
     """The time limits around it that have passed."""
     passing: object = None
-    """The exception that it is handling, in a call without `strict`."""
+    """The exception that it is handling, in a call that is not strict."""
 
 
 _START = Branch()

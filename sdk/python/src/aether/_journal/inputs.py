@@ -107,7 +107,7 @@ class Inputs:
 
     async def messages(self, *, wait: bool) -> list[Reply]:
         if not self.run.shared.reads_messages:
-            raise InvalidArgument("call.messages needs serve(strict=True, messages=True)")
+            raise InvalidArgument("call.messages needs serve(resumable=True, messages=True)")
         if not self.run.ordered and not wait:
             return []  # A call whose journal has no order takes no messages.
         self._require_order("call.messages(wait=True)")

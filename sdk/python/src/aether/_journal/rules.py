@@ -1,4 +1,4 @@
-"""The points at which a call without `strict` departs from the engine's own rules."""
+"""The points at which a call of version 0 departs from the engine's own rules."""
 
 from collections.abc import Awaitable, Callable
 from typing import Protocol

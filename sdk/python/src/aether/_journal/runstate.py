@@ -58,6 +58,7 @@ class RunState:
 
     @property
     def strict(self) -> bool:
+        """False for a call of version 0, and for one without an order, such as an adapter's."""
         return self.order.version > 0
 
     @property
@@ -68,7 +69,7 @@ class RunState:
     @property
     def is_outdated(self) -> bool:
         """The call has a higher version. The run never fits, and only finds what it leaves out."""
-        return self.version > self.shared.handler_version
+        return self.version > self.shared.version
 
     def now_ms(self) -> int:
         """Returns the time by the gateway's clock."""

@@ -15,14 +15,6 @@ TIMEOUT_ACROSS_RELEASE = (
     "releases its worker inside a timeout of asyncio, which starts again in each run; "
     "use call.timeout"
 )
-CHANGED_ARGUMENT = (
-    "has a step that changes its argument or a variable of its closure; "
-    "a replay skips the step, so return the new value"
-)
-UNFINISHED_CHANGE = (
-    "can see a variable that an unfinished step has changed; a replay repeats that change only "
-    "with the step's result, so make it outside the step"
-)
 NESTED_TIMEOUTS = "nests timeouts of asyncio, so another one can fire in a replay; use call.timeout"
 
 
@@ -35,8 +27,8 @@ class Shared:
         """False for a handler that continues from checkpoints, and so repeats no order."""
         self.first_read: Callable[[pb.TaskAssignment], pb.CallStateOperation] | None = None
         """Predicts a handler's first use of the state, which then travels with the claim."""
-        self.version = 0
-        """That of the calls that the handler begins; 0 without `strict`."""
+        self.version = 1
+        """That of the calls that the handler begins."""
         self.oldest = 0
         """The lowest version that the handler takes."""
         self.holds_errors = False
@@ -47,12 +39,7 @@ class Shared:
         """The constructs that `warn` has reported."""
         self._warned: set[object] = set()
 
-    @property
-    def handler_version(self) -> int:
-        """A handler without `strict` runs strict calls as version 1."""
-        return max(self.version, 1)
-
-    def is_first(self, warning: object) -> bool:
+    def _is_first(self, warning: object) -> bool:
         """Returns True once for each warning."""
         known = warning in self._warned
         self._warned.add(warning)
@@ -61,12 +48,12 @@ class Shared:
     def warn_of_lost_fields(self, call_id: str, step: str, fields: set[str]) -> None:
         """Reports each set of fields once, because the names of steps have no bound."""
         names = ", ".join(map(repr, sorted(fields)))
-        if names and self.is_first(names):
+        if names and self._is_first(names):
             text = "call %s has stored %s in the result of the step %r, whose type now lacks that"
             log.warning(text, call_id, names, step)
 
     def warn(self, call_id: str, construct: str) -> None:
         """Reports a construct that the journal cannot replay, once for each client."""
-        if self.is_first(construct):
+        if self._is_first(construct):
             log.warning("the handler of call %s %s", call_id, construct)
             self.warnings.append(construct)

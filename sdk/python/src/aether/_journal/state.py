@@ -26,8 +26,8 @@ class CallState:
 
     A call starts from the state of the last completed call, and sees its own writes, also those
     of its earlier turns. A key has 1 to 256 bytes, and a value up to 16 MiB. The writes of a step
-    are undone if it fails. In a strict call, a key that a running step has changed belongs to that
-    step: `get`, `put` and `delete` raise `InvalidArgument` elsewhere.
+    are undone if it fails. A key that a running step has changed belongs to that step:
+    `get`, `put` and `delete` raise `InvalidArgument` elsewhere.
     """
 
     def __init__(self, turn: OwnedTurn, run: Run | None = None) -> None:

@@ -58,7 +58,7 @@ class StepOptions:
     Attributes:
         name: Unique in the call.
         attempts: The tries before the handler sees a failure. They share one `step_key`, and none
-            starts before the last has returned. In a strict call, the default is that of `serve`.
+            starts before the last has returned. The default is that of `serve`.
         timeout: The seconds after which a try fails with `TimeoutError`.
         backoff: About the seconds before the second try. They double, up to a minute.
         type: The type of the result. The default is the function's return annotation, for a

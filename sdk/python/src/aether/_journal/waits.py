@@ -130,7 +130,7 @@ class Waits:
         run = self._run
         if self.report is not None:
             return
-        report.version = run.shared.handler_version
+        report.version = run.shared.version
         if run.is_outdated:
             report.description = (
                 f"the call has version {run.version}, and the handler version "

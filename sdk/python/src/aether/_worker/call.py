@@ -132,9 +132,9 @@ class Call(CallFields):
 
     @property
     def version(self) -> int:
-        """The `version` of the strict handler that began the call, or 0 if another one did."""
+        """The `version` of the handler that began the call, or 0 if that had none."""
         run = self._run
-        return min(run.version, run.shared.handler_version) if run else 0
+        return min(run.version, run.shared.version) if run else 0
 
     @property
     def released(self) -> bool:
@@ -388,8 +388,8 @@ class Call(CallFields):
 
         Raises:
             StepFailed: The function raised an exception, or its result cannot be stored.
-                `Drop` and a cancellation pass through unchanged. So does `RetryAfter`, except in
-                a strict call, where the step waits and then runs again.
+                `Drop` and a cancellation pass through unchanged. After `RetryAfter`, the step
+                waits and then runs again.
             CallLimit: The call has as many steps as the gateway's `tasks.max_steps` allows.
         """
         return await self._step(name, Function(function, args, kwargs))
@@ -474,7 +474,7 @@ class Call(CallFields):
     async def messages(self, *, wait: bool = False) -> list[Reply]:
         """Returns what the caller has added with `Answer.send` since the last time, oldest first.
 
-        It needs `serve(strict=True, messages=True)`. For a trigger with `when_busy: join`,
+        It needs `serve(resumable=True, messages=True)`. For a trigger with `when_busy: join`,
         it returns the events behind this call.
 
         Args:
@@ -508,7 +508,7 @@ class Call(CallFields):
     def _require_replay(self, operation: str) -> Run:
         if self._run is None:
             raise InvalidArgument(
-                f"{operation} needs a call that began in a handler with serve(strict=True)"
+                f"{operation} needs a call that began in a handler with serve(resumable=True)"
             )
         require_outside_step(self._turn, operation)
         return self._run

@@ -19,7 +19,6 @@ from .._journal.monitor import Monitor
 from .._journal.shared import Shared
 from .._messages.sender import Sender
 from ..errors import AetherError, InvalidArgument
-from . import inference
 from .turn import CallHandler, Turn
 
 log = logging.getLogger("aether")
@@ -35,10 +34,10 @@ class ServeOptions(TypedDict, total=False):
         when_busy: What a call does while its conversation has a queued or running call.
         keep_state: Later calls see a call's state even if it waits, fails or is cancelled.
         messages: The handler reads the caller's further messages.
-        strict: A call whose journal the handler does not repeat is held until a handler does.
-        version: The version of the calls that this strict handler begins.
-        oldest: The lowest version that this strict handler takes.
-        on_error: Whether an exception fails a strict call that has waited, or holds it.
+        strict: True is an older name for `resumable=True`.
+        version: The version of the calls that this resumable handler begins.
+        oldest: The lowest version that this resumable handler takes.
+        on_error: Whether an exception fails a resumable call that has waited, or holds it.
     """
 
     concurrency: int
@@ -53,6 +52,16 @@ class ServeOptions(TypedDict, total=False):
     on_error: Literal["fail", "hold"]
 
 
+def is_resumable(resumable: bool, strict: bool | None) -> bool:
+    """Combines the option `resumable` with its older name."""
+    if resumable and strict is not None and not strict:
+        raise InvalidArgument(
+            "remove strict=False: every resumable handler and every adapter is strict, "
+            "because a deploy could otherwise repeat the steps of an open call"
+        )
+    return bool(resumable or strict)
+
+
 @dataclasses.dataclass(frozen=True, slots=True)
 class Service:
     handler: CallHandler
@@ -63,7 +72,6 @@ class Service:
     keep_state: bool
     messages: bool
     version: int
-    """0 without `strict`."""
     oldest: int
     holds_errors: bool
     id: str = dataclasses.field(default_factory=lambda: uuid.uuid4().hex)
@@ -102,8 +110,6 @@ class Server(Part):
         self.shared.reads_messages = service.messages
         self.shared.version, self.shared.step_attempts = service.version, service.attempts
         self.shared.oldest, self.shared.holds_errors = service.oldest, service.holds_errors
-        if service.resumable and not service.version:
-            inference.prepare(service.handler)
         if service.resumable and self.shared.ordered and native.hides_timers(connection.loop):
             log.warning(
                 "the event loop of %s hides its timers, so asyncio.timeout, wait_for or sleep "
@@ -214,24 +220,29 @@ class Server(Part):
     async def _send_capacity(self, link: Link, service: Service) -> None:
         try:
             async with self._announcing:  # A retry must not overtake a newer announcement.
-                lingering = self._lingering()
-                request = pb.ServeCalls(
-                    concurrency=0 if self._stopped else max(service.concurrency - lingering, 0),
-                    max_attempts=1 if service.version and self.shared.ordered else service.attempts,
-                    handler_id=service.id if service.resumable else "",
-                    lingering=lingering,
-                    resumable=service.resumable,
-                    journal=service.resumable,
-                    when_busy=service.when_busy,
-                    keep_state=service.keep_state,
-                    messages=service.messages,
-                )
-                if service.resumable:
-                    request.versions.current = service.version
-                    request.versions.oldest = service.oldest
-                await insist(link, pb.UpstreamMessage(serve_calls=request))
+                await insist(link, pb.UpstreamMessage(serve_calls=self._capacity(service)))
         except AetherError as error:
             self._connection.abort(error)
+
+    def _capacity(self, service: Service) -> pb.ServeCalls:
+        lingering = self._lingering()
+        retries_in_steps = service.resumable and self.shared.ordered
+        request = pb.ServeCalls(
+            concurrency=0 if self._stopped else max(service.concurrency - lingering, 0),
+            # The gateway never lowers a call's attempts, so a call of version 0 keeps its own.
+            max_attempts=1 if retries_in_steps else service.attempts,
+            handler_id=service.id if service.resumable else "",
+            lingering=lingering,
+            resumable=service.resumable,
+            journal=service.resumable,
+            when_busy=service.when_busy,
+            keep_state=service.keep_state,
+            messages=service.messages,
+        )
+        if service.resumable:
+            request.versions.current = service.version
+            request.versions.oldest = service.oldest
+        return request
 
     async def _run(self, turn: Turn) -> None:
         try:

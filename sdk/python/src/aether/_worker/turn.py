@@ -21,6 +21,7 @@ from .._connection.connection import Connection
 from .._journal.children import Children
 from .._journal.clock import Clock
 from .._journal.monitor import Monitor
+from .._journal.rules import Rules
 from .._journal.run import Run
 from .._journal.shared import Shared
 from .._journal.waits import rejection, wait_for
@@ -30,7 +31,6 @@ from .._messages.message import Drop
 from ..errors import AetherError, Diverged, InvalidArgument, NotFound, TurnEnded
 from .call import USE_ASK, Call, NeedsInput
 from .failure import describe_failure, traceback_of
-from .inference import inferred_rules
 from .onerror import report_of
 
 CallHandler: TypeAlias = Callable[[Call], Awaitable[object]]
@@ -235,7 +235,7 @@ class Turn:
             await self.call._fetch()
             await self._owned.confirm_if_stale()
             if self._run is not None:
-                self._run.start(handler, self._settle, inferred_rules)
+                self._run.start(handler, self._settle, _inferred_rules)
                 await self._run.require_version()
             with Containment():
                 async with WorkPosts(self._connection.loose_posts):
@@ -298,6 +298,13 @@ class Turn:
         except (TurnEnded, NotFound):
             return False
         return True
+
+
+def _inferred_rules(run: Run) -> Rules:
+    """Loads the package `_inference`, which a program with only strict calls never needs."""
+    from .._inference.rules import InferredRules
+
+    return InferredRules(run)
 
 
 def _weakly(method: Callable[[], None]) -> Callable[[], None]:

@@ -76,7 +76,7 @@ def serve(client: Client, graph: GraphSource, **options: Unpack[Options]) -> Non
 def _prepare(client: Client, graph: GraphSource, options: Options) -> Service:
     check_source(graph, options)
     hook_models()
-    hook_interrupt(reply_to_value)  # A worker without `strict` may continue a strict call.
+    hook_interrupt(reply_to_value)
     cache = Cache("langgraph/")
     handler = functools.partial(answer, client, graph, options, cache)
     return Service(client, handler, cache, options, Options)

@@ -16,8 +16,8 @@ def main() -> None:
     add("graph", nargs="?", default=None, help="the graph's name, if the project has several")
     add("--config", type=Path, default="langgraph.json", help="the path of langgraph.json")
     add("--approver", dest="approvers", action="append", metavar="USER", help="who may reply")
-    add("--strict", action="store_true", help="hold the calls that a deploy would break")
-    add("--version", type=int, help="the version of the graph; it needs --strict")
+    add("--strict", action="store_true", help=argparse.SUPPRESS)  # It has no effect.
+    add("--version", type=int, help="the version of the graph")
     add("--oldest", type=int, help="the lowest version whose calls this graph takes")
     add("--question-timeout", type=float, metavar="SECONDS", help="the time for a reply")
     add("--concurrency", type=int, help="the calls that this process runs at once")

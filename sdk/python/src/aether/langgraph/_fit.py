@@ -2,7 +2,7 @@
 
 A call may wait for days, for example for an approval, and a deploy may rename a node or change a
 tool meanwhile. LangGraph would go on without the approved action. These checks raise `Misfit`
-instead, on which a strict worker holds the call and any other worker fails it.
+instead, which holds the call.
 """
 
 from collections.abc import Iterator

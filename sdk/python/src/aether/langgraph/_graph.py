@@ -133,7 +133,7 @@ async def _run(
 
     resumed = (state.metadata or {}).get(CALL) == call.id
     if not resumed:
-        records.put(BINDS, options.get("strict") or None)
+        records.put(BINDS, call.version > 0 or None)
         if "input" in options:
             request = await resolve(options["input"], inner)
         else:
@@ -150,8 +150,7 @@ async def _run(
     passed = None
     while state.tasks:
         note_nodes(records, state)
-        if options.get("strict"):
-            require_tools(records, graph, state)
+        require_tools(records, graph, state)
         if state.config != passed:
             await _pass_breakpoint(graph, state, questions)
             passed = state.config

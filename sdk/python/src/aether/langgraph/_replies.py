@@ -49,7 +49,7 @@ def own_replies(
 
 @contextlib.contextmanager
 def reply_to_value(value: object) -> Iterator[None]:
-    """Surrounds `interrupt`. In a strict call, it gets a reply to the same value or none."""
+    """Surrounds `interrupt`. With `BINDS`, it gets a reply to the same value or none."""
     config = get_config()
     saver = config.get("configurable", {}).get(CONFIG_KEY_CHECKPOINTER)
     counter = None

@@ -95,7 +95,7 @@ class Reporter(BaseCallbackHandler):
         self._speaker = speaker
         self._saver = saver
         self.shortener = shortener_of(saver.memory)
-        self.tools = ToolWatch(graph, self._finish_tool, saver.progress.take_output)
+        self.tools = ToolWatch(graph, self._finish_tool, saver.progress.stored_output)
         self._stored = _by_identity(state)
         self._internal: set[str] = set()
         """The digests of the texts that got no preview. They appear only if the result has them."""

@@ -1,7 +1,7 @@
-"""Remembers the value that each question of a strict call has shown.
+"""Remembers the value that each question of a call has shown.
 
 LangGraph hands out a node's replies by position, so after a deploy a reply could approve something
-else. In a strict call, `interrupt` returns only a reply to its own value.
+else. So `interrupt` returns only a reply to its own value.
 """
 
 import json
@@ -14,7 +14,7 @@ from .._adapter.records import Records, digest
 from .._adapter.serving import jsonable
 
 BINDS = "binds replies"
-"""The record of a call that a strict adapter has begun."""
+"""The record of each call whose replies are bound to their values. One of version 0 lacks it."""
 _MAX_CHANGES = 3
 
 

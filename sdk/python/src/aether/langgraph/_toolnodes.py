@@ -18,7 +18,7 @@ from langgraph.prebuilt import ToolNode
 from langgraph.pregel import Pregel
 from langgraph.types import Command
 
-from ._compat import Scratchpad, has_wrapper, hook_tool_classes, hook_tool_node, messages_key
+from ._compat import has_wrapper, hook_tool_classes, hook_tool_node, messages_key
 from ._messages import last_tool_ids
 from ._options import Graph
 from ._replies import own_replies
@@ -67,8 +67,7 @@ class ToolWatch:
 
     def expect(self, config: Any, tool_id: str, tool_ids: list[str], key: str) -> object:
         """Returns the function that takes a tool's output, perhaps in a thread, or a stored one."""
-        metadata, scratchpad = config["metadata"], Scratchpad.of(config)
-        replies = len(scratchpad.replies) if scratchpad else 0
+        metadata = config["metadata"]
         others = self._open.setdefault(metadata[_NAMESPACE], set(tool_ids))
         tool_children.set([])
 
@@ -77,10 +76,10 @@ class ToolWatch:
             writes = list(_writes_of(output, key))
             # A tool with a child must run again, because equal requests are told apart by number.
             kept = None if tool_children.get() else output
-            self._finished(FinishedTool(metadata, tool_id, not others, writes, kept, replies))
+            self._finished(FinishedTool(metadata, tool_id, not others, writes, kept))
             return output
 
-        stored = self._earlier(metadata[_NAMESPACE], tool_id, replies)
+        stored = self._earlier(metadata[_NAMESPACE], tool_id)
         return finish if stored is None or tool_ids.count(tool_id) != 1 else finish(stored)
 
     async def settle(self) -> None:

@@ -23,12 +23,10 @@ from langchain_core.messages import BaseMessage
 from langgraph.channels import BinaryOperatorAggregate, LastValue
 from langgraph.checkpoint.base import WRITES_IDX_MAP
 
-from .._adapter.hints import hint
 from .._adapter.opentools import OpenTools
 from .._adapter.records import Records, digest
 from ._compat import MISSING, DeltaChannel
 from ._options import Graph, find_subgraph
-from ._shown import BINDS
 from ._turn import Turn
 from ._values import Values, id_of
 
@@ -65,8 +63,6 @@ class FinishedTool:
     """All tools of its node have finished, so the node writes their results at once."""
     writes: list[tuple[str, Any]]
     output: object
-    replies: int
-    """The replies that its node had. LangGraph runs all tools again after each."""
 
 
 class Progress:
@@ -80,7 +76,6 @@ class Progress:
         self._runs: dict[str, _Run] = {}
         """By namespace."""
         self._tools = {name: records.get(name) for name in records.names(_TOOL)}
-        self._earlier_tools = dict(self._tools)
         self._open_ids: set[str] = set()
         self._finished_tasks: set[str] = set()
 
@@ -110,21 +105,14 @@ class Progress:
             return
         encoded = [[channel, self._values.encode(value)] for channel, value in tool.writes]
         name = _TOOL + digest(task, tool.id)
-        after_reply = name in self._tools and self._tools[name].get("replies") != tool.replies
-        if after_reply and not self._records.get(BINDS):
-            remedy = "ask in an earlier node, or start each tool call with its own Send"
-            hint(self._records.call, f"a finished tool has run again with its ToolNode; {remedy}")
-        self._tools[name] = {"task": task, "writes": encoded, "replies": tool.replies}
-        self._tools[name]["output"] = self._values.encode(tool.output)
+        output = self._values.encode(tool.output)
+        self._tools[name] = {"task": task, "writes": encoded, "output": output}
         self._records.put(name, self._tools[name])
 
-    def take_output(self, task: str, tool_id: str, replies: int) -> Any:
-        """Returns a tool's output of an earlier run. Only a strict call keeps it after a reply."""
-        name = _TOOL + digest(task, tool_id)
-        if self._records.get(BINDS) and name in self._tools:
-            return self._values.decode(self._tools[name]["output"])
-        tool = self._earlier_tools.pop(name, {})
-        return self._values.decode(tool["output"]) if tool.get("replies") == replies else None
+    def stored_output(self, task: str, tool_id: str) -> Any:
+        """Returns a tool's output of an earlier run of its node, or None."""
+        tool = self._tools.get(_TOOL + digest(task, tool_id), {})
+        return self._values.decode(tool["output"]) if "output" in tool else None
 
     def forget_tools(self, namespace: str) -> None:
         """Follows a new checkpoint, which has the results of their nodes."""

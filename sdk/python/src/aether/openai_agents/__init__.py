@@ -59,11 +59,11 @@ def serve(client: Client, agent: Agent[Any], **options: Unpack[Options]) -> None
     The answer is any text that the model wrote alongside its tool calls, followed by
     `final_output`. An agent with an `output_type` answers only with its JSON. A handoff's filter
     applies only to its own call, and not to the conversation's history. A hook must change only the
-    agent that it gets. Without `strict`, hooks run again in each replay.
+    agent that it gets.
 
-    Each model request, tool call, guardrail, `handoff()`, `on_approval_request` and strict hook
-    counts towards `tasks.max_steps`. A round with a handoff, a denial or a tool guardrail may take
-    one more step.
+    Each model request, tool call, guardrail, `handoff()`, `on_approval_request` and hook counts
+    towards `tasks.max_steps`. A round with a handoff, a denial or a tool guardrail may take one
+    more step.
 
     Hosted tools, such as `WebSearchTool`, are part of a model request and have no tool events. The
     `on_stream` of `as_tool` gets a response's events only after the response has ended. From

@@ -126,25 +126,22 @@ def describe_objects(context: Any) -> str:
 
 
 def with_warning(option: Any) -> Any:
-    """Warns of the objects in a context at once, or for a function at its first call."""
+    """Warns of the objects in the first context that a function returns."""
     checked = False
 
-    def warn(context: Any, consequence: str) -> None:
-        nonlocal checked
-        if not checked and (objects := describe_objects(context)):
-            remedy = "that suits a client, but data needs a dataclass or a Pydantic model"
-            log.warning("%s, %s; %s", objects, consequence, remedy)
-        checked = True
-
     async def build(call: Call) -> Any:
+        nonlocal checked
         context = await resolve(option, call)
-        warn(context, "whose changes are lost at a question or a crash")
+        if not checked and (objects := describe_objects(context)):
+            log.warning(
+                "%s, whose changes are lost at a question or a crash; "
+                "that suits a client, but data needs a dataclass or a Pydantic model",
+                objects,
+            )
+        checked = True
         return context
 
-    if callable(option):
-        return build
-    warn(option, "which all users share")
-    return option
+    return build if callable(option) else option
 
 
 def copy_of(context: Any) -> Any:

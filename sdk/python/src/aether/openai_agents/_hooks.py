@@ -1,4 +1,4 @@
-"""Runs the lifecycle hooks of a strict adapter as steps, so that a replay skips them."""
+"""Runs the lifecycle hooks as steps, so that a replay skips them."""
 
 from typing import Any
 
@@ -10,7 +10,8 @@ from ._steps import Run, durable
 
 
 def durable_hooks(run: Run, hooks: Any) -> Any:
-    if hooks is None or not run.journal.strict or isinstance(hooks, Proxy):
+    """A call of version 0 has no steps for its hooks, and so runs them in each replay."""
+    if hooks is None or run.journal.call.version == 0 or isinstance(hooks, Proxy):
         return hooks
     base, owner = (AgentHooks(), "agent") if hasattr(hooks, "on_start") else (RunHooks(), "run")
     methods = {}
@@ -30,8 +31,8 @@ def _durable(label: str, hook: Any) -> Any:
             if any(vars(a).get(k) is not v for a, fields in before for k, v in fields.items()):
                 hint(
                     run.journal.call,
-                    f"the {label} has changed an agent, which a strict replay does not repeat; "
-                    "keep the change in `context`, or serve without `strict`",
+                    f"the {label} has changed an agent, which a replay does not repeat; "
+                    "keep the change in `context`",
                 )
 
         tool_id = getattr(args[0], "tool_call_id", "") if args else ""

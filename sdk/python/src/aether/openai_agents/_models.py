@@ -90,8 +90,7 @@ class _Request:
         stored = await run.journal.step(name, functools.partial(self._perform, streams))
         run.round += 1
         run.tool_calls = tool_calls(stored["output"])
-        if run.journal.strict:
-            self._require_tools(name)
+        self._require_tools(name)
         if reporter and name in run.journal.history.outdated:
             stored["output"] = [without_thinking(item) for item in stored["output"]]
         if reporter:

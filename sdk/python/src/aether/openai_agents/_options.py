@@ -49,7 +49,7 @@ def check(agent: Agent[Any], options: Options) -> None:
     if "error_handlers" in options and not _compat.HANDLES_ERRORS:
         raise InvalidArgument("error_handlers needs a newer openai-agents")
     context = options.get("context")
-    if options.get("strict") and not callable(context) and (objects := describe_objects(context)):
+    if not callable(context) and (objects := describe_objects(context)):
         raise InvalidArgument(
             f"{objects}, which all users would share; use a dataclass or a Pydantic model for "
             "data, and pass a function as `context` if it holds a client"

@@ -21,8 +21,7 @@ Body = Callable[[], Awaitable[Any]]
 class Journal:
     """What the runs of one turn share."""
 
-    def __init__(self, history: History, context: Context, *, strict: bool) -> None:
-        self.strict = strict
+    def __init__(self, history: History, context: Context) -> None:
         self.history = history
         self.records = history.records
         self.call = history.records.call

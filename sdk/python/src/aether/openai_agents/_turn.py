@@ -53,7 +53,7 @@ async def answer(agent: Agent[Any], options: Options, cache: Cache, call: Call) 
     context = await _context(memory, options)
     speaks = "output" not in options and not config.output_guardrails
     reporter = Reporter(history, speaks=speaks, streams=options.get("stream", True), guards=guards)
-    journal = Journal(history, context, strict=options.get("strict", False))
+    journal = Journal(history, context)
     run = Run(journal, path="", agent=None, reporter=reporter)
     passed = {k: await resolve(v, call) for k, v in options.items() if k in _PASSED}
     passed["hooks"] = durable_hooks(run, passed.get("hooks"))

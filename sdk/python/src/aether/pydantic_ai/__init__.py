@@ -181,7 +181,7 @@ async def _answer(agent: Agent[Any, Any], options: Options, cache: Cache, call: 
     capabilities.append(_engine(agent, options))
     if history.lacks_start:
         capabilities.append(ReinjectSystemPrompt())
-    rounds = Rounds(history, journal, previews, strict=options.get("strict", False))
+    rounds = Rounds(history, journal, previews)
     limits = options.get("usage_limits")
     try:
         with replay_scope():

@@ -37,9 +37,7 @@ _rounds = TypeAdapter(_Round)
 
 
 class Rounds:
-    def __init__(
-        self, history: History, journal: Journal, previews: Previews, *, strict: bool
-    ) -> None:
+    def __init__(self, history: History, journal: Journal, previews: Previews) -> None:
         self.remarks: list[str] = []
         """The text of each response with tool calls. A history processor may drop those."""
         self._history = history
@@ -47,7 +45,6 @@ class Rounds:
         self._journal = journal
         self._previews = previews
         self._call = journal.call
-        self._strict = strict
 
     async def run(self, agent: Agent[Any, Any], prompt: Any, **options: Any) -> AgentRunResult[Any]:
         # Steps without rounds are numbered from the start of their call, which replays.
@@ -108,7 +105,7 @@ class Rounds:
 
     def _require_tools(self, run: AgentRun[Any, Any]) -> None:
         tools = run.ctx.deps.tool_manager.tools or {}
-        for use in self._history.unfinished_tools() if self._strict else ():
+        for use in self._history.unfinished_tools():
             tool = tools.get(use.tool_name)
             schemas = [tool.tool_def.parameters_json_schema] if tool else []
             require_fit(self._records, run.ctx.state.run_step, describe(use), schemas)

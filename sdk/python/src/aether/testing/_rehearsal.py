@@ -94,7 +94,7 @@ class Rehearsal(Monitor):
 
     def note_step_end(self, run: RunState, step: Operation) -> None:
         self._last_finished = self._unfinished.pop((run.turn.call_id, step.id), self._last_finished)
-        if run.strict and step in self._running:
+        if run.ordered and step in self._running:
             self._running[step].note_end()
 
     def note_child(self, to: str) -> None:

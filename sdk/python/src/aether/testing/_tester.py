@@ -43,7 +43,7 @@ Handler: TypeAlias = Callable[[Any], Any]
 _POLL = 0.01
 _CANCEL_TIMEOUT = 30
 _CALL_OPTIONS = ("attempts", "context_id", "end_user")
-_STRICT_OPTIONS = frozenset({"version", "step_attempts", "begun_by", "begun_version"})
+_HANDLER_OPTIONS = frozenset({"step_attempts", "begun_by", "begun_version"})
 
 
 class RunsDiffer(AssertionError):
@@ -51,11 +51,11 @@ class RunsDiffer(AssertionError):
 
 
 class CallHeld(RunsDiffer):
-    """A strict handler does not fit the call's journal, so the call would wait for other code."""
+    """A handler does not fit the call's journal, so the call would wait for other code."""
 
 
 class ArgumentChanged(UserWarning):
-    """A step of a strict handler has changed its argument, which a replay does not repeat."""
+    """A step has changed its argument, which a replay does not repeat."""
 
 
 class Script(TypedDict, total=False):
@@ -72,10 +72,9 @@ class Script(TypedDict, total=False):
             returns it.
         later_messages: One for each `call.messages(wait=True)` that finds none. With None, its time
             runs out.
-        strict: As in `serve`, also for the children's handlers. `version`, `step_attempts`,
-            `begun_by` and `begun_version` imply it.
-        version: The `version` of a strict `serve`.
-        step_attempts: The `attempts` of a strict `serve`.
+        strict: True has no effect, because every tested handler is resumable.
+        version: The `version` of `serve`.
+        step_attempts: The `attempts` of `serve`.
         begun_by: The handler before a deploy. For each of its waits, a call changes its handler
             there.
         begun_version: The version of `begun_by`. The default is the one before `version`, or 1.
@@ -161,7 +160,7 @@ class AgentTester:
         Raises:
             CallFailed: The call has failed.
             RunsDiffer: The handler depends on something outside its steps.
-            CallHeld: A strict handler has held the call or a child.
+            CallHeld: The handler has held the call or a child.
             AssertionError: The script lacks a reply, a body or a child, or the time is up.
         """
         return asyncio.run(self.acall(handler, request, **script))
@@ -189,14 +188,10 @@ class AgentTester:
             raise InvalidArgument("an adapter reads no messages; call again with the context_id")
         if "fire" in script and (request or script.keys() & {"attempts", "begun_by"}):
             raise InvalidArgument("fire takes neither a request, attempts nor begun_by")
-        implying = _STRICT_OPTIONS & script.keys()
-        strict = script.setdefault("strict", bool(implying))
-        if implying and not strict:
-            raise InvalidArgument(f"{min(implying)} needs strict=True")
-        if adapter and (unfit := implying - {"version"}):
+        if adapter and (unfit := _HANDLER_OPTIONS & script.keys()):
             raise InvalidArgument(f"an adapter does not take {min(unfit)}")
         if adapter:
-            options |= {"strict": strict, "version": script.get("version", 1)}
+            options |= {k: v for k, v in script.items() if k in ("strict", "version")}
         if script.keys() & {"begun_by", "begun_version"} and not callable(script.get("begun_by")):
             raise InvalidArgument("begun_by must be a handler")
 
@@ -458,7 +453,7 @@ class _Play:
         return ServeOptions(
             resumable=True,
             messages=True,
-            strict=script["strict"],
+            strict=script.get("strict"),
             version=version,
             attempts=script.get("step_attempts", 1),
         )
