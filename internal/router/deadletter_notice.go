@@ -21,8 +21,11 @@ const (
 	maxUnreadNotices = 2 << 20
 )
 
-// notifySender reports a dead letter to its sender, if the sender is connected.
+// notifySender reports a dead letter to its sender, if the sender is connected and has not left the message's workspace.
 func (r *Router) notifySender(f *deadletter.Failure, v *envelope.View, chosen bool) {
+	if r.Members().HasLeft(string(v.Source), string(v.Workspace)) {
+		return
+	}
 	lastError := f.LastError
 	if lastError != "" && !chosen && r.outcomes.HidesErrors(v) {
 		lastError = outcome.HiddenReason

@@ -62,6 +62,19 @@ func (m *Members) lapseOf(known store.Membership) acl.Lapse {
 	return acl.Expired
 }
 
+// HasLeft reports whether an identity is the window of a user who was a member of a workspace, and is none now.
+// Her window keeps its address in her other workspaces, but must learn nothing more from this one.
+func (m *Members) HasLeft(identity, workspace string) bool {
+	window, err := address.Parse(identity)
+	if err != nil || window.Prefix() != address.PrefixUser {
+		return false
+	}
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+	known, found := m.users[window.UserID()][workspace]
+	return found && !known.Member(m.now())
+}
+
 // Awaited returns the [envelope.Envelope.AwaitedWorkspaces] of an admitted message to a user, whose sender reaches a
 // set of workspaces. It returns nil if she is a member of one of them. own is the message's workspace, or "".
 func (m *Members) Awaited(user string, reach acl.WorkspaceSet, own string) (former []string) {

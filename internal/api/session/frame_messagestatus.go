@@ -103,5 +103,8 @@ func (s *Session) mayReadStatus(source, topic string) bool {
 	if p.HasNamesakes() && to.Workspace() != "" && !s.m.o.Router.Decide(&p, to).Allowed && !p.Workspaces.Covers(to.Workspace()) {
 		base.Allowed = false // a client of the same name in that workspace has sent it
 	}
+	if to.Workspace() != p.Workspace && s.m.o.Router.Members().HasLeft(s.identity, to.Workspace()) {
+		base.Allowed = false
+	}
 	return acl.Permit(&p, acl.ActionStatusRead, to, base, s.m.o.Router.Rules()).Allowed
 }
