@@ -43,3 +43,14 @@ func TestDoctorNamesARememberedRetention(t *testing.T) {
 		t.Errorf("doctor without the setting:\n%s", out)
 	}
 }
+
+// Users' conversations do not expire, so an operator must see that they take storage.
+func TestWorkspaceUsageNamesConversations(t *testing.T) {
+	t.Parallel()
+	s := initSite(t)
+	g := s.serve()
+	s.operate(g, "workspace", "create", "w")
+	if usage := s.operate(g, "workspace", "usage", "w"); !strings.Contains(usage, "CONVERSATIONS") {
+		t.Errorf("workspace usage prints:\n%s", usage)
+	}
+}
