@@ -19,9 +19,6 @@ auth:
   # Users are denied all other agents, such as the tool servers.
   user_agents: [app::assistant]
 
-workspaces:
-  # Clients cannot use the key scopes that all workspaces share.
-  isolate: true
 search:
   enabled: true
 limits:
