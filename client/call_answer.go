@@ -73,7 +73,7 @@ func errEndUsersCall() *Error {
 // Cancel, Question, QueueReason and the Reply methods are safe for concurrent use; the other
 // methods belong to one goroutine at a time.
 type Answer struct {
-	// ID is the call's task id. If a new attempt of a strict handler replaces a child, it changes when the
+	// ID is the call's task id. If a new attempt of a resumable handler replaces a child, it changes when the
 	// handler reads the new child.
 	ID string
 

@@ -113,7 +113,7 @@ type TaskInfo struct {
 	// QueueReason is why a queued call or task has not started: its target is unknown,
 	// offline, launching or busy, or its conversation is busy.
 	QueueReason string
-	// Held reports that the call waits for a fix of its agent; see [ServeStrict].
+	// Held reports that the call waits for a fix of its agent; see [ServeResumable].
 	Held bool
 	// ParentID, User, EndUser, ConversationScope and Deadline are those of a [Call].
 	ParentID, User, EndUser, ConversationScope string

@@ -219,7 +219,7 @@ func (call *Call) resumable(ctx context.Context, function string) (*resumption, 
 	case t.server.resumable:
 		return nil, refused(CodeInvalidArgument, "%s is not possible in this call, which a handler without ServeResumable began", function)
 	}
-	return nil, refused(CodeInvalidArgument, "%s needs the option ServeStrict", function)
+	return nil, refused(CodeInvalidArgument, "%s needs the option ServeResumable", function)
 }
 
 // outsideStep rejects the use of a function inside a step, which a replay would skip.

@@ -316,7 +316,7 @@ func TestMisuseGetsATypedError(t *testing.T) {
 		s.want()
 		s.serve(func(ctx context.Context, call *Call) error { return call.Sleep(ctx, time.Second) })
 		s.assign("plain", &aetherv1.CallAssignment{})
-		s.want("fail client: ERR_INVALID_ARGUMENT: Sleep needs the option ServeStrict")
+		s.want("fail client: ERR_INVALID_ARGUMENT: Sleep needs the option ServeResumable")
 		s.run()
 		s.want("return")
 	})

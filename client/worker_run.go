@@ -10,7 +10,7 @@ import (
 	"syscall"
 )
 
-// Run connects, and serves a handler with [ServeStrict] and [HoldOnError] unless opts say otherwise. At SIGTERM, at
+// Run connects, and serves a handler with [ServeResumable], and by default with [HoldOnError]. At SIGTERM, at
 // SIGINT or when ctx ends, it waits up to [Options.CloseTimeout] for the running steps and handlers, and returns nil.
 // It also waits for the running tasks of [Client.ClaimTask], except the one that launched the process, and
 // meanwhile delivers no [TaskAssigned] or [TaskInherited] notice. A second signal ends the program.
@@ -33,12 +33,8 @@ func Run(ctx context.Context, o Options, handler CallHandler, opts ...ServeOptio
 // Run is the function [Run] for a client that is connected already. It handles no signals: it serves until ctx or the
 // client ends, and then closes the client.
 func (c *Client) Run(ctx context.Context, handler CallHandler, opts ...ServeOption) (err error) {
-	holdByDefault := func(s *callServer) {
-		if s.strict {
-			s.onError = cmp.Or(s.onError, HoldOnError)
-		}
-	}
-	opts = slices.Concat([]ServeOption{ServeStrict()}, opts, []ServeOption{holdByDefault})
+	holdByDefault := func(s *callServer) { s.onError = cmp.Or(s.onError, HoldOnError) }
+	opts = slices.Concat(opts, []ServeOption{ServeResumable(), holdByDefault})
 	served := make(chan error, 1)
 	go func() {
 		if handler == nil && (c.opts.TaskHandler != nil || c.opts.Handler != nil) {

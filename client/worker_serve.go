@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/client/internal/journal"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/fifo"
+	"github.com/aether-gateway/gateway/internal/base/versionzero"
 )
 
 // ServeOption changes how [Client.Serve] takes calls.
@@ -22,14 +23,20 @@ func ServeConcurrency(n int) ServeOption { return func(s *callServer) { s.concur
 
 // ServeAttempts sets the maximum number of attempts of calls whose caller set none,
 // 1 to 100. The default is 1. Allow more only if the handler is safe to repeat.
-// With [ServeStrict] it is the default of [StepOptions.Attempts] instead, and gives the call no attempts.
+// With [ServeResumable] it is the default of [StepOptions.Attempts] instead, and gives the call no attempts.
 func ServeAttempts(n int) ServeOption { return func(s *callServer) { s.attempts = n } }
 
 // ServeResumable declares that the handler's side effects are in steps; see [RunStep]. After a
 // question, a sleep, a deploy or a crash, any replica runs the handler again from its first
 // line. It then gets the stored results in their old order, and stored output is not repeated.
-// New code uses [ServeStrict], which implies it.
+//
+// Replays are strict, so that a deploy repeats no side effect. A run starts, stores and shows nothing until it has
+// repeated the operations of the earlier runs. If it needs something else first, returns or panics, the call is held
+// until a handler fits it, for example after a rollback. The handler sees a hold as a release.
 func ServeResumable() ServeOption { return func(s *callServer) { s.resumable = true } }
+
+// ServeStrict is another name for [ServeResumable].
+func ServeStrict() ServeOption { return ServeResumable() }
 
 // ServeWhenBusy sets the default for the calls of one conversation. Without it, that is BusyQueue.
 func ServeWhenBusy(w WhenBusy) ServeOption { return func(s *callServer) { s.whenBusy = w.proto() } }
@@ -45,7 +52,7 @@ const (
 // serveMode is what the gateway stores about a handler.
 type serveMode struct {
 	resumable bool
-	strict    bool
+	strict    bool   // it begins strict calls
 	handlerID string // by it the gateway remembers who has held a call
 	messages  bool
 	whenBusy  aetherv1.WhenBusy
@@ -58,7 +65,6 @@ type callServer struct {
 	concurrency, attempts int
 	version, oldest       int
 	onError               OnError
-	declinesStrict        bool
 	ctx                   context.Context // the parent of the handlers' contexts
 	stopped               chan struct{}   // closed when it takes no more calls
 	// busy are the turns that have a slot; the lock of serving guards it. A cancelled
@@ -101,12 +107,12 @@ func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOp
 	for _, opt := range opts {
 		opt(s)
 	}
-	s.resumable = s.resumable || s.strict
+	s.strict = s.resumable && !versionzero.In(ctx)
 	switch {
 	case handler == nil:
 		return refused(CodeInvalidArgument, "the handler is nil")
 	case s.messages && !s.resumable:
-		return refused(CodeInvalidArgument, "ServeMessages needs ServeStrict")
+		return refused(CodeInvalidArgument, "ServeMessages needs ServeResumable")
 	case s.whenBusy < 0:
 		return checkWhenBusy(s.whenBusy)
 	case s.concurrency < 1 || s.concurrency > maxCallConcurrency:
@@ -114,14 +120,11 @@ func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOp
 	case s.attempts < 1 || s.attempts > maxAttempts:
 		return refused(CodeInvalidArgument, "the attempts must be 1 to %d", maxAttempts)
 	}
-	if e := s.checkStrict(); e != nil {
+	if e := s.checkDeployOptions(); e != nil {
 		return e
 	}
 	if s.resumable {
 		s.handlerID = newMessageID()
-	}
-	if s.resumable && !s.strict && !s.declinesStrict {
-		c.opts.Logger.Info("add ServeStrict, so that a deploy cannot repeat a step or fail an open call; ServeWithoutStrict omits this line")
 	}
 	var cancel context.CancelFunc
 	s.ctx, cancel = context.WithCancel(ctx)

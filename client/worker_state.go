@@ -17,7 +17,7 @@ import (
 // leaves no trace. A call sees its own writes. Those of a step are stored with its result, or not at all.
 // A key has at most 256 bytes, and a value 16 MiB. State is safe for concurrent use.
 //
-// In a strict call, a key that a running step has changed belongs to that step. Any other use of it is
+// In a resumable call, a key that a running step has changed belongs to that step. Any other use of it is
 // CodeInvalidArgument, and [State.Items] shows its stored value.
 type State struct{ call *Call }
 

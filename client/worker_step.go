@@ -28,9 +28,8 @@ const (
 type StepOptions struct {
 	// Name is unique in the call.
 	Name string
-	// Attempts is the number of tries before the handler sees a failure, up to 100. The default is 1, or
-	// [ServeAttempts] in a strict call. All tries have one [Call.StepKey], and none starts before the last
-	// has returned.
+	// Attempts is the number of tries before the handler sees a failure, up to 100. The default is
+	// [ServeAttempts]. All tries have one [Call.StepKey], and none starts before the last has returned.
 	Attempts int
 	// Timeout ends the context of a try after that time; 0 means never.
 	Timeout time.Duration
@@ -55,9 +54,7 @@ type StepOptions struct {
 // Errors of [Drop], [Call.Fail] and [Call.Reject] pass through. If fn fails after ctx has ended, RunStep returns
 // an error that wraps the context's.
 //
-// In a strict call, [RetryAfter] repeats fn until ctx ends. That costs no try, and from 1 s on it releases the worker
-// as [Call.Sleep] does. Otherwise that error passes through too. If the handler returns it, the call sleeps and
-// repeats the step, up to ten times without a new attempt.
+// [RetryAfter] repeats fn until ctx ends. That costs no try, and from 1 s on it releases the worker as [Call.Sleep] does.
 func RunStep[T any](ctx context.Context, call *Call, name string, fn func(ctx context.Context, call *Call) (T, error)) (T, error) {
 	return RunStepWith(ctx, call, StepOptions{Name: name}, fn)
 }

@@ -13,8 +13,8 @@ type served struct {
 	http    http.Handler
 }
 
-// OnCall answers the calls to the agent under [Agent.Run] or [Host]. The handler is strict and resumable unless opts
-// say otherwise, as with [client.Run]. OnCall panics if the agent already has such a handler.
+// OnCall answers the calls to the agent under [Agent.Run] or [Host]. The handler is resumable, as with
+// [client.Run]. OnCall panics if the agent already has such a handler.
 func OnCall(a *Agent, handler client.CallHandler, opts ...client.ServeOption) {
 	if a.served.call != nil {
 		panic("agent: calls already have a handler")

@@ -42,7 +42,7 @@ void test("a deploy repeats no payment", async (t) => {
   const connectAs = await startGateway(t);
   async function startAgent(): Promise<Session> {
     const agent = await connectAs({ agent: { workspace: "demo", implementation: "refund" } }, "--kind=agent", "--impl=refund", "--spec=*");
-    await agent.serve(refund, { strict: true });
+    await agent.serve(refund, { resumable: true });
     return agent;
   }
   const oldAgent = await startAgent();

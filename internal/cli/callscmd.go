@@ -85,7 +85,7 @@ type callsListCmd struct {
 	Search       *string `placeholder:"WORDS" help:"Only root calls with all these words, or the call with this id. It needs search.enabled."`
 	Roots        bool    `help:"Only the first call of each tree, without its children."`
 	Held         bool    `help:"Only calls that wait for code that fits their journal, with the cause."`
-	Version      *uint32 `placeholder:"N" help:"Only open calls that a strict handler of this version has begun; 0 means any other resumable handler."`
+	Version      *uint32 `placeholder:"N" help:"Only open calls that a resumable handler of this version has begun; 0 means a handler without a version, such as that of a joined MCP server."`
 	Limit        int     `default:"100" placeholder:"N" help:"Maximum number of results; 0 means all."`
 	outputFlag
 	adminFlags

@@ -134,7 +134,7 @@ func TestATreeShowsTheStepThatHoldsItUp(t *testing.T) {
 			return "", io.EOF
 		})
 		return err
-	}, client.ServeStrict())
+	}, client.ServeResumable())
 	id := mustCall(t, connectTo(t, g, dir, client.User("ann", "tab"), "--kind", "user", "--user", "ann"), "tb::demo::shop")
 	shows := func(reason string) bool {
 		return regexp.MustCompile(`└─ step charge +unfinished .*` + reason).MatchString(succeed(t, nil, "calls", "tree", id, "--data-dir", dir))
@@ -221,7 +221,7 @@ func TestCallSaysThatTheCallIsHeld(t *testing.T) {
 			return nil
 		}
 		return call.Sleep(ctx, time.Millisecond)
-	}, client.ServeResumable(), client.ServeStrict())
+	}, client.ServeResumable())
 	for _, flags := range [][]string{{"--as", "us::ann::cli"}, {"--as", "us::bob::cli", "--output", "json"}} {
 		caller := begin(t, nil, append([]string{"call", "--data-dir", dir, "--to", "tb::demo::shop", "--text", "buy"}, flags...)...)
 		caller.stderr.wait(t, "waits for a fix")
@@ -237,7 +237,7 @@ func TestCommandsTakeTheNamesOfTheConsole(t *testing.T) {
 	servePool(t, g, dir, "refund", func(ctx context.Context, call *client.Call) error {
 		_, err := call.Ask(ctx, "Sure?")
 		return err
-	}, client.ServeStrict())
+	}, client.ServeResumable())
 	call := func(flags ...string) []string {
 		return append([]string{"call", "--data-dir", dir, "--to", "refund", "--text", "x", "--timeout", "60s"}, flags...)
 	}
@@ -340,7 +340,7 @@ func TestAChoiceIsStoredAsTextWhateverTheFormOfItsMediaType(t *testing.T) {
 			_, err = fmt.Fprintf(call, "%q %q", reply.MediaType, reply.Text)
 		}
 		return err
-	}, client.ServeStrict())
+	}, client.ServeResumable())
 	ann := connectTo(t, g, dir, client.User("ann", "tab"), "--kind", "user", "--user", "ann")
 	for _, mediaType := range []string{"Text/Plain", " text/plain"} {
 		answer, err := ann.Call(t.Context(), "tb::demo::bank", "pay")
@@ -374,7 +374,7 @@ func TestTheCommandsSayWhatACallWaitsFor(t *testing.T) {
 			_, err = call.Ask(ctx, "Pay?", client.AskApprovers("Maria", "gus"))
 		}
 		return err
-	}, client.ServeStrict())
+	}, client.ServeResumable())
 	ann := connectTo(t, g, dir, client.User("ann", "tab"), "--kind", "user", "--user", "ann")
 	for _, c := range []struct{ request, command, want string }{
 		{"sleep", "calls tree", "it sleeps until 20"},
@@ -400,7 +400,7 @@ func TestRetryReportsAFailedCallThatAHandlerHasMadeForItself(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	g := launchDev(t, dir)
-	servePool(t, g, dir, "successor", func(context.Context, *client.Call) error { return io.EOF }, client.ServeStrict())
+	servePool(t, g, dir, "successor", func(context.Context, *client.Call) error { return io.EOF }, client.ServeResumable())
 	agent := connectTo(t, g, dir, client.AgentReplica("demo", "first"), "--kind", "agent", "--impl", "first", "--spec", "*")
 	done := make(chan struct{})
 	go func() {

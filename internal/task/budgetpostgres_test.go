@@ -50,7 +50,7 @@ func TestEndlessAgentsStopAtTheirBudgetOnPostgres(t *testing.T) {
 				_, err = child.Text(ctx)
 			}
 			return err
-		}, client.ServeResumable(), client.ServeStrict(), client.ServeAttempts(3))
+		}, client.ServeResumable(), client.ServeAttempts(3))
 	}
 	g := gateways[1]
 	ann := a2atest.Must(g.Connect(client.Options{Identity: client.User("ann", "1"), Token: g.UserToken("ann", "shop")}))(t)

@@ -77,7 +77,8 @@ func (g *gateway) newBank(t *testing.T, v version, env ...string) bank {
 	return b
 }
 
-// startTellers starts the handler of each SDK, and the shop's adapters, which are not strict either.
+// startTellers starts the handler of each SDK, and the shop's adapters. None sets an option beyond resumable, so the
+// release begins calls of version 0, which today's strict handlers must finish.
 func (b bank) startTellers(t *testing.T) (tellers []*process) {
 	t.Helper()
 	for sdk, line := range b.commands {

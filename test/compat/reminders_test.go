@@ -49,7 +49,7 @@ type assistantChat struct{ assistant, user *peer }
 func (g *gateway) chatWithAssistant(t *testing.T) assistantChat {
 	t.Helper()
 	c := assistantChat{g.worker(t, "assistant"), try(g.user(t, caller)).or(t)}
-	go c.assistant.Serve(t.Context(), remind, client.ServeStrict())
+	go c.assistant.Serve(t.Context(), remind, client.ServeResumable())
 	return c
 }
 

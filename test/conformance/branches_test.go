@@ -10,19 +10,27 @@ func addItem(item string) Frame    { return Frame{Op: "remember", Key: "items", 
 func all(branches ...Frame) Frame  { return Frame{Op: "all", Script: branches} }
 func locked(action ...Frame) Frame { return Frame{Op: "lock", Script: action} }
 
+// serveVersionZero begins calls in which a running step may share a key, as 1.0.0 did without strict.
+func (p *peer) serveVersionZero() *peer {
+	p.t.Helper()
+	p.do("serve", Frame{Concurrency: 16, Scripted: true, Resumable: true, VersionZero: true})
+	return p
+}
+
 // A step adds an item and goes on. Another step or the handler adds one more, and then the first step runs again
 // in the other SDK.
 func sharedStateKey(w *world) {
 	other := map[string]string{golang: typescript, typescript: golang}
-	caller, agent := w.stage()
-	for _, second := range []Frame{silent("second", addItem("b")), addItem("b")} {
+	caller := w.connect(w.user("ann", "tab"))
+	for name, second := range map[string]Frame{"step": silent("second", addItem("b")), "handler": addItem("b")} {
+		agent := w.connect(w.agent(name)).serveVersionZero()
 		others := block(silent("gate", hold("gate")), second, silent("last", hold("last")))
 		call := caller.start(agent.address, all(silent("first", addItem("a"), hold("first")), others), write(" "), addItem("c"))
 		agent.finish(agent.heldAll(2)["gate"])
 		agent.held("last")
 		agent.crash()
 
-		agent = w.connectAt(w.drivers[other[agent.driver.program.sdk]], 0, w.agent("a")).serveScripts()
+		agent = w.connectAt(w.drivers[other[agent.driver.program.sdk]], 0, w.agent(name)).serveScripts()
 		for _, held := range agent.heldAll(2) {
 			agent.finish(held)
 		}
@@ -32,7 +40,7 @@ func sharedStateKey(w *world) {
 
 // The worker dies between the handler's read of a running step's item and its change.
 func crashBeforeASharedChange(w *world) {
-	caller, agent := w.stage()
+	caller, agent := w.connect(w.user("ann", "tab")), w.connect(w.agent("a")).serveVersionZero()
 	second := addItem("b")
 	second.Script = []Frame{silent("price", hold("price"))}
 	first := silent("first", hold("start"), addItem("a"), hold("first"))

@@ -12,15 +12,15 @@ import (
 
 var approveOrder = Frame{Op: "ask", Text: "Ship?", Key: "ship"}
 
-// release starts a replica whose strict handler performs these actions for every call.
+// release starts a replica whose handler performs these actions for every call. A version of 0 sets none.
 func (w *world) release(version int64, code ...Frame) *peer {
 	w.Helper()
-	return w.connect(w.replica()).serveStrictly(Frame{Number: version, Script: code})
+	return w.connect(w.replica()).serveRelease(Frame{Number: version, Script: code})
 }
 
-func (p *peer) serveStrictly(options Frame) *peer {
+func (p *peer) serveRelease(options Frame) *peer {
 	p.t.Helper()
-	options.Concurrency, options.Scripted, options.Messages, options.Strict = cmp.Or(options.Concurrency, 32), true, true, true
+	options.Concurrency, options.Scripted, options.Messages, options.Resumable = cmp.Or(options.Concurrency, 32), true, true, true
 	p.do("serve", options)
 	return p
 }
@@ -42,10 +42,10 @@ func (w *world) rollOut(old, changed []Frame) *rollout {
 
 func (w *world) rollOutWith(onError string, old, changed []Frame) *rollout {
 	w.Helper()
-	r := &rollout{world: w, caller: w.connect(w.user("ann", "tab")), old: old, onError: onError, workers: []*peer{w.release(1, old...)}}
+	r := &rollout{world: w, caller: w.connect(w.user("ann", "tab")), old: old, onError: onError, workers: []*peer{w.release(0, old...)}}
 	r.call = r.caller.start(w.pool())
 	question := r.caller.question(r.call, approveOrder.Text)
-	r.replace(1, changed)
+	r.replace(0, changed)
 	r.caller.do("answer", reply(r.call, question, "yes"))
 	return r
 }
@@ -53,7 +53,7 @@ func (w *world) rollOutWith(onError string, old, changed []Frame) *rollout {
 func (r *rollout) replace(version int64, code []Frame) {
 	r.Helper()
 	r.workers[len(r.workers)-1].do("close", Frame{})
-	r.workers = append(r.workers, r.connect(r.replica()).serveStrictly(Frame{Number: version, Script: code, OnError: r.onError}))
+	r.workers = append(r.workers, r.connect(r.replica()).serveRelease(Frame{Number: version, Script: code, OnError: r.onError}))
 }
 
 // wantHeld waits until the caller sees the hold, and checks a part of what the operator sees.
@@ -70,7 +70,7 @@ func (r *rollout) wantEndAfterRollback(cause string) {
 	r.Helper()
 	r.wantHeld(cause)
 	equal(r.T, "the side effects of the new code", effects(r.workers[1]), "")
-	r.replace(1, r.old)
+	r.replace(0, r.old)
 	r.caller.want("read", r.call, Frame{Text: "charge yesship "})
 	equal(r.T, "the side effects", effects(r.workers...), "charge ship")
 	equal(r.T, "the attempt", r.workers[2].next("run").Attempt, 1)
@@ -80,6 +80,7 @@ func (r *rollout) wantEndAfterRollback(cause string) {
 
 func shop(first ...Frame) []Frame { return slices.Concat(first, []Frame{approveOrder, step("ship")}) }
 
+// The handlers have no option for versions or errors.
 func renamedStep(w *world) {
 	w.rollOut(shop(step("charge")), shop(step("pay"))).wantEndAfterRollback("not repeated: step:charge#0")
 }

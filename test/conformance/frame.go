@@ -118,11 +118,11 @@ type Frame struct {
 	QueueReason string `json:"queueReason,omitempty"`
 	// Held is in that result too, and in the event "output".
 	Held bool `json:"held,omitempty"`
-	// Strict is an option of "serve". Number is then the handler's version, and Script replaces each request.
-	Strict bool `json:"strict,omitempty"`
-	// Oldest and OnError are further options of a strict handler.
+	// Oldest and OnError are options of a resumable "serve". Number is its version, and Script replaces each request.
 	Oldest  int64  `json:"oldest,omitempty"`
 	OnError string `json:"onError,omitempty"`
+	// VersionZero makes such a handler begin calls of version 0, which no public option does. Python's driver lacks it.
+	VersionZero bool `json:"versionZero,omitempty"`
 
 	// Scripted makes the handler of "serve" run each request as a script, which is a JSON list of
 	// frames. The handler emits the event "run" (Task, Attempt, Parent, User, EndUser), and then

@@ -97,7 +97,7 @@ func callHandler(worker *peer, to, skips string, actions ...Frame) handlerKind {
 // exceptionsStayHidden combines each kind of handler with each ending.
 func exceptionsStayHidden(w *world) {
 	agent, member := w.connect(withTaskHandler(w.agent("a"))).serveScripts(), w.connect(w.worker())
-	strict := w.connect(Frame{Identity: "ta::" + w.ws + "::strict"}).serveStrictly(Frame{OnError: "hold"})
+	holding := w.connect(Frame{Identity: "ta::" + w.ws + "::holding"}).serveRelease(Frame{OnError: "hold"})
 	failingStep, newTurn := step("charge", hold("")), Frame{Op: "sleep", DelayMs: 1}
 	replayedStep := Frame{Op: "cleanUp", Script: []Frame{failingStep}, Next: []Frame{newTurn}}
 	kinds := map[string]handlerKind{
@@ -110,7 +110,7 @@ func exceptionsStayHidden(w *world) {
 		"step":         callHandler(agent, agent.address, "retryAfter", failingStep),
 		"replayedStep": callHandler(agent, agent.address, "retryAfter panic", replayedStep),
 		"child":        callHandler(agent, agent.address, "drop deadLetter", subcall(relayed, agent.address, hold(""))),
-		"heldCall":     callHandler(strict, "tb::"+w.ws+"::strict", "panic", newTurn, hold("")), // a panic in a log fails the suite
+		"heldCall":     callHandler(holding, "tb::"+w.ws+"::holding", "panic", newTurn, hold("")), // a panic in a log fails the suite
 	}
 	for kindName, kind := range kinds {
 		for name, e := range endings {

@@ -224,16 +224,7 @@ func rewordedChild(w *world) {
 }
 
 // The SDK under test begins the call. Each SDK gets one reply, and dies in a step that the next one repeats.
-func oneCallInThreeSDKs(w *world) { w.moveThroughSDKs((*peer).serveScripts) }
-
-func oneStrictCallInThreeSDKs(w *world) {
-	w.moveThroughSDKs(func(p *peer) *peer {
-		p.do("serve", Frame{Concurrency: 16, Scripted: true, Resumable: true, Strict: true, Number: 1})
-		return p
-	})
-}
-
-func (w *world) moveThroughSDKs(serve func(*peer) *peer) {
+func oneCallInThreeSDKs(w *world) {
 	caller, helper := w.connect(w.user("ann", "tab")), w.scripted(w.agent("helper"))
 	const question = "Pay <5 €> & 🎁?"
 	var actions []Frame
@@ -243,7 +234,7 @@ func (w *world) moveThroughSDKs(serve func(*peer) *peer) {
 			Frame{Op: "ask", Text: question, Data: `{"to":"Zoë","eur":[5,0.5]}`, Texts: []string{"yes", "no"}}, step(name, write("-"), hold("pay")),
 		)
 	}
-	worker := serve(w.connect(w.agent("a")))
+	worker := w.scripted(w.agent("a"))
 	call := caller.start(worker.address, actions...)
 	first := slices.Index(sdks, w.driver.program.sdk)
 	for i, text := range []string{"yes", "no", "yes"} {
@@ -251,7 +242,7 @@ func (w *world) moveThroughSDKs(serve func(*peer) *peer) {
 		worker.held("pay")
 		interrupted := worker.next("effect")
 		worker.crash()
-		worker = serve(w.connectAt(w.drivers[sdks[(first+i+1)%len(sdks)]], 0, w.agent("a")))
+		worker = w.connectAt(w.drivers[sdks[(first+i+1)%len(sdks)]], 0, w.agent("a")).serveScripts()
 		equal(w.T, "the step and its key", worker.next("effect"), interrupted)
 		worker.finish(worker.held("pay"))
 	}

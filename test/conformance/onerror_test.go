@@ -50,7 +50,7 @@ func typoAfterTheApproval(w *world) {
 func failedStepWaitsForARetry(w *world) {
 	caller, parent := w.stage()
 	broken := []Frame{step("charge"), approveOrder, step("ship", typo)}
-	r := &rollout{world: w, onError: "hold", workers: []*peer{w.connect(w.replica()).serveStrictly(Frame{Script: broken, OnError: "hold"})}}
+	r := &rollout{world: w, onError: "hold", workers: []*peer{w.connect(w.replica()).serveRelease(Frame{Script: broken, OnError: "hold"})}}
 	root := caller.start(parent.address, subcall(child, parent.address, subcall(child, w.pool())), hold("end"))
 	caller.replyAt(root, approveOrder.Text, "yes")
 	answer := caller.submit("read", root)
@@ -73,7 +73,7 @@ func failedStepWaitsForARetry(w *world) {
 }
 
 func errorsThatStillFail(w *world) {
-	caller, agent := w.connect(w.user("ann", "tab")), w.connect(w.replica()).serveStrictly(Frame{OnError: "hold"})
+	caller, agent := w.connect(w.user("ann", "tab")), w.connect(w.replica()).serveRelease(Frame{OnError: "hold"})
 	nap := Frame{Op: "sleep", DelayMs: 1}
 	for name, code := range map[string][]Frame{
 		"an error before any wait": {step("charge"), {Op: "messages"}, typo},
@@ -99,7 +99,7 @@ func errorsThatStillFail(w *world) {
 func errorAfterAnApprovedTool(w *world) {
 	caller, middle := w.stage()
 	connector := w.connect(w.agent("connector")).serve()
-	w.connect(w.replica()).serveStrictly(Frame{OnError: "hold"})
+	w.connect(w.replica()).serveRelease(Frame{OnError: "hold"})
 	wantHold := func(what string, call Frame, want bool) {
 		var task Frame
 		waits.Await(w.T, what, func() bool {
@@ -136,7 +136,7 @@ func errorAfterAnApprovedTool(w *world) {
 
 func endOfAnErrorHold(w *world) {
 	caller, cleaner := w.stage()
-	agent := w.connect(w.replica()).serveStrictly(Frame{OnError: "hold"})
+	agent := w.connect(w.replica()).serveRelease(Frame{OnError: "hold"})
 	for i, end := range []func(call Frame){
 		func(call Frame) { caller.do("cancelCall", call) },
 		func(call Frame) { w.deployment.operate(w.T, "calls", "cancel", call.Task) },

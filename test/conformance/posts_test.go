@@ -23,12 +23,12 @@ var postingWorks = []postingWork{
 		return worker, worker.next("message"), func() { equal(w.T, "the outcome", boss.wait(sent).Outcome, "acked") }
 	},
 	func(w *world, boss *peer) (*peer, Frame, func()) {
-		worker := w.strictScripts(w.driver, w.agent("call"))
+		worker := w.oneSlotScripts(w.driver, w.agent("call"))
 		call := boss.start(worker.address, hold("posting"))
 		return worker, worker.held("posting"), func() { boss.want("read", call, Frame{}) }
 	},
 	func(w *world, boss *peer) (*peer, Frame, func()) {
-		worker := w.strictScripts(w.driver, w.agent("step"))
+		worker := w.oneSlotScripts(w.driver, w.agent("step"))
 		boss.start(worker.address, step("post", hold("posting")), hold("stored"))
 		return worker, worker.held("posting"), func() { worker.held("stored") }
 	},
@@ -73,7 +73,7 @@ func failedPosts(w *world) {
 	}
 	ordered.wantMessages("later")
 
-	server := w.strictScripts(w.driver, w.agent("server"))
+	server := w.oneSlotScripts(w.driver, w.agent("server"))
 	for _, action := range []Frame{hold("posting"), step("post", hold("posting"))} {
 		call := boss.start(server.address, action)
 		postInVain(server, server.held("posting"))

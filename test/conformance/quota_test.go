@@ -76,12 +76,10 @@ func callsWaitForRoom(w *world) {
 		{mail, ""},
 		{bill, ""},
 	}
-	workers := []*peer{w.connect(w.agent("strict")), w.connect(w.agent("lenient"))}
+	worker := w.connect(w.agent("worker"))
 	var calls []Frame
-	for _, worker := range workers {
-		for _, c := range cases {
-			calls = append(calls, caller.start(worker.address, step("pay"), c.action))
-		}
+	for _, c := range cases {
+		calls = append(calls, caller.start(worker.address, step("pay"), c.action))
 	}
 	// Checkpoints fill the reserve too, except for 28 kB.
 	keys := numbered("k", 40)
@@ -93,11 +91,10 @@ func callsWaitForRoom(w *world) {
 		}
 	}
 	receiver.do("saveCheckpoint", Frame{Key: "spare", Text: "x"})
-	workers[0].do("serve", Frame{Concurrency: len(cases), Scripted: true, Resumable: true, Strict: true, Number: 1})
-	workers[1].serveScripts()
+	worker.serveScripts()
 	for i, call := range calls {
 		caller.wantWaitForRoom(call)
-		if cases[i%len(cases)].answer == "" {
+		if cases[i].answer == "" {
 			caller.do("cancelCall", call)
 		}
 	}
@@ -105,14 +102,14 @@ func callsWaitForRoom(w *world) {
 		receiver.do("saveCheckpoint", Frame{Key: key, Text: "x"})
 	}
 	for i, call := range calls {
-		if answer := cases[i%len(cases)].answer; answer != "" {
+		if answer := cases[i].answer; answer != "" {
 			caller.want("read", call, Frame{Text: answer})
 		} else {
 			equal(w.T, "the status", caller.do("getTask", call).Status, "cancelled")
 		}
 	}
-	equal(w.T, "the payments", strings.Count(effects(workers...), "pay"), len(calls))
-	equal(w.T, "the bills", strings.Count(effects(workers...), "bill"), 2*len(workers))
+	equal(w.T, "the payments", strings.Count(effects(worker), "pay"), len(calls))
+	equal(w.T, "the bills", strings.Count(effects(worker), "bill"), 2)
 	w.produce(receiver.address, "last")
-	receiver.wantMessages("paid", "paid", "last")
+	receiver.wantMessages("paid", "last")
 }

@@ -23,10 +23,10 @@ func (p *peer) chat(to string, actions ...Frame) Frame {
 }
 
 func schedulesSurviveCrashes(w *world) {
-	caller, worker := w.connect(w.user("ann", "tab")), w.strictScripts(w.driver, w.replica())
+	caller, worker := w.connect(w.user("ann", "tab")), w.oneSlotScripts(w.driver, w.replica())
 	replay := func(label string, next *driver) {
 		worker.crash()
-		worker = w.strictScripts(next, w.replica())
+		worker = w.oneSlotScripts(next, w.replica())
 		worker.finish(worker.held(label))
 	}
 	crashAt := func(label string, next *driver) {
@@ -47,7 +47,7 @@ func schedulesSurviveCrashes(w *world) {
 	}
 	// Another chat uses the name meanwhile. A replay that sent its requests again would replace and remove that schedule.
 	worker.held("end")
-	neighbour, second := w.strictScripts(w.driver, w.replica()), fmt.Sprintf("(second %d   other)", at.UnixMilli())
+	neighbour, second := w.oneSlotScripts(w.driver, w.replica()), fmt.Sprintf("(second %d   other)", at.UnixMilli())
 	caller.want("read", caller.do("call", Frame{To: w.pool(), Context: "other", Text: script(remind("tea", "second", at))}), Frame{Text: second})
 	neighbour.crash()
 	replay("end", w.drivers[golang])
@@ -55,7 +55,7 @@ func schedulesSurviveCrashes(w *world) {
 	worker.crash()
 
 	// A step is repeated as a whole, here by Go, which must derive the same keys.
-	worker = w.strictScripts(w.driver, w.replica())
+	worker = w.oneSlotScripts(w.driver, w.replica())
 	caller.want("read", caller.chat(w.pool(), remind("old", "old", at)), Frame{Text: once("old")})
 	call = caller.chat(w.pool(), step("tool", remind("", "twin", at), remind("", "twin", at), unschedule("old"), listSchedules, hold("tool")))
 	crashAt("tool", w.drivers[golang])
@@ -64,7 +64,7 @@ func schedulesSurviveCrashes(w *world) {
 	worker.crash()
 
 	// The gateway has stored the schedule, but the worker dies without the response.
-	worker = w.strictScripts(w.driver, w.replica())
+	worker = w.oneSlotScripts(w.driver, w.replica())
 	call = caller.chat(w.pool(), hold("setting"), remind("", "unconfirmed", at), listSchedules)
 	setting := worker.held("setting")
 	for _, proxy := range worker.proxies {
@@ -75,13 +75,13 @@ func schedulesSurviveCrashes(w *world) {
 		return strings.Count(w.deployment.operate(w.T, "schedules", "list", "--workspace", w.ws), w.pool()+"::") == 3
 	})
 	worker.crash()
-	worker = w.strictScripts(w.driver, w.replica())
+	worker = w.oneSlotScripts(w.driver, w.replica())
 	worker.finish(worker.held("setting"))
 	caller.want("read", call, Frame{Text: once("unconfirmed") + "[" + twins + once("unconfirmed") + "]"})
 }
 
 func refusedSchedules(w *world) {
-	caller, worker := w.connect(w.user("ann", "tab")), w.strictScripts(w.driver, w.agent("a"))
+	caller, worker := w.connect(w.user("ann", "tab")), w.oneSlotScripts(w.driver, w.agent("a"))
 	past, far := remind("", "past", time.Now().Add(-time.Hour)), remind("", "far", time.Now().AddDate(1, 0, 2))
 	call := caller.chat(worker.address, past, far, step("tool", past), unschedule(""), Frame{Op: "ask", Text: "Go on?"}, listSchedules)
 	caller.question(call, "Go on?")

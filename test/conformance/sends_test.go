@@ -15,19 +15,19 @@ func send(to, key string) Frame {
 	return Frame{Op: "send", To: to, Key: key, Text: key, Subject: "keyed"}
 }
 
-func (w *world) strictScripts(d *driver, options Frame) *peer {
+func (w *world) oneSlotScripts(d *driver, options Frame) *peer {
 	w.Helper()
 	p := w.connectAt(d, 0, options)
-	p.do("serve", Frame{Concurrency: 1, Scripted: true, Resumable: true, Strict: true, Number: 1})
+	p.do("serve", Frame{Concurrency: 1, Scripted: true, Resumable: true})
 	return p
 }
 
 func sendsSurviveCrashes(w *world) {
 	caller, receiver := w.connect(w.user("ann", "tab")), w.connect(w.agent("receiver"))
-	to, worker := receiver.address, w.strictScripts(w.driver, w.replica())
+	to, worker := receiver.address, w.oneSlotScripts(w.driver, w.replica())
 	replace := func(d *driver, options Frame) {
 		worker.crash()
-		worker = w.strictScripts(d, options)
+		worker = w.oneSlotScripts(d, options)
 	}
 	call := caller.start(w.pool(), step("before", hold("before")), send(to, "paid"), step("tool", send(to, "packed"), hold("after")))
 	worker.held("before")
@@ -65,7 +65,7 @@ func sendsSurviveCrashes(w *world) {
 }
 
 func reportsSurviveCrashes(w *world) {
-	caller, worker := w.connect(w.user("ann", "tab")), w.strictScripts(w.driver, w.agent("a"))
+	caller, worker := w.connect(w.user("ann", "tab")), w.oneSlotScripts(w.driver, w.agent("a"))
 	report := Frame{Op: "report", Completion: 0.5, Text: "Packing"}
 	call := caller.start(worker.address, step("before", hold("before")), report, step("after", hold("after")))
 	answer := caller.submit("read", call)
@@ -82,7 +82,7 @@ func reportsSurviveCrashes(w *world) {
 		worker.held(label)
 		waits.Await(w.T, "the reports so far", func() bool { return len(reports()) == shown })
 		worker.crash()
-		worker = w.strictScripts(w.driver, w.agent("a"))
+		worker = w.oneSlotScripts(w.driver, w.agent("a"))
 		worker.finish(worker.held(label))
 	}
 	equal(w.T, "the answer", caller.wait(answer), Frame{Text: "before after "})
@@ -91,7 +91,7 @@ func reportsSurviveCrashes(w *world) {
 }
 
 func refusedSend(w *world) {
-	caller, worker := w.connect(w.user("ann", "tab")), w.strictScripts(w.driver, w.agent("a"))
+	caller, worker := w.connect(w.user("ann", "tab")), w.oneSlotScripts(w.driver, w.agent("a"))
 	twice := send("event::"+w.ws, "twice")
 	call := caller.start(worker.address, send("event::elsewhere", "denied"), send(w.pool(), "lost"), step("tool", twice, twice), Frame{Op: "ask", Text: "Go on?"})
 	caller.question(call, "Go on?")
@@ -105,7 +105,7 @@ var loopSettings = []string{"AETHER_TASKS_MAX_TREE_DEPTH=3", "AETHER_TRIGGERS=[{
 func loopOfEvents(w *world) {
 	w.ws = "loop"
 	agent := w.connect(w.agent("a"))
-	agent.do("serve", Frame{Concurrency: 1, Scripted: true, Resumable: true, Strict: true, Number: 1, Script: []Frame{send("event::loop", "again")}})
+	agent.do("serve", Frame{Concurrency: 1, Scripted: true, Resumable: true, Script: []Frame{send("event::loop", "again")}})
 	agent.do("send", Frame{To: "event::loop", Text: "first"})
 	calls := func() int {
 		ids := map[string]bool{}

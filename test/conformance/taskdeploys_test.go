@@ -77,7 +77,7 @@ func clampedCompletion(w *world) {
 	worker.reject("report", Frame{Task: task.Task, Completion: 1.01}, invalidArgument)
 	worker.finish(run)
 
-	agent := w.strictScripts(w.driver, w.agent("c"))
+	agent := w.oneSlotScripts(w.driver, w.agent("c"))
 	creator.want("read", creator.start(agent.address, Frame{Op: "report", Completion: 1.5}), Frame{})
 }
 

@@ -13,7 +13,7 @@ import (
 func (w *world) pinned(version int64) *peer {
 	w.Helper()
 	code := []Frame{silent("charge"), approveOrder, {Op: "sleep", DelayMs: 1}, silent("ship"), {Op: "version"}}
-	return w.connect(w.replica()).serveStrictly(Frame{Concurrency: 2, Number: version, Oldest: version, Script: code})
+	return w.connect(w.replica()).serveRelease(Frame{Concurrency: 2, Number: version, Oldest: version, Script: code})
 }
 
 func threeVersionsInOnePool(w *world) {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/base/versionzero"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
@@ -35,9 +36,9 @@ func TestCallSendWaitsOutAnOutageWithoutItsWorker(t *testing.T) {
 		return err
 	}
 	var agents []*client.Client
-	for name, mode := range map[string]client.ServeOption{"strict": client.ServeStrict(), "plain": client.ServeResumable()} {
+	for name, serving := range map[string]context.Context{"strict": ctx, "version0": versionzero.With(ctx)} {
 		agent := connect(t, client.Options{Addr: g.Addr, Token: g.AgentToken("w", name), Identity: client.Agent("w", name, "1")})
-		go agent.Serve(ctx, handler, client.ServeResumable(), mode)
+		go agent.Serve(serving, handler, client.ServeResumable())
 		agents = append(agents, agent)
 	}
 	// Calls do not need the log, so the gateway is unavailable only for Call.Send.

@@ -27,13 +27,15 @@ func (x performance) checkConversation(ctx context.Context) error {
 	}
 	first, _ := x.histories.LoadOrStore(x.root.key, history)
 	writer, found, err := x.call.State().Get(ctx, "writer")
-	if err != nil || x.timeline.rolledBack(time.Time{}, time.Now()) {
+	if err != nil {
 		return err
 	}
-	if first != history {
+	// A restore excuses the checks. The handler still writes, because each run must repeat the earlier ones.
+	intact := !x.timeline.rolledBack(time.Time{}, time.Now())
+	if intact && first != history {
 		x.violate("the history is the same on every replay", "%s had %s and has %s", x.root.key, first, history)
 	}
-	if t, _, err := x.w.Database.Store().Task(ctx, string(writer)); err == nil && found && t.ID != x.call.ID &&
+	if t, _, err := x.w.Database.Store().Task(ctx, string(writer)); intact && err == nil && found && t.ID != x.call.ID &&
 		(t.State != store.TaskCompleted || t.ContextID != x.root.conversation || !strings.Contains(t.Creator, x.root.user)) {
 		x.violate("a call starts from the state of a completed call of its conversation", "%s has that of %s, which is %s", x.root.key, writer, t.State)
 	}

@@ -54,7 +54,7 @@ type Options struct {
 	Transcript *Transcript
 	Logger     *slog.Logger
 	Assignment *aetherv1.TaskAssignment
-	// HandlerVersion is 0 unless the handler is strict.
+	// HandlerVersion is that of the calls that the handler begins. Only the MCP connector has 0.
 	HandlerVersion int
 }
 

@@ -37,7 +37,7 @@ func TestAStreamContinuesAfterEachOfItsEvents(t *testing.T) {
 		{"refund", "Checked. ", "waiting_input", "call end"},
 		{"fail", "", "failed", "call end"},
 	} {
-		events := slices.Collect(ann.Post("calls", say(c.request)).Want(200).Events)
+		events := slices.Collect(ann.Post("calls", say(c.request, `"attempts":2`)).Want(200).Events)
 		var others []string
 		for _, e := range events {
 			if e.Name != "text" && e.Name != "status" && e.Name != "queued" {

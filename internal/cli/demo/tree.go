@@ -82,7 +82,7 @@ func (s *stage) withReplica(ctx context.Context, impl string, handler client.Cal
 	}
 	serving, stop := context.WithCancel(ctx)
 	served := make(chan error, 1)
-	go func() { served <- replica.c.Serve(serving, handler, client.ServeResumable(), client.ServeStrict()) }()
+	go func() { served <- replica.c.Serve(serving, handler, client.ServeResumable()) }()
 	err = do()
 	stop()
 	return errors.Join(err, <-served, s.leave(ctx, replica))

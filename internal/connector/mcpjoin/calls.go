@@ -12,6 +12,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/base/keyorder"
+	"github.com/aether-gateway/gateway/internal/base/versionzero"
 	"github.com/aether-gateway/gateway/internal/wire/catalog"
 )
 
@@ -30,7 +31,9 @@ func (t *toolbox) serve(ctx context.Context, c *client.Client, ready func()) err
 	t.shared = newSharedLists(clientFiles{c}, t.server.Logger())
 	answer := func(ctx context.Context, call *client.Call) error { return t.answer(ctx, call, marking) }
 	go func() { // it ends with the client
-		err := c.Serve(context.WithoutCancel(ctx), answer, client.ServeResumable(), client.ServeWithoutStrict(),
+		// The connector's steps are written for the rules of version 0, under which no call is held.
+		serving := versionzero.With(context.WithoutCancel(ctx))
+		err := c.Serve(serving, answer, client.ServeResumable(),
 			client.ServeConcurrency(callConcurrency), client.ServeWhenBusy(client.BusyParallel))
 		if err != nil && ctx.Err() == nil {
 			t.server.Logger().Warn("the connector serves no tool calls, only its URL", "error", err)

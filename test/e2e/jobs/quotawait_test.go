@@ -30,7 +30,7 @@ func TestOrdersOutlastAFullQuota(t *testing.T) {
 				return nil
 			}, client.ServeConcurrency(orders))
 			d.connect(client.Options{Identity: d.agent("shop")}).serve(t, orderHandler(stock.Address(), d.agent("mail").String(), count),
-				client.ServeResumable(), client.ServeStrict(), client.ServeConcurrency(orders))
+				client.ServeResumable(), client.ServeConcurrency(orders))
 		}
 		callers := []*peer{d.connect(client.Options{Identity: d.user("ann")}), d.connect(client.Options{Identity: d.user("bob")})}
 		var answers []*client.Answer

@@ -34,7 +34,7 @@ func runAgent() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	err = c.Serve(ctx, refund, client.ServeResumable(), client.ServeStrict())
+	err = c.Serve(ctx, refund, client.ServeResumable())
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -57,7 +57,7 @@ func TestHandlerListsToolsAndNamesTheirUse(t *testing.T) {
 		}
 		_, err = call.Tool(ctx, crm, "refund", struct{ To, Cents int }{1, 2}, client.WithToolCallID(`call "1"`))
 		return err
-	}, client.ServeStrict())
+	}, client.ServeResumable())
 	ann := s.customer("ann")
 	answer := ann.send(clerk.Address(), "")
 	question := ann.asked(answer)

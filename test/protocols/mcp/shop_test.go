@@ -90,7 +90,7 @@ func (s *shop) startAssistant() {
 			return err
 		}
 		return call.WriteData("", "application/json", result)
-	}, client.ServeResumable(), client.ServeStrict())
+	}, client.ServeResumable())
 }
 
 func (s *shop) wantLedger(lines ...string) {

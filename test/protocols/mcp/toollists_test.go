@@ -35,7 +35,7 @@ func (s *remote) startLister() *client.Client {
 			fmt.Fprint(call, tool.Name, " ")
 		}
 		return err
-	}, client.ServeStrict())
+	}, client.ServeResumable())
 	return lister
 }
 

@@ -26,7 +26,7 @@ func TestATestFiresAScheduleAtOnce(t *testing.T) {
 		pending, err := call.Schedules(ctx)
 		fmt.Fprint(call, len(pending))
 		return err
-	}, client.ServeStrict())
+	}, client.ServeResumable())
 
 	alice, web := g.Connect(t, client.User("alice", "tab")), g.Connect(t, client.ServiceReplica("web"))
 	for want, c := range map[string]struct {

@@ -18,6 +18,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/base/versionzero"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
@@ -26,14 +27,14 @@ var (
 	programs   = flag.Int("programs", 0, "the number of generated programs of each test; 0 selects that of the tier")
 	firstSeed  = flag.Int("programs.seed", 0, "the seed of the first program")
 	shrink     = flag.Bool("programs.shrink", true, "reduce the first program that fails")
-	strictness = flag.Bool("programs.strict", true, "false serves the strict programs without ServeStrict, to see their test fail")
+	strictness = flag.Bool("programs.strict", true, "false gives the calls of the strict programs version 0, to see their test fail")
 	process    = flag.String("programs.gateway", "", "the path of a gateway program, to run on its gateway dev in real time")
 )
 
-// Each program meets releases, crashes, graceful restarts and new attempts. Every fourth is also changed
+// Each call of version 0 meets releases, crashes, graceful restarts and new attempts. Every fourth program is also changed
 // between two runs, and must then keep only the rule about approvals and text.
 func TestGeneratedProgramsKeepTheContract(t *testing.T) {
-	testPrograms(t, withoutStrict, testtier.Size(40, 2000))
+	testPrograms(t, versionZero, testtier.Size(40, 2000))
 }
 
 // A strict program meets the same interruptions, and is never held.
@@ -50,7 +51,7 @@ func TestGeneratedStrictProgramsSurviveARollback(t *testing.T) {
 type treatment int
 
 const (
-	withoutStrict treatment = iota
+	versionZero treatment = iota
 	unchanged
 	rolledBack
 )
@@ -181,12 +182,13 @@ func (tr *trial) run(s *scene, name string) {
 }
 
 func (tr *trial) startWorker(s *scene, name string) (*world.Host, *client.Client) {
-	h, rules := s.Host(name), client.ServeWithoutStrict()
-	if tr.treatment != withoutStrict && *strictness {
-		rules = client.ServeStrict()
+	h := s.Host(name)
+	ctx := h.Context()
+	if tr.treatment == versionZero || !*strictness {
+		ctx = versionzero.With(ctx)
 	}
 	c := h.MustConnect(client.Options{Identity: agent(name), WaitForIdentity: time.Minute})
-	go func() { _ = c.Serve(h.Context(), tr.handler(h), client.ServeResumable(), rules) }()
+	go func() { _ = c.Serve(ctx, tr.handler(h), client.ServeResumable()) }()
 	return h, c
 }
 
@@ -257,7 +259,7 @@ func (tr *trial) handler(h *world.Host) client.CallHandler {
 		tr.locked(func() {
 			tr.counts["runs"]++
 			tr.counts["new attempts"] = call.Attempt - 1
-			if tr.treatment == withoutStrict && tr.seed%4 == 3 && tr.counts["runs"] == 2+tr.seed%3 {
+			if tr.treatment == versionZero && tr.seed%4 == 3 && tr.counts["runs"] == 2+tr.seed%3 {
 				tr.program, tr.changed = tr.generator.mutate(tr.program), true
 				tr.counts["mutations"]++
 			}
@@ -317,7 +319,7 @@ func (tr *trial) checkEnd(text string, err error) {
 	case isFlaky(err), tr.changed && strings.Contains(fmt.Sprint(err), errTypo.Error()):
 		tr.counts["failed by their own error"]++
 		return
-	case tr.treatment == withoutStrict && tr.changed && strings.Contains(fmt.Sprint(err), "CLIENT_DIVERGED"):
+	case tr.treatment == versionZero && tr.changed && strings.Contains(fmt.Sprint(err), "CLIENT_DIVERGED"):
 		tr.counts["failed as diverged"]++
 		return
 	case err != nil:

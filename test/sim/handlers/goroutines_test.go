@@ -150,19 +150,23 @@ func TestGoroutineThatIsSlowerInAReplayCostsNoReply(t *testing.T) {
 }
 
 // Nothing identifies these goroutines, so a replay gives the approval to the other one.
+// A strict call is run again until the order fits, and one of version 0 asks both questions again.
 func TestOneApprovalNeverServesTwoGoroutines(t *testing.T) {
-	inScene(t, func(s *scene) {
-		answer := s.start(func(ctx context.Context, call *client.Call) error {
-			return inGoroutines(shuffled(call, "a b"), func(name string) error {
-				reply, err := call.Ask(ctx, "Go ahead?")
-				if reply.Text == "yes" {
-					return s.step(ctx, call, name, 0)
-				}
-				return err
+	for isVersionZero, replies := range map[bool][]string{false: {"yes", "no"}, true: {"yes", "no", "no", "no"}} {
+		inScene(t, func(s *scene) {
+			s.beginsVersionZero = isVersionZero
+			answer := s.start(func(ctx context.Context, call *client.Call) error {
+				return inGoroutines(shuffled(call, "a b"), func(name string) error {
+					reply, err := call.Ask(ctx, "Go ahead?")
+					if reply.Text == "yes" {
+						return s.step(ctx, call, name, 0)
+					}
+					return err
+				})
 			})
+			s.want(s.reply(answer, replies...), "", "b")
 		})
-		s.want(s.reply(answer, "yes", "no", "no", "no"), "", "b")
-	})
+	}
 }
 
 func TestRaceOverAChannelKeepsItsWinner(t *testing.T) {
@@ -254,16 +258,17 @@ func TestRequestForTheSlotChangesNoWinner(t *testing.T) {
 
 func TestNewAttemptRepeatsTheFailureOfAGoroutineUnlessItWasHandled(t *testing.T) {
 	for name, c := range map[string]struct {
-		cancels, compensates bool
-		effects              string
+		cancels, compensates, isVersionZero bool
+		effects                             string
 	}{
-		"the others go on":         {effects: "a b charge"},
-		"the others are cancelled": {cancels: true, effects: "charge a b"},
-		"it has compensated":       {compensates: true, effects: "undo a b"},
+		"the others go on in version 0": {isVersionZero: true, effects: "a b charge"},
+		"the others are cancelled":      {cancels: true, effects: "charge a b"},
+		"it has compensated":            {compensates: true, effects: "undo a b"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inScene(t, func(s *scene) {
-				answer := s.start(func(ctx context.Context, call *client.Call) error {
+				s.beginsVersionZero = c.isVersionZero
+				answer := s.startWithTwoAttempts(func(ctx context.Context, call *client.Call) error {
 					all := &errgroup.Group{}
 					if c.cancels {
 						all, ctx = errgroup.WithContext(ctx)
@@ -283,7 +288,7 @@ func TestNewAttemptRepeatsTheFailureOfAGoroutineUnlessItWasHandled(t *testing.T)
 						return err
 					})
 					return all.Wait()
-				}, client.ServeAttempts(2))
+				})
 				if c.compensates {
 					s.wantFailure(answer, "flaky; the step was not run again", c.effects)
 				} else {

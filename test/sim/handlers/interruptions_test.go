@@ -27,7 +27,7 @@ func (s *scene) crashAfter(d time.Duration, handler client.CallHandler) *client.
 }
 
 func TestCrashKeepsTheTriesAndTheBackoffOfAStep(t *testing.T) {
-	inScene(t, func(s *scene) {
+	inVersionZero(t, func(s *scene) {
 		began := time.Now()
 		answer := s.crashAfter(time.Second, func(ctx context.Context, call *client.Call) error {
 			_, err := client.RunStepWith(ctx, call, client.StepOptions{Name: "card", Attempts: 2}, func(context.Context, *client.Call) (bool, error) {
@@ -123,7 +123,7 @@ func TestDeployRunsEachCleanUpOnce(t *testing.T) {
 		"for other work": {"undo-2 car", "car room undo-1 undo-2"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inScene(t, func(s *scene) {
+			inVersionZero(t, func(s *scene) {
 				janitor := s.serve("janitor", func(ctx context.Context, call *client.Call) error { return s.step(ctx, call, call.Text, 0) })
 				answer := s.start(func(ctx context.Context, call *client.Call) error {
 					code := c.deployed
@@ -150,9 +150,9 @@ func TestDeployRunsEachCleanUpOnce(t *testing.T) {
 	}
 }
 
-// The connector of a joined tool runs without strict.
-func TestHangingStepIsVisibleWithoutStrict(t *testing.T) {
-	inScene(t, func(s *scene) {
+// The connector of a joined tool begins calls of version 0.
+func TestHangingStepIsVisibleInVersionZero(t *testing.T) {
+	inVersionZero(t, func(s *scene) {
 		answer := s.start(func(ctx context.Context, call *client.Call) error {
 			return errors.Join(s.step(ctx, call, "check", 0), s.step(ctx, call, "tool", time.Minute))
 		})

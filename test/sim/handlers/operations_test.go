@@ -44,7 +44,7 @@ func TestStepIsRetriedWithOneKeyAndLeavesNoTrace(t *testing.T) {
 }
 
 func TestRetryAfterInAStepCostsAnAttemptAfterTenRepeats(t *testing.T) {
-	inScene(t, func(s *scene) {
+	inVersionZero(t, func(s *scene) {
 		began := time.Now()
 		answer := s.start(func(ctx context.Context, call *client.Call) error {
 			_, err := client.RunStep(ctx, call, "limited", func(context.Context, *client.Call) (bool, error) {
@@ -75,7 +75,7 @@ func TestStepMayUseTheHandlersOwnCallAndContext(t *testing.T) {
 
 func TestPanicsFailOnlyTheAttempt(t *testing.T) {
 	inScene(t, func(s *scene) {
-		answer := s.start(func(ctx context.Context, call *client.Call) error {
+		answer := s.startWithTwoAttempts(func(ctx context.Context, call *client.Call) error {
 			_, err := client.All(ctx, call, client.Branches[int]{"only": func(ctx context.Context) (int, error) {
 				return client.RunStep(ctx, call, "divide", func(_ context.Context, call *client.Call) (int, error) {
 					fmt.Fprint(call, "attempt ", call.Attempt)
@@ -83,7 +83,7 @@ func TestPanicsFailOnlyTheAttempt(t *testing.T) {
 				})
 			}})
 			return err
-		}, client.ServeAttempts(2))
+		})
 		s.want(answer, "attempt 2", "")
 	})
 }
@@ -166,7 +166,7 @@ func TestRepairedOutputKeepsItsFile(t *testing.T) {
 }
 
 func TestHandlerThatAlwaysDiffersFailsAndNamesItsQuestion(t *testing.T) {
-	inScene(t, func(s *scene) {
+	inVersionZero(t, func(s *scene) {
 		answer := s.start(func(ctx context.Context, call *client.Call) error {
 			fmt.Fprint(call, call.Turn())
 			return confirm(ctx, call, nil)
@@ -176,7 +176,7 @@ func TestHandlerThatAlwaysDiffersFailsAndNamesItsQuestion(t *testing.T) {
 }
 
 func TestDeployCannotUseWhatAnEarlierRunGaveUp(t *testing.T) {
-	inScene(t, func(s *scene) {
+	inVersionZero(t, func(s *scene) {
 		answer := s.start(func(ctx context.Context, call *client.Call) error {
 			limited, cancel := context.WithTimeout(ctx, time.Second+time.Duration(call.Turn()-1)*time.Hour)
 			defer cancel()
@@ -261,7 +261,7 @@ func TestLargeResultsLoadWhenTheHandlerReachesThem(t *testing.T) {
 func (s *scene) firstWorker(handler client.CallHandler) (*world.Host, *client.Client) {
 	h := s.Host("first")
 	c := h.MustConnect(client.Options{Identity: agent("agent")})
-	go func() { _ = c.Serve(h.Context(), handler, client.ServeResumable()) }()
+	go c.Serve(s.serving(h), handler, client.ServeResumable())
 	return h, c
 }
 

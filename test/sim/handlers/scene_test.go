@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/base/versionzero"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
@@ -27,6 +28,8 @@ type scene struct {
 	t   *testing.T
 	ctx context.Context
 	ann *client.Client
+	// beginsVersionZero makes the next workers begin calls as a handler of 1.0.0 without ServeStrict did.
+	beginsVersionZero bool
 
 	mu      sync.Mutex
 	effects []string
@@ -42,6 +45,23 @@ func inScene(t *testing.T, test func(*scene)) {
 		s.ann = s.Host("ann").MustConnect(client.Options{Identity: client.User("ann", "1")})
 		test(s)
 	})
+}
+
+// inVersionZero is inScene for a rule that only the MCP connector and the open calls of older SDKs have.
+func inVersionZero(t *testing.T, test func(*scene)) {
+	t.Helper()
+	inScene(t, func(s *scene) {
+		s.beginsVersionZero = true
+		test(s)
+	})
+}
+
+// serving returns the context of a worker's Serve.
+func (s *scene) serving(h *world.Host) context.Context {
+	if s.beginsVersionZero {
+		return versionzero.With(h.Context())
+	}
+	return h.Context()
 }
 
 // onProcess is inScene in real time, on the gateway dev of a program.
@@ -63,7 +83,7 @@ func agent(name string) client.Identity { return client.Agent(world.Workspace, n
 func (s *scene) serve(name string, handler client.CallHandler, options ...client.ServeOption) string {
 	h := s.Host(name)
 	c := h.MustConnect(client.Options{Identity: agent(name)})
-	go func() { _ = c.Serve(h.Context(), handler, append(options, client.ServeResumable())...) }()
+	go c.Serve(s.serving(h), handler, append(options, client.ServeResumable())...)
 	return agent(name).String()
 }
 
@@ -77,6 +97,14 @@ func (s *scene) call(to, text string) *client.Answer {
 func (s *scene) start(handler client.CallHandler, options ...client.ServeOption) *client.Answer {
 	s.t.Helper()
 	return s.call(s.serve("agent", handler, options...), "")
+}
+
+// startWithTwoAttempts is start for a caller who permits a second attempt.
+func (s *scene) startWithTwoAttempts(handler client.CallHandler) *client.Answer {
+	s.t.Helper()
+	answer, err := s.ann.Call(s.ctx, s.serve("agent", handler), "", client.WithCallAttempts(2))
+	s.check(err)
+	return answer
 }
 
 func questionOf(err error) *client.Question {

@@ -20,7 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
-// release is one process of the strict agent. Its log may be read once it is closed.
+// release is one process of the agent. Its log may be read once it is closed.
 type release struct {
 	*client.Client
 	host *world.Host
@@ -34,8 +34,8 @@ func (s *scene) deploy(old *release, handler client.CallHandler, options ...clie
 	}
 	r := &release{host: s.Host("agent")}
 	r.Client = r.host.MustConnect(client.Options{Identity: agent("agent"), WaitForIdentity: time.Minute, Logger: slog.New(slog.NewTextHandler(&r.log, nil))})
-	options = append([]client.ServeOption{client.ServeResumable(), client.ServeStrict()}, options...)
-	go func() { _ = r.Serve(r.host.Context(), handler, options...) }()
+	options = append([]client.ServeOption{client.ServeResumable()}, options...)
+	go r.Serve(s.serving(r.host), handler, options...)
 	return r
 }
 
@@ -133,19 +133,17 @@ func TestAChosenFailureIsNotHeld(t *testing.T) {
 
 func TestACallKeepsItsVersion(t *testing.T) {
 	for _, c := range []struct {
-		first, second client.ServeOption
+		first, second int
 		want          string
-	}{
-		{client.ServeWithoutStrict(), client.ServeVersion(2), "0"},
-		{client.ServeVersion(1), client.ServeWithoutStrict(), "1"},
-		{client.ServeVersion(2), client.ServeVersion(3), "2"},
-		{client.ServeVersion(2), client.ServeVersion(1), "held"},
-	} {
+	}{{0, 2, "0"}, {1, 0, "1"}, {2, 3, "2"}, {2, 1, "held"}} {
 		inScene(t, func(s *scene) {
-			answer, _ := s.replyAfterDeploy(s.deploy(nil, s.script("?"), c.first), func(ctx context.Context, call *client.Call) error {
+			s.beginsVersionZero = c.first == 0
+			old := s.deploy(nil, s.script("?"), client.ServeVersion(max(c.first, 1)))
+			s.beginsVersionZero = c.second == 0
+			answer, _ := s.replyAfterDeploy(old, func(ctx context.Context, call *client.Call) error {
 				fmt.Fprint(call, call.Version())
 				return s.script("?")(ctx, call)
-			}, c.second)
+			}, client.ServeVersion(max(c.second, 1)))
 			if c.want == "held" {
 				s.wantHeld(answer)
 			} else {
@@ -153,6 +151,23 @@ func TestACallKeepsItsVersion(t *testing.T) {
 			}
 		})
 	}
+}
+
+// The call keeps its three attempts, in each of which the step has one try. Its last error is not held.
+func TestACallOfVersionZeroKeepsItsAttempts(t *testing.T) {
+	inVersionZero(t, func(s *scene) {
+		old := s.deploy(nil, s.script("charge ?"), client.ServeAttempts(3))
+		s.beginsVersionZero = false
+		answer, _ := s.replyAfterDeploy(old, func(ctx context.Context, call *client.Call) error {
+			_ = s.script("charge ?")(ctx, call)
+			_, err := client.RunStep(ctx, call, "mail", func(context.Context, *client.Call) (bool, error) {
+				s.note(fmt.Sprint("mail-", call.Attempt))
+				return false, errFlaky
+			})
+			return err
+		}, client.ServeAttempts(3), client.ServeOnError(client.HoldOnError))
+		s.wantFailure(answer, "flaky", "charge mail-1 mail-2 mail-3")
+	})
 }
 
 func TestARewordedQuestionIsAskedAgain(t *testing.T) {
@@ -252,7 +267,7 @@ func TestStrictRetriesHappenInsideTheStep(t *testing.T) {
 				return false, err
 			})
 			return err
-		}, client.ServeStrict(), client.ServeAttempts(3))
+		}, client.ServeAttempts(3))
 		s.wantFailure(answer, "a typo", "turn1 turn1 turn1 turn2 turn2 unlock")
 		if task, err := answer.Task(s.ctx); err != nil || task.Attempt != 1 {
 			s.t.Errorf("got %+v, %v; want one attempt", task, err)
@@ -272,7 +287,7 @@ func TestATimeLimitEndsTheRepeatsOfAStrictStep(t *testing.T) {
 			})
 			fmt.Fprint(call, errors.Is(err, context.DeadlineExceeded))
 			return s.script("?")(ctx, call)
-		}, client.ServeStrict())
+		})
 		s.want(s.reply(answer, "yes"), "true", strings.Repeat("poll ", 12)+"poll")
 	})
 }
@@ -306,7 +321,7 @@ func TestAKeyBelongsToTheStepThatHasChangedIt(t *testing.T) {
 			value, _, err := call.State().Get(ctx, "key")
 			_, _ = call.Write(value)
 			return err
-		}, client.ServeStrict(), client.ServeAttempts(3))
+		}, client.ServeAttempts(3))
 		s.want(answer, "true true true stored owner", "owner other")
 	})
 }

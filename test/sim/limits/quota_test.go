@@ -13,6 +13,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/base/versionzero"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
@@ -129,9 +130,9 @@ func TestCallsWaitForRoomInPlace(t *testing.T) {
 		for name, handler := range handlers {
 			host := w.Host(name)
 			worker := host.MustConnect(client.Options{Identity: agent(name)}, w.Gateways[1])
-			go worker.Serve(host.Context(), func(ctx context.Context, call *client.Call) error {
+			go worker.Serve(versionzero.With(host.Context()), func(ctx context.Context, call *client.Call) error {
 				return errors.Join(step(ctx, call, "pay", "", nothing), handler(ctx, call))
-			}, client.ServeWithoutStrict(), client.ServeResumable())
+			}, client.ServeResumable())
 		}
 		stored := func() int64 {
 			usage, err := w.Database.Store().UsageOf(ctx, world.Workspace)

@@ -39,7 +39,7 @@ func atDesk(t *testing.T, run func(*desk)) { atDeskWith(t, nil, run) }
 func atDeskWith(t *testing.T, settings map[string]string, run func(*desk)) {
 	inShopWith(t, settings, func(s *shop) {
 		d := &desk{shop: s, ctx: s.Host("test").Context(), admin: s.Operator(s.Gateways[0])}
-		d.worker = d.serve(client.Task("w", "assistant"), client.ServeStrict())
+		d.worker = d.serve(client.Task("w", "assistant"), client.ServeResumable())
 		run(d)
 	})
 }

@@ -33,7 +33,7 @@ func TestAReminderReachesTheSameOwnerAgentAndConversation(t *testing.T) {
 		d.wantFired(time.Minute)
 		d.worker.Crash()
 		d.outage(2 * time.Minute)
-		d.serve(client.Task("w", "assistant"), client.ServeStrict())
+		d.serve(client.Task("w", "assistant"), client.ServeResumable())
 		d.wantFired(time.Minute, "ann chat tea", "bob web lunch")
 		d.wantFired(3*time.Minute, "ann other news") // the clock starts at midnight in UTC
 	})
@@ -59,7 +59,7 @@ func TestAnEndUsersReminderKeepsTheOwnerOfHerService(t *testing.T) {
 func TestOnlyAPersonsRootCallInAConversationHasSchedules(t *testing.T) {
 	atDesk(t, func(d *desk) {
 		ann, results := d.user("ann"), make(chan error, 3)
-		d.serve(client.Agent("w", "helper", "1"), client.ServeStrict())
+		d.serve(client.Agent("w", "helper", "1"), client.ServeResumable())
 		everything := d.script(func(ctx context.Context, call *client.Call) error {
 			_, err := call.Schedules(ctx)
 			results <- err
@@ -212,7 +212,7 @@ func TestARepeatedStepChangesNothingUntilAnHourAfterTheFiring(t *testing.T) {
 			time.Sleep(5 * pause)
 			d.ahead.Store(int64(50 * pause))
 			time.Sleep(10 * time.Second)
-			d.worker = d.serve(client.Task("w", "assistant"), client.ServeStrict())
+			d.worker = d.serve(client.Task("w", "assistant"), client.ServeResumable())
 			if got := <-names; got != want {
 				d.t.Errorf("the repeat has got %s, want %s", got, want)
 			}
@@ -299,7 +299,7 @@ func works(length time.Duration) client.CallHandler {
 func TestAReminderQueuesAndOutlastsAnInterruptionAndAnEdit(t *testing.T) {
 	atDesk(t, func(d *desk) {
 		d.worker.Crash()
-		d.serve(client.Task("w", "assistant"), client.ServeStrict(), client.ServeWhenBusy(client.BusyInterrupt))
+		d.serve(client.Task("w", "assistant"), client.ServeResumable(), client.ServeWhenBusy(client.BusyInterrupt))
 		ann := d.user("ann")
 		for _, isEdit := range []bool{false, true} {
 			d.must(nil, d.run(ann, sets("tea", in(time.Minute))))
@@ -454,8 +454,8 @@ func TestASleepingChildFreesTheChatOfItsAncestors(t *testing.T) {
 		t.Run(fmt.Sprint(c), func(t *testing.T) {
 			atDesk(t, func(d *desk) {
 				d.worker.Crash()
-				d.serve(client.Task("w", "assistant"), client.ServeStrict(), client.ServeWhenBusy(client.BusyQueue))
-				d.serve(client.Task("w", "helper"), client.ServeStrict())
+				d.serve(client.Task("w", "assistant"), client.ServeResumable(), client.ServeWhenBusy(client.BusyQueue))
+				d.serve(client.Task("w", "helper"), client.ServeResumable())
 				handler := func(ctx context.Context, call *client.Call) error { return call.Sleep(ctx, c.sleep) }
 				for range c.depth {
 					request := d.script(handler)

@@ -38,7 +38,7 @@ func TestNoHandlerReachesTheSchedulesOfAnotherPersonOrAgent(t *testing.T) {
 func (d *desk) playIsolation(random *rand.Rand) {
 	agents := []string{assistant, "tb::w::assistant2", "ag::w::billing::1", "ag::w::billing::12"}
 	d.serve(client.Task("w", "assistant2"))
-	d.serve(client.Agent("w", "billing", "1"), client.ServeStrict())
+	d.serve(client.Agent("w", "billing", "1"), client.ServeResumable())
 	d.serve(client.Agent("w", "billing", "12"))
 	replicas, single := d.service(client.ServiceReplica("web")), d.service(client.Service("web", "eu"))
 	people := []person{

@@ -319,7 +319,7 @@ func TestTheListCountsHeldCalls(t *testing.T) {
 				return err
 			}
 			return call.Sleep(ctx, 2*time.Second)
-		}, client.ServeStrict())
+		}, client.ServeResumable())
 		s.sendAll("1", "2")
 		s.expect()
 		if got := s.status(); got.GetHeldCalls() != 1 {

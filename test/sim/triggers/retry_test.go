@@ -41,7 +41,7 @@ func (s *shop) fillBasket(operations ...client.CallHandler) {
 			}
 		}
 		return nil
-	}, client.ServeStrict(), client.ServeAttempts(1))
+	}, client.ServeResumable(), client.ServeAttempts(1))
 }
 
 func (s *shop) expectBasket(want string) {

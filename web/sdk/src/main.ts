@@ -23,7 +23,7 @@ export interface RunOptions extends ServeOptions {
 }
 
 /**
- * Connects, and serves a handler with the defaults `strict: true` and `onError: "hold"`. It resolves after SIGTERM, when
+ * Connects, and serves a handler with the defaults `resumable: true` and `onError: "hold"`. It resolves after SIGTERM, when
  * the running steps have ended. It rejects with the permanent failure that ends the session.
  */
 export async function run(handler: CallHandler | undefined, options: RunOptions = {}): Promise<void> {
@@ -32,7 +32,7 @@ export async function run(handler: CallHandler | undefined, options: RunOptions 
   const [serveOption] = Object.keys(serving);
   if (!handler && serveOption) throw invalid(`the option ${serveOption} needs a handler of calls`);
   if (!handler && !taskHandler) throw invalid("run needs a handler or a taskHandler");
-  const { strict = options.resumable ?? true, onError = strict ? "hold" : "fail", ...others } = serving;
+  const { resumable = true, onError = resumable || options.strict ? "hold" : "fail", ...others } = serving;
   const session: Session = await connect({ ...(where ?? processOptions()), ...(waitForLog !== undefined && { waitForLog }), ...(closeTimeoutMs !== undefined && { closeTimeoutMs }) });
   const closed = new Promise<StateChange>((resolve) => {
     session.on("state", (change: StateChange): void => {
@@ -41,7 +41,7 @@ export async function run(handler: CallHandler | undefined, options: RunOptions 
   });
   try {
     if (taskHandler) session.serveTasks(taskHandler);
-    if (handler) await session.serve(handler, { ...others, strict, onError });
+    if (handler) await session.serve(handler, { ...others, resumable, onError });
     const { error } = await closed;
     if (error && error.code !== "CLIENT_CLOSED") throw error;
   } finally {

@@ -60,7 +60,7 @@ describe("a step that is stored after its time limit", { concurrency: 4, timeout
           await call.timeout(limitMs, order).catch(() => seen.push("expired"));
           await call.write(seen.join(" "));
         },
-        { strict: true },
+        { resumable: true },
       );
       const answer = await (await site.user(name)).call(`tb::demo::${name}`, "");
       assert.equal(await answer.text(), further ? "paid expired" : "paid");
@@ -92,7 +92,7 @@ describe("a step that is stored after its time limit", { concurrency: 4, timeout
           const order = () => Promise.all([shipping(), call.step("pay", pay).then(() => seen.push("paid"))]);
           await call.timeout(limitMs, order).catch(() => call.step("undo", () => seen.push("expired")));
         },
-        { strict: true },
+        { resumable: true },
       );
       await (await (await site.user(other)).call(`tb::demo::${other}`, "")).text();
       assert.deepEqual(seen, other === "nothing" ? ["paid"] : ["paid", "expired"]);
@@ -122,7 +122,7 @@ describe("a step that is stored after its time limit", { concurrency: 4, timeout
             }
             await call.write(await (place === "step" ? call.step("use", use) : use()));
           },
-          { strict: true },
+          { resumable: true },
         );
         const answer = await (await site.user(name)).call(`tb::demo::${name}`, "");
         assert.equal(await answer.text(), access === "get" ? "7" : "");

@@ -57,7 +57,7 @@ describe("a chat on two devices", { concurrency: 4, timeout: hangGuardMs }, () =
       if (call.text !== "work") return;
       working(call);
       await once(call.signal, "abort");
-    }, { strict: true });
+    }, { resumable: true });
     return async ({ interceptors = [], ...options } = {}): Promise<Chat> => {
       const session: Session = await site.open({ token: site.gateway.user(name), user: name, ...intercepted(...interceptors) });
       const transport = new AetherChatTransport({ session, to: agent.address, ...options });
@@ -229,7 +229,7 @@ describe("a chat on two devices", { concurrency: 4, timeout: hangGuardMs }, () =
   for (const [name, amount, approved] of [["paid", 50, undefined], ["approved", 500, true], ["denied", 500, false]] as const) {
     test(`an adapter's model ${approved === false ? "forgets" : "remembers"} the ${name} refund after Regenerate`, async () => {
       const bank: Bank = new Bank([[amount], "Done.", "Again."]);
-      await serveAgent(await site.replica(name), bank.agent, { strict: true });
+      await serveAgent(await site.replica(name), bank.agent);
       const chat: Chat = new Chat(new AetherChatTransport({ session: await site.user(name), to: `tb::demo::${name}` }), []);
       await chat.sendMessage({ text: "Refund me." });
       if (approved !== undefined) await chat.respond(approved);

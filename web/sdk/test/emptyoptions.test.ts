@@ -8,9 +8,9 @@ test("an empty key is an error, and an empty context id is logged once for a ses
   const warn = t.mock.method(console, "warn", () => undefined);
   const warned = (): string[] => warn.mock.calls.flatMap((call) => /^aether: (.*) is empty/.exec(String(call.arguments[0]))?.[1] ?? []);
   const [caller, parent] = [await site.agent("caller"), await site.agent("parent")];
-  await (await site.replica("listener")).serve((call) => call.sleep(3_600_000), { strict: true, messages: true });
+  await (await site.replica("listener")).serve((call) => call.sleep(3_600_000), { resumable: true, messages: true });
   let options: { key?: string; contextId?: string } = {};
-  await parent.serve(async (call) => (await call.call("tb::demo::listener", "", options)).send("more"), { strict: true });
+  await parent.serve(async (call) => (await call.call("tb::demo::listener", "", options)).send("more"), { resumable: true });
   const use = async (): Promise<void> => {
     await (await caller.call("tb::demo::listener", "", options)).send("more");
     await caller.createTask({});

@@ -6,6 +6,7 @@ import { decodeMetric, encodeMetric } from "../src/messages/metric.js";
 import { Outbox } from "../src/outbox.js";
 import { hangGuardMs } from "./server.js";
 import { Site } from "./sessions.js";
+import { versionZero } from "./versionzero.js";
 
 describe("events", { timeout: hangGuardMs }, () => {
   let site: Site;
@@ -42,7 +43,7 @@ describe("events", { timeout: hangGuardMs }, () => {
   });
 
   test("call.send waits out an outage, and keeps its worker only inside a step", async (t) => {
-    const modes = ["strict", "plain", "nested"];
+    const modes = ["strict", "version0", "nested"];
     const outage = (): Promise<never> => Promise.reject(new AetherError("ERR_UNAVAILABLE", "the log is down", { retryable: true }));
     const { send } = Outbox.prototype;
     const tried = new Set<string>();
@@ -62,7 +63,7 @@ describe("events", { timeout: hangGuardMs }, () => {
           const announce = (): Promise<void> => call.send(user.address, { order: 7 }, { key: "paid" });
           await (mode === "nested" ? call.step("tool", announce) : announce());
         },
-        { resumable: true, strict: mode !== "plain" },
+        { resumable: true, ...(mode === "version0" && versionZero) },
       );
       await (await user.call(agent.address, "pay")).text();
       assert.deepEqual((await received).json(), { order: 7 });

@@ -13,6 +13,7 @@ import type { Random } from "./random.js";
 import { pick, seeded } from "./random.js";
 import { hangGuardMs } from "./server.js";
 import { Log, Site } from "./sessions.js";
+import { versionZero } from "./versionzero.js";
 
 const count: number = Number(process.env["AETHER_TEST_PROGRAMS"] ?? (process.env["AETHER_TEST_LONG"] ? 50 : 3));
 const firstSeed: number = Number(process.env["AETHER_TEST_FIRST_SEED"] ?? 1);
@@ -32,7 +33,7 @@ interface Effect {
   succeeded: boolean;
 }
 
-/** A handler of the kind "changed" is strict too. It changes at a wait, and has no other faults. */
+/** The calls of the kind "lenient" have version 0. A handler of the kind "changed" is strict too. It changes at a wait, and has no other faults. */
 const kinds = ["lenient", "strict", "changed"] as const;
 type Kind = (typeof kinds)[number];
 
@@ -163,7 +164,7 @@ class Trial implements Outside {
   async #serve(): Promise<void> {
     for (let replicas: number = 1; ; replicas++) {
       const replica: Session = await this.site.replica(this.name);
-      await replica.serve((call) => this.#handle(call), { resumable: true, ...(this.kind === "lenient" ? { attempts: 3 } : { strict: true }) });
+      await replica.serve((call) => this.#handle(call), { resumable: true, ...(this.kind === "lenient" && { ...versionZero, attempts: 3 }) });
       const fault = (await this.#faults.first(replicas)).at(-1);
       await delay(pick(this.#random, [0, 2, 10, 30]));
       await replica.close({ timeoutMs: fault === "drain" ? 60_000 : 0 });

@@ -34,14 +34,14 @@ test("a body that loses against its timeout is logged", async (t) => {
     return nowMs.call(this) - BigInt(2 * dayMs);
   });
   const first = await site.replica("shop");
-  await first.serve(handler, { strict: true });
+  await first.serve(handler, { resumable: true });
   const answer = await (await site.user("ann")).call("tb::demo::shop", "");
   for await (const event of answer.events()) if (event.kind === "status" && event.status === "hibernated") break;
   await first.close();
   earlier.mock.restore();
 
   assert.equal((await fetch(url, { method: "POST", body: "paid" })).status, 200);
-  await (await site.replica("shop")).serve(handler, { strict: true });
+  await (await site.replica("shop")).serve(handler, { resumable: true });
   assert.equal(await answer.text(), "expired");
   assert.equal(warn.mock.calls.filter((call) => String(call.arguments[0]).includes("although a body has come")).length, 1);
 });

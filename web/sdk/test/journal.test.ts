@@ -11,6 +11,7 @@ import type { AetherError, Answer, Call, CallHandler, ConnectOptions, ServeOptio
 import { drop, InputRequired } from "../src/index.js";
 import { hangGuardMs } from "./server.js";
 import { collect, intercepted, Log, Meter, Site } from "./sessions.js";
+import { versionZero } from "./versionzero.js";
 
 const day: number = 86_400_000;
 const codeOf = (e: AetherError): string => e.code;
@@ -124,7 +125,8 @@ describe("the journal", { concurrency: 8, timeout: hangGuardMs }, () => {
       await Promise.allSettled([asking, watching.catch(() => failed.abort())]);
       await call.write((await asking).text);
     };
-    const answer: Answer = await start("overtaken", handle, { attempts: 2 });
+    await serve("overtaken", handle);
+    const answer: Answer = await user.call("tb::demo::overtaken", "", { attempts: 2 });
     await assert.rejects(answer.text(), InputRequired);
     wake.resolve();
     await checking.promise;
@@ -274,14 +276,14 @@ describe("the journal", { concurrency: 8, timeout: hangGuardMs }, () => {
     assert.deepEqual((await log.first(3)).sort(), ["parent cancelled", "released false", "released true"]);
   });
 
-  test("fails a handler that varies before its question, unless that has a key", async () => {
+  test("fails a call of version 0 whose handler varies before its question, unless that has a key", async () => {
     let runs: number = 100;
     const handler = (key: string) => async (call: Call) => {
       await call.write(`run ${runs++} `);
       await call.ask("Pay?", { key });
     };
     assert.deepEqual(await finish(await start("keyed", handler("pay"))), { text: "run 101 ", questions: 1 });
-    await assert.rejects(finish(await start("varying", handler(""))), /CLIENT_DIVERGED: .* before the question "Pay\?"/);
+    await assert.rejects(finish(await start("varying", handler(""), versionZero)), /CLIENT_DIVERGED: .* before the question "Pay\?"/);
   });
 
   test("replays a large read of a child and of the state, and files", async () => {
@@ -317,11 +319,12 @@ describe("the journal", { concurrency: 8, timeout: hangGuardMs }, () => {
     assert.deepEqual(await finish(answer), { text: `yes ${keyOf(`${answer.id}/pay`)}`, questions: 1 });
   });
 
+  // A strict call adds a write if a step takes 10 ms, which depends on the machine.
   test("costs one write for a sequential step", async () => {
     const meter: Meter = new Meter();
     await serve("cheap", async (call) => {
       for (let i: number = 0; i < 5; i++) await call.step(`step ${i}`, (step) => Promise.all([step.write("."), call.state.put("last", `${i}`)]));
-    }, {}, intercepted(meter.interceptor));
+    }, versionZero, intercepted(meter.interceptor));
     assert.equal(await (await user.call("tb::demo::cheap", "")).text(), ".....");
     const stores = meter.frames.filter((f) => (f.case === "appendTaskEvents" ? f.value.events.length > 0 : ["writeJournal", "saveStep", "callStateOp"].includes(f.case ?? "")));
     assert.deepEqual(stores.map((frame) => frame.case), Array(5).fill("writeJournal"));

@@ -182,7 +182,7 @@ describe("an unknown option is rejected", { timeout: hangGuardMs }, () => {
       await assertAllReject(usesOfAnswer(await c.call(child.address, "")));
       await c.ask("done?");
     };
-    await worker.serve(handler, { strict: true, messages: true });
+    await worker.serve(handler, { resumable: true, messages: true });
     const user: Session = await site.user("ann");
     const answer: Answer = await user.call(worker.address, "");
     await assertAllReject(usesOfAnswer(answer));

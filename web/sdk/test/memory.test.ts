@@ -12,6 +12,7 @@ import { Bank, overloaded, playDirectly, readWithApprovals, stalls } from "./ban
 import type { Random } from "./random.js";
 import { pick, seeded } from "./random.js";
 import { collect, intercepted, Meter, Site } from "./sessions.js";
+import { versionZero } from "./versionzero.js";
 
 const long: boolean = Boolean(process.env["AETHER_TEST_LONG"]);
 const conversations: number = Number(process.env["AETHER_TEST_CONVERSATIONS"] ?? (long ? 50 : 3));
@@ -201,8 +202,8 @@ describe("the memory of an agent of the AI SDK", { concurrency: 6, timeout: 1_20
     assert.deepEqual(bank.paid, []);
   });
 
-  test("continues after a deploy has removed the tool that waits", async () => {
-    const [old, bank] = [await serve("removed", new Bank([[500]])), new Bank(["Sorry."], { tools: {} })];
+  test("continues after a deploy has removed the tool for which a call of version 0 waits", async () => {
+    const [old, bank] = [await serve("removed", new Bank([[500]]), versionZero), new Bank(["Sorry."], { tools: {} })];
     const answer: Answer = await askUntilQuestion("removed", "pay");
     await old.close();
     await serve("removed", bank);

@@ -86,7 +86,7 @@ describe("when the model fails", { timeout: hangGuardMs }, () => {
       }
       return next(request);
     });
-    await serveAgent(await site.replica(name, transport), bank.agent, { strict: true, ...options });
+    await serveAgent(await site.replica(name, transport), bank.agent, options);
     const ask = (text: string = "Go."): Promise<Answer> => user.call(`tb::demo::${name}`, text, { contextId: name });
     return { server, bank, delays, meter, ask, say: async (text) => readWithApprovals(await ask(text), [true]), alone: async () => (await bank.agent.generate({ prompt: "Go." })).text };
   }
@@ -207,15 +207,13 @@ describe("when the model fails", { timeout: hangGuardMs }, () => {
     });
   }
 
-  for (const strict of [true, false]) {
-    test(`a refusal uses the attempts, with strict: ${strict}`, async () => {
-      const { server, say } = await start([fails(400), says("Hello."), fails(400), fails(422)], { provider: "openai", attempts: 2, strict });
-      assert.equal(await say("Hi."), "Hello.");
-      await assert.rejects(say("Unreadable."), refused);
-      await say("Thanks.");
-      assert.deepEqual(server.requests[4]?.messages.map(({ content }) => content), ["Hi.", "Hello.", "Thanks."]);
-    });
-  }
+  test("a refusal uses the attempts", async () => {
+    const { server, say } = await start([fails(400), says("Hello."), fails(400), fails(422)], { provider: "openai", attempts: 2 });
+    assert.equal(await say("Hi."), "Hello.");
+    await assert.rejects(say("Unreadable."), refused);
+    await say("Thanks.");
+    assert.deepEqual(server.requests[4]?.messages.map(({ content }) => content), ["Hi.", "Hello.", "Thanks."]);
+  });
 
   test("a request that the agent's timeout ends is not repeated", async () => {
     let requests: number = 0;
@@ -292,7 +290,7 @@ describe("when the model fails", { timeout: hangGuardMs }, () => {
 
   test("attempts honour Retry-After, in seconds and as a date", async () => {
     const date: string = new Date(Date.now() + 7_200_000).toUTCString();
-    const { delays, say } = await start([fails(429, { "Retry-After": "900" }), fails(503, { "Retry-After": date })], { attempts: 3, strict: false });
+    const { delays, say } = await start([fails(429, { "Retry-After": "900" }), fails(503, { "Retry-After": date })], { attempts: 3 });
     assert.deepEqual([await say(), delays], ["Done.", [900_000, 3_600_000]]);
   });
 

@@ -12,6 +12,7 @@ import { Bank, overloaded, playDirectly } from "./bank.js";
 import { Provider } from "./provider.js";
 import { hangGuardMs } from "./server.js";
 import { collect, Site } from "./sessions.js";
+import { versionZero } from "./versionzero.js";
 
 /** The control of a chat: the AI SDK alone, which approves each payment above the limit. */
 async function chatDirectly(requests: readonly string[], limit: number): Promise<Provider> {
@@ -42,7 +43,7 @@ describe("an agent of the AI SDK in production", { concurrency: 4, timeout: hang
     await replicas.get(name)?.close();
     const replica: Session = await site.replica(name);
     replicas.set(name, replica);
-    await serveAgent(replica, agent, { strict: true, ...options });
+    await serveAgent(replica, agent, options);
   }
   const ask = (name: string, text: string): Promise<Answer> => user.call(`tb::demo::${name}`, text, { contextId: name });
   const say = async (name: string, text: string): Promise<string> => (await ask(name, text)).text();
@@ -154,6 +155,37 @@ describe("an agent of the AI SDK in production", { concurrency: 4, timeout: hang
     await reported(answer, /no longer has the tool pay/);
     await deploy("changed", bank);
     assert.deepEqual([await answer.text(), bank.paid], await payDirectly());
+  });
+
+  test("without options, a tool that is renamed during an approval holds the call, and nothing is paid twice", async () => {
+    const bank = new Bank([[5], [500], "Done."]);
+    await deploy("renamed", bank);
+    const answer: Answer = await waiting("renamed");
+    const renamed = new Bank(() => "Paid again.", { tools: { transfer: bank.agent.tools["pay"] } });
+    await deploy("renamed", renamed);
+    await answer.reply("approve");
+    for await (const event of answer) if (event.reason.includes("waits for a fix")) break;
+    assert.deepEqual([bank.paid, renamed.prompts], [[5], []]);
+    await deploy("renamed", bank);
+    assert.deepEqual([await answer.text(), bank.paid], ["Wait.\n\nWait.\n\nDone.", [5, 500]]);
+  });
+
+  test("a call of version 0 pays once and keeps its attempts, and its last error is not held", async () => {
+    const noKey = (): Promise<never> => Promise.reject(new Error("no key"));
+    const bank = new Bank([[5], [500], noKey, noKey], { maxRetries: 0 });
+    await deploy("older", bank, { ...versionZero, attempts: 2 });
+    const answer: Answer = await waiting("older");
+    await deploy("older", bank);
+    await answer.reply("approve");
+    await assert.rejects(answer.text({ onQueued: (reason) => assert.doesNotMatch(reason, /a fix/) }), { code: "CLIENT_CALL_FAILED", message: /no key/ });
+    assert.deepEqual([bank.paid, bank.prompts.length], [[5, 500], 4]);
+  });
+
+  test("strict: true changes nothing, and strict: false is rejected", async () => {
+    const bank = new Bank(["Hello."]);
+    await assert.rejects(deploy("option", bank, { strict: false }), { code: "ERR_INVALID_ARGUMENT", message: /remove strict: false/ });
+    await deploy("option", bank, { strict: true });
+    assert.equal(await say("option", "Hi."), "Hello.");
   });
 
   test("an error after a reply holds the call until a retry", async () => {

@@ -48,7 +48,7 @@ describe("the schedules of a handler", { concurrency: 4, timeout: hangGuardMs },
       const prepareCall = ({ options, ...settings }: { options: Call; tools: object }) => ({ ...settings, tools: { ...settings.tools, remind }, toolsContext: { remind: { call: options } } });
       const bank = new Bank([uses(["r", "remind", JSON.stringify(timing)]), "I will.", [500], "Your tea!", "Paid."], { prepareCall });
       const [name, to] = [`tool-${kind}`, `tb::demo::tool-${kind}`];
-      await serveAgent(await site.replica(name), bank.agent, { strict: true, callOptions: (call) => call });
+      await serveAgent(await site.replica(name), bank.agent, { callOptions: (call) => call });
       const user: Session = await site.user(name);
       await (await user.call(to, "Remind me.", { contextId: "chat" })).text();
       const paying = await user.call(to, "Pay.", { contextId: "chat" });
@@ -72,7 +72,7 @@ describe("the schedules of a handler", { concurrency: 4, timeout: hangGuardMs },
       await assert.rejects(call.schedule("tea", undefined as never), invalid(/set either at/));
       await call.step("tool", () => assert.rejects(call.sleep(1000), invalid(/use call.schedule/)));
       await call.write(JSON.stringify(await call.schedules()));
-    }, { strict: true });
+    }, { resumable: true });
     assert.equal(await (await (await site.user("mistakes")).call(agent.address, "", { contextId: "chat" })).text(), "[]");
   });
 });
@@ -97,16 +97,14 @@ function unavailable(responseHeaders: Record<string, string> = {}): ModelRespons
 }
 
 describe("the reminder of an agent of the AI SDK", { concurrency: 4, timeout: hangGuardMs }, () => {
-  for (const strict of [false, true]) {
-    test(`waits for its model for up to an hour, and her message does not, ${strict ? "with" : "without"} strict`, async () => {
-      const name: string = `outage-${strict}`;
-      const { to, user } = await withReminder(name, [unavailable(), unavailable(), "Your tea!", unavailable(), unavailable({ "retry-after": "3600" })], { strict });
-      await assert.rejects((await user.call(to, "Hello.", { contextId: "chat" })).text(), { code: "CLIENT_CALL_FAILED" });
-      assert.equal(await (await user.attach(await fire(name, to))).text(), "Your tea!");
-      // A held call would keep the schedule from firing again.
-      await assert.rejects((await user.attach(await fire(name, to))).text(), { code: "CLIENT_CALL_FAILED" });
-    });
-  }
+  test("waits for its model for up to an hour, and her message does not", async () => {
+    const name: string = "outage";
+    const { to, user } = await withReminder(name, [unavailable(), unavailable(), "Your tea!", unavailable(), unavailable({ "retry-after": "3600" })]);
+    await assert.rejects((await user.call(to, "Hello.", { contextId: "chat" })).text(), { code: "CLIENT_CALL_FAILED" });
+    assert.equal(await (await user.attach(await fire(name, to))).text(), "Your tea!");
+    // A held call would keep the schedule from firing again.
+    await assert.rejects((await user.attach(await fire(name, to))).text(), { code: "CLIENT_CALL_FAILED" });
+  });
 
   test("does not reach the model once it is cancelled", async () => {
     const { bank, to, user, agent } = await withReminder("declined", ["Hello."]);
@@ -198,7 +196,7 @@ class Desk {
   static async play(name: string, options: ServeOptions, story: (desk: Desk) => Promise<void>): Promise<void> {
     const desk = new Desk(name);
     desk.agent = await site.agent(name);
-    await desk.agent.serve((call) => desk.#answer(call), { strict: true, whenBusy: "queue", ...options });
+    await desk.agent.serve((call) => desk.#answer(call), { resumable: true, whenBusy: "queue", ...options });
     await desk.connect(site.gateway.url);
     try {
       await story(desk);

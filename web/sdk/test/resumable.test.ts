@@ -135,8 +135,9 @@ describe("a resumable handler", { concurrency: 8, timeout: hangGuardMs }, () => 
       if (!failure) return;
       log.push(`${failure.code} ${failure.details["step"]} ${failure.details["reason"]}`);
       throw retryAfter(failure, 1);
-    }, { attempts: 2 });
-    assert.equal(await (await ask("retry")).text(), "good busy2 bad ");
+    });
+    const answer: Answer = await (await site.user("retry")).call("tb::demo::retry", "", { attempts: 2 });
+    assert.equal(await answer.text(), "good busy2 bad ");
     assert.deepEqual([log, keys.size], [["good", "busy", "busy", "bad", "CLIENT_STEP_FAILED bad no model", "bad"], 2]);
   });
 
@@ -181,7 +182,7 @@ describe("a resumable handler", { concurrency: 8, timeout: hangGuardMs }, () => 
     const user: Session = await site.user("misuse");
     for (const [i, [message]] of misuses.entries()) await assert.rejects((await user.call("tb::demo::misuse", `${i}`)).text(), { code: "CLIENT_CALL_FAILED", message });
     await serve("plain", (call) => call.sleep(1), { resumable: false });
-    await assert.rejects((await ask("plain")).text(), { message: /sleep needs the option strict/ });
+    await assert.rejects((await ask("plain")).text(), { message: /sleep needs the option resumable/ });
   });
 
   test("without AsyncLocalStorage writes through its step, and rejects a write that it cannot place", async () => {

@@ -16,6 +16,7 @@ import { Accesses } from "../src/journal/accesses.js";
 import { Kind, newEntry, Order } from "../src/journal/order.js";
 import { hangGuardMs } from "./server.js";
 import { collect, intercepted, Log, Meter, Site } from "./sessions.js";
+import { versionZero } from "./versionzero.js";
 
 const codeOf = (e: AetherError): string => e.code;
 const approve = (call: Call): Promise<unknown> => call.ask("Ship?", { key: "ship" });
@@ -58,7 +59,7 @@ describe("a strict handler", { concurrency: 8, timeout: hangGuardMs }, () => {
     const meter: Meter = new Meter();
     const replica: Session = await site.replica(name, intercepted(meter.interceptor));
     replicas.set(name, replica);
-    await replica.serve(handler, { resumable: true, strict: true, ...options });
+    await replica.serve(handler, { resumable: true, ...options });
     return meter;
   }
 
@@ -129,14 +130,31 @@ describe("a strict handler", { concurrency: 8, timeout: hangGuardMs }, () => {
   });
 
   test("leaves a call the rules and the version with which it began", async () => {
-    const old: Answer = await start("modes", shop, { strict: false });
+    const old: Answer = await start("modes", shop, versionZero);
     await deployAtQuestion(old, "modes", shop, { version: 2 });
     assert.equal(await old.text(), "charged as 0");
     const newer: Answer = await user.call("tb::demo::modes", "");
-    await deployAtQuestion(newer, "modes", shop, { strict: false });
+    await deployAtQuestion(newer, "modes", shop);
     await held(newer);
     await deploy("modes", shop, { version: 3 });
     assert.equal(await newer.text(), "charged as 2");
+  });
+
+  test("leaves a call of version 0 its attempts, each with one try, and does not hold its last error", async () => {
+    const attempts: number[] = [];
+    const mails: CallHandler = async (call) => {
+      await shop(call);
+      await call.step("mail", () => attempts.push(call.attempt) && typo());
+    };
+    const answer: Answer = await start("older", mails, { ...versionZero, attempts: 3 });
+    await deployAtQuestion(answer, "older", mails, { attempts: 3, onError: "hold" });
+    await assert.rejects(answer.text({ onQueued: (reason) => assert.doesNotMatch(reason, /a fix/) }), { code: "CLIENT_CALL_FAILED" });
+    assert.deepEqual(attempts, [1, 2, 3]);
+  });
+
+  test("takes strict: true as another name for resumable", async () => {
+    await (await site.replica("alias")).serve((call) => call.step("write", () => call.write(`version ${call.version}`)), { strict: true });
+    assert.equal(await (await user.call("tb::demo::alias", "")).text(), "version 1");
   });
 
   test("stores the begin of a running step, so that a crash and a rename do not repeat it", async () => {
@@ -255,30 +273,32 @@ describe("a strict handler", { concurrency: 8, timeout: hangGuardMs }, () => {
       for (const { payload } of frame ? [frame, ...frame.batch] : []) if (payload.case === "serveCalls") delete payload.value.versions;
       return next(request);
     };
-    await (await site.replica("pinned", intercepted(withoutVersions))).serve(shop, { strict: true, version: 2, oldest: 2 });
+    await (await site.replica("pinned", intercepted(withoutVersions))).serve(shop, { resumable: true, version: 2, oldest: 2 });
     await answer.reply("yes");
     await held(answer);
     assert.match(await site.gateway.command("calls", "errors", answer.id), /version 1, and the handler takes 2 to 2/);
     await answer.cancel();
   });
 
-  test("rejects oldest and onError without strict", async () => {
+  test("rejects version, oldest and onError in a plain handler", async () => {
     const replica: Session = await site.replica("lenient");
-    for (const option of [{ oldest: 1 }, { onError: "hold" }] as const) {
-      await assert.rejects(replica.serve(shop, option), { code: "ERR_INVALID_ARGUMENT" });
+    for (const option of [{ version: 2 }, { oldest: 1 }, { onError: "hold" }] as const) {
+      await assert.rejects(replica.serve(shop, option), { code: "ERR_INVALID_ARGUMENT", message: /needs the option resumable/ });
     }
   });
 
-  test("rejects wrong options, and a runtime without AsyncLocalStorage", async () => {
+  test("rejects wrong options, and those for deploys in a runtime without AsyncLocalStorage", async () => {
     const replica: Session = await site.replica("page", {}, { ...platform(), asyncStorage: undefined });
-    for (const wrong of [{ version: 0 }, { version: 2 ** 31 }, { strict: false, version: 2 }]) {
-      await assert.rejects(replica.serve(shop, { resumable: true, strict: true, ...wrong }), { code: "ERR_INVALID_ARGUMENT" });
+    for (const wrong of [{ version: 0 }, { version: 2 ** 31 }, { strict: false }]) {
+      await assert.rejects(replica.serve(shop, { resumable: true, ...wrong }), { code: "ERR_INVALID_ARGUMENT" });
     }
-    await assert.rejects(replica.serve(shop, { resumable: true, strict: true }), { code: "ERR_NOT_IMPLEMENTED", message: /AsyncLocalStorage/ });
+    for (const option of [{ strict: true }, { version: 2 }, { oldest: 1 }, { onError: "hold" }] as const) {
+      await assert.rejects(replica.serve(shop, { resumable: true, ...option }), { code: "ERR_NOT_IMPLEMENTED", message: /AsyncLocalStorage/ });
+    }
   });
 });
 
-test("without strict, a repeated change of the state is compared whole", () => {
+test("in a call of version 0, a repeated change of the state is compared whole", () => {
   const order: Order = new Order();
   const value = (last: number): Uint8Array => new Uint8Array(5000).fill(last, -1);
   const first: Accesses = new Accesses(order, "step", "key");
@@ -292,7 +312,7 @@ test("a step whose result exceeds the quota runs once", async (t) => {
   t.after(() => site.close());
   let runs: number = 0;
   const pay = (): string => String(++runs).repeat(200_000);
-  await (await site.replica("bank")).serve(async (call) => void (await call.step("pay", pay)), { strict: true });
+  await (await site.replica("bank")).serve(async (call) => void (await call.step("pay", pay)), { resumable: true });
   const answer: Answer = await (await site.user("ann")).call("tb::demo::bank", "", { attempts: 2 });
   await assert.rejects(answer.text(), /ERR_QUOTA_EXCEEDED/);
   assert.equal(runs, 1);

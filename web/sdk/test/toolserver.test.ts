@@ -52,7 +52,7 @@ describe("the tools of a joined server", { timeout: hangGuardMs }, () => {
   const shop = (script: Response[], settings: object = {}): Bank => new Bank(script, { tools: tools(crm.address), ...settings });
   async function serve(name: string, { agent }: Bank): Promise<Session> {
     const replica: Session = await site.replica(name);
-    await serveAgent(replica, agent, { strict: true, concurrency: 1 });
+    await serveAgent(replica, agent, { concurrency: 1 });
     return replica;
   }
   const ask = (name: string, caller: Session = user): Promise<Answer> => caller.call(`tb::demo::${name}`, "Go.", { contextId: name });

@@ -58,7 +58,7 @@ describe("a tree of calls", { concurrency: 8, timeout: hangGuardMs }, () => {
       await assert.rejects(call.tool(pool("crm"), "refund", { cents: 1n }), { code: "ERR_INVALID_ARGUMENT" });
       await call.write((await call.tool(pool("crm"), "refund", { cents: 1 })).content[0]?.text ?? "");
     };
-    await serve("assistant", assistant, { resumable: true, strict: true });
+    await serve("assistant", assistant, { resumable: true });
     const answer: Answer = await user.call(pool("assistant"), "");
     await assert.rejects(answer.text(), InputRequired);
     await answer.reply("approve");

@@ -79,14 +79,14 @@ func (s *Shop) Connect(identity client.Identity, token string) *client.Client {
 	return c
 }
 
-// Serve connects the agent, which has no card. It is resumable, takes messages, and gives a call two attempts.
+// Serve connects the agent, which has no card. It is resumable, and takes messages.
 func (s *Shop) Serve() *Shop {
 	s.t.Helper()
 	var serving sync.WaitGroup
 	s.t.Cleanup(serving.Wait)
 	agent := s.Connect(client.Agent("shop", "billing", "1"), s.AgentToken("shop", "billing"))
 	serving.Go(func() {
-		_ = agent.Serve(s.Ctx, s.answer, client.ServeResumable(), client.ServeMessages(), client.ServeAttempts(2))
+		_ = agent.Serve(s.Ctx, s.answer, client.ServeResumable(), client.ServeMessages())
 	})
 	return s
 }

@@ -56,5 +56,5 @@ function runAlone() {
   });
 }
 
-if (connection) await serveAgent(await connect(connection), agent, { strict: true });
+if (connection) await serveAgent(await connect(connection), agent);
 else runAlone();

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/base/versionzero"
 )
 
 func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
@@ -62,11 +63,14 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 		if f.Messages {
 			opts = append(opts, client.ServeMessages())
 		}
-		if f.Strict {
-			opts = append(opts, client.ServeStrict(), client.ServeVersion(int(max(f.Number, 1))), client.ServeOldest(int(f.Oldest)), client.ServeOnError(client.OnError(f.OnError)))
-		}
 		if f.Resumable {
-			opts = append(opts, client.ServeResumable())
+			opts = append(opts, client.ServeResumable(), client.ServeOldest(int(f.Oldest)), client.ServeOnError(client.OnError(f.OnError)))
+		}
+		if f.Number != 0 {
+			opts = append(opts, client.ServeVersion(int(f.Number)))
+		}
+		if f.VersionZero {
+			ctx = versionzero.With(ctx)
 		}
 		go func() {
 			if err := p.Serve(ctx, handler, opts...); err != nil {

@@ -54,7 +54,7 @@ export interface Command {
   units?: number;
 
   resumable?: boolean;
-  strict?: boolean;
+  versionZero?: boolean;
   oldest?: number;
   onError?: "fail" | "hold";
   messages?: boolean;

@@ -1,5 +1,6 @@
 import { AetherError, connect, deadLetter, drop, retryAfter, TaskStatus, unhandled } from "@aether-gateway/sdk";
 import type { Answer, Call, CallRecord, ChatMessage, ConnectOptions, Keys, Message, Receipt, Report, Session, TaskInfo, TaskRun } from "@aether-gateway/sdk";
+import { versionZero } from "../../../../web/sdk/test/versionzero.js";
 import type { Command, Result } from "./frame.js";
 import { callOptions, complete, decode, emit, given } from "./frame.js";
 import { runScript } from "./script.js";
@@ -90,7 +91,8 @@ export class Peer {
 
       case "serve": {
         const handler = (call: Call): Promise<void> => (c.scripted ? this.onScript(call, c) : this.onCall(call));
-        await session.serve(handler, given({ concurrency: c.concurrency, resumable: c.resumable, strict: c.strict, version: c.number, oldest: c.oldest, onError: c.onError, messages: c.messages, whenBusy: c.whenBusy }));
+        const options = given({ concurrency: c.concurrency, resumable: c.resumable, version: c.number, oldest: c.oldest, onError: c.onError, messages: c.messages, whenBusy: c.whenBusy });
+        await session.serve(handler, { ...options, ...(c.versionZero && versionZero) });
         return;
       }
       case "call":

@@ -14,8 +14,8 @@ const notice: string = "The model is unavailable. The call waits, and will then 
 
 /** Throws the handler's error, or releases the call if an outage would otherwise hold or lose it. */
 export async function failOrWait(engine: Engine, request: number, error: unknown): Promise<never> {
-  const { run: { mode, assignment }, state, waits } = engine;
-  const holds: boolean = Boolean(mode.holdsErrors) && (waits.anyEnded || state.followsApproval);
+  const { run: { assignment }, state, waits } = engine;
+  const holds: boolean = state.holdsErrors && (waits.anyEnded || state.followsApproval);
   const attemptsRemain: boolean = assignment.attempt < (assignment.call?.maxAttempts ?? 0);
   // Some providers refuse at random, so a refusal uses the call's attempts.
   if (isRefusal(error) && !attemptsRemain && !holds) {

@@ -34,7 +34,6 @@ type Outcome = { parts: StreamPart[] } | { error: unknown; broken: boolean };
 
 /** What all calls of an agent share. */
 export interface ModelOptions {
-  strict: boolean;
   stream: boolean;
   /** The models whose server rejects `stream_options`. */
   withoutUsage: Cooldowns;
@@ -158,14 +157,15 @@ export class ModelSteps {
     if (followsUnended) withoutEnd.begin(nameOf(model), "sends no finish reason, so its texts pass without one");
   }
 
-  /** Throws if a deploy has changed a tool that a stored response calls. */
+  /** Throws if a deploy has changed a tool that a stored response calls. A call of version 0 is never held, and checks only the names. */
   #requireFit({ parts = [], tools = [], faults }: Recording, offered: Tools): void {
+    const isStrict: boolean = this.call.version > 0;
     const removed: string | undefined = tools.find((name) => !offered.some((tool) => tool.name === name));
     if (removed) {
       const reason: string = `the agent no longer has the tool ${removed}, which its model has called`;
-      throw this.options.strict ? new HoldCall(reason) : drop(reason);
+      throw isStrict ? new HoldCall(reason) : drop(reason);
     }
-    const added: string[] = this.options.strict && faults ? faultsIn(parts, offered).filter((fault) => !faults.includes(fault)) : [];
+    const added: string[] = isStrict && faults ? faultsIn(parts, offered).filter((fault) => !faults.includes(fault)) : [];
     if (added.length > 0) throw new HoldCall(added.join("; "));
   }
 }

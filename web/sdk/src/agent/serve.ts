@@ -39,7 +39,7 @@ export type Approvers = readonly string[] | typeof CALLER;
 
 /** The options of {@link serveAgent}. A function may be async, and runs again on a replay. */
 export interface AgentOptions extends Omit<ServeOptions, "resumable" | "ordered" | "keepState" | "strict" | "onError"> {
-  /** Holds a call whose tools a deploy has changed, or whose agent throws after a question. */
+  /** Every agent is strict, so true has no effect, and false is rejected. */
   strict?: boolean;
   /** False asks the model for whole responses, so a middleware's `wrapGenerate` runs in place of its `wrapStream`. */
   stream?: boolean;
@@ -67,6 +67,7 @@ type Result = Awaited<ReturnType<Agent["stream"]>>;
 /**
  * Answers the session's calls with a `ToolLoopAgent`. The conversation is its message history, and its approvals are questions.
  * Each model request and each tool is a step, so any replica continues a call without repeating a finished one.
+ * A call is held if a deploy has changed its tools, or if its agent throws after a question.
  *
  * - A model request counts as one step towards `tasks.max_steps`, a tool call as two, and its approval as up to four more.
  *   In a conversation, a round with a denied or invalid tool call takes one more.
@@ -95,12 +96,12 @@ export async function serveAgent(session: Session, agent: { readonly settings: o
   if (approvalText !== undefined && typeof approvalText !== "function") throw invalid("approvalText must be a function of the call and a tool call");
   if (questionTimeoutMs !== undefined) milliseconds("questionTimeoutMs", questionTimeoutMs);
   const cache: MemoryCache = new BoundedCache(maxCacheBytes);
-  const models: ModelOptions = { strict: options.strict ?? false, stream, withoutUsage: new Cooldowns(), withoutEnd: new Cooldowns() };
+  const models: ModelOptions = { stream, withoutUsage: new Cooldowns(), withoutEnd: new Cooldowns() };
   const handler = async (call: Call): Promise<void> => {
     const memory: Memory = await Memory.load(call, cache, session.maxPayloadBytes);
     await new AgentRun(call, memory, settings, options, models).answer(await input(call), { mapsInput, history });
   };
-  return session.serve(handler, { ...serveOptions, onError: options.strict ? "hold" : "fail", resumable: true, ordered: false, keepState: true });
+  return session.serve(handler, { ...serveOptions, onError: "hold", resumable: true, ordered: false, keepState: true });
 }
 
 /** One run of a call's handler. */

@@ -77,14 +77,18 @@ export class EngineState {
     return this.ordered && !this.closed;
   }
 
-  /** A handler without `strict` runs a strict call as version 1. */
   get handlerVersion(): number {
-    return this.run.mode.version || 1;
+    return this.run.mode.version ?? 0;
   }
 
   /** The call's version. An adapter's journal has none, so it comes from the gateway. */
   get version(): number {
     return this.run.mode.ordered ? this.order.version : (this.run.assignment.call?.version ?? 0);
+  }
+
+  /** A call of version 0 keeps the rules with which it began, so an error fails it. */
+  get holdsErrors(): boolean {
+    return Boolean(this.run.mode.holdsErrors) && this.version > 0;
   }
 
   /** Returns the time by the gateway's clock. */

@@ -25,22 +25,22 @@ export function holdError(engine: Engine, error: unknown, failedSteps: string[])
 function reasonToHold({ run, state, waits }: Engine, error: unknown, failedSteps: string[]): Misfit | undefined {
   const requested: HoldCall | undefined = causesOf(error).find((cause) => is(cause, HoldCall));
   if (requested) return { description: requested.message, untilRetry: requested.untilRetry };
-  if (!run.mode.holdsErrors) return undefined;
+  if (!state.holdsErrors) return undefined;
 
   // A further attempt may succeed without an operator, and with `drop` the handler has chosen to fail.
   const attemptsRemain: boolean = run.assignment.attempt < (run.assignment.call?.maxAttempts ?? 0);
   if (attemptsRemain || nextAttemptOf(error).dropped) return undefined;
 
-  if (run.mode.ordered) return reasonOfStrictCall(state, error, failedSteps);
+  if (run.mode.ordered) return reasonOfOrderedCall(state, error, failedSteps);
   // An adapter's journal has no order that shows which failures are final, so the operator decides on a retry.
   const hasWaited: boolean = waits.anyEnded || state.followsApproval;
   if (!hasWaited || isRegularEnd(error)) return undefined;
   return { description: `the agent throws: ${reasonOf(error)}`, untilRetry: true };
 }
 
-/** Returns a report if the call is strict and has begun a wait, and if a deploy or a retry could mend the error. */
-function reasonOfStrictCall({ order, hasWait, followsApproval }: EngineState, error: unknown, failedSteps: string[]): Misfit | undefined {
-  if (!order.strict || !(hasWait || followsApproval)) return undefined;
+/** Returns a report if the call has begun a wait, and if a deploy or a retry could mend the error. */
+function reasonOfOrderedCall({ order, hasWait, followsApproval }: EngineState, error: unknown, failedSteps: string[]): Misfit | undefined {
+  if (!(hasWait || followsApproval)) return undefined;
 
   // A retry repeats only the failures at the journal's end, because the handler has acted on the earlier ones.
   const repeatable: Entry[] = order.tail().filter((entry) => order.isFailure(entry));

@@ -44,7 +44,7 @@ export interface Mode {
   ordered: boolean;
   /** The handler reads `call.messages()`. */
   messages?: boolean;
-  /** 0 without `strict`. */
+  /** That of the calls that the handler begins; 0 for a plain handler, and in a browser. */
   version?: number;
   oldest?: number;
   holdsErrors?: boolean;

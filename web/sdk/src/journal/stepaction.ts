@@ -38,7 +38,7 @@ const minSleepMs: number = 1000;
 export interface StepOptions {
   /** Unique in the call. */
   name: string;
-  /** The tries before the handler sees a failure; at most 100. The default is 1, or with `strict` the `attempts` of `serve`. They share one key, and none starts before the last has returned. */
+  /** The tries before the handler sees a failure; at most 100. The default is the `attempts` of `serve`. They share one key, and none starts before the last has returned. */
   attempts?: number;
   /** After this time the signal of a try aborts with CLIENT_TIMEOUT. The last try then fails at once. */
   timeoutMs?: number;

@@ -18,7 +18,7 @@ import { hibernation } from "./waits.js";
 
 export type { AnyStepOptions, Step, StepOptions, TypedStepOptions };
 
-/** Without `strict`: how often a step's `retryAfter` makes the call sleep, before it costs an attempt. */
+/** In a call of version 0: how often a step's `retryAfter` makes the call sleep, before it costs an attempt. */
 const maxRepeats: number = 10;
 
 type Json<T> = T extends { toJSON(): infer J } ? J : T extends object ? { [K in keyof T]: Json<T[K]> } : T;

@@ -69,8 +69,7 @@ export function isDrop(thrown: unknown): boolean {
 /**
  * Wraps a handler's error to set the delay before the next attempt, for example the Retry-After of an HTTP 429
  * response: `throw retryAfter(error, 5000)`. The delay is capped at one hour; 0 or less leaves it to the gateway's
- * backoff. The attempt counts as failed, unless a step throws it. In a strict call that step waits and runs again, as often as
- * it needs. In any other, the first ten times are free.
+ * backoff. The attempt counts as failed, unless a step throws it. That step waits and runs again, as often as it needs.
  */
 export function retryAfter(error: unknown, delayMs: number): Error {
   return new RetryAfterError(error, Math.ceil(clampMs(delayMs)));

@@ -58,7 +58,7 @@ export class Call extends ActivityWriter {
   readonly contextId: string;
   /** Counts from 1. */
   readonly attempt: number;
-  /** The `version` of the strict handler that has begun the call; 0 if another handler has. */
+  /** The `version` of the resumable handler that has begun the call. It is 0 if that was a plain handler, one in a browser, or one of an SDK before 1.1.0 without `strict`. */
   readonly version: number;
   readonly metadata: Readonly<Record<string, string>>;
   /** `text` and `data` are the reply to a question, not the request. It is false in a resumable handler. */
@@ -179,7 +179,7 @@ export class Call extends ActivityWriter {
    * result instead. The name must be unique in the call. If the worker dies before the result is stored, `work` runs again.
    *
    * An error of `work` is stored too, and thrown as CLIENT_STEP_FAILED. A new attempt runs the step again, unless the handler
-   * has continued past that error. An error of `drop` passes through, and without `strict` so does one of `retryAfter`.
+   * has continued past that error. An error of `drop` passes through, and one of `retryAfter` repeats `work`.
    * `work` cannot use `step`, `ask`, `sleep`, `timeout` or `call`.
    */
   step<T, R>(options: TypedStepOptions<Stored<Awaited<T>>, R>, work: (step: Step) => T): Promise<Awaited<R>>;

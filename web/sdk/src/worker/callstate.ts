@@ -33,7 +33,7 @@ export interface StateEntry {
 /**
  * The private store of a conversation and a target. A call starts from the state of the last completed call, so a failed
  * or replaced call leaves no trace. A key has up to 256 bytes, and a value up to 16 MiB. The writes of a step are undone if it fails.
- * In a strict call, a key that a running step has changed belongs to that step: `get`, `put` and `delete` throw ERR_INVALID_ARGUMENT elsewhere.
+ * In a resumable call, a key that a running step has changed belongs to that step: `get`, `put` and `delete` throw ERR_INVALID_ARGUMENT elsewhere.
  */
 export class CallState {
   readonly #run: Run;

@@ -116,7 +116,7 @@ export class ChildAnswer extends Answer {
   protected override complete(event: StoredEvent, batch: TaskEventBatch, options: ReadOptions): Promise<StoredEvent> {
     const engine: Engine | undefined = this.#run.engineOutsideSteps;
     const note = (whole: StoredEvent): StoredEvent => {
-      if (engine && this.#run.mode.holdsErrors) engine.state.followsApproval ||= this.#showsApproval(whole);
+      if (engine?.state.holdsErrors) engine.state.followsApproval ||= this.#showsApproval(whole);
       return whole;
     };
     const completed: Promise<StoredEvent> = this.#relay(event, batch).then(() => {

@@ -38,7 +38,7 @@ export class Run extends RunState {
   /** Throws if `what` cannot be used here. */
   durable(what: string): { engine: Engine; steps: Steps } {
     const { engine, steps } = this;
-    if (!this.resumable) throw invalid(`${what} needs the option strict of serve`);
+    if (!this.resumable) throw invalid(`${what} needs the option resumable of serve`);
     if (!engine || !steps) throw invalid(`${what} cannot be used, because a handler that is not resumable has begun this call`);
     this.outsideStep(what);
     return { engine, steps };

@@ -22,25 +22,23 @@ export interface ServeOptions {
   concurrency?: number;
   /**
    * The maximum number of attempts of calls whose caller set none; default 1, at most 100. Allow more only if the handler is safe to repeat.
-   * With `strict`, it is the number of tries of each step that sets none, and the call gets no further attempt.
+   * With `resumable`, it is the number of tries of each step that sets none, and the call gets no further attempt.
    */
   attempts?: number;
   /**
    * Declares that the handler's side effects are in steps, and allows `step`, `ask` and `sleep`. After a question, a
-   * sleep, a deploy or a crash, any replica runs the handler again from its first line.
+   * sleep, a deploy or a crash, any replica runs the handler again from its first line. A call whose journal the handler does not fit waits
+   * for code that does, so a deploy repeats no effect. That check needs AsyncLocalStorage, which a browser lacks.
    */
   resumable?: boolean;
-  /**
-   * Recommended, and implies `resumable`: a call whose journal the handler does not fit waits for code that does, so a deploy repeats
-   * no effect. It needs AsyncLocalStorage.
-   */
+  /** True is another name for `resumable`, but is rejected in a browser. A resumable handler rejects false. */
   strict?: boolean;
-  /** With `strict`: the number of this code, from 1, which is the default. New calls get it as `call.version`. The handler gets no call with a higher one. */
+  /** With `resumable`: the number of this code, from 1, which is the default. New calls get it as `call.version`. The handler gets no call with a higher one. */
   version?: number;
-  /** With `strict`: the lowest version that the handler takes; by default it takes all. Older calls stay on the replicas that take them, and are held if there is none. */
+  /** With `resumable`: the lowest version that the handler takes; by default it takes all. Older calls stay on the replicas that take them, and are held if there is none. */
   oldest?: number;
   /**
-   * With `strict`: "hold" lets an error hold a call that has a question, a sleep or a wait for input. The call goes on after a fix, or if a
+   * With `resumable`: "hold" lets an error hold a call that has a question, a sleep or a wait for input. The call goes on after a fix, or if a
    * step has failed, after `gateway calls retry`. `drop`, an expiry and a child's failure still fail it. The default is "fail".
    */
   onError?: "fail" | "hold";
@@ -96,14 +94,13 @@ export class Serving {
     if (typeof handler !== "function") throw invalid("the handler is not a function");
     if (!(Number.isInteger(concurrency) && concurrency >= 1 && concurrency <= 1024)) throw invalid("concurrency must be 1 to 1024");
     if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 100)) throw invalid("attempts must be 1 to 100");
-    if (messages && !(resumable && ordered)) throw invalid("messages needs the option strict, and does not work in a framework adapter");
-    if (keepState && !resumable) throw invalid("keepState needs the option strict");
+    if (messages && !(resumable && ordered)) throw invalid("messages needs the option resumable, and does not work in a framework adapter");
+    if (keepState && !resumable) throw invalid("keepState needs the option resumable");
     if (this.#server) throw invalid("the session already serves calls");
-    const mode: Mode = { resumable, ordered, messages, attempts, version: this.versionOf(options), ...this.deployOptions(options) };
-    const server: Server = { ...mode, handler, handlerId: resumable ? randomId() : "", concurrency, maxAttempts: strict && ordered ? 1 : attempts, keepState, whenBusy: wireWhenBusy(whenBusy) };
-    if (resumable && ordered && strict === undefined && this.keepsOrder) {
-      console.warn("aether: pass strict: true to serve, so that a deploy cannot repeat a step of an open call; strict: false keeps the older rules without this notice");
-    }
+    this.checkDeployOptions(options, resumable);
+    const version: number = resumable ? this.versionOf(options) : 0;
+    const mode: Mode = { resumable, ordered, messages, attempts, version, oldest: options.oldest ?? 0, holdsErrors: options.onError === "hold" };
+    const server: Server = { ...mode, handler, handlerId: resumable ? randomId() : "", concurrency, maxAttempts: version > 0 && ordered ? 1 : attempts, keepState, whenBusy: wireWhenBusy(whenBusy) };
     this.#server = server;
     this.#declared = server;
     try {
@@ -115,23 +112,23 @@ export class Serving {
     return { stop: (): Promise<void> => (this.#server === server ? this.stop() : Promise.resolve()) };
   }
 
-  /** Checks the options of a strict handler, and returns its version; 0 for any other handler. */
-  private versionOf({ strict = false, version = 1 }: ServeOptions): number {
-    if (typeof strict !== "boolean") throw invalid("strict must be true or false");
+  private checkDeployOptions({ strict, version = 1, oldest = 0, onError = "fail", ordered = true }: ServeOptions, resumable: boolean): void {
+    if (strict !== undefined && typeof strict !== "boolean") throw invalid("strict must be true or false");
+    if (strict === false && resumable) throw invalid("remove strict: false; every resumable handler is strict, so that a deploy cannot repeat a step");
     if (!(Number.isInteger(version) && version >= 1 && version <= maxVersion)) throw invalid(`version must be 1 to ${maxVersion}`);
-    if (!strict && version !== 1) throw invalid("version needs the option strict");
-    if (!strict) return 0;
-    if (!this.keepsOrder) throw new AetherError("ERR_NOT_IMPLEMENTED", "strict needs AsyncLocalStorage, which this runtime lacks");
-    return version;
-  }
-
-  private deployOptions({ strict, version = 1, oldest = 0, onError = "fail" }: ServeOptions): Pick<Mode, "oldest" | "holdsErrors"> {
     if (!(Number.isInteger(oldest) && oldest >= 0 && oldest <= version)) throw invalid(`oldest must be 0 to ${version}`);
     if (!["fail", "hold"].includes(onError)) throw invalid('onError must be "fail" or "hold"');
-    if (oldest === 0 && onError === "fail") return {};
-    const option: string = oldest > 0 ? "oldest" : 'onError: "hold"';
-    if (!strict) throw invalid(`${option} needs the option strict`);
-    return { oldest, holdsErrors: onError === "hold" };
+
+    // An adapter sets onError itself, and must also work in a browser.
+    const isSet: Record<string, boolean> = { strict: strict === true, version: version > 1, oldest: oldest > 0, 'onError: "hold"': onError === "hold" && ordered };
+    const option: string | undefined = Object.keys(isSet).find((name: string): boolean => isSet[name] === true);
+    if (option && !resumable) throw invalid(`${option} needs the option resumable`);
+    if (option && !this.keepsOrder) throw new AetherError("ERR_NOT_IMPLEMENTED", `${option} needs AsyncLocalStorage, which this runtime lacks`);
+  }
+
+  /** Returns the version of the calls that a resumable handler begins. Those of a browser have 0, and are not strict. */
+  private versionOf({ version = 1 }: ServeOptions): number {
+    return this.keepsOrder ? version : 0;
   }
 
   /** Without AsyncLocalStorage, the SDK cannot tell the handler's operations from those inside its steps. */

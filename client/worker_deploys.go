@@ -10,28 +10,15 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 )
 
-// ServeStrict makes deploys safe for the open calls of a resumable handler. A run starts, stores and shows nothing
-// until it has repeated the operations of the earlier runs. If it needs something else first, returns or panics, the
-// call is held until a handler fits it, for example after a rollback. The handler sees a hold as a release.
-//
-// Retries then happen inside each step, and a key of the [State] belongs to the running step that has changed it.
-// A call keeps the rules under which it began. ServeStrict implies [ServeResumable].
-func ServeStrict() ServeOption { return func(s *callServer) { s.strict = true } }
-
-// ServeWithoutStrict keeps the default rules for a resumable handler, without the log line that recommends [ServeStrict].
-func ServeWithoutStrict() ServeOption {
-	return func(s *callServer) { s.strict, s.declinesStrict = false, true }
-}
-
 // ServeVersion sets the [Call.Version] of the calls that the handler begins, from 1, which is the default. The handler
-// gets no call of a higher version. It needs [ServeStrict].
+// gets no call of a higher version. It needs [ServeResumable].
 func ServeVersion(n int) ServeOption { return func(s *callServer) { s.version = n } }
 
 // ServeOldest sets the lowest [Call.Version] that the handler takes; by default it takes all. Older calls stay on the
-// replicas that take them, and are held if there is none. It needs [ServeStrict].
+// replicas that take them, and are held if there is none. It needs [ServeResumable].
 func ServeOldest(n int) ServeOption { return func(s *callServer) { s.oldest = n } }
 
-// OnError is what an error or a panic of a strict handler does to a call that has a question, a sleep, a wait for input
+// OnError is what an error or a panic of a resumable handler does to a call that has a question, a sleep, a wait for input
 // or an approved tool.
 type OnError string
 
@@ -39,7 +26,7 @@ const (
 	// FailOnError fails the call. It is the default of [Client.Serve].
 	FailOnError OnError = "fail"
 	// HoldOnError holds it until a fix, or if a step has failed, until `gateway calls retry`. [Drop], [Call.Fail],
-	// an expiry and a child's failure still fail the call. It needs [ServeStrict].
+	// an expiry and a child's failure still fail the call. It needs [ServeResumable].
 	HoldOnError OnError = "hold"
 )
 
@@ -47,7 +34,8 @@ const (
 func ServeOnError(o OnError) ServeOption { return func(s *callServer) { s.onError = o } }
 
 // Version returns the [ServeVersion] of the handler that began the call, so that new code can take the old path for
-// an old call. It is 0 unless the call is strict.
+// an old call. It is 0 if the call is not resumable, or if an SDK before 1.1.0 began it without [ServeStrict].
+// Such a call keeps the rules with which it began.
 func (call *Call) Version() int {
 	if call.turn.resumption == nil {
 		return 0
@@ -55,18 +43,18 @@ func (call *Call) Version() int {
 	return call.turn.resumption.Version()
 }
 
-func (s *callServer) checkStrict() *Error {
+func (s *callServer) checkDeployOptions() *Error {
 	switch {
 	case s.version < 1 || s.version > math.MaxInt32:
 		return refused(CodeInvalidArgument, "the version must be 1 to %d", math.MaxInt32)
-	case s.version > 1 && !s.strict:
-		return refused(CodeInvalidArgument, "ServeVersion needs ServeStrict")
+	case s.version > 1 && !s.resumable:
+		return refused(CodeInvalidArgument, "ServeVersion needs ServeResumable")
 	case s.oldest < 0 || s.oldest > s.version:
 		return refused(CodeInvalidArgument, "the oldest version must be 0 to %d", s.version)
 	case s.onError != "" && s.onError != FailOnError && s.onError != HoldOnError:
 		return refused(CodeInvalidArgument, "ServeOnError takes FailOnError or HoldOnError, not %q", s.onError)
-	case (s.oldest > 0 || s.onError == HoldOnError) && !s.strict:
-		return refused(CodeInvalidArgument, "ServeOldest and HoldOnError need ServeStrict")
+	case (s.oldest > 0 || s.onError == HoldOnError) && !s.resumable:
+		return refused(CodeInvalidArgument, "ServeOldest and HoldOnError need ServeResumable")
 	}
 	return nil
 }
