@@ -396,7 +396,7 @@ class Peer:
                 options = f.options(
                     resumable="resumable", messages="messages", when_busy="whenBusy"
                 )
-                options |= f.options(strict="resumable", version="number")
+                options |= f.options(version="number")
                 options |= f.options(oldest="oldest", on_error="onError")
                 self.code = f.script
                 handler = self.on_script if f.scripted else self.on_call
