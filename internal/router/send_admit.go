@@ -2,6 +2,7 @@ package router
 
 import (
 	"cmp"
+	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -14,6 +15,11 @@ import (
 
 // ownEvents is how a sender addresses the events of its workspace.
 const ownEvents = "event::*"
+
+// taskSubjects begins the subject of the gateway's message about the end of a task. A handler of "task.*" would read
+// any subject with this prefix as an end, so users may send none where the gateway lists their agents. Elsewhere
+// they reach every agent with any message, and the agent checks its senders.
+const taskSubjects = "task."
 
 // target returns the address of a send. It resolves ownEvents first, so that the permissions and
 // the rules see the real address.
@@ -65,7 +71,7 @@ func (r *Router) stamp(to address.Address, e *envelope.Envelope) *wireerr.Error 
 	return r.stampGeneration(to, e)
 }
 
-// checkFrame checks the workspace, the reply address, the grant and the sizes in a client's frame. It stamps a user's roles.
+// checkFrame checks the workspace, the reply address, the subject, the grant and the sizes in a client's frame. It stamps a user's roles.
 func (s *Sender) checkFrame(to address.Address, e *envelope.Envelope, msg *aetherv1.SendMessage) (grant *pendingGrant, err *wireerr.Error) {
 	e.Workspace, err = s.workspace(msg, to)
 	if err != nil {
@@ -80,6 +86,10 @@ func (s *Sender) checkFrame(to address.Address, e *envelope.Envelope, msg *aethe
 	// The receiver replies with its own permissions, which the sender must not borrow.
 	if replyTo := msg.GetMetadata()[replyToKey]; replyTo != "" && replyTo != s.source {
 		return nil, wireerr.New(wireerr.PermissionDenied, "the metadata %s must be the sender's own address, %s", replyToKey, s.source)
+	}
+	restricted := s.principal.Kind == acl.User && s.r.opts.UserAgents != nil
+	if restricted && strings.HasPrefix(msg.GetSubject(), taskSubjects) && !acl.ReachesUsers(to) {
+		return nil, wireerr.New(wireerr.PermissionDenied, "a user cannot send a subject that begins with %q, because those report the end of a task", taskSubjects)
 	}
 	if e.AgentScoped {
 		e.OwnerScoped = s.principal.Kind == acl.Service || s.principal.Kind == acl.User

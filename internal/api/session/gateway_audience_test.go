@@ -160,3 +160,30 @@ func TestReplyToMustBeTheSendersAddress(t *testing.T) {
 		}
 	}
 }
+
+func TestAUserCannotForgeTheEndOfATask(t *testing.T) {
+	t.Parallel()
+	a := newAudience(t, []string{"w::echo", "w::pool"})
+	ann, worker := a.window("ann", "1"), gatewaytest.DialTaskWorker(t, a.Gateway, "pool")
+	echo := gatewaytest.DialTaskAgent(t, a.Gateway, "echo", "1")
+	send := func(sender *gatewaytest.TaskClient, to, subject string) string {
+		m := gatewaytest.Chat(to, "{}", "r")
+		m.Subject = subject
+		return gatewaytest.SendCode(sender.Peer, m)
+	}
+	for _, subject := range []string{"task.completed", "task.failed", "task.cancelled", "task.rejected", "task.other"} {
+		for _, to := range []string{echo.Name, "tb::w::pool"} {
+			if code := send(ann, to, subject); code != "ERR_PERMISSION_DENIED" {
+				t.Errorf("a user sends %s to %s: got %q", subject, to, code)
+			}
+		}
+	}
+	for _, to := range []string{echo.Name, "tb::w::pool"} {
+		if code := send(ann, to, "tasks.create"); code != "" {
+			t.Errorf("a user sends another subject to %s: got %s", to, code)
+		}
+	}
+	if code := send(worker, echo.Name, "task.completed"); code != "" {
+		t.Errorf("a worker forwards an end: got %s", code)
+	}
+}
