@@ -17,11 +17,11 @@ const shownTimes = 3
 // ScheduleDefinition is what a caller says about a schedule.
 type ScheduleDefinition struct {
 	Cron     string      `json:"cron,omitempty" maxLength:"256" doc:"Minute, hour, day, month and weekday. Set one of cron, every and at."`
-	Timezone string      `json:"timezone,omitempty" maxLength:"64" doc:"The zone of cron (default UTC), or of an at without an offset, such as Europe/Berlin."`
+	Timezone string      `json:"timezone,omitempty" maxLength:"64" doc:"The zone that cron needs, or that of an at without an offset, such as Europe/Berlin."`
 	Every    float64     `json:"every,omitempty" multipleOf:"1" minimum:"60" maximum:"31536000" doc:"An interval in seconds."`
 	At       string      `json:"at,omitempty" doc:"The time of a single call."`
 	Call     callRequest `json:"call" doc:"It cannot have replaces."`
-	Paused   bool        `json:"paused" required:"false"`
+	Paused   *bool       `json:"paused,omitempty" doc:"If it is absent, a schedule that its owner has paused stays paused."`
 }
 
 type scheduleInfo struct {
@@ -123,7 +123,7 @@ func (r *request) deleteSchedule() error {
 
 func scheduleInfoOf(x *schedule.Schedule) (scheduleInfo, error) {
 	stored, err := x.Call()
-	defined := ScheduleDefinition{Cron: x.Timing.Cron, Timezone: x.Timing.Timezone, Every: float64(x.Timing.Every), Call: callRequestOf(x.To, stored), Paused: x.Paused != ""}
+	defined := ScheduleDefinition{Cron: x.Timing.Cron, Timezone: x.Timing.Timezone, Every: float64(x.Timing.Every), Call: callRequestOf(x.To, stored), Paused: new(x.Paused != "")}
 	if x.Timing.AtMS != 0 {
 		defined.At = time.UnixMilli(x.Timing.AtMS).UTC().Format(time.RFC3339Nano)
 	}

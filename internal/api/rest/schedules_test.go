@@ -3,6 +3,7 @@
 package rest_test
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 
@@ -20,7 +21,7 @@ func TestSchedulesBelongToTheirOwner(t *testing.T) {
 	created := ann.Do("PUT", "schedules/a", body).Want(200, "next.#=3", "call.text=hi", "call.deadline=1.5", "call.when_busy=queue", "call.metadata=")
 	ann.Do("PUT", "schedules/a", string(created.JSON)).Want(200, "next.0="+created.At("next.0"), "call.files.#=1")
 	sameFile := say("hi", `"files":[{"uri":"`+created.At("call.files.0.uri")+`"}]`)
-	ann.Do("PUT", "schedules/b", `{"cron":"0 8 * * *","paused":true,"call":`+sameFile+"}").Want(200, "paused=true", "next.#=0")
+	ann.Do("PUT", "schedules/b", `{"cron":"0 8 * * *","timezone":"UTC","paused":true,"call":`+sameFile+"}").Want(200, "paused=true", "next.#=0")
 	for _, other := range []httpapitest.Client{service, service.With("Aether-End-User", "bob"), s.User("ann")} {
 		other.Get("schedules/a").Want(404)
 		other.Get("schedules").Want(200, "schedules.#=0")
@@ -47,6 +48,7 @@ func TestABadScheduleNamesItsField(t *testing.T) {
 		`"cron":"@every 1s"`:                    "cron",
 		`"cron":"* * * * *","timezone":"Local"`: "timezone",
 		`"cron":"* * * * *","timezone":"Mars"`:  "timezone",
+		`"cron":"0 8 * * *"`:                    "timezone",
 		`"every":60,"timezone":"UTC"`:           "timezone",
 		`"every":60.5`:                          "every",
 		`"every":59`:                            "every",
@@ -100,4 +102,35 @@ func TestAScheduleRunsNowWithoutOverlapOrRepeat(t *testing.T) {
 	s.WantCalls(1)
 	ann.Post(run, "").Want(200)
 	s.WantCalls(2)
+}
+
+func TestOnlyAScheduleMarksItsCalls(t *testing.T) {
+	t.Parallel()
+	ann := httpapitest.Start(t, rest.New).Serve().User("ann")
+	forged := say("hi", `"metadata":{"aether.schedule":"x","aether.schedule.name":"tea","aether.schedule.set_by":"x","kept":"y"}`)
+	wantMetadata := func(id, want string) {
+		t.Helper()
+		var call struct{ Metadata json.RawMessage }
+		httpapitest.Check(t, json.Unmarshal([]byte(ann.Get("calls/"+id).Want(200).JSON), &call))
+		if string(call.Metadata) != want {
+			t.Errorf("the metadata is %s, want %s", call.Metadata, want)
+		}
+	}
+	wantMetadata(ann.Post("calls", forged).At("id"), `{"kept":"y"}`)
+	for range 2 { // a stored schedule lends no marks either
+		ann.Do("PUT", "schedules/a", `{"every":3600,"call":`+forged+"}").Want(200)
+	}
+	wantMetadata(ann.Post("schedules/a/run", "").Want(200).At("last_call_id"), `{"aether.schedule":"a","kept":"y"}`)
+}
+
+func TestAPauseLastsUntilItsOwnerEndsIt(t *testing.T) {
+	t.Parallel()
+	ann := httpapitest.Start(t, rest.New).User("ann")
+	put := func(paused string) *httpapitest.Response {
+		return ann.Do("PUT", "schedules/a", `{"every":3600,`+paused+`"call":`+say("hi")+"}")
+	}
+	put("").Want(200, "paused=false")
+	put(`"paused":true,`).Want(200, "paused=true")
+	put("").Want(200, "paused=true", "next.#=0")
+	put(`"paused":false,`).Want(200, "paused=false", "next.#=3")
 }

@@ -39,6 +39,8 @@ type Caller struct {
 	// from the start of a chain of calls and events.
 	Trigger *machine.Trigger
 	Hops    uint32
+	// Scheduled reports that a schedule makes the request in the principal's name.
+	Scheduled bool
 }
 
 // Actor returns a caller as the state machine knows it.

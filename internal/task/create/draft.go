@@ -108,6 +108,9 @@ func (s *Service) draft(c *access.Caller, r *aetherv1.CreateTaskRequest) (*store
 	if t.IsCall() {
 		s.stampRoot(c, r, t, spec)
 		spec.Credential = credentialOf(c, t, roles)
+		if !c.Scheduled {
+			spec.Metadata = machine.WithoutScheduleMarks(spec.Metadata)
+		}
 	}
 	t.Spec = spec.Encode()
 	s.setCustomer(c, t)

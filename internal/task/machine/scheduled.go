@@ -1,7 +1,9 @@
 package machine
 
 import (
+	"maps"
 	"regexp"
+	"strings"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -15,6 +17,14 @@ var anyScheduleKey = regexp.MustCompile("^" + ScheduleKey("[0-9a-f-]{36}", ""))
 
 // Scheduled reports whether a schedule has made a call.
 func Scheduled(t *store.Task) bool { return anyScheduleKey.MatchString(t.IdempotencyKey) }
+
+// WithoutScheduleMarks returns a copy of metadata without the keys that only a schedule sets. A caller gets no error
+// for them, because a handler may pass all its metadata on, and would then fail only when a schedule calls it.
+func WithoutScheduleMarks(metadata map[string]string) map[string]string {
+	metadata = maps.Clone(metadata)
+	maps.DeleteFunc(metadata, func(key, _ string) bool { return strings.HasPrefix(key+".", "aether.schedule.") })
+	return metadata
+}
 
 // SetByKey is the metadata key that marks the calls of a schedule that an agent has set. Its value identifies the
 // agent's request. The mark is in the schedule's stored request.

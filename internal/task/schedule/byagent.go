@@ -116,7 +116,7 @@ func (s *Service) putForAgent(ctx context.Context, call *store.Task, r *aetherv1
 		return nil, err
 	}
 	request := callTo(call, Preface+r.GetText(), map[string]string{machine.SetByKey: setBy, AgentNameKey: name})
-	return s.Put(ctx, owner, Definition{Name: f.Name, Timing: timing, Call: request, Credential: spec.Credential})
+	return s.put(ctx, owner, Definition{Name: f.Name, Timing: timing, Paused: new(false), Call: request, Credential: spec.Credential})
 }
 
 // timingOf also rejects a past time that equals the stored one, which [Service.Put] would accept without firing again.
@@ -124,14 +124,11 @@ func (s *Service) timingOf(r *aetherv1.ScheduleOperation) (Timing, error) {
 	if (r.GetAt() == "") == (r.GetCron() == "") {
 		return Timing{}, wireerr.InvalidField("at", "set either at, such as 2030-01-31T09:00:00+01:00, or cron, such as 0 9 * * FRI")
 	}
-	if r.GetCron() != "" && r.GetTimezone() == "" {
-		return Timing{}, wireerr.InvalidField("timezone", "cron has no offset from UTC; set the user's zone, such as Europe/Berlin, or UTC")
-	}
 	timing, err := ParseTiming(r.GetCron(), r.GetAt(), r.GetTimezone(), 0)
 	if err == nil {
 		_, err = timing.first(s.now())
 	}
-	return timing, err
+	return timing, cmp.Or(err, timing.checkZone())
 }
 
 // ownerOf admits the owner of a call as each firing will.

@@ -179,7 +179,9 @@ func (s *Service) fire(ctx context.Context, x *Schedule, caller *access.Caller, 
 	}
 	request.IdempotencyKey = key
 	defer s.o.Queries.Forget(caller.Session)
-	created, rejected := s.o.Creation.CreateFor(ctx, caller, request)
+	scheduled := *caller
+	scheduled.Scheduled = true
+	created, rejected := s.o.Creation.CreateFor(ctx, &scheduled, request)
 	return created.GetTaskId(), rejected
 }
 

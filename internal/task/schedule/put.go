@@ -1,6 +1,7 @@
 package schedule
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -22,14 +23,41 @@ import (
 type Definition struct {
 	Name   string
 	Timing Timing
-	Paused bool
+	// Paused is nil to keep a pause that the owner has set. Any other pause ends.
+	Paused *bool
 	// Call has a workspace and metadata, and no idempotency key.
 	Call       *aetherv1.CreateTaskRequest
 	Credential json.RawMessage
 }
 
-// Put creates or replaces a caller's schedule. The caller must be allowed to make its call now.
+// pausedByOwner is the reason of a pause that a definition has asked for. It is stored, so it must not change.
+const pausedByOwner = "its owner has paused it"
+
+// Put creates or replaces a caller's schedule. The caller must be allowed to make its call now. A schedule that an
+// agent has set stays the agent's only while its call has the agent's request.
 func (s *Service) Put(ctx context.Context, c *access.Caller, d Definition) (*Schedule, error) {
+	d.Call.Metadata = machine.WithoutScheduleMarks(d.Call.GetMetadata())
+	earlier, err := s.List(ctx, s.Own(c, d.Call.GetWorkspace(), d.Name), 1)
+	if err != nil {
+		return nil, err
+	}
+	if len(earlier) > 0 && earlier[0].setBy() != "" {
+		set, _ := earlier[0].Call() // setBy has read it
+		if hasSameRequest(set, d.Call) {
+			d.Call.Metadata[machine.SetByKey], d.Call.Metadata[AgentNameKey] = set.GetMetadata()[machine.SetByKey], set.GetMetadata()[AgentNameKey]
+		}
+	}
+	return s.put(ctx, c, d)
+}
+
+// hasSameRequest reports whether a call has the target and the text of one that an agent has set, and no files.
+func hasSameRequest(set, call *aetherv1.CreateTaskRequest) bool {
+	return set.GetTargetAgentId() == call.GetTargetAgentId() && set.GetTargetImplementation() == call.GetTargetImplementation() &&
+		bytes.Equal(set.GetPayload(), call.GetPayload()) && len(call.GetCall().GetFiles()) == 0
+}
+
+// put stores a definition whose marks are trusted.
+func (s *Service) put(ctx context.Context, c *access.Caller, d Definition) (*Schedule, error) {
 	d.Call.Metadata[NameKey] = d.Name
 	drafted, rejected := s.o.Creation.DraftCall(ctx, c, d.Call)
 	if rejected != nil {
@@ -86,6 +114,9 @@ func (x *Schedule) setTimes(d Definition, isPerson bool, now time.Time) (err err
 		if err != nil {
 			return err
 		}
+		if err := d.Timing.checkZone(); err != nil {
+			return err
+		}
 		// A time that is due but has no call yet stays, if the new expression also matches it.
 		if x.Paused == "" && former.Before(x.Next) && d.Timing.matches(former) {
 			x.Next = former
@@ -101,13 +132,17 @@ func (x *Schedule) setTimes(d Definition, isPerson bool, now time.Time) (err err
 	default:
 		x.Expires = time.Time{}
 	}
-	if x.expiredAt(x.Next) && !d.Paused {
+	paused := x.Paused == pausedByOwner
+	if d.Paused != nil {
+		paused = *d.Paused
+	}
+	if x.expiredAt(x.Next) && !paused {
 		return wireerr.InvalidField(d.Timing.field(), "the schedule of a user or an end user must fire within a year; write a time before %s",
 			horizon(now).Format(time.RFC3339))
 	}
 	x.Paused = ""
-	if d.Paused {
-		x.Paused = "its owner has paused it"
+	if paused {
+		x.Paused = pausedByOwner
 	}
 	x.plan(now)
 	return nil

@@ -14,11 +14,12 @@ func TestDueTimeStaysIfTheNewTimingHasIt(t *testing.T) {
 		paused string
 		want   time.Time
 	}{
-		{Timing{Cron: "0  9 * * mon"}, "", due},
+		{Timing{Cron: "0  9 * * mon", Timezone: "UTC"}, "", due},
 		{Timing{Cron: "0 9 * * MON", Timezone: "UTC"}, "", due},
-		{Timing{Cron: "0 9 * * MON-FRI"}, "", due},
-		{Timing{Cron: "0 9 * * MON-FRI"}, "by its owner", due.Add(24 * time.Hour)},
-		{Timing{Cron: "0 10 * * MON"}, "", due.Add(time.Hour)},
+		{Timing{Cron: "0 9 * * MON-FRI", Timezone: "UTC"}, "", due},
+		{Timing{Cron: "0 9 * * MON-FRI", Timezone: "UTC"}, "by its owner", due.Add(24 * time.Hour)},
+		{Timing{Cron: "0 10 * * MON", Timezone: "UTC"}, "", due.Add(time.Hour)},
+		{Timing{Cron: "0 9 * * MON"}, "", due}, // as it is stored
 		{Timing{Every: 60}, "", now.Add(time.Minute)},
 	} {
 		x := &Schedule{Timing: Timing{Cron: "0 9 * * MON"}, Next: due, Paused: c.paused}

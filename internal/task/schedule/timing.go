@@ -22,7 +22,7 @@ var cronParser = cron.MustNewParser(cron.Minute | cron.Hour | cron.Dom | cron.Mo
 
 // Timing says when a schedule fires. One of Cron, Every and AtMS is set.
 type Timing struct {
-	// Cron is in Timezone, by default in UTC.
+	// Cron is in Timezone. A stored expression may lack one, and is then in UTC.
 	Cron     string `json:"cron,omitempty"`
 	Timezone string `json:"timezone,omitempty"`
 	// Every is in seconds.
@@ -58,6 +58,14 @@ func withoutWholeSteps(expression string) string {
 		expression = strings.Join(fields, " ")
 	}
 	return expression
+}
+
+// checkZone rejects a new expression without a zone, because its author may mean her local time.
+func (t Timing) checkZone() error {
+	if t.Cron != "" && t.Timezone == "" {
+		return wireerr.InvalidField("timezone", "cron has no offset from UTC; set the user's zone, such as Europe/Berlin, or UTC")
+	}
+	return nil
 }
 
 // ParseTiming converts a caller's spellings to the stored ones.

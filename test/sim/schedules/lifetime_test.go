@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-const everyDay = `"cron":"0 9 * * *"`
+const everyDay = `"cron":"0 9 * * *","timezone":"UTC"`
 
 // skipToDay moves the clocks to a day of the test, and lets the gateways visit the due schedules.
 func (s *shop) skipToDay(day time.Duration) {

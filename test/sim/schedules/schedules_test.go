@@ -194,7 +194,7 @@ func TestAScheduleSkipsWhileItsCallAsksAndWhileItIsPaused(t *testing.T) {
 			s.t.Error(skipping)
 		}
 		s.send("ann", "POST", "calls/"+skipping.At("last_call_id")+"/cancel", "")
-		s.put("bob", everyMinute, "hi")
+		s.put("bob", everyMinute+`,"paused":false`, "hi")
 		time.Sleep(time.Minute)
 		s.wantCalls("ann", 2)
 		s.wantCalls("bob", 1)
