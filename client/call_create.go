@@ -178,8 +178,7 @@ func (c *Client) Call(ctx context.Context, to, text string, opts ...CallOption) 
 	}
 	// After the handler's end the gateway makes no link, but it needs the parent to keep users with one context id apart.
 	parent := c.handlerCall(ctx)
-	forwardsContext := parent != nil && parent.ContextID != "" && parent.ContextID == r.GetContextId()
-	if forwardsContext || parent != nil && !isClosed(parent.turn.handled) {
+	if parent != nil && (r.GetContextId() != "" || !isClosed(parent.turn.handled)) {
 		call.Parent = &aetherv1.CallParent{TaskId: parent.ID, Turn: parent.out.turn}
 	}
 	r.IdempotencyKey = cmp.Or(r.GetIdempotencyKey(), newMessageID()) // rising keys are cheaper to index

@@ -31,8 +31,10 @@ func TestCallsOfAHandlerNameTheirParent(t *testing.T) {
 			`call a, LINK_CHILD 1 of "call"`, `call a, LINK_CHILD 1 of "call"`, // the first was rejected
 			`call a, LINK_DETACHED 2 of "call"`, `call plain, LINK_UNSPECIFIED 0 of "call"`, `call unrelated, LINK_UNSPECIFIED 0 of ""`, "complete",
 		)
-		s.c.Call(<-contexts, somePool, "late")
-		s.want(`call late, LINK_UNSPECIFIED 0 of ""`)
+		ended := <-contexts
+		s.c.Call(ended, somePool, "late")
+		s.c.Call(ended, somePool, "note", InConversation("notes"))
+		s.want(`call late, LINK_UNSPECIFIED 0 of ""`, `call note, LINK_UNSPECIFIED 0 of "call"`)
 	})
 }
 

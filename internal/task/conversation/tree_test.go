@@ -1,11 +1,13 @@
 package conversation_test
 
 import (
+	"context"
 	"testing"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 )
@@ -182,4 +184,50 @@ func TestChildOfARetriedTurnLeavesNewerStateAlone(t *testing.T) {
 			c.wantValues(c.below(first, linkChild, "read "+context, inContext(context)), want)
 		}
 	})
+}
+
+func TestAHandlersOwnContextIDKeepsPeopleApartOnceTheUpgradeIsFinal(t *testing.T) {
+	for name, x := range map[string]struct {
+		parentEnded, notFinal bool
+		bobsHistory           []string
+	}{
+		"in the handler":         {bobsHistory: []string{"hello RUNNING"}},
+		"after the parent's end": {parentEnded: true, bobsHistory: []string{"hello RUNNING"}},
+		"during the upgrade":     {notFinal: true, bobsHistory: []string{"my secret COMPLETED", "hello RUNNING"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			tasktest.Virtual(t, func(t *testing.T) {
+				c := newChat(t, func(o *task.Options) {
+					if x.notFinal {
+						o.Store = upgrading{o.Store}
+					}
+				})
+				c.serve(&aetherv1.ServeCalls{Concurrency: 8})
+				note := func(user, text string) string {
+					c.user.Caller = *tasktest.Person(user)
+					parent := c.begin("hi")
+					if x.parentEnded {
+						c.complete(parent)
+					} else {
+						defer c.complete(parent)
+					}
+					return c.below(parent, linkPlain, text, inContext("trip/notes"))
+				}
+				c.complete(note("alice", "my secret"))
+				c.wantHistory(note("bob", "hello"), x.bobsHistory...)
+				if !x.notFinal {
+					c.wantHistory(note("alice", "again"), "my secret COMPLETED", "again RUNNING")
+				}
+			})
+		})
+	}
+}
+
+// upgrading is a store whose schema is not final.
+type upgrading struct{ allTasks }
+
+type allTasks = store.Tasks
+
+func (upgrading) RequireFinal(_ context.Context, _ int64, feature string) error {
+	return &store.NotFinalError{Feature: feature}
 }

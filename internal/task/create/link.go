@@ -63,10 +63,18 @@ func (s *Service) stampRoot(c *access.Caller, r *aetherv1.CreateTaskRequest, t *
 // if a plain call gets no link.
 func (s *Service) link(ctx context.Context, c *access.Caller, p *aetherv1.CallParent, t *store.Task) (*store.Task, *wireerr.Error) {
 	link := links[p.GetLink()]
+	worker := s.o.Access.Actor(c)
+	if link == store.LinkPlain && t.ContextID != "" {
+		final, err := s.isFinal(ctx)
+		if err != nil {
+			return nil, err
+		}
+		worker.SeparatesPeople = final
+	}
 	parent, rejected := s.ownedParent(ctx, c, p, t.Workspace)
 	if rejected != nil {
 		if link == store.LinkPlain && rejected.Code != wireerr.Unavailable {
-			s.keepApart(c, parent, t)
+			keepApart(worker, parent, t)
 			return nil, nil
 		}
 		return nil, rejected
@@ -85,7 +93,7 @@ func (s *Service) link(ctx context.Context, c *access.Caller, p *aetherv1.CallPa
 	}
 	spec.Inherit(t, parent)
 	t.Spec = spec.Encode()
-	s.o.Access.Actor(c).Own(t, parent)
+	worker.Own(t, parent)
 	return parent, nil
 }
 
@@ -94,11 +102,10 @@ func (s *Service) link(ctx context.Context, c *access.Caller, p *aetherv1.CallPa
 //
 // A handler can still run after the gateway has ended its turn, for example by Stop. Its calls must not
 // escape the user's rules and budget then.
-func (s *Service) keepApart(c *access.Caller, parent, t *store.Task) {
+func keepApart(worker machine.Actor, parent, t *store.Task) {
 	if parent == nil {
 		return
 	}
-	worker := s.o.Access.Actor(c)
 	worker.KeepApart(t, parent)
 	if parent.IsCall() && parent.State != store.TaskCompleted && machine.Claimable(worker, parent) {
 		spec := machine.SpecOf(t)

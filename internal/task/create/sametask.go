@@ -76,7 +76,7 @@ func (s *Service) sameTask(ctx context.Context, n *creation) *wireerr.Error {
 	if err != nil || difference == "" {
 		return s.o.Errors.Rejection(err)
 	}
-	switch final, rejected := s.keysAreFinal(ctx); {
+	switch final, rejected := s.isFinal(ctx); {
 	case rejected != nil:
 		return rejected
 	case final:

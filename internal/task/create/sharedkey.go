@@ -32,9 +32,10 @@ func (s *Service) keyOwner(c *access.Caller, r *aetherv1.CreateTaskRequest, t *s
 	return s.o.Access.Actor(c).KeyOwner()
 }
 
-// keysAreFinal reports whether every gateway of the deployment finds a task by its key alone.
-func (s *Service) keysAreFinal(ctx context.Context) (bool, *wireerr.Error) {
-	err := s.o.Store.RequireFinal(ctx, store.VersionDeadLetters, "a task's idempotency key")
+// isFinal reports whether no gateway of the previous release can run. Such a gateway does not find a task by its key
+// alone, and gives the conversation of a handler's call another owner.
+func (s *Service) isFinal(ctx context.Context) (bool, *wireerr.Error) {
+	err := s.o.Store.RequireFinal(ctx, store.VersionDeadLetters, "a new task")
 	if _, notFinal := errors.AsType[*store.NotFinalError](err); notFinal {
 		return false, nil
 	}
@@ -47,7 +48,7 @@ func (s *Service) shareKey(ctx context.Context, n *creation) *wireerr.Error {
 	if t.IsCall() || t.IdempotencyKey == "" || r.GetIdempotencyKeyDrawn() {
 		return nil
 	}
-	final, err := s.keysAreFinal(ctx)
+	final, err := s.isFinal(ctx)
 	if err != nil {
 		return err
 	}

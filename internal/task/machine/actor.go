@@ -25,6 +25,9 @@ type Actor struct {
 	// HTTPService reports that the actor is a service without a session. AsFormer makes its new calls
 	// those of [Actor.FormerOwner].
 	HTTPService, AsFormer bool
+	// SeparatesPeople gives each person her own conversation in a handler's plain calls. It is false while a gateway
+	// of the previous release can run, which would add calls to the shared one.
+	SeparatesPeople bool
 }
 
 // Role is a set of relations between an actor and a task.

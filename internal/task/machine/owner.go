@@ -103,9 +103,8 @@ func (a Actor) Own(t, parent *store.Task) {
 	if pool := a.group(); pool != "" && parent.Mode == store.TaskPool {
 		t.Owner = pool // another worker may run the parent's next turn
 	}
-	// An identity's plain call stays in the conversation that the identity can read by its context id, if
-	// the identity has chosen that id.
-	if a.Owner() != a.self() || t.Link != store.LinkPlain || forwardsContext(t, parent) {
+	// Any other plain call stays in the conversation that the identity can read by its context id.
+	if a.Owner() != a.self() || t.Link != store.LinkPlain || a.separatesCallers(t, parent) {
 		t.ConversationOwner = t.Owner + rootCallerMark + servedCaller(parent)
 	}
 }
@@ -114,14 +113,15 @@ func (a Actor) Own(t, parent *store.Task) {
 // ended or is in another workspace. Only the actor can add calls to that conversation, so it need not own the parent's turn.
 func (a Actor) KeepApart(t, parent *store.Task) {
 	servesCalls := a.Principal.Kind != acl.Service && a.group() != ""
-	if servesCalls && parent.IsCall() && forwardsContext(t, parent) {
+	if servesCalls && parent.IsCall() && a.separatesCallers(t, parent) {
 		t.ConversationOwner = a.Identity + rootCallerMark + servedCaller(parent)
 	}
 }
 
-// forwardsContext reports whether a call has its parent's context id. Another caller may have chosen the same id.
-func forwardsContext(t, parent *store.Task) bool {
-	return t.ContextID != "" && t.ContextID == parent.ContextID
+// separatesCallers reports whether each served caller needs a conversation of its own for a handler's plain call. A
+// person does, and so does any caller that has chosen the context id, because another may have chosen the same.
+func (a Actor) separatesCallers(t, parent *store.Task) bool {
+	return t.ContextID != "" && (t.ContextID == parent.ContextID || a.SeparatesPeople && isPerson(servedCaller(parent)))
 }
 
 // servedCaller returns the root caller for whom a call runs. After [Actor.KeepApart], only its conversation

@@ -7,8 +7,9 @@ import pytest
 import aether.blocking
 
 
+@pytest.mark.parametrize("suffix", ["", "/notes"])
 @pytest.mark.parametrize("in_background", [False, True])
-async def test_users_with_one_context_id_stay_apart(world, in_background):
+async def test_users_with_one_context_id_stay_apart(world, in_background, suffix):
     remembered, ended, background = asyncio.Queue(), asyncio.Queue(), []
 
     async def remember(call):
@@ -17,7 +18,7 @@ async def test_users_with_one_context_id_stay_apart(world, in_background):
     async def forward(call):
         if in_background:
             await ended.get()
-        answer = await front.call(memory.address, call.text, context_id=call.context_id)
+        answer = await front.call(memory.address, call.text, context_id=call.context_id + suffix)
         remembered.put_nowait(await answer.text())
 
     async def handle(call):

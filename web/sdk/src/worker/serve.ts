@@ -149,13 +149,12 @@ export class Serving {
 
   /**
    * The link of a plain call to the handler that makes it, if that is a running handler of this session. A call with
-   * the handler's own context id also names an ended one, so that the gateway keeps users with the same id apart.
+   * a context id also names an ended one, so that the gateway keeps users with the same id apart.
    */
   parent(contextId: string | undefined): Parent | undefined {
     const run: unknown = this.host.context.getStore()?.run;
     if (!(run instanceof Run) || run.host !== this.host) return undefined;
-    const forwardsContext: boolean = Boolean(contextId) && contextId === run.assignment.call?.contextId;
-    return forwardsContext || !run.over ? { ...run.fence, link: Link.UNSPECIFIED } : undefined;
+    return contextId || !run.over ? { ...run.fence, link: Link.UNSPECIFIED } : undefined;
   }
 
   /** The number of calls whose handlers run. */

@@ -90,12 +90,11 @@ async def make_call(
     request = build_call(connection, to, content, options)
     request.idempotency_key = request.idempotency_key or _new_id()
     turn = ownedturn.calling_handler(options.get("context_id", ""))
-    if turn is not None and turn.connection is connection:
-        # After the turn the gateway makes no link, but it needs the parent to keep users apart,
-        # and to apply the user's rules and budget to a handler that still runs.
-        forwards_context = bool(turn.context_id) and turn.context_id == request.context_id
-        if forwards_context or not turn.returned:
-            request.call.parent.task_id, request.call.parent.turn = turn.call_id, turn.number
+    # After the turn the gateway makes no link, but it needs the parent to keep users apart,
+    # and to apply the user's rules and budget to a handler that still runs.
+    needs_parent = turn is not None and (bool(request.context_id) or not turn.returned)
+    if turn is not None and turn.connection is connection and needs_parent:
+        request.call.parent.task_id, request.call.parent.turn = turn.call_id, turn.number
     live = bool(options.get("live"))
     async with attaching(connection, request, options):
         call_id, early = await feeds.create(request, live=live)
