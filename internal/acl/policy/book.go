@@ -194,14 +194,18 @@ func (b *Book) Add(ctx context.Context, r store.Rule) (Added, error) {
 	if b.store == nil {
 		return Added{}, ErrNoStore
 	}
-	if _, err := Compile(r); err != nil {
+	compiled, err := Compile(r)
+	if err != nil {
+		return Added{}, err
+	}
+	if err := checkHolds(compiled); err != nil {
 		return Added{}, err
 	}
 	stored, added, err := b.store.AddRule(ctx, r, b.limit)
 	if err != nil {
 		return Added{}, err
 	}
-	compiled, err := Compile(stored)
+	compiled, err = Compile(stored)
 	if err != nil {
 		return Added{}, err
 	}

@@ -32,6 +32,29 @@ func TestBookFailsClosed(t *testing.T) {
 	}
 }
 
+func TestADenyRuleThatCannotHoldIsRejected(t *testing.T) {
+	t.Parallel()
+	for text, advice := range map[string]string{
+		"deny ag::own::* send ga::own":           "subtree",
+		"deny us::ann::* send ag::shop":          "matches nothing",
+		"deny us::ann send ga::w":                "matches nothing",
+		"deny us::ann::tab send ga::w":           "us::ann::*",
+		"deny us::ann::tab kv:read global::a::k": "us::ann::*",
+	} {
+		b := policy.NewBook(&memory{}, 0, nil)
+		_, err := b.Add(t.Context(), ruleOf(text))
+		if _, isInvalid := errors.AsType[*policy.InvalidError](err); !isInvalid || !strings.Contains(err.Error(), advice) {
+			t.Errorf("%s: %v", text, err)
+		}
+		if _, err := policy.Compile(ruleOf(text)); err != nil {
+			t.Errorf("%s: a stored rule does not load: %v", text, err)
+		}
+		if _, err := b.Add(t.Context(), ruleOf(strings.Replace(text, "deny", "allow", 1))); err != nil {
+			t.Errorf("%s: an allow rule, which fails closed, gets %v", text, err)
+		}
+	}
+}
+
 func TestBookFollowsTheStore(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -49,12 +72,7 @@ func TestBookFollowsTheStore(t *testing.T) {
 			t.Errorf("%s: %v", what, got)
 		}
 	}
-	added, err := here.Add(ctx, rule("deny", "ag::own::*", "send", "ga::own", "strict"))
-	if err != nil || !added.New || len(added.Warnings) != 2 {
-		t.Fatalf("%+v, %v", added, err)
-	}
-	expect("a strict rule, which matches no principal", here, true)
-	added, err = here.Add(ctx, rule("deny", "ag::own::*", "send", "ga::own", "subtree"))
+	added, err := here.Add(ctx, rule("deny", "ag::own::*", "send", "ga::own", "subtree"))
 	if err != nil || !added.New || len(added.Warnings) != 0 {
 		t.Fatalf("%+v, %v", added, err)
 	}

@@ -75,11 +75,7 @@ func Compile(r store.Rule) (*Rule, error) {
 	if err != nil {
 		return nil, err
 	}
-	forms := addressForms
-	if !onAddresses(c.action) {
-		forms = nil
-	}
-	c.address, err = pattern("address", g, r.Address, forms)
+	c.address, err = pattern("address", g, r.Address, c.targetForms())
 	if err != nil {
 		return nil, err
 	}
@@ -101,6 +97,14 @@ func (r *Rule) principalForms() []form {
 		return nil
 	}
 	return identityForms
+}
+
+// targetForms returns the forms of the names that the rule's address can match, or nil if it can match any.
+func (r *Rule) targetForms() []form {
+	if !onAddresses(r.action) {
+		return nil
+	}
+	return addressForms
 }
 
 // AddressPattern compiles an address pattern in the subtree grammar. The error is an

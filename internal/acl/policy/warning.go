@@ -33,7 +33,7 @@ const (
 	Contradicts = "contradicts"
 	// Covered flags a rule that another rule of the same effect makes redundant.
 	Covered = "covered"
-	// Bypass flags a deny rule that leaves open a pool, a pool's agents, or a user's other windows.
+	// Bypass flags a deny rule that leaves open a pool, or a pool's agents.
 	Bypass = "bypass"
 	// Reserves flags the first allow rule with the action call for an agent, which denies it to all other people.
 	Reserves = "reserves"
@@ -44,12 +44,8 @@ const maxWarningIDs = 10
 
 // Warnings checks a rule by itself and against others, which may include it.
 func Warnings(r *Rule, others []*Rule) (list []Warning) {
-	forms := addressForms
-	if !onAddresses(r.action) {
-		forms = nil
-	}
 	list = append(list, patternWarnings("principal", r.principal, r.principalForms())...)
-	list = append(list, patternWarnings("address", r.address, forms)...)
+	list = append(list, patternWarnings("address", r.address, r.targetForms())...)
 	if r.effect == acl.Allow && r.action == acl.ActionSend {
 		switch opensAny, matchesAny := opens(r.principal, r.address); {
 		case opensAny || !matchesAny:
@@ -95,15 +91,14 @@ func bypassWarnings(r *Rule, others []*Rule) (list []Warning) {
 	if !deniesSend(r) {
 		return nil
 	}
-	check := func(way, principal, target string) {
-		// Both patterns consist of the rule's own segments and wildcards, so they compile.
-		from, _ := subject.CompileAddress(r.principal.Grammar(), principal)
+	check := func(way, target string) {
+		// The pattern consists of the rule's own segments and wildcards, so it compiles.
 		to, _ := subject.CompileAddress(r.address.Grammar(), target)
-		closes := func(x *Rule) bool { return deniesSend(x) && x.principal.Covers(from) && x.address.Covers(to) }
+		closes := func(x *Rule) bool { return deniesSend(x) && x.principal.Covers(r.principal) && x.address.Covers(to) }
 		if closes(r) || slices.ContainsFunc(others, closes) {
 			return
 		}
-		command := acl.RuleCommand(acl.Deny, principal, target)
+		command := acl.RuleCommand(acl.Deny, r.Principal, target)
 		if r.Grammar != "strict" {
 			command += " --grammar " + r.Grammar
 		}
@@ -115,13 +110,10 @@ func bypassWarnings(r *Rule, others []*Rule) (list []Warning) {
 	segments := append(strings.Split(r.Address, "::"), "*", "*") // a final * can stand for several
 	implementation := segments[1] + "::" + segments[2]
 	if matches("ag", "tu", "ta") {
-		check("the pool, which reaches the same agents or tasks", r.Principal, "tb::"+implementation)
+		check("the pool, which reaches the same agents or tasks", "tb::"+implementation)
 	}
 	if matches("tb") {
-		check("the own addresses of the pool's agents", r.Principal, "ag::"+implementation+"::*")
-	}
-	if who := strings.Split(r.Principal, "::"); len(who) == 3 && who[0] == "us" {
-		check("the user's other windows", "us::"+who[1]+"::*", r.Address)
+		check("the own addresses of the pool's agents", "ag::"+implementation+"::*")
 	}
 	return list
 }
@@ -153,11 +145,31 @@ func patternWarnings(field string, p *subject.Pattern, forms []form) (list []War
 		list = append(list, Warning{Code: MeantAsSubtree, Text: fmt.Sprintf(
 			"the last * of the %s %q is exactly one segment in the strict grammar: use the grammar subtree to match all deeper segments", field, p)})
 	}
-	if forms != nil && !anyForm(forms, func(f form) bool { return f.fits(p) }) {
-		list = append(list, Warning{Code: MatchesNothing, Text: fmt.Sprintf(
-			"the %s %q matches nothing: no name of that kind has that number of segments; *::* in the grammar subtree matches everything", field, p)})
+	if matchesNothing(p, forms) {
+		list = append(list, Warning{Code: MatchesNothing, Text: fmt.Sprintf("the %s %q %s", field, p, whyNothingMatches)})
 	}
 	return list
+}
+
+const whyNothingMatches = "matches nothing: no name of that kind has that number of segments; in the grammar subtree, a final * matches all deeper segments"
+
+func matchesNothing(p *subject.Pattern, forms []form) bool {
+	return forms != nil && !anyForm(forms, func(f form) bool { return f.fits(p) })
+}
+
+// checkHolds rejects a new deny rule that would stop no client. Such an allow rule fails closed, and only gets a
+// warning. [Compile] accepts both, because stored rules must load.
+func checkHolds(r *Rule) error {
+	switch who := strings.Split(r.Principal, "::"); {
+	case r.effect != acl.Deny:
+	case matchesNothing(r.principal, r.principalForms()):
+		return invalid("principal", "%q %s", r.Principal, whyNothingMatches)
+	case matchesNothing(r.address, r.targetForms()):
+		return invalid("address", "%q %s", r.Address, whyNothingMatches)
+	case len(who) == 3 && who[0] == "us" && who[2] != "*":
+		return invalid("principal", "names one window, but a user can open any other; write us::%s::*", who[1])
+	}
+	return nil
 }
 
 // matchesMoreAsSubtree reports whether the pattern would match more names in the subtree grammar.

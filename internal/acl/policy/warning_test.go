@@ -100,10 +100,6 @@ func TestDenyRuleWarnsOfABypass(t *testing.T) {
 			t.Errorf("%s: the warning is %q, want the address %s", c.address, got, c.want)
 		}
 	}
-	w := policy.Warnings(compiled(t, 99, rule("deny", "us::dave::tab", "send", "sv::i::*", "strict")), others)
-	if len(w) != 1 || !strings.HasSuffix(w[0].Text, "--principal 'us::dave::*' --address 'sv::i::*'`") {
-		t.Errorf("a rule for one window: %v", w)
-	}
 }
 
 // warningsOf returns the warnings with one code about the last of the rules, beside all of them.
@@ -184,7 +180,7 @@ func TestAWarningCountsTheRelatedRules(t *testing.T) {
 func TestOnlyADenyRuleForSendsWarnsOfABypass(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]int{
-		"deny us::ann::tab send ag::w::i::s":    2,
+		"deny us::ann::* send ag::w::i::s":      1,
 		"allow us::ann::tab send ag::w::i::s":   0,
 		"deny us::ann::tab observe ag::w::i::s": 0,
 		"deny sv::web::1 send ga::w":            0,
