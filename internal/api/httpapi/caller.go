@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -114,6 +115,19 @@ func (c *Caller) endUserOf(r *http.Request) (string, *wireerr.Error) {
 	default:
 		return names[0], wireerr.From(CheckName(EndUserHeader, names[0]))
 	}
+}
+
+// ActFor makes a service's request act for an end user whom a field of its body names. It must not run beside
+// another method of the caller.
+func (c *Caller) ActFor(field, endUser string) error {
+	if c.lossyBody && strings.Contains(endUser, "\ufffd") { // different people would share one name
+		return wireerr.InvalidField(field, "it is not valid Unicode")
+	}
+	if err := CheckName(field, endUser); err != nil {
+		return err
+	}
+	c.Principal.EndUser, c.task.Principal.EndUser, c.task.EndUser = endUser, endUser, endUser
+	return nil
 }
 
 // Workspace returns the workspace that the request's URL names.

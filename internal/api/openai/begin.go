@@ -110,9 +110,9 @@ func asChoice(text string, choices []string) string {
 }
 
 // retriedCall returns the call of an earlier try of a request without a key, or nil. Several people behind one
-// owner could send the same body, so it needs a single person.
+// owner could send the same body, so for such an owner it returns an error in place of the call.
 func (c *completion) retriedCall(ctx context.Context, q *request) (*httpapi.Call, error) {
-	if q.key != "" || !q.isRetry || !c.caller.IsPerson() {
+	if q.key != "" || !q.isRetry {
 		return nil, nil
 	}
 	newest, err := c.caller.Find(ctx, query.CallQuery{ContextID: q.contextID})
@@ -124,9 +124,13 @@ func (c *completion) retriedCall(ctx context.Context, q *request) (*httpapi.Call
 		return nil, err
 	}
 	// A client that has gone on after a call's end probably has its answer, and sends the same body on purpose.
-	superseded := call != newest && !call.Task.EndedAt.After(newest.Task.CreatedAt)
+	superseded := c.caller.IsPerson() && call != newest && !call.Task.EndedAt.After(newest.Task.CreatedAt)
 	if call.Task.State.Over() && (superseded || c.caller.Now().Sub(call.Task.EndedAt) > retryWindow) {
 		return nil, nil
+	}
+	if !c.caller.IsPerson() {
+		return nil, wireerr.InvalidField(httpapi.KeyHeader,
+			"this retry could run the agent twice, because an equal request has just started a call; send this header with each request, or name the end user")
 	}
 	return call, nil
 }
@@ -147,26 +151,17 @@ func (c *completion) start(ctx context.Context, q *request) (err error) {
 	if repeated == nil && c.caller.UnknownTarget(ctx, q.to) { // the client could not show why its call waits
 		return wireerr.New(wireerr.NotFound, "%s is not registered and has never connected; GET /models lists the agents", q.to).WithField("model")
 	}
-	replaces, err := c.earlierAnswer(ctx, q)
-	if err != nil {
-		return err
+	var edit replacement
+	if repeated == nil {
+		edit, err = c.replacementFor(ctx, q)
+		if err != nil {
+			return err
+		}
 	}
 	c.caused, c.repeatable = repeated == nil, q.key != ""
 	c.callID, err = httpapi.StartOnce(ctx, c.caller.Create, httpapi.Request{
-		To: q.to, ContextID: q.contextID, Key: q.key, Label: cmp.Or(q.label, q.digest), Replaces: replaces,
+		To: q.to, ContextID: q.contextID, Key: q.key, Label: cmp.Or(q.label, q.digest), Replaces: edit.first, LastSeen: edit.last,
 		Data: []byte(q.text), Files: q.files, History: q.history, Metadata: map[string]string{digestKey: q.digest},
 	})
 	return httpapi.InField(err, "messages", wireerr.InvalidArgument, wireerr.PayloadTooLarge, wireerr.NotImplemented)
-}
-
-// earlierAnswer returns the id of the call that has answered the same message, or another version of it, or "".
-func (c *completion) earlierAnswer(ctx context.Context, q *request) (string, error) {
-	if q.label == "" || q.contextID == "" {
-		return "", nil
-	}
-	earlier, err := c.caller.Find(ctx, query.CallQuery{ContextID: q.contextID, Label: q.label})
-	if earlier == nil {
-		return "", err
-	}
-	return earlier.Task.ID, nil
 }

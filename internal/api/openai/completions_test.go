@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/openai"
 	"github.com/aether-gateway/gateway/internal/api/rest"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/task/conversation"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -289,7 +290,6 @@ func TestARetryGetsItsCallOnlyIfThatIsCertain(t *testing.T) {
 		"an end user":          {first: endUser, second: retry(endUser), same: true},
 		"a key":                {first: keyed, second: keyed, same: true},
 		"no retry":             {first: ann, second: ann},
-		"a shared owner":       {first: service, second: retry(service)},
 		"another end user":     {first: endUser, second: retry(service.With("Aether-End-User", "bob"))},
 		"another body":         {first: ann, second: retry(ann), suffix: "!"},
 		"another conversation": {first: ann.With("Aether-Conversation", "c"), second: retry(ann)},
@@ -303,6 +303,72 @@ func TestARetryGetsItsCallOnlyIfThatIsCertain(t *testing.T) {
 		}
 	}
 	keyed.Post(completions, chat("other", "history", "a key")).Want(409)
+}
+
+func TestARetryOfASharedOwnerIsRejectedIfItMayRunTwice(t *testing.T) {
+	t.Parallel()
+	clock := &gatewaytest.Clock{}
+	s := start(t, gatewaytest.WithClock(clock)).Serve()
+	service := s.As(s.ServiceToken("*"))
+	retry := service.With("X-Stainless-Retry-Count", "1")
+	service.Post(completions, chat("hi")).Want(200)
+	service.Post(completions, chat("another visitor's")).Want(200)
+	retry.Post(completions, chat("hi")).Want(400, "error.param=Idempotency-Key")
+	s.WantCalls(2)
+	retry.Post(completions, chat("its first try was lost")).Want(200)
+	clock.Forward(61 * time.Second)
+	retry.Post(completions, chat("hi")).Want(200)
+}
+
+func TestUserNamesTheEndUserOfAService(t *testing.T) {
+	t.Parallel()
+	s := start(t).Serve()
+	service := s.As(s.ServiceToken("*"))
+	chatting := service.With("Aether-Conversation", "c")
+	with := func(member, text string) string { return "{" + member + "," + chat(text)[1:] }
+	chatting.Post(completions, with(`"user":"ann"`, "secret")).Want(200)
+	chatting.Post(completions, with(`"user":"bob"`, "history")).Want(200, content+"=")
+	chatting.Post(completions, with(`"safety_identifier":"cy"`, "history")).Want(200, content+"=")
+	service.With("Aether-End-User", "ann").Get("conversations/c").Want(200, "calls.#=1")
+
+	// The header wins, and a user's token names her already.
+	chatting.With("Aether-End-User", "dee").Post(completions, with(`"user":"ann"`, "history")).Want(200, content+"=")
+	s.User("eve").With("Aether-Conversation", "c").Post(completions, with(`"user":{"id":"ann"}`, "history")).Want(200, content+"=")
+	for _, unusable := range []string{`{"id":"ann"}`, `"{{USER_ID}}"`, `"\ud800"`, `"` + strings.Repeat("x", 257) + `"`} {
+		chatting.Post(completions, with(`"user":`+unusable, "hi")).Want(400, "error.param=user")
+	}
+
+	// The service's own conversation would seem to vanish, unless the end user has one of that id.
+	chatting.Post(completions, with(`"user":null`, "own")).Want(200)
+	chatting.Post(completions, with(`"user":""`, "history")).Want(200, content+"=caller=own;agent=own;")
+	chatting.Post(completions, with(`"user":"fay"`, "hi")).Want(400, "error.param=Aether-End-User")
+	chatting.Post(completions, with(`"user":"ann"`, "history")).Want(200, content+"=caller=secret;agent=secret;")
+}
+
+func TestAnEditKeepsTheCallsThatHaveRunATool(t *testing.T) {
+	t.Parallel()
+	ann := start(t).Serve().User("ann").With("Aether-Conversation", "c")
+	message := func(id, parent string) httpapitest.Client {
+		return ann.With("Aether-Message-Id", id).With("Aether-Parent-Id", parent)
+	}
+	message("1", "").Post(completions, chat("hi")).Want(200)
+	message("2", "answer-1").Post(completions, chat("outputs")).Want(200)
+	for i := range conversation.DefaultPage {
+		message(fmt.Sprint("later-", i), fmt.Sprint("answer-later-", i)).Post(completions, chat("later")).Want(200)
+	}
+	wantCalls := func(besideLater int) {
+		t.Helper()
+		ann.Get("conversations/c?limit=100").Want(200, fmt.Sprint("calls.#=", conversation.DefaultPage+besideLater))
+	}
+	message("3", "").Post(completions, chat("an edit before the tool")).Want(200)
+	wantCalls(3)
+	message("2", "answer-1").With("Aether-Answer-Id", "regenerated").Post(completions, chat("outputs")).Want(200)
+	wantCalls(4)
+
+	// An open call without a tool is replaced, whatever has run before it.
+	message("4", "answer-2").Post(completions, streamed(chat("slow"))).Until(deltaContent)
+	message("5", "answer-2").Post(completions, chat("edited")).Want(200)
+	wantCalls(5)
 }
 
 func TestOnlyTheHangUpOfItsOwnStreamCancelsACall(t *testing.T) {

@@ -42,6 +42,7 @@ type requestBody struct {
 	StreamOptions struct {
 		IncludeUsage bool `json:"include_usage"`
 	} `json:"stream_options"`
+	endUserMembers
 }
 
 // format is what a request says about its response.
@@ -93,6 +94,13 @@ func parseRequest(r *http.Request, caller *httpapi.Caller) (*request, error) {
 		format: format{model: body.Model, stream: body.Stream, includeUsage: body.StreamOptions.IncludeUsage},
 		digest: fmt.Sprintf("%x", sha256.Sum256(encoded)),
 	}
+	if err := checkIDs(r.Header); err != nil {
+		return nil, err
+	}
+	err = actForEndUser(r.Context(), caller, &body.endUserMembers, r.Header.Get(conversationHeader))
+	if err != nil {
+		return nil, err
+	}
 	q.to, err = caller.Target("model", body.Model)
 	if err != nil {
 		return nil, err
@@ -102,21 +110,24 @@ func parseRequest(r *http.Request, caller *httpapi.Caller) (*request, error) {
 		return nil, wireerr.InvalidField(backgroundHeader, "it must be true or false")
 	}
 	q.readHeaders(r.Header, body.beginsChat())
-	return q, cmp.Or(httpapi.CheckKey(r.Header.Values(httpapi.KeyHeader)), checkIDs(r.Header), q.readMessages(&body))
+	return q, cmp.Or(httpapi.CheckKey(r.Header.Values(httpapi.KeyHeader)), q.readMessages(&body))
 }
 
-// checkIDs also rejects a placeholder that a chat product has not filled in, which all its users would share.
 func checkIDs(h http.Header) error {
 	for _, name := range []string{httpapi.EndUserHeader, conversationHeader, httpapi.KeyHeader, messageHeader, answerHeader, parentHeader} {
-		id := h.Get(name)
-		if err := httpapi.CheckName(name, id); err != nil {
+		if err := checkID(name, h.Get(name)); err != nil {
 			return err
-		}
-		if strings.HasPrefix(id, "{{") && strings.HasSuffix(id, "}}") {
-			return wireerr.InvalidField(name, "the client has not replaced the placeholder %.64q", id)
 		}
 	}
 	return nil
+}
+
+// checkID also rejects a placeholder that a chat product has not filled in, which all its users would share.
+func checkID(field, id string) error {
+	if strings.HasPrefix(id, "{{") && strings.HasSuffix(id, "}}") {
+		return wireerr.InvalidField(field, "the client has not replaced the placeholder %.64q", id)
+	}
+	return httpapi.CheckName(field, id)
 }
 
 // beginsChat reports whether no answer precedes the last message.

@@ -2,6 +2,7 @@ package transcript
 
 import (
 	"encoding/json"
+	"slices"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
@@ -22,6 +23,38 @@ func IsActivityType(mediaType string) bool {
 
 func isActivity(e *aetherv1.StoredEvent) bool {
 	return e.GetKind() == aetherv1.StoredEvent_KIND_DATA && IsActivityType(e.GetMediaType())
+}
+
+// MayHaveRunTool reports whether the events of a call show a tool call, other than one that awaits its approval or was denied.
+func MayHaveRunTool(events []*aetherv1.StoredEvent) bool {
+	unasked := map[string]bool{} // the tool calls for which no approval has been requested
+	awaitsApproval := false
+	for _, e := range events {
+		var x struct {
+			ID       string
+			ToolCall *struct{ ID string } `json:"tool_call"`
+		}
+		switch mediaType := e.GetMediaType(); {
+		case mediaType == ToolCallType, mediaType == ToolResultType:
+			_ = json.Unmarshal(e.GetData(), &x) // a malformed event counts under the empty id
+			// Some models repeat their ids, so a later approval must not cover an earlier tool call.
+			if unasked[x.ID] {
+				return true
+			}
+			if mediaType == ToolCallType {
+				unasked[x.ID] = true
+			}
+		case e.GetKind() == aetherv1.StoredEvent_KIND_STATUS:
+			_ = json.Unmarshal(e.GetQuestion().GetData(), &x) // any other question names no tool
+			awaitsApproval = x.ToolCall != nil && slices.Contains(e.GetQuestion().GetChoices(), "deny")
+			if awaitsApproval {
+				delete(unasked, x.ToolCall.ID)
+			}
+		case e.GetKind() == aetherv1.StoredEvent_KIND_INPUT && awaitsApproval && string(e.GetData()) == "approve":
+			return true
+		}
+	}
+	return len(unasked) > 0
 }
 
 // Usage is a sum of token counts.
