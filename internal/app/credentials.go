@@ -170,17 +170,11 @@ func WithCredentialProblems(cfg *config.Config, err error) error {
 	return problems
 }
 
-// AnyKindWarning warns of an issuer whose tokens no rule limits.
-const AnyKindWarning = "the issuer behind auth.jwks_url can assert any kind of principal, including operator"
-
 // warnOfInsecureSettings warns about insecure settings that may be unintended.
 func warnOfInsecureSettings(cfg *config.Config, log *slog.Logger, grpc net.Addr, encrypted bool) {
 	if tcp, ok := grpc.(*net.TCPAddr); ok && !encrypted && !tcp.IP.IsLoopback() {
 		log.Warn("remote clients connect without TLS, which exposes credentials and messages on the network; set tls.cert_file and tls.key_file, or terminate TLS at a proxy",
 			"grpc", grpc.String())
-	}
-	if cfg.Auth.JWKSURL != "" && len(cfg.Auth.JWKSKinds) == 0 {
-		log.Warn(AnyKindWarning + "; set auth.jwks_kinds")
 	}
 	if cfg.Auth.Anonymous {
 		log.Warn("auth.anonymous is on: local agents, tasks and users, and all clients of a local proxy, can connect without a credential")

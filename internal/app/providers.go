@@ -4,6 +4,7 @@ import (
 	"crypto/tls"
 	"fmt"
 	"log/slog"
+	"slices"
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/auth"
@@ -21,6 +22,9 @@ func OpenJWKS(cfg *config.Config, log *slog.Logger) (*auth.JWKS, error) {
 	}
 	o := fetchOptions(cfg, log)
 	o.URL, o.Issuer, o.Kinds = cfg.Auth.JWKSURL, cfg.Auth.JWKSIssuer, cfg.Auth.JWKSKinds
+	if len(o.Kinds) == 0 {
+		o.Kinds = slices.DeleteFunc(auth.Kinds(), func(kind string) bool { return kind == auth.KindOperator || kind == auth.KindViewer })
+	}
 	keys, err := auth.NewJWKS(o)
 	if err != nil {
 		return nil, problem("auth.jwks_url", err)

@@ -133,6 +133,10 @@ func TestPublishedKeys(t *testing.T) {
 	if code, stderr := sendAs(g, strings.TrimSpace(succeed(t, nil, args...))); code != 1 || !strings.Contains(stderr, "another issuer") {
 		t.Errorf("in the name of the gateway: exit %d: %s", code, stderr)
 	}
+	operator := strings.TrimSpace(succeed(t, nil, "token", "create", "--key-file", key, "--kind", "operator", "--issuer", "https://idp"))
+	if code, _, stderr := command(nil, "", "workspace", "list", "--addr", g.grpc, "--token", operator, "--timeout", "60s"); code == 0 || !strings.Contains(stderr, "kind") {
+		t.Errorf("as an operator: exit %d: %s", code, stderr)
+	}
 	closed := closedAddr(t)
 	for _, url := range []string{"ftp://" + closed + "/keys", "https://u:p-hidden@" + closed + "/keys"} {
 		code, stdout, stderr := command([]string{"AETHER_AUTH_JWKS_URL=" + url}, "", "config", "check", "--mode", "dev")

@@ -51,9 +51,6 @@ func examineIdentity(ctx context.Context, r *report, cfg *config.Config) {
 	if keys, err := app.OpenJWKS(cfg, nil); err == nil && !r.failed(keys.Fetch(ctx)) {
 		r.ok("fetched the keys of auth.jwks_url")
 	}
-	if cfg.Auth.JWKSURL != "" && len(cfg.Auth.JWKSKinds) == 0 {
-		r.add(levelWarning, app.AnyKindWarning, "set auth.jwks_kinds")
-	}
 }
 
 func examinePostgres(ctx context.Context, r *report, cfg *config.Config) {

@@ -75,7 +75,7 @@ type Config struct {
 		Leeway           time.Duration
 		JWKSURL          string
 		JWKSIssuer       string
-		// JWKSKinds is empty for all kinds.
+		// JWKSKinds is empty for all kinds but operator and viewer.
 		JWKSKinds    Names
 		Providers    []Provider
 		JWKSRefresh  time.Duration

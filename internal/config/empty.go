@@ -14,7 +14,7 @@ const userAgentsKey = "auth.user_agents"
 // openWhenEmpty says what each such key allows.
 var openWhenEmpty = map[string]string{
 	userAgentsKey:        "users reach every agent of their workspace",
-	"auth.jwks_kinds":    "the issuer behind auth.jwks_url may assert any kind of principal",
+	"auth.jwks_kinds":    "the issuer behind auth.jwks_url may assert any kind of principal but operator and viewer",
 	"tls.cert_file":      "the ports serve without TLS",
 	"workspaces.isolate": "all workspaces share the key scopes user and global",
 }

@@ -48,7 +48,7 @@ var accessKeys = []Key{
 	},
 	{
 		Name: "auth.jwks_kinds", Type: TypeNames,
-		Doc:   "The values of the `kind` claim that tokens signed with the keys from `auth.jwks_url` may have, such as `[user]`. Without it, they may have any, including `operator`.",
+		Doc:   "The values of the `kind` claim that tokens signed with the keys from `auth.jwks_url` may have, such as `[user]`. Without it, they may have any but `operator` and `viewer`.",
 		field: func(c *Config) any { return &c.Auth.JWKSKinds },
 	},
 	{
