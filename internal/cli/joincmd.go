@@ -186,7 +186,7 @@ func (c *joinCmd) server(p *program, protocol joinProtocol, launched bool) (join
 			return o, fmt.Errorf("cannot run the command: %w", err)
 		}
 	}
-	o.Env = join.CommandEnv(p.environ, c.Token, c.PassEnv)
+	o.Env = join.CommandEnv(p.environ, c.Token, p.config.Files.URL, c.PassEnv)
 	return o, nil
 }
 

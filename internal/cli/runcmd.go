@@ -170,7 +170,7 @@ func (c *runCmd) connection(a orchestrator.Scope, token string) *clientFlags {
 
 // environment returns the variables that all replicas get.
 func (c *runCmd) environment(p *program, token, addr string) ([]string, error) {
-	env := append(join.CommandEnv(p.environ, token, c.PassEnv), "AETHER_ADDR="+addr)
+	env := append(join.CommandEnv(p.environ, token, p.config.Files.URL, c.PassEnv), "AETHER_ADDR="+addr)
 	if c.Plaintext {
 		env = append(env, "AETHER_PLAINTEXT=true")
 	}

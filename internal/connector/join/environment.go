@@ -1,6 +1,7 @@
 package join
 
 import (
+	"cmp"
 	"net/url"
 	"os"
 	"regexp"
@@ -33,9 +34,9 @@ const minSecret = 16
 // CommandEnv returns the environment for a command: environ without the secrets of the gateway and the
 // connector. It withholds every variable of Aether that is not known to be harmless, so it also covers a
 // new setting. It further withholds the variables from which those take a secret, and copies of
-// credential, which may be empty. The variables in pass stay. The result is never nil, because that
-// would select the whole environment.
-func CommandEnv(environ []string, credential string, pass []string) []string {
+// credential, which may be empty. So may filesURL, the file store of the gateway's configuration file.
+// The variables in pass stay. The result is never nil, because that would select the whole environment.
+func CommandEnv(environ []string, credential, filesURL string, pass []string) []string {
 	withheld, secrets, ofGateway := map[string]bool{}, []string{credential}, false
 	for _, entry := range environ {
 		name, value, _ := strings.Cut(entry, "=")
@@ -59,7 +60,7 @@ func CommandEnv(environ []string, credential string, pass []string) []string {
 			})
 		}
 	}
-	if secret, used := fileStoreSecret(environ); used {
+	if secret, used := fileStoreSecret(environ, filesURL); used {
 		for _, name := range awsKey {
 			withheld[name] = true
 		}
@@ -74,9 +75,10 @@ func CommandEnv(environ []string, credential string, pass []string) []string {
 
 // fileStoreSecret returns the secret of the environment's AWS key, and whether the gateway's file store
 // uses that key. Otherwise the key is the command's own, such as for a model.
-func fileStoreSecret(env input.Env) (secret string, used bool) {
+func fileStoreSecret(env input.Env, configured string) (secret string, used bool) {
 	secret = env.Get("AWS_SECRET_ACCESS_KEY")
 	location, _ := env.Expand(env.Get("AETHER_FILES_URL")) // an unset reference stays as it is
+	location = cmp.Or(location, configured)
 	if !strings.HasPrefix(strings.ToLower(location), "s3:") {
 		return secret, false
 	}

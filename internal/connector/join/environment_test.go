@@ -36,7 +36,7 @@ func TestCommandGetsNoSecret(t *testing.T) {
 		"the command's libraries": {kept: []string{"PGPASSWORD=p", "OTEL_EXPORTER_OTLP_HEADERS=k=v"}},
 		"passed on request":       {withheld: []string{"AETHER_TOKEN=t"}, kept: []string{"AETHER_AGENT_TOKEN=" + token}, pass: []string{"AETHER_AGENT_TOKEN"}},
 	} {
-		if got := CommandEnv(slices.Concat(c.withheld, c.kept), token, c.pass); !slices.Equal(got, c.kept) {
+		if got := CommandEnv(slices.Concat(c.withheld, c.kept), token, "", c.pass); !slices.Equal(got, c.kept) {
 			t.Errorf("%s: got %q, want %q", name, got, c.kept)
 		}
 	}
@@ -48,7 +48,7 @@ func TestCommandGetsNoSettingOfTheGateway(t *testing.T) {
 	for _, key := range config.Keys() {
 		environ = append(environ, key.Env()+"=value")
 	}
-	if got := CommandEnv(environ, "", nil); got == nil || len(got) > 0 || len(environ) == 0 {
+	if got := CommandEnv(environ, "", "", nil); got == nil || len(got) > 0 || len(environ) == 0 {
 		t.Errorf("of %d settings, the command gets %#v", len(environ), got)
 	}
 }

@@ -58,7 +58,7 @@ func (h *HTTP) Prepare(ctx context.Context, server *join.Server, o *client.Optio
 		return h.prepareSSE(ctx, server, o, err)
 	}
 	h.tools.stored, h.tools.handler = stored, newHandler(stored, server, next)
-	err = h.tools.prepare(ctx, o, forwardCost)
+	err = h.tools.prepare(ctx, o, rejectingOwnMeta(h.tools.handler), forwardCost)
 	if err != nil {
 		return err
 	}

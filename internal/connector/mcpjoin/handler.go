@@ -72,7 +72,7 @@ func (h *handler) forgetSessions() {
 }
 
 func (h *handler) session(r *http.Request) *session {
-	key := sessionKey(sha256.Sum256([]byte(ownerOf(r) + " " + r.Header.Get(catalog.SessionHeader))))
+	key := sessionKey(sha256.Sum256([]byte(sessionOwnerOf(r) + " " + r.Header.Get(catalog.SessionHeader))))
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	s, ok := h.sessions.Get(key)

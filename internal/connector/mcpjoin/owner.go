@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/catalog"
+	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
 const (
@@ -36,8 +37,7 @@ func isEndUser(name string) bool { return strings.Contains(name, "#") }
 // ownerKey holds the owner in the context of a request that the connector makes for a call.
 type ownerKey struct{}
 
-// ownerOf returns the owner of the sessions that a request begins: its caller, and the principal for
-// which that acts under a grant.
+// ownerOf returns the caller of a request, and the principal for which that acts under a grant.
 func ownerOf(r *http.Request) string {
 	if owner, ok := r.Context().Value(ownerKey{}).(string); ok {
 		return owner
@@ -47,6 +47,14 @@ func ownerOf(r *http.Request) string {
 		return fmt.Sprintf("%s for %s %s", owner, r.Header.Get("X-Auth-Subject-Type"), subject)
 	}
 	return owner
+}
+
+// sessionOwnerOf returns the owner of the server's sessions that a request begins. Each end user of a service has her own.
+func sessionOwnerOf(r *http.Request) string {
+	if person := r.Header.Get(httpcall.UserHeader); isEndUser(person) {
+		return fmt.Sprintf("%s as %q", ownerOf(r), person)
+	}
+	return ownerOf(r)
 }
 
 // owners binds a server's session ids and event ids to the caller that got them. The server sees one
@@ -84,7 +92,7 @@ func (o *owners) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case <-r.Context().Done():
 		return
 	}
-	s := signer{o.key, ownerOf(r)}
+	s := signer{o.key, sessionOwnerOf(r)}
 	for name := range r.Header {
 		// Some servers read an underscore as a hyphen.
 		if alias := http.CanonicalHeaderKey(strings.ReplaceAll(name, "_", "-")); alias != name && (alias == catalog.SessionHeader || alias == eventHeader) {

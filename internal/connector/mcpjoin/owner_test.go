@@ -9,6 +9,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/wire/catalog"
+	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
 func TestOnlyItsOwnerCanUseAnID(t *testing.T) {
@@ -49,6 +50,13 @@ func TestOnlyItsOwnerCanUseAnID(t *testing.T) {
 	} {
 		if w := do(request[0], request[1:]...); w.Code != http.StatusNotFound || seen != nil {
 			t.Errorf("%s: status %d, and the server got %v", name, w.Code, seen)
+		}
+	}
+	const web = "sv::web::http"
+	ofAnn := do(web, httpcall.UserHeader, "sv::web#ann").Header().Get(catalog.SessionHeader)
+	for endUser, status := range map[string]int{"sv::web#ann": http.StatusOK, "sv::web#bob": http.StatusNotFound} {
+		if w := do(web, httpcall.UserHeader, endUser, catalog.SessionHeader, ofAnn); w.Code != status {
+			t.Errorf("%s gets the status %d in Ann's session", endUser, w.Code)
 		}
 	}
 	if do(bob, "Mcp-Session_id", "session", "Last_event_id", "event"); len(seen) != 1 {

@@ -76,5 +76,5 @@ func (y *relay) prepare(ctx context.Context, tools *toolbox, o *client.Options) 
 		return err
 	}
 	tools.seats, tools.stored, tools.handler = y.seats, y.stored, y
-	return tools.prepare(ctx, o, relayCost)
+	return tools.prepare(ctx, o, tools.handler, relayCost)
 }

@@ -37,14 +37,14 @@ type toolbox struct {
 	listed fifo.Map[string, []json.RawMessage] // by owner, because a server may list other tools for each
 }
 
-// prepare binds the policy to the running server, and sets the card and the handler of the hosts.
-func (t *toolbox) prepare(ctx context.Context, o *client.Options, cost func([]byte) int64) error {
+// prepare binds the policy to the running server, and sets the card and the handler of the hosts, which leads to forHosts.
+func (t *toolbox) prepare(ctx context.Context, o *client.Options, forHosts http.Handler, cost func([]byte) int64) error {
 	t.listed = fifo.New[string, []json.RawMessage](maxListed)
-	o.Card, o.HTTPHandler = cardOf(t.stored), admitting(t.handler, cost)
+	o.Card, o.HTTPHandler = cardOf(t.stored), admitting(forHosts, cost)
 	if !t.policy.restricts() {
 		return nil
 	}
-	o.HTTPHandler = admitting(t.guard(t.handler), relayCost) // the guard decodes each request
+	o.HTTPHandler = admitting(t.guard(forHosts), relayCost) // the guard decodes each request
 	ctx, cancel := context.WithTimeoutCause(ctx, readTimeout, errSilent)
 	defer cancel()
 	tools, err := t.clientFor(host{}, "").Tools(ctx)

@@ -98,6 +98,16 @@ func TestSlowBodyTimesOutAndDelaysNoOtherCall(t *testing.T) {
 	}
 }
 
+func TestAHostCannotNameAUserInMeta(t *testing.T) {
+	t.Parallel()
+	g := startGateway(t)
+	url, bob := joinScripted(g, nil), g.user("bob", "shop")
+	r := g.do(bob, g.request(url, `{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"person","_meta":{"aether/user":"ann"}}}`))
+	if r.status != http.StatusBadRequest || !strings.Contains(r.body, "aether/") {
+		t.Errorf("%v", r)
+	}
+}
+
 func TestOnlyProtocolHeadersPass(t *testing.T) {
 	t.Parallel()
 	g, seen := startGateway(t), make(chan *http.Request, 1)
