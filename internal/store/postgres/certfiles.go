@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"bytes"
+	"crypto/tls"
 	"errors"
 	"io/fs"
 	"net/url"
@@ -63,7 +64,21 @@ func parseURL(text string) (*pgxpool.Config, *pgconn.Config, error) {
 	if err != nil {
 		return nil, nil, unusable
 	}
+	for _, c := range []*pgconn.Config{&pool.ConnConfig.Config, single} {
+		verifyPublicCertificate(c.TLSConfig, c.Host)
+		for _, f := range c.Fallbacks {
+			verifyPublicCertificate(f.TLSConfig, f.Host)
+		}
+	}
 	return pool, single, nil
+}
+
+// verifyPublicCertificate turns verify-ca into verify-full if no CA file is named. The driver then trusts the system's
+// authorities, from which anyone gets a certificate for a host of their own. settings may be nil.
+func verifyPublicCertificate(settings *tls.Config, host string) {
+	if settings != nil && settings.VerifyPeerCertificate != nil && settings.RootCAs == nil {
+		settings.InsecureSkipVerify, settings.VerifyPeerCertificate, settings.ServerName = false, nil, host
+	}
 }
 
 // fileError is why the driver cannot read a file that the URL names. It counts as [ErrURL].

@@ -3,11 +3,14 @@
 package postgres
 
 import (
+	"crypto/tls"
 	"crypto/x509"
 	"errors"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
 	"github.com/aether-gateway/gateway/internal/base/input/inputtest"
@@ -40,4 +43,25 @@ func TestMissingCertificateFileIsNamed(t *testing.T) {
 			t.Errorf("%s: %v", query, err)
 		}
 	}
+}
+
+func TestVerifyCAWithoutACAChecksTheHostName(t *testing.T) {
+	t.Parallel()
+	pool, single, err := parseURL("postgres://u@a.invalid,b.invalid/d?sslmode=verify-ca&sslrootcert=")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []*pgconn.Config{&pool.ConnConfig.Config, single} {
+		for host, settings := range map[string]*tls.Config{"a.invalid": c.TLSConfig, "b.invalid": c.Fallbacks[0].TLSConfig} {
+			if settings.InsecureSkipVerify || settings.ServerName != host {
+				t.Errorf("%s may have the certificate of any host", host)
+			}
+		}
+	}
+	inputtest.Each(t, "ca.pem", tlstest.New(t, "ca").PEM(), func(t *testing.T, path string) {
+		_, own, err := parseURL("postgres://u@a.invalid/d?sslmode=verify-ca&sslrootcert=" + path)
+		if err != nil || !own.TLSConfig.InsecureSkipVerify {
+			t.Errorf("with a CA, the host name is checked: %v", err)
+		}
+	})
 }
