@@ -21,13 +21,13 @@ import (
 
 // startTriggers follows startOrchestration, because a call may launch its target.
 func (g *Gateway) startTriggers(o Options, forwarding forward.Options) {
-	forwarding.Records, forwarding.Gateways = o.Store, o.Presence
+	forwarding.Triggers, forwarding.Records, forwarding.Gateways = o.Triggers, o.Store, o.Presence
 	for _, declared := range o.Triggers {
 		g.Triggers = append(g.Triggers, forward.StartTrigger(forwarding, declared, triggerCalls{g.Tasks.Creation, o.Store}))
 	}
 	g.Router.DeadLetters().SetTriggers(g.replayToTrigger)
 	g.Maintenance.Add(maintenance.Job{Name: "find removed triggers", Every: time.Minute, AtStart: true, Run: func(ctx context.Context) error {
-		return forward.WarnOfRemovedTriggers(ctx, forwarding, o.Triggers)
+		return forward.WarnOfRemovedTriggers(ctx, forwarding, g.Triggers)
 	}})
 }
 

@@ -63,7 +63,8 @@ type Options struct {
 	Positions store.Positions
 	Leases    Leases
 	Logger    *slog.Logger
-	// Only triggers need Records and Gateways.
+	// Only triggers need Triggers, which are all those of this gateway, Records and Gateways.
+	Triggers []topology.Trigger
 	Records  store.TriggerRecords
 	Gateways presence.Directory
 }

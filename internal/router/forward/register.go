@@ -3,12 +3,10 @@ package forward
 import (
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/router/backlog"
-	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -70,35 +68,6 @@ func (o *Options) awaitDirectory(ctx context.Context) error {
 	}
 }
 
-// WarnOfRemovedTriggers warns once of each stored trigger that neither this gateway nor another running one has.
-func WarnOfRemovedTriggers(ctx context.Context, o Options, configured []topology.Trigger) error {
-	if err := o.awaitDirectory(ctx); err != nil {
-		return err
-	}
-	positions, err := o.Positions.PositionsUnder(ctx, backlog.RoutePrefix)
-	for _, p := range positions {
-		id, isTrigger := strings.CutPrefix(p.Identity, store.TriggerPrefix)
-		if !isTrigger || slices.ContainsFunc(configured, func(t topology.Trigger) bool { return t.ID() == id }) {
-			continue
-		}
-		r, err := ReadRecord(ctx, o.Records, id, o.mayRun)
-		if err != nil {
-			return err
-		}
-		if r.Removed || len(r.Live()) > 0 {
-			continue
-		}
-		if o.Logger != nil {
-			o.Logger.Warn("a stored trigger is gone from the configuration, so its events get no calls; if you have renamed it, set renamed_from", "trigger", id)
-		}
-		r.Removed = true
-		if _, err := r.save(ctx, o.Records, id); err != nil {
-			return err
-		}
-	}
-	return err
-}
-
 // begin stores the position at which a new trigger begins to read: the end of the log, or an earlier position
 // if Since is set. It leaves a stored position as it is. It takes no lease, so that no gateway waits for another
 // one before it is ready.
@@ -121,6 +90,9 @@ func (t *Trigger) begin(ctx context.Context) error {
 		}
 		_, known, err := t.o.Positions.Position(ctx, t.identity, key)
 		if err != nil || known {
+			return err
+		}
+		if err := t.checkNotRenamed(ctx); err != nil {
 			return err
 		}
 		t.beganAt = time.Now().UTC().Add(-t.Since)

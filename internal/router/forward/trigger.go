@@ -82,7 +82,7 @@ func StartTrigger(o Options, declared topology.Trigger, calls Calls) *Trigger {
 				close(t.registered)
 				t.serve(ctx)
 			} else if delay.Sleep(ctx, backoff.Delay(n)) {
-				t.o.Logger.Warn("storing the position and definition of a trigger failed; retrying", "error", err)
+				t.o.Logger.Warn("a trigger cannot start, so the gateway is not ready; retrying", "error", err)
 			}
 		}
 	})

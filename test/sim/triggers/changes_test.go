@@ -209,8 +209,35 @@ func TestRenamedTriggerKeepsItsBacklogAndDeadLetters(t *testing.T) {
 		s.sendAll("once")
 		s.expect("a sv::trigger::a once")
 		s.expectLogged("renamed_from", 0)
-		s.deploy(strings.Replace(renamed, "name: b, renamed_from: a", "name: c, renamed_from: b", 1), 1)
+		s.deploy(strings.Replace(renamed, "name: b, renamed_from: a", "name: c, renamed_from: b, filter: other", 1), 1)
 		s.expectLogged("renamed_from names no stored trigger", 1)
+	})
+}
+
+func TestARenameWithoutRenamedFromSkipsNoEvent(t *testing.T) {
+	const entry = "from: 'event::w', call: 'tb::w::clerk'}"
+	inRollout(t, "[{name: a, "+entry+"]", func(s *rollout) {
+		s.serve(func(_ context.Context, call *client.Call) error { return s.note("%s %s", call.Trigger.Name, call.Text) })
+		allow := s.deny()
+		s.sendAll("waits")
+		renamed, err := config.Load(config.Options{Mode: config.Dev, Flags: settings{"triggers": "[{name: b, " + entry + "]"}})
+		s.check(err)
+		g := s.Gateways[1]
+		s.check(g.Stop())
+		s.Config.Triggers = renamed.Triggers
+		g.Start()
+		if g.AwaitReady(2 * time.Minute) {
+			s.t.Fatal("the gateway serves with the renamed trigger as a new one")
+		}
+		s.deploy("[{name: b, renamed_from: a, "+entry+"]", 1, 0)
+		allow()
+		s.expect("b waits")
+
+		// A trigger that has been removed first, or that stays, is not the earlier name of a new one.
+		s.deploy("[]", 0, 1, 0)
+		s.expectLogged("is gone from the configuration", 1)
+		s.deploy("[{name: c, "+entry+"]", 0, 1)
+		s.deploy("[{name: c, "+entry+", {name: d, "+entry+"]", 0, 1)
 	})
 }
 
