@@ -54,6 +54,9 @@ func (s *Service) FindMessage(ctx context.Context, r *adminv1.FindMessageRequest
 		if x.Reason == "" && (x.State == inspect.StateDelivered || x.State == inspect.StateStored) && !address.IsEvent(x.Topic) && !address.IsPool(x.Topic) {
 			x.Reason = "its receiver has not acknowledged it"
 		}
+		if x.Reason == "" && x.State == inspect.StateAcked {
+			x.Reason = "acknowledged, or else dropped or filtered; the gateway remembers those only briefly, and not across a restart"
+		}
 		place := &adminv1.MessagePlace{
 			MessageId: x.MessageID, Source: x.Source, Topic: x.Topic, State: state, Deliveries: x.Deliveries,
 			Reason: x.Reason, TimestampMs: x.TimestampMS, Position: x.Position, DeadLetterPosition: letter.GetPosition(),

@@ -211,7 +211,9 @@ func TestStatusOfSkippedMessages(t *testing.T) {
 	m.reads(2, 3)
 	state("m1", "skipped")
 	state("m2", "acked")
-	state("m3", "acked")
+	if p := state("m3", "acked"); !strings.Contains(p.GetReason(), "or else dropped") {
+		t.Errorf("an ack is not stored, but the status is certain: %v", p)
+	}
 }
 
 // Invalid requests are rejected and change nothing.
