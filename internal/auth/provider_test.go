@@ -262,3 +262,15 @@ func FuzzMapping(f *testing.F) {
 		}
 	})
 }
+
+func TestARuleTakesARoleOnlyFromOneOrganisation(t *testing.T) {
+	t.Parallel()
+	const roles = "urn:zitadel:iam:org:project:roles"
+	p := mapper(t, ProviderOptions{Workspaces: []string{"w"}, Rules: []Rule{{When: Conditions{roles + ".admin.17": {"*"}}, Roles: []string{"admin"}}}})
+	for organisation, want := range map[string]int{"17": 1, "18": 0} {
+		m, err := p.Map([]byte(`{"aud":"api","sub":"jo","exp":1,"` + roles + `":{"admin":{"` + organisation + `":"example.com"}}}`))
+		if err != nil || len(m.Claims.Roles) != want {
+			t.Errorf("organisation %s grants %q: %v", organisation, m.Claims.Roles, err)
+		}
+	}
+}
