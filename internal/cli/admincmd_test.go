@@ -217,7 +217,7 @@ func TestOperatorCommands(t *testing.T) {
 	}
 	createKey("alone", "team")
 	createKey("shared", "team", "demo")
-	code, out, stderr := command(nil, "", "workspace", "delete", "team", "--data-dir", dir)
+	code, out, stderr := command(nil, "", "workspace", "delete", "team", "--yes", "--data-dir", dir)
 	if code != 0 || !strings.Contains(out, "1 API key scoped only to it was revoked") || stderr != "" {
 		t.Errorf("deleted: exit %d, %q, %q", code, out, stderr)
 	}

@@ -10,12 +10,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/app"
 )
 
-// confirm asks a question on the terminal and reports whether the answer is yes. In a script, or
-// unless standard input and standard error are terminals, it asks nothing and returns true. An
-// interrupt means no.
+// confirm asks a question on the terminal and reports whether the answer is yes. An interrupt means no, and so does
+// a standard input or a standard error that is no terminal.
 func (p *program) confirm(ctx context.Context, question string) bool {
-	if in, ok := p.stdin.(io.Writer); !ok || !app.IsTerminal(in) || !app.IsTerminal(p.stderr) || inScript() {
-		return true
+	if in, ok := p.stdin.(io.Writer); !ok || !app.IsTerminal(in) || !app.IsTerminal(p.stderr) {
+		fmt.Fprintf(p.stderr, "%s Pass --yes to confirm.\n", printable(question))
+		return false
 	}
 	fmt.Fprintf(p.stderr, "%s [y/N] ", printable(question))
 	answer := make(chan string, 1)

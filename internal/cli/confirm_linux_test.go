@@ -8,7 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"strings"
-	"syscall"
 	"testing"
 
 	"golang.org/x/sys/unix"
@@ -17,16 +16,15 @@ import (
 )
 
 // atTerminal runs the program on a pseudo-terminal at which typed is entered, and returns the screen's content.
-// Like an interactive shell, it gives the program a process group of its own, unless inScript is set.
-func atTerminal(t *testing.T, typed string, inScript bool, args ...string) (code int, screen string) {
+func atTerminal(t *testing.T, typed string, args ...string) (code int, screen string) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), testservices.Gateway(t), args...)
 	cmd.Env = []string{}
-	return runAtTerminal(t, cmd, typed, inScript)
+	return runAtTerminal(t, cmd, typed)
 }
 
 // runAtTerminal is atTerminal for any command.
-func runAtTerminal(t *testing.T, cmd *exec.Cmd, typed string, inScript bool) (code int, screen string) {
+func runAtTerminal(t *testing.T, cmd *exec.Cmd, typed string) (code int, screen string) {
 	t.Helper()
 	must := func(err error) {
 		t.Helper()
@@ -45,7 +43,6 @@ func runAtTerminal(t *testing.T, cmd *exec.Cmd, typed string, inScript bool) (co
 	_, err = keyboard.WriteString(typed)
 	must(err)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = terminal, terminal, terminal
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: !inScript}
 	must(cmd.Start())
 	_ = cmd.Wait() // ProcessState has the outcome
 	code = cmd.ProcessState.ExitCode()
@@ -54,7 +51,7 @@ func runAtTerminal(t *testing.T, cmd *exec.Cmd, typed string, inScript bool) (co
 	return code, string(shown)
 }
 
-func TestWorkspaceDeleteAsksOnlyOnATerminal(t *testing.T) {
+func TestWorkspaceDeleteNeedsAConfirmation(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	launchDev(t, dir).stderr.wait(t, "Try these, each in its own terminal")
@@ -78,15 +75,12 @@ func TestWorkspaceDeleteAsksOnlyOnATerminal(t *testing.T) {
 		{"no\n", []string{"--yes"}, false, false},
 	} {
 		name := fmt.Sprint("team-", i)
-		code, screen := atTerminal(t, tt.typed, false, append(create(name), tt.flags...)...)
+		code, screen := atTerminal(t, tt.typed, append(create(name), tt.flags...)...)
 		if strings.Contains(screen, "[y/N]") != tt.asks || exists(name) != tt.stays || (code != exitOK) != tt.stays {
 			t.Errorf("%q %v: exit %d\n%s", tt.typed, tt.flags, code, screen)
 		}
 	}
-	if code, screen := atTerminal(t, "no\n", true, create("started")...); code != exitOK || strings.Contains(screen, "[y/N]") || exists("started") {
-		t.Errorf("in a script on a terminal: exit %d\n%s", code, screen)
-	}
-	if code, _, stderr := command(nil, "no\n", create("scripted")...); code != exitOK || stderr != "" || exists("scripted") {
+	if code, _, stderr := command(nil, "yes\n", create("scripted")...); code == exitOK || !strings.Contains(stderr, "--yes") || !exists("scripted") {
 		t.Errorf("in a script: exit %d, %q", code, stderr)
 	}
 }
@@ -99,7 +93,7 @@ func TestRollbackOfSeveralMigrationsAsksOnATerminal(t *testing.T) {
 	migrate := func(typed string, args ...string) (code int, screen string) {
 		cmd := exec.CommandContext(t.Context(), self, append([]string{"migrate"}, args...)...)
 		cmd.Env = environ
-		return runAtTerminal(t, cmd, typed, false)
+		return runAtTerminal(t, cmd, typed)
 	}
 	succeed(t, environ[1:], "migrate", "up") // an unread terminal cannot hold the log of all migrations
 	migrate("", "up")

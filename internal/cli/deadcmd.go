@@ -78,46 +78,6 @@ func (c *deadListCmd) Run(p *program) error {
 	})
 }
 
-type deadPurgeCmd struct {
-	Position *uint64 `arg:"" optional:"" help:"The position of the dead letter, from dead-letters list."`
-	To       *uint64 `placeholder:"POSITION" help:"Purge all dead letters up to and including this position."`
-	All      bool    `help:"Purge all current dead letters."`
-	outputFlag
-	adminFlags
-}
-
-func (c *deadPurgeCmd) Run(p *program) error {
-	request := &adminv1.PurgeDeadLettersRequest{}
-	given := 0
-	if c.Position != nil {
-		given++
-		request.Extent = &adminv1.PurgeDeadLettersRequest_Position{Position: *c.Position}
-	}
-	if c.To != nil {
-		given++
-		request.Extent = &adminv1.PurgeDeadLettersRequest_ToPosition{ToPosition: *c.To}
-	}
-	if c.All {
-		given++
-		request.Extent = &adminv1.PurgeDeadLettersRequest_All{All: true}
-	}
-	if given != 1 {
-		return usagef("specify exactly one of a position, --to POSITION and --all")
-	}
-	return c.with(p, func(ctx context.Context, o *operator) error {
-		o.timeout = max(o.timeout, logTimeout)
-		done, err := once(ctx, o, o.PurgeDeadLetters, request)
-		if err != nil {
-			return err
-		}
-		if c.Output == "json" {
-			return table(p, c.Output, []*adminv1.PurgeDeadLettersResponse{done}, nil, nil)
-		}
-		fmt.Fprintf(p.stdout, "%s\n", counted(done.GetPurged(), "dead letter purged", "dead letters purged"))
-		return nil
-	})
-}
-
 // counted formats a number with its noun.
 func counted(n int64, one, many string) string {
 	if n == 1 {

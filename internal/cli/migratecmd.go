@@ -104,7 +104,7 @@ func (c *migrateFinalizeCmd) Run(p *program) error {
 type migrateDownCmd struct {
 	databaseFlags
 	To  *int64 `placeholder:"VERSION" help:"Roll back all migrations above this schema version."`
-	Yes bool   `help:"Do not ask at a terminal before rolling back several migrations."`
+	Yes bool   `help:"Confirm the rollback of several migrations. Without it, the command asks on a terminal, and fails elsewhere."`
 }
 
 func (c *migrateDownCmd) Run(p *program) error {

@@ -44,13 +44,14 @@ func TestRollbackNeedsStoppedGateways(t *testing.T) {
 
 	const belowBaseline = "the migrations up to version 67 cannot be rolled back"
 	for _, step := range []struct{ args, want string }{
-		{fmt.Sprint("down --to ", v+1), fmt.Sprint("schema version ", v+1)},
+		{fmt.Sprint("down --yes --to ", v+1), fmt.Sprint("schema version ", v+1)},
 		{fmt.Sprint("down --to ", v+1), fmt.Sprint("schema version ", v+1)},
 		{fmt.Sprint("down --to ", v+2), fmt.Sprint("--to must not exceed ", v+1)},
 		{"down --to=-1", belowBaseline},
 		{"down --to 66", belowBaseline},
 		{"down", fmt.Sprint("schema version ", v)},
-		{"down --to 67", "schema version 67"},
+		{"down --to 67", "--yes"},
+		{"down --to 67 --yes", "schema version 67"},
 		{"down", belowBaseline},
 		{"up", fmt.Sprintf("applying a migration name=%03d_later", v+1)},
 		{"up", "When you no longer need a rollback, run `gateway migrate finalize`"},

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"strconv"
+	"strings"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 )
@@ -16,12 +17,12 @@ type ruleCmd struct {
 }
 
 type ruleAddCmd struct {
-	Effect    string `arg:"" enum:"allow,deny" help:"allow or deny."`
-	Principal string `required:"" placeholder:"PATTERN" help:"A pattern for the identities that the rule applies to, such as 'us::alice::*' or 'ag::w::*::*'. A call rule takes a user, or an end user such as 'sv::web#ann'. An allow rule for call also takes a role, such as role::hr."`
-	Address   string `required:"" placeholder:"PATTERN" help:"A pattern for the addresses that the rule applies to, such as 'sv::billing::*'."`
-	Action    string `keyword:"" default:"send" placeholder:"ACTION" help:"send, call, observe, kv:read, kv:write, task:manage, grant:issue or status:read (default: send). A call rule names a pool, and also covers the calls that other agents make for the user."`
-	Grammar   string `default:"strict" enum:"strict,subtree" help:"Pattern grammar: in strict, '*' is one segment; in subtree, a final '*' is one or more (default: strict)."`
-	Note      string `placeholder:"TEXT" help:"Why."`
+	Effect    string  `arg:"" enum:"allow,deny" help:"allow or deny."`
+	Principal string  `required:"" placeholder:"PATTERN" help:"A pattern for the identities that the rule applies to, such as 'us::alice::*' or 'ag::w::*::*'. A call rule takes a user, or an end user such as 'sv::web#ann'. An allow rule for call also takes a role, such as role::hr."`
+	Address   string  `required:"" placeholder:"PATTERN" help:"A pattern for the addresses that the rule applies to, such as 'sv::billing::*'."`
+	Action    string  `keyword:"" default:"send" placeholder:"ACTION" help:"send, call, observe, kv:read, kv:write, task:manage, grant:issue or status:read (default: send). A call rule names a pool, and also covers the calls that other agents make for the user."`
+	Grammar   *string `enum:"strict,subtree" help:"Pattern grammar: in strict, '*' is one segment; in subtree, a final '*' is one or more (default: subtree if the rule denies kv:read or kv:write, else strict)."`
+	Note      string  `placeholder:"TEXT" help:"Why."`
 	outputFlag
 	adminFlags
 }
@@ -29,7 +30,7 @@ type ruleAddCmd struct {
 func (c *ruleAddCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		added, err := once(ctx, o, o.AddRule, &adminv1.AddRuleRequest{Rule: &adminv1.Rule{
-			Effect: c.Effect, Principal: c.Principal, Action: c.Action, Address: c.Address, Grammar: c.Grammar, Note: c.Note,
+			Effect: c.Effect, Principal: c.Principal, Action: c.Action, Address: c.Address, Grammar: c.grammar(), Note: c.Note,
 		}})
 		if err != nil {
 			return err
@@ -42,6 +43,17 @@ func (c *ruleAddCmd) Run(p *program) error {
 		}
 		return printRules(p, c.Output, []*adminv1.Rule{added.GetRule()})
 	})
+}
+
+// grammar lets a deny rule for stored keys cover those that contain "::", which have several segments.
+func (c *ruleAddCmd) grammar() string {
+	switch {
+	case c.Grammar != nil:
+		return *c.Grammar
+	case c.Effect == "deny" && strings.HasPrefix(c.Action, "kv:"):
+		return "subtree"
+	}
+	return "strict"
 }
 
 func printRules(p *program, output string, list []*adminv1.Rule) error {

@@ -107,7 +107,7 @@ func byteSize(bytes int64) string {
 
 type workspaceDeleteCmd struct {
 	Name string `arg:"" help:"The workspace name."`
-	Yes  bool   `short:"y" help:"Do not ask for confirmation. The command asks only on a terminal."`
+	Yes  bool   `short:"y" help:"Confirm the deletion. Without it, the command asks on a terminal, and fails elsewhere."`
 	adminFlags
 }
 

@@ -88,7 +88,7 @@ func TestServeWorkspaces(t *testing.T) {
 	}
 
 	// A workspace that is deleted on one gateway ends on both.
-	b.operate("workspace", "delete", ws)
+	b.operate("workspace", "delete", ws, "--yes")
 	for _, p := range agents {
 		if s := p.end(); s.Code() != codes.PermissionDenied {
 			t.Errorf("a session in a deleted workspace ended with %v", s)
