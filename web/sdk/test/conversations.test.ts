@@ -54,6 +54,23 @@ describe("conversations", { concurrency: 8, timeout: hangGuardMs }, () => {
     ]);
   });
 
+  test("a handler's own context id keeps its users apart, also after the handler's end", async () => {
+    const [front, notes] = [await site.agent("front"), await site.agent("notes")];
+    await notes.serve(async (call) => call.write((await call.history()).map((message) => message.text).join()));
+    const remembered = new Log<string>();
+    let ended = deferred<void>();
+    await front.serve((call) => {
+      void ended.promise.then(async () => remembered.add(await (await front.call(notes.address, call.text, { contextId: "notes" })).text()));
+    });
+    for (const [i, name] of ["ida", "joe"].entries()) {
+      ended = deferred<void>();
+      await (await (await site.user(name)).call(front.address, `the secret of ${name}`)).text();
+      ended.resolve();
+      await remembered.first(i + 1);
+    }
+    assert.deepEqual(remembered.items, ["", ""]);
+  });
+
   test("the agent's whenBusy holds unless the call overrides it", async () => {
     const [user, agent] = [await site.user("bob"), await site.agent("busy")];
     const [started, gate] = [new Log<string>(), deferred<void>()];
