@@ -43,9 +43,10 @@ type Options struct {
 type Issuer struct {
 	o      Options
 	secret func() []byte // a closure, so that printing an Issuer cannot show the secret
+	now    func() time.Time
 
-	mu      sync.Mutex
-	applies map[rule]time.Time // when every gateway has the rule; the gateway's rules.max bounds the entries
+	mu    sync.Mutex
+	added map[rule]addedRule // the gateway's rules.max bounds the entries
 }
 
 // New reads the signing key.
@@ -58,7 +59,7 @@ func New(o Options) (*Issuer, error) {
 	if len(secret) < minSecret || bytes.Contains(secret, []byte("-----BEGIN")) {
 		return nil, invalid("the signing key must be an HS256 secret of at least %d bytes; for a key pair, use a JWT library", minSecret)
 	}
-	return &Issuer{o: o, secret: func() []byte { return secret }, applies: map[rule]time.Time{}}, nil
+	return &Issuer{o: o, secret: func() []byte { return secret }, now: time.Now, added: map[rule]addedRule{}}, nil
 }
 
 // FromEnvironment is [New] with the options of the variables AETHER_JWT_KEY_FILE, whose first file

@@ -20,11 +20,18 @@ import (
 const (
 	// ruleDelay is the time within which every gateway applies a new rule.
 	ruleDelay = 2 * time.Second
+	// ruleMemory is how long an Issuer assumes that no operator has removed a rule.
+	ruleMemory = time.Minute
 	// requestTimeout limits the wait for one gateway.
 	requestTimeout = 5 * time.Second
 )
 
 type rule struct{ user, address string }
+
+type addedRule struct {
+	at      time.Time
+	applies time.Time // when every gateway has the rule
+}
 
 // Allow lets all windows of a user send to some addresses, even if auth.user_agents leaves them out.
 // It accepts no patterns, so a user id such as "*" cannot widen a rule.
@@ -33,7 +40,8 @@ type rule struct{ user, address string }
 // That stores nothing, whereas the gateway's rules.max limits the rules that Allow can add.
 //
 // If a rule is new, Allow takes two seconds, after which every gateway applies it. An Issuer adds
-// each rule only once, so you can call Allow for each token. A rule stays until an operator removes it.
+// each rule at most once a minute, so you can call Allow for each token. A rule stays until an operator removes it,
+// and returns if you then call Allow again.
 func (i *Issuer) Allow(ctx context.Context, user string, addresses ...string) error {
 	if err := checkUser(user); err != nil {
 		return err
@@ -59,13 +67,13 @@ func (i *Issuer) Allow(ctx context.Context, user string, addresses ...string) er
 	return nil
 }
 
-// ensure adds a rule unless it is known, and returns the time from which every gateway applies it.
+// ensure adds a rule unless it has just done so, and returns the time from which every gateway applies it.
 func (i *Issuer) ensure(ctx context.Context, r rule) (applies time.Time, err error) {
 	i.mu.Lock()
-	applies, known := i.applies[r]
+	last, known := i.added[r]
 	i.mu.Unlock()
-	if known {
-		return applies, nil
+	if known && i.now().Sub(last.at) < ruleMemory {
+		return last.applies, nil
 	}
 	var added *adminv1.AddRuleResponse
 	for addr := range strings.SplitSeq(i.o.Addr, ",") {
@@ -83,7 +91,7 @@ func (i *Issuer) ensure(ctx context.Context, r rule) (applies time.Time, err err
 	}
 	i.mu.Lock()
 	defer i.mu.Unlock()
-	i.applies[r] = applies
+	i.added[r] = addedRule{at: i.now(), applies: applies}
 	return applies, nil
 }
 
