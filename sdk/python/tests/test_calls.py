@@ -261,6 +261,23 @@ async def test_cancelled_thread_keeps_its_slot_until_it_returns(world):
     assert log == [("first", True), ("second", False)]
 
 
+@pytest.mark.parametrize("is_async", [True, False])
+async def test_handler_that_catches_its_own_question_fails(world, is_async):
+    def swallow(call):
+        try:
+            raise call.needs_input("Which account?")
+        except Exception:
+            return "Refunded."
+
+    async def swallow_async(call):
+        return swallow(call)
+
+    user, agent = await world.user(), await world.agent()
+    agent.serve(swallow_async if is_async else swallow)
+    with pytest.raises(aether.CallFailed, match="has caught its own question"):
+        await (await user.call(agent.address, "Refund")).text()
+
+
 async def test_reply_continues_in_a_newly_launched_worker(world):
     user = await world.user()
     orchestrator = await world.orchestrator("lazy")

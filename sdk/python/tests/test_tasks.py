@@ -198,16 +198,17 @@ async def test_orchestrator_launches_an_agent(world):
     await task_state(user, launch.task_id, "completed")
 
 
-async def test_exception_does_not_complete_the_launch(own_world):
+@pytest.mark.parametrize("error", [ZeroDivisionError(), SystemExit(1)], ids=repr)
+async def test_exception_does_not_complete_the_launch(own_world, error):
     world = await own_world(AETHER_TASKS_GRACE_WINDOW="0s", AETHER_TASKS_START_ATTEMPTS="1")
     user = await world.user()
     orchestrator = await world.orchestrator("lazy")
     task_id = await user.tasks.create(target=world.agent_address("lazy"))
     launch = await notice(orchestrator, notices.LaunchAssigned)
     options = {"identity": launch.identity, "task_token": launch.token, "addr": world.gateway.addr}
-    with pytest.raises(ZeroDivisionError):
+    with pytest.raises(type(error)):
         async with aether.connect(**options):
-            raise ZeroDivisionError
+            raise error
     ended = await notice(
         user, notices.Progressed, lambda n: n.progress.state in ("completed", "failed")
     )

@@ -608,8 +608,9 @@ class Client:
 
     async def _exit(self, error: BaseException | None) -> bool:
         # A clean disconnect would complete the launch of a worker that has failed.
-        failed = isinstance(error, Exception) and self._connection.identity.is_worker
-        return await self._close(None, clean=not failed)
+        exit_code = error.code if isinstance(error, SystemExit) else None
+        failed = isinstance(error, Exception) or exit_code not in (None, 0)
+        return await self._close(None, clean=not (failed and self._connection.identity.is_worker))
 
     def _close_soon(self) -> None:
         self._loop.call_soon_threadsafe(

@@ -77,6 +77,8 @@ class OwnedTurn:
         """The worker has asked the gateway to end the turn, so that a later one continues."""
         self.returned = False
         """The handler and its steps have ended."""
+        self.question: Exception | None = None
+        """The last result of `needs_input`. It has a traceback once the handler has raised it."""
         self._waiters: set[asyncio.Task[Any]] = set()
         self._confirmation = Confirmation()
 

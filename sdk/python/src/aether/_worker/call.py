@@ -69,6 +69,7 @@ class CallFields:
     def __init__(self, assignment: pb.TaskAssignment, turn: OwnedTurn) -> None:
         call = assignment.call
         self._assignment = assignment
+        self._turn = turn
         self.id: str = assignment.task_id
         self.caller: str = call.caller
         self.context_id: str = turn.context_id
@@ -101,13 +102,16 @@ class CallFields:
     def needs_input(self, question: str) -> NeedsInput:
         """Returns the exception that asks the caller a question. Raise it.
 
+        The attempt fails if the handler catches that exception and then returns.
+
         After the reply a handler runs again, possibly in another process, at no cost in attempts.
         If the call's task is resumed without a reply, the handler gets the request again, but only
         at its first question. A later question stays open unless the call's worker withdraws it.
         """
         if self.resumable:
             raise InvalidArgument(USE_ASK)
-        return NeedsInput(question)
+        self._turn.question = asked = NeedsInput(question)
+        return asked
 
 
 class Call(CallFields):
@@ -123,7 +127,6 @@ class Call(CallFields):
         """The private store of this conversation and target."""
         self.files: list[StoredFile] = []
         """The attachments of the request or reply."""
-        self._turn = turn
         self._children = children
         self._run = run
         self._inputs: Inputs | None = None

@@ -40,6 +40,10 @@ _Operation = pb.TaskOperation
 
 _UNWIND = 0.01
 """The seconds in which a cancellation spreads through the handler's tasks by itself."""
+_CAUGHT_QUESTION = (
+    "the handler has caught its own question, so the caller was not asked; "
+    "put `except aether.NeedsInput: raise` before `except Exception`"
+)
 
 
 class Turn:
@@ -241,6 +245,8 @@ class Turn:
                 async with WorkPosts(self._connection.loose_posts):
                     result = await handler(self.call)
             if not isinstance(result, NeedsInput):
+                if self._owned.question and self._owned.question.__traceback__:
+                    raise InvalidArgument(_CAUGHT_QUESTION)
                 await self._children.finish_relays()
             await self._write_result(result)
             if self._run is not None:
@@ -250,6 +256,7 @@ class Turn:
             await self._hold_for(error)
             raise
         finally:
+            self._owned.question = None  # Its traceback refers to this turn.
             if self._run is not None and not self._owned.lost:
                 await self._run.close(completing=completing)
 
