@@ -62,6 +62,22 @@ describe("a resumable handler", { concurrency: 8, timeout: hangGuardMs }, () => 
     assert.deepEqual(kinds.filter((kind) => kind === "reset" || kind === "data"), ["data"]);
   });
 
+  test("answers with the string that it returns, unless it has written an answer", async () => {
+    const stream = async (call: Call): Promise<string> => call.write("streamed").then((): string => "streamed");
+    const handler = async (call: Call): Promise<string> => {
+      if (call.text === "own") await stream(call);
+      if (call.text === "step") await call.step("model", () => stream(call));
+      if (call.text === "named") await call.write("thinking", { name: "reasoning" });
+      await call.sleep(1);
+      return "returned";
+    };
+    await serve("returns", handler, { strict: true });
+    const texts: Promise<string>[] = ["nothing", "named", "own", "step"].map(async (text: string) => (await ask("returns", text)).text());
+    assert.deepEqual(await Promise.all(texts), ["returned", "returned", "streamed", "streamed"]);
+    await serve("plain-return", (call: Call): string => `Refunded ${call.text}.`, { resumable: false });
+    assert.equal(await (await ask("plain-return", "7")).text(), "Refunded 7.");
+  });
+
   test("cannot pass an open question through a catch or a race, and frees its slot", async () => {
     const log: string[] = [];
     const aborted = new Log<string>();

@@ -90,6 +90,8 @@ export class Output {
   readonly writers = new Set<string>();
   /** What each running step has written, in a call with an order. */
   readonly copies = new Map<string, StepCopy>();
+  /** The handler has written to the main output outside steps, or has reached a stored step with output. */
+  handlerWrote: boolean = false;
   readonly #events: (Buffered | Barrier)[] = [];
   readonly #partial = new Map<string, string>(); // by step and output: a high surrogate whose pair is to come
   readonly #waker: Waker = new Waker();
@@ -110,6 +112,11 @@ export class Output {
   ) {
     this.files = new Files(rpc);
     this.#live = new LiveWriter(rpc, taskId, turn);
+  }
+
+  /** Whether the call has output that may be its answer. A replay knows only whether a step has written, and not to which output. */
+  get hasAnswer(): boolean {
+    return this.handlerWrote || this.relayed.size > 0 || [...this.writers].some((step: string): boolean => step !== "");
   }
 
   /** Keeps further output, and changes of the stored output, in memory until {@link publish}. */
@@ -144,6 +151,7 @@ export class Output {
   }
 
   private write(step: string, piece: Piece): Promise<void> {
+    this.handlerWrote ||= step === "" && piece.name === "";
     if (this.#closed) {
       if (this.copies.has(step) && (piece.text || piece.part)) piece.write(0);
     } else if (this.filter && step === "") {

@@ -118,6 +118,7 @@ export class Transcript implements OutputFilter {
 
   /** Accounts for the output of a stored step, which returns if a repair has voided it. */
   reachStep(step: string): void {
+    this.output.handlerWrote = true;
     const isValid: boolean = this.#reach((source) => source.step === step);
     if (isValid) return;
     this.settle();

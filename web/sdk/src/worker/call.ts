@@ -35,6 +35,9 @@ import { Schedules } from "./schedules.js";
  * Answers a call. Returning completes the call, and throwing fails the attempt; the caller sees the error's message.
  * `retryAfter` sets the delay before the next attempt, and `drop` prevents it. To ask a question, use
  * {@link Call.ask}, or throw the result of {@link Call.needsInput}.
+ *
+ * A returned string is the answer, unless the handler has written to the main output, a step has written any output,
+ * or a child was relayed. Any other returned value is ignored.
  */
 export type CallHandler = (call: Call) => unknown;
 
@@ -318,8 +321,9 @@ export class Call extends ActivityWriter {
     const call: Call = new Call(run, content.files.length > 0 ? await run.fetch(content) : content);
     await run.turn.confirm();
     if (run.engine) await run.engine.start();
-    await inTrace(call.traceparent, (): unknown => withPosts(run.host.loosePosts, (): unknown => inWork(run.work, (): unknown => handler(call))));
+    const result: unknown = await inTrace(call.traceparent, (): unknown => withPosts(run.host.loosePosts, (): unknown => inWork(run.work, (): unknown => handler(call))));
     if (call.#children) await call.#children.finish();
+    if (typeof result === "string" && !run.output.hasAnswer) await call.write(result);
   }
 
   /** Reads something that is the same in each run. */
