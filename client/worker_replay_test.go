@@ -198,6 +198,21 @@ func TestHowAStepEnds(t *testing.T) {
 	}
 }
 
+func TestAStepDoesNotRunIfItsResultWouldBeEmpty(t *testing.T) {
+	type bill struct{ total int }
+	staged(t, func(t *testing.T, s *stage) {
+		s.serve(func(ctx context.Context, call *Call) error {
+			_, err := RunStep(ctx, call, "s", func(context.Context, *Call) (bill, error) {
+				t.Error("the step has run")
+				return bill{total: 7}, nil
+			})
+			return err
+		}, ServeResumable())
+		s.run()
+		s.want(failedWith("the step's result cannot be stored as JSON: client.bill has only unexported fields")...)
+	})
+}
+
 func TestAFailedTryIsLoggedBeforeTheNext(t *testing.T) {
 	staged(t, func(t *testing.T, s *stage) {
 		var logged strings.Builder

@@ -89,6 +89,9 @@ func RunStepWith[T any](ctx context.Context, call *Call, o StepOptions, fn func(
 		}
 	}
 	s.invoke = func(ctx context.Context, call *Call) (*aetherv1.CallStep, error) {
+		if err := jsonfields.CheckStored[T](); err != nil {
+			return nil, notJSON(err)
+		}
 		var result T
 		err := call.c.withPosts(ctx, func(ctx context.Context) (err error) {
 			result, err = fn(ctx, call)
@@ -121,9 +124,13 @@ func encodeStep[T any](value T) (*aetherv1.CallStep, error) {
 		_, err = decodeStep[T](step)
 	}
 	if err != nil {
-		return nil, unstorableError{fmt.Errorf("the step's result cannot be stored as JSON: %w", err)}
+		return nil, notJSON(err)
 	}
 	return step, nil
+}
+
+func notJSON(cause error) error {
+	return unstorableError{fmt.Errorf("the step's result cannot be stored as JSON: %w", cause)}
 }
 
 func decodeStep[T any](step *aetherv1.CallStep) (value T, err error) {

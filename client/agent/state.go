@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/client/internal/jsonfields"
 )
 
 // State is a value of type T that the gateway stores for an agent's address, with the agent's timers.
@@ -54,10 +55,14 @@ func ForUser(user string) StateOption {
 }
 
 // NewState gives an agent a state, and turns [client.Options.InOrder] on for all its message handlers. So the agent
-// cannot be a pool's worker. NewState panics if the agent has a state already.
+// cannot be a pool's worker. NewState panics if the agent has a state already, or if T has a struct with only
+// unexported fields. JSON stores no such field.
 func NewState[T any](a *Agent, opts ...StateOption) *State[T] {
 	if a.committers != nil {
 		panic("agent: the agent already has a state")
+	}
+	if err := jsonfields.CheckStored[T](); err != nil {
+		panic("agent: the state cannot be stored as JSON: " + err.Error())
 	}
 	all := &committers{byClient: map[*client.Client]*committer{}}
 	for _, opt := range opts {

@@ -101,6 +101,16 @@ func TestTheDigestsCoverTheLastSecondsAtAnyRate(t *testing.T) {
 	want("after the burst", 512, 512)
 }
 
+func TestAStateNeedsAFieldThatIsStored(t *testing.T) {
+	type unpaid struct{ due int }
+	defer func() {
+		if got := recover(); got != "agent: the state cannot be stored as JSON: agent.unpaid has only unexported fields" {
+			t.Errorf("the state %v causes the panic %v", unpaid{due: 1}, got)
+		}
+	}()
+	NewState[unpaid](New())
+}
+
 func TestAnAgentCannotHaveASecondState(t *testing.T) {
 	a := New()
 	NewState[int](a)

@@ -84,6 +84,27 @@ async def test_declared_type_keeps_integer_keys(world):
     assert runs == [{1: "a"}] * 2
 
 
+async def test_annotation_keeps_integer_keys(world):
+    def prices() -> list[dict[int, float]]:
+        return [{7: 1.5}]
+
+    def texts() -> dict[str, int]:
+        return {"7": 1}
+
+    async def handle(call):
+        runs.append([await call.step("prices", prices), await call.step("texts", texts)])
+        await call.sleep(0)
+
+    runs = []
+    await complete(world, handle)
+    assert runs == [[prices(), texts()]] * 2
+
+
+async def test_integer_keys_without_a_type_do_not_become_strings(world):
+    with pytest.raises(aether.CallFailed, match="a key that is not a string; annotate"):
+        await complete(world, lambda call: str(call.step("prices", lambda: {7: 1.5})))
+
+
 async def test_result_keeps_the_classes_that_its_annotation_does_not_name(world):
     class Suite(Stay, frozen=True):
         rooms: int
@@ -199,10 +220,43 @@ async def test_annotation_of_the_result_counts_although_a_parameters_type_is_unk
     assert seen == [{decimal.Decimal(2)}] * 2
 
 
+class Offered(pydantic.BaseModel):
+    discount: int
+
+
+class Renamed(pydantic.BaseModel):
+    rebate: int = 0
+
+
+class Migrated(pydantic.BaseModel):
+    rebate: int = pydantic.Field(0, validation_alias=pydantic.AliasChoices("rebate", "discount"))
+
+
+@pytest.mark.parametrize(
+    ("new", "discount", "is_held"), [(Renamed, 5, True), (Renamed, 0, False), (Migrated, 5, False)]
+)
+async def test_renamed_field_holds_the_call_if_its_value_is_lost(world, new, discount, is_held):
+    async def handle(call):
+        options = aether.StepOptions("offers", type=list[kind])
+        (offer,) = await call.step(options, lambda: [Offered(discount=discount)])
+        await call.ask("Go on?")
+        return str(offer.rebate)
+
+    kind = Offered
+    agent = await world.serving(handle, strict=True)
+    answer = await (await world.user()).call(agent.address, "")
+    await asked(answer)
+    kind = new
+    await answer.reply("yes")
+    if is_held:
+        assert await anext((True async for e in answer if "waits for a fix" in e.reason), False)
+    else:
+        assert await answer.text() == str(discount)
+
+
 async def test_stored_field_that_the_type_has_lost_is_named_once(world, caplog):
     class Slim(pydantic.BaseModel):
         best: float
-        added: int = 0
 
     async def handle(call):
         options = aether.StepOptions("scores", type=dict[str, list[kind]])

@@ -40,7 +40,7 @@ async def test_crash_continues_with_the_interrupted_step(world):
 
 async def test_first_run_and_replay_see_the_same_results_and_failures(world):
     user, runs = await world.user(), []
-    values = [(1, {2: "é"}), bytearray(b"\xff"), None, "text", object(), "x" * (9 << 20)]
+    values = [(1, {"2": "é"}), bytearray(b"\xff"), None, "text", object(), "x" * (9 << 20)]
 
     def fail():
         raise KeyError("no such order")

@@ -85,6 +85,14 @@ describe("the journal", { concurrency: 8, timeout: hangGuardMs }, () => {
     await assert.rejects((await start("textual", (call) => call.write("1"))).json(), /no JSON part/);
   });
 
+  test("does not store a Map or a Set as an empty object", async () => {
+    for (const [name, value] of Object.entries({ set: new Set([7]), map: { prices: new Map([[7, 1]]) } })) {
+      await assert.rejects((await start(`lossy-${name}`, (call) => call.step("read", () => value))).text(), /has a Map or a Set/);
+    }
+    const listed = Object.assign(new Set([7]), { toJSON: (): number[] => [7] });
+    assert.equal(await (await start("listed", async (call) => call.write(`${await call.step("read", () => listed)}`))).text(), "7");
+  });
+
   test("keeps a result that the handler changes", async () => {
     const answer: Answer = await start("bytes", async (call) => {
       await call.state.put("key", Uint8Array.of(2));

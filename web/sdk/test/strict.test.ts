@@ -5,6 +5,7 @@ import { after, before, describe, mock, test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Interceptor } from "@connectrpc/connect";
 import { readUIMessageStream } from "ai";
+import { z } from "zod";
 import type { CallMessage } from "../src/ai/index.js";
 import { AetherChatTransport } from "../src/ai/index.js";
 import { platform } from "../src/environment.js";
@@ -118,6 +119,29 @@ describe("a strict handler", { concurrency: 8, timeout: hangGuardMs }, () => {
         await answer.reply(reply);
       }
       assert.equal(await answer.text({ onQueued: (reason) => assert.doesNotMatch(reason, /a fix/) }), "a longer text");
+    });
+  }
+
+  const offer = z.object({ discount: z.number() });
+  const renamed = z.object({ rebate: z.number().default(0) });
+  const camelCased = offer.transform(({ discount }) => ({ rebate: discount }));
+  const schemas: [name: string, old: z.ZodType, next: z.ZodType, text?: string][] = [
+    ["renamed", offer, renamed],
+    ["extended", offer, offer.extend({ tax: z.number().default(0) }), '[{"discount":5,"tax":0}]'],
+    ["migrated", offer, camelCased, '[{"rebate":5}]'],
+    ["unchanged", renamed, renamed, '[{"rebate":0}]'],
+  ];
+  for (const [name, old, next, text] of schemas) {
+    test(`holds a call only if its new schema loses a value: ${name}`, async () => {
+      const handler = (schema: z.ZodType): CallHandler => async (call: Call): Promise<void> => {
+        const offers = await call.step({ name: "offers", parse: z.array(schema).parse }, () => [{ discount: 5, unused: "stripped" }]);
+        await approve(call);
+        await call.write(JSON.stringify(offers));
+      };
+      const answer: Answer = await start(`schema-${name}`, handler(old));
+      await deployAtQuestion(answer, `schema-${name}`, handler(next));
+      if (text === undefined) await held(answer);
+      else assert.equal(await answer.text({ onQueued: (reason) => assert.doesNotMatch(reason, /a fix/) }), text);
     });
   }
 

@@ -25,6 +25,7 @@ import type { Action, Operation } from "./operation.js";
 import { diverged } from "./operation.js";
 import type { Result } from "./order.js";
 import { Kind, newEntry, newResult, stepCodes } from "./order.js";
+import { checkRename, noteOf } from "./renames.js";
 import type { Step } from "./steprun.js";
 import { StepRun } from "./steprun.js";
 import { graceMs } from "./work.js";
@@ -72,8 +73,8 @@ export class StepAction implements Action {
     private readonly patience: Lifetime,
   ) {}
 
-  async load(): Promise<void> {
-    await this.#restore(await this.engine.state.log.takeStep(this.options.name));
+  async load({ data: note }: Result): Promise<void> {
+    await this.#restore(await this.engine.state.log.takeStep(this.options.name), note);
   }
 
   async restoreUnordered(): Promise<Result> {
@@ -217,17 +218,19 @@ export class StepAction implements Action {
     const { changes } = this.engine;
     const { run, seed, log } = this.engine.state;
     let content: WireContent | undefined;
+    let note: Uint8Array = new Uint8Array();
     let committed: { state: StateChange[]; included: Uint8Array } | undefined;
     const keepIfLate = (): void => {
       if (!content || !copy || !step.isLate()) return;
       const events: Part[] = copy.parts();
       const { state, included } = committed ?? changes.commit(step);
-      const result: Result = newResult({ wrote: events.length > 0, atMs: this.engine.state.nowMs(), included });
+      const result: Result = newResult({ data: note, wrote: events.length > 0, atMs: this.engine.state.nowMs(), included });
       log.late.push({ id: operation.id, result, step: this.#stepOf(content, false), state, events });
     };
     try {
       const encoded: Encoded = encode(value);
       this.value = await this.#decode(encoded);
+      if (this.options.parse && encoded.mediaType === jsonType && this.engine.state.order.strict) note = noteOf(textOf("", encoded.data), this.value);
       operation.endedMs = this.engine.state.nowMs(); // a time limit also covers `parse`
       content = { ...encoded, files: [] };
       content = await run.output.files.spill(encoded, { taskId: run.fence.taskId, signal: run.life.signal, patient: true });
@@ -237,7 +240,7 @@ export class StepAction implements Action {
       await this.#discard(step);
       return this.#storeFailure(operation, stepCodes.unstorable, error);
     }
-    const result: Result = newResult({ size: BigInt(content.data.length) });
+    const result: Result = newResult({ data: note, size: BigInt(content.data.length) });
     const store = async (events: Part[]): Promise<void> => {
       committed = changes.commit(step);
       result.wrote = run.output.writers.has(step.name);
@@ -292,10 +295,12 @@ export class StepAction implements Action {
     return result;
   }
 
-  async #restore(stored: CallStep): Promise<void> {
+  async #restore(stored: CallStep, note: Uint8Array = new Uint8Array()): Promise<void> {
     const content: Encoded = await this.engine.run.fetch(stored);
     try {
       this.value = await this.#decode(content);
+      const { parse } = this.options;
+      if (parse && content.mediaType === jsonType) await checkRename(textOf("", content.data), this.value, note, parse);
     } catch (e) {
       const error: AetherError = diverged(`the result of the step "${stored.name}" no longer fits its type: ${messageOf(e)}`);
       this.engine.refuse(error);
@@ -313,9 +318,15 @@ export class StepAction implements Action {
 
 function encode(value: unknown): Encoded {
   if (value instanceof Uint8Array) return { mediaType: bytesType, data: bytesOf("the result", value) };
-  const json: string | undefined = JSON.stringify(value ?? null);
+  const json: string | undefined = JSON.stringify(value ?? null, rejectCollections);
   if (json === undefined) throw invalid("the result is neither a JSON value nor a Uint8Array");
   return { mediaType: jsonType, data: bytesOf("the result", json) };
+}
+
+/** JSON would store a Map or a Set as an empty object. A replacer gets the result of `toJSON`. */
+function rejectCollections(_key: string, value: unknown): unknown {
+  if (value instanceof Map || value instanceof Set) throw invalid("the result has a Map or a Set; return an object or an array instead, or nothing");
+  return value;
 }
 
 function codeOf(error: unknown): string {

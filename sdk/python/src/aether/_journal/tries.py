@@ -23,6 +23,7 @@ from .._messages.message import Drop, RetryAfter
 from ..errors import Diverged, QuotaExceeded, StepFailed
 from . import scope
 from .log import StateChange
+from .losses import Losses
 from .operation import Operation, Postponed
 from .order import DROP, RESULT, RETRY_AFTER, TRY, UNSTORABLE, Entry, type_of
 from .run import Run
@@ -143,13 +144,20 @@ class StepOperation(Operation):
         stored = stored or await self._run.log.read_step(self._options.name)
         await self._run.turn.files.fetch(stored)
         assert self.result is not None
-        lost: set[str] = set()
+        lost = Losses()
         try:
             self._value = self._codec.decode(stored.media_type, stored.data, self.result.data, lost)
         except Exception as error:
             reason = f"the result of the step {stored.name!r} no longer fits its type: {error}"
             raise Diverged(reason) from error
-        self._run.shared.warn_of_lost_fields(self._run.turn.call_id, stored.name, lost)
+        if lost.rename and self._run.strict:
+            old, new = lost.rename
+            raise Diverged(
+                f"the result of the step {stored.name!r} no longer fits its type: its field "
+                f"{old!r} would be lost, and {new!r} has no stored value; "
+                "keep the old field until the open calls have ended"
+            )
+        self._run.shared.warn_of_lost_fields(self._run.turn.call_id, stored.name, lost.fields)
 
     async def perform(self) -> pb.JournalResult:
         options, self._started = self._options, time.monotonic()
@@ -271,7 +279,9 @@ class StepOperation(Operation):
         turn = self._run.turn
         try:
             ordered = self._run.ordered
-            media_type, data, details = self._codec.encode(value, check.MAX_INT64, detailed=ordered)
+            media_type, data, details = self._codec.encode(
+                value, check.MAX_INT64, detailed=ordered, exact_keys=True
+            )
             self._value = self._codec.decode(media_type, data, details)
             media_type, data, files = await turn.files.spill(media_type, data, "", turn.call_id)
         except Exception as error:

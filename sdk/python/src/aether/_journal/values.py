@@ -5,18 +5,22 @@ import dataclasses
 import functools
 import inspect
 import json
+import re
 import sys
 import typing
-from collections.abc import Awaitable, Callable, Coroutine, Iterator
+from collections.abc import Awaitable, Callable, Coroutine
 from typing import Any
 
 from .._base import checks as check
 from .._calls.event import JSON, encode_value
 from ..errors import InvalidArgument
 from .details import CONTAINERS, SCALARS, Describer, restore
+from .losses import Losses
 
 _TYPED = "application/vnd.aether.typed+json"
 _MASKED = b'"**********"'
+_CONVERTED_KEY = re.compile(rb'"(?:-?\d[\d.e+-]*|true|false|null|NaN|-?Infinity)":')
+"""Finds each key that JSON may have made from a number, a bool or None."""
 
 
 class Codec:
@@ -26,16 +30,25 @@ class Codec:
         self._function = function
         self._declared = declared
 
-    def encode(self, value: object, limit: int, *, detailed: bool) -> tuple[str, bytes, bytes]:
-        """Returns the media type, the bytes and, if the call can store them, the details."""
-        reason = "the result has a type"
+    def encode(
+        self, value: object, limit: int, *, detailed: bool, exact_keys: bool = False
+    ) -> tuple[str, bytes, bytes]:
+        """Returns the media type, the bytes and, if the call can store them, the details.
+
+        With `exact_keys`, a value needs a type if JSON would turn one of its keys into a string.
+        """
+        reason, converts_keys = "the result has a type", False
         if self._declared is None:
             try:
                 media_type, data = encode_value("the result", value, check.MAX_INT64)
             except InvalidArgument as error:
                 reason = error.message
             else:
-                return media_type, check.payload("the result", data, limit), b""
+                if exact_keys and _CONVERTED_KEY.search(data):
+                    converts_keys = _has_other_keys(value)
+                if not converts_keys:
+                    return media_type, check.payload("the result", data, limit), b""
+                reason = "the result has a key that is not a string"
         name = class_name(_unfilled(type(value)))
         kind, media_type = self._type(name), _TYPED
         if kind is None:
@@ -53,12 +66,14 @@ class Codec:
             raise
         if is_guessed and self.decode(media_type, data, details) != value:
             raise untyped
+        if converts_keys and not _has_other_keys(self.decode(media_type, data, details)):
+            raise untyped  # The annotation is as vague as `dict`.
         return media_type, check.payload("the result", data, limit), details
 
     def decode(
-        self, media_type: str, data: bytes, details: bytes = b"", lost: set[str] | None = None
+        self, media_type: str, data: bytes, details: bytes = b"", lost: Losses | None = None
     ) -> Any:
-        """Returns the value. It adds the stored fields that the type no longer has to `lost`."""
+        """Returns the value. It notes the stored fields that the type no longer has in `lost`."""
         if media_type == JSON and self._declared is None:
             return json.loads(data)
         if media_type != JSON and not media_type.startswith(_TYPED):
@@ -69,17 +84,19 @@ class Codec:
             raise InvalidArgument("the stored result has a type that the step no longer declares")
         adapter, decode_member = _adapter(kind), functools.partial(self._decode_member, lost)
 
-        def build() -> Any:
-            value = adapter.validate_json(data)
+        def build(source: bytes) -> Any:
+            value = adapter.validate_json(source)
             return restore(value, json.loads(details), decode_member) if details else value
 
+        def keep(source: bytes) -> bytes:
+            """It encodes a value of its own, because that exhausts an iterator."""
+            options = {"by_alias": True, "round_trip": True, "warnings": False}
+            return bytes(adapter.dump_json(build(source), **options))
+
         if lost is not None:
-            # It encodes a value of its own, because that exhausts an iterator.
             with contextlib.suppress(ValueError):
-                kept = adapter.dump_json(build(), by_alias=True, round_trip=True, warnings=False)
-                if kept != data:
-                    lost.update(_lost_fields(json.loads(data), json.loads(kept)))
-        return build()
+                lost.compare(data, keep)
+        return build(data)
 
     def _encode_as(
         self, kind: Any, value: object, describer: Describer | None
@@ -108,7 +125,7 @@ class Codec:
             return None
         return [name, data.decode(), details.decode()]
 
-    def _decode_member(self, lost: set[str] | None, stored: list[str]) -> object:
+    def _decode_member(self, lost: Losses | None, stored: list[str]) -> object:
         name, data, details = stored
         kind = self._find(name)
         if kind is None:
@@ -137,14 +154,10 @@ class Codec:
         return kind
 
 
-def _lost_fields(stored: object, kept: object) -> Iterator[str]:
-    """Compares two JSON values. It yields no paths, because the keys of a dict may be private."""
-    if isinstance(stored, dict) and isinstance(kept, dict):
-        for key, member in stored.items():
-            yield from _lost_fields(member, kept[key]) if key in kept else [key]
-    elif isinstance(stored, list) and isinstance(kept, list):
-        for member, kept_member in zip(stored, kept, strict=False):
-            yield from _lost_fields(member, kept_member)
+def _has_other_keys(value: object) -> bool:
+    if isinstance(value, dict):
+        return any(not isinstance(k, str) or _has_other_keys(v) for k, v in value.items())
+    return isinstance(value, list | tuple) and any(map(_has_other_keys, value))
 
 
 def _has_schema(kind: Any) -> bool:
