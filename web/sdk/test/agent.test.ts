@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
-import { Output, tool } from "ai";
+import { Output, tool, wrapLanguageModel } from "ai";
 import { z } from "zod";
 import { decode, encode } from "../src/agent/codec.js";
 import { serveAgent } from "../src/agent/index.js";
 import { requireSupportedVersion } from "../src/agent/version.js";
 import { deferred } from "../src/events.js";
 import type { Answer, Session } from "../src/index.js";
-import { InputRequired, standardEventOf, withNote } from "../src/index.js";
+import { drop, InputRequired, standardEventOf, withNote } from "../src/index.js";
 import type { Response } from "./bank.js";
 import { Bank, overloaded, playDirectly, readWithApprovals } from "./bank.js";
 import { hangGuardMs } from "./server.js";
@@ -63,6 +63,33 @@ describe("an agent of the AI SDK", { concurrency: 8, timeout: hangGuardMs }, () 
       assert.deepEqual([bank.paid.sort(), bank.prompts], [control.paid.sort(), control.prompts]);
     });
   }
+
+  test("a tool's exception reaches the model and the log, and only the text of a drop reaches the caller", async (t) => {
+    const logged = t.mock.method(console, "error", (): void => undefined);
+    const bank = new Bank([[13], [5], "Sorry."]);
+    bank.receipt = (): Promise<never> => Promise.reject(drop("The account is closed."));
+    await serve("failing", bank);
+    const events = (await collect(await ask("failing", "pay"))).map(standardEventOf);
+    assert.deepEqual(events.flatMap((e) => (e?.type === "tool-result" ? [e.error] : [])), ["The tool has failed.", "The account is closed."]);
+    assert.match(JSON.stringify(bank.prompts[1]), /unlucky/);
+    assert.ok(logged.mock.calls.some((call) => call.arguments.some((argument) => argument instanceof RangeError)));
+  });
+
+  test("a call with files fails if input does not look at them", async () => {
+    const bank = new Bank(["Hi.", "One."]);
+    await serveAgent(await site.replica("mapped"), bank.agent, { input: (call) => (call.text === "count" ? `${call.files.length} files` : call.text) });
+    const files: File[] = [new File(["12 EUR"], "bill.txt")];
+    assert.equal(await (await ask("mapped", "hi")).text(), "Hi.");
+    await assert.rejects((await ask("mapped", "read", files)).text(), /does not accept files/);
+    assert.equal(await (await ask("mapped", "count", files)).text(), "One.");
+  });
+
+  test("a model with a middleware needs the option stream", async () => {
+    const { agent } = new Bank([], { model: wrapLanguageModel({ model: new Bank([]).model, middleware: { wrapGenerate: ({ doGenerate }) => doGenerate() } }) });
+    const replica: Session = await site.replica("wrapped");
+    await assert.rejects(serveAgent(replica, agent), { code: "ERR_INVALID_ARGUMENT", message: /stream: false/ });
+    await serveAgent(replica, agent, { stream: false });
+  });
 
   test("a denial is final when the limit rises, and its note reaches the model", async () => {
     const bank = new Bank([[500], "Done."]);

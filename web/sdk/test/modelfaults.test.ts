@@ -223,7 +223,7 @@ describe("when the model fails", { timeout: hangGuardMs }, () => {
         return params;
       },
     };
-    const { server, say, alone } = await start([], { middleware, settings: { timeout: 300 } });
+    const { server, say, alone } = await start([], { stream: true, middleware, settings: { timeout: 300 } });
     server.otherwise = (response) => response.write(chunk({ content: "1" }));
     await Promise.all([assert.rejects(say(), /timeout/i), assert.rejects(alone(), /timeout/i)]);
     assert.ok(requests <= 2, `${requests} requests`);

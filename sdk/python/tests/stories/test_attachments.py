@@ -1,6 +1,7 @@
 """Files reach the model as people have saved them."""
 
 import pytest
+from chats import bank
 from langchain.agents import create_agent
 from pydantic_ai import Agent
 from stage import Stage
@@ -103,10 +104,16 @@ async def test_model_gets_text_images_and_the_names_of_other_files(stage: Stage,
     assert parts[-1]["image_url"]["url"].startswith("data:image/png;base64,iVBOR")
 
 
-async def test_input_must_pass_the_files_on(stage: Stage, caplog: pytest.LogCaptureFixture) -> None:
-    stage.model.play(["Hi.", "Read."])
-    address = await stage.serve(stage.openai_agent(), input=lambda call: call.text)
-    user = await stage.world.user()
-    for files in ([], [aether.File(b"12 EUR", "bill.txt")]):
+@pytest.mark.parametrize("framework", ["langgraph", "pydantic_ai", "openai_agents"])
+async def test_input_cannot_drop_files_unnoticed(stage: Stage, framework: str) -> None:
+    def mapped(call: aether.Call) -> object:
+        text = f"{len(call.files)} files" if call.text == "Count." else call.text
+        return {"messages": [("user", text)]} if framework == "langgraph" else text
+
+    stage.model.play(["Hi.", "One."])
+    address = await stage.serve(bank(stage, framework), input=mapped)
+    user, files = await stage.world.user(), [aether.File(b"12 EUR", "bill.txt")]
+    assert await (await user.call(address, "Hi.")).text() == "Hi."
+    with pytest.raises(aether.CallFailed, match="does not accept files"):
         await (await user.call(address, "Read.", files=files)).text()
-        assert ("only if `input` passes them on" in caplog.text) == bool(files)
+    assert await (await user.call(address, "Count.", files=files)).text() == "One."

@@ -200,6 +200,21 @@ def test_mistakes_in_a_project_are_named(project: Path) -> None:
             load(path, name)
 
 
+@pytest.mark.parametrize(
+    ("name", "setting"),
+    [
+        ("auth", {"auth": {"path": "./auth.py:auth"}}),
+        ("store.index", {"store": {"index": {"dims": 8}}}),
+    ],
+)
+def test_project_is_refused_if_it_relies_on_a_missing_feature(
+    project: Path, name: str, setting: dict[str, object]
+) -> None:
+    project.write_text(json.dumps({"graphs": {"gone": "./gone.py:graph"}} | setting))
+    with pytest.raises(aether.InvalidArgument, match=f"remove `{name}`"):
+        load(project, None)
+
+
 async def test_tokens_of_delegates_count(stage: Stage) -> None:
     async def consult(ctx: RunContext) -> str:
         return (await Agent(stage.pydantic_model()).run("Think.", usage=ctx.usage)).output

@@ -90,6 +90,20 @@ async def test_answer_in_another_key(stage: Stage, caplog: pytest.LogCaptureFixt
         await stage.serve_and_play(graph, [], "Go.", output_key="ticket")
 
 
+async def test_answer_is_never_that_of_the_previous_call(stage: Stage) -> None:
+    def write(state: Desk) -> Any:
+        return {} if state["ticket"] == "18" else {"report": "All is well."}
+
+    graph = chain(Desk, write=write, ask=lambda _: interrupt("Go?") and {}).compile()
+    options, go = {"input_keys": ["ticket"], "output_key": "report"}, Decide("yes", "yes")
+    played = await stage.serve_and_play(
+        graph, [], {"ticket": "16"}, go, {"ticket": "17"}, go, **options
+    )
+    assert played.text == "All is well."
+    with pytest.raises(aether.CallFailed, match="output key 'report'"):
+        await stage.serve_and_play(graph, [], {"ticket": "17"}, go, {"ticket": "18"}, go, **options)
+
+
 def test_wrong_keys_are_refused_at_the_start() -> None:
     for options, cause in (
         ({"input_keys": ["tikcet"]}, "no key 'tikcet'"),

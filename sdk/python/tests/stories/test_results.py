@@ -7,8 +7,14 @@ from typing import Annotated, TypedDict
 import pytest
 from langchain.agents import create_agent
 from langchain.agents.middleware import (
+    HumanInTheLoopMiddleware,
+    ModelCallLimitMiddleware,
     ModelFallbackMiddleware,
     PIIMiddleware,
+    TodoListMiddleware,
+    ToolCallLimitMiddleware,
+    after_agent,
+    after_model,
 )
 from langchain_core.messages import AIMessage, RemoveMessage
 from langchain_core.tools import tool
@@ -25,7 +31,7 @@ from stage import Decide, Stage
 
 import aether
 from test_langgraph import chain
-from versions import LOWEST, create_deep_agent, summarising
+from versions import create_deep_agent, summarising
 
 SECRET, REFUSAL = "Our cost is 3.", "I cannot say."
 
@@ -111,8 +117,32 @@ async def test_stock_middleware_redacts_and_summarises_unseen(stage: Stage) -> N
         agent, ["Hi.", "A summary.", "Ask ann@example.com now."], "Hi.", "Who?"
     )
     assert played.text == "Ask [REDACTED_EMAIL] now."
-    # The older middleware redacts only the finished message, also on LangGraph alone.
-    assert played.seen == ("Ask ann@example.com now." if LOWEST else "") + played.text
+    assert played.seen == played.text
+
+
+@pytest.mark.parametrize("hook", [after_model, after_agent])
+@pytest.mark.parametrize("nested", [False, True])
+async def test_hook_after_the_model_sees_the_text_first(stage: Stage, hook, nested: bool) -> None:
+    @hook
+    def guard(state, runtime):
+        return refuse(state)
+
+    agent = create_agent(stage.langchain_model(), middleware=[guard])
+    graph = chain(inner=agent).compile() if nested else agent
+    assert (await stage.play(graph, [SECRET], "Cost?")).seen == REFUSAL
+    assert SECRET in (await stage.play(graph, [SECRET], "Cost?", stream=True)).seen
+
+
+async def test_stock_hooks_that_change_no_text_keep_the_previews(stage: Stage) -> None:
+    middleware = [
+        HumanInTheLoopMiddleware({"pay": True}),
+        ModelCallLimitMiddleware(run_limit=5),
+        ToolCallLimitMiddleware(tool_name="pay", run_limit=5),
+        TodoListMiddleware(),
+    ]
+    agent = create_agent(stage.langchain_model(), middleware=middleware)
+    graph = chain(inner=agent, guard=refuse).compile()
+    assert SECRET in (await stage.play(graph, [SECRET], "Cost?")).seen
 
 
 async def test_fan_out_returns_its_json(stage: Stage) -> None:

@@ -1,6 +1,6 @@
 // Turns a call's request into a user message.
 import type { FilePart, TextPart, UserContent } from "ai";
-import { binaryString, decodeText, isString, textOf } from "../calls/content.js";
+import { binaryString, decodeText, isString, sameBytes, textOf } from "../calls/content.js";
 import type { StoredFile } from "../calls/files.js";
 import { drop } from "../messages/retry.js";
 import type { Call } from "../worker/call.js";
@@ -70,4 +70,20 @@ export async function readRequest(request: Request, limit: number = maxAttached)
     fileParts.push(partOf(file.name, file.mediaType, data, `The file '${file.name}':\n`));
   }
   return contentIsFile ? fileParts : [...contentParts(request), ...fileParts];
+}
+
+/** Applies the option `input`. The model must not answer as if it had got a request's files, so a new call fails if `input` ignores them. */
+export async function mapRequest<T>(call: Call, input: (call: Call) => T, isNew: boolean): Promise<Awaited<T>> {
+  const { files, data } = call;
+  let hasLooked: boolean = false;
+  const look = (): readonly StoredFile[] => {
+    hasLooked = true;
+    return files;
+  };
+  Object.defineProperty(call, "files", { get: look });
+  const request: Awaited<T> = await input(call);
+  if (hasLooked || !isNew || files.length === 0) return request;
+  const isContent: boolean = files.length === 1 && files[0]?.size === data.length && sameBytes(await files[0].bytes(), data);
+  if (!isContent) throw drop("the agent does not accept files, because its `input` ignores `call.files`");
+  return request;
 }

@@ -22,7 +22,7 @@ import { closeToolCalls, notRun, outputAfter, shortened } from "./messages.js";
 import type { ModelOptions } from "./model.js";
 import { ModelSteps } from "./model.js";
 import { isRefusal } from "./modelerrors.js";
-import { readRequest } from "./request.js";
+import { mapRequest, readRequest } from "./request.js";
 import { validMessages } from "./thinking.js";
 import { ToolSteps } from "./tools.js";
 import { withServerTools } from "./toolserver.js";
@@ -41,7 +41,7 @@ export type Approvers = readonly string[] | typeof CALLER;
 export interface AgentOptions extends Omit<ServeOptions, "resumable" | "ordered" | "keepState" | "strict" | "onError"> {
   /** Every agent is strict, so true has no effect, and false is rejected. */
   strict?: boolean;
-  /** False asks the model for whole responses, so a middleware's `wrapGenerate` runs in place of its `wrapStream`. */
+  /** False asks the model for whole responses, so a middleware's `wrapGenerate` runs in place of its `wrapStream`. The default is true, but a model with a middleware has none. */
   stream?: boolean;
   /** Returns the text of a tool call's approval, or undefined for the default. The result is stored with the question. */
   approvalText?: (call: Call, toolCall: ToolInvocation) => string | undefined | Promise<string | undefined>;
@@ -91,6 +91,9 @@ export async function serveAgent(session: Session, agent: { readonly settings: o
   const hasHooks: boolean = Boolean(settings.prepareCall ?? settings.prepareStep);
   const { input = readRequest, history = defaultHistory(mapsInput || hasHooks), callOptions: _, approvers, approvalText, questionTimeoutMs, stream = true, ...serveOptions } = options;
   if (typeof stream !== "boolean") throw invalid("stream must be true or false");
+  if (options.stream === undefined && hasMiddleware(settings.model)) {
+    throw invalid("the model has a middleware, so set the option stream: with stream: true its wrapStream runs, and with stream: false its wrapGenerate");
+  }
   if (typeof history !== "function") throw invalid("history must be a function that takes a message");
   if (approvers && approvers !== CALLER && typeof approvers !== "function") encodeQuestion("", { approvers }); // checks them
   if (approvalText !== undefined && typeof approvalText !== "function") throw invalid("approvalText must be a function of the call and a tool call");
@@ -99,9 +102,16 @@ export async function serveAgent(session: Session, agent: { readonly settings: o
   const models: ModelOptions = { stream, withoutUsage: new Cooldowns(), withoutEnd: new Cooldowns() };
   const handler = async (call: Call): Promise<void> => {
     const memory: Memory = await Memory.load(call, cache, session.maxPayloadBytes);
-    await new AgentRun(call, memory, settings, options, models).answer(await input(call), { mapsInput, history });
+    const request: UserContent = await mapRequest(call, input, !Call.hasFinished(call, "request"));
+    await new AgentRun(call, memory, settings, options, models).answer(request, { mapsInput, history });
   };
   return session.serve(handler, { ...serveOptions, onError: "hold", resumable: true, ordered: false, keepState: true });
+}
+
+/** `wrapLanguageModel` hides its middleware, so only the code of the wrapper shows that there is one. */
+function hasMiddleware(model: Settings["model"]): boolean {
+  if (typeof model === "string") return false;
+  return String(model.doStream) === String(ai.wrapLanguageModel({ model, middleware: {} }).doStream);
 }
 
 /** One run of a call's handler. */

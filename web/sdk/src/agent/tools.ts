@@ -3,6 +3,7 @@ import { diagnostic } from "../base/text.js";
 import { AetherError, is, reasonOf } from "../errors.js";
 import type { StepRun } from "../journal/steprun.js";
 import type { Step } from "../journal/steps.js";
+import { isDrop } from "../messages/retry.js";
 import { Call } from "../worker/call.js";
 import { decode, encode } from "./codec.js";
 import type { Memory } from "./memory.js";
@@ -26,6 +27,8 @@ interface Outcome {
 }
 
 const maxReport: number = 64 << 10;
+/** What the caller reads in place of a tool's exception, whose text can quote a secret. */
+const toolFailed: string = "The tool has failed.";
 
 /** Returns a value for a tool event; a long one becomes the start of its text. The model gets all of it. */
 export function excerpt(value: unknown): unknown {
@@ -90,13 +93,19 @@ export class ToolSteps {
     if (child !== undefined) await child.catch((error: unknown) => is(error, AetherError) && fail(error));
     const { state } = Call.engineOf(this.call);
     const work = async (step: Step): Promise<Uint8Array> => {
-      const outcome: Outcome = await runTool(step, () => child ?? run());
+      let isHidden: boolean = false;
+      const caught = (error: unknown): void => {
+        // A joined tool throws only its own result, which may be a denial.
+        isHidden = !(joined in tool) && !isDrop(error);
+        if (isHidden) console.error(`aether: the tool "${name}" of call ${this.call.id} has failed:`, error);
+      };
+      const outcome: Outcome = await runTool(step, () => child ?? run(), caught);
       const encoded: Uint8Array = encode({ ...outcome, ...(state.followsApproval && { followsApproval: true }) });
       // The AI SDK reports an error of toModelOutput when it calls that itself.
       const output = await modelOutput(tool, id, input, outcome).catch((): undefined => undefined);
       if (output) await this.memory.saveResult({ type: "tool-result", toolCallId: id, toolName: name, output });
       (step as StepRun).withholdOutput(); // Stop may follow the report, and the next call must then know the result.
-      await step.toolResult(id, "output" in outcome ? excerpt(outcome.output) : new Error(outcome.reason));
+      await step.toolResult(id, "output" in outcome ? excerpt(outcome.output) : new Error(isHidden ? toolFailed : outcome.reason));
       return encoded;
     };
     const stored: Uint8Array = await this.call.step(stepName, work).catch(fail);
@@ -124,7 +133,7 @@ async function modelOutput(tool: Tool, toolCallId: string, input: unknown, { out
   return typeof output === "string" ? { type: "text", value: output } : { type: "json", value: JSON.parse(JSON.stringify(output ?? null)) };
 }
 
-async function runTool(step: Step, execute: () => unknown): Promise<Outcome> {
+async function runTool(step: Step, execute: () => unknown, caught: (error: unknown) => void): Promise<Outcome> {
   let output: unknown;
   try {
     output = await execute();
@@ -132,6 +141,7 @@ async function runTool(step: Step, execute: () => unknown): Promise<Outcome> {
     if (Symbol.asyncIterator in Object(output)) for await (const value of output as AsyncIterable<unknown>) output = value;
   } catch (error) {
     step.signal.throwIfAborted();
+    caught(error);
     const reason: string = diagnostic(reasonOf(error), maxReport);
     return error instanceof Error ? { reason, error: { name: error.name, message: error.message } } : { reason, thrown: error ?? null };
   }

@@ -4,12 +4,16 @@ import asyncio
 import base64
 import hashlib
 import json
+from collections.abc import Callable
 from typing import Any
 
 from .._calls.event import Event, is_string, text_of
 from .._messages.message import Drop
 from .._worker.call import Call
+from . import host
 from .content import Attachment, interpret
+from .proxy import Proxy
+from .serving import resolve
 
 CONTENT = "request"
 """The name of an attachment that is the content of its request."""
@@ -26,11 +30,35 @@ async def read_request(request: Call | Event, limit: int = MAX_ATTACHED) -> list
     if request.media_type == "application/a2a+json":
         others = (p for p in request.json()["message"]["parts"] if not files or "raw" not in p)
         parts += [await _read_a2a_part(part) for part in others]
-    elif not files or (
-        request.data and hashlib.sha256(request.data).hexdigest() != files[0].sha256
-    ):
+    elif not files or (request.data and not _is_first_file(request)):
         parts.append(await _read_content(request))
     return parts + await read_files(request, limit)
+
+
+class _FileWatch(Proxy):
+    has_looked = False
+
+    @property
+    def files(self) -> Any:
+        self.has_looked = True
+        return self._original.files
+
+
+async def map_request(function: Callable[[Call], Any], call: Call) -> Any:
+    """Applies the option `input`. The model must not answer as if it had got a request's files."""
+    watch = _FileWatch(call)
+    request = await resolve(function, watch)
+    has_begun = host.assignment_of(call).call.replay
+    if has_begun or watch.has_looked or not call.files:
+        return request
+    if len(call.files) > 1 or not _is_first_file(call):
+        raise Drop("the agent does not accept files, because its `input` ignores `call.files`")
+    return request
+
+
+def _is_first_file(request: Call | Event) -> bool:
+    """Whether the request's content is also its first file."""
+    return hashlib.sha256(request.data).hexdigest() == request.files[0].sha256
 
 
 async def read_files(request: Call | Event, limit: int = MAX_ATTACHED) -> list[str | Attachment]:

@@ -45,7 +45,7 @@ class AdapterOptions(TypedDict, total=False):
         version: As in `Client.serve`.
         oldest: As in `Client.serve`.
         stream: False asks for no stream, and shows no text or reasoning before the guards have seen
-            it.
+            it. It is the default for a graph with a LangChain hook after the model.
         concurrency: The number of calls that this process runs at once.
         attempts: The attempts of a call whose caller has set none.
         when_busy: What a call does while its conversation has a queued or running call, as in

@@ -20,7 +20,6 @@ from . import host
 from .answer import SEPARATOR
 from .chat import Chat
 from .content import Attachment
-from .hints import hint
 from .memory import Memory
 from .records import Records
 from .request import read_request
@@ -68,8 +67,6 @@ async def unstored_messages(
         said: Returns the text of an assistant's message, and "" for any other.
     """
     records, call = memory.records, memory.records.call
-    if intake.mapped and call.files:
-        hint(call, "a request has files, which the model gets only if `input` passes them on")
     if any(segment.call_id == call.id for segment in records.segments):
         return []
     if _GIVEN_HISTORY in call.metadata and not call.context_id:

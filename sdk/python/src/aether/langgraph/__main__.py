@@ -30,7 +30,7 @@ def main() -> None:
         help="a key of the state that a JSON request may set",
     )
     add("--output-key", metavar="KEY", help="the key of the state that has the answer")
-    add("--no-stream", dest="stream", action="store_false", help="show only the final text")
+    add("--stream", action=argparse.BooleanOptionalAction, help="show the text as it arrives")
     add("--shared-store", action="store_true", help="let all callers share one store")
     options = vars(parser.parse_args())
     try:

@@ -13,6 +13,7 @@ from .._adapter.memory import Memory
 from .._adapter.opentools import ALL
 from .._adapter.questions import APPROVE, DENY, Questions
 from .._adapter.records import Records
+from .._adapter.request import map_request
 from .._adapter.segments import Cache
 from .._adapter.serving import resolve
 from .._adapter.unsegmented import take_old_records
@@ -22,6 +23,7 @@ from .._worker.call import Call
 from ._compat import streaming_handler
 from ._fit import note_nodes, require_nodes, require_tools
 from ._forgotten import forgotten
+from ._guards import guards_output
 from ._input import explain_message_type, intake_of, read_input
 from ._interrupts import Interrupts
 from ._messages import chat_of
@@ -29,7 +31,7 @@ from ._nodes import NodeCall, Nodes
 from ._nodesaver import NodeSaver
 from ._options import Graph, GraphSource, Options, open_graph
 from ._reporter import Reporter
-from ._result import mark_earlier, write_result
+from ._result import mark_earlier, missing_output, write_result
 from ._review import Denials
 from ._runtime import default_context, runtime_config
 from ._shown import BINDS
@@ -44,6 +46,8 @@ running = contextvars.ContextVar[Nodes | None]("nodes", default=None)
 _EARLIER = "earlier"
 """The record with the call's messages that precede its answer. Unsegmented records lack it."""
 _THREAD = "thread"
+_OLD_OUTPUT = "old output"
+"""The record with the version that the channel of `output_key` had before this call."""
 
 
 async def answer(
@@ -59,6 +63,8 @@ async def answer(
     config = await resolve(options.get("config"), NodeCall(call, nodes.current))
     config = merge_configs(config, thread)
     async with open_graph(source, config, options) as graph:
+        if "stream" not in options:
+            options = options | Options(stream=not guards_output(graph))
         store = graph.store
         if store is None:
             store = Store(client, call, shared=options.get("shared_store", False))
@@ -135,10 +141,11 @@ async def _run(
     if not resumed:
         records.put(BINDS, call.version > 0 or None)
         if "input" in options:
-            request = await resolve(options["input"], inner)
+            request = await map_request(options["input"], inner)
         else:
             request = await read_input(graph, records, options.get("input_keys"))
         records.put(_EARLIER, _earlier(graph, state, request, of_other_calls))
+        records.put(_OLD_OUTPUT, await _output_version(saver, options))
         state = await advance(request)
     earlier = records.get(_EARLIER)
     if earlier is not None:
@@ -157,8 +164,17 @@ async def _run(
         replies = await interrupts.collect_replies(state, saver)
         await saver.flush()
         state = await advance(Command(resume=replies) if replies else None)
+    old_version = records.get(_OLD_OUTPUT)
+    if old_version is not None and old_version == await _output_version(saver, options):
+        raise missing_output(options["output_key"])
     output = _output(graph, state)
     return await write_result(call, output, earlier, forgotten(records), speaker.said(), options)
+
+
+async def _output_version(saver: NodeSaver, options: Options) -> object:
+    """Each write changes the version, also one of an equal value."""
+    saved = await saver.aget_tuple(saver.thread) if "output_key" in options else None
+    return saved.checkpoint["channel_versions"].get(options["output_key"]) if saved else None
 
 
 def _earlier(graph: Graph, state: StateSnapshot, request: object, known: list[str]) -> list[str]:

@@ -39,6 +39,7 @@ def load(path: Path, name: str | None) -> tuple[GraphSource, Card]:
     """Enters the project's directory, sets its environment, and imports one of its graphs."""
     project = _read(path)
     entry = _select(project, name)
+    _reject_unsupported(project)
     os.chdir(path.parent)
     _set_environment(project.env)
     for dependency in reversed([".", *project.dependencies]):
@@ -91,12 +92,24 @@ def _set_environment(env: str | dict[str, Any] | None) -> None:
         dotenv.load_dotenv(stream=io.StringIO(_read_text(Path(env))))
 
 
+def _reject_unsupported(project: _Project) -> None:
+    """Without these settings, the graph would admit other callers or recall other items."""
+    if project.auth:
+        raise InvalidArgument(
+            "the project's own authorisation would not run; limit the callers with the gateway's "
+            "access rules (docs/operate/security.md), and remove `auth` from the project"
+        )
+    if (project.store or {}).get("index"):
+        raise InvalidArgument(
+            "the adapter's store cannot search by meaning; compile the graph with a store of its "
+            "own, or accept the newest items, and remove `store.index` from the project"
+        )
+
+
 def _warn_of_unused(project: _Project) -> None:
     store = project.store or {}
     for setting, consequence in (
-        (project.auth, "auth: the gateway authenticates and authorises the callers"),
         (project.http, "http: the project's own routes are not served"),
-        (store.get("index"), "store.index: a search with a query returns the newest items"),
         (store.get("ttl"), "store.ttl: items do not expire"),
         (store.get("path"), "store.path: the items are in the gateway's keys"),
     ):

@@ -12,17 +12,19 @@ from uuid import UUID
 from langchain_core.callbacks import BaseCallbackHandler
 from langchain_core.messages import AIMessage, BaseMessage, ToolMessage
 from langchain_core.outputs import LLMResult
+from langchain_core.tools import ToolException
 from langgraph.config import get_config
 from langgraph.constants import START, TAG_NOSTREAM
-from langgraph.errors import GraphInterrupt, ParentCommand
+from langgraph.errors import GraphBubbleUp, GraphInterrupt, ParentCommand
 
-from .._adapter import host, outages
+from .._adapter import host, outages, toolerrors
 from .._adapter.hints import hint, hint_if_uncounted
 from .._adapter.modelerrors import is_refusal
 from .._adapter.records import digest
 from .._adapter.refusals import UNNAMED
 from .._adapter.serving import excerpt, jsonable
 from .._calls.event import JSON
+from .._messages.message import Drop
 from ._compat import detached, is_middleware_request, is_model_node
 from ._messages import as_message, copies_among, find_messages, is_spoken, last_tool_ids
 from ._nodes import Node, Nodes, task_id_of
@@ -39,6 +41,8 @@ _REPEATS_TOOL = (
 )
 _ABANDONED = AIMessage("")
 """Stands for the message of a model that neither ended nor failed."""
+_RAISED = "raised "
+"""Begins the record of a tool's exception, which a crash can separate from its report."""
 
 
 @dataclasses.dataclass(slots=True)
@@ -53,6 +57,8 @@ class _Run:
     quiet: bool = False
     skippable: bool = False
     """It is a tool whose result its ToolNode keeps."""
+    tool: str = ""
+    raised_record: str = ""
     speech: Speech | None = None
     has_fallback: bool = False
 
@@ -141,7 +147,10 @@ class Reporter(BaseCallbackHandler):
     @_in_loop
     def on_tool_start(self, serialized: Any, input_str: str, **run: Any) -> None:
         if own := self._enter(run):
-            own.in_tool = True
+            own.in_tool, own.tool = True, (serialized or {}).get("name", UNNAMED)
+            # Older versions do not name the tool call, and neither does a node that passes only
+            # the arguments. The exception then hides all errors of its node.
+            own.raised_record = _RAISED + digest(run.get("tool_call_id") or own.node.task_id)
             if (unfinished := self.tools.unfinished(run["metadata"])) is not None:
                 own.node.parallel_tools, own.node.unstored_tools = [], unfinished
                 own.skippable = True
@@ -159,6 +168,14 @@ class Reporter(BaseCallbackHandler):
             and output.tool_call_id in own.node.parallel_tools
         ):
             self._nodes.write(own.node, lambda: self._saver.note_finished_tool(output.tool_call_id))
+
+    @_in_loop
+    def on_tool_error(self, error: BaseException, **run: Any) -> None:
+        own = self._runs.get(run["run_id"])
+        is_intended = isinstance(error, ToolException | Drop | GraphBubbleUp)
+        if own and isinstance(error, Exception) and not is_intended:
+            toolerrors.log_failure(self.call.id, own.tool, error)
+            self._saver.memory.records.put(own.raised_record, True)
 
     @_in_loop
     def _finish_tool(self, tool: FinishedTool) -> None:
@@ -303,9 +320,14 @@ class Reporter(BaseCallbackHandler):
 
     def _report_result(self, node: Node, message: ToolMessage) -> None:
         tool_id, failed = message.tool_call_id, message.status == "error"
-        outcome: dict[str, Any] = (
-            {"error": message.text} if failed else {"result": excerpt(message.content)}
-        )
+        records = self._saver.memory.records
+        outcome: dict[str, Any]
+        if not failed:
+            outcome = {"result": excerpt(message.content)}
+        elif any(records.get(_RAISED + digest(source)) for source in (tool_id, node.task_id)):
+            outcome = {"error": toolerrors.FAILED}
+        else:
+            outcome = {"error": message.text}
         new = self._is_new(node, " ".join(outcome), tool_id)
         if new:
             node.deferred.append(lambda: node.writer.tool_result(tool_id, **outcome))

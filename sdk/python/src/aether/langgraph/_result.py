@@ -70,8 +70,12 @@ async def write_result(
 
 def _value_of(output: object, key: str) -> object:
     if not isinstance(output, dict) or key not in output:
-        raise Drop(f"the graph has ended without a value for its output key {key!r}")
+        raise missing_output(key)
     return output[key]
+
+
+def missing_output(key: str) -> Drop:
+    return Drop(f"the graph has ended without writing a value for its output key {key!r}")
 
 
 def _new_messages(

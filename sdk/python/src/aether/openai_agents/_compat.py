@@ -154,6 +154,17 @@ def output_for_model(result: object) -> Any:
     return getattr(agents.ItemHelpers, "_convert_tool_output", str)(result)
 
 
+def is_default_failure(output: object) -> bool:
+    """Whether the framework's default function has made a tool's output from an exception.
+
+    Older versions append the exception's text, and mark such an output in no other way.
+    """
+    probe = "\0"
+    sample = agents.tool.default_tool_error_function(cast(Any, None), Exception(probe))
+    opening = sample.partition(probe)[0]
+    return isinstance(output, str) and bool(opening) and output.startswith(opening)
+
+
 def agent_of(tool: object) -> Any:
     """Returns the agent behind `as_tool`, or None. Versions without approvals do not reveal it."""
     return getattr(tool, "_agent_instance", None)

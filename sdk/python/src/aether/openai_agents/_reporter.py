@@ -4,10 +4,11 @@ import asyncio
 import json
 from typing import Any
 
-from .._adapter import host
+from .._adapter import host, toolerrors
 from .._adapter.previews import StepPreviews
 from .._adapter.serving import excerpt
 from .._messages.message import Drop
+from ._compat import is_default_failure
 from ._history import History, Item, describe, said, tool_calls, tool_outputs
 
 _REASONING = ("response.reasoning_text.delta", "response.reasoning_summary_text.delta")
@@ -76,7 +77,12 @@ class Reporter:
     async def write_result(self, tool_id: str, output: object) -> None:
         if use := self.unreported.get(tool_id):
             host.stage_output(self._call)  # The step stores the result for later calls.
-            await self._call.tool_result(describe(use)["id"], excerpt(output))
+            shown = describe(use)
+            if is_default_failure(output):
+                toolerrors.log_failure(self._call.id, shown["name"], str(output))
+                await self._call.tool_result(shown["id"], error=toolerrors.FAILED)
+            else:
+                await self._call.tool_result(shown["id"], excerpt(output))
             self._history.add_result(tool_id, output)
 
     async def write_other_results(self, items: list[Item]) -> None:

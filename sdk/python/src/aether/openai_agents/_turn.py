@@ -11,6 +11,7 @@ from .._adapter.memory import Memory
 from .._adapter.modelerrors import is_refusal
 from .._adapter.questions import Questions
 from .._adapter.records import Records, digest
+from .._adapter.request import map_request
 from .._adapter.segments import Cache, conversation_of
 from .._adapter.serving import resolve
 from .._adapter.unstored import Intake, read_prompt
@@ -104,7 +105,7 @@ async def _request(records: Records, options: Options) -> str | list[Item]:
     if "input" not in options:
         content = content_of(await read_prompt(records))
         return content if isinstance(content, str) else [{"role": "user", "content": content}]
-    request = await resolve(options["input"], records.call)
+    request = await map_request(options["input"], records.call)
     if not isinstance(request, str | list):
         raise Drop(f"`input` must return a str or a list of items, not a {type(request).__name__}")
     return request

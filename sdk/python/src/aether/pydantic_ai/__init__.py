@@ -31,6 +31,7 @@ from .._adapter.memory import Memory
 from .._adapter.modelerrors import is_refusal
 from .._adapter.questions import Questions
 from .._adapter.records import Records
+from .._adapter.request import map_request
 from .._adapter.segments import Cache
 from .._adapter.serving import (
     AdapterOptions,
@@ -162,7 +163,7 @@ async def _answer(agent: Agent[Any, Any], options: Options, cache: Cache, call: 
     )
     history = await History.open(await Memory(records).load(), intake)
     if intake.mapped:
-        prompt = await resolve(options["input"], call)
+        prompt = await map_request(options["input"], call)
     else:
         prompt = user_content(await read_prompt(records))
     deps = await resolve(options.get("deps"), call)
