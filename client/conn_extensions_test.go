@@ -49,7 +49,7 @@ func TestConnectNamesTheExtensionsThatTheGatewayLacks(t *testing.T) {
 		"any client":      {func(*Options) {}, []string{"urn:aether:inbox", "urn:aether:watchers"}},
 		"an HTTP server":  {func(o *Options) { o.HTTPHandler = http.NotFoundHandler() }, []string{"urn:aether:http:server"}},
 		"an orchestrator": {func(o *Options) { o.Identity = Orchestrator("echo", "1", "*") }, []string{"urn:aether:launcher"}},
-		"with Recover":    {func(o *Options) { o.Recover = true }, []string{"urn:aether:recovery"}},
+		"an agent":        {func(*Options) {}, []string{"urn:aether:recovery"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, g *gateway) {
@@ -67,7 +67,7 @@ func TestConnectRefusesAServerThatIgnoresExtensions(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		result := g.connectInBackground(g.options())
 		g.welcomeWith(func(ack *aetherv1.ConnectionAck) { ack.Reset() })
-		g.wantFinalRefusal(expect(t, result), commonExtensions...)
+		g.wantFinalRefusal(expect(t, result), append(slices.Clone(commonExtensions), "urn:aether:recovery")...)
 	})
 }
 
@@ -91,7 +91,9 @@ func TestAReconnectToAGatewayWithoutAnExtensionEndsTheClient(t *testing.T) {
 // These extensions change what the gateway does, so a client that does not use them must not declare them.
 func TestAPlainClientDeclaresNoExtensionOfAnOption(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
-		c, p := g.connect(g.options(), g.welcome)
+		o := g.options()
+		o.Identity = Task("demo", "echo")
+		c, p := g.connect(o, g.welcome)
 		for _, declared := range p.init.GetExtensions() {
 			if slices.Contains([]string{"urn:aether:http:server", "urn:aether:launcher", "urn:aether:recovery"}, declared.GetUri()) || declared.GetRequired() {
 				t.Errorf("the client declares %v", declared)

@@ -173,7 +173,7 @@ func ackOf(init *aetherv1.InitConnection) *aetherv1.ConnectionAck {
 	ack := &aetherv1.ConnectionAck{
 		SessionId: "session-" + init.GetResumeSessionId(), Resumed: init.GetResumeSessionId() != "",
 		MaxPayloadBytes: 1_000_000, HeartbeatIntervalMs: 15_000, Epoch: 1,
-		Batch: init.GetDelivery().GetBatch(), MarksErrors: true, AgentScopedIds: true,
+		Batch: init.GetDelivery().GetBatch(), MarksErrors: true, AgentScopedIds: true, RecoveryTicket: []byte("ticket"),
 	}
 	for _, declared := range init.GetExtensions() {
 		ack.NegotiatedExtensions = append(ack.NegotiatedExtensions, &aetherv1.NegotiatedExtension{Uri: declared.GetUri(), Supported: declared.GetUri() != extensionTries})

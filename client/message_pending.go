@@ -23,9 +23,10 @@ type Pending struct {
 	// MessageID is the message's id.
 	MessageID string
 
-	done    chan struct{}
-	receipt Receipt // these two are set before done is closed
-	err     error
+	done     chan struct{}
+	receipt  Receipt // these three are set before done is closed
+	err      error
+	isRepeat bool // an earlier send has used the message id, and not an earlier copy of this one
 }
 
 // Done is closed when the outcome is known.
@@ -367,6 +368,7 @@ func (q *sendQueue) stored(r *aetherv1.SendReceipt) {
 		if t := q.throttles[o.msg.GetTargetTopic()]; t != nil {
 			t.outage = nil
 		}
+		o.pending.isRepeat = r.GetDuplicate() && o.writes == 1
 		var lost *Error
 		if r.GetNoConsumers() && r.GetStatus() == aetherv1.SendReceipt_STATUS_STORED {
 			lost = refused(CodeNotFound, "the pool %s has no worker and is not durable; connect a worker first", o.msg.GetTargetTopic()).at(o.msg)

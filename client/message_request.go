@@ -38,7 +38,8 @@ const CodeNoReply Code = "CLIENT_NO_REPLY"
 // The error is that of Send if the message was rejected, or has CodeNoReply if ctx
 // ended first. A pool without consumers gives CodeNoReply at once, with the detail
 // "reason": "no_consumers". So does a receiver's Drop or DeadLetter, with the reason
-// "dropped". Principals without an address cannot make requests.
+// "dropped", and a message id that has been used before, with the reason "duplicate".
+// Principals without an address cannot make requests.
 func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ...SendOption) (*Message, error) {
 	msg := &aetherv1.SendMessage{TargetTopic: to}
 	address := c.Address()
@@ -77,6 +78,12 @@ func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ..
 			}
 			if p.receipt.Dropped && len(answer) == 0 {
 				return nil, droppedError(p.receipt.Reason, to, p.MessageID)
+			}
+			if p.isRepeat {
+				return nil, &Error{
+					Code: CodeNoReply, To: to, MessageID: p.MessageID, Details: map[string]string{"reason": "duplicate"},
+					Message: "the request gets no reply, because an earlier message has used its message id; to repeat a request, use WithRequestKey instead",
+				}
 			}
 			stored = nil
 		case <-overdue:

@@ -173,7 +173,8 @@ type Options struct {
 	Echo bool
 	// Recover asks, after each reconnect, for the `uw`, `gu`, `ga` and `metric` messages that the client
 	// has missed. They arrive once and in order for each address. If the gateway cannot supply
-	// them all, OnNotice gets a [Gap] with the reason "reconnected" instead. A user's client always does so.
+	// them all, OnNotice gets a [Gap] with the reason "reconnected" instead. The client of a user, an agent or a
+	// metrics bridge always does so, and no other client receives these messages.
 	Recover bool
 	// DedupeWindow is the number of processed messages that the client remembers for
 	// deduplication, at about 50 bytes each. Acknowledged and shared messages each have a
@@ -338,7 +339,7 @@ func (o *Options) fill() error {
 		// beyond an open one (delivery rule S6).
 		o.DedupeWindow = max(DefaultDedupeWindow, 17*o.MaxUnacked)
 	}
-	o.Recover = o.Recover || o.Identity.kind == kindUser
+	o.Recover = o.Recover || o.Identity.kind == kindUser || o.Identity.kind == kindAgent || o.Identity.kind == kindMetricsBridge
 	if o.Logger == nil {
 		o.Logger = noLogger
 	}

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"math"
 
@@ -20,6 +21,7 @@ func (c *Client) ClaimTask(ctx context.Context, id string) (*TaskInfo, error) {
 }
 
 // CompleteTask marks a task as completed. It first waits for the outcomes of the earlier posts.
+// The result is for the last attempt that this client has claimed, so the gateway rejects it if that attempt has ended.
 func (c *Client) CompleteTask(ctx context.Context, id string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_COMPLETE, id, "")
 }
@@ -100,7 +102,9 @@ func (c *Client) moveAttempt(ctx context.Context, op aetherv1.TaskOperation_OpTy
 	case aetherv1.TaskOperation_OP_TYPE_CLAIM:
 		c.tasks.claiming.Add(1)
 		defer c.tasks.claiming.Add(-1)
-	case aetherv1.TaskOperation_OP_TYPE_COMPLETE, aetherv1.TaskOperation_OP_TYPE_FAIL, aetherv1.TaskOperation_OP_TYPE_REJECT:
+	case aetherv1.TaskOperation_OP_TYPE_COMPLETE, aetherv1.TaskOperation_OP_TYPE_FAIL:
+		attempt, done = c.tasks.ending(id, cmp.Or(attempt, c.tasks.claimOf(id)))
+	case aetherv1.TaskOperation_OP_TYPE_REJECT:
 		attempt, done = c.tasks.ending(id, attempt)
 	case aetherv1.TaskOperation_OP_TYPE_CANCEL:
 		_, done = c.tasks.ending(id, 0) // it is for the task, whatever the attempt
@@ -113,6 +117,8 @@ func (c *Client) moveAttempt(ctx context.Context, op aetherv1.TaskOperation_OpTy
 		return nil, err
 	}
 	switch op {
+	case aetherv1.TaskOperation_OP_TYPE_COMPLETE, aetherv1.TaskOperation_OP_TYPE_FAIL, aetherv1.TaskOperation_OP_TYPE_REJECT:
+		c.tasks.forgetClaim(id, attempt)
 	case aetherv1.TaskOperation_OP_TYPE_RETRY:
 		if c.opts.OnNotice != nil {
 			c.tasks.create(id, info.GetAttempt())

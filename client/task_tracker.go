@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// maxTracked bounds the assigned tasks and the created tasks. Beyond it, the
+	// maxTracked bounds the assigned tasks, the created tasks and the claims. Beyond it, the
 	// tracker forgets an arbitrary task.
 	maxTracked = 1 << 16
 	// maxEnded is the number of ended tasks that the tracker remembers, because a
@@ -26,6 +26,7 @@ type taskTracker struct {
 	mu                sync.Mutex
 	secret            string // of the last ConnectionAck
 	assigned, created trackedTasks
+	claims            map[string]int32 // the last attempt that the program has claimed, until the program ends it
 	clock             uint64
 	ended             map[string]outcomeOfTask
 	endedOrder        []string // the keys of ended, the oldest first
@@ -65,7 +66,9 @@ type outcomeOfTask struct {
 type trackedTasks map[string]*trackedTask
 
 func newTaskTracker() *taskTracker {
-	return &taskTracker{stale: make(chan struct{}, 1), assigned: trackedTasks{}, created: trackedTasks{}, ended: map[string]outcomeOfTask{}}
+	return &taskTracker{
+		stale: make(chan struct{}, 1), assigned: trackedTasks{}, created: trackedTasks{}, claims: map[string]int32{}, ended: map[string]outcomeOfTask{},
+	}
 }
 
 func (tr *taskTracker) resumeSecret() string {
@@ -147,8 +150,34 @@ func (tr *taskTracker) recordOperation(op aetherv1.TaskOperation_OpType, info *a
 	tr.mu.Lock()
 	defer tr.mu.Unlock()
 	tr.put(tr.assigned, info.GetTaskId(), info.GetWorkspace(), info.GetAttempt(), statusOf(info.GetStatus()))
-	if t := tr.assigned[info.GetTaskId()]; t != nil && op == aetherv1.TaskOperation_OP_TYPE_CLAIM {
+	if op != aetherv1.TaskOperation_OP_TYPE_CLAIM {
+		return
+	}
+	if t := tr.assigned[info.GetTaskId()]; t != nil {
 		t.claimed = true
+	}
+	for other := range tr.claims {
+		if len(tr.claims) < maxTracked {
+			break
+		}
+		delete(tr.claims, other)
+	}
+	tr.claims[info.GetTaskId()] = info.GetAttempt()
+}
+
+// claimOf returns the attempt that the program has claimed and not ended, or 0. That attempt may have timed out.
+func (tr *taskTracker) claimOf(id string) int32 {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	return tr.claims[id]
+}
+
+// forgetClaim follows an operation of the program that has ended an attempt.
+func (tr *taskTracker) forgetClaim(id string, ended int32) {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	if tr.claims[id] <= ended {
+		delete(tr.claims, id)
 	}
 }
 

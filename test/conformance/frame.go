@@ -50,7 +50,7 @@ type Frame struct {
 	// Repeat is how often a driver repeats Text, which saves encoding megabytes.
 	Repeat int `json:"repeat,omitempty"`
 	// Key is a message id, an idempotency key, or the key of a request, a value or a checkpoint. With the Kind
-	// "emptyKey", "request" passes an empty one.
+	// "emptyKey", "request" passes an empty one. The message id of "request" is Name.
 	Key         string `json:"key,omitempty"`
 	Track       bool   `json:"track,omitempty"`
 	Duplicate   bool   `json:"duplicate,omitempty"`

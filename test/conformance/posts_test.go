@@ -114,3 +114,13 @@ func creationOrder(w *world) {
 func throttledCreationOrder(w *world) {
 	w.wantCreationOrder("a", 300, 0)
 }
+
+func agentsRecoverBroadcasts(w *world) {
+	sender, receiver := w.connect(w.agent("a")), w.connect(w.agent("b"))
+	to := "ga::" + w.ws
+	receiver.offline()
+	sender.do("send", Frame{To: to, Text: "new prices"})
+	receiver.online()
+	sender.do("send", Frame{To: to, Text: "after"})
+	receiver.wantMessages("new prices", "after")
+}

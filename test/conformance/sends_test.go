@@ -131,3 +131,12 @@ func droppedRequest(w *world) {
 		}
 	}
 }
+
+func duplicateRequest(w *world) {
+	requester, responder := w.connect(w.agent("a")), w.connect(w.agent("b"))
+	request := Frame{To: responder.address, Text: "hold", Name: "order 7"}
+	first := requester.submit("request", request)
+	responder.do("finish", Frame{Handle: responder.next("message").Handle, Outcome: "drop", Reason: "no such order"})
+	requester.wantDropped(first, "no such order")
+	requester.wantDropped(requester.submit("request", request), "its message id")
+}

@@ -276,3 +276,21 @@ func notifiedCreator(w *world) {
 	equal(w.T, "the subject", message.Subject, "task.failed")
 	equal(w.T, "the end", end, map[string]string{"task_id": task.Task, "task_type": "render", "status": "failed", "reason": "no such film"})
 }
+
+func claimedAttempt(w *world) {
+	creator, worker := w.connect(w.agent("a")), w.connect(w.agent("b"))
+	task := creator.do("createTask", Frame{To: worker.address, Attempt: 3})
+	worker.next("assigned")
+	worker.do("claimTask", task)
+	creator.do("failTask", task)
+	equal(w.T, "the next attempt", worker.next("assigned").Attempt, 2)
+
+	worker.reject("completeTask", task, "ERR_INVALID_ARGUMENT")
+	worker.reject("failTask", task, "ERR_INVALID_ARGUMENT")
+	worker.do("claimTask", task)
+	worker.do("failTask", task)
+
+	// The worker has ended the attempt that it had claimed, so its next result is for the one that is assigned.
+	equal(w.T, "the last attempt", worker.next("assigned").Attempt, 3)
+	worker.want("completeTask", task, Frame{Status: "completed", Attempt: 3})
+}

@@ -96,7 +96,7 @@ func (l *broadcasts) locked(f func()) {
 
 func (l *broadcasts) subscribe(o client.Options, address string) {
 	name := o.Identity.String()
-	o.Recover, o.DedupeWindow = true, -1 // the SDK must not hide a duplicate
+	o.DedupeWindow = -1 // the SDK must not hide a duplicate
 	l.supervise(program{name: name, scope: name, options: func(p *process) client.Options {
 		s := &subscription{process: p, address: address, scope: name, began: forever}
 		l.locked(func() { l.subscriptions = append(l.subscriptions, s) })

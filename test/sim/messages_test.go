@@ -157,7 +157,9 @@ func (l *messages) receiving(p *process, address string) client.Options {
 				}
 			case client.Gap:
 				p.note("gets a gap: %+v", n)
-				l.gaps[address] = append(l.gaps[address], time.Now())
+				if n.Reason != "reconnected" { // that one concerns only broadcasts, and excuses no loss
+					l.gaps[address] = append(l.gaps[address], time.Now())
+				}
 			}
 		},
 	}

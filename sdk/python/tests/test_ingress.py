@@ -109,7 +109,9 @@ async def test_a_gateways_rejection_of_a_reconnect_is_final(world):
 async def test_a_gateway_that_lacks_extensions_ends_the_client(
     world: World, reconnects: bool
 ) -> None:
-    ack = ack_with(set(EXTENSIONS) - {"urn:aether:outages", "urn:aether:schedules"})
+    ack = ack_with(
+        {*EXTENSIONS, "urn:aether:recovery"} - {"urn:aether:outages", "urn:aether:schedules"}
+    )
     async with ingress({"grpc-status": "0"}, ack) as (address, hits):
         ending = (await cut_off(world, address)).run() if reconnects else world.agent(addr=address)
         with pytest.raises(aether.Unsupported) as raised:

@@ -32,7 +32,7 @@ async def test_missed_broadcasts_arrive_once(world, recover, expected):
 async def test_a_restart_of_dev_loses_no_broadcast(own_world, how):
     world = await own_world()
     proxy, to = await world.proxy(), f"ga::{world.name}"
-    reader = await world.agent("reader", addr=proxy.addr, recover=True)
+    reader = await world.agent("reader", addr=proxy.addr)
     proxy.go_offline()
     await (await world.agent("first")).send(to, "1")
     await asyncio.to_thread(world.gateway.stop, how)

@@ -3,7 +3,6 @@
 package limits
 
 import (
-	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -334,28 +333,24 @@ func TestARecoveryTicketPassesOnlyWhatWasSent(t *testing.T) {
 	}
 }
 
-func TestTheSDKRecoversOnlyWithTheOption(t *testing.T) {
-	for recovers, want := range map[bool][]string{true: {"before", "missed", "after"}, false: {"before", "after"}} {
-		t.Run(fmt.Sprint(recovers), func(t *testing.T) {
-			inWorld(t, 2, func(t *testing.T, w *world.World) {
-				var gaps inbox[client.Gap]
-				sender := connect(t, w, w.Gateways[1], agent("sender"))
-				reader := w.Host("reader").MustConnect(client.Options{Identity: agent("1"), Recover: recovers, DedupeWindow: -1, OnNotice: notices(&gaps)}, w.Gateways[0])
-				sender.store("ga::w", "before")
-				time.Sleep(trip)
-				w.Gateways[0].Kill()
-				sender.store("ga::w", "missed")
-				w.Gateways[0].Start()
-				time.Sleep(time.Minute)
-				sender.store("ga::w", "after")
-				for _, text := range want {
-					m, err := reader.Receive(t.Context())
-					check(t, err)
-					if string(m.Payload) != text || gaps.has(1)() {
-						t.Fatalf("got %q and the gaps %v, want %q", m.Payload, gaps.all(), text)
-					}
-				}
-			})
-		})
-	}
+func TestTheSDKRecoversAfterAKill(t *testing.T) {
+	inWorld(t, 2, func(t *testing.T, w *world.World) {
+		var gaps inbox[client.Gap]
+		sender := connect(t, w, w.Gateways[1], agent("sender"))
+		reader := w.Host("reader").MustConnect(client.Options{Identity: agent("1"), DedupeWindow: -1, OnNotice: notices(&gaps)}, w.Gateways[0])
+		sender.store("ga::w", "before")
+		time.Sleep(trip)
+		w.Gateways[0].Kill()
+		sender.store("ga::w", "missed")
+		w.Gateways[0].Start()
+		time.Sleep(time.Minute)
+		sender.store("ga::w", "after")
+		for _, text := range []string{"before", "missed", "after"} {
+			m, err := reader.Receive(t.Context())
+			check(t, err)
+			if string(m.Payload) != text || gaps.has(1)() {
+				t.Fatalf("got %q and the gaps %v, want %q", m.Payload, gaps.all(), text)
+			}
+		}
+	})
 }

@@ -20,8 +20,8 @@ func TestMetricsBridgeRecoversTheMetricsOfItsWorkspaces(t *testing.T) {
 		bridge := func(name, workspace string) *inbox[string] {
 			var events inbox[string]
 			w.Host(name).MustConnect(client.Options{
-				Identity: client.MetricsBridge(name), Recover: true,
-				Token: w.Token(auth.Claims{Subject: name, Kind: auth.KindMetricsBridge, Spec: name, Workspaces: []string{workspace}}),
+				Identity: client.MetricsBridge(name),
+				Token:    w.Token(auth.Claims{Subject: name, Kind: auth.KindMetricsBridge, Spec: name, Workspaces: []string{workspace}}),
 				Handler: func(_ context.Context, m *client.Message) error {
 					events.add(m.Subject)
 					return nil

@@ -124,7 +124,11 @@ type recorder struct {
 
 func (s *turnover) read(o client.Options, at ...*world.Gateway) *recorder {
 	r, handle := &recorder{host: s.Host("reader")}, o.Handler
-	o.OnNotice = notices(&r.gaps)
+	o.OnNotice = func(n client.Notice) {
+		if gap, ok := n.(client.Gap); ok && gap.Reason != "reconnected" { // that reason concerns only broadcasts
+			r.gaps.add(gap)
+		}
+	}
 	o.Handler = func(ctx context.Context, m *client.Message) (err error) {
 		if handle != nil {
 			err = handle(ctx, m)

@@ -97,8 +97,9 @@ func (s *Site) connect(r role, o client.Options) *client.Client {
 	o.WaitForIdentity, o.WaitForLog, o.MaxBackoff = testtier.HangGuard, true, time.Second
 	o.Logger = slog.New(slog.DiscardHandler)
 	o.OnNotice = func(n client.Notice) {
-		switch n.(type) {
-		case client.Gap, client.DeadLettered:
+		gap, isGap := n.(client.Gap)
+		_, isDead := n.(client.DeadLettered)
+		if isDead || isGap && gap.Reason != "reconnected" { // that reason concerns only broadcasts, of which there are none
 			s.t.Errorf("%s got the notice %#v", r.Identity, n)
 		}
 	}

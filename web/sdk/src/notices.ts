@@ -28,7 +28,7 @@ export interface Gap {
   topic: string;
   /**
    * The cause: retention removed them, the receiver lagged, the log was recreated, or part of the log is damaged.
-   * "reconnected" occurs only with the option `recover`: broadcasts that the session may have missed cannot be recovered.
+   * "reconnected" means that broadcasts that the session may have missed cannot be recovered.
    */
   reason: "" | "retention" | "lagged" | "recreated" | "damaged" | "reconnected";
   /** The number of lost messages, if known. */

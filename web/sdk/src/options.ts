@@ -99,7 +99,7 @@ export interface ConnectOptions {
   /**
    * After a reconnect or a page's reload, delivers the `uw`, `gu` and `ga` messages that the session has missed, in order
    * for each address, or else a `gap` event. Gaps that arrive before the first listener wait for it. With `concurrency`
-   * or a fair filter, a reload repeats the broadcasts that had overtaken a queued one. It is the default for a user.
+   * or a fair filter, a reload repeats the broadcasts that had overtaken a queued one. It is the default for a user and for an agent.
    */
   recover?: boolean;
   /** "auto": a message is acknowledged when its handlers have returned. "manual": by {@link Message.ack}. */
@@ -240,7 +240,7 @@ export function settle(o: ConnectOptions): Settings {
     workspace: o.workspace ?? "",
     filters: [...(o.filters ?? [])],
     echo: o.echo ?? false,
-    recover: o.recover ?? "user" in identity,
+    recover: o.recover ?? ("user" in identity || "agent" in identity),
     tokenTimeoutMs: number("tokenTimeoutMs", 10_000, 3_600_000),
     manual: o.ack === "manual",
     maxUnacked: number("maxUnacked", Math.max(64, concurrency), 4096),

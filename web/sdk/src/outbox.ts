@@ -21,6 +21,8 @@ interface Pending extends Delayed {
   sequence: bigint;
   /** The session to which it was handed, and has not ended. */
   link: Link | undefined;
+  /** The workspace in which it last went to the gateway. */
+  workspace?: string;
   cancel: () => void;
   /** Cancels the limit of its wait for room or for the end of throttling; undefined until it waits. */
   cancelWait: (() => void) | undefined;
@@ -57,6 +59,7 @@ export class Outbox {
     private readonly maxBytes: number,
     private readonly order: SwitchOrder,
     private readonly buffersPosts: boolean,
+    private readonly workspace: () => string,
   ) {}
 
   /** Sends, now or when there is a session. */
@@ -142,7 +145,7 @@ export class Outbox {
     if (!p) return false;
     const throttle = this.#throttles.get(p.frame.targetTopic);
     if (throttle && payload.case === "receipt") throttle.outage = false;
-    if (payload.case === "receipt") this.finish(p, resultOf(p, payload.value));
+    if (payload.case === "receipt") this.finish(p, resultOf(p, payload.value, p.tried));
     else this.rejected(p, refusal(payload.value));
     this.pump();
     return true;
@@ -314,7 +317,9 @@ export class Outbox {
       if (this.#flying >= link.sends) return;
       if (p.link === link) continue;
       const throttle = this.throttleOf(p);
-      if (throttle && held.has(throttle)) this.limitWait(p);
+      // Only a tracked send lets a switch pass it.
+      if (p.frame.tracking && p.workspace !== undefined && p.workspace !== this.workspace()) this.finish(p, leftWorkspace(p));
+      else if (throttle && held.has(throttle)) this.limitWait(p);
       else if (!this.order.allows(p.operation)) return;
       else void this.fly(p, link, throttle?.resume() ?? 0n);
     }
@@ -322,6 +327,7 @@ export class Outbox {
 
   private async fly(p: Pending, link: Link, resumesFrom: bigint): Promise<void> {
     p.link = link;
+    p.workspace = this.workspace();
     p.tried++;
     this.#flying++;
     this.order.notify();
@@ -358,4 +364,9 @@ export class Outbox {
     else p.result.resolve(outcome);
     if (this.empty) this.#idle.splice(0).forEach((f) => f());
   }
+}
+
+/** The error of a send that the gateway would judge in another workspace if it went again. */
+function leftWorkspace({ tried, workspace }: Pending): AetherError {
+  return new AetherError(tried ? "CLIENT_UNKNOWN_OUTCOME" : "CLIENT_NOT_SENT", `the send is not retried, because the session has left its workspace "${workspace}"`);
 }

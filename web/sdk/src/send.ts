@@ -100,6 +100,8 @@ export interface Outgoing {
   throttleMs: number;
   /** It is a request, whose correlation id the gateway registers. */
   awaitReply: boolean;
+  /** The program has chosen the message id. */
+  hasOwnId: boolean;
   /** It waits out an outage of the log. */
   waitsForLog: boolean;
   /** `timeoutMs` also ends its wait for the log. */
@@ -150,7 +152,7 @@ export function outgoing(topic: string, payload: Uint8Array | string, o: SendOpt
   const { message, size } = encodable(SendMessageSchema, frame);
   checkMetadata(message.metadata);
   const throttleMs = o.failFast ? 0 : (o.timeoutMs ?? defaultThrottleMs);
-  return { frame: message, bytes: size, timeoutMs, throttleMs, awaitReply: false, waitsForLog: false, hasTimeout: o.timeoutMs !== undefined };
+  return { frame: message, bytes: size, timeoutMs, throttleMs, awaitReply: false, hasOwnId: o.messageId !== undefined, waitsForLog: false, hasTimeout: o.timeoutMs !== undefined };
 }
 
 const maxAddress = 1024;
@@ -192,9 +194,17 @@ const statuses: Record<SendReceipt_Status, Receipt["status"]> = {
   [SendReceipt_Status.TIMED_OUT]: "timedOut",
 };
 
-/** What the gateway's receipt means for a send. A job that its pool has discarded fails, unless it is tracked or a request. */
-export function resultOf(send: Outgoing, r: SendReceipt): Receipt | AetherError {
+/**
+ * What the gateway's receipt means for a send, of which it may have got a number of `copies`. A job that its pool has discarded
+ * fails, unless it is tracked or a request. So does a request whose id an earlier send has used.
+ */
+export function resultOf(send: Outgoing, r: SendReceipt, copies: number): Receipt | AetherError {
   const receipt: Receipt = receiptOf(r);
+  // A browser may repeat an HTTP request by itself, so a drawn id can also be a duplicate at its first try.
+  if (send.awaitReply && send.hasOwnId && r.duplicate && copies === 1 && !r.dropped) {
+    const problem: string = "the request gets no reply, because an earlier message has used its message id; to repeat a request, pass requestKey instead";
+    return new AetherError("CLIENT_NO_REPLY", problem, { details: { reason: "duplicate" } });
+  }
   if (!r.noConsumers || receipt.status !== "stored" || send.awaitReply) return receipt;
   const problem: string = `the pool ${send.frame.targetTopic} has no worker and is not durable; connect a worker first`;
   return new AetherError("ERR_NOT_FOUND", problem, { details: { reason: "no_consumers" } });

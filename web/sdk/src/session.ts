@@ -213,7 +213,7 @@ export class Session {
     this.#failed = failed;
     this.#emitter = new Emitter(failed);
     const order: SwitchOrder = new SwitchOrder(() => this.#outbox.pump());
-    this.#outbox = new Outbox(env.clock, s.maxPending, s.pendingBytes, order, s.buffersPosts);
+    this.#outbox = new Outbox(env.clock, s.maxPending, s.pendingBytes, order, s.buffersPosts, (): string => this.#connection.location);
     this.#cycles = new CycleWarning(env.clock, (): boolean => this.#inbox.running > 0);
     this.#requests = new Requests(env.clock, (reply) => this.lateReply(reply));
     const recovery: Recovery | undefined = s.recover ? new Recovery(s.identity, tab) : undefined;

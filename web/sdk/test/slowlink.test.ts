@@ -79,11 +79,30 @@ for (const wakes of [false, true]) {
   });
 }
 
+test("a tracked send is not sent again in the workspace of a later switch", async () => {
+  const { clock, gateway, connect } = bench();
+  const session = await connect({ workspace: "first" });
+  const sentIn: string[] = [];
+  gateway.answer = (frame, stream) => {
+    if (frame.case === "send") sentIn.push(stream.init.workspace);
+    return [];
+  };
+  const outcome = session.send(to, "x", { wait: "first" }).catch((error: { code: string }): string => error.code);
+  await clock.advance(1);
+  gateway.stream.cut();
+  await clock.advance(6000);
+  await session.switchWorkspace("second");
+  gateway.stream.cut();
+  await clock.advance(6000);
+  assert.deepEqual(sentIn, ["first", "first"]);
+  assert.equal(await outcome, "CLIENT_UNKNOWN_OUTCOME");
+});
+
 test("a switch follows a tracked send at once, and a late confirmation does not undo the next switch", async () => {
   const { clock, gateway, connect } = bench();
   const session = await connect();
   gateway.answer = () => [];
-  void session.send(to, "x", { wait: "first" });
+  void assert.rejects(session.send(to, "x", { wait: "first" }), { code: "CLIENT_UNKNOWN_OUTCOME" });
   await Promise.all([session.switchWorkspace("second"), session.switchWorkspace("third")]);
   gateway.stream.push({ case: "workspaceSwitched", value: { workspace: "second" } });
   gateway.stream.cut();

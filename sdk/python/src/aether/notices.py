@@ -45,8 +45,8 @@ class Gap(Notice):
 
     Attributes:
         topic: Their address, or "" if there are several.
-        reason: `retention`, `lagged`, `recreated`, `damaged`, `reconnected` (only with the option
-            `recover`), or `local` if this program was slow.
+        reason: `retention`, `lagged`, `recreated`, `damaged`, `reconnected` for broadcasts
+            that cannot be recovered, or `local` if this program was slow.
         dropped: Their number, or 0 if it is unknown.
     """
 

@@ -47,6 +47,9 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 		if f.Key != "" || f.Kind == "emptyKey" {
 			opts = append(opts, client.WithRequestKey(f.Key))
 		}
+		if f.Name != "" {
+			opts = append(opts, client.WithMessageID(f.Name))
+		}
 		reply, err := p.Request(ctx, f.To, []byte(f.Text), opts...)
 		if err != nil {
 			return frame{}, err

@@ -387,6 +387,7 @@ class Peer:
                 options = {"track": "first", "track_timeout": 3600} if f.track else {}
                 if f.key or f.kind == "emptyKey":
                     options["request_key"] = f.key or ""
+                options |= f.options(message_id="name")
                 reply = await client.request(f.to, f.text, **options)
                 return {"text": reply.text, "source": reply.source}
             case "setFilter":

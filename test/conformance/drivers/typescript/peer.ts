@@ -82,7 +82,7 @@ export class Peer {
         await Promise.all((c.texts ?? []).map((text: string): Promise<Receipt> => session.send(c.to, text)));
         return;
       case "request": {
-        const key = c.kind === "emptyKey" ? { requestKey: "" } : given({ requestKey: c.key });
+        const key = c.kind === "emptyKey" ? { requestKey: "" } : given({ requestKey: c.key, messageId: c.name });
         const reply: Message = await session.request(c.to, c.text, c.track ? { wait: "first", waitMs: 3_600_000 } : key);
         return { text: reply.text(), source: reply.source };
       }

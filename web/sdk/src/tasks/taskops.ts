@@ -77,7 +77,7 @@ export interface TaskSpec {
 export interface AttemptOptions extends CallOptions {
   /**
    * The attempt of the assignment, so that a late result is rejected and does not end the next attempt. The default is the
-   * newest attempt that was assigned to this session.
+   * last attempt that this session has claimed.
    */
   attempt?: number;
 }

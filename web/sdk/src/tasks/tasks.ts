@@ -56,6 +56,7 @@ export interface TaskParts {
  */
 export class TaskTracker {
   readonly #open = new Map<string, Known>(); // by task id, oldest first
+  readonly #claims = new Map<string, number>(); // the last attempt that the program has claimed, until the program ends it
   readonly #ended: Remembered = new Remembered(maxEnded);
   readonly #reported: Remembered = new Remembered(maxEnded); // the ended attempts that a reconciliation found
   readonly #operating = new Set<{ taskId: string; claims: boolean }>(); // operations in flight
@@ -151,7 +152,8 @@ export class TaskTracker {
     if (frame.case === "taskOp") {
       operation.taskId = frame.value.taskId ?? "";
       const known: Known | undefined = this.#open.get(operation.taskId);
-      attempt = frame.value.attempt || (known?.assigned && attemptEnds.includes(op) ? known.attempt : 0);
+      const claimed: number | undefined = op === Op.COMPLETE || op === Op.FAIL ? this.#claims.get(operation.taskId) : undefined;
+      attempt = frame.value.attempt || claimed || (known?.assigned && attemptEnds.includes(op) ? known.attempt : 0);
       frame = { ...frame, value: { ...frame.value, attempt } };
     }
     this.#operating.add(operation);
@@ -181,6 +183,11 @@ export class TaskTracker {
     // The assignment of the next attempt may have overtaken this answer.
     if (attemptEnds.includes(op)) role = { assigned: known?.assigned === true && known.attempt > ended };
     this.record(task.taskId, task.attempt, stateOf(task.status), role);
+
+    if (op === Op.CLAIM) this.#claims.set(task.taskId, task.attempt);
+    if (attemptEnds.includes(op) && (this.#claims.get(task.taskId) ?? 0) <= ended) this.#claims.delete(task.taskId);
+    const [oldest] = this.#claims.keys();
+    if (oldest !== undefined && this.#claims.size > maxTracked) this.#claims.delete(oldest);
   }
 
   /** Stores the state of a task, unless a later one is known. It forgets a task that no longer concerns the program. */

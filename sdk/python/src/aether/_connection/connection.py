@@ -84,7 +84,8 @@ class Connection:
         self.loose_posts = PostSet()
         """The posts that no handler has made."""
         self.waits_for_log = bool(options.wait_for_log)
-        self.recovers = self.identity.kind == "us" if options.recover is None else options.recover
+        gets_broadcasts = self.identity.kind in ("us", "ag")
+        self.recovers = gets_broadcasts if options.recover is None else options.recover
         self.warned_of_completion = False
         self.empty_options: set[tuple[str, str]] = set()
         """The methods and options of whose empty value the client has warned."""

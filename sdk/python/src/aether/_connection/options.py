@@ -100,7 +100,7 @@ class Options:
         echo: Also deliver this client's own broadcasts.
         recover: After a reconnect, deliver the `uw`, `gu`, `ga` and `metric` messages that were
             missed. If the gateway cannot supply them all, the client reports a `Gap` with the
-            reason `reconnected`. It is the default for a user.
+            reason `reconnected`. It is the default for a user and for an agent.
         durable: A durable pool keeps its jobs while it has no worker. By default, a worker makes
             its pool durable when it first asks for a job. With true it does so at the connect, and
             with false never.

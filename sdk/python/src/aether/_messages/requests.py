@@ -32,6 +32,10 @@ _MAX_REGISTERED = 16_384
 _CANCEL_BATCH = 64
 _MAX_COPIES = 65_536
 """The original of a forgotten copy becomes a LateReply."""
+_USED_ID = (
+    "the request gets no reply, because an earlier message has used its message id; "
+    "to repeat a request, pass request_key instead"
+)
 
 
 def _dropped(reason: str) -> NoReply:
@@ -118,6 +122,8 @@ class Requests(Part):
                     retryable=True,
                     details={"reason": "no_consumers"},
                 )
+            if receipt.duplicate and send.writes == 1:  # It does not repeat a copy of its own.
+                raise NoReply(_USED_ID, details={"reason": "duplicate"})
             async with asyncio.timeout_at(deadline):
                 return await reply
         except NoReply as error:

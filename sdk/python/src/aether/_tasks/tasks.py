@@ -200,7 +200,7 @@ class Tasks:
         """Completes a task, after the outcomes of the earlier posts.
 
         Pass the `attempt` of the assignment, so that a late result raises an error and does not end
-        the next attempt. The default is the newest attempt that was assigned to this client.
+        the next attempt. The default is the last attempt that this client has claimed.
         """
         await current_set(self._connection.loose_posts).wait()
         return await self._end_attempt(_Operation.OP_TYPE_COMPLETE, task_id, "", attempt)
@@ -278,8 +278,10 @@ class Tasks:
     async def _end_attempt(
         self, op: _Operation.OpType, task_id: str, reason: object, named: int | None = None
     ) -> TaskInfo:
-        """Names the client's assigned attempt, so that a late operation cannot end the next."""
-        with self._tracker.ending(_checked(task_id), checked_attempt(named)) as attempt:
+        """Names the client's attempt, so that a late operation cannot end the next."""
+        claimed = self._tracker.claim_of(_checked(task_id))
+        default = 0 if op == _Operation.OP_TYPE_REJECT else claimed
+        with self._tracker.ending(task_id, checked_attempt(named) or default) as attempt:
             if task_id in self._served.early and self._served.early[task_id].attempt == attempt:
                 del self._served.early[task_id]
             return await self._move(op, task_id, reason, attempt)

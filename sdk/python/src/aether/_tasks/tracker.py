@@ -12,7 +12,7 @@ from .progress import Progress
 from .state import State, is_launch
 
 _MAX_TRACKED = 1 << 16
-"""Bounds the assigned tasks and the created tasks. Beyond it, the tracker forgets the oldest."""
+"""Bounds the assigned tasks, the created ones and the claims. The tracker forgets the oldest."""
 _MAX_ENDED = 1024
 """Ended tasks are remembered, because a notice and a response can overtake each other."""
 
@@ -51,6 +51,8 @@ class TaskTracker:
         """The task for which this process was launched, according to its configuration."""
         self._assigned: dict[str, _Task] = {}
         self._created: dict[str, _Task] = {}
+        self._claims: dict[str, int] = {}
+        """The last attempt that the program has claimed, until the program ends it."""
         self._ended: collections.OrderedDict[str, _Outcome] = collections.OrderedDict()
 
     def open_ids(self) -> list[str]:
@@ -62,6 +64,10 @@ class TaskTracker:
     def attempt_of(self, task_id: str) -> int:
         """Returns the attempt that is assigned to the program, or 0."""
         return self._assigned[task_id].attempt if task_id in self._assigned else 0
+
+    def claim_of(self, task_id: str) -> int:
+        """Returns the attempt that the program has claimed and not ended, or 0."""
+        return self._claims.get(task_id, 0)
 
     def claimed(self, *, waiting: bool) -> list[str]:
         """Returns the running or the waiting tasks that the program has claimed, but no launch."""
@@ -106,6 +112,10 @@ class TaskTracker:
         )
         if claimed and self.attempt_of(info.task_id) == info.attempt > 0:
             self._assigned[info.task_id].claimed = True
+        if claimed:
+            self._claims[info.task_id] = info.attempt
+        if len(self._claims) > _MAX_TRACKED:
+            del self._claims[next(iter(self._claims))]
 
     @contextlib.contextmanager
     def ending(self, task_id: str, attempt: int = 0) -> Iterator[int]:
@@ -118,6 +128,8 @@ class TaskTracker:
             yield task.attempt
         finally:
             task.ending -= 1
+        if self.claim_of(task_id) <= task.attempt:
+            self._claims.pop(task_id, None)
         if self._assigned.get(task_id) is task:
             del self._assigned[task_id]
 
