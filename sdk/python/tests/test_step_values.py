@@ -243,7 +243,7 @@ async def test_renamed_field_holds_the_call_if_its_value_is_lost(world, new, dis
         return str(offer.rebate)
 
     kind = Offered
-    agent = await world.serving(handle, strict=True)
+    agent = await world.serving(handle)
     answer = await (await world.user()).call(agent.address, "")
     await asked(answer)
     kind = new

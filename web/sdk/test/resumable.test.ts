@@ -71,7 +71,7 @@ describe("a resumable handler", { concurrency: 8, timeout: hangGuardMs }, () => 
       await call.sleep(1);
       return "returned";
     };
-    await serve("returns", handler, { strict: true });
+    await serve("returns", handler);
     const texts: Promise<string>[] = ["nothing", "named", "own", "step"].map(async (text: string) => (await ask("returns", text)).text());
     assert.deepEqual(await Promise.all(texts), ["returned", "returned", "streamed", "streamed"]);
     await serve("plain-return", (call: Call): string => `Refunded ${call.text}.`, { resumable: false });
