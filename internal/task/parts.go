@@ -1,6 +1,9 @@
 package task
 
 import (
+	"context"
+
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/cascade"
 	"github.com/aether-gateway/gateway/internal/task/create"
@@ -63,7 +66,8 @@ func (s *Service) newParts() {
 		Queries: s.Queries, Notices: s.Notices, RoomWaits: s.RoomWaits,
 		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Journals: s.journals, Conversations: s.conversations, Inputs: s.inputs,
 		Traces: s.traces, Stats: &s.stats,
-		Store: o.Store, Now: o.Now, MaxPayload: o.Router.MaxPayload, MaxSteps: o.MaxSteps, OnServe: o.OnServe,
+		CheckRetry: func(ctx context.Context, t *store.Task) error { return s.Operator.CheckClientsRetry(ctx, t) },
+		Store:      o.Store, Now: o.Now, MaxPayload: o.Router.MaxPayload, MaxSteps: o.MaxSteps, OnServe: o.OnServe,
 	})
 	s.Operator = operator.New(operator.Options{
 		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Waits: s.Waits, Queries: s.Queries, Turns: s.Turns,

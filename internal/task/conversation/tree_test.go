@@ -2,6 +2,7 @@ package conversation_test
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -162,6 +163,25 @@ func TestRetriedTurnLeavesNewerStateAlone(t *testing.T) {
 	}
 }
 
+func TestACallerRetriesATurnOnlyWhileItsSnapshotIsCurrent(t *testing.T) {
+	tasktest.Virtual(t, func(t *testing.T) {
+		c := servedChat(t, busyQueue)
+		first := c.begin("1")
+		c.wantValues(first, "")
+		c.fail(first)
+		if refusal := c.retry(first); refusal != "" {
+			t.Fatalf("with a current snapshot, the retry gets %q", refusal)
+		}
+		c.starts("1")
+		c.fail(first)
+		c.leave(c.begin("2"), "a", "2")
+		if refusal := c.retry(first); !strings.Contains(refusal, "another call has changed the conversation's state") {
+			t.Errorf("with an outdated snapshot, the retry gets %q", refusal)
+		}
+		c.wantState(store.TaskFailed, first)
+	})
+}
+
 func TestChildOfARetriedTurnLeavesNewerStateAlone(t *testing.T) {
 	tasktest.Virtual(t, func(t *testing.T) {
 		c := servedChat(t, busyQueue)
@@ -177,7 +197,11 @@ func TestChildOfARetriedTurnLeavesNewerStateAlone(t *testing.T) {
 		c.leave(c.below(second, linkChild, "later", inContext("used later")), "later", "2")
 		c.complete(second)
 
-		c.retry(first)
+		if refusal := c.retry(first); !strings.Contains(refusal, "could lose its writes") {
+			t.Fatalf("the caller's retry gets %q", refusal)
+		}
+		_, err := c.b.Tasks.Operator.Command(t.Context(), first, machine.Command{Event: machine.Retry})
+		c.want(err, "")
 		c.starts("1")
 		for context, want := range map[string]string{"used later": "later=2", "used by a sibling": "retried=1 sibling=1"} {
 			c.leave(c.below(first, linkChild, context, inContext(context)), "retried", "1")

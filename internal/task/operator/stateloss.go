@@ -20,6 +20,18 @@ func (s *Service) KeepWrites(ctx context.Context, t *store.Task, retry *machine.
 	return s.keepWrites(ctx, t, retry, followsRetry)
 }
 
+// CheckClientsRetry is [Service.KeepWrites] for a client's retry of a call. Only an operator can accept the loss.
+func (s *Service) CheckClientsRetry(ctx context.Context, t *store.Task) error {
+	err := s.KeepWrites(ctx, t, &machine.Command{Event: machine.Retry})
+	switch {
+	case errors.Is(err, ErrStateLoss):
+		return wireerr.New(wireerr.InvalidArgument, "%s; make a new call, or ask an operator to retry this one", s.o.Errors.Rejection(err).Message)
+	case errors.Is(err, machine.ErrFinal): // the call gets a successor, which has a snapshot of its own
+		return nil
+	}
+	return err
+}
+
 // keepWrites is [Service.KeepWrites]. followsRetry reports that an earlier call of the thread is retried too, which
 // the store does not show in a dry run.
 func (s *Service) keepWrites(ctx context.Context, root *store.Task, retry *machine.Command, followsRetry bool) (err error) {

@@ -102,7 +102,7 @@ func (s *Service) operateWith(ctx context.Context, c *access.Caller, op *aetherv
 		Written: s.o.Writer.WrittenBeforeEnd(op),
 		Cached:  s.cachedTask(op),
 		Input: func(t *store.Task) (machine.Input, error) {
-			return in, cmp.Or(s.o.Waits.ReadQuestions(ctx, t, in), s.readWroteState(ctx, t, in))
+			return in, cmp.Or(s.o.Waits.ReadQuestions(ctx, t, in), s.readWroteState(ctx, t, in), s.checkRetry(ctx, t, in))
 		},
 		Events: func(t *store.Task) ([]store.TaskEvent, error) { return s.o.Waits.EventsOf(ctx, in, t) },
 	})
@@ -118,6 +118,18 @@ func (s *Service) readWroteState(ctx context.Context, t *store.Task, in *machine
 	wrote, err := s.o.Store.HasDraftState(ctx, t.ID)
 	in.WroteState = wrote
 	return err
+}
+
+// checkRetry applies [Options.CheckRetry]. It leaves a repeated or a denied operation to the state machine.
+func (s *Service) checkRetry(ctx context.Context, t *store.Task, in *machine.Operation) error {
+	op := in.Request.GetOp()
+	if op != aetherv1.TaskOperation_OP_TYPE_RETRY || !t.IsCall() || !t.State.Over() || in.AppliedTo(t) {
+		return nil
+	}
+	if permitted := s.o.Machine.Roles(in.By, t).Permits(op) == nil; !permitted {
+		return nil
+	}
+	return s.o.CheckRetry(ctx, t)
 }
 
 // cachedTask returns the last known revision of a task that is not a call, to save the read before its first claim

@@ -1,6 +1,7 @@
 package turn
 
 import (
+	"context"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -43,6 +44,8 @@ type Options struct {
 	Inputs        input.Lists
 	Traces        *calltrace.Recorder
 	Stats         *taskstats.Stats
+	// CheckRetry returns why a client must not retry an ended call, although it has the permission.
+	CheckRetry func(context.Context, *store.Task) error
 
 	// The options of package task describe these fields.
 	Store      store.Tasks
