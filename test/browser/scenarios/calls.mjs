@@ -212,8 +212,9 @@ scenario('calls: a call to an agent that handles only messages becomes a message
   const agent = await alone.enter(`ag::${name}::echo::1`, 'echo');
   const c = await Console.asUser(page, name, name);
   await c.ask(agent, 'Are you there?');
-  await c.button('Use a message instead').click();
+  await c.button('Use a message instead').evaluate((button) => [button.click(), button.click()]);
   await c.bubble('in', 'Are you there?').waitFor();
+  assert.equal(await c.bubble('out', 'Are you there?').count(), 1);
   assert.equal((await received(agent, 1)).length, 1);
   await c.button('Calls').click();
   await page.locator('[data-testid=call][data-status=cancelled]').waitFor();

@@ -44,6 +44,7 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
   const [deferred, setDeferred] = useState(false);
   const [problem, setProblem] = useState("");
   const box = useRef<HTMLTextAreaElement>(null);
+  const converted = useRef(new Set<string>()); // the calls that are being sent as messages
   const log = useScroll(`${calls} ${contextId}`, thread?.calls[0]?.id);
 
   useEffect(() => {
@@ -114,7 +115,13 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
   };
   const sendAsMessage = async (call: FollowedCall) => {
     box.current?.focus();
-    if (!(await thread?.stop([call]))) return;
+    // The button stays until the call has stopped, so a second tap can reach it.
+    if (converted.current.has(call.id)) return;
+    converted.current.add(call.id);
+    if (!(await thread?.stop([call]))) {
+      converted.current.delete(call.id);
+      return;
+    }
     chooseMode("messages");
     await talk.send(address, call.transcript.passages[0]?.text ?? "");
   };
