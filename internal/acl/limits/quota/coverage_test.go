@@ -77,7 +77,7 @@ var unguardedWrites = map[string]string{
 	"AdvanceIndex": byMessages, "ResetIndex": byMessages, "PruneBacklog": byMessages, "ChangeRetries": byMessages,
 	"CreateWorkspace": byTokens, "LearnMembership": byTokens,
 	"RecordAudit":    byAudit,
-	"SetCallDefault": byDefaults, "RenameConversation": byTasks, "ReadState": byTasks, "ChangeThread": noGrowth, "TouchConversation": noGrowth,
+	"SetCallDefault": byDefaults, "RenameConversation": byTasks, "ReadState": byTasks, "SnapshotOfRetry": byTasks, "ChangeThread": noGrowth, "TouchConversation": noGrowth,
 	"PinHistory":    "at most store.MaxPinned ids once per call, which count",
 	"SettleCharges": byReports,
 	"SaveSchedule":  bySchedules,
