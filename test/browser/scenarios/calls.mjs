@@ -117,6 +117,10 @@ scenario('calls: a question is answered from another tab, and a new conversation
   await resumed.write('Nothing.');
   await resumed.complete();
   for (const tab of [first, second]) await tab.shows(call, 'completed', [...asked, 'Savings', 'Nothing.']);
+  await first.button('Regenerate').click();
+  await page.getByRole('dialog').getByText('may have acted on a reply').waitFor();
+  await page.keyboard.press('Escape');
+  await first.dialogClosed();
 
   await first.button('New conversation').click();
   await first.ask(agent.address, 'Who am I?');

@@ -102,6 +102,7 @@ export class Thread {
     const tools = [...new Set(replaced.flatMap((t) => t.toolsRun.map((tool) => `“${line(tool.name)}”`)))];
     return [
       tools.length > 0 && `The agent has already run the ${tools.length > 1 ? "tools" : "tool"} ${tools.join(", ")}. That is not undone, and the agent may do it again.`,
+      tools.length === 0 && replaced.some((t) => t.hasPlainReply) && "The agent may have acted on a reply. That is not undone, and the agent may do it again.",
       replaced.some((t) => !t.ended) && "A request that is still open will be withdrawn.",
     ].filter(Boolean).join(" ");
   }

@@ -128,6 +128,11 @@ export class Transcript {
     return this.passages.flatMap(({ tool }) => (tool && hasRun(tool) ? [tool] : []));
   }
 
+  /** A question that names no tool has got its reply. A caller sees no steps, so this is the only sign that a handler has acted. */
+  get hasPlainReply(): boolean {
+    return this.passages.some((p, i) => p.kind === "question" && !(p.asked && toolApprovalOf(p.asked)) && this.passages[i + 1]?.kind === "input");
+  }
+
   /** Returns the reply to a tool call's approval; "" if it has none, and undefined if the agent has not asked. */
   #approvalOf({ id }: ToolUse): string | undefined {
     const at = this.passages.findLastIndex((p) => p.asked && toolApprovalOf(p.asked)?.id === id);
