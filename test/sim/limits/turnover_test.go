@@ -125,7 +125,7 @@ type recorder struct {
 func (s *turnover) read(o client.Options, at ...*world.Gateway) *recorder {
 	r, handle := &recorder{host: s.Host("reader")}, o.Handler
 	o.OnNotice = func(n client.Notice) {
-		if gap, ok := n.(client.Gap); ok && gap.Reason != "reconnected" { // that reason concerns only broadcasts
+		if gap, ok := n.(client.Gap); ok && !strings.HasPrefix(gap.Topic, "ga::") { // an agent also learns of the broadcasts that it may have missed
 			r.gaps.add(gap)
 		}
 	}
