@@ -17,6 +17,7 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/metadata"
+	"google.golang.org/grpc/status"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/acl/policy/policytest"
@@ -72,6 +73,19 @@ func (r *ruler) add(list ...policytest.Rule) {
 			r.ids = append(r.ids, id)
 		}
 	}
+}
+
+// addValid returns the rules that it has added. The gateway rejects a deny rule that would stop no client.
+func (r *ruler) addValid(list []policytest.Rule) (added []policytest.Rule) {
+	r.tb.Helper()
+	for _, rule := range list {
+		_, err := r.tryAdd(rule)
+		if rule.Effect != "deny" || status.Code(err) != codes.InvalidArgument {
+			r.add(rule)
+			added = append(added, rule)
+		}
+	}
+	return added
 }
 
 func (r *ruler) removeAll() {
@@ -171,9 +185,8 @@ func TestServeRules(t *testing.T) {
 	r := rand.New(rand.NewPCG(18, 5))
 	asked, stored := 0, 0
 	for round := range 4 {
-		made := policytest.Rules(r, 12*round, names, good)
 		rules.removeAll()
-		rules.add(made...)
+		made := rules.addValid(policytest.Rules(r, 12*round, names, good))
 		// Once the last rule applies, the earlier ones do too.
 		sign := fmt.Sprintf("ga::round-%d", round)
 		last := policytest.Rule{Effect: "deny", Principal: "br::watcher::*", Action: "send", Address: sign, Grammar: "strict"}
