@@ -25,13 +25,13 @@ async function start(page, title, invoices, broken) {
   await row(page, title).first().waitFor();
 }
 
-/** Runs in the page. Its list lacks all tasks, as if they were too old, and its agent drops the order "Unwanted". */
+/** Runs in the page. Its list lacks all tasks, as if they were too old, and its agent acknowledges the order "Unwanted" without a task. */
 async function loseTasks() {
   const { prototype } = (await import('/aether.js')).Session;
   const { send } = prototype;
   prototype.tasks = async () => [];
   prototype.send = function (to, payload, options) {
-    return payload.includes('Unwanted') ? send.call(this, to, '{}', { ...options, subject: 'task.completed' }) : send.call(this, to, payload, options);
+    return payload.includes('Unwanted') ? send.call(this, to, '{}', { ...options, subject: 'order.labels' }) : send.call(this, to, payload, options);
   };
 }
 
