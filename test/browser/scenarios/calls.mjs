@@ -237,6 +237,7 @@ scenario('calls: a user copies code, regenerates an answer and edits a request',
   const code = 'def greet(name: str) -> str:\n    return f"Hello, {name}"  # politely';
   const notes = { name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('Be polite.') };
   await c.to(agent.address);
+  await c.to(agent.address);
   await c.attach(notes);
   await c.ask(agent.address, 'Write a greeting');
   await answer('Write a greeting', 0, `See https://example.com/greetings.\n\n\`\`\`python\n${code}\n\`\`\``);

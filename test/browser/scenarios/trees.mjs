@@ -18,6 +18,7 @@ scenario('operator: a name leads to the cause of a stuck answer', { gateways: [o
   await withBrokenResearcher(name, async () => {
     for (const [user, to, text] of [['alice', planner, request], ['bob', echo, 'Hello']]) {
       const chat = await Console.asUser(await context.newPage(), `${user}-${name}`, name, operated);
+      await chat.to(to);
       await chat.attach(wishes);
       await chat.ask(to, text);
       await chat.page.locator('.markdown').first().waitFor();
