@@ -83,7 +83,7 @@ var reachNoNewAgent = map[string]string{
 		file_request authority_grant_op resolve_authority_request /files/ws/ upload_file list_schedules get_schedule delete_schedule`,
 	"it needs a call or a request that the user has made, or is asked by": `task_query task_op task_subscription_op subscribe_task_events
 		unsubscribe_task_events conversation_query list_questions list_conversations conversation_op send_to_call proxy_http_body_chunk proxy_http_control
-		get_call stream_call reply send_message cancel_call get_conversation rename_conversation delete_conversation tool:get_task tool:cancel_task`,
+		get_call get_decision stream_call reply send_message cancel_call get_conversation rename_conversation delete_conversation tool:get_task tool:cancel_task`,
 	"it is for workers": `progress proxy_http_response serve_calls drain_tasks append_task_events read_journal save_step void_output call_state_op open_journal
 		write_journal read_steps repair_output open_callback read_input live_output launcher_report schedule_op`,
 	"the gateway does not support it": `admin_query session_op workspace_op agent_op acl_op workflow_op workflow_response token_op audit_query
