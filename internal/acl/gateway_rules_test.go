@@ -149,7 +149,7 @@ func TestPermissionMatrixOnTwoGateways(t *testing.T) {
 		rules := policytest.Rules(r, 9*round, names, good)
 		var removes []func(*gatewaytest.Gateway)
 		for i, rule := range rules {
-			removes = append(removes, gatewaytest.AddRule(t, gateways[i%2], rule))
+			removes = append(removes, gatewaytest.StoreRule(t, gateways[i%2], rule))
 		}
 		for _, g := range gateways {
 			if err := g.Router.Rules().Refresh(context.Background()); err != nil {

@@ -2,6 +2,7 @@ package gatewaytest
 
 import (
 	"context"
+	"math"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl/policy/policytest"
@@ -19,8 +20,27 @@ func AddRule(t *testing.T, g *Gateway, r policytest.Rule) (remove func(*Gateway)
 	if err != nil {
 		t.Fatalf("%+v: %v", r, err)
 	}
+	return removalOf(t, added.Rule.ID)
+}
+
+// StoreRule is [AddRule] without the checks of a new rule, which a rule of an earlier release may fail. The caller
+// must refresh the gateways' rules.
+func StoreRule(t *testing.T, g *Gateway, r policytest.Rule) (remove func(*Gateway)) {
+	t.Helper()
+	rules, isStore := g.Members.(store.Rules)
+	if !isStore {
+		t.Fatal("the gateway's store has no rules")
+	}
+	stored, _, err := rules.AddRule(context.Background(), storeRule(r), math.MaxInt32)
+	if err != nil {
+		t.Fatalf("%+v: %v", r, err)
+	}
+	return removalOf(t, stored.ID)
+}
+
+func removalOf(t *testing.T, id int64) func(*Gateway) {
 	return func(g *Gateway) {
-		if _, _, err := g.Router.Rules().Remove(context.Background(), added.Rule.ID); err != nil {
+		if _, _, err := g.Router.Rules().Remove(context.Background(), id); err != nil {
 			t.Error(err)
 		}
 	}
