@@ -25,7 +25,7 @@ func TestOnlyAStructWithoutAStoredFieldIsRejected(t *testing.T) {
 			cached   int
 		}
 	)
-	_, _ = bill{total: 1}, &response{cached: 1}
+	_, _ = bill{}.total, new(response).cached // the linter reports an unused field
 	for name, err := range map[string]error{"itself": CheckStored[bill](), "a list": CheckStored[[]*bill](), "a field": CheckStored[tree]()} {
 		if err == nil || err.Error() != "jsonfields.bill has only unexported fields" {
 			t.Errorf("%s: got %v", name, err)
