@@ -55,6 +55,15 @@ func TestADenyRuleThatCannotHoldIsRejected(t *testing.T) {
 	}
 }
 
+func TestADenyRuleThatCanHoldIsAccepted(t *testing.T) {
+	t.Parallel()
+	for _, text := range []string{"deny us::ann::* send ga::w", "deny sv::web::1 send ga::w", "deny us::* send ga::w subtree"} {
+		if _, err := policy.NewBook(&memory{}, 0, nil).Add(t.Context(), ruleOf(text)); err != nil {
+			t.Errorf("%s: %v", text, err)
+		}
+	}
+}
+
 func TestBookFollowsTheStore(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()

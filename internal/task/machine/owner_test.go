@@ -109,16 +109,21 @@ func TestCallWithoutALinkStaysOutOfOtherCallersConversations(t *testing.T) {
 	t.Parallel()
 	agent := appActor(t, "ag::w::p::1")
 	parent := new(chatCall("parent", ""))
+	afterUpgrade, ofService := agent, *parent
+	afterUpgrade.SeparatesPeople = true
+	ofService.Owner, ofService.RootCaller, ofService.ConversationOwner = "sv::web", "sv::web", "sv::web"
 	for name, c := range map[string]struct {
 		actor           machine.Actor
 		parent          *store.Task
 		contextID, want string
 	}{
-		"its parent's context id": {agent, parent, "chat", "ag::w::p::1 us::ann::"},
-		"its own context id":      {agent, parent, "notes", "unchanged"},
-		"its parent is no call":   {agent, &store.Task{ContextID: "chat"}, "chat", "unchanged"},
-		"a worker without apps":   {withoutApps(agent), parent, "chat", "unchanged"},
-		"a service":               {serviceReplica(t, "sv::web::1"), parent, "chat", "unchanged"},
+		"its parent's context id":   {agent, parent, "chat", "ag::w::p::1 us::ann::"},
+		"its own context id":        {agent, parent, "notes", "unchanged"},
+		"for a person, once final":  {afterUpgrade, parent, "notes", "ag::w::p::1 us::ann::"},
+		"for a service, once final": {afterUpgrade, &ofService, "notes", "unchanged"},
+		"its parent is no call":     {agent, &store.Task{ContextID: "chat"}, "chat", "unchanged"},
+		"a worker without apps":     {withoutApps(agent), parent, "chat", "unchanged"},
+		"a service":                 {serviceReplica(t, "sv::web::1"), parent, "chat", "unchanged"},
 	} {
 		call := &store.Task{ContextID: c.contextID, ConversationOwner: "unchanged"}
 		if c.actor.KeepApart(call, c.parent); call.ConversationOwner != c.want {

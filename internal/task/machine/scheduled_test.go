@@ -1,6 +1,7 @@
 package machine_test
 
 import (
+	"maps"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -57,4 +58,13 @@ func TestOnlyAReminderThatHasNotRunOutlastsAnEdit(t *testing.T) {
 		"her own schedule's":     {edited(fromSchedule), bothReplaced},
 		"a call with the mark":   {edited(setByAnAgent), bothReplaced},
 	}.check(t)
+}
+
+func TestOnlyTheMarksOfAScheduleLeaveACopyOfTheMetadata(t *testing.T) {
+	t.Parallel()
+	given := map[string]string{"aether.schedule": "x", "aether.schedule.name": "x", "aether.scheduled": "x", "order": "7"}
+	got := machine.WithoutScheduleMarks(given)
+	if !maps.Equal(got, map[string]string{"aether.scheduled": "x", "order": "7"}) || len(given) != 4 {
+		t.Errorf("the result is %v, and the argument %v", got, given)
+	}
 }

@@ -118,3 +118,19 @@ func TestCallReadsOnlyTheEventOfACallBehindItThatHasNotRun(t *testing.T) {
 		"a read event cannot run again": {cancelled, machine.Command{Event: machine.Retry}, wireerr.InvalidArgument},
 	})
 }
+
+func TestACallWhoseEventWasReadIsNotReplaced(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		call store.Task
+		want bool
+	}{
+		"in its conversation": {store.Task{Gate: store.GateAdmitted}, false},
+		"after an edit":       {store.Task{Gate: store.GateReplaced}, true},
+		"its event was read":  {store.Task{Gate: store.GateReplaced, Reason: "its event was read by the call 7"}, false},
+	} {
+		if got := machine.Replaced(&c.call); got != c.want {
+			t.Errorf("%s: replaced is %v", name, got)
+		}
+	}
+}
