@@ -15,7 +15,7 @@ class Arguments:
         self._contents = [_content(value, _plain) for value in values]
         self._states = [_state(value) for value in values]
         self.changed: list[object] = []
-        """The values that have changed during the step, and that a replay builds anew."""
+        """The values that have changed during the step, and that a replay builds again."""
 
     def note_end(self) -> None:
         pairs = zip(self._values, self._states, strict=True)
