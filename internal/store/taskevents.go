@@ -80,6 +80,8 @@ type EventDetail struct {
 	HeldBelow bool `json:"held_below,omitempty"`
 	// Files describes the event's files, in the encoding of package file.
 	Files string `json:"files,omitempty"`
+	// Result marks the event that has a task's result, or the cause for which the task has none.
+	Result bool `json:"result,omitempty"`
 }
 
 // Encode returns the stored form, which is empty for the zero value.

@@ -800,7 +800,8 @@ type CreateTaskRequest struct {
 	Viewer string `protobuf:"bytes,360,opt,name=viewer,proto3" json:"viewer,omitempty"`
 	// Sends each end of the task to its creator as a stored message, at least once. The subject is
 	// task.completed, task.failed, task.cancelled or task.rejected. The payload is a JSON object with the members
-	// task_id, task_type, status and reason. The gateway rejects a creator whose address ends with its process.
+	// task_id, task_type, status and reason. With urn:aether:results it also has key, which is the idempotency_key,
+	// and any result or result_error, as in TaskInfo. The gateway rejects a creator whose address ends with its process.
 	Notify bool `protobuf:"varint,361,opt,name=notify,proto3" json:"notify,omitempty"`
 	// For a SELF_ASSIGN task: any process of the creator's program can run it, because that has a task handler. If the
 	// creator has a task token, and its process exits while the task has an attempt left, the task becomes a TARGETED one
@@ -2982,7 +2983,13 @@ type TaskOperation struct {
 	EndUser string `protobuf:"bytes,140,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
 	// With FAIL, if a handler has ended with an error. Without it, the reason counts as chosen if the task is
 	// no call or the failure is final.
-	Failure       *HandlerFailure `protobuf:"bytes,220,opt,name=failure,proto3" json:"failure,omitempty"`
+	Failure *HandlerFailure `protobuf:"bytes,220,opt,name=failure,proto3" json:"failure,omitempty"`
+	// The task's result: JSON of up to 256 KiB, or half of the payload limit if that is less. The gateway stores it as
+	// the DATA event "result". If the result is not valid or finds no room, the task completes without it, and
+	// TaskInfo.result_error has the cause.
+	Result []byte `protobuf:"bytes,740,opt,name=result,proto3" json:"result,omitempty"`
+	// Why the sender could not send the result, as "CODE: message". The gateway truncates it to 1 KiB.
+	ResultError   string `protobuf:"bytes,741,opt,name=result_error,json=resultError,proto3" json:"result_error,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3141,6 +3148,20 @@ func (x *TaskOperation) GetFailure() *HandlerFailure {
 		return x.Failure
 	}
 	return nil
+}
+
+func (x *TaskOperation) GetResult() []byte {
+	if x != nil {
+		return x.Result
+	}
+	return nil
+}
+
+func (x *TaskOperation) GetResultError() string {
+	if x != nil {
+		return x.ResultError
+	}
+	return ""
 }
 
 // HandlerFailure describes the error with which the handler of a call or a task has ended.
@@ -3354,7 +3375,11 @@ type TaskInfo struct {
 	// Of a running task that is not a call: the W3C trace context that its handler continues, or empty.
 	Traceparent string `protobuf:"bytes,450,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
 	// As in CreateTaskRequest. The viewer and the watchers do not get it.
-	Watchers      []string `protobuf:"bytes,500,rep,name=watchers,proto3" json:"watchers,omitempty"`
+	Watchers []string `protobuf:"bytes,500,rep,name=watchers,proto3" json:"watchers,omitempty"`
+	// The JSON result of a completed task, or empty; see TaskOperation.result.
+	Result []byte `protobuf:"bytes,740,opt,name=result,proto3" json:"result,omitempty"`
+	// Why the task has completed without its result, as "CODE: message".
+	ResultError   string `protobuf:"bytes,741,opt,name=result_error,json=resultError,proto3" json:"result_error,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3737,6 +3762,20 @@ func (x *TaskInfo) GetWatchers() []string {
 		return x.Watchers
 	}
 	return nil
+}
+
+func (x *TaskInfo) GetResult() []byte {
+	if x != nil {
+		return x.Result
+	}
+	return nil
+}
+
+func (x *TaskInfo) GetResultError() string {
+	if x != nil {
+		return x.ResultError
+	}
+	return ""
 }
 
 // WaitSpec is what a task waits for, and for how long.
@@ -5272,7 +5311,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"totalCount\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x06 \x01(\tR\trequestId\x12&\n" +
-	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\xa7\x06\n" +
+	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\xe4\x06\n" +
 	"\rTaskOperation\x12/\n" +
 	"\x02op\x18\x01 \x01(\x0e2\x1f.aether.v1.TaskOperation.OpTypeR\x02op\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x16\n" +
@@ -5292,7 +5331,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\bquestion\x18s \x01(\x04R\bquestion\x12&\n" +
 	"\x0equestion_token\x18\xc8\x01 \x01(\tR\rquestionToken\x12\x1a\n" +
 	"\bend_user\x18\x8c\x01 \x01(\tR\aendUser\x124\n" +
-	"\afailure\x18\xdc\x01 \x01(\v2\x19.aether.v1.HandlerFailureR\afailure\"\xbb\x01\n" +
+	"\afailure\x18\xdc\x01 \x01(\v2\x19.aether.v1.HandlerFailureR\afailure\x12\x17\n" +
+	"\x06result\x18\xe4\x05 \x01(\fR\x06result\x12\"\n" +
+	"\fresult_error\x18\xe5\x05 \x01(\tR\vresultError\"\xbb\x01\n" +
 	"\x06OpType\x12\x11\n" +
 	"\rOP_TYPE_RETRY\x10\x00\x12\x12\n" +
 	"\x0eOP_TYPE_CANCEL\x10\x01\x12\x14\n" +
@@ -5313,7 +5354,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05error\x18\x03 \x01(\tR\x05error\x12'\n" +
 	"\x04task\x18\x04 \x01(\v2\x13.aether.v1.TaskInfoR\x04task\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x05 \x01(\tR\trequestId\"\xa6\x0f\n" +
+	"request_id\x18\x05 \x01(\tR\trequestId\"\xe3\x0f\n" +
 	"\bTaskInfo\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12-\n" +
@@ -5374,7 +5415,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x06notify\x18\xe9\x02 \x01(\bR\x06notify\x12\x1f\n" +
 	"\vstart_at_ms\x18\x91\x03 \x01(\x03R\tstartAtMs\x12!\n" +
 	"\vtraceparent\x18\xc2\x03 \x01(\tR\vtraceparent\x12\x1b\n" +
-	"\bwatchers\x18\xf4\x03 \x03(\tR\bwatchers\x1a;\n" +
+	"\bwatchers\x18\xf4\x03 \x03(\tR\bwatchers\x12\x17\n" +
+	"\x06result\x18\xe4\x05 \x01(\fR\x06result\x12\"\n" +
+	"\fresult_error\x18\xe5\x05 \x01(\tR\vresultError\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x87\a\n" +

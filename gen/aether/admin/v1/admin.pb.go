@@ -5295,7 +5295,10 @@ type GetTaskResponse struct {
 	// Set if a trigger has made the call.
 	Trigger *v1.CallTrigger `protobuf:"bytes,6,opt,name=trigger,proto3" json:"trigger,omitempty"`
 	// Names the events that a failed or cancelled call has left unhandled, or is empty.
-	Warning       string `protobuf:"bytes,7,opt,name=warning,proto3" json:"warning,omitempty"`
+	Warning string `protobuf:"bytes,7,opt,name=warning,proto3" json:"warning,omitempty"`
+	// As in aether.v1.TaskInfo.
+	Result        []byte `protobuf:"bytes,40,opt,name=result,proto3" json:"result,omitempty"`
+	ResultError   string `protobuf:"bytes,41,opt,name=result_error,json=resultError,proto3" json:"result_error,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5375,6 +5378,20 @@ func (x *GetTaskResponse) GetTrigger() *v1.CallTrigger {
 func (x *GetTaskResponse) GetWarning() string {
 	if x != nil {
 		return x.Warning
+	}
+	return ""
+}
+
+func (x *GetTaskResponse) GetResult() []byte {
+	if x != nil {
+		return x.Result
+	}
+	return nil
+}
+
+func (x *GetTaskResponse) GetResultError() string {
+	if x != nil {
+		return x.ResultError
 	}
 	return ""
 }
@@ -6386,7 +6403,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12%\n" +
 	"\x0einclude_events\x18\x02 \x01(\bR\rincludeEvents\x12\x1b\n" +
 	"\tafter_seq\x18\x03 \x01(\x04R\bafterSeq\x12'\n" +
-	"\x0finclude_request\x18\x04 \x01(\bR\x0eincludeRequest\"\xdb\x02\n" +
+	"\x0finclude_request\x18\x04 \x01(\bR\x0eincludeRequest\"\x96\x03\n" +
 	"\x0fGetTaskResponse\x12)\n" +
 	"\x04task\x18\x01 \x01(\v2\x15.aether.admin.v1.TaskR\x04task\x124\n" +
 	"\x06events\x18\x02 \x03(\v2\x1c.aether.admin.v1.StoredEventR\x06events\x12\x1f\n" +
@@ -6395,7 +6412,9 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\arequest\x18\x04 \x01(\v2\x1c.aether.admin.v1.StoredEventR\arequest\x12B\n" +
 	"\runkept_report\x18\x05 \x01(\v2\x1d.aether.admin.v1.TaskProgressR\funkeptReport\x120\n" +
 	"\atrigger\x18\x06 \x01(\v2\x16.aether.v1.CallTriggerR\atrigger\x12\x18\n" +
-	"\awarning\x18\a \x01(\tR\awarning\"\xb1\x03\n" +
+	"\awarning\x18\a \x01(\tR\awarning\x12\x16\n" +
+	"\x06result\x18( \x01(\fR\x06result\x12!\n" +
+	"\fresult_error\x18) \x01(\tR\vresultError\"\xb1\x03\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12\x12\n" +

@@ -618,7 +618,7 @@ class TaskHibernated(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., descriptor: _Optional[_Union[HibernationDescriptor, _Mapping]] = ...) -> None: ...
 
 class TaskInfo(_message.Message):
-    __slots__ = ["assigned_to", "attempt", "authority_grant_id", "authority_mode", "call", "completed_at", "completion_event", "context_id", "conversation_scope", "correlation_id", "created_at", "creator_actor_id", "deadline_at_ms", "depends_on", "disconnected_at", "end_user", "error", "grace_window_ms", "held", "last_report", "max_attempts", "metadata", "notify", "parent_authority_grant_id", "parent_task_id", "paused_at", "priority", "queue_reason", "report_timeout_ms", "root_authority_grant_id", "root_subject_id", "root_subject_type", "root_task_id", "start_at_ms", "started_at", "status", "subject_id", "subject_type", "target_topic", "task_class", "task_id", "task_type", "traceparent", "trigger", "turn", "user", "viewer", "wait_spec", "watchers", "workspace"]
+    __slots__ = ["assigned_to", "attempt", "authority_grant_id", "authority_mode", "call", "completed_at", "completion_event", "context_id", "conversation_scope", "correlation_id", "created_at", "creator_actor_id", "deadline_at_ms", "depends_on", "disconnected_at", "end_user", "error", "grace_window_ms", "held", "last_report", "max_attempts", "metadata", "notify", "parent_authority_grant_id", "parent_task_id", "paused_at", "priority", "queue_reason", "report_timeout_ms", "result", "result_error", "root_authority_grant_id", "root_subject_id", "root_subject_type", "root_task_id", "start_at_ms", "started_at", "status", "subject_id", "subject_type", "target_topic", "task_class", "task_id", "task_type", "traceparent", "trigger", "turn", "user", "viewer", "wait_spec", "watchers", "workspace"]
     class MetadataEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -655,6 +655,8 @@ class TaskInfo(_message.Message):
     PRIORITY_FIELD_NUMBER: _ClassVar[int]
     QUEUE_REASON_FIELD_NUMBER: _ClassVar[int]
     REPORT_TIMEOUT_MS_FIELD_NUMBER: _ClassVar[int]
+    RESULT_ERROR_FIELD_NUMBER: _ClassVar[int]
+    RESULT_FIELD_NUMBER: _ClassVar[int]
     ROOT_AUTHORITY_GRANT_ID_FIELD_NUMBER: _ClassVar[int]
     ROOT_SUBJECT_ID_FIELD_NUMBER: _ClassVar[int]
     ROOT_SUBJECT_TYPE_FIELD_NUMBER: _ClassVar[int]
@@ -705,6 +707,8 @@ class TaskInfo(_message.Message):
     priority: TaskPriority
     queue_reason: str
     report_timeout_ms: int
+    result: bytes
+    result_error: str
     root_authority_grant_id: str
     root_subject_id: str
     root_subject_type: str
@@ -726,10 +730,10 @@ class TaskInfo(_message.Message):
     wait_spec: WaitSpec
     watchers: _containers.RepeatedScalarFieldContainer[str]
     workspace: str
-    def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., target_topic: _Optional[str] = ..., assigned_to: _Optional[str] = ..., created_at: _Optional[int] = ..., started_at: _Optional[int] = ..., completed_at: _Optional[int] = ..., attempt: _Optional[int] = ..., max_attempts: _Optional[int] = ..., error: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., authority_mode: _Optional[str] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., root_subject_type: _Optional[str] = ..., root_subject_id: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_authority_grant_id: _Optional[str] = ..., creator_actor_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., disconnected_at: _Optional[int] = ..., grace_window_ms: _Optional[int] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., depends_on: _Optional[_Iterable[str]] = ..., context_id: _Optional[str] = ..., paused_at: _Optional[int] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., turn: _Optional[int] = ..., call: bool = ..., queue_reason: _Optional[str] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., conversation_scope: _Optional[str] = ..., held: bool = ..., trigger: _Optional[_Union[CallTrigger, _Mapping]] = ..., report_timeout_ms: _Optional[int] = ..., last_report: _Optional[_Union[TaskProgressEvent, _Mapping]] = ..., viewer: _Optional[str] = ..., notify: bool = ..., start_at_ms: _Optional[int] = ..., traceparent: _Optional[str] = ..., watchers: _Optional[_Iterable[str]] = ...) -> None: ...
+    def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., target_topic: _Optional[str] = ..., assigned_to: _Optional[str] = ..., created_at: _Optional[int] = ..., started_at: _Optional[int] = ..., completed_at: _Optional[int] = ..., attempt: _Optional[int] = ..., max_attempts: _Optional[int] = ..., error: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., authority_mode: _Optional[str] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., root_subject_type: _Optional[str] = ..., root_subject_id: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_authority_grant_id: _Optional[str] = ..., creator_actor_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., disconnected_at: _Optional[int] = ..., grace_window_ms: _Optional[int] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., depends_on: _Optional[_Iterable[str]] = ..., context_id: _Optional[str] = ..., paused_at: _Optional[int] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., turn: _Optional[int] = ..., call: bool = ..., queue_reason: _Optional[str] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., conversation_scope: _Optional[str] = ..., held: bool = ..., trigger: _Optional[_Union[CallTrigger, _Mapping]] = ..., report_timeout_ms: _Optional[int] = ..., last_report: _Optional[_Union[TaskProgressEvent, _Mapping]] = ..., viewer: _Optional[str] = ..., notify: bool = ..., start_at_ms: _Optional[int] = ..., traceparent: _Optional[str] = ..., watchers: _Optional[_Iterable[str]] = ..., result: _Optional[bytes] = ..., result_error: _Optional[str] = ...) -> None: ...
 
 class TaskOperation(_message.Message):
-    __slots__ = ["attempt", "end_user", "events", "failure", "final", "interject", "offset", "omit_task", "op", "operation_id", "question", "question_token", "reason", "request_id", "retry_after_ms", "task_id", "turn", "wait_spec"]
+    __slots__ = ["attempt", "end_user", "events", "failure", "final", "interject", "offset", "omit_task", "op", "operation_id", "question", "question_token", "reason", "request_id", "result", "result_error", "retry_after_ms", "task_id", "turn", "wait_spec"]
     class OpType(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
@@ -755,6 +759,8 @@ class TaskOperation(_message.Message):
     QUESTION_TOKEN_FIELD_NUMBER: _ClassVar[int]
     REASON_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    RESULT_ERROR_FIELD_NUMBER: _ClassVar[int]
+    RESULT_FIELD_NUMBER: _ClassVar[int]
     RETRY_AFTER_MS_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     TURN_FIELD_NUMBER: _ClassVar[int]
@@ -773,11 +779,13 @@ class TaskOperation(_message.Message):
     question_token: str
     reason: str
     request_id: str
+    result: bytes
+    result_error: str
     retry_after_ms: int
     task_id: str
     turn: int
     wait_spec: WaitSpec
-    def __init__(self, op: _Optional[_Union[TaskOperation.OpType, str]] = ..., task_id: _Optional[str] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., operation_id: _Optional[str] = ..., attempt: _Optional[int] = ..., turn: _Optional[int] = ..., events: _Optional[_Iterable[_Union[StoredEvent, _Mapping]]] = ..., offset: _Optional[int] = ..., interject: bool = ..., final: bool = ..., retry_after_ms: _Optional[int] = ..., omit_task: bool = ..., question: _Optional[int] = ..., question_token: _Optional[str] = ..., end_user: _Optional[str] = ..., failure: _Optional[_Union[HandlerFailure, _Mapping]] = ...) -> None: ...
+    def __init__(self, op: _Optional[_Union[TaskOperation.OpType, str]] = ..., task_id: _Optional[str] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., operation_id: _Optional[str] = ..., attempt: _Optional[int] = ..., turn: _Optional[int] = ..., events: _Optional[_Iterable[_Union[StoredEvent, _Mapping]]] = ..., offset: _Optional[int] = ..., interject: bool = ..., final: bool = ..., retry_after_ms: _Optional[int] = ..., omit_task: bool = ..., question: _Optional[int] = ..., question_token: _Optional[str] = ..., end_user: _Optional[str] = ..., failure: _Optional[_Union[HandlerFailure, _Mapping]] = ..., result: _Optional[bytes] = ..., result_error: _Optional[str] = ...) -> None: ...
 
 class TaskOperationResponse(_message.Message):
     __slots__ = ["error", "message", "request_id", "success", "task"]

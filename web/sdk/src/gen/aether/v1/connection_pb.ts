@@ -563,6 +563,7 @@ export const BuildInfoSchema: GenMessage<BuildInfo> = /*@__PURE__*/
  *   urn:aether:order  creations of tasks keep their order when the gateway throttles them
  *   urn:aether:inbox  how far the session has finished its own messages
  *   urn:aether:watchers  further users who may follow a task
+ *   urn:aether:results  the result of a task
  *   urn:aether:schedules  the schedules that a handler sets
  *   urn:aether:outages  ordered throttling while the log is unavailable
  *   urn:aether:recovery  the broadcasts that a client has missed during a reconnect
