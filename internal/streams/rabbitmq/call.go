@@ -28,6 +28,7 @@ const maxMismatches = 5
 
 // libraryCall is the state of one call into the library.
 type libraryCall struct {
+	abandoned  atomic.Bool
 	mismatches atomic.Int32
 	tooMany    chan string // capacity 1: describes the mismatch that reached maxMismatches
 }
@@ -54,6 +55,15 @@ func recordMismatch(text string) {
 	c := v.(*libraryCall)
 	if c.mismatches.Add(1) == maxMismatches {
 		c.tooMany <- text
+	}
+}
+
+// endIfAbandoned ends the current goroutine's call if its caller has left. The library would dial an
+// address that does not answer for as long as the process runs, and only a panic leaves that loop.
+// [protect] recovers it.
+func endIfAbandoned() {
+	if v, ok := activeCalls.Load(goroutineID()); ok && v.(*libraryCall).abandoned.Load() {
+		panic("the call was abandoned")
 	}
 }
 
@@ -106,6 +116,7 @@ func call[T any](ctx context.Context, d *Driver, op string, f func() (T, error),
 		}
 	}()
 	abandon := func(err error) (T, error) {
+		c.abandoned.Store(true)
 		close(abandoned)
 		time.AfterFunc(abandonedCallTTL, func() {
 			if c.mismatches.Load() < maxMismatches {

@@ -33,8 +33,7 @@
 //
 // One leak cannot be fixed outside the library. If a connection ends between two messages of its
 // login, a window of about a millisecond, the goroutine that logs in waits forever. It holds about
-// 30 KB and none of the driver's resources. If the broker goes down at such a moment, the library
-// may also keep dialling until the broker is back.
+// 30 KB and none of the driver's resources.
 //
 // # Streams
 //

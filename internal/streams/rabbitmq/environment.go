@@ -18,8 +18,8 @@ type environment struct {
 }
 
 // connect checks the login at one endpoint and returns an environment for it. The environment
-// reconnects on each use and retries forever. The caller must therefore use it at once, while the
-// broker is known to be reachable.
+// reconnects on each use, and retries until its call is abandoned. The caller must therefore use it
+// at once, while the broker is known to be reachable.
 func (d *Driver) connect(e endpoint) (*environment, error) {
 	o := stream.NewEnvironmentOptions()
 	o.ConnectionParameters = []*stream.Broker{e.broker()}
@@ -93,9 +93,9 @@ func onAnyEndpoint[T any](ctx context.Context, d *Driver, f func(*environment) (
 		if err == nil {
 			answered = true
 			d.first.Store(uint32(n))
-			var value T
-			if value, err = f(env); err == nil {
-				return value, nil
+			r := protect(func() (T, error) { return f(env) })
+			if err = r.err; err == nil {
+				return r.value, nil
 			}
 			env.release()
 		}

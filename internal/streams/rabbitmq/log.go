@@ -24,9 +24,16 @@ func init() {
 // the important events itself.
 type logAdapter struct{}
 
-func (logAdapter) Error(message string, v ...any) { logDebug(message, v) }
-func (logAdapter) Warn(message string, v ...any)  { logDebug(message, v) }
-func (logAdapter) Info(message string, v ...any)  { logDebug(message, v) }
+func (logAdapter) Warn(message string, v ...any) { logDebug(message, v) }
+func (logAdapter) Info(message string, v ...any) { logDebug(message, v) }
+
+// Error inspects one message: the only sign that the library is redialling, without end, a node that is down.
+func (logAdapter) Error(message string, v ...any) {
+	logDebug(message, v)
+	if strings.HasPrefix(message, "Can't connect the locator client") {
+		endIfAbandoned()
+	}
+}
 
 // Debug discards its messages, because some occur for each confirm. It inspects one: the only sign
 // that the library is redialling, without end, a node that advertises another name.

@@ -120,6 +120,32 @@ func TestFewLoginsAtATime(t *testing.T) {
 	store(t, d, 1)
 }
 
+// A node can go away for good between two logins of one call, as when it is removed from its cluster.
+func TestAbandonedCallStopsDialling(t *testing.T) {
+	t.Parallel()
+	proxy, d := throughProxy(t)
+	ctx, cancel := context.WithCancel(testContext(t))
+	defer cancel()
+	ended := make(chan struct{})
+	var used *environment
+	_, err := call(ctx, d, "look for a stream", func() (bool, error) {
+		defer close(ended)
+		return onAnyEndpoint(ctx, d, func(env *environment) (bool, error) {
+			used = env
+			proxy.Close()
+			cancel()
+			return env.StreamExists(d.parts[0].name)
+		})
+	}, nil)
+	if !errors.Is(err, ErrUnreachable) {
+		t.Errorf("the call: %v", err)
+	}
+	waitClosed(t, ended, 7*time.Second, "the end of the abandoned call")
+	if !used.IsClosed() {
+		t.Error("the call has kept its connections")
+	}
+}
+
 // swallowing returns an address where connecting neither succeeds nor fails, as
 // at a machine that is off: its listener has all connections that it takes.
 func swallowing(t *testing.T) string {

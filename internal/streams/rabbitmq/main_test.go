@@ -84,21 +84,30 @@ func settle(t testing.TB) {
 		}
 		select {
 		case <-timeout:
-			t.Errorf("%d calls into the library do not end", len(calls))
+			for number := range calls {
+				t.Errorf("a call into the library does not end:\n%s", stackOf(number))
+			}
 			return
 		case <-time.After(10 * pollInterval): // each look stops all goroutines
 		}
 	}
 }
 
-// waitsForEver tells whether a call hangs in the library's login.
-func waitsForEver(number any) bool {
+// stackOf returns the state and the stack of a goroutine.
+func stackOf(number any) []byte {
 	stacks := make([]byte, 4<<20)
 	stacks = stacks[:runtime.Stack(stacks, true)]
-	_, stack, found := bytes.Cut(stacks, fmt.Appendf(nil, "goroutine %s [chan receive", number))
+	_, stack, _ := bytes.Cut(stacks, fmt.Appendf(nil, "goroutine %s [", number))
 	stack, _, _ = bytes.Cut(stack, []byte("\n\n"))
-	return found && (bytes.Contains(stack, []byte(library+"(*Client).getSaslMechanisms")) ||
-		bytes.Contains(stack, []byte(library+"(*Client).sendSaslAuthenticate")))
+	return stack
+}
+
+// waitsForEver tells whether a call hangs in the library's login.
+func waitsForEver(number any) bool {
+	stack := stackOf(number)
+	return bytes.HasPrefix(stack, []byte("chan receive")) &&
+		(bytes.Contains(stack, []byte(library+"(*Client).getSaslMechanisms")) ||
+			bytes.Contains(stack, []byte(library+"(*Client).sendSaslAuthenticate")))
 }
 
 func quietLog() *slog.Logger { return slog.New(slog.NewTextHandler(io.Discard, nil)) }
