@@ -124,7 +124,7 @@ var readNoData = map[string]string{
 		task_op/RESUME task_op/REJECT task_op/CLAIM conversation_op/RENAME task_subscription_op/UNSUBSCRIBE file_request/UPLOAD file_request/DISCARD
 		call_state_op/PUT call_state_op/DELETE schedule_op/PUT schedule_op/DELETE checkpoint_op/SAVE checkpoint_op/DELETE checkpoint_op/LIST
 		kv_op/PUT kv_op/DELETE kv_op/INCREMENT kv_op/DECREMENT kv_op/INCREMENT_IF kv_op/DECREMENT_IF kv_op/SET_NX kv_op/COMPARE_AND_DELETE
-		kv_op/PURGE_IDENTITY kv_op/SET_ADD kv_op/SET_CARD authority_grant_op/EXCHANGE authority_grant_op/DERIVE authority_grant_op/RENEW
+		kv_op/PURGE_IDENTITY kv_op/SET_ADD kv_op/SET_CARD kv_op/DELETE_ENDS authority_grant_op/EXCHANGE authority_grant_op/DERIVE authority_grant_op/RENEW
 		authority_grant_op/REVOKE authority_grant_op/BATCH_EXCHANGE authority_grant_op/DERIVE_FOR_TARGET`,
 	"it carries the requests of the tables": `/v1/ /a2a/ /mcp/ AetherGateway.Connect AetherBrowser.Subscribe AetherBrowser.Send`,
 	"it selects what a session receives, and the test reads all that the intruders' sessions receive": `init switch_workspace reauthenticate

@@ -49,25 +49,30 @@ const (
 	KVOperation_OP_TYPE_PURGE_IDENTITY     KVOperation_OpType = 11
 	KVOperation_OP_TYPE_SET_ADD            KVOperation_OpType = 12
 	KVOperation_OP_TYPE_SET_CARD           KVOperation_OpType = 13
+	// Deletes the keys in which the ends of a group's tasks wait for its join. The key is their prefix,
+	// aether.ends/GROUP/. Such keys count against the storage quota, but not against the limits of keys.
+	// The gateway rejects the operation with ERR_NOT_IMPLEMENTED before `gateway migrate finalize`.
+	KVOperation_OP_TYPE_DELETE_ENDS KVOperation_OpType = 100
 )
 
 // Enum value maps for KVOperation_OpType.
 var (
 	KVOperation_OpType_name = map[int32]string{
-		0:  "OP_TYPE_GET",
-		1:  "OP_TYPE_PUT",
-		2:  "OP_TYPE_LIST",
-		3:  "OP_TYPE_DELETE",
-		4:  "OP_TYPE_INCREMENT",
-		5:  "OP_TYPE_DECREMENT",
-		6:  "OP_TYPE_INCREMENT_IF",
-		7:  "OP_TYPE_DECREMENT_IF",
-		8:  "OP_TYPE_SET_NX",
-		9:  "OP_TYPE_COMPARE_AND_SET",
-		10: "OP_TYPE_COMPARE_AND_DELETE",
-		11: "OP_TYPE_PURGE_IDENTITY",
-		12: "OP_TYPE_SET_ADD",
-		13: "OP_TYPE_SET_CARD",
+		0:   "OP_TYPE_GET",
+		1:   "OP_TYPE_PUT",
+		2:   "OP_TYPE_LIST",
+		3:   "OP_TYPE_DELETE",
+		4:   "OP_TYPE_INCREMENT",
+		5:   "OP_TYPE_DECREMENT",
+		6:   "OP_TYPE_INCREMENT_IF",
+		7:   "OP_TYPE_DECREMENT_IF",
+		8:   "OP_TYPE_SET_NX",
+		9:   "OP_TYPE_COMPARE_AND_SET",
+		10:  "OP_TYPE_COMPARE_AND_DELETE",
+		11:  "OP_TYPE_PURGE_IDENTITY",
+		12:  "OP_TYPE_SET_ADD",
+		13:  "OP_TYPE_SET_CARD",
+		100: "OP_TYPE_DELETE_ENDS",
 	}
 	KVOperation_OpType_value = map[string]int32{
 		"OP_TYPE_GET":                0,
@@ -84,6 +89,7 @@ var (
 		"OP_TYPE_PURGE_IDENTITY":     11,
 		"OP_TYPE_SET_ADD":            12,
 		"OP_TYPE_SET_CARD":           13,
+		"OP_TYPE_DELETE_ENDS":        100,
 	}
 )
 
@@ -693,7 +699,7 @@ var File_aether_v1_kv_proto protoreflect.FileDescriptor
 
 const file_aether_v1_kv_proto_rawDesc = "" +
 	"\n" +
-	"\x12aether/v1/kv.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\"\xd5\b\n" +
+	"\x12aether/v1/kv.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\"\xee\b\n" +
 	"\vKVOperation\x12-\n" +
 	"\x02op\x18\x01 \x01(\x0e2\x1d.aether.v1.KVOperation.OpTypeR\x02op\x122\n" +
 	"\x05scope\x18\x02 \x01(\x0e2\x1c.aether.v1.KVOperation.ScopeR\x05scope\x12\x10\n" +
@@ -713,7 +719,7 @@ const file_aether_v1_kv_proto_rawDesc = "" +
 	"\x0eexpected_value\x18\f \x01(\fR\rexpectedValue\x12\x14\n" +
 	"\x05limit\x18\r \x01(\x05R\x05limit\x12\x16\n" +
 	"\x06cursor\x18\x0e \x01(\tR\x06cursor\x12'\n" +
-	"\x0ftarget_identity\x18\x0f \x01(\tR\x0etargetIdentity\"\xca\x02\n" +
+	"\x0ftarget_identity\x18\x0f \x01(\tR\x0etargetIdentity\"\xe3\x02\n" +
 	"\x06OpType\x12\x0f\n" +
 	"\vOP_TYPE_GET\x10\x00\x12\x0f\n" +
 	"\vOP_TYPE_PUT\x10\x01\x12\x10\n" +
@@ -729,7 +735,8 @@ const file_aether_v1_kv_proto_rawDesc = "" +
 	"\x12\x1a\n" +
 	"\x16OP_TYPE_PURGE_IDENTITY\x10\v\x12\x13\n" +
 	"\x0fOP_TYPE_SET_ADD\x10\f\x12\x14\n" +
-	"\x10OP_TYPE_SET_CARD\x10\r\"\xfe\x01\n" +
+	"\x10OP_TYPE_SET_CARD\x10\r\x12\x17\n" +
+	"\x13OP_TYPE_DELETE_ENDS\x10d\"\xfe\x01\n" +
 	"\x05Scope\x12\x15\n" +
 	"\x11SCOPE_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fSCOPE_GLOBAL\x10\x01\x12\x13\n" +

@@ -2620,6 +2620,9 @@ type TaskFilter struct {
 	TaskIds []string `protobuf:"bytes,100,rep,name=task_ids,json=taskIds,proto3" json:"task_ids,omitempty"`
 	// Extension urn:aether:viewers. The list also has the tasks that name the calling user as their viewer.
 	IncludeViewed bool `protobuf:"varint,360,opt,name=include_viewed,json=includeViewed,proto3" json:"include_viewed,omitempty"`
+	// Only the tasks that the caller's address has created with an idempotency_key that begins with this text. The list
+	// has no calls, and its tasks have TaskInfo.idempotency_key. Release 1.0.0 ignores this field, and returns no keys.
+	KeyPrefix     string `protobuf:"bytes,760,opt,name=key_prefix,json=keyPrefix,proto3" json:"key_prefix,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2834,6 +2837,13 @@ func (x *TaskFilter) GetIncludeViewed() bool {
 		return x.IncludeViewed
 	}
 	return false
+}
+
+func (x *TaskFilter) GetKeyPrefix() string {
+	if x != nil {
+		return x.KeyPrefix
+	}
+	return ""
 }
 
 // TaskQueryResponse answers a TaskQuery.
@@ -3379,9 +3389,11 @@ type TaskInfo struct {
 	// The JSON result of a completed task, or empty; see TaskOperation.result.
 	Result []byte `protobuf:"bytes,740,opt,name=result,proto3" json:"result,omitempty"`
 	// Why the task has completed without its result, as "CODE: message".
-	ResultError   string `protobuf:"bytes,741,opt,name=result_error,json=resultError,proto3" json:"result_error,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	ResultError string `protobuf:"bytes,741,opt,name=result_error,json=resultError,proto3" json:"result_error,omitempty"`
+	// Set only in a list with TaskFilter.key_prefix.
+	IdempotencyKey string `protobuf:"bytes,760,opt,name=idempotency_key,json=idempotencyKey,proto3" json:"idempotency_key,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *TaskInfo) Reset() {
@@ -3774,6 +3786,13 @@ func (x *TaskInfo) GetResult() []byte {
 func (x *TaskInfo) GetResultError() string {
 	if x != nil {
 		return x.ResultError
+	}
+	return ""
+}
+
+func (x *TaskInfo) GetIdempotencyKey() string {
+	if x != nil {
+		return x.IdempotencyKey
 	}
 	return ""
 }
@@ -5267,7 +5286,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"request_id\x18\x04 \x01(\tR\trequestId\"+\n" +
 	"\x06OpType\x12\x10\n" +
 	"\fOP_TYPE_LIST\x10\x00\x12\x0f\n" +
-	"\vOP_TYPE_GET\x10\x01\"\xf8\b\n" +
+	"\vOP_TYPE_GET\x10\x01\"\x98\t\n" +
 	"\n" +
 	"TaskFilter\x12-\n" +
 	"\x06status\x18\x01 \x01(\x0e2\x15.aether.v1.TaskStatusR\x06status\x12\x1c\n" +
@@ -5301,7 +5320,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\froot_task_id\x18\x18 \x01(\tR\n" +
 	"rootTaskId\x12\x19\n" +
 	"\btask_ids\x18d \x03(\tR\ataskIds\x12&\n" +
-	"\x0einclude_viewed\x18\xe8\x02 \x01(\bR\rincludeViewed\"\xff\x01\n" +
+	"\x0einclude_viewed\x18\xe8\x02 \x01(\bR\rincludeViewed\x12\x1e\n" +
+	"\n" +
+	"key_prefix\x18\xf8\x05 \x01(\tR\tkeyPrefix\"\xff\x01\n" +
 	"\x11TaskQueryResponse\x12\x18\n" +
 	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x14\n" +
 	"\x05error\x18\x02 \x01(\tR\x05error\x12'\n" +
@@ -5354,7 +5375,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05error\x18\x03 \x01(\tR\x05error\x12'\n" +
 	"\x04task\x18\x04 \x01(\v2\x13.aether.v1.TaskInfoR\x04task\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x05 \x01(\tR\trequestId\"\xe3\x0f\n" +
+	"request_id\x18\x05 \x01(\tR\trequestId\"\x8d\x10\n" +
 	"\bTaskInfo\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12-\n" +
@@ -5417,7 +5438,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\vtraceparent\x18\xc2\x03 \x01(\tR\vtraceparent\x12\x1b\n" +
 	"\bwatchers\x18\xf4\x03 \x03(\tR\bwatchers\x12\x17\n" +
 	"\x06result\x18\xe4\x05 \x01(\fR\x06result\x12\"\n" +
-	"\fresult_error\x18\xe5\x05 \x01(\tR\vresultError\x1a;\n" +
+	"\fresult_error\x18\xe5\x05 \x01(\tR\vresultError\x12(\n" +
+	"\x0fidempotency_key\x18\xf8\x05 \x01(\tR\x0eidempotencyKey\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x87\a\n" +

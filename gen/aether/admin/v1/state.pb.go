@@ -35,7 +35,9 @@ type AgentState struct {
 	Revision    uint64 `protobuf:"varint,4,opt,name=revision,proto3" json:"revision,omitempty"`
 	ChangedAtMs int64  `protobuf:"varint,5,opt,name=changed_at_ms,json=changedAtMs,proto3" json:"changed_at_ms,omitempty"`
 	// The user in whose scope the state is stored, or empty.
-	User          string `protobuf:"bytes,6,opt,name=user,proto3" json:"user,omitempty"`
+	User string `protobuf:"bytes,6,opt,name=user,proto3" json:"user,omitempty"`
+	// The open groups of tasks, ordered by name.
+	Groups        []*AgentTaskGroup `protobuf:"bytes,7,rep,name=groups,proto3" json:"groups,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -112,6 +114,75 @@ func (x *AgentState) GetUser() string {
 	return ""
 }
 
+func (x *AgentState) GetGroups() []*AgentTaskGroup {
+	if x != nil {
+		return x.Groups
+	}
+	return nil
+}
+
+// AgentTaskGroup describes the tasks that an agent has started under one name, and has not joined yet.
+type AgentTaskGroup struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Tasks uint32                 `protobuf:"varint,2,opt,name=tasks,proto3" json:"tasks,omitempty"`
+	// The number of ends that the agent has stored.
+	Ended         uint32 `protobuf:"varint,3,opt,name=ended,proto3" json:"ended,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AgentTaskGroup) Reset() {
+	*x = AgentTaskGroup{}
+	mi := &file_aether_admin_v1_state_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AgentTaskGroup) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AgentTaskGroup) ProtoMessage() {}
+
+func (x *AgentTaskGroup) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_state_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AgentTaskGroup.ProtoReflect.Descriptor instead.
+func (*AgentTaskGroup) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_state_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *AgentTaskGroup) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *AgentTaskGroup) GetTasks() uint32 {
+	if x != nil {
+		return x.Tasks
+	}
+	return 0
+}
+
+func (x *AgentTaskGroup) GetEnded() uint32 {
+	if x != nil {
+		return x.Ended
+	}
+	return 0
+}
+
 // AgentTimer is a named timer of an agent.
 type AgentTimer struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -125,7 +196,7 @@ type AgentTimer struct {
 
 func (x *AgentTimer) Reset() {
 	*x = AgentTimer{}
-	mi := &file_aether_admin_v1_state_proto_msgTypes[1]
+	mi := &file_aether_admin_v1_state_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -137,7 +208,7 @@ func (x *AgentTimer) String() string {
 func (*AgentTimer) ProtoMessage() {}
 
 func (x *AgentTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_state_proto_msgTypes[1]
+	mi := &file_aether_admin_v1_state_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -150,7 +221,7 @@ func (x *AgentTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentTimer.ProtoReflect.Descriptor instead.
 func (*AgentTimer) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_state_proto_rawDescGZIP(), []int{1}
+	return file_aether_admin_v1_state_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *AgentTimer) GetName() string {
@@ -184,7 +255,7 @@ type GetAgentStateRequest struct {
 
 func (x *GetAgentStateRequest) Reset() {
 	*x = GetAgentStateRequest{}
-	mi := &file_aether_admin_v1_state_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_state_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -196,7 +267,7 @@ func (x *GetAgentStateRequest) String() string {
 func (*GetAgentStateRequest) ProtoMessage() {}
 
 func (x *GetAgentStateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_state_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_state_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -209,7 +280,7 @@ func (x *GetAgentStateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetAgentStateRequest.ProtoReflect.Descriptor instead.
 func (*GetAgentStateRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_state_proto_rawDescGZIP(), []int{2}
+	return file_aether_admin_v1_state_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *GetAgentStateRequest) GetAddress() string {
@@ -229,7 +300,7 @@ type GetAgentStateResponse struct {
 
 func (x *GetAgentStateResponse) Reset() {
 	*x = GetAgentStateResponse{}
-	mi := &file_aether_admin_v1_state_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_state_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -241,7 +312,7 @@ func (x *GetAgentStateResponse) String() string {
 func (*GetAgentStateResponse) ProtoMessage() {}
 
 func (x *GetAgentStateResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_state_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_state_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -254,7 +325,7 @@ func (x *GetAgentStateResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetAgentStateResponse.ProtoReflect.Descriptor instead.
 func (*GetAgentStateResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_state_proto_rawDescGZIP(), []int{3}
+	return file_aether_admin_v1_state_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *GetAgentStateResponse) GetState() *AgentState {
@@ -278,7 +349,7 @@ type ReplaceAgentStateRequest struct {
 
 func (x *ReplaceAgentStateRequest) Reset() {
 	*x = ReplaceAgentStateRequest{}
-	mi := &file_aether_admin_v1_state_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_state_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -290,7 +361,7 @@ func (x *ReplaceAgentStateRequest) String() string {
 func (*ReplaceAgentStateRequest) ProtoMessage() {}
 
 func (x *ReplaceAgentStateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_state_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_state_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -303,7 +374,7 @@ func (x *ReplaceAgentStateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceAgentStateRequest.ProtoReflect.Descriptor instead.
 func (*ReplaceAgentStateRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_state_proto_rawDescGZIP(), []int{4}
+	return file_aether_admin_v1_state_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *ReplaceAgentStateRequest) GetAddress() string {
@@ -339,7 +410,7 @@ type ReplaceAgentStateResponse struct {
 
 func (x *ReplaceAgentStateResponse) Reset() {
 	*x = ReplaceAgentStateResponse{}
-	mi := &file_aether_admin_v1_state_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_state_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -351,7 +422,7 @@ func (x *ReplaceAgentStateResponse) String() string {
 func (*ReplaceAgentStateResponse) ProtoMessage() {}
 
 func (x *ReplaceAgentStateResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_state_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_state_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -364,7 +435,7 @@ func (x *ReplaceAgentStateResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceAgentStateResponse.ProtoReflect.Descriptor instead.
 func (*ReplaceAgentStateResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_state_proto_rawDescGZIP(), []int{5}
+	return file_aether_admin_v1_state_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *ReplaceAgentStateResponse) GetState() *AgentState {
@@ -385,7 +456,7 @@ var File_aether_admin_v1_state_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_state_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/state.proto\x12\x0faether.admin.v1\"\xc3\x01\n" +
+	"\x1baether/admin/v1/state.proto\x12\x0faether.admin.v1\"\xfc\x01\n" +
 	"\n" +
 	"AgentState\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x12\n" +
@@ -393,7 +464,12 @@ const file_aether_admin_v1_state_proto_rawDesc = "" +
 	"\x06timers\x18\x03 \x03(\v2\x1b.aether.admin.v1.AgentTimerR\x06timers\x12\x1a\n" +
 	"\brevision\x18\x04 \x01(\x04R\brevision\x12\"\n" +
 	"\rchanged_at_ms\x18\x05 \x01(\x03R\vchangedAtMs\x12\x12\n" +
-	"\x04user\x18\x06 \x01(\tR\x04user\"Q\n" +
+	"\x04user\x18\x06 \x01(\tR\x04user\x127\n" +
+	"\x06groups\x18\a \x03(\v2\x1f.aether.admin.v1.AgentTaskGroupR\x06groups\"P\n" +
+	"\x0eAgentTaskGroup\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
+	"\x05tasks\x18\x02 \x01(\rR\x05tasks\x12\x14\n" +
+	"\x05ended\x18\x03 \x01(\rR\x05ended\"Q\n" +
 	"\n" +
 	"AgentTimer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x13\n" +
@@ -425,24 +501,26 @@ func file_aether_admin_v1_state_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_state_proto_rawDescData
 }
 
-var file_aether_admin_v1_state_proto_msgTypes = make([]protoimpl.MessageInfo, 6)
+var file_aether_admin_v1_state_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
 var file_aether_admin_v1_state_proto_goTypes = []any{
 	(*AgentState)(nil),                // 0: aether.admin.v1.AgentState
-	(*AgentTimer)(nil),                // 1: aether.admin.v1.AgentTimer
-	(*GetAgentStateRequest)(nil),      // 2: aether.admin.v1.GetAgentStateRequest
-	(*GetAgentStateResponse)(nil),     // 3: aether.admin.v1.GetAgentStateResponse
-	(*ReplaceAgentStateRequest)(nil),  // 4: aether.admin.v1.ReplaceAgentStateRequest
-	(*ReplaceAgentStateResponse)(nil), // 5: aether.admin.v1.ReplaceAgentStateResponse
+	(*AgentTaskGroup)(nil),            // 1: aether.admin.v1.AgentTaskGroup
+	(*AgentTimer)(nil),                // 2: aether.admin.v1.AgentTimer
+	(*GetAgentStateRequest)(nil),      // 3: aether.admin.v1.GetAgentStateRequest
+	(*GetAgentStateResponse)(nil),     // 4: aether.admin.v1.GetAgentStateResponse
+	(*ReplaceAgentStateRequest)(nil),  // 5: aether.admin.v1.ReplaceAgentStateRequest
+	(*ReplaceAgentStateResponse)(nil), // 6: aether.admin.v1.ReplaceAgentStateResponse
 }
 var file_aether_admin_v1_state_proto_depIdxs = []int32{
-	1, // 0: aether.admin.v1.AgentState.timers:type_name -> aether.admin.v1.AgentTimer
-	0, // 1: aether.admin.v1.GetAgentStateResponse.state:type_name -> aether.admin.v1.AgentState
-	0, // 2: aether.admin.v1.ReplaceAgentStateResponse.state:type_name -> aether.admin.v1.AgentState
-	3, // [3:3] is the sub-list for method output_type
-	3, // [3:3] is the sub-list for method input_type
-	3, // [3:3] is the sub-list for extension type_name
-	3, // [3:3] is the sub-list for extension extendee
-	0, // [0:3] is the sub-list for field type_name
+	2, // 0: aether.admin.v1.AgentState.timers:type_name -> aether.admin.v1.AgentTimer
+	1, // 1: aether.admin.v1.AgentState.groups:type_name -> aether.admin.v1.AgentTaskGroup
+	0, // 2: aether.admin.v1.GetAgentStateResponse.state:type_name -> aether.admin.v1.AgentState
+	0, // 3: aether.admin.v1.ReplaceAgentStateResponse.state:type_name -> aether.admin.v1.AgentState
+	4, // [4:4] is the sub-list for method output_type
+	4, // [4:4] is the sub-list for method input_type
+	4, // [4:4] is the sub-list for extension type_name
+	4, // [4:4] is the sub-list for extension extendee
+	0, // [0:4] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_state_proto_init() }
@@ -450,14 +528,14 @@ func file_aether_admin_v1_state_proto_init() {
 	if File_aether_admin_v1_state_proto != nil {
 		return
 	}
-	file_aether_admin_v1_state_proto_msgTypes[4].OneofWrappers = []any{}
+	file_aether_admin_v1_state_proto_msgTypes[5].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_state_proto_rawDesc), len(file_aether_admin_v1_state_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   6,
+			NumMessages:   7,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

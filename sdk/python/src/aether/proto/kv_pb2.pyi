@@ -62,6 +62,7 @@ class KVOperation(_message.Message):
     OP_TYPE_DECREMENT: KVOperation.OpType
     OP_TYPE_DECREMENT_IF: KVOperation.OpType
     OP_TYPE_DELETE: KVOperation.OpType
+    OP_TYPE_DELETE_ENDS: KVOperation.OpType
     OP_TYPE_GET: KVOperation.OpType
     OP_TYPE_INCREMENT: KVOperation.OpType
     OP_TYPE_INCREMENT_IF: KVOperation.OpType

@@ -554,7 +554,7 @@ class TaskEvent(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., emitted_at_unix_ms: _Optional[int] = ..., workspace: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., subscription_id: _Optional[str] = ..., status_changed: _Optional[_Union[TaskStatusChangedEvent, _Mapping]] = ..., progress: _Optional[_Union[TaskProgressEvent, _Mapping]] = ..., child_lifecycle: _Optional[_Union[TaskChildLifecycleEvent, _Mapping]] = ..., authority_request: _Optional[_Union[TaskAuthorityRequestEventRelay, _Mapping]] = ...) -> None: ...
 
 class TaskFilter(_message.Message):
-    __slots__ = ["authority_grant_id", "authority_mode", "context_id", "correlation_id", "creator_actor", "exclude_statuses", "exclude_task_classes", "include_descendants", "include_viewed", "limit", "min_priority", "offset", "page_token", "parent_task_id", "priority", "root_authority_grant_id", "root_task_id", "status", "status_timestamp_after_unix_ms", "statuses", "subject_id", "subject_type", "task_class", "task_ids", "task_type", "workspace"]
+    __slots__ = ["authority_grant_id", "authority_mode", "context_id", "correlation_id", "creator_actor", "exclude_statuses", "exclude_task_classes", "include_descendants", "include_viewed", "key_prefix", "limit", "min_priority", "offset", "page_token", "parent_task_id", "priority", "root_authority_grant_id", "root_task_id", "status", "status_timestamp_after_unix_ms", "statuses", "subject_id", "subject_type", "task_class", "task_ids", "task_type", "workspace"]
     AUTHORITY_GRANT_ID_FIELD_NUMBER: _ClassVar[int]
     AUTHORITY_MODE_FIELD_NUMBER: _ClassVar[int]
     CONTEXT_ID_FIELD_NUMBER: _ClassVar[int]
@@ -564,6 +564,7 @@ class TaskFilter(_message.Message):
     EXCLUDE_TASK_CLASSES_FIELD_NUMBER: _ClassVar[int]
     INCLUDE_DESCENDANTS_FIELD_NUMBER: _ClassVar[int]
     INCLUDE_VIEWED_FIELD_NUMBER: _ClassVar[int]
+    KEY_PREFIX_FIELD_NUMBER: _ClassVar[int]
     LIMIT_FIELD_NUMBER: _ClassVar[int]
     MIN_PRIORITY_FIELD_NUMBER: _ClassVar[int]
     OFFSET_FIELD_NUMBER: _ClassVar[int]
@@ -590,6 +591,7 @@ class TaskFilter(_message.Message):
     exclude_task_classes: _containers.RepeatedScalarFieldContainer[TaskClass]
     include_descendants: bool
     include_viewed: bool
+    key_prefix: str
     limit: int
     min_priority: TaskPriority
     offset: int
@@ -607,7 +609,7 @@ class TaskFilter(_message.Message):
     task_ids: _containers.RepeatedScalarFieldContainer[str]
     task_type: str
     workspace: str
-    def __init__(self, status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., task_type: _Optional[str] = ..., limit: _Optional[int] = ..., offset: _Optional[int] = ..., statuses: _Optional[_Iterable[_Union[TaskStatus, str]]] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., authority_mode: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., exclude_task_classes: _Optional[_Iterable[_Union[TaskClass, str]]] = ..., context_id: _Optional[str] = ..., exclude_statuses: _Optional[_Iterable[_Union[TaskStatus, str]]] = ..., creator_actor: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., status_timestamp_after_unix_ms: _Optional[int] = ..., page_token: _Optional[str] = ..., include_descendants: bool = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., min_priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., task_ids: _Optional[_Iterable[str]] = ..., include_viewed: bool = ...) -> None: ...
+    def __init__(self, status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., task_type: _Optional[str] = ..., limit: _Optional[int] = ..., offset: _Optional[int] = ..., statuses: _Optional[_Iterable[_Union[TaskStatus, str]]] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., authority_mode: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., exclude_task_classes: _Optional[_Iterable[_Union[TaskClass, str]]] = ..., context_id: _Optional[str] = ..., exclude_statuses: _Optional[_Iterable[_Union[TaskStatus, str]]] = ..., creator_actor: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., status_timestamp_after_unix_ms: _Optional[int] = ..., page_token: _Optional[str] = ..., include_descendants: bool = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., min_priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., task_ids: _Optional[_Iterable[str]] = ..., include_viewed: bool = ..., key_prefix: _Optional[str] = ...) -> None: ...
 
 class TaskHibernated(_message.Message):
     __slots__ = ["descriptor", "task_id"]
@@ -618,7 +620,7 @@ class TaskHibernated(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., descriptor: _Optional[_Union[HibernationDescriptor, _Mapping]] = ...) -> None: ...
 
 class TaskInfo(_message.Message):
-    __slots__ = ["assigned_to", "attempt", "authority_grant_id", "authority_mode", "call", "completed_at", "completion_event", "context_id", "conversation_scope", "correlation_id", "created_at", "creator_actor_id", "deadline_at_ms", "depends_on", "disconnected_at", "end_user", "error", "grace_window_ms", "held", "last_report", "max_attempts", "metadata", "notify", "parent_authority_grant_id", "parent_task_id", "paused_at", "priority", "queue_reason", "report_timeout_ms", "result", "result_error", "root_authority_grant_id", "root_subject_id", "root_subject_type", "root_task_id", "start_at_ms", "started_at", "status", "subject_id", "subject_type", "target_topic", "task_class", "task_id", "task_type", "traceparent", "trigger", "turn", "user", "viewer", "wait_spec", "watchers", "workspace"]
+    __slots__ = ["assigned_to", "attempt", "authority_grant_id", "authority_mode", "call", "completed_at", "completion_event", "context_id", "conversation_scope", "correlation_id", "created_at", "creator_actor_id", "deadline_at_ms", "depends_on", "disconnected_at", "end_user", "error", "grace_window_ms", "held", "idempotency_key", "last_report", "max_attempts", "metadata", "notify", "parent_authority_grant_id", "parent_task_id", "paused_at", "priority", "queue_reason", "report_timeout_ms", "result", "result_error", "root_authority_grant_id", "root_subject_id", "root_subject_type", "root_task_id", "start_at_ms", "started_at", "status", "subject_id", "subject_type", "target_topic", "task_class", "task_id", "task_type", "traceparent", "trigger", "turn", "user", "viewer", "wait_spec", "watchers", "workspace"]
     class MetadataEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -645,6 +647,7 @@ class TaskInfo(_message.Message):
     ERROR_FIELD_NUMBER: _ClassVar[int]
     GRACE_WINDOW_MS_FIELD_NUMBER: _ClassVar[int]
     HELD_FIELD_NUMBER: _ClassVar[int]
+    IDEMPOTENCY_KEY_FIELD_NUMBER: _ClassVar[int]
     LAST_REPORT_FIELD_NUMBER: _ClassVar[int]
     MAX_ATTEMPTS_FIELD_NUMBER: _ClassVar[int]
     METADATA_FIELD_NUMBER: _ClassVar[int]
@@ -697,6 +700,7 @@ class TaskInfo(_message.Message):
     error: str
     grace_window_ms: int
     held: bool
+    idempotency_key: str
     last_report: TaskProgressEvent
     max_attempts: int
     metadata: _containers.ScalarMap[str, str]
@@ -730,7 +734,7 @@ class TaskInfo(_message.Message):
     wait_spec: WaitSpec
     watchers: _containers.RepeatedScalarFieldContainer[str]
     workspace: str
-    def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., target_topic: _Optional[str] = ..., assigned_to: _Optional[str] = ..., created_at: _Optional[int] = ..., started_at: _Optional[int] = ..., completed_at: _Optional[int] = ..., attempt: _Optional[int] = ..., max_attempts: _Optional[int] = ..., error: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., authority_mode: _Optional[str] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., root_subject_type: _Optional[str] = ..., root_subject_id: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_authority_grant_id: _Optional[str] = ..., creator_actor_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., disconnected_at: _Optional[int] = ..., grace_window_ms: _Optional[int] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., depends_on: _Optional[_Iterable[str]] = ..., context_id: _Optional[str] = ..., paused_at: _Optional[int] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., turn: _Optional[int] = ..., call: bool = ..., queue_reason: _Optional[str] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., conversation_scope: _Optional[str] = ..., held: bool = ..., trigger: _Optional[_Union[CallTrigger, _Mapping]] = ..., report_timeout_ms: _Optional[int] = ..., last_report: _Optional[_Union[TaskProgressEvent, _Mapping]] = ..., viewer: _Optional[str] = ..., notify: bool = ..., start_at_ms: _Optional[int] = ..., traceparent: _Optional[str] = ..., watchers: _Optional[_Iterable[str]] = ..., result: _Optional[bytes] = ..., result_error: _Optional[str] = ...) -> None: ...
+    def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., target_topic: _Optional[str] = ..., assigned_to: _Optional[str] = ..., created_at: _Optional[int] = ..., started_at: _Optional[int] = ..., completed_at: _Optional[int] = ..., attempt: _Optional[int] = ..., max_attempts: _Optional[int] = ..., error: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., authority_mode: _Optional[str] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., root_subject_type: _Optional[str] = ..., root_subject_id: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_authority_grant_id: _Optional[str] = ..., creator_actor_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., disconnected_at: _Optional[int] = ..., grace_window_ms: _Optional[int] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., depends_on: _Optional[_Iterable[str]] = ..., context_id: _Optional[str] = ..., paused_at: _Optional[int] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., turn: _Optional[int] = ..., call: bool = ..., queue_reason: _Optional[str] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., conversation_scope: _Optional[str] = ..., held: bool = ..., trigger: _Optional[_Union[CallTrigger, _Mapping]] = ..., report_timeout_ms: _Optional[int] = ..., last_report: _Optional[_Union[TaskProgressEvent, _Mapping]] = ..., viewer: _Optional[str] = ..., notify: bool = ..., start_at_ms: _Optional[int] = ..., traceparent: _Optional[str] = ..., watchers: _Optional[_Iterable[str]] = ..., result: _Optional[bytes] = ..., result_error: _Optional[str] = ..., idempotency_key: _Optional[str] = ...) -> None: ...
 
 class TaskOperation(_message.Message):
     __slots__ = ["attempt", "end_user", "events", "failure", "final", "interject", "offset", "omit_task", "op", "operation_id", "question", "question_token", "reason", "request_id", "result", "result_error", "retry_after_ms", "task_id", "turn", "wait_spec"]

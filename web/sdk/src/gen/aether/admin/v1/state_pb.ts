@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/state.proto.
  */
 export const file_aether_admin_v1_state: GenFile = /*@__PURE__*/
-  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvc3RhdGUucHJvdG8SD2FldGhlci5hZG1pbi52MSKPAQoKQWdlbnRTdGF0ZRIPCgdhZGRyZXNzGAEgASgJEgwKBGpzb24YAiABKAkSKwoGdGltZXJzGAMgAygLMhsuYWV0aGVyLmFkbWluLnYxLkFnZW50VGltZXISEAoIcmV2aXNpb24YBCABKAQSFQoNY2hhbmdlZF9hdF9tcxgFIAEoAxIMCgR1c2VyGAYgASgJIjsKCkFnZW50VGltZXISDAoEbmFtZRgBIAEoCRINCgVhdF9tcxgCIAEoAxIQCghmYWlsdXJlcxgDIAEoDSInChRHZXRBZ2VudFN0YXRlUmVxdWVzdBIPCgdhZGRyZXNzGAEgASgJIkMKFUdldEFnZW50U3RhdGVSZXNwb25zZRIqCgVzdGF0ZRgBIAEoCzIbLmFldGhlci5hZG1pbi52MS5BZ2VudFN0YXRlImMKGFJlcGxhY2VBZ2VudFN0YXRlUmVxdWVzdBIPCgdhZGRyZXNzGAEgASgJEgwKBGpzb24YAiABKAkSGAoLaWZfcmV2aXNpb24YAyABKARIAIgBAUIOCgxfaWZfcmV2aXNpb24iWAoZUmVwbGFjZUFnZW50U3RhdGVSZXNwb25zZRIqCgVzdGF0ZRgBIAEoCzIbLmFldGhlci5hZG1pbi52MS5BZ2VudFN0YXRlEg8KB3dhcm5pbmcYAiABKAlCP1o9Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvYWRtaW4vdjE7YWRtaW52MWIGcHJvdG8z");
+  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvc3RhdGUucHJvdG8SD2FldGhlci5hZG1pbi52MSLAAQoKQWdlbnRTdGF0ZRIPCgdhZGRyZXNzGAEgASgJEgwKBGpzb24YAiABKAkSKwoGdGltZXJzGAMgAygLMhsuYWV0aGVyLmFkbWluLnYxLkFnZW50VGltZXISEAoIcmV2aXNpb24YBCABKAQSFQoNY2hhbmdlZF9hdF9tcxgFIAEoAxIMCgR1c2VyGAYgASgJEi8KBmdyb3VwcxgHIAMoCzIfLmFldGhlci5hZG1pbi52MS5BZ2VudFRhc2tHcm91cCI8Cg5BZ2VudFRhc2tHcm91cBIMCgRuYW1lGAEgASgJEg0KBXRhc2tzGAIgASgNEg0KBWVuZGVkGAMgASgNIjsKCkFnZW50VGltZXISDAoEbmFtZRgBIAEoCRINCgVhdF9tcxgCIAEoAxIQCghmYWlsdXJlcxgDIAEoDSInChRHZXRBZ2VudFN0YXRlUmVxdWVzdBIPCgdhZGRyZXNzGAEgASgJIkMKFUdldEFnZW50U3RhdGVSZXNwb25zZRIqCgVzdGF0ZRgBIAEoCzIbLmFldGhlci5hZG1pbi52MS5BZ2VudFN0YXRlImMKGFJlcGxhY2VBZ2VudFN0YXRlUmVxdWVzdBIPCgdhZGRyZXNzGAEgASgJEgwKBGpzb24YAiABKAkSGAoLaWZfcmV2aXNpb24YAyABKARIAIgBAUIOCgxfaWZfcmV2aXNpb24iWAoZUmVwbGFjZUFnZW50U3RhdGVSZXNwb25zZRIqCgVzdGF0ZRgBIAEoCzIbLmFldGhlci5hZG1pbi52MS5BZ2VudFN0YXRlEg8KB3dhcm5pbmcYAiABKAlCP1o9Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvYWRtaW4vdjE7YWRtaW52MWIGcHJvdG8z");
 
 /**
  * AgentState is the stored state of one agent.
@@ -57,6 +57,13 @@ export type AgentState = Message<"aether.admin.v1.AgentState"> & {
    * @generated from field: string user = 6;
    */
   user: string;
+
+  /**
+   * The open groups of tasks, ordered by name.
+   *
+   * @generated from field: repeated aether.admin.v1.AgentTaskGroup groups = 7;
+   */
+  groups: AgentTaskGroup[];
 };
 
 /**
@@ -65,6 +72,37 @@ export type AgentState = Message<"aether.admin.v1.AgentState"> & {
  */
 export const AgentStateSchema: GenMessage<AgentState> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_state, 0);
+
+/**
+ * AgentTaskGroup describes the tasks that an agent has started under one name, and has not joined yet.
+ *
+ * @generated from message aether.admin.v1.AgentTaskGroup
+ */
+export type AgentTaskGroup = Message<"aether.admin.v1.AgentTaskGroup"> & {
+  /**
+   * @generated from field: string name = 1;
+   */
+  name: string;
+
+  /**
+   * @generated from field: uint32 tasks = 2;
+   */
+  tasks: number;
+
+  /**
+   * The number of ends that the agent has stored.
+   *
+   * @generated from field: uint32 ended = 3;
+   */
+  ended: number;
+};
+
+/**
+ * Describes the message aether.admin.v1.AgentTaskGroup.
+ * Use `create(AgentTaskGroupSchema)` to create a new message.
+ */
+export const AgentTaskGroupSchema: GenMessage<AgentTaskGroup> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_state, 1);
 
 /**
  * AgentTimer is a named timer of an agent.
@@ -95,7 +133,7 @@ export type AgentTimer = Message<"aether.admin.v1.AgentTimer"> & {
  * Use `create(AgentTimerSchema)` to create a new message.
  */
 export const AgentTimerSchema: GenMessage<AgentTimer> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_state, 1);
+  messageDesc(file_aether_admin_v1_state, 2);
 
 /**
  * GetAgentStateRequest names an agent.
@@ -114,7 +152,7 @@ export type GetAgentStateRequest = Message<"aether.admin.v1.GetAgentStateRequest
  * Use `create(GetAgentStateRequestSchema)` to create a new message.
  */
 export const GetAgentStateRequestSchema: GenMessage<GetAgentStateRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_state, 2);
+  messageDesc(file_aether_admin_v1_state, 3);
 
 /**
  * GetAgentStateResponse has its state.
@@ -133,7 +171,7 @@ export type GetAgentStateResponse = Message<"aether.admin.v1.GetAgentStateRespon
  * Use `create(GetAgentStateResponseSchema)` to create a new message.
  */
 export const GetAgentStateResponseSchema: GenMessage<GetAgentStateResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_state, 3);
+  messageDesc(file_aether_admin_v1_state, 4);
 
 /**
  * ReplaceAgentStateRequest has the new state of an agent that has stored one.
@@ -166,7 +204,7 @@ export type ReplaceAgentStateRequest = Message<"aether.admin.v1.ReplaceAgentStat
  * Use `create(ReplaceAgentStateRequestSchema)` to create a new message.
  */
 export const ReplaceAgentStateRequestSchema: GenMessage<ReplaceAgentStateRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_state, 4);
+  messageDesc(file_aether_admin_v1_state, 5);
 
 /**
  * ReplaceAgentStateResponse has the state as it is stored now.
@@ -192,5 +230,5 @@ export type ReplaceAgentStateResponse = Message<"aether.admin.v1.ReplaceAgentSta
  * Use `create(ReplaceAgentStateResponseSchema)` to create a new message.
  */
 export const ReplaceAgentStateResponseSchema: GenMessage<ReplaceAgentStateResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_state, 5);
+  messageDesc(file_aether_admin_v1_state, 6);
 
