@@ -569,6 +569,7 @@ export const BuildInfoSchema: GenMessage<BuildInfo> = /*@__PURE__*/
  *   urn:aether:recovery  the broadcasts that a client has missed during a reconnect
  *   urn:aether:tries  the failed tries of a message that the client retries in place
  *   urn:aether:edits  a replacement that removes no call which its caller has not seen
+ *   urn:aether:keyless  the ConfigSnapshot of a hosted agent is truncated to no keys, and the client lists them on demand
  *   urn:aether:http   flow control and cancellation of HTTP calls
  *   urn:aether:http:server  the client serves HTTP calls
  *   urn:aether:launcher  an orchestrator runs the replicas of one address or pattern
