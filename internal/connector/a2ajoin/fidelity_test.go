@@ -15,6 +15,7 @@ import (
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
 
+	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/api/a2a/a2atest"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
@@ -84,6 +85,60 @@ func TestLastChunksAndMetadataReachTheCaller(t *testing.T) {
 	if a := task.Artifacts[0]; fmt.Sprint(task.Metadata, a.Metadata) != "map[model:m step:2 tokens:3] map[words:1]" || len(a.Parts) != 1 {
 		t.Errorf("the task has the metadata %v and the artifact %+v", task.Metadata, a)
 	}
+}
+
+func TestEveryCallerGetsOnlyTheLastVersionOfAnArtifact(t *testing.T) {
+	t.Parallel()
+	version := func(id, text string) string {
+		return `{"artifactUpdate":{` + ids + `,"artifact":{"artifactId":"` + id + `","parts":[{"text":"` + text + `"}]}}}`
+	}
+	status := func(state, text string) string {
+		message := `"message":{"messageId":"` + state + `","role":"ROLE_AGENT","parts":[{"text":"` + text + `"}]}`
+		return `{"statusUpdate":{` + ids + `,"status":{"state":"TASK_STATE_` + state + `",` + message + `}}}`
+	}
+	f := scripted(t, func(method string, request []byte) []string {
+		switch {
+		case method == "GetTask":
+			return []string{`"result":` + taskJSON("INPUT_REQUIRED", "")}
+		case strings.Contains(string(request), "cheaper"):
+			return []string{version("price", "30 EUR."), status("COMPLETED", "Done.")}
+		}
+		return []string{
+			`{"task":` + taskJSON("WORKING", "") + `}`, version("price", "50 EUR."), status("WORKING", "Checking."),
+			version("item", "A lamp: "), version("price", "40 EUR."), status("INPUT_REQUIRED", "Buy it?"),
+		}
+	})
+
+	user := a2atest.Must(f.Connect(client.Options{Identity: client.User("alice", "cli"), Token: f.UserToken("alice", "shop")}))(t)
+	answer := a2atest.Must(user.Call(f.Ctx, "tb::shop::billing", "a lamp"))(t)
+	if got, err := answer.Text(f.Ctx); got != "A lamp: 40 EUR." || client.CodeOf(err) != client.CodeNeedsInput {
+		t.Errorf("at the question, the SDK has %q and %v", got, err)
+	}
+	if err := answer.Reply(f.Ctx, "cheaper"); err != nil {
+		t.Fatal(err)
+	}
+	if got, err := answer.Text(f.Ctx); got != "A lamp: 30 EUR." || err != nil {
+		t.Errorf("at the end, the SDK has %q and %v", got, err)
+	}
+
+	c := f.As("bob")
+	var got []string
+	var id a2a.TaskID
+	for event, err := range c.SendStreamingMessage(f.Ctx, ask("a lamp", "")) {
+		id = a2atest.Must(event, err)(t).TaskInfo().TaskID
+		switch e := event.(type) {
+		case *a2a.TaskArtifactUpdateEvent:
+			got = append(got, e.Artifact.Parts[0].Text())
+		case *a2a.TaskStatusUpdateEvent:
+			if e.Status.Message != nil {
+				got = append(got, transcript.Text(e.Status.Message))
+			}
+		}
+	}
+	if !slices.Equal(got, []string{"50 EUR.", "Checking.", "A lamp: ", "40 EUR.", "Buy it?"}) {
+		t.Errorf("the updates over A2A are %q", got)
+	}
+	want(t, f.Send(c, ask("cheaper", id)), a2a.TaskStateCompleted, "30 EUR.A lamp: ", "Done.")
 }
 
 func TestARefusedReplyFollowsTheServersTask(t *testing.T) {

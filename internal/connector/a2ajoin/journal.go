@@ -35,6 +35,7 @@ type journal struct {
 	current  []byte         // the note that describes the following output
 	status   []byte         // the server's last status, as JSON
 	metadata map[string]any // of the last snapshot of the server's task
+	replaced bool           // this turn has written a version of an artifact that replaces another
 }
 
 func noteOf(e *client.AnswerEvent) *transcript.Note {
@@ -139,6 +140,7 @@ func (j *journal) artifact(u *a2a.TaskArtifactUpdateEvent) error {
 			parts, replace = rest, false
 		}
 	}
+	j.replaced = j.replaced || replace
 	// Empty text makes no event.
 	parts = slices.DeleteFunc(slices.Clone(parts), func(p *a2a.Part) bool { return p.Content == a2a.Text("") })
 	if len(parts) == 0 && (replace || u.LastChunk || len(u.Metadata) > 0) {
@@ -168,6 +170,18 @@ func (j *journal) artifact(u *a2a.TaskArtifactUpdateEvent) error {
 		}
 	}
 	return nil
+}
+
+// withdrawReplaced leaves callers that do not speak A2A only the last version of each artifact. The gateway stores
+// the remaining output again for that, so the connector asks only at the end of a turn.
+func (j *journal) withdrawReplaced(ctx context.Context) error {
+	if !j.replaced {
+		return nil
+	}
+	if err := j.note(&transcript.Note{Withdraw: true}); err != nil {
+		return err
+	}
+	return j.store(ctx, j.link, j.read) // otherwise the note could travel with the turn's end, which voids nothing
 }
 
 func (j *journal) output(mediaType string, data []byte) (err error) {

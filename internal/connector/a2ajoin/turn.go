@@ -140,7 +140,10 @@ func (t *turn) run(ctx context.Context) error {
 			return err
 		}
 	}
-	return t.drive(ctx)
+	if err := t.drive(ctx); err != nil {
+		return err
+	}
+	return t.withdrawReplaced(ctx)
 }
 
 // skipToReply makes the reply the next message, so that the server takes no older one for it. If the

@@ -5,8 +5,10 @@ import (
 	"context"
 	"slices"
 
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
 
 // Journal is what a replay of a call needs from its events.
@@ -155,6 +157,19 @@ func (s *Service) VoidText(j *Journal, steps []string) []store.TaskEvent {
 		_, named := slices.BinarySearch(steps, e.Detail.Step)
 		return named && e.Kind == store.EventText && e.Name == ""
 	})
+}
+
+// VoidReplaced is [Service.Void] for the versions of a joined server's artifacts that later ones have replaced.
+func (s *Service) VoidReplaced(j *Journal) []store.TaskEvent {
+	output := make([]*aetherv1.StoredEvent, len(j.Output))
+	for i := range j.Output {
+		output[i] = Wire(&j.Output[i])
+	}
+	replaced := map[int64]bool{} // by origin
+	for i := range transcript.Replaced(output) {
+		replaced[j.Output[i].Origin()] = true
+	}
+	return s.void(j, func(e store.TaskEvent) bool { return replaced[e.Origin()] })
 }
 
 func (s *Service) void(j *Journal, isVoid func(store.TaskEvent) bool) (events []store.TaskEvent) {

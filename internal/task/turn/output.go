@@ -2,6 +2,7 @@ package turn
 
 import (
 	"context"
+	"slices"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
@@ -11,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/wire/transcript"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -21,7 +23,11 @@ func (s *Service) Append(ctx context.Context, c *access.Caller, r *aetherv1.Appe
 			return 0, err
 		}
 	}
-	return s.appendWith(ctx, c, r, nil)
+	last, err := s.appendWith(ctx, c, r, nil)
+	if err == nil && slices.ContainsFunc(r.GetEvents(), transcript.Withdraws) {
+		err = s.recordVoid(ctx, c, r, s.o.Events.VoidReplaced)
+	}
+	return last, err
 }
 
 // checkPermitted checks an open call against the present rules, and audits a denial.

@@ -89,12 +89,17 @@ func (s *Service) voidText(ctx context.Context, c *access.Caller, r *aetherv1.Vo
 	if r.GetStep() != "" || r.GetChildId() != "" || len(steps) > max(s.o.MaxSteps, store.MaxCallSteps) || slices.Contains(steps, "") {
 		return wireerr.New(wireerr.InvalidArgument, "text_of_steps takes at most %d names, and neither step nor child_id", max(s.o.MaxSteps, store.MaxCallSteps))
 	}
+	return s.recordVoid(ctx, c, r, func(j *taskevent.Journal) []store.TaskEvent { return s.o.Events.VoidText(j, steps) })
+}
+
+// recordVoid stores the events that void returns for the journal of a call whose turn the caller owns.
+func (s *Service) recordVoid(ctx context.Context, c *access.Caller, r writer.TurnRequest, void func(*taskevent.Journal) []store.TaskEvent) *wireerr.Error {
 	return s.record(ctx, c, r, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
 		j, err := s.o.Writer.ReadJournal(ctx, t.ID)
 		if err != nil {
 			return nil, err
 		}
-		events := s.o.Events.VoidText(j, steps)
+		events := void(j)
 		if events == nil {
 			return nil, machine.ErrUnchanged
 		}

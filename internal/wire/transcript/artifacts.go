@@ -64,6 +64,9 @@ func (a *Artifacts) Note(n *Note) *a2a.TaskArtifactUpdateEvent {
 	if n.Link != nil {
 		return nil
 	}
+	if a.note != nil && a.byID[a.note.Header.ID] == nil { // its output is withdrawn, but the next version takes its place in List
+		a.Add(&aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_TEXT})
+	}
 	a.note, a.hidden = n.Artifact, n.Artifact == nil
 	if a.hidden || !a.note.Empty {
 		return nil

@@ -25,6 +25,8 @@ type Note struct {
 	Metadata map[string]any `json:"metadata,omitempty"`
 	// Link is the connector's own state.
 	Link *Link `json:"link,omitempty"`
+	// Withdraw asks the gateway to void the output that [Replaced] names, because the SDKs do not read notes.
+	Withdraw bool `json:"withdraw,omitempty"`
 }
 
 // ArtifactNote describes output.
@@ -59,8 +61,11 @@ type Link struct {
 
 // ParseNote returns the note of an event, or nil.
 func ParseNote(e *aetherv1.StoredEvent) *Note {
+	if e.GetKind() != aetherv1.StoredEvent_KIND_DATA || e.GetMediaType() != NoteType {
+		return nil
+	}
 	n := &Note{}
-	if e.GetKind() != aetherv1.StoredEvent_KIND_DATA || e.GetMediaType() != NoteType || json.Unmarshal(e.GetData(), n) != nil {
+	if json.Unmarshal(e.GetData(), n) != nil {
 		return nil
 	}
 	if n.Status != nil {
@@ -85,25 +90,40 @@ func withParts(m *a2a.Message) *a2a.Message {
 // Plain returns events without the notes, the tool and usage events, and the output that a later version of its artifact
 // has replaced. It serves readers that do not speak A2A.
 func Plain(events []*aetherv1.StoredEvent) []*aetherv1.StoredEvent {
-	plain := make([]*aetherv1.StoredEvent, 0, len(events))
-	outputs := map[a2a.ArtifactID][]int{} // indexes of plain
+	plain, replaced := make([]*aetherv1.StoredEvent, 0, len(events)), Replaced(events)
+	for i, e := range events {
+		if !replaced[i] && !isActivity(e) && ParseNote(e) == nil {
+			plain = append(plain, e)
+		}
+	}
+	return plain
+}
+
+// Replaced returns the indexes of the output that a later version of its artifact has replaced.
+func Replaced(events []*aetherv1.StoredEvent) map[int]bool {
+	replaced, outputs := map[int]bool{}, map[a2a.ArtifactID][]int{}
 	var current *ArtifactNote
-	for _, e := range events {
+	for i, e := range events {
 		switch n := ParseNote(e); {
 		case isActivity(e):
 		case n == nil:
 			if kind := e.GetKind(); current != nil && (kind == aetherv1.StoredEvent_KIND_TEXT || kind == aetherv1.StoredEvent_KIND_DATA) {
-				outputs[current.Header.ID] = append(outputs[current.Header.ID], len(plain))
+				outputs[current.Header.ID] = append(outputs[current.Header.ID], i)
 			}
-			plain = append(plain, e)
 		case n.Link == nil:
 			if current = n.Artifact; current != nil && current.Replace {
-				for _, i := range outputs[current.Header.ID] {
-					plain[i] = nil
+				for _, earlier := range outputs[current.Header.ID] {
+					replaced[earlier] = true
 				}
 				delete(outputs, current.Header.ID)
 			}
 		}
 	}
-	return slices.DeleteFunc(plain, func(e *aetherv1.StoredEvent) bool { return e == nil })
+	return replaced
+}
+
+// Withdraws reports whether an event is a note with [Note.Withdraw].
+func Withdraws(e *aetherv1.StoredEvent) bool {
+	n := ParseNote(e)
+	return n != nil && n.Withdraw
 }

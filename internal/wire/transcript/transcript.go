@@ -26,6 +26,9 @@ type Transcript struct {
 	noted    *a2a.TaskStatus // the server's last status in this turn
 	question *a2a.TaskStatus // the last question, until it is answered
 	asked    uint64          // its seq
+
+	withdrawal *aetherv1.StoredEvent // the note with [Note.Withdraw] whose reset is still to come
+	repeating  bool                  // the last reset was for such a note, so the repeated output is folded already
 }
 
 // unreadKey is the metadata key that marks a caller's message which no handler has read.
@@ -52,6 +55,10 @@ func Settled(s a2a.TaskState) bool { return s.Terminal() || Asks(s) }
 func (t *Transcript) Add(e *aetherv1.StoredEvent) a2a.Event {
 	switch e.GetKind() {
 	case aetherv1.StoredEvent_KIND_RESET:
+		t.repeating = t.withdrawal != nil && t.withdrawal.GetAttempt() == e.GetAttempt()
+		if t.withdrawal = nil; t.repeating {
+			return nil
+		}
 		t.Artifacts.Reset()
 		t.noted, t.Answer, t.Metadata, t.changed = nil, nil, nil, nil
 	case aetherv1.StoredEvent_KIND_INPUT:
@@ -68,7 +75,7 @@ func (t *Transcript) Add(e *aetherv1.StoredEvent) a2a.Event {
 	case aetherv1.StoredEvent_KIND_STATUS:
 		return t.addStatus(e)
 	case aetherv1.StoredEvent_KIND_TEXT, aetherv1.StoredEvent_KIND_DATA:
-		if isActivity(e) {
+		if isActivity(e) || t.repeating && e.GetOriginSeq() != 0 {
 			return nil
 		}
 		if n := ParseNote(e); n != nil {
@@ -110,6 +117,8 @@ func (t *Transcript) addNote(n *Note, e *aetherv1.StoredEvent) a2a.Event {
 	switch update := t.Artifacts.Note(n); {
 	case update != nil:
 		return t.ownUpdate(update)
+	case n.Withdraw && e.GetOriginSeq() == 0:
+		t.withdrawal = e
 	case n.Metadata != nil:
 		t.Metadata, t.changed = merged(t.Metadata, n.Metadata), merged(t.changed, n.Metadata)
 	case n.Message != nil:
