@@ -38,7 +38,7 @@ func TestStoreThatRemembersNoRetentionKeepsItsTasks(t *testing.T) {
 		for _, age := range []time.Duration{x.newest, x.oldest} {
 			at := now.Add(-age)
 			ended := store.Task{
-				ID: fmt.Sprint(age), Workspace: "w", Mode: store.TaskPool, State: store.TaskCompleted, Attempt: 1, MaxAttempts: 1, Spec: "{}",
+				ID: fmt.Sprint(age), Workspace: "w", Mode: store.TaskPool, State: store.TaskCompleted, Attempt: 1, MaxAttempts: 1,
 				CreatedAt: at, ChangedAt: at, EndedAt: at,
 			}
 			err = store.SaveAlone(t.Context(), s, &store.TaskWrite{Task: ended, Create: true})

@@ -11,7 +11,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/create"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -90,7 +89,7 @@ func (c triggerCalls) Call(ctx context.Context, t *topology.Trigger, e forward.E
 	from, _ := address.Parse(string(e.Topic)) // the router has checked it
 	traceparent, _ := e.Meta("traceparent")
 	return c.creation.CreateTriggered(ctx, &create.Triggered{
-		Trigger: machine.Trigger{
+		Trigger: store.Trigger{
 			Name: t.Name, Source: string(e.Source), Subject: string(e.Subject), EventID: string(id), AtMS: e.TimestampMS,
 			Joins: t.WhenBusy == topology.BusyJoin,
 		},

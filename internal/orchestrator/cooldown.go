@@ -64,8 +64,7 @@ func withoutProgress(list []store.Task, read *uint64) (n int) {
 		if machine.ClosedWhileRetrying(&list[i]) {
 			break
 		}
-		spec, err := machine.DecodeSpec(list[i].Spec)
-		if err == nil && (spec.ReadAt == nil) != (read == nil) || err == nil && read != nil && *spec.ReadAt != *read {
+		if at := list[i].Spec.ReadAt; (at == nil) != (read == nil) || read != nil && *at != *read {
 			break
 		}
 		n++

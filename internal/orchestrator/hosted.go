@@ -85,8 +85,8 @@ func (s *Service) createHostedLaunch(ctx context.Context, n need) error {
 	if err != nil {
 		return err
 	}
-	spec := machine.Spec{For: n.work, Suspicion: suspicion}
-	launch := store.Task{Type: machine.TypeReplica, Spec: spec.Encode(), CorrelationID: w.correlationID()}
+	spec := store.Spec{For: n.work, Suspicion: suspicion}
+	launch := store.Task{Type: machine.TypeReplica, Spec: spec, CorrelationID: w.correlationID()}
 	if suspicion != nil {
 		launch.Priority = suspectPriority(suspicion)
 	}

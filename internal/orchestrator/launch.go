@@ -17,14 +17,14 @@ import (
 
 // createLaunch stores a launch unless the identity has an active one. The sender becomes its
 // creator, and so gets its status notices. The launch of a pool has the pool as its identity.
-func (s *Service) createLaunch(ctx context.Context, a address.Address, sender string, spec machine.Spec, budgets Budgets) (created bool, err error) {
+func (s *Service) createLaunch(ctx context.Context, a address.Address, sender string, spec store.Spec, budgets Budgets) (created bool, err error) {
 	if _, supervised := s.Supervised(a.String()); supervised {
 		return false, nil
 	}
 	if err := s.checkBudgets(ctx, budgets, a, sender); err != nil {
 		return false, err
 	}
-	return s.storeLaunch(ctx, a, store.Task{Type: create.TypeStart, Creator: sender, MaxAttempts: s.o.MaxAttempts, Spec: spec.Encode()})
+	return s.storeLaunch(ctx, a, store.Task{Type: create.TypeStart, Creator: sender, MaxAttempts: s.o.MaxAttempts, Spec: spec})
 }
 
 // storeLaunch completes a queued launch of an address, and stores it unless the identity has an active one.
@@ -110,16 +110,13 @@ func (s *Service) LaunchFor(ctx context.Context, t store.Task) error {
 	if err != nil {
 		return err
 	}
-	spec := machine.Spec{For: fmt.Sprintf("%s/%d", t.ID, t.Attempt)}
+	spec := store.Spec{For: fmt.Sprintf("%s/%d", t.ID, t.Attempt)}
 	if t.StartedAt.IsZero() && len(recent) == cooldownLaunches && !slices.ContainsFunc(recent, func(launch store.Task) bool {
-		other, err := machine.DecodeSpec(launch.Spec)
-		return err != nil || other.For != spec.For
+		return launch.Spec.For != spec.For
 	}) {
 		return nil
 	}
-	if own, err := machine.DecodeSpec(t.Spec); err == nil {
-		spec.Overrides = own.Overrides
-	}
+	spec.Overrides = t.Spec.Overrides
 	spec.ReadAt, err = s.readAt(ctx, t.Target)
 	if err != nil {
 		return err

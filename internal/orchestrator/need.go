@@ -37,7 +37,7 @@ type need struct {
 	// vacant means that the identity is offline and has no launch, and that no other launcher takes precedence.
 	vacant bool
 	// work is empty if no stored work waits. It changes whenever a process makes progress, and a launch
-	// stores it as its [machine.Spec.For].
+	// stores it as its [store.Spec.For].
 	work string
 	// sender is that of its first queued task, or empty.
 	sender string
@@ -50,7 +50,7 @@ type need struct {
 	delayed bool
 }
 
-func hasStartTime(t *store.Task) bool { return machine.SpecOf(t).StartAtMS != 0 }
+func hasStartTime(t *store.Task) bool { return t.Spec.StartAtMS != 0 }
 
 // awaitsPattern reports whether an identity is certainly offline, and the launcher of a pattern serves it.
 func (s *Service) awaitsPattern(identity string) bool {
@@ -115,7 +115,7 @@ func (n *need) backOff(launches []store.Task, now time.Time) {
 	fruitless, ignored := 0, 0
 	for i := range launches {
 		t := &launches[i]
-		leftWork := t.State == store.TaskCompleted && machine.SpecOf(t).For == n.work
+		leftWork := t.State == store.TaskCompleted && t.Spec.For == n.work
 		if !leftWork && t.State != store.TaskFailed {
 			break
 		}

@@ -11,8 +11,8 @@ import (
 func TestIdentityBacksOffAfterFruitlessLaunches(t *testing.T) {
 	now := time.Now()
 	launch := func(state store.TaskState, work string, started time.Time) store.Task {
-		spec := machine.Spec{For: work}
-		return store.Task{State: state, Spec: spec.Encode(), StartedAt: started, ChangedAt: now}
+		spec := store.Spec{For: work}
+		return store.Task{State: state, Spec: spec, StartedAt: started, ChangedAt: now}
 	}
 	kinds := map[rune]store.Task{
 		'b': launch(store.TaskFailed, "same", time.Time{}), // broken: it never connected

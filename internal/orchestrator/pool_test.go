@@ -11,7 +11,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 )
 
@@ -116,8 +115,8 @@ func TestPoolLaunchesCountAgainstBudgets(t *testing.T) {
 func TestSeparateLaunchHasOverridesAndACooldown(t *testing.T) {
 	tasktest.Virtual(t, func(t *testing.T) {
 		w, s, orc := oneGateway(t, Budgets{})
-		spec := machine.Spec{SeparateLaunch: true, Overrides: map[string]string{"model": "large"}}
-		queued := store.Task{ID: "t", Attempt: 1, Creator: "us::u::1", Target: echo, Spec: spec.Encode()}
+		spec := store.Spec{SeparateLaunch: true, Overrides: map[string]string{"model": "large"}}
+		queued := store.Task{ID: "t", Attempt: 1, Creator: "us::u::1", Target: echo, Spec: spec}
 		launch := func() {
 			t.Helper()
 			if err := s.LaunchFor(context.Background(), queued); err != nil {

@@ -146,7 +146,7 @@ func (s *Service) reportAddress(ctx context.Context, c *access.Caller, scope Sco
 	if err := s.checkBudgets(ctx, s.o.Budgets, a, ""); err != nil { // the replica serves all senders
 		return s.deferStart(err)
 	}
-	status.Start, err = s.startReplica(ctx, c, a, machine.Spec{}, "")
+	status.Start, err = s.startReplica(ctx, c, a, store.Spec{}, "")
 	return err
 }
 
@@ -246,7 +246,7 @@ func (s *Service) deferStart(err error) error {
 }
 
 // startReplica returns nil if the identity has another launch.
-func (s *Service) startReplica(ctx context.Context, c *access.Caller, a address.Address, spec machine.Spec, correlationID string) (start *aetherv1.LauncherStatus_Start, err error) {
+func (s *Service) startReplica(ctx context.Context, c *access.Caller, a address.Address, spec store.Spec, correlationID string) (start *aetherv1.LauncherStatus_Start, err error) {
 	t, token, err := s.o.Creation.StartReplica(ctx, c, a, spec, correlationID)
 	if token != "" {
 		s.stats.Started.Add(1)

@@ -9,7 +9,6 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 const (
@@ -94,7 +93,7 @@ func (s *Service) reportPattern(ctx context.Context, c *access.Caller, scope Sco
 			continue // another launcher was faster
 		}
 		s.notify(kindTaken, w)
-		status.Start, err = s.startReplica(ctx, c, n.address, machine.Spec{For: n.work}, w.correlationID())
+		status.Start, err = s.startReplica(ctx, c, n.address, store.Spec{For: n.work}, w.correlationID())
 		if err != nil || status.GetStart() != nil {
 			return err
 		}

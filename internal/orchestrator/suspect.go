@@ -6,7 +6,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // suspectPage is the number of an agent's oldest queued tasks among which suspicionOf looks.
@@ -14,7 +13,7 @@ const suspectPage = 16
 
 // suspicionOf returns the work with which a hosted agent has lost several hosts in a row, or nil. It reads nothing
 // unless that many of the agent's recent launches have failed, so one crash slows no return.
-func (s *Service) suspicionOf(ctx context.Context, n need) (*machine.Suspicion, error) {
+func (s *Service) suspicionOf(ctx context.Context, n need) (*store.Suspicion, error) {
 	if n.failedLaunches < store.SuspectLosses {
 		return nil, nil
 	}
@@ -23,11 +22,11 @@ func (s *Service) suspicionOf(ctx context.Context, n need) (*machine.Suspicion, 
 	if err != nil {
 		return nil, err
 	}
-	worst := &machine.Suspicion{Losses: losses}
+	worst := &store.Suspicion{Losses: losses}
 	queued, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Target: identity, Modes: []store.TaskMode{store.TaskTargeted}}, suspectPage)
 	for i := range queued {
 		if t := &queued[i]; lossesOf(t) > worst.Losses {
-			worst = &machine.Suspicion{Losses: lossesOf(t), Task: t.ID}
+			worst = &store.Suspicion{Losses: lossesOf(t), Task: t.ID}
 		}
 	}
 	if err != nil || worst.Losses < store.SuspectLosses {
@@ -46,14 +45,14 @@ func lossesOf(t *store.Task) int {
 
 // suspectPriority puts a suspect behind all ordinary launches, whose priority is 0, so that many suspects cannot hide
 // those from the dispatcher. The likeliest one comes first, because its failure acquits the others.
-func suspectPriority(suspicion *machine.Suspicion) int32 {
+func suspectPriority(suspicion *store.Suspicion) int32 {
 	const lowest = -int32(aetherv1.TaskPriority_TASK_PRIORITY_XLOW)
 	return min(lowest+int32(suspicion.Losses), -1)
 }
 
 // Suspected implements [dispatch.Launcher].
 func (s *Service) Suspected(ctx context.Context, launch *store.Task) (bool, error) {
-	suspicion, f := machine.SpecOf(launch).Suspicion, store.TaskFilter{IDs: []string{launch.ID}, Active: true}
+	suspicion, f := launch.Spec.Suspicion, store.TaskFilter{IDs: []string{launch.ID}, Active: true}
 	if suspicion.Task != "" {
 		f.IDs = append(f.IDs, suspicion.Task)
 	}

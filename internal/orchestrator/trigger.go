@@ -9,7 +9,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -214,7 +213,7 @@ func (s *Service) runCheck(k check, found backlogs) time.Duration {
 			return remaining
 		}
 	}
-	_, err = s.createLaunch(ctx, a, k.sender, machine.Spec{ReadAt: read}, s.o.Budgets)
+	_, err = s.createLaunch(ctx, a, k.sender, store.Spec{ReadAt: read}, s.o.Budgets)
 	return s.retryDelay(k, err)
 }
 

@@ -93,7 +93,7 @@ func (s *Service) ensureLaunch(ctx context.Context, a address.Address, caller st
 	if err != nil {
 		return false, err
 	}
-	if _, err = s.createLaunch(ctx, a, caller, machine.Spec{ReadAt: read}, s.o.Budgets); errors.Is(err, errBudget) {
+	if _, err = s.createLaunch(ctx, a, caller, store.Spec{ReadAt: read}, s.o.Budgets); errors.Is(err, errBudget) {
 		s.stats.OverBudget.Add(1)
 		return false, wireerr.New(wireerr.RateLimited, "%s is offline, and the rate limit of launches is reached", a)
 	}

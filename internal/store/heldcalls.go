@@ -2,27 +2,34 @@ package store
 
 import (
 	"context"
-	"strings"
+	"slices"
 	"time"
 )
 
-// HeldPrefix begins the [Task.Missed] of a held call. Package machine defines the rest.
-const HeldPrefix = "held:"
+// HeldKey is the [Wait.Key] of a held call's hibernation.
+const HeldKey = "held"
 
-// HeldKey is the key of a held call's hibernation, and HeldMark its form in [Task.Wait].
-const (
-	HeldKey  = "held"
-	HeldMark = `"key":"` + HeldKey + `"`
-)
+// Holds is what a held call remembers of its holds. Copies of a task share it, so replace it instead of changing it.
+type Holds struct {
+	Count int
+	// Marks stand for the handlers that have held the call and the workers that have rejected it, oldest first.
+	// Package machine defines them. They contain no spaces.
+	Marks []string
+}
+
+// Equal reports whether h and other are the same.
+func (h Holds) Equal(other Holds) bool {
+	return h.Count == other.Count && slices.Equal(h.Marks, other.Marks)
+}
 
 // HoldAttempt is the [CallFailure.Attempt] of the report on a call's last hold. As a failure, the report is
 // counted, expired and erased with the others.
 const HoldAttempt = 0
 
 // Held reports whether a call waits for a handler that fits its journal, or such a handler is trying it.
-// A stored call that has got further may still have the prefix, so another wait also ends the hold.
+// A stored call that has got further may still have [Task.Holds], so another wait also ends the hold.
 func (t *Task) Held() bool {
-	return strings.HasPrefix(t.Missed, HeldPrefix) && (t.Wait == "" || strings.Contains(t.Wait, HeldMark))
+	return t.Holds != nil && (t.Wait == nil || t.Wait.Key == HeldKey)
 }
 
 // ShowsHold reports whether the caller of a call sees a hold: its own, or that of a descendant. A question goes first.
@@ -32,9 +39,10 @@ func (t *Task) ShowsHold() bool {
 
 // HeldCall has the fields of a hibernated, held [Task] that decide which handlers should try it.
 type HeldCall struct {
-	ID, Target, Missed string
-	ChangedMS          int64
-	Version            int32
+	ID, Target string
+	Holds      Holds
+	ChangedMS  int64
+	Version    int32
 }
 
 // HeldCalls reads the calls that are [Task.Held]. A pool includes the calls to its single agents.

@@ -6,15 +6,10 @@ import "context"
 // because a trigger without one begins at the end of the log.
 const TriggerPrefix = "forwarder/"
 
-// TriggerMark is in the [Task.Spec] of exactly those calls that a trigger has made.
-const TriggerMark = `"trigger":{`
-
-// JoinsMark is in the [Task.Spec] of exactly those calls whose trigger has when_busy "join".
-const JoinsMark = `"joins":true`
-
-// QueuedEvent is a call with [JoinsMark] that waits for its thread, and has never run or starts again.
+// QueuedEvent is a call with [Trigger.Joins] that waits for its thread, and has never run or starts again.
 type QueuedEvent struct {
-	ID, Spec                 string
+	ID                       string
+	Spec                     Spec
 	CreatedMS, Size, Attempt int64
 }
 

@@ -131,8 +131,8 @@ type Task struct {
 	// Link is set if the gateway has checked that the creator held ParentID.
 	Link  TaskLink
 	Grant TaskGrant
-	// Spec holds the remaining fields of the request, as a JSON object of package task.
-	Spec      string
+	// Spec holds the remaining fields of the request.
+	Spec      Spec
 	Payload   []byte
 	CreatedAt time.Time
 
@@ -163,13 +163,14 @@ type Task struct {
 	Profile string
 	// Reason explains the state, for example with the error of a failed task.
 	Reason string
-	// Wait is the condition of a suspended task, as a JSON object of package task. ResumeTo is
-	// the state in which it resumes.
-	Wait     string
+	// Wait is the condition of a suspended task, or nil. ResumeTo is the state in which it resumes.
+	Wait     *Wait
 	ResumeTo TaskState
 	// Missed lists the workers or orchestrators that rejected or failed the task, separated by
-	// spaces. The next assignment avoids them. For a call, see also [Task.Held].
+	// spaces. The next assignment avoids them. It is empty if the task has Holds, which share its column.
 	Missed string
+	// Holds is nil unless a handler has held the call; see [Task.Held].
+	Holds  *Holds
 	Replay Replay
 	// Polling reports that a call only repeats a step that asks for a later try; see [Task.Polls].
 	Polling bool

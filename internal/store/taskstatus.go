@@ -56,7 +56,7 @@ func (t *Task) MarkStored() {
 }
 
 // RepeatStatus makes the next write add a status event, even if the status is unchanged.
-func (t *Task) RepeatStatus() { t.StoredStatus, t.StatusWait = "", t.Wait }
+func (t *Task) RepeatStatus() { t.StoredStatus, t.StatusWait = "", t.Wait.Encode() }
 
 // event returns an event that the store writes. Its name does not count as content.
 func (t *Task) event(kind TaskEventKind, name, reason string) TaskEvent {

@@ -54,8 +54,8 @@ const TaskOverhead = 1024
 // Size returns the bytes that a task counts for. The reason counts twice, because the last status
 // event repeats it.
 func (t *Task) Size() int64 {
-	return int64(TaskOverhead + len(t.Payload) + len(t.Spec) + len(t.Type) + len(t.ContextID) + len(t.CorrelationID) +
-		len(t.IdempotencyKey) + len(t.Wait) + 2*len(t.Reason))
+	return int64(TaskOverhead + len(t.Payload) + len(t.Spec.Encode()) + len(t.Type) + len(t.ContextID) + len(t.CorrelationID) +
+		len(t.IdempotencyKey) + len(t.Wait.Encode()) + 2*len(t.Reason))
 }
 
 // Size returns the bytes that a card counts for.

@@ -118,7 +118,7 @@ func (s *Service) logUnhandled(ctx context.Context, id string) {
 	call, err := s.Writer.Read(ctx, id)
 	s.errors.LogFailure("counting the events of an ended call failed", err)
 	if warning := s.Waits.UnhandledEvents(ctx, &call); warning != "" {
-		s.o.Logger.Warn("a trigger's call has ended before it handled its events", "trigger", machine.SpecOf(&call).Trigger.Wire().GetName(), "task", id, "detail", warning)
+		s.o.Logger.Warn("a trigger's call has ended before it handled its events", "trigger", machine.WireTrigger(call.Spec.Trigger).GetName(), "task", id, "detail", warning)
 	}
 }
 

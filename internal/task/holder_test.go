@@ -51,9 +51,9 @@ func (x *session) do(op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse
 }
 
 // queueFor stores a task for the agent.
-func queueFor(t *testing.T, s *Service, attempts int32, spec machine.Spec) string {
+func queueFor(t *testing.T, s *Service, attempts int32, spec store.Spec) string {
 	t.Helper()
-	created, _, err := s.Creation.Create(context.Background(), store.Task{Workspace: "w", Mode: store.TaskTargeted, Target: agent, MaxAttempts: attempts, Spec: spec.Encode()})
+	created, _, err := s.Creation.Create(context.Background(), store.Task{Workspace: "w", Mode: store.TaskTargeted, Target: agent, MaxAttempts: attempts, Spec: spec})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -83,7 +83,7 @@ func wantState(t *testing.T, s *Service, id string, state store.TaskState, attem
 func TestNewProcessFailsTheAttemptOfACallAndInheritsOtherTasks(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	last, retried, plain := queueCall(t, s, 1), queueCall(t, s, 2), queueFor(t, s, 1, machine.Spec{})
+	last, retried, plain := queueCall(t, s, 1), queueCall(t, s, 2), queueFor(t, s, 1, store.Spec{})
 	first := join(s, "s1", "process 1")
 	first.serve(t, 2)
 	for _, id := range []string{last, retried, plain} {
@@ -119,7 +119,7 @@ func TestNewProcessFailsTheAttemptOfACallAndInheritsOtherTasks(t *testing.T) {
 func TestInheritedTaskHasAReasonUntilItIsClaimed(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	id := queueFor(t, s, 1, machine.Spec{})
+	id := queueFor(t, s, 1, store.Spec{})
 	for _, step := range []struct {
 		session, process string
 		claims, waits    bool
@@ -142,7 +142,7 @@ func TestInheritedTaskHasAReasonUntilItIsClaimed(t *testing.T) {
 func TestOperationIsAppliedOnceAndOnlyToItsAttempt(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	id := queueFor(t, s, 5, machine.Spec{Retry: &machine.Policy{Backoff: int32(aetherv1.BackoffStrategy_BACKOFF_STRATEGY_EXPLICIT_SCHEDULE), ScheduleMS: []int64{0}}})
+	id := queueFor(t, s, 5, store.Spec{Retry: &store.RetryPolicy{Backoff: int32(aetherv1.BackoffStrategy_BACKOFF_STRATEGY_EXPLICIT_SCHEDULE), ScheduleMS: []int64{0}}})
 	x := join(s, "s1", "process")
 	fail := func(operation string, attempt int32) *aetherv1.TaskOperationResponse {
 		return x.do(&aetherv1.TaskOperation{
@@ -180,7 +180,7 @@ func TestRetriedClaimSucceedsOnlyIfTheCallerHoldsTheTask(t *testing.T) {
 		t.Run(c.meanwhile, func(t *testing.T) {
 			t.Parallel()
 			s, _ := newService(t)
-			id := queueFor(t, s, 3, machine.Spec{})
+			id := queueFor(t, s, 3, store.Spec{})
 			x := join(s, "s1", "process")
 			claim := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: id, OperationId: "a"}
 			if r := x.do(claim); !r.GetSuccess() {
@@ -213,7 +213,7 @@ func TestUnstartedTaskWaitsOnlyForAnExpectedReconnect(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		s, _ := newService(t)
-		id := queueFor(t, s, 1, machine.Spec{})
+		id := queueFor(t, s, 1, store.Spec{})
 		join(s, "s1", "").end(false)
 		wantState(t, s, id, store.TaskQueued, 1)
 		join(s, "s2", "process").end(true)
@@ -258,7 +258,7 @@ func (idleLauncher) Implementation(_, _ string) *store.Implementation { return &
 func TestFindStrandedReportsATaskWithoutHolderOrDeadline(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	running, paused := queueFor(t, s, 1, machine.Spec{}), queueFor(t, s, 1, machine.Spec{})
+	running, paused := queueFor(t, s, 1, store.Spec{}), queueFor(t, s, 1, store.Spec{})
 	x := join(s, "s1", "process")
 	x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: running})
 	x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_PAUSE, TaskId: paused})

@@ -6,7 +6,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // quietRounds is the number of reconciliations in 30 s.
@@ -15,8 +14,8 @@ const quietRounds = 10
 func TestQuietRunningTasksAreListedOnlyToAWorkerThatAsks(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	running, paused := queueFor(t, s, 1, machine.Spec{}), queueFor(t, s, 1, machine.Spec{})
-	queueFor(t, s, 1, machine.Spec{}) // stays assigned
+	running, paused := queueFor(t, s, 1, store.Spec{}), queueFor(t, s, 1, store.Spec{})
+	queueFor(t, s, 1, store.Spec{}) // stays assigned
 	worker := join(s, "s1", "process 1")
 	var lists []map[string]uint64
 	worker.Worker.Notify = func(m *aetherv1.DownstreamMessage) {
@@ -50,7 +49,7 @@ func TestQuietRunningTasksAreListedOnlyToAWorkerThatAsks(t *testing.T) {
 func TestWorkerEndsItsAttemptAfterARestoreToAnEarlierOne(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	id := queueFor(t, s, 2, machine.Spec{})
+	id := queueFor(t, s, 2, store.Spec{})
 	worker := join(s, "s1", "process 1")
 	worker.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: id})
 	worker.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE, TaskId: id, Attempt: 2})
@@ -60,7 +59,7 @@ func TestWorkerEndsItsAttemptAfterARestoreToAnEarlierOne(t *testing.T) {
 func TestAssignmentThatARestoreBringsBackIsRepeated(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	id := queueFor(t, s, 1, machine.Spec{})
+	id := queueFor(t, s, 1, store.Spec{})
 	worker := join(s, "s1", "process 1")
 	<-worker.got
 	lost := wantState(t, s, id, store.TaskAssigned, 1)

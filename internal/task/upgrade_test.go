@@ -58,7 +58,7 @@ func TestUpgradeRecoversStrandedTasksAndCountsOpenOnes(t *testing.T) {
 	tasks := []store.Task{
 		{ID: "running", Mode: store.TaskTargeted, State: store.TaskRunning},
 		{ID: "own", Mode: store.TaskSelf, State: store.TaskAssigned},
-		{ID: "waiting", Mode: store.TaskTargeted, State: store.TaskWaitingInput, Wait: "{}", ResumeTo: store.TaskRunning},
+		{ID: "waiting", Mode: store.TaskTargeted, State: store.TaskWaitingInput, Wait: &store.Wait{}, ResumeTo: store.TaskRunning},
 	}
 	for i := range tasks {
 		tasks[i].Workspace, tasks[i].AssignedTo, tasks[i].MaxAttempts = "w", agent, 1

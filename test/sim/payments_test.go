@@ -133,7 +133,7 @@ func (l *orders) finished() bool { return l.reading.Load() == 0 && len(l.openCal
 
 func (l *orders) check() {
 	for _, t := range l.openCalls(shopName) {
-		l.violate("no call is stranded", "%v", machinetest.Stranded{Task: t, Why: t.Reason + " " + t.Wait})
+		l.violate("no call is stranded", "%v", machinetest.Stranded{Task: t, Why: t.Reason + " " + t.Wait.Encode()})
 	}
 	if unread := l.reading.Load(); unread > 0 {
 		l.violate("a reader gets a call to its end", "%s still reads %d orders", buyer, unread)

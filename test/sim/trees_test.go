@@ -54,7 +54,7 @@ func (l *applications) finished() bool {
 
 func (l *applications) check() {
 	for _, t := range l.open() {
-		l.violate("no call of a tree is stranded", "%v", machinetest.Stranded{Task: t, Why: t.Reason + " " + t.Wait})
+		l.violate("no call of a tree is stranded", "%v", machinetest.Stranded{Task: t, Why: t.Reason + " " + t.Wait.Encode()})
 	}
 	ctx, cancel := context.WithTimeout(l.ctx, time.Minute)
 	defer cancel()

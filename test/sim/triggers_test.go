@@ -80,7 +80,7 @@ func (l *triggered) finished() bool { return l.sending.Load() == 0 && len(l.open
 
 func (l *triggered) check() {
 	for _, t := range l.openCalls(l.trigger) {
-		l.violate("no call is stranded", "%v", machinetest.Stranded{Task: t, Why: t.Reason + " " + t.Wait})
+		l.violate("no call is stranded", "%v", machinetest.Stranded{Task: t, Why: t.Reason + " " + t.Wait.Encode()})
 	}
 	lossy := l.mayHave(lossyFaults...)
 	ctx, cancel := context.WithTimeout(l.ctx, 5*time.Minute)

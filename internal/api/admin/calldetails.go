@@ -14,7 +14,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/file"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
@@ -67,7 +66,7 @@ func (s *Service) addDetails(ctx context.Context, calls []*adminv1.Call, rows []
 		c, t, d := calls[i], &rows[i], digests[ids[i]]
 		s.recordRead(ctx, "calls read titles", c.GetCaller(), "")
 		c.InputTokens, c.OutputTokens = d.Input, d.Output
-		if media := machine.SpecOf(t).MediaType; media == transcript.RequestType || !strings.Contains(media, "json") {
+		if media := t.Spec.MediaType; media == transcript.RequestType || !strings.Contains(media, "json") {
 			d.Head = transcript.Title(media, d.Head)
 		}
 		c.Title = strings.ToValidUTF8(string(d.Head), "")
@@ -115,7 +114,7 @@ func (s *Service) requestOf(ctx context.Context, id string) (*adminv1.StoredEven
 	if err != nil || !found || t.Mode == store.TaskStart {
 		return nil, err
 	}
-	spec := machine.SpecOf(&t)
+	spec := &t.Spec
 	payload, err := s.o.Store.TaskPayload(ctx, id)
 	return &adminv1.StoredEvent{Kind: string(store.EventInput), Attempt: 1, MediaType: spec.MediaType, Data: payload, AtMs: t.CreatedAt.UnixMilli(), Files: callFiles(spec.Files)}, err
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -85,7 +86,7 @@ func callMessage(t *store.Task, i *aetherv1.TaskInfo) *adminv1.Call {
 		Worker: t.AssignedTo, ContextId: t.ContextID, Link: string(t.Link), Attempt: t.Attempt, MaxAttempts: t.MaxAttempts,
 		CreatedAt: i.GetCreatedAt(), Reason: cmp.Or(i.GetQueueReason(), t.Reason), StepCount: t.Replay.Steps,
 		CreatedAtMs: unixMilli(t.CreatedAt), StartedAtMs: unixMilli(t.StartedAt), EndedAtMs: unixMilli(t.EndedAt), DeadlineAtMs: unixMilli(t.DeadlineAt),
-		DueAtMs: unixMilli(t.DueAt), DisconnectedAtMs: unixMilli(t.DisconnectedAt), RootId: append(machine.SpecOf(t).Ancestors, t.ID)[0],
+		DueAtMs: unixMilli(t.DueAt), DisconnectedAtMs: unixMilli(t.DisconnectedAt), RootId: append(slices.Clip(t.Spec.Ancestors), t.ID)[0],
 		Held: t.Held(), AwaitedInput: machine.AwaitedInput(t), Replaced: machine.Replaced(t),
 	}
 	if t.Link != "" {

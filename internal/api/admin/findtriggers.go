@@ -52,7 +52,7 @@ func (s *Service) triggerOutcome(ctx context.Context, t *forward.Trigger, e *ins
 	outcome := &adminv1.TriggerOutcome{State: found.State, Reason: found.Reason}
 	if found.CallID != "" {
 		call, _, err := s.o.Store.Task(ctx, found.CallID)
-		first := machine.SpecOf(&call).Trigger
+		first := call.Spec.Trigger
 		switch {
 		case err != nil || first == nil: // it has just been deleted
 		case first.Subject == e.Subject:

@@ -24,7 +24,7 @@ func (s *Service) addSearch(ctx context.Context, f *store.TaskFilter, r *adminv1
 			return err
 		}
 		if err == nil && call.IsCall() {
-			if above := machine.SpecOf(call).Ancestors; r.GetChats() && len(above) > 0 {
+			if above := call.Spec.Ancestors; r.GetChats() && len(above) > 0 {
 				if _, err := s.visible(ctx, above[0]); err == nil {
 					id = above[0]
 				}

@@ -210,7 +210,7 @@ func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*admi
 	}
 	answer.MoreEvents = page.More
 	for _, e := range page.Events {
-		question := machine.QuestionOf(e.Detail.Wait).Wire()
+		question := machine.WireQuestion(machine.QuestionOf(e.Wait()))
 		answer.Events = append(answer.Events, &adminv1.StoredEvent{
 			Seq: uint64(e.Seq), Attempt: e.Attempt, Kind: string(e.Kind), Name: e.Name, MediaType: e.MediaType, Data: e.Data, AtMs: e.At.UnixMilli(),
 			OriginSeq: uint64(e.Origin()), By: e.Detail.By, QuestionMediaType: question.GetMediaType(), QuestionData: question.GetData(),

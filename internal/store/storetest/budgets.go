@@ -1,7 +1,6 @@
 package storetest
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 	"sync"
@@ -13,9 +12,8 @@ import (
 func chargesCountOnceAndOutliveTheirCalls(t *testing.T, b *fixture) {
 	ctx, root, child, free := t.Context(), linked("root", "", ""), linked("child", "root", store.LinkChild), linked("free", "", "")
 	budget := store.Budget{Root: "root", Caller: `sv::web#"a\u0000\`, Implementation: "assistant"}
-	spec, err := json.Marshal(map[string]any{"budget": budget, "metadata": map[string]string{"text": "\\\x00"}})
-	b.succeeds(err)
-	root.Spec, child.Spec, free.Spec = string(spec), string(spec), `{"metadata":{"budget":"x"}}`
+	spec := store.Spec{Budget: &budget, Metadata: map[string]string{"text": "\\\x00"}}
+	root.Spec, child.Spec, free.Spec = spec, spec, store.Spec{Metadata: map[string]string{"budget": "x"}}
 	b.createTask(root, child, free)
 	report := func(id string, seq int64, models ...string) {
 		var events []store.TaskEvent

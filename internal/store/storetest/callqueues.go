@@ -111,7 +111,7 @@ func idleCalls(t *testing.T, b *fixture) {
 
 func callsOfTriggers(t *testing.T, b *fixture) {
 	root, child := queuedCall(0, "root", "a"), queuedCall(1, "child", "a")
-	root.Spec, root.TreeID, child.TreeID = "{"+store.TriggerMark+"}}", root.ID, root.ID
+	root.Spec, root.TreeID, child.TreeID = store.Spec{Trigger: &store.Trigger{}}, root.ID, root.ID
 	b.createTask(root, child, queuedCall(2, "other", "a"))
 	f := store.TaskFilter{Workspaces: []string{"w"}, States: []store.TaskState{store.TaskQueued, store.TaskRunning}, OfTriggers: true}
 	if n, err := b.s.CountTasks(t.Context(), f, 10); n != 2 || err != nil {

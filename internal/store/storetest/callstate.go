@@ -101,7 +101,7 @@ func journalsShareAWriteWithState(t *testing.T, b *fixture) {
 func emptiedCallGetsTheCurrentState(t *testing.T, b *fixture) {
 	var all store.StateRange
 	event := tripCall(1, "event")
-	event.Spec = "{" + store.TriggerMark + "}}"
+	event.Spec = store.Spec{Trigger: &store.Trigger{}}
 	b.setState(b.addCall(event), "draft=1")
 	b.endCall("event", store.TaskFailed, 2)
 	b.setState(b.addCall(tripCall(3, "earlier")), "a=earlier")

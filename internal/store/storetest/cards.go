@@ -91,7 +91,7 @@ func tasksByChangeAndPhase(t *testing.T, b *fixture) {
 		{ID: "authority", State: store.TaskWaitingAuthority, StartedAt: at},
 		{ID: "done", State: store.TaskCompleted, EndedAt: at},
 	} {
-		x.Workspace, x.Mode, x.Spec, x.Attempt, x.MaxAttempts = "shop", store.TaskTargeted, "{}", max(x.Attempt, 1), 2
+		x.Workspace, x.Mode, x.Attempt, x.MaxAttempts = "shop", store.TaskTargeted, max(x.Attempt, 1), 2
 		x.CreatedAt, x.ChangedAt = at.Add(time.Duration(i)*time.Second), at.Add(time.Duration(100-i)*time.Second)
 		if _, _, err := CreateTask(t.Context(), b.s, x); err != nil {
 			t.Fatal(err)

@@ -11,16 +11,17 @@ import (
 
 func heldCallsAreFoundWithTheirLastReport(t *testing.T, b *fixture) {
 	ctx := t.Context()
-	create := func(id string, state store.TaskState, missed, wait string) store.Pool {
+	create := func(id string, state store.TaskState, missed string, holds *store.Holds, wait *store.Wait) store.Pool {
 		call := task(0, id)
-		call.Owner, call.Implementation, call.State, call.Missed, call.Wait = "us::ann::", "bot", state, missed, wait
+		call.Owner, call.Implementation, call.State, call.Missed, call.Holds, call.Wait = "us::ann::", "bot", state, missed, holds, wait
 		b.createTask(call)
 		return call.Pool()
 	}
-	pool := create("held", store.TaskHibernated, "held:1 m", `{"key":"held"}`)
-	create("offered", store.TaskQueued, "held:1 m", "")
-	create("continued with a stale prefix", store.TaskHibernated, "held:1 m", `{"key":"sleep"}`)
-	create("rejected", store.TaskQueued, "ag::w::bot::1", "")
+	once := &store.Holds{Count: 1, Marks: []string{"m"}}
+	pool := create("held", store.TaskHibernated, "", once, &store.Wait{Key: store.HeldKey})
+	create("offered", store.TaskQueued, "", once, nil)
+	create("continued with stale holds", store.TaskHibernated, "", once, &store.Wait{Key: "sleep"})
+	create("rejected", store.TaskQueued, "ag::w::bot::1", nil, nil)
 
 	pools, poolsErr := b.s.HeldPools(ctx, store.Pool{}, 5)
 	calls, callsErr := b.s.HeldCalls(ctx, pool, store.HeldCall{}, 5)
@@ -31,7 +32,7 @@ func heldCallsAreFoundWithTheirLastReport(t *testing.T, b *fixture) {
 	if err := errors.Join(poolsErr, callsErr, heldErr, offeredErr, listErr, countsErr); err != nil {
 		t.Fatal(err)
 	}
-	if !slices.Equal(pools, []store.Pool{pool}) || len(calls) != 1 || calls[0].ID != "held" || held != 1 || offered != 1 || listed != 2 {
+	if !slices.Equal(pools, []store.Pool{pool}) || len(calls) != 1 || calls[0].ID != "held" || !calls[0].Holds.Equal(*once) || held != 1 || offered != 1 || listed != 2 {
 		t.Errorf("the pools %v have %v: %d held, %d offered and %d listed", pools, calls, held, offered, listed)
 	}
 	if !slices.Contains(counts, store.CallCount{Pool: pool, State: store.CountedHeld, Calls: 2}) {

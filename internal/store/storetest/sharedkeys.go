@@ -35,7 +35,7 @@ func sharedKeys(t *testing.T, b *fixture) {
 func (b *fixture) completeWithKeys(ids ...string) {
 	for _, id := range ids {
 		done := sharing(0, id, id)
-		done.State, done.EndedAt, done.NotifiedRev, done.Spec = store.TaskCompleted, task(1, "").CreatedAt, 1, `{"viewer":"ann","fingerprint":"print"}`
+		done.State, done.EndedAt, done.NotifiedRev, done.Spec = store.TaskCompleted, task(1, "").CreatedAt, 1, store.DecodeSpec(`{"viewer":"ann","fingerprint":"print"}`)
 		b.createTask(done)
 	}
 }
@@ -47,7 +47,7 @@ func sharedKeyOutlastsItsCompletedTask(t *testing.T, b *fixture) {
 	b.wantAfterExpiry(10, keepKeys)
 	b.wantUsage("w", store.UsageTasks, 256)
 	found, created, err := CreateTask(t.Context(), b.s, sharing(11, "late", "key"))
-	if created || err != nil || !found.OnlyKeyRemains() || found.ID != "key" || !found.EndedAt.Equal(task(1, "").CreatedAt) || found.Spec != `{"fingerprint":"print"}` {
+	if created || err != nil || !found.OnlyKeyRemains() || found.ID != "key" || !found.EndedAt.Equal(task(1, "").CreatedAt) || found.Spec.Encode() != `{"fingerprint":"print"}` {
 		t.Errorf("a late retry gets %+v, %v, %v", found, created, err)
 	}
 	b.wantAfterExpiry(60, keepKeys)

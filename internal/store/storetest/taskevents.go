@@ -150,7 +150,7 @@ func restartRepeatsOutputBetweenItsStatuses(t *testing.T, b *fixture) {
 	r := store.TaskWrite{Task: asking, Restart: &store.TaskRestart{Reason: "lost", Repeated: []store.TaskEvent{{Kind: store.EventText, Data: []byte("kept"), Written: 1}}}}
 	r.Task.Attempt, r.Task.Reason = 2, "why?"
 	stored, done, err := Save(t.Context(), b.s, r)
-	if diff := cmp.Diff(b.task("a"), stored); !done || err != nil || diff != "" {
+	if diff := cmp.Diff(b.task("a"), stored, wholeTasks); !done || err != nil || diff != "" {
 		t.Fatal(done, err, diff)
 	}
 	b.wantHistory("a", "1 status queued", "1 status waiting_input", "2 reset", "2 status queued lost", "2 text kept", "2 status waiting_input why?")
@@ -318,7 +318,7 @@ func savedTasksHaveTheirOwnResults(t *testing.T, b *fixture) {
 			}
 		}
 		w.Task.Payload = nil
-		if diff := cmp.Diff(b.task(w.Task.ID), w.Task); diff != "" {
+		if diff := cmp.Diff(b.task(w.Task.ID), w.Task, wholeTasks); diff != "" {
 			t.Error(diff)
 		}
 	}

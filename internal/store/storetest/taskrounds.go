@@ -306,7 +306,7 @@ func taskTexts(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	for i, text := range oddStrings {
 		x := task(i, fmt.Sprint(i))
-		x.Type, x.Creator, x.IdempotencyKey, x.Spec, x.Reason, x.ContextID = text, text, text, text, text, text
+		x.Type, x.Creator, x.IdempotencyKey, x.Spec.Viewer, x.Reason, x.ContextID = text, text, text, text, text, text
 		b.createTask(x)
 		if got := b.listed(store.TaskFilter{Type: text, Creator: text, ContextID: text}); text != "" && len(got) != 1 {
 			t.Errorf("%q: %v", text, got)

@@ -14,6 +14,9 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 )
 
+// wholeTasks lets cmp compare tasks.
+var wholeTasks = cmp.AllowUnexported(store.Spec{}, store.Wait{})
+
 var taskTests = []test{
 	{"NoTasks", noTasks},
 	{"CreateTask", createTask},
@@ -54,7 +57,7 @@ func task(n int, id string) store.Task {
 	at := time.UnixMilli(1_800_000_000_000 + int64(n)*1000)
 	return store.Task{
 		ID: id, Type: "review", Workspace: "w", Creator: "ag::w::boss::1", Implementation: "worker", Mode: store.TaskPool,
-		RootID: id, MaxAttempts: 3, Attempt: 1, Spec: "{}", State: store.TaskQueued, CreatedAt: at, ChangedAt: at,
+		RootID: id, MaxAttempts: 3, Attempt: 1, State: store.TaskQueued, CreatedAt: at, ChangedAt: at,
 	}
 }
 
@@ -141,11 +144,11 @@ func noTasks(t *testing.T, b *fixture) {
 func createTask(t *testing.T, b *fixture) {
 	want := task(1, "a")
 	want.Target, want.ParentID, want.RootID, want.ContextID, want.CorrelationID, want.IdempotencyKey = "ag::w::i::s", "p", "r", "c", "co", "k"
-	want.Class, want.Priority, want.Spec, want.Payload = 2, 40, `{"a":"ü"}`, []byte{0, 1, 255}
+	want.Class, want.Priority, want.Spec, want.Payload = 2, 40, store.Spec{Viewer: "ü"}, []byte{0, 1, 255}
 	want.Grant = store.TaskGrant{Mode: "m", SubjectType: "user", SubjectID: "u", RootSubjectType: "rt", RootSubjectID: "ri", GrantID: "g", RootGrantID: "rg", ParentGrantID: "pg"}
 	want.AssignedTo, want.Holder, want.HolderSession, want.TokenHash, want.Profile = "as", "h", "hs", "th", "pr"
 	want.HolderGateway, want.Launch = "hg", "la"
-	want.Reason, want.Wait, want.ResumeTo, want.Missed = "re", "wa", store.TaskRunning, "mi"
+	want.Reason, want.Wait, want.ResumeTo, want.Missed = "re", &store.Wait{Key: "wa"}, store.TaskRunning, "mi"
 	want.StartedAt, want.EndedAt, want.DisconnectedAt, want.PausedAt, want.DueAt = sec(1), sec(2), sec(3), sec(4), sec(5)
 	want.Attempt, want.NotifiedRev, want.SilentSince, want.SilentWorkers = 2, 1, sec(6), "si"
 	got, created, err := CreateTask(context.Background(), b.s, want)
@@ -153,7 +156,7 @@ func createTask(t *testing.T, b *fixture) {
 		t.Fatal(created, err)
 	}
 	want.Rev, want.StoredStatus, want.StoredAttempt = 1, store.StatusPaused, 2
-	if diff := cmp.Diff(want, got); diff != "" {
+	if diff := cmp.Diff(want, got, wholeTasks); diff != "" {
 		t.Error(diff)
 	}
 	if payload, err := b.s.TaskPayload(context.Background(), "a"); err != nil || !slices.Equal(payload, want.Payload) {
@@ -163,11 +166,11 @@ func createTask(t *testing.T, b *fixture) {
 		t.Errorf("the payload of a missing task is %v, %v", payload, err)
 	}
 	want.Payload = nil
-	if diff := cmp.Diff(want, b.task("a")); diff != "" {
+	if diff := cmp.Diff(want, b.task("a"), wholeTasks); diff != "" {
 		t.Error(diff)
 	}
 	all, err := b.s.Tasks(context.Background(), store.TaskFilter{}, store.TaskPage{}, 10)
-	if diff := cmp.Diff([]store.Task{want}, all, emptyTasks); diff != "" || err != nil {
+	if diff := cmp.Diff([]store.Task{want}, all, emptyTasks, wholeTasks); diff != "" || err != nil {
 		t.Error(diff, err)
 	}
 }
@@ -280,7 +283,7 @@ func updateTask(t *testing.T, b *fixture) {
 	b.createTask(created)
 	want := b.task("a")
 	want.State, want.Attempt, want.AssignedTo, want.Holder, want.HolderSession = store.TaskRunning, 2, "as", "h", "s"
-	want.TokenHash, want.Profile, want.Reason, want.Wait, want.ResumeTo, want.Missed = "t", "p", "r", "w", store.TaskAssigned, "m"
+	want.TokenHash, want.Profile, want.Reason, want.Wait, want.ResumeTo, want.Missed = "t", "p", "r", &store.Wait{Key: "w"}, store.TaskAssigned, "m"
 	want.HolderGateway, want.Launch = "hg", "la"
 	want.ChangedAt, want.StartedAt, want.DisconnectedAt, want.PausedAt, want.DueAt = sec(1), sec(2), sec(3), sec(4), sec(5)
 	old := want
@@ -289,10 +292,10 @@ func updateTask(t *testing.T, b *fixture) {
 		t.Fatal(done, err)
 	}
 	want.Rev, want.StoredStatus, want.StoredAttempt = 2, store.StatusPaused, 2
-	if diff := cmp.Diff(want, got); diff != "" {
+	if diff := cmp.Diff(want, got, wholeTasks); diff != "" {
 		t.Error(diff)
 	}
-	if diff := cmp.Diff(want, b.task("a")); diff != "" {
+	if diff := cmp.Diff(want, b.task("a"), wholeTasks); diff != "" {
 		t.Error(diff)
 	}
 	if _, done, err := UpdateTask(ctx, b.s, old); done || err != nil {
@@ -300,11 +303,11 @@ func updateTask(t *testing.T, b *fixture) {
 	}
 	// UpdateTask ignores the immutable fields.
 	odd := got
-	odd.Creator, odd.Spec, odd.Mode, odd.Payload = "x", "x", store.TaskSelf, nil
+	odd.Creator, odd.Spec.Viewer, odd.Mode, odd.Payload = "x", "x", store.TaskSelf, nil
 	if _, done, err := UpdateTask(ctx, b.s, odd); !done || err != nil {
 		t.Error(done, err)
 	}
-	if x := b.task("a"); x.Creator != created.Creator || x.Spec != "{}" || x.Mode != store.TaskPool {
+	if x := b.task("a"); x.Creator != created.Creator || x.Spec.Viewer != "" || x.Mode != store.TaskPool {
 		t.Errorf("%+v", x)
 	}
 	if payload, err := b.s.TaskPayload(ctx, "a"); string(payload) != "p" || err != nil {

@@ -54,7 +54,7 @@ func (b *fixture) wantUsage(workspace string, kind store.UsageKind, want int64) 
 func tasksCountUntilTheyExpire(t *testing.T, b *fixture) {
 	alone, saved, other := task(0, "a"), task(1, "b"), task(2, "c")
 	alone.Payload, alone.ContextID, alone.CorrelationID, alone.IdempotencyKey = make([]byte, 100_000), "cöntext", "correlation", "key"
-	saved.Payload, saved.Spec, other.Workspace = make([]byte, 3000), `{"metadata":{"k":"vä"}}`, "other"
+	saved.Payload, saved.Spec, other.Workspace = make([]byte, 3000), store.Spec{Metadata: map[string]string{"k": "vä"}}, "other"
 	b.createTask(alone, other)
 	if _, created, err := CreateTask(t.Context(), b.s, alone); err != nil {
 		t.Fatal(created, err)
@@ -69,7 +69,7 @@ func tasksCountUntilTheyExpire(t *testing.T, b *fixture) {
 	save()
 	b.wantUsage("w", store.UsageTasks, alone.Size()+saved.Size())
 
-	alone.Wait, saved.Reason = `{"reason":1}`, strings.Repeat("ö", 300)
+	alone.Wait, saved.Reason = &store.Wait{Reason: 1}, strings.Repeat("ö", 300)
 	b.change("a", func(x *store.Task) { x.State, x.Wait = store.TaskWaitingInput, alone.Wait })
 	write.Create, write.Task.State, write.Task.EndedAt, write.Task.Reason = false, store.TaskFailed, sec(1), saved.Reason
 	save()

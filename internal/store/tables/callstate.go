@@ -115,7 +115,7 @@ func lastTurnOfBase(call *store.Task) int64 {
 // openedIn returns the first attempt whose end outdates a view that a call opens now. A trigger's call that has
 // started again is thus merged with overlapping calls as in its first attempt.
 func openedIn(call *store.Task) int64 {
-	return int64(call.Attempt) * flag(strings.Contains(call.Spec, store.TriggerMark))
+	return int64(call.Attempt) * flag(call.Spec.Trigger != nil)
 }
 
 // viewOf returns a call's view. Its first use fixes the base, or else the first use in each turn.

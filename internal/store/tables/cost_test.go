@@ -26,7 +26,7 @@ func (e *engine) add(n int, user string, state store.TaskState, change func(*sto
 		id, at, owner := fmt.Sprintf("%036d", e.calls), time.UnixMilli(1.7e12+int64(e.calls)), "us::"+user+"::"
 		t := store.Task{
 			ID: id, RootID: id, TreeID: id, Type: "call", Workspace: "demo", Creator: owner + "1", Owner: owner, RootCaller: owner, ConversationOwner: owner,
-			IdempotencyKey: id, Mode: store.TaskTargeted, Target: bot, AssignedTo: bot, Implementation: "bot", Spec: "{}", Payload: []byte("a question"),
+			IdempotencyKey: id, Mode: store.TaskTargeted, Target: bot, AssignedTo: bot, Implementation: "bot", Payload: []byte("a question"),
 			State: state, Attempt: 1, MaxAttempts: 1, CreatedAt: at, ChangedAt: at, NotifiedRev: 9,
 		}
 		if state.Over() {

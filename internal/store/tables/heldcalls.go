@@ -9,7 +9,7 @@ import (
 
 const (
 	// isOnHold is [store.Task.Held], and selects the index tasks_on_hold.
-	isOnHold   = `substr(missed, 1, 5) = '` + store.HeldPrefix + `' and (wait = '' or wait like '%` + store.HeldMark + `%')`
+	isOnHold   = `substr(missed, 1, 5) = '` + heldPrefix + `' and (wait = '' or wait like '%` + heldMark + `%')`
 	heldInPool = ` from tasks where ` + isOnHold + ` and workspace = $1 and implementation = $2`
 
 	selectHeldCalls = `select id, target, missed, changed_at, version` + heldInPool + ` and state = 'hibernated' and (changed_at, id) > ($3, $4)
@@ -30,7 +30,7 @@ func (t *Tables) HeldPools(ctx context.Context, after store.Pool, limit int) ([]
 func (t *Tables) HeldCalls(ctx context.Context, pool store.Pool, after store.HeldCall, limit int) ([]store.HeldCall, error) {
 	args := []any{pool.Workspace, pool.Implementation, after.ChangedMS, after.ID, max(limit, 1)}
 	return readRows(ctx, t, "list held calls", selectHeldCalls, args, func(c *store.HeldCall) []any {
-		return []any{&c.ID, &c.Target, &c.Missed, &c.ChangedMS, &c.Version}
+		return []any{&c.ID, &c.Target, (*holdsColumn)(&c.Holds), &c.ChangedMS, &c.Version}
 	})
 }
 

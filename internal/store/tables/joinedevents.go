@@ -12,7 +12,7 @@ const (
 	messagesOfReader   = ` from call_inputs where task_id = $6 and list = '')`
 	selectEventsBehind = `select id, spec, created_at, attempt, coalesce(octet_length(payload), 0),
 			(select count(*)` + messagesOfReader + `, (select coalesce(max(bytes), 0)` + messagesOfReader + `
-		from tasks where ` + ofThread + ` and gate between 'queue' and 'queue' and ` + isOnlyAnEvent + ` and spec like '%` + store.JoinsMark + `%'
+		from tasks where ` + ofThread + ` and gate between 'queue' and 'queue' and ` + isOnlyAnEvent + ` and spec like '%` + joinsMark + `%'
 		order by gate, created_at, id limit $7`
 
 	// measureMessages takes the event before the last, because the same write may have ended the reader.
@@ -29,7 +29,7 @@ var insertJoined = &Bulk{
 // EventsBehind implements [store.JoinedEvents].
 func (t *Tables) EventsBehind(ctx context.Context, call *store.Task, limit int) (q store.EventQueue, err error) {
 	columns := func(e *store.QueuedEvent) []any {
-		return []any{&e.ID, &e.Spec, &e.CreatedMS, &e.Attempt, &e.Size, &q.Read, &q.ReadBytes}
+		return []any{&e.ID, (*specColumn)(&e.Spec), &e.CreatedMS, &e.Attempt, &e.Size, &q.Read, &q.ReadBytes}
 	}
 	q.Events, err = readRows(ctx, t, "read the events behind a call", selectEventsBehind, threadArgs(call.Thread(), call.ID, limit), columns)
 	return q, err

@@ -17,7 +17,7 @@ type taskRow struct {
 	parent  string // see parentState
 }
 
-// taskColumn maps a column to a field: a pointer to a text, an integer, a bool, a time, a [rareTime] or bytes.
+// taskColumn maps a column to a field: a pointer to a text, an integer, a bool, a time or bytes, or an [encodedColumn].
 type taskColumn struct {
 	name    string
 	mutable bool
@@ -55,7 +55,7 @@ var taskColumns = []taskColumn{
 	{"grant_id", fixed, func(t *taskRow) any { return &t.Grant.GrantID }},
 	{"root_grant_id", fixed, func(t *taskRow) any { return &t.Grant.RootGrantID }},
 	{"parent_grant_id", fixed, func(t *taskRow) any { return &t.Grant.ParentGrantID }},
-	{"spec", fixed, func(t *taskRow) any { return &t.Spec }},
+	{"spec", fixed, func(t *taskRow) any { return (*specColumn)(&t.Spec) }},
 	{"created_at", fixed, func(t *taskRow) any { return &t.CreatedAt }},
 	{"owner", fixed, func(t *taskRow) any { return &t.Owner }},
 	{"state", mutable, func(t *taskRow) any { return (*string)(&t.State) }},
@@ -68,9 +68,9 @@ var taskColumns = []taskColumn{
 	{"token_hash", mutable, func(t *taskRow) any { return &t.TokenHash }},
 	{"profile", mutable, func(t *taskRow) any { return &t.Profile }},
 	{"reason", mutable, func(t *taskRow) any { return &t.Reason }},
-	{"wait", mutable, func(t *taskRow) any { return &t.Wait }},
+	{"wait", mutable, func(t *taskRow) any { return (*waitColumn)(t.Task) }},
 	{"resume_to", mutable, func(t *taskRow) any { return (*string)(&t.ResumeTo) }},
-	{"missed", mutable, func(t *taskRow) any { return &t.Missed }},
+	{"missed", mutable, func(t *taskRow) any { return (*missedColumn)(t.Task) }},
 	{"changed_at", mutable, func(t *taskRow) any { return &t.ChangedAt }},
 	{"started_at", mutable, func(t *taskRow) any { return &t.StartedAt }},
 	{"ended_at", mutable, func(t *taskRow) any { return &t.EndedAt }},
@@ -157,7 +157,7 @@ func argsOf(columns []taskColumn, task *store.Task, writeID string) []any {
 			args[i] = *v
 		case *time.Time:
 			args[i] = millis(*v)
-		case *rareTime:
+		case encodedColumn:
 			args[i] = v.text()
 		case *bool:
 			args[i] = flag(*v)
@@ -233,7 +233,7 @@ func checkTask(t *store.Task) error {
 			}
 		}
 	}
-	return nil
+	return checkTexts((*missedColumn)(t).text())
 }
 
 // rounded returns a task with its times truncated to milliseconds, as they are stored.

@@ -2,7 +2,6 @@ package tables
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"time"
 
@@ -80,7 +79,7 @@ func (t *Tables) taskBySharedKey(ctx context.Context, key string) (store.Task, b
 		return task, found, err
 	}
 	var ended int64
-	found, err = t.readRow(ctx, "read the key of a deleted task", selectKeptKey, []any{key}, &task.ID, &task.Workspace, &ended, &task.Spec)
+	found, err = t.readRow(ctx, "read the key of a deleted task", selectKeptKey, []any{key}, &task.ID, &task.Workspace, &ended, (*specColumn)(&task.Spec))
 	if found {
 		task.State, task.SharedKey, task.EndedAt = store.TaskCompleted, key, timeOf(ended)
 	}
@@ -129,10 +128,8 @@ func replaceWithKeys(w Writer, before time.Time) (removed int64, err error) {
 	return removed, err
 }
 
-// keptPartOf reduces a spec to a [store.KeptSpec]. An unreadable spec counts as empty.
+// keptPartOf reduces a spec to a [store.KeptSpec]. That of an unreadable spec is empty.
 func keptPartOf(spec string) string {
-	var kept store.KeptSpec
-	_ = json.Unmarshal([]byte(spec), &kept)
-	encoded, _ := json.Marshal(kept) // it has only a string
-	return string(encoded)
+	kept := store.Spec{KeptSpec: store.DecodeSpec(spec).KeptSpec}
+	return kept.Encode()
 }

@@ -233,7 +233,7 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 		q.where = append(q.where, "("+isOnHold+" or held_below = 1 and state not in ('waiting_input', 'waiting_authority'))")
 	}
 	if f.OfTriggers {
-		q.where = append(q.where, "(select origin.spec from tasks origin where origin.id = tasks.tree_id) like '%"+store.TriggerMark+"%'")
+		q.where = append(q.where, "(select origin.spec from tasks origin where origin.id = tasks.tree_id) like '%"+triggerMark+"%'")
 	}
 	if f.NotScheduled {
 		q.where = append(q.where, "idempotency_key not like 'schedule:________-____-____-____-____________:%'")

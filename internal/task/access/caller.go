@@ -37,7 +37,7 @@ type Caller struct {
 	HTTPService, asFormer bool
 	// Trigger is set if the caller is a trigger, which has no session. Hops is then the distance of its event
 	// from the start of a chain of calls and events.
-	Trigger *machine.Trigger
+	Trigger *store.Trigger
 	Hops    uint32
 	// Scheduled reports that a schedule makes the request in the principal's name.
 	Scheduled bool

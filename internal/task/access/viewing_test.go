@@ -5,7 +5,6 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 )
 
@@ -16,8 +15,8 @@ func TestSiblingsAndWatchersOnlyViewUnlessTheyHaveAnotherRole(t *testing.T) {
 			s.Apps = true
 			return &s.Caller
 		}
-		spec := machine.Spec{ByReplica: true, Viewer: "ann", Watchers: []string{"bob"}}
-		task := &store.Task{Workspace: "w", Creator: "ta::w::p::1", OtherCreators: "ta::w::p::2", Spec: spec.Encode()}
+		spec := store.Spec{ByReplica: true, Viewer: "ann", Watchers: []string{"bob"}}
+		task := &store.Task{Workspace: "w", Creator: "ta::w::p::1", OtherCreators: "ta::w::p::2", Spec: spec}
 		for caller, want := range map[*access.Caller]bool{
 			replica("1"): false, replica("2"): false, replica("3"): true, tasktest.Person("ann"): true, tasktest.Person("bob"): true, tasktest.Person("eve"): false,
 		} {

@@ -41,7 +41,7 @@ func (r *Recorder) parentOf(t *store.Task) (parent trace.SpanContext, traced boo
 	if r == nil {
 		return parent, false
 	}
-	switch text := machine.SpecOf(t).Traceparent; {
+	switch text := t.Spec.Traceparent; {
 	case text != "":
 		parent = trace.SpanContextFromContext(propagation.TraceContext{}.Extract(context.Background(), propagation.MapCarrier{"traceparent": text}))
 	case t.Link != "", t.Mode == store.TaskStart: // a traced parent or cause would have passed its context on

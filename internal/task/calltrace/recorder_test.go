@@ -16,7 +16,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 )
 
@@ -63,7 +62,7 @@ func export(t *testing.T, oneIn int64, traceparent string, run func(*history)) (
 	}
 	h := &history{call: store.Task{
 		ID: "call", Owner: "us::ann::", Implementation: "writer", State: store.TaskQueued, CreatedAt: time.Unix(1, 0), ChangedAt: time.Unix(1, 0),
-		Spec: (&machine.Spec{Traceparent: traceparent}).Encode(),
+		Spec: store.Spec{Traceparent: traceparent},
 	}}
 	h.Recorder = &Recorder{tracer: tracer, events: h, endLater: func(call *store.Task) { h.exportCall(t.Context(), call) }}
 	run(h)
@@ -165,7 +164,7 @@ func TestCallersTraceDecidesTheSampling(t *testing.T) {
 }
 
 func TestNoTracerCostsNoAllocation(t *testing.T) {
-	r, before := New(nil, nil, nil), &store.Task{Owner: "us::ann::", State: store.TaskRunning, Spec: `{"user":"ann"}`}
+	r, before := New(nil, nil, nil), &store.Task{Owner: "us::ann::", State: store.TaskRunning, Spec: store.Spec{User: "ann"}}
 	w := &store.TaskWrite{Task: *before, Step: &store.CallStep{}}
 	w.Task.State = store.TaskCompleted
 	if n := testing.AllocsPerRun(10, func() { r.Write(before, w); r.Traceparent(before) }); n > 0 {

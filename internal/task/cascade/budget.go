@@ -31,15 +31,13 @@ func (s *Service) OpenBudget(t *store.Task) {
 	if t.Link != "" || len(s.o.Controls.Budgets(t.Queue())) == 0 {
 		return
 	}
-	spec := machine.SpecOf(t)
-	spec.Budget = &store.Budget{Root: t.ID, Caller: t.RootCaller, Implementation: t.Implementation, Target: t.Target}
-	t.Spec = spec.Encode()
+	t.Spec.Budget = &store.Budget{Root: t.ID, Caller: t.RootCaller, Implementation: t.Implementation, Target: t.Target}
 }
 
 // rejectOrStopOverBudget rejects a call that would begin although a budget is spent: that of its root, or for a root
 // its caller's daily one. If the call is a descendant, it also fails the root and cancels the whole tree.
 func (s *Service) rejectOrStopOverBudget(ctx context.Context, t *store.Task) error {
-	budget := machine.BudgetOf(t)
+	budget := t.Spec.Budget
 	if budget == nil || budget.Cleanup {
 		return nil
 	}
@@ -76,7 +74,7 @@ func overBudget(spent, limit int64) *wireerr.Error {
 // CheckDailyBudget rejects a root call whose caller has used up today's model tokens for this agent. Days are in
 // UTC. It accepts any call that is not the root of a budget, without a statement.
 func (s *Service) CheckDailyBudget(ctx context.Context, root *store.Task) error {
-	if budget := machine.BudgetOf(root); budget == nil || budget.Root != root.ID {
+	if budget := root.Spec.Budget; budget == nil || budget.Root != root.ID {
 		return nil
 	}
 	today := store.DayOf(s.o.Now().UnixMilli())
@@ -162,7 +160,7 @@ func (s *Service) stopRoot(ctx context.Context, root, group string, cause *wiree
 	var levels [machine.MaxAncestors + 1][]store.Task
 	err = s.o.Writer.EachPage(ctx, store.TaskFilter{RootIDs: []string{group}, Active: true}, func(calls []store.Task) error {
 		for _, call := range calls {
-			spec := machine.SpecOf(&call)
+			spec := &call.Spec
 			if spec.Budget != nil && spec.Budget.Root == root && !spec.Budget.Cleanup {
 				depth := len(spec.Ancestors)
 				levels[depth] = append(levels[depth], call)

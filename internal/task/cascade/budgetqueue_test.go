@@ -10,7 +10,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -97,7 +96,7 @@ func TestUnattendedCallWaitsForTheDailyBudget(t *testing.T) {
 					lookalike := f.call(f.user, r)
 					r.IdempotencyKey = "schedule:" + uuid.NewString() + ":1"
 					if maker == "trigger" {
-						r.IdempotencyKey, f.user.Trigger = "", &machine.Trigger{Name: "orders"}
+						r.IdempotencyKey, f.user.Trigger = "", &store.Trigger{Name: "orders"}
 						r.ContextId, r.Call.WhenBusy = "order", aetherv1.WhenBusy_WHEN_BUSY_EXCLUSIVE
 					}
 					id := f.call(f.user, r)

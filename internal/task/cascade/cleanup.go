@@ -130,7 +130,7 @@ func (s *Service) CancelForErasure(ctx context.Context, calls []store.Task, reas
 	}
 	err := s.o.Writer.EachPage(ctx, waiting, func(page []store.Task) error {
 		cleanups := slices.DeleteFunc(slices.Clone(page), func(t store.Task) bool {
-			return !machine.IsCleanup(&t) || !slices.ContainsFunc(machine.SpecOf(&t).Ancestors, func(id string) bool { return erased[id] })
+			return !machine.IsCleanup(&t) || !slices.ContainsFunc(t.Spec.Ancestors, func(id string) bool { return erased[id] })
 		})
 		_, err := s.o.Writer.EndAll(ctx, cleanups, cancel)
 		return err

@@ -10,7 +10,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -78,7 +77,7 @@ func TestLinkStaysInItsWorkspace(t *testing.T) {
 		root := &treeTurn{&aetherv1.TaskAssignment{Turn: 1}, f, service, id}
 		_, err := f.try(service, root.request(linkChild, "ag::other::helper::1", ""))
 		f.want(err, wireerr.InvalidArgument)
-		if row := f.row(root.call(linkPlain, "ag::other::helper::1", "")); row.Link != "" || machine.SpecOf(&row).User != "" {
+		if row := f.row(root.call(linkPlain, "ag::other::helper::1", "")); row.Link != "" || row.Spec.User != "" {
 			f.t.Errorf("the call is %+v", row)
 		}
 		root.call(linkChild, "ag::w::helper::1", "")
@@ -95,7 +94,7 @@ func TestChainOfPlainLinksHasNoLimitAndBoundedAncestors(t *testing.T) {
 			x = f.run(worker)
 		}
 		row := f.row(x.id)
-		if spec := machine.SpecOf(&row); len(spec.Ancestors) != 64 || spec.Ancestors[63] != row.ParentID || spec.User != "ann" {
+		if spec := &row.Spec; len(spec.Ancestors) != 64 || spec.Ancestors[63] != row.ParentID || spec.User != "ann" {
 			f.t.Errorf("the spec is %+v", spec)
 		}
 		x.call(linkChild, worker.Identity, "")

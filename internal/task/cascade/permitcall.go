@@ -11,13 +11,16 @@ import (
 // PermitCall checks the call rules and the budgets for a call that begins, or begins again after its end. It
 // gives a new root call its budget, and reads the store only for a call with a budget.
 func (s *Service) PermitCall(ctx context.Context, t *store.Task) *wireerr.Error {
+	if t.Unreadable() {
+		return machine.UnreadableTask(t)
+	}
 	if denied := s.o.Machine.CheckCallRules(t); denied != nil {
 		return denied
 	}
 	if err := s.o.Controls.Await(ctx); err != nil {
 		return s.o.Errors.StoreError(err)
 	}
-	if isNew := t.Rev == 0; isNew && machine.BudgetOf(t) == nil {
+	if isNew := t.Rev == 0; isNew && t.Spec.Budget == nil {
 		s.OpenBudget(t)
 	}
 	return s.o.Errors.Rejection(s.rejectOrStopOverBudget(ctx, t))

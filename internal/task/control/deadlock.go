@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 const (
@@ -126,7 +125,7 @@ func (s *search) running(ctx context.Context, pool store.Pool) []store.RunningCa
 	}
 	for i := range queued {
 		if t := &queued[i]; s.c.waitsForRoom(t) {
-			for _, ancestor := range machine.SpecOf(t).Ancestors {
+			for _, ancestor := range t.Spec.Ancestors {
 				s.below[ancestor] = append(s.below[ancestor], t)
 			}
 		}

@@ -82,7 +82,7 @@ func (r *Room) Take(t *store.Task) bool {
 
 // blockers returns the calls that fill a limit for a queued call, or nil.
 func (r *Room) blockers(t *store.Task) []store.RunningCall {
-	ancestors := machine.SpecOf(t).Ancestors
+	ancestors := t.Spec.Ancestors
 	for _, control := range r.controls {
 		if calls := control.Blockers(t.QueuedFor(), r.running, ancestors); calls != nil {
 			return calls
@@ -135,7 +135,7 @@ func (c *Controls) Governs(before, after *store.Task) bool {
 	if hasWorker(before) || !hasWorker(after) || !c.RestrictsTask(after) {
 		return false
 	}
-	return after.IsCall() || before.State == store.TaskQueued && machine.SpecOf(after).TokenFor == ""
+	return after.IsCall() || before.State == store.TaskQueued && after.Spec.TokenFor == ""
 }
 
 // Frees reports whether a change takes the worker from a restricted call or task, which may let another one run.
@@ -146,7 +146,7 @@ func (c *Controls) Frees(before, after *store.Task) bool {
 // SaveAssignment stores the assignment of a queued call or task if its controls allow it. Otherwise the error
 // wraps [machine.ErrInvalidTransition].
 func (c *Controls) SaveAssignment(ctx context.Context, queued *store.Task, w *store.TaskWrite) error {
-	w.Admission = &store.Admission{Exempt: machine.SpecOf(queued).Ancestors}
+	w.Admission = &store.Admission{Exempt: queued.Spec.Ancestors}
 	err := store.SaveAlone(ctx, c.o.Store, w)
 	if errors.Is(err, store.ErrHeldBack) && c.MayDeadlock(queued) {
 		err = c.saveIfDeadlocked(ctx, queued, w)

@@ -37,7 +37,7 @@ func Draft(r *aetherv1.CallRequest, t *store.Task) *wireerr.Error {
 // The usual call already has its worker and finds its thread idle, so it shares a commit with other calls. If such a
 // call may have to wait, the error is [machine.ErrNeedsAdmission].
 func (s *Service) Create(ctx context.Context, t store.Task) (*store.TaskWrite, error) {
-	spec := machine.SpecOf(&t)
+	spec := &t.Spec
 	title := transcript.Title(spec.MediaType, t.Payload[:min(len(t.Payload), machine.MaxText)])
 	if machine.SetByAgent(&t) { // its text is not the owner's
 		title = nil

@@ -174,8 +174,8 @@ func (s *Service) entry(ctx context.Context, reader *contents, calls []store.Tas
 func RequestOf(t *store.Task, payload []byte) *aetherv1.StoredEvent {
 	payload, _ = machine.SplitPayload(t, payload)
 	return &aetherv1.StoredEvent{
-		Kind: aetherv1.StoredEvent_KIND_INPUT, Attempt: 1, MediaType: machine.SpecOf(t).MediaType, Data: payload, AtMs: t.CreatedAt.UnixMilli(),
-		Files: file.Decode(machine.FilesOf(t), t.ID),
+		Kind: aetherv1.StoredEvent_KIND_INPUT, Attempt: 1, MediaType: t.Spec.MediaType, Data: payload, AtMs: t.CreatedAt.UnixMilli(),
+		Files: file.Decode(t.Spec.Files, t.ID),
 	}
 }
 

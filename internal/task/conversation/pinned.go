@@ -47,7 +47,7 @@ func asPinned(events store.EventSource, p *pinned, t *store.Task) (then *store.T
 // rewind returns a call as it was after its leading events for which within is true, and their last seq.
 func rewind(events store.EventSource, t *store.Task, within func(*store.TaskEvent) bool) (then *store.Task, lastSeq int64, err error) {
 	then = new(*t)
-	then.AssignedTo, then.Wait, then.Gate, then.DisconnectedAt = "", "", "", time.Time{}
+	then.AssignedTo, then.Wait, then.Gate, then.DisconnectedAt = "", nil, "", time.Time{}
 	err = events(func(e *store.TaskEvent) bool {
 		if !within(e) {
 			return false

@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -48,17 +49,15 @@ func Supply(t *store.Task, history []Exchange, maxPayload int) {
 	if len(lines) == 0 {
 		return
 	}
-	spec, supplied := machine.SpecOf(t), slices.Concat(lines...)
-	if spec.Metadata == nil {
-		spec.Metadata = map[string]string{}
-	}
-	spec.HistoryBytes, spec.Metadata[SuppliedKey] = len(supplied), strconv.Itoa(len(lines))
-	t.Spec, t.Payload = spec.Encode(), slices.Concat(t.Payload, supplied)
+	metadata, supplied := map[string]string{}, slices.Concat(lines...)
+	maps.Copy(metadata, t.Spec.Metadata)
+	metadata[SuppliedKey] = strconv.Itoa(len(lines))
+	t.Spec.Metadata, t.Spec.HistoryBytes, t.Payload = metadata, len(supplied), slices.Concat(t.Payload, supplied)
 }
 
 // addSupplied adds a call's supplied messages to the page that has the call, as completed calls.
 func (s *Service) addSupplied(ctx context.Context, page *aetherv1.ConversationResponse, call *store.Task, limit uint32) error {
-	if len(page.GetEntries()) == 0 || machine.SpecOf(call).HistoryBytes == 0 {
+	if len(page.GetEntries()) == 0 || call.Spec.HistoryBytes == 0 {
 		return nil
 	}
 	payload, err := s.o.Store.TaskPayload(ctx, call.ID)

@@ -11,7 +11,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/file"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -64,8 +63,8 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 	}
 	if !first.IsCall() || first.Target != t.Target || first.Implementation != t.Implementation || first.ContextID != t.ContextID ||
 		t.ContextID != "" && first.ConversationOwner != t.ConversationOwner && first.RootCaller != t.RootCaller ||
-		machine.SpecOf(first).MediaType != machine.SpecOf(t).MediaType || !bytes.Equal(payload, t.Payload) ||
-		file.Fingerprint(machine.FilesOf(first)) != file.Fingerprint(machine.FilesOf(t)) {
+		first.Spec.MediaType != t.Spec.MediaType || !bytes.Equal(payload, t.Payload) ||
+		file.Fingerprint(first.Spec.Files) != file.Fingerprint(t.Spec.Files) {
 		return wireerr.New(wireerr.KeyReused, "the idempotency key was used with another target, payload or conversation")
 	}
 	return nil
@@ -74,7 +73,7 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 // handlersCaller returns the person or other caller for whom a handler has made a call, or "" if no handler is known
 // to have made it. A call that got no link, for example after Stop, still has its person.
 func handlersCaller(t *store.Task) string {
-	if person := machine.SpecOf(t).MadeFor; person != "" || t.Link == "" {
+	if person := t.Spec.MadeFor; person != "" || t.Link == "" {
 		return person
 	}
 	return t.RootCaller
@@ -99,8 +98,6 @@ func (s *Service) draftFiles(ctx context.Context, c *access.Caller, r *aetherv1.
 	if err := s.o.Access.ResolveFiles(ctx, s.o.Access.Actor(c), t.Workspace, request); err != nil {
 		return err
 	}
-	spec := machine.SpecOf(t)
-	spec.MediaType, spec.Files = request.GetMediaType(), file.Encode(request.GetFiles())
-	t.Spec, t.Payload = spec.Encode(), request.GetData()
+	t.Spec.MediaType, t.Spec.Files, t.Payload = request.GetMediaType(), file.Encode(request.GetFiles()), request.GetData()
 	return nil
 }

@@ -65,7 +65,7 @@ func (s *Service) childKey(ctx context.Context, r *aetherv1.CallRequest, parent,
 	}
 	h := sha256.New()
 	fmt.Fprintf(h, "%s %d %d %q %q %q ", parent.ID, replySeq, r.GetParent().GetOrdinal(), t.Target, t.Implementation, r.GetMediaType())
-	h.Write([]byte(file.Fingerprint(machine.FilesOf(t))))
+	h.Write([]byte(file.Fingerprint(t.Spec.Files)))
 	h.Write(t.Payload)
 	return "child " + base64.RawURLEncoding.EncodeToString(h.Sum(nil)), nil
 }

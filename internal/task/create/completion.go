@@ -14,7 +14,7 @@ import (
 )
 
 // completionOf checks the request for a completion event. It returns nil if none is wanted.
-func (s *Service) completionOf(c *access.Caller, e *aetherv1.TaskCompletionEvent, workspace string) (*machine.CompletionEvent, *wireerr.Error) {
+func (s *Service) completionOf(c *access.Caller, e *aetherv1.TaskCompletionEvent, workspace string) (*store.CompletionEvent, *wireerr.Error) {
 	switch {
 	case !e.GetEnabled():
 		return nil, nil
@@ -23,7 +23,7 @@ func (s *Service) completionOf(c *access.Caller, e *aetherv1.TaskCompletionEvent
 	case len(e.GetEventName()) > machine.MaxText:
 		return nil, wireerr.New(wireerr.InvalidArgument, "completion_event.event_name has %d bytes; the limit is %d", len(e.GetEventName()), machine.MaxText)
 	}
-	done := &machine.CompletionEvent{Name: e.GetEventName()}
+	done := &store.CompletionEvent{Name: e.GetEventName()}
 	for _, status := range e.GetOnStatuses() {
 		if !slices.ContainsFunc(taskwire.StatesOf(status), store.TaskState.Over) {
 			return nil, wireerr.New(wireerr.InvalidArgument, "completion_event.on_statuses: %v does not end a task", status)

@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
-// credentialOf returns the [machine.Spec.Credential] of a new call, or nil if its handler cannot set a schedule.
+// credentialOf returns the [store.Spec.Credential] of a new call, or nil if its handler cannot set a schedule.
 // roles are those that the call keeps.
 func credentialOf(c *access.Caller, t *store.Task, roles []string) json.RawMessage {
 	if c.Credential == nil || !machine.IsPersonsChat(t) || machine.Scheduled(t) {

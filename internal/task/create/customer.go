@@ -12,7 +12,7 @@ func (s *Service) setCustomer(c *access.Caller, t *store.Task) {
 	if t.IsCall() {
 		return
 	}
-	if viewer := machine.ViewerOf(t); viewer != "" {
+	if viewer := t.Spec.Viewer; viewer != "" {
 		t.Customer = machine.OwnerOfUser(viewer)
 	} else {
 		creator := s.o.Access.Actor(c)

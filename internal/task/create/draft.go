@@ -94,7 +94,7 @@ func (s *Service) draft(c *access.Caller, r *aetherv1.CreateTaskRequest) (*store
 	if err != nil {
 		return nil, address.Address{}, err
 	}
-	spec := &machine.Spec{
+	t.Spec = store.Spec{
 		Metadata: r.GetMetadata(), Overrides: r.GetLaunchParamOverrides(), Retry: policy, TokenFor: tokenIdentity(r), Done: done,
 		SeparateLaunch: r.GetSeparateLaunch() || r.GetStartAtMs() != 0, MediaType: r.GetCall().GetMediaType(), Replaces: r.GetCall().GetReplaces(),
 		LastSeen: r.GetCall().GetLastSeen(), ReportTimeoutMS: r.GetReportTimeoutMs(), Viewer: r.GetViewer(), Notify: r.GetNotify(), StartAtMS: max(r.GetStartAtMs(), 0),
@@ -103,16 +103,15 @@ func (s *Service) draft(c *access.Caller, r *aetherv1.CreateTaskRequest) (*store
 	}
 	roles := c.Principal.Roles.Kept(t.Workspace, to, s.o.Rules)
 	if len(roles) > 0 {
-		spec.UserRoles = &machine.UserRoles{User: c.Principal.Address.UserID(), Names: roles}
+		t.Spec.UserRoles = &store.UserRoles{User: c.Principal.Address.UserID(), Names: roles}
 	}
 	if t.IsCall() {
-		s.stampRoot(c, r, t, spec)
-		spec.Credential = credentialOf(c, t, roles)
+		s.stampRoot(c, r, t)
+		t.Spec.Credential = credentialOf(c, t, roles)
 		if !c.Scheduled {
-			spec.Metadata = machine.WithoutScheduleMarks(spec.Metadata)
+			t.Spec.Metadata = machine.WithoutScheduleMarks(t.Spec.Metadata)
 		}
 	}
-	t.Spec = spec.Encode()
 	s.setCustomer(c, t)
 	return t, to, nil
 }

@@ -12,7 +12,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -67,7 +66,7 @@ func concernsProcess(r *aetherv1.CreateTaskRequest) bool {
 }
 
 // requestDigest returns the shared key of release 1.0.0. It is stored, so its form must never change.
-func requestDigest(owner string, t *store.Task, spec *machine.Spec, subject store.TaskGrant) string {
+func requestDigest(owner string, t *store.Task, spec *store.Spec, subject store.TaskGrant) string {
 	h := sha256.New()
 	fmt.Fprintf(h, "%+q", []string{
 		owner, t.Workspace, t.IdempotencyKey, t.Type, t.Target, t.Implementation, t.ContextID, spec.Viewer, subject.SubjectType, subject.SubjectID,

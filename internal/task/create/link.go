@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -48,7 +49,8 @@ func checkLifetime(r *aetherv1.CallRequest) *wireerr.Error {
 }
 
 // stampRoot sets what a call has without a parent, and what its descendants inherit.
-func (s *Service) stampRoot(c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task, spec *machine.Spec) {
+func (s *Service) stampRoot(c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task) {
+	spec := &t.Spec
 	if c.Principal.Kind == acl.User {
 		spec.User = c.Principal.Address.UserID()
 	}
@@ -72,6 +74,9 @@ func (s *Service) link(ctx context.Context, c *access.Caller, p *aetherv1.CallPa
 		worker.SeparatesPeople = final
 	}
 	parent, rejected := s.ownedParent(ctx, c, p, t.Workspace)
+	if parent != nil && parent.Unreadable() { // the call would not inherit its restrictions
+		return nil, machine.UnreadableTask(parent)
+	}
 	if rejected != nil {
 		if link == store.LinkPlain && rejected.Code != wireerr.Unavailable {
 			keepApart(worker, parent, t)
@@ -79,10 +84,10 @@ func (s *Service) link(ctx context.Context, c *access.Caller, p *aetherv1.CallPa
 		}
 		return nil, rejected
 	}
-	spec, from := machine.SpecOf(t), machine.SpecOf(parent)
+	spec, from := &t.Spec, &parent.Spec
 	spec.User, spec.EndUser = from.User, cmp.Or(spec.EndUser, from.EndUser)
 	spec.Traceparent = cmp.Or(spec.Traceparent, s.o.Traces.Traceparent(parent), from.Traceparent)
-	spec.Ancestors = append(from.Ancestors[max(len(from.Ancestors)+1-machine.MaxAncestors, 0):], parent.ID)
+	spec.Ancestors = slices.Concat(from.Ancestors[max(len(from.Ancestors)+1-machine.MaxAncestors, 0):], []string{parent.ID})
 	spec.Hops = from.Hops
 	t.Link, t.ParentID, t.RootID, t.RootCaller = link, parent.ID, parent.RootID, parent.RootCaller
 	if t.IsChild() {
@@ -91,8 +96,7 @@ func (s *Service) link(ctx context.Context, c *access.Caller, p *aetherv1.CallPa
 		t.Parent = store.TaskParent{Worker: parent.AssignedTo, DeadlineAt: parent.DeadlineAt}
 		machine.StartTime(t, spec.DeadlineMS, s.o.Now())
 	}
-	spec.Inherit(t, parent)
-	t.Spec = spec.Encode()
+	machine.Inherit(t, parent)
 	worker.Own(t, parent)
 	return parent, nil
 }
@@ -108,9 +112,7 @@ func keepApart(worker machine.Actor, parent, t *store.Task) {
 	}
 	worker.KeepApart(t, parent)
 	if parent.IsCall() && parent.State != store.TaskCompleted && machine.Claimable(worker, parent) {
-		spec := machine.SpecOf(t)
-		spec.Inherit(t, parent)
-		t.Spec = spec.Encode()
+		machine.Inherit(t, parent)
 	}
 }
 

@@ -14,7 +14,7 @@ func TestOnlyAMarkedOwnTaskIsQueuedAfterTheExitOfItsProcess(t *testing.T) {
 	tasktest.WithBoss(t, nil, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
 		tasks, process := boss.Node.Tasks, boss.Node.NewSession("ag::w::reporter::ann")
 		at, _ := address.Parse(process.Identity)
-		replica, token, err := tasks.Creation.StartReplica(t.Context(), &boss.Caller, at, machine.Spec{}, "")
+		replica, token, err := tasks.Creation.StartReplica(t.Context(), &boss.Caller, at, store.Spec{}, "")
 		if err != nil || process.Begin(token) != nil {
 			t.Fatal("the launch has failed:", err)
 		}

@@ -12,10 +12,10 @@ import (
 
 // StartReplica stores the launch of a replica that the caller starts itself. The caller must be allowed to.
 // The token is empty if the identity has another launch. correlationID may be empty.
-func (s *Service) StartReplica(ctx context.Context, c *access.Caller, a address.Address, spec machine.Spec, correlationID string) (t store.Task, token string, err error) {
+func (s *Service) StartReplica(ctx context.Context, c *access.Caller, a address.Address, spec store.Spec, correlationID string) (t store.Task, token string, err error) {
 	t = store.Task{
 		Type: machine.TypeReplica, Mode: store.TaskStart, Workspace: a.Workspace(), Implementation: a.Implementation(),
-		Creator: c.Identity, Target: a.String(), Launch: a.String(), Spec: spec.Encode(), CorrelationID: correlationID,
+		Creator: c.Identity, Target: a.String(), Launch: a.String(), Spec: spec, CorrelationID: correlationID,
 	}
 	if err := s.initialise(&t); err != nil {
 		return t, "", err

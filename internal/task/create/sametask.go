@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -23,7 +22,7 @@ type trait struct {
 }
 
 // traitsOf returns the traits of a drafted or a stored task. A stored fingerprint depends on their values and their order.
-func traitsOf(t *store.Task, spec *machine.Spec, subject store.TaskGrant, payload []byte) []trait {
+func traitsOf(t *store.Task, spec *store.Spec, subject store.TaskGrant, payload []byte) []trait {
 	sum := sha256.Sum256(payload)
 	return []trait{
 		{name: "type", value: t.Type},
@@ -41,7 +40,7 @@ func traitsOf(t *store.Task, spec *machine.Spec, subject store.TaskGrant, payloa
 
 // workerOf returns the identity or the pool's implementation that runs a task. It does not change when a creator's own
 // task outlives its process.
-func workerOf(t *store.Task, spec *machine.Spec) string {
+func workerOf(t *store.Task, spec *store.Spec) string {
 	switch t.Mode {
 	case store.TaskPool:
 		return t.Implementation
@@ -91,7 +90,7 @@ func (s *Service) sameTask(ctx context.Context, n *creation) *wireerr.Error {
 // difference says how the earlier task differs from the requested one, as the predicate of a sentence, or returns "".
 func (s *Service) difference(ctx context.Context, n *creation) (string, error) {
 	first, t, ofWork := &n.stored, n.task, n.request.GetIdempotencyKeyOfWork()
-	firstSpec, spec := machine.SpecOf(first), machine.SpecOf(t)
+	firstSpec, spec := &first.Spec, &t.Spec
 	if first.IsCall() {
 		return "is a call", nil
 	}

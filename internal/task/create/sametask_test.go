@@ -167,8 +167,8 @@ func TestKeysKeepTheirEarlierFormUntilTheUpgradeIsFinal(t *testing.T) {
 		april.Payload = []byte("april")
 		first := createAs(t, n, "sv::web::1", fullRequest("order-7"))
 		// A gateway that computed another digest would run the tasks of its predecessor again.
-		if stored := tasktest.Stored(t, c, first); stored.SharedKey != "88S9DFdgdVBvFht6LRWSNtuT" || machine.SpecOf(&stored).SharedKey != stored.SharedKey {
-			t.Errorf("the digest is %s, and the spec %s", stored.SharedKey, stored.Spec)
+		if stored := tasktest.Stored(t, c, first); stored.SharedKey != "88S9DFdgdVBvFht6LRWSNtuT" || stored.Spec.SharedKey != stored.SharedKey {
+			t.Errorf("the digest is %s, and the spec %s", stored.SharedKey, stored.Spec.Encode())
 		}
 		if !repeat(t, n, "sv::web::1", april, first) || !strings.Contains(log.String(), "first_task="+first) {
 			t.Errorf("another payload is rejected, or not logged: %s", &log)
@@ -231,7 +231,7 @@ func TestCreationsLookForTheEarlierFormOnlyWhileSuchAKeyRemains(t *testing.T) {
 func TestSharedKeyKeepsItsStoredForm(t *testing.T) {
 	tasktest.WithBoss(t, withAllOptions, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
 		stored := tasktest.Stored(t, c, createAs(t, boss.Node, "sv::web::1", fullRequest("order-7")))
-		if got := stored.SharedKey + " " + machine.SpecOf(&stored).Fingerprint; got != "~HA3_aPxtW3FJJjyuWlEqo55y 1wbssPHV.eKUELCqo" {
+		if got := stored.SharedKey + " " + stored.Spec.Fingerprint; got != "~HA3_aPxtW3FJJjyuWlEqo55y 1wbssPHV.eKUELCqo" {
 			t.Errorf("the digest and the fingerprint are %s", got)
 		}
 	})

@@ -5,7 +5,6 @@ import (
 	"context"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 )
 
@@ -66,7 +65,7 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 
 // saveNew stores a new task, after it has attached the files of the request.
 func (s *Service) saveNew(ctx context.Context, t store.Task) (*store.TaskWrite, error) {
-	files := machine.FilesOf(&t)
+	files := t.Spec.Files
 	if files == "" {
 		return s.save(ctx, t)
 	}
@@ -86,6 +85,6 @@ func (s *Service) save(ctx context.Context, t store.Task) (*store.TaskWrite, err
 	if t.InConversation() {
 		return s.o.Conversations.Create(ctx, t)
 	}
-	w := &store.TaskWrite{Task: t, Create: true, Viewer: machine.ViewerOf(&t)}
+	w := &store.TaskWrite{Task: t, Create: true, Viewer: t.Spec.Viewer}
 	return w, s.o.Writer.Commit(ctx, w)
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/journal"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // seedChild gives a drafted child the seed of its step keys. The seed depends on no id and no seq that the
@@ -28,7 +27,7 @@ func (s *Service) seedChild(ctx context.Context, r *aetherv1.CreateTaskRequest, 
 	}
 	ordinal := strconv.Itoa(int(r.GetCall().GetParent().GetOrdinal()))
 	deriveSeed(t, parent, "content", strconv.Itoa(replies), ordinal, t.Target, t.Implementation,
-		r.GetCall().GetMediaType(), file.Fingerprint(machine.FilesOf(t)), string(t.Payload))
+		r.GetCall().GetMediaType(), file.Fingerprint(t.Spec.Files), string(t.Payload))
 	return nil
 }
 
@@ -36,7 +35,5 @@ func (s *Service) seedChild(ctx context.Context, r *aetherv1.CreateTaskRequest, 
 func seedSuccessor(t, ended *store.Task) { deriveSeed(t, ended, "successor") }
 
 func deriveSeed(t, from *store.Task, identity ...string) {
-	spec := machine.SpecOf(t)
-	spec.KeySeed = journal.DeriveSeed(cmp.Or(machine.SpecOf(from).KeySeed, from.ID), identity...)
-	t.Spec = spec.Encode()
+	t.Spec.KeySeed = journal.DeriveSeed(cmp.Or(from.Spec.KeySeed, from.ID), identity...)
 }

@@ -26,7 +26,7 @@ const keyPrefix = "~"
 // keyOwner returns the user, pool or service whose processes share the key of a drafted task. It returns "" if the key
 // belongs to the caller's address, which is so if the caller has no other processes, or the task needs this one.
 func (s *Service) keyOwner(c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task) string {
-	if r.GetTargetIdentity() != "" || t.Mode == store.TaskSelf && machine.SpecOf(t).Outlives == nil {
+	if r.GetTargetIdentity() != "" || t.Mode == store.TaskSelf && t.Spec.Outlives == nil {
 		return ""
 	}
 	return s.o.Access.Actor(c).KeyOwner()
@@ -58,7 +58,7 @@ func (s *Service) shareKey(ctx context.Context, n *creation) *wireerr.Error {
 			return err
 		}
 	}
-	owner, spec := s.keyOwner(n.caller, r, t), machine.SpecOf(t)
+	owner, spec := s.keyOwner(n.caller, r, t), &t.Spec
 	if owner != "" && !concernsProcess(r) {
 		spec.SharedKey, err = s.earlierDigest(ctx, final, func() string { return requestDigest(owner, t, spec, subject) })
 		if err != nil {
@@ -70,7 +70,7 @@ func (s *Service) shareKey(ctx context.Context, n *creation) *wireerr.Error {
 		t.SharedKey = keyDigest(cmp.Or(owner, n.caller.Identity), t)
 		spec.Fingerprint = fingerprintOf(traitsOf(t, spec, subject, t.Payload))
 	}
-	t.Spec, n.sharesKey = spec.Encode(), owner != "" && t.SharedKey != ""
+	n.sharesKey = owner != "" && t.SharedKey != ""
 	return nil
 }
 
@@ -83,7 +83,7 @@ func keyDigest(owner string, t *store.Task) string {
 func sortedSet(names []string) []string { return slices.Compact(slices.Sorted(slices.Values(names))) }
 
 // completionText returns the same text for equal requests of a completion event. done may be nil.
-func completionText(done *machine.CompletionEvent) string {
+func completionText(done *store.CompletionEvent) string {
 	if done == nil {
 		return ""
 	}
@@ -128,7 +128,7 @@ func (s *Service) addCreator(ctx context.Context, c *access.Caller, t *store.Tas
 	}
 	defer unlock()
 	in := machine.AddCreator{By: s.o.Access.Actor(c), Offline: s.o.Access.Offline}
-	if !t.State.Over() && machine.SpecOf(t).Notify {
+	if !t.State.Over() && t.Spec.Notify {
 		in.Offline = func(string) bool { return false } // the message about the end waits for an offline creator
 	}
 	return s.o.Writer.Change(ctx, t.ID, in)

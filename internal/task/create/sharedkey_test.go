@@ -144,7 +144,7 @@ func TestOwnTaskThatOutlivesItsProcessSharesItsKey(t *testing.T) {
 		createOwn := func(identity string) (id string, worker *tasktest.Session, launch string) {
 			at, _ := address.Parse(identity)
 			worker = boss.Node.NewSession(identity)
-			replica, token, err := boss.Node.Tasks.Creation.StartReplica(t.Context(), &boss.Caller, at, machine.Spec{}, "")
+			replica, token, err := boss.Node.Tasks.Creation.StartReplica(t.Context(), &boss.Caller, at, store.Spec{}, "")
 			if worker.Apps = true; err != nil || worker.Begin(token) != nil {
 				t.Fatal("the launch has failed:", err)
 			}

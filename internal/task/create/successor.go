@@ -44,7 +44,7 @@ func (s *Service) CreateSuccessor(ctx context.Context, id string) (*store.Task, 
 		}
 		defer done()
 	}
-	machine.StartTime(&next, machine.SpecOf(&t).DeadlineMS, s.o.Now())
+	machine.StartTime(&next, t.Spec.DeadlineMS, s.o.Now())
 	err = s.initialise(&next)
 	if err != nil {
 		return nil, s.o.Errors.StoreError(err)

@@ -42,9 +42,7 @@ func (s *Service) traceLaunch(ctx context.Context, launch *store.Task) {
 		return
 	}
 	if cause := s.causeOf(ctx, launch); validTraceparent(cause) {
-		spec := machine.SpecOf(launch)
-		spec.Traceparent = cause
-		launch.Spec = spec.Encode()
+		launch.Spec.Traceparent = cause
 	}
 }
 

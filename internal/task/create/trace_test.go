@@ -7,7 +7,6 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/calltrace"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -47,7 +46,7 @@ func TestALaunchContinuesTheTraceOfItsPendingMessage(t *testing.T) {
 	for target, want := range map[string]string{agent: cause, "ag::w::account::bob": ""} {
 		launch := store.Task{Mode: store.TaskStart, Target: target}
 		s.traceLaunch(t.Context(), &launch)
-		if got := machine.SpecOf(&launch).Traceparent; got != want {
+		if got := launch.Spec.Traceparent; got != want {
 			t.Errorf("the launch of %s continues %q, want %q", target, got, want)
 		}
 	}

@@ -6,14 +6,13 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // admitChild checks a new child against the limits of its tree. The caller calls done when it has
 // stored the child or given up.
 func (s *Service) admitChild(ctx context.Context, t *store.Task) (done func(), rejected *wireerr.Error) {
-	if machine.SpecOf(t).Depth > s.o.MaxTreeDepth {
+	if t.Spec.Depth > s.o.MaxTreeDepth {
 		return nil, wireerr.New(wireerr.CallLimit, "the tree has reached its limit of %d levels below the root (tasks.max_tree_depth)", s.o.MaxTreeDepth)
 	}
 	return s.admit(ctx, t.TreeID, func() (int, *wireerr.Error) {

@@ -9,7 +9,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -20,7 +19,7 @@ const typeTrigger = "trigger:"
 
 // Triggered is the call that a trigger makes of an event.
 type Triggered struct {
-	Trigger  machine.Trigger
+	Trigger  store.Trigger
 	Caller   acl.Principal
 	To       address.Address
 	WhenBusy aetherv1.WhenBusy
@@ -87,8 +86,8 @@ func (s *Service) checkUser(t *Triggered) *wireerr.Error {
 }
 
 // warnOfReusedID logs an event that has the id of an earlier one, but another subject.
-func (s *Service) warnOfReusedID(call *store.Task, event *machine.Trigger) {
-	first := machine.SpecOf(call).Trigger
+func (s *Service) warnOfReusedID(call *store.Task, event *store.Trigger) {
+	first := call.Spec.Trigger
 	if first != nil && first.Subject != event.Subject && s.mayWarn(call.Workspace, event.Source) {
 		s.o.Logger.Warn("an event starts no call, because its sender has used its id for another subject; give each event its own id",
 			"trigger", event.Name, "id", event.EventID, "source", event.Source, "subject", event.Subject, "first_subject", first.Subject, "first_call", call.ID)

@@ -68,7 +68,7 @@ func (d *Dispatcher) findSlot(ctx context.Context, id string) error {
 // borrow assigns a queued call to the slot of an ancestor, and reports whether one has lent it. A probe
 // reports the same, and assigns nothing.
 func (d *Dispatcher) borrow(ctx context.Context, t *store.Task, probe bool) (bool, error) {
-	ids := machine.SpecOf(t).Ancestors
+	ids := t.Spec.Ancestors
 	if len(ids) == 0 {
 		return false, nil
 	}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // maxBusyThreads bounds busyThreads, which forgets the oldest thread.
@@ -50,7 +49,7 @@ func (d *Dispatcher) admittedBefore(ctx context.Context, t *store.Task) (ids []s
 }
 
 func waitsFor(blocked, admitted *store.Task) bool {
-	return !slices.Contains(machine.SpecOf(blocked).Ancestors, admitted.ID)
+	return !slices.Contains(blocked.Spec.Ancestors, admitted.ID)
 }
 
 // admittedCalls caches the admitted calls of threads for one request or sweep.

@@ -23,7 +23,7 @@ func needsFiles(a *aetherv1.TaskAssignment) bool {
 // candidatesForFiles narrows the candidates for a queued call with files to the workers that can fetch them.
 // The call waits while those are full. If the pool has none, it goes to another worker and fails there.
 func (d *Dispatcher) candidatesForFiles(ctx context.Context, t *store.Task, need candidateRequest, all []candidate) []candidate {
-	if !t.IsCall() || !slices.ContainsFunc(all, func(c candidate) bool { return c.NoFiles }) || t.Turn == 0 && machine.FilesOf(t) == "" {
+	if !t.IsCall() || !slices.ContainsFunc(all, func(c candidate) bool { return c.NoFiles }) || t.Turn == 0 && t.Spec.Files == "" {
 		return all
 	}
 	next := *t

@@ -68,7 +68,7 @@ func (w *Worker) HandlerMark() string {
 	return w.handler.mark
 }
 
-// triesHeld reports whether the worker should get a held call with these words in its Missed. The caller holds workers.mu.
+// triesHeld reports whether the worker should get a held call with these marks. The caller holds workers.mu.
 func (w *Worker) triesHeld(missed []string) bool {
 	return w.handler.mark != "" && !w.left && !w.OnlyTools && w.servesCalls() && w.fits(anyJournal) && !slices.Contains(missed, w.handler.mark)
 }
@@ -160,7 +160,7 @@ func (d *Dispatcher) offerHeld(ctx context.Context, pool store.Pool) error {
 	var offers sync.WaitGroup // their writes share a commit
 	for _, call := range calls {
 		offers.Go(func() {
-			_, err := d.tasks.Change(ctx, call.ID, machine.Offer{Missed: call.Missed})
+			_, err := d.tasks.Change(ctx, call.ID, machine.Offer{Holds: call.Holds})
 			d.o.LogFailure("offering a held call failed", err)
 		})
 	}
@@ -213,7 +213,7 @@ func (d *Dispatcher) CountHeld(ctx context.Context, pool store.Pool) (int, error
 func (d *Dispatcher) endOfBackoff(ctx context.Context, t *store.Task) machine.Input {
 	offered, err := d.o.Store.CountOfferedCalls(ctx, t.Pool(), d.o.Now().Add(-offerPatience))
 	if err == nil && offered == 0 {
-		return machine.Offer{Missed: t.Missed}
+		return machine.Offer{Holds: *t.Holds}
 	}
 	held, err := d.CountHeld(ctx, t.Pool())
 	d.o.LogFailure("counting held calls failed", err)

@@ -6,12 +6,11 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // A message or a task that crashes a host takes the work of all its agents with it. They would return together, and
 // all reach their limit of crashes. So the launch of an agent whose work has lost two hosts in a row is a suspect
-// ([machine.Spec.Suspicion]), and a new host has only one suspect on trial. The others stay queued, where a further
+// ([store.Spec.Suspicion]), and a new host has only one suspect on trial. The others stay queued, where a further
 // crash does not count against them. Each trial that the host survives makes room for another one, so the agents
 // return quickly if none of them is guilty. Launches without a suspicion never wait.
 
@@ -49,7 +48,7 @@ type openTrial struct {
 
 // lossesOf returns 0 for a launch that is no suspect.
 func lossesOf(launch *store.Task) int {
-	if suspicion := machine.SpecOf(launch).Suspicion; suspicion != nil {
+	if suspicion := launch.Spec.Suspicion; suspicion != nil {
 		return suspicion.Losses
 	}
 	return 0

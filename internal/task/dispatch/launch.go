@@ -34,7 +34,7 @@ const (
 
 // launchesSeparately reports whether another task launches the target of t.
 func (d *Dispatcher) launchesSeparately(t *store.Task) bool {
-	return t.IsCall() || d.hosted(t) || machine.SpecOf(t).SeparateLaunch
+	return t.IsCall() || d.hosted(t) || t.Spec.SeparateLaunch
 }
 
 // launchTarget launches the offline target of a queued task, if it is supervised, hosted, or registered without an
@@ -43,7 +43,7 @@ func (d *Dispatcher) launchTarget(ctx context.Context, t *store.Task) {
 	var err error
 	switch {
 	case d.supervised(t), d.hosted(t):
-		d.Launcher().Request(t.Target, cmp.Or(t.RootCaller, t.Creator), machine.SpecOf(t).StartAtMS != 0)
+		d.Launcher().Request(t.Target, cmp.Or(t.RootCaller, t.Creator), t.Spec.StartAtMS != 0)
 	case t.Launch != "", !d.launchable(t.Workspace, t.Implementation):
 	case d.launchesSeparately(t):
 		err = d.Launcher().LaunchFor(ctx, *t)
@@ -190,7 +190,7 @@ func (d *Dispatcher) launchParams(t *store.Task) map[string]string {
 	if i := d.Launcher().Implementation(t.Workspace, t.Implementation); i != nil {
 		maps.Copy(all, i.Params)
 	}
-	maps.Copy(all, machine.SpecOf(t).Overrides)
+	maps.Copy(all, t.Spec.Overrides)
 	delete(all, TokenParam)
 	return all
 }

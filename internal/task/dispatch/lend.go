@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -45,7 +44,7 @@ type loanRequest struct {
 }
 
 func loanRequestOf(t *store.Task, lender, child string, probe bool) *loanRequest {
-	return &loanRequest{Lender: lender, Child: child, Call: offerOf(t), Queue: t.Queue(), Missed: strings.Fields(t.Missed), Probe: probe}
+	return &loanRequest{Lender: lender, Child: child, Call: offerOf(t), Queue: t.Queue(), Missed: machine.Avoided(t), Probe: probe}
 }
 
 // loanAnswer is the response to a [loanRequest].
@@ -142,7 +141,7 @@ func (w *Worker) lends(x *slot, id string) bool {
 	}
 	if c := &w.lanes[laneCalls]; c.used > c.limit {
 		for _, y := range w.slots {
-			if y.counts && y.row != nil && y.row.Link != "" && slices.Contains(machine.SpecOf(y.row).Ancestors, x.id) {
+			if y.counts && y.row != nil && y.row.Link != "" && slices.Contains(y.row.Spec.Ancestors, x.id) {
 				return false
 			}
 		}

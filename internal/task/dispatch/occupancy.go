@@ -63,7 +63,7 @@ type waiter struct {
 }
 
 // rootOf returns a call's farthest known ancestor, or the call itself.
-func rootOf(t *store.Task) string { return append(machine.SpecOf(t).Ancestors, t.ID)[0] }
+func rootOf(t *store.Task) string { return append(slices.Clip(t.Spec.Ancestors), t.ID)[0] }
 
 // eachWorker calls f for the local workers of a queue. The caller holds ws.mu.
 func (ws *workers) eachWorker(q store.CallQueue, f func(*Worker)) {

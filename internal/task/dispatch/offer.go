@@ -57,7 +57,7 @@ const (
 )
 
 func carriable(t *store.Task) bool {
-	return (t.IsCall() || t.Mode == store.TaskPool) && t.Rev <= 1 && len(t.Payload) <= maxCarriedPayload && len(t.Spec) <= maxCarriedSpec
+	return (t.IsCall() || t.Mode == store.TaskPool) && t.Rev <= 1 && len(t.Payload) <= maxCarriedPayload && len(t.Spec.Encode()) <= maxCarriedSpec
 }
 
 func newAssignRequest(o offer, identity string) assignRequest {

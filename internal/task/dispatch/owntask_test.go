@@ -22,12 +22,12 @@ func TestOwnTaskLeavesItsProcessWhenTheLaunchIsRetried(t *testing.T) {
 				now := time.Now()
 				launch := store.Task{
 					ID: "launch", RootID: "launch", Workspace: "w", Implementation: "echo", Mode: store.TaskStart, State: store.TaskRunning,
-					Target: echo, Launch: echo, AssignedTo: echo, Attempt: x.attempt, MaxAttempts: 2, Spec: "{}",
+					Target: echo, Launch: echo, AssignedTo: echo, Attempt: x.attempt, MaxAttempts: 2,
 					CreatedAt: now, ChangedAt: now, DueAt: now.Add(time.Minute),
 				}
 				own := store.Task{
 					ID: "own", RootID: "own", Workspace: "w", Mode: store.TaskSelf, State: store.TaskAssigned,
-					Creator: echo, AssignedTo: echo, Attempt: 1, MaxAttempts: 1, Spec: `{"outlives":{"launch":"launch","attempt":1}}`,
+					Creator: echo, AssignedTo: echo, Attempt: 1, MaxAttempts: 1, Spec: store.Spec{Outlives: &store.Process{Launch: "launch", Attempt: 1}},
 					CreatedAt: now, ChangedAt: now, DueAt: now.Add(time.Second),
 				}
 				if err := d.Store.SaveTasks(t.Context(), []*store.TaskWrite{{Create: true, Task: launch}, {Create: true, Task: own}}); err != nil {

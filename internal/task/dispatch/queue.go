@@ -3,7 +3,6 @@ package dispatch
 import (
 	"context"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -107,7 +106,7 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 	listed, triedOnce := listedTools{}, map[string]bool{}
 	for ; len(tasks) > 0 && (tasks[0].IsCall() || assigned < q.Wanted); known = nil {
 		t, alike := &tasks[0], countAlike(tasks)
-		need := candidateRequest{Pool: q.Pool, Missed: strings.Fields(t.Missed), Silent: machine.FailedWorkers(t), Calls: t.IsCall(), needs: needsOf(t)}
+		need := candidateRequest{Pool: q.Pool, Missed: machine.Avoided(t), Silent: machine.FailedWorkers(t), Calls: t.IsCall(), needs: needsOf(t)}
 		need.Watcher = d.o.Presence.Self().ID
 		if need.omittedBy(q) {
 			tasks = tasks[alike:]
@@ -116,7 +115,8 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 		if alike > 1 && q.Wanted > 1 {
 			need.Seats = min(alike, assignPage)
 		}
-		ordinary := len(need.Missed) == 0 && need.needs == needs{}
+		avoidsNone := t.Missed == "" && t.Holds == nil
+		ordinary := avoidsNone && need.needs == needs{}
 		all := known
 		if t.Held() {
 			all = d.candidatesForHeld(ctx, need)
@@ -137,7 +137,7 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 		switch {
 		case len(all) == 0 && ordinary:
 			return assigned, true
-		case len(all) == 0 && len(need.Missed) == 0:
+		case len(all) == 0 && avoidsNone:
 			need.omit(q)
 			tasks = tasks[alike:]
 			continue
@@ -165,7 +165,7 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 // countAlike returns how many of the first tasks can be assigned at once, which is at least one.
 func countAlike(tasks []store.Task) int {
 	for i := range tasks {
-		if t := &tasks[i]; t.Missed != "" || t.SilentWorkers != tasks[0].SilentWorkers && !t.IsCall() || t.Suspect() || needsOf(t) != needsOf(&tasks[0]) {
+		if t := &tasks[i]; t.Missed != "" || t.Holds != nil || t.SilentWorkers != tasks[0].SilentWorkers && !t.IsCall() || t.Suspect() || needsOf(t) != needsOf(&tasks[0]) {
 			return max(i, 1)
 		}
 	}

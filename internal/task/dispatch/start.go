@@ -45,7 +45,7 @@ func (d *Dispatcher) Start(ctx context.Context, session string, t *store.Task) (
 // startsQueued reports whether a new task cannot be stored as assigned. The followers of a parent get each
 // transition of its children that are not calls.
 func startsQueued(t *store.Task) bool {
-	if t.Grant.GrantID != "" || machine.FilesOf(t) != "" || t.InConversation() && machine.SpecOf(t).Replaces != "" {
+	if t.Grant.GrantID != "" || t.Spec.Files != "" || t.InConversation() && t.Spec.Replaces != "" {
 		return true
 	}
 	return !t.IsCall() && (t.Mode != store.TaskTargeted && t.Mode != store.TaskPool || t.Launch != "" || t.ParentID != "")

@@ -194,7 +194,7 @@ func (d *dispatching) storeBacklog(n int, customer string) store.Task {
 	for i := range writes {
 		id := fmt.Sprintf("%05d", i)
 		writes[i] = &store.TaskWrite{Create: true, Task: store.Task{
-			ID: id, RootID: id, Workspace: "w", Implementation: "echo", Mode: store.TaskPool, State: store.TaskQueued, MaxAttempts: 1, Spec: "{}", NotifiedRev: 1,
+			ID: id, RootID: id, Workspace: "w", Implementation: "echo", Mode: store.TaskPool, State: store.TaskQueued, MaxAttempts: 1, NotifiedRev: 1,
 			Creator: "us::alice::1", Customer: customer, Payload: []byte(id), CreatedAt: time.Now(), ChangedAt: time.Now(),
 			Priority: int32(aetherv1.TaskPriority_TASK_PRIORITY_NORMAL),
 		}}

@@ -52,7 +52,7 @@ func isShortWait(t *store.Task) bool { return t.DueAt.Sub(t.ChangedAt) < timerLo
 
 // setTimer ignores a task unless its deadline is the end of a call's sleep.
 func (d *Dispatcher) setTimer(t *store.Task) {
-	if w := machine.DecodeWait(t.Wait); !t.IsCall() || w == nil || w.IsHold() || w.WakeMS != t.DueAt.UnixMilli() {
+	if w := t.Wait; !t.IsCall() || w == nil || machine.IsHold(w) || w.WakeMS != t.DueAt.UnixMilli() {
 		return
 	}
 	ts, call := &d.timers, sleeper{t.ID, t.Rev}

@@ -58,7 +58,7 @@ func (d *Dispatcher) arrive(ctx context.Context, id string, w *Worker) (store.Ta
 // taskContext returns what a launched worker learns of its task when it connects.
 func (d *Dispatcher) taskContext(t *store.Task) map[string]string {
 	c := map[string]string{}
-	maps.Copy(c, machine.SpecOf(t).Metadata)
+	maps.Copy(c, t.Spec.Metadata)
 	for k, v := range d.launchParams(t) {
 		c["lp."+k] = v
 	}

@@ -35,7 +35,7 @@ func TestOnlyThePartiesOfATaskHaveRolesInIt(t *testing.T) {
 	unnamed.Identity = ""
 	elsewhere := func(task *store.Task) { task.Workspace = "other" }
 	repeatedByPeer := func(task *store.Task) { task.OtherCreators = thePeer.Identity }
-	shownToAnn := withSpec(machine.Spec{Viewer: "ann"})
+	shownToAnn := withSpec(store.Spec{Viewer: "ann"})
 	checkActorRoles(t, []actorRoleCase{
 		{"the creator", theCaller, newTask(), machine.Creator},
 		{"a further creator", thePeer, newTask(repeatedByPeer), machine.Creator},

@@ -89,7 +89,7 @@ func (m *Machine) mayReach(p *acl.Principal, user, workspace string) error {
 // Approves reports whether an actor is an approver of a task's question, and may still act in its
 // workspace. A rule that denies task:manage also denies this. If a question that [AsksRootCaller] has no
 // approvers, that caller counts as one.
-func (m *Machine) Approves(a Actor, t *store.Task, q *Question) bool {
+func (m *Machine) Approves(a Actor, t *store.Task, q *store.Question) bool {
 	p := a.Principal
 	asked := a.IsOwner(t.RootCaller) && AsksRootCaller(t)
 	if q.Restricted() {

@@ -69,7 +69,7 @@ func TestWorkerAsksOnlyApproversToWhomItMaySend(t *testing.T) {
 		return f.waitRequest(&aetherv1.WaitSpec{Reason: forInput, Question: &aetherv1.Question{Approvers: []string{"ann", approver}}})
 	}
 	passUp := f.waitRequest(&aetherv1.WaitSpec{Reason: forInput, ChildId: "child", ChildQuestion: 1})
-	passUp.Wait.Question = &machine.Question{Approvers: []string{"bob"}}
+	passUp.Wait.Question = &store.Question{Approvers: []string{"bob"}}
 	resumable := f.waitRequest(&aetherv1.WaitSpec{Reason: forInput, Key: "k", Question: &aetherv1.Question{Approvers: []string{"bob"}}})
 	f.checkSteps(stepCases{
 		"a user":                       {callInTurn(), ask("dan"), store.TaskWaitingInput},
@@ -92,13 +92,13 @@ func TestApproverMustBeAskedAndStillAllowed(t *testing.T) {
 	f.enforce("deny us::cy::* task:manage tb::w::shop")
 	f.removeFromWorkspace("us::dan::tab")
 	ann, bob := actorOf("us::ann::tab"), actorOf("us::bob::tab")
-	approval := &machine.Question{Approvers: []string{"ann", "cy", "dan", "sv::web#eve"}}
+	approval := &store.Question{Approvers: []string{"ann", "cy", "dan", "sv::web#eve"}}
 	bobs := newCall(ownedByUser("bob"))
 	detached := changedCopy(bobs, linkedBelow(store.LinkDetached, "root"))
 	for name, c := range map[string]struct {
 		actor    machine.Actor
 		call     *store.Task
-		question *machine.Question
+		question *store.Question
 		want     bool
 	}{
 		"a named user":                      {ann, bobs, approval, true},

@@ -1,7 +1,6 @@
 package machine_test
 
 import (
-	"encoding/json"
 	"errors"
 	"slices"
 	"strconv"
@@ -59,7 +58,7 @@ func linkedBelow(link store.TaskLink, ancestors ...string) taskOption {
 	return func(task *store.Task) {
 		task.Link, task.ParentID, task.ParentAttempt = link, ancestors[len(ancestors)-1], 1
 		task.Parent.Worker = theCaller.Identity
-		task.Spec = (&machine.Spec{Ancestors: ancestors, Depth: len(ancestors)}).Encode()
+		task.Spec = store.Spec{Ancestors: ancestors, Depth: len(ancestors)}
 	}
 }
 
@@ -78,12 +77,12 @@ func fromSchedule(task *store.Task) {
 
 // fromTrigger marks a call that a trigger has made.
 func fromTrigger(task *store.Task) {
-	task.Spec = (&machine.Spec{Trigger: &machine.Trigger{Name: "orders"}}).Encode()
+	task.Spec = store.Spec{Trigger: &store.Trigger{Name: "orders"}}
 }
 
 // joiningEvents marks a trigger's call that can read the events behind it.
 func joiningEvents(task *store.Task) {
-	task.ContextID, task.Spec = "order-1", (&machine.Spec{Trigger: &machine.Trigger{Name: "orders", Joins: true}}).Encode()
+	task.ContextID, task.Spec = "order-1", store.Spec{Trigger: &store.Trigger{Name: "orders", Joins: true}}
 }
 
 // endUserOfWeb returns a replica of the service web that acts for one of its end users.
@@ -93,24 +92,15 @@ func endUserOfWeb(name string) machine.Actor {
 	return actor
 }
 
-// encodedWait returns the stored form of a wait.
-func encodedWait(wait machine.Wait) string {
-	text, err := json.Marshal(wait)
-	if err != nil {
-		panic(err)
-	}
-	return string(text)
-}
-
 // suspendedAt stores a wait without the checks of a request.
-func suspendedAt(state store.TaskState, wait machine.Wait) taskOption {
+func suspendedAt(state store.TaskState, wait store.Wait) taskOption {
 	return func(task *store.Task) {
-		task.State, task.ResumeTo, task.Wait = state, store.TaskQueued, encodedWait(wait)
+		task.State, task.ResumeTo, task.Wait = state, store.TaskQueued, wait.Clone()
 	}
 }
 
 // parsedWait returns the wait of a valid request.
-func (f *fixture) parsedWait(spec *aetherv1.WaitSpec) *machine.Wait {
+func (f *fixture) parsedWait(spec *aetherv1.WaitSpec) *store.Wait {
 	f.t.Helper()
 	wait, invalid := machine.WaitOf(spec, 0, f.now)
 	if invalid != nil {

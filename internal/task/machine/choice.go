@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -20,7 +21,7 @@ type Selection struct {
 }
 
 // Select returns the choice that a reply selects, or nil if the question takes any reply. q may be nil.
-func (q *Question) Select(reply *aetherv1.StoredEvent) (*Selection, error) {
+func Select(q *store.Question, reply *aetherv1.StoredEvent) (*Selection, error) {
 	if q == nil || len(q.Choices) == 0 {
 		return nil, nil
 	}
@@ -32,7 +33,7 @@ func (q *Question) Select(reply *aetherv1.StoredEvent) (*Selection, error) {
 		if len(reply.GetData()) > MaxQuestionData {
 			return nil, wireerr.New(wireerr.PayloadTooLarge, "a choice with a note, or a decision, has at most %d bytes", MaxQuestionData)
 		}
-		s = q.selectByJSON(reply.GetData())
+		s = selectByJSON(q, reply.GetData())
 	}
 	switch {
 	case slices.Contains(q.Choices, s.Choice):
@@ -45,7 +46,7 @@ func (q *Question) Select(reply *aetherv1.StoredEvent) (*Selection, error) {
 }
 
 // selectByJSON returns the zero value unless data is a decision, or a choice with at most a note.
-func (q *Question) selectByJSON(data []byte) Selection {
+func selectByJSON(q *store.Question, data []byte) Selection {
 	// A struct would also match "Type", which the worker does not read.
 	var members map[string]json.RawMessage
 	err := json.Unmarshal(data, &members)
@@ -79,7 +80,7 @@ func StoredAs(reply []byte, input *aetherv1.StoredEvent) bool {
 	if input.GetDecision() != "" {
 		return input.GetDecision() == string(reply)
 	}
-	s := new(Question).selectByJSON(reply)
+	s := selectByJSON(&store.Question{}, reply)
 	return s.Choice != "" && s == Selection{Choice: string(input.GetData()), Note: input.GetNote()}
 }
 

@@ -5,13 +5,14 @@ import (
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 func TestReplySelectsAChoiceAsTextOrAsJSON(t *testing.T) {
 	t.Parallel()
-	question := &machine.Question{Choices: []string{"yes", "no"}, Decisions: map[string]string{"edit": "yes", "deny": "no"}}
+	question := &store.Question{Choices: []string{"yes", "no"}, Decisions: map[string]string{"edit": "yes", "deny": "no"}}
 	const asJSON = "application/json"
 	for _, c := range []struct {
 		mediaType, data string
@@ -33,7 +34,7 @@ func TestReplySelectsAChoiceAsTextOrAsJSON(t *testing.T) {
 		{mediaType: asJSON, data: `{"choice":"yes","note":5}`},
 		{mediaType: asJSON, data: "{\"choice\":\"yes\",\"note\":\"\xff\"}"},
 	} {
-		got, err := question.Select(&aetherv1.StoredEvent{MediaType: c.mediaType, Data: []byte(c.data)})
+		got, err := machine.Select(question, &aetherv1.StoredEvent{MediaType: c.mediaType, Data: []byte(c.data)})
 		if c.want == (machine.Selection{}) {
 			if clientCode(err) != wireerr.InvalidArgument {
 				t.Errorf("%s: got %+v, %v", c.data, got, err)
@@ -46,8 +47,8 @@ func TestReplySelectsAChoiceAsTextOrAsJSON(t *testing.T) {
 
 func TestQuestionWithoutChoicesTakesAnyReply(t *testing.T) {
 	t.Parallel()
-	for _, question := range []*machine.Question{nil, {Approvers: []string{"ann"}}} {
-		if got, err := question.Select(&aetherv1.StoredEvent{Data: []byte("anything")}); got != nil || err != nil {
+	for _, question := range []*store.Question{nil, {Approvers: []string{"ann"}}} {
+		if got, err := machine.Select(question, &aetherv1.StoredEvent{Data: []byte("anything")}); got != nil || err != nil {
 			t.Errorf("%+v: got %+v, %v", question, got, err)
 		}
 	}
@@ -56,8 +57,8 @@ func TestQuestionWithoutChoicesTakesAnyReply(t *testing.T) {
 func TestRejectedReplyLearnsOfDecisionsOnlyIfThereAreAny(t *testing.T) {
 	t.Parallel()
 	for _, decisions := range []map[string]string{nil, {"edit": "yes"}} {
-		question := &machine.Question{Choices: []string{"yes"}, Decisions: decisions}
-		_, err := question.Select(&aetherv1.StoredEvent{})
+		question := &store.Question{Choices: []string{"yes"}, Decisions: decisions}
+		_, err := machine.Select(question, &aetherv1.StoredEvent{})
 		if err == nil || strings.Contains(err.Error(), "decision") != (decisions != nil) {
 			t.Errorf("with the decisions %v: %v", decisions, err)
 		}
@@ -67,10 +68,10 @@ func TestRejectedReplyLearnsOfDecisionsOnlyIfThereAreAny(t *testing.T) {
 func TestJSONReplyIsLimitedInSize(t *testing.T) {
 	t.Parallel()
 	const choice = `{"choice":"yes"}`
-	question := &machine.Question{Choices: []string{"yes"}}
+	question := &store.Question{Choices: []string{"yes"}}
 	for size, want := range map[int]wireerr.Code{machine.MaxQuestionData: "", machine.MaxQuestionData + 1: wireerr.PayloadTooLarge} {
 		data := choice + strings.Repeat(" ", size-len(choice))
-		if _, err := question.Select(&aetherv1.StoredEvent{MediaType: "application/json", Data: []byte(data)}); clientCode(err) != want {
+		if _, err := machine.Select(question, &aetherv1.StoredEvent{MediaType: "application/json", Data: []byte(data)}); clientCode(err) != want {
 			t.Errorf("%d bytes: %v", size, err)
 		}
 	}

@@ -41,7 +41,7 @@ func (c *Change) claim(a Actor) error {
 	if err := c.move(Run, ""); err != nil {
 		return err
 	}
-	t.Wait = ""
+	t.Wait = nil
 	c.giveTo(a.Holder)
 	return nil
 }

@@ -45,7 +45,7 @@ func TestAClaimTakesAQueuedTask(t *testing.T) {
 	checkSteps(t, []stepCase{
 		{"of the worker's pool", newTask(), claim, resultsIn(taken)},
 		{"its launch is no longer needed", newTask(launchingWorker), claim, resultsIn(taken, launchReleased)},
-		{"it keeps no wait", newTask(havingWait(machine.Wait{WakeMS: stepTime.Add(time.Hour).UnixMilli()})), claim, resultsIn(taken, waitCleared)},
+		{"it keeps no wait", newTask(havingWait(store.Wait{WakeMS: stepTime.Add(time.Hour).UnixMilli()})), claim, resultsIn(taken, waitCleared)},
 		{"not a call that needs a replay", newCall(begunResumable), claim, isInvalid},
 		{"not for its creator", newTask(), operationBy(theCaller, doClaim), isInvalid},
 		{"a bystander cannot see it", newTask(), operationBy(theBystander, doClaim), isRefused(wireerr.NotFound)},
@@ -65,7 +65,7 @@ func TestOnlyOneClaimBeginsAnAttempt(t *testing.T) {
 		{"not that of its peer", newTask(assignedToWorker), byPeer, taken},
 		{"not a second one", newTask(runningOnWorker), claim, taken},
 		{"not the peer's, once it runs", newTask(runningOnWorker), byPeer, taken},
-		{"not while it waits", newTask(suspendedOnWorker(machine.Wait{})), operationBy(restarted, doClaim), isInvalid},
+		{"not while it waits", newTask(suspendedOnWorker(store.Wait{})), operationBy(restarted, doClaim), isInvalid},
 		{"not after its end", newTask(endedOnWorker(store.TaskCompleted)), claim, isInvalid},
 	})
 }

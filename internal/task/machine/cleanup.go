@@ -8,7 +8,7 @@ import (
 )
 
 // IsCleanup reports whether a call is a detached child that starts when its parent has ended.
-func IsCleanup(t *store.Task) bool { return t.Link == store.LinkDetached && SpecOf(t).AfterEnd }
+func IsCleanup(t *store.Task) bool { return t.Link == store.LinkDetached && t.Spec.AfterEnd }
 
 // AwaitParent makes a clean-up that is not stored yet wait for the end of its parent.
 type AwaitParent struct{}
@@ -16,7 +16,7 @@ type AwaitParent struct{}
 func (AwaitParent) apply(c *Change) error {
 	t := &c.Task
 	t.State, t.ResumeTo, t.Reason = store.TaskWaitingDependency, store.TaskQueued, "it starts when its parent has ended"
-	c.setWait(&Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_DEPENDENCY), DependsOn: []string{t.ParentID}})
+	c.setWait(&store.Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_DEPENDENCY), DependsOn: []string{t.ParentID}})
 	return nil
 }
 

@@ -113,8 +113,8 @@ func (m *Machine) Extension(t *store.Task, acceptingSince, now time.Time) time.T
 	case t.State == store.TaskQueued:
 		return time.Time{} // a backoff
 	case Suspended(t.State):
-		w := DecodeWait(t.Wait)
-		if w != nil && w.woken(now) || t.Launch == "" && (w == nil || !w.timedOut(now)) {
+		w := t.Wait
+		if w != nil && w.Woken(now) || t.Launch == "" && (w == nil || !w.TimedOut(now)) {
 			return time.Time{}
 		}
 	case t.State == store.TaskRunning:
@@ -134,8 +134,8 @@ func OnlyTimeDecides(t *store.Task, now time.Time) bool {
 	if t.State == store.TaskQueued {
 		return !AwaitsLingering(t)
 	}
-	w := DecodeWait(t.Wait)
-	return Suspended(t.State) && w != nil && !w.IsHold() && w.woken(now)
+	w := t.Wait
+	return Suspended(t.State) && w != nil && !IsHold(w) && w.Woken(now)
 }
 
 // QueueTimeout fails a task that has been queued for the retention. The task of an agent's timers has no such limit.

@@ -31,7 +31,7 @@ func TestDeadlinesOfTasksWithoutAnAbsentWorker(t *testing.T) {
 	due := machine.Deadline{Rev: 1}
 	checkSteps(t, []stepCase{
 		{"a backoff ends", newTask(dueAfter(0)), due, resultsIn(deadlineCleared, changedBefore(0)).causing(machine.Dispatch)},
-		{"a sleep ends", newTask(suspendedOnWorker(machine.Wait{WakeMS: stepTime.UnixMilli()}), dueAfter(0)), due, resultsIn(movesTo(store.TaskRunning), waitCleared)},
+		{"a sleep ends", newTask(suspendedOnWorker(store.Wait{WakeMS: stepTime.UnixMilli()}), dueAfter(0)), due, resultsIn(movesTo(store.TaskRunning), waitCleared)},
 		{"an ended task is due only once", newTask(endedOnWorker(store.TaskCompleted), dueAfter(0)), due, resultsIn(deadlineCleared)},
 	})
 }
@@ -40,7 +40,7 @@ func TestAWaitingLaunchKeepsItsIdentityOnlyForTheGraceWindow(t *testing.T) {
 	t.Parallel()
 	lost := machine.SessionEnded{Session: theWorker.Session}
 	waitingUntil := func(d time.Duration) taskOption {
-		return allOptions(launchingWorker, suspendedOnWorker(machine.Wait{}), dueAfter(d))
+		return allOptions(launchingWorker, suspendedOnWorker(store.Wait{}), dueAfter(d))
 	}
 	touch := machine.Reassigned{} // it changes nothing by itself
 	checkSteps(t, []stepCase{
@@ -57,7 +57,7 @@ func TestAnOutageExtendsOnlyTheDeadlinesThatNeedAConnection(t *testing.T) {
 	t.Parallel()
 	const outageEnded, stands = 10 * time.Second, 0
 	past, future := stepTime.UnixMilli(), stepTime.UnixMilli()+1
-	waiting := func(wait machine.Wait) taskOption { return suspendedOnWorker(wait) }
+	waiting := func(wait store.Wait) taskOption { return suspendedOnWorker(wait) }
 	for _, c := range []struct {
 		name string
 		task *store.Task
@@ -68,12 +68,12 @@ func TestAnOutageExtendsOnlyTheDeadlinesThatNeedAConnection(t *testing.T) {
 		{"the wait for an unclaimed task's worker", newTask(assignedToWorker, holderAbsentFor(time.Second)), grace},
 		{"a start deadline", newTask(launchingWorker, atOrchestrator(store.TaskStarting)), startDeadline},
 		{"not a backoff", newTask(), stands},
-		{"the timeout of a wait", newTask(waiting(machine.Wait{TimeoutMS: past})), grace},
-		{"not a check before that timeout", newTask(waiting(machine.Wait{TimeoutMS: future})), stands},
+		{"the timeout of a wait", newTask(waiting(store.Wait{TimeoutMS: past})), grace},
+		{"not a check before that timeout", newTask(waiting(store.Wait{TimeoutMS: future})), stands},
 		{"not a pause", newTask(inState(store.TaskWaitingInput)), stands},
-		{"the grace window of a waiting launch", newTask(launchingWorker, waiting(machine.Wait{})), grace},
+		{"the grace window of a waiting launch", newTask(launchingWorker, waiting(store.Wait{})), grace},
 		{"or of a paused one", newTask(launchingWorker, inState(store.TaskWaitingInput)), grace},
-		{"not the end of its sleep", newTask(launchingWorker, waiting(machine.Wait{WakeMS: past})), stands},
+		{"not the end of its sleep", newTask(launchingWorker, waiting(store.Wait{WakeMS: past})), stands},
 	} {
 		acceptingSince, want := stepTime.Add(-outageEnded), time.Time{}
 		if c.want != stands {
@@ -91,7 +91,7 @@ func TestAnOutageExtendsOnlyTheDeadlinesThatNeedAConnection(t *testing.T) {
 
 func TestOnlyTimeDecidesASleepAndABackoff(t *testing.T) {
 	t.Parallel()
-	sleep := machine.Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION), WakeMS: stepTime.UnixMilli()}
+	sleep := store.Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION), WakeMS: stepTime.UnixMilli()}
 	hold := sleep
 	hold.Key, hold.Ordered = store.HeldKey, true
 	hibernated := inState(store.TaskHibernated)
@@ -104,7 +104,7 @@ func TestOnlyTimeDecidesASleepAndABackoff(t *testing.T) {
 		{"the wait for a step that runs on", newCall(lastWorkerWas(theWorker)), false},
 		{"a sleep", newCall(hibernated, havingWait(sleep)), true},
 		{"a hold", newCall(hibernated, havingWait(hold)), false},
-		{"a timeout", newCall(hibernated, havingWait(machine.Wait{TimeoutMS: stepTime.UnixMilli()})), false},
+		{"a timeout", newCall(hibernated, havingWait(store.Wait{TimeoutMS: stepTime.UnixMilli()})), false},
 		{"a pause", newCall(inState(store.TaskWaitingInput)), false},
 		{"a grace window", newCall(runningOnWorker, havingWait(sleep)), false},
 	} {
@@ -129,7 +129,7 @@ func TestTimeoutInTheQueue(t *testing.T) {
 		{"a blocked call fails", newCall(old, blocked), timeout, isAccepted.because("no worker claimed it in time")},
 		{"unless it waits for an exclusive one", newCall(old, blocked), behindExclusive, resultsIn(changedBefore(0))},
 		{"or is exclusive itself", newCall(old, blocked, exclusive), timeout, resultsIn(changedBefore(0))},
-		{"a held call is held again", newCall(old, avoiding(store.HeldPrefix+"1")), timeout, isAccepted.because(machine.HeldReason)},
+		{"a held call is held again", newCall(old, heldOnce), timeout, isAccepted.because(machine.HeldReason)},
 	})
 }
 

@@ -14,7 +14,7 @@ import (
 // MaxStartDelay is how far ahead a start time may be.
 const MaxStartDelay = 366 * 24 * time.Hour
 
-// Delay makes a new task wait for its [Spec.StartAtMS], unless that has passed. It rejects a task that would fail the
+// Delay makes a new task wait for its [store.Spec.StartAtMS], unless that has passed. It rejects a task that would fail the
 // check at that time already. That check is stricter than a send, because it counts only the task's workspace.
 type Delay struct{}
 
@@ -33,7 +33,7 @@ func (Delay) apply(c *Change) error {
 }
 
 func (c *Change) delay() {
-	if ms := SpecOf(&c.Task).StartAtMS; ms > c.now.UnixMilli() {
+	if ms := c.Task.Spec.StartAtMS; ms > c.now.UnixMilli() {
 		c.Task.DelayedUntil = time.UnixMilli(ms)
 	}
 }

@@ -13,7 +13,7 @@ import (
 
 // asksToStartAfter gives a task whose creator has named a start time.
 func asksToStartAfter(d time.Duration) taskOption {
-	return withSpec(machine.Spec{StartAtMS: stepTime.Add(d).UnixMilli()})
+	return withSpec(store.Spec{StartAtMS: stepTime.Add(d).UnixMilli()})
 }
 
 // startsAfter gives a task that waits for such a time.

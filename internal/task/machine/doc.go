@@ -38,8 +38,7 @@
 // Ask for a state only with its predicate. Give a new state its own column, or an explicit message.
 //
 //	state                       encoding                                        predicate
-//	held                        "held:" begins Missed, and Wait is empty or     store.Task.Held
-//	                            has the key "held"
+//	held                        Holds, and Wait is nil or has the key "held"    store.Task.Held
 //	paused                      waiting_input with PausedAt                     store.Task.Paused
 //	retried under a late step   queued with AssignedTo                          AwaitsLingering
 //	ended under a late step     ended, not completed, with AssignedTo           MayLinger
@@ -50,6 +49,6 @@
 //	a clean-up                  a detached child with AfterEnd in Spec          IsCleanup
 //	a launch without a session  running without HolderSession                   untracked
 //
-// A status event has only the wait of a hold, for which the predicate is [Wait.IsHold]. Queries repeat
+// A status event has only the wait of a hold, for which the predicate is [IsHold]. Queries repeat
 // [store.Task.Held] as isOnHold in package tables. The report on a hold is the failure of [store.HoldAttempt].
 package machine

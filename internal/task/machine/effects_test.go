@@ -42,7 +42,7 @@ func TestAWorkerIsStoppedByACancellationOrAPause(t *testing.T) {
 	t.Parallel()
 	const ended, stops = machine.Ended | machine.NotifyCreator, machine.StopWorker
 	cancel, pause := commandTo(machine.Cancel), commandTo(machine.Pause)
-	paused := allOptions(suspendedOnWorker(machine.Wait{}), func(task *store.Task) { task.PausedAt = epoch })
+	paused := allOptions(suspendedOnWorker(store.Wait{}), func(task *store.Task) { task.PausedAt = epoch })
 	checkSteps(t, []stepCase{
 		{"a cancellation", newTask(assignedToWorker), cancel, isAccepted.causing(ended | stops)},
 		{"a pause", newTask(runningOnWorker), pause, isAccepted.causing(stops)},
@@ -59,7 +59,7 @@ func TestDependentsWakeWhenACallsQuestionOpensOrClosesOrItIsParked(t *testing.T)
 	t.Parallel()
 	const wakes = machine.WakeDependents
 	asking, touch := newCall(inState(store.TaskWaitingInput)), machine.Reassigned{}
-	sleep := machine.Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION), WakeMS: stepTime.Add(time.Hour).UnixMilli()}
+	sleep := store.Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION), WakeMS: stepTime.Add(time.Hour).UnixMilli()}
 	checkSteps(t, []stepCase{
 		{"a question opens", newCall(runningOnWorker), commandTo(machine.AwaitInput), isAccepted.causing(wakes)},
 		{"it closes", asking, commandTo(machine.Resume), isAccepted.causing(wakes | machine.Dispatch)},

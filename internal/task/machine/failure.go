@@ -43,7 +43,10 @@ func (c *Change) recordFailure(r *aetherv1.TaskOperation, cause string) (reason 
 // servesPerson reports whether a task works for a user or an end user. That includes the calls below theirs,
 // because a parent commonly passes a child's error to a model, or shows it as the result of a tool.
 func servesPerson(t *store.Task) bool {
-	return t.Grant.SubjectType == "user" || isPerson(t.Owner) || isPerson(t.RootCaller) || isPerson(t.Creator) || ViewerOf(t) != ""
+	if t.Unreadable() { // it may have a viewer
+		return true
+	}
+	return t.Grant.SubjectType == "user" || isPerson(t.Owner) || isPerson(t.RootCaller) || isPerson(t.Creator) || t.Spec.Viewer != ""
 }
 
 func isPerson(owner string) bool {

@@ -21,7 +21,7 @@ func TestAHandlersErrorIsHiddenFromPeople(t *testing.T) {
 		{"a call below a user's", newCall(runningOnWorker, belowUser), fail, hidden},
 		{"a call under a user's grant", newCall(runningOnWorker, grantedBySubject("user", "ann")), fail, hidden},
 		{"a user's task", newTask(runningOnWorker, createdBy("us::ann::laptop")), fail, isAccepted.because(machine.HiddenTaskReason("task"))},
-		{"a task with a viewer", newTask(runningOnWorker, withSpec(machine.Spec{Viewer: "ann"})), fail, isAccepted.because(machine.HiddenTaskReason("task"))},
+		{"a task with a viewer", newTask(runningOnWorker, withSpec(store.Spec{Viewer: "ann"})), fail, isAccepted.because(machine.HiddenTaskReason("task"))},
 		{"not from an agent", newCall(runningOnWorker, grantedBySubject("agent", theCaller.Identity)), fail, shown},
 	}, hidingErrors)
 	checkSteps(t, []stepCase{{"not without the setting", newCall(runningOnWorker, ownedBy("us::ann::")), fail, shown}})

@@ -2,6 +2,7 @@ package machine_test
 
 import (
 	"errors"
+	"fmt"
 	"testing"
 	"time"
 
@@ -90,8 +91,8 @@ func heldBy(worker machine.Actor, state store.TaskState) taskOption {
 }
 
 // withSpec replaces the spec of a task.
-func withSpec(spec machine.Spec) taskOption {
-	return func(task *store.Task) { task.Spec = spec.Encode() }
+func withSpec(spec store.Spec) taskOption {
+	return func(task *store.Task) { task.Spec = spec }
 }
 
 // operationBy returns an actor's request. Unless a change adds them, it has no id, and names no turn or attempt.
@@ -122,9 +123,13 @@ func newFixture(t *testing.T) *fixture {
 // step applies an input that the machine must accept. It does not modify the task.
 func (f *fixture) step(task *store.Task, input machine.Input) *machine.Change {
 	f.t.Helper()
+	shared := fmt.Sprint(task.Spec.Encode(), task.Wait.Encode(), task.Holds)
 	change, err := f.Step(task, input, f.now)
 	if err != nil {
 		f.t.Fatalf("%T for a task that is %s: %v", input, task.State, err)
+	}
+	if fmt.Sprint(task.Spec.Encode(), task.Wait.Encode(), task.Holds) != shared {
+		f.t.Fatalf("%T has changed what the copies of a task share", input)
 	}
 	return change
 }

@@ -192,7 +192,7 @@ func verdictOf(t *store.Task, whenBusy store.Gate) *verdict {
 		v.gate = late
 	}
 	if t.Link != "" {
-		v.ancestors = SpecOf(t).Ancestors
+		v.ancestors = t.Spec.Ancestors
 	}
 	return v
 }
@@ -206,7 +206,7 @@ func replacedBy(view *store.ThreadView) ([]*verdict, error) {
 	if view.New == nil {
 		return nil, nil
 	}
-	spec := SpecOf(view.New)
+	spec := &view.New.Spec
 	switch {
 	case spec.Replaces != "" && len(view.Replaced) == 0:
 		return nil, wireerr.New(wireerr.NotFound, "replaces: the conversation has no such call")

@@ -31,7 +31,7 @@ func arrivingCall(gate store.Gate, options ...taskOption) *store.Task {
 
 var (
 	atWork      = heldBy(theWorker, store.TaskRunning)
-	atAQuestion = suspendedAt(store.TaskWaitingInput, machine.Wait{})
+	atAQuestion = suspendedAt(store.TaskWaitingInput, store.Wait{})
 )
 
 func exclusiveCall(call *store.Task) { call.Exclusive = true }
@@ -97,8 +97,8 @@ func withDefaultGate(gate store.Gate, view store.ThreadView) store.ThreadView {
 func TestCallsOfAThreadRunOneAtATimeInOrder(t *testing.T) {
 	t.Parallel()
 	running, waiting := chatCall("a", store.GateAdmitted, atWork), chatCall("b", store.GateQueue)
-	awaitsChildren := suspendedAt(store.TaskWaitingDependency, machine.Wait{})
-	parked := suspendedAt(store.TaskWaitingDependency, machine.Wait{Parked: true})
+	awaitsChildren := suspendedAt(store.TaskWaitingDependency, store.Wait{})
+	parked := suspendedAt(store.TaskWaitingDependency, store.Wait{Parked: true})
 	behind := func(gate store.Gate, options ...taskOption) store.ThreadView {
 		return threadOf(arrivingCall(store.GateQueue), chatCall("a", gate, options...))
 	}

@@ -6,13 +6,12 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // editOf returns the view of a thread when a call replaces the given ones. earlier are the open calls before those.
 func editOf(earlier []store.Task, replaced ...store.Task) store.ThreadView {
-	view := threadOf(arrivingCall(store.GateQueue, withSpec(machine.Spec{Replaces: "b"})), earlier...)
+	view := threadOf(arrivingCall(store.GateQueue, withSpec(store.Spec{Replaces: "b"})), earlier...)
 	view.Replaced = replaced
 	for _, call := range replaced {
 		if !call.State.Over() {
@@ -33,7 +32,7 @@ func TestEditReplacesACallAndAllLaterOnes(t *testing.T) {
 		return chatCall(id, store.GateAdmitted, atWork, createdAfter(created))
 	}
 	ofOwnAncestor := editOf(nil, done, running("c", 0))
-	ofOwnAncestor.New.Spec = (&machine.Spec{Replaces: "b", Ancestors: []string{"c"}}).Encode()
+	ofOwnAncestor.New.Spec = store.Spec{Replaces: "b", Ancestors: []string{"c"}}
 	arrangeCases{
 		"a call that has ended":            {editOf(nil, done), "b:replaced new:admitted"},
 		"a call that runs":                 {editOf(nil, running("b", 0)), "b:replaced new:admitted"},
@@ -51,7 +50,7 @@ func TestEditRemovesNoCallThatItsCallerHasNotSeen(t *testing.T) {
 	edit := func(lastSeen string, options ...taskOption) store.ThreadView {
 		done := inState(store.TaskCompleted)
 		view := editOf(nil, chatCall("b", store.GateReleased, done), chatCall("c", store.GateReleased, append(options, done)...))
-		view.New.Spec = (&machine.Spec{Replaces: "b", LastSeen: lastSeen}).Encode()
+		view.New.Spec = store.Spec{Replaces: "b", LastSeen: lastSeen}
 		return view
 	}
 	const replaced, rejected = "b:replaced c:replaced new:admitted", string(wireerr.ConversationChanged)

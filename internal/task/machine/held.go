@@ -1,11 +1,11 @@
 package machine
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -20,7 +20,7 @@ import (
 // instead of failing it. The hold is stored as a hibernation, and the call stays [store.Task.Held] while other
 // handlers try it.
 //
-// The column Missed of such a call has the number of its holds, and then a mark of each handler that has held it.
+// [store.Task.Holds] has the number of its holds, and a mark of each handler that has held it.
 
 // HeldReason is all that the caller of a held call learns about the cause.
 const HeldReason = "The call waits for a fix of the agent, and will then continue."
@@ -90,37 +90,34 @@ func HandlerMark(identity, handlerID string) string {
 // marks may have forgotten some, so only a handler that began after its last hold is certain. The result is false for
 // a call that waits for an operator.
 func Untried(call *store.HeldCall, mark string, since time.Time) bool {
-	_, marks := splitHolds(call.Missed)
+	marks := call.Holds.Marks
 	return !slices.Contains(marks, mark) && !slices.Contains(marks, markUntilRetry) && (len(marks) < maxMarks || since.UnixMilli() > call.ChangedMS)
 }
 
-func splitHolds(missed string) (holds int, marks []string) {
-	rest, held := strings.CutPrefix(missed, store.HeldPrefix)
-	if !held {
-		return 0, nil
+// Avoided returns the identities and the marks of handlers that the next assignment of a task avoids.
+func Avoided(t *store.Task) []string {
+	if t.Holds != nil {
+		return t.Holds.Marks
 	}
-	count, words, _ := strings.Cut(rest, " ")
-	holds, _ = strconv.Atoi(count)
-	return holds, strings.Fields(words)
+	return strings.Fields(t.Missed)
 }
 
-func joinHolds(holds int, marks []string) string {
-	return strings.Join(append([]string{store.HeldPrefix + strconv.Itoa(holds)}, marks...), " ")
-}
-
-// avoid adds a word to [store.Task.Missed]. At the bound it drops the oldest, but never the sign of a hold.
+// avoid adds a word to those that are [Avoided]. At the bound it drops the oldest.
 func (c *Change) avoid(word string) {
 	t := &c.Task
-	if !t.Held() {
+	if t.Holds == nil {
 		t.Missed = appendWord(t.Missed, word, maxMissed)
 		return
 	}
-	holds, marks := splitHolds(t.Missed)
-	t.Missed = joinHolds(holds, strings.Fields(appendWord(strings.Join(marks, " "), word, maxMarks)))
+	marks := appendWord(strings.Join(t.Holds.Marks, " "), word, maxMarks)
+	t.Holds = &store.Holds{Count: t.Holds.Count, Marks: strings.Fields(marks)}
 }
 
+// clearMissed lets every worker get the task again, and ends its hold.
+func clearMissed(t *store.Task) { t.Missed, t.Holds = "", nil }
+
 // IsHold reports whether a wait, which may be nil, is that of a held call.
-func (w *Wait) IsHold() bool {
+func IsHold(w *store.Wait) bool {
 	return w != nil && w.Ordered && w.Key == heldKey && w.Reason == int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION)
 }
 
@@ -128,7 +125,7 @@ func checkHold(o *Operation) error {
 	report := o.Request.GetWaitSpec().GetHold()
 	isInvalid := func(id string) bool { return id == "" || len(id) > maxOperationID }
 	switch {
-	case !o.Wait.IsHold() || len(o.Wait.Callbacks)+len(o.Request.GetEvents()) > 0:
+	case !IsHold(o.Wait) || len(o.Wait.Callbacks)+len(o.Request.GetEvents()) > 0:
 		return wireerr.New(wireerr.InvalidArgument, "wait_spec: hold needs an ordered hibernation with the key %q, and takes neither callbacks nor output", heldKey)
 	case report.GetVersion() == 0:
 		return wireerr.New(wireerr.InvalidArgument, "wait_spec: hold.version is 0")
@@ -182,11 +179,11 @@ func (c *Change) storeReport(report HoldReport) {
 }
 
 // countHold marks the call as held, and returns the wait until its next try.
-func (c *Change) countHold(othersHeld int) *Wait {
-	holds, marks := splitHolds(c.Task.Missed)
-	c.Task.Missed = joinHolds(holds+1, marks)
-	backoff := max(delay.Exponential{First: firstHoldBackoff, Max: lastHoldBackoff}.Delay(holds), c.spacing(othersHeld))
-	return &Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION), Key: heldKey, Ordered: true, WakeMS: c.now.Add(backoff).UnixMilli()}
+func (c *Change) countHold(othersHeld int) *store.Wait {
+	earlier := cmp.Or(c.Task.Holds, &store.Holds{})
+	c.Task.Missed, c.Task.Holds = "", &store.Holds{Count: earlier.Count + 1, Marks: earlier.Marks}
+	backoff := max(delay.Exponential{First: firstHoldBackoff, Max: lastHoldBackoff}.Delay(earlier.Count), c.spacing(othersHeld))
+	return &store.Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION), Key: heldKey, Ordered: true, WakeMS: c.now.Add(backoff).UnixMilli()}
 }
 
 // holdQueued holds a call in place of a handler.
@@ -206,9 +203,7 @@ func (c *Change) endHold() {
 	if c.Task.Held() {
 		c.Task.StoredStatus = ""
 	}
-	if strings.HasPrefix(c.Task.Missed, store.HeldPrefix) {
-		c.Task.Missed = ""
-	}
+	c.Task.Holds = nil
 }
 
 // Fits reports that the handler of a held or polling call is about to store or show something.
@@ -228,12 +223,12 @@ func (in Fits) apply(c *Change) error {
 
 // Offer queues a hibernated, held call, because a handler has not tried it.
 type Offer struct {
-	// Missed is the value on which that decision rests.
-	Missed string
+	// Holds is the value on which that decision rests.
+	Holds store.Holds
 }
 
 func (in Offer) apply(c *Change) error {
-	if t := c.Before; !t.Held() || t.State != store.TaskHibernated || t.Missed != in.Missed {
+	if t := c.Before; !t.Held() || t.State != store.TaskHibernated || !t.Holds.Equal(in.Holds) {
 		return ErrUnchanged
 	}
 	return c.move(Resume, HeldReason)
@@ -265,7 +260,7 @@ func (in Forgive) apply(c *Change) error {
 	if !c.Before.Held() {
 		return notHeld(c.Before)
 	}
-	c.Task.Missed, c.Task.Replay.Version = joinHolds(0, nil), min(c.Task.Replay.Version, in.Version)
+	c.Task.Holds, c.Task.Replay.Version = &store.Holds{}, min(c.Task.Replay.Version, in.Version)
 	switch c.Task.State {
 	case store.TaskHibernated:
 		return c.move(Resume, HeldReason)
@@ -292,12 +287,12 @@ func (in RetryHeld) apply(c *Change) error {
 	if denied := c.creatorMaySend(); denied != nil {
 		return denied
 	}
-	if _, marks := splitHolds(t.Missed); slices.Contains(marks, markUntilRetry) || slices.Contains(marks, markFailure) {
-		t.Missed = ""
+	if marks := t.Holds.Marks; slices.Contains(marks, markUntilRetry) || slices.Contains(marks, markFailure) {
+		t.Holds = nil
 		t.MaxAttempts++
 		return c.move(NextAttempt, diagnostic.Clean(in.Reason, diagnostic.MaxReason))
 	}
-	t.Missed = joinHolds(0, nil)
+	t.Holds = &store.Holds{}
 	if t.State != store.TaskHibernated {
 		return nil
 	}

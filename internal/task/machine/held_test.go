@@ -1,9 +1,9 @@
 package machine_test
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -32,12 +32,12 @@ func (f *fixture) heldCall(report *aetherv1.HoldReport) *store.Task {
 // triedAgain returns a held call that theWorker runs again, in a turn with the number 1.
 func (f *fixture) triedAgain(held *store.Task) *store.Task {
 	f.t.Helper()
-	return changedCopy(f.after(held, machine.Offer{Missed: held.Missed}), heldBy(theWorker, store.TaskRunning))
+	return changedCopy(f.after(held, machine.Offer{Holds: *held.Holds}), heldBy(theWorker, store.TaskRunning))
 }
 
 // untriedBy reports whether a call may be offered to a handler of theWorker that has served since before the hold.
 func untriedBy(call *store.Task, handler string) bool {
-	held := &store.HeldCall{Missed: call.Missed, ChangedMS: call.ChangedAt.UnixMilli()}
+	held := &store.HeldCall{Holds: *cmp.Or(call.Holds, &store.Holds{}), ChangedMS: call.ChangedAt.UnixMilli()}
 	return machine.Untried(held, machine.HandlerMark(theWorker.Identity, handler), call.ChangedAt)
 }
 
@@ -48,7 +48,7 @@ func TestHoldHibernatesACallAndKeepsItsReportFromTheCaller(t *testing.T) {
 		Description: "a step\x00is missing", Traceback: "line 1", Version: 2, Inserted: new("step:new"), UntilRetry: true,
 		Missing: []string{"step:pay", "ask:0a1b"}, Keys: map[string]string{"ask:0a1b": "colour", "ask:other": "size"},
 	}))
-	if call := &change.Task; call.State != store.TaskHibernated || !call.Held() || call.Reason != machine.HeldReason || !machine.DecodeWait(call.Wait).IsHold() {
+	if call := &change.Task; call.State != store.TaskHibernated || !call.Held() || call.Reason != machine.HeldReason || !machine.IsHold(call.Wait) {
 		t.Errorf("the call is %+v", call)
 	}
 	want := &machine.HoldReport{
@@ -95,7 +95,7 @@ func TestHoldIsValidated(t *testing.T) {
 		"a callback":          {call, changed(func(o *machine.Operation) { o.Wait.Callbacks = mapOfSize(1, uint32(0)) }), wireerr.InvalidArgument},
 		"output":              {call, changed(func(o *machine.Operation) { o.Request.Events = []*aetherv1.StoredEvent{{}} }), wireerr.InvalidArgument},
 	})
-	if machine.DecodeWait("").IsHold() {
+	if machine.IsHold(nil) {
 		t.Error("a call without a wait is held")
 	}
 }
@@ -163,9 +163,9 @@ func TestHeldCallThatHasForgottenHandlersIsOfferedOnlyToLaterOnes(t *testing.T) 
 		}
 		call = f.after(f.triedAgain(call), f.holdRequest(handler, report))
 	}
-	held := &store.HeldCall{Missed: call.Missed, ChangedMS: epoch.UnixMilli()}
+	held := &store.HeldCall{Holds: *call.Holds, ChangedMS: epoch.UnixMilli()}
 	if !call.Held() || !machine.Untried(held, machine.HandlerMark(theWorker.Identity, "other"), epoch.Add(time.Millisecond)) {
-		t.Errorf("a handler that began after the last hold does not get the call, which has %q", call.Missed)
+		t.Errorf("a handler that began after the last hold does not get the call, which has %v", call.Holds)
 	}
 }
 
@@ -187,8 +187,8 @@ func TestFirstHoldForgetsTheWorkersThatHaveRejectedTheCall(t *testing.T) {
 	f := newFixture(t)
 	rejectedTwice := func(call *store.Task) { call.Missed = "ta::w::pool::first ta::w::pool::second" }
 	held := f.after(callInTurn(withJournal, rejectedTwice), f.holdRequest("old", &aetherv1.HoldReport{Version: 1}))
-	if !held.Held() || strings.Contains(held.Missed, "ta::w::pool::") {
-		t.Errorf("the held call avoids %q", held.Missed)
+	if !held.Held() || held.Missed != "" || len(held.Holds.Marks) != 1 {
+		t.Errorf("the held call avoids %q and %q", held.Missed, held.Holds.Marks)
 	}
 }
 
@@ -196,12 +196,12 @@ func TestOfferQueuesOnlyTheHibernatedCallThatWasRead(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	held := f.heldCall(&aetherv1.HoldReport{Version: 1})
-	offer := machine.Offer{Missed: held.Missed}
+	offer := machine.Offer{Holds: *held.Holds}
 	f.checkSteps(stepCases{
 		"a held call":        {held, offer, store.TaskQueued},
-		"after a later hold": {held, machine.Offer{Missed: store.HeldPrefix + "0"}, machine.ErrUnchanged},
+		"after a later hold": {held, machine.Offer{Holds: store.Holds{Marks: held.Holds.Marks}}, machine.ErrUnchanged},
 		"one that is tried":  {f.triedAgain(held), offer, machine.ErrUnchanged},
-		"a call that sleeps": {newCall(suspendedAt(store.TaskHibernated, machine.Wait{Key: "sleep"})), machine.Offer{}, machine.ErrUnchanged},
+		"a call that sleeps": {newCall(suspendedAt(store.TaskHibernated, store.Wait{Key: "sleep"})), machine.Offer{}, machine.ErrUnchanged},
 	})
 }
 
@@ -228,7 +228,7 @@ func TestReadersSeeWhenOneKindOfHibernationFollowsAnother(t *testing.T) {
 	poll := f.waitRequest(&aetherv1.WaitSpec{Reason: forWakeUp, Key: "step:parcel", Ordered: true, TimeoutMs: 1000})
 	hold := f.holdRequest("old", report)
 	held := f.triedAgain(f.heldCall(report))
-	polling := changedCopy(f.after(callInTurn(withJournal), poll), (*store.Task).MarkStored, atWork, func(call *store.Task) { call.Wait = "" })
+	polling := changedCopy(f.after(callInTurn(withJournal), poll), (*store.Task).MarkStored, atWork, func(call *store.Task) { call.Wait = nil })
 	for name, c := range map[string]struct {
 		call   *store.Task
 		input  machine.Input
@@ -250,7 +250,7 @@ func TestOperatorsRecordLetsEveryHandlerTryAHeldCallAgain(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	held := changedCopy(f.heldCall(&aetherv1.HoldReport{Version: 1, UntilRetry: true}), func(call *store.Task) { call.Replay.Version = 3 })
-	for _, call := range []*store.Task{held, f.after(held, machine.Offer{Missed: held.Missed}), f.triedAgain(held)} {
+	for _, call := range []*store.Task{held, f.after(held, machine.Offer{Holds: *held.Holds}), f.triedAgain(held)} {
 		got := f.after(call, machine.Forgive{Version: 2})
 		if got.State != store.TaskQueued || !got.Held() || !untriedBy(got, "old") || got.Replay.Version != 2 || got.Attempt != 1 {
 			t.Errorf("a call that was %s is %+v", call.State, got)

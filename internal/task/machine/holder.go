@@ -73,7 +73,7 @@ func (in AssignWorker) apply(c *Change) error {
 	if err := c.assignReplay(in); err != nil {
 		return err
 	}
-	if t.IsCall() && in.CallAttempts > t.MaxAttempts && SpecOf(t).Retry == nil {
+	if t.IsCall() && in.CallAttempts > t.MaxAttempts && t.Spec.Retry == nil {
 		t.MaxAttempts = in.CallAttempts
 	}
 	err := c.move(Assign, "")

@@ -38,7 +38,7 @@ func TestAnAssignmentAppliesTheWorkersDefaultsToACall(t *testing.T) {
 	checkSteps(t, []stepCase{
 		{"more attempts", newCall(), attempts(5), resultsIn(goesToWorker, allowedAttempts(5))},
 		{"never fewer", newCall(), attempts(2), resultsIn(goesToWorker)},
-		{"not against the caller's policy", newCall(withSpec(machine.Spec{Retry: &machine.Policy{}})), attempts(5), resultsIn(goesToWorker)},
+		{"not against the caller's policy", newCall(withSpec(store.Spec{Retry: &store.RetryPolicy{}})), attempts(5), resultsIn(goesToWorker)},
 		{"not for a task", newTask(), attempts(5), resultsIn(goesToWorker)},
 		{"it becomes exclusive", newCall(inChat), exclusively, resultsIn(goesToWorker, exclusive)},
 		{"only in a conversation", newCall(), exclusively, resultsIn(goesToWorker)},
@@ -93,7 +93,7 @@ func TestReconnectOfAWorker(t *testing.T) {
 	same, restarted := inNextSession(theWorker), inNextProcess(theWorker)
 	reconnect, restart := machine.Reconnected{Holder: same.Holder}, machine.Reconnected{Holder: restarted.Holder}
 	absent := allOptions(holderAbsentFor(time.Second), dueAfter(time.Second))
-	timeout := machine.Wait{TimeoutMS: stepTime.Add(time.Hour).UnixMilli()}
+	timeout := store.Wait{TimeoutMS: stepTime.Add(time.Hour).UnixMilli()}
 	checkSteps(t, []stepCase{
 		{"the same process keeps its call", newCall(runningOnWorker, absent), reconnect, resultsIn(takenBy(same))},
 		{"also before its old session has ended", newCall(runningOnWorker), reconnect, resultsIn(takenBy(same))},
@@ -136,7 +136,7 @@ func TestEndOfAWorkersSession(t *testing.T) {
 		{"a close returns it at once", newTask(assignedToWorker), closed, resultsIn(returnsToQueue)},
 		{"so does a client that cannot resume", newTask(heldBy(withoutInstance(theWorker), store.TaskAssigned)), lost, resultsIn(returnsToQueue)},
 		{"a creator's own task waits for the retention", newTask(selfAssigned, assignedToWorker), closed, absentFor(retention)},
-		{"a waiting task keeps waiting", newTask(suspendedOnWorker(machine.Wait{})), lost, resultsIn(holderAbsentFor(0))},
+		{"a waiting task keeps waiting", newTask(suspendedOnWorker(store.Wait{})), lost, resultsIn(holderAbsentFor(0))},
 		{"an earlier session has no effect", newTask(runningOnWorker), machine.SessionEnded{Session: "earlier"}, isUnchanged},
 		{"a second report extends nothing", newTask(runningOnWorker, holderAbsentFor(time.Second)), lost, isUnchanged},
 		{"an ended task has no session", newTask(onlyLaunching, inState(store.TaskCompleted)), machine.SessionEnded{Clean: true}, isUnchanged},
@@ -152,7 +152,7 @@ func TestEndOfALaunchedWorkersSession(t *testing.T) {
 	lost, closed := machine.SessionEnded{Session: session}, machine.SessionEnded{Session: session, Clean: true}
 	cancelled := machine.SessionEnded{Session: session, Cancelled: true}
 	completed, inGrace := resultsIn(endsIn(store.TaskCompleted)), allOptions(holderAbsentFor(0), dueAfter(grace))
-	waiting := suspendedOnWorker(machine.Wait{})
+	waiting := suspendedOnWorker(store.Wait{})
 	checkSteps(t, []stepCase{
 		{"a close completes its task", newTask(launchingWorker, runningOnWorker), closed, completed},
 		{"also a launch that has released its identity", newTask(onlyLaunching, runningOnWorker, launchReleased), closed, completed},

@@ -66,7 +66,7 @@ func TestARepeatedClaimSucceedsOnlyWhileItHolds(t *testing.T) {
 	checkSteps(t, []stepCase{
 		{"the task runs", newTask(runningOnWorker, claimed), claim, isUnchanged},
 		{"even without a holder", newTask(runningOnWorker, holderCleared, claimed), claim, isUnchanged},
-		{"the task waits", newTask(suspendedOnWorker(machine.Wait{}), claimed), claim, isUnchanged},
+		{"the task waits", newTask(suspendedOnWorker(store.Wait{}), claimed), claim, isUnchanged},
 		{"the launch is starting", newTask(starting, hasRecorded(confirm)), confirm, isUnchanged},
 		{"the task is queued again", newTask(claimed), claim, resultsIn(claimedAgain)},
 		{"and still names its last worker", newCall(claimed, lastWorkerWas(theWorker)), claim, resultsIn(claimedAgain)},
@@ -118,7 +118,7 @@ func TestAnOperationCountsOnlyInTheAttemptThatItNames(t *testing.T) {
 
 func TestAnEmptyOperationTakesNoPlaceInTheList(t *testing.T) {
 	t.Parallel()
-	asking := newCall(inState(store.TaskWaitingInput), havingWait(machine.Wait{Child: &machine.ChildQuestion{ID: "child"}}))
+	asking := newCall(inState(store.TaskWaitingInput), havingWait(store.Wait{Child: &store.ChildQuestion{ID: "child"}}))
 	asking.Operations = strings.TrimSpace(strings.Repeat("digest ", 32))
 	if got := newFixture(t).after(asking, machine.ChildQuestionClosed{}); got.Operations != asking.Operations {
 		t.Errorf("the call has recorded %q", got.Operations)

@@ -30,7 +30,7 @@ func CheckCallbackName(name string) *wireerr.Error {
 }
 
 // addCallbacks validates the callbacks of a WaitSpec, and adds them.
-func (w *Wait) addCallbacks(p *aetherv1.WaitSpec) *wireerr.Error {
+func addCallbacks(w *store.Wait, p *aetherv1.WaitSpec) *wireerr.Error {
 	w.Callbacks = p.GetCallbacks()
 	switch {
 	case len(w.Callbacks) > maxCallbacks:
@@ -51,9 +51,9 @@ func callbackRecheck(t *store.Task, now time.Time) time.Time {
 	return now.Add(min(max(now.Sub(t.ChangedAt), firstCallbackRecheck), lastCallbackRecheck))
 }
 
-// AwaitedCallbacks returns the [Wait.Callbacks] of a task, or nil if it does not wait for any.
+// AwaitedCallbacks returns the [store.Wait.Callbacks] of a task, or nil if it does not wait for any.
 func AwaitedCallbacks(t *store.Task) map[string]uint32 {
-	if w := DecodeWait(t.Wait); w != nil && Suspended(t.State) {
+	if w := t.Wait; w != nil && Suspended(t.State) {
 		return w.Callbacks
 	}
 	return nil
@@ -73,14 +73,14 @@ func AwaitedInput(t *store.Task) string {
 
 // Parked reports whether a call waits for long: for a callback, for the end of a long sleep, or only for parked children.
 func Parked(t *store.Task) bool {
-	w := DecodeWait(t.Wait)
+	w := t.Wait
 	if w == nil {
 		return false
 	}
 	if input := AwaitedInput(t); input != "" {
 		return input == "callback"
 	}
-	sleeps := t.IsCall() && t.State == store.TaskHibernated && !w.IsHold()
+	sleeps := t.IsCall() && t.State == store.TaskHibernated && !IsHold(w)
 	return w.Parked || sleeps && time.UnixMilli(w.WakeMS).Sub(t.ChangedAt) >= longSleep
 }
 

@@ -34,7 +34,7 @@ func awaitingCallbacks(state store.TaskState, names ...string) taskOption {
 	for _, name := range names {
 		callbacks[name] = 0
 	}
-	return suspendedAt(state, machine.Wait{Callbacks: callbacks})
+	return suspendedAt(state, store.Wait{Callbacks: callbacks})
 }
 
 func TestCallbackWakesOnlyACallThatAwaitsOne(t *testing.T) {
@@ -84,16 +84,16 @@ func TestHibernatedCallNamesTheInputThatItAwaits(t *testing.T) {
 func TestALongSleepIsParked(t *testing.T) {
 	t.Parallel()
 	in := func(delay time.Duration) int64 { return epoch.Add(delay).UnixMilli() }
-	hibernated := func(wait machine.Wait) *store.Task { return newCall(suspendedAt(store.TaskHibernated, wait)) }
+	hibernated := func(wait store.Wait) *store.Task { return newCall(suspendedAt(store.TaskHibernated, wait)) }
 	taskCases[bool]{
-		"what remains of a minute":      {hibernated(machine.Wait{WakeMS: in(50 * time.Second)}), true},
-		"a shorter sleep":               {hibernated(machine.Wait{WakeMS: in(50*time.Second - time.Millisecond)}), false},
-		"a hold":                        {hibernated(machine.Wait{WakeMS: in(time.Hour), Key: store.HeldKey, Ordered: true, Reason: int32(forWakeUp)}), false},
-		"a callback":                    {hibernated(machine.Wait{WakeMS: in(time.Second), Callbacks: map[string]uint32{"paid": 0}}), true},
-		"its parent's next message":     {hibernated(machine.Wait{WakeMS: in(time.Hour), Callbacks: map[string]uint32{"": 0}}), false},
-		"a working child, with a timer": {newCall(suspendedAt(store.TaskWaitingDependency, machine.Wait{WakeMS: in(time.Hour)})), false},
-		"parked children":               {newCall(suspendedAt(store.TaskWaitingDependency, machine.Wait{Parked: true})), true},
-		"a task that is no call":        {newTask(suspendedAt(store.TaskHibernated, machine.Wait{WakeMS: in(time.Hour)})), false},
+		"what remains of a minute":      {hibernated(store.Wait{WakeMS: in(50 * time.Second)}), true},
+		"a shorter sleep":               {hibernated(store.Wait{WakeMS: in(50*time.Second - time.Millisecond)}), false},
+		"a hold":                        {hibernated(store.Wait{WakeMS: in(time.Hour), Key: store.HeldKey, Ordered: true, Reason: int32(forWakeUp)}), false},
+		"a callback":                    {hibernated(store.Wait{WakeMS: in(time.Second), Callbacks: map[string]uint32{"paid": 0}}), true},
+		"its parent's next message":     {hibernated(store.Wait{WakeMS: in(time.Hour), Callbacks: map[string]uint32{"": 0}}), false},
+		"a working child, with a timer": {newCall(suspendedAt(store.TaskWaitingDependency, store.Wait{WakeMS: in(time.Hour)})), false},
+		"parked children":               {newCall(suspendedAt(store.TaskWaitingDependency, store.Wait{Parked: true})), true},
+		"a task that is no call":        {newTask(suspendedAt(store.TaskHibernated, store.Wait{WakeMS: in(time.Hour)})), false},
 		"a call without a wait":         {newCall(), false},
 	}.check(t, machine.Parked)
 }

@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"cmp"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -83,7 +84,7 @@ func (d *dice) newTask() (store.Task, Input) {
 		State: store.TaskQueued, Attempt: 1, MaxAttempts: 3, ChangedAt: d.now,
 	}
 	if d.flip() {
-		t.Spec = (&Spec{ReportTimeoutMS: oneOf[int64](d.Rand, 1000, 3_600_000)}).Encode()
+		t.Spec = store.Spec{ReportTimeoutMS: oneOf[int64](d.Rand, 1000, 3_600_000)}
 	}
 	switch d.IntN(13) {
 	case 0:
@@ -98,19 +99,19 @@ func (d *dice) newTask() (store.Task, Input) {
 	case 3:
 		t.Mode, t.Target = store.TaskSelf, ""
 		if d.flip() {
-			t.Spec = (&Spec{Outlives: &Process{Launch: "launch", Attempt: 1}}).Encode()
+			t.Spec = store.Spec{Outlives: &store.Process{Launch: "launch", Attempt: 1}}
 		}
 		return t, AssignWorker{To: d.holder(creator)}
 	case 4:
 		t.Mode, t.Target = store.TaskPool, ""
 		return t, nil
 	case 5:
-		t.Spec = (&Spec{StartAtMS: d.now.Add(time.Minute).UnixMilli()}).Encode()
+		t.Spec = store.Spec{StartAtMS: d.now.Add(time.Minute).UnixMilli()}
 		return t, Delay{}
 	}
-	t.Owner, t.ContextID, t.Spec = creator, oneOf(d.Rand, "", "chat"), ""
+	t.Owner, t.ContextID, t.Spec = creator, oneOf(d.Rand, "", "chat"), store.Spec{}
 	if t.InConversation() && d.rarely() {
-		t.Exclusive, t.Spec = true, (&Spec{Trigger: &Trigger{Joins: true}}).Encode()
+		t.Exclusive, t.Spec = true, store.Spec{Trigger: &store.Trigger{Joins: true}}
 	}
 	if d.flip() {
 		t.Mode, t.Target = store.TaskPool, ""
@@ -164,7 +165,7 @@ func (d *dice) operation(t *store.Task, op aetherv1.TaskOperation_OpType) *Opera
 		panic(invalid)
 	}
 	if wait.Showing != "" && d.flip() {
-		wait.HoldTimeout(d.now)
+		HoldTimeout(wait, d.now)
 	}
 	o.Wait, o.Overtaken = wait, wait.Showing != "" && d.rarely()
 	return o
@@ -213,7 +214,7 @@ func (d *dice) anyInput(t *store.Task) Input {
 		UnreadableState{By: d.actor(t), Turn: turn},
 		Record{By: d.actor(t), Turn: turn, Step: d.flip(), NewStep: d.flip(), Ordered: d.flip(), MaxSteps: 10},
 		Fits{By: d.actor(t), Turn: turn},
-		Offer{Missed: t.Missed},
+		Offer{Holds: *cmp.Or(t.Holds, &store.Holds{})},
 		Forgive{},
 		RetryHeld{},
 		ChildrenRead{ShowHold: d.flip()},
@@ -228,7 +229,7 @@ func (d *dice) anyInput(t *store.Task) Input {
 	deadline.Silence = Silence{Heard: oneOf(r, time.Time{}, time.Time{}, d.now), Unsure: d.rarely()}
 	add(!t.DueAt.IsZero(), deadline, deadline, deadline)
 	add(t.Mode == store.TaskTargeted && !t.IsCall(), BecomeLaunch{})
-	add(strings.Contains(t.Wait, `"unseen"`), slices.Repeat([]Input{QuestionShown{}}, 20)...)
+	add(t.Wait != nil && t.Wait.Unseen, slices.Repeat([]Input{QuestionShown{}}, 20)...)
 	add(t.Delayed(), StartDenied{Rev: t.Rev, Cause: wireerr.New(wireerr.PermissionDenied, "removed")})
 	add(IsReplica(t), ReplicaExited{Failure: oneOf(r, "", "exit status 1\nits output")})
 	add(t.Link != "", CalledAgain{ParentAttempt: t.ParentAttempt + int32(r.IntN(2))})

@@ -48,6 +48,6 @@ func asksSenderOf(t, next *store.Task) bool {
 }
 
 // senderMayAnswer reports whether the sender of a call may answer a question of the same conversation.
-func senderMayAnswer(call *store.Task, q *Question) bool {
+func senderMayAnswer(call *store.Task, q *store.Question) bool {
 	return !q.Restricted() || slices.Contains(q.Approvers, nameOf(cmp.Or(call.Owner, call.Creator)))
 }

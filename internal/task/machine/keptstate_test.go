@@ -31,7 +31,7 @@ func TestMessageInPlaceOfAReplyCancelsTheQuestionOfACallThatKeepsState(t *testin
 		return threadOf(arrivingCall(store.GateQueue, options...), earlier)
 	}
 	asksOnly := func(approver string) taskOption {
-		return suspendedAt(store.TaskWaitingInput, machine.Wait{Question: &machine.Question{Approvers: []string{approver}}})
+		return suspendedAt(store.TaskWaitingInput, store.Wait{Question: &store.Question{Approvers: []string{approver}}})
 	}
 	child := linkedBelow(store.LinkChild, "elsewhere")
 	arrangeCases{

@@ -32,7 +32,7 @@ func LaunchedIdentity(t *store.Task) string {
 		}
 		return worker.String()
 	}
-	return cmp.Or(t.Launch, SpecOf(t).TokenFor, t.AssignedTo)
+	return cmp.Or(t.Launch, t.Spec.TokenFor, t.AssignedTo)
 }
 
 // BecomeLaunch makes a queued task the launch of its offline target.
@@ -132,7 +132,7 @@ func (in Arrived) apply(c *Change) error {
 		}
 		t.HolderInstance = in.Worker.Instance
 	}
-	t.Missed = ""
+	clearMissed(t)
 	c.adopt(in.Worker)
 	return nil
 }

@@ -45,7 +45,7 @@ func TestTheIdentityForWhichATokenIsValid(t *testing.T) {
 		{"the target of a launch", newTask(onlyLaunching), theWorker.Identity},
 		{"a new worker of a pool", newTask(launchingPool), "ta::w::shop::task"},
 		{"none if that name is too long", newTask(launchingPool, func(task *store.Task) { task.ID = strings.Repeat("x", 1000) }), ""},
-		{"the one that the creator has named", newTask(runningOnWorker, withSpec(machine.Spec{TokenFor: thePeer.Identity})), thePeer.Identity},
+		{"the one that the creator has named", newTask(runningOnWorker, withSpec(store.Spec{TokenFor: thePeer.Identity})), thePeer.Identity},
 		{"otherwise the worker", newTask(runningOnWorker, func(task *store.Task) { task.Target = "tb::w::shop" }), theWorker.Identity},
 	} {
 		if got := machine.LaunchedIdentity(c.task); got != c.want {
@@ -189,7 +189,7 @@ func TestAQueuedTaskSaysWhyItWaits(t *testing.T) {
 func TestALaunchThatHasReleasedItsIdentityTakesItAgainOrIsCancelled(t *testing.T) {
 	t.Parallel()
 	f, resume := fixtureAtStepTime(t), machine.Command{Event: machine.Resume}
-	waiting := allOptions(suspendedOnWorker(machine.Wait{}), holderAbsentFor(grace))
+	waiting := allOptions(suspendedOnWorker(store.Wait{}), holderAbsentFor(grace))
 	change := f.step(newTask(onlyLaunching, waiting, launchReleased), resume)
 	resultsIn(returnsToQueue, onlyLaunching).check(t, change)
 	if !change.Relaunches() {

@@ -32,9 +32,13 @@ func (Lapse) apply(c *Change) error {
 	return ErrUnchanged
 }
 
-// endLapsed replaces a change that leaves a lapsed call open with the call's end.
+// endLapsed replaces a change that leaves a lapsed call open with the call's end. It also ends an unreadable
+// task, which would otherwise run without its restrictions.
 func (c *Change) endLapsed(in Input) error {
 	e, why := lapse(&c.Task, c.now)
+	if c.Before.Unreadable() && !c.Task.State.Over() {
+		e, why = Fail, reasonUnreadable
+	}
 	if e == 0 || c.Before.Rev == 0 && c.Task.State != store.TaskRunning {
 		return nil // a new call is stored first
 	}
@@ -49,7 +53,7 @@ func (c *Change) endLapsed(in Input) error {
 	return nil
 }
 
-// StartTime sets the deadline of a call whose time begins now. ms is [Spec.DeadlineMS].
+// StartTime sets the deadline of a call whose time begins now. ms is [store.Spec.DeadlineMS].
 func StartTime(t *store.Task, ms int64, now time.Time) {
 	t.DeadlineAt = time.Time{}
 	if ms > 0 {
@@ -64,7 +68,7 @@ func StartTime(t *store.Task, ms int64, now time.Time) {
 // lapse at once.
 func (c *Change) restartTime() error {
 	t := &c.Task
-	StartTime(t, SpecOf(t).DeadlineMS, c.now)
+	StartTime(t, t.Spec.DeadlineMS, c.now)
 	if e, why := lapse(t, c.now); e != 0 {
 		return wireerr.New(wireerr.InvalidArgument, "the child cannot be retried, because %s: retry its parent", why)
 	}

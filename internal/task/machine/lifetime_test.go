@@ -91,7 +91,7 @@ func TestRetriedCallGetsItsTimeAgain(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	retry := machine.Command{Event: machine.Retry}
-	call := f.after(newCall(inState(store.TaskFailed), deadlineIn(0), withSpec(machine.Spec{DeadlineMS: 1000})), retry)
+	call := f.after(newCall(inState(store.TaskFailed), deadlineIn(0), withSpec(store.Spec{DeadlineMS: 1000})), retry)
 	if call.State != store.TaskQueued || !call.DeadlineAt.Equal(epoch.Add(time.Second)) {
 		t.Errorf("the call is %s, with the deadline %v", call.State, call.DeadlineAt)
 	}

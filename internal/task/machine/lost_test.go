@@ -10,7 +10,7 @@ import (
 
 func statusIsStored(task *store.Task) { task.StoredStatus = task.Status() }
 
-func statusIsRepeated(task *store.Task) { task.StoredStatus, task.StatusWait = "", task.Wait }
+func statusIsRepeated(task *store.Task) { task.StoredStatus, task.StatusWait = "", task.Wait.Encode() }
 
 func TestLostCommitsEndTheirTurn(t *testing.T) {
 	t.Parallel()
@@ -30,7 +30,7 @@ func TestAResetAfterLostCommitsRepeatsTheStatus(t *testing.T) {
 	t.Parallel()
 	reset, running := machine.LostCommits{Reset: true, Repeated: 100}, newCall(runningOnWorker, begunResumable, statusIsStored)
 	repeated := resultsIn(statusIsRepeated, func(task *store.Task) { task.Replay.Repeated = 100 })
-	asking := newCall(inState(store.TaskWaitingInput), havingWait(machine.Wait{Token: "token"}), statusIsStored)
+	asking := newCall(inState(store.TaskWaitingInput), havingWait(store.Wait{Token: "token"}), statusIsStored)
 	checkSteps(t, []stepCase{
 		{"the turn runs on", running, reset, repeated.causing(0)},
 		{"a parent copies the question again", asking, reset, repeated.causing(machine.WakeDependents)},

@@ -3,6 +3,7 @@ package machine
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"math/rand/v2"
 	"reflect"
 	"testing"
@@ -35,9 +36,9 @@ func TestNoInputStrandsATask(t *testing.T) {
 	}
 	applied := map[string]bool{"Obsolete": true} // it exists to change nothing
 	step := func(x *store.Task, in Input) {
-		before := *x
+		before, shared := *x, fmt.Sprint(x.Wait.Encode(), x.Holds)
 		c, err := m.Step(x, in, d.now)
-		if !reflect.DeepEqual(*x, before) {
+		if !reflect.DeepEqual(*x, before) || fmt.Sprint(x.Wait.Encode(), x.Holds) != shared {
 			t.Fatalf("%T modified the task that it was given", in)
 		}
 		if op, ok := in.(*Operation); ok && op.By.Identity == stranger && (err == nil || errors.Is(err, ErrUnchanged)) {
@@ -82,7 +83,7 @@ func holdViolation(c *Change, in Input) string {
 		fits = c.RestartsCall()
 	}
 	if o, ok := in.(*Operation); ok {
-		waits := o.Wait != nil && !o.Wait.IsHold()
+		waits := o.Wait != nil && !IsHold(o.Wait)
 		fits = waits || o.Request.GetOp() == aetherv1.TaskOperation_OP_TYPE_FAIL
 	}
 	switch t := &c.Task; {
@@ -109,7 +110,7 @@ func violation(c *Change) string {
 		return "the launch has no start deadline"
 	case !t.State.Over() && t.State != store.TaskQueued && !Suspended(t.State) && t.HolderGateway == "" && t.DueAt.IsZero():
 		return "the task has neither a holder nor a deadline"
-	case Suspended(t.State) && t.Wait == "" && !t.Paused():
+	case Suspended(t.State) && t.Wait == nil && !t.Paused():
 		return "the task does not name what it waits for"
 	case Suspended(t.State) && t.DueAt.IsZero() && !wakeAt(t, c.now).IsZero():
 		return "nothing ends the wait at its time"

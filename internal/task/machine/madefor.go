@@ -1,8 +1,6 @@
 package machine
 
 import (
-	"strings"
-
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -15,31 +13,22 @@ func MadeFor(t *store.Task) string {
 		return t.RootCaller
 	case t.Grant.SubjectType == acl.User.String():
 		return OwnerOfUser(t.Grant.SubjectID)
-	case strings.Contains(t.Spec, `"made_for":`):
-		return SpecOf(t).MadeFor
 	}
-	return ""
+	return t.Spec.MadeFor
 }
 
-// BudgetOf returns [Spec.Budget]. It decodes no spec that has none.
-func BudgetOf(t *store.Task) *store.Budget {
-	if !strings.HasPrefix(t.Spec, `{"budget":`) {
-		return nil
-	}
-	return SpecOf(t).Budget
-}
-
-// Inherit puts the new call t, which has this spec, under the call rules and the budget of its parent. Budgets
+// Inherit puts the new call t under the call rules and the budget of its parent. Budgets
 // and roles do not leave their workspace.
-func (s *Spec) Inherit(t, parent *store.Task) {
+func Inherit(t, parent *store.Task) {
+	s := &t.Spec
 	if person := MadeFor(parent); person != t.RootCaller {
 		s.MadeFor = person
 	}
 	if parent.Workspace == t.Workspace {
-		s.UserRoles = userRolesOf(parent)
+		s.UserRoles = parent.Spec.UserRoles
 	}
-	if budget := BudgetOf(parent); budget != nil && parent.Workspace == t.Workspace {
-		s.Budget = budget
+	if budget := parent.Spec.Budget; budget != nil && parent.Workspace == t.Workspace {
+		s.Budget = new(*budget)
 		s.Budget.Cleanup = s.Budget.Cleanup || s.AfterEnd
 		t.RootID = parent.RootID // by which the budget finds the calls to cancel
 	}

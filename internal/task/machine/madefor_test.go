@@ -13,7 +13,7 @@ import (
 
 func TestBudgetIsTheFirstFieldOfASpec(t *testing.T) {
 	t.Parallel()
-	if first := reflect.TypeFor[machine.Spec]().Field(0); first.Tag.Get("json") != "budget,omitempty" {
+	if first := reflect.TypeFor[store.Spec]().Field(0); first.Tag.Get("json") != "budget,omitempty" {
 		t.Errorf("a call with %s would escape its budget, which the store's triggers expect at the start of a spec", first.Name)
 	}
 }
@@ -23,11 +23,11 @@ func underGrantOf(subjectType, id string) taskOption {
 }
 
 // inheritingCall returns a new call in a workspace that a handler of parent makes with a spec.
-func inheritingCall(parent *store.Task, workspace string, spec machine.Spec) *store.Task {
+func inheritingCall(parent *store.Task, workspace string, spec store.Spec) *store.Task {
 	call := newCall()
 	call.Workspace, call.RootCaller, call.RootID = workspace, parent.RootCaller, "own"
-	spec.Inherit(call, parent)
-	call.Spec = spec.Encode()
+	call.Spec = spec
+	machine.Inherit(call, parent)
 	return call
 }
 
@@ -37,29 +37,29 @@ func TestCallIsMadeForItsRootCallerOrTheUserOfAGrant(t *testing.T) {
 	taskCases[string]{
 		"a user's call":         {newCall(ownedByUser("bob"), underGrantOf("user", "ann")), "us::bob::"},
 		"a user's grant":        {forAnn, "us::ann::"},
-		"a call below that":     {inheritingCall(forAnn, "w", machine.Spec{}), "us::ann::"},
-		"in another workspace":  {inheritingCall(forAnn, "other", machine.Spec{}), "us::ann::"},
+		"a call below that":     {inheritingCall(forAnn, "w", store.Spec{}), "us::ann::"},
+		"in another workspace":  {inheritingCall(forAnn, "other", store.Spec{}), "us::ann::"},
 		"a service's grant":     {newCall(underGrantOf("service", "sv::web::1")), ""},
-		"a forged metadata key": {newCall(withSpec(machine.Spec{Metadata: map[string]string{"made_for": "us::ann::"}})), ""},
+		"a forged metadata key": {newCall(withSpec(store.Spec{Metadata: map[string]string{"made_for": "us::ann::"}})), ""},
 	}.check(t, machine.MadeFor)
 }
 
 func TestCallInheritsABudgetWithinItsWorkspace(t *testing.T) {
 	t.Parallel()
-	budgeted := newCall(withSpec(machine.Spec{Budget: &store.Budget{Root: "task"}}))
-	cleanup := inheritingCall(budgeted, "w", machine.Spec{AfterEnd: true})
+	budgeted := newCall(withSpec(store.Spec{Budget: &store.Budget{Root: "task"}}))
+	cleanup := inheritingCall(budgeted, "w", store.Spec{AfterEnd: true})
 	for name, c := range map[string]struct {
 		call   *store.Task
 		want   *store.Budget
 		rootID string
 	}{
-		"a child":           {inheritingCall(budgeted, "w", machine.Spec{}), &store.Budget{Root: "task"}, "task"},
+		"a child":           {inheritingCall(budgeted, "w", store.Spec{}), &store.Budget{Root: "task"}, "task"},
 		"a clean-up":        {cleanup, &store.Budget{Root: "task", Cleanup: true}, "task"},
-		"a call below that": {inheritingCall(cleanup, "w", machine.Spec{}), &store.Budget{Root: "task", Cleanup: true}, "task"},
-		"another workspace": {inheritingCall(budgeted, "other", machine.Spec{}), nil, "own"},
-		"no budget":         {inheritingCall(newCall(), "w", machine.Spec{}), nil, "own"},
+		"a call below that": {inheritingCall(cleanup, "w", store.Spec{}), &store.Budget{Root: "task", Cleanup: true}, "task"},
+		"another workspace": {inheritingCall(budgeted, "other", store.Spec{}), nil, "own"},
+		"no budget":         {inheritingCall(newCall(), "w", store.Spec{}), nil, "own"},
 	} {
-		if got := machine.BudgetOf(c.call); !reflect.DeepEqual(got, c.want) || c.call.RootID != c.rootID {
+		if got := c.call.Spec.Budget; !reflect.DeepEqual(got, c.want) || c.call.RootID != c.rootID {
 			t.Errorf("%s has the budget %+v and the root %s", name, got, c.call.RootID)
 		}
 	}
@@ -67,7 +67,7 @@ func TestCallInheritsABudgetWithinItsWorkspace(t *testing.T) {
 
 // keptRoleOf stores that a user had the role staff when she made a call.
 func keptRoleOf(user string) taskOption {
-	return withSpec(machine.Spec{UserRoles: &machine.UserRoles{User: user, Names: []string{"staff"}}})
+	return withSpec(store.Spec{UserRoles: &store.UserRoles{User: user, Names: []string{"staff"}}})
 }
 
 func TestCallRulesCountTheRolesThatACallHasKeptInItsWorkspace(t *testing.T) {
@@ -77,8 +77,8 @@ func TestCallRulesCountTheRolesThatACallHasKeptInItsWorkspace(t *testing.T) {
 	anns := newCall(ownedByUser("ann"), keptRoleOf("ann"))
 	taskCases[wireerr.Code]{
 		"she had the role":       {anns, ""},
-		"a call below hers":      {inheritingCall(anns, "w", machine.Spec{}), ""},
-		"in another workspace":   {inheritingCall(anns, "other", machine.Spec{}), wireerr.PermissionDenied},
+		"a call below hers":      {inheritingCall(anns, "w", store.Spec{}), ""},
+		"in another workspace":   {inheritingCall(anns, "other", store.Spec{}), wireerr.PermissionDenied},
 		"she had no role":        {newCall(ownedByUser("ann")), wireerr.PermissionDenied},
 		"another user had it":    {newCall(ownedByUser("bob"), keptRoleOf("ann")), wireerr.PermissionDenied},
 		"an end user's namesake": {changedCopy(anns, func(call *store.Task) { call.RootCaller = "sv::web#ann" }), wireerr.PermissionDenied},

@@ -21,7 +21,7 @@ type Operation struct {
 	By      Actor
 	Request *aetherv1.TaskOperation
 	// Wait is the condition of a WAIT_FOR, from [WaitOf].
-	Wait *Wait
+	Wait *store.Wait
 	// Text is the question of the child that Wait names. Overtaken reports that it is closed.
 	Text      string
 	Overtaken bool
@@ -45,7 +45,7 @@ type Operation struct {
 	// Approver is set by the machine: the name under which the question has accepted the reply, or empty.
 	Approver string
 	// Answered is set by the machine: the question that the reply has met, or nil.
-	Answered *Question
+	Answered *store.Question
 }
 
 func (o *Operation) apply(c *Change) error {
@@ -155,7 +155,7 @@ func (c *Change) retry(why string) error {
 	if t.State.Over() && t.Grant.GrantID != "" {
 		return wireerr.New(wireerr.GrantInvalid, "the task ran under a grant that ended with it: create a new task under a grant")
 	}
-	t.Missed = ""
+	clearMissed(t)
 	if err := c.move(Retry, why); err != nil || !t.IsCall() {
 		return err
 	}
@@ -204,11 +204,11 @@ type Command struct {
 
 func (in Command) apply(c *Change) (err error) {
 	why := diagnostic.Clean(in.Reason, diagnostic.MaxReason)
-	switch w := DecodeWait(c.Task.Wait); {
+	switch w := c.Task.Wait; {
 	case in.Event == Retry:
 		c.Task.Exclusive = c.Task.Exclusive || in.Exclusive
 		err = c.retry(why)
-	case in.Event == Resume && (w.journaled() || QuestionOf(c.Task.Wait).Restricted()):
+	case in.Event == Resume && (w.Journaled() || QuestionOf(c.Task.Wait).Restricted()):
 		return wireerr.New(wireerr.InvalidArgument, "only a reply or its time ends the call's question or sleep")
 	default:
 		err = c.move(in.Event, why)

@@ -1,6 +1,7 @@
 package machine_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -15,7 +16,7 @@ import (
 func TestRequestsThatEndATask(t *testing.T) {
 	t.Parallel()
 	running, why := newTask(runningOnWorker), givingReason("why")
-	shownToAnn := newTask(runningOnWorker, withSpec(machine.Spec{Viewer: "ann"}))
+	shownToAnn := newTask(runningOnWorker, withSpec(store.Spec{Viewer: "ann"}))
 	ann := actorOf("us::ann::laptop")
 	checkSteps(t, []stepCase{
 		{"its worker completes it", running, operationBy(theWorker, doComplete, why), resultsIn(endsIn(store.TaskCompleted)).because("why")},
@@ -41,7 +42,7 @@ func TestAFailureCostsAnAttempt(t *testing.T) {
 		{"the last attempt fails the call", newCall(runningOnWorker, atAttempt(3)), retryAfter(time.Minute), resultsIn(endsIn(store.TaskFailed))},
 		{"so does a final failure", running, operationBy(theWorker, doFail, markedFinal, givingReason("why")), resultsIn(endsIn(store.TaskFailed)).because("why")},
 		{"an ended call has no attempt to fail", newCall(endedOnWorker(store.TaskCancelled)), retryAfter(time.Minute), isInvalid},
-		{"the next attempt is not held", newCall(runningOnWorker, avoiding(store.HeldPrefix+"1")), operationBy(theWorker, doFail), resultsIn(retriesAfterBackoff, avoiding(""))},
+		{"the next attempt is not held", newCall(runningOnWorker, heldOnce), operationBy(theWorker, doFail), resultsIn(retriesAfterBackoff, avoiding(""))},
 	})
 }
 
@@ -68,7 +69,7 @@ func TestAWorkerIsStoppedWhenAnotherEndsItsAttempt(t *testing.T) {
 		{"not its own completion", running, operationBy(theWorker, doComplete), isAccepted.causing(ended)},
 		{"not that of the holder", launchedByCreator, operationBy(theCaller, doComplete), isAccepted.causing(ended | machine.ServeTarget)},
 		{"nor its own while another is the holder", launchedByCreator, operationBy(theWorker, doComplete), isAccepted.causing(ended | machine.ServeTarget)},
-		{"not a resumption", newTask(suspendedOnWorker(machine.Wait{})), operationBy(theCaller, doResume), isAccepted.causing(machine.NotifyCreator)},
+		{"not a resumption", newTask(suspendedOnWorker(store.Wait{})), operationBy(theCaller, doResume), isAccepted.causing(machine.NotifyCreator)},
 		{"a queued task has no worker", newTask(), operationBy(theCaller, doFail, markedFinal), isAccepted.causing(ended)},
 	})
 }
@@ -91,10 +92,10 @@ func TestAPauseKeepsTheStateToResume(t *testing.T) {
 
 func TestAWaitSuspendsATask(t *testing.T) {
 	t.Parallel()
-	forInput := machine.Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_INPUT)}
-	forOther := machine.Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_DEPENDENCY), DependsOn: []string{"other"}}
+	forInput := store.Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_INPUT)}
+	forOther := store.Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_DEPENDENCY), DependsOn: []string{"other"}}
 	forChild := forInput
-	forChild.Child = &machine.ChildQuestion{ID: "child", Question: 1}
+	forChild.Child = &store.ChildQuestion{ID: "child", Question: 1}
 	childAsks, overtaken := waitRequest(theWorker, forChild, namingTurn(1)), waitRequest(theWorker, forChild, namingTurn(1))
 	childAsks.Text, overtaken.Overtaken = "Which size?", true
 	resumesIn := func(state store.TaskState) taskOption { return func(task *store.Task) { task.ResumeTo = state } }
@@ -107,7 +108,7 @@ func TestAWaitSuspendsATask(t *testing.T) {
 		},
 		{"a resumable call leaves its worker", resumable, waitRequest(theWorker, forOther), resultsIn(callWaits)},
 		{"a plain call stays plain", newCall(runningOnWorker), waitRequest(theWorker, forOther), resultsIn(callWaits, func(task *store.Task) { task.Replay.Plain = true })},
-		{"a wait ends a hold", newCall(runningOnWorker, begunResumable, avoiding(store.HeldPrefix+"1")), waitRequest(theWorker, forOther), resultsIn(callWaits, avoiding(""))},
+		{"a wait ends a hold", newCall(runningOnWorker, begunResumable, heldOnce), waitRequest(theWorker, forOther), resultsIn(callWaits, avoiding(""))},
 		{"a parent asks in its child's words", resumable, childAsks, isAccepted.because("Which size?")},
 		{"it runs again if that question is closed", resumable, overtaken, resultsIn(returnsToQueue)},
 		{"a resumable call's question needs a key", resumable, waitRequest(theWorker, forInput), isRefused(wireerr.InvalidArgument)},
@@ -116,7 +117,7 @@ func TestAWaitSuspendsATask(t *testing.T) {
 
 func TestAWaitWithAReportHoldsTheCall(t *testing.T) {
 	t.Parallel()
-	sleep := machine.Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION), Key: store.HeldKey, Ordered: true}
+	sleep := store.Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION), Key: store.HeldKey, Ordered: true}
 	hold := waitRequest(theWorker, sleep, namingTurn(1), func(r *aetherv1.TaskOperation) {
 		r.WaitSpec = &aetherv1.WaitSpec{Hold: &aetherv1.HoldReport{Version: 1}}
 	})
@@ -125,7 +126,7 @@ func TestAWaitWithAReportHoldsTheCall(t *testing.T) {
 	if call := f.after(newCall(runningOnWorker, begunResumable), hold); !call.Held() || call.Replay.Version != 2 {
 		t.Errorf("the call is held: %t, and has the version %d", call.Held(), call.Replay.Version)
 	}
-	triedAgain := newCall(runningOnWorker, begunResumable, avoiding(store.HeldPrefix+"1"), statusIsStored)
+	triedAgain := newCall(runningOnWorker, begunResumable, heldOnce, statusIsStored)
 	if call := f.after(triedAgain, hold); call.Status() != call.StoredStatus {
 		t.Errorf("a further hold adds the status event %q", call.Status())
 	}
@@ -133,14 +134,14 @@ func TestAWaitWithAReportHoldsTheCall(t *testing.T) {
 
 func TestApproversAndWorkersResumeACallWithoutARole(t *testing.T) {
 	t.Parallel()
-	asking := func(question *machine.Question) *store.Task {
-		return newCall(inState(store.TaskWaitingInput), atAttempt(2), havingWait(machine.Wait{Question: question}))
+	asking := func(question *store.Question) *store.Task {
+		return newCall(inState(store.TaskWaitingInput), atAttempt(2), havingWait(store.Wait{Question: question}))
 	}
 	approval := operationBy(actorOf("us::ann::laptop"), doResume, carryingEvent, func(r *aetherv1.TaskOperation) { r.Question = 7 })
 	approval.Questions.Open = 7
 	checkSteps(t, []stepCase{
-		{"an approver replies", asking(&machine.Question{Approvers: []string{"ann"}}), approval, resultsIn(returnsToQueue)},
-		{"another user cannot", asking(&machine.Question{Approvers: []string{"bob"}}), approval, isRefused(wireerr.NotFound)},
+		{"an approver replies", asking(&store.Question{Approvers: []string{"ann"}}), approval, resultsIn(returnsToQueue)},
+		{"another user cannot", asking(&store.Question{Approvers: []string{"bob"}}), approval, isRefused(wireerr.NotFound)},
 		{"a worker withdraws its question", asking(nil), operationBy(theWorker, doResume), resultsIn(returnsToQueue)},
 	})
 }
@@ -149,7 +150,7 @@ func TestARetryBeginsANewAttemptOfAnEndedTask(t *testing.T) {
 	t.Parallel()
 	failed, retry := endedOnWorker(store.TaskFailed), operationBy(theCaller, doRetry, givingReason("why"))
 	granted, byA2A := grantedBySubject("user", "ann"), ofType(machine.TypeA2A)
-	aMinute := withSpec(machine.Spec{DeadlineMS: 60_000})
+	aMinute := withSpec(store.Spec{DeadlineMS: 60_000})
 	orphan := func(task *store.Task) {
 		task.Link, task.Parent = store.LinkChild, store.TaskParent{Worker: theCaller.Identity, Ended: true}
 	}
@@ -214,10 +215,12 @@ func TestARejectedTaskGoesToAnotherIfThereIsOne(t *testing.T) {
 
 func TestRejectionsDoNotEndAHold(t *testing.T) {
 	t.Parallel()
-	manyMarks := avoiding(store.HeldPrefix + "9" + strings.Repeat(" mark", 100))
+	manyMarks := func(call *store.Task) {
+		call.Holds = &store.Holds{Count: 9, Marks: slices.Repeat([]string{"mark"}, 100)}
+	}
 	call := newFixture(t).after(newCall(assignedToWorker, manyMarks), operationBy(theWorker, doReject))
-	if !call.Held() || !strings.HasSuffix(call.Missed, theWorker.Identity) {
-		t.Errorf("the call has %q; want a held call that avoids the worker", call.Missed)
+	if !call.Held() || call.Holds.Marks[len(call.Holds.Marks)-1] != theWorker.Identity {
+		t.Errorf("the call has %v; want a held call that avoids the worker", call.Holds)
 	}
 }
 
@@ -225,14 +228,14 @@ func TestCommandsOfAnOperator(t *testing.T) {
 	t.Parallel()
 	failed, resume := endedOnWorker(store.TaskFailed), machine.Command{Event: machine.Resume}
 	exclusive := func(task *store.Task) { task.Exclusive = true }
-	waitingFor := func(wait machine.Wait) *store.Task { return newCall(inState(store.TaskWaitingInput), havingWait(wait)) }
-	journaled, restricted := waitingFor(machine.Wait{Key: "size"}), waitingFor(machine.Wait{Question: &machine.Question{Approvers: []string{"ann"}}})
+	waitingFor := func(wait store.Wait) *store.Task { return newCall(inState(store.TaskWaitingInput), havingWait(wait)) }
+	journaled, restricted := waitingFor(store.Wait{Key: "size"}), waitingFor(store.Wait{Question: &store.Question{Approvers: []string{"ann"}}})
 	checkSteps(t, []stepCase{
 		{"a retry", newCall(failed), machine.Command{Event: machine.Retry, Reason: "why"}, resultsIn(beginsNextAttempt).because("why")},
 		{"it can make the call exclusive", newCall(failed), machine.Command{Event: machine.Retry, Exclusive: true}, resultsIn(beginsNextAttempt, exclusive)},
 		{"an exclusive call stays so", newCall(failed, exclusive), machine.Command{Event: machine.Retry}, resultsIn(beginsNextAttempt)},
 		{"it has the limits of a client's retry", newCall(failed, grantedBySubject("user", "ann")), machine.Command{Event: machine.Retry}, isRefused(wireerr.GrantInvalid)},
-		{"a resumption", waitingFor(machine.Wait{}), resume, resultsIn(returnsToQueue)},
+		{"a resumption", waitingFor(store.Wait{}), resume, resultsIn(returnsToQueue)},
 		{"not of a journal's wait", journaled, resume, isRefused(wireerr.InvalidArgument)},
 		{"not of a question for approvers", restricted, resume, isRefused(wireerr.InvalidArgument)},
 		{"which can be cancelled", restricted, machine.Command{Event: machine.Cancel}, resultsIn(endsIn(store.TaskCancelled))},

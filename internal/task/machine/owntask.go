@@ -1,7 +1,6 @@
 package machine
 
 import (
-	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -9,24 +8,18 @@ import (
 )
 
 // A task that a launched process creates for itself is in no queue, so it would launch nothing after that process has
-// exited. If it has [Spec.Outlives], it then becomes an ordinary task of its creator's identity or pool.
+// exited. If it has [store.Spec.Outlives], it then becomes an ordinary task of its creator's identity or pool.
 
 // exitPoll is how often the gateway checks whether the absent process of such a task has exited. Only a launcher
 // reports an exit; any other launch just ends.
 const exitPoll = 5 * time.Second
 
-// Process identifies a launched process by the attempt of its launch.
-type Process struct {
-	Launch  string `json:"launch"`
-	Attempt int32  `json:"attempt"`
-}
-
 // AwaitedProcess returns the process whose exit moves an own task to a queue, or nil.
-func AwaitedProcess(t *store.Task) *Process {
-	if t.Mode != store.TaskSelf || !strings.Contains(t.Spec, `"outlives":`) {
+func AwaitedProcess(t *store.Task) *store.Process {
+	if t.Mode != store.TaskSelf {
 		return nil
 	}
-	return SpecOf(t).Outlives
+	return t.Spec.Outlives
 }
 
 // leaveProcess moves an own task to the queue of its creator's identity. The address of a pool's worker ends with

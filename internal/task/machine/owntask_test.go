@@ -8,10 +8,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
-var launchedProcess = machine.Process{Launch: "launch", Attempt: 2}
+var launchedProcess = store.Process{Launch: "launch", Attempt: 2}
 
 // outlivesWorker gives a task that the launched process of theWorker has created for itself.
-var outlivesWorker = allOptions(selfAssigned, createdBy(theWorker.Identity), withSpec(machine.Spec{Outlives: &launchedProcess}))
+var outlivesWorker = allOptions(selfAssigned, createdBy(theWorker.Identity), withSpec(store.Spec{Outlives: &launchedProcess}))
 
 func TestOnlyAnOwnTaskAwaitsTheExitOfItsProcess(t *testing.T) {
 	t.Parallel()

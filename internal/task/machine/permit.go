@@ -76,7 +76,7 @@ func (c *Change) maySend(p *acl.Principal, isCreator bool) *wireerr.Error {
 	t := &c.Task
 	worker, addressed := WorkerAddress(t)
 	to, d := worker, c.m.Decide(p, worker)
-	if spec := SpecOf(t); t.Mode == store.TaskSelf || t.Target == t.Creator || spec.TokenFor != "" || spec.Outlives != nil {
+	if spec := &t.Spec; t.Mode == store.TaskSelf || t.Target == t.Creator || spec.TokenFor != "" || spec.Outlives != nil {
 		// The creator runs the task itself, so only a rule can deny this.
 		to, d = address.Address{}, acl.Decision{Allowed: true}
 		if addressed {
@@ -111,7 +111,7 @@ func (c *Change) creatorMaySend() *wireerr.Error {
 	}
 	p.Roles = keptRoles(t, p.Person())
 	if p.Kind == acl.Bridge {
-		p.Workspaces = acl.Workspaces(SpecOf(t).BridgeWorkspaces...) // a bridge that names none is exempt
+		p.Workspaces = acl.Workspaces(t.Spec.BridgeWorkspaces...) // a bridge that names none is exempt
 	}
 	if err := c.maySend(p, true); err != nil {
 		return wireerr.New(err.Code, "the task runs in the name of its creator %s, who is denied: %s", t.Creator, err.Message)

@@ -79,7 +79,7 @@ func TestACallerCannotCompleteACallInTheMiddleOfItsHandler(t *testing.T) {
 func TestAnOperationThatMakesAWorkerRunNeedsThePermissionToSend(t *testing.T) {
 	t.Parallel()
 	failed, denied := endedOnWorker(store.TaskFailed), isRefused(wireerr.PermissionDenied)
-	anyWait := machine.Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_INPUT)}
+	anyWait := store.Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_INPUT)}
 	checkSteps(t, []stepCase{
 		{"a retry", newTask(failed), operationBy(theCaller, doRetry), denied},
 		{"a retry by a creator that was the worker", newTask(failed, createdBy(theWorker.Identity)), operationBy(theWorker, doRetry), denied},
@@ -100,8 +100,8 @@ func TestOnlyARuleDeniesACreatorTheTaskThatItRunsItself(t *testing.T) {
 	for name, kind := range map[string]taskOption{
 		"self-assigned":         selfAssigned,
 		"its own target":        func(task *store.Task) { task.Mode, task.Target = store.TaskTargeted, task.Creator },
-		"with a token":          allOptions(targetingWorker, withSpec(machine.Spec{TokenFor: theWorker.Identity})),
-		"outliving its process": withSpec(machine.Spec{Outlives: &machine.Process{}}),
+		"with a token":          allOptions(targetingWorker, withSpec(store.Spec{TokenFor: theWorker.Identity})),
+		"outliving its process": withSpec(store.Spec{Outlives: &store.Process{}}),
 	} {
 		task, retry := newTask(kind, inState(store.TaskFailed)), operationBy(theCaller, doRetry)
 		checkSteps(t, []stepCase{{name, task, retry, isAccepted}}, denyingSends(acl.ReasonKind))
@@ -134,7 +134,7 @@ func TestACreatorUnderAGrantNeedsThatGrantToSend(t *testing.T) {
 		want  string
 	}{
 		{"the creator", newTask(runningOnWorker, granted), operationBy(theCaller, doFail), "tb::w::shop"},
-		{"an operator in its name", newTask(granted, suspendedOnWorker(machine.Wait{})), machine.Command{Event: machine.Resume}, "tb::w::shop"},
+		{"an operator in its name", newTask(granted, suspendedOnWorker(store.Wait{})), machine.Command{Event: machine.Resume}, "tb::w::shop"},
 		{"its own task needs no address", newTask(selfAssigned, runningOnWorker, granted), operationBy(theCaller, doFail), ""},
 		{"the subject acts for herself", newTask(runningOnWorker, granted), operationBy(ann, doFail), noCheck},
 		{"a creator without a grant", newTask(runningOnWorker), operationBy(theCaller, doFail), noCheck},
@@ -166,7 +166,7 @@ func TestAnOperatorsCommandRunsATaskInItsCreatorsName(t *testing.T) {
 
 func TestTheCreatorIsCheckedWithWhatItsTaskHasKeptOfItsCredential(t *testing.T) {
 	t.Parallel()
-	checked := func(creator string, spec machine.Spec) (sender *acl.Principal) {
+	checked := func(creator string, spec store.Spec) (sender *acl.Principal) {
 		f := fixtureAtStepTime(t, checkingCreators)
 		f.Decide = func(p *acl.Principal, _ address.Address) acl.Decision {
 			sender = p
@@ -175,11 +175,11 @@ func TestTheCreatorIsCheckedWithWhatItsTaskHasKeptOfItsCredential(t *testing.T) 
 		f.step(newTask(createdBy(creator), withSpec(spec), inState(store.TaskFailed)), machine.Command{Event: machine.Retry})
 		return sender
 	}
-	user := checked("us::ann::laptop", machine.Spec{UserRoles: &machine.UserRoles{User: "ann", Names: []string{"buyer"}}})
+	user := checked("us::ann::laptop", store.Spec{UserRoles: &store.UserRoles{User: "ann", Names: []string{"buyer"}}})
 	if !slices.Equal(user.Roles.In("w"), []string{"buyer"}) || !user.Workspaces.Covers("w") {
 		t.Errorf("the user has the roles %q and the workspaces %v", user.Roles.In("w"), user.Workspaces)
 	}
-	if bridge := checked("br::mail::1", machine.Spec{BridgeWorkspaces: []string{"a"}}); !slices.Equal(bridge.Workspaces.Names(), []string{"a"}) {
+	if bridge := checked("br::mail::1", store.Spec{BridgeWorkspaces: []string{"a"}}); !slices.Equal(bridge.Workspaces.Names(), []string{"a"}) {
 		t.Errorf("the bridge has the workspaces %v", bridge.Workspaces)
 	}
 }
@@ -233,7 +233,7 @@ func TestOnlyTheProcessThatRunsATurnMayWrite(t *testing.T) {
 
 func TestOutputComesFromTheWorkerAndInputFromTheCaller(t *testing.T) {
 	t.Parallel()
-	running, waiting := newCall(runningOnWorker), newTask(suspendedOnWorker(machine.Wait{}), grantedBySubject("user", "ann"))
+	running, waiting := newCall(runningOnWorker), newTask(suspendedOnWorker(store.Wait{}), grantedBySubject("user", "ann"))
 	checkSteps(t, []stepCase{
 		{"the worker's output", running, operationBy(theWorker, doComplete, namingTurn(1), carryingEvent), isAccepted},
 		{"output without a turn", running, operationBy(theWorker, doComplete, carryingEvent), isRefused(wireerr.TurnEnded)},

@@ -2,6 +2,7 @@ package machine
 
 import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/journalid"
 )
 
@@ -13,7 +14,7 @@ import (
 // event. Readers see one long sleep, until the handler stores something other than a further try.
 
 // isPoll reports whether a wait is the sleep between two tries of a step.
-func (w *Wait) isPoll() bool {
+func isPoll(w *store.Wait) bool {
 	return w.Ordered && w.Reason == int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION) && journalid.IsStep(w.Key)
 }
 

@@ -5,7 +5,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 func TestOnlyTheSleepBetweenTwoTriesOfAStepAddsNoStatus(t *testing.T) {
@@ -13,13 +12,13 @@ func TestOnlyTheSleepBetweenTwoTriesOfAStepAddsNoStatus(t *testing.T) {
 	const sleeps, asks = int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION), int32(aetherv1.WaitReason_WAIT_REASON_INPUT)
 	for _, c := range []struct {
 		name string
-		wait machine.Wait
+		wait store.Wait
 		want bool
 	}{
-		{"a further try", machine.Wait{Reason: sleeps, Key: "step:parcel", Ordered: true}, true},
-		{"an ordinary sleep", machine.Wait{Reason: sleeps, Key: "timer", Ordered: true}, false},
-		{"a question with such a key", machine.Wait{Reason: asks, Key: "step:parcel", Ordered: true}, false},
-		{"a handler without the ordered journal", machine.Wait{Reason: sleeps, Key: "step:parcel"}, false},
+		{"a further try", store.Wait{Reason: sleeps, Key: "step:parcel", Ordered: true}, true},
+		{"an ordinary sleep", store.Wait{Reason: sleeps, Key: "timer", Ordered: true}, false},
+		{"a question with such a key", store.Wait{Reason: asks, Key: "step:parcel", Ordered: true}, false},
+		{"a handler without the ordered journal", store.Wait{Reason: sleeps, Key: "step:parcel"}, false},
 	} {
 		for _, polled := range []bool{false, true} {
 			before := newCall(runningOnWorker, begunResumable, func(task *store.Task) { task.Polling = polled }, statusIsStored)

@@ -19,7 +19,7 @@ const (
 	maxChoices      = 64
 	maxApprovers    = 64
 	maxWaitKey      = 128
-	// tokenLength gives a [Wait.Token] 80 random bits.
+	// tokenLength gives a [store.Wait.Token] 80 random bits.
 	tokenLength = 16
 	// defaultQuestionTimeout applies to the questions of resumable calls.
 	defaultQuestionTimeout = 7 * 24 * time.Hour
@@ -28,42 +28,29 @@ const (
 // ErrNoQuestion is the cause of the error for a reply that names a question, if its call has no open one.
 var ErrNoQuestion = errors.New("task: the call has no open question")
 
-// Question is what a question has beside its text.
-type Question struct {
-	MediaType string   `json:"media_type,omitempty"`
-	Data      []byte   `json:"data,omitempty"`
-	Choices   []string `json:"choices,omitempty"`
-	Approvers []string `json:"approvers,omitempty"`
-	// Decisions has the choice for each type of JSON decision.
-	Decisions map[string]string `json:"decisions,omitempty"`
-}
-
-// Wire returns the question as clients see it; nil for nil.
-func (q *Question) Wire() *aetherv1.Question {
+// WireQuestion returns the question as clients see it; nil for nil.
+func WireQuestion(q *store.Question) *aetherv1.Question {
 	if q == nil {
 		return nil
 	}
 	return &aetherv1.Question{MediaType: q.MediaType, Data: q.Data, Choices: q.Choices, Approvers: q.Approvers, Decisions: q.Decisions}
 }
 
-// QuestionOf returns the question of a stored wait, or nil.
-func QuestionOf(wait string) *Question {
-	if w := DecodeWait(wait); w != nil {
-		return w.Question
+// QuestionOf returns the question of a wait, or nil. w may be nil.
+func QuestionOf(w *store.Wait) *store.Question {
+	if w == nil {
+		return nil
 	}
-	return nil
+	return w.Question
 }
 
-// TokenOf returns the [Wait.Token] of a stored wait, or "".
-func TokenOf(wait string) string {
-	if w := DecodeWait(wait); w != nil {
-		return w.Token
+// TokenOf returns the [store.Wait.Token] of a wait, or "". w may be nil.
+func TokenOf(w *store.Wait) string {
+	if w == nil {
+		return ""
 	}
-	return ""
+	return w.Token
 }
-
-// Restricted reports whether only approvers may reply.
-func (q *Question) Restricted() bool { return q != nil && len(q.Approvers) > 0 }
 
 // Questions is what the stored events show of a call's questions.
 type Questions struct {
@@ -71,43 +58,27 @@ type Questions struct {
 	Open uint64
 	// Named is the question that the request names, if that is closed. It lets a late approver
 	// learn so.
-	Named *Question
+	Named *store.Question
 	// Replied reports that the call has had a reply. It is needed if the call waits at a question
 	// and the request has no reply.
 	Replied bool
-	// Standing is the stored wait of the question that is open although the call was woken, or empty.
-	Standing string
+	// Standing is the wait of the question that is open although the call was woken, or nil.
+	Standing *store.Wait
 }
 
 // Stand sets the question that is open although the call was woken.
-func (q *Questions) Stand(id uint64, w *Wait) { q.Open, q.Standing = id, w.encode() }
-
-// ChildQuestion is the question of a child, which a call asks in its place.
-type ChildQuestion struct {
-	// ID is the child, and Question the id of its question.
-	ID       string `json:"id"`
-	Question uint64 `json:"question"`
-	// Token is the [Wait.Token] of that question, or empty.
-	Token string `json:"token,omitempty"`
-	// Asker is the descendant whose handler has asked.
-	Asker string `json:"asker"`
-}
-
-// Is reports whether a status event of the child is this question.
-func (q *ChildQuestion) Is(e *store.TaskEvent) bool {
-	return uint64(e.Seq) == q.Question && (q.Token == "" || q.Token == TokenOf(e.Detail.Wait))
-}
+func (q *Questions) Stand(id uint64, w *store.Wait) { q.Open, q.Standing = id, w }
 
 // AskedFor returns the child whose question a task waits at, or nil.
-func AskedFor(t *store.Task) *ChildQuestion {
-	if w := DecodeWait(t.Wait); w != nil {
+func AskedFor(t *store.Task) *store.ChildQuestion {
+	if w := t.Wait; w != nil {
 		return w.Child
 	}
 	return nil
 }
 
 // addApplication validates the fields of a WaitSpec that belong to urn:aether:apps, and adds them.
-func (w *Wait) addApplication(p *aetherv1.WaitSpec, now time.Time) *wireerr.Error {
+func addApplication(w *store.Wait, p *aetherv1.WaitSpec, now time.Time) *wireerr.Error {
 	q, asks, sleeps := p.GetQuestion(), p.GetReason() == aetherv1.WaitReason_WAIT_REASON_INPUT, p.GetReason() == aetherv1.WaitReason_WAIT_REASON_HIBERNATION
 	bad := func(format string, args ...any) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, format, args...)
@@ -133,11 +104,13 @@ func (w *Wait) addApplication(p *aetherv1.WaitSpec, now time.Time) *wireerr.Erro
 		}
 	}
 	if len(q.GetData())+len(q.GetMediaType())+len(q.GetChoices())+len(q.GetApprovers()) > 0 {
-		w.Question = &Question{q.GetMediaType(), q.GetData(), q.GetChoices(), q.GetApprovers(), q.GetDecisions()}
+		w.Question = &store.Question{
+			MediaType: q.GetMediaType(), Data: q.GetData(), Choices: q.GetChoices(), Approvers: q.GetApprovers(), Decisions: q.GetDecisions(),
+		}
 	}
 	switch w.Key = p.GetKey(); {
 	case p.GetChildId() != "":
-		w.Child, w.DependsOn = &ChildQuestion{ID: p.GetChildId(), Question: p.GetChildQuestion()}, []string{p.GetChildId()}
+		w.Child, w.DependsOn = &store.ChildQuestion{ID: p.GetChildId(), Question: p.GetChildQuestion()}, []string{p.GetChildId()}
 	case w.Key != "" && sleeps:
 		w.WakeMS, w.TimeoutMS, w.Timeout = now.UnixMilli()+w.Timeout, 0, 0
 	case w.Key != "" && w.Timeout == 0:
@@ -147,14 +120,11 @@ func (w *Wait) addApplication(p *aetherv1.WaitSpec, now time.Time) *wireerr.Erro
 	return nil
 }
 
-// journaled reports whether the wait belongs to a resumable handler. Only its own end resumes it.
-func (w *Wait) journaled() bool { return w != nil && (w.Key != "" || w.Child != nil) }
-
 // mayAsk checks the parts of a wait that only a call has.
 func (c *Change) mayAsk(o *Operation) error {
 	t, w := c.Before, o.Wait
 	switch {
-	case w.journaled() || w.Ordered:
+	case w.Journaled() || w.Ordered:
 		if err := c.m.MayReplay(o.By, t, o.Request.GetTurn()); err != nil {
 			return err
 		}
@@ -197,13 +167,13 @@ func (c *Change) byApprover(o *Operation) bool {
 func (c *Change) resume(o *Operation, why string) error {
 	o.Selection, o.Interjected, o.Approver, o.Answered = nil, false, "", nil // after a conflict, the operation may meet another question
 	t, r := &c.Task, o.Request
-	wait := cmp.Or(o.Questions.Standing, t.Wait)
-	hasInput, named, w := len(r.GetEvents()) > 0, r.GetQuestion(), DecodeWait(wait)
-	otherToken := r.GetQuestionToken() != "" && r.GetQuestionToken() != TokenOf(wait)
+	w := cmp.Or(o.Questions.Standing, t.Wait)
+	hasInput, named := len(r.GetEvents()) > 0, r.GetQuestion()
+	otherToken := r.GetQuestionToken() != "" && r.GetQuestionToken() != TokenOf(w)
 	// The waits of a resumable call for a time or for its children take no reply.
 	working := !t.State.Over() && (!Suspended(t.State) || t.Replay.Required && t.Phase() != store.PhaseAsking)
 	switch {
-	case !hasInput && (w.journaled() || t.IsCall() && t.Phase() == store.PhaseAsking && (o.Questions.Replied || QuestionOf(t.Wait).Restricted())):
+	case !hasInput && (w.Journaled() || t.IsCall() && t.Phase() == store.PhaseAsking && (o.Questions.Replied || QuestionOf(t.Wait).Restricted())):
 		return ErrUnchanged
 	case named != 0 && o.Questions.Open == 0:
 		return wireerr.New(wireerr.InvalidArgument, "question %d is already answered or closed: the task is %s", named, StateText(t.State)).Because(ErrNoQuestion)
@@ -213,24 +183,24 @@ func (c *Change) resume(o *Operation, why string) error {
 		return wireerr.New(wireerr.InvalidArgument, "the question of this token is already answered or closed: the task is %s", StateText(t.State)).Because(ErrNoQuestion)
 	case otherToken:
 		return wireerr.New(wireerr.StaleQuestion, "the question of this token is closed or lost: the call waits at another question")
-	case hasInput && working && r.GetInterject() && o.Questions.Standing == "":
+	case hasInput && working && r.GetInterject() && o.Questions.Standing == nil:
 		o.Interjected = true
 		return nil // the input is stored without a transition
-	case hasInput && working && Suspended(t.State) && o.Questions.Standing == "":
+	case hasInput && working && Suspended(t.State) && o.Questions.Standing == nil:
 		return wireerr.New(wireerr.InvalidArgument, "the call has no open question: it is %s", StateText(t.State))
 	case hasInput && w != nil && w.Question != nil:
 		if err := c.accepts(o, w.Question); err != nil {
 			return err
 		}
 	}
-	if o.Questions.Standing != "" {
+	if o.Questions.Standing != nil {
 		return nil // the call is awake or held, and its handler finds the reply later
 	}
 	return c.move(Resume, why)
 }
 
 // accepts checks a reply against the approvers and the choices of the open question, and sets o.Selection and o.Approver.
-func (c *Change) accepts(o *Operation, q *Question) error {
+func (c *Change) accepts(o *Operation, q *store.Question) error {
 	if q.Restricted() && !c.m.Approves(o.By, c.Before, q) {
 		return wireerr.New(wireerr.PermissionDenied, "only an approver may reply: %s", strings.Join(q.Approvers, ", "))
 	}
@@ -239,7 +209,7 @@ func (c *Change) accepts(o *Operation, q *Question) error {
 	}
 	o.Answered = q
 	var err error
-	o.Selection, err = q.Select(o.Request.GetEvents()[0])
+	o.Selection, err = Select(q, o.Request.GetEvents()[0])
 	return err
 }
 

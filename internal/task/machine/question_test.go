@@ -110,7 +110,7 @@ func TestQuestionThatStandsTakesItsReplyWithoutATransition(t *testing.T) {
 	f := newFixture(t)
 	ann := actorOf("us::ann::tab")
 	var standing machine.Questions
-	standing.Stand(5, &machine.Wait{Key: "k", Token: "token", Question: &machine.Question{Choices: []string{"yes"}, Approvers: []string{"ann"}}})
+	standing.Stand(5, &store.Wait{Key: "k", Token: "token", Question: &store.Question{Choices: []string{"yes"}, Approvers: []string{"ann"}}})
 	for _, call := range []*store.Task{callInTurn(withJournal), f.heldCall(&aetherv1.HoldReport{Version: 1})} {
 		reply := replyToQuestion(ann, 5, standing)
 		reply.Request.Interject, reply.Request.QuestionToken = true, "token"
@@ -202,8 +202,8 @@ func TestParentResumesWhenItsChildsQuestionIsClosed(t *testing.T) {
 
 func TestChildsQuestionIsKnownByItsIDAndItsToken(t *testing.T) {
 	t.Parallel()
-	event := &store.TaskEvent{Seq: 5, Detail: store.EventDetail{Wait: encodedWait(machine.Wait{Token: "token"})}}
-	for question, want := range map[machine.ChildQuestion]bool{
+	event := &store.TaskEvent{Seq: 5, Detail: store.EventDetail{Wait: `{"token":"token"}`}}
+	for question, want := range map[store.ChildQuestion]bool{
 		{Question: 5, Token: "token"}: true,
 		{Question: 5}:                 true,
 		{Question: 5, Token: "lost"}:  false,

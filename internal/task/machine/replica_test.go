@@ -143,7 +143,7 @@ func TestExitOfAWorker(t *testing.T) {
 		{"a new process keeps its call", newCall(runningOnWorker), predecessor, isUnchanged},
 		{"a call in its grace window has no process", newCall(runningOnWorker, holderAbsentFor(time.Second)), predecessor, resultsIn(retriesAfterBackoff)},
 		{"another worker keeps its call", newCall(heldBy(thePeer, store.TaskRunning), holderAbsentFor(time.Second)), exited, isUnchanged},
-		{"a waiting task keeps waiting", newTask(suspendedOnWorker(machine.Wait{})), exited, isUnchanged},
+		{"a waiting task keeps waiting", newTask(suspendedOnWorker(store.Wait{})), exited, isUnchanged},
 		{"a launch has its own report", newTask(launchingWorker, runningOnWorker), exited, isUnchanged},
 		{"an own task waits for its creator", newTask(selfAssigned, assignedToWorker), exited, isUnchanged},
 	})

@@ -27,26 +27,13 @@ const (
 	defaultMaxDelay     = time.Minute
 )
 
-// Policy sets the delay between the attempts of a task. The zero value is the default
-// exponential backoff.
-type Policy struct {
-	Backoff    int32   `json:"backoff,omitempty"` // aetherv1.BackoffStrategy
-	InitialMS  int64   `json:"initial_ms,omitempty"`
-	MaxMS      int64   `json:"max_ms,omitempty"`
-	Jitter     float64 `json:"jitter,omitempty"`
-	ScheduleMS []int64 `json:"schedule_ms,omitempty"`
-	// Codes and Honor are only stored. The gateway has no status code for a failed attempt.
-	Codes []int32 `json:"codes,omitempty"`
-	Honor bool    `json:"honor,omitempty"`
-}
-
 // PolicyOf validates and converts a policy, which may be nil. It also returns the number of
 // attempts.
-func PolicyOf(p *aetherv1.RetryPolicy) (*Policy, int32, *wireerr.Error) {
+func PolicyOf(p *aetherv1.RetryPolicy) (*store.RetryPolicy, int32, *wireerr.Error) {
 	if p == nil {
 		return nil, 1, nil
 	}
-	bad := func(format string, args ...any) (*Policy, int32, *wireerr.Error) {
+	bad := func(format string, args ...any) (*store.RetryPolicy, int32, *wireerr.Error) {
 		return nil, 0, wireerr.New(wireerr.InvalidArgument, "retry_policy: "+format, args...)
 	}
 	switch n := p.GetMaxAttempts(); {
@@ -69,17 +56,17 @@ func PolicyOf(p *aetherv1.RetryPolicy) (*Policy, int32, *wireerr.Error) {
 			return bad("a delay of schedule_ms must be 0 to %d", maxDelay.Milliseconds())
 		}
 	}
-	return &Policy{
+	return &store.RetryPolicy{
 		Backoff: int32(p.GetBackoff()), InitialMS: p.GetInitialDelayMs(), MaxMS: p.GetMaxDelayMs(), Jitter: p.GetJitterFactor(),
 		ScheduleMS: p.GetScheduleMs(), Codes: p.GetRetryableStatusCodes(), Honor: p.GetHonorRetryAfter(),
 	}, max(p.GetMaxAttempts(), 1), nil
 }
 
-// Delay returns the backoff after a failed attempt, counted from 1. draw is a random number in
-// [0, 1). A nil Policy acts as the zero value.
-func (r *Policy) Delay(attempt int32, draw float64) time.Duration {
+// RetryDelay returns the backoff after a failed attempt, counted from 1. draw is a random number in
+// [0, 1). A nil policy acts as the zero value.
+func RetryDelay(r *store.RetryPolicy, attempt int32, draw float64) time.Duration {
 	if r == nil {
-		r = &Policy{}
+		r = &store.RetryPolicy{}
 	}
 	first, longest := r.InitialMS, r.MaxMS
 	if first == 0 {
@@ -121,12 +108,11 @@ func (c *Change) endAttempt(why string) error {
 	if t.IsTimer() {
 		t.MaxAttempts = max(t.MaxAttempts, t.Attempt+1)
 	}
-	spec, err := DecodeSpec(t.Spec)
-	if err != nil || t.Attempt >= t.MaxAttempts {
-		c.OutOfAttempts = err == nil
+	if t.Attempt >= t.MaxAttempts {
+		c.OutOfAttempts = true
 		return c.move(Fail, why)
 	}
-	backoff := spec.Retry.Delay(t.Attempt, c.m.Random())
+	backoff := RetryDelay(t.Spec.Retry, t.Attempt, c.m.Random())
 	if err := c.move(NextAttempt, why); err != nil {
 		return err
 	}
@@ -152,17 +138,17 @@ func (c *Change) RestartsCall() bool { return c.Task.IsCall() && c.Task.Attempt 
 // AskAgain makes the new attempt of a call wait at the question that the call was at, so that no
 // handler runs. The turn rises, so that it fences a reply as the question's new id does.
 func (c *Change) AskAgain(question *store.TaskEvent) {
-	t, w := &c.Task, DecodeWait(cmp.Or(question.Detail.Wait, c.Before.Wait))
+	t, w := &c.Task, cmp.Or(question.Wait(), c.Before.Wait.Clone())
 	t.State, t.Reason, t.ResumeTo = store.TaskState(question.Name), string(question.Data), store.TaskQueued
 	if w == nil {
-		w = &Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_INPUT)}
+		w = &store.Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_INPUT)}
 		if t.State == store.TaskWaitingAuthority {
 			w.Reason = int32(aetherv1.WaitReason_WAIT_REASON_AUTHORITY)
 		}
 	}
 	w.TimeoutMS, w.Token = timeoutAt(w.Timeout, c.now), ""
 	if w.Unseen {
-		w.HoldTimeout(c.now)
+		HoldTimeout(w, c.now)
 	}
 	c.setWait(w)
 	releaseGate(t)

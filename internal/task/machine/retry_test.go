@@ -25,17 +25,17 @@ func TestARetryPolicyIsKeptUpToItsLimits(t *testing.T) {
 	schedule, codes := append(make([]int64, 99), longestRetryDelayMS), make([]int32, 64)
 	for _, c := range []struct {
 		sent     *aetherv1.RetryPolicy
-		want     *machine.Policy
+		want     *store.RetryPolicy
 		attempts int32
 	}{
 		{nil, nil, 1},
-		{&aetherv1.RetryPolicy{}, &machine.Policy{}, 1},
+		{&aetherv1.RetryPolicy{}, &store.RetryPolicy{}, 1},
 		{
 			&aetherv1.RetryPolicy{
 				MaxAttempts: 100, Backoff: aetherv1.BackoffStrategy(scheduledBackoff), InitialDelayMs: longestRetryDelayMS, MaxDelayMs: longestRetryDelayMS,
 				JitterFactor: 1, ScheduleMs: schedule, RetryableStatusCodes: codes, HonorRetryAfter: true,
 			},
-			&machine.Policy{Backoff: scheduledBackoff, InitialMS: longestRetryDelayMS, MaxMS: longestRetryDelayMS, Jitter: 1, ScheduleMS: schedule, Codes: codes, Honor: true},
+			&store.RetryPolicy{Backoff: scheduledBackoff, InitialMS: longestRetryDelayMS, MaxMS: longestRetryDelayMS, Jitter: 1, ScheduleMS: schedule, Codes: codes, Honor: true},
 			100,
 		},
 	} {
@@ -72,10 +72,10 @@ func TestARetryPolicyBeyondItsLimitsIsRefused(t *testing.T) {
 
 func TestBackoffAfterAFailedAttempt(t *testing.T) {
 	t.Parallel()
-	schedule := &machine.Policy{Backoff: scheduledBackoff, ScheduleMS: []int64{5, 120_000}}
+	schedule := &store.RetryPolicy{Backoff: scheduledBackoff, ScheduleMS: []int64{5, 120_000}}
 	for _, c := range []struct {
 		name    string
-		policy  *machine.Policy
+		policy  *store.RetryPolicy
 		attempt int32
 		draw    float64
 		want    time.Duration
@@ -84,15 +84,15 @@ func TestBackoffAfterAFailedAttempt(t *testing.T) {
 		{"doubles", nil, 3, 0, 4 * time.Second},
 		{"bounded", nil, 1000, 0, time.Minute},
 		{"before the first attempt", nil, 0, 0, time.Second},
-		{"fixed", &machine.Policy{Backoff: fixedBackoff, InitialMS: 500}, 9, 0, 500 * time.Millisecond},
-		{"longest", &machine.Policy{InitialMS: 500, MaxMS: 700}, 2, 0, 700 * time.Millisecond},
-		{"jitter", &machine.Policy{Backoff: fixedBackoff, Jitter: 0.5}, 1, 0.5, 750 * time.Millisecond},
+		{"fixed", &store.RetryPolicy{Backoff: fixedBackoff, InitialMS: 500}, 9, 0, 500 * time.Millisecond},
+		{"longest", &store.RetryPolicy{InitialMS: 500, MaxMS: 700}, 2, 0, 700 * time.Millisecond},
+		{"jitter", &store.RetryPolicy{Backoff: fixedBackoff, Jitter: 0.5}, 1, 0.5, 750 * time.Millisecond},
 		{"schedule", schedule, 1, 0, 5 * time.Millisecond},
 		{"beyond the schedule", schedule, 9, 0, 2 * time.Minute},
-		{"empty schedule", &machine.Policy{Backoff: scheduledBackoff}, 9, 0, time.Second},
-		{"initial delay above the default maximum", &machine.Policy{Backoff: fixedBackoff, InitialMS: 120_000}, 1, 0, 2 * time.Minute},
+		{"empty schedule", &store.RetryPolicy{Backoff: scheduledBackoff}, 9, 0, time.Second},
+		{"initial delay above the default maximum", &store.RetryPolicy{Backoff: fixedBackoff, InitialMS: 120_000}, 1, 0, 2 * time.Minute},
 	} {
-		if got := c.policy.Delay(c.attempt, c.draw); got != c.want {
+		if got := machine.RetryDelay(c.policy, c.attempt, c.draw); got != c.want {
 			t.Errorf("%s: %v, want %v", c.name, got, c.want)
 		}
 	}
@@ -100,8 +100,7 @@ func TestBackoffAfterAFailedAttempt(t *testing.T) {
 
 func TestAFailedAttemptIsRetriedByItsPolicy(t *testing.T) {
 	t.Parallel()
-	policy := withSpec(machine.Spec{Retry: &machine.Policy{Backoff: scheduledBackoff, ScheduleMS: []int64{10, 0}}})
-	unreadable := func(task *store.Task) { task.Spec = "{" }
+	policy := withSpec(store.Spec{Retry: &store.RetryPolicy{Backoff: scheduledBackoff, ScheduleMS: []int64{10, 0}}})
 	for _, c := range []struct {
 		name          string
 		call          *store.Task
@@ -111,7 +110,6 @@ func TestAFailedAttemptIsRetriedByItsPolicy(t *testing.T) {
 		{"after a delay", newCall(runningOnWorker, policy), allOptions(beginsNextAttempt, dueAfter(10*time.Millisecond)), false},
 		{"at once", newCall(runningOnWorker, policy, atAttempt(2)), beginsNextAttempt, false},
 		{"not after the last attempt", newCall(runningOnWorker, policy, atAttempt(3)), endsIn(store.TaskFailed), true},
-		{"not with an unreadable policy", newCall(runningOnWorker, unreadable), endsIn(store.TaskFailed), false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			change := fixtureAtStepTime(t).step(c.call, operationBy(theWorker, doFail))
@@ -130,33 +128,33 @@ func TestTheNextAttemptOfACallWaitsAtItsQuestionAgain(t *testing.T) {
 	t.Parallel()
 	const forInput, forAuthority = int32(aetherv1.WaitReason_WAIT_REASON_INPUT), int32(aetherv1.WaitReason_WAIT_REASON_AUTHORITY)
 	after := func(d time.Duration) int64 { return stepTime.Add(d).UnixMilli() }
-	stored := func(wait machine.Wait) string { return newTask(havingWait(wait)).Wait }
-	timed := machine.Wait{Reason: forInput, Timeout: 5000, TimeoutMS: 1, Token: "old"}
+	stored := func(wait store.Wait) string { return wait.Encode() }
+	timed := store.Wait{Reason: forInput, Timeout: 5000, TimeoutMS: 1, Token: "old"}
 	for _, c := range []struct {
 		name              string
 		state             store.TaskState
 		ofEvent, ofBefore string
-		want              machine.Wait
+		want              store.Wait
 	}{
-		{"its time begins again", store.TaskWaitingInput, stored(timed), "", machine.Wait{Reason: forInput, Timeout: 5000, TimeoutMS: after(5 * time.Second)}},
-		{"an event without the wait", store.TaskWaitingInput, "", stored(timed), machine.Wait{Reason: forInput, Timeout: 5000, TimeoutMS: after(5 * time.Second)}},
+		{"its time begins again", store.TaskWaitingInput, stored(timed), "", store.Wait{Reason: forInput, Timeout: 5000, TimeoutMS: after(5 * time.Second)}},
+		{"an event without the wait", store.TaskWaitingInput, "", stored(timed), store.Wait{Reason: forInput, Timeout: 5000, TimeoutMS: after(5 * time.Second)}},
 		{
-			"an unseen question's time has not begun", store.TaskWaitingInput, stored(machine.Wait{Timeout: 5000, Unseen: true}), "",
-			machine.Wait{Timeout: 5000, Unseen: true, TimeoutMS: after(7 * 24 * time.Hour)},
+			"an unseen question's time has not begun", store.TaskWaitingInput, stored(store.Wait{Timeout: 5000, Unseen: true}), "",
+			store.Wait{Timeout: 5000, Unseen: true, TimeoutMS: after(7 * 24 * time.Hour)},
 		},
-		{"a question without a wait", store.TaskWaitingInput, "", "", machine.Wait{Reason: forInput}},
-		{"a request for authority without one", store.TaskWaitingAuthority, "", "", machine.Wait{Reason: forAuthority}},
+		{"a question without a wait", store.TaskWaitingInput, "", "", store.Wait{Reason: forInput}},
+		{"a request for authority without one", store.TaskWaitingAuthority, "", "", store.Wait{Reason: forAuthority}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			call := newCall(runningOnWorker)
-			call.Wait, call.ContextID, call.Gate = c.ofBefore, "chat", store.GateAdmitted
+			call.Wait, call.ContextID, call.Gate = store.DecodeWait(c.ofBefore), "chat", store.GateAdmitted
 			change := fixtureAtStepTime(t).step(call, operationBy(theWorker, doFail))
 			change.AskAgain(&store.TaskEvent{Name: string(c.state), Data: []byte("Which size?"), Detail: store.EventDetail{Wait: c.ofEvent}})
 			if c.want.Token = machine.TokenOf(change.Task.Wait); c.want.Token == "" || c.want.Token == timed.Token {
 				t.Errorf("the question has the token %q", c.want.Token)
 			}
 			resultsIn(beginsNextAttempt, inState(c.state), atTurn(2), havingWait(c.want), func(task *store.Task) {
-				task.ResumeTo, task.StartedAt, task.Gate, task.StatusWait = store.TaskQueued, stepTime, store.GateReleased, task.Wait
+				task.ResumeTo, task.StartedAt, task.Gate, task.StatusWait = store.TaskQueued, stepTime, store.GateReleased, task.Wait.Encode()
 				if c.want.TimeoutMS != 0 {
 					task.DueAt = time.UnixMilli(c.want.TimeoutMS)
 				}

@@ -31,7 +31,7 @@ func WithoutScheduleMarks(metadata map[string]string) map[string]string {
 const SetByKey = "aether.schedule.set_by"
 
 // SetByAgent reports whether a schedule that an agent has set has made a call.
-func SetByAgent(t *store.Task) bool { return Scheduled(t) && SpecOf(t).Metadata[SetByKey] != "" }
+func SetByAgent(t *store.Task) bool { return Scheduled(t) && t.Spec.Metadata[SetByKey] != "" }
 
 // IsPersonsChat reports whether a user or an end user has made a call in a conversation, and no handler has. Only the
 // handler of such a call can use schedules.

@@ -9,7 +9,9 @@ import (
 )
 
 // setByAnAgent adds the mark of a schedule that an agent has set. It is stored, so it must not change.
-func setByAnAgent(call *store.Task) { call.Spec = `{"metadata":{"aether.schedule.set_by":"x"}}` }
+func setByAnAgent(call *store.Task) {
+	call.Spec = store.DecodeSpec(`{"metadata":{"aether.schedule.set_by":"x"}}`)
+}
 
 // agentsReminder marks the call of a schedule that an agent has set.
 func agentsReminder(call *store.Task) {

@@ -39,14 +39,14 @@ func (a Actor) KeyOwner() string {
 
 // isSibling reports whether another replica of the actor's pool or service has created a task.
 func (a Actor) isSibling(t *store.Task) bool {
-	if !a.IsReplica() || t.Creator == a.Identity || !strings.Contains(t.Spec, `"by_replica":`) {
+	if !a.IsReplica() || t.Creator == a.Identity || !t.Spec.ByReplica {
 		return false
 	}
 	prefix := "sv::" + a.Implementation + "::"
 	if a.Principal.Kind == acl.Task {
 		prefix = "ta::" + a.Principal.Workspace + "::" + a.Implementation + "::"
 	}
-	return strings.HasPrefix(t.Creator, prefix) && SpecOf(t).ByReplica
+	return strings.HasPrefix(t.Creator, prefix)
 }
 
 // IsOtherCreator reports whether an identity is among a task's [store.Task.OtherCreators].

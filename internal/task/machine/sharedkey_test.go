@@ -48,12 +48,12 @@ func TestKeysBelongToUsersPoolsAndServices(t *testing.T) {
 
 func TestRolesOfFurtherCreatorsSiblingsAndWatchers(t *testing.T) {
 	t.Parallel()
-	taskOf := func(creator string, spec machine.Spec) *store.Task {
-		return &store.Task{Workspace: "w", Creator: creator, OtherCreators: "ta::w::p::22 ta::w::p::3", Mode: store.TaskPool, Implementation: "job", Spec: spec.Encode()}
+	taskOf := func(creator string, spec store.Spec) *store.Task {
+		return &store.Task{Workspace: "w", Creator: creator, OtherCreators: "ta::w::p::22 ta::w::p::3", Mode: store.TaskPool, Implementation: "job", Spec: spec}
 	}
-	ofPool := taskOf("ta::w::p::1", machine.Spec{ByReplica: true, Viewer: "ann", Watchers: []string{"ann", "bob", "role::staff"}})
-	ofService := taskOf("sv::web::1", machine.Spec{ByReplica: true})
-	unmarked := taskOf("ta::w::p::1", machine.Spec{Metadata: map[string]string{"by_replica": "true", "watchers": "bob"}})
+	ofPool := taskOf("ta::w::p::1", store.Spec{ByReplica: true, Viewer: "ann", Watchers: []string{"ann", "bob", "role::staff"}})
+	ofService := taskOf("sv::web::1", store.Spec{ByReplica: true})
+	unmarked := taskOf("ta::w::p::1", store.Spec{Metadata: map[string]string{"by_replica": "true", "watchers": "bob"}})
 	holder := func(user, workspace, role string) machine.Actor {
 		a := appActor(t, "us::"+user+"::1")
 		a.Principal.Roles = acl.RolesIn(workspace, []string{role})

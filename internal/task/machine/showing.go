@@ -5,6 +5,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -22,7 +23,7 @@ func Wakes(reason string) bool {
 }
 
 // addOrder validates the fields of a WaitSpec that belong to urn:aether:journal, and adds them.
-func (w *Wait) addOrder(p *aetherv1.WaitSpec, now time.Time) *wireerr.Error {
+func addOrder(w *store.Wait, p *aetherv1.WaitSpec, now time.Time) *wireerr.Error {
 	asks := p.GetReason() == aetherv1.WaitReason_WAIT_REASON_INPUT && p.GetKey() != ""
 	switch delay := p.GetWakeAfterMs(); {
 	case !p.GetOrdered() && delay == 0 && p.GetShowing() == "":
@@ -37,10 +38,10 @@ func (w *Wait) addOrder(p *aetherv1.WaitSpec, now time.Time) *wireerr.Error {
 	return nil
 }
 
-// Continue gives a wait the token and the deadline of an earlier one at the same question.
-func (w *Wait) Continue(earlier *Wait) {
+// ContinueWait gives a wait the token and the deadline of an earlier one at the same question.
+func ContinueWait(w, earlier *store.Wait) {
 	w.Token, w.Reassignments = earlier.Token, earlier.Reassignments
-	if w.Named != nil && !slices.Equal(w.Question.Approvers, earlier.Question.Wire().GetApprovers()) {
+	if w.Named != nil && !slices.Equal(w.Question.Approvers, WireQuestion(earlier.Question).GetApprovers()) {
 		w.Reassignments++ // while the call was awake
 	}
 	if earlier.TimeoutMS > 0 {

@@ -3,7 +3,6 @@ package machine
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -36,12 +35,12 @@ func CheckReportTimeout(ms int64, isCall bool) *wireerr.Error {
 	return nil
 }
 
-// reportTimeout returns the report timeout of a task, or 0. It decodes no spec without one.
+// reportTimeout returns the report timeout of a task, or 0.
 func reportTimeout(t *store.Task) time.Duration {
-	if t.IsCall() || !strings.Contains(t.Spec, `"report_timeout_ms":`) {
+	if t.IsCall() {
 		return 0
 	}
-	return time.Duration(SpecOf(t).ReportTimeoutMS) * time.Millisecond
+	return time.Duration(t.Spec.ReportTimeoutMS) * time.Millisecond
 }
 
 // SilenceEnds returns when a task's report timeout expires, as far as the stored task shows. It is zero while

@@ -12,7 +12,7 @@ import (
 // allowedSilence is the report timeout of these tests. It is longer than the grace window.
 const allowedSilence = 5 * time.Minute
 
-var hasReportTimeout = withSpec(machine.Spec{ReportTimeoutMS: allowedSilence.Milliseconds()})
+var hasReportTimeout = withSpec(store.Spec{ReportTimeoutMS: allowedSilence.Milliseconds()})
 
 // silentFor gives a task whose clock has run for a time, and that is due when its report timeout expires.
 func silentFor(d time.Duration) taskOption {

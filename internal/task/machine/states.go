@@ -179,7 +179,7 @@ func move(t *store.Task, e Event, why string, now time.Time) error {
 			t.AssignedTo, t.ResumeTo, t.Replay.Plain = "", store.TaskQueued, !t.Replay.Required
 		}
 	case Resume:
-		t.ResumeTo, t.PausedAt, t.Wait = "", time.Time{}, ""
+		t.ResumeTo, t.PausedAt, t.Wait = "", time.Time{}, nil
 	case NextAttempt, Retry:
 		t.Attempt++
 		t.Polling = false
@@ -197,11 +197,12 @@ func move(t *store.Task, e Event, why string, now time.Time) error {
 	case to == store.TaskQueued:
 		clearHolder(t)
 		t.AssignedTo = ""
-		t.ResumeTo, t.PausedAt, t.Wait = "", time.Time{}, ""
+		t.ResumeTo, t.PausedAt, t.Wait = "", time.Time{}, nil
 	}
 	if to.Over() {
 		clearHolder(t)
-		t.EndedAt, t.ResumeTo, t.PausedAt, t.Wait, t.Missed = now, "", time.Time{}, "", ""
+		t.EndedAt, t.ResumeTo, t.PausedAt, t.Wait = now, "", time.Time{}, nil
+		clearMissed(t)
 	}
 	t.AnnounceEnd = to.Over() && AnnouncesEnd(t)
 	releaseGate(t)

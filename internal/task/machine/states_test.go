@@ -133,7 +133,7 @@ func TestWhatANewAttemptForgets(t *testing.T) {
 	cancelled := endedOnWorker(store.TaskCancelled)
 	checkSteps(t, []stepCase{
 		{"its polls and lost workers", newCall(runningOnWorker, polling(true), workersLost(2)), next, resultsIn(beginsNextAttempt, polling(false), workersLost(0))},
-		{"its wait", newTask(suspendedOnWorker(machine.Wait{})), next, resultsIn(beginsNextAttempt)},
+		{"its wait", newTask(suspendedOnWorker(store.Wait{})), next, resultsIn(beginsNextAttempt)},
 		{"not its limit", newCall(runningOnWorker, atAttempt(3)), next, resultsIn(beginsNextAttempt)},
 		{"the cancelled attempt of a resumable call", newCall(cancelled, begunResumable), retry, resultsIn(beginsNextAttempt, allowedAttempts(4))},
 		{"not its failed attempt", newCall(endedOnWorker(store.TaskFailed), begunResumable), retry, resultsIn(beginsNextAttempt)},
@@ -143,7 +143,7 @@ func TestWhatANewAttemptForgets(t *testing.T) {
 
 func TestWhatATransitionRecords(t *testing.T) {
 	t.Parallel()
-	cancel, announced := machine.Command{Event: machine.Cancel}, withSpec(machine.Spec{Notify: true})
+	cancel, announced := machine.Command{Event: machine.Cancel}, withSpec(store.Spec{Notify: true})
 	gate := func(gate store.Gate) taskOption {
 		return func(task *store.Task) { task.ContextID, task.Gate = "chat", gate }
 	}
@@ -152,7 +152,7 @@ func TestWhatATransitionRecords(t *testing.T) {
 		{"an end is announced on request", newTask(announced), cancel, resultsIn(endsIn(store.TaskCancelled), func(task *store.Task) { task.AnnounceEnd = true })},
 		{"no other transition is", newTask(announced, assignedToWorker), machine.Command{Event: machine.Run}, resultsIn(movesTo(store.TaskRunning))},
 		{"an end frees the conversation", newCall(runningOnWorker, gate(store.GateAdmitted)), cancel, resultsIn(endsIn(store.TaskCancelled), gate(store.GateReleased))},
-		{"an end leaves no wait", newTask(suspendedOnWorker(machine.Wait{}), avoiding(thePeer.Identity)), cancel, resultsIn(endsIn(store.TaskCancelled))},
+		{"an end leaves no wait", newTask(suspendedOnWorker(store.Wait{}), avoiding(thePeer.Identity)), cancel, resultsIn(endsIn(store.TaskCancelled))},
 		{"a completed task has begun", newTask(assignedToWorker), machine.Command{Event: machine.Complete}, resultsIn(endsIn(store.TaskCompleted))},
 		{"a claim binds a call to its kind of handler", newCall(assignedToWorker, toResumable), operationBy(theWorker, doClaim), resultsIn(movesTo(store.TaskRunning), begunResumable)},
 	})

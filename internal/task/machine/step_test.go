@@ -14,7 +14,7 @@ import (
 func TestRulesThatFollowEveryInput(t *testing.T) {
 	t.Parallel()
 	sharedKey := func(key string) taskOption { return func(task *store.Task) { task.SharedKey = key } }
-	oldHold, assign := avoiding(store.HeldPrefix+"1"), machine.AssignWorker{To: theWorker.Holder}
+	oldHold, assign := heldOnce, machine.AssignWorker{To: theWorker.Holder}
 	replaced := func(task *store.Task) { task.ContextID, task.Gate = "chat", store.GateReplaced }
 	checkSteps(t, []stepCase{
 		{"an obsolete input changes nothing", newTask(), machine.Obsolete{}, isUnchanged},
@@ -22,7 +22,7 @@ func TestRulesThatFollowEveryInput(t *testing.T) {
 		{"a replaced call does not run again", newCall(inState(store.TaskCancelled), replaced), operationBy(theCaller, doRetry), isRefused(wireerr.InvalidArgument)},
 		{"a hold stays", newCall(oldHold), assign, resultsIn(goesToWorker)},
 		{
-			"the marks of one that has ended do not", newCall(oldHold, inState(store.TaskWaitingInput), havingWait(machine.Wait{})),
+			"the marks of one that has ended do not", newCall(oldHold, inState(store.TaskWaitingInput), havingWait(store.Wait{})),
 			machine.Command{Event: machine.Resume},
 			resultsIn(returnsToQueue, avoiding("")),
 		},

@@ -167,7 +167,7 @@ func givingReason(reason string) requestOption {
 }
 
 // waitRequest returns an actor's WAIT_FOR.
-func waitRequest(by machine.Actor, wait machine.Wait, changes ...requestOption) *machine.Operation {
+func waitRequest(by machine.Actor, wait store.Wait, changes ...requestOption) *machine.Operation {
 	operation := operationBy(by, doWaitFor, changes...)
 	operation.Wait = &wait
 	return operation

@@ -23,10 +23,8 @@ func TestStoredTextsKeepTheirMeaning(t *testing.T) {
 		"a dependency's reason":     machine.Wakes("its dependencies have ended"),
 		"a callback's reason":       machine.Wakes("a callback has arrived"),
 		"a new trigger":             machine.Triggered(newCall(joiningEvents)) && machine.Joins(newCall(joiningEvents)),
-		"a stored trigger":          machine.Triggered(&store.Task{Spec: `{"trigger":{}}`}) && machine.Joins(&store.Task{Spec: `{"trigger":{"joins":true}}`}),
-		"a new hold":                (&store.Task{Missed: store.HeldPrefix, Wait: encodedWait(machine.Wait{Key: store.HeldKey})}).Held(),
-		"a stored hold":             (&store.Task{Missed: "held:", Wait: `{"key":"held"}`}).Held(),
-		"a hold until a retry":      !machine.Untried(&store.HeldCall{Missed: "held:1 retry"}, "handler", epoch),
+		"a stored trigger":          machine.Triggered(&store.Task{Spec: store.DecodeSpec(`{"trigger":{}}`)}) && machine.Joins(&store.Task{Spec: store.DecodeSpec(`{"trigger":{"joins":true}}`)}),
+		"a hold until a retry":      !machine.Untried(&store.HeldCall{Holds: store.Holds{Marks: []string{"retry"}}}, "handler", epoch),
 	} {
 		if !holds {
 			t.Errorf("the form of %s has changed", name)

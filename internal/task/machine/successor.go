@@ -14,15 +14,12 @@ import (
 type Successors map[string]string
 
 // excludes reports whether a reassignment must not make a person an approver of the wait's question.
-func (w *Wait) excludes(t *store.Task, person string) bool {
+func excludes(w *store.Wait, t *store.Task, person string) bool {
 	return w.NotRootCaller && person == RootCallerOf(t)
 }
 
-// HasOwnApprovers reports whether a wait, which may be nil, is at a question with approvers that is not a child's.
-func (w *Wait) HasOwnApprovers() bool { return w != nil && w.Child == nil && w.Question.Restricted() }
-
-// Apply replaces the approvers of a wait that [Wait.HasOwnApprovers].
-func (s Successors) Apply(t *store.Task, w *Wait) {
+// Apply replaces the approvers of a wait that [store.Wait.HasOwnApprovers]. No task may have that wait.
+func (s Successors) Apply(t *store.Task, w *store.Wait) {
 	if len(s) == 0 {
 		return
 	}
@@ -31,7 +28,7 @@ func (s Successors) Apply(t *store.Task, w *Wait) {
 	}
 	var approvers []string
 	for _, named := range w.Named {
-		if person := cmp.Or(s[named], named); !w.excludes(t, person) && !slices.Contains(approvers, person) {
+		if person := cmp.Or(s[named], named); !excludes(w, t, person) && !slices.Contains(approvers, person) {
 			approvers = append(approvers, person)
 		}
 	}
@@ -43,21 +40,21 @@ func (s Successors) Apply(t *store.Task, w *Wait) {
 
 // LeadingTo returns the names for which a wait asks a person: those that the person has succeeded, and the person's
 // own unless that has a successor.
-func (s Successors) LeadingTo(t *store.Task, w *Wait, person string) (names []string) {
+func (s Successors) LeadingTo(t *store.Task, w *store.Wait, person string) (names []string) {
 	for named, successor := range s {
 		if successor == person {
 			names = append(names, named)
 		}
 	}
-	if s[person] == "" || w.excludes(t, s[person]) {
+	if s[person] == "" || excludes(w, t, s[person]) {
 		names = append(names, person)
 	}
 	return names
 }
 
 // MayReassign checks that the worker which has asked a question could ask a successor in place of one approver.
-func (m *Machine) MayReassign(t *store.Task, w *Wait, approver, successor string) error {
-	if w.excludes(t, successor) && !slices.ContainsFunc(w.Question.Approvers, func(other string) bool { return other != approver }) {
+func (m *Machine) MayReassign(t *store.Task, w *store.Wait, approver, successor string) error {
+	if excludes(w, t, successor) && !slices.ContainsFunc(w.Question.Approvers, func(other string) bool { return other != approver }) {
 		return wireerr.New(wireerr.PermissionDenied, "%s has made this request and may not approve it; choose another approver", successor)
 	}
 	if m.Creator == nil {
@@ -78,7 +75,7 @@ type Reassigned struct{ Successors Successors }
 
 func (in Reassigned) apply(c *Change) error {
 	t := &c.Task
-	if w := DecodeWait(t.Wait); t.Phase() == store.PhaseAsking && w.HasOwnApprovers() {
+	if w := t.Wait.Clone(); t.Phase() == store.PhaseAsking && w.HasOwnApprovers() {
 		in.Successors.Apply(t, w)
 		w.Reassignments++
 		t.ChangedAt = c.now // a webhook's lifetime begins there

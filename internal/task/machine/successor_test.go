@@ -16,15 +16,15 @@ import (
 func requestedByAnn(task *store.Task) { task.RootCaller = "us::ann::" }
 
 // approvalBy returns the wait of a question whose approvers are separated by spaces.
-func approvalBy(approvers string, notRootCaller bool) *machine.Wait {
-	return &machine.Wait{Question: &machine.Question{Approvers: strings.Fields(approvers)}, NotRootCaller: notRootCaller}
+func approvalBy(approvers string, notRootCaller bool) *store.Wait {
+	return &store.Wait{Question: &store.Question{Approvers: strings.Fields(approvers)}, NotRootCaller: notRootCaller}
 }
 
 func TestSuccessorsReplaceTheApproversThatTheWorkerHasNamed(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		name       string
-		wait       *machine.Wait
+		wait       *store.Wait
 		successors machine.Successors
 		want       string
 	}{
@@ -105,12 +105,12 @@ func TestAReassignmentRepeatsOnlyAnOpenQuestionWithApprovers(t *testing.T) {
 	reassign := machine.Reassigned{Successors: machine.Successors{"maria": "gus"}}
 	before, after, ofChild := approvalBy("maria", false), approvalBy("gus", false), approvalBy("maria", false)
 	before.Token, after.Token, after.Named, after.Reassignments = "token", "token", []string{"maria"}, 1
-	ofChild.Child = &machine.ChildQuestion{ID: "child"}
+	ofChild.Child = &store.ChildQuestion{ID: "child"}
 	asking := allOptions(inState(store.TaskWaitingInput), statusIsStored)
 	untouched := resultsIn().causing(0)
 	checkSteps(t, []stepCase{
 		{"it keeps its token", newCall(asking, havingWait(*before)), reassign, resultsIn(havingWait(*after), statusIsRepeated, changedBefore(0)).causing(machine.WakeDependents)},
-		{"a question for the caller", newCall(asking, havingWait(machine.Wait{})), reassign, untouched},
+		{"a question for the caller", newCall(asking, havingWait(store.Wait{})), reassign, untouched},
 		{"a child's question", newCall(asking, havingWait(*ofChild)), reassign, untouched},
 		{"a call that does not ask", newCall(inState(store.TaskHibernated), havingWait(*before)), reassign, untouched},
 	})

@@ -1,7 +1,6 @@
 package machine_test
 
 import (
-	"encoding/json"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -105,8 +104,10 @@ func lastWorkerWas(a machine.Actor) taskOption {
 }
 
 func avoiding(identities string) taskOption {
-	return func(task *store.Task) { task.Missed = identities }
+	return func(task *store.Task) { task.Missed, task.Holds = identities, nil }
 }
+
+func heldOnce(task *store.Task) { task.Holds = &store.Holds{Count: 1} }
 
 // workerHasFailed lists theWorker among the failed workers of a pool's task.
 func workerHasFailed(task *store.Task) { task.SilentWorkers = "!" + theWorker.Identity }
@@ -133,16 +134,12 @@ func changedBefore(d time.Duration) taskOption {
 
 func havingReason(reason string) taskOption { return func(task *store.Task) { task.Reason = reason } }
 
-func havingWait(wait machine.Wait) taskOption {
-	encoded, err := json.Marshal(wait)
-	if err != nil {
-		panic(err)
-	}
-	return func(task *store.Task) { task.Wait = string(encoded) }
+func havingWait(wait store.Wait) taskOption {
+	return func(task *store.Task) { task.Wait = wait.Clone() }
 }
 
 // suspendedOnWorker gives a task that is no call, whose connected worker has made it wait.
-func suspendedOnWorker(wait machine.Wait) taskOption {
+func suspendedOnWorker(wait store.Wait) taskOption {
 	return allOptions(runningOnWorker, havingWait(wait), func(task *store.Task) {
 		task.State, task.ResumeTo = store.TaskWaitingInput, store.TaskRunning
 	})
@@ -164,7 +161,7 @@ func movesTo(state store.TaskState) taskOption {
 	}
 }
 
-func waitCleared(task *store.Task) { task.Wait, task.ResumeTo, task.PausedAt = "", "", time.Time{} }
+func waitCleared(task *store.Task) { task.Wait, task.ResumeTo, task.PausedAt = nil, "", time.Time{} }
 
 func returnsToQueue(task *store.Task) {
 	allOptions(movesTo(store.TaskQueued), holderCleared, waitCleared)(task)
@@ -181,7 +178,7 @@ func beginsNextAttempt(task *store.Task) {
 var retriesAfterBackoff = allOptions(beginsNextAttempt, dueAfter(time.Second))
 
 func endsIn(state store.TaskState) taskOption {
-	return allOptions(movesTo(state), holderCleared, waitCleared, func(task *store.Task) { task.EndedAt, task.Missed = stepTime, "" })
+	return allOptions(movesTo(state), holderCleared, waitCleared, avoiding(""), func(task *store.Task) { task.EndedAt = stepTime })
 }
 
 // queueIsStored marks a change of the mode or the start time, which an ordinary update would not store.

@@ -8,12 +8,12 @@ import (
 )
 
 // ToolCallID returns the model's id of the tool call for which a child was made, or "".
-func ToolCallID(child *store.Task) string { return SpecOf(child).Metadata["aether/tool-call-id"] }
+func ToolCallID(child *store.Task) string { return child.Spec.Metadata["aether/tool-call-id"] }
 
-// ForParent returns a child's question as its parent shows it. When an MCP connector asks to approve a tool call, its
-// question names that tool call by the child's id. The parent's readers know it by the model's id, so ForParent puts
+// QuestionForParent returns a child's question as its parent shows it. When an MCP connector asks to approve a tool call, its
+// question names that tool call by the child's id. The parent's readers know it by the model's id, so this puts
 // that in its place. The connector cannot do so itself, because a changed question would be asked again.
-func (q *Question) ForParent(child *store.Task) *Question {
+func QuestionForParent(q *store.Question, child *store.Task) *store.Question {
 	id := ToolCallID(child)
 	if q == nil || id == "" || len(id) > MaxText {
 		return q

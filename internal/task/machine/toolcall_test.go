@@ -3,6 +3,7 @@ package machine_test
 import (
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
@@ -16,12 +17,12 @@ func TestParentShowsAChildsQuestionWithTheModelsToolCallID(t *testing.T) {
 		longest + "x": asked,
 		"":            asked,
 	} {
-		child := newCall(withSpec(machine.Spec{Metadata: map[string]string{"aether/tool-call-id": id}}))
-		question := &machine.Question{Data: []byte(asked), Approvers: []string{"ann"}}
-		if shown := question.ForParent(child); string(shown.Data) != want || !shown.Restricted() || string(question.Data) != asked {
+		child := newCall(withSpec(store.Spec{Metadata: map[string]string{"aether/tool-call-id": id}}))
+		question := &store.Question{Data: []byte(asked), Approvers: []string{"ann"}}
+		if shown := machine.QuestionForParent(question, child); string(shown.Data) != want || !shown.Restricted() || string(question.Data) != asked {
 			t.Errorf("with the id %q, the parent shows %s, and the child %s", id, shown.Data, question.Data)
 		}
-		if shown := machine.QuestionOf("").ForParent(child); shown != nil {
+		if shown := machine.QuestionForParent(nil, child); shown != nil {
 			t.Errorf("a plain question has become %+v", shown)
 		}
 	}

@@ -8,28 +8,16 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// Trigger describes the event of which a trigger has made a call.
-type Trigger struct {
-	Name    string `json:"name"`
-	Source  string `json:"source"`
-	Subject string `json:"subject,omitempty"`
-	// A stored call may lack EventID and AtMS.
-	EventID string `json:"id,omitempty"`
-	AtMS    int64  `json:"at_ms,omitempty"`
-	// Joins lets the call read the events behind it, and be read by the call ahead; see [store.JoinsMark].
-	Joins bool `json:"joins,omitempty"`
-}
-
-// Wire returns the trigger as clients see it, or nil for nil.
-func (t *Trigger) Wire() *aetherv1.CallTrigger {
+// WireTrigger returns the trigger as clients see it, or nil for nil.
+func WireTrigger(t *store.Trigger) *aetherv1.CallTrigger {
 	if t == nil {
 		return nil
 	}
 	return &aetherv1.CallTrigger{Name: t.Name, Source: t.Source, Subject: t.Subject, EventId: t.EventID, AtMs: t.AtMS}
 }
 
-// Triggered reports whether a trigger has made a call, without decoding its spec.
-func Triggered(t *store.Task) bool { return strings.Contains(t.Spec, store.TriggerMark) }
+// Triggered reports whether a trigger has made a call.
+func Triggered(t *store.Task) bool { return t.Spec.Trigger != nil }
 
 // HasEventKey reports whether a trigger with a key has made a call.
 func HasEventKey(t *store.Task) bool { return t.InConversation() && Triggered(t) }
@@ -58,8 +46,8 @@ func MayLeaveEvents(t *store.Task) bool {
 	return t.State.Over() && t.State != store.TaskCompleted && t.Turn > 0 && Joins(t)
 }
 
-// Joins returns [Trigger.Joins] of a call, without decoding its spec.
-func Joins(t *store.Task) bool { return strings.Contains(t.Spec, store.JoinsMark) }
+// Joins returns [store.Trigger.Joins] of a call.
+func Joins(t *store.Task) bool { return Triggered(t) && t.Spec.Trigger.Joins }
 
 // AwaitsEvents reports whether a call waits for the events behind it.
 func AwaitsEvents(t *store.Task) bool {

@@ -14,9 +14,9 @@ import (
 
 func TestHandlerSeesTheTriggerOfItsCall(t *testing.T) {
 	t.Parallel()
-	call := newCall(withSpec(machine.Spec{Trigger: &machine.Trigger{Name: "n", Source: "s", Subject: "u", EventID: "e", AtMS: 5}}))
+	call := newCall(withSpec(store.Spec{Trigger: &store.Trigger{Name: "n", Source: "s", Subject: "u", EventID: "e", AtMS: 5}}))
 	want := &aetherv1.CallTrigger{Name: "n", Source: "s", Subject: "u", EventId: "e", AtMs: 5}
-	if got := machine.SpecOf(call).Trigger.Wire(); !proto.Equal(got, want) || machine.SpecOf(newCall()).Trigger.Wire() != nil {
+	if got := machine.WireTrigger(call.Spec.Trigger); !proto.Equal(got, want) || machine.WireTrigger(newCall().Spec.Trigger) != nil {
 		t.Errorf("got %v", got)
 	}
 	taskCases[bool]{
@@ -42,7 +42,7 @@ func TestRetryStartsATriggersCallAgainOnlyIfNoWorkMustStay(t *testing.T) {
 		"kept state":            {failed(store.Replay{Required: true, Journal: true, KeepsState: true}), false},
 		"a step that may run":   {changedCopy(stoppedCall(), fromTrigger), false},
 		"a call that completed": {changedCopy(failed(journal), inState(store.TaskCompleted)), false},
-		"no trigger":            {changedCopy(failed(journal), withSpec(machine.Spec{})), false},
+		"no trigger":            {changedCopy(failed(journal), withSpec(store.Spec{})), false},
 	}.check(t, func(call *store.Task) bool {
 		return f.step(call, machine.Command{Event: machine.Retry}).MayStartAgain()
 	})

@@ -14,7 +14,7 @@ const maxFreeTurns = 20
 
 // unhandledDelays spread those assignments over about six minutes, as for a job. The task's own policy is meant for
 // failures of its work.
-var unhandledDelays = Policy{InitialMS: 200, MaxMS: (30 * time.Second).Milliseconds()}
+var unhandledDelays = store.RetryPolicy{InitialMS: 200, MaxMS: (30 * time.Second).Milliseconds()}
 
 // freeTurns returns the number of a running task's earlier assignments that have used no attempt.
 func freeTurns(t *store.Task) int64 { return max(t.Turn-int64(t.Attempt), 0) }
@@ -29,6 +29,6 @@ func (c *Change) passOn(why string) error {
 	t := &c.Task
 	noteFailedWorker(t, notSilent)
 	err := c.move(Interrupt, why)
-	t.StartedAt, t.DueAt = time.Time{}, c.now.Add(unhandledDelays.Delay(int32(freeTurns(t))+1, 0))
+	t.StartedAt, t.DueAt = time.Time{}, c.now.Add(RetryDelay(&unhandledDelays, int32(freeTurns(t))+1, 0))
 	return err
 }

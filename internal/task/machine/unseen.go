@@ -11,15 +11,15 @@ import (
 
 // HoldTimeout stops the time of a new question until [QuestionShown]. A question that is never shown
 // expires after the default time, or after its own if that is longer.
-func (w *Wait) HoldTimeout(now time.Time) {
+func HoldTimeout(w *store.Wait, now time.Time) {
 	w.Unseen, w.TimeoutMS = true, timeoutAt(max(w.Timeout, defaultQuestionTimeout.Milliseconds()), now)
 }
 
-// QuestionShown starts the time of a question after [Wait.HoldTimeout].
+// QuestionShown starts the time of a question after [HoldTimeout].
 type QuestionShown struct{}
 
 func (QuestionShown) apply(c *Change) error {
-	w := DecodeWait(c.Task.Wait)
+	w := c.Task.Wait.Clone()
 	if w == nil || !w.Unseen {
 		return ErrUnchanged
 	}
@@ -35,6 +35,6 @@ func AsksRootCaller(t *store.Task) bool {
 	if t.Link != store.LinkDetached {
 		return false
 	}
-	spec := SpecOf(t)
+	spec := &t.Spec
 	return len(spec.Ancestors) == spec.Depth
 }

@@ -15,7 +15,7 @@ func TestTimeOfAQuestionStartsWhenItIsShown(t *testing.T) {
 	for timeout, unseen := range map[time.Duration]time.Duration{time.Minute: week, 2 * week: 2 * week} {
 		f := newFixture(t)
 		request := f.waitRequest(&aetherv1.WaitSpec{Reason: forInput, Key: "k", TimeoutMs: timeout.Milliseconds()})
-		request.Wait.HoldTimeout(f.now)
+		machine.HoldTimeout(request.Wait, f.now)
 		call := f.after(callInTurn(replayable), request)
 		if !call.DueAt.Equal(epoch.Add(unseen)) {
 			t.Errorf("an unseen question of %v is due at %v", timeout, call.DueAt)
@@ -23,7 +23,7 @@ func TestTimeOfAQuestionStartsWhenItIsShown(t *testing.T) {
 		f.now = epoch.Add(time.Hour)
 		shown := f.after(call, machine.QuestionShown{})
 		if !shown.DueAt.Equal(f.now.Add(timeout)) || machine.TokenOf(shown.Wait) != machine.TokenOf(call.Wait) {
-			t.Errorf("a question of %v is due at %v, with the wait %s", timeout, shown.DueAt, shown.Wait)
+			t.Errorf("a question of %v is due at %v, with the wait %s", timeout, shown.DueAt, shown.Wait.Encode())
 		}
 		f.fails(shown, machine.QuestionShown{}, machine.ErrUnchanged)
 		f.fails(callInTurn(), machine.QuestionShown{}, machine.ErrUnchanged)
@@ -32,7 +32,7 @@ func TestTimeOfAQuestionStartsWhenItIsShown(t *testing.T) {
 
 func TestOnlyADetachedChildInTheRootsTreeAsksTheRootCaller(t *testing.T) {
 	t.Parallel()
-	belowPlainCall := withSpec(machine.Spec{Ancestors: []string{"root", "plain"}, Depth: 1})
+	belowPlainCall := withSpec(store.Spec{Ancestors: []string{"root", "plain"}, Depth: 1})
 	taskCases[bool]{
 		"a detached child":   {newCall(linkedBelow(store.LinkDetached, "root")), true},
 		"another child":      {newCall(linkedBelow(store.LinkChild, "root")), false},

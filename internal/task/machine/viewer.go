@@ -9,37 +9,21 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
-// ViewerOf returns the user id of a task's viewer, or "". It decodes no spec without one.
-func ViewerOf(t *store.Task) string {
-	if !strings.Contains(t.Spec, `"viewer":`) {
-		return ""
-	}
-	return SpecOf(t).Viewer
-}
-
 // IsViewer reports whether a task names the actor as its viewer. It checks neither the workspace nor the rules.
 func (a Actor) IsViewer(t *store.Task) bool {
 	if a.Principal.Kind != acl.User {
 		return false
 	}
-	viewer := ViewerOf(t)
+	viewer := t.Spec.Viewer
 	return viewer != "" && viewer == a.Principal.Address.UserID()
 }
 
 // RolePrefix begins a watcher that names a role.
 const RolePrefix = "role::"
 
-// WatchersOf returns [Spec.Watchers]. It decodes no spec without them.
-func WatchersOf(t *store.Task) []string {
-	if !strings.Contains(t.Spec, `"watchers":`) {
-		return nil
-	}
-	return SpecOf(t).Watchers
-}
-
 // isWatcher reports whether a task's watchers name the actor, or a role that she now has in the task's workspace.
 func (a Actor) isWatcher(t *store.Task) bool {
-	return a.Principal.Kind == acl.User && slices.ContainsFunc(WatchersOf(t), func(name string) bool {
+	return a.Principal.Kind == acl.User && slices.ContainsFunc(t.Spec.Watchers, func(name string) bool {
 		if role, isRole := strings.CutPrefix(name, RolePrefix); isRole {
 			return slices.Contains(a.Principal.Roles.In(t.Workspace), role)
 		}

@@ -10,7 +10,7 @@ import (
 
 func TestOnlyTheNamedUserIsATasksViewer(t *testing.T) {
 	t.Parallel()
-	task := newTask(withSpec(machine.Spec{Viewer: "ann"}))
+	task := newTask(withSpec(store.Spec{Viewer: "ann"}))
 	for identity, want := range map[string]bool{"us::ann::tab": true, "us::bob::tab": false, "sv::ann::ann": false} {
 		if actor := actorOf(identity); actor.IsViewer(task) != want || actor.IsViewer(newTask()) {
 			t.Errorf("%s: viewer of her task is %t, and of any task %t", identity, actor.IsViewer(task), actor.IsViewer(newTask()))
@@ -20,7 +20,7 @@ func TestOnlyTheNamedUserIsATasksViewer(t *testing.T) {
 
 func TestReplicaIsNoSiblingOfItself(t *testing.T) {
 	t.Parallel()
-	task := newTask(withSpec(machine.Spec{ByReplica: true}), func(task *store.Task) { task.Creator = "ta::w::p::1" })
+	task := newTask(withSpec(store.Spec{ByReplica: true}), func(task *store.Task) { task.Creator = "ta::w::p::1" })
 	for identity, want := range map[string]machine.Role{"ta::w::p::1": 0, "ta::w::p::2": machine.Sibling} {
 		if got := appActor(t, identity).ViewingRole(task); got != want {
 			t.Errorf("%s has the role %b", identity, got)

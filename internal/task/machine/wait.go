@@ -2,7 +2,6 @@ package machine
 
 import (
 	"crypto/rand"
-	"encoding/json"
 	"math"
 	"slices"
 	"time"
@@ -18,72 +17,8 @@ const (
 	maxWait      = 365 * 24 * time.Hour
 )
 
-// Wait is the condition that a suspended task waits for. It is stored as JSON.
-type Wait struct {
-	Reason       int32             `json:"reason"`
-	Expected     string            `json:"expected,omitempty"`
-	InputMatch   map[string]string `json:"input_match,omitempty"`
-	AuthorityID  string            `json:"authority_id,omitempty"`
-	DependsOn    []string          `json:"depends_on,omitempty"`
-	Any          bool              `json:"any,omitempty"`
-	TimeoutMS    int64             `json:"timeout_at,omitempty"` // Unix ms
-	WakeMS       int64             `json:"wake_ms,omitempty"`
-	CheckpointBy string            `json:"checkpoint,omitempty"`
-	Session      string            `json:"session,omitempty"`
-	Wakers       []string          `json:"wakers,omitempty"`
-	Escalation   string            `json:"escalation,omitempty"`
-	Timeout      int64             `json:"timeout,omitempty"` // the requested duration in ms
-	// Key identifies the question or sleep of a resumable call across its replays.
-	Key      string         `json:"key,omitempty"`
-	Question *Question      `json:"question,omitempty"`
-	Child    *ChildQuestion `json:"child,omitempty"`
-	// Token tells the question of a call from another one with the same id. An id is the seq of an event, which
-	// a database uses again after it has lost commits.
-	Token string `json:"token,omitempty"`
-	// Unseen reports that the time of the question has not started; see [Wait.HoldTimeout].
-	Unseen bool `json:"unseen,omitempty"`
-	// Ordered and Showing are those of the WaitSpec.
-	Ordered bool   `json:"ordered,omitempty"`
-	Showing string `json:"showing,omitempty"`
-	// Callbacks has the number of bodies that the handler has got, for each callback that wakes the call.
-	Callbacks map[string]uint32 `json:"callbacks,omitempty"`
-	// Parked reports that all of DependsOn were found [Parked].
-	Parked bool `json:"parked,omitempty"`
-	// AskedBy is the worker that has asked approvers, and NotRootCaller is that of its question.
-	AskedBy       string `json:"asked_by,omitempty"`
-	NotRootCaller bool   `json:"not_root_caller,omitempty"`
-	// Named has the approvers that the worker has named, if the call has [Successors]. Reassignments counts how
-	// often those of the open question have changed.
-	Named         []string `json:"named,omitempty"`
-	Reassignments int      `json:"reassignments,omitempty"`
-}
-
-func (w *Wait) woken(now time.Time) bool { return w.WakeMS > 0 && w.WakeMS <= now.UnixMilli() }
-
-func (w *Wait) timedOut(now time.Time) bool { return w.TimeoutMS > 0 && w.TimeoutMS <= now.UnixMilli() }
-
-func (w *Wait) encode() string {
-	b, err := json.Marshal(w)
-	if err != nil {
-		panic("task: a wait cannot be encoded: " + err.Error())
-	}
-	return string(b)
-}
-
-// DecodeWait parses [store.Task.Wait]. It returns nil for an empty or invalid text.
-func DecodeWait(text string) *Wait {
-	if text == "" {
-		return nil
-	}
-	w := &Wait{}
-	if json.Unmarshal([]byte(text), w) != nil {
-		return nil
-	}
-	return w
-}
-
-// Wire returns the wait as clients see it.
-func (w *Wait) Wire() *aetherv1.WaitSpec {
+// WireWait returns the wait as clients see it.
+func WireWait(w *store.Wait) *aetherv1.WaitSpec {
 	if w == nil {
 		return nil
 	}
@@ -95,13 +30,13 @@ func (w *Wait) Wire() *aetherv1.WaitSpec {
 		spec.DependsOn = nil // the caller cannot read the child
 	}
 	if w.Reason == int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION) {
-		spec.Hibernation = w.Hibernation()
+		spec.Hibernation = WireHibernation(w)
 	}
 	return spec
 }
 
-// Hibernation returns the part of the wait that describes a hibernation.
-func (w *Wait) Hibernation() *aetherv1.HibernationDescriptor {
+// WireHibernation returns the part of the wait that describes a hibernation.
+func WireHibernation(w *store.Wait) *aetherv1.HibernationDescriptor {
 	return &aetherv1.HibernationDescriptor{
 		CheckpointKey: w.CheckpointBy, ResumeSessionId: w.Session, WakeEventTypes: w.Wakers, EscalationPolicy: w.Escalation,
 	}
@@ -116,8 +51,8 @@ var waitEvents = map[aetherv1.WaitReason]Event{
 }
 
 // WaitOf validates and converts a WaitSpec. It may depend on all calls of a tree of the size treeCalls.
-func WaitOf(p *aetherv1.WaitSpec, treeCalls int, now time.Time) (*Wait, *wireerr.Error) {
-	bad := func(format string, args ...any) (*Wait, *wireerr.Error) {
+func WaitOf(p *aetherv1.WaitSpec, treeCalls int, now time.Time) (*store.Wait, *wireerr.Error) {
+	bad := func(format string, args ...any) (*store.Wait, *wireerr.Error) {
 		return nil, wireerr.New(wireerr.InvalidArgument, "wait_spec: "+format, args...)
 	}
 	if _, ok := waitEvents[p.GetReason()]; !ok {
@@ -145,19 +80,19 @@ func WaitOf(p *aetherv1.WaitSpec, treeCalls int, now time.Time) (*Wait, *wireerr
 	if err := CheckMap("wait_spec.input_match", p.GetInputMatch()); err != nil {
 		return nil, err
 	}
-	w := &Wait{
+	w := &store.Wait{
 		Reason: int32(p.GetReason()), Expected: p.GetExpectedPrincipal(), InputMatch: p.GetInputMatch(), AuthorityID: p.GetAuthorityRequestId(),
 		DependsOn: p.GetDependsOn(), Any: p.GetWakeOnAny(), TimeoutMS: timeoutAt(p.GetTimeoutMs(), now), WakeMS: p.GetScheduledWakeUnixMs(),
 		CheckpointBy: h.GetCheckpointKey(), Session: h.GetResumeSessionId(), Wakers: h.GetWakeEventTypes(), Escalation: h.GetEscalationPolicy(),
 		Timeout: p.GetTimeoutMs(),
 	}
-	if err := w.addApplication(p, now); err != nil {
+	if err := addApplication(w, p, now); err != nil {
 		return nil, err
 	}
-	if err := w.addOrder(p, now); err != nil {
+	if err := addOrder(w, p, now); err != nil {
 		return nil, err
 	}
-	if err := w.addCallbacks(p); err != nil {
+	if err := addCallbacks(w, p); err != nil {
 		return nil, err
 	}
 	return w, nil
@@ -170,7 +105,7 @@ const recheckEvery = time.Minute
 // wakeAt returns the next deadline of a waiting task: its timeout, its wake time or the next
 // recheck. It returns zero if there is none.
 func wakeAt(t *store.Task, now time.Time) time.Time {
-	w := DecodeWait(t.Wait)
+	w := t.Wait
 	if w == nil {
 		return time.Time{}
 	}
@@ -198,17 +133,17 @@ func timeoutAt(ms int64, now time.Time) int64 {
 }
 
 // await suspends the task until w is met.
-func (c *Change) await(w *Wait, why string) error {
+func (c *Change) await(w *store.Wait, why string) error {
 	if err := c.move(waitEvents[aetherv1.WaitReason(w.Reason)], why); err != nil {
 		return err
 	}
-	if w.isPoll() {
+	if isPoll(w) {
 		c.Task.Polling = true
 	} else {
 		c.endPolling()
 	}
 	c.setWait(w)
-	if w.journaled() {
+	if w.Journaled() {
 		c.Task.Replay.Losses = 0
 	}
 	if len(w.DependsOn)+len(w.Callbacks) > 0 {
@@ -217,25 +152,23 @@ func (c *Change) await(w *Wait, why string) error {
 	return nil
 }
 
-// HasCheckpoint reports whether a wait, which may be nil, says where its task continues.
-func (w *Wait) HasCheckpoint() bool { return w != nil && (w.CheckpointBy != "" || w.Session != "") }
-
 // setWait stores the wait of a suspended task. The status event gets a copy if it has a question or
 // a checkpoint, or belongs to the journal.
-func (c *Change) setWait(w *Wait) {
+func (c *Change) setWait(w *store.Wait) {
 	t := &c.Task
-	stored := *w
+	stored := w.Clone()
 	if w.Token == "" && t.IsCall() && (t.State == store.TaskWaitingInput || t.State == store.TaskWaitingAuthority) {
 		stored.Token = rand.Text()[:tokenLength]
 	}
-	t.Wait = stored.encode()
+	t.Wait = stored
 	t.DueAt = wakeAt(t, c.now)
-	if w.journaled() || stored.Token != "" || w.HasCheckpoint() || t.IsCall() && w.Timeout > 0 {
-		if len(stored.DependsOn) > maxDependsOn {
-			stored.DependsOn = nil // a copy for each child that ends would fill the call's history
+	if w.Journaled() || stored.Token != "" || w.HasCheckpoint() || t.IsCall() && w.Timeout > 0 {
+		shown := stored.Clone()
+		if len(shown.DependsOn) > maxDependsOn {
+			shown.DependsOn = nil // a copy for each child that ends would fill the call's history
 		}
-		stored.Callbacks = nil
-		t.StatusWait = stored.encode()
+		shown.Callbacks = nil
+		t.StatusWait = shown.Encode()
 	}
 }
 
@@ -246,13 +179,13 @@ func (c *Change) expireWait() error {
 	if !t.DisconnectedAt.IsZero() {
 		t.Launch = ""
 	}
-	switch w := DecodeWait(t.Wait); {
+	switch w := t.Wait; {
 	case w == nil:
-	case w.woken(c.now):
+	case w.Woken(c.now):
 		return c.move(Resume, reasonWakeTime)
-	case w.timedOut(c.now) && w.Key != "":
+	case w.TimedOut(c.now) && w.Key != "":
 		return c.move(Resume, "its question has expired")
-	case w.timedOut(c.now):
+	case w.TimedOut(c.now):
 		return c.failAttempt("its wait timed out")
 	default:
 		c.extra |= CheckDependencies
@@ -264,15 +197,14 @@ func (c *Change) expireWait() error {
 // Dependencies returns the tasks whose end resumes a task, or nil if it does not wait for any. It lists each of them
 // once, because [DependenciesRead] compares their number with that of the open ones.
 func Dependencies(t *store.Task) []string {
-	if w := DecodeWait(t.Wait); w != nil && (t.State == store.TaskWaitingDependency || t.State == store.TaskHibernated || w.Showing != "") {
-		slices.Sort(w.DependsOn)
-		return slices.Compact(w.DependsOn)
+	if w := t.Wait; w != nil && (t.State == store.TaskWaitingDependency || t.State == store.TaskHibernated || w.Showing != "") {
+		return slices.Compact(slices.Sorted(slices.Values(w.DependsOn)))
 	}
 	return nil
 }
 
 // DependenciesRead resumes a task if its [Dependencies] have ended: all of them, or one with
-// [Wait.Any]. A resumable call whose dependencies are all [Parked] frees its conversation.
+// [store.Wait.Any]. A resumable call whose dependencies are all [Parked] frees its conversation.
 type DependenciesRead struct {
 	// Open counts those that have not ended. For a resumable call it omits those that ask. It must have been read after the task.
 	Open int
@@ -282,7 +214,7 @@ type DependenciesRead struct {
 
 func (in DependenciesRead) apply(c *Change) error {
 	t := &c.Task
-	all, w := len(Dependencies(t)), DecodeWait(t.Wait)
+	all, w := len(Dependencies(t)), t.Wait
 	switch {
 	case in.Open < all && (in.Open == 0 || w.Any):
 		return c.move(Resume, reasonDependencies)
@@ -293,8 +225,8 @@ func (in DependenciesRead) apply(c *Change) error {
 	case w.Parked || len(in.ParkedAt) < in.Open:
 		return ErrUnchanged
 	}
-	w.Parked = true
-	t.Wait = w.encode()
+	t.Wait = w.Clone()
+	t.Wait.Parked = true
 	releaseGate(t)
 	return nil
 }

@@ -56,16 +56,16 @@ func TestDeadlineOfAWaitResumesFailsOrRechecksIt(t *testing.T) {
 	t.Parallel()
 	at := epoch.Add(time.Second).UnixMilli()
 	for name, c := range map[string]struct {
-		wait    machine.Wait
+		wait    store.Wait
 		state   store.TaskState
 		attempt int32
 		wakes   bool
 	}{
-		"its wake time":           {machine.Wait{WakeMS: at}, store.TaskQueued, 1, true},
-		"before its wake time":    {machine.Wait{WakeMS: at + 1, Key: "k"}, store.TaskWaitingInput, 1, false},
-		"its timeout":             {machine.Wait{TimeoutMS: at}, store.TaskQueued, 2, false},
-		"before its timeout":      {machine.Wait{TimeoutMS: at + 1}, store.TaskWaitingInput, 1, false},
-		"a resumable one expires": {machine.Wait{TimeoutMS: at, Key: "k"}, store.TaskQueued, 1, false},
+		"its wake time":           {store.Wait{WakeMS: at}, store.TaskQueued, 1, true},
+		"before its wake time":    {store.Wait{WakeMS: at + 1, Key: "k"}, store.TaskWaitingInput, 1, false},
+		"its timeout":             {store.Wait{TimeoutMS: at}, store.TaskQueued, 2, false},
+		"before its timeout":      {store.Wait{TimeoutMS: at + 1}, store.TaskWaitingInput, 1, false},
+		"a resumable one expires": {store.Wait{TimeoutMS: at, Key: "k"}, store.TaskQueued, 1, false},
 	} {
 		f := newFixture(t)
 		f.now = time.UnixMilli(at)
@@ -110,11 +110,11 @@ func TestStatusEventHasTheWaitsThatARetryOrAReplayNeeds(t *testing.T) {
 		"a session":              {newTask(atWork), &aetherv1.WaitSpec{Reason: forWakeUp, Hibernation: &aetherv1.HibernationDescriptor{ResumeSessionId: "s"}}, true, false},
 	} {
 		got := f.waitingFor(c.task, c.spec)
-		if (got.StatusWait == got.Wait) != c.copied || (machine.TokenOf(got.Wait) != "") != c.hasToken {
-			t.Errorf("%s: the wait is %s, and that of the event %s", name, got.Wait, got.StatusWait)
+		if (got.StatusWait == got.Wait.Encode()) != c.copied || (machine.TokenOf(got.Wait) != "") != c.hasToken {
+			t.Errorf("%s: the wait is %s, and that of the event %s", name, got.Wait.Encode(), got.StatusWait)
 		}
 	}
-	if machine.DecodeWait("").HasCheckpoint() {
+	if store.DecodeWait("").HasCheckpoint() {
 		t.Error("a task without a wait has a checkpoint")
 	}
 }
@@ -126,11 +126,11 @@ func TestStatusEventOmitsCallbacksAndLongListsOfDependencies(t *testing.T) {
 		request := f.waitRequest(&aetherv1.WaitSpec{Reason: forInput, Key: "k", Ordered: true, Showing: "s", Callbacks: map[string]uint32{"paid": 0}})
 		request.Wait.DependsOn = distinctTexts(count)
 		call := f.after(callInTurn(withJournal), request)
-		if shown := machine.DecodeWait(call.StatusWait); len(shown.DependsOn) != want || shown.Callbacks != nil {
+		if shown := store.DecodeWait(call.StatusWait); len(shown.DependsOn) != want || shown.Callbacks != nil {
 			t.Errorf("with %d dependencies, the event has %s", count, call.StatusWait)
 		}
 		if len(machine.Dependencies(call)) != count || len(machine.AwaitedCallbacks(call)) != 1 {
-			t.Errorf("with %d dependencies, the call has %s", count, call.Wait)
+			t.Errorf("with %d dependencies, the call has %s", count, call.Wait.Encode())
 		}
 	}
 }
@@ -149,9 +149,9 @@ func TestOnlyAWaitOfItsJournalForgivesACallItsLostWorkers(t *testing.T) {
 func TestTaskResumesWhenItsDependenciesHaveEnded(t *testing.T) {
 	t.Parallel()
 	both := []string{"a", "b"}
-	waiting := func(state store.TaskState, wait machine.Wait) *store.Task { return newCall(suspendedAt(state, wait)) }
-	forAll := waiting(store.TaskWaitingDependency, machine.Wait{DependsOn: both})
-	forAny := waiting(store.TaskWaitingDependency, machine.Wait{DependsOn: both, Any: true})
+	waiting := func(state store.TaskState, wait store.Wait) *store.Task { return newCall(suspendedAt(state, wait)) }
+	forAll := waiting(store.TaskWaitingDependency, store.Wait{DependsOn: both})
+	forAny := waiting(store.TaskWaitingDependency, store.Wait{DependsOn: both, Any: true})
 	none, one, two := machine.DependenciesRead{}, machine.DependenciesRead{Open: 1}, machine.DependenciesRead{Open: 2}
 	f := newFixture(t)
 	f.checkSteps(stepCases{
@@ -159,10 +159,10 @@ func TestTaskResumesWhenItsDependenciesHaveEnded(t *testing.T) {
 		"one is open":               {forAll, one, machine.ErrUnchanged},
 		"one is enough":             {forAny, one, store.TaskQueued},
 		"none has ended":            {forAny, two, machine.ErrUnchanged},
-		"a hibernation":             {waiting(store.TaskHibernated, machine.Wait{DependsOn: both}), none, store.TaskQueued},
-		"a question beside a child": {waiting(store.TaskWaitingInput, machine.Wait{DependsOn: both, Showing: "s"}), none, store.TaskQueued},
-		"any other question":        {waiting(store.TaskWaitingInput, machine.Wait{DependsOn: both}), none, machine.ErrUnchanged},
-		"a sleep":                   {waiting(store.TaskHibernated, machine.Wait{}), none, machine.ErrUnchanged},
+		"a hibernation":             {waiting(store.TaskHibernated, store.Wait{DependsOn: both}), none, store.TaskQueued},
+		"a question beside a child": {waiting(store.TaskWaitingInput, store.Wait{DependsOn: both, Showing: "s"}), none, store.TaskQueued},
+		"any other question":        {waiting(store.TaskWaitingInput, store.Wait{DependsOn: both}), none, machine.ErrUnchanged},
+		"a sleep":                   {waiting(store.TaskHibernated, store.Wait{}), none, machine.ErrUnchanged},
 		"no wait":                   {newCall(replayable, inState(store.TaskWaitingDependency)), none, machine.ErrUnchanged},
 	})
 	if reason := f.after(forAll, none).Reason; !machine.Wakes(reason) {
@@ -186,7 +186,7 @@ func TestDependencyThatIsNamedTwiceCountsOnce(t *testing.T) {
 func TestParentOfParkedChildrenFreesItsConversation(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
-	wait := machine.Wait{DependsOn: []string{"a", "b"}}
+	wait := store.Wait{DependsOn: []string{"a", "b"}}
 	plain := chatCall("parent", store.GateAdmitted, suspendedAt(store.TaskWaitingDependency, wait))
 	parent := changedCopy(&plain, replayable)
 	bothParked := machine.DependenciesRead{Open: 2, ParkedAt: []time.Time{epoch, epoch}}

@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -100,27 +101,27 @@ func TestWaitHasWhatItsRequestMeans(t *testing.T) {
 	now, other := epoch.UnixMilli(), []string{"other"}
 	for name, c := range map[string]struct {
 		spec *aetherv1.WaitSpec
-		want machine.Wait
+		want store.Wait
 	}{
-		"a plain question": {&aetherv1.WaitSpec{Reason: forInput, Question: &aetherv1.Question{}}, machine.Wait{}},
-		"a timeout":        {&aetherv1.WaitSpec{Reason: forWakeUp, TimeoutMs: 5}, machine.Wait{Timeout: 5, TimeoutMS: now + 5}},
+		"a plain question": {&aetherv1.WaitSpec{Reason: forInput, Question: &aetherv1.Question{}}, store.Wait{}},
+		"a timeout":        {&aetherv1.WaitSpec{Reason: forWakeUp, TimeoutMs: 5}, store.Wait{Timeout: 5, TimeoutMS: now + 5}},
 		"a resumable sleep ends without a failure": {
-			&aetherv1.WaitSpec{Reason: forWakeUp, Key: "k", TimeoutMs: 5}, machine.Wait{Key: "k", WakeMS: now + 5},
+			&aetherv1.WaitSpec{Reason: forWakeUp, Key: "k", TimeoutMs: 5}, store.Wait{Key: "k", WakeMS: now + 5},
 		},
 		"a resumable question lasts a week": {
-			&aetherv1.WaitSpec{Reason: forInput, Key: "k"}, machine.Wait{Key: "k", Timeout: week, TimeoutMS: now + week},
+			&aetherv1.WaitSpec{Reason: forInput, Key: "k"}, store.Wait{Key: "k", Timeout: week, TimeoutMS: now + week},
 		},
 		"a child's question": {
 			&aetherv1.WaitSpec{Reason: forInput, ChildId: "other", ChildQuestion: 4, Ordered: true},
-			machine.Wait{Child: &machine.ChildQuestion{ID: "other", Question: 4}, DependsOn: other, Ordered: true},
+			store.Wait{Child: &store.ChildQuestion{ID: "other", Question: 4}, DependsOn: other, Ordered: true},
 		},
 		"a question beside a child and a timer": {
 			&aetherv1.WaitSpec{Reason: forInput, Key: "k", TimeoutMs: 9, Ordered: true, Showing: "s", DependsOn: other, WakeAfterMs: 5},
-			machine.Wait{Key: "k", Timeout: 9, TimeoutMS: now + 9, Ordered: true, Showing: "s", DependsOn: other, WakeMS: now + 5},
+			store.Wait{Key: "k", Timeout: 9, TimeoutMS: now + 9, Ordered: true, Showing: "s", DependsOn: other, WakeMS: now + 5},
 		},
 		"messages": {
 			&aetherv1.WaitSpec{Reason: forWakeUp, Ordered: true, Callbacks: map[string]uint32{"": 2}},
-			machine.Wait{Ordered: true, Callbacks: map[string]uint32{"": 2}},
+			store.Wait{Ordered: true, Callbacks: map[string]uint32{"": 2}},
 		},
 	} {
 		c.want.Reason = int32(c.spec.GetReason())
@@ -140,19 +141,17 @@ func TestClientsReadAStoredWaitAsItWasRequested(t *testing.T) {
 		{Reason: forTasks, DependsOn: []string{"b", "a"}, WakeOnAny: true},
 		{Reason: forWakeUp, ScheduledWakeUnixMs: epoch.UnixMilli() + 5, Hibernation: hibernation},
 	} {
-		if got := machine.DecodeWait(f.waitingFor(newTask(atWork), spec).Wait).Wire(); !proto.Equal(got, spec) {
+		if got := machine.WireWait(store.DecodeWait(f.waitingFor(newTask(atWork), spec).Wait.Encode())); !proto.Equal(got, spec) {
 			t.Errorf("got %v, want %v", got, spec)
 		}
 	}
 	question := &aetherv1.Question{MediaType: "a/b", Data: []byte("d"), Choices: []string{"yes"}, Approvers: []string{"ann"}, Decisions: map[string]string{"edit": "yes"}}
 	call := f.waitingFor(callInTurn(), &aetherv1.WaitSpec{Reason: forInput, Question: question})
-	if got := machine.QuestionOf(call.Wait).Wire(); !proto.Equal(got, question) {
+	if got := machine.WireQuestion(machine.QuestionOf(call.Wait)); !proto.Equal(got, question) {
 		t.Errorf("got %v, want %v", got, question)
 	}
-	for _, text := range []string{"", "[]"} {
-		if machine.DecodeWait(text).Wire() != nil || machine.QuestionOf(text).Wire() != nil || machine.TokenOf(text) != "" {
-			t.Errorf("%q counts as a wait", text)
-		}
+	if machine.WireWait(nil) != nil || machine.WireQuestion(machine.QuestionOf(nil)) != nil || machine.TokenOf(nil) != "" {
+		t.Error("nil counts as a wait")
 	}
 }
 
@@ -162,7 +161,7 @@ func TestCallerDoesNotLearnTheChildrenBehindAQuestion(t *testing.T) {
 		{Reason: forInput, ChildId: "child", ChildQuestion: 1},
 		{Reason: forInput, Key: "k", Ordered: true, Showing: "s", DependsOn: []string{"child"}},
 	} {
-		if shown := newFixture(t).parsedWait(spec).Wire().GetDependsOn(); shown != nil {
+		if shown := machine.WireWait(newFixture(t).parsedWait(spec)).GetDependsOn(); shown != nil {
 			t.Errorf("%v shows %q", spec, shown)
 		}
 	}

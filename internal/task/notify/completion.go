@@ -44,19 +44,20 @@ type endMessage struct {
 // messagesOf returns the messages that a task's creators have asked for at an end. They depend only on the end and on the
 // task's immutable fields, so the router recognises a retry. Their sender is a creator, as which no other client can send.
 func (s *Service) messagesOf(t *store.Task, end store.TaskEnd) []*envelope.Envelope {
-	spec, status := machine.SpecOf(t), string(end.State)
+	spec, status := &t.Spec, string(end.State)
 	messages := s.endMessages(t, spec, end, creatorsOf(t))
 	if done := spec.Done; done != nil && (len(done.On) == 0 || slices.Contains(done.On, int32(taskwire.Status(end.State)))) {
-		if spec.Metadata == nil {
-			spec.Metadata = map[string]string{}
+		metadata := spec.Metadata
+		if metadata == nil {
+			metadata = map[string]string{}
 		}
 		e := s.envelopeOf(t, spec, end)
 		e.Topic, e.Type = "event::"+t.Workspace, int32(aetherv1.MessageType_MESSAGE_TYPE_EVENT)
-		e.Roles = spec.UserRoles.Of(acl.PersonOf(t.Creator)) // a trigger checks that she may call its target
+		e.Roles = machine.RolesOf(spec.UserRoles, acl.PersonOf(t.Creator)) // a trigger checks that she may call its target
 		e.Payload = encode(completion{
 			SourceAgent: "orchestrator", Workspace: t.Workspace, EventNames: []string{cmp.Or(done.Name, "task."+status)},
 			Data: completionData{
-				TaskID: t.ID, Status: status, TaskType: t.Type, CorrelationID: t.CorrelationID, RootTaskID: t.RootID, Metadata: spec.Metadata,
+				TaskID: t.ID, Status: status, TaskType: t.Type, CorrelationID: t.CorrelationID, RootTaskID: t.RootID, Metadata: metadata,
 			},
 		})
 		messages = append(messages, &e)
@@ -65,7 +66,7 @@ func (s *Service) messagesOf(t *store.Task, end store.TaskEnd) []*envelope.Envel
 }
 
 // envelopeOf returns what the messages about one end have in common.
-func (s *Service) envelopeOf(t *store.Task, spec *machine.Spec, end store.TaskEnd) envelope.Envelope {
+func (s *Service) envelopeOf(t *store.Task, spec *store.Spec, end store.TaskEnd) envelope.Envelope {
 	// The time tells two ends of one attempt apart, if a failover of the database has undone the first.
 	e := envelope.Envelope{Source: t.Creator, Workspace: t.Workspace, MessageID: fmt.Sprintf("%s-%d-%d", t.ID, end.Attempt, end.AtMS)}
 	if traceparent := cmp.Or(s.o.Traces.TraceparentOfWhole(t), spec.Traceparent); traceparent != "" {
@@ -75,7 +76,7 @@ func (s *Service) envelopeOf(t *store.Task, spec *machine.Spec, end store.TaskEn
 }
 
 // endMessages returns the message about an end for each of some creators, if the task has notify.
-func (s *Service) endMessages(t *store.Task, spec *machine.Spec, end store.TaskEnd, creators []string) (messages []*envelope.Envelope) {
+func (s *Service) endMessages(t *store.Task, spec *store.Spec, end store.TaskEnd, creators []string) (messages []*envelope.Envelope) {
 	if !spec.Notify || s.erasedWithCreator(t, spec.Viewer) {
 		return nil
 	}

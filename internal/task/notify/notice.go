@@ -57,7 +57,7 @@ func (s *Service) NotifyCreator(before, after *store.Task) {
 // recipientsOf returns who gets the notices of a task's states. It names no window twice.
 func recipientsOf(t *store.Task) []string {
 	creators := creatorsOf(t)
-	switch viewer := machine.ViewerOf(t); {
+	switch viewer := t.Spec.Viewer; {
 	case viewer == "":
 		return creators
 	case strings.HasPrefix(t.Creator, machine.OwnerOfUser(viewer)):

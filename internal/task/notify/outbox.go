@@ -55,7 +55,7 @@ func (s *Service) SendEndTo(ctx context.Context, t *store.Task, creator string) 
 	if !t.State.Over() {
 		return nil
 	}
-	messages := s.endMessages(t, machine.SpecOf(t), t.End(), []string{creator})
+	messages := s.endMessages(t, &t.Spec, t.End(), []string{creator})
 	if len(messages) == 0 {
 		return nil
 	}

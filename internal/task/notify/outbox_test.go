@@ -32,7 +32,7 @@ func TestEndIsSettledOnceAllItsMessagesAreStoredOrDropped(t *testing.T) {
 				pending = append(pending, done)
 			},
 		}}
-		s.AnnounceEnd(&store.Task{ID: "task", Workspace: "w", Creator: "ag::w::boss::1", State: store.TaskCompleted, Spec: `{"notify":true,"done":{}}`})
+		s.AnnounceEnd(&store.Task{ID: "task", Workspace: "w", Creator: "ag::w::boss::1", State: store.TaskCompleted, Spec: store.Spec{Notify: true, Done: &store.CompletionEvent{}}})
 		if len(pending) != 2 {
 			t.Fatalf("%d messages, want one for the creator and one event", len(pending))
 		}
@@ -77,7 +77,7 @@ func (s *storedEnds) DeleteTaskEnds(_ context.Context, ends []store.TaskEnd) err
 
 func TestSettledEndIsDeletedAfterAnOutageOfTheStore(t *testing.T) {
 	t.Parallel()
-	ended := &store.Task{ID: "task", Workspace: "w", Creator: "ag::w::boss::1", State: store.TaskCompleted, Attempt: 1, Spec: `{"notify":true}`}
+	ended := &store.Task{ID: "task", Workspace: "w", Creator: "ag::w::boss::1", State: store.TaskCompleted, Attempt: 1, Spec: store.Spec{Notify: true}}
 	stored := &storedEnds{ends: []store.TaskEnd{ended.End()}, down: true}
 	s := &Service{o: Options{
 		Store:      stored,

@@ -25,7 +25,7 @@ func (s *Service) Approval(ctx context.Context, c *access.Caller, id string, que
 	if err != nil {
 		return nil, s.o.Errors.Rejection(err)
 	}
-	if !taskevent.Asks(&e) || !s.o.Machine.Approves(s.o.Access.Actor(c), t, machine.QuestionOf(e.Detail.Wait)) {
+	if !taskevent.Asks(&e) || !s.o.Machine.Approves(s.o.Access.Actor(c), t, machine.QuestionOf(e.Wait())) {
 		return nil, machine.NoTask()
 	}
 	x := &Snapshot{

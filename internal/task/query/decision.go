@@ -39,13 +39,13 @@ func (s *Service) Decision(ctx context.Context, c *access.Caller, name QuestionN
 	a := s.o.Access.Actor(c)
 	own := a.IsOwner(t.Owner) && s.o.Machine.Roles(a, t)&machine.Creator != 0
 	mayRead := func(e *store.TaskEvent) bool {
-		return taskevent.Asks(e) && (own || s.o.Machine.Approves(a, t, machine.QuestionOf(e.Detail.Wait)))
+		return taskevent.Asks(e) && (own || s.o.Machine.Approves(a, t, machine.QuestionOf(e.Wait())))
 	}
 	asked, err := s.o.Events.At(ctx, t.ID, int64(min(name.ID, 1<<60)))
 	if err != nil {
 		return Decision{}, s.o.Errors.Rejection(err)
 	}
-	otherToken := name.Token != "" && name.Token != machine.TokenOf(asked.Detail.Wait)
+	otherToken := name.Token != "" && name.Token != machine.TokenOf(asked.Wait())
 	if t.Workspace != name.Workspace || otherToken || !mayRead(&asked) {
 		return Decision{}, machine.NoTask()
 	}
@@ -61,7 +61,7 @@ func (s *Service) Decision(ctx context.Context, c *access.Caller, name QuestionN
 		return Decision{}, s.o.Errors.Rejection(err)
 	}
 	decision := Decision{At: reply.At, By: reply.Detail.By}
-	if choices := machine.QuestionOf(asked.Detail.Wait).Wire().GetChoices(); slices.Contains(choices, string(reply.Data)) {
+	if choices := machine.WireQuestion(machine.QuestionOf(asked.Wait())).GetChoices(); slices.Contains(choices, string(reply.Data)) {
 		decision.Choice = string(reply.Data)
 	}
 	return decision, nil
@@ -69,8 +69,8 @@ func (s *Service) Decision(ctx context.Context, c *access.Caller, name QuestionN
 
 // sameQuestion reports whether an event shows a question, which a wake or a reassignment repeats with its token.
 func sameQuestion(asked, e *store.TaskEvent) bool {
-	token := machine.TokenOf(asked.Detail.Wait)
-	return e.Seq == asked.Seq || token != "" && token == machine.TokenOf(e.Detail.Wait)
+	token := machine.TokenOf(asked.Wait())
+	return e.Seq == asked.Seq || token != "" && token == machine.TokenOf(e.Wait())
 }
 
 // replyTo returns the reply to a question, or nil if it has none.

@@ -30,19 +30,18 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 	if t.Mode == store.TaskPool {
 		info.TargetTopic = machine.QueueAddress(t)
 	}
-	if spec, err := machine.DecodeSpec(t.Spec); err == nil {
-		info.Metadata, info.User, info.EndUser = spec.Metadata, spec.User, spec.EndUser
-		info.Trigger, info.ReportTimeoutMs = spec.Trigger.Wire(), spec.ReportTimeoutMS
-		info.Viewer, info.Watchers, info.Notify, info.StartAtMs = spec.Viewer, spec.Watchers, spec.Notify, spec.StartAtMS
-		if t.State == store.TaskRunning && !t.IsCall() && t.Mode != store.TaskStart {
-			info.Traceparent = cmp.Or(s.o.Traces.Traceparent(t), spec.Traceparent)
-		}
-		if spec.Done != nil {
-			info.CompletionEvent = spec.Done.Wire()
-		}
+	spec := &t.Spec
+	info.Metadata, info.User, info.EndUser = spec.Metadata, spec.User, spec.EndUser
+	info.Trigger, info.ReportTimeoutMs = machine.WireTrigger(spec.Trigger), spec.ReportTimeoutMS
+	info.Viewer, info.Watchers, info.Notify, info.StartAtMs = spec.Viewer, spec.Watchers, spec.Notify, spec.StartAtMS
+	if t.State == store.TaskRunning && !t.IsCall() && t.Mode != store.TaskStart {
+		info.Traceparent = cmp.Or(s.o.Traces.Traceparent(t), spec.Traceparent)
 	}
-	if w := machine.DecodeWait(t.Wait); w != nil {
-		info.WaitSpec = w.Wire()
+	if spec.Done != nil {
+		info.CompletionEvent = machine.WireCompletionEvent(spec.Done)
+	}
+	if w := t.Wait; w != nil {
+		info.WaitSpec = machine.WireWait(w)
 		info.DependsOn = info.GetWaitSpec().GetDependsOn()
 	}
 	return info

@@ -70,7 +70,7 @@ func (s *Service) questionFor(ctx context.Context, a machine.Actor, t *store.Tas
 	if err != nil || event.Seq == 0 {
 		return nil, taskwire.IgnoreNotFound(err)
 	}
-	own, q := a.IsOwner(t.Owner) && s.o.Machine.Roles(a, t)&machine.Creator != 0, machine.QuestionOf(event.Detail.Wait)
+	own, q := a.IsOwner(t.Owner) && s.o.Machine.Roles(a, t)&machine.Creator != 0, machine.QuestionOf(event.Wait())
 	if (q.Restricted() || !own) && !s.o.Machine.Approves(a, t, q) {
 		return nil, nil
 	}
@@ -95,7 +95,7 @@ func (s *Service) listedAbove(ctx context.Context, t *store.Task) (bool, error) 
 	if child := machine.AskedFor(t); child != nil {
 		asker = child.Asker
 	}
-	ancestors, err := s.o.Writer.ReadAll(ctx, machine.SpecOf(t).Ancestors)
+	ancestors, err := s.o.Writer.ReadAll(ctx, t.Spec.Ancestors)
 	for _, above := range ancestors {
 		child := machine.AskedFor(above)
 		if child != nil && child.Asker == asker && (above.Link == "" || machine.AsksRootCaller(above)) {

@@ -87,7 +87,7 @@ func (s *Service) Outline(ctx context.Context, c *access.Caller, id string) (*Sn
 }
 
 func (s *Service) outline(t *store.Task) *Snapshot {
-	x := &Snapshot{Task: *t, Phase: t.Phase(), Metadata: machine.SpecOf(t).Metadata}
+	x := &Snapshot{Task: *t, Phase: t.Phase(), Metadata: t.Spec.Metadata}
 	x.Target, _ = machine.WorkerAddress(t)
 	if t.State == store.TaskQueued && t.Mode == store.TaskTargeted {
 		online, certain := s.o.Presence.Held(t.Target)

@@ -110,7 +110,7 @@ func (s *Service) putForAgent(ctx context.Context, call *store.Task, r *aetherv1
 	if err != nil {
 		return nil, err
 	}
-	spec := machine.SpecOf(call)
+	spec := &call.Spec
 	owner, err := s.ownerOf(call, spec)
 	if err != nil {
 		return nil, err
@@ -132,7 +132,7 @@ func (s *Service) timingOf(r *aetherv1.ScheduleOperation) (Timing, error) {
 }
 
 // ownerOf admits the owner of a call as each firing will.
-func (s *Service) ownerOf(call *store.Task, spec *machine.Spec) (*access.Caller, error) {
+func (s *Service) ownerOf(call *store.Task, spec *store.Spec) (*access.Caller, error) {
 	if spec.Credential == nil {
 		return nil, wireerr.New(wireerr.PermissionDenied, "a schedule needs the caller's credential, but the caller is anonymous, or the call is stored without it")
 	}

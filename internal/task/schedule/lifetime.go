@@ -67,7 +67,7 @@ func (s *Service) renew(ctx context.Context, x *Schedule, now time.Time) error {
 // that later runs with those of her strongest token. In that chat, such a token can already write to the agent.
 func (x *Schedule) rolesAfter(call *store.Task, stored []string) []string {
 	var current []string
-	if roles := machine.SpecOf(call).UserRoles; roles != nil {
+	if roles := call.Spec.UserRoles; roles != nil {
 		current = roles.Names
 	}
 	if call.InConversation() && call.ContextID == x.ContextID && machine.QueueAddress(call) == x.To {

@@ -68,7 +68,7 @@ func (s *Service) put(ctx context.Context, c *access.Caller, d Definition) (*Sch
 		return nil, TooLarge()
 	}
 	version := uuid.NewString()
-	err = s.o.Files.Attach(ctx, version, store.FileOfCall, machine.FilesOf(drafted))
+	err = s.o.Files.Attach(ctx, version, store.FileOfCall, drafted.Spec.Files)
 	if err != nil {
 		return nil, err
 	}

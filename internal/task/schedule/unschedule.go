@@ -50,7 +50,7 @@ func (s *Service) cancelFirings(ctx context.Context, call *store.Task, name stri
 		for i := range page {
 			t := &page[i]
 			after = store.TaskPage{CreatedAt: t.CreatedAt, ID: t.ID}
-			if t.ID == call.ID || !machine.SetByAgent(t) || machine.SpecOf(t).Metadata[NameKey] != name {
+			if t.ID == call.ID || !machine.SetByAgent(t) || t.Spec.Metadata[NameKey] != name {
 				continue
 			}
 			isCancelled, err := s.cancelUnstarted(ctx, t.ID)

@@ -48,8 +48,8 @@ func Wire(e *store.TaskEvent) *aetherv1.StoredEvent {
 	}
 	if e.Kind == store.EventStatus {
 		w.Name, w.Status = "", wireStatus(store.TaskState(e.Name))
-		if wait := machine.DecodeWait(e.Detail.Wait); wait != nil {
-			w.Question, w.QuestionToken, w.Held = wait.Question.Wire(), wait.Token, wait.IsHold()
+		if wait := e.Wait(); wait != nil {
+			w.Question, w.QuestionToken, w.Held = machine.WireQuestion(wait.Question), wait.Token, machine.IsHold(wait)
 		}
 		if e.Detail.HeldBelow {
 			w.Held, w.Data = true, []byte(machine.HeldReason)

@@ -93,7 +93,7 @@ func (f *Folded) dropQuestion(token string) {
 // add inserts an event or joins it to the previous one, and reports whether it fits.
 func (f *Folded) add(e *store.TaskEvent, maxBytes int) bool {
 	if Asks(e) {
-		f.dropQuestion(machine.TokenOf(e.Detail.Wait))
+		f.dropQuestion(machine.TokenOf(e.Wait()))
 	}
 	seq := uint64(cmp.Or(e.Origin(), e.Seq))
 	// Relayed events can share an origin, so an event goes after those with its seq.

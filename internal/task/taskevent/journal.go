@@ -39,7 +39,7 @@ type EndedWait struct {
 
 	expiredIn int32 // the attempt in which the question expired, or 0
 
-	showing string           // its [machine.Wait.Showing]
+	showing string           // its [store.Wait.Showing]
 	closing *store.TaskEvent // the reply, or the status that ended the wait
 }
 
@@ -83,7 +83,7 @@ func (j *Journal) take(e *store.TaskEvent) {
 		j.Waits, j.standing = append(j.Waits, *j.standing), nil
 	case waits(e):
 		j.open, j.asks, j.LastWait = nil, Asks(e), e.Seq
-		if w := machine.DecodeWait(e.Detail.Wait); w != nil && w.Key != "" {
+		if w := e.Wait(); w != nil && w.Key != "" {
 			j.open = &EndedWait{Key: w.Key, showing: w.Showing}
 			j.Unordered = j.Unordered || !w.Ordered
 		}

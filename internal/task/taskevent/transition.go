@@ -32,16 +32,16 @@ type Access struct {
 }
 
 // guarded reports whether the followers of a task's ancestors need a role in the task itself.
-func guarded(t *store.Task) bool { return t.Link != "" || machine.ViewerOf(t) != "" }
+func guarded(t *store.Task) bool { return t.Link != "" || t.Spec.Viewer != "" || t.Unreadable() }
 
 // task returns the task as far as the transition's Access describes it.
 func (c *Transition) task() *store.Task {
 	a := c.Access
-	spec := machine.Spec{Viewer: a.Viewer, Watchers: a.Watchers, ByReplica: a.ByReplica}
+	spec := store.Spec{Viewer: a.Viewer, Watchers: a.Watchers, ByReplica: a.ByReplica}
 	return &store.Task{
 		ID: c.ID, Workspace: c.Workspace, State: c.To, Link: a.Link, Mode: a.Mode, Creator: a.Creator, Owner: a.Owner, AssignedTo: a.AssignedTo,
 		Target: a.Target, Implementation: a.Implementation, Parent: store.TaskParent{Worker: a.ParentWorker},
-		Grant: store.TaskGrant{SubjectType: a.SubjectType, SubjectID: a.SubjectID}, Spec: spec.Encode(),
+		Grant: store.TaskGrant{SubjectType: a.SubjectType, SubjectID: a.SubjectID}, Spec: spec,
 	}
 }
 
@@ -53,7 +53,7 @@ func transitionTo(t *store.Task) *Transition {
 			Target: t.Target, Implementation: t.Implementation, SubjectType: t.Grant.SubjectType, SubjectID: t.Grant.SubjectID,
 		}
 		if !t.IsCall() {
-			spec := machine.SpecOf(t)
+			spec := &t.Spec
 			c.Access.Viewer, c.Access.Watchers, c.Access.ByReplica = spec.Viewer, spec.Watchers, spec.ByReplica
 		}
 	}

@@ -22,7 +22,7 @@ func (s *Service) Assignment(ctx context.Context, t *store.Task) (a *aetherv1.Ta
 	a = &aetherv1.TaskAssignment{
 		TaskId: t.ID, TaskType: t.Type, AssignedTo: t.AssignedTo, AssignedAt: taskwire.Seconds(t.ChangedAt), Profile: t.Profile,
 		TargetImplementation: t.Implementation, Workspace: t.Workspace, Payload: t.Payload, TaskClass: aetherv1.TaskClass(t.Class),
-		Attempt: t.Attempt, Status: taskwire.Status(t.State), Metadata: machine.SpecOf(t).Metadata, Roles: machine.RolesForWorker(t),
+		Attempt: t.Attempt, Status: taskwire.Status(t.State), Metadata: t.Spec.Metadata, Roles: machine.RolesForWorker(t),
 	}
 	if to, err := address.Parse(t.Target); err == nil {
 		a.Specifier = to.Specifier()
@@ -52,14 +52,14 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	if !t.IsCall() {
 		return nil, nil
 	}
-	spec := machine.SpecOf(t)
+	spec := &t.Spec
 	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: spec.MediaType, ConversationScope: machine.ConversationScope(t)}
 	a.User, a.EndUser, a.DeadlineAtMs, a.ParentId = spec.User, spec.EndUser, taskwire.UnixMilli(t.DeadlineAt), taskwire.LinkedParent(t)
 	a.Traceparent = cmp.Or(s.o.Traces.Traceparent(t), spec.Traceparent)
 	a.Resumable, a.Replay = t.Replay.Resumable, t.Replay.Required && t.Turn > 1
 	a.KeyOwner = store.KeyOwner(cmp.Or(t.RootCaller, t.Owner, t.Creator))
 	a.RootCaller = machine.RootCallerOf(t)
-	a.Trigger, a.Hops = spec.Trigger.Wire(), spec.Hops
+	a.Trigger, a.Hops = machine.WireTrigger(spec.Trigger), spec.Hops
 	a.Files = file.Decode(spec.Files, t.ID)
 	if a.GetResumable() {
 		a.NowMs, a.MaxAttempts = s.o.Now().UnixMilli(), t.MaxAttempts

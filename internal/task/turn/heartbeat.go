@@ -165,7 +165,7 @@ func (s *Service) Running(task, identity string, attempt int32) (o Ownership, ok
 }
 
 func ownershipOf(t *store.Task, worker string) Ownership {
-	o := Ownership{Worker: worker, Workspace: t.Workspace, Creator: t.Creator, OtherCreators: t.OtherCreators, Viewer: machine.ViewerOf(t), Attempt: t.Attempt}
+	o := Ownership{Worker: worker, Workspace: t.Workspace, Creator: t.Creator, OtherCreators: t.OtherCreators, Viewer: t.Spec.Viewer, Attempt: t.Attempt}
 	if t.IsCall() {
 		o.Caller = cmp.Or(t.RootCaller, t.Creator)
 	}

@@ -157,7 +157,7 @@ func TestSameHandlerGetsAHeldCallAfterABackoff(t *testing.T) {
 				s.t.Fatalf("the backoff is %v, want %d s", left, seconds)
 			}
 			if seconds > 20 {
-				_, _ = s.a.Tasks.Writer.Change(s.t.Context(), r.id, machine.Offer{Missed: s.wantState(r.id, store.TaskHibernated).Missed})
+				_, _ = s.a.Tasks.Writer.Change(s.t.Context(), r.id, machine.Offer{Holds: *s.wantState(r.id, store.TaskHibernated).Holds})
 			} else {
 				r.x.WantNone((seconds - 1) * time.Second)
 			}

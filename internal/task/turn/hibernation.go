@@ -4,13 +4,12 @@ import (
 	"context"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // hibernation returns the wait that names the checkpoint from which a task continues, or nil. That is
 // its last hibernation, also in later attempts, unless the task has completed since.
-func (s *Service) hibernation(ctx context.Context, t *store.Task) (*machine.Wait, error) {
-	if w := machine.DecodeWait(t.Wait); w.HasCheckpoint() { // a new process inherits a hibernated task
+func (s *Service) hibernation(ctx context.Context, t *store.Task) (*store.Wait, error) {
+	if w := t.Wait; w.HasCheckpoint() { // a new process inherits a hibernated task
 		return w, nil
 	}
 	if t.Turn <= 1 || t.IsCall() {
@@ -25,5 +24,5 @@ func (s *Service) hibernation(ctx context.Context, t *store.Task) (*machine.Wait
 		return nil, err
 	}
 	e, err := s.o.Events.At(ctx, t.ID, last[store.TaskHibernated])
-	return machine.DecodeWait(e.Detail.Wait), err
+	return e.Wait(), err
 }

@@ -110,7 +110,7 @@ func (h ownedTurn) AwaitSends(ctx context.Context, record *aetherv1.JournalRecor
 		if err != nil {
 			return nil //nolint:nilerr // the write reports the error, unless it is the retry of a stored one
 		}
-		messageID := journalid.StepKey(cmp.Or(machine.SpecOf(call).KeySeed, call.ID), e.GetId())
+		messageID := journalid.StepKey(cmp.Or(call.Spec.KeySeed, call.ID), e.GetId())
 		if shortage := waits.ClaimMessage(session, messageID, call.ID); shortage != nil {
 			return shortage.AsOutage()
 		}

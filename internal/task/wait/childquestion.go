@@ -39,8 +39,8 @@ func (s *Service) copyQuestion(ctx context.Context, c *access.Caller, in *machin
 		return nil
 	}
 	in.Text, w.Child.Asker = string(question.Data), child.ID
-	if below := machine.DecodeWait(question.Detail.Wait); below != nil {
-		w.Question, w.Child.Token = below.Question.ForParent(child), below.Token
+	if below := question.Wait(); below != nil {
+		w.Question, w.Child.Token = machine.QuestionForParent(below.Question, child), below.Token
 		if w.Ordered { // a timer can make the call pass this question up again
 			w.Token = below.Token
 		}
@@ -68,7 +68,7 @@ func (s *Service) timeQuestion(ctx context.Context, t *store.Task, in *machine.O
 	}
 	switch {
 	case goesUp && w.Child == nil && w.Timeout > 0:
-		w.HoldTimeout(s.o.Now())
+		machine.HoldTimeout(w, s.o.Now())
 	case !goesUp && w.Child != nil:
 		_, err := s.o.Writer.Change(ctx, w.Child.Asker, machine.QuestionShown{})
 		return taskwire.IgnoreNotFound(err)
@@ -126,7 +126,7 @@ func (s *Service) wakeAbove(ctx context.Context, t store.Task) {
 
 // childQuestionEnd returns the input that resumes a call whose child has closed its question, and the
 // child's reply as an event of the call.
-func (s *Service) childQuestionEnd(ctx context.Context, t *store.Task, child *machine.ChildQuestion) (machine.Input, []store.TaskEvent, error) {
+func (s *Service) childQuestionEnd(ctx context.Context, t *store.Task, child *store.ChildQuestion) (machine.Input, []store.TaskEvent, error) {
 	open, err := s.o.Writer.OpenQuestion(ctx, child.ID)
 	switch {
 	case errors.Is(err, store.ErrNotFound):

@@ -17,7 +17,7 @@ import (
 // was before the transition.
 func (s *Service) EventsOf(ctx context.Context, in *machine.Operation, t *store.Task) ([]store.TaskEvent, error) {
 	op := in.Request
-	w := taskevent.Write{Events: op.GetEvents(), Selection: in.Selection, Standing: in.Questions.Standing != ""}
+	w := taskevent.Write{Events: op.GetEvents(), Selection: in.Selection, Standing: in.Questions.Standing != nil}
 	switch kind := op.GetOp(); {
 	case len(w.Events) == 0:
 		// A client can repeat only these without limit, and each adds a status event.
@@ -28,7 +28,7 @@ func (s *Service) EventsOf(ctx context.Context, in *machine.Operation, t *store.
 		if kind == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR { // the quota cuts any reason but a question
 			w.Transition = proto.Size(op.GetWaitSpec()) + min(len(op.GetReason()), diagnostic.MaxReason)
 			if in.Wait.Child != nil {
-				w.Transition += len(in.Text) + proto.Size(in.Wait.Question.Wire())
+				w.Transition += len(in.Text) + proto.Size(machine.WireQuestion(in.Wait.Question))
 			}
 		}
 	case kind != aetherv1.TaskOperation_OP_TYPE_RESUME:

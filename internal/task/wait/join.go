@@ -46,7 +46,7 @@ func (s *Service) ReadEvents(ctx context.Context, call *store.Task, r *aetherv1.
 	var next []store.QueuedEvent
 	position, bytes, room := queue.Read, queue.ReadBytes, int64(taskwire.MaxPageBytes)
 	for _, e := range queue.Events {
-		size := e.Size + int64(len(e.Spec))
+		size := e.Size + int64(len(e.Spec.Encode()))
 		if !hasRoom(position, bytes) || len(next) > 0 && size > room {
 			break
 		}
@@ -70,8 +70,8 @@ func (s *Service) messagesOf(ctx context.Context, events []store.QueuedEvent) (m
 		return nil, err
 	}
 	for _, e := range events {
-		spec := machine.SpecOf(&store.Task{Spec: e.Spec})
-		trigger := spec.Trigger.Wire()
+		spec := &e.Spec
+		trigger := machine.WireTrigger(spec.Trigger)
 		messages = append(messages, &aetherv1.StoredEvent{
 			Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: spec.MediaType, Data: contents[e.ID].Payload, AtMs: e.CreatedMS,
 			By: trigger.GetSource(), Trigger: trigger, CallId: e.ID,
@@ -91,7 +91,7 @@ func (s *Service) inputArrived(ctx context.Context, call *store.Task) (bool, err
 }
 
 // checkEventWait rejects a wait that no event can end, because it would block the call's key for good.
-func checkEventWait(call *store.Task, w *machine.Wait) *wireerr.Error {
+func checkEventWait(call *store.Task, w *store.Wait) *wireerr.Error {
 	position, forMessages := w.Callbacks[""]
 	onlyEventsEndIt := forMessages && len(w.Callbacks) == 1 && w.Key == journalid.EndlessWait && machine.Joins(call)
 	if onlyEventsEndIt && !hasRoom(int64(position), call.MessageBytes) {

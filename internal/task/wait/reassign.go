@@ -18,7 +18,7 @@ type Reassignment struct {
 // Reassign replaces an approver in a call's open question and in its later ones. It reports whether the call asks
 // that approver; otherwise it does nothing. It is safe to repeat after an error.
 func (s *Service) Reassign(ctx context.Context, t *store.Task, r Reassignment) (asks bool, err error) {
-	w := machine.DecodeWait(t.Wait)
+	w := t.Wait
 	if t.Phase() != store.PhaseAsking {
 		_, w, err = s.standingQuestion(ctx, t)
 	}
@@ -43,7 +43,7 @@ func (s *Service) Reassign(ctx context.Context, t *store.Task, r Reassignment) (
 }
 
 // applySuccessors gives a wait the approvers whom its call asks now. It must follow the read of the call.
-func (s *Service) applySuccessors(ctx context.Context, t *store.Task, w *machine.Wait) error {
+func (s *Service) applySuccessors(ctx context.Context, t *store.Task, w *store.Wait) error {
 	if !w.HasOwnApprovers() {
 		return nil
 	}

@@ -37,7 +37,7 @@ func (s *Service) Reply(ctx context.Context, in *machine.Operation) (*store.Task
 			if machine.AskedFor(t) != nil {
 				return nil, errAskedBelow
 			}
-			retry, interjects = false, t.Phase() != store.PhaseAsking && t.State != store.TaskWaitingAuthority && in.Questions.Standing == ""
+			retry, interjects = false, t.Phase() != store.PhaseAsking && t.State != store.TaskWaitingAuthority && in.Questions.Standing == nil
 			return s.EventsOf(ctx, in, t)
 		},
 	}
@@ -69,7 +69,7 @@ func (s *Service) recordReply(t *store.Task, in *machine.Operation, err *wireerr
 	var approval struct {
 		ToolCall struct{ Name string } `json:"tool_call"`
 	}
-	_ = json.Unmarshal(in.Answered.Wire().GetData(), &approval) // any other question names no tool
+	_ = json.Unmarshal(machine.WireQuestion(in.Answered).GetData(), &approval) // any other question names no tool
 	e.Tool = audit.ToolFor(approval.ToolCall.Name, machine.RootCallerOf(t))
 	if e.Tool != "" && in.Selection != nil { // the audit log outlives the call
 		e.Detail += fmt.Sprintf(", with the choice %q", in.Selection.Choice)
@@ -109,7 +109,7 @@ func (s *Service) ReadQuestions(ctx context.Context, t *store.Task, in *machine.
 		in.Questions.Open = uint64(e.Seq)
 		if err == nil && r.GetQuestion() != in.Questions.Open {
 			e, err = s.o.Events.At(ctx, t.ID, int64(min(r.GetQuestion(), 1<<60)))
-			in.Questions.Named = machine.QuestionOf(e.Detail.Wait)
+			in.Questions.Named = machine.QuestionOf(e.Wait())
 		}
 	case len(r.GetEvents()) == 0 && t.IsCall() && t.Phase() == store.PhaseAsking:
 		_, in.Questions.Replied, err = s.o.Store.LastTaskEvent(ctx, t.ID, store.EventInput)

@@ -21,15 +21,15 @@ func (s *Service) continueShowing(ctx context.Context, t *store.Task, in *machin
 	last, err := s.o.Events.LastShowing(ctx, t.ID)
 	if err == nil && last != nil && last.Wait.Showing == in.Wait.Showing {
 		in.Overtaken = last.Closed
-		in.Wait.Continue(last.Wait)
+		machine.ContinueWait(in.Wait, last.Wait)
 	}
 	return err
 }
 
 // standingQuestion returns the id and the wait of the question that stands, with its present approvers. The wait
 // is nil if there is none.
-func (s *Service) standingQuestion(ctx context.Context, t *store.Task) (uint64, *machine.Wait, error) {
-	if !t.Replay.Required || machine.Suspended(t.State) && !machine.DecodeWait(t.Wait).IsHold() {
+func (s *Service) standingQuestion(ctx context.Context, t *store.Task) (uint64, *store.Wait, error) {
+	if !t.Replay.Required || machine.Suspended(t.State) && !machine.IsHold(t.Wait) {
 		return 0, nil, nil
 	}
 	record, err := s.o.Store.LastJournalRecord(ctx, t.ID, math.MaxInt64)
@@ -55,14 +55,14 @@ func (s *Service) readStanding(ctx context.Context, t *store.Task, in *machine.O
 	case open != nil:
 		in.Questions.Stand(id, open)
 	case machine.Suspended(t.State):
-		open = machine.DecodeWait(t.Wait)
+		open = t.Wait
 	}
 	named := in.Request.GetQuestion()
 	if named == 0 || named == in.Questions.Open || open == nil || !open.Ordered && open.Reassignments == 0 || open.Token == "" {
 		return nil
 	}
 	e, err := s.o.Events.At(ctx, t.ID, int64(min(named, 1<<60)))
-	if machine.TokenOf(e.Detail.Wait) == open.Token {
+	if machine.TokenOf(e.Wait()) == open.Token {
 		in.Questions.Open = named
 	}
 	return err

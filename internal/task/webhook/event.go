@@ -62,7 +62,7 @@ func idOf(t *store.Task, eventType string) string {
 	occasion := fmt.Sprint(t.Attempt, t.State, t.ChangedAt.UnixMilli())
 	if eventType == QuestionAsked {
 		occasion = cmp.Or(machine.TokenOf(t.Wait), occasion)
-		if w := machine.DecodeWait(t.Wait); w != nil && w.Reassignments > 0 {
+		if w := t.Wait; w != nil && w.Reassignments > 0 {
 			occasion += fmt.Sprint(" ", w.Reassignments)
 		}
 	}
@@ -71,7 +71,7 @@ func idOf(t *store.Task, eventType string) string {
 }
 
 func bodyOf(t *store.Task, eventType string) string {
-	spec := machine.SpecOf(t)
+	spec := &t.Spec
 	data := eventData{
 		Workspace: t.Workspace, CallID: t.ID, RootCallID: t.ID, To: machine.QueueAddress(t), ContextID: t.ContextID, Status: t.Status(),
 		User: spec.User, EndUser: spec.EndUser,

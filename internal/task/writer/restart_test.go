@@ -140,8 +140,7 @@ func TestOutputThatCannotBeRepeatedIsNeverDropped(t *testing.T) {
 func triggered(t *store.Task) {
 	journaled(t)
 	failed(t)
-	spec := machine.Spec{Trigger: &machine.Trigger{Name: "orders"}}
-	t.Spec = spec.Encode()
+	t.Spec = store.Spec{Trigger: &store.Trigger{Name: "orders"}}
 }
 
 func TestRetryOfATriggersCallDiscardsOnlyAJournalWithoutWork(t *testing.T) {
@@ -167,7 +166,7 @@ func TestRetryOfATriggersCallDiscardsOnlyAJournalWithoutWork(t *testing.T) {
 				f.create(id, triggered, func(t *store.Task) {
 					t.StartedAt = t.EndedAt.Add(-c.ran)
 					if c.byUser {
-						t.Spec = ""
+						t.Spec = store.Spec{}
 					}
 				})
 				f.addRecord(c.entries...)

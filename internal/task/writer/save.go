@@ -55,10 +55,10 @@ func (s *Service) Commit(ctx context.Context, w *store.TaskWrite) error {
 
 func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite, place *Place) error {
 	defer permit.Yield(ctx)()
-	q, size := &s.updates, int64(len(w.Task.Payload)+len(w.Task.Spec)+len(w.Task.Reason)+len(w.Task.Wait))
+	q, size := &s.updates, int64(len(w.Task.Payload)+len(w.Task.Reason)+len(w.Task.Wait.Encode()))
 	switch {
 	case w.Create:
-		q = &s.creates
+		q, size = &s.creates, size+int64(len(w.Task.Spec.Encode()))
 	case len(w.Output) > 0:
 		q, size = &s.finishes, size+taskevent.Size(w.Output)
 	case !w.Task.IsCall():

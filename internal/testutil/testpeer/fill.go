@@ -1,6 +1,7 @@
 package testpeer
 
 import (
+	"encoding/json"
 	"reflect"
 	"time"
 
@@ -24,6 +25,8 @@ func fill(v reflect.Value, name string, enclosing map[reflect.Type]int) {
 	switch kind := v.Kind(); {
 	case typ == reflect.TypeFor[time.Time]():
 		v.Set(reflect.ValueOf(time.Date(2026, 1, 2, 3, 4, 5, 6, time.UTC)))
+	case typ == reflect.TypeFor[json.RawMessage]():
+		v.SetBytes([]byte(`"` + name + `"`))
 	case kind == reflect.Bool:
 		v.SetBool(true)
 	case kind == reflect.String:

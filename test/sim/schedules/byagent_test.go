@@ -18,7 +18,6 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 func TestAReminderReachesTheSameOwnerAgentAndConversation(t *testing.T) {
@@ -399,7 +398,7 @@ func TestOnlyACallThatMaySetAScheduleStoresACredential(t *testing.T) {
 		d.must(nil, err)
 		var sizes []int
 		for i := range calls {
-			if record := machine.SpecOf(&calls[i]).Credential; record != nil {
+			if record := calls[i].Spec.Credential; record != nil {
 				sizes = append(sizes, len(`"credential":,`)+len(record))
 			}
 		}

@@ -188,7 +188,7 @@ func needOfNew(t *store.Task) write {
 	if t.Link == store.LinkChild {
 		return write{t.Workspace, t.Size(), acceptedWork}
 	}
-	if strings.Contains(t.Spec, store.TriggerMark) {
+	if t.Spec.Trigger != nil {
 		return write{t.Workspace, t.Size(), triggeredWork}
 	}
 	return write{t.Workspace, t.Size(), newWork}
@@ -221,8 +221,8 @@ func historyGrowth(w *store.TaskWrite) int64 {
 			unnumbered += w.Restart.Repeated[i].Size()
 		}
 	}
-	if len(w.Output) > 0 && w.Task.Wait != "" { // without output, a restart only repeats a wait that was admitted
-		unnumbered += int64(len(w.Task.Wait) + len(w.Task.Reason))
+	if len(w.Output) > 0 && w.Task.Wait != nil { // without output, a restart only repeats a wait that was admitted
+		unnumbered += int64(len(w.Task.Wait.Encode()) + len(w.Task.Reason))
 	}
 	bytes, total := unnumbered, unnumbered
 	for i := range w.Output {

@@ -56,7 +56,7 @@ func whyStranded(t *store.Task, live func(store.Task) bool) string {
 			return "it is in no queue"
 		}
 	case machine.Suspended(t.State):
-		if t.Wait == "" && !t.Paused() {
+		if t.Wait == nil && !t.Paused() {
 			return "it does not name what it waits for"
 		}
 		if !held && t.DisconnectedAt.IsZero() && t.ResumeTo != store.TaskQueued {
