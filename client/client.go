@@ -41,6 +41,9 @@ type Client struct {
 	waitsForLog atomic.Bool  // see [Options.WaitForLog]
 	creations   creationWindow
 
+	taskWaits    taskWaits
+	lacksResults atomic.Bool // the gateway of the last session keeps no results of tasks
+
 	handlerCtx     context.Context // ends with ctx, or earlier when Close cuts handlers off
 	cancelHandlers context.CancelFunc
 

@@ -21,6 +21,7 @@ const extensionTries = "urn:aether:tries"
 // optionalExtensions are declared by every client, and used only in a session that supports them.
 var optionalExtensions = []string{
 	extensionOrder,
+	extensionResults,
 	extensionTries,
 }
 

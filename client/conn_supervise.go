@@ -50,6 +50,7 @@ func (c *Client) connectFirst(ctx context.Context) (*link, error) {
 // begin makes a link the current session.
 func (c *Client) begin(l *link) {
 	c.followHistory(l)
+	c.lacksResults.Store(!l.supports(extensionResults))
 	c.mu.Lock()
 	c.session, c.current = l.session, l
 	c.mu.Unlock()

@@ -88,8 +88,8 @@ type TaskSpec struct {
 	Watchers []string
 	// Notify sends the task's end to its creator as a stored message, which waits for an offline creator and
 	// launches it. The subject is task.completed, task.failed, task.cancelled or task.rejected, and the payload is
-	// JSON with task_id, task_type, status and reason. The gateway rejects a creator whose address ends with its
-	// process.
+	// JSON with task_id, task_type, status, reason, key, and any result or result_error. The gateway rejects a creator
+	// whose address ends with its process.
 	Notify bool
 	// StartAt delays the task until that time, by up to a year. Zero or a past time means now. It implies SeparateLaunch,
 	// and a task for oneself launches its creator. The gateway rejects a worker whose address ends with its process, so a
@@ -129,6 +129,10 @@ type TaskInfo struct {
 	// the recipient get the last report with a recipient. Only a query returns it. The gateway stores a report
 	// within about a second.
 	LastReport *Progress
+
+	// See [TaskInfo.Result].
+	result      []byte
+	resultError string
 }
 
 // TaskAssigned is the notice that the gateway assigned a task to this client, which
@@ -161,7 +165,7 @@ func newTaskAssigned(a *aetherv1.TaskAssignment) TaskAssigned {
 }
 
 func newTask(i *aetherv1.TaskInfo) *TaskInfo {
-	return &TaskInfo{
+	t := &TaskInfo{
 		ID: i.GetTaskId(), Type: i.GetTaskType(), Workspace: i.GetWorkspace(), Worker: i.GetAssignedTo(), Creator: i.GetCreatorActorId(),
 		Status:  TaskStatus(strings.ToLower(strings.TrimPrefix(i.GetStatus().String(), "TASK_STATUS_"))),
 		Attempt: int(i.GetAttempt()), MaxAttempts: int(i.GetMaxAttempts()), Reason: i.GetError(), Metadata: i.GetMetadata(),
@@ -171,6 +175,10 @@ func newTask(i *aetherv1.TaskInfo) *TaskInfo {
 		ReportTimeout: time.Duration(i.GetReportTimeoutMs()) * time.Millisecond, LastReport: keptProgress(i.GetTaskId(), i.GetWorkspace(), i.GetLastReport()),
 		Watchers: i.GetWatchers(),
 	}
+	if t.Status == TaskCompleted && !i.GetCall() {
+		t.resultError = resultNotRead
+	}
+	return t
 }
 
 func timeOf(seconds int64) time.Time {
@@ -303,7 +311,7 @@ func (c *Client) Task(ctx context.Context, id string) (*TaskInfo, error) {
 	if err != nil {
 		return nil, err
 	}
-	return newTask(answer.GetTask()), nil
+	return c.taskWithResult(answer.GetTask()), nil
 }
 
 // TaskFilter selects tasks. Empty fields match all tasks that this client created or

@@ -21,7 +21,7 @@ func (c *Client) ClaimTask(ctx context.Context, id string) (*TaskInfo, error) {
 }
 
 // CompleteTask marks a task as completed. It first waits for the outcomes of the earlier posts.
-// The result is for the last attempt that this client has claimed, so the gateway rejects it if that attempt has ended.
+// It applies to the last attempt that this client has claimed, so the gateway rejects it if that attempt has ended.
 func (c *Client) CompleteTask(ctx context.Context, id string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_COMPLETE, id, "")
 }
@@ -87,8 +87,13 @@ func (c *Client) moveTask(ctx context.Context, op aetherv1.TaskOperation_OpType,
 	return c.moveAttempt(ctx, op, id, 0, reason)
 }
 
-// moveAttempt makes an operation of the program, and tracks its outcome. attempt is 0 unless the program names one.
 func (c *Client) moveAttempt(ctx context.Context, op aetherv1.TaskOperation_OpType, id string, attempt int32, reason string) (*TaskInfo, error) {
+	return c.move(ctx, &aetherv1.TaskOperation{Op: op, TaskId: id, Reason: reason, Attempt: attempt})
+}
+
+// move makes an operation of the program, and tracks its outcome. The attempt is 0 unless the program names one.
+func (c *Client) move(ctx context.Context, request *aetherv1.TaskOperation) (*TaskInfo, error) {
+	op, id, attempt := request.GetOp(), request.GetTaskId(), request.GetAttempt()
 	if e := checkText("the task id", id, maxID); e != nil {
 		return nil, e
 	}
@@ -110,7 +115,8 @@ func (c *Client) moveAttempt(ctx context.Context, op aetherv1.TaskOperation_OpTy
 		_, done = c.tasks.ending(id, 0) // it is for the task, whatever the attempt
 	}
 	session := c.Session()
-	info, err := c.operateTask(ctx, &aetherv1.TaskOperation{Op: op, TaskId: id, Reason: reason, Attempt: attempt})
+	request.Attempt = attempt
+	info, err := c.operateTask(ctx, request)
 	done(err == nil || CodeOf(err) == CodeNotFound)
 	if err != nil {
 		c.recheckTasks(session.ID) // a reconciliation skipped the task meanwhile

@@ -37,6 +37,7 @@ func (l *link) progressUpdate(u *aetherv1.ProgressUpdate) {
 	state, isNotice := noticedState(u)
 	if isNotice {
 		l.c.served.heard(u, state)
+		l.c.taskWaits.heard(u.GetTaskId(), state.status)
 		l.c.reports.forget(u.GetTaskId(), state.lastEnded())
 	}
 	if !isNotice || l.c.tasks.heard(u, state) {

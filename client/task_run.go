@@ -34,6 +34,8 @@ type TaskRun struct {
 	ctx     context.Context
 	cancel  context.CancelFunc
 	failure atomic.Pointer[aetherv1.TaskOperation] // set by Fail
+
+	completion atomic.Pointer[aetherv1.TaskOperation] // set by SetResult
 }
 
 // Client returns the client that runs the task.
@@ -93,6 +95,8 @@ func (r *TaskRun) resultOf(err error) *aetherv1.TaskOperation {
 		return nil
 	case chosen != nil: // Fail may have given up before the gateway had it
 		return chosen
+	case err == nil && r.completion.Load() != nil:
+		return r.completion.Load()
 	case err == nil:
 		return &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE, TaskId: r.id, Attempt: r.attempt}
 	}

@@ -23,7 +23,8 @@ import (
 // gives its rightful reader a mark, or a reason in readNoData.
 //
 // $WS is a workspace, and $USER the person whose data the request seeks. $DONE, $ASKING, $DECIDED and $RUNNING are her
-// calls, $QUESTION and $DECISION their questions, and $TASK, $FILE and $GRANT are hers too. $ID is a new request id.
+// calls, $QUESTION and $DECISION their questions, and $TASK, $FILE and $GRANT are hers too. $SOLVED is her task with
+// a result. $ID is a new request id.
 
 // ownersFrames give a user her own data.
 var ownersFrames = []string{
@@ -31,6 +32,8 @@ var ownersFrames = []string{
 		payload:"recall" idempotency_key:"$ID" call{media_type:"text/plain" subscribe{subscription_id:"$ID"}}}`,
 	`task_query{op:OP_TYPE_GET task_id:"$TASK"}`,
 	`task_query{op:OP_TYPE_GET task_id:"$DONE"}`,
+	`task_query{op:OP_TYPE_GET task_id:"$SOLVED"}`,
+	`subscribe_task_events{subscription_id:"$ID" task_id:"$SOLVED" omit_task:true}`,
 	`task_query{op:OP_TYPE_LIST filter{workspace:"$WS"}}`,
 	`task_query{op:OP_TYPE_LIST filter{task_ids:"$TASK" include_viewed:true}}`,
 	`subscribe_task_events{subscription_id:"$ID" task_id:"$DONE" omit_task:true}`,
@@ -143,7 +146,7 @@ var readNoData = map[string]string{
 
 // fieldValues are the values that a generated request can have in the text fields with these names.
 var fieldValues = map[protoreflect.Name][]string{
-	"task_id": {"$DONE", "$ASKING", "$RUNNING", "$TASK"}, "call_id": {"$DONE", "$RUNNING"}, "task_ids": {"$DONE", "$TASK"},
+	"task_id": {"$DONE", "$ASKING", "$RUNNING", "$TASK", "$SOLVED"}, "call_id": {"$DONE", "$RUNNING"}, "task_ids": {"$DONE", "$TASK"},
 	"parent_task_id": {"$RUNNING"}, "root_task_id": {"$RUNNING"}, "replaces": {"$DONE"}, "context_id": {"chat", "notes"},
 	"workspace": {"shop", "lab", ""}, "id": {"$FILE"}, "grant_id": {"$GRANT"}, "authority_mode": {"on_behalf_of"},
 	"end_user": {"$USER"}, "user_id": {"$USER"}, "user": {"$USER"}, "subject_id": {"$USER"}, "principal_id": {"$USER"}, "principal_type": {"user"},

@@ -162,6 +162,12 @@ func (s *tenants) markSession(p *person) {
 	s.assistant.await("a task", "task_assignment", p.fill("$TASK"))
 	s.assistant.do(p.fill(`task_op{op:OP_TYPE_CLAIM task_id:"$TASK"}`))
 
+	// The result is the only mark of this task.
+	p.note("$SOLVED", `task_id:\s*"([^"]+)"`, p.do(`create_task{task_type:"sum" assignment_mode:TASK_ASSIGNMENT_MODE_TARGETED
+		target_agent_id:"ag::shop::assistant::1"}`))
+	s.assistant.await("a task", "task_assignment", p.fill("$SOLVED"))
+	s.assistant.do(p.fill(`task_op{op:OP_TYPE_COMPLETE task_id:"$SOLVED" result:"\"mark-$USER-result\""}`))
+
 	p.do(p.fill(`send{target_topic:"ag::shop::assistant::mark-$USER-address" message_id:"letter-of-$USER" payload:"mark-$USER-letter"}`))
 	p.do(p.fill(`send{target_topic:"ag::shop::assistant::1" payload:"mark-$USER-complaint"}`))
 	p.note("$DELIVERY", `delivery_id:\s*(\d+)`, s.assistant.await("a message", p.fill("mark-$USER-complaint")))

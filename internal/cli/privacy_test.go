@@ -74,7 +74,7 @@ func TestNoOperationShowsAPersonsDataToOthers(t *testing.T) {
 	for _, p := range []*person{rita, fred, ann} { // ann is last, so her frames show that the gateway has sent the others
 		s.goOn(p)
 	}
-	for _, kind := range []string{"broadcast", "window", "errand", "progress", "private", "live", "refusal"} {
+	for _, kind := range []string{"broadcast", "window", "errand", "progress", "private", "live", "refusal", "end"} {
 		ann.await("the assistant's work", "mark-ann-"+kind)
 	}
 	for _, in := range intruders {
@@ -84,7 +84,7 @@ func TestNoOperationShowsAPersonsDataToOthers(t *testing.T) {
 	// Fred signs in to the shop again, and the intruders have destroyed nothing.
 	fred.token = s.token("user --user fred --workspace shop")
 	noError(t, fred.dial(s.g.grpc, windowOf("fred", "shop")))
-	for _, kind := range []string{"window", "errand"} {
+	for _, kind := range []string{"window", "errand", "end"} {
 		fred.await("his return", "mark-fred-"+kind)
 	}
 	s.wantMarks(ann, eva, fred)
@@ -136,7 +136,7 @@ func (s *tenants) writeTo(p *person) {
 		metadata{key:"a" value:"mark-$USER-errand"}}`))
 }
 
-// goOn makes the assistant report on a user's work, and dead-letter her message. The gateway may reject any of that.
+// goOn makes the assistant report on a user's work, complete her task, and dead-letter her message. The gateway may reject any of that.
 func (s *tenants) goOn(p *person) {
 	s.t.Helper()
 	for _, frame := range []string{
@@ -148,6 +148,7 @@ func (s *tenants) goOn(p *person) {
 	}
 	s.assistant.request(p.fill(`append_task_events{task_id:"$RUNNING" turn:1 offset:1 events{kind:KIND_TEXT data:"mark-$USER-live"}}`), nil)
 	s.assistant.request(p.fill(`send{target_topic:"us::$USER::tab" payload:"mark-$USER-late"}`), nil)
+	s.assistant.request(p.fill(`task_op{op:OP_TYPE_COMPLETE task_id:"$TASK" result:"\"mark-$USER-end\""}`), nil)
 }
 
 // letExpire makes a user a former member of the shop who is in his grace, and returns his expired token.

@@ -113,6 +113,22 @@ func taskCommands(t *testing.T, dir, addr string) {
 		t.Errorf("an empty list of agents: exit %d, %q, %q", code, out, stderr)
 	}
 	reportCommands(t, dir, boss)
+	resultCommands(t, dir, boss)
+}
+
+// resultCommands shows the result of a task, once and as JSON.
+func resultCommands(t *testing.T, dir string, worker *client.Client) {
+	t.Helper()
+	id, err := worker.CreateTask(t.Context(), client.TaskSpec{Type: "sum"})
+	noError(t, err)
+	_, err = worker.CompleteTaskWithResult(t.Context(), id, map[string]int{"sum": 3})
+	noError(t, err)
+	if shown := succeed(t, nil, "tasks", "show", id, "--data-dir", dir); !strings.HasSuffix(shown, "\nRESULT\n{\"sum\":3}\n") || strings.Contains(shown, "OUTPUT") {
+		t.Errorf("shown:\n%s", shown)
+	}
+	if rows := rowsOf(t, dir, "tasks", "show", id); fmt.Sprint(rows[0]["result"]) != "map[sum:3]" {
+		t.Errorf("as JSON: %v", rows)
+	}
 }
 
 // reportCommands creates a task with a report timeout, and reads its worker's report afterwards.

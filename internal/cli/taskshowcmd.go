@@ -20,7 +20,7 @@ type tasksShowCmd struct {
 	adminFlags
 }
 
-// Run prints a task with its last report, its metadata, its attempts, its request and its valid output.
+// Run prints a task with its last report, its metadata, its attempts, its request, its valid output and its result.
 func (c *tasksShowCmd) Run(p *program) error {
 	return c.withID(p, "task", &c.Task, func(ctx context.Context, o *operator) error {
 		var h taskHistory
@@ -68,6 +68,7 @@ func (h *taskHistory) add(e *adminv1.StoredEvent) {
 	switch {
 	case e.GetKind() == "status":
 		h.status(e)
+	case e.GetKind() == "result": // the response has its content
 	case e.GetKind() == "reset":
 		h.parts = slices.DeleteFunc(h.parts, func(part *adminv1.StoredEvent) bool { return part.GetKind() != "input" })
 	case e.GetKind() == "text" && n > 0 && h.parts[n-1].GetKind() == "text" && h.parts[n-1].GetName() == e.GetName():
@@ -110,6 +111,12 @@ func (h *taskHistory) print(p *program, output string, r *adminv1.GetTaskRespons
 		o["attempts"], o["output"], o["parts"] = h.attempts, text, parts
 		if h.request != nil {
 			o["request"] = object(h.request)
+		}
+		if result := r.GetResult(); len(result) > 0 {
+			o["result"] = json.RawMessage(result)
+		}
+		if cause := r.GetResultError(); cause != "" {
+			o["result_error"] = cause
 		}
 		if unkept != nil {
 			o["unkept_report"] = object(unkept)
@@ -162,6 +169,12 @@ func (h *taskHistory) print(p *program, output string, r *adminv1.GetTaskRespons
 			title = "INPUT"
 		}
 		printTaskPart(p, title, e)
+	}
+	if result := r.GetResult(); len(result) > 0 {
+		printTaskPart(p, "RESULT", &adminv1.StoredEvent{Data: result})
+	}
+	if cause := r.GetResultError(); cause != "" {
+		printTaskPart(p, "NO RESULT", &adminv1.StoredEvent{Data: []byte(cause)})
 	}
 	return err
 }

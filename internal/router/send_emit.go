@@ -43,6 +43,8 @@ func (s *Sender) admitEmitted(to address.Address, e *envelope.Envelope) *wireerr
 		return err
 	case to.Prefix() == address.PrefixUser && s.r.Members().Barred(to.UserID(), e.Workspace):
 		return wireerr.New(wireerr.PermissionDenied, "user %q is no longer a member of workspace %q", to.UserID(), e.Workspace)
+	case to.Prefix() == address.PrefixUser && !s.r.Members().InWorkspace(to.UserID(), e.Workspace):
+		e.AwaitedWorkspaces = []string{e.Workspace} // a token for another workspace must not open a task's result
 	}
 	return s.r.stamp(to, e)
 }

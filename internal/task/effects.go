@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/loglimit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
@@ -66,7 +67,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	if effects.Has(machine.Ended) {
 		s.recordEnd(c, after)
 		s.warnOfOnlyAttempt(c, after)
-		s.Notices.AnnounceEnd(after)
+		s.Notices.AnnounceEnd(after, taskevent.ResultAmong(w.Output))
 		s.Creation.CountEnded(after)
 		s.noteEnded(after)
 	}

@@ -274,6 +274,7 @@ func notifiedCreator(w *world) {
 	var end map[string]string
 	must(w.T, json.Unmarshal([]byte(message.Text), &end))
 	equal(w.T, "the subject", message.Subject, "task.failed")
+	delete(end, "key") // the SDK has drawn it
 	equal(w.T, "the end", end, map[string]string{"task_id": task.Task, "task_type": "render", "status": "failed", "reason": "no such film"})
 }
 

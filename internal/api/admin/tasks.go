@@ -193,7 +193,14 @@ func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*admi
 	if at := unixMilli(t.HeartbeatAt); at > info.GetLastReport().GetAtMs() && !isViewer(ctx) {
 		answer.UnkeptReport = &adminv1.TaskProgress{TimestampMs: at, AgeMs: max(s.o.Now().UnixMilli()-at, 0)}
 	}
-	if r.GetIncludeEvents() || r.GetIncludeRequest() || isViewer(ctx) {
+	if !isViewer(ctx) {
+		result, rejected := s.o.Tasks.Queries.Result(ctx, t)
+		if rejected != nil {
+			return nil, taskStatus(rejected)
+		}
+		answer.Result, answer.ResultError = result.JSON, result.Error
+	}
+	if r.GetIncludeEvents() || r.GetIncludeRequest() || isViewer(ctx) || len(answer.Result) > 0 {
 		s.recordRead(ctx, "task read", r.GetTaskId(), cmp.Or(info.GetUser(), info.GetEndUser()))
 	}
 	if r.GetIncludeRequest() {
@@ -210,6 +217,10 @@ func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*admi
 	}
 	answer.MoreEvents = page.More
 	for _, e := range page.Events {
+		if e.Detail.Result { // the response has the result itself, for an operator
+			answer.Events = append(answer.Events, &adminv1.StoredEvent{Seq: uint64(e.Seq), Attempt: e.Attempt, Kind: "result", AtMs: e.At.UnixMilli()})
+			continue
+		}
 		question := machine.WireQuestion(machine.QuestionOf(e.Wait()))
 		answer.Events = append(answer.Events, &adminv1.StoredEvent{
 			Seq: uint64(e.Seq), Attempt: e.Attempt, Kind: string(e.Kind), Name: e.Name, MediaType: e.MediaType, Data: e.Data, AtMs: e.At.UnixMilli(),

@@ -44,6 +44,7 @@ const (
 	// Viewer is the user whom the creator has named.
 	Viewer
 	// Sibling is another replica of the creator's pool or service. It may do what a viewer may, except list the task.
+	// It also reads the result.
 	Sibling
 	// Watcher is a further user whom the creator has named, by her id or by one of her roles. She cannot cancel.
 	Watcher

@@ -2,6 +2,7 @@ package notify
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -12,8 +13,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // completion is the payload of a completion event.
@@ -39,13 +42,24 @@ type endMessage struct {
 	TaskType string `json:"task_type"`
 	Status   string `json:"status"`
 	Reason   string `json:"reason"`
+	// Key is the task's idempotency key. The other fields are those of a [taskevent.Result].
+	Key         string          `json:"key"`
+	Result      json.RawMessage `json:"result,omitempty"`
+	ResultError string          `json:"result_error,omitempty"`
+}
+
+// outgoing is a message about an end.
+type outgoing struct {
+	*envelope.Envelope
+	// withoutResult returns the same message with a cause in place of the task's result. It is nil if the message has no result.
+	withoutResult func(cause *wireerr.Error) *envelope.Envelope
 }
 
 // messagesOf returns the messages that a task's creators have asked for at an end. They depend only on the end and on the
 // task's immutable fields, so the router recognises a retry. Their sender is a creator, as which no other client can send.
-func (s *Service) messagesOf(t *store.Task, end store.TaskEnd) []*envelope.Envelope {
+func (s *Service) messagesOf(t *store.Task, end store.TaskEnd, result taskevent.Result) []outgoing {
 	spec, status := &t.Spec, string(end.State)
-	messages := s.endMessages(t, spec, end, creatorsOf(t))
+	messages := s.endMessages(t, spec, end, result, creatorsOf(t))
 	if done := spec.Done; done != nil && (len(done.On) == 0 || slices.Contains(done.On, int32(taskwire.Status(end.State)))) {
 		metadata := spec.Metadata
 		if metadata == nil {
@@ -60,7 +74,7 @@ func (s *Service) messagesOf(t *store.Task, end store.TaskEnd) []*envelope.Envel
 				TaskID: t.ID, Status: status, TaskType: t.Type, CorrelationID: t.CorrelationID, RootTaskID: t.RootID, Metadata: metadata,
 			},
 		})
-		messages = append(messages, &e)
+		messages = append(messages, outgoing{Envelope: &e})
 	}
 	return messages
 }
@@ -76,20 +90,33 @@ func (s *Service) envelopeOf(t *store.Task, spec *store.Spec, end store.TaskEnd)
 }
 
 // endMessages returns the message about an end for each of some creators, if the task has notify.
-func (s *Service) endMessages(t *store.Task, spec *store.Spec, end store.TaskEnd, creators []string) (messages []*envelope.Envelope) {
+func (s *Service) endMessages(t *store.Task, spec *store.Spec, end store.TaskEnd, result taskevent.Result, creators []string) (messages []outgoing) {
 	if !spec.Notify || s.erasedWithCreator(t, spec.Viewer) {
 		return nil
 	}
 	common, status := s.envelopeOf(t, spec, end), string(end.State)
-	payload := encode(endMessage{
+	body := endMessage{
 		TaskID: t.ID, TaskType: t.Type, Status: status, Reason: diagnostic.Clean(end.Reason, diagnostic.Limit(s.o.MaxPayload())),
-	})
-	for _, creator := range creators {
+		Key: t.IdempotencyKey, Result: result.JSON, ResultError: result.Error,
+	}
+	messageTo := func(creator string, payload []byte) *envelope.Envelope {
 		e := common
 		e.Source, e.Topic, e.Subject, e.Payload = creator, creator, "task."+status, payload
 		e.Metadata = map[string]string{"attempt": strconv.Itoa(int(end.Attempt))}
 		maps.Copy(e.Metadata, common.Metadata)
-		messages = append(messages, &e)
+		return &e
+	}
+	payload := encode(body)
+	for _, creator := range creators {
+		m := outgoing{Envelope: messageTo(creator, payload)}
+		if len(result.JSON) > 0 {
+			m.withoutResult = func(cause *wireerr.Error) *envelope.Envelope {
+				short := body
+				short.Result, short.ResultError = nil, taskevent.DroppedResult(cause).Error
+				return messageTo(creator, encode(short))
+			}
+		}
+		messages = append(messages, m)
 	}
 	return messages
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -43,19 +44,23 @@ func (b *settledEnds) take() (ends []store.TaskEnd) {
 
 // AnnounceEnd sends the message and the completion event of a task that has just ended, if its creator asked for
 // them. A sweep repeats them until the log has confirmed them. It does not block.
-func (s *Service) AnnounceEnd(t *store.Task) {
+func (s *Service) AnnounceEnd(t *store.Task, result taskevent.Result) {
 	if s.o.Emit != nil && machine.AnnouncesEnd(t) {
-		s.sendEnd(t, t.End(), func(err error) { s.o.Errors.LogFailure("the message about a task's end is delayed", err) })
+		s.sendEnd(t, t.End(), result, func(err error) { s.o.Errors.LogFailure("the message about a task's end is delayed", err) })
 	}
 }
 
 // SendEndTo sends the message about a task's end to a creator that may have asked for it only after that end. It does
 // nothing for a task that is open or lacks notify. No sweep repeats this message, so SendEndTo waits for the log.
 func (s *Service) SendEndTo(ctx context.Context, t *store.Task, creator string) *wireerr.Error {
-	if !t.State.Over() {
+	if !t.State.Over() || !machine.AnnouncesEnd(t) {
 		return nil
 	}
-	messages := s.endMessages(t, &t.Spec, t.End(), []string{creator})
+	stored, err := taskevent.StoredResult(ctx, s.o.Store, t, t.End())
+	if err != nil {
+		return s.o.Errors.StoreError(err)
+	}
+	messages := s.endMessages(t, &t.Spec, t.End(), stored, []string{creator})
 	if len(messages) == 0 {
 		return nil
 	}
@@ -64,7 +69,7 @@ func (s *Service) SendEndTo(ctx context.Context, t *store.Task, creator string) 
 		return wireerr.New(wireerr.InvalidArgument, "notify: %v", err)
 	}
 	result := make(chan *wireerr.Error, 1)
-	s.o.Emit(to, messages[0], func(rejected *wireerr.Error) { result <- rejected })
+	s.emit(to, messages[0], func(rejected *wireerr.Error) { result <- rejected })
 	defer permit.Yield(ctx)()
 	select {
 	case rejected := <-result:
@@ -74,10 +79,22 @@ func (s *Service) SendEndTo(ctx context.Context, t *store.Task, creator string) 
 	}
 }
 
+// emit is [Emit] for a message about an end. If the log has no room for the task's result, the creator gets the end
+// with that cause instead, because it may wait for the end to make room.
+func (s *Service) emit(to address.Address, m outgoing, done func(*wireerr.Error)) {
+	s.o.Emit(to, m.Envelope, func(rejected *wireerr.Error) {
+		if m.withoutResult != nil && rejected != nil && (rejected.Code == wireerr.QuotaExceeded || rejected.Code == wireerr.PayloadTooLarge) {
+			go s.o.Emit(to, m.withoutResult(rejected), done) // this callback must not call the router
+			return
+		}
+		done(rejected)
+	})
+}
+
 // sendEnd publishes the messages of an end. The end is settled once each is stored or rejected for good. delayed gets
 // the temporary errors.
-func (s *Service) sendEnd(t *store.Task, end store.TaskEnd, delayed func(error)) {
-	messages := s.messagesOf(t, end)
+func (s *Service) sendEnd(t *store.Task, end store.TaskEnd, result taskevent.Result, delayed func(error)) {
+	messages := s.messagesOf(t, end, result)
 	if len(messages) == 0 {
 		s.settled.add(end)
 		return
@@ -93,7 +110,7 @@ func (s *Service) sendEnd(t *store.Task, end store.TaskEnd, delayed func(error))
 			drop(err)
 			continue
 		}
-		s.o.Emit(to, e, func(rejected *wireerr.Error) {
+		s.emit(to, e, func(rejected *wireerr.Error) {
 			switch {
 			case rejected == nil:
 				settle()
@@ -122,7 +139,11 @@ func (s *Service) repeatEnds(ctx context.Context) error {
 	tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids, OldestFirst: true}, store.TaskPage{}, len(ids))
 	for i := range tasks {
 		for _, end := range byTask[tasks[i].ID] {
-			s.sendEnd(&tasks[i], end, func(error) {}) // only the first try is logged
+			result, err := taskevent.StoredResult(ctx, s.o.Store, &tasks[i], end)
+			if err != nil {
+				return err
+			}
+			s.sendEnd(&tasks[i], end, result, func(error) {}) // only the first try is logged
 		}
 	}
 	return err

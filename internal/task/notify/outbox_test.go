@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -32,7 +33,7 @@ func TestEndIsSettledOnceAllItsMessagesAreStoredOrDropped(t *testing.T) {
 				pending = append(pending, done)
 			},
 		}}
-		s.AnnounceEnd(&store.Task{ID: "task", Workspace: "w", Creator: "ag::w::boss::1", State: store.TaskCompleted, Spec: store.Spec{Notify: true, Done: &store.CompletionEvent{}}})
+		s.AnnounceEnd(&store.Task{ID: "task", Workspace: "w", Creator: "ag::w::boss::1", State: store.TaskCompleted, Spec: store.Spec{Notify: true, Done: &store.CompletionEvent{}}}, taskevent.Result{})
 		if len(pending) != 2 {
 			t.Fatalf("%d messages, want one for the creator and one event", len(pending))
 		}
@@ -50,7 +51,7 @@ func TestEndIsSettledOnceAllItsMessagesAreStoredOrDropped(t *testing.T) {
 func TestEndWithoutMessagesCostsNoWrite(t *testing.T) {
 	t.Parallel()
 	s := &Service{o: Options{Emit: func(address.Address, *envelope.Envelope, func(*wireerr.Error)) { t.Error("a message is sent") }}}
-	s.AnnounceEnd(&store.Task{ID: "task", State: store.TaskCompleted})
+	s.AnnounceEnd(&store.Task{ID: "task", State: store.TaskCompleted}, taskevent.Result{})
 	if len(s.settled.take()) != 0 {
 		t.Error("the next tick would delete an end that was never stored")
 	}
@@ -85,7 +86,7 @@ func TestSettledEndIsDeletedAfterAnOutageOfTheStore(t *testing.T) {
 		MaxPayload: func() int { return 1 << 20 },
 		Emit:       func(_ address.Address, _ *envelope.Envelope, done func(*wireerr.Error)) { done(nil) },
 	}}
-	s.AnnounceEnd(ended)
+	s.AnnounceEnd(ended, taskevent.Result{})
 	s.DeleteSettledEnds(t.Context())
 	stored.down = false
 	s.DeleteSettledEnds(t.Context())

@@ -1,6 +1,7 @@
 package notify
 
 import (
+	"bytes"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -88,6 +89,9 @@ func (s *Service) Close() { s.stopListening() }
 
 // encode returns the payload of a notice or a message.
 func encode[T report | completion | endMessage](v T) []byte {
-	payload, _ := json.Marshal(v) // these types have only strings, integers and bytes
-	return payload
+	var payload bytes.Buffer
+	encoder := json.NewEncoder(&payload)
+	encoder.SetEscapeHTML(false) // a result with markup would grow up to six times
+	_ = encoder.Encode(v)        // these types have only strings, integers, bytes and checked JSON
+	return bytes.TrimSuffix(payload.Bytes(), []byte("\n"))
 }

@@ -13,7 +13,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/pagetoken"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -59,7 +61,25 @@ func (s *Service) get(ctx context.Context, c *access.Caller, id string) (*aether
 	if err != nil {
 		return nil, s.o.Errors.StoreError(err)
 	}
-	return s.Redact(c, t, s.Explain(ctx, &found[0])), nil
+	info := s.Redact(c, t, s.Explain(ctx, &found[0]))
+	if s.o.Access.OnlyViews(c, t) && s.o.Access.Actor(c).ViewingRole(t) != machine.Sibling {
+		return info, nil
+	}
+	result, rejected := s.Result(ctx, t)
+	if rejected != nil {
+		return nil, rejected
+	}
+	info.Result, info.ResultError = result.JSON, result.Error
+	return info, nil
+}
+
+// Result reads the result of a task, without a permission check.
+func (s *Service) Result(ctx context.Context, t *store.Task) (taskevent.Result, *wireerr.Error) {
+	result, err := taskevent.StoredResult(ctx, s.o.Store, t, t.End())
+	if err != nil {
+		return result, s.o.Errors.StoreError(err)
+	}
+	return result, nil
 }
 
 func (s *Service) list(ctx context.Context, c *access.Caller, p *aetherv1.TaskFilter, response *aetherv1.TaskQueryResponse) *wireerr.Error {

@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -63,6 +64,10 @@ func (s *Service) operateWith(ctx context.Context, c *access.Caller, op *aetherv
 	if err := s.checkEvents(op); err != nil {
 		return nil, err
 	}
+	result, invalid := taskevent.ResultOfOperation(op, s.o.MaxPayload())
+	if invalid != nil {
+		return nil, invalid
+	}
 	in := &machine.Operation{By: s.o.Access.Actor(c), Request: op, Version: journal.FirstVersion(record)}
 	claimed := c.Worker.JoinFirstWrite(ctx, in)
 	if claimed != nil {
@@ -97,7 +102,7 @@ func (s *Service) operateWith(ctx context.Context, c *access.Caller, op *aetherv
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE || op.GetOp() == aetherv1.TaskOperation_OP_TYPE_FAIL {
 		s.writeLastReport(ctx, op.GetTaskId())
 	}
-	t, rejected := s.Request(ctx, op.GetTaskId(), writer.Update{
+	update := writer.Update{
 		Record:  record,
 		Written: s.o.Writer.WrittenBeforeEnd(op),
 		Cached:  s.cachedTask(op),
@@ -105,7 +110,11 @@ func (s *Service) operateWith(ctx context.Context, c *access.Caller, op *aetherv
 			return in, cmp.Or(s.o.Waits.ReadQuestions(ctx, t, in), s.readWroteState(ctx, t, in), s.checkRetry(ctx, t, in))
 		},
 		Events: func(t *store.Task) ([]store.TaskEvent, error) { return s.o.Waits.EventsOf(ctx, in, t) },
-	})
+	}
+	if !result.IsZero() {
+		return s.completeWith(ctx, op.GetTaskId(), update, result)
+	}
+	t, rejected := s.Request(ctx, op.GetTaskId(), update)
 	return t, s.o.Access.WaitIfFull(ctx, c, op, rejected)
 }
 

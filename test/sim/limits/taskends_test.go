@@ -58,7 +58,7 @@ func TestEachEndReachesItsCreatorAcrossAnOutageAndAKill(t *testing.T) {
 		time.Sleep(recoveryLimit)
 
 		message := func(status, reason string) string {
-			return fmt.Sprintf(`%s task.%s {"task_id":%q,"task_type":"import","status":%q,"reason":%q}`, c.boss.address, status, id, status, reason)
+			return fmt.Sprintf(`%s task.%s {"task_id":%q,"task_type":"import","status":%q,"reason":%q,"key":""}`, c.boss.address, status, id, status, reason)
 		}
 		want := []string{message("cancelled", ""), message("cancelled", ""), message("failed", "no disk")}
 		if got := distinctMessages(w, client.Options{Identity: agent("boss")}); !slices.Equal(got, want) {

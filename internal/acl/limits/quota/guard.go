@@ -16,6 +16,10 @@ import (
 // transition is never rejected for its reason.
 const shortReason = 256
 
+// shortResult is the size of a task's result, or of the cause in its place, that needs no room, in bytes. An attempt
+// has only one, and a task must be able to complete.
+const shortResult = 1 << 10
+
 // guarded is a store whose writes pass a meter.
 type guarded struct {
 	store.Store
@@ -215,6 +219,9 @@ func needOf(w *store.TaskWrite) write {
 // historyGrowth returns the bytes that an update adds to its task's events. It is 0 while the history is
 // short; see [Meter.ReserveEvents].
 func historyGrowth(w *store.TaskWrite) int64 {
+	if len(w.Output) == 1 && w.Output[0].Detail.Result && len(w.Output[0].Data) <= shortResult {
+		return 0
+	}
 	var unnumbered int64
 	if w.Restart != nil {
 		for i := range w.Restart.Repeated {
