@@ -8,10 +8,12 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/router/topology"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 const hookExample = "[{name: github, scheme: github, secret_file: github.secret, to: 'event::dev'}]"
+
+const hookTargets = "the address of events or of an agent, such as event::shop or 'ag::shop::order::{/order/id}'; " +
+	"only its workspace and its specifier may have JSON pointers in braces"
 
 var (
 	// validHookName has no dot, because the name is one segment of a subject.
@@ -56,7 +58,7 @@ func parseHooks(raw any) ([]Hook, error) {
 			Name:        read("name", "1 to 64 letters, digits, hyphens or underscores", validHookName.MatchString),
 			HookFormat:  parseHookFormat(f, Keyword(read("scheme", "github, stripe, slack, standard or hmac", isHookScheme))),
 			SecretFiles: f.list("secret_file", paths),
-			To:          read("to", "an event address such as event::shop", isHookTarget),
+			To:          read("to", hookTargets, isHookTarget),
 		}
 		if len(h.SecretFiles) == 0 || slices.Contains(h.SecretFiles, "") {
 			f.fault("secret_file", topology.Missing, "is not set; expected %s", paths)
@@ -109,8 +111,8 @@ func isHookScheme(text string) bool {
 }
 
 func isHookTarget(text string) bool {
-	to, err := address.Parse(text)
-	return err == nil && to.Prefix() == address.PrefixEvent
+	_, valid := topology.ParseHookTarget(text)
+	return valid
 }
 
 // hooksText formats the hooks in YAML's flow form.

@@ -222,7 +222,7 @@ var messageKeys = []Key{
 	{
 		Name: "hooks", Type: TypeHooks,
 		Doc: "The endpoints under `/v1/hooks/` that turn signed requests into events: a list of `{name: …, scheme: …, secret_file: …, to: …}`. " +
-			"`scheme` is `github`, `stripe`, `slack`, `standard` or `hmac`, and `to` is an event address. The further options are `id`, `type`, `header`, `prefix` and `time`. See [hooks.md](../integrate/hooks.md).",
+			"`scheme` is `github`, `stripe`, `slack`, `standard` or `hmac`, and `to` is the address of events or of an agent, which may take fields of the body. The further options are `id`, `type`, `header`, `prefix` and `time`. See [hooks.md](../integrate/hooks.md).",
 		field: func(c *Config) any { return &c.Hooks },
 	},
 }

@@ -42,7 +42,7 @@ func (c *Config) missesHook(t *topology.Trigger, name string) (option, why strin
 		return "source", fmt.Sprintf("this configuration has no hook %q", name)
 	}
 	hook := &c.Hooks[i]
-	if !t.From.Takes(hook.To) {
+	if to, _ := topology.ParseHookTarget(hook.To); !to.MayReach(t.From) {
 		return "from", "that hook sends to " + hook.To
 	}
 	if t.Filter == nil {

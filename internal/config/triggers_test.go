@@ -95,8 +95,11 @@ func TestWildcardsOfOtherSystemsGetANote(t *testing.T) {
 
 func TestTriggerThatCannotMatchItsHookGetsANote(t *testing.T) {
 	const hooks = "AETHER_HOOKS=[{name: gh, scheme: github, secret_file: s, to: 'event::w'}, " +
-		"{name: pr, scheme: github, type: [X-GitHub-Event, /action], secret_file: s, to: 'event::w'}]"
+		"{name: pr, scheme: github, type: [X-GitHub-Event, /action], secret_file: s, to: 'event::w'}, " +
+		"{name: any, scheme: github, secret_file: s, to: 'event::{/tenant}'}, {name: repo, scheme: github, secret_file: s, to: 'ag::{/tenant}::repo::1'}]"
 	for options, want := range map[string]string{
+		"from: 'event::w', source: 'br::hook::any'":                                "",
+		"from: 'event::w', source: 'br::hook::repo'":                               "sends to ag::{/tenant}::repo::1",
 		"from: 'event::w', source: 'br::hook::hg'":                                 `no hook "hg"`,
 		"from: 'event::v', source: 'br::hook::gh'":                                 "sends to event::w",
 		"from: 'event::w', source: 'br::hook::gh', filter: push":                   `begin with "gh"`,

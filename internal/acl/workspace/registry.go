@@ -128,6 +128,13 @@ func (r *Registry) Exists(name string) bool {
 	return exists
 }
 
+// Created reports whether a workspace exists. Unlike [Registry.Exists], it is false for one that would be created on first use.
+func (r *Registry) Created(name string) bool {
+	r.mu.RLock()
+	defer r.mu.RUnlock()
+	return r.store == nil || r.known[name].exists
+}
+
 // Stamp returns the workspace that a message belongs to, and its generation. That is the workspace
 // of the address, or else the sender's. name is empty if the message belongs to none.
 func (r *Registry) Stamp(to address.Address, sender string) (generation uint32, name string, exists bool) {
@@ -141,14 +148,8 @@ func (r *Registry) Stamp(to address.Address, sender string) (generation uint32, 
 // Ensure returns nil if a workspace exists or was created on first use. Otherwise it returns
 // [ErrNotFound], a [store.CooldownError] or an error of the store.
 func (r *Registry) Ensure(ctx context.Context, name, by string) error {
-	if r.store == nil {
-		return nil
-	}
-	r.mu.RLock()
-	w := r.known[name]
-	r.mu.RUnlock()
 	switch {
-	case w.exists:
+	case r.Created(name):
 		return nil
 	case !r.autoCreate:
 		return ErrNotFound

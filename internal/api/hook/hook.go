@@ -41,16 +41,16 @@ type Format struct {
 // Hook is one configured endpoint. It is immutable once it has its secrets.
 type Hook struct {
 	Name string
-	// Sender is the bridge br::hook::NAME, to which the access rules apply. To is an event address.
+	// Sender is the bridge br::hook::NAME, to which the access rules apply.
 	Sender acl.Principal
-	To     address.Address
+	To     topology.HookTarget
 
 	format  Format
 	schemes []scheme // one for each secret
 }
 
 // New returns a hook that accepts no request until it has a secret.
-func New(name string, format Format, to address.Address) (Hook, error) {
+func New(name string, format Format, to topology.HookTarget) (Hook, error) {
 	source, err := address.Parse(topology.HookSource + name)
 	return Hook{Name: name, Sender: acl.Principal{Kind: acl.Bridge, Address: source}, To: to, format: format}, err
 }
@@ -83,7 +83,7 @@ func (h *Hook) Handshake(body []byte) map[string]string {
 	return nil
 }
 
-// Event returns the event to store for a verified request.
+// Event returns the event to store for a verified request. The caller adds the workspace of its address.
 func (h *Hook) Event(header http.Header, body []byte) (*envelope.Envelope, *wireerr.Error) {
 	c := h.format.contentOf(header, body)
 	if rejected := c.checkEncoding(); rejected != nil {
@@ -111,7 +111,7 @@ func (h *Hook) Event(header http.Header, body []byte) (*envelope.Envelope, *wire
 	}
 	// A sender may change the body between its retries. With an agent-scoped id, the first one counts.
 	return &envelope.Envelope{
-		Source: h.Sender.Name(), Workspace: h.To.Workspace(), Type: int32(aetherv1.MessageType_MESSAGE_TYPE_EVENT),
+		Source: h.Sender.Name(), Type: int32(aetherv1.MessageType_MESSAGE_TYPE_EVENT),
 		Payload: c.payload, Subject: subject, MessageID: MessageID(id), AgentScoped: true,
 	}, nil
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -51,7 +51,7 @@ func (r request) post(t *testing.T) (*envelope.Envelope, *wireerr.Error) {
 
 func newHook(t *testing.T, format Format, secrets ...string) *Hook {
 	t.Helper()
-	h, err := New("in", format, address.Address{})
+	h, err := New("in", format, topology.HookTarget{})
 	for _, secret := range secrets {
 		err = errors.Join(err, h.AddSecret(secret))
 	}

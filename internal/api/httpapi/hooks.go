@@ -83,13 +83,21 @@ func (s *Services) postHook(w http.ResponseWriter, r *http.Request, h *hook.Hook
 	if rejected != nil {
 		return rejected
 	}
+	to, err := h.To.For(event.Payload)
+	if err != nil {
+		return wireerr.InvalidField("body", "%v", err)
+	}
+	event.Workspace = to.Workspace()
+	if h.To.WorkspaceVaries() && !s.Router.Workspaces().Created(event.Workspace) { // a sender must not create workspaces
+		return wireerr.New(wireerr.NotFound, "%s", workspace.NotFoundText(event.Workspace))
+	}
 	ctx, cancel := forStore(r.Context())
 	defer cancel()
 	// As at a connect, this creates the workspace if the configuration allows that. Publish reports a missing one.
 	if err := s.Router.Workspaces().Ensure(ctx, event.Workspace, event.Source); err != nil && !errors.Is(err, workspace.ErrNotFound) {
 		return wireerr.New(wireerr.Unavailable, "the workspace cannot be created now; send the request again").Because(err)
 	}
-	duplicate, err := s.Router.Publish(r.Context(), &h.Sender, h.To, event)
+	duplicate, err := s.Router.Publish(r.Context(), &h.Sender, to, event)
 	if err == nil {
 		WriteJSON(w, http.StatusOK, hookReceipt{ID: event.MessageID, Subject: event.Subject, Duplicate: duplicate})
 		return nil

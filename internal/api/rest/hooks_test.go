@@ -20,7 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
-	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/router/topology"
 )
 
 const hookPath = "/v1/hooks/orders"
@@ -28,7 +28,7 @@ const hookPath = "/v1/hooks/orders"
 // startHook returns a gateway with one hook, and a function that signs with the library of Standard Webhooks.
 func startHook(t *testing.T, options ...gatewaytest.Option) (*httpapitest.Shop, func(id, body string, at time.Time) httpapitest.Client) {
 	secret := strings.Repeat("abcd", 8)
-	to, _ := address.Parse("event::shop")
+	to, _ := topology.ParseHookTarget("event::shop")
 	h, err := hook.New("orders", hook.Format{Scheme: "standard"}, to)
 	httpapitest.Check(t, err)
 	httpapitest.Check(t, h.AddSecret(secret))

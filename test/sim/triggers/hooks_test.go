@@ -26,8 +26,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/gateway"
+	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -52,9 +52,9 @@ func withHooks(t *testing.T, with settings, secrets map[string]string, run func(
 		s := &hooked{shop: &shop{t: t, ctx: t.Context()}}
 		parsed, err := config.Load(config.Options{Mode: config.Dev, Flags: with})
 		s.check(err)
-		to, _ := address.Parse("event::w")
 		var hooks []hook.Hook
 		for _, entry := range parsed.Hooks {
+			to, _ := topology.ParseHookTarget(strings.Replace(entry.To, "event::demo", "event::w", 1)) // the manual has its own workspace
 			h, err := hook.New(entry.Name, hook.Format(entry.HookFormat), to)
 			s.check(cmp.Or(err, h.AddSecret(cmp.Or(secrets[entry.Name], hookSecret))))
 			hooks = append(hooks, h)
