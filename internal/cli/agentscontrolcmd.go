@@ -12,7 +12,7 @@ import (
 
 // controlFlags are common to the commands that change the control of an address.
 type controlFlags struct {
-	Address string `arg:"" help:"A pool tb::w::i, which includes each of its agents, or an ag or tu address for only the work for that address."`
+	Address string `arg:"" help:"A pool tb::w::i, which includes each of its agents; tb::*::i for that pool in all workspaces together; or an ag or tu address for only the work for that address."`
 	outputFlag
 	adminFlags
 }
@@ -24,14 +24,14 @@ func (c *controlFlags) change(p *program, r *adminv1.ControlAgentRequest) error 
 		if err != nil {
 			return err
 		}
-		to, _ := address.Parse(c.Address) // the gateway has checked it
+		to, _ := address.Parse(c.Address) // the gateway has checked it; it is zero for a pool of all workspaces
 		switch {
 		case changed.GetUnknown():
 			fmt.Fprintf(p.stderr, "warning: no worker of %s has connected; check the address\n", printable(c.Address))
-		case to.Prefix() != address.PrefixTaskBroadcast:
+		case to.Prefix() == address.PrefixAgent, to.Prefix() == address.PrefixUniqueTask:
 			fmt.Fprintf(p.stderr, "note: this changes neither the calls nor the pause and limits of the pool tb::%s::%s\n", to.Workspace(), to.Implementation())
 		}
-		warnOfOpenPool(ctx, p, o, to, changed.GetControl())
+		warnOfOtherControls(ctx, p, o, to, changed.GetControl())
 		err = printControls(p, c.Output, []*adminv1.AgentControl{changed.GetControl()})
 		if note := coverageNote(r, changed.GetControl()); note != "" {
 			fmt.Fprintln(p.stderr, "note:", note)
@@ -82,13 +82,17 @@ func missingBudgets(agent, pool *adminv1.AgentControl) (flags string) {
 	return flags
 }
 
-// warnOfOpenPool warns if a caller can avoid an agent's budget by calling its pool.
-func warnOfOpenPool(ctx context.Context, p *program, o *operator, to address.Address, agent *adminv1.AgentControl) {
+// warnOfOtherControls warns if a caller can avoid an agent's budget by calling its pool, or if the address stays paused
+// with all workspaces.
+func warnOfOtherControls(ctx context.Context, p *program, o *operator, to address.Address, agent *adminv1.AgentControl) {
 	pool, flags := "tb::"+to.Workspace()+"::"+to.Implementation(), missingBudgets(agent, nil)
 	list, _ := once(ctx, o, o.ListAgentControls, &adminv1.ListAgentControlsRequest{Workspace: to.Workspace()}) // the change has succeeded
 	for _, control := range list.GetControls() {
 		if control.GetAddress() == pool {
 			flags = missingBudgets(agent, control)
+		}
+		if control.GetAddress() == "tb::*::"+to.Implementation() && control.GetPaused() && !agent.GetPaused() {
+			fmt.Fprintf(p.stderr, "warning: %s stays paused, because %s is paused\n", printable(to.String()), printable(control.GetAddress()))
 		}
 	}
 	if flags != "" {

@@ -37,3 +37,34 @@ func TestPauseAndLimitSayWhetherTheyCoverTasks(t *testing.T) {
 	}
 	failing(t, 2, "--tasks and --no-tasks need --running or --per-caller", s.args("agents limit tb::demo::boss --tasks --tokens-per-call 5")...)
 }
+
+func TestControlOfAllWorkspaces(t *testing.T) {
+	t.Parallel()
+	s := newBulkScene(t)
+	for _, step := range []struct{ command, out, warning string }{
+		{"limit --running 5 --tasks tb::*::boss", "tb::*::boss", ""},
+		{"pause tb::*::boss", "paused, limited", ""},
+		{"controls --workspace demo", "tb::*::boss", ""},
+		{"resume tb::demo::boss", "active", "tb::demo::boss stays paused, because tb::*::boss is paused"},
+		{"resume tb::*::boss", "active", ""},
+		{"pause tb::*::bos", "paused", "no worker of tb::*::bos has connected"},
+	} {
+		code, out, stderr := command(nil, "", s.args("agents "+step.command)...)
+		warned := strings.Contains(stderr, "warning: "+step.warning)
+		if code != 0 || !strings.Contains(out, step.out) || warned != (step.warning != "") || strings.Contains(stderr, "changes neither") {
+			t.Errorf("%s: exit %d, %q, %q", step.command, code, out, stderr)
+		}
+	}
+	for arguments, want := range map[string]string{
+		"limit --tokens-per-call 5 tb::*::boss":       "a budget belongs to one workspace",
+		"limit --tokens-per-caller-day 5 tb::*::boss": "a budget belongs to one workspace",
+		"pause tb::*::*":       "the address",
+		"pause tb::*::":        "the address",
+		"pause tb::*::boss::1": "the address",
+		"pause ag::*::boss::1": "the address",
+	} {
+		if code, _, stderr := command(nil, "", s.args("agents "+arguments)...); code == 0 || !strings.Contains(stderr, want) {
+			t.Errorf("%s: exit %d, %q", arguments, code, stderr)
+		}
+	}
+}

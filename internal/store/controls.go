@@ -10,6 +10,9 @@ import (
 // MaxAgentControls bounds the controls of all workspaces, because each gateway keeps them in memory.
 const MaxAgentControls = 4096
 
+// AllWorkspaces is the workspace of a control that covers an implementation in every workspace. No workspace has this name.
+const AllWorkspaces = "*"
+
 // ErrHeldBack rejects the assignment of a call or task whose agent is paused or at a limit.
 var ErrHeldBack = errors.New("store: the call's agent is paused or at its limit")
 
@@ -33,12 +36,15 @@ type AgentControl struct {
 
 // RunningCall is a call that has a worker. If IsTask is set, it is another task, and RootCaller is its customer.
 type RunningCall struct {
-	ID, RootID, RootCaller, Target string
-	IsTask                         bool
+	ID, RootID, RootCaller, Workspace, Target string
+	IsTask                                    bool
 }
 
 // Pool returns the workspace and the implementation of a task's workers, also for a targeted task.
 func (t *Task) Pool() Pool { return Pool{t.Workspace, t.Implementation} }
+
+// Everywhere returns the pool that stands for p's implementation in all workspaces.
+func (p Pool) Everywhere() Pool { return Pool{AllWorkspaces, p.Implementation} }
 
 // Covers reports whether the control applies to the calls of its implementation with this [Task.Target].
 func (c *AgentControl) Covers(target string) bool { return c.Target == "" || c.Target == target }
@@ -56,7 +62,8 @@ func (c AgentControl) For(calls bool) AgentControl {
 
 // Counts reports whether running work counts against the control's limits.
 func (c *AgentControl) Counts(call RunningCall) bool {
-	return c.Covers(call.Target) && (!call.IsTask || c.LimitsTasks)
+	inWorkspace := c.Workspace == AllWorkspaces || c.Workspace == call.Workspace
+	return inWorkspace && c.Covers(call.Target) && (!call.IsTask || c.LimitsTasks)
 }
 
 // HoldsBack reports whether the control can keep a queued call from running.
@@ -104,6 +111,6 @@ type AgentControls interface {
 	// forgets that time after the retention of tasks.
 	HeldBackUntil(ctx context.Context, t *Task) (time.Time, error)
 	// RunningCalls returns the calls and tasks of a pool and of its agents that have a worker, and do not wait. Its
-	// cost grows with the running tasks of all pools.
+	// cost grows with the running tasks of all pools. The pool may be of [AllWorkspaces].
 	RunningCalls(ctx context.Context, pool Pool) ([]RunningCall, error)
 }

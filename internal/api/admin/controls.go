@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -20,6 +21,9 @@ import (
 // maxLimit bounds a limit of running calls, because each assignment under it reads that many rows.
 const maxLimit = 10_000
 
+// poolOfAllWorkspaces begins the address of a control that covers an implementation in every workspace.
+const poolOfAllWorkspaces = "tb::" + store.AllWorkspaces + "::"
+
 func controlMessage(c *store.AgentControl) *adminv1.AgentControl {
 	return &adminv1.AgentControl{
 		Address: cmp.Or(c.Target, "tb::"+c.Workspace+"::"+c.Implementation), Paused: c.Paused, PauseReason: c.PauseReason,
@@ -31,6 +35,10 @@ func controlMessage(c *store.AgentControl) *adminv1.AgentControl {
 // controlledQueue validates a request. The result has the pool also if it has a target.
 func controlledQueue(r *adminv1.ControlAgentRequest) (q store.CallQueue, err error) {
 	to, err := address.Parse(r.GetAddress())
+	implementation, everywhere := strings.CutPrefix(r.GetAddress(), poolOfAllWorkspaces)
+	if everywhere {
+		err = address.ValidSegment(implementation)
+	}
 	switch prefix := to.Prefix(); {
 	case err != nil:
 		return q, status.Errorf(codes.InvalidArgument, "the address: %v", err)
@@ -42,6 +50,11 @@ func controlledQueue(r *adminv1.ControlAgentRequest) (q store.CallQueue, err err
 		return q, status.Error(codes.InvalidArgument, "tasks needs paused, running or per_caller; a budget counts only calls")
 	case len(r.GetPauseReason()) > machine.MaxText:
 		return q, status.Errorf(codes.InvalidArgument, "the reason has %d bytes; the limit is %d", len(r.GetPauseReason()), machine.MaxText)
+	case everywhere && (r.TokensPerCall != nil || r.TokensPerCallerDay != nil):
+		return q, status.Errorf(codes.InvalidArgument, "a budget belongs to one workspace; set it for tb::WORKSPACE::%s", implementation)
+	case everywhere:
+		q.Pool = store.Pool{Workspace: store.AllWorkspaces, Implementation: implementation}
+		return q, checkVisible("the reason", r.GetPauseReason())
 	case prefix == address.PrefixAgent, prefix == address.PrefixUniqueTask:
 		q.Target = to.String()
 	case prefix != address.PrefixTaskBroadcast:
@@ -84,7 +97,16 @@ func (s *Service) controlAgent(ctx context.Context, r *adminv1.ControlAgentReque
 	if err != nil {
 		return nil, err
 	}
-	known, err := s.o.Store.KnownWorker(ctx, dispatch.IdentitiesOf(q))
+	if q.Pool.Workspace == store.AllWorkspaces {
+		err = s.o.Store.RequireFinal(ctx, store.VersionDeadLetters, "a control of all workspaces")
+	}
+	if _, notFinal := errors.AsType[*store.NotFinalError](err); notFinal {
+		return nil, status.Error(codes.FailedPrecondition, err.Error())
+	}
+	if err != nil {
+		return nil, s.storeError("read the version of its schema", err)
+	}
+	known, err := s.knownWorker(ctx, q)
 	if err != nil {
 		return nil, s.storeError("look up the agent", err)
 	}
@@ -99,6 +121,24 @@ func (s *Service) controlAgent(ctx context.Context, r *adminv1.ControlAgentReque
 		return nil, s.storeError("store the control", err)
 	}
 	return &adminv1.ControlAgentResponse{Control: controlMessage(&control), Unknown: !known}, nil
+}
+
+// knownWorker reports whether a worker of a queue has ever connected. A service is a worker of each workspace's pool.
+func (s *Service) knownWorker(ctx context.Context, q store.CallQueue) (bool, error) {
+	identities := dispatch.IdentitiesOf(q)
+	if q.Target == "" {
+		identities = append(identities, "sv::"+q.Pool.Implementation+"::")
+	}
+	known, err := s.o.Store.KnownWorker(ctx, identities)
+	if known || err != nil || q.Pool.Workspace != store.AllWorkspaces {
+		return known, err
+	}
+	workspaces, err := s.o.Store.Workspaces(ctx)
+	for i := 0; i < len(workspaces) && !known && err == nil; i++ {
+		q.Pool.Workspace = workspaces[i].Name
+		known, err = s.o.Store.KnownWorker(ctx, dispatch.IdentitiesOf(q))
+	}
+	return known, err
 }
 
 // applyControl changes the fields that a request sets. A pause or a limit that has ended forgets that it covered tasks.
@@ -136,7 +176,7 @@ func (s *Service) ListAgentControls(ctx context.Context, r *adminv1.ListAgentCon
 	}
 	response := &adminv1.ListAgentControlsResponse{SupportsTasks: true}
 	for i := range all {
-		if r.GetWorkspace() == "" || all[i].Workspace == r.GetWorkspace() {
+		if r.GetWorkspace() == "" || all[i].Workspace == r.GetWorkspace() || all[i].Workspace == store.AllWorkspaces {
 			response.Controls = append(response.Controls, controlMessage(&all[i]))
 		}
 	}

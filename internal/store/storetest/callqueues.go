@@ -173,7 +173,7 @@ func tasksOfCustomers(t *testing.T, b *fixture) {
 		}
 	}
 	running, err := b.s.RunningCalls(t.Context(), workerPool.Pool)
-	if diff := cmp.Diff([]store.RunningCall{{ID: "running", RootID: "running", RootCaller: "a", IsTask: true}}, running); diff != "" || err != nil {
+	if diff := cmp.Diff([]store.RunningCall{{ID: "running", RootID: "running", RootCaller: "a", Workspace: "w", IsTask: true}}, running); diff != "" || err != nil {
 		t.Error(diff, err)
 	}
 }

@@ -10,7 +10,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-var controlTests = []test{{"ConcurrentAdmissions", concurrentAdmissions}, {"CallFailures", callFailures}, {"HeldBackUntil", heldBackUntil}}
+var controlTests = []test{
+	{"ConcurrentAdmissions", concurrentAdmissions}, {"AdmissionsOfAllWorkspaces", admissionsOfAllWorkspaces},
+	{"CallFailures", callFailures}, {"HeldBackUntil", heldBackUntil},
+}
 
 // queuedWrite creates a call, and returns a write of its stored form.
 func (b *fixture) queuedWrite(n int) *store.TaskWrite {
@@ -44,6 +47,39 @@ func concurrentAdmissions(t *testing.T, b *fixture) {
 	_, err := b.s.ChangeAgentControl(t.Context(), workerPool.Pool, "", func(c *store.AgentControl) { c.Running -= limit })
 	if left, _ := b.s.AgentControls(t.Context()); err != nil || len(left) > 0 {
 		t.Errorf("a control without an effect remains: %v, %v", left, err)
+	}
+}
+
+// Each workspace also has a limit of its own, which must count no other workspace's call.
+func admissionsOfAllWorkspaces(t *testing.T, b *fixture) {
+	const limit = 3
+	setLimit := func(pool store.Pool, running int32) {
+		_, err := b.s.ChangeAgentControl(t.Context(), pool, "", func(c *store.AgentControl) { c.Running = running })
+		b.noError(err)
+	}
+	setLimit(workerPool.Pool.Everywhere(), limit)
+	var assignments []func()
+	for n := range 12 {
+		created := &store.TaskWrite{Task: queuedCall(n, fmt.Sprint(n), "ann"), Create: true}
+		created.Task.Workspace = fmt.Sprint("w", n%6)
+		b.noError(store.SaveAlone(t.Context(), b.s, created))
+		setLimit(created.Task.Pool(), 1)
+		w := &store.TaskWrite{Task: created.Task, Admission: &store.Admission{}}
+		w.Task.State = store.TaskAssigned
+		assignments = append(assignments, func() {
+			if err := store.SaveAlone(t.Context(), b.s, w); w.Done == errors.Is(err, store.ErrHeldBack) {
+				t.Errorf("done is %v after %v", w.Done, err)
+			}
+		})
+	}
+	together(assignments...)
+	running, err := b.s.RunningCalls(t.Context(), workerPool.Pool.Everywhere())
+	workspaces := map[string]bool{}
+	for _, call := range running {
+		workspaces[call.Workspace] = true
+	}
+	if len(running) != limit || len(workspaces) != limit {
+		t.Errorf("the running calls are %v: %v", running, err)
 	}
 }
 

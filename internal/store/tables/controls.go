@@ -12,16 +12,17 @@ const (
 		pauses_tasks, limits_tasks`
 	selectControls = `select ` + controlColumns + ` from agent_controls `
 	isControl      = `where workspace = $1 and implementation = $2 and target = $3`
-	controlsOfCall = selectControls + `where workspace = $1 and implementation = $2 and target in ('', $3) order by target `
+	// controlsOfCall begins with the widest control, so all assignments take their locks in the same order.
+	controlsOfCall = selectControls + `where workspace in ($1, '*') and implementation = $2 and target in ('', $3) order by workspace <> '*', target `
 	putControl     = `insert into agent_controls (` + controlColumns + `) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
 		on conflict (workspace, implementation, target) do update set paused = excluded.paused, pause_reason = excluded.pause_reason,
 		running = excluded.running, per_caller = excluded.per_caller, updated_by = excluded.updated_by, updated_at = excluded.updated_at,
 		tokens_per_call = excluded.tokens_per_call, tokens_per_caller_day = excluded.tokens_per_caller_day,
 		pauses_tasks = excluded.pauses_tasks, limits_tasks = excluded.limits_tasks`
 	// The first line of conditions selects the index tasks_by_state. The concatenation rules out those of the workspace.
-	runningCalls = `select id, root_id, case when owner = '' then customer else root_caller end, target, owner from tasks
+	runningCalls = `select id, root_id, case when owner = '' then customer else root_caller end, workspace, target, owner from tasks
 		where state in ('assigned', 'starting', 'running') and state <> 'completed' and created_at >= 0
-		and workspace || '' = $1 and implementation = $2 and mode in ('pool', 'targeted')`
+		and $1 in (workspace || '', '*') and implementation = $2 and mode in ('pool', 'targeted')`
 	// controlsCounter is the lock of the writers of controls.
 	controlsCounter = "controls"
 )
@@ -118,7 +119,7 @@ func readRunningCalls(r Reader, pool store.Pool) (calls []store.RunningCall, err
 	err = r.Query(runningCalls, []any{pool.Workspace, pool.Implementation}, func(scan Scan) error {
 		var c store.RunningCall
 		var owner string
-		err := scan(&c.ID, &c.RootID, &c.RootCaller, &c.Target, &owner)
+		err := scan(&c.ID, &c.RootID, &c.RootCaller, &c.Workspace, &c.Target, &owner)
 		c.IsTask = owner == ""
 		calls = append(calls, c)
 		return err
@@ -138,7 +139,10 @@ func (t *Tables) checkAdmissions(w Writer, ws taskWrites) error {
 		if err != nil {
 			return err
 		}
-		running, err := readRunningCalls(w, call.Pool())
+		if len(controls) == 0 {
+			continue
+		}
+		running, err := readRunningCalls(w, controls[0].Pool)
 		if err != nil {
 			return err
 		}

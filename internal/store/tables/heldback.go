@@ -13,7 +13,7 @@ import (
 const (
 	heldBackPrefix = "held back:"
 	putHeldBack    = `insert into counters (name, value) values ($1, $2) on conflict (name) do update set value = excluded.value`
-	selectHeldBack = `select coalesce(max(value), 0) from counters where name in ($1, $2)`
+	selectHeldBack = `select coalesce(max(value), 0) from counters where name in ($1, $2, $3)`
 	expireHeldBack = `delete from counters where name like '` + heldBackPrefix + `%' and value < $1`
 )
 
@@ -36,7 +36,8 @@ func (t *Tables) noteHeldBack(w Writer, c *store.AgentControl) error {
 
 // HeldBackUntil implements [store.AgentControls].
 func (t *Tables) HeldBackUntil(ctx context.Context, task *store.Task) (time.Time, error) {
-	names := []any{heldBackCounter(task.Pool(), "", task.IsCall()), heldBackCounter(task.Pool(), task.Target, task.IsCall())}
+	pool, calls := task.Pool(), task.IsCall()
+	names := []any{heldBackCounter(pool.Everywhere(), "", calls), heldBackCounter(pool, "", calls), heldBackCounter(pool, task.Target, calls)}
 	var ms int64
 	_, err := t.readRow(ctx, "read when a queue was held back", selectHeldBack, names, &ms)
 	if err != nil || ms == 0 {

@@ -5,6 +5,8 @@
 // Each gateway keeps all controls in memory, so a call without one costs no statement. For any other call the
 // store counts the running calls in the transaction of the assignment, which makes a limit exact across gateways.
 //
+// A control of [store.AllWorkspaces] covers an implementation in every workspace, and its limits count them together.
+//
 // A parent that waits for a child must not keep that child from running. So a call's own ancestors do not count
 // against it (room.go), and neither do the calls that wait for it in a cycle (deadlock.go).
 package control
@@ -137,23 +139,44 @@ func (c *Controls) of(q store.CallQueue, calls bool) []store.AgentControl {
 	return controls
 }
 
-// matching returns the wanted controls of a queue, with that of the whole pool first.
+// matching returns the wanted controls of a queue, with the widest first.
 func (c *Controls) matching(q store.CallQueue, wanted func(store.AgentControl) bool) (controls []store.AgentControl) {
-	byPool := *c.byPool.Load()
-	if len(byPool) == 0 {
+	if len(*c.byPool.Load()) == 0 {
 		return nil
 	}
-	pool := q.Pool
-	if q.Target != "" {
-		to, _ := address.Parse(q.Target) // an invalid target has no controls
-		pool = store.Pool{Workspace: to.Workspace(), Implementation: to.Implementation()}
-	}
-	for _, control := range byPool[pool] {
+	for _, control := range c.ofPool(PoolOf(q)) {
 		if control.Covers(q.Target) && wanted(control) {
 			controls = append(controls, control)
 		}
 	}
 	return controls
+}
+
+// PoolOf returns the pool of a queue's workers. It is zero for an invalid target.
+func PoolOf(q store.CallQueue) store.Pool {
+	if q.Target == "" {
+		return q.Pool
+	}
+	to, _ := address.Parse(q.Target)
+	return store.Pool{Workspace: to.Workspace(), Implementation: to.Implementation()}
+}
+
+// ofPool returns the controls of a pool and of its agents, after that of all workspaces. The caller must not change them.
+func (c *Controls) ofPool(pool store.Pool) []store.AgentControl {
+	byPool := *c.byPool.Load()
+	shared := byPool[pool.Everywhere()]
+	if len(shared) == 0 || pool.Workspace == store.AllWorkspaces {
+		return byPool[pool]
+	}
+	return slices.Concat(shared, byPool[pool])
+}
+
+// Widest returns the pool of all workspaces if that has a control, and otherwise the pool itself.
+func (c *Controls) Widest(pool store.Pool) store.Pool {
+	if len(c.ofPool(pool.Everywhere())) > 0 {
+		return pool.Everywhere()
+	}
+	return pool
 }
 
 // Restricts reports whether a queue is paused or limited, or may be.
@@ -168,7 +191,7 @@ func (c *Controls) RestrictsTask(t *store.Task) bool {
 
 // LimitsTasks reports whether a pool or one of its agents has a limit that counts tasks.
 func (c *Controls) LimitsTasks(pool store.Pool) bool {
-	return slices.ContainsFunc((*c.byPool.Load())[pool], func(control store.AgentControl) bool { return control.LimitsTasks })
+	return slices.ContainsFunc(c.ofPool(pool), func(control store.AgentControl) bool { return control.LimitsTasks })
 }
 
 // Paused reports whether a queue is paused.
@@ -177,6 +200,15 @@ func (c *Controls) Paused(q store.CallQueue, calls bool) bool {
 }
 
 func isPaused(c store.AgentControl) bool { return c.Paused }
+
+// SharesLimit reports whether a queue competes with those of other workspaces for the room under a limit.
+func (c *Controls) SharesLimit(q store.CallQueue, calls bool) bool {
+	return slices.ContainsFunc(c.of(q, calls), isSharedLimit)
+}
+
+func isSharedLimit(c store.AgentControl) bool {
+	return c.Workspace == store.AllWorkspaces && c.Running > 0
+}
 
 // PausedPools returns the pools that are paused with all their agents.
 func (c *Controls) PausedPools() (pools []store.Pool) {
@@ -202,7 +234,9 @@ func (c *Controls) Reason(t *store.Task) string {
 		case control.Paused:
 			return machine.QueueAddress(t) + " is paused"
 		}
-		if control.Running > 0 {
+		if isSharedLimit(control) {
+			limits = append(limits, fmt.Sprintf("%d in all workspaces together", control.Running))
+		} else if control.Running > 0 {
 			limits = append(limits, fmt.Sprintf("%d in all", control.Running))
 		}
 		if control.PerCaller > 0 {

@@ -90,7 +90,7 @@ func (s *search) queuedIsStuck(ctx context.Context, t *store.Task) bool {
 		blockers := room.blockers(t)
 		if blockers == nil { // it waits for a slot, which any call that its workers can get may have
 			blockers = slices.DeleteFunc(slices.Clone(room.running), func(call store.RunningCall) bool {
-				return call.IsTask || t.Target != "" && call.Target != "" && call.Target != t.Target
+				return call.IsTask || call.Workspace != t.Workspace || t.Target != "" && call.Target != "" && call.Target != t.Target
 			})
 		}
 		for _, call := range blockers {
@@ -112,8 +112,10 @@ func (s *search) runningIsStuck(ctx context.Context, id string) bool {
 	})
 }
 
-// running returns the running calls of a pool. At first it reads them, with their queued descendants.
+// running returns the running calls of a pool, and those of other workspaces that share a control with it. At first
+// it reads them, with their queued descendants.
 func (s *search) running(ctx context.Context, pool store.Pool) []store.RunningCall {
+	pool = s.c.Widest(pool)
 	calls, known := s.pools[pool]
 	if known || s.err != nil || len(s.pools) == maxSearchedPools {
 		return calls

@@ -76,7 +76,9 @@ func (r *Room) Take(t *store.Task) bool {
 	if counted || r.HoldsBack(t) {
 		return false
 	}
-	r.running = append(r.running, store.RunningCall{ID: t.ID, RootID: t.RootID, RootCaller: t.QueuedFor(), Target: t.Target, IsTask: !t.IsCall()})
+	r.running = append(r.running, store.RunningCall{
+		ID: t.ID, RootID: t.RootID, RootCaller: t.QueuedFor(), Workspace: t.Workspace, Target: t.Target, IsTask: !t.IsCall(),
+	})
 	return true
 }
 
@@ -96,7 +98,7 @@ func (r *Room) blockers(t *store.Task) []store.RunningCall {
 func (c *Controls) Relatives(ctx context.Context, q store.CallQueue, r *Room) ([]store.Task, error) {
 	f := store.TaskFilter{Target: q.Target}
 	if q.Target == "" {
-		f = store.TaskFilter{Implementation: q.Pool.Implementation, Modes: []store.TaskMode{store.TaskPool}}
+		f = store.TaskFilter{Workspaces: []string{q.Pool.Workspace}, Implementation: q.Pool.Implementation, Modes: []store.TaskMode{store.TaskPool}}
 	}
 	return c.queuedInTrees(ctx, r.running, f, store.MaxCallsWanted)
 }

@@ -11,28 +11,30 @@ import (
 // later has the dispatcher's background work. Each function queues a call of the method with its name,
 // and does not block, so it may be called under the workers' lock.
 type later struct {
-	servePool       func(poolQueue)
-	serveTarget     func(targetQueue)
-	serveRestricted func(restrictedPool)
-	offerHeld       func(store.Pool)
-	holdUnserved    func(demand)
-	announcePins    func()
-	announceHosts   func()
-	serveLaunches   func()
-	failQueued      func(failedLaunch)
-	assignToCreator func(id string)
-	findSlot        func(id string)
-	lendAgain       func(ownedTurn)
-	requeue         func(ownedTurn)
-	checkTurn       func(ownedTurn)
-	acquit          func(store.CallQueue)
-	checkTrial      func(trial)
-	doubt           func(machine.Holder)
-	endSleep        func(sleeper)
-	signal          func(chan struct{}) // closes the channel
-	adoptNew        func()
-	release         func(endedAssignment)
-	storeDefault    func(*Worker)
+	servePool         func(poolQueue)
+	serveTarget       func(targetQueue)
+	serveRestricted   func(restrictedPool)
+	serveWorkspaces   func(store.Pool)
+	releaseWorkspaces func(store.Pool)
+	offerHeld         func(store.Pool)
+	holdUnserved      func(demand)
+	announcePins      func()
+	announceHosts     func()
+	serveLaunches     func()
+	failQueued        func(failedLaunch)
+	assignToCreator   func(id string)
+	findSlot          func(id string)
+	lendAgain         func(ownedTurn)
+	requeue           func(ownedTurn)
+	checkTurn         func(ownedTurn)
+	acquit            func(store.CallQueue)
+	checkTrial        func(trial)
+	doubt             func(machine.Holder)
+	endSleep          func(sleeper)
+	signal            func(chan struct{}) // closes the channel
+	adoptNew          func()
+	release           func(endedAssignment)
+	storeDefault      func(*Worker)
 }
 
 // poolQueue is one of a pool's two queues: that of its calls, or that of its other tasks.
@@ -66,12 +68,14 @@ type endedAssignment struct {
 func (d *Dispatcher) defineChores() {
 	q := d.o.Chores
 	d.later = later{
-		servePool:       chore.Define(q, func(ctx context.Context, x poolQueue) { d.servePool(ctx, x.pool, x.calls) }),
-		serveTarget:     chore.Define(q, func(ctx context.Context, x targetQueue) { d.serveTarget(ctx, x.identity, x.calls) }),
-		serveRestricted: chore.Define(q, d.serveRestricted),
-		serveLaunches:   chore.DefineSingle(q, d.serveLaunches),
-		failQueued:      chore.Define(q, func(ctx context.Context, x failedLaunch) { d.failQueued(ctx, x.identity, x.why) }),
-		assignToCreator: chore.Define(q, d.assignToCreator),
+		servePool:         chore.Define(q, func(ctx context.Context, x poolQueue) { d.servePool(ctx, x.pool, x.calls) }),
+		serveTarget:       chore.Define(q, func(ctx context.Context, x targetQueue) { d.serveTarget(ctx, x.identity, x.calls) }),
+		serveRestricted:   chore.Define(q, d.serveRestricted),
+		serveWorkspaces:   chore.Define(q, d.serveWorkspaces),
+		releaseWorkspaces: chore.Define(q, d.releaseWorkspaces),
+		serveLaunches:     chore.DefineSingle(q, d.serveLaunches),
+		failQueued:        chore.Define(q, func(ctx context.Context, x failedLaunch) { d.failQueued(ctx, x.identity, x.why) }),
+		assignToCreator:   chore.Define(q, d.assignToCreator),
 		findSlot: chore.Define(q, func(ctx context.Context, id string) {
 			d.o.LogFailure("finding a slot for a call failed", d.findSlot(ctx, id))
 		}),

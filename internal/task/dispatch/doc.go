@@ -34,7 +34,8 @@
 //
 // A task that is not a call takes the same two ways, but keeps its order. A pool's queue is served in rounds
 // (taskqueue.go), whose assignments share a commit (group.go). Its customers take turns only with
-// [Options.FairQueues]. The workspaces of a service always do (workspaceturns.go).
+// [Options.FairQueues]. The workspaces of a service always do (workspaceturns.go), and so do those that share a
+// limit (limitturns.go).
 //
 // # Trees
 //

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/control"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
@@ -55,11 +56,15 @@ func (d *Dispatcher) readAllowed(ctx context.Context, q store.CallSelection) (al
 		return nil, false, err
 	}
 	var relatives, front []store.Task
-	q.SkipCallers, q.Wanted = room.FullCallers(), min(q.Wanted, room.Free())
+	free := room.Free()
+	if free > 0 && d.o.Controls.SharesLimit(q.CallQueue, !q.Tasks) && !d.claimSharedRoom(control.PoolOf(q.CallQueue)) {
+		free = 0
+	}
+	q.SkipCallers, q.Wanted = room.FullCallers(), min(q.Wanted, free)
 	if !q.Tasks { // the parent of a task is only a guess, so the task cannot run in its place
 		relatives, err = d.o.Controls.Relatives(ctx, q.CallQueue, room)
 	}
-	if err == nil && room.Free() > 0 {
+	if err == nil && free > 0 {
 		front, more, err = d.readFront(ctx, q)
 	}
 	for _, t := range slices.Concat(front, relatives) {
@@ -83,6 +88,13 @@ type restrictedPool struct {
 
 // controlsChanged serves what a pool's earlier controls have held back.
 func (d *Dispatcher) controlsChanged(pool store.Pool) {
+	if pool.Workspace == store.AllWorkspaces {
+		for _, r := range d.routes.matching(store.Pool{}) { // as below; only the store knows which pools have a queue
+			r.tasks.noteQueued()
+		}
+		d.later.releaseWorkspaces(pool)
+		return
+	}
 	d.routes.of(pool).tasks.noteQueued() // a new task must not overtake those
 	d.later.serveRestricted(restrictedPool{pool: pool, tasks: true})
 }

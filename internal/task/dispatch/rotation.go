@@ -108,10 +108,13 @@ func (r *rotation) order(q rotatedQueue, callers [][]store.Task) (calls []store.
 	return calls
 }
 
-// noteServed records the assignment of a task in the rotation, if its queue has one.
+// noteServed records the assignment of a task in the rotation, if its queue has one, and in the turns of the workspaces.
 func (d *Dispatcher) noteServed(t *store.Task, at time.Time) {
 	if t.IsCall() || d.o.FairQueues && t.Mode == store.TaskPool {
 		d.workers.rotation.served(t, at.UnixMilli())
+	}
+	if shared := d.o.Controls.Widest(t.Pool()); shared != t.Pool() {
+		d.routes.of(t.Pool()).servedAt.Store(d.routes.of(shared).turns.clock.Add(1))
 	}
 }
 

@@ -85,6 +85,10 @@ type route struct {
 	backlog atomic.Bool
 	// tasks is the state of the queue of the pool's other tasks.
 	tasks taskQueue
+	// turns is used only in the route of [store.AllWorkspaces].
+	turns limitTurns
+	// servedAt is the [limitTurns.clock] of the pool's latest assignment under a control of all workspaces.
+	servedAt atomic.Uint64
 
 	mu       sync.Mutex
 	gateways map[string]lastResponse // the other gateways; a missing one must be asked

@@ -150,6 +150,9 @@ func (d *Dispatcher) RunEffects(before, after *store.Task, effects machine.Effec
 	}
 	if d.o.Controls.Frees(before, after) {
 		d.later.serveRestricted(restrictedPool{pool: after.Pool(), tasks: d.o.Controls.LimitsTasks(after.Pool())})
+		if shared := d.o.Controls.Widest(after.Pool()); shared != after.Pool() {
+			d.later.serveWorkspaces(shared)
+		}
 	}
 	if effects.Has(machine.Dispatch) {
 		d.Dispatch(after)

@@ -24,6 +24,10 @@ type workspaceTurns struct {
 // takeTurn reports whether a service has a free slot for a workspace. Otherwise the workspace waits for its turn.
 // The caller holds workers.mu.
 func (w *Worker) takeTurn(workspace string) bool {
+	if w.d.o.Controls.SharesLimit(store.CallQueue{Pool: store.Pool{Workspace: workspace, Implementation: w.Implementation}}, false) {
+		w.turns = workspaceTurns{} // the turns of the limit replace these; see limitturns.go
+		return true
+	}
 	turns, free := &w.turns, !w.declines(store.TaskPool, laneTasks)
 	if free && (len(turns.waiting) == 0 || turns.waiting[0] == workspace) {
 		turns.offered = len(turns.waiting) > 0

@@ -87,9 +87,24 @@ func collectAgents(c *Counts, to chan<- prometheus.Metric) {
 		to <- prometheus.MustNewConstMetric(age, prometheus.GaugeValue, calls.Age.Seconds(), agent.label())
 		to <- prometheus.MustNewConstMetric(held, prometheus.GaugeValue, float64(calls.Held), agent.label())
 	}
-	for _, agent := range c.PausedAgents {
+	for agent := range pausedAgents(c) {
 		to <- prometheus.MustNewConstMetric(paused, prometheus.GaugeValue, 1, agent.label())
 	}
+}
+
+// pausedAgents applies a pause of all workspaces to each pool that reports waiting work, because the alerts match
+// the two by their label.
+func pausedAgents(c *Counts) map[Agent]bool {
+	paused := map[Agent]bool{}
+	for _, agent := range c.PausedAgents {
+		paused[agent] = true
+	}
+	for _, agent := range slices.AppendSeq(slices.Collect(maps.Keys(busiest(c.AgentOpenCalls))), maps.Keys(longestUnserved(c))) {
+		if paused[Agent{Workspace: "*", Implementation: agent.Implementation}] {
+			paused[agent] = true
+		}
+	}
+	return paused
 }
 
 // busiest keeps the [MaxAgents] agents with the most held, then running and then queued calls, and adds up the others.

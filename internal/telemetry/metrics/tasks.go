@@ -34,9 +34,13 @@ func collectTasks(c *Counts, to chan<- prometheus.Metric) {
 	for agent, n := range highest(c.FailingLaunches, func(a, b int) int { return a + b }) {
 		to <- prometheus.MustNewConstMetric(failing, prometheus.GaugeValue, float64(n), agent.label())
 	}
-	for agent, age := range highest(c.Unserved, func(a, b time.Duration) time.Duration { return max(a, b) }) {
+	for agent, age := range longestUnserved(c) {
 		to <- prometheus.MustNewConstMetric(unserved, prometheus.GaugeValue, age.Seconds(), agent.label())
 	}
+}
+
+func longestUnserved(c *Counts) map[Agent]time.Duration {
+	return highest(c.Unserved, func(a, b time.Duration) time.Duration { return max(a, b) })
 }
 
 // highest keeps the [MaxAgents] agents with the highest values, and combines the others.
