@@ -15,7 +15,7 @@ import (
 
 // A control can cover an implementation in all workspaces. The workspaces take turns at the room under its limit, so
 // that a busy one cannot take each place that becomes free. The one whose last assignment is oldest goes first. Each
-// gateway has its own turns, and stores nothing.
+// gateway has its own turns, and stores nothing, so the order is only approximate if several gateways assign at once.
 
 // limitTurns belongs to an implementation. Its lock is a leaf.
 type limitTurns struct {

@@ -91,6 +91,7 @@ func TestOwnLimitOfAWorkspaceCountsNoOtherWorkspace(t *testing.T) {
 }
 
 // Reading a queue takes a while here. During that time, the large workspace asks for each place that becomes free.
+// It asks later if the service is on another gateway, because the turns of two gateways would race for the place.
 func TestWorkspacesTakeTurnsUnderTheirLimit(t *testing.T) {
 	t.Parallel()
 	for name, x := range map[string]struct {
@@ -118,10 +119,13 @@ func TestWorkspacesTakeTurnsUnderTheirLimit(t *testing.T) {
 							t.Fatalf("after %q, %d tasks run", order, len(busy))
 						}
 						order = append(order, d.runNext(busy[0]))
+						if far {
+							time.Sleep(time.Second)
+						}
 						d.queueIn("large", 1)
 					}
 					all := strings.Join(order, " ")
-					if strings.Count(all, "medium") < 3 || strings.Count(all, "small") < 3 {
+					if strings.Count(all, "medium") != 4 || strings.Count(all, "small") != 4 {
 						t.Errorf("the order is %s", all)
 					}
 				})
@@ -145,18 +149,16 @@ func TestWorkspaceThatCannotUseItsTurnHoldsUpNoOther(t *testing.T) {
 	})
 }
 
-func TestChildRunsInItsParentsPlaceOnlyInItsOwnWorkspace(t *testing.T) {
-	withDispatching(t, nil, func(t *testing.T, d *dispatching) {
+func TestChildRunsInItsParentsPlaceUnderALimitOfAllWorkspaces(t *testing.T) {
+	withDispatching(t, nil, func(_ *testing.T, d *dispatching) {
 		w, stranger := d.server(d.a, echo, manySlots()), d.server(d.a, "ag::other::echo::1", manySlots())
 		d.controlEverywhere("echo", store.AgentControl{Running: 1})
 		d.bossOf("w").call(echoPool, "parent")
 		parent := w.start()
 		d.bossOf("other").call(echoPool, "stranger")
-		d.control(echoPool, store.AgentControl{Paused: true})
 		parent.waitFor(echoPool, "child")
-		stranger.WantNone(sweeps)
-		d.control(echoPool, store.AgentControl{})
 		w.wantRun("child")
+		stranger.WantNone(sweeps)
 		parent.complete()
 		stranger.wantRun("stranger")
 	})

@@ -16,6 +16,7 @@ type Row = Replicas & { controls: AgentControl[] };
 function Control({ of: c }: { of: AgentControl }): JSX.Element {
   const facts = [
     !c.address.startsWith("tb::") && c.address,
+    c.address.startsWith("tb::*::") && "all workspaces together",
     c.pauseReason,
     c.paused && (c.pausesTasks ? "calls and tasks wait" : "only calls wait, and tasks go on"),
     c.running && `at most ${exact(c.running)} running`,
@@ -25,6 +26,11 @@ function Control({ of: c }: { of: AgentControl }): JSX.Element {
     c.tokensPerCallerDay && `${exact(c.tokensPerCallerDay)} tokens per caller and day`,
   ];
   return <p class="control"><Badge tone={c.paused ? "amber" : "blue"}>{c.paused ? "paused" : "limited"}</Badge> <Name class="note why" text={facts.filter(Boolean).join(" · ")} /></p>;
+}
+
+function covers(control: AgentControl, r: Replicas): boolean {
+  const [, workspace, implementation] = control.address.split("::");
+  return implementation === r.implementation && (workspace === r.workspace || workspace === "*");
 }
 
 function State({ of: r }: { of: Replicas }): JSX.Element {
@@ -66,7 +72,7 @@ export function ReplicaList({ admin, route }: ViewProps): JSX.Element {
     const { workspace } = route.query;
     const [r, { controls }] = await Promise.all([admin.listReplicas({ ...paging, workspace }, { signal }), admin.listAgentControls({ workspace }, { signal })]);
     const rows = r.implementations.map((i): Row => ({
-      ...i, controls: controls.filter((c) => c.address.split("::").slice(1, 3).join("::") === `${i.workspace}::${i.implementation}`),
+      ...i, controls: controls.filter((c) => covers(c, i)),
     }));
     return { rows, next: r.nextPageToken, warning: r.incomplete ? "A gateway did not report all its replicas." : "" };
   });
