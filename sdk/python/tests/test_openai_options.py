@@ -103,9 +103,12 @@ async def test_hooks_run_once(stage: Stage) -> None:
 async def test_call_of_version_0_runs_its_hooks_in_each_replay(stage: Stage) -> None:
     """Its agent depends on that, because no step has stored what the hook does."""
 
+    starts = []
+
     class Equip(agents.AgentHooks):
         async def on_start(self, context: Any, agent: Agent) -> None:
             agent.instructions = "Be brief."
+            starts.append(len(stage.model.requests))
 
     agent = stage.agent(tools=[function_tool(stage.pay, needs_approval=True)], hooks=Equip())
     stage.model.play([PAY, PAY, "Done."])
@@ -116,6 +119,7 @@ async def test_call_of_version_0_runs_its_hooks_in_each_replay(stage: Stage) -> 
     await stage.serve(agent)
     assert await replying(answer, "approve", "approve") == "Done."
     assert stage.model.requests[-1]["messages"][0]["content"] == "Be brief."
+    assert starts == [0, 1, 1, 2, 2, 2]  # each approval replays the earlier runs
 
 
 async def test_conversation_has_one_cache_key(stage: Stage) -> None:
