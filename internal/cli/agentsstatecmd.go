@@ -122,6 +122,15 @@ func printAgentState(p *program, output string, s *adminv1.AgentState) error {
 	} else {
 		fmt.Fprintf(p.stdout, "\n\n%s\n\n", escapeUnprintable(indented.String()))
 	}
+	if len(s.GetGroups()) > 0 {
+		err := table(p, output, s.GetGroups(), []string{"GROUP", "TASKS", "ENDED"}, func(g *adminv1.AgentTaskGroup) []string {
+			return []string{g.GetName(), strconv.Itoa(int(g.GetTasks())), strconv.Itoa(int(g.GetEnded()))}
+		})
+		if err != nil {
+			return err
+		}
+		fmt.Fprintln(p.stdout)
+	}
 	if len(s.GetTimers()) == 0 {
 		_, err := fmt.Fprintln(p.stdout, "It has no timers.")
 		return err

@@ -68,6 +68,16 @@ func TestAgentsStatePrintsAndReplacesAState(t *testing.T) {
 	}
 }
 
+func TestAgentStateShowsTheOpenGroups(t *testing.T) {
+	t.Parallel()
+	var out strings.Builder
+	groups := []*adminv1.AgentTaskGroup{{Name: "review", Tasks: 500, Ended: 12}}
+	err := printAgentState(&program{stdout: &out}, "table", &adminv1.AgentState{Groups: groups})
+	if got := strings.Join(strings.Fields(out.String()), " "); err != nil || !strings.Contains(got, "GROUP TASKS ENDED review 500 12 It has no timers.") {
+		t.Errorf("got %q, %v", got, err)
+	}
+}
+
 func TestAgentStateMarksAnOverdueTimer(t *testing.T) {
 	t.Parallel()
 	var out strings.Builder

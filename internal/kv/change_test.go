@@ -317,6 +317,8 @@ func (s failingStore) GetKV(context.Context, store.KVSpace, string) (store.KVRow
 	return store.KVRow{}, false, s.err
 }
 
+func (s failingStore) RequireFinal(context.Context, int64, string) error { return s.err }
+
 func (s failingStore) ExpireKV(context.Context) (int64, error) { return 0, s.err }
 
 // A store failure is retryable. A change with an unknown outcome is retryable only if it is
@@ -331,7 +333,7 @@ func TestStoreFailures(t *testing.T) {
 		if kind == aetherv1.KVOperation_OP_TYPE_LIST || kind == aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY {
 			continue
 		}
-		o := op(kind, "k")
+		o := op(kind, "aether.ends/g/")
 		o.Value = []byte("v")
 		_, err := down.try(a, o)
 		if err == nil || err.Code != wireerr.Unavailable || !err.Retryable || strings.Contains(err.Error(), "secret") {
@@ -341,7 +343,7 @@ func TestStoreFailures(t *testing.T) {
 		if err == nil || err.Details["outcome"] != "unknown" || strings.Contains(err.Error(), "secret") {
 			t.Errorf("%v: %v", kind, err)
 		}
-		if again := kind == aetherv1.KVOperation_OP_TYPE_PUT || kind == aetherv1.KVOperation_OP_TYPE_DELETE || kind == aetherv1.KVOperation_OP_TYPE_GET || kind == aetherv1.KVOperation_OP_TYPE_SET_CARD; err != nil && err.Retryable != again {
+		if again := kind == aetherv1.KVOperation_OP_TYPE_PUT || kind == aetherv1.KVOperation_OP_TYPE_DELETE || kind == aetherv1.KVOperation_OP_TYPE_DELETE_ENDS || kind == aetherv1.KVOperation_OP_TYPE_GET || kind == aetherv1.KVOperation_OP_TYPE_SET_CARD; err != nil && err.Retryable != again {
 			t.Errorf("%v may be repeated: %v", kind, err.Retryable)
 		}
 	}

@@ -303,7 +303,7 @@ func TestRulesDenyKeys(t *testing.T) {
 	b.do(a, put("secret", "t"))
 	b.rules["kv:write workspace::w::i::k"] = acl.Deny
 	for kind, actions := range requiredActions {
-		if len(actions) == 1 && actions[0] == acl.ActionKVRead || kind == aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY {
+		if len(actions) == 1 && actions[0] == acl.ActionKVRead || kind == aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY || kind == aetherv1.KVOperation_OP_TYPE_DELETE_ENDS {
 			continue
 		}
 		o := op(kind, "k")

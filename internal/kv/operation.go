@@ -87,6 +87,7 @@ var requiredActions = map[aetherv1.KVOperation_OpType][]acl.Action{
 	aetherv1.KVOperation_OP_TYPE_SET_CARD:           {acl.ActionKVRead},
 	aetherv1.KVOperation_OP_TYPE_PUT:                {acl.ActionKVWrite},
 	aetherv1.KVOperation_OP_TYPE_DELETE:             {acl.ActionKVWrite},
+	aetherv1.KVOperation_OP_TYPE_DELETE_ENDS:        {acl.ActionKVWrite},
 	aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY:     {acl.ActionKVWrite},
 	aetherv1.KVOperation_OP_TYPE_INCREMENT:          {acl.ActionKVWrite, acl.ActionKVRead},
 	aetherv1.KVOperation_OP_TYPE_DECREMENT:          {acl.ActionKVWrite, acl.ActionKVRead},
@@ -124,6 +125,8 @@ func (o *Operation) checkFields() *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, "limit is negative")
 	case op.GetOp() == aetherv1.KVOperation_OP_TYPE_SET_ADD && len(op.GetValue()) == 0:
 		return wireerr.New(wireerr.InvalidArgument, "value is missing: it is the member to add to the set")
+	case op.GetOp() == aetherv1.KVOperation_OP_TYPE_DELETE_ENDS && !isEndsPrefix(op.GetKey()):
+		return wireerr.New(wireerr.InvalidArgument, "key must have the form %sGROUP/", store.KVEndsPrefix)
 	case op.GetOp() != aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY && op.GetTargetIdentity() != "" && op.GetTargetIdentity() != o.caller.Identity:
 		return wireerr.New(wireerr.PermissionDenied, "the keys of another identity are not accessible")
 	}
@@ -174,10 +177,11 @@ func (o *Operation) run(ctx context.Context) (*aetherv1.KVResponse, *wireerr.Err
 		return o.list(ctx)
 	case aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY:
 		return o.purge(ctx)
+	case aetherv1.KVOperation_OP_TYPE_DELETE_ENDS:
+		return o.deleteEnds(ctx)
 	}
 	var answer *aetherv1.KVResponse
-	account := o.place.account
-	account.Keys, account.Bytes = o.s.o.Keys, o.s.o.Bytes
+	account := o.account()
 	if o.op.GetOp() == aetherv1.KVOperation_OP_TYPE_COMPARE_AND_SET {
 		swapped, err := o.s.o.Store.SwapKV(ctx, store.KVSwap{
 			Space: o.place.space, Key: o.op.GetKey(), Account: account,

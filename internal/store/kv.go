@@ -19,6 +19,10 @@ type KVSpace struct {
 // KVCheckpointScope is the scope of checkpoints, which get more room in the storage quota than other keys.
 const KVCheckpointScope uint8 = 100
 
+// KVEndsPrefix begins the keys in which an agent's state keeps the ends of a group's tasks. The group's id, a slash and
+// the task's position follow.
+const KVEndsPrefix = "aether.ends/"
+
 // KVRow is a key with its value.
 type KVRow struct {
 	Key   string
@@ -62,6 +66,7 @@ const (
 
 // KVAccount is the account that keys count against, with its limits.
 type KVAccount struct {
+	// Name is empty for a key that counts only against the storage quota of Writer.
 	Name string
 	// Keys and Bytes limit the account's totals; 0 means no limit. A change that raises neither
 	// total always succeeds. Bytes are counted in steps of [KVStep].
@@ -85,6 +90,8 @@ var ErrUncertain = errors.New("store: the outcome of the change is not known")
 // KV stores keys and values. Keys are ordered by their bytes. A key that has expired by the
 // store's clock counts as absent.
 type KV interface {
+	// RequireFinal is that of [Store].
+	RequireFinal(ctx context.Context, version int64, feature string) error
 	// GetKV returns a key; ok is false if there is none.
 	GetKV(ctx context.Context, space KVSpace, key string) (row KVRow, ok bool, err error)
 	// ChangeKV is an atomic read-modify-write of a key. change gets the store's time and the
@@ -115,6 +122,8 @@ type KV interface {
 	PurgeKV(ctx context.Context, owner string) (int64, error)
 	// PurgeKVIn is PurgeKV for the keys of one workspace, or with "" for those outside any.
 	PurgeKVIn(ctx context.Context, owner, workspace string) (int64, error)
+	// DeleteKVPrefix deletes the keys that have a literal prefix, which must not be empty. It is safe to retry.
+	DeleteKVPrefix(ctx context.Context, space KVSpace, prefix string) error
 	// ExpireKV deletes up to some thousands of expired keys, and returns their number.
 	ExpireKV(ctx context.Context) (int64, error)
 	// FindKV returns the most recently changed key of a name among all owners in a workspace's scope and

@@ -242,6 +242,9 @@ func (t *Task) IsTimer() bool {
 	return t.Type == TimerTaskType && t.Target == t.Creator && t.MaxAttempts > 1 && !t.IsCall()
 }
 
+// GroupKeyPrefix begins the idempotency key of each task that an agent's state starts in a group.
+const GroupKeyPrefix = "aether.group/"
+
 // Delayed reports whether the task waits for its start time.
 func (t *Task) Delayed() bool { return !t.DelayedUntil.IsZero() }
 
@@ -264,6 +267,8 @@ type TaskFilter struct {
 	// Around matches the tasks whose creator, worker or target is this identity. Like Creator,
 	// it may end in "::".
 	Around string
+	// Keyed matches tasks by their idempotency keys, unless it is zero.
+	Keyed KeyedTasks `json:",omitzero"`
 
 	IDs            []string
 	Workspaces     []string
@@ -344,6 +349,9 @@ type TaskFilter struct {
 	// OldestFirst reverses the order of [Tasks.Tasks], unless that is ByID.
 	OldestFirst bool `json:",omitempty"`
 }
+
+// KeyedTasks selects the tasks of one creator whose idempotency keys have a prefix. It omits calls. Workspace may be empty.
+type KeyedTasks struct{ Creator, Workspace, Prefix string }
 
 // TaskPage is a position in a list of tasks: the time and id of the last task read. The zero
 // value is the beginning.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 
@@ -24,7 +25,7 @@ func (s *Service) GetAgentState(ctx context.Context, r *adminv1.GetAgentStateReq
 	if err != nil {
 		return nil, err
 	}
-	state, err := s.describeState(a, &stored)
+	state, err := s.describeState(ctx, a, &stored)
 	s.recordAction(ctx, audit.Operate, "agents state", a.String(), err)
 	return &adminv1.GetAgentStateResponse{State: state}, err
 }
@@ -54,7 +55,7 @@ func (s *Service) replaceState(ctx context.Context, r *adminv1.ReplaceAgentState
 	if err != nil {
 		return nil, s.stateError(a, err)
 	}
-	return s.describeState(a, &stored)
+	return s.describeState(ctx, a, &stored)
 }
 
 func (s *Service) findState(ctx context.Context, text string) (a address.Address, stored agentstate.Stored, err error) {
@@ -71,7 +72,7 @@ func (s *Service) findState(ctx context.Context, text string) (a address.Address
 	return a, stored, nil
 }
 
-func (s *Service) describeState(a address.Address, stored *agentstate.Stored) (*adminv1.AgentState, error) {
+func (s *Service) describeState(ctx context.Context, a address.Address, stored *agentstate.Stored) (*adminv1.AgentState, error) {
 	r, err := agentstate.Parse(stored.Value)
 	if err != nil {
 		return nil, s.stateError(a, err)
@@ -85,6 +86,13 @@ func (s *Service) describeState(a address.Address, stored *agentstate.Stored) (*
 	slices.SortFunc(state.Timers, func(a, b *adminv1.AgentTimer) int {
 		return cmp.Or(cmp.Compare(a.GetAtMs(), b.GetAtMs()), cmp.Compare(a.GetName(), b.GetName()))
 	})
+	for _, name := range slices.Sorted(maps.Keys(r.Groups)) {
+		ended, err := stored.CountEnds(ctx, s.o.Store, r.Groups[name])
+		if err != nil {
+			return nil, s.stateError(a, err)
+		}
+		state.Groups = append(state.Groups, &adminv1.AgentTaskGroup{Name: name, Tasks: r.Groups[name].Size, Ended: ended})
+	}
 	return state, nil
 }
 

@@ -35,15 +35,21 @@ func (s *Service) withdrawOwnMessages(ctx context.Context, agents []address.Addr
 	return nil
 }
 
-// retireStates removes the tasks that would launch some agents for their timers. It also supersedes the records that
+// retireStates removes the tasks of some agents' timers and groups. It also supersedes the records that
 // they have stored before their program had agent.ForUser, which would otherwise take the place of the erased ones.
 func (s *Service) retireStates(ctx context.Context, agents []address.Address) error {
 	for _, a := range agents {
 		if err := agentstate.Supersede(ctx, s.o.Store, a); err != nil {
 			return err
 		}
-		if _, err := s.o.Tasks.Operator.Erase(ctx, store.TaskFilter{Creator: a.String(), Type: store.TimerTaskType}); err != nil {
-			return err
+		for _, f := range []store.TaskFilter{
+			{Creator: a.String(), Type: store.TimerTaskType},
+			{Keyed: store.KeyedTasks{Creator: a.String(), Workspace: a.Workspace(), Prefix: store.GroupKeyPrefix}},
+		} {
+			_, err := s.o.Tasks.Operator.Erase(ctx, f)
+			if err != nil {
+				return err
+			}
 		}
 	}
 	return nil

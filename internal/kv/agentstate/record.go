@@ -17,6 +17,8 @@ const (
 	recordVersion = 1
 	// markerVersion is that of the value which stays in the agent's own scope when the record moves to a user's.
 	markerVersion = 2
+	// groupsVersion is that of a record with tasks.
+	groupsVersion = 3
 	// maxContent is the SDK's limit on the state, the timers and the outbox. With more, each handler would fail.
 	maxContent = 960 << 10
 	// maxRecord is the size of the largest value of a stored key.
@@ -37,6 +39,7 @@ type Record struct {
 	// State is nil for the zero value.
 	State  json.RawMessage  `json:"state"`
 	Timers map[string]Timer `json:"timers"`
+	Groups map[string]Group `json:"groups"`
 }
 
 // Revision identifies the state by its content, so it survives a change of the timers, and a state that has begun
@@ -52,12 +55,18 @@ type Timer struct {
 	Failures uint32 `json:"failures"`
 }
 
+// Group has the tasks that an agent has started under one name, and has not joined yet.
+type Group struct {
+	ID   string `json:"id"`
+	Size uint32 `json:"size"`
+}
+
 // Parse decodes a record.
 func Parse(value []byte) (r Record, err error) {
 	if err := json.Unmarshal(value, &r); err != nil {
 		return Record{}, fmt.Errorf("%w: %w", ErrUnreadable, err)
 	}
-	if r.Version != recordVersion {
+	if r.Version != recordVersion && r.Version != groupsVersion {
 		return Record{}, fmt.Errorf("%w: it has version %d", ErrUnreadable, r.Version)
 	}
 	return r, nil
@@ -98,7 +107,7 @@ func withState(value []byte, writes uint64, state []byte) ([]byte, error) {
 	}
 	members["state"], members["revision"] = compact.Bytes(), strconv.AppendUint(nil, writes+1, 10)
 	state, err := json.Marshal(members["state"]) // with the escapes that the SDK's encoder adds
-	if size := len(state) + len(members["timers"]) + len(members["outbox"]); size > maxContent {
+	if size := len(state) + len(members["timers"]) + len(members["groups"]) + len(members["outbox"]); size > maxContent {
 		return nil, fmt.Errorf("%w: with the timers and the unsent messages it takes %d bytes; the limit is %d", ErrInvalid, size, maxContent)
 	}
 	next, _ := json.Marshal(members) // the other members were valid JSON

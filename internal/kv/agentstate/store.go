@@ -21,6 +21,7 @@ const (
 	userScope      = uint8(aetherv1.KVOperation_SCOPE_USER_WORKSPACE)
 	// ownedPage is small, because each key comes with its value.
 	ownedPage = 16
+	endsPage  = 10_000
 )
 
 var (
@@ -42,6 +43,18 @@ func (s *Stored) User() string {
 		return ""
 	}
 	return s.Space.Owner
+}
+
+// CountEnds returns how many ends of a group's tasks wait beside the record.
+func (s *Stored) CountEnds(ctx context.Context, from store.KV, g Group) (n uint32, _ error) {
+	for after := ""; ; {
+		keys, more, err := from.ListKVKeys(ctx, s.Space, store.KVEndsPrefix+g.ID+"/", after, endsPage)
+		n += uint32(len(keys))
+		if err != nil || !more {
+			return n, err
+		}
+		after = keys[len(keys)-1]
+	}
 }
 
 // Find returns the key of an agent's state, or [ErrNone]. If the agent has a record in both scopes, the one with the

@@ -301,6 +301,7 @@ func everyCall(s store.Store) map[string]error {
 	_, _, errs["SnapshotKV"] = s.SnapshotKV(ctx, store.KVSpace{Scope: 1}, store.KVSpace{Scope: 2}, 0, 1, 1)
 	_, errs["PurgeKV"] = s.PurgeKV(ctx, "nobody")
 	_, errs["PurgeKVIn"] = s.PurgeKVIn(ctx, "unknown", "w")
+	errs["DeleteKVPrefix"] = s.DeleteKVPrefix(ctx, store.KVSpace{Scope: 1}, "k")
 	_, errs["ExpireKV"] = s.ExpireKV(ctx)
 	_, _, errs["CountKV"] = s.CountKV(ctx, "a")
 	errs["Ping"] = s.Ping(ctx)

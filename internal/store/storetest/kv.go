@@ -389,6 +389,18 @@ func kvPurge(t *testing.T, b *fixture) {
 	}
 	b.wantKV(kvHere, "k", "v")
 	b.wantKVCount("w", 2, 2*store.KVStep)
+
+	for _, key := range []string{"a/1", "a/2", "a0"} {
+		b.putKV(kvHere, key, "v", time.Time{})
+	}
+	b.putKV(mine[1], "a/1", "v", time.Time{})
+	if err := b.s.DeleteKVPrefix(context.Background(), kvHere, "a/"); err != nil {
+		t.Error(err)
+	}
+	b.wantKV(kvHere, "a/1", "")
+	b.wantKV(kvHere, "a0", "v")
+	b.wantKV(mine[1], "a/1", "v")
+	b.wantKVCount("w", 4, 4*store.KVStep)
 }
 
 func kvOfDeletedWorkspaces(t *testing.T, b *fixture) {

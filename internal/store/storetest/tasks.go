@@ -402,6 +402,7 @@ func taskFilters(t *testing.T, b *fixture) {
 	e.Creator, e.AssignedTo, e.Holder, e.HolderSession, e.State, e.Priority = "us::u::1", "ta::w::worker::1", "h", "s", store.TaskRunning, 50
 	e.HolderGateway, e.Launch = "g", "l"
 	e.Grant = store.TaskGrant{Mode: "m", SubjectType: "user", SubjectID: "u", GrantID: "g", RootGrantID: "rg"}
+	a.IdempotencyKey, c.IdempotencyKey, d.IdempotencyKey, e.IdempotencyKey = "g/1", "g/2", "g0", "g/3"
 	b.createTask(a, c, d, e)
 	for _, x := range []struct {
 		name string
@@ -424,6 +425,8 @@ func taskFilters(t *testing.T, b *fixture) {
 		{"descendants", store.TaskFilter{ParentID: "a", Descendants: true}, []string{"d", "c"}},
 		{"root", store.TaskFilter{RootID: "a"}, []string{"d", "c", "a"}},
 		{"context", store.TaskFilter{ContextID: "ctx", CorrelationID: "cor"}, []string{"a"}},
+		{"keyed", store.TaskFilter{Keyed: store.KeyedTasks{Creator: a.Creator, Prefix: "g/"}}, []string{"c", "a"}},
+		{"keyed in a workspace", store.TaskFilter{Keyed: store.KeyedTasks{Creator: a.Creator, Workspace: "v", Prefix: "g/"}}, []string{"c"}},
 		{"class", store.TaskFilter{Class: 1}, []string{"a"}},
 		{"not class", store.TaskFilter{NotClasses: []int32{1, 2}}, []string{"e", "c"}},
 		{"priority", store.TaskFilter{Priority: 30}, []string{"a"}},

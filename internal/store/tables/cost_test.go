@@ -255,6 +255,35 @@ func TestCostOfOtherCustomersTasks(t *testing.T) {
 	})
 }
 
+// Finding the tasks of a group does not grow with the other tasks of its workspace or its creator.
+func TestCostOfAGroupsTasks(t *testing.T) {
+	eachEngine(t, func(t *testing.T, e *engine) {
+		add := func(n int, group string) {
+			e.add(n, "", store.TaskQueued, func(task *store.Task) {
+				task.Creator, task.Owner, task.IdempotencyKey = bot, "", store.GroupKeyPrefix+group+"/"+task.ID
+			})
+		}
+		list := func(s *tables.Tables) error {
+			f := store.TaskFilter{Keyed: store.KeyedTasks{Creator: bot, Workspace: "demo", Prefix: store.GroupKeyPrefix + "few/"}}
+			found, _, err := s.SearchTasks(t.Context(), f, store.TaskPage{}, listPage, 10_000)
+			if len(found) != 5 {
+				t.Errorf("%d tasks, want 5", len(found))
+			}
+			return err
+		}
+		add(5, "few")
+		add(500, "many")
+		small := e.measure(list)
+		add(2500, "many")
+		large := e.measure(list)
+		e.settle()
+		analysed := e.measure(list)
+		if e.report("a group's tasks", small, large); max(small.blocks, large.blocks, analysed.blocks) > 100 {
+			t.Errorf("the list is too expensive; with statistics: %+v", analysed)
+		}
+	})
+}
+
 // PostgreSQL plans the read of a queue when a new database has a few hundred tasks and no statistics, and keeps that plan.
 func TestCostOfAQueueWithoutStatistics(t *testing.T) {
 	eachEngine(t, func(t *testing.T, e *engine) {

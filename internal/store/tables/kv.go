@@ -241,7 +241,7 @@ func (t *Tables) changeKV(w Writer, space store.KVSpace, key string, account sto
 // chargeAccount adds to an account's totals, and returns [store.ErrFull] beyond limits. It is a
 // transaction's last statement, so that the account's row is locked only briefly.
 func chargeAccount(w Writer, account string, limits store.KVAccount, keys, bytes int64) error {
-	if keys == 0 && bytes == 0 {
+	if account == "" || keys == 0 && bytes == 0 {
 		return nil
 	}
 	var hasKeys, hasBytes int64

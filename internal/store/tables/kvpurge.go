@@ -16,6 +16,9 @@ const (
 	purgeKVWorkspace = `delete from kv where workspace = $1 and (` + kvColumns + `) in
 		(select ` + kvColumns + ` from kv where workspace = $1 limit $2)
 		and exists (select 1 from workspaces where name = $1 and deleted_at is not null) returning account, size, expires_at`
+	purgeKVPrefix = `delete from kv where ` + inKVSpace + ` and key in
+		(select key from kv where ` + inKVSpace + ` and key >= $6 and key < $7 limit $2) returning account, size, expires_at`
+	inKVSpace = `workspace = $1 and scope = $3 and implementation = $4 and owner = $5`
 	// expireKV skips locked keys: two gateways would lock them in different orders, and deadlock.
 	expireKV = `delete from kv where expires_at <= $1 and (` + kvColumns + `) in
 		(select ` + kvColumns + ` from kv where expires_at <= $1 order by expires_at limit $2%s) returning account, size, expires_at`
@@ -66,8 +69,8 @@ func (t *Tables) removeKV(ctx context.Context, what, query string, arg any, more
 		}
 		slices.Sort(names)
 		for _, name := range names {
-			var keys, bytes int64
-			if _, err := one(w, accountKV, []any{name, accounts[name].keys, accounts[name].bytes}, &keys, &bytes); err != nil {
+			err := chargeAccount(w, name, store.KVAccount{}, accounts[name].keys, accounts[name].bytes)
+			if err != nil {
 				return err
 			}
 		}
@@ -106,6 +109,16 @@ func (t *Tables) PurgeKVIn(ctx context.Context, owner, workspace string) (int64,
 	}
 	_, live, err := t.removeAllKV(ctx, "purge the keys of an owner in a workspace", purgeKVOwnerIn, owner, workspace)
 	return live, err
+}
+
+// DeleteKVPrefix implements [store.KV].
+func (t *Tables) DeleteKVPrefix(ctx context.Context, space store.KVSpace, prefix string) error {
+	if err := checkKV(space, prefix); err != nil {
+		return err
+	}
+	below, _ := prefixEnd(prefix)
+	_, _, err := t.removeAllKV(ctx, "delete the keys with a prefix", purgeKVPrefix, space.Workspace, int64(space.Scope), space.Implementation, space.Owner, prefix, below)
+	return err
 }
 
 // ExpireKV implements [store.KV].

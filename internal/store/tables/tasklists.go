@@ -117,6 +117,16 @@ func (q *taskQuery) seen(f *store.TaskFilter) {
 	}
 }
 
+// keyed returns a query for the ids of some tasks. It reads only their entries in the index of idempotency keys.
+func (q *taskQuery) keyed(k store.KeyedTasks) string {
+	below, _ := prefixEnd(k.Prefix)
+	ids := "select id from tasks where (case when owner = '' then creator else owner end) = " + q.arg(k.Creator)
+	if k.Workspace != "" {
+		ids += " and workspace = " + q.arg(k.Workspace)
+	}
+	return ids + " and idempotency_key >= " + q.arg(k.Prefix) + " and idempotency_key < " + q.arg(below) + " and idempotency_key <> '' and owner = ''"
+}
+
 // descendants selects a task's descendants at any depth. A parent is created before its
 // children, so there are no cycles.
 const descendants = `with recursive below (id) as (
@@ -140,6 +150,9 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	}
 	if f.Awaits != "" {
 		q.where = append(q.where, "id in ("+q.awaiting(f)+")")
+	}
+	if f.Keyed != (store.KeyedTasks{}) {
+		q.where = append(q.where, "id in ("+q.keyed(f.Keyed)+")")
 	}
 	if f.Creator != "" {
 		q.where = append(q.where, q.identity("creator", f.Creator))

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -121,8 +122,12 @@ func (s *Service) endMessages(t *store.Task, spec *store.Spec, end store.TaskEnd
 	return messages
 }
 
-// erasedWithCreator reports whether an erasure has covered both a task's viewer and its creator's state. A message about
-// the task would begin a new state for the erased user.
+// erasedWithCreator reports whether an erasure has covered both a task and its creator's state. It covers the tasks of
+// that state's groups, and those that the user views. A message about the task would begin a new state for the erased user.
 func (s *Service) erasedWithCreator(t *store.Task, viewer string) bool {
-	return viewer != "" && s.o.ErasedSince != nil && s.o.ErasedSince(viewer, t.CreatedAt) && s.o.ErasedSince(t.Creator, t.CreatedAt)
+	if s.o.ErasedSince == nil {
+		return false
+	}
+	covered := strings.HasPrefix(t.IdempotencyKey, store.GroupKeyPrefix) || viewer != "" && s.o.ErasedSince(viewer, t.CreatedAt)
+	return covered && s.o.ErasedSince(t.Creator, t.CreatedAt)
 }

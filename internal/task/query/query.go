@@ -107,11 +107,21 @@ func (s *Service) list(ctx context.Context, c *access.Caller, p *aetherv1.TaskFi
 			return nil
 		}
 	}
+	if prefix := p.GetKeyPrefix(); prefix != "" {
+		// A creator sees all its tasks, and the other conditions would select a less narrow index.
+		f.Keyed, f.SeenBy, f.SharedBy, f.Subjects, f.OrViewer = store.KeyedTasks{Creator: c.Identity, Prefix: prefix}, nil, nil, nil, ""
+		if len(f.Workspaces) == 1 {
+			f.Keyed.Workspace, f.Workspaces = f.Workspaces[0], nil
+		}
+	}
 	page, err := s.page(ctx, c, s.o.Dispatcher.Explainer(false), f, p.GetPageToken(), int(p.GetOffset()), int(p.GetLimit()))
 	if err != nil {
 		return err
 	}
 	for i := range page.Rows {
+		if p.GetKeyPrefix() != "" {
+			page.Tasks[i].IdempotencyKey = page.Rows[i].IdempotencyKey
+		}
 		// The filter knows no rules, and one may deny a viewer her task.
 		if t := &page.Rows[i]; !s.o.Access.Actor(c).IsViewer(t) || s.o.Access.Follows(c, t) {
 			response.Tasks = append(response.Tasks, s.Redact(c, t, page.Tasks[i]))

@@ -213,13 +213,18 @@ func needOf(w *store.TaskWrite) write {
 	if w.Record != nil {
 		bytes += w.Record.Size()
 	}
+	if w.Task.Spec.Notify && isResult(w.Output) { // results in the headroom would leave no room for the messages about their ends
+		return write{w.Task.Workspace, bytes, newWork}
+	}
 	return write{w.Task.Workspace, bytes, acceptedWork}
 }
+
+func isResult(output []store.TaskEvent) bool { return len(output) == 1 && output[0].Detail.Result }
 
 // historyGrowth returns the bytes that an update adds to its task's events. It is 0 while the history is
 // short; see [Meter.ReserveEvents].
 func historyGrowth(w *store.TaskWrite) int64 {
-	if len(w.Output) == 1 && w.Output[0].Detail.Result && len(w.Output[0].Data) <= shortResult {
+	if isResult(w.Output) && len(w.Output[0].Data) <= shortResult {
 		return 0
 	}
 	var unnumbered int64
