@@ -107,7 +107,7 @@ func (k *Keys) do(ctx context.Context, op *aetherv1.KVOperation, ttl time.Durati
 		failed: func(f *aetherv1.DownstreamMessage) bool { return !f.GetKv().GetSuccess() },
 	}
 	switch op.GetOp() {
-	case aetherv1.KVOperation_OP_TYPE_GET, aetherv1.KVOperation_OP_TYPE_LIST, aetherv1.KVOperation_OP_TYPE_SET_CARD:
+	case aetherv1.KVOperation_OP_TYPE_GET, aetherv1.KVOperation_OP_TYPE_LIST, aetherv1.KVOperation_OP_TYPE_SET_CARD, aetherv1.KVOperation_OP_TYPE_DELETE_ENDS:
 		q.idempotent = true
 	}
 	frame, err := k.c.persist(ctx, q)
@@ -140,6 +140,13 @@ func (k *Keys) PutNew(ctx context.Context, key string, value []byte, ttl time.Du
 // Delete removes a key. A missing key is not an error.
 func (k *Keys) Delete(ctx context.Context, key string) error {
 	_, err := k.do(ctx, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_DELETE, Key: key}, 0)
+	return err
+}
+
+// DeleteEnds removes the keys with the prefix "aether.ends/GROUP/", in which the state of package agent keeps the ends of a
+// group's tasks. The gateway rejects it before `gateway migrate finalize`.
+func (k *Keys) DeleteEnds(ctx context.Context, prefix string) error {
+	_, err := k.do(ctx, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_DELETE_ENDS, Key: prefix}, 0)
 	return err
 }
 

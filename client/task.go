@@ -129,6 +129,8 @@ type TaskInfo struct {
 	// the recipient get the last report with a recipient. Only a query returns it. The gateway stores a report
 	// within about a second.
 	LastReport *Progress
+	// Key is the idempotency key. Only a list with [TaskFilter.KeyPrefix] returns it.
+	Key string
 
 	// See [TaskInfo.Result].
 	result      []byte
@@ -173,7 +175,7 @@ func newTask(i *aetherv1.TaskInfo) *TaskInfo {
 		QueueReason: i.GetQueueReason(), ParentID: i.GetParentTaskId(), User: i.GetUser(), EndUser: i.GetEndUser(), Deadline: timeOfMS(i.GetDeadlineAtMs()),
 		ConversationScope: i.GetConversationScope(), Held: i.GetHeld(), Viewer: i.GetViewer(), Notify: i.GetNotify(), StartAt: timeOfMS(i.GetStartAtMs()),
 		ReportTimeout: time.Duration(i.GetReportTimeoutMs()) * time.Millisecond, LastReport: keptProgress(i.GetTaskId(), i.GetWorkspace(), i.GetLastReport()),
-		Watchers: i.GetWatchers(),
+		Key: i.GetIdempotencyKey(), Watchers: i.GetWatchers(),
 	}
 	if t.Status == TaskCompleted && !i.GetCall() {
 		t.resultError = resultNotRead
@@ -220,17 +222,30 @@ func taskError(text string) *Error {
 // until ctx ends. An error with CodeUnknownOutcome leaves open whether the task
 // exists; with a Key the call may be retried.
 func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err error) {
+	r, e := c.taskRequest(ctx, s)
+	if e != nil {
+		return "", e
+	}
+	undo, reused := c.setTaskKey(ctx, r)
+	if reused != nil {
+		return "", reused
+	}
+	return c.createTask(ctx, r, c.creations.enter(r), undo)
+}
+
+// taskRequest validates a spec, and returns its request.
+func (c *Client) taskRequest(ctx context.Context, s TaskSpec) (*aetherv1.CreateTaskRequest, *Error) {
 	if e := cmp.Or(
 		checkSize("the payload", len(s.Payload), c.payloadLimit()),
 		checkText("Type", s.Type, maxTaskText), checkText("Key", s.Key, maxTaskText), checkText("Pool", s.Pool, maxTaskText),
 		checkText("For", s.For, maxAddress), checkText("Workspace", s.Workspace, maxAddress), checkText("Viewer", s.Viewer, maxAddress),
 		checkMap("Metadata", s.Metadata), checkMap("LaunchParams", s.LaunchParams),
 	); e != nil {
-		return "", e
+		return nil, e
 	}
 	for _, watcher := range s.Watchers {
 		if e := checkText("an item of Watchers", watcher, maxAddress); e != nil {
-			return "", e
+			return nil, e
 		}
 	}
 	// The gateway assigns a task with a start time like any other, also to its creator.
@@ -243,13 +258,13 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 	}
 	switch {
 	case s.For != "" && s.Pool != "":
-		return "", refused(CodeInvalidArgument, "a task targets an identity or a pool, not both")
+		return nil, refused(CodeInvalidArgument, "a task targets an identity or a pool, not both")
 	case s.Attempts < 0 || s.Attempts > 100 || s.Pause < 0:
-		return "", refused(CodeInvalidArgument, "attempts must be 0 to 100, and the backoff must not be negative")
+		return nil, refused(CodeInvalidArgument, "attempts must be 0 to 100, and the backoff must not be negative")
 	case s.ReportTimeout != 0 && (s.ReportTimeout < time.Second || s.ReportTimeout > maxReportTimeout):
-		return "", refused(CodeInvalidArgument, "ReportTimeout is %v; expected 1 second to 7 days", s.ReportTimeout)
+		return nil, refused(CodeInvalidArgument, "ReportTimeout is %v; expected 1 second to 7 days", s.ReportTimeout)
 	case len(s.Watchers) > maxWatchers:
-		return "", refused(CodeInvalidArgument, "Watchers has %d entries; the limit is %d", len(s.Watchers), maxWatchers)
+		return nil, refused(CodeInvalidArgument, "Watchers has %d entries; the limit is %d", len(s.Watchers), maxWatchers)
 	case s.For != "":
 		r.AssignmentMode, r.TargetAgentId = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, s.For
 	case s.Pool != "":
@@ -258,11 +273,11 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 	if s.Attempts > 1 {
 		r.RetryPolicy = &aetherv1.RetryPolicy{MaxAttempts: int32(s.Attempts), InitialDelayMs: s.Pause.Milliseconds()}
 	}
-	undo, reused := c.setTaskKey(ctx, r)
-	if reused != nil {
-		return "", reused
-	}
-	place := c.creations.enter(r)
+	return r, nil
+}
+
+// createTask makes a request that has its key and its place. It calls undo if the request fails.
+func (c *Client) createTask(ctx context.Context, r *aetherv1.CreateTaskRequest, place *creationPlace, undo func()) (id string, err error) {
 	q := query{
 		place:  place,
 		trying: place.follow,
@@ -290,7 +305,7 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 		c.tasks.create(answer.GetTaskId(), 1)
 		c.recheckTasks(session)
 	}
-	if runsHere && !over {
+	if r.GetOutlivesProcess() && !over {
 		err = c.served.created(ctx, answer.GetTaskId(), r)
 	}
 	return answer.GetTaskId(), err
@@ -325,13 +340,15 @@ type TaskFilter struct {
 	Page  string
 	// IncludeViewed adds the tasks that name this user as their [TaskSpec.Viewer].
 	IncludeViewed bool
+	// KeyPrefix selects the tasks that this address has created with a [TaskSpec.Key] that begins with it.
+	KeyPrefix string
 }
 
 // Tasks lists tasks, newest first. next is the token of the following page, or ""
 // after the last.
 func (c *Client) Tasks(ctx context.Context, f TaskFilter) (tasks []*TaskInfo, next string, err error) {
 	filter := &aetherv1.TaskFilter{Workspace: f.Workspace, TaskType: f.Type, Limit: int32(min(max(f.Limit, 0), 1000)), PageToken: f.Page}
-	filter.IncludeViewed = f.IncludeViewed
+	filter.IncludeViewed, filter.KeyPrefix = f.IncludeViewed, f.KeyPrefix
 	for _, s := range f.Statuses {
 		n, ok := aetherv1.TaskStatus_value["TASK_STATUS_"+strings.ToUpper(string(s))]
 		if !ok || n == 0 {
@@ -354,6 +371,7 @@ func (c *Client) queryTasks(ctx context.Context, q *aetherv1.TaskQuery) (*aether
 	if e := cmp.Or(
 		checkText("the task id", q.GetTaskId(), maxID), checkText("Type", f.GetTaskType(), maxTaskText),
 		checkText("Workspace", f.GetWorkspace(), maxAddress), checkText("Page", f.GetPageToken(), maxTaskText),
+		checkText("KeyPrefix", f.GetKeyPrefix(), maxTaskText),
 	); e != nil {
 		return nil, e
 	}

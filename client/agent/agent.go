@@ -167,8 +167,13 @@ func (a *Agent) Configure(o *client.Options) {
 }
 
 func (a *Agent) handleMessage(ctx context.Context, m *client.Message, fallback client.Handler) error {
-	if a.committers != nil && isRefusedSend(m) {
-		return retryRefusedSend(ctx, m)
+	if a.committers != nil {
+		if isRefusedSend(m) {
+			return retryRefusedSend(ctx, m)
+		}
+		if p, isEnd := groupEndOf(m); isEnd {
+			return a.committers.of(m.Client()).handleEnd(ctx, m, p)
+		}
 	}
 	handle, name := fallback, []byte(m.Subject)
 	if i := slices.IndexFunc(a.routes, func(r route) bool { return r.filter.Match(name) }); i >= 0 {

@@ -3,6 +3,7 @@ package agent_test
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"io"
 	"maps"
@@ -237,7 +238,7 @@ func (g *gateway) dispatch() {
 		}
 	}
 	for _, t := range g.tasks {
-		if t.GetStatus() == queued && !t.due.After(time.Now()) && g.needsSending(&t.session) {
+		if t.GetStatus() == queued && t.request.GetTargetImplementation() == "" && !t.due.After(time.Now()) && g.needsSending(&t.session) {
 			t.AssignedTo = ann
 			assignment := &aetherv1.TaskAssignment{TaskId: t.GetTaskId(), Attempt: t.GetAttempt(), Payload: t.request.GetPayload()}
 			g.session.frames <- &downstream{Payload: &aetherv1.DownstreamMessage_TaskAssignment{TaskAssignment: assignment}}
@@ -274,6 +275,8 @@ func kindOf(frame *upstream) string {
 		return "create"
 	case frame.GetTaskQuery().GetOp() == aetherv1.TaskQuery_OP_TYPE_GET && frame.GetTaskQuery().GetTaskId() != "":
 		return "lookup"
+	case frame.GetTaskQuery().GetFilter().GetKeyPrefix() != "":
+		return "group"
 	case frame.GetTaskOp() != nil:
 		return strings.ToLower(strings.TrimPrefix(frame.GetTaskOp().GetOp().String(), "OP_TYPE_"))
 	}
@@ -338,9 +341,7 @@ func (g *gateway) apply(frame *upstream) *downstream {
 		return &downstream{Payload: &aetherv1.DownstreamMessage_CreateTask{CreateTask: created}}
 	case *aetherv1.UpstreamMessage_TaskQuery:
 		found := &aetherv1.TaskQueryResponse{RequestId: f.TaskQuery.GetRequestId(), Success: true}
-		for _, t := range g.tasks {
-			found.Tasks = append(found.Tasks, proto.CloneOf(t.TaskInfo))
-		}
+		found.Tasks, found.NextPageToken = g.listTasks(f.TaskQuery.GetFilter())
 		if id := f.TaskQuery.GetTaskId(); id != "" {
 			if g.task(id) == nil {
 				return rejection(frame, client.CodeNotFound)
@@ -368,6 +369,39 @@ func (g *gateway) apply(frame *upstream) *downstream {
 	return nil
 }
 
+// listTasks applies only the prefix of a filter. A list with a prefix has pages of three tasks.
+func (g *gateway) listTasks(filter *aetherv1.TaskFilter) (tasks []*aetherv1.TaskInfo, next string) {
+	for _, t := range g.tasks {
+		if key := t.request.GetIdempotencyKey(); strings.HasPrefix(key, filter.GetKeyPrefix()) {
+			info := proto.CloneOf(t.TaskInfo)
+			info.IdempotencyKey, info.Result, info.ResultError = key, nil, ""
+			tasks = append(tasks, info)
+		}
+	}
+	skipped := len(filter.GetPageToken())
+	if tasks = tasks[skipped:]; len(tasks) > 3 && filter.GetKeyPrefix() != "" {
+		return tasks[:3], strings.Repeat(".", skipped+3)
+	}
+	return tasks, ""
+}
+
+// endTask ends a task, and returns the message about that, or nil if the task has no Notify.
+func (g *gateway) endTask(t *task, status aetherv1.TaskStatus) *delivery {
+	t.Status, t.CompletedAt = status, time.Now().Unix()
+	if !t.request.GetNotify() {
+		return nil
+	}
+	name := strings.ToLower(strings.TrimPrefix(status.String(), "TASK_STATUS_"))
+	end := map[string]any{"task_id": t.GetTaskId(), "status": name, "reason": t.GetError(), "key": t.request.GetIdempotencyKey(), "result_error": t.GetResultError()}
+	if t.GetResult() != nil {
+		end["result"] = json.RawMessage(t.GetResult())
+	}
+	payload, _ := json.Marshal(end)
+	g.ids++
+	g.deliverOwn(&aetherv1.SendMessage{TargetTopic: ann, MessageId: fmt.Sprint("end-", g.ids), Subject: "task." + name, Payload: payload})
+	return g.inbox[len(g.inbox)-1]
+}
+
 // deliverOwn puts a message that the agent sends to itself into its inbox.
 func (g *gateway) deliverOwn(send *aetherv1.SendMessage) {
 	if send.GetTargetTopic() == ann {
@@ -390,6 +424,8 @@ func (g *gateway) applyToKey(op *aetherv1.KVOperation) *aetherv1.KVResponse {
 		g.keys[name], response.Applied, response.Value = op, true, nil
 	case kind == aetherv1.KVOperation_OP_TYPE_DELETE:
 		delete(g.keys, name)
+	case kind == aetherv1.KVOperation_OP_TYPE_DELETE_ENDS:
+		maps.DeleteFunc(g.keys, func(other string, _ *aetherv1.KVOperation) bool { return strings.HasPrefix(other, name) })
 	case kind == aetherv1.KVOperation_OP_TYPE_LIST:
 		response.KvMap = map[string][]byte{}
 		for _, other := range slices.Sorted(maps.Keys(g.keys)) {
@@ -465,11 +501,12 @@ func (g *gateway) makeDue(t *task, at time.Time) {
 func (g *gateway) operate(t *task, op *aetherv1.TaskOperation) bool {
 	switch kind := op.GetOp(); {
 	case kind == aetherv1.TaskOperation_OP_TYPE_CANCEL && t.open():
-		t.Status = cancelled
+		g.endTask(t, cancelled)
 	case kind == aetherv1.TaskOperation_OP_TYPE_CLAIM && t.GetStatus() == queued && op.GetAttempt() == t.GetAttempt():
 		t.Status, t.session = running, g.session
 	case kind == aetherv1.TaskOperation_OP_TYPE_COMPLETE && t.GetStatus() == running:
-		t.Status = completed
+		t.Result = op.GetResult()
+		g.endTask(t, completed)
 	case kind == aetherv1.TaskOperation_OP_TYPE_FAIL && t.GetStatus() == running:
 		g.failAttempt(t, op)
 	default:

@@ -11,13 +11,13 @@ import (
 	"github.com/aether-gateway/gateway/client/internal/jsonfields"
 )
 
-// State is a value of type T that the gateway stores for an agent's address, with the agent's timers.
+// State is a value of type T that the gateway stores for an agent's address, with the agent's timers and tasks.
 //
-// Its handlers run one at a time, and get their messages in order. A handler's changes of the state, its sends, its
-// reply and its timers are stored together, once for each message. If the handler fails, none of them takes effect.
+// Its handlers run one at a time, and get their messages in order. A handler's changes of the state, its sends, its reply,
+// its timers and the tasks that it starts are stored together, once for each message. If the handler fails, none of them takes effect.
 // A handler can run more than once for a message, so its effects on other systems must be idempotent; see [Tx.Key].
 //
-// T is stored as JSON, and starts as its zero value. The state, the timers and one handler's sends may take 960 KiB.
+// T is stored as JSON, and starts as its zero value. The state, the timers and one handler's sends and tasks may take 960 KiB.
 //
 // A later release can add fields to T, because the agent keeps the stored fields that T lacks. It keeps them in structs
 // at every depth, also behind pointers, in maps, and in each element of a list that is unchanged or has a member "id".
@@ -35,6 +35,7 @@ type StateOption func(*stateConfig)
 type stateConfig struct {
 	user    string // "" without ForUser
 	timers  []timerRoute
+	groups  []groupRoute
 	retired []string // from KeepUnknownFields
 }
 
@@ -135,7 +136,8 @@ func onDraft[T any](handler func(context.Context, *Tx[T]) error) draftHandler {
 		if err != nil {
 			return err
 		}
-		tx := &Tx[T]{State: state, Message: d.message, Timer: d.timer, draft: d}
+		tx := &Tx[T]{State: state, Message: d.message, Timer: d.timer, Tasks: d.group, draft: d}
+		d.traceparent = client.TraceparentFromContext(ctx)
 		err = handler(ctx, tx)
 		if err != nil || d.readOnly {
 			return err
@@ -149,7 +151,7 @@ func onDraft[T any](handler func(context.Context, *Tx[T]) error) draftHandler {
 		if bytes.Equal(encoded, assemble(new(T))) { // the zero value needs no storage
 			d.next.State = nil
 		}
-		return nil
+		return d.committer.checkGroupsAllowed(ctx, d)
 	}
 }
 

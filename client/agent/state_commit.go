@@ -58,6 +58,12 @@ type committer struct {
 	rate    messageRate
 	// openTask is the timer task that this session has created, or has found to be open.
 	openTask string
+
+	tallies map[string]*tally // of each group of the record, by its id
+	// closedByCommit has the ids of the groups that the running commit removes from the record.
+	closedByCommit []string
+	// groupsAllowedIn is the last session whose gateway has allowed groups.
+	groupsAllowedIn string
 }
 
 func newCommitter(c *client.Client, config *stateConfig) *committer {
@@ -88,6 +94,9 @@ func (cm *committer) transact(ctx context.Context, run func() error) error {
 			if err := cm.flush(ctx); err != nil {
 				return err
 			}
+			if err := cm.compareGroups(ctx); err != nil {
+				return err
+			}
 			err := run()
 			if !errors.Is(err, errConflict) {
 				return err
@@ -98,7 +107,14 @@ func (cm *committer) transact(ctx context.Context, run func() error) error {
 
 // resume finishes what an earlier process has left, even if no message arrives. ctx is that of a new session.
 func (cm *committer) resume(ctx context.Context) {
-	err := cm.transact(ctx, func() error { return cm.reschedule(ctx, nil) })
+	hasEndedGroups := false
+	err := cm.transact(ctx, func() error {
+		hasEndedGroups = len(cm.endedGroups(anyTally)) > 0
+		return cm.reschedule(ctx, nil)
+	})
+	if err == nil && hasEndedGroups {
+		err = cm.resumeJoins(ctx)
+	}
 	if err != nil && ctx.Err() == nil && !cm.closing() {
 		cm.client.Logger().Error("the agent cannot resume its stored state", "identity", cm.client.Address(), "error", err)
 	}
@@ -107,10 +123,12 @@ func (cm *committer) resume(ctx context.Context) {
 // handleMessage returns the message's result.
 func (cm *committer) handleMessage(ctx context.Context, m *client.Message, handler draftHandler) error {
 	redeliverable := !ParseAddress(m.Topic).isBroadcast()
+	var heardUntil time.Time
 	if redeliverable {
+		heardUntil = m.Time
 		defer count(&cm.quota.resumable)()
 	}
-	return cm.transact(ctx, func() error {
+	return cm.transactAndJoin(ctx, nil, heardUntil, func() error {
 		switch {
 		case m.SessionEnded() && redeliverable:
 			// A successor may have handled it, and so many later messages that its digest has gone.
@@ -192,19 +210,40 @@ func (cm *committer) load(ctx context.Context) error {
 	}
 	// A restore can keep the record, and undo the sends of its outbox.
 	if !bytes.Equal(stored, cm.stored) || current.History != cm.history {
-		r, err := parseRecord(stored)
-		if err != nil {
+		if err := cm.adopt(stored); err != nil {
 			return err
 		}
-		cm.stored, cm.record, cm.unsent, cm.archive = stored, r, r.Outbox, nil
-		cm.rate = messageRate{began: time.Now(), inherited: len(r.Digests) / digestSize}
+		cm.session, cm.history = "", current.History
 	}
-	cm.session, cm.history = session, current.History
+	if cm.session == "" {
+		if err := cm.readTallies(ctx); err != nil {
+			return err
+		}
+	}
+	cm.session = session
+	return nil
+}
+
+// adopt replaces the record with one that this process has not written. If that lacks a group, for example after an
+// erasure, this process may have created its tasks or stored its ends since, so it cleans up after the group.
+func (cm *committer) adopt(stored []byte) error {
+	r, err := parseRecord(stored)
+	if err != nil {
+		return err
+	}
+	var cleanUps []*outgoing
+	for _, id := range cm.record.groupsNotIn(&r) {
+		cleanUps = append(cleanUps, &outgoing{Tasks: &taskOrder{Group: id, Cancel: true}})
+	}
+	cm.stored, cm.record, cm.unsent, cm.archive = stored, r, slices.Concat(cleanUps, r.Outbox), nil
+	cm.rate = messageRate{began: time.Now(), inherited: len(r.Digests) / digestSize}
 	return nil
 }
 
 // commit stores the next record with a task for its timers. run is the timer task that makes the commit, or nil.
 func (cm *committer) commit(ctx context.Context, next record, run *timerRun) error {
+	cm.closedByCommit = cm.record.groupsNotIn(&next)
+	defer func() { cm.closedByCommit = nil }()
 	if err := cm.scheduleTask(ctx, &next, run); err != nil {
 		return err
 	}
@@ -232,6 +271,7 @@ func (cm *committer) store(ctx context.Context, next record, run *timerRun) erro
 // swap replaces the record. It repeats a write whose outcome is unknown, and recognises its own bytes.
 func (cm *committer) swap(ctx context.Context, next record) (mayBeStored bool, _ error) {
 	next.trimReplies()
+	next.Version = next.neededVersion()
 	value, err := json.Marshal(next)
 	if err != nil {
 		return false, err
@@ -253,6 +293,7 @@ func (cm *committer) swap(ctx context.Context, next record) (mayBeStored bool, _
 	}
 	former := cm.record
 	cm.stored, cm.record, cm.unsent = value, next, next.Outbox
+	cm.updateTallies(&former)
 	// The write may have replaced a restored record. That restore has undone the sends of its outbox, and any later batch.
 	if history := cm.client.Session().History; history != cm.history {
 		cm.history, cm.unsent = history, slices.Concat(former.Outbox, next.Outbox)
@@ -277,6 +318,8 @@ func (cm *committer) persist(ctx context.Context, what string, request func() er
 			return client.Postpone(err)
 		case !temporary(err):
 			return err
+		case atQuota(err):
+			cm.releaseEnds(ctx)
 		}
 		cm.client.Logger().Warn("the agent waits, and retries a request", "identity", cm.client.Address(), "error", err)
 		if !cm.sleep(ctx, retryBackoff.Delay(failures), nil) {

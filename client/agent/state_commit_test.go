@@ -167,7 +167,7 @@ func TestAMistakeStoresAndSendsNothing(t *testing.T) {
 		`"*" is one segment`:   func(tx *accountTx) { tx.SetTimer("ring.a.b", time.Now()) },
 		`the timer "first"`:    func(tx *accountTx) { tx.SetTimer("first", time.Now()); tx.SetTimer("second", time.Now()) },
 		"the limit is 983040":  func(tx *accountTx) { tx.State.Fired = []string{large} },
-		"handler's sends take": func(tx *accountTx) { tx.Send(ann, "", large[:740<<10]) },
+		"sends and tasks take": func(tx *accountTx) { tx.Send(ann, "", large[:740<<10]) },
 		"or delete the state":  func(tx *accountTx) { tx.ReadOnly(); tx.Delete() },
 		"calls ReadOnly":       func(tx *accountTx) { tx.ReadOnly(); tx.StopTimer("ring.once") },
 		"cannot change timers": func(tx *accountTx) { tx.ReadOnly(); tx.SetTimer("ring.once", time.Now()) },
@@ -242,6 +242,8 @@ func TestARecordThatCannotBeDecodedIsNeverReplaced(t *testing.T) {
 		`{"version":1,"revision":"a"}`:                          "is damaged",
 		`{"balance":3}`:                                         "not written by this SDK",
 		`{"version":1,"digests":"AA=="}`:                        "not written by this SDK",
+		`{"version":3,"groups":{"a":{"size":1}}}`:               "not written by this SDK",
+		`{"version":3,"groups":{"a":{"id":"g","size":-1}}}`:     "not written by this SDK",
 		`{"version":1,"outbox":[null]}`:                         "not written by this SDK",
 	} {
 		inScene(t, func(s *scene) {

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"time"
 
 	"github.com/aether-gateway/gateway/client"
 )
@@ -12,14 +13,14 @@ import (
 // If a release adds ForUser, the agent moves its record from its own scope to the user's:
 //
 //  1. It replaces the record with a marker that contains it. No process can write the record after that.
-//  2. It copies the record and its batches. If the user's scope has another record, that one stays the state.
+//  2. It copies the record, its batches and the ends of its tasks. If the user's scope has another record, that one stays the state.
 //  3. It removes the record from the marker. Only then does a handler run.
 //
 // Any process that finds a marker finishes these steps, and follows it. The marker stays, so that a release without
 // ForUser does not begin from zero. An SDK that does not know markers refuses their version.
 
 const (
-	// markerVersion is taken, so the next version of a record is 3.
+	// markerVersion is no version of a record.
 	markerVersion = 2
 	// supersededKey, a slash and the agent's address name a record that is kept only for operators.
 	supersededKey = "aether.superseded"
@@ -114,19 +115,24 @@ func (cm *committer) finishMove(ctx context.Context, stored []byte, m marker) ([
 		cm.client.Logger().Error("the agent has stored a state both with and without ForUser; the one with ForUser stays its state, and the other is kept in the user's scope",
 			"identity", cm.client.Address(), "key", name)
 	}
-	if err := cm.moveBatches(ctx, target); err != nil {
+	if err := cm.moveKeys(ctx, target, batchPrefix(cm.client.Address()), replyLifetime); err != nil {
 		return nil, err
+	}
+	for _, g := range r.Groups {
+		if err := cm.moveKeys(ctx, target, endsPrefix(g.ID), 0); err != nil {
+			return nil, err
+		}
 	}
 	return cm.mark(ctx, stored, marker{User: m.User})
 }
 
-func (cm *committer) moveBatches(ctx context.Context, target place) error {
+func (cm *committer) moveKeys(ctx context.Context, target place, prefix string, ttl time.Duration) error {
 	own := placeOf(cm.client, "").keys
-	for entry, err := range own.List(ctx, batchPrefix(cm.client.Address())) {
+	for entry, err := range own.List(ctx, prefix) {
 		if err != nil {
 			return err
 		}
-		if err := target.keys.Put(ctx, entry.Key, entry.Value, replyLifetime); err != nil {
+		if err := target.keys.Put(ctx, entry.Key, entry.Value, ttl); err != nil {
 			return err
 		}
 		if err := own.Delete(ctx, entry.Key); err != nil {

@@ -159,9 +159,9 @@ func TestAMoveThatCannotSucceedChangesNothing(t *testing.T) {
 	for stored, cause := range map[string]string{
 		record:                       string(client.CodePermissionDenied),
 		`{"version":2}`:              "needs a newer SDK",
-		`{"version":3,"user":"ann"}`: "needs a newer SDK",
-		`{"version":3,"user":"ann","moving":{"version":1}}`: "needs a newer SDK",
-		`{"version":2,"user":"ann","moving":{"version":3}}`: "needs a newer SDK",
+		`{"version":4,"user":"ann"}`: "needs a newer SDK",
+		`{"version":4,"user":"ann","moving":{"version":1}}`: "needs a newer SDK",
+		`{"version":2,"user":"ann","moving":{"version":4}}`: "needs a newer SDK",
 	} {
 		inScene(t, func(s *scene) {
 			s.store(agentsKey, stored)

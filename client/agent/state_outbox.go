@@ -52,13 +52,20 @@ type queuedSend struct {
 	err     error // why it could not be decoded or started
 }
 
-// sendUnsent tries each unsent message once, and returns a failure that leaves one unsent. All addresses proceed together, but each
+// sendUnsent tries each unsent entry once, and returns a failure that leaves one unsent. All addresses proceed together, but each
 // has one send in flight, because a later message could overtake one that the gateway rejects.
 func (cm *committer) sendUnsent(ctx context.Context) (failure error) {
 	ctx = client.ContextWithTraceparent(ctx, "") // each send has the trace of the handler that has made it
 	finished := map[*outgoing]bool{}
 	queues := map[string][]*queuedSend{}
 	for _, entry := range cm.unsent {
+		if entry.Tasks != nil {
+			if failure == nil { // the tasks are created in order
+				failure = cm.runOrder(ctx, entry.Tasks)
+				finished[entry] = failure == nil
+			}
+			continue
+		}
 		send, err := client.ParseSend(entry.Send)
 		queues[send.To] = append(queues[send.To], &queuedSend{PreparedSend: send, entry: entry, err: err})
 	}

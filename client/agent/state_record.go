@@ -12,6 +12,8 @@ import (
 
 const (
 	recordVersion = 1
+	// groupsVersion is that of a record with tasks. Release 1.0.0 refuses it, instead of dropping the tasks.
+	groupsVersion = 3
 	// maxContent leaves room for the digests in the 1 MiB of a stored value.
 	maxContent = 960 << 10
 	// emptyRecordTTL is the default retention of messages, so an empty record outlasts their redeliveries.
@@ -32,10 +34,12 @@ type record struct {
 	Timers  map[string]timer `json:"timers,omitempty"`
 	// Task is due no later than the earliest timer. It is zero without timers.
 	Task timerTask `json:"task,omitzero"`
-	// Outbox has the sends of the last commit, which may have been sent.
+	// Outbox has the sends and the tasks of the last commit, which may have been sent.
 	Outbox []*outgoing `json:"outbox,omitempty"`
 	// Replies are those to the latest requests with a key, oldest first.
 	Replies []savedReply `json:"replies,omitempty"`
+	// Groups are the open groups of tasks, by name.
+	Groups map[string]group `json:"groups,omitempty"`
 }
 
 type timer struct {
@@ -54,7 +58,9 @@ type timerTask struct {
 
 type outgoing struct {
 	// Send is the result of [client.Client.PrepareSend].
-	Send []byte `json:"send"`
+	Send []byte `json:"send,omitempty"`
+	// Tasks takes the place of Send in an entry that concerns a group.
+	Tasks *taskOrder `json:"tasks,omitempty"`
 	// Reply is set for the reply to a request.
 	Reply bool `json:"reply,omitempty"`
 
@@ -70,29 +76,48 @@ func parseRecord(stored []byte) (record, error) {
 	}
 	err := json.Unmarshal(stored, &r)
 	switch {
-	case r.Version > recordVersion:
+	case r.Version > groupsVersion || r.Version == markerVersion:
 		return record{}, invalid("the stored state has version %d, which needs a newer SDK", r.Version)
 	case err != nil:
 		return record{}, invalid("the stored key of the state is damaged: %v", err)
-	case r.Version != recordVersion || len(r.Digests)%digestSize != 0 || slices.Contains(r.Outbox, nil):
+	case r.Version < recordVersion || len(r.Digests)%digestSize != 0 || slices.Contains(r.Outbox, nil) || r.hasInvalidGroup():
 		return record{}, invalid("the stored key of the state was not written by this SDK")
 	}
 	return r, nil
+}
+
+func (r *record) hasInvalidGroup() bool {
+	for _, g := range r.Groups {
+		if g.ID == "" || g.Size < 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// neededVersion is the lowest version that has all members of the record.
+func (r *record) neededVersion() int {
+	if len(r.Groups) > 0 || slices.ContainsFunc(r.Outbox, func(entry *outgoing) bool { return entry.Tasks != nil }) {
+		return groupsVersion
+	}
+	return recordVersion
 }
 
 // successor begins the next record. The outbox must have been sent.
 func (r *record) successor() record {
 	timers := make(map[string]timer, len(r.Timers))
 	maps.Copy(timers, r.Timers)
+	groups := make(map[string]group, len(r.Groups))
+	maps.Copy(groups, r.Groups)
 	return record{
 		Version: recordVersion, Revision: r.Revision + 1, State: r.State, Digests: r.Digests, Timers: timers, Task: r.Task,
-		Replies: slices.Clone(r.Replies),
+		Replies: slices.Clone(r.Replies), Groups: groups,
 	}
 }
 
 // ttl is 0 for a record that must not expire.
 func (r *record) ttl() time.Duration {
-	if r.State == nil && len(r.Timers) == 0 {
+	if r.State == nil && len(r.Timers)+len(r.Groups) == 0 {
 		return emptyRecordTTL
 	}
 	return 0
@@ -105,8 +130,14 @@ func (r *record) contentSize() int {
 	for name := range r.Timers {
 		size += len(name) + timerOverhead
 	}
+	if len(r.Groups) > 0 {
+		size += len(assemble(r.Groups))
+	}
 	for _, o := range r.Outbox {
 		size += base64.StdEncoding.EncodedLen(len(o.Send)) + sendOverhead
+		if o.Tasks != nil {
+			size += len(assemble(o.Tasks))
+		}
 	}
 	return size
 }

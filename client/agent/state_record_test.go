@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"github.com/aether-gateway/gateway/client"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
@@ -45,17 +47,38 @@ func TestARecordOfVersion1KeepsItsMeaning(t *testing.T) {
 	}
 }
 
+func TestARecordOfVersion3KeepsItsMeaning(t *testing.T) {
+	r, err := parseRecord(fixture(t, 3))
+	if err != nil {
+		t.Fatal(err)
+	}
+	cleanUp, start := r.Outbox[0].Tasks, r.Outbox[1].Tasks
+	var request aetherv1.CreateTaskRequest
+	if err := proto.Unmarshal(start.Spec, &request); err != nil {
+		t.Fatal(err)
+	}
+	p := position{start.Group, start.First}
+	got := fmt.Sprintf("%v %s %v %s %s %s %s %s", r.Groups, cleanUp.Group, cleanUp.Cancel, request.GetTaskType(), request.GetTargetImplementation(), start.Payloads, p.taskKey(), p.endKey())
+	want := `map[build:{g3 0} review:{g2 3}] g1 true file reviewer ["a.go" null] aether.group/g2/1 aether.ends/g2/1`
+	if _, waits := r.Timers[joinTimerPrefix+"build"]; got != want || !waits {
+		t.Errorf("got  %s with the timers %v\nwant %s", got, r.Timers, want)
+	}
+}
+
 func TestARecordIsWrittenLikeTheFixtureOfItsVersion(t *testing.T) {
-	var want bytes.Buffer
-	json.Compact(&want, fixture(t, recordVersion))
-	r, err := parseRecord(want.Bytes())
-	if got, _ := json.Marshal(r); err != nil || string(got) != want.String() {
-		t.Errorf("got %s, %v; want %s", got, err, &want)
+	for _, version := range []int{recordVersion, groupsVersion} {
+		var want bytes.Buffer
+		json.Compact(&want, fixture(t, version))
+		r, err := parseRecord(want.Bytes())
+		if got, _ := json.Marshal(r); err != nil || string(got) != want.String() || r.neededVersion() != version {
+			t.Errorf("got %s, %v; want %s", got, err, &want)
+		}
 	}
 }
 
 func FuzzParseRecord(f *testing.F) {
 	f.Add(fixture(f, 1))
+	f.Add(fixture(f, 3))
 	f.Add([]byte(`{"version":1,"outbox":[null]}`))
 	f.Add([]byte(`{"version":1,"digests":"AA=="}`))
 	f.Fuzz(func(t *testing.T, stored []byte) {

@@ -42,6 +42,9 @@ func (config *stateConfig) addTimerRoute(route timerRoute) {
 
 // timerRoute returns nil if no pattern matches.
 func (config *stateConfig) timerRoute(name string) *timerRoute {
+	if _, isJoin := groupOfTimer(name); isJoin {
+		return &timerRoute{handle: runJoin, isDeadline: true}
+	}
 	for i := range config.timers {
 		if route := &config.timers[i]; route.filter.Match([]byte(name)) {
 			return route
@@ -92,7 +95,7 @@ func (cm *committer) runTimerTask(ctx context.Context, task *client.TaskRun, ord
 	}
 	run := &timerRun{committer: cm, task: task.ID, worn: task.Attempt > timerTaskAttempts/2, suspect: task.Attempt >= suspectAttempt}
 	if order.Fire != "" {
-		err := cm.transact(ctx, func() error { return run.fire(ctx, order.Fire) })
+		err := cm.transactAndJoin(ctx, run, time.Time{}, func() error { return run.fire(ctx, order.Fire) })
 		return cmp.Or(err, run.failure)
 	}
 	if !run.worn {
@@ -102,7 +105,7 @@ func (cm *committer) runTimerTask(ctx context.Context, task *client.TaskRun, ord
 		if err := run.pause(ctx); err != nil {
 			return err
 		}
-		if err := cm.transact(ctx, func() error { return run.step(ctx) }); err != nil {
+		if err := cm.transactAndJoin(ctx, run, time.Time{}, func() error { return run.step(ctx) }); err != nil {
 			return err
 		}
 	}
@@ -181,7 +184,7 @@ func (r *timerRun) step(ctx context.Context) error {
 	return nil
 }
 
-// fire runs a timer's handler, and commits its draft or its failure.
+// fire runs a timer of the record.
 func (r *timerRun) fire(ctx context.Context, name string) error {
 	t, set := r.record.Timers[name]
 	if !set {
@@ -194,24 +197,36 @@ func (r *timerRun) fire(ctx context.Context, name string) error {
 			return err
 		}
 	}
-	d := &draft{committer: r.committer, timer: name, key: "timer " + t.ID, next: r.record.successor(), trace: client.WithTraceOf(ctx)}
+	return r.runTimer(ctx, r, name, failure)
+}
+
+// runTimer runs a timer's handler unless the timer has failed already, and commits its draft or its failure. run is as
+// in commit.
+func (cm *committer) runTimer(ctx context.Context, run *timerRun, name string, failure error) error {
+	t := cm.record.Timers[name]
+	d := &draft{committer: cm, timer: name, key: "timer " + t.ID, next: cm.record.successor(), trace: client.WithTraceOf(ctx)}
+	if group, isJoin := groupOfTimer(name); isJoin {
+		d.key = "tasks " + cm.record.Groups[group].ID
+	}
 	delete(d.next.Timers, name)
 	if failure == nil {
-		failure = r.callTimerHandler(ctx, d)
+		failure = cm.callTimerHandler(ctx, d)
 	}
 	if failure != nil {
-		d.next = r.record.successor()
+		d.next = cm.record.successor()
 		postpone(&d.next, name, failure)
 	}
-	if err := r.commit(ctx, d.next, r); err != nil {
+	if err := cm.commit(ctx, d.next, run); err != nil {
 		return err
 	}
 	if failure != nil {
 		_, retried := d.next.Timers[name]
-		r.client.Logger().Error("a timer failed", "identity", r.client.Address(), "timer", name, "failures", t.Failures+1, "retried", retried, "error", failure)
-		r.failure = cmp.Or(r.failure, fmt.Errorf("the timer %q failed: %w", name, failure))
+		cm.client.Logger().Error("a timer failed", "identity", cm.client.Address(), "timer", name, "failures", t.Failures+1, "retried", retried, "error", failure)
+		if run != nil {
+			run.failure = cmp.Or(run.failure, fmt.Errorf("the timer %q failed: %w", name, failure))
+		}
 	}
-	return r.flush(ctx)
+	return cm.flush(ctx)
 }
 
 // obstacle returns why a timer fails without a run of its handler, or nil.
@@ -246,6 +261,9 @@ func (cm *committer) callTimerHandler(ctx context.Context, d *draft) (err error)
 func postpone(next *record, name string, failure error) {
 	if client.IsDrop(failure) || client.IsDeadLetter(failure) {
 		delete(next.Timers, name)
+		if group, isJoin := groupOfTimer(name); isJoin {
+			next.closeGroup(group, keepTasks)
+		}
 		return
 	}
 	t := next.Timers[name]

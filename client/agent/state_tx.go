@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 	"unicode/utf8"
 
@@ -12,8 +13,8 @@ import (
 	"github.com/aether-gateway/gateway/client"
 )
 
-// maxTimerName is in bytes.
-const maxTimerName = 256
+// maxName bounds the name of a timer or of tasks, in bytes.
+const maxName = 256
 
 // Tx is one run of a handler of a [State]. What the handler does with it takes effect when the handler has returned
 // nil. It is not safe for concurrent use, and is invalid after the handler has returned.
@@ -23,10 +24,12 @@ const maxTimerName = 256
 type Tx[T any] struct {
 	// State is the handler's own copy of the state, which it may change.
 	State T
-	// Message is nil in a timer's handler. Return the handler's result instead of calling its Ack, Nack or Reply.
+	// Message is nil in the handler of a timer or of tasks. Return the handler's result instead of calling its Ack, Nack or Reply.
 	Message *client.Message
-	// Timer is the name of the timer that fires, or "" in a message's handler.
+	// Timer is the name of the timer that fires, or "" in another handler.
 	Timer string
+	// Tasks is the name of the tasks that have ended in a handler of [OnTasksEnded], or "" in another handler.
+	Tasks string
 
 	draft *draft
 }
@@ -35,7 +38,7 @@ type Tx[T any] struct {
 func (tx *Tx[T]) Client() *client.Client { return tx.draft.committer.client }
 
 // Key is an idempotency key, for example for another system, or for a task whose payload has a clock in it. It is the
-// same in every run for one message, or for one firing of a timer.
+// same in every run for one message, for one firing of a timer, or for one group of tasks.
 func (tx *Tx[T]) Key() string { return tx.draft.key }
 
 // Send sends a value as JSON once the state is stored. Messages to one address keep their order. The agent waits out
@@ -51,20 +54,22 @@ func (tx *Tx[T]) Send(to, subject string, value any, opts ...client.SendOption) 
 func (tx *Tx[T]) SetTimer(name string, at time.Time) {
 	d := tx.draft
 	switch {
-	case name == "" || len(name) > maxTimerName || !utf8.ValidString(name):
-		d.fail(invalid("a timer's name must have 1 to %d bytes of UTF-8", maxTimerName))
+	case name == "" || len(name) > maxName || !utf8.ValidString(name):
+		d.fail(invalid("a timer's name must have 1 to %d bytes of UTF-8", maxName))
+	case strings.HasPrefix(name, joinTimerPrefix):
+		d.fail(invalid("the names of timers that begin with %q are reserved", joinTimerPrefix))
 	case d.committer.config.timerRoute(name) == nil:
 		d.fail(errNoTimerHandler(name))
 	default:
 		roundedUp := at.Add(time.Millisecond - 1).UnixMilli()
-		d.next.Timers[name], d.changesTimers = timer{At: roundedUp, ID: uuid.NewString()}, true
+		d.next.Timers[name], d.needsCommit = timer{At: roundedUp, ID: uuid.NewString()}, true
 	}
 }
 
 // StopTimer removes a timer, if it is set.
 func (tx *Tx[T]) StopTimer(name string) {
 	delete(tx.draft.next.Timers, name)
-	tx.draft.changesTimers = true
+	tx.draft.needsCommit = true
 }
 
 // TimerTime returns when a timer will fire, and whether it is set.
@@ -76,17 +81,20 @@ func (tx *Tx[T]) TimerTime(name string) (at time.Time, set bool) {
 	return time.UnixMilli(t.At), true
 }
 
-// Delete resets the state to its zero value, drops the stored fields that T lacks, and stops all timers.
+// Delete resets the state to its zero value, drops the stored fields that T lacks, stops all timers, and cancels all tasks.
 // The stored key of such a state expires after a week. Until then, the agent still recognises a redelivered message.
 // The keys of its requests stay until they expire, so that a repeat of the deleting request gets its reply.
 func (tx *Tx[T]) Delete() {
 	tx.State, tx.draft.next.State = *new(T), nil
 	clear(tx.draft.next.Timers)
-	tx.draft.changesTimers = true
+	for name := range tx.draft.next.Groups {
+		tx.CancelTasks(name)
+	}
+	tx.draft.needsCommit = true
 }
 
 // ReadOnly saves the write for a handler that only answers a query. Changes of tx.State are discarded, and the
-// handler must not change timers. The agent does not remember the message, so a redelivery runs the handler again,
+// handler must not change timers or tasks. The agent does not remember the message, so a redelivery runs the handler again,
 // and repeats its reply and its sends.
 func (tx *Tx[T]) ReadOnly() { tx.draft.readOnly = true }
 
@@ -95,15 +103,18 @@ type draft struct {
 	committer *committer
 	message   *client.Message // or nil
 	timer     string          // or ""
+	group     string          // or ""
 	key       string
 	next      record
 
-	reply         *outgoing // it is also in next.Outbox
-	readOnly      bool
-	changesTimers bool
-	mistake       error // the first invalid argument
+	reply       *outgoing // it is also in next.Outbox
+	readOnly    bool
+	needsCommit bool // the handler has changed timers or tasks
+	startsTasks bool
+	mistake     error // the first invalid argument
 
-	trace client.SendOption // puts a send into the trace of the handler
+	trace       client.SendOption // puts a send into the trace of the handler
+	traceparent string            // does that for a task
 }
 
 func (d *draft) fail(err error) {
@@ -148,12 +159,12 @@ func (d *draft) check() error {
 	switch size := d.next.contentSize(); {
 	case d.mistake != nil:
 		return d.mistake
-	case d.readOnly && d.changesTimers:
-		return errors.New("a handler that calls ReadOnly cannot change timers or delete the state")
+	case d.readOnly && d.needsCommit:
+		return errors.New("a handler that calls ReadOnly cannot change timers or tasks, or delete the state")
 	case !d.readOnly && size > maxContent:
 		return &client.Error{
 			Code:    client.CodePayloadTooLarge,
-			Message: fmt.Sprintf("the state, its timers and the handler's sends take %d bytes; the limit is %d", size, maxContent),
+			Message: fmt.Sprintf("the state, its timers and the handler's sends and tasks take %d bytes; the limit is %d", size, maxContent),
 		}
 	}
 	return nil
