@@ -84,6 +84,10 @@ type Frame struct {
 	// emits "changed" (Task, and either Status or a report's summary as Text).
 	IncludeViewed bool `json:"includeViewed,omitempty"`
 
+	// The handler of a task of the type "echo" returns its payload's JSON, and that of "noJSON" a value that is none.
+	// "completeTask" takes a result as the JSON in Text. "waitTask" (Task), "waitTasks" (Texts) and "listResults" return
+	// Texts: each task's status, a space, and its result as JSON or the code of the error in its place.
+
 	// With To, "finish" makes the handler post each of Texts to that address before it returns. "createTasks" creates Number
 	// tasks for Pool without waiting for a response, and returns their ids as Texts.
 

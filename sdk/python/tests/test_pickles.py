@@ -23,6 +23,8 @@ ADDED_FIELDS: dict[str, dict[str, object]] = {
         "notify": False,
         "start_at": None,
         "watchers": (),
+        "_result": b"",
+        "_result_error": "",
     },
     "aether.Trigger": {"id": "", "time_ms": 0},
 }

@@ -78,13 +78,16 @@ import type { Report } from "./tasks/progress.js";
 import { reportFrame } from "./tasks/progress.js";
 import type { Execute } from "./connection/responses.js";
 import { rejection, responseOf } from "./connection/responses.js";
-import type { AssignedTask, AttemptOptions, TaskSpec } from "./tasks/taskops.js";
+import type { AssignedTask, AttemptOptions, CompleteOptions, TaskSpec } from "./tasks/taskops.js";
 import { assignedTaskOf, createTask, operateTask } from "./tasks/taskops.js";
 import type { FollowOptions, TaskChange } from "./tasks/follows.js";
 import { Follows } from "./tasks/follows.js";
 import { KeptReports } from "./tasks/keptreports.js";
 import type { TaskHandler } from "./tasks/run.js";
+import { encodeResult, withoutResult, withResult } from "./tasks/results.js";
 import { TaskServer } from "./tasks/server.js";
+import type { WaitTaskOptions } from "./tasks/waits.js";
+import { Waits } from "./tasks/waits.js";
 
 /** The events of a session, other than messages. */
 export interface SessionEvents {
@@ -171,6 +174,7 @@ export class Session {
   readonly #calls: Calls;
   readonly #tasks: TaskTracker;
   readonly #served: TaskServer;
+  readonly #waits: Waits;
   readonly #follows: Follows;
   readonly #rpc: Rpc;
   readonly #feeds: Feeds;
@@ -262,6 +266,7 @@ export class Session {
         this.#tasks.begin(link);
         this.#follows.begin(link);
         this.#rpc.begin(link);
+        this.#waits.wakeAll();
         this.#serving.begin();
       },
       ended: (link) => {
@@ -295,6 +300,7 @@ export class Session {
         this.#calls.close(e);
         this.#serving.close(e);
         this.#served.close();
+        this.#waits.wakeAll();
         this.#terminating?.abort();
         void this.#inbox.close();
         ends.forEach((end) => end());
@@ -320,6 +326,7 @@ export class Session {
       list: (filter) => this.taskQuery({ op: TaskQuery_OpType.LIST, filter }),
       missed: (progress) => this.#emitter.emit("progress", progress),
     });
+    this.#waits = new Waits(this.#rpc, (id, options) => this.getTask(id, options));
     const reports = new KeptReports(env.clock, this.#calls);
     this.#served = new TaskServer({ rpc: this.#rpc, reports, tracker: this.#tasks, context, loosePosts: this.#loosePosts, maxTasks: s.maxTasks, self: () => this.address, failed });
   }
@@ -503,14 +510,32 @@ export class Session {
   async tasks(filter: MessageInitShape<typeof TaskFilterSchema> = {}): Promise<TaskInfo[]> {
     known.check(filter as Record<string, unknown>, known.fieldsOf(TaskFilterSchema));
     if (typeof (filter?.includeViewed ?? false) !== "boolean") throw invalid("includeViewed must be true or false");
-    return (await this.taskQuery({ op: TaskQuery_OpType.LIST, filter })).tasks;
+    return (await this.taskQuery({ op: TaskQuery_OpType.LIST, filter })).tasks.map(withoutResult);
   }
 
   /** Returns a task; ERR_NOT_FOUND if it does not exist or this principal cannot see it. */
-  async task(taskId: string): Promise<TaskInfo> {
-    const { task } = await this.taskQuery({ op: TaskQuery_OpType.GET, taskId });
+  task(taskId: string): Promise<TaskInfo> {
+    return this.getTask(taskId, {});
+  }
+
+  /**
+   * Waits until a task has ended, also across reconnects, and returns it for `taskResult`. A task that has failed or was
+   * cancelled throws nothing, so check its `status`.
+   */
+  async waitTask(id: string, options: WaitTaskOptions = {}): Promise<TaskInfo> {
+    return (await this.waitTasks([id], options))[0] as TaskInfo;
+  }
+
+  /** Is {@link waitTask} for any number of tasks. It returns them in the order of their ids. */
+  async waitTasks(ids: readonly string[], options: WaitTaskOptions = {}): Promise<TaskInfo[]> {
+    known.check(options, known.waitTaskOptions);
+    return this.#waits.all(ids, options);
+  }
+
+  private async getTask(taskId: string, options: CallOptions): Promise<TaskInfo> {
+    const { task } = await this.taskQuery({ op: TaskQuery_OpType.GET, taskId }, options);
     if (!task) throw new AetherError("ERR_NOT_FOUND", `there is no task ${taskId}`);
-    return task;
+    return withResult(this.#rpc, task);
   }
 
   private async taskQuery(query: MessageInitShape<typeof TaskQuerySchema>, options: CallOptions = {}): Promise<TaskQueryResponse> {
@@ -552,11 +577,12 @@ export class Session {
   }
 
   /** Marks a task as completed, after the outcomes of the earlier posts. */
-  async completeTask(id: string, options: AttemptOptions = {}): Promise<TaskInfo> {
-    known.check(options, known.attemptOptions);
+  async completeTask(id: string, options: CompleteOptions = {}): Promise<TaskInfo> {
+    known.check(options, known.completeOptions);
+    const result: Uint8Array = encodeResult(this.#rpc, options.result);
     const { pending } = currentPosts(this.#loosePosts);
     if (pending) await pending;
-    return operateTask(this.#execute, Op.COMPLETE, id, "", options);
+    return operateTask(this.#execute, Op.COMPLETE, id, "", options, result);
   }
 
   /** Reports a failed attempt; a task with attempts left is queued again. Every reason is repaired and truncated to 16 KiB. */
@@ -841,6 +867,7 @@ export class Session {
         return;
       case "progressUpdate":
         this.#served.heard(payload.value);
+        this.#waits.heard(payload.value);
         if (this.#tasks.heard(payload.value)) this.#emitter.emit("progress", progressOf(payload.value));
         return;
       case "taskAssignment":

@@ -345,6 +345,9 @@ class Client:
         the next one, and `Drop` prevents it. The client keeps a result across reconnects. A plain
         function runs in a thread and gets an `aether.blocking.TaskRun`.
 
+        The returned value is the task's result, which its creators read as `TaskInfo.result`. If it
+        is not JSON of up to 256 KiB, the task completes without it, and they get the cause.
+
         If the task is cancelled, paused, timed out or lost, the client cancels the handler and
         ignores its result. A resumed task runs again once its former run has returned. A task that
         was running in an earlier process of this identity fails its attempt.

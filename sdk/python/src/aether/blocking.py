@@ -123,6 +123,8 @@ class Tasks(View[_tasks.Tasks]):
 
     create = waits(_tasks.Tasks.create)
     get = waits(_tasks.Tasks.get)
+    wait = waits(_tasks.Tasks.wait)
+    wait_all = waits(_tasks.Tasks.wait_all)
     list = iterates(_tasks.Tasks.list)
     claim = waits(_tasks.Tasks.claim)
     complete = waits(_tasks.Tasks.complete)

@@ -5,10 +5,11 @@ Later versions may add notices; ignore unknown ones.
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from . import proto
@@ -122,6 +123,10 @@ class TaskAssigned(Notice):
     metadata: Mapping[str, str]
     payload: bytes
     attempt: int
+
+    def json(self) -> Any:
+        """Parses the payload as JSON."""
+        return json.loads(self.payload)
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"strings"
 	"time"
 
@@ -36,12 +37,25 @@ func (p *peer) executeTask(ctx context.Context, f frame) (frame, error) {
 			ids = append(ids, task.ID)
 		}
 		return frame{Texts: ids}, err
+	case "waitTask":
+		return endsOf(p.WaitTasks(ctx, f.Task))
+	case "waitTasks":
+		return endsOf(p.WaitTasks(ctx, f.Texts...))
+	case "listResults":
+		tasks, _, err := p.Tasks(ctx, client.TaskFilter{})
+		return endsOf(tasks, err)
 	case "followTask":
 		_, err := p.FollowTask(ctx, f.Task, false)
 		return frame{}, err
 	case "claimTask":
 		return taskResult(p.ClaimTask(ctx, f.Task))
 	case "completeTask":
+		if f.Text != "" && f.Attempt != 0 {
+			return taskResult(p.CompleteAttemptWithResult(ctx, f.Task, f.Attempt, json.RawMessage(f.Text)))
+		}
+		if f.Text != "" {
+			return taskResult(p.CompleteTaskWithResult(ctx, f.Task, json.RawMessage(f.Text)))
+		}
 		if f.Attempt != 0 {
 			return taskResult(p.CompleteAttempt(ctx, f.Task, f.Attempt))
 		}
@@ -67,6 +81,9 @@ func (p *peer) executeTask(ctx context.Context, f frame) (frame, error) {
 }
 
 func (p *peer) onTask(ctx context.Context, task *client.TaskRun) error {
+	if setResult(task) {
+		return nil
+	}
 	if strings.HasPrefix(string(task.Payload), tasksPrefix) {
 		return p.createTasks(ctx, string(task.Payload), task.ID)
 	}

@@ -133,7 +133,7 @@ class Peer:
             await self.client.close()
             raise
         if f.taskHandler:
-            self.client.serve_tasks(self.on_task)
+            self.client.serve_tasks(self.run_task)
         return {"source": self.client.address}
 
     def emit(self, event, **fields):
@@ -192,6 +192,14 @@ class Peer:
 
         await self.create_tasks(call.text, call.id)
         await call.step(aether.StepOptions("create", attempts=2, backoff=0.001), in_step)
+
+    async def run_task(self, task: aether.TaskRun) -> object:
+        match task.type:
+            case "echo":
+                return task.json()
+            case "noJSON":
+                return {"ids": {1, 2}}
+        return await self.on_task(task)
 
     async def on_task(self, task):
         if task.payload.startswith(b"tasks:"):
@@ -464,12 +472,19 @@ class Peer:
             case "listTasks":
                 listed = tasks.list(**f.options(include_viewed="includeViewed"))
                 return {"texts": [task.id async for task in listed]}
+            case "waitTask":
+                return ends_of([await tasks.wait(f.task)])
+            case "waitTasks":
+                return ends_of(await tasks.wait_all(f.texts or []))
+            case "listResults":
+                return ends_of([task async for task in tasks.list()])
             case "followTask":
                 await tasks.follow(f.task)
             case "claimTask":
                 return task_result(await tasks.claim(f.task))
             case "completeTask":
-                return task_result(await tasks.complete(f.task, **attempt))
+                result = json.loads(f.text or "null")
+                return task_result(await tasks.complete(f.task, result=result, **attempt))
             case "failTask":
                 return task_result(await tasks.fail(f.task, f.reason, **attempt))
             case "cancelTask":
@@ -541,6 +556,18 @@ def fail(end):
     errors = {"drop": aether.Drop, "fail": RuntimeError, "panic": BaseException, "exit": SystemExit}
     if end.outcome in errors:
         raise errors[end.outcome](end.reason)
+
+
+def ends_of(tasks: list[aether.TaskInfo]) -> dict[str, list[str]]:
+    def result_of(task: aether.TaskInfo) -> str:
+        try:
+            result = task.result
+        except aether.AetherError as error:
+            return error.code
+        compact = json.dumps(result, ensure_ascii=False, separators=(",", ":"))
+        return "" if result is None else compact
+
+    return {"texts": [f"{task.status} {result_of(task)}" for task in tasks]}
 
 
 def task_result(info):

@@ -1,4 +1,4 @@
-import { AetherError, connect, deadLetter, drop, retryAfter, TaskStatus, unhandled } from "@aether-gateway/sdk";
+import { AetherError, connect, deadLetter, drop, retryAfter, taskResult, TaskStatus, unhandled } from "@aether-gateway/sdk";
 import type { Answer, Call, CallRecord, ChatMessage, ConnectOptions, Keys, Message, Receipt, Report, Session, TaskInfo, TaskRun } from "@aether-gateway/sdk";
 import { versionZero } from "../../../../web/sdk/test/versionzero.js";
 import type { Command, Result } from "./frame.js";
@@ -28,7 +28,18 @@ function statusName(status: TaskStatus): string {
   return TaskStatus[status].toLowerCase();
 }
 
-function taskResult(info: TaskInfo): Result {
+function endsOf(tasks: TaskInfo[]): Result {
+  const resultOf = (task: TaskInfo): string => {
+    try {
+      return JSON.stringify(taskResult(task)) ?? "";
+    } catch (error) {
+      return error instanceof AetherError ? error.code : String(error);
+    }
+  };
+  return { texts: tasks.map((task: TaskInfo): string => `${statusName(task.status)} ${resultOf(task)}`) };
+}
+
+function describeTask(info: TaskInfo): Result {
   return { status: statusName(info.status), attempt: info.attempt, reason: info.error, queueReason: info.queueReason, held: info.held, viewer: info.viewer, ...(info.watchers.length > 0 && { watchers: info.watchers }), notify: info.notify, startAtMs: Number(info.startAtMs) };
 }
 
@@ -149,26 +160,32 @@ export class Peer {
       case "createTasks":
         return { texts: await Promise.all(Array.from({ length: c.number }, (): Promise<string> => session.createTask({ pool: c.pool ?? "", payload: c.text }, { timeoutMs }))) };
       case "getTask":
-        return taskResult(await session.task(c.task));
+        return describeTask(await session.task(c.task));
       case "lastReport":
         return { lastReport: (await session.task(c.task)).lastReport?.message };
       case "listTasks":
         return { texts: (await session.tasks(given({ includeViewed: c.includeViewed, limit: 1000 }))).map((task: TaskInfo): string => task.taskId) };
+      case "waitTask":
+        return endsOf([await session.waitTask(c.task)]);
+      case "waitTasks":
+        return endsOf(await session.waitTasks(c.texts ?? []));
+      case "listResults":
+        return endsOf(await session.tasks());
       case "followTask":
         await session.followTask(c.task);
         return;
       case "claimTask":
-        return taskResult(await session.claimTask(c.task));
+        return describeTask(await session.claimTask(c.task));
       case "completeTask":
-        return taskResult(await session.completeTask(c.task, attempt));
+        return describeTask(await session.completeTask(c.task, { ...attempt, result: c.text ? JSON.parse(c.text) : undefined }));
       case "failTask":
-        return taskResult(await session.failTask(c.task, c.reason, attempt));
+        return describeTask(await session.failTask(c.task, c.reason, attempt));
       case "cancelTask":
-        return taskResult(await session.cancelTask(c.task, c.reason));
+        return describeTask(await session.cancelTask(c.task, c.reason));
       case "pauseTask":
-        return taskResult(await session.pauseTask(c.task, c.reason));
+        return describeTask(await session.pauseTask(c.task, c.reason));
       case "resumeTask":
-        return taskResult(await session.resumeTask(c.task));
+        return describeTask(await session.resumeTask(c.task));
       case "report":
         return session.report({ taskId: c.task, ...attempt, ...reportOf(c) });
       default:
@@ -269,7 +286,7 @@ export class Peer {
     session.on("taskChanged", ({ taskId, status, progress }): void => {
       this.emit("changed", { task: taskId, status: status && statusName(status), text: progress?.summary });
     });
-    if (c.taskHandler) session.serveTasks((task: TaskRun): Promise<void> => this.onTask(task));
+    if (c.taskHandler) session.serveTasks((task: TaskRun): Promise<unknown> => this.onTask(task));
     return { source: session.address };
   }
 
@@ -331,14 +348,16 @@ export class Peer {
     fail(end);
   }
 
-  private async onTask(task: TaskRun): Promise<void> {
+  private async onTask(task: TaskRun): Promise<unknown> {
+    if (task.type === "echo") return task.json();
+    if (task.type === "noJSON") return { ids: new Set([1, 2]) };
     if (decode(task.payload).startsWith("tasks:")) return this.createTasks(decode(task.payload), task.id);
     if (/^relay:./.test(decode(task.payload))) return this.relay(decode(task.payload));
     const { workspace, metadata, attempt } = task;
     const fields: Result = { task: task.id, kind: task.type, workspace, text: decode(task.payload), metadata, source: task.creator, roles: task.roles, attempt, lastReport: task.lastReport?.summary };
     const end: Command = await this.wait({ task }, "task", fields);
     if (end.outcome === "panic") throw end.reason;
-    fail(end);
+    return fail(end);
   }
 
   private async onCall(call: Call): Promise<void> {

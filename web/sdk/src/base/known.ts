@@ -56,6 +56,8 @@ export const taskSpec = {
   reportTimeoutMs: 0, viewer: 0, watchers: 0, notify: 0, startAt: 0,
 } as const;
 export const attemptOptions = { ...callOptions, attempt: 0 } as const;
+export const completeOptions = { ...attemptOptions, result: 0 } as const;
+export const waitTaskOptions = { signal: 0 } as const;
 export const reportOfRun = { state: 0, summary: 0, completion: 0, step: { name: 0, detail: 0, sequence: 0, total: 0, type: 0 }, recipient: 0, metadata: 0, kind: 0 } as const;
 export const report = { ...reportOfRun, taskId: 0, attempt: 0 } as const;
 

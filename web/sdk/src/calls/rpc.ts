@@ -4,7 +4,7 @@ import type { CallOptions, Calls } from "../calls.js";
 import { requestPrefix } from "../calls.js";
 import type { Clock } from "../clock.js";
 import { Backoff, sleep } from "../clock.js";
-import { editsExtension, supports } from "../connection/extensions.js";
+import { editsExtension, resultsExtension, supports } from "../connection/extensions.js";
 import type { ResponseKind, ResponseOf } from "../connection/responses.js";
 import { rejection, responseOf } from "../connection/responses.js";
 import { AetherError } from "../errors.js";
@@ -35,6 +35,8 @@ export class Rpc {
   pieces: Pieces | undefined;
   /** Whether the gateway of the last session checks the option `lastSeen`. */
   checksEdits: boolean = false;
+  /** Whether the gateway of the last session keeps the results of tasks. */
+  keepsResults: boolean = true;
   #requests: number = 0;
 
   constructor(
@@ -52,6 +54,7 @@ export class Rpc {
     this.pieces = new Pieces(link);
     this.url = link.url;
     this.checksEdits = supports(link.ack, editsExtension);
+    this.keepsResults = supports(link.ack, resultsExtension);
   }
 
   /** Sends a frame with a new request id, and returns its response. */

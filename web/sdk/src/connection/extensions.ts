@@ -23,12 +23,14 @@ export const extensions: readonly string[] = [
 
 export const editsExtension: string = "urn:aether:edits";
 export const orderExtension: string = "urn:aether:order";
+export const resultsExtension: string = "urn:aether:results";
 export const triesExtension: string = "urn:aether:tries";
 
 /** Every session declares these, and uses them only if the gateway `supports` them. */
 export const optionalExtensions: readonly string[] = [
   editsExtension,
   orderExtension,
+  resultsExtension,
   triesExtension,
 ];
 

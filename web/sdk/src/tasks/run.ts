@@ -6,6 +6,7 @@ import { inTrace } from "../base/trace.js";
 import { mayGoUnawaited } from "../base/unawaited.js";
 import { inWork, WorkRun } from "../base/work.js";
 import { clampedCompletion } from "../calls/completion.js";
+import { textOf } from "../calls/content.js";
 import type { Operation, Rpc } from "../calls/rpc.js";
 import { describeFailure } from "../calls/traceback.js";
 import { rejection } from "../connection/responses.js";
@@ -18,8 +19,12 @@ import { chosen, isUnhandled, nextAttemptOf } from "../messages/retry.js";
 import type { KeptReports } from "./keptreports.js";
 import type { Report, StoredReport } from "./progress.js";
 import { storedReportOf } from "./progress.js";
+import { encodeResult } from "./results.js";
 
-/** Runs a task. Returning completes the task, and throwing fails the attempt. */
+/**
+ * Runs a task. Returning completes the task, and throwing fails the attempt. The returned value is the task's result, which its
+ * creators read with `taskResult`. If it is not JSON of up to 256 KiB, the task completes without it, and they get the cause.
+ */
 export type TaskHandler = (task: TaskRun) => unknown;
 
 /** One run of a task handler. Its methods apply only to its own attempt, and throw ERR_TURN_ENDED once `signal` has aborted or the handler has returned. */
@@ -44,6 +49,8 @@ export interface TaskRun {
   readonly lastReport: StoredReport | undefined;
   /** Aborts when the task is cancelled, paused, timed out or lost, or the session has closed. The handler's result is then ignored. */
   readonly signal: AbortSignal;
+  /** The payload as JSON; throws a SyntaxError if it is not valid JSON. */
+  json(): unknown;
   /**
    * Reports the task's progress, with `completion` clamped to 0 to 1. If the gateway rejects the report, the error goes to
    * `onListenerError` and the task continues. A callback may call it without `await`, and then gets no error.
@@ -89,10 +96,10 @@ export class Runner {
 
   /** Resolves when the handler has returned, and never rejects. */
   async handle(handler: TaskHandler, assignment: TaskAssignment): Promise<void> {
-    let result: Operation = { op: Op.COMPLETE };
+    let result: Operation;
     try {
       const asWork = (): unknown => inWork(new WorkRun(this.info.taskId), (): unknown => handler(this.#view(assignment)));
-      await inTrace(this.info.traceparent, (): unknown => withPosts(this.parts.loosePosts, asWork));
+      result = this.#completionWith(await inTrace(this.info.traceparent, (): unknown => withPosts(this.parts.loosePosts, asWork)));
     } catch (error) {
       const next: NextAttempt = nextAttemptOf(error);
       if (this.running && !chosen(next)) this.parts.failed(error);
@@ -101,6 +108,16 @@ export class Runner {
     }
     // A reason from `fail` stays, because the handler may not have awaited it.
     if (this.running) this.result = this.#chosen ?? result;
+  }
+
+  /** A handler may return anything, so a value that cannot be a result fails nothing. */
+  #completionWith(value: unknown): Operation {
+    try {
+      return { op: Op.COMPLETE, result: encodeResult(this.parts.rpc, value) };
+    } catch (error) {
+      const { code, message } = error as AetherError;
+      return { op: Op.COMPLETE, resultError: `${code}: ${diagnostic(message)}` };
+    }
   }
 
   #view({ payload, metadata, roles }: TaskAssignment): TaskRun {
@@ -117,6 +134,7 @@ export class Runner {
       attempt,
       lastReport: lastReport && storedReportOf(taskId, workspace, lastReport),
       signal: this.#life.signal,
+      json: (): unknown => JSON.parse(textOf("", payload)),
       report: (report: Report): Promise<void> => mayGoUnawaited((): Promise<void> => this.#report(report)),
       fail: (reason: string): Promise<void> => mayGoUnawaited((): Promise<void> => this.#fail(reason)),
     };

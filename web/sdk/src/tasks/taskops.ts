@@ -1,12 +1,13 @@
 import { checkKey, warnIfEmpty } from "../base/emptyoptions.js";
 import { currentTrace } from "../base/trace.js";
 import type { CallOptions } from "../calls.js";
-import { bytesOf } from "../calls/content.js";
+import { bytesOf, textOf } from "../calls/content.js";
 import type { Execute } from "../connection/responses.js";
 import { rejection, responseOf } from "../connection/responses.js";
 import type { TaskAssignment, TaskInfo, TaskOperation_OpType, TaskStatus } from "../gen/aether/v1/task_pb.js";
 import { TaskAssignmentMode } from "../gen/aether/v1/task_pb.js";
 import { invalid } from "../options.js";
+import { withoutResult } from "./results.js";
 import type { RunOfMessage } from "./taskkey.js";
 import { keyOfWork } from "./taskkey.js";
 
@@ -62,8 +63,8 @@ export interface TaskSpec {
   watchers?: readonly string[];
   /**
    * Sends the task's end to the creator as a stored message, at least once. Its subject is `task.completed`, `task.failed`,
-   * `task.cancelled` or `task.rejected`, and its JSON has `task_id`, `task_type`, `status` and `reason`. The creator's address
-   * must outlast its process.
+   * `task.cancelled` or `task.rejected`, and its JSON has `task_id`, `task_type`, `status`, `reason`, `key`, and any `result` or
+   * `result_error`. The creator's address must outlast its process.
    */
   notify?: boolean;
   /**
@@ -80,6 +81,12 @@ export interface AttemptOptions extends CallOptions {
    * last attempt that this session has claimed.
    */
   attempt?: number;
+}
+
+/** The options of `completeTask`. */
+export interface CompleteOptions extends AttemptOptions {
+  /** The task's result: a JSON value of up to 256 KiB. Any other value is rejected, and the task stays open. */
+  result?: unknown;
 }
 
 /** Returns the attempt that the program has named, or 0. */
@@ -101,11 +108,14 @@ export interface AssignedTask {
   inherited: boolean;
   /** QUEUED, unless the task is inherited or launched this worker. */
   status: TaskStatus;
+  /** The payload as JSON; throws a SyntaxError if it is not valid JSON. */
+  json(): unknown;
 }
 
 export function assignedTaskOf(a: TaskAssignment): AssignedTask {
   const { taskId: id, taskType: type, workspace, metadata, payload, attempt, inherited, status } = a;
-  return { id, type, workspace, metadata, payload, attempt, inherited, status };
+  const task: AssignedTask = { id, type, workspace, metadata, payload, attempt, inherited, status, json: (): unknown => JSON.parse(textOf("", payload)) };
+  return Object.defineProperty(task, "json", { enumerable: false }); // so that a program can post the task to a worker thread
 }
 
 /** What the creation of a task needs to know of its session. */
@@ -169,8 +179,8 @@ export async function createTask(execute: Execute, spec: TaskSpec, { maxPayload,
 }
 
 /** Applies an operation to a task, and returns the task's new state. */
-export async function operateTask(execute: Execute, op: TaskOperation_OpType, taskId: string, reason: string, options: AttemptOptions): Promise<TaskInfo> {
-  const response = responseOf(await execute({ case: "taskOp", value: { op, taskId, reason, attempt: checkedAttempt(options.attempt) } }, options), "taskOp");
+export async function operateTask(execute: Execute, op: TaskOperation_OpType, taskId: string, reason: string, options: AttemptOptions, result: Uint8Array = new Uint8Array()): Promise<TaskInfo> {
+  const response = responseOf(await execute({ case: "taskOp", value: { op, taskId, reason, result, attempt: checkedAttempt(options.attempt) } }, options), "taskOp");
   if (!response.success) throw rejection(response.error);
-  return response.task as TaskInfo;
+  return withoutResult(response.task as TaskInfo);
 }

@@ -1,13 +1,15 @@
 """A task as its creator and its worker see it."""
 
+import json
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Literal, Self, TypeAlias, cast
+from typing import Any, Literal, Self, TypeAlias, cast
 
 from .. import proto as pb
 from .._base.pickles import loads_older_pickles
 from .._base.time import from_milliseconds, from_seconds
+from .._connection.status import from_text
 from .progress import Progress
 
 TaskStatus: TypeAlias = Literal[
@@ -39,6 +41,8 @@ STATUSES: dict[str, pb.TaskStatus] = {
 _NAMES = {number: cast(TaskStatus, name) for name, number in STATUSES.items()}
 
 MAX_ATTEMPTS = 100
+
+_NOT_READ = "ERR_INVALID_ARGUMENT: only get, wait and wait_all return the result of a task"
 
 TERMINAL = frozenset({"completed", "failed", "cancelled", "rejected"})
 WAITING = frozenset({"waiting_input", "waiting_authority", "waiting_dependency", "hibernated"})
@@ -95,6 +99,23 @@ class TaskInfo:
     notify: bool = False
     start_at: datetime | None = None
     watchers: tuple[str, ...] = ()
+    _result: bytes = field(default=b"", repr=False, compare=False)
+    _result_error: str = field(default="", repr=False, compare=False)
+
+    @property
+    def result(self) -> Any:
+        """The result of a completed task.
+
+        It is None if the task has not completed or has no result, and for a viewer or a watcher.
+
+        Raises:
+            AetherError: The task has completed without the result that its worker gave, for this
+                cause. Only `Tasks.get`, `Tasks.wait` and `Tasks.wait_all` read the result, so a
+                completed task of a list raises too.
+        """
+        if self._result_error:
+            raise from_text(self._result_error)
+        return json.loads(self._result) if self._result else None
 
     @property
     def terminal(self) -> bool:
@@ -102,7 +123,9 @@ class TaskInfo:
         return self.status in TERMINAL
 
     @classmethod
-    def _decode(cls, info: pb.TaskInfo) -> Self:
+    def _decode(cls, info: pb.TaskInfo, unknown_result: str = _NOT_READ) -> Self:
+        """`unknown_result` says why the response has no results, or is "" if it has them."""
+        has_completed = info.status == pb.TASK_STATUS_COMPLETED and not info.call
         last_report = None
         if info.HasField("last_report"):
             last_report = Progress._decode_kept(info.task_id, info.workspace, info.last_report)
@@ -132,4 +155,6 @@ class TaskInfo:
             notify=info.notify,
             start_at=from_milliseconds(info.start_at_ms),
             watchers=tuple(info.watchers),
+            _result=info.result,
+            _result_error=info.result_error or (unknown_result if has_completed else ""),
         )

@@ -32,10 +32,12 @@ EXTENSIONS = (
 """The extensions that every client requires. aether.v1.ExtensionDeclaration describes them."""
 
 ORDER = "urn:aether:order"
+RESULTS = "urn:aether:results"
 TRIES = "urn:aether:tries"
 
 OPTIONAL_EXTENSIONS = (
     ORDER,
+    RESULTS,
     TRIES,
 )
 """Every client declares these, and uses them only in a session that supports them."""

@@ -1,10 +1,11 @@
 """One run of a task handler, and the operation that reports its result."""
 
 import asyncio
+import json
 import math
 import uuid
 from collections.abc import Awaitable, Callable, Mapping
-from typing import TypeAlias, Unpack
+from typing import Any, TypeAlias, Unpack
 
 from .. import proto as pb
 from .._base import checks as check
@@ -19,9 +20,10 @@ from .._connection.query import query
 from .._messages.acks import Verdict
 from .._messages.failure import is_unhandled, settlement_of
 from .._worker.failure import describe_failure
-from ..errors import TurnEnded
+from ..errors import AetherError, TurnEnded
 from .keptreports import KeptReports
 from .progress import Progress, Report, ReportContent, build_report
+from .results import encode_result
 
 TaskHandler: TypeAlias = Callable[["TaskRun"], Awaitable[object]]
 
@@ -48,6 +50,10 @@ class TaskRunFields:
         self.roles: tuple[str, ...] = roles
         self.attempt: int = info.attempt
         self.last_report: Progress | None = info.last_report
+
+    def json(self) -> Any:
+        """Parses the payload as JSON."""
+        return json.loads(self.payload)
 
     def __repr__(self) -> str:
         return f"<TaskRun {self.id}>"
@@ -95,7 +101,7 @@ class TaskRun(TaskRunFields):
     async def fail(self, reason: object = "") -> None:
         """Fails the attempt with a reason that the setting `tasks.hide_errors` does not hide.
 
-        The handler should then return, and its result is ignored.
+        The handler should then return, and its outcome is ignored.
         """
         self._require_running()
         self._result = failure(self._info.id, self._info.attempt, reason)
@@ -124,7 +130,8 @@ class TaskRun(TaskRunFields):
         try:
             with Containment():
                 async with WorkPosts(self._connection.loose_posts):
-                    await handler(self)
+                    value = await handler(self)
+            self._add_value(result, value)
         except BaseException as error:
             if self._connection.is_interruption(error):
                 raise
@@ -134,6 +141,13 @@ class TaskRun(TaskRunFields):
             self._returned = True
         # A reason from `fail` stays, because `fail` may have been interrupted before it was sent.
         self._result = self._result or result
+
+    def _add_value(self, completion: pb.TaskOperation, value: object) -> None:
+        """A handler may return anything, so a value that cannot be a result fails nothing."""
+        try:
+            completion.result = encode_result(self._connection.session, value)
+        except AetherError as error:
+            completion.result_error = f"{error.code}: {check.diagnostic(error.message)}"
 
     def _failure_of(self, error: BaseException) -> pb.TaskOperation:
         settlement = settlement_of(error, self._info.attempt, self)

@@ -6,7 +6,7 @@ import logging
 
 from .. import notices
 from .. import proto as pb
-from .._calls.taskinfo import status_of
+from .._calls.taskinfo import TERMINAL, status_of
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
 from .._connection.query import ask
@@ -18,6 +18,7 @@ from .run import TaskHandler
 from .server import DRAIN_INTERVAL, TaskServer
 from .state import PAGE, State, read_tasks
 from .tracker import TaskTracker
+from .waits import Waits
 
 log = logging.getLogger("aether")
 
@@ -33,6 +34,7 @@ class TaskNotices(Part):
         self.tracker = TaskTracker()
         self.reports = KeptReports(connection)
         self.served = TaskServer(connection, self.reports)
+        self.waits = Waits()
         self._offers_tasks = True
         self._connection = connection
         self._server = server
@@ -46,6 +48,10 @@ class TaskNotices(Part):
 
     def attach(self, link: Link) -> None:
         link.spawn(self._reconcile(link))
+        self.waits.wake_all()
+
+    def finish(self, reason: AetherError) -> None:
+        self.waits.wake_all()
 
     def recheck(self, session_id: str) -> None:
         """Reconciles again if a later session may have begun before a task was recorded."""
@@ -112,6 +118,8 @@ class TaskNotices(Part):
         if state is not None:
             self.reports.forget(update.task_id, state.last_ended)
             self.served.heard(update.task_id, state, update.source)
+            if state.status in TERMINAL:
+                self.waits.wake(update.task_id)
         if state is None or self.tracker.heard(update, state):
             self._connection.notifier.put(notices.Progressed(Progress._decode(update)))
 

@@ -1,5 +1,6 @@
 """Creates tasks, reads them, and moves them through their life cycle."""
 
+import builtins
 import math
 import uuid
 from collections.abc import AsyncIterator, Iterable, Mapping
@@ -14,12 +15,14 @@ from .._calls.enduser import OMITTED
 from .._calls.taskinfo import MAX_ATTEMPTS, STATUSES, TERMINAL, TaskInfo, TaskStatus
 from .._connection.connection import Connection
 from .._connection.query import query
+from .._connection.session import RESULTS
 from .._connection.window import Window
 from .._messages.receiver import Receiver
 from ..errors import InvalidArgument, NotFound
 from .follows import Follows
 from .keys import keyed
 from .progress import checked_attempt
+from .results import UNSUPPORTED, encode_result
 from .state import State
 from .tasknotices import TaskNotices
 
@@ -91,8 +94,8 @@ class Tasks:
                 allowed to send to her.
             notify: Send the task's end to the creator as a stored message, at least once. Its
                 subject is `task.completed`, `task.failed`, `task.cancelled` or `task.rejected`, and
-                its JSON has `task_id`, `task_type`, `status` and `reason`. The creator's address
-                must outlast its process.
+                its JSON has `task_id`, `task_type`, `status`, `reason`, `key`, and any `result` or
+                `result_error`. The creator's address must outlast its process.
             start_at: Delay the task until this time, by up to a year. It must have a time zone,
                 and a past time means now. It implies `separate_launch`, and a task for oneself
                 launches its creator. The worker's address must outlast its process, so a replica
@@ -155,7 +158,22 @@ class Tasks:
     async def get(self, task_id: str) -> TaskInfo:
         """Returns a task that this client may read, or raises `NotFound`."""
         request = pb.TaskQuery(op=pb.TaskQuery.OP_TYPE_GET, task_id=_checked(task_id))
-        return TaskInfo._decode((await self._read(request)).task)
+        task = (await self._read(request)).task
+        has_results = RESULTS in self._connection.session.extensions
+        return TaskInfo._decode(task, "" if has_results else UNSUPPORTED)
+
+    async def wait(self, task_id: str) -> TaskInfo:
+        """Waits until a task has ended, also across reconnects, and returns it with its result.
+
+        A task that has failed or was cancelled raises nothing, so check its `status`. Cancelling
+        the wait does not cancel the task.
+        """
+        return await self._notices.waits.wait(_checked(task_id), self.get)
+
+    async def wait_all(self, task_ids: Iterable[str]) -> builtins.list[TaskInfo]:
+        """Is `wait` for any number of tasks. It returns them in the order of their ids."""
+        ids = check.texts("task_ids", task_ids, check.MAX_ID)
+        return await self._notices.waits.wait_all(ids, self.get)
 
     async def list(
         self,
@@ -196,14 +214,20 @@ class Tasks:
         finally:
             self._tracker.claiming -= 1
 
-    async def complete(self, task_id: str, *, attempt: int | None = None) -> TaskInfo:
+    async def complete(
+        self, task_id: str, *, result: object = None, attempt: int | None = None
+    ) -> TaskInfo:
         """Completes a task, after the outcomes of the earlier posts.
+
+        The `result` is a JSON value of up to 256 KiB. Any other value raises an error, and leaves
+        the task open.
 
         Pass the `attempt` of the assignment, so that a late result raises an error and does not end
         the next attempt. The default is the last attempt that this client has claimed.
         """
+        encoded = encode_result(self._connection.session, result)
         await current_set(self._connection.loose_posts).wait()
-        return await self._end_attempt(_Operation.OP_TYPE_COMPLETE, task_id, "", attempt)
+        return await self._end_attempt(_Operation.OP_TYPE_COMPLETE, task_id, "", attempt, encoded)
 
     async def fail(
         self, task_id: str, reason: object = "", *, attempt: int | None = None
@@ -276,7 +300,12 @@ class Tasks:
         return response
 
     async def _end_attempt(
-        self, op: _Operation.OpType, task_id: str, reason: object, named: int | None = None
+        self,
+        op: _Operation.OpType,
+        task_id: str,
+        reason: object,
+        named: int | None = None,
+        result: bytes = b"",
     ) -> TaskInfo:
         """Names the client's attempt, so that a late operation cannot end the next."""
         claimed = self._tracker.claim_of(_checked(task_id))
@@ -284,10 +313,15 @@ class Tasks:
         with self._tracker.ending(task_id, checked_attempt(named) or default) as attempt:
             if task_id in self._served.early and self._served.early[task_id].attempt == attempt:
                 del self._served.early[task_id]
-            return await self._move(op, task_id, reason, attempt)
+            return await self._move(op, task_id, reason, attempt, result)
 
     async def _move(
-        self, op: _Operation.OpType, task_id: str, reason: object = "", attempt: int = 0
+        self,
+        op: _Operation.OpType,
+        task_id: str,
+        reason: object = "",
+        attempt: int = 0,
+        result: bytes = b"",
     ) -> TaskInfo:
         session = self._connection.session
         operation = _Operation(
@@ -296,6 +330,7 @@ class Tasks:
             reason=check.diagnostic(reason),
             operation_id=str(uuid.uuid4()),
             attempt=attempt,
+            result=result,
         )
         try:
             response: pb.TaskOperationResponse = await query(

@@ -1,0 +1,66 @@
+// What the conformance suite cannot show of results and waits: times, signals and the values of JavaScript.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Session, TaskInfo } from "../src/index.js";
+import { taskResult, TaskStatus } from "../src/index.js";
+import { ProgressKind } from "../src/gen/aether/v1/progress_pb.js";
+import type { Bench } from "./gateway.js";
+import { bench } from "./gateway.js";
+
+/** Connects to a gateway that has one running task. */
+async function withTask(b: Bench = bench()): Promise<{ b: Bench; s: Session; complete: () => void }> {
+  const s: Session = await b.connect();
+  const task = { taskId: "t", attempt: 1, status: TaskStatus.RUNNING, result: new Uint8Array() };
+  b.gateway.answer = (f) => (f.case === "taskQuery" ? [{ case: "taskQuery", value: { success: true, task: { ...task } } }] : undefined);
+  return { b, s, complete: (): void => void Object.assign(task, { status: TaskStatus.COMPLETED, result: new TextEncoder().encode("7") }) };
+}
+
+test("a wait ends with the notice, and otherwise with a poll", async () => {
+  for (const noticed of [true, false]) {
+    const { b, s, complete } = await withTask();
+    let ended: TaskInfo | undefined;
+    const waiting: Promise<unknown> = s.waitTask("t").then((task: TaskInfo): TaskInfo => (ended = task));
+    await b.clock.advance(7000);
+    complete();
+    const notice = { taskId: "t", state: "completed", kind: ProgressKind.TASK, recipient: s.address, metadata: { attempt: "1" } };
+    if (noticed) b.gateway.stream.push({ case: "progressUpdate", value: notice });
+    await b.clock.advance(10);
+    assert.equal(ended !== undefined, noticed);
+    await b.clock.advance(5000);
+    await waiting;
+    assert.equal(ended && taskResult(ended), 7);
+    await s.close();
+  }
+});
+
+test("a signal or a close ends a wait", async () => {
+  const { b, s } = await withTask();
+  const stop: AbortController = new AbortController();
+  const aborted: Promise<void> = assert.rejects(s.waitTasks(["t", "t"], { signal: stop.signal }), { message: "enough" });
+  const closed: Promise<void> = assert.rejects(s.waitTask("t"), { code: "CLIENT_CLOSED" });
+  await b.clock.advance(10);
+  stop.abort(new Error("enough"));
+  await aborted;
+  await s.close();
+  await closed;
+});
+
+test("a value that JSON would change is no result", async () => {
+  const { s } = await withTask();
+  const cycle: unknown[] = [];
+  cycle.push(cycle);
+  for (const result of [Number.NaN, 1n, { a: new Map() }, new Uint8Array(1), new Error("x"), (): void => {}, cycle]) {
+    await assert.rejects(s.completeTask("t", { result }), { code: "ERR_INVALID_ARGUMENT" });
+  }
+  await s.close();
+});
+
+test("a gateway without results is an error, and no empty result", async () => {
+  const old: Bench = bench();
+  old.gateway.lacks = ["urn:aether:results"];
+  const { s, complete } = await withTask(old);
+  complete();
+  await assert.rejects(s.completeTask("t", { result: 1 }), { code: "ERR_NOT_IMPLEMENTED" });
+  await assert.rejects(s.waitTask("t").then(taskResult), { code: "ERR_NOT_IMPLEMENTED" });
+  await s.close();
+});
