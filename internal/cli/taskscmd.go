@@ -17,7 +17,7 @@ type tasksCmd struct {
 	Create tasksCreateCmd `cmd:"" help:"Create a task for an identity or a worker pool, and print its id."`
 	List   tasksListCmd   `cmd:"" help:"List tasks, newest first."`
 	Queues tasksQueuesCmd `cmd:"" help:"Count the queued tasks by the workers that they wait for, the longest queue first."`
-	Show   tasksShowCmd   `cmd:"" help:"Show a task with its last report, attempts and output."`
+	Show   tasksShowCmd   `cmd:"" help:"Show a task with its last report, attempts, output and result."`
 	Watch  tasksWatchCmd  `cmd:"" help:"Show a task's progress until it ends."`
 	Retry  tasksRetryCmd  `cmd:"" help:"Retry an ended task as a new attempt, or all failed tasks that match."`
 	Cancel tasksCancelCmd `cmd:"" help:"Cancel a task, or all open tasks that match."`

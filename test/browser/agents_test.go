@@ -219,7 +219,7 @@ func (s *stage) say(ctx context.Context, l line) (id string, err error) {
 type step struct {
 	As         string  `json:"as"`
 	Task       string  `json:"task"`
-	Does       string  `json:"does"` // "claim", "complete", "fail" or "" (reports)
+	Does       string  `json:"does"` // "claim", "complete", "result" (completes with Summary), "fail" or "" (reports)
 	Completion float64 `json:"completion"`
 	Summary    string  `json:"summary"`
 	State      string  `json:"state"`
@@ -236,6 +236,8 @@ func (s *stage) report(ctx context.Context, p step) error {
 		_, err = a.c.ClaimTask(ctx, p.Task)
 	case "complete":
 		_, err = a.c.CompleteTask(ctx, p.Task)
+	case "result":
+		_, err = a.c.CompleteTaskWithResult(ctx, p.Task, p.Summary)
 	case "fail":
 		_, err = a.c.FailTask(ctx, p.Task, p.Summary)
 	default:

@@ -163,6 +163,11 @@ scenario('operator: a task shows its attempts, its timeline and its output', opt
   await c.says('view-task', `ticket${markup}`);
   await c.act('Cancel', { Reason: 'no longer needed' });
   await c.says('timeline', 'no longer needed');
+
+  const own = await createTask(agent.address, { type: 'sum', text: '' });
+  await c.open(`tasks/${own}`);
+  await report(agent.address, own, { does: 'result', summary: markup });
+  await c.says('view-task', JSON.stringify(markup));
 });
 
 scenario('operator: an event leads to the call of each trigger, or to the reason for none', options, async ({ page }) => {

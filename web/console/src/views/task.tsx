@@ -41,6 +41,8 @@ export function TaskPage({ admin, route }: ViewProps): JSX.Element {
           <div class="split">
             <div class="stack">
               {task.status === "failed" && task.error ? <Panel title="Error"><Block label="Error of the task" text={task.error} /></Panel> : null}
+              {loaded.value?.result.length ? <Panel title="Result"><Payload label="Result of the task" bytes={loaded.value.result} /></Panel> : null}
+              {loaded.value?.resultError ? <Panel title="Completed without its result"><Block label="Why the task has no result" text={loaded.value.resultError} /></Panel> : null}
               <Trouble text={input.error} />
               {request?.length ? <Panel title="Request"><Payload label="Payload" bytes={request} /></Panel> : null}
               <Panel title="Attempts">{attempt ? <Table layout={attemptLayout(taskId, history.attempts)} rows={history.attempts} /> : <Empty title="This task has no stored events." />}</Panel>
