@@ -20,6 +20,8 @@ type cell struct {
 	Isolated bool
 	// Shrunk reports that the cell runs below the size that its targets apply to.
 	Shrunk bool
+	// isNew marks a cell whose feature the previous release lacks. The code that needs it is in a file new_*.go.
+	isNew bool
 	// open prepares the cell's resources and its measurement; nil runs the load on each system. Setup
 	// and takes estimate the duration of that preparation and of one round of one system.
 	open         func(ctx context.Context, s *site, c cell, rounds int) (stage, error)
@@ -185,7 +187,7 @@ func plan(o options) []cell {
 			c.rounds = 0 // except for memory, where an earlier round would distort the next
 		}
 		withRelease := slices.Contains(o.systems, nameRelease) || o.full && len(o.systems) == 0
-		if i := slices.Index(systems, c.subject()); i >= 0 && withRelease {
+		if i := slices.Index(systems, c.subject()); i >= 0 && withRelease && !c.isNew {
 			c.Systems = slices.Insert(systems, i+1, nameRelease)
 		}
 		for _, commit := range o.commits {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -25,7 +26,7 @@ const (
 	singleIdleFor = 6 * time.Second
 )
 
-var poolTaskNames = []string{cellTaskStream, cellTaskStreamTwo, cellTaskBacklog, cellTaskBacklogTwo, cellTaskSingle, cellTaskSingleTwo, cellTaskBurst}
+var poolTaskNames = []string{cellTaskStream, cellTaskStreamTwo, cellTaskBacklog, cellTaskBacklogTwo, cellTaskSingle, cellTaskSingleTwo, cellTaskBurst, cellTaskWait}
 
 const aboutPoolTasks = "Empty tasks go to a pool whose workers have 16 slots each. River has as many slots, its shortest pause between fetches, and the same " +
 	"PostgreSQL with fsync. Its workers run in the producers' process. The time runs until the last handler has run, and the ratio is the gateway's figure divided by River's."
@@ -74,7 +75,7 @@ func poolTaskCells(o options) (cells []cell) {
 		}
 		cells = append(cells, isolated(c, measure))
 	}
-	return append(cells, taskBurstCell(o))
+	return append(cells, taskBurstCell(o), taskWaitCell(o))
 }
 
 func (w poolTasks) open(ctx context.Context, d *deployment) (taskQueue, error) {
@@ -225,5 +226,5 @@ func (r *report) againstRiver() (rows []row) {
 			add(headline{"CPU for a task, " + role, "µs", perMessage(role)}, goal{})
 		}
 	}
-	return append(rows, r.taskBursts()...)
+	return slices.Concat(rows, r.taskBursts(), r.taskWaits())
 }

@@ -8,11 +8,11 @@ import (
 	"time"
 )
 
-func TestFullRunHasThePreviousReleaseInEveryCell(t *testing.T) {
+func TestFullRunHasThePreviousReleaseInEveryCellThatItCanRun(t *testing.T) {
 	t.Parallel()
 	cells, _ := planOf(t, "-full")
 	for _, c := range cells {
-		if !c.hasRelease() {
+		if c.hasRelease() == c.isNew {
 			t.Errorf("%s has the systems %v", c.Name, c.Systems)
 		}
 	}

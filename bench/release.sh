@@ -22,6 +22,8 @@ ln -sfn "$root/.cache/python-bench" "$tree/.cache/python-bench"
 
 rm -rf "$tree"/bench/*.go "$tree/bench/python" "$tree/bench/customer" "$tree/bench/host"
 cp -R bench/*.go bench/python bench/customer bench/host "$tree/bench"
+# These files use features that the release lacks.
+rm -f "$tree"/bench/new_*.go
 # The workloads call the gateway as a browser does, with a library that the release has elsewhere.
 mkdir -p "$tree/test/protocols"
 cp -R test/protocols/grpcweb "$tree/test/protocols"
