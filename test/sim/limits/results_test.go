@@ -17,6 +17,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -240,6 +241,23 @@ func TestResultForAFormerMemberWaitsUntilSheReturns(t *testing.T) {
 		f.signIn("tab", world.Workspace, w.Gateways[1])
 		now(t).within(5*tick, "the message", f.got.has(1))
 		wantEqual(t, "the result", resultInMessage(t, f.got.all()[0]), "42")
+	})
+}
+
+func TestErasureOfTheCreatorDeletesTheResult(t *testing.T) {
+	inWorld(t, 1, func(t *testing.T, w *world.World) {
+		c := newTaskCast(t, w)
+		id := c.start(c.alice, &newTask{})
+		c.worker.operate(&taskOp{Op: gatewaytest.OpComplete, TaskId: id, Result: []byte("42")})
+		gone := func() bool {
+			_, found, err := w.Database.Store().LastTaskEvent(t.Context(), id, store.EventData)
+			check(t, err)
+			return !found
+		}
+		wantEqual(t, "the result is gone before the erasure", gone(), false)
+		_, err := w.Operator(w.Gateways[0]).EraseUser(t.Context(), &adminv1.EraseUserRequest{User: "alice"})
+		check(t, err)
+		now(t).within(5*time.Minute, "the result is gone", gone)
 	})
 }
 
