@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
 // test/conformance shows the rules for the results of tasks, calls and steps.
@@ -166,8 +168,12 @@ func TestABufferedPostThatExpiresFailsItsHandler(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		for range DefaultMaxPending {
-			p.failLog(p.nextSend(), CodeUnavailable, time.Hour)
+		var sends []*aetherv1.SendMessage
+		for range DefaultMaxPending { // after the first failure, the client would write no further one
+			sends = append(sends, p.nextSend())
+		}
+		for _, send := range sends {
+			p.failLog(send, CodeUnavailable, time.Hour)
 		}
 		began := time.Now()
 		err := c.withPosts(t.Context(), func(ctx context.Context) error {
