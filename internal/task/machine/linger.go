@@ -22,8 +22,11 @@ func MayLinger(t *store.Task, now time.Time) bool {
 	return t.State.Over() && t.State != store.TaskCompleted && t.AssignedTo != "" && now.Sub(t.EndedAt) < maxLinger
 }
 
-// AwaitsLingering reports whether the retry of a call waits for the handler of its last turn.
-func AwaitsLingering(t *store.Task) bool { return t.State == store.TaskQueued && t.AssignedTo != "" }
+// AwaitsLingering reports whether the retry of a call waits for the handler of its last turn. A queued launch
+// names its worker too, but that one has yet to start.
+func AwaitsLingering(t *store.Task) bool {
+	return t.State == store.TaskQueued && t.AssignedTo != "" && t.Mode != store.TaskStart
+}
 
 // storesLate reports whether a call takes late writes. Kept state would change the conversation after its end.
 func storesLate(t *store.Task) bool { return t.Replay.NeedsJournal() && !t.Replay.KeepsState }
