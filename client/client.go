@@ -65,8 +65,9 @@ type Client struct {
 	current    *link  // nil between sessions
 	workspace  string // of a user: where the next session begins
 	config     Config
-	configured chan struct{} // closed when config is set
-	end        *Error        // why it ended; nil while it lives and after Close
+	unlisted   *aetherv1.ConfigSnapshot // the session's, while config lacks the keys that it has left out
+	configured chan struct{}            // closed when config is set
+	end        *Error                   // why it ended; nil while it lives and after Close
 
 	completionWarning sync.Once // see clampCompletion
 }
@@ -151,25 +152,6 @@ func (c *Client) Session() Session {
 // Address returns this principal's address: its identity's address or, for a [Task],
 // the one that the gateway assigned. It is "" if the principal has none.
 func (c *Client) Address() string { return c.Session().Address }
-
-// Config waits for the configuration that the gateway sends to agents and tasks right
-// after they connect. Other principals get an error at once. Its maps are shared and
-// read-only.
-func (c *Client) Config(ctx context.Context) (Config, error) {
-	if !c.opts.Identity.snapshot() {
-		return Config{}, &Error{Code: CodeInvalidPrincipal, Message: c.opts.Identity.String() + " gets no configuration"}
-	}
-	select {
-	case <-c.configured:
-	case <-c.done:
-		return Config{}, c.endError()
-	case <-ctx.Done():
-		return Config{}, gaveUp("no configuration yet", ctx.Err())
-	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.config, nil
-}
 
 // Done is closed when the client has ended, by Close or by a permanent failure.
 func (c *Client) Done() <-chan struct{} { return c.done }

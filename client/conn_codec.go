@@ -11,7 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
-// codec is the protobuf codec of gRPC with the buffers of [bufpool]. Each connection has its own.
+// codec is the protobuf codec of gRPC with the buffers of [bufpool]. Each session has its own.
 type codec struct {
 	decoder
 	// spliced is the data of the last received frame, if that is a large chunk of an HTTP body. The

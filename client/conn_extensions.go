@@ -23,6 +23,7 @@ var optionalExtensions = []string{
 	extensionOrder,
 	extensionResults,
 	extensionTries,
+	"urn:aether:keyless", // see [Client.Config]
 }
 
 // requiredExtensions returns the extensions that a client with these options declares, and needs in every session.

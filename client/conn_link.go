@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -26,7 +27,7 @@ const (
 // sends on the stream, only run receives.
 type link struct {
 	c        *Client
-	conn     *grpc.ClientConn
+	conn     *connection
 	codec    *codec
 	stream   grpc.BidiStreamingClient[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage]
 	ctx      context.Context
@@ -51,15 +52,14 @@ type link struct {
 	comeBackAt atomic.Int64 // the gateway's hint, as a duration since began
 }
 
-// open makes a connection of its own, so that a dead one is never used again, and
-// performs the handshake. The error is an *Error.
+// open takes a connection, and performs the handshake. The error is an *Error.
 func (c *Client) open(ctx context.Context, resume string) (*link, error) {
 	credential, err := c.credential(ctx)
 	if err != nil {
 		return nil, err
 	}
 	codec := &codec{decoder: decoder{observed: c.opts.observed()}}
-	conn, err := grpc.NewClient(c.addr(), c.opts.dialOptions(c.addr(), codec)...)
+	conn, err := cmp.Or(c.opts.Connections, new(Connections)).take(c.addr(), &c.opts)
 	if err != nil {
 		return nil, &Error{Code: CodeInvalidArgument, Message: err.Error(), terminal: true, cause: err}
 	}
@@ -69,7 +69,7 @@ func (c *Client) open(ctx context.Context, resume string) (*link, error) {
 	l.ctx, l.cancel = context.WithCancelCause(c.ctx)
 	if err := l.handshake(ctx, c.init(credential, resume)); err != nil {
 		l.cancel(err)
-		conn.Close() //nolint:errcheck // the handshake's error says more
+		conn.release(err)
 		return nil, err
 	}
 	return l, nil
@@ -86,7 +86,7 @@ func (l *link) handshake(ctx context.Context, init *aetherv1.InitConnection) err
 	watch := context.AfterFunc(ctx, func() { l.cancel(context.Cause(ctx)) })
 	defer watch()
 	var err error
-	l.stream, err = aetherv1.NewAetherGatewayClient(l.conn).Connect(l.ctx)
+	l.stream, err = aetherv1.NewAetherGatewayClient(l.conn).Connect(l.ctx, grpc.ForceCodecV2(l.codec))
 	if err != nil {
 		e := l.failure(err)
 		if e.Code == CodeUnavailable { // not from a gateway, because none was reached yet
@@ -185,12 +185,12 @@ func (l *link) run(leave <-chan struct{}) error {
 		}
 	}
 	l.cancel(errors.New("the session ended"))
+	l.conn.release(err)
 	l.c.sends.detach(l)
 	l.c.recv.detach(l)
 	l.c.calls.detach(l)
 	l.http.Close(broken("the session ended during the HTTP call"))
 	l.tasks.Wait()
-	l.conn.Close() //nolint:errcheck // nothing depends on it any more
 	if end == nil {
 		return nil
 	}
@@ -264,7 +264,7 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 			Attempts: int(d.GetAttempts()), LastError: d.GetError(), FailedBy: d.GetFailedBy(),
 		})
 	case *aetherv1.DownstreamMessage_Config:
-		c.setConfig(newConfig(f.Config))
+		c.setConfig(f.Config)
 	case *aetherv1.DownstreamMessage_Kv:
 		l.answer(f.Kv.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_AuthorityGrant:

@@ -51,21 +51,6 @@ func newSession(id Identity, ack *aetherv1.ConnectionAck) Session {
 	return s
 }
 
-// Config is the configuration that an agent or a task receives when it connects.
-type Config struct {
-	Workspace map[string][]byte // keys of its implementation in its workspace
-	Global    map[string][]byte // keys of its implementation
-	Task      map[string]string // the task that it was launched for
-	Truncated bool              // some keys are missing: read them with [Client.Keys]
-}
-
-func newConfig(f *aetherv1.ConfigSnapshot) Config {
-	return Config{
-		Workspace: f.GetWorkspaceExclusiveKv(), Global: f.GetGlobalExclusiveKv(),
-		Task: f.GetTaskContext(), Truncated: f.GetTruncated(),
-	}
-}
-
 // buildInfo describes this program to the gateway's operators.
 var buildInfo = sync.OnceValue(func() *aetherv1.BuildInfo {
 	info := &aetherv1.BuildInfo{Runtime: runtime.Version(), Os: runtime.GOOS + "/" + runtime.GOARCH}

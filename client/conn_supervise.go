@@ -258,17 +258,6 @@ func (c *Client) credential(ctx context.Context) (map[string]string, error) {
 	return map[string]string{"authorization": "Bearer " + token}, nil
 }
 
-func (c *Client) setConfig(config Config) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.config = config
-	select {
-	case <-c.configured:
-	default:
-		close(c.configured)
-	}
-}
-
 func (c *Client) renewed(expiresMs int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

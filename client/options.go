@@ -49,8 +49,8 @@ const (
 	// ioBuffer is the most that one system call reads or writes. It holds a chunk of an HTTP body with
 	// its framing.
 	ioBuffer = 288 << 10
-	// userIOBuffer replaces it for users, of whom one process may have thousands. In a burst, each connection
-	// takes a buffer, and large ones would keep the garbage collector busy for seconds.
+	// userIOBuffer replaces it for users and for shared connections, of which one process may have many. In a burst,
+	// each connection takes a buffer, and large ones would keep the garbage collector busy for seconds.
 	userIOBuffer = 32 << 10
 	// receiveWindow bounds the bytes that the gateway may send ahead of the receive loop. A
 	// fixed window also turns off gRPC's bandwidth probe, which answers each lone frame with
@@ -112,6 +112,9 @@ type Options struct {
 	// DialOptions are added to those of this package, for interceptors or a custom
 	// dialer. Transport credentials given here replace TLS and AllowPlaintext.
 	DialOptions []grpc.DialOption
+	// Connections lets the client share its connection with other clients of this process. If it is nil, each
+	// session has a connection of its own.
+	Connections *Connections
 
 	// Handler processes the messages. If it is nil, use Receive or Messages.
 	Handler Handler
@@ -356,16 +359,16 @@ func (o *Options) addrs() []string { return append([]string{o.Addr}, o.Others...
 func (o *Options) observed() bool { return len(o.DialOptions) > 0 }
 
 // dialOptions are those of a connection to addr.
-func (o *Options) dialOptions(addr string, c *codec) []grpc.DialOption {
+func (o *Options) dialOptions(addr string) []grpc.DialOption {
 	buffer := ioBuffer
-	if o.Identity.kind == kindUser {
+	if o.Identity.kind == kindUser || o.Connections != nil {
 		buffer = userIOBuffer
 	}
 	own := []grpc.DialOption{
 		grpc.WithTransportCredentials(onSocket{Transport(addr, o.TLS, o.AllowPlaintext)}),
 		grpc.WithUserAgent("aether-go"),
 		grpc.WithDisableServiceConfig(),
-		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxFrame), grpc.MaxCallSendMsgSize(maxFrame), grpc.ForceCodecV2(c)),
+		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxFrame), grpc.MaxCallSendMsgSize(maxFrame)),
 		experimental.WithBufferPool(bufpool.Frames),
 		grpc.WithWriteBufferSize(buffer),
 		grpc.WithReadBufferSize(buffer),

@@ -217,18 +217,27 @@ func (k *Keys) CountMembers(ctx context.Context, key string) (int64, error) {
 //	}
 func (k *Keys) List(ctx context.Context, prefix string) iter.Seq2[KeyValue, error] {
 	return func(yield func(KeyValue, error) bool) {
-		for cursor := ""; ; {
-			r, err := k.do(ctx, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_LIST, Key: prefix, Cursor: cursor}, 0)
+		for page, err := range k.pages(ctx, prefix) {
 			if err != nil {
 				yield(KeyValue{}, err)
 				return
 			}
-			for _, key := range r.GetKeys() {
-				if !yield(KeyValue{Key: key, Value: r.GetKvMap()[key]}, nil) {
+			for _, key := range page.GetKeys() {
+				if !yield(KeyValue{Key: key, Value: page.GetKvMap()[key]}, nil) {
 					return
 				}
 			}
-			if cursor = r.GetNextCursor(); !r.GetHasMore() || cursor == "" {
+		}
+	}
+}
+
+// pages ranges over the responses of a listing. An error is the last item.
+func (k *Keys) pages(ctx context.Context, prefix string) iter.Seq2[*aetherv1.KVResponse, error] {
+	return func(yield func(*aetherv1.KVResponse, error) bool) {
+		for cursor := ""; ; {
+			page, err := k.do(ctx, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_LIST, Key: prefix, Cursor: cursor}, 0)
+			cursor = page.GetNextCursor()
+			if !yield(page, err) || !page.GetHasMore() || cursor == "" {
 				return
 			}
 		}

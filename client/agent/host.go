@@ -47,10 +47,11 @@ type HostOptions struct {
 	Name string
 }
 
-// Host runs the agents of an implementation in this process, each with its own session and task token. When an
-// offline ag or tu address of the implementation gets work, Host calls create, and connects the result. It closes an
-// agent that is idle, and calls create again for its next work. Calls of create can be concurrent. If create panics
-// or returns nil, the agent's work waits, and the gateway retries the launch with a backoff of at most 30 s.
+// Host runs the agents of an implementation in this process, each with its own session and task token, on
+// shared connections. When an offline ag or tu address of the implementation gets work, Host calls create, and connects
+// the result. It closes an agent that is idle, and calls create again for its next work. Calls of create can be
+// concurrent. If create panics or returns nil, the agent's work waits, and the gateway retries the launch with a
+// backoff of at most 30 s.
 //
 // The implementation must be registered with `gateway impl register --impl NAME --hosted`. The credential is that of
 // a launcher, and the host serves all workspaces and specifiers that it covers. Several hosts share the agents.
@@ -71,6 +72,7 @@ func Host(ctx context.Context, implementation string, o HostOptions, create func
 		return err
 	}
 	o.Idle, o.Max, o.Client.Logger = cmp.Or(o.Idle, DefaultIdle), cmp.Or(o.Max, DefaultMaxAgents), cmp.Or(o.Client.Logger, slog.Default())
+	o.Client.Connections = cmp.Or(o.Client.Connections, new(client.Connections))
 	ctx, stop := signal.NotifyContext(ctx, syscall.SIGTERM, os.Interrupt)
 	defer stop()
 	context.AfterFunc(ctx, stop) // a second signal ends the program

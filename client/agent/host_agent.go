@@ -13,8 +13,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"google.golang.org/grpc"
-
 	"github.com/aether-gateway/gateway/client"
 )
 
@@ -23,8 +21,6 @@ const (
 	firstTurn = 5 * time.Second
 	// quotaTurn is how long an agent keeps its place after its start or its last work, if it waits for a quota.
 	quotaTurn = time.Second
-	// hostedIOBuffer replaces the client's large buffers, which thousands of connections cannot each have.
-	hostedIOBuffer = 16 << 10
 )
 
 // hosted is one launch of an agent in a host.
@@ -97,7 +93,6 @@ func (a *hosted) options(o client.Options, agent *Agent) client.Options {
 	o.Token, o.TokenSource, o.APIKey, o.TaskToken, o.Logger = "", nil, "", a.launch.Token, a.log
 	// The gateway may not have released the identity of the previous launch yet.
 	o.WaitForIdentity = cmp.Or(o.WaitForIdentity, o.ConnectTimeout, client.DefaultConnectTimeout)
-	o.DialOptions = append([]grpc.DialOption{grpc.WithReadBufferSize(hostedIOBuffer), grpc.WithWriteBufferSize(hostedIOBuffer)}, o.DialOptions...)
 
 	takesAll := o.Handler != nil
 	agent.Configure(&o)

@@ -46,7 +46,7 @@ from ._services import keys as _keys
 from ._services.checkpoints import Checkpoints
 from ._services.grants import Grants
 from ._services.http import HTTPCalls, HTTPOptions, HTTPResponse
-from ._services.keys import Keys, KeyScope
+from ._services.keys import Keys, KeyScope, list_config
 from ._shutdown import Shutdown, on_sigterm
 from ._tasks.follows import Follows
 from ._tasks.progress import Report, build_report
@@ -103,6 +103,7 @@ class Client:
             connection, self._sender, receiver, self._consumer, self._server, task_notices
         )
         self._config: Config | None = None
+        self._unlisted: Config | None = None  # the last one whose keys the gateway has left out
         self._configured = asyncio.Event()
         self._listener: asyncio.Task[None] | None = None
 
@@ -550,7 +551,10 @@ class Client:
         return await self.keys()._purge(identity)
 
     async def config(self) -> Config:
-        """Returns the configuration that an agent or a task receives when it connects."""
+        """Returns the configuration that an agent or a task receives when it connects.
+
+        For an agent in a host, the first call in each session reads the keys.
+        """
         fork.check()
         connection = self._connection
         if not connection.identity.is_worker:
@@ -563,9 +567,16 @@ class Client:
         finally:
             for event in events:
                 event.cancel()
-        if self._config is None:
+        config = self._config
+        if config is None:
             raise connection.end_reason()
-        return self._config
+        if config is not self._unlisted:
+            return config
+        listed = await list_config(self.keys(), self.keys("global"), config.task)
+        if self._config is not config:  # Another call was faster, or a new session has begun.
+            return await self.config()
+        self._config = listed
+        return listed
 
     # Life cycle
 
@@ -648,6 +659,9 @@ class Client:
 
     def _on_config(self, link: Link, snapshot: pb.ConfigSnapshot) -> None:
         self._config = Config._decode(snapshot)
+        has_keys = snapshot.workspace_exclusive_kv or snapshot.global_exclusive_kv
+        if snapshot.truncated and not has_keys and self._connection.credentials.is_task_token:
+            self._unlisted = self._config
         self._tracker.launch_id = self._config.task.get("task_id", "")
         self._configured.set()
 

@@ -39,6 +39,7 @@ OPTIONAL_EXTENSIONS = (
     ORDER,
     RESULTS,
     TRIES,
+    "urn:aether:keyless",
 )
 """Every client declares these, and uses them only in a session that supports them."""
 

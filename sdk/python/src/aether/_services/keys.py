@@ -1,6 +1,7 @@
 """The key-value store."""
 
-from collections.abc import AsyncIterator
+import contextlib
+from collections.abc import AsyncIterator, Mapping
 from typing import Literal, TypeAlias
 
 from .. import proto as pb
@@ -8,8 +9,9 @@ from .._base import checks as check
 from .._connection.connection import Connection
 from .._connection.link import Link
 from .._connection.query import query
+from .._connection.session import Config
 from .._messages.outgoing import on_behalf
-from ..errors import InvalidArgument
+from ..errors import InvalidArgument, PermissionDenied
 
 KeyScope: TypeAlias = Literal[
     "workspace",
@@ -37,6 +39,8 @@ _SCOPES = {
     "workspace_shared": _Op.SCOPE_WORKSPACE_SHARED,
 }
 _READS = (_Op.OP_TYPE_GET, _Op.OP_TYPE_LIST, _Op.OP_TYPE_SET_CARD)
+_MAX_CONFIG = 512 << 10
+"""The bytes of keys and values in a `Config`, which is the gateway's limit for a snapshot."""
 
 
 def route_response(link: Link, response: pb.KVResponse) -> None:
@@ -141,11 +145,15 @@ class Keys:
 
     async def items(self, prefix: str = "") -> AsyncIterator[tuple[str, bytes]]:
         """Iterates over the keys with a prefix and their values, in byte order."""
+        async for page in self._pages(prefix):
+            for key in page.keys:
+                yield key, page.kv_map.get(key, b"")
+
+    async def _pages(self, prefix: str) -> AsyncIterator[pb.KVResponse]:
         cursor = ""
         while True:
             page = await self._run(_Op(op=_Op.OP_TYPE_LIST, cursor=cursor), prefix)
-            for key in page.keys:
-                yield key, page.kv_map.get(key, b"")
+            yield page
             cursor = page.next_cursor
             if not page.has_more or not cursor:
                 return
@@ -162,6 +170,22 @@ class Keys:
             self._connection, pb.UpstreamMessage(kv_op=op), idempotent=op.op in _READS
         )
         return response
+
+
+async def list_config(workspace: Keys, shared: Keys, task: Mapping[str, str]) -> Config:
+    """Reads the keys that a snapshot would have: no sets, and no scope that a rule denies."""
+    workspace_keys: dict[str, bytes] = {}
+    global_keys: dict[str, bytes] = {}
+    room = _MAX_CONFIG
+    for keys, values in (workspace, workspace_keys), (shared, global_keys):
+        with contextlib.suppress(PermissionDenied):
+            async for page in keys._pages(""):
+                for key in filter(page.kv_map.__contains__, page.keys):
+                    room -= len(key.encode()) + len(page.kv_map[key])
+                    if room < 0:
+                        return Config(workspace_keys, global_keys, task, truncated=True)
+                    values[key] = page.kv_map[key]
+    return Config(workspace_keys, global_keys, task, truncated=False)
 
 
 def _value(value: check.Payload) -> bytes:
