@@ -61,6 +61,8 @@ type TaskRun struct {
 	Attempt int32
 	// Specifier is the id already assigned to a non-unique task.
 	Specifier string
+	// Hosted means that the task is the launch of an agent in a host.
+	Hosted bool
 }
 
 // TaskTokens looks up task tokens. It must be safe for concurrent use.

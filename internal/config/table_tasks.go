@@ -16,7 +16,8 @@ var taskKeys = []Key{
 	},
 	{
 		Name: "tasks.starts_per_sender", Type: TypeInt, Default: "1000", Min: 0, Max: 1_000_000,
-		Doc:   "Launches per minute that one sender's messages may trigger, across all gateways. Further launches are deferred. 0 is no limit.",
+		Doc: "Launches per minute that one sender's messages may trigger, across all gateways. Further launches are deferred. 0 is no limit. " +
+			"Unless you set it, it covers a [hosted agent](../build/launch.md#hosts) only if a user wakes it. The same holds for the next two keys.",
 		field: func(c *Config) any { return &c.Tasks.StartsPerSender },
 	},
 	{

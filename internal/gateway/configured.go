@@ -33,6 +33,8 @@ func Configured(cfg *config.Config) Options {
 		Search:        cfg.Search.Enabled,
 		StartAttempts: int32(cfg.Tasks.StartAttempts), StartBudgets: orchestrator.Budgets{
 			Sender: int(cfg.Tasks.StartsPerSender), Workspace: int(cfg.Tasks.StartsPerWorkspace), Implementation: int(cfg.Tasks.StartsPerImplementation),
+			SenderIsDefault: !cfg.IsSet("tasks.starts_per_sender"), WorkspaceIsDefault: !cfg.IsSet("tasks.starts_per_workspace"),
+			ImplementationIsDefault: !cfg.IsSet("tasks.starts_per_implementation"),
 		},
 		PublicCards: cfg.HTTP.PublicCards, LogSegments: !cfg.EmbeddedLog(), SegmentBytes: SegmentBytes(cfg),
 		MaxPayload: int(cfg.MaxPayload), MaxFileSize: int64(cfg.Files.MaxSize), CacheBytes: int(cfg.Streams.RecentBytes),

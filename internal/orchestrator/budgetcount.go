@@ -5,8 +5,6 @@ import (
 	"maps"
 	"sync"
 	"time"
-
-	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // A count of a workspace's recent launches reads a row for each of them. So while a workspace uses less than half of
@@ -17,10 +15,10 @@ const (
 	ownShare      = 32
 )
 
-// launchCounts has the recent counts, by workspace. It is safe for concurrent use.
+// launchCounts has the recent counts. It is safe for concurrent use.
 type launchCounts struct {
 	mu sync.Mutex
-	of map[string]*launchCount
+	of map[budget]*launchCount
 }
 
 type launchCount struct {
@@ -29,37 +27,66 @@ type launchCount struct {
 }
 
 // admit reports whether a recent count shows room for one more launch, and adds that launch to it.
-func (c *launchCounts) admit(workspace string, limit int, now time.Time) bool {
+func (c *launchCounts) admit(b budget, now time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	n := c.of[workspace]
-	if n == nil || now.Sub(n.at) >= countLifetime || n.stored >= limit/2 || n.own >= limit/ownShare {
+	n := c.of[b]
+	if n == nil || now.Sub(n.at) >= countLifetime || n.stored >= b.limit/2 || n.own >= b.limit/ownShare {
 		return false
 	}
 	n.own++
 	return true
 }
 
-func (c *launchCounts) set(workspace string, stored int, now time.Time) {
+func (c *launchCounts) set(b budget, stored int, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.of == nil {
-		c.of = map[string]*launchCount{}
+		c.of = map[budget]*launchCount{}
 	}
-	maps.DeleteFunc(c.of, func(_ string, n *launchCount) bool { return now.Sub(n.at) >= countLifetime })
-	c.of[workspace] = &launchCount{stored: stored, at: now}
+	maps.DeleteFunc(c.of, func(_ budget, n *launchCount) bool { return now.Sub(n.at) >= countLifetime })
+	c.of[b] = &launchCount{stored: stored, at: now}
 }
 
-// launchesAreBelow reports whether a workspace has had fewer than limit launches in the budget's window.
-func (s *Service) launchesAreBelow(ctx context.Context, workspace string, limit int) (bool, error) {
+// launchesAreBelow reports whether the budget of a workspace has room.
+func (s *Service) launchesAreBelow(ctx context.Context, b budget) (bool, error) {
 	now := s.o.Now()
-	if s.launchCounts.admit(workspace, limit, now) {
+	if s.launchCounts.admit(b, now) {
 		return true, nil
 	}
-	n, err := s.countLaunches(ctx, store.TaskFilter{Workspaces: []string{workspace}}, limit)
+	n, err := s.o.Store.CountTasks(ctx, b.filter(now), b.limit)
 	if err != nil {
 		return false, err
 	}
-	s.launchCounts.set(workspace, n, now)
-	return n < limit, nil
+	s.launchCounts.set(b, n, now)
+	return n < b.limit, nil
+}
+
+// spentBudgets remembers until when budgets have no room, so that a flood of work costs no further counts. It is safe
+// for concurrent use.
+type spentBudgets struct {
+	mu    sync.Mutex
+	until map[budget]time.Time
+}
+
+// check returns a [deferral] if one of the budgets is known to have no room.
+func (c *spentBudgets) check(budgets []budget, now time.Time) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, b := range budgets {
+		if until := c.until[b]; now.Before(until) {
+			return deferral{b, until}
+		}
+	}
+	return nil
+}
+
+func (c *spentBudgets) set(d deferral, now time.Time) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.until == nil {
+		c.until = map[budget]time.Time{}
+	}
+	maps.DeleteFunc(c.until, func(_ budget, until time.Time) bool { return !now.Before(until) })
+	c.until[d.budget] = d.until
 }

@@ -8,11 +8,12 @@ import (
 
 const (
 	// maxChecks bounds the pending checks. Further ones are dropped, and a sweep makes up for
-	// them.
-	maxChecks = 1 << 16
+	// them. Those below priorityLive are dropped from maxLesserChecks on.
+	maxChecks       = 1 << 16
+	maxLesserChecks = maxChecks * 3 / 4
 	// checkBatch is the number of checks in one round.
 	checkBatch = 256
-	// parallelism is the number of checks that run concurrently.
+	// parallelism is the number of checks that run concurrently, apart from those that wait for a shared commit.
 	parallelism = 8
 )
 
@@ -29,6 +30,9 @@ type check struct {
 	tries      int
 	index      int  // index in the heap; -1 while the check runs
 	renewed    bool // the check was requested again while it ran
+	// priority is that of the sender's hosted launch.
+	priority int32
+	placeInLine
 }
 
 // checkQueue holds at most one check per identity, ordered by due time. Requests for the same
@@ -38,11 +42,12 @@ type checkQueue struct {
 	wake     chan struct{}
 	by       map[string]*check
 	heap     checkHeap
+	lines    map[budget]*line
 	overflow bool // a check was dropped
 }
 
 func (l *checkQueue) init() {
-	l.wake, l.by = make(chan struct{}, 1), map[string]*check{}
+	l.wake, l.by, l.lines = make(chan struct{}, 1), map[string]*check{}, map[budget]*line{}
 }
 
 // add requests a check at due, and a second one at again unless that is zero. It returns false
@@ -50,49 +55,54 @@ func (l *checkQueue) init() {
 func (l *checkQueue) add(identity, sender string, due, again time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	k := l.by[identity]
+	return l.merge(check{identity: identity, sender: sender, fresh: sender != "", due: due, again: again})
+}
+
+// addHosted is add for the work of a hosted agent. It ends the delay of a pending check if that was for another sender,
+// whose budget may have deferred it. It lowers the priority only of such a delayed check.
+func (l *checkQueue) addHosted(r check) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	k := l.by[r.identity]
+	if k != nil && r.sender != "" && r.sender != k.sender && (k.sender == "" || k.tries > 0 || r.priority >= k.priority) {
+		k.sender, k.priority, k.tries = r.sender, r.priority, 0
+	}
+	l.merge(r)
+}
+
+// merge adds a requested check, or merges it into the pending one. The caller holds l.mu.
+func (l *checkQueue) merge(r check) bool {
+	k := l.by[r.identity]
 	switch {
-	case k == nil && len(l.by) >= maxChecks:
+	case k == nil && (len(l.by) >= maxChecks || len(l.by) >= maxLesserChecks && r.priority < priorityLive):
 		l.overflow = true
 		return false
 	case k == nil:
-		k = &check{identity: identity, sender: sender, fresh: sender != "", due: due, again: again}
-		l.by[identity] = k
+		k = new(r)
+		l.by[r.identity] = k
 		heap.Push(&l.heap, k)
 	default:
-		if k.sender == "" && sender != "" {
+		if k.sender == "" && r.sender != "" {
 			// The first new message ends the backoff or cooldown of an old backlog.
-			k.sender, k.tries = sender, 0
+			k.sender, k.tries = r.sender, 0
 		}
-		if sender != "" {
-			k.fresh = true
-		}
-		if !again.IsZero() {
+		k.fresh = k.fresh || r.fresh
+		if !r.again.IsZero() {
 			k.tries, k.fresh = 0, false // a session has ended, and may have consumed the backlog
 		}
-		if again.After(k.again) {
-			k.again = again
+		if r.again.After(k.again) {
+			k.again = r.again
 		}
 		switch {
 		case k.index < 0:
 			k.renewed = true
-		case due.Before(k.due) && k.tries == 0:
-			k.due = due
+		case r.due.Before(k.due) && k.tries == 0:
+			k.due = r.due
 			heap.Fix(&l.heap, k.index)
 		}
 	}
 	signal(l.wake)
 	return true
-}
-
-// changeSender ends the delay of a pending check if it was for another sender, whose budget may have deferred it.
-// The caller then calls add.
-func (l *checkQueue) changeSender(identity, sender string) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if k := l.by[identity]; k != nil && sender != "" && sender != k.sender {
-		k.sender, k.tries = sender, 0
-	}
 }
 
 // take returns copies of the due checks, and the time until the next one is due. The originals
@@ -105,6 +115,7 @@ func (l *checkQueue) take(now time.Time) (list []check, after time.Duration) {
 			return list, after
 		}
 		k := heap.Pop(&l.heap).(*check)
+		k.unpark()
 		list = append(list, *k)
 		k.fresh = false // the message may be consumed before a retry
 	}
@@ -120,6 +131,9 @@ func (l *checkQueue) done(identity string, now time.Time, later time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	k := l.by[identity]
+	if l.updateLine(k, now) {
+		later = parkedFor
+	}
 	switch {
 	case k.renewed:
 		// A new request must not wait for a long backoff or cooldown.

@@ -17,7 +17,8 @@
 // work wakes one of them earlier (wake.go).
 //
 // The launches of a hosted implementation come from the checks, and go to hosts through package dispatch. They follow
-// the rules of a pattern: the same lookup, backoff and budgets, and no cooldown (hosted.go).
+// the rules of a pattern: the same lookup and backoff, and no cooldown (hosted.go). The default budgets limit only those
+// for users (budget.go). A priority keeps bursts and timers from delaying other customers (priority.go).
 //
 // A cooldown begins if an identity consumes nothing in one failed launch, or in three launches in a
 // row. The old backlog does not launch the identity during the cooldown, but a new message does.

@@ -10,6 +10,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
@@ -29,7 +30,7 @@ func (s *Service) hosted(identity string) bool {
 }
 
 // checkHosted is [Service.runCheck] for an offline identity of a hosted implementation.
-func (s *Service) checkHosted(k check, a address.Address, found backlogs) time.Duration {
+func (s *Service) checkHosted(ctx context.Context, k check, a address.Address, found backlogs) time.Duration {
 	mayHaveMessages := found.unread[k.identity] || found.unknown[k.identity]
 	switch {
 	case !s.hosted(k.identity):
@@ -40,9 +41,13 @@ func (s *Service) checkHosted(k check, a address.Address, found backlogs) time.D
 	case !mayHaveMessages && !slices.Contains(found.queued, k.identity):
 		return 0
 	}
-	ctx, cancel := s.storeContext()
-	defer cancel()
 	n, err := s.needOfCheck(ctx, k, a)
+	if err == nil && n.awaitsHost != nil && k.outranks(n.awaitsHost) {
+		_, err = s.o.Writer.Change(ctx, n.awaitsHost.ID, machine.YieldLaunch{Outranked: true})
+		if err == nil {
+			n, err = s.needOfCheck(ctx, k, a)
+		}
+	}
 	switch {
 	case err != nil:
 		return backoff(k.tries)
@@ -58,7 +63,7 @@ func (s *Service) checkHosted(k check, a address.Address, found backlogs) time.D
 		return n.wait
 	}
 	n.sender = cmp.Or(k.sender, n.sender)
-	return s.retryDelay(k, s.createHostedLaunch(ctx, n))
+	return s.retryDelay(k, s.createHostedLaunch(ctx, k, n))
 }
 
 // needOfCheck is [Service.needOf], but looks up only the backoff for a new message or HTTP call. If the identity has an
@@ -71,43 +76,48 @@ func (s *Service) needOfCheck(ctx context.Context, k check, a address.Address) (
 	n := need{address: a, hosted: true, work: fmt.Sprint("new at ", now.UnixNano())}
 	recent, err := s.recentLaunches(ctx, k.identity, backoffLaunches)
 	n.vacant = len(recent) == 0 || recent[0].State.Over()
+	if !n.vacant && recent[0].State == store.TaskQueued {
+		n.awaitsHost = &recent[0]
+	}
 	n.backOff(recent, now)
 	return n, err
 }
 
-// createHostedLaunch queues a launch for the hosts. The sender does not become its creator, who could cancel it.
-func (s *Service) createHostedLaunch(ctx context.Context, n need) error {
-	w := s.firstWaiter(ctx, n)
-	if err := s.checkHostedBudgets(ctx, s.budgets(n.delayed), n.address, w); err != nil {
+// createHostedLaunch stores a launch for the hosts. The sender does not become its creator, who could cancel it.
+func (s *Service) createHostedLaunch(ctx context.Context, k check, n need) error {
+	n.sender = s.firstSender(ctx, n)
+	w, priority := waiterOf(k.identity, n.sender), k.priority
+	if n.delayed {
+		priority = priorityDelayed
+	} else if k.sender == "" {
+		priority = s.senders.count(w, s.o.Now())
+	}
+	budgets := s.budgetsOf(n)
+	if len(budgets) > 0 { // the counts miss the launches in flight, so those must stay few
+		ctx = permit.WithoutYield(ctx)
+	}
+	if err := s.checkHostedBudgets(ctx, n.address, budgets); err != nil {
 		return err
+	}
+	if priority < priorityLive {
+		if err := s.checkRoomInQueue(ctx, n.address); err != nil {
+			return err
+		}
 	}
 	suspicion, err := s.suspicionOf(ctx, n)
 	if err != nil {
 		return err
 	}
 	spec := store.Spec{For: n.work, Suspicion: suspicion}
-	launch := store.Task{Type: machine.TypeReplica, Spec: spec, CorrelationID: w.correlationID()}
+	launch := store.Task{Type: machine.TypeReplica, Spec: spec, CorrelationID: w.correlationID(), Priority: priority}
+	if isProgram(n.sender) {
+		launch.Class = classOfPrograms
+	}
 	if suspicion != nil {
 		launch.Priority = suspectPriority(suspicion)
 	}
 	_, err = s.storeLaunch(ctx, n.address, launch)
 	return err
-}
-
-// checkHostedBudgets returns errBudget if a launch would exceed a budget. Each budget covers a part of the workspace's
-// launches, so one count suffices while those are within the smallest limit.
-func (s *Service) checkHostedBudgets(ctx context.Context, b Budgets, a address.Address, w waiter) error {
-	limits := slices.DeleteFunc([]int{b.Sender, b.Workspace, b.Implementation}, func(limit int) bool { return limit <= 0 })
-	if len(limits) == 0 {
-		return nil
-	}
-	if below, err := s.launchesAreBelow(ctx, a.Workspace(), slices.Min(limits)); below || err != nil {
-		return err
-	}
-	if err := s.checkSenderBudget(ctx, b, a.Workspace(), w); err != nil {
-		return err
-	}
-	return s.checkBudgets(ctx, b, a, "")
 }
 
 // reportHost is [Service.Report] for a host. It applies the report even if the implementation is not registered, so

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/google/uuid"
 
@@ -27,7 +26,7 @@ func (s *Service) createLaunch(ctx context.Context, a address.Address, sender st
 	return s.storeLaunch(ctx, a, store.Task{Type: create.TypeStart, Creator: sender, MaxAttempts: s.o.MaxAttempts, Spec: spec})
 }
 
-// storeLaunch completes a queued launch of an address, and stores it unless the identity has an active one.
+// storeLaunch completes a new launch of an address, and stores it unless the identity has an active one.
 func (s *Service) storeLaunch(ctx context.Context, a address.Address, t store.Task) (created bool, err error) {
 	id, err := uuid.NewV7()
 	if err != nil {
@@ -36,60 +35,17 @@ func (s *Service) storeLaunch(ctx context.Context, a address.Address, t store.Ta
 	t.ID, t.Mode, t.Target, t.Launch = id.String(), store.TaskStart, a.String(), a.String()
 	t.Workspace, t.Implementation, t.CreatedAt = a.Workspace(), a.Implementation(), s.o.Now()
 	t.AssignedTo = machine.LaunchedIdentity(&t)
-	_, created, err = s.o.Creation.Create(ctx, t)
+	assigned := false
+	if machine.IsHosted(&t) {
+		assigned, created, err = s.o.Dispatcher.StartHosted(ctx, t)
+	}
+	if !assigned {
+		_, created, err = s.o.Creation.Create(ctx, t)
+	}
 	if created {
 		s.stats.Started.Add(1)
 	}
 	return created, err
-}
-
-var errBudget = errors.New("orchestrator: launch rate limit reached")
-
-const budgetWindow = time.Minute
-
-// checkBudgets returns errBudget if another launch would exceed a budget. It counts in the
-// store, so the budgets cover all gateways. An empty creator has no budget.
-func (s *Service) checkBudgets(ctx context.Context, budgets Budgets, a address.Address, creator string) error {
-	for _, b := range []struct {
-		limit int
-		f     store.TaskFilter
-	}{
-		{budgets.Sender, store.TaskFilter{Creator: creator}},
-		{budgets.Workspace, store.TaskFilter{Workspaces: []string{a.Workspace()}}},
-		{budgets.Implementation, store.TaskFilter{Workspaces: []string{a.Workspace()}, Implementation: a.Implementation()}},
-	} {
-		if b.f.Creator == "" && len(b.f.Workspaces) == 0 {
-			continue
-		}
-		if err := s.checkBudget(ctx, b.f, b.limit); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// checkSenderBudget checks the budget of a waiter's sender. A replica's creator is not that sender,
-// so the count needs the index of the workspace.
-func (s *Service) checkSenderBudget(ctx context.Context, budgets Budgets, workspace string, w waiter) error {
-	return s.checkBudget(ctx, store.TaskFilter{Workspaces: []string{workspace}, CorrelationID: w.correlationID()}, budgets.Sender)
-}
-
-// checkBudget returns errBudget if limit recent launches match a filter. A limit of 0 is none.
-func (s *Service) checkBudget(ctx context.Context, f store.TaskFilter, limit int) error {
-	if limit <= 0 {
-		return nil
-	}
-	n, err := s.countLaunches(ctx, f, limit)
-	if err == nil && n >= limit {
-		return errBudget
-	}
-	return err
-}
-
-// countLaunches counts up to most launches in the budget's window.
-func (s *Service) countLaunches(ctx context.Context, f store.TaskFilter, most int) (int, error) {
-	f.Modes, f.CreatedAfter = []store.TaskMode{store.TaskStart}, s.o.Now().Add(-budgetWindow)
-	return s.o.Store.CountTasks(ctx, f, most)
 }
 
 // LaunchFor creates a separate launch for the target of a queued task. It implements

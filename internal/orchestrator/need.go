@@ -151,10 +151,15 @@ func (s *Service) findWaiter(ctx context.Context, identity string) (w *waiter, w
 
 // firstWaiter returns the waiter for the oldest work of a vacant identity.
 func (s *Service) firstWaiter(ctx context.Context, n need) waiter {
+	return waiterOf(n.address.String(), s.firstSender(ctx, n)) // unknown senders share a turn
+}
+
+// firstSender returns the sender of that work, or "" if it is unknown.
+func (s *Service) firstSender(ctx context.Context, n need) string {
 	if n.sender == "" && n.wait <= 0 {
-		n.sender, _ = s.o.Messages.FirstSender(ctx, n.address) // unknown senders share a turn
+		n.sender, _ = s.o.Messages.FirstSender(ctx, n.address)
 	}
-	return waiterOf(n.address.String(), n.sender)
+	return n.sender
 }
 
 // checkPattern is [Service.runCheck] for an identity of a pattern.
@@ -207,8 +212,8 @@ func (s *Service) WhyOffline(ctx context.Context, identity string) (string, erro
 	if crowded := s.Crowded(identity); crowded != "" {
 		return crowded, nil
 	}
-	budgets := s.budgets(n.delayed)
-	err = errors.Join(s.checkSenderBudget(ctx, budgets, n.address.Workspace(), s.firstWaiter(ctx, n)), s.checkBudgets(ctx, budgets, n.address, ""))
+	n.sender = s.firstSender(ctx, n)
+	err = s.checkAll(ctx, s.budgetsOf(n))
 	switch {
 	case errors.Is(err, errBudget):
 		return identity + " waits for its turn: a tasks.starts_per_* setting limits the rate of launches", nil

@@ -159,13 +159,10 @@ func (s *Service) sendWaiters() {
 func (s *Service) Request(address, sender string, delayed bool) {
 	if s.servedByPattern(address) {
 		s.offer(waiterOf(address, sender))
-	} else if s.hosted(address) {
-		due := s.o.Now()
-		if !delayed {
-			due = s.urgently()
-			s.checks.changeSender(address, sender) // this also ends the wait of a delayed task, which has a smaller budget
-		}
-		s.checks.add(address, "", due, time.Time{}) // without a sender, the check looks up the task
+	} else if hosted := s.hosted(address); hosted && delayed {
+		s.requestHosted(check{identity: address, priority: priorityDelayed}) // without a sender, it ends no deferral
+	} else if hosted {
+		s.requestHosted(check{identity: address, sender: sender, priority: s.priorityOf(address, sender)})
 	} else {
 		s.wakeFor(address)
 	}

@@ -58,7 +58,7 @@ func TestLaunchInProgressIsNotAttemptedAgain(t *testing.T) {
 		s.Trigger(echoPool, "us::u::1")
 		orc.Next()
 		backlog := backlogs{asOf: time.Now(), unread: map[string]bool{echoPool: true}}
-		if later := s.runCheck(check{identity: echoPool, sender: "us::u::1"}, backlog); later != 0 || s.stats.OverBudget.Load() != 0 {
+		if later := s.runCheck(t.Context(), check{identity: echoPool, sender: "us::u::1"}, backlog); later != 0 || s.stats.OverBudget.Load() != 0 {
 			t.Errorf("a second launch was attempted, and deferred by %v", later)
 		}
 	})
@@ -76,7 +76,7 @@ func TestPoolHasACooldownOnlyWithoutProgress(t *testing.T) {
 		w, s, orc := oneGateway(t, Budgets{})
 		// scan runs a check as a sweep would, and returns the delay before the next one.
 		scan := func() time.Duration {
-			return s.runCheck(check{identity: echoPool}, backlogs{asOf: time.Now().Add(time.Second), unread: map[string]bool{echoPool: true}})
+			return s.runCheck(t.Context(), check{identity: echoPool}, backlogs{asOf: time.Now().Add(time.Second), unread: map[string]bool{echoPool: true}})
 		}
 		for n := range 5 + cooldownLaunches {
 			if later := scan(); later != 0 {

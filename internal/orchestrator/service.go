@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -51,23 +52,6 @@ type Backlog interface {
 	Losses(ctx context.Context, identity string) (int, error)
 }
 
-// Budgets limit the launches per minute. 0 means no limit.
-type Budgets struct {
-	// Sender applies to the launches that one identity causes, Workspace to those in one
-	// workspace, and Implementation to those of one implementation in one workspace.
-	Sender, Workspace, Implementation int
-}
-
-// budgets returns the limits for a launch. Thousands of delayed tasks can be due at once, so they leave a fifth of each
-// budget to the work for which a sender waits.
-func (s *Service) budgets(delayed bool) Budgets {
-	b := s.o.Budgets
-	if delayed {
-		b = Budgets{Sender: b.Sender - b.Sender/5, Workspace: b.Workspace - b.Workspace/5, Implementation: b.Implementation - b.Implementation/5}
-	}
-	return b
-}
-
 // Options configure a [Service]. Store, Writer, Creation, Dispatcher, Controls, Registry, Presence,
 // Backlog and Maintenance are required.
 type Options struct {
@@ -106,7 +90,10 @@ type Service struct {
 	checks checkQueue
 	sweeps sweeps
 
+	permits      *permit.Pool // of the checks
 	launchCounts launchCounts
+	spent        spentBudgets
+	senders      senderCounts
 
 	launchers launchers
 	patterns  patterns
@@ -138,7 +125,7 @@ func New(o Options) *Service {
 	}
 	o.StartDeadline = cmp.Or(o.StartDeadline, defaultDeadline)
 	o.MaxAttempts = cmp.Or(o.MaxAttempts, defaultAttempts)
-	s := &Service{o: o}
+	s := &Service{o: o, permits: permit.NewPool(parallelism)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.checks.init()
 	s.patterns.init()

@@ -219,10 +219,10 @@ func TestMessageConsumedDuringACheckLaunchesOnce(t *testing.T) {
 		launchAndClose(s, o, func() {})
 		w.AwaitLaunch(echo, store.TaskCompleted, 1)
 		for _, k := range []check{{identity: echo}, {identity: echo, sender: "us::u::1", tries: 1}} {
-			if later := s.runCheck(k, before); later != firstRetry {
+			if later := s.runCheck(t.Context(), k, before); later != firstRetry {
 				t.Errorf("%+v: later %v", k, later)
 			}
-			if later := s.runCheck(k, backlogs{asOf: time.Now()}); later != 0 {
+			if later := s.runCheck(t.Context(), k, backlogs{asOf: time.Now()}); later != 0 {
 				t.Errorf("%+v, without a backlog: later %v", k, later)
 			}
 		}

@@ -43,11 +43,11 @@ func lossesOf(t *store.Task) int {
 	return int(t.Attempt) - 1
 }
 
-// suspectPriority puts a suspect behind all ordinary launches, whose priority is 0, so that many suspects cannot hide
+// suspectPriority puts a suspect behind all ordinary launches, so that many suspects cannot hide
 // those from the dispatcher. The likeliest one comes first, because its failure acquits the others.
 func suspectPriority(suspicion *store.Suspicion) int32 {
 	const lowest = -int32(aetherv1.TaskPriority_TASK_PRIORITY_XLOW)
-	return min(lowest+int32(suspicion.Losses), -1)
+	return min(lowest+int32(suspicion.Losses), priorityDelayed-1)
 }
 
 // Suspected implements [dispatch.Launcher].

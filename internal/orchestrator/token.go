@@ -13,7 +13,11 @@ import (
 func (s *Service) Find(ctx context.Context, hash string) (auth.TaskRun, auth.Claims, error) {
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
-	t, ok, err := s.o.Store.TaskByToken(ctx, hash)
+	var err error
+	t, ok := s.o.Dispatcher.NewLaunchWithToken(hash)
+	if !ok {
+		t, ok, err = s.o.Store.TaskByToken(ctx, hash)
+	}
 	switch {
 	case err != nil:
 		return auth.TaskRun{}, auth.Claims{}, fmt.Errorf("%w: %w", auth.ErrKeysUnavailable, err)
@@ -25,7 +29,7 @@ func (s *Service) Find(ctx context.Context, hash string) (auth.TaskRun, auth.Cla
 	if err != nil {
 		return auth.TaskRun{}, auth.Claims{}, auth.ErrTaskToken
 	}
-	run := auth.TaskRun{Task: t.ID, Attempt: t.Attempt}
+	run := auth.TaskRun{Task: t.ID, Attempt: t.Attempt, Hosted: machine.IsHosted(&t)}
 	claims := auth.Claims{
 		Subject: identity, Workspaces: []string{a.Workspace()}, Impl: a.Implementation(), Spec: a.Specifier(), IssuedAt: t.ChangedAt,
 	}

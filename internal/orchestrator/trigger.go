@@ -1,12 +1,14 @@
 package orchestrator
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"sync"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -16,9 +18,8 @@ const (
 	// firstRetry and maxRetry bound the exponential backoff after a failed lookup or write.
 	firstRetry = time.Second
 	maxRetry   = 30 * time.Second
-	// budgetRetry is the delay before a check runs again after it exceeded a budget, or after an
-	// inconclusive backlog lookup.
-	budgetRetry = 10 * time.Second
+	// unknownRetry is the delay before a check runs again after an inconclusive backlog lookup.
+	unknownRetry = 10 * time.Second
 	// maxUnknown is the number of inconclusive backlog lookups after which a check assumes that
 	// there is a backlog.
 	maxUnknown = 3
@@ -50,15 +51,12 @@ func (s *Service) Trigger(to, sender string) {
 		s.offer(waiterOf(to, sender))
 		return
 	}
-	if ok && entry.Hosted {
-		s.checks.changeSender(to, sender)
+	if ok && entry.Hosted && sender != "" {
+		s.requestHosted(check{identity: to, sender: sender, fresh: true, priority: s.priorityOf(to, sender)})
+		return
 	}
-	s.checks.add(to, sender, s.urgently(), time.Time{})
+	s.checks.add(to, sender, s.dueTime(priorityLive), time.Time{})
 }
-
-// urgently returns the due time of a check for which a sender waits. It precedes the checks of the delayed tasks that
-// have become due in the last minute, of which there can be thousands.
-func (s *Service) urgently() time.Time { return s.o.Now().Add(-budgetWindow) }
 
 // CheckBacklog implements [dispatch.Launcher]. Messages may have been stored while the identity still
 // counted as online (delivery rule L6). It therefore checks twice: at once for this gateway's
@@ -120,18 +118,16 @@ func (s *Service) runBatch(list []check) {
 		list[i].fresh = list[i].fresh && !isPool(list[i].identity)
 	}
 	found := s.lookUpBacklogs(list)
-	next := make(chan check, len(list))
-	for _, k := range list {
-		next <- k
-	}
-	close(next)
 	var all sync.WaitGroup
-	for range min(parallelism, len(list)) {
+	for _, k := range list {
+		var request permit.Request
+		if !request.Acquire(s.ctx, s.permits) {
+			break
+		}
 		all.Go(func() {
-			for k := range next {
-				later := s.runCheck(k, found)
-				s.checks.done(k.identity, s.o.Now(), later)
-			}
+			defer request.Release()
+			later := s.runCheck(request.Context(s.ctx), k, found)
+			s.checks.done(k.identity, s.o.Now(), later)
 		})
 	}
 	all.Wait()
@@ -172,7 +168,7 @@ func (s *Service) lookUpBacklogs(list []check) (f backlogs) {
 
 // runCheck launches an identity if it is offline and has a backlog. It returns the delay before
 // the check must be repeated, or 0 if it is finished.
-func (s *Service) runCheck(k check, found backlogs) time.Duration {
+func (s *Service) runCheck(ctx context.Context, k check, found backlogs) time.Duration {
 	if s.servedByPattern(k.identity) {
 		return s.checkPattern(k)
 	}
@@ -180,6 +176,8 @@ func (s *Service) runCheck(k check, found backlogs) time.Duration {
 	if !ok {
 		return 0
 	}
+	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	defer cancel()
 	held, certain := s.o.Presence.Held(k.identity)
 	switch {
 	case held && certain:
@@ -187,10 +185,8 @@ func (s *Service) runCheck(k check, found backlogs) time.Duration {
 	case !certain:
 		return backoff(k.tries)
 	case entry.Hosted:
-		return s.checkHosted(k, a, found)
+		return s.checkHosted(ctx, k, a, found)
 	}
-	ctx, cancel := s.storeContext()
-	defer cancel()
 	read, err := s.readAt(ctx, k.identity)
 	if err != nil {
 		return backoff(k.tries)
@@ -200,7 +196,7 @@ func (s *Service) runCheck(k check, found backlogs) time.Duration {
 		case found.err != nil:
 			return backoff(k.tries)
 		case found.unknown[k.identity] && k.tries < maxUnknown:
-			return budgetRetry
+			return unknownRetry
 		case !found.unread[k.identity] && !found.unknown[k.identity]:
 			return 0
 		}
@@ -219,12 +215,13 @@ func (s *Service) runCheck(k check, found backlogs) time.Duration {
 
 // retryDelay returns the delay before a check runs again, after its launch had an error. It is 0 for none.
 func (s *Service) retryDelay(k check, err error) time.Duration {
-	switch {
+	switch d, deferred := errors.AsType[deferral](err); {
 	case err == nil:
 		return 0
-	case errors.Is(err, errBudget):
+	case deferred:
 		s.stats.OverBudget.Add(1)
-		return budgetRetry
+		s.checks.deferBy(k.identity, d.budget)
+		return max(d.until.Sub(s.o.Now()), time.Millisecond)
 	case s.ctx.Err() == nil:
 		s.o.Logger.Warn("storing a launch failed; retrying", "identity", k.identity, "error", err)
 	}

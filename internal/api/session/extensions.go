@@ -35,11 +35,12 @@ const (
 	extensionTries    = "urn:aether:tries"
 	extensionEdits    = "urn:aether:edits"
 	extensionResults  = "urn:aether:results"
+	extensionKeyless  = "urn:aether:keyless"
 
 	extensionSchedules = "urn:aether:schedules"
 )
 
-var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionLive, extensionFiles, extensionJournal, extensionDeploys, extensionReports, extensionViewers, extensionDrain, extensionDelays, extensionOrder, extensionWatchers, extensionInbox, extensionOutages, extensionRecovery, extensionTries, extensionEdits, extensionResults, extensionSchedules, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
+var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionLive, extensionFiles, extensionJournal, extensionDeploys, extensionReports, extensionViewers, extensionDrain, extensionDelays, extensionOrder, extensionWatchers, extensionInbox, extensionOutages, extensionRecovery, extensionTries, extensionEdits, extensionResults, extensionKeyless, extensionSchedules, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
 
 // negotiated reports whether the client declared a supported extension.
 func (s *Session) negotiated(uri string) bool {

@@ -6,6 +6,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/kv"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -106,8 +107,8 @@ func (s *frameHandler) reply(m *aetherv1.DownstreamMessage) {
 }
 
 // configSnapshot returns the configuration that agents and tasks receive before any delivery, or nil for
-// other kinds.
-func (s *Session) configSnapshot() *aetherv1.ConfigSnapshot {
+// other kinds. run is that of the session's task token.
+func (s *Session) configSnapshot(run auth.TaskRun) *aetherv1.ConfigSnapshot {
 	switch s.kind {
 	case acl.Agent, acl.UniqueTask, acl.Task:
 	default:
@@ -115,6 +116,9 @@ func (s *Session) configSnapshot() *aetherv1.ConfigSnapshot {
 	}
 	if s.m.o.KV == nil {
 		return &aetherv1.ConfigSnapshot{}
+	}
+	if run.Hosted && s.negotiated(extensionKeyless) { // each of its launches would cost more as the application stores keys
+		return &aetherv1.ConfigSnapshot{Truncated: true}
 	}
 	s.handling.Lock() // a renewal may be replacing the credential
 	caller := s.kvCaller()

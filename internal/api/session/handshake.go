@@ -279,7 +279,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	s.config = make(chan *aetherv1.ConfigSnapshot, 1)
 	m.wg.Go(func() {
 		defer close(s.config)
-		s.guard(func() { s.config <- s.configSnapshot() })
+		s.guard(func() { s.config <- s.configSnapshot(credential.Run) })
 	})
 	if err := m.startReading(ctx, s, init, filters, lease); err != nil {
 		s.box.Close() // returns its buffers to the budget

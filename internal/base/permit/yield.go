@@ -11,6 +11,11 @@ func WithYield(ctx context.Context, yield func() (resume func())) context.Contex
 	return context.WithValue(ctx, yieldKey{}, yield)
 }
 
+// WithoutYield returns a context with which a request keeps its permit.
+func WithoutYield(ctx context.Context) context.Context {
+	return context.WithValue(ctx, yieldKey{}, nil)
+}
+
 // Yield releases the permit of a context from [WithYield], if it has one.
 func Yield(ctx context.Context) (resume func()) {
 	if release, ok := ctx.Value(yieldKey{}).(func() func()); ok {

@@ -24,6 +24,10 @@ const (
 	personBand       int64 = 3 << 50
 )
 
+// hostedLaunchRetention is how long the launch of a hosted agent is kept, unless it has failed. A workspace can have
+// millions in a day. The backoff of an agent's next launch reads those of the last ten minutes.
+const hostedLaunchRetention = 15 * time.Minute
+
 const (
 	retainedSince   = `(case when expires_from > ended_at then expires_from else ended_at end)`
 	retainedBetween = ` from tasks where ended_at > 0 and kept = 0 and ` + retainedSince + ` >= $1 and ` + retainedSince + ` < $2 order by ` + retainedSince
@@ -41,6 +45,12 @@ const (
 			and not exists (select 1 from task_ends e where e.task_id = c.id)
 			and not exists (select 1 from task_waits w where w.awaited = c.id and (select o.ended_at from tasks o where o.id = w.task) = 0)
 		order by ended_at limit $2) and ended_at + 0 between 1 and $1`
+
+	// deleteHostedLaunches keeps those that have failed. Few other tasks have no creator, so that index is the short way.
+	deleteHostedLaunches = `delete from tasks where id in (
+		select id from tasks where creator = '' and created_at < $1
+			and case when mode = 'start' and task_type = 'replica' and state <> 'failed' then ended_at end between 1 and $1
+		order by created_at limit $2) and ended_at + 0 between 1 and $1`
 
 	// conversationEnd returns when the last call of conversation c ended, with $4 for an open one, and
 	// whether the conversation has state.
@@ -118,9 +128,13 @@ func (x expiry) bandOf(e expiredTask) int64 {
 
 // ExpireTasks implements [store.Tasks].
 func (t *Tables) ExpireTasks(ctx context.Context, now time.Time, keep store.Retention) (total int64, err error) {
+	total, err = t.expire(ctx, "expire hosted launches", deleteHostedLaunches, now.Add(-hostedLaunchRetention))
+	if err != nil {
+		return total, err
+	}
 	if keep.Completed > 0 && keep.Completed < keep.Tasks {
-		total, err = t.expireCompleted(ctx, now.Add(-keep.Completed))
-		if err != nil {
+		removed, err := t.expireCompleted(ctx, now.Add(-keep.Completed))
+		if total += removed; err != nil {
 			return total, err
 		}
 	}

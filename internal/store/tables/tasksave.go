@@ -114,8 +114,10 @@ func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step 
 		}
 		transitions = append(transitions, transitionOf(w)...)
 	}
-	// Two gateways may insert the same shared keys under different ids, and each waits for the other's uncommitted key.
-	slices.SortStableFunc(creating, func(a, b *store.TaskWrite) int { return cmp.Compare(a.Task.SharedKey, b.Task.SharedKey) })
+	// Two gateways may insert the same shared keys or launches under different ids, and each waits for the other's uncommitted key.
+	slices.SortStableFunc(creating, func(a, b *store.TaskWrite) int {
+		return cmp.Or(cmp.Compare(a.Task.SharedKey, b.Task.SharedKey), cmp.Compare(a.Task.Launch, b.Task.Launch))
+	})
 	insert := insertTasks
 	for _, w := range creating {
 		inserts = append(inserts, argsOf(taskColumns, &w.Task, writeID))

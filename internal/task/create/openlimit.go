@@ -20,6 +20,21 @@ func MostOpen(maxOpen int) int { return overflowFactor*maxOpen + maxOpen/2 }
 // CountEnded takes a task that has ended out of its workspace's count of open tasks.
 func (s *Service) CountEnded(t *store.Task) { s.open.drop(t.Workspace) }
 
+// LaunchesCrowd reports whether a workspace has a quarter of its open tasks, and more than a few launches of the
+// identities with a prefix wait for their workers. Further launches would then only take the room of other tasks.
+func (s *Service) LaunchesCrowd(ctx context.Context, workspace, prefix string) (bool, error) {
+	open, rejected := s.countOpen(ctx, workspace)
+	waiting := 0
+	if rejected == nil && open >= s.o.MaxOpen/4 {
+		f := store.TaskFilter{Launch: prefix, Active: true, NotStates: []store.TaskState{store.TaskRunning}}
+		waiting, rejected = s.countSome(ctx, workspace, "launches "+prefix, f)
+	}
+	if rejected != nil {
+		return false, rejected
+	}
+	return waiting > s.fewCalls(), nil
+}
+
 // admitOpen is checkOpenLimit, but accepts the retry of a request whose task exists.
 func (s *Service) admitOpen(ctx context.Context, t *store.Task) *wireerr.Error {
 	rejected := s.checkOpenLimit(ctx, t)

@@ -39,7 +39,7 @@ func (s *Service) initialise(t *store.Task) error {
 
 // Create stores a task, and fills in its id, times and defaults. If its idempotency key is
 // known or its identity has an active launch, Create returns the existing task and false.
-// It dispatches a task of mode start; the caller dispatches any other.
+// It dispatches a queued task of mode start; the caller dispatches any other.
 func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, error) {
 	if err := s.initialise(&t); err != nil {
 		return store.Task{}, false, err
@@ -56,7 +56,7 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 		if w.Task.IsChild() {
 			s.o.Cascades.CheckParentLater(w.Task.ParentID)
 		}
-		if w.Task.Mode == store.TaskStart {
+		if w.Task.Mode == store.TaskStart && w.Task.State == store.TaskQueued {
 			s.o.Dispatcher.Dispatch(&w.Task)
 		}
 	}

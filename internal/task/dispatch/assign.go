@@ -13,7 +13,7 @@ import (
 )
 
 // maxConcurrentReads bounds the assignments of queued tasks that read their input at once, and those of one
-// chore that need a statement of their own. The assignments of calls share one.
+// chore that need a statement of their own. The assignments of calls and of hosted launches share one.
 const maxConcurrentReads = 8
 
 // reservation is a slot that is reserved for a queued task. Its slot is nil if there was no room.
@@ -21,6 +21,11 @@ type reservation struct {
 	offer  offer
 	worker *Worker
 	slot   *slot
+}
+
+// writesAlone reports whether the assignment may need a statement of its own.
+func (r reservation) writesAlone() bool {
+	return r.slot != nil && !r.offer.Call && (r.offer.row == nil || !machine.IsHosted(r.offer.row))
 }
 
 // assignLocal assigns a queued task to a worker of this gateway and delivers it. It returns
@@ -49,7 +54,7 @@ func (d *Dispatcher) assignLocal(ctx context.Context, t offer, w *Worker) bool {
 func (d *Dispatcher) assignAll(ctx context.Context, reserved []reservation) int {
 	var assigned atomic.Int32
 	var group errgroup.Group
-	if slices.ContainsFunc(reserved, func(r reservation) bool { return !r.offer.Call }) {
+	if slices.ContainsFunc(reserved, reservation.writesAlone) {
 		group.SetLimit(maxConcurrentReads)
 	}
 	for _, r := range reserved {

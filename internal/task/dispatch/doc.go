@@ -51,6 +51,7 @@
 // unless the orchestrator was lost. When its backoff ends, [Dispatcher.sweepDue] dispatches it again.
 //
 // The launch of a hosted implementation goes to a host, which is an orchestrator that runs the agent itself (host.go).
+// If a local host has room, the launch is stored as already assigned (hoststart.go).
 //
 // When a session ends, the dispatcher releases its tasks (release.go). A new session of the identity
 // adopts them (adopt.go); otherwise their deadline returns them to the queue or fails their

@@ -97,6 +97,7 @@ func (w *Worker) ReportHost(capacity HostCapacity, received []string) {
 	before := w.host
 	w.host = &hostRoom{capacity, inFlight}
 	if before == nil || before.Free+before.Idle <= before.given {
+		w.launchBacklog.passed++
 		w.d.later.serveLaunches()
 	}
 	w.d.later.announceHosts()
@@ -113,8 +114,9 @@ func (ws *workers) returnHostRoom(w *Worker, launch string) {
 }
 
 // reserveHost takes a slot of the best local host for a launch. The slot is nil if none has room, or if the launch is
-// left to another gateway for now.
-func (d *Dispatcher) reserveHost(t *store.Task, profile string) reservation {
+// left to another gateway for now. It is also nil for a new launch that could pass a queued one.
+func (d *Dispatcher) reserveHost(launch offer) reservation {
+	t := launch.row
 	agent, ok := addressOf(t.Target)
 	if !ok {
 		return reservation{}
@@ -125,7 +127,7 @@ func (d *Dispatcher) reserveHost(t *store.Task, profile string) reservation {
 	var best *Worker
 	var bestOffer hostOffer
 	for _, w := range d.workers.orchestrators {
-		takesPart := w.host != nil || w.announces(profile)
+		takesPart := w.host != nil || w.announces(launch.profile)
 		if !takesPart || w.Coverage.Includes == nil || !w.Coverage.Includes(agent) || w.declines(store.TaskStart, laneLaunches) {
 			continue
 		}
@@ -136,14 +138,14 @@ func (d *Dispatcher) reserveHost(t *store.Task, profile string) reservation {
 			best, bestOffer = w, o
 		}
 	}
-	if best == nil {
+	if best == nil || launch.New && best.launchBacklog.passed != best.launchBacklog.served {
 		return reservation{}
 	}
 	if now := d.o.Now(); now.Sub(t.ChangedAt) < hostPatience && d.hosts.haveBetter(bestOffer, t.ID, now) {
 		d.serveLaunchesAfterPatience()
 		return reservation{}
 	}
-	r := reservation{offer: offer{ID: t.ID, row: t, profile: profile}, worker: best}
+	r := reservation{offer: launch, worker: best}
 	r.slot = best.reserve(r.offer)
 	if r.slot != nil && best.host != nil {
 		best.host.given++

@@ -74,7 +74,9 @@ func (d *Dispatcher) launchPool(ctx context.Context, pool store.Pool, forCalls b
 func (d *Dispatcher) serveLaunches(ctx context.Context) {
 	announce, remaining := d.launchQueued.Swap(false), true
 	if d.workers.canLaunch("") {
-		read, assigned := d.assignLaunches(ctx, store.TaskFilter{})
+		backlogs := d.workers.launchBacklogs()
+		read, assigned, err := d.assignLaunches(ctx, store.TaskFilter{})
+		d.workers.settleLaunchBacklogs(backlogs, err == nil && read < maxLaunches)
 		if read == maxLaunches && assigned == 0 {
 			// The page is full of launches that no local orchestrator can take. They must not
 			// block the launches behind them.
@@ -103,15 +105,15 @@ func (d *Dispatcher) assignEachImplementation(ctx context.Context) {
 		}
 	}
 	for _, f := range filters {
-		if _, assigned := d.assignLaunches(ctx, f); assigned > 0 {
+		if _, assigned, _ := d.assignLaunches(ctx, f); assigned > 0 {
 			d.later.serveLaunches()
 		}
 	}
 }
 
 // assignLaunches assigns one page of the queued launches that match a filter. A launch whose
-// implementation is no longer registered stays queued.
-func (d *Dispatcher) assignLaunches(ctx context.Context, f store.TaskFilter) (read, assigned int) {
+// implementation is no longer registered stays queued. It logs its error, which is that of the read.
+func (d *Dispatcher) assignLaunches(ctx context.Context, f store.TaskFilter) (read, assigned int, err error) {
 	f.Launches = true
 	queued, err := d.o.Store.QueuedTasks(ctx, f, maxLaunches)
 	d.o.LogFailure("reading the queued launches failed", err)
@@ -125,12 +127,12 @@ func (d *Dispatcher) assignLaunches(ctx context.Context, f store.TaskFilter) (re
 			d.o.LogFailure("withdrawing a launch failed", err)
 			d.Launcher().CheckBacklog(t.Launch)
 		case entry.Hosted:
-			reserved = append(reserved, d.reserveHost(t, entry.Profile))
+			reserved = append(reserved, d.reserveHost(offer{ID: t.ID, row: t, profile: entry.Profile}))
 		default:
 			reserved = append(reserved, d.workers.reserveOrchestrator(t, entry.Profile, d.o.Now()))
 		}
 	}
-	return len(queued), d.assignAll(ctx, reserved)
+	return len(queued), d.assignAll(ctx, reserved), err
 }
 
 // launchRow returns the last revision that this gateway saw of a launch that one of its workers holds, or nil.

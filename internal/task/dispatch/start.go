@@ -91,6 +91,9 @@ func (d *Dispatcher) DispatchNew(ctx context.Context, t *store.Task) {
 			if now, ok, err := d.o.Store.Task(ctx, t.ID); err == nil && ok {
 				*t = now
 			}
+		case !online && d.hosted(t): // the queue may begin with a delayed task, whose launch would have a low priority
+			d.launchTarget(ctx, t)
+			d.Dispatch(t)
 		case !online && (d.launchesSeparately(t) || d.supervised(t)):
 			d.Dispatch(t)
 		}

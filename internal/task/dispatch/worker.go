@@ -84,6 +84,7 @@ type Worker struct {
 	adopted          bool   // slots include the tasks of the identity's earlier sessions
 	backlog          bool   // calls to its identity may be queued, and a new one must not overtake them
 	taskBacklog      taskBacklog
+	launchBacklog    taskBacklog // of an orchestrator; see hoststart.go
 	turns            workspaceTurns
 	declinedSuspect  bool // a suspect may be queued because the worker runs another
 	retired          bool // its token is no longer valid, so it gets no further work
@@ -214,7 +215,7 @@ func (ws *workers) init() {
 func (d *Dispatcher) register(w *Worker) {
 	w.d, w.slots, w.whenBusy.storing, w.round = d, map[string]*slot{}, make(chan struct{}, 1), make(chan struct{}, 1)
 	w.lanes[laneTasks].limit, w.lanes[laneLaunches].limit = w.MaxTasks, maxLaunches
-	w.lanes[laneTasks].poolBacklog = true
+	w.lanes[laneTasks].poolBacklog, w.launchBacklog.passed = true, 1
 	d.workers.mu.Lock()
 	defer d.workers.mu.Unlock()
 	d.workers.sessions[w.Session] = w
@@ -354,6 +355,9 @@ func (w *Worker) declines(mode store.TaskMode, l lane) bool {
 	w.backlog = w.backlog || l == laneCalls && mode == store.TaskTargeted
 	if l == laneTasks && mode == store.TaskTargeted {
 		w.taskBacklog.passed++
+	}
+	if l == laneLaunches {
+		w.launchBacklog.passed++
 	}
 	w.lanes[l].poolBacklog = w.lanes[l].poolBacklog || mode == store.TaskPool
 	return true

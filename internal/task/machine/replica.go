@@ -168,12 +168,17 @@ func (in WorkerExited) apply(c *Change) error {
 
 // YieldLaunch withdraws a launch that no orchestrator has taken, because a launcher serves its address, or its
 // implementation has become hosted or ceased to be.
-type YieldLaunch struct{}
+type YieldLaunch struct {
+	// Outranked means instead that a launch with a higher priority will replace it.
+	Outranked bool
+}
 
-func (YieldLaunch) apply(c *Change) error {
+func (in YieldLaunch) apply(c *Change) error {
 	switch t := &c.Task; {
 	case t.State != store.TaskQueued || t.Launch == "":
 		return ErrUnchanged
+	case t.Mode == store.TaskStart && in.Outranked:
+		return c.move(Cancel, "a launch with a higher priority replaces it")
 	case t.Mode == store.TaskStart:
 		return c.move(Cancel, "a launcher serves the address")
 	}

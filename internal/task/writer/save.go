@@ -42,7 +42,7 @@ func (s *Service) Commit(ctx context.Context, w *store.TaskWrite) error {
 	if w.Create {
 		place = PlaceOf(ctx)
 	}
-	if w.Task.Launch == "" && w.Restart == nil && !w.Joins() {
+	if !mayRelaunch(w) && w.Restart == nil && !w.Joins() {
 		err := s.saveTogether(ctx, w, place)
 		exists := err == nil && w.Create && !w.Done // SaveAlone then finds the existing task
 		if !exists && !errors.Is(err, store.ErrSaveAlone) {
@@ -53,6 +53,13 @@ func (s *Service) Commit(ctx context.Context, w *store.TaskWrite) error {
 	return store.SaveAlone(ctx, s.o.Store, w)
 }
 
+// mayRelaunch reports whether a write may need the [store.ErrActive] of [store.SaveAlone]. A hosted launch can meet another
+// one only when it is created, or when an operator queues it again.
+func mayRelaunch(w *store.TaskWrite) bool {
+	t := &w.Task
+	return t.Launch != "" && (!machine.IsHosted(t) || !w.Create && t.State == store.TaskQueued)
+}
+
 func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite, place *Place) error {
 	defer permit.Yield(ctx)()
 	q, size := &s.updates, int64(len(w.Task.Payload)+len(w.Task.Reason)+len(w.Task.Wait.Encode()))
@@ -61,6 +68,8 @@ func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite, place *P
 		q, size = &s.creates, size+int64(len(w.Task.Spec.Encode()))
 	case len(w.Output) > 0:
 		q, size = &s.finishes, size+taskevent.Size(w.Output)
+	case w.Task.IsActiveLaunch():
+		q = &s.launchUpdates
 	case !w.Task.IsCall():
 		q = &s.taskUpdates
 	}
@@ -106,6 +115,7 @@ func (s *Service) Close() {
 	s.updates.Wait()
 	s.finishes.Wait()
 	s.taskUpdates.Wait()
+	s.launchUpdates.Wait()
 }
 
 // StoreTimeout bounds the store operations of background work.

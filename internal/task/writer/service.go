@@ -51,7 +51,9 @@ type Service struct {
 	// taskUpdates has the updates of tasks that are not calls. They can wait for the row locks of heartbeats and
 	// notices, which must not delay calls.
 	taskUpdates batch.Queue[*store.TaskWrite]
-	witnesses   witnesses
+	// launchUpdates need a statement of their own, so a group with other updates would not lock its rows in one order.
+	launchUpdates batch.Queue[*store.TaskWrite]
+	witnesses     witnesses
 }
 
 // New returns a service. ctx bounds the work that has no context of its own.
@@ -61,6 +63,7 @@ func New(ctx context.Context, o Options) *Service {
 	s.updates.Flush, s.updates.Gather = s.flushSaves, gatherSaves
 	s.finishes.Flush, s.finishes.Gather = s.flushSaves, gatherSaves
 	s.taskUpdates.Flush, s.taskUpdates.Gather = s.flushSaves, gatherSaves
+	s.launchUpdates.Flush, s.launchUpdates.Gather = s.flushSaves, gatherSaves
 	s.witnesses.init()
 	return s
 }

@@ -198,6 +198,23 @@ async def test_orchestrator_launches_an_agent(world):
     await task_state(user, launch.task_id, "completed")
 
 
+async def test_hosted_agent_reads_its_config_on_demand(world):
+    await world.command("impl", "register", "--impl", "cart", "--workspace", world.name, "--hosted")
+    token = world.gateway.token(kind="orchestrator", workspaces=[world.name], impl="cart", spec="*")
+    host = await world.connect(orchestrator=f"cart/{world.name}", profiles=["*"], token=token)
+    user = await world.user()
+    await user.send(world.agent_address("cart"), "wake up")
+    launch = await notice(host, notices.LaunchAssigned)
+    agent = await world.connect(identity=launch.identity, task_token=launch.token)
+    await agent.keys().put("model", b"small")
+    await agent.keys().add_member("a set", b"x")
+    config = await agent.config()
+    assert (config.workspace_keys, config.truncated) == ({"model": b"small"}, False)
+    assert config.task["task_id"] == launch.task_id
+    await agent.keys().put("model", b"large")
+    assert await agent.config() == config
+
+
 @pytest.mark.parametrize("error", [ZeroDivisionError(), SystemExit(1)], ids=repr)
 async def test_exception_does_not_complete_the_launch(own_world, error):
     world = await own_world(AETHER_TASKS_GRACE_WINDOW="0s", AETHER_TASKS_START_ATTEMPTS="1")

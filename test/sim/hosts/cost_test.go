@@ -26,10 +26,13 @@ func TestLaunchRepeatsNoRead(t *testing.T) {
 			s.Fatalf("the agents have handled %v, and should have closed", h.handled.all())
 		}
 		for what, bounds := range map[string]struct{ least, most int }{
-			"read a task":    {launches, launches},                   // only by its token
+			"read a task":    {},                                     // the token is found in memory
 			"read positions": {launches + 1, launches + seconds + 1}, // the second checks of one second share a read
 			"read retries":   {},
-			"count tasks":    {1, seconds + 1}, // the launches of one second share the count for their budgets
+			"count tasks":    {},                           // no default budget limits the launches for a program
+			"save tasks":     {3 * launches, 3 * launches}, // as assigned, as running, and at the end
+
+			"read a snapshot of keys": {},
 		} {
 			if n := calls[what]; n < bounds.least || n > bounds.most {
 				s.Errorf("%d launches made the call %q %d times, want %d to %d", launches, what, n, bounds.least, bounds.most)

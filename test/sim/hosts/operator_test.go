@@ -3,8 +3,12 @@
 package hosts
 
 import (
+	"sync/atomic"
 	"testing"
 	"time"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
 
 	"github.com/aether-gateway/gateway/client/agent"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
@@ -36,4 +40,27 @@ func TestReadingAndReplacingAStateLaunchesNothing(t *testing.T) {
 			s.Errorf("the state is %s, and the tasks have gone from %d to %d", state, before, after)
 		}
 	})
+}
+
+func TestRetryOfALaunchThatHasASuccessorIsRejected(t *testing.T) {
+	inScene(t, world.Options{Gateways: 1}, func(s scene) {
+		h := s.startHost("host", hostSetup{before: failOnce()})
+		s.send("add", "ann")
+		s.within(atOnce, "the second launch", h.handled.has(1))
+		failed := s.launches()[1].GetTaskId()
+		_, err := s.w.Operator(s.w.Gateways[0]).MoveTask(s.Context(), &adminv1.MoveTaskRequest{TaskId: failed, Action: "retry"})
+		if status.Code(err) != codes.InvalidArgument {
+			s.Errorf("the retry: %v", err)
+		}
+	})
+}
+
+// failOnce returns a [hostSetup.before] that fails the first launch.
+func failOnce() func(agent.Address) {
+	var failed atomic.Bool
+	return func(agent.Address) {
+		if !failed.Swap(true) {
+			panic("a bug")
+		}
+	}
 }
