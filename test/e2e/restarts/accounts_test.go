@@ -171,5 +171,9 @@ func runAccounts() error {
 	if os.Getenv("RELEASE") == "2" {
 		create = newAccount[secondArchive]
 	}
-	return agent.Host(context.Background(), accounts, agent.HostOptions{}, create)
+	idle, err := time.ParseDuration(os.Getenv("IDLE"))
+	if err != nil {
+		return err
+	}
+	return agent.Host(context.Background(), accounts, agent.HostOptions{Idle: idle}, create)
 }

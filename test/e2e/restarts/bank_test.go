@@ -21,6 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/client/agent"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
@@ -44,9 +45,12 @@ type bank struct {
 	gateways []*testgateway.Gateway
 	hosts    [2]*testservices.Child
 	releases [2]int // of the hosts
-	shop     shop
-	teller   *client.Client
-	random   *rand.Rand
+	// idle is how long an account stays without work. The hosts reach each gateway through its proxy.
+	idle    time.Duration
+	proxies [2]*faultproxy.Proxy
+	shop    shop
+	teller  *client.Client
+	random  *rand.Rand
 	// want has the accounts of an undisturbed run.
 	want    []account
 	sending sync.WaitGroup
@@ -55,7 +59,7 @@ type bank struct {
 // The gateways have their default settings.
 func TestAccountsKeepTheirMoneyOrderAndTimersThroughAllFaults(t *testing.T) {
 	broker, database, redis := testservices.NewBroker(t), testservices.NewPostgres(t), testservices.Redis(t)
-	b := newBank(t, "AETHER_RABBITMQ_STREAM_URL="+broker.URL(), "AETHER_POSTGRES_URL="+database.URL(), "AETHER_REDIS_URL="+redis.URL())
+	b := newBank(t, agent.DefaultIdle, "AETHER_RABBITMQ_STREAM_URL="+broker.URL(), "AETHER_POSTGRES_URL="+database.URL(), "AETHER_REDIS_URL="+redis.URL())
 	b.during("no fault", func() {})
 	b.during("a host gets the second release", func() { b.deploy(0, 2) })
 	b.during("the other host is deployed again", func() { b.deploy(1, 1) })
@@ -87,15 +91,42 @@ func TestAccountsKeepTheirMoneyOrderAndTimersThroughAllFaults(t *testing.T) {
 	b.deploy(1, 2)
 	b.during("no fault", func() {})
 	b.shop.summarise(t)
-	if letters := b.gateways[0].Operator(t).Run(t, "dead-letters", "list", "--timeout", "1m"); strings.Contains(letters, "ag::") {
-		t.Errorf("there are dead letters:\n%s", letters)
+	b.wantNoDeadLetters()
+}
+
+// Most messages launch their account, so each fault meets launches in all their steps.
+func TestAccountsThatKeepFallingIdleSurviveKillsAndCutConnections(t *testing.T) {
+	b := newBank(t, 200*time.Millisecond, testgateway.Servers(t)...)
+	b.during("the hosts' connections are cut", func() {
+		for range 3 {
+			b.proxies[0].Cut()
+			b.proxies[1].Cut()
+			time.Sleep(2 * time.Second)
+		}
+	})
+	b.during("a host is killed", func() {
+		b.hosts[0].Kill()
+		b.startHost(0)
+	})
+	for _, g := range b.gateways {
+		b.during("a gateway is killed", func() { must(t, g.Restart(syscall.SIGKILL)) })
+	}
+	b.wantNoDeadLetters()
+}
+
+func (b *bank) wantNoDeadLetters() {
+	if letters := b.gateways[0].Operator(b.t).Run(b.t, "dead-letters", "list", "--timeout", "1m"); strings.Contains(letters, "ag::") {
+		b.t.Errorf("there are dead letters:\n%s", letters)
 	}
 }
 
-func newBank(t *testing.T, servers ...string) *bank {
-	b := &bank{Deployment: testgateway.New(t, servers...), t: t, random: rand.New(rand.NewPCG(1, 2)), began: time.Now(), releases: [2]int{1, 1}}
+func newBank(t *testing.T, idle time.Duration, servers ...string) *bank {
+	b := &bank{Deployment: testgateway.New(t, servers...), t: t, idle: idle, random: rand.New(rand.NewPCG(1, 2)), began: time.Now(), releases: [2]int{1, 1}}
 	b.gateways = b.NewCluster(t)
 	testgateway.StartAll(t, b.gateways...)
+	for i, g := range b.gateways {
+		b.proxies[i] = faultproxy.New(t, g.GRPC)
+	}
 	operator := b.gateways[0].Operator(t)
 	operator.Run(t, "workspace", "create", workspace, "--timeout", "1m")
 	operator.Run(t, "impl", "register", "--impl", accounts, "--hosted", "--timeout", "1m")
@@ -121,7 +152,10 @@ func (b *bank) startHost(i int) {
 	program, err := os.Executable()
 	must(b.t, err)
 	token := b.Token(b.t, auth.Claims{Kind: auth.KindOrchestrator, Workspaces: []string{workspace}, Impl: accounts, Spec: "*"})
-	env := []string{"AETHER_TOKEN=" + token, "AETHER_ADDR=" + b.gateways[i].GRPC + "," + b.gateways[1-i].GRPC, fmt.Sprint("RELEASE=", b.releases[i])}
+	env := []string{
+		"AETHER_TOKEN=" + token, "AETHER_ADDR=" + b.proxies[i].Addr() + "," + b.proxies[1-i].Addr(),
+		fmt.Sprint("RELEASE=", b.releases[i]), fmt.Sprint("IDLE=", b.idle),
+	}
 	b.hosts[i] = testservices.Background(b.t, testservices.Command(b.Dir, env, program, accounts))
 }
 
