@@ -3,7 +3,6 @@ package client
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -62,18 +61,19 @@ func bindTaskKey(run *taskkey.Run, r *aetherv1.CreateTaskRequest) (undo func(), 
 // taskContent returns a digest of what a task does, which omits its start time. A deploy must not change the automatic
 // key of a message that waits for its redelivery, so the form is fixed, and the same in all SDKs.
 func taskContent(r *aetherv1.CreateTaskRequest) string {
-	members := map[string]bool{}
+	var members []string
 	for _, watcher := range r.GetWatchers() {
-		members[journal.Digest("watcher", watcher)] = true
+		members = append(members, journal.Digest("watcher", watcher))
 	}
-	for kind, entries := range map[string]map[string]string{"metadata": r.GetMetadata(), "parameter": r.GetLaunchParamOverrides()} {
-		for name, value := range entries {
-			members[journal.Digest(kind, name, value)] = true
-		}
+	for name, value := range r.GetMetadata() {
+		members = append(members, journal.Digest("metadata", name, value))
 	}
+	for name, value := range r.GetLaunchParamOverrides() {
+		members = append(members, journal.Digest("parameter", name, value))
+	}
+	slices.Sort(members)
 	parts := []string{r.GetTaskType(), r.GetTargetAgentId(), r.GetTargetImplementation(), r.GetWorkspace(), r.GetViewer(), strconv.FormatBool(r.GetNotify())}
-	parts = append(parts, slices.Sorted(maps.Keys(members))...)
-	return journal.Digest(append(parts, string(r.GetPayload()))...)
+	return journal.Digest(slices.Concat(parts, slices.Compact(members), []string{string(r.GetPayload())})...)
 }
 
 // runOfMessageIn returns the run of an unsettled message whose key is a part of a task's key, or nil. It serves code

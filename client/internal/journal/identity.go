@@ -88,8 +88,9 @@ func StepKey(seed, name string) string {
 // Digest returns a short name for content. It is stored, so it must not change.
 func Digest[T string | []byte](parts ...T) string {
 	h := sha256.New()
+	length := make([]byte, 0, 24)
 	for _, part := range parts {
-		fmt.Fprintf(h, "%d ", len(part))
+		h.Write(append(strconv.AppendInt(length, int64(len(part)), 10), ' '))
 		h.Write([]byte(part))
 	}
 	return hex.EncodeToString(h.Sum(nil)[:16])

@@ -30,12 +30,20 @@ func traitsOf(t *store.Task, spec *store.Spec, subject store.TaskGrant, payload 
 		{name: "viewer", value: spec.Viewer},
 		{name: "context", value: t.ContextID},
 		{name: "completion event", value: completionText(spec.Done)},
-		{name: "set of launch parameters", value: fmt.Sprintf("%+q", spec.Overrides)},
+		{name: "set of launch parameters", value: parametersText(spec.Overrides)},
 		{name: "value of notify", value: strconv.FormatBool(spec.Notify)},
 		{name: "grant's subject", value: subject.SubjectType + " " + subject.SubjectID},
-		{name: "list of watchers", value: fmt.Sprintf("%+q", sortedSet(spec.Watchers)), computed: true},
+		{name: "list of watchers", value: string(appendQuoted(nil, sortedSet(spec.Watchers)...)), computed: true},
 		{name: "payload", value: string(sum[:]), computed: true},
 	}
+}
+
+// parametersText returns the same text for equal launch parameters.
+func parametersText(parameters map[string]string) string {
+	if len(parameters) == 0 {
+		return "map[]" // as below, and most tasks have none
+	}
+	return fmt.Sprintf("%+q", parameters)
 }
 
 // workerOf returns the identity or the pool's implementation that runs a task. It does not change when a creator's own
@@ -55,17 +63,18 @@ func workerOf(t *store.Task, spec *store.Spec) string {
 }
 
 // fingerprintOf returns what stays of the traits when their task is deleted: a digest of those that are not computed,
-// a dot, and a digest of all.
+// a dot, and a digest of all. The computed traits must be the last.
 func fingerprintOf(traits []trait) string {
-	fixed, all := sha256.New(), sha256.New()
+	all, fixedBytes := make([]byte, 0, 256), 0
 	for _, t := range traits {
-		text := fmt.Appendf(nil, "%d:%s", len(t.value), t.value)
-		all.Write(text)
+		all = strconv.AppendInt(all, int64(len(t.value)), 10)
+		all = append(append(all, ':'), t.value...)
 		if !t.computed {
-			fixed.Write(text)
+			fixedBytes = len(all)
 		}
 	}
-	return base64.RawURLEncoding.EncodeToString(fixed.Sum(nil)[:6]) + "." + base64.RawURLEncoding.EncodeToString(all.Sum(nil)[:6])
+	ofFixed, ofAll := sha256.Sum256(all[:fixedBytes]), sha256.Sum256(all)
+	return base64.RawURLEncoding.EncodeToString(ofFixed[:6]) + "." + base64.RawURLEncoding.EncodeToString(ofAll[:6])
 }
 
 // sameTask rejects a request whose idempotency key belongs to a different task. Beside release 1.0.0, whose SDKs

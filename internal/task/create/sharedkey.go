@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/permit"
@@ -76,11 +77,27 @@ func (s *Service) shareKey(ctx context.Context, n *creation) *wireerr.Error {
 
 // keyDigest returns the shared key of a task. It is stored, so its form must never change.
 func keyDigest(owner string, t *store.Task) string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "%+q", []string{owner, t.Workspace, t.IdempotencyKey}))
+	sum := sha256.Sum256(appendQuoted(make([]byte, 0, 256), owner, t.Workspace, t.IdempotencyKey))
 	return keyPrefix + base64.RawURLEncoding.EncodeToString(sum[:18])
 }
 
-func sortedSet(names []string) []string { return slices.Compact(slices.Sorted(slices.Values(names))) }
+// appendQuoted appends a list of texts as the verb %+q formats it, at a fraction of that verb's cost.
+func appendQuoted(text []byte, list ...string) []byte {
+	text = append(text, '[')
+	for i, item := range list {
+		if i > 0 {
+			text = append(text, ' ')
+		}
+		text = strconv.AppendQuoteToASCII(text, item)
+	}
+	return append(text, ']')
+}
+
+func sortedSet(names []string) []string {
+	sorted := slices.Clone(names)
+	slices.Sort(sorted)
+	return slices.Compact(sorted)
+}
 
 // completionText returns the same text for equal requests of a completion event. done may be nil.
 func completionText(done *store.CompletionEvent) string {
