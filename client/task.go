@@ -348,7 +348,7 @@ type TaskFilter struct {
 // after the last.
 func (c *Client) Tasks(ctx context.Context, f TaskFilter) (tasks []*TaskInfo, next string, err error) {
 	filter := &aetherv1.TaskFilter{Workspace: f.Workspace, TaskType: f.Type, Limit: int32(min(max(f.Limit, 0), 1000)), PageToken: f.Page}
-	filter.IncludeViewed, filter.KeyPrefix = f.IncludeViewed, f.KeyPrefix
+	filter.IncludeViewed, filter.KeyPrefix, filter.OmitTotalCount = f.IncludeViewed, f.KeyPrefix, true
 	for _, s := range f.Statuses {
 		n, ok := aetherv1.TaskStatus_value["TASK_STATUS_"+strings.ToUpper(string(s))]
 		if !ok || n == 0 {

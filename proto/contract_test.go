@@ -32,7 +32,7 @@ const firstExtension = 100
 const (
 	baseMessages    = 103
 	baseFields      = 669
-	extensionFields = 216
+	extensionFields = 217
 )
 
 // element is a message, an enum or a service: its kind (base, opaque or ours), and its

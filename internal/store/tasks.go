@@ -262,7 +262,8 @@ type TaskFilter struct {
 	// It adds no children, which only the holder of their parent may read.
 	SharedBy    []string `json:",omitempty"`
 	SharedOwner string   `json:",omitempty"`
-	// OrViewer adds the tasks whose viewer has this user id to those of SeenBy or Around. Viewer matches only such tasks.
+	// OrViewer adds the tasks whose viewer has this user id to those of SeenBy or Around. The list is then in the order
+	// of the ids, unless it is ByChange or OldestFirst. Viewer matches only such tasks.
 	OrViewer, Viewer string `json:",omitempty"`
 	// Around matches the tasks whose creator, worker or target is this identity. Like Creator,
 	// it may end in "::".

@@ -2622,9 +2622,11 @@ type TaskFilter struct {
 	IncludeViewed bool `protobuf:"varint,360,opt,name=include_viewed,json=includeViewed,proto3" json:"include_viewed,omitempty"`
 	// Only the tasks that the caller's address has created with an idempotency_key that begins with this text. The list
 	// has no calls, and its tasks have TaskInfo.idempotency_key. Release 1.0.0 ignores this field, and returns no keys.
-	KeyPrefix     string `protobuf:"bytes,760,opt,name=key_prefix,json=keyPrefix,proto3" json:"key_prefix,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	KeyPrefix string `protobuf:"bytes,760,opt,name=key_prefix,json=keyPrefix,proto3" json:"key_prefix,omitempty"`
+	// Leaves total_count at 0. A count reads every task that matches, so it can cost far more than the page.
+	OmitTotalCount bool `protobuf:"varint,770,opt,name=omit_total_count,json=omitTotalCount,proto3" json:"omit_total_count,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *TaskFilter) Reset() {
@@ -2846,6 +2848,13 @@ func (x *TaskFilter) GetKeyPrefix() string {
 	return ""
 }
 
+func (x *TaskFilter) GetOmitTotalCount() bool {
+	if x != nil {
+		return x.OmitTotalCount
+	}
+	return false
+}
+
 // TaskQueryResponse answers a TaskQuery.
 type TaskQueryResponse struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -2853,7 +2862,7 @@ type TaskQueryResponse struct {
 	Error   string                 `protobuf:"bytes,2,opt,name=error,proto3" json:"error,omitempty"`
 	Task    *TaskInfo              `protobuf:"bytes,3,opt,name=task,proto3" json:"task,omitempty"`
 	Tasks   []*TaskInfo            `protobuf:"bytes,4,rep,name=tasks,proto3" json:"tasks,omitempty"`
-	// The number of tasks that match, not of those in this response.
+	// The number of tasks that match, not of those in this response. See TaskFilter.omit_total_count.
 	TotalCount    int32  `protobuf:"varint,5,opt,name=total_count,json=totalCount,proto3" json:"total_count,omitempty"`
 	RequestId     string `protobuf:"bytes,6,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	NextPageToken string `protobuf:"bytes,7,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
@@ -5286,7 +5295,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"request_id\x18\x04 \x01(\tR\trequestId\"+\n" +
 	"\x06OpType\x12\x10\n" +
 	"\fOP_TYPE_LIST\x10\x00\x12\x0f\n" +
-	"\vOP_TYPE_GET\x10\x01\"\x98\t\n" +
+	"\vOP_TYPE_GET\x10\x01\"\xc3\t\n" +
 	"\n" +
 	"TaskFilter\x12-\n" +
 	"\x06status\x18\x01 \x01(\x0e2\x15.aether.v1.TaskStatusR\x06status\x12\x1c\n" +
@@ -5322,7 +5331,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\btask_ids\x18d \x03(\tR\ataskIds\x12&\n" +
 	"\x0einclude_viewed\x18\xe8\x02 \x01(\bR\rincludeViewed\x12\x1e\n" +
 	"\n" +
-	"key_prefix\x18\xf8\x05 \x01(\tR\tkeyPrefix\"\xff\x01\n" +
+	"key_prefix\x18\xf8\x05 \x01(\tR\tkeyPrefix\x12)\n" +
+	"\x10omit_total_count\x18\x82\x06 \x01(\bR\x0eomitTotalCount\"\xff\x01\n" +
 	"\x11TaskQueryResponse\x12\x18\n" +
 	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x14\n" +
 	"\x05error\x18\x02 \x01(\tR\x05error\x12'\n" +

@@ -10,7 +10,7 @@ import (
 )
 
 func taskViewers(t *testing.T, b *fixture) {
-	for i, x := range [][3]string{{"own", "us::ann::1", ""}, {"viewed", "a", "ann"}, {"both", "us::ann::1", "ann"}, {"other", "a", "bob"}, {"other", "a", "ann"}} {
+	for i, x := range [][3]string{{"1 own", "us::ann::1", ""}, {"2 viewed", "a", "ann"}, {"3 both", "us::ann::1", "ann"}, {"4 other", "a", "bob"}, {"4 other", "a", "ann"}} {
 		w := &store.TaskWrite{Task: task(i, x[0]), Create: true, Viewer: x[2]}
 		w.Task.Creator = x[1]
 		succeeds(t, store.SaveAlone(t.Context(), b.s, w))
@@ -18,15 +18,30 @@ func taskViewers(t *testing.T, b *fixture) {
 	for _, f := range []store.TaskFilter{{SeenBy: []string{"us::ann::"}, Workspaces: []string{"w"}}, {Around: "us::ann::"}} {
 		f.OrViewer = "ann"
 		n, err := b.s.CountTasks(t.Context(), f, 10)
-		if got := b.listed(f); !slices.Equal(got, []string{"both", "viewed", "own"}) || n != 3 || err != nil {
+		if got := b.listed(f); !slices.Equal(got, []string{"3 both", "2 viewed", "1 own"}) || n != 3 || err != nil {
 			t.Errorf("her list is %q, with the count %d, %v", got, n, err)
 		}
+		var paged []string
+		for after := (store.TaskPage{}); len(paged) < 5; {
+			page, err := b.s.Tasks(t.Context(), f, after, 1)
+			succeeds(t, err)
+			if len(page) == 0 {
+				break
+			}
+			paged, after = append(paged, page[0].ID), store.TaskPage{CreatedAt: page[0].CreatedAt, ID: page[0].ID}
+		}
+		if !slices.Equal(paged, b.listed(f)) {
+			t.Errorf("her pages are %q", paged)
+		}
+		if f.Type = "another type"; len(b.listed(f)) > 0 {
+			t.Error("her list ignores its filter")
+		}
 	}
-	succeeds(t, b.s.DeleteTasks(t.Context(), []string{"both"}))
+	succeeds(t, b.s.DeleteTasks(t.Context(), []string{"3 both"}))
 	_, err := b.s.PurgeTaskEvents(t.Context(), 100)
 	succeeds(t, err)
-	b.createTask(task(0, "both"))
-	if got := b.listed(store.TaskFilter{Viewer: "ann"}); !slices.Equal(got, []string{"viewed"}) {
+	b.createTask(task(0, "3 both"))
+	if got := b.listed(store.TaskFilter{Viewer: "ann"}); !slices.Equal(got, []string{"2 viewed"}) {
 		t.Errorf("she views %q", got)
 	}
 }

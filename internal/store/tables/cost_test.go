@@ -204,21 +204,23 @@ func TestCostOfLists(t *testing.T) {
 	})
 }
 
+// addViewed stores n tasks of a pool that have a user as their viewer.
+func (e *engine) addViewed(n int, user string) {
+	writes := make([]*store.TaskWrite, n)
+	for i := range writes {
+		e.calls++
+		id := fmt.Sprintf("%036d", e.calls)
+		writes[i] = &store.TaskWrite{Create: true, Viewer: user, Task: store.Task{
+			ID: id, RootID: id, Workspace: "demo", Creator: bot, Customer: "us::" + user + "::", Mode: store.TaskPool, Implementation: "import",
+			State: store.TaskQueued, MaxAttempts: 1, CreatedAt: time.UnixMilli(1.7e12 + int64(e.calls)),
+		}}
+	}
+	e.must(e.SaveTasks(e.t.Context(), writes))
+}
+
 // Neither the front of a fair queue nor a user's list grows with the tasks of other customers.
 func TestCostOfOtherCustomersTasks(t *testing.T) {
 	eachEngine(t, func(t *testing.T, e *engine) {
-		add := func(n int, user string) {
-			writes := make([]*store.TaskWrite, n)
-			for i := range writes {
-				e.calls++
-				id := fmt.Sprintf("%036d", e.calls)
-				writes[i] = &store.TaskWrite{Create: true, Viewer: user, Task: store.Task{
-					ID: id, RootID: id, Workspace: "demo", Creator: bot, Customer: "us::" + user + "::", Mode: store.TaskPool, Implementation: "import",
-					State: store.TaskQueued, MaxAttempts: 1, CreatedAt: time.UnixMilli(1.7e12 + int64(e.calls)),
-				}}
-			}
-			e.must(e.SaveTasks(t.Context(), writes))
-		}
 		list := func(viewer string, want int) func(*tables.Tables) error {
 			return func(s *tables.Tables) error {
 				f := store.TaskFilter{Workspaces: []string{"demo"}, SeenBy: []string{"us::ann::"}, Subjects: [][2]string{{"user", "ann"}}, OrViewer: viewer}
@@ -237,10 +239,10 @@ func TestCostOfOtherCustomersTasks(t *testing.T) {
 				return err
 			},
 		}
-		add(5, "ann")
+		e.addViewed(5, "ann")
 		costs := map[string][]cost{}
 		for _, others := range []int{500, 2500} {
-			add(others, "bob")
+			e.addViewed(others, "bob")
 			for name, job := range jobs {
 				costs[name] = append(costs[name], e.measure(job))
 			}
@@ -280,6 +282,29 @@ func TestCostOfAGroupsTasks(t *testing.T) {
 		analysed := e.measure(list)
 		if e.report("a group's tasks", small, large); max(small.blocks, large.blocks, analysed.blocks) > 100 {
 			t.Errorf("the list is too expensive; with statistics: %+v", analysed)
+		}
+	})
+}
+
+func TestCostOfAPageOfViewedTasks(t *testing.T) {
+	eachEngine(t, func(t *testing.T, e *engine) {
+		page := func(s *tables.Tables) error {
+			f := store.TaskFilter{Workspaces: []string{"demo"}, SeenBy: []string{"us::ann::"}, Subjects: [][2]string{{"user", "ann"}}, OrViewer: "ann"}
+			found, err := s.Tasks(t.Context(), f, store.TaskPage{}, listPage)
+			if len(found) != listPage || found[0].ID != fmt.Sprintf("%036d", e.calls) {
+				t.Errorf("the page has %d tasks, or not the newest", len(found))
+			}
+			return err
+		}
+		var costs []cost
+		for _, more := range []int{300, 2700} {
+			e.addViewed(more, "ann")
+			costs = append(costs, e.measure(page))
+		}
+		e.settle()
+		analysed := e.measure(page)
+		if e.report("a page of viewed tasks", costs[0], costs[1]); max(costs[1].blocks, analysed.blocks) > costs[0].blocks*2 {
+			t.Errorf("the page reads all her tasks; with statistics: %+v", analysed)
 		}
 	})
 }

@@ -17,6 +17,8 @@ type taskQuery struct {
 	split []string // a task also meets one of these; see ranges
 	args  []any
 	texts []string
+	// viewed is set if the last of split is the range of a viewer.
+	viewed *viewedRange
 
 	ascending bool
 }
@@ -113,7 +115,7 @@ func (q *taskQuery) seen(f *store.TaskFilter) {
 	case f.OrViewer == "":
 		q.where = append(q.where, seen)
 	default: // a subquery among the alternatives would keep the engines from using their indexes
-		q.where, q.split = q.conditions(), []string{seen, q.viewedBy(f.OrViewer) + " and " + unplanned("not "+seen)}
+		q.where, q.split = q.conditions(), []string{seen, q.viewedRange(f.OrViewer, seen)}
 	}
 }
 
@@ -320,6 +322,9 @@ func (t *Tables) Tasks(ctx context.Context, f store.TaskFilter, after store.Task
 			q.where = append(q.where, "id < "+q.arg(after.ID))
 		}
 		return t.listTasks(ctx, q.text(selectTasks, " order by id desc limit "+q.arg(max(limit, 1))), q.args)
+	}
+	if q.viewed != nil && !f.ByChange && !f.OldestFirst {
+		return t.listViewed(ctx, q, after.ID, limit)
 	}
 	if after != (store.TaskPage{}) {
 		q.after(order, after)

@@ -22,7 +22,7 @@ func (q *taskQuery) ranges(f *store.TaskFilter) (ranges []string) {
 		}
 		if f.OrViewer != "" {
 			around := creator + " or " + worker + " or " + q.identity("target", f.Around)
-			ranges = append(ranges, q.viewedBy(f.OrViewer)+" and "+unplanned("not ("+around+")"))
+			ranges = append(ranges, q.viewedRange(f.OrViewer, around))
 		}
 		return ranges
 	}

@@ -29,6 +29,10 @@ func TestListHasOnlyTheCallersTasksPageByPage(t *testing.T) {
 		if !slices.Equal(append(page, rest...), []string{third, second, first}) || r.GetTotalCount() != 3 || last.GetNextPageToken() != "" {
 			t.Errorf("the pages are %v and %v", r, last)
 		}
+		if uncounted, r := tasktest.List(t, boss, &aetherv1.TaskFilter{Limit: 2, OmitTotalCount: true}); !slices.Equal(uncounted, page) ||
+			r.GetTotalCount() != 0 || r.GetNextPageToken() == "" {
+			t.Errorf("without a count, the page is %v", r)
+		}
 		completed := []aetherv1.TaskStatus{aetherv1.TaskStatus_TASK_STATUS_COMPLETED}
 		if ids, _ := tasktest.List(t, boss, &aetherv1.TaskFilter{Statuses: completed}); !slices.Equal(ids, []string{second}) {
 			t.Errorf("the completed tasks are %v", ids)

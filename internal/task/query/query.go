@@ -114,7 +114,9 @@ func (s *Service) list(ctx context.Context, c *access.Caller, p *aetherv1.TaskFi
 			f.Keyed.Workspace, f.Workspaces = f.Workspaces[0], nil
 		}
 	}
-	page, err := s.page(ctx, c, s.o.Dispatcher.Explainer(false), f, p.GetPageToken(), int(p.GetOffset()), int(p.GetLimit()))
+	page, err := s.page(ctx, c, s.o.Dispatcher.Explainer(false), f, pageRequest{
+		token: p.GetPageToken(), offset: int(p.GetOffset()), limit: int(p.GetLimit()), omitTotal: p.GetOmitTotalCount(),
+	})
 	if err != nil {
 		return err
 	}
@@ -144,16 +146,25 @@ type Page struct {
 
 // Page reads a page of the tasks that match a filter, for an operator. A limit of 0 means [taskwire.DefaultPage].
 func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
-	return s.page(ctx, nil, s.o.Dispatcher.Explainer(true), f, token, offset, limit)
+	return s.page(ctx, nil, s.o.Dispatcher.Explainer(true), f, pageRequest{token: token, offset: offset, limit: limit})
 }
 
 // PublicPage reads a page of the tasks that match a filter, with only the reasons and errors that their callers see.
 func (s *Service) PublicPage(ctx context.Context, f store.TaskFilter, token string, limit int) (*Page, *wireerr.Error) {
-	return s.page(ctx, nil, s.o.Dispatcher.Explainer(false), f, token, 0, limit)
+	return s.page(ctx, nil, s.o.Dispatcher.Explainer(false), f, pageRequest{token: token, limit: limit})
+}
+
+// pageRequest selects a page of a list.
+type pageRequest struct {
+	token         string
+	offset, limit int
+	// omitTotal leaves [Page.Total] at 0.
+	omitTotal bool
 }
 
 // page reads a page of tasks. c is nil unless the reader is a client.
-func (s *Service) page(ctx context.Context, c *access.Caller, explainer *dispatch.Explainer, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
+func (s *Service) page(ctx context.Context, c *access.Caller, explainer *dispatch.Explainer, f store.TaskFilter, r pageRequest) (*Page, *wireerr.Error) {
+	offset, limit := r.offset, r.limit
 	switch {
 	case limit < 0 || offset < 0:
 		return nil, wireerr.New(wireerr.InvalidArgument, "limit and offset must not be negative")
@@ -165,14 +176,21 @@ func (s *Service) page(ctx context.Context, c *access.Caller, explainer *dispatc
 	limit = min(limit, taskwire.MaxPage)
 	key := pagetoken.KeyOf(&f)
 	f.ByID = f.ByID && !f.HasOwnIndex()
-	after, err := pagetoken.Decode(token, key)
+	after, err := pagetoken.Decode(r.token, key)
 	if err != nil {
 		return nil, err
 	}
 	if slices.Equal(f.IDs, []string{noTask}) {
 		return &Page{}, nil
 	}
-	all, total, failed := s.o.Store.SearchTasks(ctx, f, after, offset+limit+1, MaxTotal)
+	var all []store.Task
+	var total int
+	var failed error
+	if r.omitTotal {
+		all, failed = s.o.Store.Tasks(ctx, f, after, offset+limit+1)
+	} else {
+		all, total, failed = s.o.Store.SearchTasks(ctx, f, after, offset+limit+1, MaxTotal)
+	}
 	if failed != nil {
 		return nil, s.o.Errors.FilterError(failed)
 	}

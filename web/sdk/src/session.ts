@@ -510,7 +510,7 @@ export class Session {
   async tasks(filter: MessageInitShape<typeof TaskFilterSchema> = {}): Promise<TaskInfo[]> {
     known.check(filter as Record<string, unknown>, known.fieldsOf(TaskFilterSchema));
     if (typeof (filter?.includeViewed ?? false) !== "boolean") throw invalid("includeViewed must be true or false");
-    return (await this.taskQuery({ op: TaskQuery_OpType.LIST, filter })).tasks.map(withoutResult);
+    return (await this.taskQuery({ op: TaskQuery_OpType.LIST, filter: { ...filter, omitTotalCount: true } })).tasks.map(withoutResult);
   }
 
   /** Returns a task; ERR_NOT_FOUND if it does not exist or this principal cannot see it. */

@@ -195,6 +195,7 @@ class Tasks:
                 task_type=check.text("type", type, check.MAX_NAME),
                 statuses=[check.choice("a status", name, STATUSES) for name in names],
                 include_viewed=check.flag("include_viewed", include_viewed),
+                omit_total_count=True,
             ),
         )
         while True:

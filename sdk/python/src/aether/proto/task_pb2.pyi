@@ -554,7 +554,7 @@ class TaskEvent(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., emitted_at_unix_ms: _Optional[int] = ..., workspace: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., subscription_id: _Optional[str] = ..., status_changed: _Optional[_Union[TaskStatusChangedEvent, _Mapping]] = ..., progress: _Optional[_Union[TaskProgressEvent, _Mapping]] = ..., child_lifecycle: _Optional[_Union[TaskChildLifecycleEvent, _Mapping]] = ..., authority_request: _Optional[_Union[TaskAuthorityRequestEventRelay, _Mapping]] = ...) -> None: ...
 
 class TaskFilter(_message.Message):
-    __slots__ = ["authority_grant_id", "authority_mode", "context_id", "correlation_id", "creator_actor", "exclude_statuses", "exclude_task_classes", "include_descendants", "include_viewed", "key_prefix", "limit", "min_priority", "offset", "page_token", "parent_task_id", "priority", "root_authority_grant_id", "root_task_id", "status", "status_timestamp_after_unix_ms", "statuses", "subject_id", "subject_type", "task_class", "task_ids", "task_type", "workspace"]
+    __slots__ = ["authority_grant_id", "authority_mode", "context_id", "correlation_id", "creator_actor", "exclude_statuses", "exclude_task_classes", "include_descendants", "include_viewed", "key_prefix", "limit", "min_priority", "offset", "omit_total_count", "page_token", "parent_task_id", "priority", "root_authority_grant_id", "root_task_id", "status", "status_timestamp_after_unix_ms", "statuses", "subject_id", "subject_type", "task_class", "task_ids", "task_type", "workspace"]
     AUTHORITY_GRANT_ID_FIELD_NUMBER: _ClassVar[int]
     AUTHORITY_MODE_FIELD_NUMBER: _ClassVar[int]
     CONTEXT_ID_FIELD_NUMBER: _ClassVar[int]
@@ -568,6 +568,7 @@ class TaskFilter(_message.Message):
     LIMIT_FIELD_NUMBER: _ClassVar[int]
     MIN_PRIORITY_FIELD_NUMBER: _ClassVar[int]
     OFFSET_FIELD_NUMBER: _ClassVar[int]
+    OMIT_TOTAL_COUNT_FIELD_NUMBER: _ClassVar[int]
     PAGE_TOKEN_FIELD_NUMBER: _ClassVar[int]
     PARENT_TASK_ID_FIELD_NUMBER: _ClassVar[int]
     PRIORITY_FIELD_NUMBER: _ClassVar[int]
@@ -595,6 +596,7 @@ class TaskFilter(_message.Message):
     limit: int
     min_priority: TaskPriority
     offset: int
+    omit_total_count: bool
     page_token: str
     parent_task_id: str
     priority: TaskPriority
@@ -609,7 +611,7 @@ class TaskFilter(_message.Message):
     task_ids: _containers.RepeatedScalarFieldContainer[str]
     task_type: str
     workspace: str
-    def __init__(self, status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., task_type: _Optional[str] = ..., limit: _Optional[int] = ..., offset: _Optional[int] = ..., statuses: _Optional[_Iterable[_Union[TaskStatus, str]]] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., authority_mode: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., exclude_task_classes: _Optional[_Iterable[_Union[TaskClass, str]]] = ..., context_id: _Optional[str] = ..., exclude_statuses: _Optional[_Iterable[_Union[TaskStatus, str]]] = ..., creator_actor: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., status_timestamp_after_unix_ms: _Optional[int] = ..., page_token: _Optional[str] = ..., include_descendants: bool = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., min_priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., task_ids: _Optional[_Iterable[str]] = ..., include_viewed: bool = ..., key_prefix: _Optional[str] = ...) -> None: ...
+    def __init__(self, status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., task_type: _Optional[str] = ..., limit: _Optional[int] = ..., offset: _Optional[int] = ..., statuses: _Optional[_Iterable[_Union[TaskStatus, str]]] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., authority_mode: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., exclude_task_classes: _Optional[_Iterable[_Union[TaskClass, str]]] = ..., context_id: _Optional[str] = ..., exclude_statuses: _Optional[_Iterable[_Union[TaskStatus, str]]] = ..., creator_actor: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., status_timestamp_after_unix_ms: _Optional[int] = ..., page_token: _Optional[str] = ..., include_descendants: bool = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., min_priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., task_ids: _Optional[_Iterable[str]] = ..., include_viewed: bool = ..., key_prefix: _Optional[str] = ..., omit_total_count: bool = ...) -> None: ...
 
 class TaskHibernated(_message.Message):
     __slots__ = ["descriptor", "task_id"]
