@@ -261,3 +261,61 @@ func TestRuleDeniesKeys(t *testing.T) {
 		t.Errorf("a snapshot has %v", s)
 	}
 }
+
+// meetingStore holds each change of the keys "meet..." until all of them have begun.
+type meetingStore struct {
+	store.Store
+	absent *atomic.Int32
+	met    chan struct{}
+}
+
+func (s meetingStore) ChangeKV(ctx context.Context, space store.KVSpace, key string, account store.KVAccount,
+	change func(time.Time, *store.KVRow) (store.KVChange, error),
+) error {
+	if strings.HasPrefix(key, "meet") {
+		if s.absent.Add(-1) == 0 {
+			close(s.met)
+		}
+		select {
+		case <-s.met:
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+	return s.Store.ChangeKV(ctx, space, key, account, change)
+}
+
+// One client's writes of different keys run at once. Those of one key, a read and all responses keep their order.
+func TestWritesOfDifferentKeysRunAtOnce(t *testing.T) {
+	t.Parallel()
+	meeting := meetingStore{absent: new(atomic.Int32), met: make(chan struct{})}
+	meeting.absent.Store(3)
+	g := gatewaytest.Start(t, func(o *gateway.Options) {
+		meeting.Store = o.Store
+		o.Store = meeting
+	})
+	a, _ := snapshotOf(t, g, "1")
+	ops := []*aetherv1.KVOperation{gatewaytest.KVPut("meet1", "v"), gatewaytest.KVPut("meet2", "v"), gatewaytest.KVPut("meet3", "v")}
+	for i := range 40 {
+		ops = append(ops, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_INCREMENT, Key: fmt.Sprint("counter", i%2)})
+	}
+	ops = append(ops, &aetherv1.KVOperation{Key: "counter1"})
+	for i, op := range ops {
+		op.RequestId = fmt.Sprint(i)
+		a.Up(gatewaytest.KVFrame(op))
+	}
+	counts := map[string]int64{}
+	for _, op := range ops {
+		r := a.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetKv() != nil }).GetKv()
+		if op.GetOp() == aetherv1.KVOperation_OP_TYPE_INCREMENT {
+			counts[op.GetKey()]++
+		}
+		inOrder := r.GetCounterValue() == counts[op.GetKey()]
+		if op.GetOp() == aetherv1.KVOperation_OP_TYPE_GET {
+			inOrder = string(r.GetValue()) == "20"
+		}
+		if r.GetRequestId() != op.GetRequestId() || !r.GetSuccess() || !inOrder {
+			t.Fatalf("the response to %v is %v", op, r)
+		}
+	}
+}

@@ -159,6 +159,21 @@ func Size(op *aetherv1.KVOperation) int {
 // Name identifies the operation's keyspace, for the audit log.
 func (o *Operation) Name() string { return o.place.name }
 
+// KeyName identifies the operation's key among those of all keyspaces.
+func (o *Operation) KeyName() string { return o.name }
+
+// IsPlainWrite reports whether the operation writes one key, and its response has no value. Many such operations can
+// run at once without filling the client's memory with responses.
+func (o *Operation) IsPlainWrite() bool {
+	switch o.op.GetOp() {
+	case aetherv1.KVOperation_OP_TYPE_PUT, aetherv1.KVOperation_OP_TYPE_DELETE, aetherv1.KVOperation_OP_TYPE_SET_NX, aetherv1.KVOperation_OP_TYPE_SET_ADD,
+		aetherv1.KVOperation_OP_TYPE_INCREMENT, aetherv1.KVOperation_OP_TYPE_INCREMENT_IF,
+		aetherv1.KVOperation_OP_TYPE_DECREMENT, aetherv1.KVOperation_OP_TYPE_DECREMENT_IF:
+		return true
+	}
+	return false
+}
+
 // Run executes the operation. The response has no request id.
 func (o *Operation) Run(ctx context.Context) (answer *aetherv1.KVResponse, err *wireerr.Error) {
 	answer, err = o.run(ctx)

@@ -96,15 +96,15 @@ type KV interface {
 	GetKV(ctx context.Context, space KVSpace, key string) (row KVRow, ok bool, err error)
 	// ChangeKV is an atomic read-modify-write of a key. change gets the store's time and the
 	// current row, or nil. It may be called several times and must not block. Its error rolls
-	// the transaction back and is returned.
+	// the change back and is returned. Concurrent calls share a transaction.
 	//
 	// ChangeKV returns [ErrFull] if the account's limits would be exceeded. A key stays with
 	// the account that created it. After [ErrUncertain], which is joined with its cause, the
 	// outcome is unknown. After any other error nothing has changed.
 	ChangeKV(ctx context.Context, space KVSpace, key string, account KVAccount,
 		change func(now time.Time, current *KVRow) (KVChange, error)) error
-	// SwapKV is a shortcut for a ChangeKV that replaces an expected value: concurrent calls share one
-	// transaction. It only makes a change that leaves all accounts as they are. If swapped is false without
+	// SwapKV is a shortcut for a ChangeKV that replaces an expected value: it saves a round trip, and its
+	// transactions overlap. It only makes a change that leaves all accounts as they are. If swapped is false without
 	// an error, nothing has changed, for any reason, and the caller must use ChangeKV. Its errors are as there.
 	SwapKV(ctx context.Context, s KVSwap) (swapped bool, err error)
 	// ListKV returns, in order, up to limit keys that have the literal prefix and follow after.

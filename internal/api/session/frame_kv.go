@@ -33,20 +33,30 @@ func (s *frameHandler) kvOp(op *aetherv1.KVOperation) {
 		return
 	}
 	operation, rejection := s.m.o.KV.Prepare(s.kvCaller(), op)
-	do := func(ctx context.Context) {
-		if rejection != nil {
-			s.rejectKV(id, "", rejection)
-			return
+	var response *aetherv1.KVResponse
+	var failure *wireerr.Error
+	j := job{size: kv.Size(op), yields: true}
+	j.do = func(ctx context.Context) {
+		if rejection == nil {
+			response, failure = operation.Run(ctx)
 		}
-		response, err := operation.Run(ctx)
-		if err != nil {
-			s.rejectKV(id, operation.Name(), err)
-			return
-		}
-		response.RequestId = id
-		s.reply(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Kv{Kv: response}})
 	}
-	err := s.enqueueJob(job{size: kv.Size(op), do: do, respond: func() {}, yields: op.GetOp() == aetherv1.KVOperation_OP_TYPE_COMPARE_AND_SET})
+	j.respond = func() {
+		switch {
+		case rejection != nil:
+			s.rejectKV(id, "", rejection)
+		case failure != nil:
+			s.rejectKV(id, operation.Name(), failure)
+		case response != nil: // otherwise the session has ended
+			response.RequestId = id
+			s.reply(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Kv{Kv: response}})
+		}
+	}
+	// A client without request ids may rely on the order of all its requests.
+	if rejection == nil && id != "" && operation.IsPlainWrite() {
+		j.kind, j.subject = writesKey, operation.KeyName()
+	}
+	err := s.enqueueJob(j)
 	if err != nil {
 		s.rejectKV(id, "", err)
 	}

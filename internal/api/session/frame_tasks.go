@@ -174,9 +174,11 @@ func (s *frameHandler) taskOp(m proto.Message, requestID string) {
 			do(ctx)
 		})
 	} else if r, ok := m.(*aetherv1.CreateTaskRequest); ok && !assignsItself(r) {
-		err = s.enqueueJob(job{size: size, do: do, respond: respond, task: r.GetIdempotencyKey(), creates: true, yields: true})
+		err = s.enqueueJob(job{size: size, do: do, respond: respond, kind: createsTask, subject: r.GetIdempotencyKey(), yields: true})
+	} else if task := s.onlyTaskOf(m); task != "" {
+		err = s.enqueueJob(job{size: size, do: do, respond: respond, kind: movesTask, subject: task, yields: true})
 	} else {
-		err = s.enqueueJob(job{size: size, do: do, respond: respond, task: s.onlyTaskOf(m), yields: writesTask(m)})
+		err = s.enqueueJob(job{size: size, do: do, respond: respond, yields: writesTask(m)})
 	}
 	if err != nil {
 		s.reject(requestID, err)

@@ -31,10 +31,9 @@ type job struct {
 	do   func(context.Context)
 	// respond follows do and the earlier jobs' responses. It also runs if the session's end has prevented do.
 	respond func()
-	// task is set if the job affects only that task. Adjacent jobs of different tasks form a group; see workgroup.go.
-	task string
-	// creates is set if the job creates a task, whose key is then in task. Adjacent ones form a sequence; see workgroup.go.
-	creates bool
+	// Adjacent jobs of one kind form a group, unless they have the same subject; see workgroup.go.
+	kind    jobKind
+	subject string
 	// yields lets do give its permit back while it waits for a shared statement; see [permit.Yield].
 	yields bool
 }
@@ -212,7 +211,7 @@ func (s *Session) runJobs(ctx context.Context) {
 			return
 		}
 		s.work.awaitRoom(ctx, s.box.Unread)
-		if j.creates && s.work.createsNext() || !j.creates && j.task != "" {
+		if j.kind != runsAlone && (j.kind != createsTask || s.work.createsNext()) {
 			s.runGroup(ctx, j)
 			continue
 		}

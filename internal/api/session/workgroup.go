@@ -15,6 +15,18 @@ import (
 //
 // Adjacent creations of tasks form a group too. Each begins only when the one before it has joined a commit, which
 // keeps their tasks in order; see [writer.Place].
+//
+// Adjacent writes of different keys are the third kind of group. They take effect in any order.
+
+// jobKind says with which other jobs a job may run at once.
+type jobKind uint8
+
+const (
+	runsAlone   jobKind = iota
+	movesTask           // the subject is the task's id
+	createsTask         // the subject is the idempotency key, or empty
+	writesKey           // the subject is the key's name
+)
 
 // maxGroup bounds the jobs of a session that run at once, and maxJobBytes their size. Further ones stay queued.
 const maxGroup = writer.MaxSequence
@@ -29,7 +41,7 @@ type groupMember struct {
 func (w *work) createsNext() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return len(w.waiting) > 0 && w.waiting[0].creates
+	return len(w.waiting) > 0 && w.waiting[0].kind == createsTask
 }
 
 // nextBeside returns the oldest job if it may join a group.
@@ -44,8 +56,8 @@ func (w *work) nextBeside(group []groupMember) (j job, ok bool) {
 	for _, m := range group {
 		size += m.size
 	}
-	sameTask := next.task != "" && slices.ContainsFunc(group, func(m groupMember) bool { return m.task == next.task })
-	if next.creates != group[0].creates || !next.creates && next.task == "" || sameTask || size > maxJobBytes {
+	sameSubject := next.subject != "" && slices.ContainsFunc(group, func(m groupMember) bool { return m.subject == next.subject })
+	if next.kind != group[0].kind || sameSubject || size > maxJobBytes {
 		return job{}, false
 	}
 	return w.pop(), true
@@ -85,7 +97,7 @@ func (s *Session) runGroup(ctx context.Context, first job) {
 // beginMember runs a job as the newest member of a group.
 func (s *Session) beginMember(ctx context.Context, g *jobGroup, j job) {
 	done, finish := make(chan struct{}), func() {}
-	if j.creates {
+	if j.kind == createsTask {
 		joining := make(chan struct{})
 		place := &writer.Place{Sequence: &g.sequence, Joined: sync.OnceFunc(func() { close(joining) })}
 		if n := len(g.members); n > 0 {

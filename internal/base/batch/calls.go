@@ -42,21 +42,34 @@ func (c *Calls[T]) Do(ctx context.Context, key string, item T) error {
 }
 
 func (c *Calls[T]) flush(group []*call[T]) {
-	ctx, cancel := context.WithCancel(context.Background())
+	ctx, cancel := UntilAllEnd(group, func(member *call[T]) context.Context { return member.ctx })
 	defer cancel()
-	var left atomic.Int64
 	items := make([]T, len(group))
 	for i, member := range group {
 		items[i] = member.item
-		stop := context.AfterFunc(member.ctx, func() {
-			if left.Add(1) == int64(len(group)) {
-				cancel()
-			}
-		})
-		defer stop()
 	}
 	err := c.run(ctx, items)
 	for _, member := range group {
 		member.err = err
+	}
+}
+
+// UntilAllEnd returns a context that ends when those of all members have ended. The caller must call cancel.
+func UntilAllEnd[T any](members []T, contextOf func(T) context.Context) (ctx context.Context, cancel func()) {
+	ctx, end := context.WithCancel(context.Background())
+	var ended atomic.Int64
+	stops := make([]func() bool, len(members))
+	for i, member := range members {
+		stops[i] = context.AfterFunc(contextOf(member), func() {
+			if ended.Add(1) == int64(len(stops)) {
+				end()
+			}
+		})
+	}
+	return ctx, func() {
+		for _, stop := range stops {
+			stop()
+		}
+		end()
 	}
 }

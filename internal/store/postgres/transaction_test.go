@@ -3,7 +3,9 @@
 package postgres_test
 
 import (
+	"cmp"
 	"errors"
+	"sync"
 	"testing"
 	"time"
 
@@ -59,5 +61,36 @@ func TestSwapDoesNotWaitForALockedKey(t *testing.T) {
 	}))
 	if swapped, swapErr := s.SwapKV(t.Context(), swap); !swapped || errors.Join(err, swapErr) != nil {
 		t.Errorf("afterwards: %t, %v, %v", swapped, err, swapErr)
+	}
+}
+
+func TestLockedKeyOrAccountDelaysOnlyItsOwnChange(t *testing.T) {
+	t.Parallel()
+	s := open(t, withTables(t).URL(), postgres.Options{Timeout: time.Minute})
+	appendTo := func(account, key string, decided func()) error {
+		return s.ChangeKV(t.Context(), store.KVSpace{}, key, store.KVAccount{Name: account}, func(_ time.Time, row *store.KVRow) (store.KVChange, error) {
+			decided()
+			return store.KVChange{Verb: store.KVPut, Value: append(cmp.Or(row, &store.KVRow{}).Value, 'x')}, nil
+		})
+	}
+	if err := appendTo("busy", "locked", func() {}); err != nil {
+		t.Fatal(err)
+	}
+	var delayed sync.WaitGroup
+	var ofKey, ofAccount error
+	err := s.DB().Transact(t.Context(), "test", func(w tables.Writer) error {
+		_, keyErr := w.Exec(`update kv set value = 'y' where key = 'locked'`)
+		_, accountErr := w.Exec(`update kv_accounts set keys = keys where account = 'busy'`)
+		decided := make(chan struct{})
+		delayed.Go(func() { ofKey = appendTo("busy", "locked", func() {}) })
+		delayed.Go(func() { ofAccount = appendTo("busy", "new", sync.OnceFunc(func() { close(decided) })) })
+		<-decided
+		return errors.Join(keyErr, accountErr, appendTo("other", "free", func() {}))
+	})
+	delayed.Wait()
+	row, _, readErr := s.GetKV(t.Context(), store.KVSpace{}, "locked")
+	keys, _, countErr := s.CountKV(t.Context(), "busy")
+	if err := errors.Join(err, ofKey, ofAccount, readErr, countErr); err != nil || string(row.Value) != "yx" || keys != 2 {
+		t.Errorf("the key has %q, and the account %d keys: %v", row.Value, keys, err)
 	}
 }

@@ -59,7 +59,8 @@ func transientCode(code string) bool {
 	case "08", "53", "57", "40":
 		return true
 	}
-	return false
+	const lockNotAvailable = "55P03"
+	return code == lockNotAvailable
 }
 
 // encrypted reports whether every connection attempt uses TLS.

@@ -30,6 +30,7 @@ var kvTests = []test{
 	{"KVRejections", kvRejections},
 	{"KVPurge", kvPurge},
 	{"KVOfDeletedWorkspaces", kvOfDeletedWorkspaces},
+	{"ConcurrentKVChangesHaveTheirOwnResults", concurrentKVChangesHaveTheirOwnResults},
 	{"RaceOfKVCounters", raceOfKVCounters},
 	{"RaceOfKVWriters", raceOfKVWriters},
 }

@@ -144,8 +144,9 @@ type Tables struct {
 	beginnings *batch.Calls[*beginning]
 	commits    *batch.Calls[store.Commit]
 	learnings  *batch.Calls[[]store.Membership]
-	// swaps are those of stored keys. A caller must learn the outcome of a group that has begun, so it cannot leave early.
-	swaps batch.Queue[*pendingSwap]
+	// Writes of keys share these queues. A caller must learn the outcome of a group that has begun, so it cannot leave early.
+	keyChanges batch.Queue[*pendingChange]
+	swaps      batch.Queue[*pendingSwap]
 	// earlierSwaps is closed when the transaction of the last group has ended. Only the goroutine of swaps uses it.
 	earlierSwaps <-chan struct{}
 }
@@ -161,6 +162,7 @@ func New(db DB, o Options) *Tables {
 	t.beginnings = batch.NewCalls(gatherSessions, t.beginAll)
 	t.commits = batch.NewCalls(gatherSessions, t.commitAll)
 	t.learnings = batch.NewCalls(gatherSessions, t.learnAll)
+	t.keyChanges.Flush, t.keyChanges.Gather = t.changeTogether, gatherSessions
 	t.swaps.Flush, t.swaps.Gather = t.startSwaps, gatherSessions
 	return t
 }

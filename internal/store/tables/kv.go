@@ -3,6 +3,7 @@ package tables
 import (
 	"context"
 	"errors"
+	"strconv"
 	"strings"
 	"time"
 
@@ -15,18 +16,11 @@ const (
 	kvKey     = `workspace = $1 and scope = $2 and implementation = $3 and owner = $4 and key = $5`
 	kvColumns = `workspace, scope, implementation, owner, key`
 	selectKV  = `select account, size, form, changed_at, expires_at, value from kv where ` + kvKey
-	insertKV  = `insert into kv (` + kvColumns + `, account, size, form, changed_at, expires_at, value, charged_to)
-		values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) on conflict (` + kvColumns + `) do nothing`
-	updateKV = `update kv set size = $6, form = $7, changed_at = $8, expires_at = $9, value = $10, charged_to = $11 where ` + kvKey
-	deleteKV = `delete from kv where ` + kvKey
-	findKV   = `select owner, form, changed_at, expires_at, value from kv
+	findKV    = `select owner, form, changed_at, expires_at, value from kv
 		where workspace = $1 and scope = $2 and implementation = $3 and key = $4 and (expires_at is null or expires_at > $5)
 		order by changed_at desc, owner limit 1`
 
-	countKV   = `select keys, bytes from kv_accounts where account = $1`
-	accountKV = `insert into kv_accounts (account, keys, bytes) values ($1, $2, $3)
-		on conflict (account) do update set keys = kv_accounts.keys + excluded.keys, bytes = kv_accounts.bytes + excluded.bytes
-		returning keys, bytes`
+	countKV = `select keys, bytes from kv_accounts where account = $1`
 
 	// listKV reads only the values that are returned, and one more. With a join in place of the
 	// subquery, a planner without statistics would compute the sums again for each key.
@@ -61,11 +55,10 @@ const (
 		from sums s where s.upto - s.size <= $12 order by s.part, s.key`
 )
 
-// errPresent restarts a change, because another transaction has created the key.
-var errPresent = errors.New("the key was created concurrently")
-
-// kvAttempts bounds the restarts of a change.
-const kvAttempts = 20
+// kvID returns a text that only one key has.
+func kvID(space store.KVSpace, key string) string {
+	return space.Workspace + "\x00" + strconv.Itoa(int(space.Scope)) + "\x00" + space.Implementation + "\x00" + space.Owner + "\x00" + key
+}
 
 func kvSize(key string, value []byte) int64 { return int64(len(key) + len(value)) }
 
@@ -88,14 +81,6 @@ type kvStored struct {
 	size    int64
 }
 
-func millisOrNull(at time.Time) *int64 {
-	if at.IsZero() {
-		return nil
-	}
-	ms := at.UnixMilli()
-	return &ms
-}
-
 // scanKV reads form, changed_at, expires_at and value, after other columns.
 func scanKV(scan Scan, row *store.KVRow, before ...any) error {
 	var changed int64
@@ -111,15 +96,6 @@ func scanKV(scan Scan, row *store.KVRow, before ...any) error {
 	return nil
 }
 
-func readKV(r Reader, query string, space store.KVSpace, key string) (row kvStored, found bool, err error) {
-	err = r.Query(query, []any{space.Workspace, int64(space.Scope), space.Implementation, space.Owner, key}, func(scan Scan) error {
-		found = true
-		row.Key = key
-		return scanKV(scan, &row.KVRow, &row.account, &row.size)
-	})
-	return row, found, err
-}
-
 func (r *kvStored) expired(now time.Time) bool {
 	return !r.ExpiresAt.IsZero() && !r.ExpiresAt.After(now)
 }
@@ -131,9 +107,12 @@ func (t *Tables) GetKV(ctx context.Context, space store.KVSpace, key string) (st
 	}
 	var row kvStored
 	var found bool
-	err := t.db.Read(ctx, "read a key", func(r Reader) (err error) {
-		row, found, err = readKV(r, selectKV, space, key)
-		return err
+	err := t.db.Read(ctx, "read a key", func(r Reader) error {
+		found = false
+		return r.Query(selectKV, []any{space.Workspace, int64(space.Scope), space.Implementation, space.Owner, key}, func(scan Scan) error {
+			row, found = kvStored{KVRow: store.KVRow{Key: key}}, true
+			return scanKV(scan, &row.KVRow, &row.account, &row.size)
+		})
 	})
 	if err != nil || !found || row.expired(t.o.Now()) {
 		return store.KVRow{}, false, err
@@ -154,104 +133,6 @@ func (t *Tables) FindKV(ctx context.Context, space store.KVSpace, key string) (o
 		})
 	})
 	return owner, row, found && err == nil, err
-}
-
-// ChangeKV implements [store.KV].
-func (t *Tables) ChangeKV(ctx context.Context, space store.KVSpace, key string, account store.KVAccount,
-	change func(time.Time, *store.KVRow) (store.KVChange, error),
-) error {
-	if err := checkKV(space, key, account.Name, account.Writer); err != nil {
-		return err
-	}
-	for range kvAttempts {
-		var rejected error // the error of change, which is returned unwrapped
-		committing := false
-		err := t.db.Transact(ctx, "change a key", func(w Writer) error {
-			if committing { // the response to an earlier run's commit was lost
-				return store.ErrUncertain
-			}
-			err := t.changeKV(w, space, key, account, func(now time.Time, row *store.KVRow) (c store.KVChange, err error) {
-				c, err = change(now, row)
-				rejected = err
-				return c, err
-			})
-			committing = err == nil
-			return err
-		})
-		switch {
-		case err == nil || errors.Is(err, errUnchanged):
-			return nil
-		case errors.Is(err, errPresent):
-			continue
-		case rejected != nil && errors.Is(err, rejected):
-			return rejected
-		case errors.Is(err, store.ErrFull):
-			return store.ErrFull
-		case committing:
-			return errors.Join(store.ErrUncertain, err)
-		}
-		return err
-	}
-	return errors.New("store: a key is repeatedly created and deleted concurrently")
-}
-
-func (t *Tables) changeKV(w Writer, space store.KVSpace, key string, account store.KVAccount,
-	change func(time.Time, *store.KVRow) (store.KVChange, error),
-) error {
-	row, found, err := readKV(w, selectKV+t.o.ForUpdate, space, key)
-	if err != nil {
-		return err
-	}
-	now := t.o.Now()
-	var current *store.KVRow
-	if found && !row.expired(now) {
-		current = &row.KVRow
-	}
-	c, err := change(now, current)
-	if err != nil {
-		return err
-	}
-	pk := []any{space.Workspace, int64(space.Scope), space.Implementation, space.Owner, key}
-	switch {
-	case c.Verb == store.KVPut && !found:
-		size := kvSize(key, c.Value)
-		changed, err := w.Exec(insertKV, append(pk, account.Name, size, int64(c.Form), now.UnixMilli(), millisOrNull(c.ExpiresAt), c.Value, chargedTo(account.Name, account.Writer))...)
-		if err != nil {
-			return err
-		}
-		if changed == 0 {
-			return errPresent
-		}
-		return chargeAccount(w, account.Name, account, 1, store.KVCharge(size))
-	case c.Verb == store.KVPut:
-		size := kvSize(key, c.Value)
-		if _, err := w.Exec(updateKV, append(pk, size, int64(c.Form), now.UnixMilli(), millisOrNull(c.ExpiresAt), c.Value, chargedTo(row.account, account.Writer))...); err != nil {
-			return err
-		}
-		return chargeAccount(w, row.account, account, 0, store.KVCharge(size)-store.KVCharge(row.size))
-	case c.Verb == store.KVDelete && found:
-		if _, err := w.Exec(deleteKV, pk...); err != nil {
-			return err
-		}
-		return chargeAccount(w, row.account, account, -1, -store.KVCharge(row.size))
-	}
-	return errUnchanged
-}
-
-// chargeAccount adds to an account's totals, and returns [store.ErrFull] beyond limits. It is a
-// transaction's last statement, so that the account's row is locked only briefly.
-func chargeAccount(w Writer, account string, limits store.KVAccount, keys, bytes int64) error {
-	if account == "" || keys == 0 && bytes == 0 {
-		return nil
-	}
-	var hasKeys, hasBytes int64
-	if _, err := one(w, accountKV, []any{account, keys, bytes}, &hasKeys, &hasBytes); err != nil {
-		return err
-	}
-	if keys > 0 && limits.Keys > 0 && hasKeys > limits.Keys || bytes > 0 && limits.Bytes > 0 && hasBytes > limits.Bytes {
-		return store.ErrFull
-	}
-	return nil
 }
 
 // ListKV implements [store.KV].

@@ -3,7 +3,6 @@ package tables
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -44,15 +43,14 @@ func (t *Tables) removeKV(ctx context.Context, what, query string, arg any, more
 	now := t.now()
 	err = t.db.Transact(ctx, what, func(w Writer) error {
 		removed, live = 0, 0
-		type sum struct{ keys, bytes int64 }
-		accounts := map[string]sum{}
+		accounts := map[string]kvTotals{}
 		err := w.Query(query, append([]any{arg, kvBatch}, more...), func(scan Scan) error {
 			var account string
 			var size int64
 			var expires *int64
 			err := scan(&account, &size, &expires)
 			had := accounts[account]
-			accounts[account] = sum{had.keys - 1, had.bytes - store.KVCharge(size)}
+			accounts[account] = kvTotals{had.keys - 1, had.bytes - store.KVCharge(size)}
 			removed++
 			if expires == nil || *expires > now {
 				live++
@@ -62,19 +60,7 @@ func (t *Tables) removeKV(ctx context.Context, what, query string, arg any, more
 		if err != nil {
 			return err
 		}
-		// Every writer locks keys before accounts, and accounts in order, to avoid deadlocks.
-		names := make([]string, 0, len(accounts))
-		for name := range accounts {
-			names = append(names, name)
-		}
-		slices.Sort(names)
-		for _, name := range names {
-			err := chargeAccount(w, name, store.KVAccount{}, accounts[name].keys, accounts[name].bytes)
-			if err != nil {
-				return err
-			}
-		}
-		return nil
+		return w.Pipeline(accountStep(accounts, map[string]kvTotals{}))
 	})
 	if err != nil {
 		return 0, 0, err

@@ -3,15 +3,14 @@ package tables
 import (
 	"context"
 	"errors"
-	"fmt"
 	"strconv"
 
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// maxSharedSwap is the size of the largest value that shares a transaction. A larger one would hold up the others.
-const maxSharedSwap = 128 << 10
+// maxSharedValue is the size of the largest value that shares a transaction. A larger one would hold up the others.
+const maxSharedValue = 128 << 10
 
 // swapKeys replaces the values that are as expected. PostgreSQL skips a row that another transaction has locked, so
 // that one contended key can neither delay the others nor cause a deadlock. That swap then waits in a transaction of its own.
@@ -50,13 +49,12 @@ func (t *Tables) SwapKV(ctx context.Context, s store.KVSwap) (bool, error) {
 	}
 	size := kvSize(s.Key, s.Value)
 	keepsCharge := store.KVCharge(size) == store.KVCharge(kvSize(s.Key, s.Expected))
-	if len(s.Expected) == 0 || len(s.Value) == 0 || !keepsCharge || size > maxSharedSwap {
+	if len(s.Expected) == 0 || len(s.Value) == 0 || !keepsCharge || size > maxSharedValue {
 		return false, nil
 	}
 	defer permit.Yield(ctx)()
 	pending := &pendingSwap{KVSwap: s}
-	id := fmt.Sprintf("%s\x00%d\x00%s\x00%s\x00%s", s.Space.Workspace, s.Space.Scope, s.Space.Implementation, s.Space.Owner, s.Key)
-	if err := t.swaps.Do(ctx, id, 2*int(size), pending); err != nil {
+	if err := t.swaps.Do(ctx, kvID(s.Space, s.Key), 2*int(size), pending); err != nil {
 		return false, err
 	}
 	<-pending.finished
