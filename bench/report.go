@@ -72,7 +72,7 @@ func (r *report) sections() []section {
 		{"Launchers and progress reports", aboutLaunches, slices.Concat(r.launchTimes(), r.mailings(), r.hostCosts(), r.progressCosts())},
 		{"Agents with a state", aboutObjects, r.objects()},
 		{"HTTP proxy", "", r.proxied()},
-		{"Keys, grants, tasks, calls from Go, launches", "", slices.Concat(r.snapshots(), r.onBehalf(), r.tasked(), r.called(), r.wakeUps(), r.expired(), r.begun())},
+		{"Keys, grants, tasks, calls from Go, launches", "", slices.Concat(r.snapshots(), r.backendCosts(), r.onBehalf(), r.tasked(), r.called(), r.wakeUps(), r.expired(), r.begun())},
 	}
 	for i := range all {
 		all[i].Rows = shown(all[i].Rows)
