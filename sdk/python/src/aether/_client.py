@@ -389,6 +389,8 @@ class Client:
 
         A handler may call it. Any principal that saw the request can reply, so check the reply's
         `source` if that matters. A receiver's `Drop` ends the wait at once.
+
+        If this process restarts soon afterwards, it may get the reply again as an ordinary message.
         """
         return await self._requests.request(to, payload, options)
 

@@ -30,6 +30,10 @@ _MAX_REPORT = 64 << 10
 class AdapterOptions(TypedDict, total=False):
     """The options of all adapters. A function may be async, and runs again on a replay.
 
+    An adapter compacts a long conversation once its state holds 16 MiB of unused data, or is stored
+    in 5,000 pieces. After that, only the conversation's last 20 unfinished calls can continue or be
+    retried.
+
     Attributes:
         input: Returns the framework's input. The default is a user message with the text and the
             files.

@@ -207,7 +207,14 @@ class Tasks:
             request.filter.page_token = page.next_page_token
 
     async def claim(self, task_id: str) -> TaskInfo:
-        """Begins an assigned or queued task. Only one of several concurrent claims succeeds."""
+        """Begins an assigned or queued task. Only one of several concurrent claims succeeds.
+
+        A client without a task handler gets a `TaskAssigned` notice for each task, and may get it
+        again after a reconnect. Claim the task before you begin, and call `complete` or `fail` on
+        every path. Stop when a `Progressed` notice says that the task has ended, is paused or is
+        queued again. After a `TaskInherited` notice, claim and finish that task, or fail it.
+        `Client.close` does not wait for these tasks.
+        """
         self._served.early.pop(_checked(task_id), None)
         self._tracker.claiming += 1
         try:

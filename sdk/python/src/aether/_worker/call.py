@@ -386,6 +386,17 @@ class Call(CallFields):
         If the handler ends while a step runs, the SDK waits for the step and stores its result. A
         step that is waiting after `RetryAfter` does not run again in that attempt.
 
+        A result that `json.dumps` accepts comes back as from `json.loads`, so a tuple becomes a
+        list unless you pass `StepOptions(type=)`. A Pydantic secret cannot be stored, and a hidden
+        field that holds a client comes back as its default. Wrap a generic function, such as
+        OpenAI's `chat.completions.parse`, in one of your own that returns the parsed value, and
+        define that value's class outside any function.
+
+        Between concurrent branches, also use a step for code that takes more than 32 iterations of
+        the event loop, because the SDK then lets another branch continue. Pass tasks to
+        `asyncio.as_completed`, because it starts bare coroutines in an order that varies. The
+        branches of a plain handler must not affect each other.
+
         Args:
             name: Unique in the call. `StepOptions` adds retries, a timeout or a type.
 
@@ -460,6 +471,10 @@ class Call(CallFields):
 
         Prefer it to the timers of `asyncio`. Each replay waits again for an `asyncio.timeout` that
         has fired, and `asyncio.wait(timeout=)` can fire early while a replay waits for I/O.
+
+        A single `asyncio.timeout` around steps and children is safe, but nested ones are not, and
+        neither is one around a question or a sleep. On uvloop, no timer of `asyncio` outside a step
+        is safe.
         """
         return pauses.timeout(self._require_replay("call.timeout"), seconds, key)
 

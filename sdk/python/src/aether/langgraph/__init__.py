@@ -69,6 +69,10 @@ def serve(client: Client, graph: GraphSource, **options: Unpack[Options]) -> Non
     If the chat continues while a call waits, that call sees the new messages when it resumes, but
     no changes to the other keys of the state. The next call gets the value that was last written to
     each key.
+
+    An `@entrypoint` gets a JSON object as it is. To make it accept text, annotate its input with
+    the class `MessagesState`. While a tool waits for another agent's callback, the user can keep
+    chatting only if every running node is waiting in a tool with `relay=True`.
     """
     _prepare(client, graph, options).register()
 
