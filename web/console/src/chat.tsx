@@ -1,4 +1,4 @@
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { ChatHead } from "./chathead.tsx";
 import { agentName } from "./directory.ts";
 import { codeOf, explain, failureOf, wording, type Failure } from "./failure.ts";
@@ -32,8 +32,8 @@ export function Chat({ talk, inbox, operates }: { talk: Talk; inbox: boolean; op
   const usual = directory?.conversations[0]?.target ?? talk.history.others()[0] ?? agents?.[0]?.address;
   const connected = talk.link.state === "connected";
 
-  useEffect(() => {
-    // Begin with the newest conversation, or else with the first agent.
+  useLayoutEffect(() => {
+    // Begin with the newest conversation, or else with the first agent. A later effect could undo the user's first click.
     if (selection.to === "" && directory?.ready && usual !== undefined) selection.setTo(usual);
   }, [usual, directory?.ready]);
 
@@ -76,7 +76,7 @@ function Notice({ talk }: { talk: Talk }) {
   return (
     <div class="renewal">
       <p>{closed ? talk.link.failure?.text ?? "The session has ended." : "Your sign-in expires soon."}</p>
-      {closed ? <button type="button" class="small" onClick={() => void talk.open()}>Reconnect</button> : null}
+      {closed ? <button type="button" class="small" onClick={() => talk.reconnect()}>Reconnect</button> : null}
       {provider ? <ProviderButton small issuer={provider.issuer} label="Sign in again" /> : <button type="button" class="small" onClick={() => signOut("user")}>Use another token</button>}
     </div>
   );
@@ -92,7 +92,7 @@ function Workspace({ talk, developer }: { talk: Talk; developer: boolean }) {
   const [wanted, want] = useState("");
   const [error, setError] = useState<Failure>();
   const [busy, setBusy] = useState(false);
-  useEffect(() => want(talk.workspace), [talk.workspace]);
+  useLayoutEffect(() => want(talk.workspace), [talk.workspace]);
   const go = async (e: Event) => {
     e.preventDefault();
     const name = wanted.trim();

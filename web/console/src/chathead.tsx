@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import { Action } from "./action.tsx";
+import { lastUseOf } from "./directory.ts";
 import { dropDraft } from "./drafts.ts";
 import { rethrow } from "./failure.ts";
 import { line } from "./format.ts";
@@ -30,6 +31,11 @@ export function ChatHead({ talk, selection, name, announce, hasNews, showLists }
   const rename = async (value: (field: string) => string): Promise<undefined> => {
     await session?.renameConversation(contextId, value("title")).catch(rethrow);
   };
+  const hasChanged = async (): Promise<string | false> => {
+    const now: Date | undefined = session && (await lastUseOf(session, contextId).catch(rethrow));
+    announce(); // the next dialog must compare with the present state
+    return conversation !== undefined && now !== undefined && now > conversation.lastUsed && "The conversation has a new message.";
+  };
   const remove = async (): Promise<undefined> => {
     await session?.deleteConversation(contextId).catch(rethrow);
     dropDraft(selection.draftKey);
@@ -57,7 +63,7 @@ export function ChatHead({ talk, selection, name, announce, hasNews, showLists }
         <>
           <button type="button" class="small wide-only" onClick={() => selection.open(address)}>New conversation</button>
           <Action small label="Rename" question="Rename the conversation" inputs={[{ name: "title", label: "Title", required: true }]} run={rename} done={announce} />
-          <Action small destructive label="Delete" question="Delete the conversation?" run={remove}>It is deleted on all your devices, and cannot be restored. Open requests end at once, and the agent undoes nothing that it has done for them, so stop those first.</Action>
+          <Action small destructive label="Delete" question="Delete the conversation?" changed={hasChanged} run={remove}>It is deleted on all your devices, and cannot be restored. Open requests end at once, and the agent undoes nothing that it has done for them, so stop those first.</Action>
         </>
       ) : null}
       {!calls && talk.history.others().includes(address) ? <button type="button" class="small" onClick={() => talk.forget(address)}>Clear conversation</button> : null}

@@ -47,6 +47,12 @@ async function take<T>(items: AsyncIterable<T>, limit: number): Promise<T[]> {
   return taken;
 }
 
+/** Returns when a conversation has got its last request or reply; undefined if it does not exist. */
+export async function lastUseOf(session: Pick<Session, "conversations">, contextId: string): Promise<Date | undefined> {
+  for await (const conversation of session.conversations()) if (conversation.contextId === contextId) return conversation.lastUsed;
+  return undefined;
+}
+
 /** The user's conversations, calls and open questions in one workspace. */
 export class Directory {
   /** Last used first. */

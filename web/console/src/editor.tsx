@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useEffect, useId, useRef } from "preact/hooks";
+import { useId, useLayoutEffect, useRef } from "preact/hooks";
 
 interface Props {
   text: string;
@@ -14,7 +14,7 @@ interface Props {
 /** Changes an earlier request. It stays after a failure, and disappears with its call otherwise. */
 export function Editor({ text, setText, warning, save, cancel }: Props): JSX.Element {
   const box = useRef<HTMLTextAreaElement>(null);
-  useEffect(() => box.current?.focus(), []);
+  useLayoutEffect(() => box.current?.focus(), []);
   const note: string = useId();
   const ready = save !== undefined && text.trim() !== "";
   const submit = (e: Event): void => {

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { CallLog } from "./calllog.tsx";
 import { type Agent, agentName, type Directory } from "./directory.ts";
 import { changeDraft, dropDraft, hasContent, readDraft, type Typed, untyped, useDraft } from "./drafts.ts";
@@ -36,7 +36,7 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
   const provisional = address === "" || !(directory?.ready ? isKnown : selection.pinned);
   const draft = useDraft(draftKey, provisional);
   const { text, files, lostFiles } = draft;
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (hasContent(draft) && directory?.listed && !provisional) selection.pin();
   }, [draftKey, hasContent(draft), directory?.listed, provisional]);
   const [settling, setSettling] = useState(false);
@@ -83,7 +83,7 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
   useEffect(() => {
     if (deferred && (ready || closed || agents?.length === 0)) void send();
   }, [deferred, ready, closed, choosing]);
-  useEffect(() => {
+  useLayoutEffect(() => {
     // A button has opened this conversation. On a touch screen the focus would cover it with the keyboard.
     if (document.activeElement?.matches("body, button") && matchMedia("(hover: hover)").matches) box.current?.focus();
   }, [contextId]);

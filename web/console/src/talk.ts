@@ -111,6 +111,11 @@ export class Talk {
     }
   }
 
+  /** Opens a session that has ended. A second tap can reach the button before the page redraws. */
+  reconnect(): void {
+    if (this.link.state === "closed") void this.open();
+  }
+
   async #refresh(reason: TokenReason): Promise<string> {
     try {
       const token = await refreshToken();
