@@ -46,8 +46,8 @@ function findUnsent(messages: CallMessage[]): CallMessage[] {
 
 export function ChatPage({ chat, transport, firstCursor, session, account }: OpenChat & { session: Session; account: Account }): ReactNode {
   const { user } = account;
-  // Resuming a failed answer would hide its Retry button for a moment.
-  const [resume] = useState(chat.lastMessage?.metadata?.status !== "failed");
+  // Resuming any other answer would disable the buttons for a moment, just as she begins to use them.
+  const [resume] = useState(["queued", "running"].includes(chat.lastMessage?.metadata?.status ?? ""));
   const { messages, setMessages, sendMessage, status, error } = useChat({ chat, resume });
   const [cursor, setCursor] = useState(firstCursor);
   const [problem, setProblem] = useState<Error>();
@@ -70,7 +70,7 @@ export function ChatPage({ chat, transport, firstCursor, session, account }: Ope
 
   const busy = status === "submitted" || status === "streaming";
   const last = messages.at(-1)?.metadata;
-  const failure = !busy && last?.status === "failed" ? explainFailure(last.reason) : undefined;
+  const failure = !busy && last?.status === "failed" ? explainFailure(last.code) : undefined;
   function run(action: Promise<void>): void {
     setProblem(undefined);
     action.catch(setProblem);

@@ -22,9 +22,9 @@ export function explain(error: Error | undefined): string {
   return (error instanceof AetherError && texts[error.code]) || "Something went wrong. Please try again.";
 }
 
-/** Explains the reason of a failed answer. A retry does not help if the chat is too long. */
-export function explainFailure(reason = ""): { text: string; remedy?: "retry" | "new chat" } {
-  if (reason.includes("the model refused the request")) return { text: "The model refused the request. This chat may be too long.", remedy: "new chat" };
-  if (!reason.includes("model tokens")) return { text: "The assistant could not answer.", remedy: "retry" };
-  return reason.includes("today") ? { text: texts.ERR_BUDGET_EXCEEDED } : { text: "This chat is too long.", remedy: "new chat" };
+/** Explains the code of a failed answer. A retry does not help if the chat is too long. */
+export function explainFailure(code: string | undefined): { text: string; remedy: "retry" | "new chat" } {
+  if (code === "MODEL_REFUSED") return { text: "The model refused the request. This chat may be too long.", remedy: "new chat" };
+  if (code === "ERR_BUDGET_EXCEEDED") return { text: "This request has reached a usage limit. This chat may be too long.", remedy: "new chat" };
+  return { text: "The assistant could not answer.", remedy: "retry" };
 }

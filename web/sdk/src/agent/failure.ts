@@ -1,4 +1,5 @@
 // Decides what becomes of a call whose model request has failed, after the agent's own retries.
+import { modelRefusal } from "../calls/reasons.js";
 import { reasonOf } from "../errors.js";
 import { WaitReason } from "../gen/aether/v1/task_pb.js";
 import type { Engine } from "../journal/engine.js";
@@ -20,7 +21,7 @@ export async function failOrWait(engine: Engine, request: number, error: unknown
   // Some providers refuse at random, so a refusal uses the call's attempts.
   if (isRefusal(error) && !attemptsRemain && !holds) {
     console.warn(`aether: the model refused a request of call ${assignment.taskId}: ${reasonOf(error)}`);
-    throw drop(new Error("the model refused the request", { cause: error }));
+    throw drop(new Error(modelRefusal, { cause: error }));
   }
   if (!isOutage(error)) throw error;
   if (attemptsRemain) throw retryAfter(error, retryAfterOf(error));

@@ -4,7 +4,7 @@ import { InputRequired } from "../calls/question.js";
 import { AetherError } from "../errors.js";
 import { linked } from "./fileparts.js";
 import { StreamFold } from "./fold.js";
-import { messageId } from "./parts.js";
+import { failureMetadata, messageId } from "./parts.js";
 import { PartWriter } from "./writer.js";
 
 /** The part of a call that follows its request or a reply. */
@@ -92,7 +92,7 @@ async function* chunksOf(turn: Promise<Turn>, address: string, signal: AbortSign
   yield* writer.write(paused ? [...parts, { type: "text", text: reason }] : parts);
   yield* writer.close();
   const failed: boolean = status === "failed" || status === "rejected";
-  const messageMetadata = { ...metadata, ...(status === "failed" && { reason }), ...(held && { held: false }), ...(paused && { questionId: answer.question }) };
+  const messageMetadata = { ...metadata, ...(status === "failed" && failureMetadata(reason)), ...(held && { held: false }), ...(paused && { questionId: answer.question }) };
   yield { type: "finish", finishReason: failed ? "error" : status === "cancelled" ? "other" : "stop", messageMetadata };
   if (failed) yield { type: "error", errorText: reason };
 }

@@ -3,6 +3,7 @@ import type { AnswerEvent } from "../calls/answer.js";
 import { binaryString, bytesType, textOf } from "../calls/content.js";
 import type { CallRecord, ChatMessage } from "../calls/history.js";
 import type { Question } from "../calls/question.js";
+import { codeOfReason } from "../calls/reasons.js";
 import { parsed } from "../calls/toolevents.js";
 import type { TaskInfo } from "../gen/aether/v1/task_pb.js";
 import { TaskStatus } from "../gen/aether/v1/task_pb.js";
@@ -20,6 +21,8 @@ export interface CallMetadata {
   queueReason?: string;
   /** With "failed": the agent's reason. */
   reason?: string;
+  /** With "failed", if the reason has a code: one of the gateway, such as "ERR_BUDGET_EXCEEDED", or "MODEL_REFUSED". Decide by this, and not by the reason's text. */
+  code?: string;
   /** With "running": the call waits for a fix of the agent, and will then continue. Tell the user, who might otherwise order again. */
   held?: boolean;
   /** With "waiting_input": the id of the question, which the next user message answers. */
@@ -38,6 +41,12 @@ export interface CallMetadata {
   schedule?: string;
   /** The sum of the token counts that the agent has reported for this message. */
   usage?: { inputTokens: number; outputTokens: number };
+}
+
+/** Returns the metadata that explains a failure. */
+export function failureMetadata(reason: string): Pick<CallMetadata, "reason" | "code"> {
+  const code: string | undefined = codeOfReason(reason);
+  return code === undefined ? { reason } : { reason, code };
 }
 
 /** Returns the metadata of an assistant message; a user's own has other members. */

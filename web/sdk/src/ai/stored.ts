@@ -7,7 +7,7 @@ import type { Session } from "../session.js";
 import { linked } from "./fileparts.js";
 import { Fold } from "./fold.js";
 import type { CallMessage, CallMetadata } from "./parts.js";
-import { isPending, scheduleOf, statusOf } from "./parts.js";
+import { failureMetadata, isPending, scheduleOf, statusOf } from "./parts.js";
 
 /** The largest page of a conversation. */
 const maxPage: number = 100;
@@ -93,7 +93,7 @@ export class StoredChats {
     if (call.truncated) messages.at(-1)?.parts.push({ type: "text", text: "[truncated]", state: "done" });
     const metadata = messages.at(-1)?.metadata;
     if (metadata?.status === "queued") metadata.queueReason = call.task.queueReason;
-    if (metadata?.status === "failed") metadata.reason = call.task.error;
+    if (metadata?.status === "failed") Object.assign(metadata, failureMetadata(call.task.error));
     if (metadata && call.task.held) metadata.held = true;
     const schedule: string | undefined = scheduleOf(call.task);
     if (schedule === undefined) return messages;

@@ -112,7 +112,7 @@ function openQuestion({ task, messages }: CallRecord): Question | undefined {
  * | runs, sleeps or waits for other agents | `running` |
  * | is held | `running`, with `held: true`; show that it will continue, and keep the Stop button |
  * | has asked a question | `waiting_input` |
- * | has failed | the agent's `reason`; the chat's own status is `error` |
+ * | has failed | the agent's `reason`, and its `code` if it has one; the chat's own status is `error` |
  *
  * The answer to a reminder, which the agent has set with `call.schedule`, has the schedule's name as `metadata.schedule`. The
  * chat does not show its request. It stands before the turn of an approval that is still open.
