@@ -1,6 +1,7 @@
 // What people need who do not see a page as its makers do.
 
 import assert from 'node:assert/strict';
+import { matches } from './scenario.mjs';
 
 /** In the page: what has the focus, and whether that can be seen. */
 export function focused() {
@@ -15,6 +16,12 @@ export function focused() {
     visible: (outline || style.boxShadow !== 'none') && box.width > 0 && box.bottom > 0 && box.top < innerHeight,
   };
 }
+
+/** Waits until the focus is on something with this name. */
+export const hasFocus = (page, name) => matches(async () => (await page.evaluate(focused))?.name ?? '', name);
+
+/** Presses Enter on a control. Unlike a click, a key press does not wait by itself until that is enabled. */
+export const pressEnterOn = (control) => control.and(control.page().locator(':enabled')).press('Enter');
 
 /** What can be used on a page and has no name for a screen reader. */
 export async function unnamed(page) {

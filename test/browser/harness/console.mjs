@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { buffer } from 'node:stream/consumers';
 import { alone, operatorToken, userToken } from './control.mjs';
-import { eventually, patience } from './scenario.mjs';
+import { becomes, eventually, patience } from './scenario.mjs';
 
 export class Console {
   constructor(page, gateway = alone) {
@@ -118,6 +118,7 @@ export class Console {
   /** The user's address, as the chat tells it. */
   async me() {
     await this.useDeveloperTools();
+    await this.chatSays(/us::/);
     return /us::\S+/.exec(await this.get('chat-state').textContent())[0];
   }
 
@@ -183,16 +184,23 @@ export class Console {
 
   /** Waits until a call has this status and exactly these texts. */
   async shows(call, status, texts) {
-    await eventually('the call', async () => {
-      const shown = await this.call(call).evaluate((e) => [e.dataset.status, ...[...e.querySelectorAll('.bubble > :is(.bubble-text, .markdown)')].map((t) => t.textContent)]);
-      assert.deepEqual(shown, [status, ...texts]);
-      return true;
-    });
+    const read = () => this.call(call).evaluate((e) => [e.dataset.status, ...[...e.querySelectorAll('.bubble > :is(.bubble-text, .markdown)')].map((t) => t.textContent)]);
+    await becomes(read, [status, ...texts]);
+  }
+
+  /** Waits until the calls of the conversation have these statuses. */
+  hasStatuses(...statuses) {
+    return becomes(() => this.get('call').evaluateAll((all) => all.map((call) => call.dataset.status)), statuses);
+  }
+
+  /** The entry of a conversation in the chat's list. */
+  conversation(title) {
+    return this.page.getByRole('navigation', { name: 'Conversations' }).getByRole('button', { name: title });
   }
 
   /** Shows what was said with somebody. */
   async turnTo(other) {
-    await this.page.getByRole('navigation', { name: 'Conversations' }).getByRole('button', { name: other }).click();
+    await this.conversation(other).click();
   }
 
   /** An entry in the chat's list of agents. */

@@ -2,7 +2,17 @@
 
 import assert from 'node:assert/strict';
 import { alone, userToken } from './control.mjs';
-import { known } from './scenario.mjs';
+import { eventually, known } from './scenario.mjs';
+
+/** Sends a message in the shop's chat. Send is disabled while an answer streams, and a reminder can begin one during a click. */
+export async function sendIn(page, text) {
+  const box = page.getByLabel('Message');
+  await box.fill(text);
+  await eventually('the message leaves the form', async () => {
+    await page.getByRole('button', { name: 'Send', exact: true }).click(); // an empty form sends nothing
+    return (await box.inputValue()) === '';
+  });
+}
 
 export async function accountOf(user, agent) {
   return { user, agent, company: 'Acme', suggestions: [], url: await alone.origin(), token: await userToken(user, agent.split('::')[1]) };
@@ -35,9 +45,13 @@ export class ReactChat {
     return this.page.getByLabel('Message');
   }
 
-  async send(text) {
-    await this.box.fill(text);
-    await this.button('Send').click();
+  send(text) {
+    return sendIn(this.page, text);
+  }
+
+  /** Waits until no answer streams. Buttons move and change at that moment. */
+  idle() {
+    return this.button('Send').and(this.page.locator(':enabled')).waitFor();
   }
 
   /** Waits until the nth answer has a text. */

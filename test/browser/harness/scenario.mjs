@@ -170,3 +170,19 @@ export async function eventually(what, ask) {
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
 }
+
+/** Reads a value until it equals the expected one. Use it for whatever follows an action, because a page draws later. */
+export async function becomes(read, expected) {
+  await eventually('the value', async () => {
+    assert.deepEqual(await read(), expected);
+    return true;
+  });
+}
+
+/** Reads a text until it matches a pattern. */
+export async function matches(read, pattern) {
+  await eventually('the text', async () => {
+    assert.match(await read(), pattern);
+    return true;
+  });
+}

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ask } from '../harness/control.mjs';
+import { sendIn } from '../harness/reactchat.mjs';
 import { eventually, scenario } from '../harness/scenario.mjs';
 
 const { APP: app, GATEWAY_URL: gateway } = process.env;
@@ -27,8 +28,7 @@ async function signIn({ context, watch }, name) {
 
 /** Sends a message, and waits until each of the pages shows a text of the answer. */
 async function say(pages, text, answer) {
-  await pages[0].getByLabel('Message').fill(text);
-  await pages[0].getByRole('button', { name: 'Send' }).click();
+  await sendIn(pages[0], text);
   for (const page of pages) await chatOf(page).getByText(answer).waitFor();
 }
 

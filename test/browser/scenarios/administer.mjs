@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { usable } from '../harness/access.mjs';
 import { Console } from '../harness/console.mjs';
 import { operated, say } from '../harness/control.mjs';
-import { eventually, long, scenario } from '../harness/scenario.mjs';
+import { becomes, eventually, long, matches, scenario } from '../harness/scenario.mjs';
 
 const options = { gateways: [operated] };
 const markup = '<img src=x onerror=alert(1)>';
@@ -33,7 +33,7 @@ scenario('operator: kicks a session, and finds that in the audit log', options, 
   assert.deepEqual(await operated.sessions(agent), [agent]);
   await c.act('Kick', { Reason: 'maintenance' });
   await page.getByText('This identity is not connected.').waitFor();
-  assert.deepEqual(await operated.sessions(agent), []);
+  await becomes(() => operated.sessions(agent), []);
 
   await openAuditRecord(c, 'operator', 'sessions kick');
   await page.reload();
@@ -87,7 +87,7 @@ scenario('operator: creates and removes a workspace, a member and a key, on a ph
 
   await c.go('Workspaces');
   await c.row('workspaces', name).getByRole('link').click();
-  assert.match(await page.getByRole('region', { name: 'Storage' }).innerText(), /Messages\s+[1-9][\d.]* (B|KiB)/);
+  await matches(() => page.getByRole('region', { name: 'Storage' }).innerText(), /Messages\s+[1-9][\d.]* (B|KiB)/);
   await page.getByRole('button', { name: 'Delete workspace' }).click();
   await page.getByLabel('Type its name').fill(`${name}x`);
   assert.ok(await c.get('confirm').isDisabled());
@@ -110,6 +110,7 @@ scenario('operator: an agent shows its card and its URLs', options, async ({ pag
   await page.reload();
   await c.says('view-agent', `Example: ${markup}`);
   await usable(page);
+  await c.get('view-agent').locator('.copyable code').nth(2).waitFor();
   const [url, cardUrl, mcpUrl] = await c.get('view-agent').locator('.copyable code').allTextContents();
   const card = await (await fetch(cardUrl)).json();
   assert.deepEqual([card.name, card.supportedInterfaces[0].url], ['Advisor', url]);

@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict';
 import path from 'node:path';
-import { usableEverywhere } from '../harness/looks.mjs';
-import { keepPagesInHistory, scenario } from '../harness/scenario.mjs';
+import { pressEnterOn } from '../harness/access.mjs';
+import { usableOnSmallPhones } from '../harness/looks.mjs';
+import { becomes, keepPagesInHistory, scenario } from '../harness/scenario.mjs';
 
 keepPagesInHistory();
 
@@ -11,6 +12,7 @@ const { APP: app, GATEWAY_URL: gateway, BROWSER_PICTURES: pictures } = process.e
 
 const row = (page, title) => page.getByRole('listitem').filter({ has: page.getByRole('heading', { name: title }) });
 const shows = (page, title, text) => row(page, title).getByText(text).waitFor();
+const hasTitles = (page, titles) => becomes(() => page.getByRole('heading', { level: 3 }).allInnerTexts(), titles);
 const isEmpty = (page) => page.getByText('There are no imports').waitFor();
 
 async function submit(page, title, invoices, broken = false) {
@@ -20,9 +22,10 @@ async function submit(page, title, invoices, broken = false) {
   await page.getByRole('button', { name: 'Start import' }).click();
 }
 
+/** Submits an order, and waits until the gateway has stored it. A reload before that would leave it unconfirmed. */
 async function start(page, title, invoices, broken) {
   await submit(page, title, invoices, broken);
-  await row(page, title).first().waitFor();
+  await row(page, title).and(page.locator(':not([data-status=sending])')).first().waitFor();
 }
 
 /** Runs in the page. Its list lacks all tasks, as if they were too old, and its agent acknowledges the order "Unwanted" without a task. */
@@ -63,8 +66,8 @@ scenario('app: tasks survive a reload and a lost connection, and stay with their
   await shows(page, 'January', 'completed');
   await shows(page, 'February', 'invoice 4 has no amount');
   await shows(page, 'March', /Imported \d+ of 1000/);
-  assert.equal(await page.getByRole('listitem').count(), 3);
-  await usableEverywhere(page, 'app');
+  await becomes(() => page.getByRole('listitem').count(), 3);
+  await usableOnSmallPhones(page, 'app');
   if (pictures) {
     await shows(page, 'March', /Imported \d{3} of/);
     await page.screenshot({ path: path.join(pictures, 'app.png') });
@@ -82,7 +85,7 @@ scenario('app: tasks survive a reload and a lost connection, and stay with their
   await shows(page, '<b>Trial</b>', 'completed');
   await page.getByLabel('Workspace').selectOption('live');
   await shows(page, 'March', 'running');
-  assert.equal(await page.getByRole('listitem').count(), 3);
+  await becomes(() => page.getByRole('listitem').count(), 3);
 
   await page.route(`${gateway}/**`, (route) => route.abort());
   await page.evaluate(() => window.stop()); // ends the session's stream
@@ -113,7 +116,7 @@ scenario('app: a double click starts one import', options, async ({ page }) => {
   await page.getByRole('button', { name: 'Start import' }).click();
   await start(page, 'Next', 1);
   await shows(page, 'Next', 'completed');
-  assert.deepEqual(await page.getByRole('heading', { level: 3 }).allInnerTexts(), ['Next', 'Once']);
+  await hasTitles(page, ['Next', 'Once']);
 });
 
 scenario('app: Back shows the customer of the list, and a reload keeps her form', options, async ({ page }) => {
@@ -125,7 +128,7 @@ scenario('app: Back shows the customer of the list, and a reload keeps her form'
   assert.equal(await page.getByLabel('Name').inputValue(), 'March invoices');
   await page.evaluate(() => void setTimeout(() => history.back()));
   await shows(page, 'Hers', 'completed');
-  assert.equal(await page.getByLabel('Customer').inputValue(), 'fay');
+  await becomes(() => page.getByLabel('Customer').inputValue(), 'fay');
   await page.reload();
   assert.equal(await page.getByLabel('Name').inputValue(), 'Typed');
 });
@@ -141,12 +144,13 @@ scenario('app: an order stays in the list during a network cut, and Retry starts
   await shows(page, 'May', 'sending');
   await page.clock.fastForward(61_000);
   await shows(page, 'May', 'This may not have arrived');
-  assert.equal(await page.getByRole('alert').textContent(), 'The service cannot be reached at the moment.');
-  await usableEverywhere(page, 'app-offline');
+  await becomes(() => page.getByRole('alert').textContent(), 'The service cannot be reached at the moment.');
+  await usableOnSmallPhones(page, 'app-offline');
 
   // Her other tab retries first, but this one never learns of that, as after a lost response.
   const other = await context.newPage();
   await other.goto(`${app}/?customer=eve`);
+  await shows(other, 'May', 'This may not have arrived');
   await page.evaluate(() => {
     const stale = localStorage.getItem('orders eve');
     Object.defineProperty(window, 'localStorage', { value: { getItem: () => stale, setItem() {} } });
@@ -154,10 +158,10 @@ scenario('app: an order stays in the list during a network cut, and Retry starts
   await submit(other, 'May invoices', 1); // the same order again is a retry too
   await shows(other, 'May', 'completed');
   await page.unrouteAll();
-  await page.getByRole('button', { name: 'Retry May' }).press('Enter');
+  await pressEnterOn(page.getByRole('button', { name: 'Retry May' }));
   await page.evaluate(() => dispatchEvent(new Event('online')));
   await row(page, 'May').getByText('sending').waitFor({ state: 'detached' });
   await start(other, 'June invoices', 1);
   await shows(other, 'June', 'completed');
-  assert.deepEqual(await other.getByRole('heading', { level: 3 }).allInnerTexts(), ['June invoices', 'May invoices']);
+  await hasTitles(other, ['June invoices', 'May invoices']);
 });

@@ -5,15 +5,12 @@ import { randomBytes } from 'node:crypto';
 import { Assistant } from '../harness/assistant.mjs';
 import { usableEverywhere } from '../harness/looks.mjs';
 import { gateway, signInAs } from '../harness/provider.mjs';
-import { eventually, patience, scenario } from '../harness/scenario.mjs';
+import { becomes, eventually, patience, scenario } from '../harness/scenario.mjs';
 
 const request = 'Mail the team a summary of May';
 const pdf = { name: 'report.pdf', mimeType: 'application/pdf', buffer: Buffer.concat([Buffer.from('%PDF-1.7\n'), randomBytes(5 << 20)], 5 << 20) };
 
-const shows = (c, outline) => eventually('the conversation', async () => {
-  assert.deepEqual(await c.outline(), [request, pdf.name, ...outline]);
-  return true;
-});
+const shows = (c, outline) => becomes(() => c.outline(), [request, pdf.name, ...outline]);
 
 async function play(app, { context, page, watch }) {
   const c = await signInAs(page, watch, 'alice');

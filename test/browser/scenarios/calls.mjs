@@ -5,7 +5,7 @@ import { Agent } from '../harness/agent.mjs';
 import { alone, received, report } from '../harness/control.mjs';
 import { Console } from '../harness/console.mjs';
 import { usableEverywhere } from '../harness/looks.mjs';
-import { eventually, scenario } from '../harness/scenario.mjs';
+import { becomes, eventually, matches, scenario } from '../harness/scenario.mjs';
 import { numbered } from '../harness/visit.mjs';
 
 /** Waits until live text is stored, because a cancellation would void it before. */
@@ -30,7 +30,7 @@ scenario('calls: an answer continues after a reload and a broken connection', as
   await call.complete();
   await c.shows(call, 'completed', ['Count to five', 'one two three four five']);
   assert.equal(await c.get('call').count(), 1);
-  assert.equal(await c.button('Stop').count(), 0);
+  await c.button('Stop').waitFor({ state: 'detached' });
 });
 
 scenario('calls: a second tab shows the running answer, and either tab stops it', async ({ context, page, name }) => {
@@ -79,16 +79,16 @@ scenario('calls: the history returns in another browser, in pages, and only to i
   try {
     const c = await Console.asUser(await elsewhere.newPage(), name, name);
     await c.get('output').nth(19).waitFor();
-    assert.deepEqual(await c.get('output').locator('.markdown').allTextContents(), requests.slice(3));
+    await becomes(() => c.get('output').locator('.markdown').allTextContents(), requests.slice(3));
     await c.button('Show earlier calls').click();
     await c.get('output').nth(22).waitFor();
-    assert.deepEqual(await c.get('output').locator('.markdown').allTextContents(), requests);
-    assert.equal(await c.button('Show earlier calls').count(), 0);
+    await becomes(() => c.get('output').locator('.markdown').allTextContents(), requests);
+    await c.button('Show earlier calls').waitFor({ state: 'detached' });
 
     // No tab of this browser announces the call.
     await before.ask(agent, 'm24');
     await c.get('output').nth(23).waitFor();
-    assert.deepEqual(await c.get('output').locator('.markdown').allTextContents(), numbered(1, 24));
+    await becomes(() => c.get('output').locator('.markdown').allTextContents(), numbered(1, 24));
   } finally {
     await elsewhere.close();
   }
@@ -173,7 +173,7 @@ scenario('calls: a question has its data and buttons for its choices, and a slee
   await operator.open(`tasks/${call.id}`);
   await operator.says('task-question', `Choices: ${markup}no`);
   await operator.says('timeline', `from ${name}`);
-  assert.deepEqual(await operator.get('task-output').locator('pre').allTextContents(), ['A plan.', markup]);
+  await becomes(() => operator.get('task-output').locator('pre').allTextContents(), ['A plan.', markup]);
 });
 
 scenario('calls: the chat and the task view say why a call is queued', async ({ context, page, name }) => {
@@ -199,7 +199,7 @@ scenario('calls: an offline agent, a new attempt, a failure and a denial are sho
   const again = await agent.turn();
   await again.write('a better start');
   await c.shows(call, 'running', ['Are you there?', 'a better start']);
-  assert.match(await c.status(call), /attempt 2/);
+  await matches(() => c.status(call), /attempt 2/);
   await again.fail('the model is still overloaded');
   for (const reload of [false, true]) {
     if (reload) await page.reload();
@@ -209,7 +209,7 @@ scenario('calls: an offline agent, a new attempt, a failure and a denial are sho
 
   await c.ask(`ag::${name}-elsewhere::agent::1`, 'psst');
   await c.get('call-error').filter({ hasText: 'ERR_PERMISSION_DENIED' }).waitFor();
-  await eventually('the text returns to the form', async () => (await c.box.inputValue()) === 'psst');
+  await becomes(() => c.box.inputValue(), 'psst');
 });
 
 scenario('calls: a call to an agent that handles only messages becomes a message', async ({ page, name }) => {
@@ -237,7 +237,6 @@ scenario('calls: a user copies code, regenerates an answer and edits a request',
   const code = 'def greet(name: str) -> str:\n    return f"Hello, {name}"  # politely';
   const notes = { name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('Be polite.') };
   await c.to(agent.address);
-  await c.to(agent.address);
   await c.attach(notes);
   await c.ask(agent.address, 'Write a greeting');
   await answer('Write a greeting', 0, `See https://example.com/greetings.\n\n\`\`\`python\n${code}\n\`\`\``);
@@ -258,6 +257,6 @@ scenario('calls: a user copies code, regenerates an answer and edits a request',
   await c.button('Send again').click();
   await answer('Write a farewell', 0, 'Goodbye.');
   await other.says('output', 'Goodbye.');
-  for (const tab of [c, other]) assert.deepEqual(await tab.outline(), ['Write a farewell', notes.name, 'Goodbye.']);
+  for (const tab of [c, other]) await becomes(() => tab.outline(), ['Write a farewell', notes.name, 'Goodbye.']);
   assert.deepEqual(await c.download(notes.name), notes.buffer);
 });

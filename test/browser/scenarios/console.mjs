@@ -97,7 +97,7 @@ scenario('console: the tail shows what its filter wants', async ({ page, name })
   await view.getByLabel('Address or workspace').fill(other);
   await view.getByLabel('Subject filter').fill('news.*');
   await view.getByRole('button', { name: 'Start' }).click();
-  await c.get('tail-state').filter({ hasText: 'watching' }).waitFor();
+  await c.get('tail-state').filter({ hasText: /^\s*watching/ }).waitFor();
   await say(agent, other, 'gossip', { subject: 'talk.small' });
   await say(agent, other, 'rain is coming', { subject: 'news.weather' });
   const row = c.get('message').filter({ hasText: 'rain is coming' });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { Console } from '../harness/console.mjs';
 import { alone, operatorToken, token, userToken } from '../harness/control.mjs';
-import { scenario } from '../harness/scenario.mjs';
+import { becomes, matches, scenario } from '../harness/scenario.mjs';
 
 const past = { iat: 1_000_000_000, exp: 1_000_003_600 };
 
@@ -37,10 +37,11 @@ scenario('credentials: a link returns to the URL whose form is open, in that tab
     const c = await new Console(page).open(`tasks?workspace=${name}`);
     await c.get('signin').waitFor();
     const url = page.url();
+    await matches(() => page.evaluate(() => JSON.stringify(localStorage)), /#\/tasks/); // the page has stored its URL for the other tabs
     const [code] = /#code=\S+/.exec(await alone.run('console'));
     await target.goto(`${await alone.origin()}/${code}`);
     await target.getByTestId('view-tasks').waitFor();
-    assert.equal(target.url(), url);
+    await becomes(() => target.url(), url);
   }
 });
 

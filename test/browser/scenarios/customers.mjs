@@ -1,12 +1,12 @@
 // What ordinary customers do to a chat, on the React page of the examples and in the console.
 
 import assert from 'node:assert/strict';
-import { focused, usable } from '../harness/access.mjs';
+import { hasFocus, usable } from '../harness/access.mjs';
 import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
 import { alone } from '../harness/control.mjs';
 import { ReactChat } from '../harness/reactchat.mjs';
-import { long, scenario } from '../harness/scenario.mjs';
+import { becomes, long, scenario } from '../harness/scenario.mjs';
 import { Visit } from '../harness/visit.mjs';
 
 // The agent of these scenarios takes the text of a request as the id of its approver.
@@ -28,13 +28,16 @@ scenario('customers: on the React page, a message, a manager and Stop each close
 
   await chat.send(name);
   await chat.answers(3, ': needs your approval');
+  await chat.idle();
   await chat.button('Stop').click();
   await chat.answers(3, 'Stopped.');
-  assert.equal((await page.evaluate(focused))?.name, 'Message');
+  await hasFocus(page, /^Message$/);
   await chat.send(name);
+  await chat.answers(4, ': needs your approval');
+  await chat.idle();
   await chat.button('Deny').click();
   await chat.answers(4, ': denied');
-  assert.equal((await page.evaluate(focused))?.name, 'Message');
+  await hasFocus(page, /^Message$/);
 });
 
 scenario('customers: the React page marks a failure, retries without forgetting it, and offers a new chat', async ({ page, name }) => {
@@ -70,7 +73,8 @@ scenario('customers: on a phone, the React page takes two lines, scrolls a table
   const code = `echo "<b>${'long '.repeat(20)}</b>"`;
   await turn.write([...['|Description', '|-', '|1,250,000.00'].map((cell) => cell.repeat(8)), '', '```sh', code, '```'].join('\n'));
   await turn.complete();
-  await page.getByText('Working…').waitFor({ state: 'detached' });
+  await chat.button('Copy').waitFor();
+  await chat.idle();
   await chat.button('Copy').click();
   await chat.button('Copied').waitFor();
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), code);
@@ -89,7 +93,7 @@ scenario('customers: on the React page, an approver has a chat, and an inbox wit
   await boss.page.getByRole('heading', { name: 'Send it?' }).waitFor();
   await boss.button('Approve').click();
   await boss.page.getByText('No request is waiting').waitFor();
-  assert.match((await boss.page.evaluate(focused))?.name, /^Send it\?/, 'the card has the focus');
+  await hasFocus(boss.page, /^Send it\?/); // the card
   await boss.page.getByRole('link', { name: 'Chat' }).click();
   await boss.send(`${name}-boss`);
   await boss.answers(1, 'Send it?');
@@ -128,7 +132,7 @@ scenario('customers: the React page shows a queued call, replaces an edited one,
   chat = await ReactChat.open(page, name, address);
   await chat.button('Show earlier messages').click();
   await page.getByRole('log').getByText('right').waitFor();
-  assert.deepEqual([await page.locator('.user').count(), await chat.button('Show earlier messages').count()], [23, 0]);
+  await becomes(async () => [await page.locator('.user').count(), await chat.button('Show earlier messages').count()], [23, 0]);
 });
 
 scenario('customers: another tab of the React page closes an approval', long, async ({ context, page, name }) => {

@@ -1,15 +1,16 @@
 // The console's chat neither loses typed text nor sends it unseen, and it follows other devices.
 
 import assert from 'node:assert/strict';
+import { pressEnterOn } from '../harness/access.mjs';
 import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
 import { alone, userToken } from '../harness/control.mjs';
 import { usableOnSmallPhones } from '../harness/looks.mjs';
-import { eventually, scenario } from '../harness/scenario.mjs';
+import { becomes, scenario } from '../harness/scenario.mjs';
 
 const notes = { name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('Be polite.') };
 
-const holds = (field, text) => eventually(`the text "${text}"`, async () => (await field.inputValue()) === text);
+const holds = (field, text) => becomes(() => field.inputValue(), text);
 const attached = (c) => c.page.locator('.compose .file .name').allTextContents();
 
 /** Acts as the user's other device. */
@@ -25,6 +26,7 @@ scenario('drafts: a draft belongs to its conversation, across the Inbox and a re
   for (const agent of ['alpha', 'beta']) await Agent.enter(name, 'repeat', agent);
   const c = await Console.asUser(page, name, name);
   await c.agent('alpha').click();
+  await page.getByText('Ask alpha').waitFor();
   await c.type('for alpha');
   await c.attach(notes);
   await c.agent('beta').click();
@@ -32,6 +34,7 @@ scenario('drafts: a draft belongs to its conversation, across the Inbox and a re
   assert.deepEqual([await c.box.inputValue(), await attached(c)], ['', []]);
   await c.write('first');
   await c.says('output', 'first');
+  await c.hasStatuses('completed');
   await c.type('for beta');
   await c.button('Edit').click();
   await page.getByLabel('Edited request').fill('edited');
@@ -116,7 +119,7 @@ scenario('drafts: a message of a long network cut stays in its place, and Retry 
   await c.says('output', 'into the dark');
   await page.reload();
   await c.says('output', 'into the dark');
-  assert.deepEqual(await c.outline(), ['into the dark', 'into the dark']);
+  await becomes(() => c.outline(), ['into the dark', 'into the dark']);
 });
 
 scenario('drafts: a message whose confirmation was lost appears once', async ({ page, name }) => {
@@ -135,7 +138,7 @@ scenario('drafts: a message whose confirmation was lost appears once', async ({ 
   }
   await c.open('chat');
   await c.says('call-status', 'Answering');
-  assert.deepEqual([await c.outline(), await c.box.inputValue()], [['only once'], '']);
+  await becomes(async () => [await c.outline(), await c.box.inputValue()], [['only once'], '']);
 });
 
 scenario('drafts: the chat follows a withdrawal and a deletion on another device', async ({ page, name }) => {
@@ -143,6 +146,7 @@ scenario('drafts: the chat follows a withdrawal and a deletion on another device
   const c = await Console.asUser(page, name, name);
   await c.write('maria');
   await c.says('call-status', 'Waiting for an approver.');
+  await c.conversation('maria').waitFor();
   await c.type('still typing');
   await request(name, 'POST', `calls/${await c.get('call').getAttribute('data-id')}/cancel`);
   await c.says('call-status', 'Stopped');
@@ -157,6 +161,7 @@ scenario('drafts: a reminder marks its conversation until the user opens it', as
   const c = await Console.asUser(page, name, name);
   await c.write('Remind me');
   await c.says('output', 'The reminder is set.');
+  await c.hasStatuses('completed');
   await c.button('New conversation').click();
   await page.getByText('Ask agent').waitFor();
   const mark = page.getByRole('navigation', { name: 'Conversations' }).getByText('New', { exact: true });
@@ -169,7 +174,7 @@ scenario('drafts: a reminder marks its conversation until the user opens it', as
   await usableOnSmallPhones(page, 'reminder');
   await c.turnTo('Remind me');
   await c.says('output', 'Time for tea');
-  assert.equal(await mark.count(), 0);
+  await mark.waitFor({ state: 'detached' });
 });
 
 scenario('drafts: a customer reads no error of the protocol', async ({ page, name }) => {
@@ -178,6 +183,7 @@ scenario('drafts: a customer reads no error of the protocol', async ({ page, nam
   await c.write('first');
   const call = await agent.turn();
   await call.ask('Which?');
+  await page.getByText('Replying to: Which?').waitFor();
   await c.type('too late');
   await request(name, 'POST', `calls/${call.id}/cancel`);
   await c.says('call-status', 'Stopped');
@@ -189,4 +195,39 @@ scenario('drafts: a customer reads no error of the protocol', async ({ page, nam
   await (await agent.turn()).fail('ERR_BUDGET_EXCEEDED: the budget of 5 tokens is used up');
   await c.says('call-status', 'Failed');
   assert.doesNotMatch(await c.get('view-chat').innerText(), /ERR_/);
+});
+
+scenario('drafts: Delete spares a conversation that has got a message since its dialog opened', { context: { viewport: { width: 320, height: 700 } } }, async ({ page, name }) => {
+  const { address } = await Agent.enter(name, 'repeat');
+  const c = await Console.asUser(page, name, name);
+  await c.write('first');
+  await c.hasStatuses('completed');
+  await pressEnterOn(c.button('Delete'));
+  await page.getByRole('dialog').waitFor();
+  const { conversations: [{ context_id }] } = await request(name, 'GET', 'conversations');
+  await request(name, 'POST', 'calls?wait=60', { to: address, text: 'later', context_id });
+  await pressEnterOn(c.get('confirm'));
+  await page.getByRole('dialog').getByText('The conversation has a new message.').waitFor();
+  await usableOnSmallPhones(page, 'delete-refused');
+  await page.keyboard.press('Escape');
+  await becomes(() => c.outline(), ['first', 'first', 'later', 'later']);
+
+  await c.act('Delete');
+  await page.getByText('No calls yet.').waitFor();
+  assert.deepEqual((await request(name, 'GET', 'conversations')).conversations, []);
+});
+
+scenario('drafts: a double tap on Reconnect opens one session', async ({ page, name }) => {
+  await Agent.enter(name, 'repeat');
+  const c = await Console.asUser(page, name, name);
+  await alone.run('sessions', 'kick', await c.me());
+  let streams = 0;
+  page.on('request', (r) => { streams += Number(r.url().endsWith('/Subscribe')); });
+  await c.button('Reconnect').evaluate((button) => { button.click(); button.click(); });
+  await c.chatSays(/^connected/);
+  // A second session would first wait for the lock of this tab's window.
+  await becomes(() => page.evaluate(async () => (await navigator.locks.query()).pending), []);
+  await c.write('back');
+  await c.says('output', 'back');
+  assert.equal(streams, 1);
 });

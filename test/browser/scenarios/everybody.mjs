@@ -28,7 +28,7 @@ for (const theme of ['light', 'dark']) {
     await c.go('Tail');
     await c.get('view-tail').getByLabel('Address or workspace').fill(mute);
     await c.get('view-tail').getByRole('button', { name: 'Start' }).click();
-    await c.get('tail-state').filter({ hasText: 'watching' }).waitFor();
+    await c.get('tail-state').filter({ hasText: /^\s*watching/ }).waitFor();
     await say(mute, mute, 'to myself', { subject: 'news.mine', metadata: { colour: 'red' } });
     await c.get('message').first().waitFor();
     await c.get('message').first().click();

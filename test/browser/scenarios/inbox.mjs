@@ -1,11 +1,11 @@
 // A decision takes effect only on the request that the person saw.
 
 import assert from 'node:assert/strict';
-import { focused } from '../harness/access.mjs';
+import { hasFocus, pressEnterOn } from '../harness/access.mjs';
 import { Console } from '../harness/console.mjs';
 import { alone } from '../harness/control.mjs';
 import { usableOnSmallPhones } from '../harness/looks.mjs';
-import { scenario } from '../harness/scenario.mjs';
+import { becomes, scenario } from '../harness/scenario.mjs';
 
 const phone = { context: { viewport: { width: 320, height: 1400 } } };
 
@@ -28,7 +28,6 @@ async function inboxOf(context, user, workspace) {
 }
 
 const places = (c) => c.get('request').getByRole('button').evaluateAll((all) => all.map((button) => button.getBoundingClientRect().y + scrollY));
-const statuses = (c) => c.get('call').evaluateAll((all) => all.map((call) => call.dataset.status));
 
 scenario('inbox: a double tap decides one request, and no card moves', phone, async ({ context, page, name }) => {
   const customer = await customerAsks(page, name, ['maria', 'maria', 'maria']);
@@ -41,11 +40,12 @@ scenario('inbox: a double tap decides one request, and no card moves', phone, as
   await maria.page.mouse.click(x + 20, y + 20);
 
   // Neither a withdrawal nor a new request nor the notice of a lost connection moves a button.
-  await customer.button('Stop this request').first().click();
+  await customer.hasStatuses('completed', 'waiting_input', 'waiting_input');
+  await customer.get('call').nth(1).getByRole('button', { name: 'Stop this request' }).click();
   await maria.get('request').nth(1).getByText('This request was withdrawn').waitFor();
   await customer.write('maria');
   await maria.get('request').nth(3).waitFor();
-  assert.deepEqual(await statuses(customer), ['completed', 'cancelled', 'waiting_input', 'waiting_input']);
+  await customer.hasStatuses('completed', 'cancelled', 'waiting_input', 'waiting_input');
   await alone.network('cut');
   try {
     await maria.page.getByText('You are offline').waitFor();
@@ -55,8 +55,7 @@ scenario('inbox: a double tap decides one request, and no card moves', phone, as
     await alone.network('none');
   }
   await maria.button('Remove closed requests').click();
-  await maria.get('request').nth(2).waitFor({ state: 'detached' });
-  assert.equal(await maria.get('request').count(), 2);
+  await becomes(() => maria.get('request').count(), 2);
 });
 
 scenario('inbox: a card says which colleague has decided first, also by the keyboard alone', phone, async ({ context, page, name }) => {
@@ -80,7 +79,7 @@ scenario('inbox: a card says which colleague has decided first, also by the keyb
   await keyboard.type('Too late');
   for (const key of ['Tab', 'Tab', 'Enter']) await keyboard.press(key);
   await maria.says('outcome', 'Approved by kim. Your reply had no effect.');
-  assert.match((await maria.page.evaluate(focused)).name, /^Approved by kim/);
+  await hasFocus(maria.page, /^Approved by kim/);
   await hide(false);
   await maria.says('outcome', 'Denied by kim.');
   assert.deepEqual(await maria.get('outcome').allInnerTexts(), ['Approved by kim. Your reply had no effect.', 'Denied by kim.']);
@@ -94,7 +93,7 @@ scenario('inbox: the arguments of an approval appear exactly', async ({ context,
   const maria = await inboxOf(context, 'maria', name);
   await customer.get('tool').locator('summary').click();
   for (const part of [maria.get('request'), customer.get('question'), customer.get('tool')]) {
-    assert.deepEqual(await part.getByRole('cell').allInnerTexts(), ['12345678901234567891', 'a*b*c']);
+    await becomes(() => part.getByRole('cell').allInnerTexts(), ['12345678901234567891', 'a*b*c']);
   }
   for (const part of [maria.get('request'), customer.get('question')]) assert.match(await part.innerText(), /pay a\*b\*c\?/);
 });
@@ -102,7 +101,7 @@ scenario('inbox: the arguments of an approval appear exactly', async ({ context,
 scenario('inbox: in the chat, the second tap of a double tap does not approve the next question', async ({ page, name }) => {
   const c = await customerAsks(page, name, [`${name};${name}`]);
   // The page itself measures for how long after the tap it offers no button.
-  const pauseMs = await c.button('approve').evaluate((first) => new Promise((resolve) => {
+  const pauseMs = await c.button('approve').and(page.locator(':enabled')).evaluate((first) => new Promise((resolve) => {
     const began = performance.now();
     new MutationObserver(() => {
       if (!first.isConnected && document.querySelector('.choices button:enabled')) resolve(performance.now() - began);
@@ -117,29 +116,36 @@ scenario('inbox: in the chat, the second tap of a double tap does not approve th
 scenario('inbox: a waiting request keeps its Stop, and Edit and Regenerate warn', async ({ page, name }) => {
   const c = await customerAsks(page, name, ['maria']);
   const stop = c.get('call').first().getByRole('button', { name: 'Stop' });
+  const leaveEditor = async () => {
+    await hasFocus(page, /^Edited request$/);
+    await page.keyboard.press('Escape');
+    await page.locator('.editor').waitFor({ state: 'detached' });
+  };
   await stop.waitFor();
   await c.write('hello');
   await c.says('output', 'Hello.');
+  await c.hasStatuses('waiting_input', 'completed');
   await c.button('Edit').first().click();
   assert.match(await page.locator('.editor').innerText(), /still open will be withdrawn/);
   assert.doesNotMatch(await page.locator('.editor').innerText(), /already run/);
-  await page.keyboard.press('Escape');
+  await leaveEditor();
   await stop.click();
   await c.says('call-status', 'Stopped');
 
   await c.write(name);
   await c.button('approve').click();
   await c.says('output', 'Done.');
+  await c.hasStatuses('cancelled', 'completed', 'completed');
   await c.button('Edit').nth(1).click();
   assert.match(await page.locator('.editor').innerText(), /has already run the tool “pay”/);
   await usableOnSmallPhones(page, 'edit-warning');
-  await page.keyboard.press('Escape');
-  await c.button('Regenerate').press('Enter');
+  await leaveEditor();
+  await pressEnterOn(c.button('Regenerate'));
   await page.getByRole('dialog').getByText('has already run the tool “pay”').waitFor();
   await usableOnSmallPhones(page, 'regenerate-warning');
   await page.keyboard.press('Escape');
   await c.dialogClosed();
-  assert.deepEqual(await statuses(c), ['cancelled', 'completed', 'completed']);
+  await c.hasStatuses('cancelled', 'completed', 'completed');
   await c.act('Regenerate');
   await c.button('deny').click();
   await c.says('tool', 'denied');

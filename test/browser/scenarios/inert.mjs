@@ -32,7 +32,7 @@ scenario('console: texts, names and metadata are inert', async ({ context, page,
   const tail = c.get('view-tail');
   await tail.getByLabel('Address or workspace').fill(agent);
   await tail.getByRole('button', { name: 'Start' }).click();
-  await c.get('tail-state').filter({ hasText: 'watching' }).waitFor();
+  await c.get('tail-state').filter({ hasText: /^\s*watching/ }).waitFor();
   for (const text of texts) {
     await say(agent, agent, text, { subject: 'news.<b>bold</b>', metadata: { [evil]: text, 'content-type': 'text/html', href: 'javascript:hacked(10)' } });
     const row = c.get('message').filter({ hasText: text });

@@ -5,7 +5,7 @@ import { alone, operatorToken, say, userToken } from '../harness/control.mjs';
 import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
 import { scenario } from '../harness/scenario.mjs';
-import { focused } from '../harness/access.mjs';
+import { focused, hasFocus } from '../harness/access.mjs';
 
 /** Walks by Tab until it has seen what it looks for; everything on the way must be visible. */
 async function tabTo(page, wanted) {
@@ -38,7 +38,7 @@ scenario('console: by the keyboard alone', async ({ page, name }) => {
   await tabTo(page, /Address or workspace/);
   await type(mute);
   await press('Enter');
-  await c.get('tail-state').filter({ hasText: 'watching' }).waitFor();
+  await c.get('tail-state').filter({ hasText: /^\s*watching/ }).waitFor();
   await say(mute, mute, 'to myself');
   await c.get('message').filter({ hasText: 'to myself' }).first().waitFor();
   await tabTo(page, /to myself/);
@@ -52,12 +52,10 @@ scenario('console: by the keyboard alone', async ({ page, name }) => {
   await type(await userToken(name, name));
   await press('Enter');
   await c.chatSays(/^connected/);
+  await page.getByText('No calls yet.').waitFor(); // the page has chosen an agent, and no longer moves the focus
   await tabTo(page, /^To\b/);
-  // The page may just then put in whom it knows to be there.
-  while ((await c.get('view-chat').getByLabel('To', { exact: true }).inputValue()) !== agent) {
-    await press('Control+A');
-    await type(agent);
-  }
+  await press('Control+A');
+  await type(agent);
   await tabTo(page, /^Messages$/);
   await press('Enter');
   await tabTo(page, /^Message$/);
@@ -80,5 +78,5 @@ scenario('console: by the keyboard alone', async ({ page, name }) => {
   await tabTo(page, /^Stop$/);
   await press('Enter');
   await call.cancelled();
-  assert.equal((await page.evaluate(focused)).name, 'Message');
+  await hasFocus(page, /^Message$/);
 });

@@ -7,7 +7,7 @@ import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
 import { createTask, operated, received, report, say } from '../harness/control.mjs';
 import { usableEverywhere } from '../harness/looks.mjs';
-import { eventually, long, scenario } from '../harness/scenario.mjs';
+import { becomes, eventually, long, scenario } from '../harness/scenario.mjs';
 
 const options = { gateways: [operated] };
 const markup = '<img src=x onerror=alert(1)>';
@@ -22,7 +22,7 @@ scenario('operator: the overview has true totals, and leads to the largest backl
   await Promise.all(Array.from({ length: 110 }, (_, i) => say(sender, `ag::${name}::idle::${i}`, 'wait')));
   await say(sender, largest, markup, { times: 1000 });
   await c.says('tile-waiting', /1,110\s*111 addresses/);
-  assert.equal(await c.get('health').getAttribute('data-tone'), 'amber');
+  await becomes(() => c.get('health').getAttribute('data-tone'), 'amber');
   const first = c.rows('backlogs').first().filter({ hasText: largest }).filter({ hasText: '1,000' });
   const box = await first.boundingBox();
   assert.ok(box.y + box.height <= page.viewportSize().height, 'the largest backlog is on the first screen');
@@ -56,6 +56,7 @@ scenario('operator: the overview has true totals, and leads to the largest backl
   await c.says('summary', /Pending\s*997/);
 
   await page.getByRole('button', { name: 'Purge backlog' }).click();
+  await page.getByRole('dialog').waitFor();
   await page.keyboard.press('Enter'); // the focus is on the harmless button
   await c.dialogClosed();
   await page.getByRole('button', { name: 'Refresh' }).click();
@@ -71,7 +72,7 @@ scenario('operator: finds why a message was dead-lettered, and replays it', opti
   const id = await say(sender, clerk, `order 7 ${markup}`, { metadata: { [markup]: markup } });
   const c = await Console.asOperator(page, 'live', operated);
   await c.get('health').getByRole('link', { name: '1 dead letter' }).waitFor();
-  assert.equal(await c.get('health').getAttribute('data-tone'), 'red');
+  await becomes(() => c.get('health').getAttribute('data-tone'), 'red');
   await c.get('health').getByRole('link', { name: '1 dead letter' }).click();
   await c.rows('dead-letters').filter({ hasText: `cannot process order 7 ${markup}` }).click();
   await c.says('view-dead-letter', /Its consumer nacked the last attempt\.\s*Attempts\s*2/);
@@ -99,7 +100,7 @@ scenario('operator: finds why a message was dead-lettered, and replays it', opti
   await c.says('place', clerk);
   await page.goBack();
   await c.says('outcome', 'This dead letter was replayed.');
-  assert.equal(await page.getByRole('button', { name: 'Replay' }).count(), 0);
+  await page.getByRole('button', { name: 'Replay' }).waitFor({ state: 'detached' });
   await c.go('Live');
   await c.says('health', 'Healthy');
 });
@@ -146,9 +147,9 @@ scenario('operator: a task shows its attempts, its timeline and its output', opt
   await second.data('{"n":7}', { name: 'total', mediaType: 'application/json' });
   await second.complete();
   await c.row('attempts', '2').filter({ hasText: 'completed' }).waitFor();
-  assert.deepEqual(await c.get('task-output').locator('pre').allTextContents(), [`seven ${markup}`, '{"n":7}']);
-  const steps = await c.get('timeline').getByRole('listitem').evaluateAll((all) => all.map((step) => step.dataset.step));
-  assert.deepEqual(steps, ['queued', 'running', 'output', 'failed', 'queued', 'running', 'output', 'completed']);
+  await becomes(() => c.get('task-output').locator('pre').allTextContents(), [`seven ${markup}`, '{"n":7}']);
+  const steps = () => c.get('timeline').getByRole('listitem').evaluateAll((all) => all.map((step) => step.dataset.step));
+  await becomes(steps, ['queued', 'running', 'output', 'failed', 'queued', 'running', 'output', 'completed']);
   await usable(page);
   await c.row('attempts', '1').filter({ hasText: `out of paper ${markup}` }).click();
   await c.says('view-task', 'Output of attempt 1');

@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { after } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { usableEverywhere } from '../harness/looks.mjs';
+import { sendIn } from '../harness/reactchat.mjs';
 import { eventually, patience, scenario } from '../harness/scenario.mjs';
 
 const { SHOP: shop, GATEWAY_URL: gateway, REFUNDS: refundsFile } = process.env;
@@ -26,11 +27,6 @@ async function signIn(page, name) {
   await button(page, name).click();
 }
 
-async function say(page, text) {
-  await page.getByLabel('Message').fill(text);
-  await button(page, 'Send').click();
-}
-
 /** Waits for the end of the chat's only answer, and returns the model's text. */
 async function answerOn(page) {
   await page.locator('.markdown, .failed').first().waitFor();
@@ -41,7 +37,7 @@ async function answerOn(page) {
 
 scenario('a refund that is approved while the model is down is paid once, and the customer reads the result', options, async ({ context, page: ann, watch }) => {
   await signIn(ann, 'Ann');
-  await say(ann, 'Refund order 8842');
+  await sendIn(ann, 'Refund order 8842');
   await ann.getByText('Waiting for Maria to decide.').waitFor();
   await model('kill');
 
@@ -68,7 +64,7 @@ scenario('a refund that is approved while the model is down is paid once, and th
 scenario('a chat outlasts a restart of the model', options, async ({ page }) => {
   await signIn(page, 'Ben');
   await model('kill');
-  await say(page, 'Hello');
+  await sendIn(page, 'Hello');
   await setTimeout(10_000);
   await model('start');
   assert.ok(await answerOn(page));
@@ -77,12 +73,13 @@ scenario('a chat outlasts a restart of the model', options, async ({ page }) => 
 scenario('the page offers a new chat when the context is full', options, async ({ page }) => {
   await signIn(page, 'Gus');
   await page.getByRole('link', { name: 'Chat' }).click();
-  await say(page, 'word '.repeat(1500));
+  await sendIn(page, 'word '.repeat(1500));
   await page.getByText('This answer failed.').waitFor();
+  await button(page, 'Begin a new chat').waitFor();
   assert.equal(await button(page, 'Retry').count(), 0);
   await usableEverywhere(page, 'outage-refused');
   await button(page, 'Begin a new chat').click();
   await page.getByText('How can we help?').waitFor();
-  await say(page, 'Hello');
+  await sendIn(page, 'Hello');
   assert.ok(await answerOn(page));
 });

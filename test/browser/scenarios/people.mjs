@@ -5,7 +5,7 @@ import { usableEverywhere } from '../harness/looks.mjs';
 import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
 import { alone, userToken } from '../harness/control.mjs';
-import { scenario } from '../harness/scenario.mjs';
+import { becomes, scenario } from '../harness/scenario.mjs';
 
 scenario('chat: on a phone, a user picks an agent, sees its tool calls, and renames and deletes the conversation', { context: { viewport: { width: 380, height: 700 } } }, async ({ page, name }) => {
   await Agent.enter(name, 'serve', 'alpha');
@@ -15,7 +15,7 @@ scenario('chat: on a phone, a user picks an agent, sees its tool calls, and rena
   assert.equal(await page.getByRole('navigation', { name: 'Views' }).count(), 0);
   await c.button('Agents and conversations').click();
   await c.agent('Clerk').waitFor();
-  assert.deepEqual(await c.agent(/./).locator('bdi').allTextContents(), ['alpha', '', 'Clerk', 'Finds <b>orders</b>']);
+  await becomes(() => c.agent(/./).locator('bdi').allTextContents(), ['alpha', '', 'Clerk', 'Finds <b>orders</b>']);
   await usableEverywhere(page, 'lists');
   await c.agent('Clerk').click();
   await c.type('Where is my kettle?');
@@ -36,7 +36,7 @@ scenario('chat: on a phone, a user picks an agent, sees its tool calls, and rena
   for (const reload of [false, true]) {
     if (reload) await page.reload();
     await c.shows(call, 'completed', ['Where is my kettle?', 'Looking.', 'In Leeds.']);
-    assert.deepEqual(await c.outline(), ['Where is my kettle?', 'Looking.', 'Tool find done', 'Tool <img src=x> failed', 'In Leeds.']);
+    await becomes(() => c.outline(), ['Where is my kettle?', 'Looking.', 'Tool find done', 'Tool <img src=x> failed', 'In Leeds.']);
   }
   await c.get('tool').first().locator('summary').click();
   await c.get('tool').getByText('in Leeds').waitFor();
@@ -112,7 +112,8 @@ scenario('chat: files return to the form after a failure, and can be sent withou
   await agent.turn();
   for (const reload of [false, true]) {
     if (reload) await page.reload();
-    assert.deepEqual([await c.download(kept.name), await c.outline()], [kept.buffer, [kept.name]]);
+    assert.deepEqual(await c.download(kept.name), kept.buffer);
+    await becomes(() => c.outline(), [kept.name]);
   }
 });
 

@@ -3,11 +3,13 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { ask } from '../harness/control.mjs';
-import { eventually, scenario } from '../harness/scenario.mjs';
+import { sendIn } from '../harness/reactchat.mjs';
+import { becomes, eventually, scenario } from '../harness/scenario.mjs';
 
 const { APP: app, GATEWAY_URL: gateway, PAGE: subject, BROWSER_LOOKS: looks } = process.env;
 const options = { gateways: [app, gateway].map((url) => ({ origin: () => url })), context: { viewport: { width: 900, height: 720 }, timezoneId: 'Asia/Tokyo' } };
 
+/** Sends a message on the manual's page, whose Send is always enabled. */
 async function say(page, text) {
   await page.getByLabel('Message').fill(text);
   await page.getByRole('button', { name: 'Send' }).click();
@@ -23,7 +25,7 @@ async function template({ context, page }) {
   const windows = [page, other];
   for (const window of windows) await window.evaluate(() => Object.assign(globalThis, { neverReloaded: true }));
 
-  await say(page, 'Remind me in 30 seconds to call the bank');
+  await sendIn(page, 'Remind me in 30 seconds to call the bank');
   await page.getByText('The reminder is set for').waitFor();
   await eventually('the assistant scales to zero', async () => !(await ask('run', { args: ['sessions', 'list'] })).includes('ta::app::assistant'));
   for (const index of [0, 1]) await ask('stop-gateway', { index });
@@ -32,11 +34,11 @@ async function template({ context, page }) {
 
   for (const window of windows) await window.getByText('Time to call the bank').waitFor();
   await other.getByRole('button', { name: 'Stop' }).waitFor({ state: 'detached' });
-  await say(other, 'What did you remind me of?');
+  await sendIn(other, 'What did you remind me of?');
   for (const window of windows) {
     await window.getByText('I reminded you to call the bank.').waitFor();
-    const authors = await window.getByRole('article').evaluateAll((all) => all.map((article) => article.className));
-    assert.deepEqual(authors, ['user', 'assistant', 'assistant', 'user', 'assistant']);
+    const authors = () => window.getByRole('article').evaluateAll((all) => all.map((article) => article.className));
+    await becomes(authors, ['user', 'assistant', 'assistant', 'user', 'assistant']);
     assert.doesNotMatch(await window.getByRole('log').innerText(), /did not write it/);
     assert.equal(await window.getByRole('alert').textContent(), '');
     assert.ok(await window.evaluate(() => globalThis.neverReloaded));
@@ -54,7 +56,7 @@ async function manual({ page }) {
   await say(page, 'Remind me soon');
   await page.getByText('reminder: Your tea is ready.').waitFor();
   assert.equal(await page.getByText('in Asia/Tokyo').count(), 1);
-  assert.equal(await regenerate.count(), 0);
+  await regenerate.waitFor({ state: 'detached' });
 }
 
 scenario(`a reminder appears in the page of the ${subject}`, options, { template, manual }[subject]);

@@ -4,18 +4,19 @@ import assert from 'node:assert/strict';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { usable } from '../harness/access.mjs';
+import { pressEnterOn, usable } from '../harness/access.mjs';
 import { Console } from '../harness/console.mjs';
 import { createTask, leave, operated, report, say, token } from '../harness/control.mjs';
-import { usableEverywhere } from '../harness/looks.mjs';
-import { eventually, scenario } from '../harness/scenario.mjs';
+import { usableOnSmallPhones } from '../harness/looks.mjs';
+import { becomes, eventually, scenario } from '../harness/scenario.mjs';
 
 const options = { gateways: [operated], context: { viewport: { width: 320, height: 800 } } };
 const { FLAKY_CALL: flakyCall, OVERTAKEN_CALL: overtakenCall } = process.env;
 
 const rowsOf = async (...args) => JSON.parse(await operated.run(...args, '-o', 'json'));
+const countOf = async (...args) => (await rowsOf(...args)).length;
 const taskOf = async (id) => (await rowsOf('tasks', 'show', id))[0];
-const look = (page, name) => (process.env.BROWSER_LOOKS ? usableEverywhere(page, `seen-${name}`) : usable(page));
+const look = (page, name) => (process.env.BROWSER_LOOKS ? usableOnSmallPhones(page, `seen-${name}`) : usable(page));
 
 async function operatorAt(page, route) {
   const c = await new Console(page, operated).open(route);
@@ -24,7 +25,10 @@ async function operatorAt(page, route) {
 }
 
 /** Opens an action's dialog with the keyboard. */
-const openDialog = (page, name) => page.getByRole('main').getByRole('button', { name, exact: true }).and(page.locator(':enabled')).press('Enter');
+async function openDialog(page, name) {
+  await pressEnterOn(page.getByRole('main').getByRole('button', { name, exact: true }));
+  await page.getByRole('dialog').waitFor();
+}
 
 /** Confirms the open dialog, expects a refusal, and leaves the dialog. */
 async function refused(c, why) {
@@ -76,10 +80,11 @@ scenario('seen: a purge spares the messages that arrive meanwhile', options, asy
   await c.says('summary', /Pending\s*5/);
   await openDialog(page, 'Purge backlog');
   await say(sender, absent, 'later', { times: 3 });
+  await becomes(() => countOf('backlog', 'peek', absent), 8);
   await look(page, 'purge');
   await c.get('confirm').press('Enter');
   await c.dialogClosed();
-  assert.equal((await rowsOf('backlog', 'peek', absent)).length, 3);
+  await becomes(() => countOf('backlog', 'peek', absent), 3);
   await c.says('pager', '1–3 of 3');
 });
 
@@ -87,13 +92,14 @@ scenario('seen: the dead letters of an address are only its own, and Purge all s
   const sender = await operated.enter('ag::shop::sender::1');
   const deadLetter = async (specifier, total) => {
     await say(sender, `ag::shop::parser::${specifier}`, 'letter');
-    await eventually('the dead letter', async () => (await rowsOf('dead-letters', 'list')).length === total);
+    await becomes(() => countOf('dead-letters', 'list'), total);
   };
   await deadLetter('1', 1);
   await deadLetter('10', 2);
   const c = await operatorAt(page, 'addresses/ag::shop::parser::1');
   await c.get('summary').getByRole('link', { name: 'Dead letters' }).click();
-  await c.get('pager').waitFor();
+  await c.view('dead-letters'); // the address's page has a pager too, until its consumer's position is stored
+  await c.says('pager', '1–1 of 1');
   assert.equal(await c.rows('dead-letters').count(), 1);
   await look(page, 'dead-letters');
 
@@ -113,7 +119,7 @@ scenario('seen: Kick, Exclude and Delete pool leave a subject that has changed',
   await leave(agent);
   await operated.enter(agent);
   await refused(c, 'This session has ended');
-  assert.deepEqual(await operated.sessions(agent), [agent]);
+  await becomes(() => operated.sessions(agent), [agent]);
 
   await operated.run('workspace', 'members', name, '--add', 'bob');
   await c.open(`workspaces/${name}`);
@@ -124,11 +130,13 @@ scenario('seen: Kick, Exclude and Delete pool leave a subject that has changed',
   const pool = `tb::${name}::packer`;
   await operated.enter(pool, 'work');
   await leave(pool);
+  await becomes(() => operated.sessions(`ta::${name}::packer`), []);
   await say(agent, pool, 'shown');
   await c.open(`addresses/${pool}`);
   await c.says('summary', /Pending\s*1/);
   await openDialog(page, 'Delete pool');
   await say(agent, pool, 'later');
+  await becomes(async () => Number((await rowsOf('pools', 'list')).find((p) => p.address === pool).backlog), 2);
   await refused(c, 'The pool has 2 pending jobs');
 });
 
@@ -205,13 +213,13 @@ scenario('seen: a dialog marks its required fields, can be left while it waits, 
   const c = await operatorAt(page, 'keys');
   await openDialog(page, 'Create key');
   const marked = () => page.locator('dialog .label').evaluateAll((all) => all.filter((e) => getComputedStyle(e, '::after').content.includes('required')).map((e) => e.textContent));
-  assert.deepEqual(await marked(), ['Name', 'Workspaces', 'Implementation', 'Specifier']);
+  await becomes(marked, ['Name', 'Workspaces', 'Implementation', 'Specifier']);
   await page.keyboard.type(name);
   await page.keyboard.press('Tab');
   await page.keyboard.type('viewer');
   await page.keyboard.press('Tab');
   await page.keyboard.type('shop');
-  assert.deepEqual(await marked(), ['Name', 'Workspaces']);
+  await becomes(marked, ['Name', 'Workspaces']);
   await look(page, 'key');
 
   const held = [];

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { usableEverywhere } from '../harness/looks.mjs';
 import { gateway, signInAs, toProvider } from '../harness/provider.mjs';
-import { scenario } from '../harness/scenario.mjs';
+import { becomes, scenario } from '../harness/scenario.mjs';
 
 scenario('a user signs in, outlasts a token, and signs out for the next user', { gateways: [gateway] }, async ({ page, watch }) => {
   const c = await signInAs(page, watch, 'Jo Doe');
@@ -38,7 +38,7 @@ scenario('a sign-in returns to its URL, and a denied refresh leads to the form a
   await page.getByRole('button', { name: 'Sign in with Acme' }).click();
   await page.getByRole('button', { name: 'Continue' }).click();
   await c.chatSays(/^connected/);
-  assert.equal(await c.box.inputValue(), 'half a message');
+  await becomes(() => c.box.inputValue(), 'half a message');
 });
 
 scenario('a cancelled sign-in, a foreign response and a rejected token say why', { gateways: [gateway] }, async ({ page, watch }) => {

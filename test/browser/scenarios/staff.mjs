@@ -6,15 +6,15 @@ import path from 'node:path';
 import { usable } from '../harness/access.mjs';
 import { Console } from '../harness/console.mjs';
 import { desk, token } from '../harness/control.mjs';
-import { usableEverywhere } from '../harness/looks.mjs';
-import { scenario } from '../harness/scenario.mjs';
+import { usableOnSmallPhones } from '../harness/looks.mjs';
+import { becomes, scenario } from '../harness/scenario.mjs';
 
 const published = { origin: async () => `${await desk.origin()}/ai/desk` };
 const deliveryNote = { name: 'Delivery-9931.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF') };
 
 /** Checks a page, and takes its picture for `make screenshots`. */
 async function look({ page }, name, { picture = true } = {}) {
-  await (process.env.BROWSER_LOOKS ? usableEverywhere(page, `staff-${name}`) : usable(page));
+  await (process.env.BROWSER_LOOKS ? usableOnSmallPhones(page, `staff-${name}`) : usable(page));
   if (picture && process.env.PICTURES) await page.screenshot({ path: path.join(process.env.PICTURES, `console-${name}.png`) });
 }
 
@@ -30,7 +30,7 @@ async function approveOnAPhone(page) {
   await maria.openInbox();
   const request = maria.get('request').first();
   assert.match(await request.innerText(), /^initech\/ida\s+Asked by assistant at .*\d:\d\d, \d+ (s|min) ago\s+Refund this order\?/);
-  assert.deepEqual(await maria.get('request').getByRole('row', { name: /^order/ }).getByRole('cell').allInnerTexts(), ['8842', '7310']);
+  await becomes(() => maria.get('request').getByRole('row', { name: /^order/ }).getByRole('cell').allInnerTexts(), ['8842', '7310']);
   await request.getByLabel('Note').fill('Sorry about the kettle.');
   await look(maria, 'inbox');
   await request.getByRole('button', { name: 'approve' }).click();
@@ -41,8 +41,8 @@ async function approveOnAPhone(page) {
 /** Checks the first call of a chat or a transcript. */
 async function readsWell(c) {
   await c.says('output', 'Your refund is on its way.');
-  const bubbles = await c.get('call').first().locator('.bubble').evaluateAll((all) => all.map((b) => `${getComputedStyle(b).alignSelf} ${b.querySelectorAll('time').length}`));
-  assert.deepEqual(bubbles, ['flex-end 1', ...Array(4).fill('flex-start 1')], 'the side of each message, and whether it has a time');
+  const bubbles = () => c.get('call').first().locator('.bubble').evaluateAll((all) => all.map((b) => `${getComputedStyle(b).alignSelf} ${b.querySelectorAll('time').length}`));
+  await becomes(bubbles, ['flex-end 1', ...Array(4).fill('flex-start 1')]); // the side of each message, and whether it has a time
   await c.says('input', /Reply from maria.*Sorry about/);
 }
 

@@ -2,24 +2,20 @@
 
 import assert from 'node:assert/strict';
 import path from 'node:path';
-import { usableEverywhere } from '../harness/looks.mjs';
+import { usableOnSmallPhones } from '../harness/looks.mjs';
+import { sendIn } from '../harness/reactchat.mjs';
 import { eventually, patience, scenario } from '../harness/scenario.mjs';
 
 const { SHOP: shop, GATEWAY_URL: gateway, BROWSER_LOOKS: looks, BROWSER_PICTURES: pictures } = process.env;
 const desktop = { width: 900, height: 640 };
 const phone = { width: 390, height: 640 };
 
-const look = (page, name) => looks && usableEverywhere(page, name);
+const look = (page, name) => looks && usableOnSmallPhones(page, name);
 const picture = (page, name) => pictures && page.screenshot({ path: path.join(pictures, `${name}.png`) });
 const button = (page, name) => page.getByRole('button', { name });
 
-async function say(page, text) {
-  await page.getByLabel('Message').fill(text);
-  await button(page, 'Send').click();
-}
-
 async function refund(ann, manager) {
-  await say(ann, 'Refund order 8842, please. It arrived broken.');
+  await sendIn(ann, 'Refund order 8842, please. It arrived broken.');
   const waiting = ann.getByText('Waiting for Maria to decide.');
   await waiting.waitFor();
   await ann.reload();
@@ -27,7 +23,7 @@ async function refund(ann, manager) {
   assert.equal(await button(ann, 'Approve').count(), 0);
   assert.doesNotMatch(await ann.getByRole('log').innerText(), /[{}]|::/, 'the customer sees JSON or an address');
   await picture(ann, 'shop-chat');
-  await say(ann, 'Hello? Please refund 8842');
+  await sendIn(ann, 'Hello? Please refund 8842');
   await ann.getByText('Your request for order 8842 is still pending.').waitFor();
   await look(ann, 'shop-pending');
 
@@ -57,6 +53,7 @@ async function pay(ann) {
   await button(ann, 'Show my orders').click();
   const link = ann.getByRole('link', { name: 'Pay for order 8843' });
   await link.waitFor();
+  await button(ann, 'Stop').waitFor({ state: 'detached' }); // the link moves until the answer ends
   await look(ann, 'shop-link');
   await link.click();
   await look(ann, 'shop-pay');
@@ -67,7 +64,7 @@ async function pay(ann) {
 }
 
 async function deny(ann, manager) {
-  await say(ann, 'Refund 8843');
+  await sendIn(ann, 'Refund 8843');
   const request = manager.getByRole('article').filter({ hasText: '24.50 EUR' });
   await request.getByLabel('Reason').fill('The cups are <b>used</b>.');
   await button(request, 'Deny').tap();
@@ -77,7 +74,7 @@ async function deny(ann, manager) {
 }
 
 async function remindInAnotherChat(ann) {
-  await say(ann, 'Remind me in 1 hour to water the plants');
+  await sendIn(ann, 'Remind me in 1 hour to water the plants');
   await ann.getByText('The reminder is set').waitFor();
   await button(ann, 'Stop').waitFor({ state: 'detached' });
   await button(ann, 'New chat').click();

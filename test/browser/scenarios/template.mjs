@@ -1,16 +1,17 @@
 // The page of examples/shop acts only on what it has shown, keeps typed text, and claims only what is true.
 
 import assert from 'node:assert/strict';
-import { focused, usable } from '../harness/access.mjs';
+import { hasFocus, pressEnterOn, usable } from '../harness/access.mjs';
 import { Agent } from '../harness/agent.mjs';
 import { alone } from '../harness/control.mjs';
-import { usableEverywhere } from '../harness/looks.mjs';
+import { usableOnSmallPhones } from '../harness/looks.mjs';
 import { accountOf, ReactChat } from '../harness/reactchat.mjs';
-import { eventually, scenario } from '../harness/scenario.mjs';
+import { becomes, matches, scenario } from '../harness/scenario.mjs';
 
 const phone = { context: { viewport: { width: 320, height: 900 }, hasTouch: true } };
-const look = (page, name) => (process.env.BROWSER_LOOKS ? usableEverywhere(page, `template-${name}`) : usable(page));
-const hasValue = (field, value) => eventually(`the value "${value}"`, async () => (await field.inputValue()) === value);
+const look = (page, name) => (process.env.BROWSER_LOOKS ? usableOnSmallPhones(page, `template-${name}`) : usable(page));
+const hasValue = (field, value) => becomes(() => field.inputValue(), value);
+const hasRequests = (page, texts) => becomes(() => page.locator('.user p').allInnerTexts(), texts);
 
 /** The agent takes the text of a request as the ids of its approvers. */
 const enterMailer = (name) => alone.enter(`ag::${name}::mailer::1`, 'approve exactly');
@@ -73,7 +74,7 @@ scenario('template: the chat and the inbox show arguments exactly', phone, async
   const chat = await ReactChat.open(page, name, await enterMailer(name));
   const showsArguments = async () => {
     await chat.button('Approve').waitFor();
-    assert.deepEqual(await page.getByRole('cell').allInnerTexts(), ['12345678901234567891', 'a*b*c  <b>']);
+    await becomes(() => page.getByRole('cell').allInnerTexts(), ['12345678901234567891', 'a*b*c  <b>']);
   };
   await chat.send(name);
   await showsArguments();
@@ -111,6 +112,7 @@ scenario('template: a draft stays with its chat and its user', async ({ page, na
   const account = Object.assign(chat.account, { isManager: true });
   await chat.send('one');
   await chat.answers(1, 'one');
+  await page.getByRole('option', { name: 'one', exact: true }).waitFor({ state: 'attached' }); // it now counts as read
   await chat.box.fill('first draft');
   await chat.button('New chat').click();
   await page.getByText('How can we help?').waitFor();
@@ -152,7 +154,7 @@ scenario('template: a message fails during a network cut, stays in its place, an
       await page.clock.fastForward(31_000);
       await page.getByRole('article').filter({ hasText: text }).getByText('Not sent.').waitFor();
     }
-    assert.match(await page.getByRole('alert').textContent(), /^The assistant cannot be reached/);
+    await matches(() => page.getByRole('alert').textContent(), /^The assistant cannot be reached/);
     await look(page, 'offline');
   } finally {
     await alone.network('none');
@@ -165,10 +167,10 @@ scenario('template: a message fails during a network cut, stays in its place, an
   await turn.complete();
   assert.deepEqual([turn.text, turn.history], ['late', 0]);
   await chat.answers(1, 'Done.');
-  assert.equal(await page.getByText('Not sent.').count(), 1);
+  await becomes(() => page.getByText('Not sent.').count(), 1);
   await page.reload();
   await hasValue(chat.box, 'early');
-  assert.deepEqual(await page.locator('.user p').allInnerTexts(), ['late']);
+  await hasRequests(page, ['late']);
 });
 
 scenario('template: a message whose response is lost stays pending, and then appears once', async ({ page, name }) => {
@@ -177,8 +179,11 @@ scenario('template: a message whose response is lost stays pending, and then app
   const chat = await ReactChat.open(page, name, agent.address);
   await chat.box.fill('only once');
   const gateway = `${await alone.origin()}/**`;
+  let isLost = false;
   await page.route(gateway, async (route) => {
     if (!route.request().postDataBuffer()?.includes('only once')) return route.fallback();
+    if (isLost) return route.abort(); // the page may try again before it notices the cut
+    isLost = true;
     await route.fetch();
     await alone.network('cut');
     await route.abort();
@@ -198,7 +203,7 @@ scenario('template: a message whose response is lost stays pending, and then app
   await turn.write('Done.');
   await turn.complete();
   await chat.answers(1, 'Done.');
-  assert.deepEqual(await page.locator('.user p').allInnerTexts(), ['only once']);
+  await hasRequests(page, ['only once']);
 });
 
 scenario('template: Edit has her text and her zone, by keyboard and across a reload', { context: { timezoneId: 'Asia/Tokyo' } }, async ({ page, name }) => {
@@ -206,9 +211,8 @@ scenario('template: Edit has her text and her zone, by keyboard and across a rel
   const field = page.getByLabel('Edited text');
   await chat.send(`${name}-bos`);
   await chat.answers(1, 'to decide.');
-  await chat.button('Edit').click({ trial: true });
-  await chat.button('Edit').press('Enter');
-  assert.equal((await page.evaluate(focused))?.name, 'Edited text');
+  await pressEnterOn(chat.button('Edit'));
+  await hasFocus(page, /^Edited text$/);
   await hasValue(field, `${name}-bos`);
   await field.fill(name);
   await page.reload();
@@ -221,7 +225,7 @@ scenario('template: Edit has her text and her zone, by keyboard and across a rel
   await dialogOf(page, () => field.press('Enter'), true);
   await page.getByText('to decide.').waitFor({ state: 'detached' });
   await chat.answers(1, 'Is it right?');
-  assert.equal((await page.evaluate(focused))?.name, 'Message');
+  await hasFocus(page, /^Message$/);
   await chat.send('yes');
   await chat.answers(2, /I got yes.*Asia\/Tokyo/);
 });
@@ -234,12 +238,13 @@ scenario('template: Edit warns that a tool has run, and the chat goes on showing
   await paying.standard('tool-call', { id: '1', name: 'pay' });
   await paying.write('Paid.');
   await paying.complete();
+  await chat.answers(1, 'Paid.');
   await chat.button('Edit').click();
   await page.getByLabel('Edited text').fill('Pay 6');
   assert.match(await dialogOf(page, () => chat.button('Save').click(), true), /already used a tool/);
   await (await agent.turn()).complete();
   await page.getByText('Paid.').waitFor();
-  assert.deepEqual(await page.locator('.user p').allInnerTexts(), ['Pay 5', 'Pay 6']);
+  await hasRequests(page, ['Pay 5', 'Pay 6']);
 });
 
 scenario('template: a failure shows no text of the protocol', async ({ page, name }) => {
@@ -248,11 +253,24 @@ scenario('template: a failure shows no text of the protocol', async ({ page, nam
   await chat.send('Hello');
   await (await agent.turn()).fail('rpc error: ag::internal::1');
   await page.getByText('This answer failed.').waitFor();
-  assert.equal(await page.getByRole('alert').textContent(), 'The assistant could not answer.');
+  await becomes(() => page.getByRole('alert').textContent(), 'The assistant could not answer.');
 
   chat.account.agent = 'ag::elsewhere::agent::1';
   await page.reload();
   await page.getByText('Something went wrong.').waitFor();
+});
+
+scenario('template: the code of a failure decides its remedy, and its wording does not', async ({ page, name }) => {
+  const agent = await Agent.enter(name);
+  const chat = await ReactChat.open(page, name, agent.address);
+  for (const [i, [reason, remedy]] of [['cannot count the model tokens today', 'Retry'], ['ERR_BUDGET_EXCEEDED: too much', 'Begin a new chat']].entries()) {
+    await chat.send('Hello');
+    await (await agent.turn()).fail(reason);
+    await page.getByText('This answer failed.').nth(i).waitFor();
+    await chat.button(remedy).waitFor();
+    await page.reload();
+    await chat.button(remedy).waitFor();
+  }
 });
 
 scenario('template: a waiting request keeps its Stop button', async ({ page, name }) => {
@@ -261,9 +279,10 @@ scenario('template: a waiting request keeps its Stop button', async ({ page, nam
     await chat.send(`boss${n}`);
     await chat.answers(n, `Waiting for Boss${n}`);
   }
+  await chat.idle();
   await page.locator('.assistant').first().getByRole('button', { name: 'Stop' }).click();
   await chat.answers(1, 'Stopped.');
-  assert.equal(await page.getByText('to decide.').count(), 1);
+  await becomes(() => page.getByText('to decide.').count(), 1);
   await look(page, 'stop');
 });
 

@@ -7,7 +7,7 @@ import { Console } from '../harness/console.mjs';
 import { alone, operated, operatorToken } from '../harness/control.mjs';
 import { cause, withBrokenResearcher } from '../harness/launcher.mjs';
 import { usableEverywhere } from '../harness/looks.mjs';
-import { eventually, scenario } from '../harness/scenario.mjs';
+import { becomes, scenario } from '../harness/scenario.mjs';
 
 const request = 'Plan a trip to <img src=x onerror=alert(1)>';
 const wishes = { name: 'wishes.txt', mimeType: 'text/plain', buffer: Buffer.from('No museums.') };
@@ -33,7 +33,7 @@ scenario('operator: a name leads to the cause of a stuck answer', { gateways: [o
 
     await page.getByLabel('User').click(); // the second
     await page.keyboard.type(`alice-${name}`);
-    await eventually('one call', async () => (await c.rows('calls').count()) === 1);
+    await becomes(() => c.rows('calls').count(), 1);
     await page.getByRole('link', { name: request }).click(); // the third
     await c.says('cause', cause);
 
@@ -61,9 +61,9 @@ scenario('operator: a name leads to the cause of a stuck answer', { gateways: [o
     await c.says('timeline', 'attempt 2');
     await c.act('Cancel');
     await c.dialogClosed();
-    const records = JSON.parse(await operated.run('audit', 'list', '--kind', 'operator', '--output', 'json'));
-    assert.equal(records.filter((r) => r.action === 'calls read file' && r.target === id).length, 1);
-    assert.deepEqual(records.filter((r) => r.action === 'task read' && r.target === id).map((r) => r.detail), [`alice-${name}`]);
+    const recordsOf = async (action) => JSON.parse(await operated.run('audit', 'list', '--kind', 'operator', '--output', 'json')).filter((r) => r.action === action && r.target === id);
+    await becomes(async () => (await recordsOf('calls read file')).length, 1);
+    await becomes(async () => (await recordsOf('task read')).map((r) => r.detail), [`alice-${name}`]);
   });
 });
 
