@@ -219,14 +219,14 @@ scenario('drafts: Delete spares a conversation that has got a message since its 
 
 scenario('drafts: a double tap on Reconnect opens one session', async ({ page, name }) => {
   await Agent.enter(name, 'repeat');
+  await page.clock.install();
   const c = await Console.asUser(page, name, name);
   await alone.run('sessions', 'kick', await c.me());
   let streams = 0;
   page.on('request', (r) => { streams += Number(r.url().endsWith('/Subscribe')); });
   await c.button('Reconnect').evaluate((button) => { button.click(); button.click(); });
   await c.chatSays(/^connected/);
-  // A second session would first wait for the lock of this tab's window.
-  await becomes(() => page.evaluate(async () => (await navigator.locks.query()).pending), []);
+  await page.clock.fastForward(2000); // the SDK delays a page's second session by a second
   await c.write('back');
   await c.says('output', 'back');
   assert.equal(streams, 1);
