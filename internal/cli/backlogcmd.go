@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strconv"
 
@@ -134,38 +135,40 @@ func (c *backlogSkipCmd) Run(p *program) error {
 	if c.To > 0 {
 		request.Extent = &adminv1.SkipMailRequest_ToPosition{ToPosition: c.To}
 	}
-	return c.skip(p, request)
-}
-
-func (m *backlogAddress) skip(p *program, request *adminv1.SkipMailRequest) error {
-	return m.with(p, func(ctx context.Context, o *operator) error {
+	return c.with(p, func(ctx context.Context, o *operator) error {
 		o.timeout = max(o.timeout, logTimeout)
-		done, err := once(ctx, o, o.SkipMail, request)
-		if err != nil {
-			return err
-		}
-		if m.Output == "json" {
-			return table(p, m.Output, []*adminv1.SkipMailResponse{done}, nil, nil)
-		}
-		switch {
-		case done.GetUnknownAddress():
-			fmt.Fprintf(p.stdout, "nothing to purge: %s has no backlog and has never connected; check the address\n", m.Identity)
-		case request.GetAll():
-			fmt.Fprintf(p.stdout, "skipped the whole backlog of %s\n", m.Identity)
-		case done.GetSkipped() > 0:
-			what := fmt.Sprintf("%d messages", done.GetSkipped())
-			if done.GetSkipped() == 1 {
-				what = "1 message"
-			}
-			fmt.Fprintf(p.stdout, "skipped %s, up to position %d\n", what, done.GetPosition())
-		default:
-			fmt.Fprintf(p.stdout, "skipped all messages up to position %d\n", done.GetPosition())
-		}
-		return nil
+		return c.skip(ctx, o, request)
 	})
 }
 
+func (m *backlogAddress) skip(ctx context.Context, o *operator, request *adminv1.SkipMailRequest) error {
+	p := o.p
+	done, err := once(ctx, o, o.SkipMail, request)
+	if err != nil {
+		return err
+	}
+	if m.Output == "json" {
+		return table(p, m.Output, []*adminv1.SkipMailResponse{done}, nil, nil)
+	}
+	switch {
+	case done.GetUnknownAddress():
+		fmt.Fprintf(p.stdout, "nothing to purge: %s has no backlog and has never connected; check the address\n", m.Identity)
+	case request.GetAll():
+		fmt.Fprintf(p.stdout, "skipped the whole backlog of %s\n", m.Identity)
+	case done.GetSkipped() > 0:
+		what := fmt.Sprintf("%d messages", done.GetSkipped())
+		if done.GetSkipped() == 1 {
+			what = "1 message"
+		}
+		fmt.Fprintf(p.stdout, "skipped %s, up to position %d\n", what, done.GetPosition())
+	default:
+		fmt.Fprintf(p.stdout, "skipped all messages up to position %d\n", done.GetPosition())
+	}
+	return nil
+}
+
 type backlogPurgeCmd struct {
+	Yes bool `short:"y" help:"Do not ask. Without it, the command asks on a terminal, and spares the messages that arrive after its question."`
 	backlogAddress
 }
 
@@ -173,7 +176,38 @@ func (c *backlogPurgeCmd) Run(p *program) error {
 	if err := c.check(); err != nil {
 		return err
 	}
-	return c.skip(p, &adminv1.SkipMailRequest{Address: c.Identity, Extent: &adminv1.SkipMailRequest_All{All: true}})
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		o.timeout = max(o.timeout, logTimeout)
+		request := &adminv1.SkipMailRequest{Address: c.Identity, Extent: &adminv1.SkipMailRequest_All{All: true}}
+		if !c.Yes && p.canAsk() {
+			err := confirmPurge(ctx, o, request)
+			if err != nil {
+				return err
+			}
+		}
+		return c.skip(ctx, o, request)
+	})
+}
+
+// confirmPurge asks whether to purge a backlog, and limits the request to the messages that its question has counted.
+func confirmPurge(ctx context.Context, o *operator, request *adminv1.SkipMailRequest) error {
+	// An address sorts before all others that begin with it.
+	list, err := once(ctx, o, o.ListTopics, &adminv1.ListTopicsRequest{Prefix: request.GetAddress(), PageSize: 1})
+	if err != nil {
+		return err
+	}
+	what := "the whole backlog"
+	if topics := list.GetTopics(); len(topics) > 0 && topics[0].GetTopic() == request.GetAddress() && topics[0].EndPosition != nil {
+		request.Extent = &adminv1.SkipMailRequest_ToPosition{ToPosition: topics[0].GetEndPosition()}
+		what = counted(int64(topics[0].GetBacklog()), "pending message", "pending messages")
+		if !topics[0].GetBacklogExact() {
+			what = "at least " + what
+		}
+	}
+	if !o.p.confirm(ctx, fmt.Sprintf("Purge %s of %s?", what, request.GetAddress())) {
+		return errors.New("nothing was purged")
+	}
+	return nil
 }
 
 type backlogReplayCmd struct {

@@ -162,6 +162,7 @@ type callsCancelCmd struct {
 	callFilterFlags
 	Yes    bool   `help:"Confirm the cancellation of all calls that match. Without it, the command only counts them."`
 	Reason string `default:"cancelled by an operator" placeholder:"WHY" help:"The reason, which the callers receive."`
+	atMostFlag
 	outputFlag
 	adminFlags
 }
@@ -174,12 +175,9 @@ func (c *callsCancelCmd) Run(p *program) error {
 	}
 	f.Open = true
 	return c.withID(p, "call", c.Call, func(ctx context.Context, o *operator) error {
-		if c.Call != nil {
-			if _, err := findCall(ctx, o, *c.Call); err != nil {
-				return err
-			}
-		} else if !c.Yes {
-			return askForYes(ctx, o, f)
+		err := c.checkConfirmed(ctx, o, f)
+		if err != nil {
+			return err
 		}
 		cancelled, err := cancelCalls(ctx, p, o, &adminv1.CancelCallsRequest{Filter: f, Reason: c.Reason})
 		switch {
@@ -195,13 +193,27 @@ func (c *callsCancelCmd) Run(p *program) error {
 	})
 }
 
-// askForYes returns the error that counts the calls of an unconfirmed cancellation.
-func askForYes(ctx context.Context, o *operator, f *adminv1.CallFilter) error {
+// checkConfirmed fails unless the command names an existing call, or confirms all that match.
+func (c *callsCancelCmd) checkConfirmed(ctx context.Context, o *operator, f *adminv1.CallFilter) error {
+	if c.Call != nil {
+		_, err := findCall(ctx, o, *c.Call)
+		return err
+	}
+	if c.Yes {
+		return c.checkCount(func() (int64, error) {
+			calls, err := listCalls(ctx, o, f, everything)
+			return int64(len(calls)), err
+		})
+	}
 	page, err := once(ctx, o, o.ListCalls, &adminv1.ListCallsRequest{Filter: f, PageSize: 1})
 	if err != nil {
 		return err
 	}
-	return usagef("this would cancel %s; add --yes to confirm", totalOfCalls(page))
+	flags := "--yes"
+	if page.GetTotalExact() {
+		flags = confirmingFlags(page.GetTotal())
+	}
+	return usagef("this would cancel %s; add %s to confirm", totalOfCalls(page), flags)
 }
 
 func totalOfCalls(page *adminv1.ListCallsResponse) string {

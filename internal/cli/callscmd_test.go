@@ -309,7 +309,8 @@ func TestCallsOfThoseWhoLeaveAreReassignedOrEnded(t *testing.T) {
 	reassign := func(flags string) []string {
 		return append(strings.Fields("calls reassign --approver maria --new-approver "+flags), "--data-dir", dir)
 	}
-	failing(t, 2, "this would reassign 1 call; add --yes", reassign("gus")...)
+	failing(t, 2, "this would reassign 1 call; add --yes --at-most 1", reassign("gus")...)
+	failing(t, 1, "1 match by now", reassign("gus --yes --at-most 0")...)
 	failing(t, 2, "must differ", reassign("maria --yes")...)
 	failing(t, 2, "is not a user id", reassign("us::gus --yes")...)
 	failing(t, 2, "--to is empty", reassign("gus --yes --to=")...)

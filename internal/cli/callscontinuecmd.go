@@ -18,6 +18,7 @@ type callsContinueCmd struct {
 	To          *string `placeholder:"ADDRESS" help:"All held calls to this agent (ag), unique task (tu) or pool (tb)."`
 	Yes         bool    `help:"Go on without the listed operations, and lower each call's version to the handler's. A renamed step then runs again."`
 	OnlyDropped bool    `help:"Leave a call held if its handler has added or renamed an operation, which would then run."`
+	atMostFlag
 	adminFlags
 }
 
@@ -40,6 +41,10 @@ func (c *callsContinueCmd) Run(p *program) error {
 			return errNoCall
 		case c.Call != nil && !calls[0].GetHeld():
 			return fmt.Errorf("the call is not held: it is %s", calls[0].GetStatus())
+		}
+		err = c.checkCount(func() (int64, error) { return int64(len(calls)), nil })
+		if err != nil {
+			return err
 		}
 		return c.continueAll(ctx, o, calls)
 	})
@@ -64,7 +69,8 @@ func (c *callsContinueCmd) continueAll(ctx context.Context, o *operator, calls [
 		}
 	}
 	if !c.Yes && count > 0 {
-		preview := usagef("this would continue %s without those operations: a renamed step runs again, and an exception can fail its call; add --yes to confirm", countOfCalls(count))
+		preview := usagef("this would continue %s without those operations: a renamed step runs again, and an exception can fail its call; add %s to confirm",
+			countOfCalls(count), confirmingFlags(int64(len(calls))))
 		return errors.Join(append(failures, preview)...)
 	}
 	fmt.Fprintf(o.p.stdout, "continued %s\n", countOfCalls(count))

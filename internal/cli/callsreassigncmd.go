@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 
+	"google.golang.org/protobuf/proto"
+
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 )
 
@@ -13,6 +15,7 @@ type callsReassignCmd struct {
 	To          *string `placeholder:"ADDRESS" help:"Only questions that this agent or joined server has asked itself: the address of its calls, or its name."`
 	Workspace   *string `placeholder:"W" help:"Only calls in this workspace."`
 	Yes         bool    `help:"Confirm the reassignment. Without it, the command only counts and checks the calls."`
+	atMostFlag
 	outputFlag
 	adminFlags
 }
@@ -25,19 +28,35 @@ func (c *callsReassignCmd) Run(p *program) error {
 	}
 	r := &adminv1.ReassignCallsRequest{Filter: f, Approver: c.Approver, NewApprover: c.NewApprover, DryRun: !c.Yes}
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		var reassigned, skipped int64
-		for more := true; more; more = r.GetPageToken() != "" {
-			page, err := once(ctx, o, o.ReassignCalls, r)
-			if err != nil {
-				return err
-			}
-			printWarnings(p, page.GetSkipped()...)
-			reassigned += page.GetReassigned()
-			skipped += int64(len(page.GetSkipped()))
-			r.PageToken = page.GetNextPageToken()
+		err := c.checkCount(func() (int64, error) {
+			preview := proto.CloneOf(r)
+			preview.DryRun = true
+			n, _, err := reassignCalls(ctx, o, preview)
+			return n, err
+		})
+		if err != nil {
+			return err
 		}
-		return c.report(p, reassigned, skipped)
+		reassigned, skipped, err := reassignCalls(ctx, o, r)
+		printWarnings(p, skipped...)
+		if err != nil {
+			return err
+		}
+		return c.report(p, reassigned, int64(len(skipped)))
 	})
+}
+
+// reassignCalls returns the number of reassigned calls, and the reason for each skipped one.
+func reassignCalls(ctx context.Context, o *operator, r *adminv1.ReassignCallsRequest) (reassigned int64, skipped []string, err error) {
+	for {
+		page, err := once(ctx, o, o.ReassignCalls, r)
+		reassigned += page.GetReassigned()
+		skipped = append(skipped, page.GetSkipped()...)
+		r.PageToken = page.GetNextPageToken()
+		if r.GetPageToken() == "" {
+			return reassigned, skipped, err
+		}
+	}
 }
 
 func (c *callsReassignCmd) report(p *program, reassigned, skipped int64) (err error) {
@@ -46,7 +65,7 @@ func (c *callsReassignCmd) report(p *program, reassigned, skipped int64) (err er
 	}
 	switch {
 	case !c.Yes:
-		return usagef("this would reassign %s; add --yes to confirm", countOfCalls(reassigned))
+		return usagef("this would reassign %s; add %s to confirm", countOfCalls(reassigned), confirmingFlags(reassigned))
 	case c.Output == "json":
 		err = writeJSON(p, map[string]any{"reassigned": reassigned, "skipped": skipped})
 	default:

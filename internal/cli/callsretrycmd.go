@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strings"
 
+	"google.golang.org/protobuf/proto"
+
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 )
 
@@ -53,6 +55,7 @@ type callsRetryCmd struct {
 	DryRun              bool    `help:"List what would be retried and skipped, and change nothing."`
 	Yes                 bool    `help:"Confirm the retry of all calls that match. Without it, the command only counts them."`
 	Reason              string  `default:"retried by an operator" placeholder:"WHY" help:"The reason, which the callers receive. To select calls by why they failed, use --error."`
+	atMostFlag
 	outputFlag
 	adminFlags
 }
@@ -84,6 +87,15 @@ func (c *callsRetryCmd) Run(p *program) error {
 		return err
 	}
 	return c.withID(p, "call", c.Call, func(ctx context.Context, o *operator) error {
+		err := c.checkCount(func() (int64, error) {
+			preview := proto.CloneOf(r)
+			preview.DryRun = true
+			_, n, err := retryCalls(ctx, o, preview)
+			return n, err
+		})
+		if err != nil {
+			return err
+		}
 		calls, retried, err := retryCalls(ctx, o, r)
 		switch skipped := int64(len(calls)) - retried; {
 		case err != nil && retried > 0 && !r.GetDryRun():
@@ -96,7 +108,7 @@ func (c *callsRetryCmd) Run(p *program) error {
 			return fmt.Errorf("the call is not retried: %s", calls[0].GetSkipped())
 		case r.GetDryRun() && !c.DryRun:
 			warnOfRetries(p, calls)
-			return usagef("this would retry %s and skip %d; add --yes to confirm, or --dry-run for a list", countOfCalls(retried), skipped)
+			return usagef("this would retry %s and skip %d; add %s to confirm, or --dry-run for a list", countOfCalls(retried), skipped, confirmingFlags(retried))
 		case len(calls) == 0:
 			fmt.Fprintln(p.stderr, "warning: no failed call matches; check the address. If the agent failed as a child, select its roots with --error ADDRESS")
 		}

@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"bufio"
 	"fmt"
 	"io"
 	"os"
@@ -13,6 +14,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // atTerminal runs the program on a pseudo-terminal at which typed is entered, and returns the screen's content.
@@ -26,29 +28,82 @@ func atTerminal(t *testing.T, typed string, args ...string) (code int, screen st
 // runAtTerminal is atTerminal for any command.
 func runAtTerminal(t *testing.T, cmd *exec.Cmd, typed string) (code int, screen string) {
 	t.Helper()
-	must := func(err error) {
-		t.Helper()
+	keyboard, terminal := openTerminal(t, cmd)
+	_, err := keyboard.WriteString(typed)
+	noError(t, err)
+	noError(t, cmd.Start())
+	_ = cmd.Wait() // ProcessState has the outcome
+	noError(t, terminal.Close())
+	shown, _ := io.ReadAll(keyboard) // Linux reports the end as EIO
+	return cmd.ProcessState.ExitCode(), string(shown)
+}
+
+// openTerminal connects a command to a pseudo-terminal, and returns both of its ends.
+func openTerminal(t *testing.T, cmd *exec.Cmd) (keyboard, terminal *os.File) {
+	t.Helper()
+	keyboard, err := os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0)
+	noError(t, err)
+	t.Cleanup(func() { keyboard.Close() })
+	noError(t, unix.IoctlSetPointerInt(int(keyboard.Fd()), unix.TIOCSPTLCK, 0))
+	number, err := unix.IoctlGetInt(int(keyboard.Fd()), unix.TIOCGPTN)
+	noError(t, err)
+	terminal, err = os.OpenFile(fmt.Sprintf("/dev/pts/%d", number), os.O_RDWR|unix.O_NOCTTY, 0)
+	noError(t, err)
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = terminal, terminal, terminal
+	return keyboard, terminal
+}
+
+// confirmAfter runs a command on a pseudo-terminal, and calls meanwhile between its question and the answer yes.
+func confirmAfter(t *testing.T, cmd *exec.Cmd, meanwhile func()) (code int, screen string) {
+	t.Helper()
+	keyboard, terminal := openTerminal(t, cmd)
+	noError(t, cmd.Start())
+	noError(t, terminal.Close())
+	shown := bufio.NewReader(keyboard)
+	for !strings.HasSuffix(screen, "[y/N]") {
+		more, err := shown.ReadString(']')
+		screen += more
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("the command has asked nothing: %s", screen)
 		}
 	}
-	keyboard, err := os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0)
-	must(err)
-	defer keyboard.Close()
-	must(unix.IoctlSetPointerInt(int(keyboard.Fd()), unix.TIOCSPTLCK, 0))
-	number, err := unix.IoctlGetInt(int(keyboard.Fd()), unix.TIOCGPTN)
-	must(err)
-	terminal, err := os.OpenFile(fmt.Sprintf("/dev/pts/%d", number), os.O_RDWR|unix.O_NOCTTY, 0)
-	must(err)
-	_, err = keyboard.WriteString(typed)
-	must(err)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = terminal, terminal, terminal
-	must(cmd.Start())
-	_ = cmd.Wait() // ProcessState has the outcome
-	code = cmd.ProcessState.ExitCode()
-	must(terminal.Close())
-	shown, _ := io.ReadAll(keyboard) // Linux reports the end as EIO
-	return code, string(shown)
+	meanwhile()
+	_, err := keyboard.WriteString("y\n")
+	noError(t, err)
+	rest, _ := io.ReadAll(shown) // Linux reports the end as EIO
+	_ = cmd.Wait()               // ProcessState has the outcome
+	return cmd.ProcessState.ExitCode(), screen + string(rest)
+}
+
+func TestAPurgeSparesTheMessagesThatArriveAfterItsQuestion(t *testing.T) {
+	t.Parallel()
+	const absent = "ag::demo::absent::1"
+	s := newBulkScene(t)
+	pending := func() int { return len(rowsOf(t, s.dir, "backlog", "peek", absent)) }
+	sendUpTo := func(total int) {
+		for range total - pending() {
+			_, err := s.boss.Send(t.Context(), absent, nil)
+			noError(t, err)
+		}
+		testwait.Eventually(t, "the backlog", func() bool {
+			rows := rowsOf(t, s.dir, "backlog", "list", absent)
+			return pending() == total && len(rows) == 1 && rows[0]["messages"] == float64(total)
+		})
+	}
+	purge := s.args("backlog purge " + absent)
+	sendUpTo(5)
+	if code, screen := atTerminal(t, "n\n", purge...); code == exitOK || pending() != 5 {
+		t.Fatalf("after a no: exit %d\n%s", code, screen)
+	}
+	cmd := exec.CommandContext(t.Context(), testservices.Gateway(t), purge...)
+	cmd.Env = []string{}
+	code, screen := confirmAfter(t, cmd, func() { sendUpTo(8) })
+	if left := pending(); code != exitOK || !strings.Contains(screen, "Purge 5 pending messages") || left != 3 {
+		t.Errorf("%d messages are left: exit %d\n%s", left, code, screen)
+	}
+	if code, screen := atTerminal(t, "", append(purge, "--yes")...); code != exitOK || pending() != 0 {
+		t.Errorf("with --yes: exit %d\n%s", code, screen)
+	}
 }
 
 func TestWorkspaceDeleteNeedsAConfirmation(t *testing.T) {
@@ -101,5 +156,14 @@ func TestRollbackOfSeveralMigrationsAsksOnATerminal(t *testing.T) {
 	_, status := migrate("", "up")
 	if code == 0 || !strings.Contains(screen, "to 67, and delete") || !strings.HasPrefix(status, "0 migrations applied") {
 		t.Errorf("exit code %d:\n%s\n%s", code, screen, status)
+	}
+
+	migrate("", "down")
+	cmd := exec.CommandContext(t.Context(), self, "migrate", "down", "--to", "67")
+	cmd.Env = environ
+	code, screen = confirmAfter(t, cmd, func() { migrate("", "up") })
+	_, status = migrate("", "up")
+	if code == 0 || !strings.HasPrefix(status, "0 migrations applied") {
+		t.Errorf("with a migration after the question, the exit code is %d:\n%s\n%s", code, screen, status)
 	}
 }

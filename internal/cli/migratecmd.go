@@ -128,6 +128,13 @@ func (c *migrateDownCmd) Run(p *program) error {
 		if !confirmed {
 			return errors.New("no migration was rolled back")
 		}
+		now, err := applied(ctx, db)
+		if err != nil {
+			return err
+		}
+		if now.version != before.version {
+			return fmt.Errorf("no migration was rolled back, because the schema has version %d by now", now.version)
+		}
 		if err := postgres.Revert(ctx, url, version, app.NewLogger(p.stderr, "info", "text")); err != nil {
 			return err
 		}

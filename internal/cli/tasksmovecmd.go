@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strings"
 
+	"google.golang.org/protobuf/proto"
+
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 )
 
@@ -41,6 +43,7 @@ type moveTasks struct {
 	Attempt *int32 `placeholder:"N" help:"With an id: change the task only if this is still its attempt. A task that has completed in a later attempt than its first is retried only with this flag."`
 	Yes     bool   `help:"Confirm the change of all tasks that match. Without it, the command only counts them."`
 	Reason  string `placeholder:"WHY" help:"The reason, which the task's creator receives."`
+	atMostFlag
 	outputFlag
 	adminFlags
 }
@@ -57,6 +60,10 @@ func (c *moveTasks) moveOne(p *program, request *adminv1.MoveTaskRequest, since 
 	}
 	return c.withID(p, "task", c.Task, func(ctx context.Context, o *operator) error {
 		request.TaskId, request.Reason = *c.Task, c.Reason
+		err := checkAttempt(ctx, o, request)
+		if err != nil {
+			return err
+		}
 		r, err := once(ctx, o, o.MoveTask, request)
 		if err != nil {
 			return err
@@ -64,6 +71,19 @@ func (c *moveTasks) moveOne(p *program, request *adminv1.MoveTaskRequest, since 
 		printWarnings(p, r.GetWarning())
 		return printTasks(p, c.Output, []*adminv1.Task{r.GetTask()})
 	})
+}
+
+// checkAttempt fails if a task has another attempt than the request names. The gateway checks that too, but one of
+// 1.0.0 does not.
+func checkAttempt(ctx context.Context, o *operator, request *adminv1.MoveTaskRequest) error {
+	if request.GetIfAttempt() == 0 {
+		return nil
+	}
+	r, err := once(ctx, o, o.GetTask, &adminv1.GetTaskRequest{TaskId: request.GetTaskId()})
+	if task := r.GetTask(); err == nil && task.GetAttempt() != request.GetIfAttempt() {
+		return fmt.Errorf("the task is %s in attempt %d, not in attempt %d", task.GetStatus(), task.GetAttempt(), request.GetIfAttempt())
+	}
+	return err
 }
 
 // selectionSince returns the selection of the flags, and a --since in Unix milliseconds or 0.
@@ -108,6 +128,15 @@ func (c *tasksRetryCmd) Run(p *program) error {
 	}
 	r := &adminv1.RetryTasksRequest{Selection: selection, FailedSinceMs: since, Reason: cmp.Or(c.Reason, "retried by an operator"), DryRun: c.DryRun || !c.Yes}
 	return c.with(p, func(ctx context.Context, o *operator) error {
+		err := c.checkCount(func() (int64, error) {
+			preview := proto.CloneOf(r)
+			preview.DryRun = true
+			_, n, err := retryTasks(ctx, o, preview)
+			return n, err
+		})
+		if err != nil {
+			return err
+		}
 		tasks, retried, err := retryTasks(ctx, o, r)
 		switch {
 		case err != nil && retried > 0 && !r.GetDryRun():
@@ -115,7 +144,8 @@ func (c *tasksRetryCmd) Run(p *program) error {
 		case err != nil:
 			return err
 		case r.GetDryRun() && !c.DryRun:
-			return usagef("this would retry %s and skip %d; add --yes to confirm, or --dry-run for a list", countOfTasks(retried), int64(len(tasks))-retried)
+			skipped := int64(len(tasks)) - retried
+			return usagef("this would retry %s and skip %d; add %s to confirm, or --dry-run for a list", countOfTasks(retried), skipped, confirmingFlags(retried))
 		case len(tasks) == 0:
 			fmt.Fprintf(p.stderr, "warning: no failed task matches; check the address. For calls, use %s\n", p.suggest(operatorFlags, "calls retry"))
 		}
@@ -171,6 +201,14 @@ func (c *tasksCancelCmd) Run(p *program) error {
 	}
 	r := &adminv1.CancelTasksRequest{Selection: selection, CreatedSinceMs: since, Reason: cmp.Or(c.Reason, "cancelled by an operator"), DryRun: !c.Yes}
 	return c.with(p, func(ctx context.Context, o *operator) error {
+		err := c.checkCount(func() (int64, error) {
+			preview := proto.CloneOf(r)
+			preview.DryRun = true
+			return cancelTasks(ctx, o, preview)
+		})
+		if err != nil {
+			return err
+		}
 		cancelled, err := cancelTasks(ctx, o, r)
 		switch {
 		case err != nil && cancelled > 0 && c.Yes:
@@ -178,7 +216,7 @@ func (c *tasksCancelCmd) Run(p *program) error {
 		case err != nil:
 			return err
 		case !c.Yes:
-			return usagef("this would cancel %s; add --yes to confirm", countOfTasks(cancelled))
+			return usagef("this would cancel %s; add %s to confirm", countOfTasks(cancelled), confirmingFlags(cancelled))
 		case c.Output == "json":
 			return writeJSON(p, map[string]any{"cancelled": cancelled})
 		}

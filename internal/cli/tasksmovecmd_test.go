@@ -117,6 +117,29 @@ func TestOpenTasksAreCancelledInBulk(t *testing.T) {
 	s.wantListed("--status queued", 1) // the call
 }
 
+func TestABulkChangeTakesNoMoreThanItHasCounted(t *testing.T) {
+	t.Parallel()
+	s := newBulkScene(t)
+	task := client.TaskSpec{Pool: "render"}
+	for _, tt := range []struct {
+		command string
+		add     func()
+		done    string
+	}{
+		{"tasks cancel", func() { s.create(1, task) }, "cancelled 2 tasks"},
+		{"tasks retry", func() { s.fail(s.create(1, task)...) }, "retried 2 tasks, skipped 0"},
+		{"calls cancel", func() { mustCall(t, s.boss, "tb::demo::render") }, "cancelled 2 calls"},
+		{"calls retry --include-non-resumable", func() { s.fail(mustCall(t, s.boss, "tb::demo::render")) }, "retried 2 calls, skipped 0"},
+	} {
+		tt.add()
+		failing(t, 2, "add --yes --at-most 1 to confirm", s.args(tt.command)...)
+		tt.add()
+		failing(t, 1, "2 match by now", s.args(tt.command+" --yes --at-most 1")...)
+		failing(t, 2, "must not be negative", s.args(tt.command+" --yes --at-most=-1")...)
+		s.wantOutput(tt.command+" --yes --at-most 2", tt.done)
+	}
+}
+
 func TestBadSelectionsOfTasksChangeNothing(t *testing.T) {
 	t.Parallel()
 	s := newBulkScene(t)

@@ -13,6 +13,7 @@ type triggersReplayCmd struct {
 	Name  string `arg:"" help:"The name of the trigger."`
 	Since string `required:"" placeholder:"WHEN" help:"The events since this time, or of this duration, such as 24h."`
 	Yes   bool   `help:"Make the calls. Without it, the command only counts the events."`
+	atMostFlag
 	outputFlag
 	adminFlags
 }
@@ -34,25 +35,40 @@ func (c *triggersReplayCmd) Run(p *program) error {
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		o.timeout = max(o.timeout, logTimeout)
-		r, sum := &adminv1.ReplayTriggerRequest{Name: c.Name, SinceMs: since, Confirmed: c.Yes}, &adminv1.ReplayTriggerResponse{}
-		for {
-			page, err := once(ctx, o, o.ReplayTrigger, r)
-			if err != nil && c.Yes && sum.GetMissed() > 0 {
-				return fmt.Errorf("made at least %s; repeat the command for the other events: %w", countOfCalls(sum.GetMissed()), err)
-			} else if err != nil {
-				return err
-			}
-			sum.Handled += page.GetHandled()
-			sum.Missed += page.GetMissed()
-			sum.Rejected += page.GetRejected()
-			sum.Pending += page.GetPending()
-			sum.LastRejection = cmp.Or(page.GetLastRejection(), sum.GetLastRejection())
-			sum.LogBeginsAtMs = max(page.GetLogBeginsAtMs(), sum.GetLogBeginsAtMs())
-			if r.PageToken = page.GetNextPageToken(); r.PageToken == "" {
-				return c.print(p, sum)
-			}
+		err := c.checkCount(func() (int64, error) {
+			preview, err := replayTrigger(ctx, o, &adminv1.ReplayTriggerRequest{Name: c.Name, SinceMs: since})
+			return preview.GetMissed(), err
+		})
+		if err != nil {
+			return err
 		}
+		sum, err := replayTrigger(ctx, o, &adminv1.ReplayTriggerRequest{Name: c.Name, SinceMs: since, Confirmed: c.Yes})
+		switch {
+		case err != nil && c.Yes && sum.GetMissed() > 0:
+			return fmt.Errorf("made at least %s; repeat the command for the other events: %w", countOfCalls(sum.GetMissed()), err)
+		case err != nil:
+			return err
+		}
+		return c.print(p, sum)
 	})
+}
+
+// replayTrigger returns the sum of all pages, or of those before an error.
+func replayTrigger(ctx context.Context, o *operator, r *adminv1.ReplayTriggerRequest) (*adminv1.ReplayTriggerResponse, error) {
+	sum := &adminv1.ReplayTriggerResponse{}
+	for {
+		page, err := once(ctx, o, o.ReplayTrigger, r)
+		sum.Handled += page.GetHandled()
+		sum.Missed += page.GetMissed()
+		sum.Rejected += page.GetRejected()
+		sum.Pending += page.GetPending()
+		sum.LastRejection = cmp.Or(page.GetLastRejection(), sum.GetLastRejection())
+		sum.LogBeginsAtMs = max(page.GetLogBeginsAtMs(), sum.GetLogBeginsAtMs())
+		r.PageToken = page.GetNextPageToken()
+		if r.GetPageToken() == "" {
+			return sum, err
+		}
+	}
 }
 
 func (c *triggersReplayCmd) print(p *program, sum *adminv1.ReplayTriggerResponse) error {
@@ -69,7 +85,7 @@ func (c *triggersReplayCmd) print(p *program, sum *adminv1.ReplayTriggerResponse
 	if c.Yes {
 		fmt.Fprintf(p.stdout, "made %s\n", countOfCalls(sum.GetMissed()))
 	} else if sum.GetMissed() > 0 {
-		fmt.Fprintf(p.stdout, "add --yes to make %s\n", countOfCalls(sum.GetMissed()))
+		fmt.Fprintf(p.stdout, "add %s to make %s\n", confirmingFlags(sum.GetMissed()), countOfCalls(sum.GetMissed()))
 		fmt.Fprintln(p.stdout, "if the trigger had another name, it needs renamed_from; otherwise the events that ran under that name run again")
 	}
 	return nil
