@@ -58,6 +58,16 @@ func newCoordinator(opts ...agent.StateOption) *coordinator {
 	return c
 }
 
+// newSlowCoordinator takes a minute for the subject "slow", whose handler does not use the state.
+func newSlowCoordinator() *coordinator {
+	c := newCoordinator()
+	agent.OnMessage(c.Agent, "slow", func(context.Context, *client.Message, none) error {
+		time.Sleep(time.Minute)
+		return nil
+	})
+	return c
+}
+
 func (s *scene) fan(name string, items ...int) {
 	s.t.Helper()
 	s.want("the start of "+name, s.await(s.send("fan", fanOut{name, items})), "acked")

@@ -38,3 +38,33 @@ func ExampleState() {
 		log.Fatal(err)
 	}
 }
+
+// A coordinator hands each file of a commit to a pool, and keeps the findings of the latest commit.
+func ExampleOnTasksEnded() {
+	type Review struct {
+		Findings []string
+		Failed   int
+	}
+
+	a := agent.New()
+	review := agent.NewState[Review](a)
+	agent.OnTx(review, "commit.pushed", func(ctx context.Context, tx *agent.Tx[Review], files []string) (struct{}, error) {
+		tx.CancelTasks("files") // those of an older commit
+		agent.StartTasks(tx, "files", client.TaskSpec{Pool: "reviewer", Type: "file", Attempts: 3}, files)
+		return struct{}{}, nil
+	})
+	agent.OnTasksEnded(review, "files", func(ctx context.Context, tx *agent.Tx[Review], ends []agent.TaskEnd[[]string]) error {
+		tx.State = Review{}
+		for _, end := range ends {
+			if end.Err != nil { // the task has not completed, or its result is missing
+				tx.State.Failed++
+			}
+			tx.State.Findings = append(tx.State.Findings, end.Result...)
+		}
+		return nil
+	})
+
+	if err := a.Run(context.Background(), client.Options{}); err != nil {
+		log.Fatal(err)
+	}
+}

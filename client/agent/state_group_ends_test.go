@@ -46,6 +46,20 @@ func TestOnlyTheGatewaysMessageIsAnEndAndNoOtherHandlerSeesIt(t *testing.T) {
 	})
 }
 
+func TestTheFirstEndOfATaskIsStoredAndCountsOnce(t *testing.T) {
+	inScene(t, func(s *scene) {
+		s.withOfflineGroup()
+		s.failOnce("put", fault{code: client.CodeInternal})
+		d := s.complete(2)
+		s.start(newCoordinator().Agent)
+		s.await(d)
+		s.locked(func() { s.endTask(s.taskOf(2), failed) }) // after an operator's retry
+		s.want("the count and the stored ends", []any{s.request("count", "job.a"), len(s.storedEnds())}, "[[2,3] 2]")
+		s.complete(3)
+		s.wantJoins("job.a 10 20 30")
+	})
+}
+
 // withOfflineGroup leaves the group job.a with the items 1, 2 and 3, and the stored end of the first.
 func (s *scene) withOfflineGroup() {
 	p := s.start(newCoordinator().Agent)
@@ -77,22 +91,54 @@ func TestAnEndThatHasExpiredUnreadIsReadFromItsTask(t *testing.T) {
 			s.wantText("the state", s.part("state"), "job.a 10 20 completed(client: ERR_QUOTA_EXCEEDED: no room)")
 		})
 	})
+	t.Run("after a backlog that the state does not handle", func(t *testing.T) {
+		inScene(t, func(s *scene) {
+			s.withOfflineGroup()
+			s.completeUnheard(2, 3)
+			s.send("slow", none{})
+			time.Sleep(time.Second)
+			p := s.start(newSlowCoordinator().Agent)
+			time.Sleep(time.Second)
+			s.crash(p)
+			s.start(newSlowCoordinator().Agent)
+			time.Sleep(2 * time.Minute)
+			s.wantText("the state", s.part("state"), "job.a 10 20 30")
+		})
+	})
 }
 
+// The process ends right after its last message, so only the join's timer can launch the next one.
 func TestAnEndThatHasExpiredWithItsTaskIsAFailure(t *testing.T) {
+	for _, unheard := range [][]int{{2}, {2, 3}} {
+		inScene(t, func(s *scene) {
+			s.withOfflineGroup()
+			s.completeUnheard(unheard...)
+			s.expire(2)
+			mend := s.failWith("inbox", fault{silent: true})
+			p := s.start(newCoordinator().Agent)
+			if len(unheard) == 1 {
+				s.complete(3)
+			}
+			s.request("deposit", 1)
+			s.crash(p)
+			mend()
+			s.launchOnDemand(newCoordinator().Agent)
+			time.Sleep(time.Minute)
+			s.wantText("the state", s.part("state"), "job.a 10 "+lostEnd+" 30")
+			s.want("the timers and the tasks", []any{s.part("timers"), s.openTasks()}, "[ []]")
+		})
+	}
+}
+
+func TestAnEndStaysOpenWhileTheGroupCannotBeCompared(t *testing.T) {
 	inScene(t, func(s *scene) {
 		s.withOfflineGroup()
 		s.completeUnheard(2)
-		s.expire(2)
-		p := s.start(newCoordinator().Agent)
-		s.failWith("inbox", fault{silent: true})
-		s.await(s.complete(3))
-		s.crash(p)
-		s.locked(func() { s.faultOf = func(string, *upstream) fault { return fault{} } })
-		s.launchOnDemand(newCoordinator().Agent)
-		time.Sleep(time.Minute)
-		s.wantText("the state", s.part("state"), "job.a 10 "+lostEnd+" 30")
-		s.want("the timers and the tasks", []any{s.part("timers"), s.openTasks()}, "[ []]")
+		last := s.complete(3)
+		s.failWith("group", fault{code: client.CodePermissionDenied})
+		s.start(newCoordinator().Agent)
+		time.Sleep(time.Second)
+		s.want("the message", s.resultOf(last), "")
 	})
 }
 
@@ -114,28 +160,26 @@ func TestAWaitingEndCountsAlthoughItsTaskHasExpired(t *testing.T) {
 		s.complete(2, 3)
 		s.expire(2, 3)
 		time.Sleep(time.Minute)
-		c := newCoordinator()
-		agent.OnMessage(c.Agent, "slow", func(context.Context, *client.Message, none) error {
-			time.Sleep(time.Minute)
-			return nil
-		})
-		s.start(c.Agent)
+		s.start(newSlowCoordinator().Agent)
 		s.wantJoins("job.a 10 20 30")
 		s.want("the timers", s.part("timers"), "")
 	})
 }
 
 func TestATaskThatIsRetriedBeforeTheJoinIsAwaited(t *testing.T) {
-	inScene(t, func(s *scene) {
-		s.withOfflineGroup()
-		s.completeUnheard(2)
-		s.start(newCoordinator().Agent)
-		s.locked(func() { s.taskOf(2).Status = queued })
-		s.await(s.complete(3))
-		s.want("the count", s.request("count", "job.a"), "[2,3]")
-		s.complete(2)
-		s.wantJoins("job.a 10 20 30")
-	})
+	for _, retried := range []int{1, 2} {
+		inScene(t, func(s *scene) {
+			s.withOfflineGroup()
+			s.completeUnheard(2)
+			s.start(newCoordinator().Agent)
+			s.store(s.storedEnds()[0], "") // as a full quota would
+			s.locked(func() { s.taskOf(retried).Status = queued })
+			s.await(s.complete(3))
+			s.want("the count", s.request("count", "job.a"), "[2,3]")
+			s.complete(retried)
+			s.wantJoins("job.a 10 20 30")
+		})
+	}
 }
 
 func TestAFailedReadOfAGroupChangesNothing(t *testing.T) {
@@ -209,6 +253,10 @@ func TestTheEndsFollowTheirStateToAUser(t *testing.T) {
 		s.want("the count", s.request("count", "job.a"), "[1,3]")
 		ends := s.storedEnds()
 		s.want("the end is in her scope", len(ends) == 1 && strings.HasPrefix(ends[0], usersScope), true)
+		s.want("the marker", s.stored(agentsKey), finishedMarker)
+		lists := s.count("list")
+		s.request("deposit", 0)
+		s.want("the lists after another message", s.count("list"), lists)
 		s.complete(2, 3)
 		s.wantJoins("job.a 10 20 30")
 	})

@@ -3,7 +3,6 @@ package agent
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -32,7 +31,7 @@ func (cm *committer) transactAndJoin(ctx context.Context, run *timerRun, heardUn
 	err := cm.transact(ctx, func() error {
 		if !settled { // a conflict of the join must not repeat the work
 			err := work()
-			if errors.Is(err, errConflict) || err != nil && !client.IsDrop(err) && !client.IsDeadLetter(err) {
+			if err != nil && !client.IsDeadLetter(err) { // a request whose reply is denied has stored its changes
 				return err
 			}
 			result, settled = err, true
@@ -100,12 +99,12 @@ func (cm *committer) resumeJoins(ctx context.Context) error {
 
 func anyTally(*tally) bool { return true }
 
-// runJoin is the handler of a group's timer. It does nothing if the group has been cancelled, or has an open task again.
+// runJoin is the handler of a group's timer. It does nothing if the group is gone, or has an open task again.
 func runJoin(ctx context.Context, d *draft) error {
 	cm := d.committer
 	name, _ := groupOfTimer(d.timer)
 	g, open := d.next.Groups[name]
-	if !open || cm.tallies[g.ID].ended() < g.Size {
+	if !open {
 		return nil
 	}
 	route := cm.config.groupRoute(name)

@@ -74,6 +74,7 @@ func TestAJoinThatFailsRunsAgainWithABackoff(t *testing.T) {
 			s.want(name+": the end", s.await(s.complete(7)), "acked")
 			s.wantJoins()
 			s.want(name+": the runs before the backoff", len(keys.all()), 1)
+			s.want(name+": failures of the message", s.log.count("handler failed"), 0)
 			s.stop(p)
 			s.expire(7)
 			s.launchOnDemand(c.Agent)
@@ -104,6 +105,7 @@ func TestAFailedJoinCanBeGivenUpCancelledOrGrown(t *testing.T) {
 		s.fan("job.grown", 3)
 		s.await(s.complete(1, 2, 3))
 		mended.Store(true)
+		s.fan("job.cancelled") // it does not end the backoff
 		s.send("cancel", "job.cancelled")
 		s.fan("job.grown", 4)
 		s.complete(4)
@@ -133,12 +135,7 @@ func TestAJoinDoesNotOvertakeAnEarlierMessageAfterARestart(t *testing.T) {
 		s.send("cancel", "job.a")
 		time.Sleep(2 * time.Second)
 		s.complete(2)
-		c := newCoordinator()
-		agent.OnMessage(c.Agent, "slow", func(context.Context, *client.Message, none) error {
-			time.Sleep(time.Minute)
-			return nil
-		})
-		s.start(c.Agent)
+		s.start(newSlowCoordinator().Agent)
 		s.wantJoins()
 		s.want("the creations", s.count("create"), "[3]")
 	})
@@ -163,5 +160,41 @@ func TestAConflictOfAJoinDoesNotRepeatTheHandlerBeforeIt(t *testing.T) {
 		s.start(c.Agent)
 		s.await(s.send("both", none{}, func(m *message) { m.MessageId = "" }))
 		s.wantAccount(`{"balance":1,"fired":["job.a"]}`)
+	})
+}
+
+func TestNoJoinReplacesAnOutboxThatIsNotSent(t *testing.T) {
+	for _, failing := range []string{"started", "job.a"} {
+		inScene(t, func(s *scene) {
+			c := newCoordinator()
+			c.joining = func(tx *accountTx) error {
+				tx.Send(sender, tx.Tasks, nil)
+				return nil
+			}
+			c.on("both", func(tx *accountTx) error {
+				tx.Send(sender, "started", nil)
+				agent.StartTasks(tx, "job.b", inPool, []int{})
+				agent.StartTasks(tx, "job.a", inPool, []int{})
+				return nil
+			})
+			p := s.start(c.Agent)
+			mend := s.failIf(fault{code: client.CodeInternal}, func(_ string, frame *upstream) bool { return frame.GetSend().GetSubject() == failing })
+			d := s.send("both", none{})
+			time.Sleep(time.Second)
+			s.stop(p)
+			mend()
+			s.start(c.Agent)
+			s.await(d)
+			s.want("the messages", s.said(), "[started null job.a null job.b null]")
+		})
+	}
+}
+
+func TestTheTimerOfAMissingGroupJoinsNothing(t *testing.T) {
+	inScene(t, func(s *scene) {
+		s.store(agentsKey, `{"version":1,"timers":{"aether.join/job.a":{"at":1}}}`)
+		s.start(newCoordinator().Agent)
+		s.wantJoins()
+		s.want("the timers", s.part("timers"), "")
 	})
 }

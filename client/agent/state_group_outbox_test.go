@@ -96,6 +96,24 @@ func TestARestoreThatUndoesTheTasksRepeatsTheirCreation(t *testing.T) {
 	})
 }
 
+func TestAWriteThatMeetsARestoreRepeatsTheCreationsOfOpenGroups(t *testing.T) {
+	for cancelled, want := range map[string]string{"job.a": "[]", "job.other": "[1 2]"} {
+		inScene(t, func(s *scene) {
+			s.start(newCoordinator().Agent)
+			s.fan("job.a", 1, 2)
+			s.failIf(fault{cut: true}, func(kind string, _ *upstream) bool {
+				restores := kind == "write" && s.restores == 0
+				if restores {
+					s.tasks, s.restores = nil, 1
+				}
+				return restores
+			})
+			s.await(s.send("cancel", cancelled))
+			s.want("the tasks and the panics", []any{s.work(queued), s.log.count("panicked")}, []any{want, 0})
+		})
+	}
+}
+
 // runGroupScript starts, grows, cancels and joins groups, while one frame meets a fault. Nothing launches the agent but
 // its own messages and tasks.
 func runGroupScript(t *testing.T, faulty int, f fault) (result string, kinds []string) {

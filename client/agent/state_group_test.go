@@ -157,10 +157,20 @@ func TestCancelledTasksAreNotJoined(t *testing.T) {
 			time.Sleep(settled)
 			s.want(name+": the tasks", []any{s.work(cancelled), s.work(queued), s.said()}, "[[1 3 4 5] [7] [restarted null]]")
 			s.want(name+": the ends and the warnings", []any{s.storedEnds(), s.log.count("is skipped")}, "[[] 0]")
+			s.want(name+": the lists, with one retry", s.count("group"), "[4]")
 			s.complete(7)
 			s.wantJoins("job.a 70")
 		})
 	}
+}
+
+func TestAllTasksOfALargeGroupAreCancelled(t *testing.T) {
+	inScene(t, func(s *scene) {
+		s.start(newCoordinator().Agent)
+		s.fan("job.a", make([]int, 40)...)
+		s.await(s.send("cancel", "job.a"))
+		s.want("the cancelled tasks", len(s.work(cancelled)), 40)
+	})
 }
 
 func TestADeniedCleanUpDoesNotStopTheAgent(t *testing.T) {
