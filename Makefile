@@ -85,6 +85,7 @@ lint-ts:
 	node_modules/.bin/tsc -p examples/shop --customConditions source --allowImportingTsExtensions
 	node_modules/.bin/tsc -p examples/refund-typescript --customConditions source --noEmit
 	node_modules/.bin/tsc -p test/conformance/drivers/typescript
+	node_modules/.bin/tsc -p bench/typescript
 
 # Check the Python code with ruff and mypy, and its generated modules
 .PHONY: lint-python

@@ -16,7 +16,7 @@ func (c *cell) shorten() {
 		c.minor = nil
 	case cellSynced: // its targets refer to the synced JetStream
 		c.minor = nil
-	case cellSmall, cellFleet, cellSenders4, cellSenders32:
+	case cellSmall, cellFleet, cellSenders4, cellSenders32, cellConnections32:
 		c.minor = append(c.minor, nameJetStream, nameRelayStream)
 	case cellLarge, cellDialogue: // their targets refer to the limit
 		c.minor = append(c.minor, nameJetStream)

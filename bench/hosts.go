@@ -49,9 +49,14 @@ func hostCells(o options) []cell {
 	}
 }
 
-// startHost registers the implementation as hosted, and starts its host.
+// startHost starts the program in the folder host.
 func (d *deployment) startHost(ctx context.Context, flags ...string) (*child, error) {
-	program, err := hostProgram()
+	return d.startHostProgram(ctx, hostProgram, flags...)
+}
+
+// startHostProgram registers the implementation as hosted, and starts its host.
+func (d *deployment) startHostProgram(ctx context.Context, build func() (string, error), flags ...string) (*child, error) {
+	program, err := build()
 	if err != nil {
 		return nil, err
 	}

@@ -99,18 +99,19 @@ const (
 	cellConnects  = "connects"
 	cellHTTP      = "http"
 	// The isolated cells.
-	cellSmall      = "small"
-	cellLarge      = "large"
-	cellDialogue   = "dialogue"
-	cellFleet      = "fleet"
-	cellSenders4   = "senders-4"
-	cellSenders32  = "senders-32"
-	cellReturn     = "return"
-	cellReturn10x  = "return-10x"
-	cellStalled    = "stalled"
-	cellStalled10x = "stalled-10x"
-	cellOffline    = "offline"
-	cellOffline10x = "offline-10x"
+	cellSmall         = "small"
+	cellLarge         = "large"
+	cellDialogue      = "dialogue"
+	cellFleet         = "fleet"
+	cellSenders4      = "senders-4"
+	cellSenders32     = "senders-32"
+	cellConnections32 = "connections-32"
+	cellReturn        = "return"
+	cellReturn10x     = "return-10x"
+	cellStalled       = "stalled"
+	cellStalled10x    = "stalled-10x"
+	cellOffline       = "offline"
+	cellOffline10x    = "offline-10x"
 	// These run on three nodes.
 	cellLargeReplicated    = "large-replicated"
 	cellDialogueReplicated = "dialogue-replicated"
@@ -121,14 +122,14 @@ var usual = []string{cellOne, cellMany, cellPaced}
 
 // versusNames are the cells that compare the gateway with JetStream.
 var versusNames = []string{
-	cellSmall, cellLarge, cellDialogue, cellLargeReplicated, cellDialogueReplicated, cellFleet, cellSenders4, cellSenders32, cellReturn, cellReturn10x,
+	cellSmall, cellLarge, cellDialogue, cellLargeReplicated, cellDialogueReplicated, cellFleet, cellSenders4, cellSenders32, cellConnections32, cellReturn, cellReturn10x,
 }
 
 // launchNames are the cells of launchers, hosts and progress reports.
 var launchNames = []string{cellLaunch, cellReports, cellMailing, cellMailing10x, cellHostMemory, cellHostLaunch, cellHostState}
 
 // every lists all cells.
-var every = slices.Concat(durableNames, featureNames, []string{cellTool, cellToolLists}, namesOf(pythonWorks), versusNames, []string{cellOffline, cellOffline10x, cellExpiry, cellSleepers, cellIdle, cellPages, cellVisits, cellGrowth}, coldReturnNames, jobsNames, poolTaskNames, []string{cellHandlerTasks, cellDeadLetters, cellKeyWrites, cellTaskPages}, launchNames, objectNames(), []string{cellSynced}, turnoverNames, crowdNames, usual, []string{
+var every = slices.Concat(durableNames, featureNames, []string{cellTool, cellToolLists}, namesOf(pythonWorks), versusNames, []string{cellOffline, cellOffline10x, cellExpiry, cellSleepers, cellIdle, cellPages, cellVisits, cellGrowth}, coldReturnNames, jobsNames, poolTaskNames, coordinatorNames, taskCPUNames, []string{cellHandlerTasks, cellDeadLetters, cellKeyWrites, cellTaskPages}, launchNames, objectNames(), []string{cellSynced}, turnoverNames, crowdNames, usual, []string{
 	cellFast, cellFanout, cellHTTP, cellTwo, cellForeign, cellReconnect, cellConnects, cellStrangers, cellGrants, cellTasks, cellCalls, cellAnswers, cellStarts, cellKeys,
 }, memoryNames)
 
@@ -161,7 +162,7 @@ func plan(o options) []cell {
 	}
 	// The timed isolated cells run first, while no shared server competes with them.
 	cells = slices.Concat(durableCells(o), featureCells(o), []cell{toolCell(o), toolListsCell(o)}, pythonCells(o, pythonWorks, nameRabbitMQ, nameEmbedded),
-		versusCells(o), offlineCells(o), []cell{expiryCell(o), sleepersCell(o), idleCell(o), pagesCell(o), visitsCell(o), growthCell(o)}, coldReturnCells(o), jobsCells(o), poolTaskCells(o), handlerCells(o), backendCells(o),
+		versusCells(o), offlineCells(o), []cell{expiryCell(o), sleepersCell(o), idleCell(o), pagesCell(o), visitsCell(o), growthCell(o)}, coldReturnCells(o), jobsCells(o), poolTaskCells(o), coordinatorCells(o), taskCPUCells(o), handlerCells(o), backendCells(o),
 		[]cell{launchCell(o), reportsCell(o)}, mailingCells(o), hostCells(o), objectCells(o), []cell{syncedCell(o)}, turnoverCells(o), crowdCells(o), cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
 	names := o.cells
 	all := o.everything() && len(names) == 0

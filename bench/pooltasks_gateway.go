@@ -31,11 +31,8 @@ func openGatewayQueue(ctx context.Context, d *deployment, gateways int, complete
 		}
 		q.addrs = append(q.addrs, d.gateways[name].addr)
 	}
-	keys, err := auth.LoadKeyFiles(d.key)
-	if err != nil {
-		return nil, err
-	}
-	q.workerToken, err = auth.Mint(keys.First(), auth.Claims{Kind: auth.KindTask, Workspaces: []string{workspace}, Impl: taskPool, ExpiresAt: time.Now().Add(tokenLife)})
+	var err error
+	q.workerToken, err = d.workerToken(taskPool)
 	if err != nil {
 		return nil, err
 	}
@@ -54,6 +51,15 @@ func openGatewayQueue(ctx context.Context, d *deployment, gateways int, complete
 		q.creators = append(q.creators, c)
 	}
 	return q, nil
+}
+
+// workerToken returns the token of a pool's workers.
+func (d *deployment) workerToken(pool string) (string, error) {
+	keys, err := auth.LoadKeyFiles(d.key)
+	if err != nil {
+		return "", err
+	}
+	return auth.Mint(keys.First(), auth.Claims{Kind: auth.KindTask, Workspaces: []string{workspace}, Impl: pool, ExpiresAt: time.Now().Add(tokenLife)})
 }
 
 func (q *gatewayQueue) create(ctx context.Context, creator int) error {

@@ -59,6 +59,8 @@ func (r *report) sections() []section {
 		{"Cold backlogs", aboutColdReturn, r.coldReturns()},
 		{"Quiet pools", aboutJobs, r.quietJobs()},
 		{"Tasks beside River", aboutPoolTasks, r.againstRiver()},
+		{"A coordinator's fan-out", aboutCoordinator, r.coordinators()},
+		{"Tasks in TypeScript and Python", aboutTaskCPU, r.taskCPU()},
 		{"Handlers that store a task or a dead letter", aboutHandlers, r.handlerCosts()},
 		{"Ten times the size", aboutTenfold, r.tenfold()},
 		{"Throughput", "The benchmark's own client sends batches of 256-byte messages at saturation. `gateway` is `serve`, and `embedded` is `dev`. A message counts once it is stored, delivered and confirmed. `bound` is the throughput of `relay` and `raw` in series: 1/(1/relay + 1/raw).", r.throughputs()},

@@ -77,8 +77,21 @@ func withoutGitHub(ctx context.Context, dir string, command ...string) ([]string
 
 var restateObjectProgram = sync.OnceValues(func() (string, error) { return buildAgent("restateobject") })
 
-// restateCounters starts the service of the counters, and waits until each of the server's partitions answers.
+// restateInvoker calls a handler by its path at the ingress, and decodes its result.
+type restateInvoker func(ctx context.Context, path, body string, result any) error
+
+func (invoke restateInvoker) add(ctx context.Context, name string) (count int, err error) {
+	err = invoke(ctx, "/Counter/"+name+"/add", "", &count)
+	return count, err
+}
+
 func restateCounters(ctx context.Context, d *deployment) (counters, error) {
+	invoke, err := restateServices(ctx, d)
+	return invoke.add, err
+}
+
+// restateServices starts the program restateobject, and waits until each of the server's partitions answers.
+func restateServices(ctx context.Context, d *deployment) (restateInvoker, error) {
 	program, err := restateObjectProgram()
 	if err != nil {
 		return nil, err
@@ -110,20 +123,19 @@ func restateCounters(ctx context.Context, d *deployment) (counters, error) {
 		}
 		return json.Unmarshal(text, result)
 	}
-	add := func(ctx context.Context, name string) (count int, err error) {
-		err = post(ctx, "http://"+ingress+"/Counter/"+name+"/add", "", &count)
-		return count, err
+	var invoke restateInvoker = func(ctx context.Context, path, body string, result any) error {
+		return post(ctx, "http://"+ingress+path, body, result)
 	}
 	err = untilAccepted(ctx, func() error {
 		return post(ctx, "http://"+admin+"/deployments", `{"uri":"http://`+service+`"}`, new(any))
 	})
 	for i := 0; i < restateWarmKeys && err == nil; i++ {
 		err = untilAccepted(ctx, func() error {
-			_, err := add(ctx, fmt.Sprint("warm", i))
+			_, err := invoke.add(ctx, fmt.Sprint("warm", i))
 			return err
 		})
 	}
-	return add, err
+	return invoke, err
 }
 
 // restateWarmKeys is enough to reach each partition.

@@ -72,6 +72,8 @@ type outcome struct {
 	Starts, StartedAgain float64
 	// KeyWrites counts the changes of stored keys.
 	KeyWrites float64
+	// Written is the bytes that a process has written to files and sockets.
+	Written uint64
 	// Keyed and Keyless are how long agents waited for their snapshots.
 	Keyed, Keyless []time.Duration
 	// Stored is what one call leaves in the storage.

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -72,7 +73,7 @@ func (t *team) finish(err error) (wrong faults, _ error) {
 	if err := context.Cause(t.ctx); err != nil {
 		return wrong, err
 	}
-	return wrong, t.sdk.audit(t.ctx, names)
+	return wrong, t.sdk.audit(t.ctx, slices.Compact(names))
 }
 
 // runTeam runs a workload on a new team, and finishes the team.
@@ -95,6 +96,25 @@ func (t *team) join(members ...*member) error {
 		}
 	}
 	return nil
+}
+
+// joinShared adds a receiver with several senders. Each sender has a member of its own, which checks its messages, and
+// puts that member's index into the first byte of its payloads.
+func (t *team) joinShared(name string, senders int) ([]*member, error) {
+	shares := make([]*member, senders)
+	for i := range shares {
+		shares[i] = newMember(name)
+	}
+	t.members = append(t.members, shares...)
+	connection, err := t.sdk.connect(t.ctx, name, func(payload []byte) {
+		share := shares[payload[0]]
+		payload[0] = 0
+		if err := t.handle(share, payload); err != nil {
+			t.fail(fmt.Errorf("%s: %w", name, err))
+		}
+	})
+	shares[0].agent, shares[0].online = connection, err == nil
+	return shares, err
 }
 
 func (t *team) connect(m *member) (err error) {

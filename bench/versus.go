@@ -74,6 +74,10 @@ func comparisons(shrink int) []versus {
 		},
 		awaiting(cellSenders4, 4, 1500),
 		awaiting(cellSenders32, 32, 750),
+		{
+			name: cellConnections32, title: fmt.Sprintf("32 senders with a connection each that await their receipts, %d × 256 B", 32*shrunk(750, shrink)),
+			payload: 256, workload: connectedSenders(32, shrunk(750, shrink)), takes: 2 * time.Second,
+		},
 		back(cellReturn, foreign, 3*time.Second),
 		back(cellReturn10x, 10*foreign, 25*time.Second),
 	}

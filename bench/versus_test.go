@@ -58,7 +58,7 @@ func TestIsolatedCellsDeliverEveryMessage(t *testing.T) {
 	t.Parallel()
 	messages := map[string]uint64{
 		cellSmall: 1600, cellLarge: 48, cellDialogue: 8, cellFleet: 80, cellSenders4: 48, cellSenders32: 192, cellReturn: 20, cellReturn10x: 20,
-		cellLargeReplicated: 48, cellDialogueReplicated: 8, cellStalled: 96, cellOffline: 80,
+		cellLargeReplicated: 48, cellDialogueReplicated: 8, cellConnections32: 192, cellStalled: 96, cellOffline: 80,
 	}
 	cells, _ := planOf(t, "-shrink=125", "-cells=jetstream,stalled,offline", "-systems=embedded,jetstream,jetstream-sync")
 	if len(cells) != len(messages) {

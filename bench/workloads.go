@@ -118,6 +118,42 @@ func awaitingSenders(senders, messages int) workload {
 	})
 }
 
+// connectedSenders is [awaitingSenders] with a connection for each sender, as in separate processes.
+func connectedSenders(senders, each int) workload {
+	return func(t *team, timed stopwatch) (o outcome, err error) {
+		members := membersNamed("sender", senders)
+		if err := t.join(members...); err != nil {
+			return o, err
+		}
+		shares, err := t.joinShared("receiver", senders)
+		if err != nil {
+			return o, err
+		}
+		sendShare := func(i int) error {
+			var payload []byte
+			for range each {
+				payload = t.payloadFor(shares[i], payload)
+				payload[0] = byte(i)
+				if err := members[i].agent.send(t.ctx, shares[i].name, payload); err != nil {
+					return err
+				}
+			}
+			return t.await(shares[i], uint64(each))
+		}
+		o.Messages = uint64(senders * each)
+		o.Took, err = timed(func() error {
+			errs := make([]error, senders)
+			var all sync.WaitGroup
+			for i := range errs {
+				all.Go(func() { errs[i] = sendShare(i) })
+			}
+			all.Wait()
+			return errors.Join(errs...)
+		})
+		return o, err
+	}
+}
+
 // dialogues lets pairs of agents take turns, all pairs at once. A turn is one
 // message. Its sender awaits the receipt, and then acknowledges the message that it
 // answered. turns is even. The agents are new connections, and their first sends are timed too.
