@@ -38,7 +38,7 @@ type Repeat = boolean | ((link: Link, frame: Frame) => boolean);
 /** The most bytes that a {@link Repeat} adds to a frame. */
 const maxAdded: number = 64;
 
-/** Begins the ids of the SDK's requests about calls, which travel in batches. */
+/** Begins the ids of the SDK's requests about calls and tasks, which travel in batches. */
 export const requestPrefix: string = "sdk-call-";
 
 interface Request extends Operation {

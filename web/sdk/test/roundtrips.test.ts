@@ -102,6 +102,16 @@ test("the requests of a call", { timeout: 120_000 }, async (t) => {
   });
 });
 
+test("concurrent creations of tasks share a request, and fail separately", { timeout: 120_000 }, async (t) => {
+  const site: Site = await Site.start();
+  t.after(() => site.close());
+  const { session, requests } = await watch(site, "creator");
+  const create = (to: string): Promise<string> => session.createTask({ to }).then(() => "created", (e) => e.code);
+  const outcomes: string[] = await Promise.all(["ag::demo::worker::1", "ag::other::worker::1", "ag::demo::worker::1"].map(create));
+  assert.deepEqual(outcomes, ["created", "ERR_INVALID_ARGUMENT", "created"]);
+  assert.equal(requests.items[0], "createTask createTask createTask");
+});
+
 test("a batch stays within the gateway's limits", async () => {
   const lengths: number[] = [];
   const send = async (frames: Frame | Frame[]): Promise<[]> => {

@@ -1,4 +1,5 @@
 import { diagnostic, maxDiagnostic } from "../base/text.js";
+import { requestPrefix } from "../calls.js";
 import { CheckpointOperation_OpType, KVOperation_OpType } from "../gen/aether/v1/kv_pb.js";
 import { randomId } from "../ids.js";
 import type { Frame } from "../uplink.js";
@@ -33,7 +34,8 @@ export function prepare(frame: Frame, maxPayload: number): Frame {
     case "createTask": {
       const { requestId, idempotencyKey } = frame.value;
       const drawnKey = idempotencyKey ? {} : { idempotencyKey: randomId(), idempotencyKeyDrawn: true };
-      return { ...frame, value: { ...frame.value, requestId: requestId || randomId(), ...drawnKey } };
+      // With that prefix, concurrent creations share a request.
+      return { ...frame, value: { ...frame.value, requestId: requestId || requestPrefix + randomId(), ...drawnKey } };
     }
     case "taskOp": {
       const { requestId, operationId, reason } = frame.value;

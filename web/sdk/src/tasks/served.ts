@@ -196,7 +196,7 @@ export class ServedTask {
     if (result.op === Op.FAIL && !this.worker.drained && !(await stillRuns())) return false;
     for (;;) {
       try {
-        await operate(this.worker.rpc, { ...result, taskId: this.id, attempt });
+        await operate(this.worker.rpc, { ...result, taskId: this.id, attempt, omitTask: true });
         return true;
       } catch (error) {
         if (!(await stillRuns())) return false;
