@@ -290,7 +290,7 @@ func TestWritesOfDifferentKeysRunAtOnce(t *testing.T) {
 	t.Parallel()
 	meeting := meetingStore{absent: new(atomic.Int32), met: make(chan struct{})}
 	meeting.absent.Store(3)
-	g := gatewaytest.Start(t, func(o *gateway.Options) {
+	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) {
 		meeting.Store = o.Store
 		o.Store = meeting
 	})
@@ -317,5 +317,8 @@ func TestWritesOfDifferentKeysRunAtOnce(t *testing.T) {
 		if r.GetRequestId() != op.GetRequestId() || !r.GetSuccess() || !inOrder {
 			t.Fatalf("the response to %v is %v", op, r)
 		}
+	}
+	if absent := meeting.absent.Load(); absent != 0 {
+		t.Errorf("%d writes have not met the others", absent)
 	}
 }

@@ -29,7 +29,7 @@ func TestEncodedColumnsAreReadPerRowAndKeptByAnUpdate(t *testing.T) {
 			numberOf[w.Task.ID] = i
 			e.exec(fmt.Sprintf("update tasks set spec = '%s', wait = '%s', missed = '%s' where id = '%s'", rows[i].spec, rows[i].wait, rows[i].missed, w.Task.ID))
 		}
-		tasks, err := e.Tasks(t.Context(), store.TaskFilter{Workspaces: []string{"demo"}}, store.TaskPage{}, 10)
+		tasks, err := e.Tasks(t.Context(), store.TaskFilter{Workspaces: []string{"demo"}, OldestFirst: true}, store.TaskPage{}, 10)
 		if err != nil || len(tasks) != len(rows) {
 			t.Fatalf("the list has %d tasks: %v", len(tasks), err)
 		}
