@@ -85,18 +85,30 @@ func (cm *committer) cleanUp(ctx context.Context, o *taskOrder) error {
 	return cm.skipRefusal(ctx, err)
 }
 
+// cancelGroup begins with the queued tasks, because a worker would take one of them in place of each running one.
 func (cm *committer) cancelGroup(ctx context.Context, id string) error {
 	tasks, err := cm.tasksOf(ctx, id)
 	if err != nil {
 		return err
 	}
-	var open []string
+	var queued, started []string
 	for _, task := range tasks {
-		if !task.Status.Over() {
-			open = append(open, task.ID)
+		switch {
+		case task.Status == client.TaskQueued:
+			queued = append(queued, task.ID)
+		case !task.Status.Over():
+			started = append(started, task.ID)
 		}
 	}
-	for batch := range slices.Chunk(open, cancellationsAtOnce) {
+	err = cm.cancelEach(ctx, queued)
+	if err != nil {
+		return err
+	}
+	return cm.cancelEach(ctx, started)
+}
+
+func (cm *committer) cancelEach(ctx context.Context, tasks []string) error {
+	for batch := range slices.Chunk(tasks, cancellationsAtOnce) {
 		var requests sync.WaitGroup
 		failures := make([]error, len(batch))
 		for i, task := range batch {

@@ -173,6 +173,25 @@ func TestAllTasksOfALargeGroupAreCancelled(t *testing.T) {
 	})
 }
 
+// A worker would take a queued task in place of each running one that is cancelled.
+func TestQueuedTasksAreCancelledBeforeRunningOnes(t *testing.T) {
+	inScene(t, func(s *scene) {
+		s.start(newCoordinator().Agent)
+		s.fan("job.a", 1, 2, 3, 4, 5, 6, 7, 8)
+		var first string
+		s.locked(func() { s.taskOf(4).Status, first = running, s.taskOf(4).GetTaskId() })
+		mend := s.failIf(fault{code: client.CodeInternal}, func(kind string, frame *upstream) bool {
+			return kind == "cancel" && frame.GetTaskOp().GetTaskId() != first
+		})
+		s.send("cancel", "job.a")
+		time.Sleep(settled)
+		s.want("the running tasks while others are queued", s.work(running), "[4]")
+		mend()
+		time.Sleep(settled)
+		s.want("the cancelled tasks", len(s.work(cancelled)), 8)
+	})
+}
+
 func TestADeniedCleanUpDoesNotStopTheAgent(t *testing.T) {
 	inScene(t, func(s *scene) {
 		s.start(newCoordinator().Agent)

@@ -47,7 +47,7 @@ func (t HookTarget) For(body []byte) (address.Address, error) {
 	text := hookField.ReplaceAllStringFunc(t.text, func(field string) string {
 		value, err := EventKey(field[1:len(field)-1]).Of("", body)
 		if err != nil {
-			failure = fmt.Errorf("the hook's address takes %s, but the body is not JSON with a text or a number there", field)
+			failure = fmt.Errorf("the hook's address takes %s, but the body has no JSON string or number there", field)
 		} else if err := address.ValidSegment(value); err != nil {
 			failure = fmt.Errorf("the value of %s cannot be part of an address: %w", field, err)
 		}
