@@ -129,7 +129,7 @@ var versusNames = []string{
 var launchNames = []string{cellLaunch, cellReports, cellMailing, cellMailing10x, cellHostMemory, cellHostLaunch, cellHostState}
 
 // every lists all cells.
-var every = slices.Concat(durableNames, featureNames, []string{cellTool, cellToolLists}, namesOf(pythonWorks), versusNames, []string{cellOffline, cellOffline10x, cellExpiry, cellSleepers, cellIdle, cellPages, cellVisits, cellGrowth}, coldReturnNames, jobsNames, poolTaskNames, coordinatorNames, taskCPUNames, []string{cellHandlerTasks, cellDeadLetters, cellKeyWrites, cellTaskPages}, launchNames, objectNames(), []string{cellSynced}, turnoverNames, crowdNames, usual, []string{
+var every = slices.Concat(durableNames, featureNames, []string{cellTool, cellToolLists}, namesOf(pythonWorks), versusNames, []string{cellOffline, cellOffline10x, cellExpiry, cellSleepers, cellIdle, cellPages, cellVisits, cellGrowth}, coldReturnNames, jobsNames, poolTaskNames, coordinatorNames, taskCPUNames, []string{cellHandlerTasks, cellDeadLetters, cellKeyWrites, cellTaskPages}, launchNames, objectNames(), wakeNames, []string{cellSynced}, turnoverNames, crowdNames, usual, []string{
 	cellFast, cellFanout, cellHTTP, cellTwo, cellForeign, cellReconnect, cellConnects, cellStrangers, cellGrants, cellTasks, cellCalls, cellAnswers, cellStarts, cellKeys,
 }, memoryNames)
 
@@ -163,7 +163,7 @@ func plan(o options) []cell {
 	// The timed isolated cells run first, while no shared server competes with them.
 	cells = slices.Concat(durableCells(o), featureCells(o), []cell{toolCell(o), toolListsCell(o)}, pythonCells(o, pythonWorks, nameRabbitMQ, nameEmbedded),
 		versusCells(o), offlineCells(o), []cell{expiryCell(o), sleepersCell(o), idleCell(o), pagesCell(o), visitsCell(o), growthCell(o)}, coldReturnCells(o), jobsCells(o), poolTaskCells(o), coordinatorCells(o), taskCPUCells(o), handlerCells(o), backendCells(o),
-		[]cell{launchCell(o), reportsCell(o)}, mailingCells(o), hostCells(o), objectCells(o), []cell{syncedCell(o)}, turnoverCells(o), crowdCells(o), cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
+		[]cell{launchCell(o), reportsCell(o)}, mailingCells(o), hostCells(o), objectCells(o), wakeCells(o), []cell{syncedCell(o)}, turnoverCells(o), crowdCells(o), cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
 	names := o.cells
 	all := o.everything() && len(names) == 0
 	if len(names) == 0 && !all {

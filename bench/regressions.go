@@ -66,6 +66,8 @@ func headlines(cell string) []headline {
 		return []headline{{"memory of an agent", "KiB", hostedKiB}}
 	case cellHostLaunch:
 		return []headline{{"CPU of the gateway", "µs", perMessage("server")}}
+	case cellWakeBurst:
+		return []headline{slowestRequest}
 	case cellHostState:
 		return []headline{{"key writes for a message", "", keyWritesPerMessage}}
 	case cellTasks, cellCalls:

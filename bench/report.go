@@ -72,7 +72,7 @@ func (r *report) sections() []section {
 		{"Sessions", "", slices.Concat(r.memories(), r.idleCosts(), r.pageCosts(), r.stalledMemory(), r.connected(), r.visited(), r.moved(), r.churnRows())},
 		{"Synced messages", aboutSynced, r.syncedTimes()},
 		{"Launchers and progress reports", aboutLaunches, slices.Concat(r.launchTimes(), r.mailings(), r.hostCosts(), r.progressCosts())},
-		{"Agents with a state", aboutObjects, r.objects()},
+		{"Agents with a state", aboutObjects, append(r.objects(), r.wakes()...)},
 		{"HTTP proxy", "", r.proxied()},
 		{"Keys, grants, tasks, calls from Go, launches", "", slices.Concat(r.snapshots(), r.backendCosts(), r.onBehalf(), r.tasked(), r.called(), r.wakeUps(), r.expired(), r.begun())},
 	}
