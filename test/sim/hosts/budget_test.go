@@ -176,6 +176,9 @@ func TestQueuedLaunchesLeaveRoomForTasks(t *testing.T) {
 			s.send("add", specifier)
 			time.Sleep(50 * time.Millisecond)
 		}
+		if n := s.countLaunches(); n > 100 {
+			s.Errorf("%d launches are queued, which is more than half of the open tasks", n)
+		}
 		s.createTask("c0")
 		h := s.startHost("host", hostSetup{})
 		s.within(10*time.Second, "all work", h.handled.has(221))
