@@ -25,12 +25,21 @@ async function request<T>(path: string, options?: RequestInit): Promise<T> {
 
 // All tabs share the cookie, but each has a token of its own. So a tab reloads when another signs in or out, and after Back.
 const tabs = new BroadcastChannel("account");
-tabs.onmessage = () => location.reload();
+tabs.onmessage = ({ data }) => {
+  forgetDraftsAt(data);
+  location.reload();
+};
 addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
 
 export async function changeAccount(path: "sign-in" | "sign-out", body: object = {}): Promise<void> {
   await request(path, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
   tabs.postMessage(path);
+  forgetDraftsAt(path);
+}
+
+/** A draft outlives an expired sign-in, but not a sign-out, because another person may use the browser next. */
+function forgetDraftsAt(change: string): void {
+  if (change === "sign-out") sessionStorage.clear();
 }
 
 export function loadSession(signal: AbortSignal | null = null): Promise<{ account?: Account; demoPeople?: Profile[] }> {

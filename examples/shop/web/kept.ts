@@ -1,4 +1,4 @@
-// Keeps what a person has typed in her tab, across a reload and a new sign-in. Each key begins with her id.
+// Keeps what a person has typed in her tab, across a reload and until she signs out. Each key begins with her id.
 import { useState } from "react";
 
 export function recall(key: string[]): string | null {

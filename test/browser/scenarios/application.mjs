@@ -13,7 +13,7 @@ const { APP: app, GATEWAY_URL: gateway, BROWSER_PICTURES: pictures } = process.e
 const row = (page, title) => page.getByRole('listitem').filter({ has: page.getByRole('heading', { name: title }) });
 const shows = (page, title, text) => row(page, title).getByText(text).waitFor();
 const hasTitles = (page, titles) => becomes(() => page.getByRole('heading', { level: 3 }).allInnerTexts(), titles);
-const isEmpty = (page) => page.getByText('There are no imports').waitFor();
+const isEmpty = (page) => page.getByText('You have no imports').waitFor();
 
 async function submit(page, title, invoices, broken = false) {
   await page.getByLabel('Name').fill(title);

@@ -101,8 +101,12 @@ scenario('template: all her tabs sign out', async ({ context, page, name }) => {
     for (const tab of tabs) tab.account = undefined;
     return route.fulfill({ json: {} });
   });
+  for (const tab of context.pages()) await tab.evaluate(() => sessionStorage.setItem('["draft"]', 'private'));
   await tabs[1].button('Sign out').click();
-  await page.getByRole('heading', { name: 'Sign in' }).waitFor();
+  for (const tab of context.pages()) {
+    await tab.getByRole('heading', { name: 'Sign in' }).waitFor();
+    assert.equal(await tab.evaluate(() => sessionStorage.getItem('["draft"]')), null);
+  }
 });
 
 scenario('template: a draft stays with its chat and its user', async ({ page, name }) => {
