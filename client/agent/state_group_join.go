@@ -91,7 +91,7 @@ func (cm *committer) resumeJoins(ctx context.Context) error {
 	began := time.Now().UnixMilli()
 	for questions := 0; cm.askInbox(ctx, inboxBackoff.Delay(questions)) < began; questions++ {
 		if ctx.Err() != nil || cm.closing() {
-			return nil
+			return ctx.Err()
 		}
 	}
 	return cm.transact(ctx, func() error { return cm.scheduleJoins(ctx, nil, anyTally) })

@@ -11,8 +11,10 @@ import (
 )
 
 var controlTests = []test{
-	{"ConcurrentAdmissions", concurrentAdmissions}, {"AdmissionsOfAllWorkspaces", admissionsOfAllWorkspaces},
-	{"CallFailures", callFailures}, {"HeldBackUntil", heldBackUntil},
+	{"ConcurrentAdmissions", concurrentAdmissions},
+	{"AdmissionsOfAllWorkspaces", admissionsOfAllWorkspaces},
+	{"CallFailures", callFailures},
+	{"HeldBackUntil", heldBackUntil},
 }
 
 // queuedWrite creates a call, and returns a write of its stored form.

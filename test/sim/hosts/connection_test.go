@@ -21,7 +21,8 @@ import (
 // connections counts the open connections of a process.
 type connections struct{ atomic.Int64 }
 
-func (*connections) TagRPC(ctx context.Context, _ *stats.RPCTagInfo) context.Context   { return ctx }
+func (*connections) TagRPC(ctx context.Context, _ *stats.RPCTagInfo) context.Context { return ctx }
+
 func (*connections) TagConn(ctx context.Context, _ *stats.ConnTagInfo) context.Context { return ctx }
 func (*connections) HandleRPC(context.Context, stats.RPCStats)                         {}
 
