@@ -13,6 +13,7 @@ func hidingErrors(m *machine.Machine) { m.HideErrors = true }
 func TestAHandlersErrorIsHiddenFromPeople(t *testing.T) {
 	t.Parallel()
 	fail := operationBy(theWorker, doFail, givingReason("secret"), func(r *aetherv1.TaskOperation) { r.Failure = &aetherv1.HandlerFailure{} })
+	last := operationBy(theWorker, doFail, givingReason("secret"), func(r *aetherv1.TaskOperation) { r.Failure, r.Final = &aetherv1.HandlerFailure{}, true })
 	hidden, shown := isAccepted.because(machine.HiddenReason("task")), isAccepted.because("secret")
 	belowUser := func(task *store.Task) { task.RootCaller = "us::ann::" }
 	checkSteps(t, []stepCase{
@@ -22,6 +23,7 @@ func TestAHandlersErrorIsHiddenFromPeople(t *testing.T) {
 		{"a call under a user's grant", newCall(runningOnWorker, grantedBySubject("user", "ann")), fail, hidden},
 		{"a user's task", newTask(runningOnWorker, createdBy("us::ann::laptop")), fail, isAccepted.because(machine.HiddenTaskReason("task"))},
 		{"a task with a viewer", newTask(runningOnWorker, withSpec(store.Spec{Viewer: "ann"})), fail, isAccepted.because(machine.HiddenTaskReason("task"))},
+		{"an unreadable task", newTask(runningOnWorker, withSpec(store.DecodeSpec("{"))), last, isAccepted.because(machine.HiddenTaskReason("task"))},
 		{"not from an agent", newCall(runningOnWorker, grantedBySubject("agent", theCaller.Identity)), fail, shown},
 	}, hidingErrors)
 	checkSteps(t, []stepCase{{"not without the setting", newCall(runningOnWorker, ownedBy("us::ann::")), fail, shown}})

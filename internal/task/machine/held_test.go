@@ -297,3 +297,12 @@ func TestCallerSeesTheHoldOfAChildUnlessTheCallAsks(t *testing.T) {
 	}
 	f.fails(newCall(inState(store.TaskCompleted)), hold, machine.ErrUnchanged)
 }
+
+func TestAnAssignmentAvoidsTheMarksOfAHoldOrElseTheMissedWorkers(t *testing.T) {
+	t.Parallel()
+	for want, task := range map[string]*store.Task{"mark": {Holds: &store.Holds{Marks: []string{"mark"}}}, "worker": {Missed: "worker"}} {
+		if got := machine.Avoided(task); len(got) != 1 || got[0] != want {
+			t.Errorf("it avoids %q, want %q", got, want)
+		}
+	}
+}

@@ -111,3 +111,11 @@ func TestWaitForAWorkerBeginsWhenTheBackoffEnds(t *testing.T) {
 		return got.ChangedAt.Equal(f.now)
 	})
 }
+
+func TestAQueuedLaunchWaitsForNoHandler(t *testing.T) {
+	t.Parallel()
+	launch := &store.Task{Mode: store.TaskStart, State: store.TaskQueued, AssignedTo: theWorker.Identity}
+	if machine.AwaitsLingering(launch) {
+		t.Error("it waits for the worker that it is to start")
+	}
+}

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 var (
@@ -155,7 +156,7 @@ func (db *database) save(w *store.TaskWrite) error {
 	r := db.rows[t.ID]
 	_, conflicts := db.existing(t, !w.Create)
 	switch {
-	case !w.Alone && (t.Launch != "" || w.Restart != nil || w.Admission != nil || w.Joins()):
+	case !w.Alone && (t.Launch != "" && !machine.IsHosted(t) || w.Restart != nil || w.Admission != nil || w.Joins()):
 		return errNotAlone
 	case w.Admission != nil && slices.ContainsFunc(db.controls, func(c store.AgentControl) bool { return c.Paused }):
 		return store.ErrHeldBack

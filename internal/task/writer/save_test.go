@@ -25,6 +25,11 @@ var writeKinds = map[string]func(f *fixture, id string) *store.TaskWrite{
 	"a creation":      func(_ *fixture, id string) *store.TaskWrite { return creation(id) },
 	"a call's update": func(f *fixture, id string) *store.TaskWrite { return &store.TaskWrite{Task: *f.create(id)} },
 	"a task's update": func(f *fixture, id string) *store.TaskWrite { return &store.TaskWrite{Task: *f.create(id, noCall)} },
+	"a hosted launch's update": func(f *fixture, id string) *store.TaskWrite {
+		w := &store.TaskWrite{Task: *f.create(id, hostedLaunch)}
+		w.Task.State = store.TaskRunning
+		return w
+	},
 	"a write of output": func(f *fixture, id string) *store.TaskWrite {
 		w := &store.TaskWrite{Task: *f.create(id)}
 		w.Output, _ = f.lastText("", "last")(&w.Task)
@@ -238,6 +243,29 @@ func TestAssignmentObeysAPause(t *testing.T) {
 func launch(t *store.Task) {
 	queued(t)
 	t.Owner, t.Mode, t.Launch = "", store.TaskStart, t.Target
+}
+
+// hostedLaunch makes the launch of an agent that is named after the task.
+func hostedLaunch(t *store.Task) {
+	launch(t)
+	t.Type, t.Creator, t.Launch = machine.TypeReplica, "", t.Launch+t.ID
+}
+
+func TestHostedLaunchesAreCreatedTogether(t *testing.T) {
+	withWriter(t, func(f *fixture) {
+		if got := f.transactionsOf(creation("0"), creation("1", hostedLaunch), creation("2", hostedLaunch)); got != 1 {
+			f.t.Errorf("they take %d transactions", got)
+		}
+	})
+}
+
+func TestHostedLaunchIsNotQueuedAgainIfAnotherIsActive(t *testing.T) {
+	withWriter(t, func(f *fixture) {
+		w := &store.TaskWrite{Task: *f.create(id, hostedLaunch, failed)}
+		f.create("other", hostedLaunch, func(t *store.Task) { t.Launch = w.Task.Launch })
+		w.Task.State, w.Task.EndedAt = store.TaskQueued, time.Time{}
+		f.wantError(f.Commit(f.ctx, w), store.ErrActive)
+	})
 }
 
 func TestResumedLaunchIsCancelledOnlyIfAnotherIsActive(t *testing.T) {
