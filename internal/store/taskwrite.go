@@ -13,7 +13,7 @@ type TaskWriter interface {
 	// writes. Each write is stored with all its parts or not at all, whatever happens to the others.
 	//
 	// Either all writes of a group have Output or none has, so that concurrent groups lock in one
-	// order. A launch, a restart and an admission need a transaction of their own; see [SaveAlone].
+	// order. A restart, an admission and a launch that needs [ErrActive] need a transaction of their own; see [SaveAlone].
 	SaveTasks(ctx context.Context, writes []*TaskWrite) error
 	// ExistingTask returns the task that prevents the creation of t: the one with its id, the one
 	// with its creator's or owner's idempotency key in the workspace, the one with its shared key, or the
