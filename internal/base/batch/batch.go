@@ -33,7 +33,7 @@ type Queue[T any] struct {
 	mu      sync.Mutex
 	waiting []*entry[T] // one for each blocked caller
 	running bool
-	wg      sync.WaitGroup
+	stopped chan struct{} // closed when the latest goroutine has ended; nil before the first
 	want    int           // the size that full waits for
 	full    chan struct{} // closed when want items wait; nil unless run waits for it
 
@@ -65,8 +65,8 @@ func (q *Queue[T]) Add(ctx context.Context, key string, size int, item T) <-chan
 	q.mu.Lock()
 	q.waiting = append(q.waiting, e)
 	if !q.running {
-		q.running = true
-		q.wg.Go(q.run)
+		q.running, q.stopped = true, make(chan struct{})
+		go q.run(q.stopped)
 	}
 	if q.full != nil && len(q.waiting) >= q.want {
 		close(q.full)
@@ -76,10 +76,19 @@ func (q *Queue[T]) Add(ctx context.Context, key string, size int, item T) <-chan
 	return e.done
 }
 
-// Wait waits for the queue's goroutine. No call of Do may be in progress.
-func (q *Queue[T]) Wait() { q.wg.Wait() }
+// Wait waits until the items that were added before it have their results. Other goroutines may still add items, as
+// the request of another gateway does during a shutdown.
+func (q *Queue[T]) Wait() {
+	q.mu.Lock()
+	stopped := q.stopped
+	q.mu.Unlock()
+	if stopped != nil {
+		<-stopped
+	}
+}
 
-func (q *Queue[T]) run() {
+func (q *Queue[T]) run(stopped chan<- struct{}) {
+	defer close(stopped)
 	for group := q.next(); len(group) > 0; group = q.next() {
 		items := make([]T, len(group))
 		for i, e := range group {

@@ -72,3 +72,18 @@ func TestGroupsGatherOnlyAfterABurst(t *testing.T) {
 		}
 	})
 }
+
+// Nothing orders the two goroutines, so the race detector reports a Wait that is not safe beside an Add.
+func TestWaitBesideAnAdd(t *testing.T) {
+	t.Parallel()
+	for range 20 {
+		q := Queue[int]{Flush: func([]int) { time.Sleep(5 * time.Millisecond) }}
+		done := make(chan error)
+		go func() { done <- q.Do(t.Context(), "key", 1, 1) }()
+		time.Sleep(time.Millisecond)
+		q.Wait()
+		if err := <-done; err != nil {
+			t.Fatal(err)
+		}
+	}
+}
