@@ -179,15 +179,18 @@ func TestQueuedTasksAreCancelledBeforeRunningOnes(t *testing.T) {
 		s.start(newCoordinator().Agent)
 		s.fan("job.a", 1, 2, 3, 4, 5, 6, 7, 8)
 		var first string
-		s.locked(func() { s.taskOf(4).Status, first = running, s.taskOf(4).GetTaskId() })
+		s.locked(func() {
+			started := s.taskOf(4)
+			started.Status, started.session, first = running, s.session, started.GetTaskId()
+		})
 		mend := s.failIf(fault{code: client.CodeInternal}, func(kind string, frame *upstream) bool {
 			return kind == "cancel" && frame.GetTaskOp().GetTaskId() != first
 		})
-		s.send("cancel", "job.a")
+		cancellation := s.send("cancel", "job.a")
 		time.Sleep(settled)
 		s.want("the running tasks while others are queued", s.work(running), "[4]")
 		mend()
-		time.Sleep(settled)
+		s.await(cancellation)
 		s.want("the cancelled tasks", len(s.work(cancelled)), 8)
 	})
 }

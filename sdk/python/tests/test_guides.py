@@ -35,7 +35,7 @@ RUN_ELSEWHERE = {
     "build/recipes.md": (9, "sdk/python/tests/test_recipes.py"),
     "build/resumable.md": (4, "sdk/python/tests/stories/test_guide_excerpts.py"),  # And test_docs.
     "build/sdk-go.md": (7, "docs/sdkgo_test.go"),
-    "build/state.md": (6, "docs/state_test.go"),
+    "build/state.md": (7, "docs/state_test.go"),
     "build/tasks.md": (2, "test/packages/outbox_test.go"),
     "build/testing.md": (1, "docs/application_test.go"),
     "build/tokens.md": (1, "docs/application_test.go"),
