@@ -178,13 +178,13 @@ func namedAttempts(w *world) {
 	task := creator.do("createTask", Frame{To: worker.address, Attempt: 2})
 	first := Frame{Task: task.Task, Attempt: worker.next("assigned").Attempt}
 	worker.do("failTask", first)
-	second := Frame{Task: task.Task, Attempt: worker.next("assigned").Attempt, Text: "frame 7"}
+	second := Frame{Task: task.Task, Attempt: worker.next("assigned").Attempt}
 	worker.do("claimTask", task)
 	worker.reject("completeTask", first, "ERR_INVALID_ARGUMENT")
 	worker.reject("failTask", first, "ERR_INVALID_ARGUMENT")
 	worker.reject("report", first, "ERR_NOT_FOUND")
 	worker.reject("completeTask", Frame{Task: task.Task, Attempt: -1}, "ERR_INVALID_ARGUMENT")
-	worker.do("report", second)
+	worker.do("report", Frame{Task: second.Task, Attempt: second.Attempt, Text: "frame 7"})
 	creator.awaitLastReport(task, "frame 7")
 	worker.want("completeTask", second, Frame{Status: "completed", Attempt: 2})
 }

@@ -32,7 +32,7 @@ func TestStatusAndDoctorWarn(t *testing.T) {
 		for range 3 {
 			call(t, caller, to, megabyte[:750_000])
 		}
-		if out := d.cli("status"); strings.Contains(out, "warning") || strings.Contains(out, "webhooks") {
+		if out := d.completeStatus(); strings.Contains(out, "warning") || strings.Contains(out, "webhooks") {
 			t.Errorf("below the limits, status prints:\n%s", out)
 		}
 		for range 2 {
@@ -43,7 +43,7 @@ func TestStatusAndDoctorWarn(t *testing.T) {
 			return strings.Contains(out, d.ws+" uses 3.8MiB of its storage quota of 4.8MiB (80%)") && strings.Contains(out, d.ws+" uses 4 of 5 open tasks (80%)")
 		}
 		waits.Await(t, "the warnings of status", func() bool {
-			out := d.cli("status")
+			out := d.completeStatus()
 			return warns(out) && regexp.MustCompile(`webhooks for crm +2 `).MatchString(out)
 		})
 		if d.kind == dev { // it has the metrics here, and only the other kind has a doctor
@@ -57,6 +57,17 @@ func TestStatusAndDoctorWarn(t *testing.T) {
 			t.Errorf("doctor:\n%s", out)
 		}
 	}, quotaSetting, "AETHER_TASKS_MAX_OPEN=5", webhooks)
+}
+
+// completeStatus waits for a status with all its counts. One is missing while a busy broker accepts no connection.
+func (d *deployment) completeStatus() (out string) {
+	d.t.Helper()
+	waits.Await(d.t, "a complete status", func() bool {
+		var code int
+		out, _, code = d.cliAs(d.operatorToken(), "status")
+		return code == 0
+	})
+	return out
 }
 
 // metric returns the value of a series of `gateway dev`.
