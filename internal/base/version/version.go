@@ -17,7 +17,7 @@ var (
 )
 
 // Release is the release that this source is, or leads to. Unlike [Version], it needs no git tag.
-const Release = "1.1.0-dev"
+const Release = "1.1.0"
 
 // unknown is the commit if neither the linker nor the go command recorded one.
 const unknown = "unknown"
