@@ -87,6 +87,11 @@ func (s *Sender) checkFrame(to address.Address, e *envelope.Envelope, msg *aethe
 	if replyTo := msg.GetMetadata()[replyToKey]; replyTo != "" && replyTo != s.source {
 		return nil, wireerr.New(wireerr.PermissionDenied, "the metadata %s must be the sender's own address, %s", replyToKey, s.source)
 	}
+	if msg.GetAwaitReply() {
+		if err := s.checkReplyAllowed(to); err != nil {
+			return nil, err
+		}
+	}
 	restricted := s.principal.Kind == acl.User && s.r.opts.UserAgents != nil
 	if restricted && strings.HasPrefix(msg.GetSubject(), taskSubjects) && !acl.ReachesUsers(to) {
 		return nil, wireerr.New(wireerr.PermissionDenied, "a user cannot send a subject that begins with %q, because those report the end of a task", taskSubjects)
@@ -98,6 +103,19 @@ func (s *Sender) checkFrame(to address.Address, e *envelope.Envelope, msg *aethe
 		return nil, err
 	}
 	return grant, validate.Sizes(msg, s.r.MaxPayload())
+}
+
+// checkReplyAllowed rejects a request that would take effect, although its sender could never learn the result.
+func (s *Sender) checkReplyAllowed(to address.Address) *wireerr.Error {
+	receiver, known := acl.ReceiverAt(to)
+	if !known {
+		return nil
+	}
+	d := s.r.Decide(&receiver, s.principal.Address)
+	if d.Allowed {
+		return nil
+	}
+	return wireerr.New(wireerr.PermissionDenied, "the request is not sent, because %s may not reply to it: %s", to, d.Message(&receiver, s.principal.Address))
 }
 
 // stampGeneration records the generation of a message's workspace, which must exist.

@@ -33,13 +33,13 @@ func TestADeniedSendBecomesADeadLetterAndItsReplayArrivesOnce(t *testing.T) {
 		time.Sleep(2 * time.Second)
 		s.send("withdraw", 4)
 		s.send("spread", none{})
-		s.wantText("a denied reply", s.request("deposit", 1), "the request is handled, but the reply cannot be sent")
+		s.wantText("a request whose reply would be denied", s.request("deposit", 1), "may not reply to it: a rule denies it")
 		time.Sleep(2 * time.Second)
 		refused := func() []*adminv1.DeadLetter {
 			return slices.DeleteFunc(s.deadLetters(), func(l *adminv1.DeadLetter) bool { return !strings.Contains(l.String(), "a replay sends it again") })
 		}
 		letters := refused()
-		s.want("dead letters, and skipped sends", []int{len(letters), s.log.count("is skipped")}, "[4 2]")
+		s.want("dead letters, and skipped sends", []int{len(letters), s.log.count("is skipped")}, "[4 1]")
 
 		_, err = s.operator().RemoveRule(s.t.Context(), &adminv1.RemoveRuleRequest{Id: added.GetRule().GetId()})
 		s.check(err)
@@ -51,7 +51,7 @@ func TestADeniedSendBecomesADeadLetterAndItsReplayArrivesOnce(t *testing.T) {
 		time.Sleep(2 * time.Second)
 		s.want("sends", s.from(ann), "[paid 4 left 5]")
 		s.want("sends that are still refused", len(refused()), 2)
-		s.wantAccount(`{"balance":6}`)
+		s.wantAccount(`{"balance":5}`)
 	})
 }
 
