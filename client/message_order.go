@@ -244,6 +244,21 @@ func (r *receiver) announceRetry() {
 	}
 }
 
+// Following returns up to limit of the messages that wait behind this one, in their order. Each still gets its own turn,
+// so only read their fields. The state of package agent uses it to prepare several writes at once.
+func (m *Message) Following(limit int) (waiting []*Message) {
+	if m.client == nil {
+		return nil
+	}
+	r := m.client.recv
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for next := r.queue.head; next != nil && len(waiting) < limit; next = next.next {
+		waiting = append(waiting, next)
+	}
+	return waiting
+}
+
 // copyForTry returns the message as the gateway has delivered it, whatever an earlier try has changed.
 func (r *receiver) copyForTry(m *Message, number int) *Message {
 	r.mu.Lock()

@@ -60,7 +60,7 @@ func (n *endNotice) resultError() error {
 	return n.dropped
 }
 
-// tally is what a session knows about the ends of one group. No index is in two of its maps.
+// tally is what a session knows about the ends of one group. No index is in two of heard, unheard and gone.
 type tally struct {
 	// heard has the ends that the agent has handled. The value is nil unless the end has found no room in a key.
 	heard map[int][]byte
@@ -69,10 +69,12 @@ type tally struct {
 	unheard, gone map[int]bool
 	lastUnheard   time.Time
 	compared      bool
+	// storedEarly has the ends that are in their keys before their messages' turn. They count only from that turn.
+	storedEarly map[int]bool
 }
 
 func newTally() *tally {
-	return &tally{heard: map[int][]byte{}, unheard: map[int]bool{}, gone: map[int]bool{}}
+	return &tally{heard: map[int][]byte{}, unheard: map[int]bool{}, gone: map[int]bool{}, storedEarly: map[int]bool{}}
 }
 
 func (t *tally) ended() int { return len(t.heard) + len(t.unheard) + len(t.gone) }
@@ -86,47 +88,13 @@ func (t *tally) hear(index int, unstored []byte) {
 	t.heard[index] = unstored
 	delete(t.unheard, index)
 	delete(t.gone, index)
+	delete(t.storedEarly, index)
 }
 
 // reopen forgets that a task has ended, because it runs again.
 func (t *tally) reopen(index int) {
 	delete(t.heard, index)
 	delete(t.unheard, index)
-}
-
-// groupEndOf reports whether a message is the gateway's about a task of a group. No other client can send as the agent.
-func groupEndOf(m *client.Message) (_ position, ok bool) {
-	if !strings.HasPrefix(m.Subject, "task.") || m.Source != m.Client().Address() {
-		return position{}, false
-	}
-	return parsePosition(parts[endNotice](m.Payload).Key, taskKeyPrefix)
-}
-
-// handleEnd ignores a repeated end, and one of a group that is no longer open.
-func (cm *committer) handleEnd(ctx context.Context, m *client.Message, p position) error {
-	defer count(&cm.quota.resumable)()
-	return cm.transactAndJoin(ctx, nil, m.Time, func() error {
-		t := cm.tallies[p.group]
-		if !cm.record.has(p) || t.hasHeard(p.index) {
-			return nil
-		}
-		return cm.persist(ctx, "storing the end of a task", func() error {
-			err := cm.storeEnd(ctx, p, m.Payload)
-			if atQuota(err) { // the earlier ends may be what fills it, and only the join deletes them
-				t.hear(p.index, m.Payload)
-				return nil
-			}
-			return err
-		})
-	})
-}
-
-func (cm *committer) storeEnd(ctx context.Context, p position, notice []byte) error {
-	err := cm.keys.Put(ctx, p.endKey(), notice, 0)
-	if err == nil {
-		cm.tallies[p.group].hear(p.index, nil)
-	}
-	return err
 }
 
 // releaseEnds deletes the ends of the groups that a commit closes, when a quota has denied that commit. Only the
