@@ -4,5 +4,3 @@
 auth.user_agents: ["*::account::{user}"]
 # The origin of the page.
 http.cors.origins: ["http://127.0.0.1:8000"]
-# Workspaces share no stored keys.
-workspaces.isolate: true
