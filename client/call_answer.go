@@ -72,6 +72,9 @@ func errEndUsersCall() *Error {
 // Answer reads the stored output of a call. It needs no closing.
 // Cancel, Question, QueueReason and the Reply methods are safe for concurrent use; the other
 // methods belong to one goroutine at a time.
+//
+// If a session reads more than 1,024 answers at once, the SDK polls the extra answers, so their output arrives
+// later. For tens of thousands of calls, keep their ids and use a webhook.
 type Answer struct {
 	// ID is the call's task id. If a new attempt of a resumable handler replaces a child, it changes when the
 	// handler reads the new child.

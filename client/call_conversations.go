@@ -52,6 +52,8 @@ func (c *Client) RenameConversation(ctx context.Context, workspace, contextID, t
 
 // DeleteConversation cancels a conversation's open calls, and erases its calls, their children and
 // its state. It succeeds if the conversation does not exist.
+//
+// Clean-ups get an hour to run first. If a deletion fails, repeat it.
 func (c *Client) DeleteConversation(ctx context.Context, workspace, contextID string) error {
 	return c.changeConversation(ctx, aetherv1.ConversationOperation_OP_TYPE_DELETE, workspace, contextID, "")
 }

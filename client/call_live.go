@@ -9,6 +9,8 @@ import (
 
 // WithLiveOutput makes the answer yield text before it is stored, with Seq 0. If such text is never
 // stored, an EventReset and the stored output follow. [Call.Relay] ignores it.
+//
+// While all readers are live, the worker stores its text only every 500 ms.
 func WithLiveOutput() CallOption {
 	return func(r *aetherv1.CreateTaskRequest) { r.Call.Subscribe = &aetherv1.CallSubscription{Live: true} }
 }

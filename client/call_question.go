@@ -46,6 +46,8 @@ func AskChoices(choices ...string) AskOption {
 
 // AskApprovers lets only these users, or end users such as "sv::web#maria", reply. They can read the question and nothing
 // else of the call. The agent must be allowed to send to them. An empty list is an error.
+//
+// An approver can explain a choice by replying {"choice": ..., "note": ...}, which the caller can read.
 func AskApprovers(users ...string) AskOption {
 	return func(a *asking) { a.approvers = append([]string{}, users...) }
 }

@@ -7,6 +7,9 @@ import (
 )
 
 // Trigger describes the event of which a trigger has made a call. Only the gateway sets it.
+//
+// A trigger compares the numbers in its key as text, so 8.0 differs from 8. Its calls have the task type
+// `trigger:NAME`. A payload that is not UTF-8 text has the media type `application/octet-stream`.
 type Trigger struct {
 	// Name is the trigger's name in the gateway's configuration.
 	Name string

@@ -47,6 +47,12 @@ func (m *Message) NackAfter(reason string, delay time.Duration) {
 // that cannot be decoded. The gateway moves the message to the dead-letter queue at once, where an
 // operator can read the error and replay the message. For a broadcast, a task or a call it acts
 // like [Drop]. DeadLetter(nil) is nil.
+//
+// A replay has the original's id in the metadata `aether-replay-of`. If the message was sent under a grant, replay
+// it within seven days of the grant's expiry.
+//
+// Dead letters that count against no workspace's quota share the gateway's streams.retention.max_bytes. Beyond
+// that, the gateway deletes the oldest, and reports the loss.
 func DeadLetter(err error) error {
 	if err == nil {
 		return nil

@@ -22,6 +22,10 @@ const RequestKey = "x-aether-request-key"
 // WithRequestKey makes a request to an agent with a state safe to repeat, for example after a timeout. If the same
 // user or program has already used the key with this subject, the agent sends its first reply again, and runs no
 // handler. Any other receiver only finds the key in the metadata [RequestKey]. The key must not be empty.
+//
+// The payload of a repeat does not matter. The agent recognises every repeat for ten minutes, and its latest 256
+// keys for a day. It has 64 KiB for their replies, and drops a repeat whose reply is gone. It keeps no key for a
+// handler that has failed, has returned [Drop] or was read-only.
 func WithRequestKey(key string) SendOption { return WithMetadata(map[string]string{RequestKey: key}) }
 
 // CodeNoReply: a Request ended before its reply arrived; the request itself may have

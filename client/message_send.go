@@ -33,6 +33,14 @@ const (
 )
 
 // Receipt reports the outcome of a send.
+//
+// A nacked receipt has the receiver's own reason, or one of the gateway's. `no_eligible_subscribers` means that no
+// subscriber was connected, or that no filter matched. `subscriber_left`, `lagged` and `gateway_lost` mean that a
+// subscriber disconnected, fell behind, or was on a gateway that died; a send that waits for the first ack fails
+// only with the last subscriber. `too_many_unacknowledged` means that a subscriber left 4,096 tracked broadcasts
+// unanswered. `unfinished` means that a pool's worker nacked the last attempt, `queue_full` that a full pool
+// dropped the job, and `expired` that the message expired. A retry with the same message id returns the first
+// outcome, and delivers no second message.
 type Receipt struct {
 	// MessageID is the message's id, the client's or the one given by WithMessageID.
 	MessageID string

@@ -127,6 +127,9 @@ type Options struct {
 	// The context ends if the task is cancelled, paused, timed out or lost, and the result is then ignored. A
 	// resumed task runs again once its former run has returned. A task that was running in an earlier process of
 	// this identity fails its attempt.
+	//
+	// If a launched agent creates tasks for itself, set its task handler first. Such a task then launches the agent
+	// again after a crash, if it has an attempt left.
 	TaskHandler func(ctx context.Context, task *TaskRun) error
 	// HTTPHandler serves the HTTP calls to this service, agent or unique task, each in a
 	// goroutine of its own. [HTTPCallerHeader] names the caller. A request's context ends

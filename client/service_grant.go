@@ -19,6 +19,10 @@ const CodeGrantInvalid Code = "ERR_GRANT_INVALID"
 // GrantTerms define what a grant allows. The zero value grants the issuer's own
 // permissions in its current workspace, for one hour, without further delegation. For
 // a derived grant, it means the parent's terms.
+//
+// A grant that names addresses covers no stored keys. Without operations, it covers sending, tasks and the
+// subject's own stored keys. Each derived grant must be renewed separately. A grant stops working if the credential
+// that issued it is revoked, and in a workspace that its subject has left.
 type GrantTerms struct {
 	// Workspaces are the workspaces that the grant covers.
 	Workspaces []string

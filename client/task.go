@@ -94,6 +94,9 @@ type TaskSpec struct {
 	// StartAt delays the task until that time, by up to a year. Zero or a past time means now. It implies SeparateLaunch,
 	// and a task for oneself launches its creator. The gateway rejects a worker whose address ends with its process, so a
 	// replica sets Pool.
+	//
+	// Delayed tasks can take half of a workspace's `tasks.max_open`. One user's delayed tasks can take a hundredth of
+	// that half.
 	StartAt time.Time
 }
 
@@ -221,6 +224,9 @@ func taskError(text string) *Error {
 // Like every call about tasks, it waits for a connection and retries idempotently
 // until ctx ends. An error with CodeUnknownOutcome leaves open whether the task
 // exists; with a Key the call may be retried.
+//
+// Two equal requests in one run of a handler create two tasks. The gateway rejects a delayed task that would start
+// after its grant has expired.
 func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err error) {
 	r, e := c.taskRequest(ctx, s)
 	if e != nil {

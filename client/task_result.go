@@ -25,6 +25,8 @@ const (
 // Result returns the JSON result of a completed task. It is nil if the task has not completed or has no result, and for
 // a viewer or a watcher. If the task has completed without the result that its worker gave, the error has the cause.
 // Only [Client.Task] and [Client.WaitTasks] read the result, so an item of a list returns an error.
+//
+// A task also completes without its result if the storage quota is full.
 func (t *TaskInfo) Result() (json.RawMessage, error) {
 	if t.resultError != "" {
 		return nil, taskError(t.resultError)

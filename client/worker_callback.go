@@ -37,6 +37,11 @@ func (b CallbackBody) JSON(into any) error { return json.Unmarshal(b.Data, into)
 
 // Callback returns a URL to which another system can POST. The same name gives the same callback, in each run and
 // attempt of the call. It needs [ServeResumable], and is CodeNotImplemented if the gateway lacks http.public_url.
+//
+// Use two names for two payments. The provider gets 200 when its body is stored, 404 for a wrong URL, 409 at the
+// callback's limit, and 410 after the call's end. It should retry after 429 and 503. A body must be uncompressed,
+// arrive within ten seconds, and fit the gateway's `max_payload`. A call can wait for 1,000 callbacks at once,
+// whose names have 1 to 256 bytes.
 func (call *Call) Callback(ctx context.Context, name string) (*Callback, error) {
 	return call.callback(ctx, name, false)
 }

@@ -35,6 +35,9 @@ func AfterEnd() CallOption {
 // child. A resumable handler finds a child with [WithCallKey] even if the request has changed. A new attempt
 // makes the failed and cancelled children again, under the rule of [RunStep]. CodeCallLimit: the tree is too
 // deep or too large.
+//
+// A child must be in its parent's workspace. If a detached child asks a question, the root's caller finds it with
+// [Client.Questions].
 func (call *Call) Call(ctx context.Context, to, text string, opts ...CallOption) (*Answer, error) {
 	return call.callChild(ctx, to, text, false, opts)
 }

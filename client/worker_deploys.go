@@ -27,6 +27,8 @@ const (
 	FailOnError OnError = "fail"
 	// HoldOnError holds it until a fix, or if a step has failed, until `gateway calls retry`. [Drop], [Call.Fail],
 	// an expiry and a child's failure still fail the call. It needs [ServeResumable].
+	//
+	// An oversized step result and a step's final failure fail the call too.
 	HoldOnError OnError = "hold"
 )
 

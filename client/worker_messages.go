@@ -20,6 +20,8 @@ func ServeMessages() ServeOption { return func(s *callServer) { s.messages = tru
 
 // Messages returns what the caller has added with [Answer.Send] since the last time, oldest first. It does not
 // wait for a message. It needs [ServeMessages]. For a trigger with when_busy "join", it returns the events behind the call.
+//
+// A call can read at most 1,000 events, so leave the loop after a fixed number if the events may never pause.
 func (call *Call) Messages(ctx context.Context) (messages []Reply, err error) {
 	r, misuse := call.readsMessages(ctx, "Messages")
 	switch {

@@ -46,6 +46,10 @@ type Schedule struct {
 // CodeInvalidArgument: the time has passed or is too far ahead, or Cron has no Timezone. CodePermissionDenied: no user or
 // end user has made this call in a conversation, or a schedule has made it. CodeQuotaExceeded: the person or the workspace
 // has too many schedules.
+//
+// The gateway looks for due schedules every five seconds. Their names are case-sensitive, and editing a request
+// does not cancel its schedule. The later call queues while the agent answers the person, but does not wait for her
+// open questions.
 func (call *Call) Schedule(ctx context.Context, text string, o ScheduleOptions) (Schedule, error) {
 	request := &aetherv1.ScheduleOperation{Op: aetherv1.ScheduleOperation_OP_TYPE_PUT, Name: o.Name, Text: text, Cron: o.Cron, Timezone: o.Timezone}
 	if !o.At.IsZero() {

@@ -55,6 +55,16 @@ type StepOptions struct {
 // an error that wraps the context's.
 //
 // [RetryAfter] repeats fn until ctx ends. That costs no try, and from 1 s on it releases the worker as [Call.Sleep] does.
+//
+// If the worker crashes in a step's first 10 ms, the journal may lack the step's start. If you then rename the
+// step, it runs again with a different step key.
+//
+// Avoid thousands of concurrent steps. The SDK's overhead grows with the square of their number.
+//
+// If you add a field to a step's result, old results decode with its zero value. If you rename one, the call is
+// held.
+//
+// A call fails after it has lost five workers in a row without storing a new step.
 func RunStep[T any](ctx context.Context, call *Call, name string, fn func(ctx context.Context, call *Call) (T, error)) (T, error) {
 	return RunStepWith(ctx, call, StepOptions{Name: name}, fn)
 }

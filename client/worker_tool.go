@@ -37,6 +37,16 @@ func (call *Call) Tools(ctx context.Context, to string, opts ...CallOption) ([]j
 //
 // The tool runs once, however often the handler does. A denied or expired approval and an unknown outcome
 // are results with isError. Only a resumable handler waits for an approval.
+//
+// If the server stays unavailable before the tool has begun, a retry is safe. Each tool call counts in
+// `tasks.max_tree_calls`. A response is limited to 4 MiB, and the arguments of a tool that needs an approval to 256
+// KiB. A connector runs up to 256 tool calls at once.
+//
+// In a result with `isError`, `_meta["aether/outcome"]` says why. At `refused`, the tool is hidden, has no approver
+// for this request, or its user may no longer call it. At `denied` or `expired`, an approver denied it, or none
+// replied in time. The tool did not run in these cases. At `unknown`, it was interrupted or exceeded
+// `--tool-timeout`, or its response was lost or too large, so it may have run. At `error`, the server responded
+// with a JSON-RPC error, for example to invalid arguments.
 func (call *Call) Tool(ctx context.Context, to, name string, arguments any, opts ...CallOption) (json.RawMessage, error) {
 	sent, err := json.Marshal(arguments)
 	var request []byte

@@ -59,6 +59,14 @@ type HostOptions struct {
 // At SIGTERM, at SIGINT or when ctx ends, Host lets the running handlers finish as [client.Run] does, and returns
 // nil. It returns an error if it cannot connect, if the implementation is not registered, or if it loses its
 // credential. Without a Logger, it logs to [slog.Default].
+//
+// A token with `--spec 'eu-*'` serves the specifiers that begin with "eu-". A host runs no workers of a pool, and
+// gets no launches for an address that a launcher serves. While all hosts are full, launches wait in order. Those
+// of a sender who wakes many agents wait behind the others, and those of timers come last. A launch counts against
+// tasks.max_open while it runs, and is deleted 15 minutes after its end unless it has failed.
+//
+// If a message keeps crashing hosts, they try the suspected agents one by one, so that only the guilty message
+// becomes a dead letter.
 func Host(ctx context.Context, implementation string, o HostOptions, create func(Address) *Agent) error {
 	switch {
 	case create == nil:

@@ -23,6 +23,11 @@ import (
 // at every depth, also behind pointers, in maps, and in each element of a list that is unchanged or has a member "id".
 // They go with the pointer, the entry or the element that a handler removes. It keeps nothing inside a type that has an
 // UnmarshalJSON method. See [KeepUnknownFields] for how to remove a field.
+//
+// For a group of tasks, the state's key has only an id and a size, and the agent creates the tasks with the
+// idempotency keys aether.group/ID/INDEX. Each end waits in the stored key aether.ends/ID/INDEX until the group's
+// handler has run, and counts only against the storage quota. If an end has expired unread, or has found the quota
+// full, the agent reads it from its task.
 type State[T any] struct {
 	agent      *Agent
 	committers *committers
@@ -84,6 +89,9 @@ func NewState[T any](a *Agent, opts ...StateOption) *State[T] {
 //
 // If the request has a [client.WithRequestKey], the agent stores the reply with the state. For up to a day, a repeat of
 // the request gets that reply, and runs no handler.
+//
+// The agent recognises at least its last 512 messages. That covers the redeliveries after a crash, but not an
+// operator's `gateway backlog replay`.
 func OnTx[T, M, R any](s *State[T], pattern string, handler func(context.Context, *Tx[T], M) (R, error)) {
 	OnMessage(s.agent, pattern, func(ctx context.Context, m *client.Message, value M) error {
 		if err := checkReplyTo(m); err != nil {
@@ -117,6 +125,13 @@ func OnTx[T, M, R any](s *State[T], pattern string, handler func(context.Context
 // A timer fires only after the agent has finished all messages that were stored before its time, including one that is
 // being retried. A later message can still be handled first. The timer stops waiting if the state grows by 256 KiB
 // meanwhile, because it may be the one that empties the state. [FireTimer] does not wait for messages.
+//
+// A timer whose handler hangs blocks the later timers of its agent.
+//
+// To retire an agent that still has timers, run `gateway agents pause`, and then `gateway tasks cancel --to ADDRESS
+// --type aether.timer --yes`.
+//
+// If an agent with timers also runs long tasks, raise [client.Options.MaxTasks], or give those tasks to a pool.
 func (s *State[T]) OnTimer(pattern string, handler func(context.Context, *Tx[T]) error) {
 	s.committers.config.addTimerRoute(timerRoute{pattern: pattern, handle: onDraft(handler)})
 }

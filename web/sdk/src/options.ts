@@ -19,6 +19,9 @@ export type TokenReason =
  * Returns a token that will stay valid for some time. A provider that caches tokens must return a new one if the reason
  * is "refused". Calls are never concurrent, unless one exceeds `tokenTimeoutMs`. `signal` aborts at that
  * timeout or the session's end; pass it to `fetch`.
+ *
+ * If the gateway rejects the token at a reconnect, the SDK tries new tokens for 30 seconds, and then closes the
+ * session. `await session.ended` returns the reason.
  */
 export type TokenProvider = (why: { reason: TokenReason; signal?: AbortSignal }) => string | Promise<string>;
 
@@ -88,6 +91,8 @@ export interface ConnectOptions {
   /**
    * The user's window, whose address is `us::USER::WINDOW`. By default each tab has its own id in sessionStorage, so
    * that a reloaded page gets its backlog. Outside a browser the default is a new id each time.
+   *
+   * If a page opens several sessions for one user, give each a `windowId`.
    */
   windowId?: string;
   /** A user's first workspace. Defaults to the token's only workspace, or none. */

@@ -36,6 +36,12 @@ export interface SendOptions {
   /**
    * What the receipt waits for: storage, the first receiver's ack or nack, the acks of all receivers, or the mode that
    * operators declared for the address (`ack: {tracking: auto}`; storage if there is none).
+   *
+   * A nacked receipt has the receiver's own reason, or one of the gateway's. `no_eligible_subscribers` means that no
+   * subscriber was connected, or that no filter matched. `subscriber_left`, `lagged` and `gateway_lost` mean that a
+   * subscriber disconnected, fell behind, or was on a gateway that died. `too_many_unacknowledged` means that a
+   * subscriber left 4,096 tracked broadcasts unanswered. `unfinished` means that a pool's worker nacked the last
+   * attempt, `queue_full` that a full pool dropped the job, and `expired` that the message expired.
    */
   wait?: "stored" | "first" | "all" | "declared";
   /**
@@ -46,6 +52,9 @@ export interface SendOptions {
   /**
    * The timeout of the send, including time without a connection. The default is 60 s or, with `wait`, 30 s more than
    * the wait for receivers. A send that waits for an unavailable log gets two minutes more than that default.
+   *
+   * A link must carry at least 32 kbit/s. On a slow link, give a large send a longer `timeoutMs`: 1 MB takes more than
+   * a minute at 128 kbit/s. Later sends wait behind it.
    */
   timeoutMs?: number;
   /**

@@ -469,6 +469,8 @@ export class Session {
   /**
    * Moves a user to another workspace. If the gateway rejects the switch, nothing changes. The switch waits for earlier
    * sends, and later sends and calls wait for it, also across a reconnect.
+   *
+   * The SDK forgets the switch at a reload, so keep the workspace in your page's URL.
    */
   async switchWorkspace(workspace: string): Promise<void> {
     if (!workspace) throw invalid("the workspace is empty");
@@ -802,6 +804,8 @@ export class Session {
    * After the timeout, the attempts of running task handlers fail, as do running calls unless they are resumable. Their signals abort, and `onListenerError` gets the number of abandoned
    * handlers. In Node, SIGTERM closes an agent or worker that has a handler, unless the program listens to that signal.
    * Unlike `close`, SIGTERM also waits for the running tasks of `claimTask`, except the one that launched the process.
+   *
+   * If your program listens to SIGTERM, its listener must call `close`.
    */
   async close(options: CloseOptions = {}): Promise<void> {
     known.check(options, { timeoutMs: 0 });

@@ -176,6 +176,13 @@ class Client:
         `aether.blocking.Call`. Any exception fails the attempt: `RetryAfter` names the delay before
         the next one, and `Drop` prevents it.
 
+        With `on_error="hold"`, an oversized step result and a step's final failure still fail the
+        call. A step in an `except` or `finally` clause runs before the hold. For a compensation
+        that should wait for the call's real end, use a child with `after_end`.
+
+        The handler reads a str as `Call.text`, bytes as `Call.data`, and a dict or list with
+        `Call.json`. The caller reads a returned dict or list with `Answer.json`.
+
         Args:
             concurrency: The number of handlers at once. Further calls stay at the gateway.
             attempts: For calls whose caller set none. Raise it only if a retry is safe. With
@@ -318,7 +325,10 @@ class Client:
     async def delete_conversation(
         self, context_id: str, *, workspace: str = "", end_user: str = OMITTED
     ) -> None:
-        """Cancels a conversation's open calls, and erases its calls, their trees and its state."""
+        """Cancels a conversation's open calls, and erases its calls, their trees and its state.
+
+        Clean-ups get an hour to run first. If a deletion fails, repeat it.
+        """
         end_user = self._end_users.checked("delete_conversation", end_user)
         delete = pb.ConversationOperation(
             op=pb.ConversationOperation.OP_TYPE_DELETE, **scope(workspace, end_user)
@@ -352,6 +362,9 @@ class Client:
         If the task is cancelled, paused, timed out or lost, the client cancels the handler and
         ignores its result. A resumed task runs again once its former run has returned. A task that
         was running in an earlier process of this identity fails its attempt.
+
+        If a launched agent creates tasks for itself, set its task handler first. Such a task then
+        launches the agent again after a crash, if it has an attempt left.
         """
         self._task_notices.serve(self._adapt(handler, _views.TaskRun))
         return handler
@@ -364,6 +377,8 @@ class Client:
         The client retries it across reconnects and waits out throttling, in order with the other
         sends to that address. The option `wait_for_log` describes what it does while the log is
         unavailable. A dict or a list is sent as JSON.
+
+        A throttled send fails at its `timeout`, or after 30 s without one.
         """
         return await self._sender.send(to, payload, options)
 
@@ -391,6 +406,9 @@ class Client:
         `source` if that matters. A receiver's `Drop` ends the wait at once.
 
         If this process restarts soon afterwards, it may get the reply again as an ordinary message.
+
+        If the request becomes a dead letter, `NoReply` has the reason, as after a `Drop`. A reply
+        after the timeout arrives as a `LateReply` notice.
         """
         return await self._requests.request(to, payload, options)
 

@@ -181,6 +181,9 @@ class Client(View[_client.Client]):
 
     `Client(client)` gives a plain handler, or another thread, the use of an asyncio client.
 
+    If a handler starts a thread that uses this client, run the thread's function through
+    `contextvars.copy_context().run`, so that the SDK knows which call it works for.
+
     Args:
         timeout: The seconds after which an operation, or one step of an iteration, is cancelled
             and raises TimeoutError. It does not apply to `run` and `close`.

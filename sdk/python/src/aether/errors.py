@@ -135,7 +135,11 @@ class Closed(AetherError):
 
 
 class Forked(AetherError):
-    """The process was forked while its parent had a connected client, so it cannot use the SDK."""
+    """The process was forked while its parent had a connected client, so it cannot use the SDK.
+
+    If another library uses gRPC before you connect, set `GRPC_ENABLE_FORK_SUPPORT=0`, because
+    gRPC's own fork handlers can abort child processes.
+    """
 
     codes = ("CLIENT_FORKED",)
 

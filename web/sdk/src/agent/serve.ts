@@ -80,6 +80,24 @@ type Result = Awaited<ReturnType<Agent["stream"]>>;
  * - If the model calls a tool without `execute`, the call ends, and the history says that the tool was not run.
  * - An approver can add a note, but cannot edit the tool's arguments.
  * - The model gets the content of a binary file other than a PDF only if the caller has declared its media type.
+ *
+ * Anthropic rejects a thinking block if you have since changed the system prompt or the tools. To avoid that, set its
+ * `thinking.block_binding.prefix_mismatch_behavior` to `drop_block`.
+ *
+ * If a provider cuts or garbles a stream, the adapter withdraws its text, and repeats the request once. If the log
+ * shows many repeats, turn `stream` off. If the provider cannot be reached, or returns 408, 429 or 5xx, the adapter
+ * uses the call's `attempts`. After an approval, or in the call of a schedule or a trigger, it retries for up to an
+ * hour.
+ *
+ * If the provider rejects a request with 400, 413, 415 or 422, as for a full context window, the adapter shortens the
+ * earlier turns, and tries once more. The call then fails with "the model refused the request", or is held if it had an
+ * approval. In `useChat`, `metadata.code` is then `MODEL_REFUSED`.
+ *
+ * If your model has a middleware, choose which half of it runs. With `stream: true`, only `wrapStream` runs, and with
+ * `stream: false`, only `wrapGenerate`.
+ *
+ * `serveAgent` insists on that choice, unless `prepareCall`, `prepareStep` or a model's name supplies the wrapped
+ * model.
  */
 export async function serveAgent(session: Session, agent: { readonly settings: object }, options: AgentOptions = {}): Promise<CallServer> {
   known.check(options, { ...known.adapterOptions, stream: 0, approvalText: 0, questionTimeoutMs: 0, input: 0, history: 0, callOptions: 0, approvers: 0 });

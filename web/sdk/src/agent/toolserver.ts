@@ -22,6 +22,8 @@ const readable: readonly string[] = ["CLIENT_CALL_FAILED", "CLIENT_CALL_CANCELLE
  * Stands for all tools of a joined MCP server, as in `tools: { weather, ...tools("ag::shop::crm::1") }`. Each use is a `call.tool`.
  * `prefix` begins each tool's name, to keep the tools of two servers apart. Use the prefixed names in `activeTools` and
  * `toolApproval`. The tools are listed before `prepareCall` runs, so you can filter them there. Such an agent runs only under `serveAgent`.
+ *
+ * The model reads a result's text and `structuredContent`, but no images.
  */
 export function tools(address: string, options: { prefix?: string } = {}): ToolSet {
   known.check(options, { prefix: 0 });

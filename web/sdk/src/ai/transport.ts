@@ -119,6 +119,8 @@ function openQuestion({ task, messages }: CallRecord): Question | undefined {
  *
  * If the user types a message at an open approval, an agent with a framework adapter gets the text as the reason for the
  * denial. Any other agent gets the text as a new call, unless its question's data contains `reads_note: true`.
+ *
+ * After a reload, restore the chat with `history`, and call the chat's `resumeStream()` to continue the last answer.
  */
 export class AetherChatTransport<M extends UIMessage = CallMessage> implements ChatTransport<M> {
   readonly resumeStreamIsReplay: boolean = true;

@@ -14,6 +14,8 @@ const notRead: string = "ERR_INVALID_ARGUMENT: only task, waitTask and waitTasks
  * Returns the result of a completed task. It is undefined if the task has not completed or has no result, and for a viewer
  * or a watcher. If the task has completed without the result that its worker gave, this throws an `AetherError` with the cause.
  * Only `task`, `waitTask` and `waitTasks` read the result, so it also throws for a completed task of a list.
+ *
+ * A task also completes without its result if the storage quota is full.
  */
 export function taskResult(task: TaskInfo): unknown {
   if (task.resultError) throw rejection(task.resultError);

@@ -184,6 +184,9 @@ export class Call extends ActivityWriter {
    * An error of `work` is stored too, and thrown as CLIENT_STEP_FAILED. A new attempt runs the step again, unless the handler
    * has continued past that error. An error of `drop` passes through, and one of `retryAfter` repeats `work`.
    * `work` cannot use `step`, `ask`, `sleep`, `timeout` or `call`.
+   *
+   * A `Date` in the result becomes a string, and a `Map` or a `Set` is an error. If the option `parse` rejects an old
+   * result after a deploy, the call is held.
    */
   step<T, R>(options: TypedStepOptions<Stored<Awaited<T>>, R>, work: (step: Step) => T): Promise<Awaited<R>>;
   step<T>(name: string | StepOptions, work: (step: Step) => T): Promise<Stored<Awaited<T>>>;
@@ -210,6 +213,10 @@ export class Call extends ActivityWriter {
    *
    * It throws ERR_INVALID_ARGUMENT for a time that has passed, is too far ahead or has no zone, and the message says what to write.
    * It throws ERR_PERMISSION_DENIED unless a user or an end user has made this call in a conversation, and if a schedule has made it.
+   *
+   * The gateway looks for due schedules every five seconds. Their names are case-sensitive, and editing a request does
+   * not cancel its schedule. The later call queues while the agent answers the person, but does not wait for her open
+   * questions.
    */
   schedule(text: string, options: ScheduleOptions): Promise<Schedule> {
     return this.#schedules.put(text, options);
@@ -257,6 +264,11 @@ export class Call extends ActivityWriter {
   /**
    * Returns a URL to which another system can POST, and a way to wait for that. The same name gives the same callback, in each
    * run and attempt of this call. It throws ERR_NOT_IMPLEMENTED if the gateway lacks `http.public_url`. `repeats` keeps equal bodies.
+   *
+   * Use two names for two payments. The provider gets 200 when its body is stored, 404 for a wrong URL, 409 at the
+   * callback's limit, and 410 after the call's end. It should retry after 429 and 503. A body must be uncompressed,
+   * arrive within ten seconds, and fit the gateway's `max_payload`. A call can wait for 1,000 callbacks at once, whose
+   * names have 1 to 256 bytes.
    */
   callback(name: string, options: { repeats?: boolean } = {}): Promise<Callback> {
     known.check(options, { repeats: 0 });
@@ -264,7 +276,12 @@ export class Call extends ActivityWriter {
     return this.#inputs.callback(name, options.repeats ?? false);
   }
 
-  /** Returns what the caller has added with `answer.send` since the last time, oldest first. It waits for a message only with `wait`, and needs the option `messages` of `serve`. */
+  /**
+   * Returns what the caller has added with `answer.send` since the last time, oldest first. It waits for a message only
+   * with `wait`, and needs the option `messages` of `serve`.
+   *
+   * A call can read at most 1,000 events, so leave the loop after a fixed number if the events may never pause.
+   */
   messages(options: MessagesOptions = {}): Promise<Reply[]> {
     this.#inputs ??= new Inputs(this.#run);
     return this.#inputs.messages(options);
@@ -283,6 +300,16 @@ export class Call extends ActivityWriter {
   /**
    * Uses a tool of a joined MCP server in a child call, and returns MCP's result. The tool runs once, however often the handler
    * does. A denied or expired approval and an unknown outcome are results with `isError`. Only a resumable handler waits for an approval.
+   *
+   * If the server stays unavailable before the tool has begun, a retry is safe. Each tool call counts in
+   * `tasks.max_tree_calls`. A response is limited to 4 MiB, and the arguments of a tool that needs an approval to 256
+   * KiB. A connector runs up to 256 tool calls at once.
+   *
+   * In a result with `isError`, `_meta["aether/outcome"]` says why. At `refused`, the tool is hidden, has no approver
+   * for this request, or its user may no longer call it. At `denied` or `expired`, an approver denied it, or none
+   * replied in time. The tool did not run in these cases. At `unknown`, it was interrupted or exceeded
+   * `--tool-timeout`, or its response was lost or too large, so it may have run. At `error`, the server responded with
+   * a JSON-RPC error, for example to invalid arguments.
    */
   async tool(to: string, name: string, args: Readonly<Record<string, unknown>> = {}, options: McpToolOptions = {}): Promise<McpToolResult> {
     known.check(options, { ...known.toolOptions, toolCallId: 0 });

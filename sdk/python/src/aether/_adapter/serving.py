@@ -34,6 +34,31 @@ class AdapterOptions(TypedDict, total=False):
     in 5,000 pieces. After that, only the conversation's last 20 unfinished calls can continue or be
     retried.
 
+    If a function for `approvers` returns no approver, the call fails.
+
+    An approval reads "Run the tool refund?", unless the framework or `approval_text` supplies a
+    text, and stays open for seven days by default. The model reads the note of a denial, but not
+    that of an approval. Tool calls and results reach the caller truncated at 64 KiB.
+
+    An adapter watches only the plain data of a context: numbers, strings, dates, collections,
+    dataclasses and Pydantic models. The model gets an attached text file as text, and common
+    formats such as PDF and PNG as binary content. A request may attach 32 MiB of files. They stay
+    in the conversation's state as base64, and a call fails if that state exceeds 64 MiB. If a model
+    rejects a request before any tool has run, the agent forgets that message.
+
+    Anthropic rejects a thinking block if you have since changed the system prompt or the tools. To
+    avoid that, set its `thinking.block_binding.prefix_mismatch_behavior` to `drop_block`.
+
+    If a provider cuts or garbles a stream, the adapter withdraws its text, and repeats the request
+    once. If the log shows many repeats, turn `stream` off. If the provider cannot be reached, or
+    returns 408, 429 or 5xx, the adapter uses the call's `attempts`. After an approval, or in the
+    call of a schedule or a trigger, it retries for up to an hour.
+
+    If the provider rejects a request with 400, 413, 415 or 422, as for a full context window, the
+    adapter shortens the earlier turns, and tries once more. The call then fails with "the model
+    refused the request", or is held if it had an approval. In `useChat`, `metadata.code` is then
+    `MODEL_REFUSED`.
+
     Attributes:
         input: Returns the framework's input. The default is a user message with the text and the
             files.

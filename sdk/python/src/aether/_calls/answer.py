@@ -45,6 +45,9 @@ _PRIORITIES = {
 class CallOptions(TypedDict, total=False):
     """The keyword arguments of `Client.call` and `Call.call`.
 
+    While all readers have set `live`, the worker stores its text only every 500 ms. A crash or a
+    cancellation can therefore lose the last text that a reader has seen.
+
     Attributes:
         context_id: Adds the call to the caller's conversation with that id.
         key: An idempotency key. A repeated call returns the first call's answer.
@@ -223,6 +226,17 @@ class Answer:
     after the last event. Unless the call completes, the iteration ends with `CallFailed`,
     `CallCancelled` or `InputRequired`.
 
+    If a session reads more than 1,024 answers at once, the SDK polls the extra answers, so their
+    output arrives later. For tens of thousands of calls, keep their ids and use a webhook.
+
+    Some reasons for a queued call need an action from you. At "unknown", check the address: the
+    gateway has no record of the agent, but keeps the call, because a worker may start later. At
+    "serves no calls", register a handler, unless the worker is shutting down. At "waits for its
+    turn", raise the launcher's `--replicas`, or start another launcher. At "does not respond", look
+    for a handler that blocks its process; other replicas get the new calls meanwhile. At "cycle",
+    the calls of the listed addresses wait for each other's slots, so cancel one, or make the
+    handlers resumable.
+
     Attributes:
         id: The call's task id, for `Client.attach`.
         status: The status as of the last event that was read; None before the first.
@@ -357,6 +371,8 @@ class Answer:
         key: str = OMITTED,
     ) -> None:
         """Adds a message to the open call, for its handler's `Call.messages`. It is no reply.
+
+        If the call has already ended, the error has the code `ERR_TURN_ENDED`.
 
         Args:
             key: An idempotency key. A message that repeats it and the content has no effect.

@@ -32,6 +32,8 @@ _MAX_FETCHED = 128 << 20
 class ChatMessage:
     """A request or reply of the caller, or the output or a question of the agent.
 
+    Its `role` is `caller` or `agent`.
+
     Attributes:
         question: The text is a question from `Call.ask` or `Call.needs_input`.
         parts: The data events and named outputs of the agent, or the caller's data.

@@ -38,6 +38,14 @@ _KINDS: dict[int, EventKind] = {
 class Event:
     """One event of a call. It is stored, unless its `seq` is 0.
 
+    A `text` event has a piece of text, and a `data` event a whole part such as JSON or an image. A
+    `status` event has a new status or a question, and an `input` event a reply.
+
+    A handler describes its work in `data` events of the media type
+    `application/vnd.aether.KIND+json`. The kind `tool-call` has the fields `id`, `name` and
+    `arguments`, and `tool-result` has `id`, and `result` or `error`. The kind `usage` has `model`,
+    `input_tokens` and `output_tokens`, and `report` has `completion` and `summary`.
+
     Attributes:
         seq: Counts from 1, without holes. With `live=True` it has holes, and can be 0.
         kind: `reset` voids all earlier output. The output that remains valid follows again.

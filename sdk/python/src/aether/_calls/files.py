@@ -93,6 +93,12 @@ def _keeping_position(source: BinaryIO) -> Iterator[int]:
 class StoredFileFields:
     """A file that the gateway has. Attaching it to another call copies nothing.
 
+    `read()` holds a whole file in memory; for a large one, use `save(path)` or `async for chunk in
+    file`.
+
+    A file expires with the last call that refers to it. An upload that no call uses expires after
+    an hour.
+
     Attributes:
         name: Text that the uploader chose. It can have slashes, but does not leave a folder to
             which you join it.

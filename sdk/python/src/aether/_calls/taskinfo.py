@@ -108,6 +108,8 @@ class TaskInfo:
 
         It is None if the task has not completed or has no result, and for a viewer or a watcher.
 
+        A task also completes without its result if the storage quota is full.
+
         Raises:
             AetherError: The task has completed without the result that its worker gave, for this
                 cause. Only `Tasks.get`, `Tasks.wait` and `Tasks.wait_all` read the result, so a

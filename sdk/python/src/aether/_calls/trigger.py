@@ -13,6 +13,10 @@ from .._base.time import from_milliseconds
 class Trigger:
     """Describes the event behind a call or a follow-up. Only the gateway sets it.
 
+    A trigger compares the numbers in its key as text, so 8.0 differs from 8. Its calls have the
+    task type `trigger:NAME`. A payload that is not UTF-8 text has the media type
+    `application/octet-stream`.
+
     Attributes:
         name: The trigger's name in the gateway's configuration.
         source: The verified sender of the event.

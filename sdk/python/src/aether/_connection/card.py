@@ -35,6 +35,8 @@ class Card:
     An agent that connects with a card and serves calls can be called by A2A and MCP. The gateway
     keeps the card while the agent is offline.
 
+    An agent that starts on demand has no card until it has run once, unless you register the card.
+
     Attributes:
         name: The default is the name of the implementation.
         input_modes: The media types that the agent accepts; the default is `text/plain`.

@@ -90,6 +90,8 @@ class Session:
 class Config:
     """The configuration that an agent or a task receives when it connects.
 
+    It is truncated if the values exceed 512 KiB.
+
     Attributes:
         workspace_keys: The keys of its implementation in its workspace.
         global_keys: The keys of its implementation in all workspaces.

@@ -36,6 +36,12 @@ class GrantTerms:
     The defaults are the issuer's permissions in its workspace, for one hour, without further
     delegation. For a derived grant they are the parent's terms.
 
+    `addresses` are `subtree` patterns, and a grant that has them covers no stored keys. Without
+    `operations`, a grant covers sending, tasks and the subject's own stored keys. The delegate
+    passes a grant on with `Grants.derive`. `Grants.renew` extends one grant, and not those that are
+    derived from it. A grant stops working if the credential that issued it is revoked, and in a
+    workspace that its subject has left.
+
     Attributes:
         addresses: Patterns such as `ag::demo::*`.
         operations: Such as `send`, `task:create` or `kv:read`.

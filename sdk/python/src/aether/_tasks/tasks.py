@@ -71,6 +71,12 @@ class Tasks:
     ) -> str:
         """Creates a task and returns its id. The creator gets `Progressed` notices about it.
 
+        Two equal requests in one run of a handler create two tasks. The gateway rejects a delayed
+        task that would start after its grant has expired.
+
+        Delayed tasks can take half of a workspace's `tasks.max_open`. One user's delayed tasks can
+        take a hundredth of that half.
+
         Args:
             target: The identity that runs the task.
             pool: The implementation whose workers run it. With neither, the creator runs it.
@@ -272,6 +278,8 @@ class Tasks:
 
         A session may have 64 subscriptions. A subscription outlasts its task's end, because the
         task may be retried, so call `unfollow` when the task has ended.
+
+        The notices begin with the last stored report, and a notice can arrive twice.
         """
         return await self._follows.follow(task_id, descendants)
 

@@ -234,6 +234,9 @@ class Call(CallFields):
         During an outage the call waits without its worker. A refusal raises the error of
         `Client.send`, also in a replay.
 
+        The `key` names the step, so in a loop, include the item's id in it. If your ids can contain
+        dots, keep them out of the subject, because dots separate its segments.
+
         Args:
             key: The name of the step that sends, unique in the call. Inside another step, the
                 message is sent at once, and the key must be unique only in that step.
@@ -262,6 +265,15 @@ class Call(CallFields):
         It works inside a step or a framework's tool, and a repeat after a crash changes nothing.
         Outside a step of a resumable handler, it is a step. The later call has the schedule's name
         in `metadata["aether.schedule.name"]`.
+
+        The gateway looks for due schedules every five seconds.
+
+        The names of schedules are case-sensitive, and editing a request does not cancel its
+        schedule. The later call queues while the agent answers the person, but does not wait for
+        her open questions.
+
+        If you take the SDK's dependencies from Debian 13 instead of pip, install `tzdata-legacy`
+        for zone names that browsers report, such as `Asia/Calcutta`.
 
         Args:
             text: A note to the agent itself, which must make sense without the history. The later
@@ -326,6 +338,14 @@ class Call(CallFields):
         When the handler runs again, the nth call with the same target and content returns the
         same child. In a resumable call, a question of the child goes to this call's caller.
 
+        A new attempt of the parent keeps the children that are open or completed. It retries each
+        failed or cancelled child once, unless the failure is final.
+
+        It raises `CallLimit` at the gateway's `tasks.max_tree_depth` and `tasks.max_tree_calls`.
+
+        A child must be in its parent's workspace. If a detached child asks a question, the root's
+        caller finds it with `client.questions()`.
+
         Args:
             relay: Copy the child's output into this call's, as the handler reads the answer.
                 The SDK reads the rest when the handler returns, unless the child is detached.
@@ -353,6 +373,17 @@ class Call(CallFields):
         unknown outcome are results with `isError`. Only a resumable handler waits for an approval.
         `key` and `deadline` are those of `call`. With the id that `tool_call` has reported as
         `tool_call_id`, a chat shows the approval as part of that tool call.
+
+        If the server stays unavailable before the tool has begun, a retry is safe. Each tool call
+        counts in `tasks.max_tree_calls`. A response is limited to 4 MiB, and the arguments of a
+        tool that needs an approval to 256 KiB. A connector runs up to 256 tool calls at once.
+
+        In a result with `isError`, `_meta["aether/outcome"]` says why. At `refused`, the tool is
+        hidden, has no approver for this request, or its user may no longer call it. At `denied` or
+        `expired`, an approver denied it, or none replied in time. The tool did not run in these
+        cases. At `unknown`, it was interrupted or exceeded `--tool-timeout`, or its response was
+        lost or too large, so it may have run. At `error`, the server responded with a JSON-RPC
+        error, for example to invalid arguments.
 
         Raises:
             PermissionDenied: A rule denies the server to this agent, or to the user at the root.
@@ -396,6 +427,16 @@ class Call(CallFields):
         the event loop, because the SDK then lets another branch continue. Pass tasks to
         `asyncio.as_completed`, because it starts bare coroutines in an order that varies. The
         branches of a plain handler must not affect each other.
+
+        A step whose result cannot be stored is never repeated. If a step fails after it has written
+        output, the caller gets a `reset`. A step cannot contain another step, a question, a sleep,
+        a `timeout` or a child call.
+
+        If a worker crashes in a step's first 10 ms, or while the step blocks the event loop, the
+        journal may lack the step's start. If you then rename the step, it runs again with a
+        different step key.
+
+        A call fails after it has lost five workers in a row without storing a new step.
 
         Args:
             name: Unique in the call. `StepOptions` adds retries, a timeout or a type.
@@ -443,6 +484,9 @@ class Call(CallFields):
         no parent passes it up, it expires after seven days, or after its `timeout` if that is
         longer.
 
+        An approver can explain a choice by replying `{"choice": ..., "note": ...}`, which the
+        caller can read.
+
         Args:
             data: JSON or bytes to show with the question.
             choices: The only valid replies.
@@ -457,6 +501,8 @@ class Call(CallFields):
 
     async def sleep(self, seconds: float, *, key: str = "") -> None:
         """Releases the worker for up to 365 days, as `ask` does. The first run fixes the time.
+
+        A call that sleeps, or waits for input other than a reply, has the status `hibernated`.
 
         Args:
             key: A name that identifies the sleep when a deploy adds or removes others.
@@ -484,6 +530,11 @@ class Call(CallFields):
         The same name gives the same callback, in each run and attempt of this call.
         The gateway drops a body that equals an earlier one, unless you set `repeats`.
 
+        Use two names for two payments. The provider gets 200 when its body is stored, 404 for a
+        wrong URL, 409 at the callback's limit, and 410 after the call's end. It should retry after
+        429 and 503. A body must be uncompressed, arrive within ten seconds, and fit the gateway's
+        `max_payload`. A call can wait for 1,000 callbacks at once, whose names have 1 to 256 bytes.
+
         Raises:
             Unsupported: The gateway lacks `http.public_url`, or a framework adapter runs the call.
         """
@@ -494,6 +545,9 @@ class Call(CallFields):
 
         It needs `serve(resumable=True, messages=True)`. For a trigger with `when_busy: join`,
         it returns the events behind this call.
+
+        A call can read at most 1,000 events, so leave the loop after a fixed number if the events
+        may never pause.
 
         Args:
             wait: Until there is a message, release the worker, as `ask` does. `timeout` limits it.

@@ -73,6 +73,31 @@ def serve(client: Client, graph: GraphSource, **options: Unpack[Options]) -> Non
     An `@entrypoint` gets a JSON object as it is. To make it accept text, annotate its input with
     the class `MessagesState`. While a tool waits for another agent's callback, the user can keep
     chatting only if every running node is waiting in a tool with `relay=True`.
+
+    The values of `get_stream_writer()` are JSON parts of the output `custom`.
+
+    The adapter cannot find a subgraph that a node builds or selects at run time, so a `ToolNode` in
+    such a subgraph repeats its finished tools.
+
+    If your state declares `messages` as a list of dicts, without the reducer `add_messages`, the
+    adapter passes messages that support both `message["content"]` and `message.content`. If you
+    need an ordinary dict or message object, build it with the option `input`.
+
+    Use `stream=False` with a subclass of the `SummarizationMiddleware` of LangChain 1.0, whose
+    summary would appear as a preview.
+
+    The adapter makes the graph's models stream, so read a message's `.text` and `.usage_metadata`
+    rather than `content` and `response_metadata`. If your own code calls `astream`, set
+    `stream_usage=True`, so that the model tokens are counted.
+
+    The adapter skips the finished tools of a plain `ToolNode`, but not those of a subclass, or of
+    one that your own node invokes. If the choices of an `interrupt` exceed the gateway's limits, or
+    two have the same label, any reply is valid.
+
+    Python cannot stop a thread. A model that a plain function calls with `invoke` therefore goes on
+    after a cancellation, at your cost. Use `ainvoke` in an async function.
+
+    `interrupt_before` also asks for an approval, and a denial fails the call.
     """
     _prepare(client, graph, options).register()
 

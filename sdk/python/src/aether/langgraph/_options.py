@@ -26,6 +26,9 @@ GraphSource: TypeAlias = Graph | Callable[[], Any] | Callable[[RunnableConfig], 
 class Options(AdapterOptions, total=False):
     """The keyword arguments of `run` and `serve`.
 
+    An item of the store is JSON of at most 1 MiB. There is no expiry and no vector search, so
+    compile the graph with a store of its own if it searches with a `query`.
+
     Attributes:
         context: The graph's runtime context, or a function of the call that returns it.
         config: Further configuration, such as `recursion_limit`, or a function of the call.

@@ -24,6 +24,8 @@ async def tools(address: str, *, prefix: str = "") -> list[BaseTool]:
     The list belongs to a call, so await it in an async function that builds the graph, and serve
     that function.
 
+    The model reads a result's text and `structuredContent`, but no images.
+
     Args:
         prefix: Begins each tool's name, to keep the tools of two servers apart.
     """

@@ -72,6 +72,20 @@ def serve(client: Client, agent: Agent[Any], **options: Unpack[Options]) -> None
 
     The model gets only the name, type and size of an audio or video file. It gets the note of a
     denial only if the framework's `reject` takes a message.
+
+    The adapter runs copies of your agents, so in a hook, compare `agent.name` and not the object.
+
+    In a replay, a tool's result keeps its types if it is plain data. Any other result comes back as
+    its `str`, and a guardrail's `output_info` is not available.
+
+    An input guardrail gets a string for a conversation's first message, and a list of items for
+    later messages.
+
+    The next call gets what a `Session` would hold. To shorten the history, put
+    `SessionSettings(limit=6)` into the `run_config`.
+
+    The adapter shows no text and runs no tool until the input guardrails have passed. A tripwire
+    fails the call without a retry, and the agent forgets the rejected request or answer.
     """
     _prepare(client, agent, options).register()
 

@@ -15,6 +15,10 @@ from ._context import describe_objects
 class Options(AdapterOptions, total=False):
     """The keyword arguments of `run` and `serve`.
 
+    Without `keep_context`, each message starts with a new context from the function. Without
+    `keep_agent`, a call starts at the agent that you serve. A context's changed fields must be
+    plain data whose classes are at the top level of a module.
+
     Attributes:
         context: A context that each conversation copies, or a function of the call that returns a
             new one.

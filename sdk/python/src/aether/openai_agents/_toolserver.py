@@ -22,6 +22,8 @@ class _AllTools(FunctionTool):
 def tools(address: str, *, prefix: str = "") -> FunctionTool:
     """Returns the tools of a joined MCP server, as one item of `tools`. Each use is a `Call.tool`.
 
+    The model reads a result's text and `structuredContent`, but no images.
+
     Args:
         prefix: Begins each tool's name, to keep the tools of two servers apart.
     """

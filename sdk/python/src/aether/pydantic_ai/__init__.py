@@ -106,6 +106,9 @@ def serve(client: Client, agent: Agent[Any, Any], **options: Unpack[Options]) ->
     When a round of tool calls runs again, hooks and toolset wrappers get the stored results. A
     result arrives as JSON if its class is defined inside a function, or if it exceeds 256 KiB. The
     results of earlier calls are always JSON.
+
+    After a question or a crash, a capability loses the data in its own attributes, and
+    `ctx.messages` contains earlier tool results as JSON rather than as your classes.
     """
     _prepare(client, agent, options).register()
 

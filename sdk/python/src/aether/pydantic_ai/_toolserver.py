@@ -17,6 +17,8 @@ _ANY_OBJECT = SchemaValidator(core_schema.dict_schema())
 def tools(address: str, *, prefix: str = "") -> AbstractToolset[Any]:
     """Returns the tools of a joined MCP server, for `toolsets`. Each use is a `Call.tool`.
 
+    The model reads a result's text and `structuredContent`, but no images.
+
     Args:
         prefix: Begins each tool's name, to keep the tools of two servers apart.
     """

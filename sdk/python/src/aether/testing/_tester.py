@@ -61,6 +61,8 @@ class ArgumentChanged(UserWarning):
 class Script(TypedDict, total=False):
     """The keyword arguments of `AgentTester.call`.
 
+    In place of a reply or a body, pass `None` to simulate a timeout, or `STOP` to cancel the call.
+
     Attributes:
         replies: In the order of the questions, or by their texts. With None, a question's time runs
             out.
@@ -156,6 +158,9 @@ class AgentTester:
         `handler` may be a compiled graph or a framework's agent. The keyword arguments then
         include the options of its adapter. With `begun_by` it makes several calls, and returns
         the outcome of the one whose handler has changed at the last wait.
+
+        If a function builds your graph, call it and pass the graph, because the tester would treat
+        the function as a handler.
 
         Raises:
             CallFailed: The call has failed.
