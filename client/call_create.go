@@ -44,6 +44,8 @@ func WithCallMetadata(metadata map[string]string) CallOption {
 
 // WithCallDeadline fails the call when the time is up, whether it is queued, running or
 // waiting. The time must be positive. Children inherit the deadline, unless they are detached.
+//
+// An explicit retry starts the time of a deadline again.
 func WithCallDeadline(d time.Duration) CallOption {
 	return func(r *aetherv1.CreateTaskRequest) { r.Call.DeadlineMs = cmp.Or(ceilMS(d), -1) }
 }

@@ -48,6 +48,9 @@ func AskChoices(choices ...string) AskOption {
 // else of the call. The agent must be allowed to send to them. An empty list is an error.
 //
 // An approver can explain a choice by replying {"choice": ..., "note": ...}, which the caller can read.
+//
+// For the end user "sv::web#maria", no rule may forbid the agent to send to the service's addresses. A rule that
+// denies an approver `task:manage` on the agent also denies her reply.
 func AskApprovers(users ...string) AskOption {
 	return func(a *asking) { a.approvers = append([]string{}, users...) }
 }
@@ -256,6 +259,8 @@ func (q *Question) reply(ctx context.Context, mediaType string, data []byte, fil
 // Questions yields the questions that wait for this principal, newest call first: those of its own
 // calls, and those that name it as an approver. An empty workspace means all in which it may act.
 // An error is the last pair.
+//
+// The question of a held call is not listed until the hold ends.
 func (c *Client) Questions(ctx context.Context, workspace string) iter.Seq2[*Question, error] {
 	return paged(func(page string) (questions []*Question, next string, err error) {
 		endUser, e := endUserOf(ctx)

@@ -19,6 +19,9 @@ const maxUnknown = 256
 // another launcher. At "does not respond", look for a handler that blocks its process; other replicas get the new
 // calls meanwhile. At "cycle", the calls of the listed addresses wait for each other's slots, so cancel one, or
 // make the handlers resumable.
+//
+// A call also counts as held while one of its descendants is, but `gateway calls list --held` lists only that
+// descendant.
 func (a *Answer) QueueReason() string { return *cmp.Or(a.queued.Load(), new("")) }
 
 // noteQueueReason takes the reason that a batch may have. An unknown target is usually a typing error,

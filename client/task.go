@@ -227,6 +227,8 @@ func taskError(text string) *Error {
 //
 // Two equal requests in one run of a handler create two tasks. The gateway rejects a delayed task that would start
 // after its grant has expired.
+//
+// The customers of a pool take turns, but the tasks for one identity queue by age.
 func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err error) {
 	r, e := c.taskRequest(ctx, s)
 	if e != nil {

@@ -69,6 +69,9 @@ func (c *Client) CancelTask(ctx context.Context, id, reason string) (*TaskInfo, 
 }
 
 // RetryTask starts a new attempt of an ended task. The caller must be its creator.
+//
+// The creator must still be allowed to send to the task's worker, as for a resume or a reply. It gets the notices
+// of the new attempt only while it is connected, unless the task notifies it by message.
 func (c *Client) RetryTask(ctx context.Context, id string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_RETRY, id, "")
 }

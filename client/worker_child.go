@@ -38,6 +38,12 @@ func AfterEnd() CallOption {
 //
 // A child must be in its parent's workspace. If a detached child asks a question, the root's caller finds it with
 // [Client.Questions].
+//
+// Only operators, the child's worker and its parent's worker can read a child. After the parent's end, a detached
+// child belongs to the parent's pool. A child commits its own state, even if its parent later fails.
+//
+// A waiting parent keeps its slot if the context that reads the child has a deadline, or if it has an operation in
+// a goroutine other than those of [All] and [First].
 func (call *Call) Call(ctx context.Context, to, text string, opts ...CallOption) (*Answer, error) {
 	return call.callChild(ctx, to, text, false, opts)
 }

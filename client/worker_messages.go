@@ -22,6 +22,8 @@ func ServeMessages() ServeOption { return func(s *callServer) { s.messages = tru
 // wait for a message. It needs [ServeMessages]. For a trigger with when_busy "join", it returns the events behind the call.
 //
 // A call can read at most 1,000 events, so leave the loop after a fixed number if the events may never pause.
+//
+// A trigger's unread events count towards the gateway's `tasks.max_open`.
 func (call *Call) Messages(ctx context.Context) (messages []Reply, err error) {
 	r, misuse := call.readsMessages(ctx, "Messages")
 	switch {

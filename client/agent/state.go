@@ -132,6 +132,9 @@ func OnTx[T, M, R any](s *State[T], pattern string, handler func(context.Context
 // --type aether.timer --yes`.
 //
 // If an agent with timers also runs long tasks, raise [client.Options.MaxTasks], or give those tasks to a pool.
+//
+// When the agent stops its last timer, or moves its earliest one forward, the former task for its timers is listed
+// as cancelled.
 func (s *State[T]) OnTimer(pattern string, handler func(context.Context, *Tx[T]) error) {
 	s.committers.config.addTimerRoute(timerRoute{pattern: pattern, handle: onDraft(handler)})
 }

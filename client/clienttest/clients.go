@@ -23,6 +23,8 @@ var tokenKinds = map[string]string{
 //
 // Unless they set a credential, Connect signs a token. That of a user is for Options.Workspace, or else
 // for the workspace "demo". Other identities without a workspace, such as services, reach all workspaces.
+//
+// To test a deploy, close the agent's client and connect a new client.
 func (g *Gateway) Connect(tb testing.TB, id client.Identity, configure ...func(*client.Options)) *client.Client {
 	tb.Helper()
 	o := client.Options{Addr: g.Addr, Identity: id, ConnectTimeout: patience}

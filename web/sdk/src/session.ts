@@ -471,6 +471,8 @@ export class Session {
    * sends, and later sends and calls wait for it, also across a reconnect.
    *
    * The SDK forgets the switch at a reload, so keep the workspace in your page's URL.
+   *
+   * It throws if the session stays offline for 30 seconds.
    */
   async switchWorkspace(workspace: string): Promise<void> {
     if (!workspace) throw invalid("the workspace is empty");

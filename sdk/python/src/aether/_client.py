@@ -289,7 +289,10 @@ class Client:
         return await Files(self._connection, end_user).find(file_id, call_id)
 
     def questions(self, *, workspace: str = "", end_user: str = OMITTED) -> AsyncIterator[Question]:
-        """Iterates over the open questions that this principal may answer, newest call first."""
+        """Iterates over the open questions that this principal may answer, newest call first.
+
+        The question of a held call is not listed until the hold ends.
+        """
         end_user = self._end_users.checked("questions", end_user)
         return list_questions(self._connection, pb.ListQuestions(**scope(workspace, end_user)))
 

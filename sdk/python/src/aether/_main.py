@@ -34,6 +34,9 @@ def run(
 
     Because it owns the process, `run` calls `gc.freeze()` and raises the garbage collector's first
     threshold to 10,000, unless the program has changed that threshold.
+
+    If you set your own asyncio task factory, `sys.exit` in a handler's task stops the whole event
+    loop, and concurrent branches may start in another order in a replay.
     """
     if unknown := options.keys() - ServeOptions.__optional_keys__:
         raise InvalidArgument(f"unknown option {min(unknown)!r}")

@@ -291,6 +291,8 @@ export class Call extends ActivityWriter {
    * Makes a child call, which the gateway cancels when this call ends. In a later run of the handler, the nth call with
    * the same target and content returns the nth such child. If a resumable handler reads a child that asks a question, the
    * worker releases the call, and the question goes to the root's caller.
+   *
+   * A waiting parent keeps its slot if you read the child with a `signal` of your own.
    */
   call(to: string, content: Content, options: ChildOptions = {}): Promise<Answer> {
     this.#children ??= new Children(this.#run);

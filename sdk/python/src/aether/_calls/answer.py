@@ -48,6 +48,8 @@ class CallOptions(TypedDict, total=False):
     While all readers have set `live`, the worker stores its text only every 500 ms. A crash or a
     cancellation can therefore lose the last text that a reader has seen.
 
+    An explicit retry starts the time of a deadline again.
+
     Attributes:
         context_id: Adds the call to the caller's conversation with that id.
         key: An idempotency key. A repeated call returns the first call's answer.
@@ -237,6 +239,9 @@ class Answer:
     the calls of the listed addresses wait for each other's slots, so cancel one, or make the
     handlers resumable.
 
+    A call also counts as held while one of its descendants is, but `gateway calls list --held`
+    lists only that descendant.
+
     Attributes:
         id: The call's task id, for `Client.attach`.
         status: The status as of the last event that was read; None before the first.
@@ -371,8 +376,6 @@ class Answer:
         key: str = OMITTED,
     ) -> None:
         """Adds a message to the open call, for its handler's `Call.messages`. It is no reply.
-
-        If the call has already ended, the error has the code `ERR_TURN_ENDED`.
 
         Args:
             key: An idempotency key. A message that repeats it and the content has no effect.

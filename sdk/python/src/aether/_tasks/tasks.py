@@ -77,6 +77,8 @@ class Tasks:
         Delayed tasks can take half of a workspace's `tasks.max_open`. One user's delayed tasks can
         take a hundredth of that half.
 
+        The customers of a pool take turns, but the tasks for one identity queue by age.
+
         Args:
             target: The identity that runs the task.
             pool: The implementation whose workers run it. With neither, the creator runs it.
@@ -262,7 +264,12 @@ class Tasks:
             return await self._move(_Operation.OP_TYPE_CANCEL, task_id, reason)
 
     async def retry(self, task_id: str) -> TaskInfo:
-        """Starts a new attempt of an ended task that this client created."""
+        """Starts a new attempt of an ended task that this client created.
+
+        The creator must still be allowed to send to the task's worker, as for a resume or a reply.
+        It gets the notices of the new attempt only while it is connected, unless the task notifies
+        it by message.
+        """
         return await self._move(_Operation.OP_TYPE_RETRY, task_id)
 
     async def pause(self, task_id: str, reason: object = "") -> TaskInfo:

@@ -346,6 +346,13 @@ class Call(CallFields):
         A child must be in its parent's workspace. If a detached child asks a question, the root's
         caller finds it with `client.questions()`.
 
+        Only operators, the child's worker and its parent's worker can read a child. After the
+        parent's end, a detached child belongs to the parent's pool. A child commits its own state,
+        even if its parent later fails.
+
+        A waiting parent keeps its slot while it has an `asyncio` timer outside a step, and always
+        on uvloop. The SDK cannot detect a thread's timer, which a release loses.
+
         Args:
             relay: Copy the child's output into this call's, as the handler reads the answer.
                 The SDK reads the rest when the handler returns, unless the child is detached.
@@ -438,6 +445,10 @@ class Call(CallFields):
 
         A call fails after it has lost five workers in a row without storing a new step.
 
+        An async function is interrupted by a cancellation, even inside `asyncio.to_thread`. In an
+        async handler, a step that writes output must be async. If a provider's response fails its
+        own class's validation, return its `to_dict()`.
+
         Args:
             name: Unique in the call. `StepOptions` adds retries, a timeout or a type.
 
@@ -486,6 +497,9 @@ class Call(CallFields):
 
         An approver can explain a choice by replying `{"choice": ..., "note": ...}`, which the
         caller can read.
+
+        For the end user "sv::web#maria", no rule may forbid the agent to send to the service's
+        addresses. A rule that denies an approver `task:manage` on the agent also denies her reply.
 
         Args:
             data: JSON or bytes to show with the question.
@@ -548,6 +562,8 @@ class Call(CallFields):
 
         A call can read at most 1,000 events, so leave the loop after a fixed number if the events
         may never pause.
+
+        A trigger's unread events count towards the gateway's `tasks.max_open`.
 
         Args:
             wait: Until there is a message, release the worker, as `ask` does. `timeout` limits it.
