@@ -6,6 +6,8 @@
 # The gateway is then at 127.0.0.1:50051 (gRPC) and 127.0.0.1:8080 (HTTP). Containers in the stack's
 # network use the host name balancer. The stack has no TLS: add it before you expose these ports.
 # Put the gateways' settings into .env, or into deploy/gateway/gateway.yaml. That needs Compose 2.24 or newer.
+# A power failure during the very first start can leave PostgreSQL or RabbitMQ half initialised. The stack holds
+# no data yet, so run `docker compose down --volumes` and start again.
 # docs/operate/upgrading.md shows how to replace one gateway at a time.
 #
 # The profile demo adds a workspace and an agent; docs/operate/deployment.md shows what to try:

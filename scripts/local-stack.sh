@@ -6,6 +6,8 @@
 #   scripts/local-stack.sh status            lists the parts; exits 1 if one is not running
 #   scripts/local-stack.sh down [PART...]    stops the given parts, or all
 #
+# `. .stack/env` points the gateway commands at the stack, and sets DATABASE and BROKER_DATA for docs/operate/backup.md.
+#
 # Parts: postgres redis rabbitmq migrate gateway-1 gateway-2 balancer. Environment variables:
 #   STACK_DIR      the directory for all data and logs (.stack); remove it when the stack is down
 #   STACK_PORT     the first of its 13 ports, all of them on 127.0.0.1 (15050)
@@ -30,7 +32,7 @@ fail() {
 }
 
 usage() {
-	sed -n '5,16s/^# \{0,1\}//p' "$0" >&2
+	sed -n '5,18s/^# \{0,1\}//p' "$0" >&2
 	exit 2
 }
 

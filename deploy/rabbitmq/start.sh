@@ -2,6 +2,8 @@
 # Starts the broker of docker-compose.yml so that its streams survive a power failure:
 #   deploy/rabbitmq/start.sh DATA-DIRECTORY
 # AETHER_BROKER_SYNC is always (the default), second or off; see docs/operate/deployment.md.
+# After a crash, it moves half-written stream files to DATA-DIRECTORY/set-aside. In the mode always, they have no
+# confirmed messages, so you can delete them.
 # The broker must start even if a repair fails, so this script does not use `set -e`.
 data=${1:-/var/lib/rabbitmq}
 shopt -s nullglob

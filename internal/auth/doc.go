@@ -17,4 +17,14 @@
 //
 // The package does not decide permissions or track connections. Each session watches the
 // expiry of its own credential.
+//
+// # Rules that an operator may meet
+//
+// A client that presents both a token and a certificate is authenticated by the token. Of the entries that match a
+// certificate, the first one counts. Removing a CA ends the sessions of its certificates. Failed logins are throttled
+// by the connection's IP address, and X-Forwarded-For is ignored. A role that is longer than 128 bytes is ignored.
+//
+// A provider's token without aud is checked by client_id, or else by azp. A user's token must have each configured
+// scope, except openid, profile, email, address, phone, groups, roles, offline_access and .default. A claim may hold
+// one value or a list, and scope and scp are separated by spaces. A user namespace has at most 32 bytes.
 package auth

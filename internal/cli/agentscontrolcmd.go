@@ -139,6 +139,11 @@ type agentsPauseCmd struct {
 	controlFlags
 }
 
+func (*agentsPauseCmd) Help() string {
+	return "The pause survives restarts, and `gateway agents controls` lists it. Paused time does not count towards " +
+		"tasks.retention, but a call still fails at its deadline. Work that waits for a pause or a limit starts no replica."
+}
+
 func (c *agentsPauseCmd) Run(p *program) error {
 	return c.change(p, &adminv1.ControlAgentRequest{Paused: new(true), PauseReason: c.Reason, Tasks: &c.Tasks})
 }
@@ -160,6 +165,12 @@ type agentsLimitCmd struct {
 	TokensPerCall      *int64 `placeholder:"N" help:"The budget of model tokens for a root call and all calls that are made for it; 0 removes it."`
 	TokensPerCallerDay *int64 `placeholder:"N" help:"The budget for all such calls of one caller on a UTC day; 0 removes it."`
 	controlFlags
+}
+
+func (*agentsLimitCmd) Help() string {
+	return "A call that sleeps or waits for a reply does not count, and neither does a task that is paused or waiting. With " +
+		"--tasks, calls and tasks count together. If an agent calls itself, those child calls can exceed the limit, because " +
+		"their waiting parents would otherwise block them."
 }
 
 func (c *agentsLimitCmd) Run(p *program) error {

@@ -216,6 +216,11 @@ type backlogReplayCmd struct {
 	backlogAddress
 }
 
+func (*backlogReplayCmd) Help() string {
+	return "A replay reaches back only as far as the log does. Stop the receiver's process first. A brief disconnect is not " +
+		"enough, because a client that keeps running does not handle its finished messages again."
+}
+
 func (c *backlogReplayCmd) Run(p *program) error {
 	if err := c.check(); err != nil {
 		return err

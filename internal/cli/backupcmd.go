@@ -27,7 +27,9 @@ type backupCmd struct {
 // Help says what a backup holds.
 func (*backupCmd) Help() string {
 	return "The backup holds every message, task, file and setting that was confirmed before the command began. It also holds the signing key of gateway dev: " +
-		"keep it secret. For data in PostgreSQL, in RabbitMQ or at files.url, follow docs/operate/backup.md."
+		"keep it secret. For data in PostgreSQL, in RabbitMQ or at files.url, follow docs/operate/backup.md.\n\n" +
+		"The command needs room for a temporary copy of the data beside the archive. Run your own SQL queries on a restored " +
+		"backup, because a reader of the live database makes aether.db-wal grow."
 }
 
 func (c *backupCmd) Run(p *program) error {
@@ -63,7 +65,8 @@ type restoreCmd struct {
 
 // Help says what a restore needs.
 func (*restoreCmd) Help() string {
-	return "The data directory must be missing or empty; the command never replaces data."
+	return "The data directory must be missing or empty; the command never replaces data.\n\n" +
+		"Run it as the gateway's system user, who must own the files."
 }
 
 func (c *restoreCmd) Run(p *program) error {

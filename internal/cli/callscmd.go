@@ -91,6 +91,15 @@ type callsListCmd struct {
 	adminFlags
 }
 
+func (*callsListCmd) Help() string {
+	return "--search covers the input, questions, output, error, file names and metadata values of each call that a client has " +
+		"made directly. It covers the first 64 KiB and 2,000 distinct words of the input, and as much of the answer and of the " +
+		"metadata. A query has 1 to 32 words.\n\n" +
+		"Search ignores case, accents and the separators in a code, so 4714 and ord-4714 both find ORD4714. It supports no " +
+		"prefixes, phrases or operators. In languages without spaces, put spaces between your words. While a workspace is full, " +
+		"search misses its new calls."
+}
+
 // Run lists calls.
 func (c *callsListCmd) Run(p *program) error {
 	f, err := c.filter(nil)

@@ -80,6 +80,13 @@ func (c *callsRetryCmd) request() (*adminv1.RetryCallsRequest, error) {
 	return r, cmp.Or(err, sinceErr, untilErr)
 }
 
+func (*callsRetryCmd) Help() string {
+	return "The command skips calls that are unsafe to retry, and says why. To retry such a call anyway, run `gateway tasks retry " +
+		"CALL`. Neither command retries a call whose clean-up has started.\n\n" +
+		"If an agent has failed because it called a failing agent, retry its root call, which then retries its own call. To " +
+		"select such calls, pass the failing agent's address to --error."
+}
+
 // Run retries calls, and prints the result for each.
 func (c *callsRetryCmd) Run(p *program) error {
 	r, err := c.request()

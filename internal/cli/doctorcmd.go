@@ -62,6 +62,14 @@ func (r *report) failed(err error) bool {
 	return err != nil
 }
 
+func (*doctorCmd) Help() string {
+	return "The command checks the servers, the file store, the identity providers and the stored data, and is safe in production. " +
+		"It also reports settings that differ from those of the running gateways. Compare the signing keys yourself: a gateway " +
+		"with a different key rejects your tokens.\n\n" +
+		"If you lower RabbitMQ's stream.frame_max, use the same value on all nodes. The largest payload is then about 48 kB " +
+		"smaller than that value."
+}
+
 func (c *doctorCmd) Run(p *program) error {
 	cfg, err := config.Load(config.Options{Mode: config.Serve, File: c.Config, Environ: p.environ, Flags: dataDirSetting(c.DataDir)})
 	var problems config.Problems

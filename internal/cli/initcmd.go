@@ -93,6 +93,12 @@ Back up the data, also while the gateway runs:
   %[1]s backup aether.tar.gz --config %[2]s
 `
 
+func (*initCmd) Help() string {
+	return "The message log gets an eighth of the free disk space, and each workspace a storage quota of another eighth, both up " +
+		"to 32 GiB. The rest of the disk is for two backups, and for the copy of the database that a backup or an upgrade " +
+		"makes."
+}
+
 // Run checks its arguments before it writes anything, and removes its two files after a failure.
 func (c *initCmd) Run(p *program) error {
 	if c.Dir == "" || c.PublicURL == "" {

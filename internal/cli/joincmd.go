@@ -76,6 +76,26 @@ func (c *joinCmd) protocol() (joinProtocol, error) {
 // defaultIdle is the value of --idle if it is not given.
 const defaultIdle = 5 * time.Minute
 
+func (*joinCmd) Help() string {
+	return "The command must run in the foreground. When it is idle, its process group gets SIGTERM, and SIGKILL 10 s later. When " +
+		"the connector is stopped, it gives running requests 10 s to finish. For long polling or slow endpoints, raise " +
+		"--response-timeout.\n\n" +
+		"An A2A server gets up to 64 tasks at once. A response above 64 MiB fails its task, so send a large file as a URL. The " +
+		"connector never sends a message twice; if a later message to a task cannot be delivered, aether.undelivered in the " +
+		"task's metadata gives the reason. The metadata key seq is reserved. Data events of the type " +
+		"application/vnd.aether.a2a+json are the connector's own, and readers should skip them.\n\n" +
+		"A message of a stdio MCP server can have 16 MiB, plus 1 GiB of strings above 64 KiB. An HTTP+SSE server gets the user " +
+		"and the approver in _meta. If a Streamable HTTP server is silent for minutes while it serves a host, raise the " +
+		"gateway's proxy.idle_timeout. When an idle server stops, hosts lose their subscriptions, and with --mcp also their " +
+		"sessions; --idle 0 prevents that. If tools send requests to the host, as ctx.elicit does, the server must speak an MCP " +
+		"revision before 2026-07-28. If access rules restrict stored keys, let the connector read and write " +
+		"aether.mcp.signing-key, or its sessions end when it restarts.\n\n" +
+		"An HTTP server gets X-Auth-Authority-Mode, which is direct or on_behalf_of, and X-Auth-Workspace-Access, which is a " +
+		"grant's access level, or else 20 in a workspace and 0 outside. Under a grant, it also gets X-Auth-Grant-ID, " +
+		"X-Auth-Max-Access-Level and X-Auth-Workspace-Scope, and the -ID and -Type of X-Auth-Subject, X-Auth-Root-Subject and " +
+		"X-Auth-Audience."
+}
+
 func (c *joinCmd) Run(p *program, parsed *kong.Context) error {
 	// Without the --, the connector would take the command's flags for its own.
 	if len(c.Command) > 0 && !slices.Contains(parsed.Args, "--") {

@@ -151,6 +151,12 @@ type tokenRevokeCmd struct {
 	adminFlags
 }
 
+func (*tokenRevokeCmd) Help() string {
+	return "No command undoes a revocation. Wait a second before you issue the next token, or the revocation covers that too. " +
+		"Tokens without an issue time (iat) never work again. For a user of an identity provider, pass her user id with --user; " +
+		"with --subject, write NAMESPACE:SUB if the provider has a user_namespace."
+}
+
 // Run revokes credentials.
 func (c *tokenRevokeCmd) Run(p *program) error {
 	given := 0

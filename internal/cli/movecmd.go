@@ -31,7 +31,10 @@ type moveCmd struct {
 func (*moveCmd) Help() string {
 	return "Stop the gateway and make a backup first. With postgres.url, the command copies the store into that empty database, verifies it, " +
 		"and removes it from the data directory. With rabbitmq.stream_url, it also replaces the log with empty streams. " +
-		"Files stay in place. Repeat the command after an interruption."
+		"Files stay in place. Repeat the command after an interruption.\n\n" +
+		"The command needs free disk space of twice the messages' size. To estimate the downtime, restore a backup into a spare " +
+		"directory, and move that to a spare database with --data-dir. After --discard-messages, an old data directory no " +
+		"longer works with the database."
 }
 
 func (c *moveCmd) Run(p *program) error {

@@ -27,6 +27,15 @@ type ruleAddCmd struct {
 	adminFlags
 }
 
+func (*ruleAddCmd) Help() string {
+	return "A pattern has as many segments as the names that it matches, and * matches one whole segment. Write 'us::mallory::*' " +
+		"for a user, 'ta::shop::planner::*' for a pool's replicas, orc::IMPL::SPEC for an orchestrator, and wfe::INSTANCE for a " +
+		"workflow engine.\n\n" +
+		"No rule can open a progress address, the metrics of another workspace, or a user who belongs to no workspace. No allow " +
+		"rule applies between a workspace and a user whom you have removed from it.\n\n" +
+		"Roles are case-sensitive. A role in a rule cannot contain * or ::."
+}
+
 func (c *ruleAddCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		added, err := once(ctx, o, o.AddRule, &adminv1.AddRuleRequest{Rule: &adminv1.Rule{

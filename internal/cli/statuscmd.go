@@ -22,6 +22,12 @@ type statusCmd struct {
 	adminFlags
 }
 
+func (*statusCmd) Help() string {
+	return "The command also reports unserved work, which has waited for five minutes without a worker or a launcher, and running " +
+		"tasks that have not reported for an hour. Neither failures nor warnings change the exit code. In a script, pass -o " +
+		"json, and read the fields failures, calls, unserved and near_limits."
+}
+
 func (c *statusCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		o.timeout = max(o.timeout, logTimeout)

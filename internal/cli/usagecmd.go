@@ -23,6 +23,12 @@ type usageCmd struct {
 	adminFlags
 }
 
+func (*usageCmd) Help() string {
+	return "A call counts on the UTC day of its creation, and its model tokens count even if their attempt has failed. The gateway " +
+		"keeps the totals for 400 days, even after the calls are deleted. The usage of erased users appears under the name " +
+		"(erased)."
+}
+
 // Run prints the totals of calls.
 func (c *usageCmd) Run(p *program) error {
 	since, sinceErr := dayFlag("--since", c.Since)

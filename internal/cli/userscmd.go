@@ -32,6 +32,13 @@ type usersExportCmd struct {
 	adminFlags
 }
 
+func (*usersExportCmd) Help() string {
+	return "The archive has conversations.jsonl, calls/ID.jsonl for each call or task, reports.jsonl, files.jsonl, files/ID, " +
+		"keys.jsonl, schedules.jsonl, memberships.jsonl and api-keys.jsonl. Content is in the field text, or in base64 if it is " +
+		"not UTF-8. The archive has no messages. With --internal, it also has journals, and the payloads of tasks that were " +
+		"only shown to the user."
+}
+
 // Run exports a user. It overwrites no file, and removes an incomplete one.
 func (c *usersExportCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
@@ -93,6 +100,16 @@ type usersEraseCmd struct {
 	Yes  bool     `help:"Confirm the erasure, which cannot be undone. Without it, the command only names the agents that it would erase."`
 	outputFlag
 	adminFlags
+}
+
+func (*usersEraseCmd) Help() string {
+	return "The command revokes the user's credentials and grants, and makes the pending messages from and to her undeliverable. " +
+		"It cancels her tasks and calls, their child calls, and the tasks of which she is the viewer, and deletes them with " +
+		"their conversations and files. It also deletes her stored keys, progress reports, dead letters and memberships, and " +
+		"the data of her own agents. It then lists what remains, and until when.\n\n" +
+		"Deleted rows stay readable in the database's free pages. On PostgreSQL, run vacuum full, and the reindex command that " +
+		"the list names. The gateway cleans a SQLite file of up to 128 MiB itself. For a larger file, back up and restore, and " +
+		"delete the old directory."
 }
 
 // Run erases a user, and prints the remaining data. --timeout does not limit the erasure.

@@ -111,6 +111,12 @@ type workspaceDeleteCmd struct {
 	adminFlags
 }
 
+func (*workspaceDeleteCmd) Help() string {
+	return "The command also deletes the workspace's tasks, stored keys, rules and grants, but keeps its audit records. You can " +
+		"reuse the name after 10 s. Credentials from before the deletion do not open the new workspace, and a token for it " +
+		"needs an issue time (iat)."
+}
+
 func (c *workspaceDeleteCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		question := fmt.Sprintf("Delete the workspace %s at %s, with its sessions, members and pending messages?", c.Name, o.to.addr)

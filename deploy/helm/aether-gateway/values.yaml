@@ -8,6 +8,8 @@ image:
 imagePullSecrets: []
 
 # More than one gateway needs config.redis.url.
+# With Helm 4, an upgrade keeps the number that `kubectl scale` or an autoscaler has set, unless you change this value
+# and pass --force-conflicts.
 replicas: 2
 
 # RollingUpdate replaces one gateway at a time. Recreate stops all of them first, which an upgrade from a release before 1.0.0 needs.
@@ -17,6 +19,7 @@ strategy: RollingUpdate
 # The gateway's configuration file; see docs/reference/configuration.md. Leave the passwords out of the URLs.
 # The chart sets the listen addresses, instance_id, shutdown.timeout and the files of the secrets below.
 # http.public_url defaults to the Service's URL, http://RELEASE.NAMESPACE.svc:8080. Set it behind an Ingress or a load balancer.
+# The chart includes no Ingress.
 config: {}
 #  postgres: {url: "postgres://aether@postgres:5432/aether"}
 #  rabbitmq: {stream_url: "rabbitmq-stream://aether@rabbitmq:5552/%2f"}

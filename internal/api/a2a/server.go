@@ -3,6 +3,17 @@
 //
 // It uses only the transports and types of the A2A library, and keeps no state between requests.
 // Package httpapi authenticates the callers.
+//
+// A call's metadata has the message's id in a2a.message_id, and its metadata in a2a.metadata. A task is WORKING while
+// its call runs, is queued again, is paused, sleeps, or waits for other calls. An approver's ListTasks omits the task,
+// and her GetTask shows only the question.
+//
+// A stream ends when its credential expires, when the gateway stops, or when the client reads nothing for
+// session.write_timeout. The task continues, and the client subscribes again; it cannot resume from an event's id. An
+// error after the start of a stream is its last event.
+//
+// A task that waits for authority is AUTH_REQUIRED. Several text parts reach the handler joined by line breaks, and the
+// keys of a data part may be reordered. A joined server always gets further messages to a running task.
 package a2a
 
 import (

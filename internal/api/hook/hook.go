@@ -2,6 +2,19 @@
 // request and builds its envelope. Package httpapi reads the body and stores the event.
 //
 // Package webhook is the other direction: it sends the state of calls out.
+//
+// A request gets the status 400 if its id is missing, its type does not fit into a subject, or a field of the hook's
+// address is missing or invalid. It gets 401 for a wrong signature or time, 403 if a rule denies the send or its host
+// is unknown to the gateway, 404 for an unknown hook or workspace, 413 above max_payload, 429 at a quota, and 503 while
+// the log is unavailable.
+//
+// The scheme hmac accepts a signature in hex or base64, and a time in Unix seconds, milliseconds or RFC 3339. The
+// manual's hooks for Linear and Sentry have no id, because Linear does not sign its id header, and Sentry changes its
+// id with each retry. Linear's has no time either, because a retry may keep the first request's timestamp.
+//
+// A type with several parts joins them with dots, without the missing ones. If a request has no type, its subject is
+// only the hook's name. A hook without an id recognises a retry by its identical body, so a retry with a changed body
+// becomes a new event.
 package hook
 
 import (

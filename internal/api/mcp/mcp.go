@@ -3,6 +3,11 @@
 // joined MCP server, over the HTTP proxy.
 //
 // It keeps no state, so any gateway can answer any request. Package httpapi authenticates the caller.
+//
+// A JSON-RPC error has the gateway's code in error.data.code. If a joined server fails to answer, that error has the
+// HTTP status 200. A result's isError marks a failed or rejected call. An agent keeps working when its host
+// disconnects, but a request to a joined server is then cancelled. A token that lacks a required scope gets 403 with
+// insufficient_scope.
 package mcp
 
 import (

@@ -2,6 +2,21 @@
 // agent, and a completion is a view of a call up to its end or its next question.
 //
 // It keeps no state, so any gateway can answer any request. Package httpapi authenticates the caller.
+//
+// A completion's id is chatcmpl-CALL-N, where CALL is the call's id. The completion omits the agent's tool calls, and
+// all named outputs but reasoning. Attachments must be data: URLs. A call that ends without success has the error code
+// call_failed, call_cancelled or call_rejected, with the status 424 or 400, whichever the client's library does not
+// retry.
+//
+// A call whose history comes from the request has the metadata key aether.history. In that history, the roles system
+// and developer count as the user, and tool calls and their results are omitted.
+//
+// A reply that matches none of a question's choices gets the question again. A request without an idempotency key
+// counts as a retry only by X-Stainless-Retry-Count, which OpenAI's SDKs send. If the gateway ends a stream itself, at
+// a shutdown or when the token expires, the call continues.
+//
+// Without Aether-Parent-Id, the stored history keeps both versions of an edited message. If the user stops an answer,
+// the chat loses track of its background calls, which the HTTP API can still read.
 package openai
 
 import (

@@ -7,6 +7,9 @@
 //
 // Its goroutines are one for timeouts and link heartbeats, two for each direct connection, one for each call that
 // waits for a lookup, and one for each call without a session.
+//
+// A call counts as one message in the rate limits, and may be nested eight deep. A new deny rule does not end the calls
+// that are open.
 package proxy
 
 import (

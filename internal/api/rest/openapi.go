@@ -17,6 +17,13 @@ import (
 
 const jsonType = "application/json"
 
+const eventsDoc = "Server-sent events whose data is JSON. The last one is \"end\" or \"error\". A client appends the text of \"text\", and " +
+	"discards all output at \"reset\". It may skip the others. \"call\" has the call's id, and is the first event of a POST. " +
+	"\"output\" has the name and a piece of the text of a named output, such as reasoning. \"data\" and \"file\" have name, " +
+	"media_type, and one of json, text, base64 and a temporary url. \"tool_call\", \"tool_result\", \"usage\" and \"report\" have " +
+	"what the agent reports. \"status\" has the call's status, \"reply\" a reply with by, and \"queued\" the queue_reason, after some seconds in the queue or while the call waits for room. " +
+	"\"error\" is an error of the stream, after which the call continues."
+
 // bodySchemas has the schemas of the requests' bodies. It is read-only.
 var bodySchemas = sync.OnceValue(newRegistry)
 
@@ -127,7 +134,7 @@ func (op operation) describe(registry huma.Registry) *huma.Operation {
 	}
 	if op.streams {
 		// The schema has no type, because some tools apply it to the whole stream, and others to each event.
-		events := &huma.Schema{Description: `Server-sent events whose data is JSON. The last one is "end" or "error".`}
+		events := &huma.Schema{Description: eventsDoc}
 		described.Responses["200"].Content[httpapi.EventStreamType] = &huma.MediaType{Schema: events}
 	}
 	return described

@@ -52,7 +52,7 @@ func operations() []operation {
 	return []operation{
 		{
 			method: http.MethodPost, path: "/calls", id: "create_call", serve: (*request).createCall,
-			summary:    "Start a call. The status is 200 if it has ended or asks, and otherwise 202.",
+			summary:    "Start a call. The status is 200 if it has ended or asks, and otherwise 202. Location has its path.",
 			parameters: []parameter{waitParam, keyParam},
 			body:       callRequest{}, results: map[int]any{http.StatusOK: call{}, http.StatusAccepted: call{}}, streams: true,
 		},
@@ -70,7 +70,7 @@ func operations() []operation {
 		},
 		{
 			method: http.MethodPost, path: "/calls/{id}/questions/{question}", id: "reply", serve: (*request).reply,
-			summary:    "Answer a question. The response is that of a new call; an approver who is not the caller gets 204.",
+			summary:    "Answer a question; a retry with the same body is safe. To add a note to a choice, send data with choice and note. The response is that of a new call; an approver who is not the caller gets 204.",
 			parameters: []parameter{callParam, questionParam, waitParam},
 			body:       Content{}, results: map[int]any{http.StatusOK: call{}, http.StatusAccepted: call{}, http.StatusNoContent: nil}, streams: true,
 		},
@@ -94,7 +94,7 @@ func operations() []operation {
 		},
 		{
 			method: http.MethodGet, path: "/agents", id: "list_agents", serve: (*request).listAgents,
-			summary:    "List the agents that the caller may call, by address.",
+			summary:    "List the agents that the caller may call, by address: those that have a card, are connected or can be launched.",
 			parameters: []parameter{limitParam, tokenParam},
 			results:    map[int]any{http.StatusOK: agentList{}},
 		},
@@ -112,7 +112,7 @@ func operations() []operation {
 		},
 		{
 			method: http.MethodGet, path: "/conversations/{context_id}", id: "get_conversation", serve: (*request).getConversation,
-			summary:    "List the calls of a conversation with their messages, newest call first.",
+			summary:    "List the calls of a conversation with their messages, newest call first. Escape a / in its id as %2F.",
 			parameters: []parameter{conversationParam, limitParam, tokenParam},
 			results:    map[int]any{http.StatusOK: conversationPage{}},
 		},
@@ -130,7 +130,7 @@ func operations() []operation {
 		},
 		{
 			method: http.MethodGet, path: "/schedules", id: "list_schedules", serve: (*request).listSchedules,
-			summary:    "List the caller's schedules, oldest first.",
+			summary:    "List the caller's schedules, oldest first, including those that agents have set for her.",
 			parameters: []parameter{limitParam, tokenParam},
 			results:    map[int]any{http.StatusOK: scheduleList{}},
 		},

@@ -16,11 +16,11 @@ const shownTimes = 3
 
 // ScheduleDefinition is what a caller says about a schedule.
 type ScheduleDefinition struct {
-	Cron     string      `json:"cron,omitempty" maxLength:"256" doc:"Minute, hour, day, month and weekday. Set one of cron, every and at."`
+	Cron     string      `json:"cron,omitempty" maxLength:"256" doc:"Minute, hour, day, month and weekday, or a name such as @daily. L is the last day of the month, and FRI#3 the third Friday. 0 8 1 * MON fires on the 1st, and also on every Monday. Set one of cron, every and at."`
 	Timezone string      `json:"timezone,omitempty" maxLength:"64" doc:"The zone that cron needs, or that of an at without an offset, such as Europe/Berlin."`
-	Every    float64     `json:"every,omitempty" multipleOf:"1" minimum:"60" maximum:"31536000" doc:"An interval in seconds."`
-	At       string      `json:"at,omitempty" doc:"The time of a single call."`
-	Call     callRequest `json:"call" doc:"It cannot have replaces."`
+	Every    float64     `json:"every,omitempty" multipleOf:"1" minimum:"60" maximum:"31536000" doc:"An interval in seconds. The first call follows one interval after the PUT."`
+	At       string      `json:"at,omitempty" doc:"The future time of a single call, in ISO 8601, such as 2030-01-31T09:00:00+0100."`
+	Call     callRequest `json:"call" doc:"It cannot have replaces. Its limit is 16 KiB, not counting files."`
 	Paused   *bool       `json:"paused,omitempty" doc:"If it is absent, a schedule that its owner has paused stays paused."`
 }
 
@@ -30,8 +30,8 @@ type scheduleInfo struct {
 	PausedReason string         `json:"paused_reason,omitempty"`
 	Next         []time.Time    `json:"next" doc:"Up to three of its next times."`
 	LastCallID   string         `json:"last_call_id,omitempty"`
-	Skipped      *schedule.Skip `json:"skipped,omitempty" doc:"The newest time without a call, unless a call has followed."`
-	ExpiresAt    time.Time      `json:"expires_at,omitzero" required:"false" doc:"When the gateway deletes the schedule."`
+	Skipped      *schedule.Skip `json:"skipped,omitempty" doc:"The newest time without a call, unless a call has followed. A recurring schedule skips a time if its previous call is open, its owner's daily budget is used up, or its conversation is busy."`
+	ExpiresAt    time.Time      `json:"expires_at,omitzero" required:"false" doc:"When the gateway deletes the schedule. It keeps that of a person for a next time up to a year after her last call or PUT."`
 }
 
 type scheduleList struct {

@@ -2,6 +2,10 @@
 // that have no SDK. The table in operations.go gives the routes, the checks of their input and the OpenAPI document.
 //
 // It keeps no state, so any gateway can answer any request. Package httpapi authenticates the caller.
+//
+// A gateway that is shutting down may respond with 202 before a wait is over. A request counts as one message in the
+// rate limits, and as one session while it is open. If Accept lists application/json beside text/event-stream, the
+// response is JSON.
 package rest
 
 import (

@@ -21,4 +21,9 @@
 // gRPC-Web. A browser's frames arrive as separate HTTP requests, called uploads (upload.go).
 //
 // Comments cite the delivery rules, such as L4 and S7, which packages presence and router list.
+//
+// # Unknown fields
+//
+// A request with a field that the gateway does not implement is rejected (unknown.go). The field is ignored instead if
+// its number is 50 or higher, if its value is zero or empty, or if it is part of init or of an HTTP response.
 package session

@@ -3,6 +3,13 @@
 //
 // Its state is in the stored events of each call, so that a new process continues a call where the
 // last one stopped. It never repeats a message that the server may have accepted.
+//
+// The server gets the A2A extensions that the caller requests, and the caller gets the server's metadata, but none of
+// its response headers. If the server replaces an artifact, a caller with an SDK gets both versions. A task also fails
+// if the connector is interrupted before the server has confirmed its message.
+//
+// The data part of a request for input becomes the question's data, and several parts become a list. Data above 256 KiB
+// reaches only A2A callers.
 package a2ajoin
 
 import (

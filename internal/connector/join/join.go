@@ -2,6 +2,14 @@
 // as an ordinary client of the Go SDK, and can start the server on demand and stop it when idle.
 //
 // A [Connector] adapts one protocol. The package calls no other origin than the configured one.
+//
+// An HTTP server gets its own name in the Host header. The connector ignores HTTP_PROXY, trusts the system's root
+// certificates, and returns redirects to the caller. It rewrites a Location below the configured URL as a path that the
+// caller can request.
+//
+// An A2A or MCP server may send nothing until its result is ready. The connector therefore probes it with OPTIONS
+// requests, and keeps waiting while it responds with any status. If the server crashes, its open requests fail. The
+// connector rereads a token file that has changed.
 package join
 
 import (

@@ -1,6 +1,10 @@
 // Package mcpjoin has the connectors of `gateway join --mcp` and `--mcp-stdio`. Both serve MCP over
 // the HTTP proxy, announce the server's catalog in their card, and answer from it while the server's
 // command is stopped. They also serve calls, each of which uses one tool. A [Policy] holds on both paths.
+//
+// Only the caller that has opened an MCP session can use it. A shared process can use elicitation, sampling and logging
+// only while all its open calls belong to one caller. Otherwise the server gets an error, and its log messages are
+// dropped.
 package mcpjoin
 
 import (

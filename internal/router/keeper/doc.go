@@ -50,4 +50,14 @@
 //     a sweep reads the position first. A message that moves in between is then seen twice, and is never missed.
 //   - U4: A loss is recorded once, and before its consumer can pass it.
 //   - U5: The quota counts the unfinished messages up to a cut, and every message after it.
+//
+// # When a message has no copy
+//
+// The copies for a route or a trigger are deleted about two minutes after the last gateway that has it stops. A changed
+// route that lags sees, in the part that the log has removed, only what its earlier definition matched. An event for
+// which no consumer waits stays as long as the log has it, and its removal is no loss. Neither is a purge, or the
+// expiry of a message.
+//
+// The messages of an erased user stop counting when their receiver skips them, so an offline receiver must connect
+// first. A workflow engine's events and replayed messages count until the older messages are finished too.
 package keeper

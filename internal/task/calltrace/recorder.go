@@ -1,6 +1,15 @@
 // Package calltrace turns the stored changes of calls, tasks and launches into spans. The gateway that stores a change
 // exports its span, so a replay repeats none, and the SDKs need no tracer. All ids are hashes of what is stored, so the
 // gateways need not talk to each other. No span has a request, an answer or the text of an error.
+//
+// The spans of a call have aether.call.id, aether.call.attempt and gen_ai.agent.name, and those of a task have
+// aether.task.id and aether.task.attempt. The span of a whole task adds aether.workspace and aether.task.status. That
+// of a whole call adds aether.workspace, aether.call.status, gen_ai.operation.name, gen_ai.agent.id,
+// gen_ai.conversation.id, gen_ai.usage.input_tokens and gen_ai.usage.output_tokens. The span of a run has
+// aether.worker, and for a call aether.call.turn. That of a step has aether.step.tries.
+//
+// A span is exported when it ends, so that of a whole task or call appears last. A task with a start time begins a new
+// trace, because a recurring task would otherwise make an endless one.
 package calltrace
 
 import (

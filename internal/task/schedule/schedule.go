@@ -4,6 +4,13 @@
 // first, and then stores the next time, so neither a crash nor a second gateway loses or repeats one (fire.go).
 // A handler can set a schedule in the name of the person whom it is answering (byagent.go). A person's schedule lasts
 // for as long as she makes calls herself (lifetime.go).
+//
+// A schedule with a single time is delayed rather than skipped. It is deleted seven days after its call, or after an
+// hour if an agent has set it. An unanswered question blocks a schedule that an agent has set for only half an hour.
+//
+// If the day or the weekday of a cron expression begins with *, a date must match both. An expression that matches
+// every hour fires in both occurrences of a repeated hour. A single time that became due during a pause fires when the
+// pause ends. The name of a schedule that an agent has set begins with the agent's address.
 package schedule
 
 import (

@@ -2,6 +2,10 @@
 //
 // The store keeps each delivery from the transaction of its transition until an endpoint accepts it. Every
 // gateway claims and sends deliveries, so each arrives at least once, in any order.
+//
+// Each endpoint has its own queue, and a deployment can have 64 endpoints. The deliveries of an endpoint that was
+// removed or renamed stay for seven days, and are sent if its name returns. A question that is reassigned gets another
+// delivery. Erasing a person deletes the deliveries of her calls.
 package webhook
 
 import (
