@@ -30,6 +30,27 @@ _MAX_REPORT = 64 << 10
 class AdapterOptions(TypedDict, total=False):
     """The options of all adapters. A function may be async, and runs again on a replay.
 
+    Attributes:
+        input: Returns the framework's input. The default is a user message with the text and the
+            files.
+        history: Returns the text of an earlier message that the caller has supplied, or None to
+            drop it. Without it, such messages fail the call of an agent with `input` or a guard.
+        approvers: Who may reply to questions: user ids, end users such as "sv::web#maria", or
+            `aether.CALLER`. A function gets the call, and the tool call or None. Its result is
+            stored with the question. The tool call is a dict with `id`, `name` and `arguments`.
+        approval_text: Gets the call and a tool call. Returns the text of its approval, or None for
+            the default.
+        question_timeout: The seconds after which an unanswered question fails the call.
+        strict: True has no effect, because every adapter is strict.
+        version: As in `Client.serve`.
+        oldest: As in `Client.serve`.
+        stream: False asks for no stream, and shows no text or reasoning before the guards have seen
+            it. It is the default for a graph with a LangChain hook after the model.
+        concurrency: The number of calls that this process runs at once.
+        attempts: The attempts of a call whose caller has set none.
+        when_busy: What a call does while its conversation has a queued or running call, as in
+            `Client.serve`.
+
     An adapter compacts a long conversation once its state holds 16 MiB of unused data, or is stored
     in 5,000 pieces. After that, only the conversation's last 20 unfinished calls can continue or be
     retried.
@@ -58,27 +79,6 @@ class AdapterOptions(TypedDict, total=False):
     adapter shortens the earlier turns, and tries once more. The call then fails with "the model
     refused the request", or is held if it had an approval. In `useChat`, `metadata.code` is then
     `MODEL_REFUSED`.
-
-    Attributes:
-        input: Returns the framework's input. The default is a user message with the text and the
-            files.
-        history: Returns the text of an earlier message that the caller has supplied, or None to
-            drop it. Without it, such messages fail the call of an agent with `input` or a guard.
-        approvers: Who may reply to questions: user ids, end users such as "sv::web#maria", or
-            `aether.CALLER`. A function gets the call, and the tool call or None. Its result is
-            stored with the question. The tool call is a dict with `id`, `name` and `arguments`.
-        approval_text: Gets the call and a tool call. Returns the text of its approval, or None for
-            the default.
-        question_timeout: The seconds after which an unanswered question fails the call.
-        strict: True has no effect, because every adapter is strict.
-        version: As in `Client.serve`.
-        oldest: As in `Client.serve`.
-        stream: False asks for no stream, and shows no text or reasoning before the guards have seen
-            it. It is the default for a graph with a LangChain hook after the model.
-        concurrency: The number of calls that this process runs at once.
-        attempts: The attempts of a call whose caller has set none.
-        when_busy: What a call does while its conversation has a queued or running call, as in
-            `Client.serve`.
     """
 
     input: Callable[[Call], Any]

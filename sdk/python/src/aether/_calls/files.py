@@ -93,12 +93,6 @@ def _keeping_position(source: BinaryIO) -> Iterator[int]:
 class StoredFileFields:
     """A file that the gateway has. Attaching it to another call copies nothing.
 
-    `read()` holds a whole file in memory; for a large one, use `save(path)` or `async for chunk in
-    file`.
-
-    A file expires with the last call that refers to it. An upload that no call uses expires after
-    an hour.
-
     Attributes:
         name: Text that the uploader chose. It can have slashes, but does not leave a folder to
             which you join it.
@@ -130,7 +124,13 @@ Attachment: TypeAlias = File | StoredFileFields
 
 
 class StoredFile(StoredFileFields):
-    """A file of a call. `async for` yields its bytes in pieces, across reconnects."""
+    """A file of a call. `async for` yields its bytes in pieces, across reconnects.
+
+    `read` holds the whole file in memory, so use `save` or `async for` for a large one.
+
+    A file expires with the last call that refers to it. An upload that no call uses expires after
+    an hour.
+    """
 
     def __init__(self, ref: pb.FileRef, transfers: Transfers) -> None:
         super().__init__(ref)
