@@ -40,6 +40,7 @@ type Client struct {
 	heldResults atomic.Int32 // the messages whose settlements wait for posts
 	waitsForLog atomic.Bool  // see [Options.WaitForLog]
 	creations   creationWindow
+	room        requestRoom
 
 	taskWaits    taskWaits
 	lacksResults atomic.Bool // the gateway of the last session keeps no results of tasks
@@ -125,6 +126,7 @@ func newClient(opts Options) (*Client, error) {
 	c.sends.overflow.enabled = buffersPosts
 	c.requests = newRequests(c.notices, c.Address)
 	c.calls = newCalls()
+	c.room = newRequestRoom()
 	c.launcherWakes = make(chan struct{}, 1)
 	c.tasks = newTaskTracker()
 	c.served = newTaskServer(c)

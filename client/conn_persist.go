@@ -28,6 +28,8 @@ type query struct {
 	trying func(*link)
 	// concurrent: the gateway runs the request beside others, so the client writes it in no order; see [link.postFrame].
 	concurrent bool
+	// units is the share of each try in the [requestRoom], or 0 if the request does not need that.
+	units int
 	// place orders the tries of a task's creation among those of other creations; it is nil for any other query.
 	place *creationPlace
 }
@@ -52,8 +54,10 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 			_, _ = c.awaitLink(ctx)
 			q.place.awaitTurn(ctx)
 		}
+		taken := c.room.enter(ctx, q.units) // awaitLink reports the end of ctx
 		l, e := c.awaitLink(ctx)
 		if e != nil {
+			c.room.leave(taken)
 			return nil, abandoned(last, e)
 		}
 		if q.trying != nil {
@@ -64,6 +68,7 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 			send = l.postFrame
 		}
 		answer, e := l.call(ctx, q.place.sender(send), q.frame, q.failed)
+		c.room.leave(taken)
 		if e == nil && q.rejection != nil {
 			e = q.rejection(answer)
 			c.order.observe(e)

@@ -64,6 +64,7 @@ func (c *Client) checkpoint(ctx context.Context, op *aetherv1.CheckpointOperatio
 		return nil, e
 	}
 	q := query{
+		units: unitsOf(op),
 		frame: func(id string) *aetherv1.UpstreamMessage {
 			op := proto.CloneOf(op)
 			op.RequestId = id

@@ -219,6 +219,7 @@ func (c *Client) askGrant(ctx context.Context, op *aetherv1.AuthorityGrantOperat
 		return nil, e
 	}
 	q := query{
+		units: unitsOf(op),
 		frame: func(id string) *aetherv1.UpstreamMessage {
 			op := proto.CloneOf(op)
 			op.RequestId = id

@@ -99,6 +99,7 @@ func (k *Keys) do(ctx context.Context, op *aetherv1.KVOperation, ttl time.Durati
 		return nil, e
 	}
 	q := query{
+		units: unitsOf(op),
 		frame: func(id string) *aetherv1.UpstreamMessage {
 			op := proto.CloneOf(op)
 			op.RequestId = id

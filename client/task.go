@@ -288,6 +288,7 @@ func (c *Client) taskRequest(ctx context.Context, s TaskSpec) (*aetherv1.CreateT
 func (c *Client) createTask(ctx context.Context, r *aetherv1.CreateTaskRequest, place *creationPlace, undo func()) (id string, err error) {
 	q := query{
 		place:  place,
+		units:  place.units,
 		trying: place.follow,
 		frame: func(id string) *aetherv1.UpstreamMessage {
 			r := proto.CloneOf(r)
@@ -384,6 +385,7 @@ func (c *Client) queryTasks(ctx context.Context, q *aetherv1.TaskQuery) (*aether
 		return nil, e
 	}
 	request := query{
+		units: unitsOf(q),
 		frame: func(id string) *aetherv1.UpstreamMessage {
 			q := proto.CloneOf(q)
 			q.RequestId = id

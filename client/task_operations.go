@@ -146,6 +146,7 @@ func (c *Client) move(ctx context.Context, request *aetherv1.TaskOperation) (*Ta
 func (c *Client) operateTask(ctx context.Context, op *aetherv1.TaskOperation) (*aetherv1.TaskInfo, error) {
 	operation, reason := uuid.NewString(), diagnostic.Clean(op.GetReason(), diagnostic.MaxReason)
 	frame, err := c.persist(ctx, query{
+		units: unitsOf(op),
 		frame: func(request string) *aetherv1.UpstreamMessage {
 			op := proto.CloneOf(op)
 			op.RequestId, op.OperationId, op.Reason = request, operation, reason

@@ -6,22 +6,14 @@ import (
 	"slices"
 	"sync"
 
-	"google.golang.org/protobuf/proto"
-
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-const (
-	extensionOrder = "urn:aether:order"
+const extensionOrder = "urn:aether:order"
 
-	// A creation takes one unit of the window, and another for each unitBytes of its size. So the window leaves a
-	// quarter of the gateway's bounds, 128 queued requests with 4 MiB, to the session's other requests.
-	windowUnits = 96
-	unitBytes   = 32 << 10
-)
-
-// creationWindow writes the creations of tasks in the order of their calls, and only as many at a time as the gateway
-// queues. One that waits for a retry holds the later ones back. The zero value is empty. It is safe for concurrent use.
+// creationWindow writes the creations of tasks in the order of their calls, and only as many at a time as fit into an
+// empty [requestRoom]. One that waits for a retry holds the later ones back. The zero value is empty. It is safe for
+// concurrent use.
 type creationWindow struct {
 	mu      sync.Mutex
 	newest  *creationPlace
@@ -44,7 +36,7 @@ type creationPlace struct {
 }
 
 func (w *creationWindow) enter(r *aetherv1.CreateTaskRequest) *creationPlace {
-	p := &creationPlace{window: w, units: 1 + proto.Size(r)/unitBytes, key: r.GetIdempotencyKey(), turn: make(chan struct{}, 1)}
+	p := &creationPlace{window: w, units: unitsOf(r), key: r.GetIdempotencyKey(), turn: make(chan struct{}, 1)}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.newest != nil {
@@ -62,7 +54,7 @@ func (w *creationWindow) change(apply func()) {
 	if w.writing != nil || len(w.waiting) == 0 {
 		return
 	}
-	if p := w.waiting[0]; p.ready && (w.used == 0 || w.used+p.units <= windowUnits) {
+	if p := w.waiting[0]; p.ready && w.used+p.units <= roomUnits {
 		w.waiting, w.writing, w.used = w.waiting[1:], p, w.used+p.units
 		p.ready, p.admitted = false, true
 		p.turn <- struct{}{}

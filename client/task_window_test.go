@@ -93,7 +93,7 @@ func TestAnAbandonedCreationHoldsNoneBack(t *testing.T) {
 		c, p := g.connect(g.options(), g.welcomePatiently)
 		ctx, cancel := context.WithCancel(t.Context())
 		createNumbered(ctx, c, 100, 0)
-		for i := range windowUnits {
+		for i := range roomUnits {
 			p.expectCreation(i)
 		}
 		cancel()

@@ -25,6 +25,7 @@ from .link import Link
 from .liveness import ProofOfLife
 from .notifier import Notifier
 from .retry import ReconnectPolicy
+from .room import Room
 from .session import EXTENSIONS, OPTIONAL_EXTENSIONS, Session
 from .transport import Endpoint
 
@@ -81,6 +82,7 @@ class Connection:
         """The credentials that the gateway accepted last."""
         self.workspace = self.identity.workspace or options.workspace
         self.notifier = Notifier()
+        self.room = Room()
         self.loose_posts = PostSet()
         """The posts that no handler has made."""
         self.waits_for_log = bool(options.wait_for_log)

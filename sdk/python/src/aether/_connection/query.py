@@ -12,6 +12,7 @@ from ..errors import AetherError, Throttled, UnknownOutcome
 from . import status
 from .connection import Connection
 from .link import Link
+from .room import units_of
 from .session import ORDER
 from .window import Place
 
@@ -36,21 +37,23 @@ async def query(
     """
     backoff: Backoff | None = None
     unknown: UnknownOutcome | None = None
+    units = units_of(frame)
     while True:
         if place is not None:
             await place.await_turn()
+        await connection.room.enter(units)
+        link: Link | None = None
         try:
             link = await connection.usable_link()
-        except AetherError as reason:
-            if unknown is not None:  # It says more about the outcome.
-                raise unknown from reason
-            raise
-        if place is not None:
-            ordered = link.supports(ORDER) and not connection.options.fail_fast
-            frame.create_task.follows_key = place.follows() if ordered else ""
-        try:
+            if place is not None:
+                ordered = link.supports(ORDER) and not connection.options.fail_fast
+                frame.create_task.follows_key = place.follows() if ordered else ""
             return await ask(link, frame)
         except AetherError as error:
+            if link is None:
+                if unknown is not None:  # It says more about the outcome.
+                    raise unknown from error
+                raise
             if not idempotent:
                 raise
             if place is not None:
@@ -63,6 +66,8 @@ async def query(
                 raise
             backoff = backoff or query_backoff()
             delay = backoff.next(error.retry_after)
+        finally:
+            connection.room.leave(units)
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(delay):
                 await connection.done.wait()

@@ -9,13 +9,7 @@ import contextlib
 from collections.abc import Iterator
 
 from .. import proto as pb
-
-_UNITS, _UNIT_BYTES = 96, 32 << 10
-"""A creation takes one unit, and another for each `_UNIT_BYTES` of its size.
-
-So the window leaves a quarter of the gateway's bounds, 128 queued requests with 4 MiB, to the
-session's other requests.
-"""
+from .room import UNITS, units_for
 
 
 class Place:
@@ -24,7 +18,7 @@ class Place:
     def __init__(self, window: Window, request: pb.CreateTaskRequest, previous: Place | None):
         self._window = window
         self.key: str = request.idempotency_key
-        self.units = 1 + request.ByteSize() // _UNIT_BYTES
+        self.units = units_for(request.ByteSize())
         self.number: int = previous.number + 1 if previous else 0
         self.previous = previous
         self.turn: asyncio.Future[None] | None = None
@@ -48,7 +42,7 @@ class Place:
 
 
 class Window:
-    """Admits only as many creations as the gateway queues.
+    """Admits only as many creations as fit into an empty `Room`.
 
     One that waits for a retry holds the later ones back.
     """
@@ -74,7 +68,7 @@ class Window:
             place = self._waiting[0]
             if place.turn is None or place.turn.cancelled():
                 return
-            if self._used and self._used + place.units > _UNITS:
+            if self._used + place.units > UNITS:
                 return
             self._waiting.popleft()
             self._used += place.units
