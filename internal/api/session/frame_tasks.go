@@ -175,10 +175,9 @@ func (s *frameHandler) taskOp(m proto.Message, requestID string) {
 		})
 	} else if r, ok := m.(*aetherv1.CreateTaskRequest); ok && !assignsItself(r) {
 		err = s.enqueueJob(job{size: size, do: do, respond: respond, kind: createsTask, subject: r.GetIdempotencyKey(), yields: true})
-	} else if task := s.onlyTaskOf(m); task != "" {
-		err = s.enqueueJob(job{size: size, do: do, respond: respond, kind: movesTask, subject: task, yields: true})
 	} else {
-		err = s.enqueueJob(job{size: size, do: do, respond: respond, yields: writesTask(m)})
+		op, _ := m.(*aetherv1.TaskOperation)
+		err = s.enqueueJob(job{size: size, do: do, respond: respond, kind: s.kindOf(op), subject: op.GetTaskId(), yields: writesTask(m)})
 	}
 	if err != nil {
 		s.reject(requestID, err)
@@ -193,17 +192,21 @@ func assignsItself(r *aetherv1.CreateTaskRequest) bool {
 	return r.GetTargetIdentity() != "" || r.GetAssignmentMode() == aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_SELF_ASSIGN && r.GetStartAtMs() == 0
 }
 
-// onlyTaskOf returns the task whose attempt a worker's request begins or ends, or "" for any other request. A
-// client without operation ids may rely on the order of all its requests.
-func (s *frameHandler) onlyTaskOf(m proto.Message) string {
-	op, _ := m.(*aetherv1.TaskOperation)
+// kindOf returns the kind of an operation's job. op may be nil. A client without operation ids may rely on the order
+// of all its requests.
+func (s *frameHandler) kindOf(op *aetherv1.TaskOperation) jobKind {
+	if op.GetOperationId() == "" {
+		return runsAlone
+	}
 	switch op.GetOp() {
+	case aetherv1.TaskOperation_OP_TYPE_CANCEL:
+		return cancelsTask
 	case aetherv1.TaskOperation_OP_TYPE_CLAIM, aetherv1.TaskOperation_OP_TYPE_COMPLETE, aetherv1.TaskOperation_OP_TYPE_FAIL:
-		if op.GetOperationId() != "" && s.worker.Holds(op.GetTaskId()) {
-			return op.GetTaskId()
+		if s.worker.Holds(op.GetTaskId()) {
+			return movesTask
 		}
 	}
-	return ""
+	return runsAlone
 }
 
 func writesTask(m proto.Message) bool {

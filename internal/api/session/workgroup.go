@@ -16,7 +16,7 @@ import (
 // Adjacent creations of tasks form a group too. Each begins only when the one before it has joined a commit, which
 // keeps their tasks in order; see [writer.Place].
 //
-// Adjacent writes of different keys are the third kind of group. They take effect in any order.
+// Adjacent writes of different keys form a group, and so do cancellations of different tasks. They take effect in any order.
 
 // jobKind says with which other jobs a job may run at once.
 type jobKind uint8
@@ -24,6 +24,7 @@ type jobKind uint8
 const (
 	runsAlone   jobKind = iota
 	movesTask           // the subject is the task's id
+	cancelsTask         // the subject is the task's id
 	createsTask         // the subject is the idempotency key, or empty
 	writesKey           // the subject is the key's name
 )

@@ -44,9 +44,21 @@ func (s *Service) Commit(ctx context.Context, w *store.TaskWrite) error {
 	}
 	if !mayRelaunch(w) && w.Restart == nil && !w.Joins() {
 		err := s.saveTogether(ctx, w, place)
-		exists := err == nil && w.Create && !w.Done // SaveAlone then finds the existing task
+		exists := err == nil && w.Create && !w.Done
 		if !exists && !errors.Is(err, store.ErrSaveAlone) {
 			return err
+		}
+		// A repeat stores nothing, so it need not wait for the earlier creations. A task that has met another launch
+		// is still to be stored.
+		if exists && w.Task.Launch == "" {
+			existing, found, err := s.o.Store.ExistingTask(ctx, &w.Task)
+			if err != nil {
+				return err
+			}
+			if found && existing.ID != w.Task.ID {
+				w.Task = existing
+				return nil
+			}
 		}
 	}
 	place.AwaitEarlier(ctx)

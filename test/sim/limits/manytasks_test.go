@@ -104,6 +104,51 @@ func TestCreationsOfOneSessionShareCommits(t *testing.T) {
 	}
 }
 
+// inParallel calls f for each number below n at once, and returns the number of commits of tasks that this takes.
+func inParallel(t *testing.T, w *world.World, n int, f func(i int) error) (commits int) {
+	t.Helper()
+	w.Database.TakeCalls()
+	var calls sync.WaitGroup
+	for i := range n {
+		calls.Go(func() {
+			if err := f(i); err != nil {
+				t.Errorf("request %d: %v", i, err)
+			}
+		})
+	}
+	calls.Wait()
+	return w.Database.TakeCalls()["save tasks"]
+}
+
+func TestRepeatsAndCancellationsOfOneSessionShareCommits(t *testing.T) {
+	inWorld(t, 1, func(t *testing.T, w *world.World) {
+		const n = 3 * creationWindow
+		boss := w.Host("boss").MustConnect(client.Options{Identity: agent("boss")}, w.Gateways[0])
+		w.Gateways[0].SetLatency(5 * time.Millisecond)
+		createInto := func(ids []string) int {
+			return inParallel(t, w, n, func(i int) (err error) {
+				ids[i], err = boss.CreateTask(t.Context(), client.TaskSpec{Pool: "a", Key: strconv.Itoa(i)})
+				return err
+			})
+		}
+		ids, repeated := make([]string, n), make([]string, n)
+		createInto(ids)
+		if commits := createInto(repeated); commits > n/4 || !slices.Equal(ids, repeated) {
+			t.Errorf("%d repeats took %d commits, and got their first tasks: %v", n, commits, slices.Equal(ids, repeated))
+		}
+		commits := inParallel(t, w, n, func(i int) error {
+			task, err := boss.CancelTask(t.Context(), ids[i], "")
+			if err == nil && task.Status != client.TaskCancelled {
+				return fmt.Errorf("the task is %s", task.Status)
+			}
+			return err
+		})
+		if commits == 0 || commits > n/4 {
+			t.Errorf("%d cancellations took %d commits", n, commits)
+		}
+	})
+}
+
 func TestCreationsForAFullTargetShareCommits(t *testing.T) {
 	inWorld(t, 1, func(t *testing.T, w *world.World) {
 		const n = 3 * creationWindow
