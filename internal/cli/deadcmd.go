@@ -46,15 +46,12 @@ type deadListCmd struct {
 	Prefix string `arg:"" optional:"" help:"Only addresses with this prefix, such as ag::w:: (default: all)."`
 	deadFilter
 	Newest bool `help:"List the newest first."`
-	Limit  int  `default:"100" placeholder:"N" help:"Maximum number of results (default: 100)."`
+	Limit  int  `default:"100" placeholder:"N" help:"Maximum number of results; 0 means all."`
 	outputFlag
 	adminFlags
 }
 
 func (c *deadListCmd) Run(p *program) error {
-	if c.Limit < 1 {
-		return usagef("--limit must be at least 1")
-	}
 	request, err := c.request(c.Prefix)
 	if err != nil {
 		return err

@@ -31,6 +31,7 @@ func deadCommands(t *testing.T, dir string) {
 		t.Errorf("dead letters: %v", rows)
 	}
 	failing(t, 2, "reason", "dead-letters", "list", "--reason", "nope", "--data-dir", dir)
+	failing(t, 2, "--limit must not be negative", "dead-letters", "list", "--limit=-1", "--data-dir", dir)
 	failing(t, 1, "there is no such dead letter", "dead-letters", "replay", "999999", "--data-dir", dir)
 	failing(t, 2, "--address is empty", "dead-letters", "replay", "--address", "", "--data-dir", dir)
 	failing(t, 2, "--all", "dead-letters", "replay", "--data-dir", dir)
@@ -52,7 +53,7 @@ func TestAPurgeSparesTheDeadLettersOfOtherWorkspaces(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	g := launchDev(t, dir)
-	listed := func() []map[string]any { return rowsOf(t, dir, "dead-letters", "list", "--timeout", "60s") }
+	listed := func() []map[string]any { return rowsOf(t, dir, "dead-letters", "list", "--limit=0", "--timeout=60s") }
 	for i, workspace := range []string{"a", "a", "ab", "a", "c", "d"} {
 		token := succeed(t, nil, "token", "create", "--data-dir", dir, "--kind", "agent", "--workspace", workspace, "--impl", "picky", "--spec", "*")
 		picky, err := client.Connect(t.Context(), client.Options{
