@@ -1,4 +1,5 @@
 import { clone } from "@bufbuild/protobuf";
+import { Stop } from "./base/stop.js";
 import type { Clock } from "./clock.js";
 import { Backoff, sleep } from "./clock.js";
 import type { Connection } from "./connection.js";
@@ -87,7 +88,7 @@ export class Calls {
       throw new AetherError("CLIENT_TOO_MANY_PENDING", `${maxCalls} calls are already in flight`, { retryable: true });
     }
     const late = deferred<never>();
-    const over = new AbortController();
+    const over = new Stop();
     const giveUp = (why: string) => late.reject(abortError(o.signal, request.link ? "unknown" : "not_sent") ?? new AetherError("CLIENT_UNKNOWN_OUTCOME", why, { retryable: true }));
     const cancel = this.clock.after(timeoutMs, () => giveUp(`no response within ${timeoutMs} ms`));
     const aborted = (): void => giveUp("no response before the signal timed out");
@@ -102,9 +103,9 @@ export class Calls {
     if (copy.case === "createTask" && !copy.value.call) request.place = this.#creations.enter(copy.value.idempotencyKey ?? "", size);
     try {
       if (queued) await Promise.race([turn.promise, late.promise]);
-      return await Promise.race([this.run(request, copy, size + maxAdded, o.repeat, timeoutMs, over.signal), late.promise]);
+      return await Promise.race([this.run(request, copy, size + maxAdded, o.repeat, timeoutMs, over), late.promise]);
     } finally {
-      over.abort(null); // the default reason captures a stack trace
+      over.stop();
       o.signal?.removeEventListener("abort", aborted);
       cancel();
       this.#ends.delete(late.reject);
@@ -143,14 +144,14 @@ export class Calls {
     this.#ends.forEach((end) => end(why));
   }
 
-  /** Tries until it has an answer, or until `over` aborts; the caller has its error by then. */
-  private async run(request: Request, frame: Frame, size: number, repeat: Repeat, timeoutMs: number, over: AbortSignal): Promise<DownstreamMessage[]> {
+  /** Tries until it has an answer, or until `over` stops; the caller has its error by then. */
+  private async run(request: Request, frame: Frame, size: number, repeat: Repeat, timeoutMs: number, over: Stop): Promise<DownstreamMessage[]> {
     const pauses = new Backoff(this.clock, 100, 2000);
     const { place } = request;
-    while (!over.aborted) {
+    while (!over.stopped) {
       await (place && this.#creations.turn(place)); // any other request waits as long as an admitted creation, so it cannot overtake one
       const link = await this.connection.connected(timeoutMs);
-      if (over.aborted) break;
+      if (over.stopped) break;
       if (!this.order.allows(request)) {
         await this.order.changed();
         continue;
@@ -172,29 +173,27 @@ export class Calls {
         hintMs = e.retryAfterMs;
       }
       if (place) place.admitted = false;
-      await sleep(this.clock, pauses.next(hintMs), over);
+      await sleep(this.clock, pauses.next(hintMs), over.signal);
     }
     return [];
   }
 
-  private async once(link: Link, frame: Frame, size: number, over: AbortSignal): Promise<DownstreamMessage[]> {
+  private async once(link: Link, frame: Frame, size: number, over: Stop): Promise<DownstreamMessage[]> {
     const id = requestIdOf(frame);
     const batched: boolean = frame.case === "unsubscribeTaskEvents" || id.startsWith(requestPrefix);
     const send = (): Promise<DownstreamMessage[]> => {
-      if (size > largeBytes) return link.send(frame, size, over);
+      if (size > largeBytes) return link.send(frame, size, over.signal);
       return batched ? link.post(frame, size) : link.send(frame, size);
     };
     if (!id) return send();
     const streamed = deferred<DownstreamMessage[]>();
-    const stop = () => streamed.resolve([]);
-    over.addEventListener("abort", stop);
+    over.onStop = () => streamed.resolve([]);
     this.#waiting.set(id, streamed);
     try {
       const replies = await send();
       // What takes long is answered on the stream.
       return replies.length === 0 ? await streamed.promise : replies;
     } finally {
-      over.removeEventListener("abort", stop);
       if (this.#waiting.get(id) === streamed) this.#waiting.delete(id);
     }
   }

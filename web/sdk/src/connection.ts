@@ -1,9 +1,9 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
-import type { Transport } from "@connectrpc/connect";
 import { encodeCard } from "./connection/card.js";
 import { Backoff, sleep } from "./clock.js";
 import { Credential } from "./credential.js";
 import { Refusals } from "./connection/refusals.js";
+import type { Gateway } from "./connection/transport.js";
 import type { Environment } from "./environment.js";
 import { AetherError, abortError, clampMs, messageOf } from "./errors.js";
 import type { Deferred } from "./events.js";
@@ -124,7 +124,7 @@ export class Connection {
     private readonly env: Environment,
     credential: Credential,
     private readonly tab: Tab | undefined,
-    private readonly transport: (url: string) => Transport,
+    private readonly gateway: (url: string) => Gateway,
     private readonly events: ConnectionEvents,
   ) {
     this.credential = credential;
@@ -376,7 +376,7 @@ export class Connection {
     return Link.open(
       this.init(),
       {
-        transport: this.transport(url),
+        gateway: this.gateway(url),
         url,
         clock: this.env.clock,
         token: () => this.credential.token,

@@ -1,6 +1,4 @@
-import { create } from "@bufbuild/protobuf";
-import type { Client, Transport } from "@connectrpc/connect";
-import { Code, ConnectError, createClient } from "@connectrpc/connect";
+import { Code, ConnectError } from "@connectrpc/connect";
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import type { Clock } from "./clock.js";
 import { sleep } from "./clock.js";
@@ -11,12 +9,10 @@ import { deferred } from "./events.js";
 import { requireExtensions } from "./connection/extensions.js";
 import { reportsOutage } from "./connection/failures.js";
 import { foreignError } from "./connection/foreign.js";
-import { onBytes } from "./connection/transport.js";
+import type { Gateway } from "./connection/transport.js";
 import { largeBytes } from "./connection/upload.js";
 import type { BrowserReply } from "./gen/aether/v1/browser_pb.js";
-import { AetherBrowser } from "./gen/aether/v1/browser_pb.js";
 import type { ConnectionAck, InitConnectionSchema } from "./gen/aether/v1/connection_pb.js";
-import { InitConnectionSchema as initSchema } from "./gen/aether/v1/connection_pb.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import type { Frame } from "./uplink.js";
 import { Uplink } from "./uplink.js";
@@ -45,7 +41,7 @@ export interface LinkEvents {
 
 /** What a link needs to be made. */
 export interface LinkParts {
-  transport: Transport;
+  gateway: Gateway;
   /** Where the gateway is. */
   url: string;
   clock: Clock;
@@ -72,7 +68,6 @@ export class Link {
   readonly began: number;
   /** How often the gateway, its store or its log has been unavailable in this session. */
   outages: number = 0;
-  readonly #client: Client<typeof AetherBrowser>;
   readonly #abort = new AbortController();
   readonly #end = deferred<AetherError>();
   #why: AetherError | undefined;
@@ -95,7 +90,6 @@ export class Link {
   }
 
   private constructor(private readonly parts: LinkParts) {
-    this.#client = createClient(AetherBrowser, parts.transport);
     this.ended = this.#end.promise;
     this.began = this.#heard = parts.clock.now();
     this.#uplink = new Uplink(
@@ -279,17 +273,17 @@ export class Link {
 
   private async call(sequence: bigint, frame: Frame | Frame[], signal: AbortSignal, received: () => void): Promise<BrowserReply> {
     let replyBytes: number = 0;
-    const contextValues = onBytes((bytes: number): void => {
+    const count = (bytes: number): void => {
       received();
       replyBytes += bytes;
       // Over HTTP/2, the stream's heartbeats wait behind a large reply.
       if (replyBytes > largeBytes) this.hear();
-    });
+    };
     const token = this.parts.token();
     try {
-      const reply: BrowserReply = await this.#client.send(
+      const reply: BrowserReply = await this.parts.gateway.send(
         { sessionId: this.ack.sessionId, sequence, frame: Array.isArray(frame) ? { batch: frame.map((payload: Frame) => ({ payload })) } : { payload: frame } },
-        { signal, contextValues, headers: bearer(token) },
+        { signal, token, received: count },
       );
       if (reply.replies.some(reportsOutage)) this.outages++;
       return reply;
@@ -313,10 +307,7 @@ export class Link {
   private async read(init: MessageInitShape<typeof InitConnectionSchema>, accepted: () => void): Promise<void> {
     let why: AetherError;
     try {
-      const stream = this.#client.subscribe(
-        { init: create(initSchema, init) },
-        { signal: this.#abort.signal, contextValues: onBytes(() => this.hear()), headers: bearer(this.parts.token()) },
-      );
+      const stream = this.parts.gateway.subscribe({ init }, { signal: this.#abort.signal, token: this.parts.token(), received: () => this.hear() });
       for await (const message of stream) {
         for (const frame of message.batch.length > 0 ? message.batch : [message]) {
           if (!this.alive) return;
@@ -344,8 +335,4 @@ export class Link {
     }
     this.close(why);
   }
-}
-
-function bearer(token: string): HeadersInit {
-  return { authorization: `Bearer ${token}` };
 }

@@ -26,7 +26,7 @@ import { post } from "./messages/post.js";
 import { Recovery } from "./messages/recovery.js";
 import { TokenRequests } from "./connection/tokens.js";
 import { SwitchOrder } from "./connection/switchorder.js";
-import { webTransport } from "./connection/transport.js";
+import { gatewayAt, gatewayOver } from "./connection/transport.js";
 import { sendReply } from "./messages/reply.js";
 import { processOptions, withEnvironment } from "./connection/launch.js";
 import { announceProcess } from "./connection/pidfile.js";
@@ -248,7 +248,9 @@ export class Session {
     let over!: (why: AetherError | undefined) => void;
     this.ended = new Promise((resolve) => (over = resolve));
     const provider: TokenRequests | undefined = options.tokenProvider && new TokenRequests(env.clock, options.tokenProvider, s.tokenTimeoutMs);
-    this.#connection = new Connection(s, env, new Credential(options.token ?? "", provider), tab, options.transport ?? ((url) => webTransport(url, () => this.#keepalive)), {
+    const { transport } = options;
+    const gateway = (url: string) => (transport ? gatewayOver(transport(url)) : gatewayAt(url, () => this.#keepalive));
+    this.#connection = new Connection(s, env, new Credential(options.token ?? "", provider), tab, gateway, {
       prefetch: () => this.#inbox.prefetch,
       cursor: () => recovery?.cursor,
       drainTasks: () => this.#served.drainAnnouncement,

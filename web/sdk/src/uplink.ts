@@ -61,9 +61,9 @@ export class Uplink {
   private async execute(sequence: bigint, frame: Frame | Frame[], upload: Upload): Promise<DownstreamMessage[]> {
     const pauses = new Backoff(this.clock, 100, 2000);
     for (;;) {
-      while (upload.mustWait(this.#own) && !upload.stopped.aborted) await upload.pause();
+      while (upload.mustWait(this.#own) && !upload.stopped) await upload.pause();
       if (this.signal.aborted) throw ended();
-      if (upload.stopped.aborted) {
+      if (upload.stopped) {
         await this.giveUp(sequence);
         throw new AetherError("CLIENT_UNKNOWN_OUTCOME", "the sender has given up", { retryable: true });
       }

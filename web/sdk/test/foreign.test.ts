@@ -1,17 +1,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Code, ConnectError, createClient } from "@connectrpc/connect";
-import { createGrpcWebTransport } from "@connectrpc/connect-web";
-import { AetherBrowser } from "../src/gen/aether/v1/browser_pb.js";
+import { Code, ConnectError } from "@connectrpc/connect";
+import { WebResponse } from "../src/connection/webresponse.js";
+import { DownstreamMessageSchema } from "../src/gen/aether/v1/gateway_pb.js";
 import type { Receipt, Session } from "../src/index.js";
 import type { Bench } from "./gateway.js";
 import { bench, proxyError } from "./gateway.js";
 
 /** What the transport makes of a proxy's response. */
-async function errorOf(status: number, body: string): Promise<ConnectError> {
-  const transport = createGrpcWebTransport({ baseUrl: "http://gateway.test", fetch: async (): Promise<Response> => new Response(body, { status }) });
+function errorOf(status: number, body: string): ConnectError {
+  const response: WebResponse<typeof DownstreamMessageSchema> = new WebResponse(DownstreamMessageSchema, (): void => undefined);
   try {
-    await createClient(AetherBrowser, transport).subscribe({})[Symbol.asyncIterator]().next();
+    response.begin(status, (): Headers => new Headers());
+    Array.from(response.read(new TextEncoder().encode(body)));
+    response.end();
   } catch (e) {
     const { rawMessage, code } = ConnectError.from(e);
     return proxyError(rawMessage, code);
@@ -23,7 +25,7 @@ for (const status of [200, 400, 401, 403, 404]) {
   test(`a proxy's page with status ${status} ends neither the session nor a send`, async () => {
     const b: Bench = bench();
     const s: Session = await b.connect();
-    const error: ConnectError = await errorOf(status, "<html>We will be back soon.</html>");
+    const error: ConnectError = errorOf(status, "<html>We will be back soon.</html>");
     b.gateway.refuse = b.gateway.intercept = (): never => {
       throw error;
     };
@@ -49,7 +51,7 @@ test("a stream that is cut inside a frame is resumed, and a long outage leaves t
     };
   };
   refuse(proxyError("no", Code.Unimplemented));
-  b.gateway.stream.end(await errorOf(200, "\0\0\0\0\x09cut"));
+  b.gateway.stream.end(errorOf(200, "\0\0\0\0\x09cut"));
   await b.clock.advance(70_000);
   refuse(new ConnectError("no", Code.AlreadyExists));
   await b.clock.advance(10_000);

@@ -1,51 +1,73 @@
-import type { ContextKey, ContextValues, Interceptor, Transport } from "@connectrpc/connect";
-import { createContextKey, createContextValues } from "@connectrpc/connect";
-import { createGrpcWebTransport } from "@connectrpc/connect-web";
+// Makes the two calls of a session, over gRPC-Web or over the program's own transport.
+import type { MessageInitShape } from "@bufbuild/protobuf";
+import { create, toBinary } from "@bufbuild/protobuf";
+import type { Client, Transport } from "@connectrpc/connect";
+import { Code, ConnectError, createClient } from "@connectrpc/connect";
+import { encodeEnvelope } from "@connectrpc/connect/protocol";
+import type { BrowserReply } from "../gen/aether/v1/browser_pb.js";
+import { AetherBrowser, BrowserReplySchema, BrowserSendSchema, BrowserSubscribeSchema } from "../gen/aether/v1/browser_pb.js";
+import type { DownstreamMessage } from "../gen/aether/v1/gateway_pb.js";
+import { DownstreamMessageSchema } from "../gen/aether/v1/gateway_pb.js";
+import type { Post } from "./http.js";
+import { Http } from "./http.js";
+import { WebResponse } from "./webresponse.js";
 
-/** Gets the size of each piece of a response, before the message that contains it is complete. */
-type ByteListener = (bytes: number) => void;
-
-const listenerKey: ContextKey<ByteListener> = createContextKey<ByteListener>((): void => undefined);
-
-/** Returns the context of a call whose bytes {@link webTransport} reports. */
-export function onBytes(listener: ByteListener): ContextValues {
-  return createContextValues().set(listenerKey, listener);
+/** What a call has beside its message. */
+export interface CallContext {
+  token: string;
+  signal: AbortSignal;
+  /** Gets the size of each piece of the response, before the message that contains it is complete. */
+  received(bytes: number): void;
 }
 
-/** Returns the default transport. While `leaving` is true, its unary calls outlive the page. */
-export function webTransport(url: string, leaving: () => boolean): Transport {
-  // Fetch gets a call's headers, but not its context.
-  const listeners = new WeakMap<object, ByteListener>();
-  const register: Interceptor = (next) => (request) => {
-    listeners.set(request.header, request.contextValues.get(listenerKey));
-    return next(request);
+/** The service AetherBrowser of one gateway. */
+export interface Gateway {
+  subscribe(request: MessageInitShape<typeof BrowserSubscribeSchema>, context: CallContext): AsyncIterable<DownstreamMessage>;
+  send(request: MessageInitShape<typeof BrowserSendSchema>, context: CallContext): Promise<BrowserReply>;
+}
+
+/** Calls a gateway over the option `transport`, which reports no pieces. */
+export function gatewayOver(transport: Transport): Gateway {
+  const client: Client<typeof AetherBrowser> = createClient(AetherBrowser, transport);
+  return {
+    subscribe: (request, { token, signal }) => client.subscribe(request, { signal, headers: { authorization: bearer(token) } }),
+    send: (request, { token, signal }) => client.send(request, { signal, headers: { authorization: bearer(token) } }),
   };
-  return createGrpcWebTransport({
-    baseUrl: url,
-    interceptors: [register],
-    fetch: async (input, init): Promise<Response> => {
-      const unary: boolean = String(input).endsWith("/Send");
-      // No cookies: the token is all that counts.
-      let response: Response = await globalThis.fetch(input, { ...init, credentials: "omit", keepalive: unary && leaving() });
-      if (!unary && response.body && init?.signal) {
-        // After a garbage collection, Node 20 no longer passes an abort on to the body. The stream would keep the identity.
-        response = new Response(response.body.pipeThrough(new TransformStream(), { signal: init.signal }), response);
-      }
-      const listener: ByteListener | undefined = init?.headers && listeners.get(init.headers);
-      if (listener && response.body) observe(response.body, listener);
-      return response;
+}
+
+/**
+ * Calls a gateway over gRPC-Web. While `leaving` is true, a call of Send outlives the page. Connect's own transport is not used,
+ * because its streams and abort signals cost Node several times the CPU time of a request.
+ */
+export function gatewayAt(url: string, leaving: () => boolean): Gateway {
+  const http: Http = new Http(url.replace(/\/?$/, `/${AetherBrowser.typeName}/`));
+  return {
+    async *subscribe(request, context) {
+      const response: WebResponse<typeof DownstreamMessageSchema> = new WebResponse(DownstreamMessageSchema, context.received);
+      const message: Uint8Array = toBinary(BrowserSubscribeSchema, create(BrowserSubscribeSchema, request));
+      for await (const piece of http.stream(postOf("Subscribe", message, context), response)) yield* response.read(piece);
+      response.end();
     },
-  });
+    async send(request, context) {
+      const response: WebResponse<typeof BrowserReplySchema> = new WebResponse(BrowserReplySchema, context.received);
+      const message: Uint8Array = toBinary(BrowserSendSchema, create(BrowserSendSchema, request));
+      const replies: BrowserReply[] = [];
+      await http.post({ ...postOf("Send", message, context), keepalive: leaving() }, response, (piece: Uint8Array): void => {
+        for (const reply of response.read(piece)) replies.push(reply);
+      });
+      response.end();
+      if (!replies[0] || replies.length > 1) throw new ConnectError(`the response has ${replies.length} messages`, Code.Unimplemented);
+      return replies[0];
+    },
+  };
 }
 
-/** Reports the reads of a body. It wraps the reader, which spares each call a second stream. */
-function observe(body: ReadableStream<Uint8Array>, listener: ByteListener): void {
-  const reader: ReadableStreamDefaultReader<Uint8Array> = body.getReader();
-  const read = reader.read.bind(reader);
-  reader.read = async (): ReturnType<typeof read> => {
-    const result = await read();
-    if (result.value) listener(result.value.length);
-    return result;
-  };
-  Object.assign(body, { getReader: (): typeof reader => reader });
+function postOf(method: string, message: Uint8Array, { token, signal }: CallContext): Post {
+  const headers: Record<string, string> = { authorization: bearer(token), "content-type": "application/grpc-web+proto", "x-grpc-web": "1" };
+  return { path: method, headers, body: encodeEnvelope(0, message), signal };
+}
+
+/** A token that was read from a file may end with a line break. */
+function bearer(token: string): string {
+  return `Bearer ${token}`.trim();
 }

@@ -1,3 +1,4 @@
+import { Stop } from "../base/stop.js";
 import type { Clock } from "../clock.js";
 import { sleep } from "../clock.js";
 
@@ -16,28 +17,28 @@ export class Upload {
   /** One of its requests has failed or has come too early. */
   retried: boolean = false;
   #request: AbortController | undefined;
-  readonly #stop: AbortController = new AbortController();
+  readonly #stop: Stop = new Stop();
 
   constructor(
     private readonly clock: Clock,
     private readonly bytes: number,
   ) {}
 
-  /** Aborts when no further request may begin. */
-  get stopped(): AbortSignal {
-    return this.#stop.signal;
+  /** Whether no further request may begin. */
+  get stopped(): boolean {
+    return this.#stop.stopped;
   }
 
   /** Ends the upload and its current request. */
   abort(): void {
-    this.#stop.abort();
+    this.#stop.stop();
     this.#request?.abort();
   }
 
   /** Ends the upload for a sender that has given up. A small request may finish, because it has probably arrived. */
   abandon(): void {
     if (this.bytes > largeBytes) this.abort();
-    else this.#stop.abort();
+    else this.#stop.stop();
   }
 
   /**
@@ -57,7 +58,7 @@ export class Upload {
   }
 
   pause(ms: number = pollMs): Promise<void> {
-    return sleep(this.clock, ms, this.stopped);
+    return sleep(this.clock, ms, this.#stop.signal);
   }
 
   /** Runs one request. Fetch does not report an upload's progress, so the timeout allows for its size. Bytes of the response extend it. */
