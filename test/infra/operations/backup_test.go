@@ -60,6 +60,10 @@ func drill(t *testing.T, s *site, backUp, destroyAndRestore func()) {
 	sender, online := connect("sender"), connect("online")
 	task, err := sender.CreateTask(ctx, client.TaskSpec{Pool: "later", Type: "survivor"})
 	check(t, err)
+	completed, err := sender.CreateTask(ctx, client.TaskSpec{Type: "sum"})
+	check(t, err)
+	_, err = sender.CompleteTaskWithResult(ctx, completed, 42)
+	check(t, err)
 
 	var confirmed atomic.Int64 // every lower number has its receipts
 	sending, stopSending := context.WithCancel(ctx)
@@ -121,6 +125,11 @@ func drill(t *testing.T, s *site, backUp, destroyAndRestore func()) {
 	}
 	if out := s.gateway("tasks", "show", task); !strings.Contains(out, "survivor") {
 		t.Errorf("the task after the restore: %s", out)
+	}
+	restored, err := sender.Task(ctx, completed)
+	check(t, err)
+	if result, err := restored.Result(); string(result) != "42" {
+		t.Errorf("the result after the restore: %q, %v", result, err)
 	}
 	t.Logf("found all %d messages of each reader", before)
 }

@@ -244,20 +244,46 @@ func TestResultForAFormerMemberWaitsUntilSheReturns(t *testing.T) {
 	})
 }
 
+// isResultGone returns a function that reports whether the store has deleted the event with a task's result.
+func isResultGone(t *testing.T, w *world.World, id string) func() bool {
+	return func() bool {
+		_, found, err := w.Database.Store().LastTaskEvent(t.Context(), id, store.EventData)
+		check(t, err)
+		return !found
+	}
+}
+
 func TestErasureOfTheCreatorDeletesTheResult(t *testing.T) {
 	inWorld(t, 1, func(t *testing.T, w *world.World) {
 		c := newTaskCast(t, w)
 		id := c.start(c.alice, &newTask{})
 		c.worker.operate(&taskOp{Op: gatewaytest.OpComplete, TaskId: id, Result: []byte("42")})
-		gone := func() bool {
-			_, found, err := w.Database.Store().LastTaskEvent(t.Context(), id, store.EventData)
-			check(t, err)
-			return !found
-		}
+		gone := isResultGone(t, w, id)
 		wantEqual(t, "the result is gone before the erasure", gone(), false)
 		_, err := w.Operator(w.Gateways[0]).EraseUser(t.Context(), &adminv1.EraseUserRequest{User: "alice"})
 		check(t, err)
 		now(t).within(5*time.Minute, "the result is gone", gone)
+	})
+}
+
+func TestRetentionDeletesAResultWithItsTaskAndFreesItsQuota(t *testing.T) {
+	inWorldWith(t, world.Options{Settings: map[string]string{"tasks.completed_retention": "10m"}}, func(t *testing.T, w *world.World) {
+		const size = 250_000
+		c := newTaskCast(t, w)
+		occupied := func() int64 {
+			usage, err := w.Database.Store().UsageOf(t.Context(), world.Workspace)
+			check(t, err)
+			return usage.Total()
+		}
+		id := c.start(c.boss, &newTask{})
+		c.worker.operate(&taskOp{Op: gatewaytest.OpComplete, TaskId: id, Result: markup(size)})
+		time.Sleep(9 * time.Minute)
+		wantEqual(t, "the size of the result before its retention ends", len(c.boss.task(id).GetResult()), size)
+		wantEqual(t, "the result counts against the quota", occupied() > size, true)
+
+		now(t).within(15*time.Minute, "the result is gone", isResultGone(t, w, id))
+		wantEqual(t, "the task", c.boss.task(id), nil)
+		now(t).within(time.Minute, "the quota is free", func() bool { return occupied() < size/10 })
 	})
 }
 

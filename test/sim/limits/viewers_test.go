@@ -131,13 +131,15 @@ func TestExportAndErasureCoverViewedTasksAndPrivateReports(t *testing.T) {
 		c, operator := newTaskCast(t, w), w.Operator(w.Gateways[0])
 		viewed, other := c.start(c.boss, viewedTask()), c.start(c.boss, &newTask{})
 		c.worker.report(&taskReport{TaskId: viewed, Summary: "row 3"}, &taskReport{TaskId: other, Summary: "for her", Recipient: "us::alice"})
+		c.worker.operate(&taskOp{Op: gatewaytest.OpComplete, TaskId: c.start(c.alice, &newTask{}), Result: []byte(`"her own result"`)})
+		c.worker.operate(&taskOp{Op: gatewaytest.OpComplete, TaskId: c.start(c.boss, viewedTask()), Result: []byte(`"a secret result"`)})
 		stream, err := operator.ExportUser(t.Context(), &adminv1.ExportUserRequest{User: "alice"})
 		check(t, err)
 		var archive strings.Builder
 		for part, err := stream.Recv(); err == nil; part, err = stream.Recv() {
 			archive.Write(part.GetData())
 		}
-		for text, want := range map[string]bool{viewed: true, "row 3": true, "for her": true, "secret": false} {
+		for text, want := range map[string]bool{viewed: true, "row 3": true, "for her": true, "her own result": true, "secret": false} {
 			wantEqual(t, "the export has "+text, strings.Contains(archive.String(), text), want)
 		}
 		_, err = operator.EraseUser(t.Context(), &adminv1.EraseUserRequest{User: "alice"})
