@@ -47,10 +47,29 @@ async def test_values_that_cannot_be_results(world):
         def items(self):
             raise KeyError("secret")
 
+    class Remote(dict):
+        """The gateway would reject each try of a completion whose cause has the client's code."""
+
+        def items(self):
+            raise aether.Closed("secret")
+
+    cycle: list[object] = []
+    cycle.append(cycle)
     session = (await world.agent("a")).session
-    for value in (Broken(a=1), float("nan"), b"bytes", "\ud800"):
+    for value in (Broken(a=1), Remote(a=1), float("nan"), b"bytes", "\ud800", cycle, {1}):
         with pytest.raises(aether.InvalidArgument) as raised:
             results.encode_result(session, value)
         assert "secret" not in str(raised.value)
     with pytest.raises(aether.AetherError, match="upgrade the gateway"):
         results.encode_result(dataclasses.replace(session, extensions=frozenset()), 1)
+
+
+async def test_a_wait_returns_each_result_as_often_as_its_id_is_named(world):
+    largest = "é" * ((128 << 10) - 1)  # with its quotes
+    values = [0, False, "", [], None, 2**70, *[largest] * 20]
+    creator, worker = await world.agent("a"), await world.agent("b")
+    worker.serve_tasks(lambda task: values[task.json()])
+    ids = [await creator.tasks.create(str(n), target=worker.address) for n in range(len(values))]
+    tasks = await creator.tasks.wait_all(iter(ids * 2))
+    assert [repr(task.result) for task in tasks] == [repr(value) for value in values * 2]
+    assert not await is_waiting(creator)

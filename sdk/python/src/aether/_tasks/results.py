@@ -3,7 +3,7 @@
 from .._base import checks as check
 from .._connection.session import RESULTS, Session
 from .._connection.status import from_text
-from ..errors import AetherError, InvalidArgument
+from ..errors import InvalidArgument, TooLarge
 
 _MAX_RESULT = 256 << 10
 
@@ -18,7 +18,7 @@ def encode_result(session: Session, value: object) -> bytes:
         raise from_text(UNSUPPORTED)
     try:
         return check.as_json("the result", value, min(_MAX_RESULT, session.max_payload // 2))
-    except AetherError:
+    except (InvalidArgument, TooLarge):
         raise
     except Exception as error:  # A subclass of dict or list runs the program's code.
         kind = type(error).__name__
