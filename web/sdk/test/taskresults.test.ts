@@ -1,17 +1,20 @@
 // What the conformance suite cannot show of results and waits: times, signals and the values of JavaScript.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Session, TaskInfo } from "../src/index.js";
+import type { AssignedTask, Session, TaskInfo } from "../src/index.js";
 import { taskResult, TaskStatus } from "../src/index.js";
 import { ProgressKind } from "../src/gen/aether/v1/progress_pb.js";
 import type { Bench } from "./gateway.js";
 import { bench } from "./gateway.js";
 
-/** Connects to a gateway that has one running task. */
+/** Connects to a gateway that has one running task, which any operation completes. */
 async function withTask(b: Bench = bench()): Promise<{ b: Bench; s: Session; complete: () => void }> {
   const s: Session = await b.connect();
   const task = { taskId: "t", attempt: 1, status: TaskStatus.RUNNING, result: new Uint8Array() };
-  b.gateway.answer = (f) => (f.case === "taskQuery" ? [{ case: "taskQuery", value: { success: true, task: { ...task } } }] : undefined);
+  b.gateway.answer = (f) => {
+    if (f.case === "taskOp") Object.assign(task, { status: TaskStatus.COMPLETED, result: f.value.result });
+    return f.case === "taskOp" || f.case === "taskQuery" ? [{ case: f.case, value: { success: true, task: { ...task } } }] : undefined;
+  };
   return { b, s, complete: (): void => void Object.assign(task, { status: TaskStatus.COMPLETED, result: new TextEncoder().encode("7") }) };
 }
 
@@ -49,9 +52,30 @@ test("a value that JSON would change is no result", async () => {
   const { s } = await withTask();
   const cycle: unknown[] = [];
   cycle.push(cycle);
-  for (const result of [Number.NaN, 1n, { a: new Map() }, new Uint8Array(1), new Error("x"), (): void => {}, cycle]) {
+  for (const result of [Number.NaN, 1n, { a: new Map() }, new Uint8Array(1), { a: Buffer.from("a") }, [new Date(Number.NaN)], Symbol("a"), new Error("x"), (): void => {}, cycle]) {
     await assert.rejects(s.completeTask("t", { result }), { code: "ERR_INVALID_ARGUMENT" });
   }
+  await s.close();
+});
+
+test("a result is read as it was given, and only undefined is none", async () => {
+  const { s } = await withTask();
+  const resultsAfter = async (value: unknown): Promise<unknown[]> => {
+    await s.completeTask("t", { result: value });
+    return (await s.waitTasks(["t", "t"])).map(taskResult);
+  };
+  for (const value of [null, 0, false, "", undefined, "\ud800"]) assert.deepEqual(await resultsAfter(value), [value, value]);
+  assert.equal((await resultsAfter(new Date(0)))[0], "1970-01-01T00:00:00.000Z");
+  await s.close();
+});
+
+test("an assigned task parses its payload, and can still be cloned", async () => {
+  const { b, s } = await withTask();
+  const assigned: Promise<AssignedTask> = new Promise((resolve) => s.on("task", resolve));
+  b.gateway.stream.push({ case: "taskAssignment", value: { taskId: "t", attempt: 1, status: TaskStatus.QUEUED, payload: new TextEncoder().encode("[7]") } });
+  await b.clock.advance(10);
+  assert.deepEqual((await assigned).json(), [7]);
+  assert.equal(structuredClone(await assigned).id, "t");
   await s.close();
 });
 

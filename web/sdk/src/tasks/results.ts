@@ -37,8 +37,11 @@ export function encodeResult(rpc: Rpc, value: unknown): Uint8Array {
   return bytesOf("the result", json, Math.min(maxResult, Math.floor(rpc.maxPayload / 2)));
 }
 
-/** Rejects a value whose content JSON would lose, such as a Map or NaN. A replacer gets the result of `toJSON`. */
-function rejectLossy(_key: string, value: unknown): unknown {
+/** Rejects a value whose content JSON would lose, such as a Map or NaN. A replacer gets the result of `toJSON`, and `this` has the original. */
+function rejectLossy(this: Record<string, unknown>, key: string, value: unknown): unknown {
+  const original: unknown = this[key];
+  if (original instanceof Uint8Array) throw invalid("the result has bytes, which JSON cannot hold");
+  if (original instanceof Date && value === null) throw invalid("the result has an invalid Date, which JSON cannot hold");
   if (typeof value === "bigint") throw invalid("the result has a bigint, which JSON cannot hold");
   if (typeof value === "number" && !Number.isFinite(value)) throw invalid(`the result has ${value}, which JSON cannot hold`);
   if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
