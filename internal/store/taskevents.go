@@ -82,6 +82,9 @@ type EventDetail struct {
 	Files string `json:"files,omitempty"`
 	// Result marks the event that has a task's result, or the cause for which the task has none.
 	Result bool `json:"result,omitempty"`
+	// KeepsResults marks the status "completed" of a task that [Task.ExpectsResult]. Release 1.0.0 keeps no results,
+	// and writes that status without the mark.
+	KeepsResults bool `json:"results,omitempty"`
 }
 
 // Encode returns the stored form, which is empty for the zero value.

@@ -22,6 +22,9 @@ func (t *Task) Status() string {
 	return string(t.State)
 }
 
+// ExpectsResult reports whether a task carries work that can end with a result. A call has output instead.
+func (t *Task) ExpectsResult() bool { return !t.IsCall() && t.Mode != TaskStart }
+
 // FirstEvents returns the history of a new task. A call can be stored together with its worker's
 // claim, and its history still starts as queued.
 func (t *Task) FirstEvents() []TaskEvent {
@@ -65,6 +68,7 @@ func (t *Task) event(kind TaskEventKind, name, reason string) TaskEvent {
 		e.Detail.Wait = t.StatusWait
 	}
 	e.Detail.HeldBelow = kind == EventStatus && t.HeldBelow && t.ShowsHold()
+	e.Detail.KeepsResults = kind == EventStatus && t.State == TaskCompleted && t.ExpectsResult()
 	e.Bytes = e.Size() - int64(len(name))
 	return e
 }

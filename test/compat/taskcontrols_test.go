@@ -59,7 +59,8 @@ func TestControlsOfTasksBesideTheNewestRelease(t *testing.T) {
 	}
 	worker, workerClaims := client.Options{Identity: client.Task("w", "render"), TaskHandler: failOnce}, auth.Claims{Kind: auth.KindTask, Impl: "render"}
 	first := connect(upgraded, worker, workerClaims)
-	boss := connect(old, client.Options{Identity: client.Agent("w", "boss", "1")}, auth.Claims{Kind: auth.KindAgent, Impl: "boss", Spec: "1"})
+	bossOptions, bossClaims := client.Options{Identity: client.Agent("w", "boss", "1")}, auth.Claims{Kind: auth.KindAgent, Impl: "boss", Spec: "1"}
+	boss := connect(old, bossOptions, bossClaims)
 	id := try(boss.CreateTask(t.Context(), client.TaskSpec{Pool: "render"})).or(t)
 	await := func(status client.TaskStatus) {
 		testwait.Eventually(t, "the task is "+string(status), func() bool { return try(boss.Task(t.Context(), id)).or(t).Status == status })
@@ -72,6 +73,13 @@ func TestControlsOfTasksBesideTheNewestRelease(t *testing.T) {
 	operate(old, "tasks list --status queued --to "+pool, id)
 	operate(upgraded, "agents resume "+pool, "")
 	await(client.TaskCompleted)
+
+	// The previous release has completed that task. Its creator must not conclude that the worker has given no result.
+	check(t, boss.Close(t.Context()))
+	boss = connect(upgraded, bossOptions, bossClaims)
+	_, err := try(boss.Task(t.Context(), id)).or(t).Result()
+	equal(t, "the cause in place of the result", client.CodeOf(err), client.CodeNotImplemented)
+	operate(upgraded, "tasks show "+id, "NO RESULT\nERR_NOT_IMPLEMENTED")
 
 	check(t, old.Stop(syscall.SIGTERM))
 	next.Run(t, "migrate", "finalize")

@@ -107,10 +107,24 @@ func StoredResult(ctx context.Context, events store.TaskEvents, t *store.Task, e
 	}
 	last, found, err := events.LastTaskEvent(ctx, t.ID, store.EventData)
 	switch {
-	case err != nil || !found || last.Attempt < end.Attempt:
+	case err != nil:
 		return Result{}, err
-	case last.Attempt > end.Attempt:
+	case found && last.Attempt > end.Attempt:
 		return DroppedResult(wireerr.New(wireerr.NotFound, "a later attempt has replaced any result of attempt %d", end.Attempt)), nil
+	case found && last.Attempt == end.Attempt && last.Detail.Result:
+		return ResultAmong([]store.TaskEvent{last}), nil
 	}
-	return ResultAmong([]store.TaskEvent{last}), nil
+	return absentResult(ctx, events, t, end)
+}
+
+// absentResult returns the cause for which a completion has stored no result, unless its worker has given none.
+func absentResult(ctx context.Context, events store.TaskEvents, t *store.Task, end store.TaskEnd) (Result, error) {
+	if !t.ExpectsResult() {
+		return Result{}, nil
+	}
+	status, found, err := events.LastTaskEvent(ctx, t.ID, store.EventStatus)
+	if found && status.Attempt == end.Attempt && !status.Detail.KeepsResults {
+		return DroppedResult(wireerr.New(wireerr.NotImplemented, "a gateway older than 1.1.0 has completed the task, and has kept no result")), nil
+	}
+	return Result{}, err
 }
