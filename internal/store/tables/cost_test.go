@@ -280,7 +280,7 @@ func TestCostOfAGroupsTasks(t *testing.T) {
 		large := e.measure(list)
 		e.settle()
 		analysed := e.measure(list)
-		if e.report("a group's tasks", small, large); max(small.blocks, large.blocks, analysed.blocks) > 100 {
+		if e.report("a group's tasks", small, large); max(small.blocks, large.blocks, analysed.blocks) > 50 {
 			t.Errorf("the list is too expensive; with statistics: %+v", analysed)
 		}
 	})
