@@ -267,7 +267,7 @@ func TestErasureOfTheCreatorDeletesTheResult(t *testing.T) {
 }
 
 func TestRetentionDeletesAResultWithItsTaskAndFreesItsQuota(t *testing.T) {
-	inWorldWith(t, world.Options{Settings: map[string]string{"tasks.completed_retention": "10m"}}, func(t *testing.T, w *world.World) {
+	inWorldWith(t, world.Options{Settings: map[string]string{"tasks.completed_retention": "1m"}}, func(t *testing.T, w *world.World) {
 		const size = 250_000
 		c := newTaskCast(t, w)
 		occupied := func() int64 {
@@ -277,7 +277,7 @@ func TestRetentionDeletesAResultWithItsTaskAndFreesItsQuota(t *testing.T) {
 		}
 		id := c.start(c.boss, &newTask{})
 		c.worker.operate(&taskOp{Op: gatewaytest.OpComplete, TaskId: id, Result: markup(size)})
-		time.Sleep(9 * time.Minute)
+		time.Sleep(30 * time.Second)
 		wantEqual(t, "the size of the result before its retention ends", len(c.boss.task(id).GetResult()), size)
 		wantEqual(t, "the result counts against the quota", occupied() > size, true)
 
