@@ -103,60 +103,23 @@ func (s *Service) checkBudgets(ctx context.Context, b Budgets, a address.Address
 	if creator != "" {
 		all = slices.Insert(all, 0, budget{limit: b.Sender, creator: creator})
 	}
-	return s.checkAll(ctx, all)
+	return s.checkAll(ctx, all...)
 }
 
 // checkHostedBudgets is checkAll for a hosted launch. Each budget covers a part of the workspace's launches, so one
 // count suffices while those are within the smallest limit.
 func (s *Service) checkHostedBudgets(ctx context.Context, a address.Address, budgets []budget) error {
-	if err := s.spent.check(budgets, s.o.Now()); err != nil || len(budgets) == 0 {
+	if err := s.launchCounts.spent(s.o.Now(), budgets...); err != nil || len(budgets) == 0 {
 		return err
 	}
 	smallest := budget{limit: budgets[0].limit, isDefault: true, workspace: a.Workspace()}
 	for _, b := range budgets {
 		smallest.limit, smallest.isDefault = min(smallest.limit, b.limit), smallest.isDefault && b.isDefault
 	}
-	if below, err := s.launchesAreBelow(ctx, smallest); below || err != nil {
+	if err := s.checkAll(ctx, smallest); !errors.Is(err, errBudget) {
 		return err
 	}
-	return s.checkAll(ctx, budgets)
-}
-
-// checkAll returns a [deferral] if a budget has no room. It counts in the store, so the budgets cover all gateways.
-func (s *Service) checkAll(ctx context.Context, budgets []budget) error {
-	now := s.o.Now()
-	if err := s.spent.check(budgets, now); err != nil {
-		return err
-	}
-	for _, b := range budgets {
-		if b.limit <= 0 {
-			continue
-		}
-		n, err := s.o.Store.CountTasks(ctx, b.filter(now), b.limit)
-		if err != nil {
-			return err
-		}
-		if n >= b.limit {
-			return s.deferralBy(ctx, b, now)
-		}
-	}
-	return nil
-}
-
-// deferralBy returns the error of a budget that is spent. It lasts until the oldest launch leaves the window.
-func (s *Service) deferralBy(ctx context.Context, b budget, now time.Time) error {
-	f := b.filter(now)
-	f.OldestFirst = true
-	oldest, err := s.o.Store.Tasks(ctx, f, store.TaskPage{}, 1)
-	if err != nil {
-		return err
-	}
-	d := deferral{budget: b, until: now}
-	if len(oldest) > 0 {
-		d.until = oldest[0].CreatedAt.Add(budgetWindow)
-	}
-	s.spent.set(d, now)
-	return d
+	return s.checkAll(ctx, budgets...)
 }
 
 // checkRoomInQueue returns a [deferral] while the waiting launches of an agent's implementation crowd its workspace.

@@ -2,6 +2,7 @@ package orchestrator
 
 import (
 	"container/heap"
+	"container/list"
 	"sync"
 	"time"
 )
@@ -32,7 +33,10 @@ type check struct {
 	renewed    bool // the check was requested again while it ran
 	// priority is that of the sender's hosted launch.
 	priority int32
-	placeInLine
+	// line is the budget in whose line the check has a place, or nil. deferred means that it has deferred the latest run.
+	line     *budget
+	place    *list.Element
+	deferred bool
 }
 
 // checkQueue holds at most one check per identity, ordered by due time. Requests for the same
@@ -42,12 +46,12 @@ type checkQueue struct {
 	wake     chan struct{}
 	by       map[string]*check
 	heap     checkHeap
-	lines    map[budget]*line
-	overflow bool // a check was dropped
+	lines    map[budget]*list.List // of *check
+	overflow bool                  // a check was dropped
 }
 
 func (l *checkQueue) init() {
-	l.wake, l.by, l.lines = make(chan struct{}, 1), map[string]*check{}, map[budget]*line{}
+	l.wake, l.by, l.lines = make(chan struct{}, 1), map[string]*check{}, map[budget]*list.List{}
 }
 
 // add requests a check at due, and a second one at again unless that is zero. It returns false
@@ -107,22 +111,22 @@ func (l *checkQueue) merge(r check) bool {
 
 // take returns copies of the due checks, and the time until the next one is due. The originals
 // stay in the map until done, so that add can merge requests into them.
-func (l *checkQueue) take(now time.Time) (list []check, after time.Duration) {
+func (l *checkQueue) take(now time.Time) (due []check, after time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for len(l.heap) > 0 && len(list) < checkBatch {
+	for len(l.heap) > 0 && len(due) < checkBatch {
 		if after = l.heap[0].due.Sub(now); after > 0 {
-			return list, after
+			return due, after
 		}
 		k := heap.Pop(&l.heap).(*check)
-		k.unpark()
-		list = append(list, *k)
+		k.deferred = false
+		due = append(due, *k)
 		k.fresh = false // the message may be consumed before a retry
 	}
 	if len(l.heap) == 0 {
 		after = time.Hour
 	}
-	return list, after
+	return due, after
 }
 
 // done ends a check that take returned. It requeues the check if it was requested again
@@ -131,7 +135,9 @@ func (l *checkQueue) done(identity string, now time.Time, later time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	k := l.by[identity]
-	if l.updateLine(k, now) {
+	if !k.deferred {
+		l.leaveLine(k, now)
+	} else if k.place.Prev() != nil && !k.renewed {
 		later = parkedFor
 	}
 	switch {

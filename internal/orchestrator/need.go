@@ -213,7 +213,7 @@ func (s *Service) WhyOffline(ctx context.Context, identity string) (string, erro
 		return crowded, nil
 	}
 	n.sender = s.firstSender(ctx, n)
-	err = s.checkAll(ctx, s.budgetsOf(n))
+	err = s.checkAll(ctx, s.budgetsOf(n)...)
 	switch {
 	case errors.Is(err, errBudget):
 		return identity + " waits for its turn: a tasks.starts_per_* setting limits the rate of launches", nil

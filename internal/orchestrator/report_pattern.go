@@ -71,7 +71,7 @@ func (s *Service) reportPattern(ctx context.Context, c *access.Caller, scope Sco
 			s.CheckBacklog(w.Identity) // its message may not have reached this gateway's tail yet
 			continue
 		}
-		err = s.checkAll(ctx, []budget{s.budgets(n.delayed).ofWaiter(n.address.Workspace(), w)})
+		err = s.checkAll(ctx, s.budgets(n.delayed).ofWaiter(n.address.Workspace(), w))
 		if errors.Is(err, errBudget) {
 			s.stats.OverBudget.Add(1)
 			q.dropSender(w.Sender) // a later scan finds its identities again

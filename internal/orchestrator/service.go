@@ -92,7 +92,6 @@ type Service struct {
 
 	permits      *permit.Pool // of the checks
 	launchCounts launchCounts
-	spent        spentBudgets
 	senders      senderCounts
 
 	launchers launchers

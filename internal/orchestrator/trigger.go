@@ -220,7 +220,7 @@ func (s *Service) retryDelay(k check, err error) time.Duration {
 		return 0
 	case deferred:
 		s.stats.OverBudget.Add(1)
-		s.checks.deferBy(k.identity, d.budget)
+		s.checks.deferBy(k.identity, d.budget, s.o.Now())
 		return max(d.until.Sub(s.o.Now()), time.Millisecond)
 	case s.ctx.Err() == nil:
 		s.o.Logger.Warn("storing a launch failed; retrying", "identity", k.identity, "error", err)
