@@ -439,6 +439,9 @@ type Tasks interface {
 	QueuedPools(ctx context.Context, after Pool, limit int) ([]Pool, error)
 	// TaskGateways returns the gateways that hold open tasks.
 	TaskGateways(ctx context.Context) ([]string, error)
+	// Launchers returns the launchers and hosts of the open launches of a type. A launch names its launcher as its
+	// creator, or else its host as its profile.
+	Launchers(ctx context.Context, launchType string) ([]string, error)
 	// UnnotifiedTasks returns up to limit tasks that last changed before a time and whose
 	// NotifiedRev is below their Rev.
 	UnnotifiedTasks(ctx context.Context, before time.Time, limit int) ([]Task, error)

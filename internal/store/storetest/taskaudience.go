@@ -9,6 +9,54 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
+// paged returns the ids of a short list, which it reads in pages of one task.
+func (b *fixture) paged(f store.TaskFilter) (ids []string) {
+	b.t.Helper()
+	for after := (store.TaskPage{}); len(ids) < 20; {
+		page, err := b.s.Tasks(b.t.Context(), f, after, 1)
+		succeeds(b.t, err)
+		if len(page) == 0 {
+			break
+		}
+		ids, after = append(ids, page[0].ID), store.TaskPage{CreatedAt: page[0].CreatedAt, ID: page[0].ID}
+	}
+	return ids
+}
+
+// The tasks are created in the reverse order of their ids, as concurrent ones can be.
+func pagesOfAUsersTasks(t *testing.T, b *fixture) {
+	const ann, bob, bot = "us::ann::", "us::bob::", "ag::w::bot::1"
+	var hers []string
+	for i, x := range []struct {
+		creator, worker, owner, rootCaller, subject string
+		isHers                                      bool
+	}{
+		{creator: ann + "1", isHers: true},
+		{creator: ann + "a:b", worker: ann + "a:b", subject: "ann", isHers: true},
+		{creator: bob + "1", worker: ann + "2", isHers: true},
+		{creator: ann + "3", owner: ann, rootCaller: ann, isHers: true},
+		{creator: ann + "3", owner: ann, rootCaller: bob, isHers: true},
+		{creator: bot, subject: "ann", isHers: true},
+		{creator: bot, owner: bot, rootCaller: ann},
+		{creator: "us::ann:x::1", worker: "us::anna::1"},
+	} {
+		made := task(20-i, fmt.Sprint("task ", i))
+		made.Creator, made.AssignedTo, made.Owner, made.RootCaller = x.creator, x.worker, x.owner, x.rootCaller
+		made.Grant.SubjectType, made.Grant.SubjectID = "user", x.subject
+		b.createTask(made)
+		if x.isHers {
+			hers = append(hers, made.ID)
+		}
+	}
+	for _, viewer := range []string{"", "ann"} { // the second list is in the order of the ids
+		f := store.TaskFilter{SeenBy: []string{ann}, Subjects: [][2]string{{"user", "ann"}}, Workspaces: []string{"w"}, OrViewer: viewer}
+		if listed, paged := b.listed(f), b.paged(f); !slices.Equal(listed, hers) || !slices.Equal(paged, hers) {
+			t.Errorf("with the viewer %q, her list is %q, and her pages are %q", viewer, listed, paged)
+		}
+		slices.Reverse(hers)
+	}
+}
+
 func taskViewers(t *testing.T, b *fixture) {
 	for i, x := range [][3]string{{"1 own", "us::ann::1", ""}, {"2 viewed", "a", "ann"}, {"3 both", "us::ann::1", "ann"}, {"4 other", "a", "bob"}, {"4 other", "a", "ann"}} {
 		w := &store.TaskWrite{Task: task(i, x[0]), Create: true, Viewer: x[2]}
@@ -21,16 +69,7 @@ func taskViewers(t *testing.T, b *fixture) {
 		if got := b.listed(f); !slices.Equal(got, []string{"3 both", "2 viewed", "1 own"}) || n != 3 || err != nil {
 			t.Errorf("her list is %q, with the count %d, %v", got, n, err)
 		}
-		var paged []string
-		for after := (store.TaskPage{}); len(paged) < 5; {
-			page, err := b.s.Tasks(t.Context(), f, after, 1)
-			succeeds(t, err)
-			if len(page) == 0 {
-				break
-			}
-			paged, after = append(paged, page[0].ID), store.TaskPage{CreatedAt: page[0].CreatedAt, ID: page[0].ID}
-		}
-		if !slices.Equal(paged, b.listed(f)) {
+		if paged := b.paged(f); !slices.Equal(paged, b.listed(f)) {
 			t.Errorf("her pages are %q", paged)
 		}
 		if f.Type = "another type"; len(b.listed(f)) > 0 {

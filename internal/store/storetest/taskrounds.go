@@ -69,6 +69,32 @@ func queuedTasks(t *testing.T, b *fixture) {
 	}
 }
 
+func launchers(t *testing.T, b *fixture) {
+	for i, x := range []struct {
+		launchType, creator, profile string
+		state                        store.TaskState
+	}{
+		{"replica", "launcher", "a profile", store.TaskAssigned},
+		{"replica", "", "host", store.TaskRunning},
+		{"replica", "", "host", store.TaskAssigned},
+		{"replica", "", "a former host", store.TaskQueued},
+		{"replica", "a former launcher", "", store.TaskCompleted},
+		{"another type", "a sender", "", store.TaskRunning},
+	} {
+		made := launch(i, fmt.Sprint(i), fmt.Sprint("ag::w::worker::", i))
+		made.Type, made.Creator, made.Profile, made.State = x.launchType, x.creator, x.profile, x.state
+		if x.state.Over() {
+			made.EndedAt = made.CreatedAt
+		}
+		b.createTask(made)
+	}
+	got, err := b.s.Launchers(t.Context(), "replica")
+	slices.Sort(got)
+	if !slices.Equal(got, []string{"host", "launcher"}) || err != nil {
+		t.Errorf("the launchers are %q, %v", got, err)
+	}
+}
+
 func openTasks(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	want := func(want int) {

@@ -38,6 +38,8 @@ var taskTests = []test{
 	{"Successors", successors},
 	{"BeatTasks", beatTasks},
 	{"TaskViewers", taskViewers},
+	{"PagesOfAUsersTasks", pagesOfAUsersTasks},
+	{"Launchers", launchers},
 	{"SharedKeys", sharedKeys},
 	{"SharedKeyOutlastsItsCompletedTask", sharedKeyOutlastsItsCompletedTask},
 	{"KeptKeysGoWithTheirWorkspace", keptKeysGoWithTheirWorkspace},

@@ -286,27 +286,55 @@ func TestCostOfAGroupsTasks(t *testing.T) {
 	})
 }
 
-func TestCostOfAPageOfViewedTasks(t *testing.T) {
-	eachEngine(t, func(t *testing.T, e *engine) {
-		page := func(s *tables.Tables) error {
-			f := store.TaskFilter{Workspaces: []string{"demo"}, SeenBy: []string{"us::ann::"}, Subjects: [][2]string{{"user", "ann"}}, OrViewer: "ann"}
-			found, err := s.Tasks(t.Context(), f, store.TaskPage{}, listPage)
-			if len(found) != listPage || found[0].ID != fmt.Sprintf("%036d", e.calls) {
-				t.Errorf("the page has %d tasks, or not the newest", len(found))
-			}
-			return err
+// addOwn stores n calls and tasks of a user, ten seconds apart, each from a window of its own. She runs the tasks herself.
+func (e *engine) addOwn(n int, user string) {
+	e.add(n, user, store.TaskCompleted, func(task *store.Task) {
+		task.Creator = fmt.Sprint("us::", user, "::", e.calls)
+		if e.calls%2 == 0 {
+			task.Owner, task.RootCaller, task.Mode, task.Target, task.AssignedTo = "", "", store.TaskSelf, "", task.Creator
 		}
-		var costs []cost
-		for _, more := range []int{300, 2700} {
-			e.addViewed(more, "ann")
-			costs = append(costs, e.measure(page))
-		}
-		e.settle()
-		analysed := e.measure(page)
-		if e.report("a page of viewed tasks", costs[0], costs[1]); max(costs[1].blocks, analysed.blocks) > costs[0].blocks*2 {
-			t.Errorf("the page reads all her tasks; with statistics: %+v", analysed)
-		}
+		task.Grant.SubjectType, task.Grant.SubjectID = "user", user
+		task.CreatedAt = time.Unix(1.7e9+10*int64(e.calls), 0)
 	})
+}
+
+func TestCostOfAPageOfAUsersTasks(t *testing.T) {
+	for name, c := range map[string]struct {
+		add    func(e *engine, n int, user string)
+		viewer string
+	}{
+		"viewed tasks":         {(*engine).addViewed, "ann"},
+		"own tasks":            {(*engine).addOwn, ""},
+		"own and viewed tasks": {(*engine).addOwn, "ann"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			eachEngine(t, func(t *testing.T, e *engine) {
+				pages := func(s *tables.Tables) error {
+					f := store.TaskFilter{Workspaces: []string{"demo"}, SeenBy: []string{"us::ann::"}, Subjects: [][2]string{{"user", "ann"}}, OrViewer: c.viewer}
+					var after store.TaskPage
+					for page := range 2 {
+						found, err := s.Tasks(t.Context(), f, after, listPage)
+						e.must(err)
+						if len(found) != listPage || found[0].ID != fmt.Sprintf("%036d", e.calls-page*listPage) {
+							t.Fatalf("the page has %d tasks, or not the newest", len(found))
+						}
+						after = store.TaskPage{CreatedAt: found[listPage-1].CreatedAt, ID: found[listPage-1].ID}
+					}
+					return nil
+				}
+				var costs []cost
+				for _, more := range []int{600, 5400} {
+					c.add(e, more, "ann")
+					costs = append(costs, e.measure(pages))
+				}
+				e.settle()
+				analysed := e.measure(pages)
+				if e.report("two pages of "+name, costs[0], costs[1]); max(costs[1].blocks, analysed.blocks) > costs[0].blocks*2 {
+					t.Errorf("a page reads all her tasks; with statistics: %+v", analysed)
+				}
+			})
+		})
+	}
 }
 
 // PostgreSQL plans the read of a queue when a new database has a few hundred tasks and no statistics, and keeps that plan.

@@ -17,8 +17,8 @@ type taskQuery struct {
 	split []string // a task also meets one of these; see ranges
 	args  []any
 	texts []string
-	// viewed is set if the last of split is the range of a viewer.
-	viewed *viewedRange
+	// viewed selects the ids of a viewer's tasks, if the last of split is their range.
+	viewed string
 
 	ascending bool
 }
@@ -108,7 +108,7 @@ func (q *taskQuery) seen(f *store.TaskFilter) {
 		}
 	}
 	for _, s := range f.Subjects {
-		any = append(any, "subject_type = "+q.arg(s[0])+" and subject_id = "+q.arg(s[1])+" and subject_id <> ''")
+		any = append(any, q.ofSubject(s))
 	}
 	switch seen := "(" + strings.Join(any, " or ") + ")"; {
 	case len(any) == 0:
@@ -117,6 +117,11 @@ func (q *taskQuery) seen(f *store.TaskFilter) {
 	default: // a subquery among the alternatives would keep the engines from using their indexes
 		q.where, q.split = q.conditions(), []string{seen, q.viewedRange(f.OrViewer, seen)}
 	}
+}
+
+// ofSubject returns the condition that a task's grant has a subject, which is a type and an id.
+func (q *taskQuery) ofSubject(subject [2]string) string {
+	return "subject_type = " + q.arg(subject[0]) + " and subject_id = " + q.arg(subject[1]) + " and subject_id <> ''"
 }
 
 // keyed returns a query for the ids of some tasks. It reads only their entries in the index of idempotency keys.
@@ -323,8 +328,12 @@ func (t *Tables) Tasks(ctx context.Context, f store.TaskFilter, after store.Task
 		}
 		return t.listTasks(ctx, q.text(selectTasks, " order by id desc limit "+q.arg(max(limit, 1))), q.args)
 	}
-	if q.viewed != nil && !f.ByChange && !f.OldestFirst {
-		return t.listViewed(ctx, q, after.ID, limit)
+	isNewestFirst := !f.ByChange && !f.OldestFirst
+	if isNewestFirst {
+		t.fromUser(q, &f)
+	}
+	if isNewestFirst && q.viewed != "" {
+		return t.listViewed(ctx, q, after, limit)
 	}
 	if after != (store.TaskPage{}) {
 		q.after(order, after)
@@ -445,8 +454,11 @@ var (
 			case when state = 'running' and mode in ('pool', 'targeted') and launch = '' then turn else 0 end from tasks
 		where ended_at = 0 and holder_gateway <> '' and holder_gateway = $1
 			and (holder = assigned_to or profile <> '' and state in ('assigned', 'starting'))`
-	openTasks       = `select cast(coalesce(sum(tasks), 0) as bigint) from task_counts where workspace = $1`
-	taskGateways    = `select distinct holder_gateway from tasks where ended_at = 0 and holder_gateway <> ''`
+	openTasks    = `select cast(coalesce(sum(tasks), 0) as bigint) from task_counts where workspace = $1`
+	taskGateways = `select distinct holder_gateway from tasks where ended_at = 0 and holder_gateway <> ''`
+	// The range of launch makes SQLite read tasks_one_launch.
+	launchers = `select distinct coalesce(nullif(creator, ''), profile) from tasks
+		where launch > '' and launch <> '' and ended_at = 0 and task_type = $1 and (creator <> '' or state <> 'queued')`
 	unnotifiedTasks = selectTasks + `where told < rev and changed_at < $1 order by changed_at limit $2`
 )
 
@@ -502,4 +514,9 @@ func (t *Tables) listPools(ctx context.Context, what, query string, after store.
 // TaskGateways implements [store.Tasks].
 func (t *Tables) TaskGateways(ctx context.Context) ([]string, error) {
 	return t.texts(ctx, "list gateways that hold tasks", taskGateways)
+}
+
+// Launchers implements [store.Tasks].
+func (t *Tables) Launchers(ctx context.Context, launchType string) ([]string, error) {
+	return t.texts(ctx, "list launchers", launchers, launchType)
 }

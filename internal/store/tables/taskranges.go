@@ -21,8 +21,7 @@ func (q *taskQuery) ranges(f *store.TaskFilter) (ranges []string) {
 			target + " and nullif(target, assigned_to) <> '' and not (" + creator + ") and not (" + worker + ")",
 		}
 		if f.OrViewer != "" {
-			around := creator + " or " + worker + " or " + q.identity("target", f.Around)
-			ranges = append(ranges, q.viewedRange(f.OrViewer, around))
+			ranges = append(ranges, q.viewedRange(f.OrViewer, creator+" or "+worker+" or coalesce("+target+", false)"))
 		}
 		return ranges
 	}
@@ -53,6 +52,39 @@ func (t *Tables) fromQuestions(q *taskQuery, f *store.TaskFilter) {
 	case f.Awaits != "":
 		q.where = []string{t.inResult("id", q.awaiting(f)), unplanned(q.where...)}
 	}
+}
+
+// fromUser makes a user's list start from her newest tasks in each of her roles, unless the filter names tasks or a tree.
+// The indexes of identities would lead through all tasks of all her windows. These ranges overlap, so they serve no count.
+func (t *Tables) fromUser(q *taskQuery, f *store.TaskFilter) {
+	if !f.OfOneUser() || !strings.HasSuffix(f.SeenBy[0], "::") || len(f.IDs)+len(f.ChildrenOf)+len(f.SharedBy) > 0 || f.ParentID+f.RootID+f.Awaits != "" {
+		return
+	}
+	user, creator := q.arg(f.SeenBy[0]), t.userOf("creator")
+	ranges := []string{
+		q.callerRange(f.SeenBy[0]),
+		creator + " = " + user + " and substr(creator, 1, 4) = 'us::' and root_caller <> " + creator,
+		t.userOf("assigned_to") + " = " + user + " and substr(assigned_to, 1, 4) = 'us::'",
+	}
+	for _, subject := range f.Subjects {
+		ranges = append(ranges, q.ofSubject(subject))
+	}
+	if q.viewed != "" {
+		for i := range ranges {
+			ranges[i] += " and " + unplanned(q.split[0])
+		}
+		ranges = append(ranges, q.split[1])
+	}
+	q.where, q.split = []string{unplanned(append(q.where, "true")...)}, ranges
+}
+
+// userOf returns the expression for us::USER::, of a column that has a user's window.
+func (t *Tables) userOf(column string) string {
+	find := "instr"
+	if t.o.Lateral {
+		find = "strpos"
+	}
+	return "substr(" + column + ", 1, " + find + "(substr(" + column + ", 5), '::') + 5)"
 }
 
 // union returns a query for some columns of the matching tasks. rest follows the conditions of each range.
@@ -88,7 +120,7 @@ func (t *Tables) listFirst(ctx context.Context, q *taskQuery, column, limit stri
 	if t.o.Lateral { // the indexes lack the id, and PostgreSQL could sort a whole range to order by it
 		ofRange = " order by " + column + direction + " fetch first (" + limit + ") rows with ties"
 	}
-	ids := "select id from (" + q.union("id, "+column, ofRange) + ") as found" + rest
+	ids := "select id from (" + q.union("id, "+column, ofRange) + ") as found group by id, " + column + rest
 	return t.listTasks(ctx, q.with+selectTasks+"where "+t.inResult("id", ids)+order, q.args)
 }
 

@@ -31,33 +31,33 @@ func (q *taskQuery) viewedBy(user string) string {
 	return "id in (" + idsOfViewer + q.arg(user) + ")"
 }
 
-// viewedRange describes the tasks that a list has only because a user is their viewer.
-type viewedRange struct {
-	// ids selects all tasks of the user, and condition excludes those of the list's other ranges.
-	ids, condition string
-}
-
 // viewedRange returns the condition of the tasks that have a viewer, and do not meet the condition of the other ranges.
 func (q *taskQuery) viewedRange(user, others string) string {
-	q.viewed = &viewedRange{ids: idsOfViewer + q.arg(user), condition: "not (" + others + ")"}
-	return "id in (" + q.viewed.ids + ") and " + unplanned(q.viewed.condition)
+	q.viewed = idsOfViewer + q.arg(user)
+	return "id in (" + q.viewed + ") and " + unplanned("not ("+others+")")
 }
 
-// listViewed reads the newest tasks of a query with a viewer's range, before an id unless that is empty. It orders them
-// by their ids, which begin with the time of creation, so that it reads the viewer's index only as far as the page requires.
-func (t *Tables) listViewed(ctx context.Context, q *taskQuery, before string, limit int) ([]store.Task, error) {
-	most, viewed, isBefore := " limit "+q.unplannedLimit(limit), q.viewed.ids, "true"
-	if before != "" {
-		position := q.arg(before)
-		viewed, isBefore = viewed+" and v.task_id < "+position, unplanned("id < "+position)
+// idLead bounds the milliseconds between the time in a task's id and that of its creation, which one request reads in turn.
+const idLead = "60000"
+
+// listViewed reads the newest tasks of a query with a viewer's range, after a position. It orders them by their ids, so that it
+// reads the viewer's index only as far as the page requires. The indexes of the other ranges are in the order of creation,
+// so it reads those as far as the page requires, and idLead further.
+func (t *Tables) listViewed(ctx context.Context, q *taskQuery, after store.TaskPage, limit int) ([]store.Task, error) {
+	most, viewed, follows := q.unplannedLimit(limit), q.viewed, "true"
+	if after.ID != "" {
+		position := q.arg(after.ID)
+		viewed += " and v.task_id < " + position
+		follows = unplanned("id < "+position) + " and created_at <= cast(" + q.arg(millis(after.CreatedAt)) + " as bigint) + " + idLead
 	}
-	matches := "(select true from tasks where id = v.task_id and " + unplanned(append([]string{q.viewed.condition}, q.where...)...) + ")"
-	parts := []string{"select * from (" + viewed + " and " + matches + " order by v.task_id desc" + most + ") as part"}
+	matches := "(select true from tasks where id = v.task_id and " + unplanned(append([]string{"true"}, q.where...)...) + ")"
+	parts := []string{"select * from (" + viewed + " and " + matches + " order by v.task_id desc limit " + most + ") as part"}
 	for _, condition := range q.split[:len(q.split)-1] {
-		where := strings.Join(append([]string{condition, isBefore}, q.where...), " and ")
-		// With a plain id as the order, the engines could read the primary key through the tasks of all users.
-		parts = append(parts, "select * from (select id from tasks where "+where+" order by id || '' desc"+most+") as part")
+		inRange := strings.Join(append([]string{condition, follows}, q.where...), " and ")
+		oldest := "(select min(created_at) from (select created_at from tasks where " + inRange + " order by created_at desc limit " + most + ") as newest)"
+		// Of two lower bounds, SQLite seeks to the first.
+		parts = append(parts, "select id from tasks where created_at >= "+oldest+" - "+idLead+" and "+inRange)
 	}
-	ids := "select id from (" + strings.Join(parts, " union all ") + ") as found order by id desc" + most
+	ids := "select distinct id from (" + strings.Join(parts, " union all ") + ") as found order by id desc limit " + most
 	return t.listTasks(ctx, q.with+selectTasks+"where "+t.inResult("id", ids)+" order by id desc", q.args)
 }

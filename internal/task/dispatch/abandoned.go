@@ -2,6 +2,7 @@ package dispatch
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -27,10 +28,14 @@ func (d *Dispatcher) endAbandoned(ctx context.Context) error {
 	if now.Sub(before.checkedAt) > suspendedAfter || acceptingSince.After(before.checkedAt) {
 		before.since = nil // a launcher may have been online meanwhile, or unable to connect
 	}
-	return d.eachReplica(ctx, func(t *store.Task) {
-		launcher := machine.LauncherOf(t)
+	launchers, err := d.o.Store.Launchers(ctx, machine.TypeReplica)
+	if err != nil {
+		return err
+	}
+	var gone []string
+	for _, launcher := range launchers {
 		if launcher == "" || d.presenceOf(launcher) != machine.Offline {
-			return
+			continue
 		}
 		since, known := before.since[launcher]
 		if !known {
@@ -38,6 +43,15 @@ func (d *Dispatcher) endAbandoned(ctx context.Context) error {
 		}
 		d.absences.since[launcher] = since
 		if known && now.Sub(since) >= d.o.Machine.Grace {
+			gone = append(gone, launcher)
+		}
+	}
+	if len(gone) == 0 {
+		return nil
+	}
+	return d.eachReplica(ctx, func(t *store.Task) {
+		// The launcher may return while thousands of its replicas are ended.
+		if launcher := machine.LauncherOf(t); slices.Contains(gone, launcher) && d.presenceOf(launcher) == machine.Offline {
 			d.o.LogFailure("ending an abandoned replica failed", d.EndReplica(ctx, t, "its launcher disconnected and did not reconnect"))
 		}
 	})

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/client/agent"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -37,6 +38,26 @@ func TestLaunchRepeatsNoRead(t *testing.T) {
 			if n := calls[what]; n < bounds.least || n > bounds.most {
 				s.Errorf("%d launches made the call %q %d times, want %d to %d", launches, what, n, bounds.least, bounds.most)
 			}
+		}
+	})
+}
+
+func TestLiveAgentsAddNoPeriodicList(t *testing.T) {
+	inScene(t, world.Options{Gateways: 1}, func(s scene) {
+		h := s.startHost("host", hostSetup{HostOptions: agent.HostOptions{Idle: time.Hour}})
+		time.Sleep(time.Minute) // some jobs begin only after the gateway has been up for a while
+		listsWith := func(agents int) int {
+			before := h.handled.count()
+			s.send("add", numbered("c", agents)...)
+			s.within(atOnce, "the messages", h.handled.has(before+agents))
+			time.Sleep(5 * time.Second)
+			s.w.Database.TakeCalls()
+			time.Sleep(15 * time.Second) // a multiple of the interval of each periodic job
+			return s.w.Database.TakeCalls()["list tasks"]
+		}
+		const moreThanAPage = 210
+		if few, many := listsWith(1), listsWith(moreThanAPage); many > few {
+			s.Errorf("the gateway reads %d lists of tasks with many live agents, and %d with one", many, few)
 		}
 	})
 }
