@@ -48,7 +48,7 @@ import { outgoing } from "./send.js";
 import { claimPlace, Tab } from "./tab.js";
 import type { Frame } from "./uplink.js";
 import type { CallOptions } from "./calls.js";
-import { Calls } from "./calls.js";
+import { Calls, requestPrefix } from "./calls.js";
 import { idempotent, prepare } from "./connection/operations.js";
 import { TaskTracker } from "./tasks/tasks.js";
 import { Answer } from "./calls/answer.js";
@@ -545,7 +545,7 @@ export class Session {
   }
 
   private async taskQuery(query: MessageInitShape<typeof TaskQuerySchema>, options: CallOptions = {}): Promise<TaskQueryResponse> {
-    const replies = await this.execute({ case: "taskQuery", value: { ...query, requestId: randomId() } }, options);
+    const replies = await this.execute({ case: "taskQuery", value: { ...query, requestId: requestPrefix + randomId() } }, options);
     const response = responseOf(replies, "taskQuery");
     if (!response.success) throw rejection(response.error);
     return response;

@@ -5,7 +5,7 @@ import { createGrpcWebTransport } from "@connectrpc/connect-web";
 import { Batcher } from "../src/connection/batch.js";
 import { platform } from "../src/environment.js";
 import type { BrowserReply, BrowserSend } from "../src/gen/aether/v1/browser_pb.js";
-import type { Answer, Call, Session } from "../src/index.js";
+import type { Answer, Call, Keys, Session } from "../src/index.js";
 import type { Frame } from "../src/uplink.js";
 import { Log, Site } from "./sessions.js";
 
@@ -23,7 +23,7 @@ async function watch(site: Site, name: string, ...interceptors: Interceptor[]): 
   const log: Interceptor = (next) => (request) => {
     const { frame } = request.message as BrowserSend;
     const kinds: string = frame?.payload.case ?? frame?.batch.map((f) => f.payload.case).join(" ") ?? "";
-    if (/task|live/i.test(kinds)) requests.add(kinds);
+    if (/task|live|kv/i.test(kinds)) requests.add(kinds);
     return next(request);
   };
   const env = platform();
@@ -110,6 +110,18 @@ test("concurrent creations of tasks share a request, and fail separately", { tim
   const outcomes: string[] = await Promise.all(["ag::demo::worker::1", "ag::other::worker::1", "ag::demo::worker::1"].map(create));
   assert.deepEqual(outcomes, ["created", "ERR_INVALID_ARGUMENT", "created"]);
   assert.equal(requests.items[0], "createTask createTask createTask");
+});
+
+test("concurrent reads of tasks and operations on keys share a request, and fail separately", { timeout: 120_000 }, async (t) => {
+  const site: Site = await Site.start();
+  t.after(() => site.close());
+  const { session, requests } = await watch(site, "reader");
+  const outcome = (request: Promise<unknown>): Promise<string> => request.then(() => "done", (e) => e.code);
+  const id: string = await session.createTask({ to: "ag::demo::worker::1" });
+  const keys: Keys = session.keys();
+  const all: Promise<unknown>[] = [session.task(id), session.task("absent"), keys.put("a", "text"), keys.increment("a"), keys.get("a")];
+  assert.deepEqual(await Promise.all(all.map(outcome)), ["done", "ERR_NOT_FOUND", "done", "ERR_INVALID_ARGUMENT", "done"]);
+  assert.ok(requests.items.includes("taskQuery taskQuery kvOp kvOp kvOp"), requests.items.join(", "));
 });
 
 test("a batch stays within the gateway's limits", async () => {

@@ -1,6 +1,7 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import * as known from "../base/known.js";
 import type { CallOptions } from "../calls.js";
+import { requestPrefix } from "../calls.js";
 import { bytesOf } from "../calls/content.js";
 import type { Execute } from "../connection/responses.js";
 import { responseOf } from "../connection/responses.js";
@@ -191,7 +192,7 @@ export class Keys {
   private async operate(key: string, operation: Operation, given: WriteOptions): Promise<KVResponse> {
     known.check(given, known.writeOptions);
     const { ttlMs = 0, ...options } = given;
-    const value: Operation = { ...this.#space, ...operation, key: checkedKey(key), ttl: ttlSeconds(ttlMs), requestId: randomId() };
+    const value: Operation = { ...this.#space, ...operation, key: checkedKey(key), ttl: ttlSeconds(ttlMs), requestId: requestPrefix + randomId() };
     try {
       return responseOf(await this.execute({ case: "kvOp", value }, options), "kv");
     } catch (e) {
