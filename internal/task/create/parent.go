@@ -7,25 +7,26 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // currentTask returns the parent for a caller's new tasks other than calls: the task of its token, or else the
-// only task that is assigned to a task principal. Other principals get none, because they also
+// only task that is assigned to a task principal. Other principals get the zero value, because they also
 // do work outside their tasks.
-func (s *Service) currentTask(ctx context.Context, c *access.Caller) (string, error) {
+func (s *Service) currentTask(ctx context.Context, c *access.Caller) (dispatch.Lineage, error) {
 	if c.Worker != nil && c.Worker.Token.Task != "" {
-		return c.Worker.Token.Task, nil
+		return s.o.Dispatcher.LineageOfToken(ctx, c.Worker)
 	}
 	if c.Principal.Kind != acl.Task && c.Principal.Kind != acl.UniqueTask {
-		return "", nil
+		return dispatch.Lineage{}, nil
 	}
 	all, err := s.o.Store.AssignedTasks(ctx, []string{c.Identity}, 2)
 	if err != nil || len(all) != 1 {
-		return "", err
+		return dispatch.Lineage{}, err
 	}
-	return all[0].ID, nil
+	return dispatch.LineageOf(&all[0]), nil
 }
 
 // setParent sets the task's parent and root. It returns the parent if the link is checked, which only
@@ -44,12 +45,8 @@ func (s *Service) setParent(ctx context.Context, c *access.Caller, r *aetherv1.C
 
 // guessParent gives a task the caller's [Service.currentTask] as its parent.
 func (s *Service) guessParent(ctx context.Context, c *access.Caller, t *store.Task) *wireerr.Error {
-	within, err := s.currentTask(ctx, c)
-	if err != nil || within == "" {
-		return s.o.Errors.Rejection(err)
-	}
-	parent, ok, err := s.o.Store.Task(ctx, within)
-	if ok && parent.Workspace == t.Workspace {
+	parent, err := s.currentTask(ctx, c)
+	if parent.Workspace == t.Workspace {
 		t.ParentID, t.RootID = parent.ID, parent.RootID
 	}
 	return s.o.Errors.Rejection(err)

@@ -39,6 +39,29 @@ func (d *Dispatcher) Admit(ctx context.Context, w *Worker) (map[string]string, e
 	return d.taskContext(&t), nil
 }
 
+// Lineage is what a new task takes from its parent. It never changes.
+type Lineage struct{ ID, RootID, Workspace string }
+
+// LineageOf returns the lineage of a task.
+func LineageOf(t *store.Task) Lineage {
+	return Lineage{ID: t.ID, RootID: t.RootID, Workspace: t.Workspace}
+}
+
+// LineageOfToken returns that of the task of a worker's token, or the zero value if that task is gone. It reads the task
+// once in a session, because a session's creations begin one after the other, and each would wait for its own read.
+func (d *Dispatcher) LineageOfToken(ctx context.Context, w *Worker) (Lineage, error) {
+	if known := w.tokenLineage.Load(); known != nil {
+		return *known, nil
+	}
+	t, found, err := d.o.Store.Task(ctx, w.Token.Task)
+	if err != nil || !found {
+		return Lineage{}, err
+	}
+	lineage := LineageOf(&t)
+	w.tokenLineage.Store(&lineage)
+	return lineage, nil
+}
+
 // arrive makes a worker the holder of its launch. If the launch carries work, the worker gets its
 // assignment.
 func (d *Dispatcher) arrive(ctx context.Context, id string, w *Worker) (store.Task, error) {

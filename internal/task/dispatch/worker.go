@@ -69,6 +69,7 @@ type Worker struct {
 	journal        atomic.Bool  // ServeCalls.journal
 	keepsState     atomic.Bool  // ServeCalls.keep_state
 	versions       atomic.Pointer[machine.Versions]
+	tokenLineage   atomic.Pointer[Lineage] // nil until [Dispatcher.LineageOfToken] has read it
 	whenBusy       callDefault
 	claimsPromptly atomic.Bool // its last claim of a call arrived within ClaimWait
 	mute           atomic.Bool // its program has sent nothing since its last report timeout
