@@ -82,7 +82,7 @@ func (c *callsContinueCmd) continueOne(ctx context.Context, o *operator, call *a
 	printHold(o.p.stdout, call)
 	switch inserted := insertedBy(hold); {
 	case hold.GetUntilRetry():
-		return errors.New("a step has failed, so only `gateway calls retry` continues the call")
+		return errors.New("a step has failed or was interrupted, so only `gateway calls retry` continues the call")
 	case len(hold.GetMissing()) == 0 && call.GetVersion() <= hold.GetHandlerVersion():
 		return fmt.Errorf("the handler has left out no operation, so only other code can continue the call; its `oldest` must be at most %d", call.GetVersion())
 	case inserted != "" && c.OnlyDropped:

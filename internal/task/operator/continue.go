@@ -29,7 +29,7 @@ func (s *Service) Continue(ctx context.Context, id string, missing []string, ver
 			return nil, wireerr.New(wireerr.InvalidArgument, "another handler has held the call since, for another cause; look at the call again")
 		}
 		if last.UntilRetry {
-			return nil, wireerr.New(wireerr.InvalidArgument, "a step has failed, so only `gateway calls retry` continues the call")
+			return nil, wireerr.New(wireerr.InvalidArgument, "a step has failed or was interrupted, so only `gateway calls retry` continues the call")
 		}
 		*u.Record, err = s.o.Journals.Forgiving(ctx, t, missing, version)
 		return nil, err
