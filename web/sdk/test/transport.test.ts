@@ -75,6 +75,7 @@ const { fetch: realFetch } = globalThis;
 const wrappers: Record<string, Fetch> = {
   "is a stub": async () => new Response(""),
   "changes the options": (url, init) => realFetch(url, { ...init, headers: { ...init.headers, "x-team": "a" } }),
+  "adds a header in place": (url, init) => realFetch(url, Object.assign(init, { headers: { ...init.headers, "x-team": "a" } })),
   "changes the URL": (url, init) => realFetch(url.replace("/base/", "/other/"), init),
 };
 for (const [name, wrapper] of Object.entries(wrappers)) {

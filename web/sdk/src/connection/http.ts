@@ -60,8 +60,10 @@ export class Http {
       },
       set: (value: unknown): unknown => Object.defineProperty(init, "dispatcher", { value, enumerable: true, writable: true }),
     });
+    const options: string = JSON.stringify({ ...init, body: null });
     const response: Response = await globalThis.fetch(this.base + path, init);
-    if (reachedUndici && response.url === new URL(this.base + path).href) this.#direct = new URL(this.base);
+    const isUnchanged: boolean = JSON.stringify({ ...init, body: null }) === options;
+    if (reachedUndici && isUnchanged && response.url === new URL(this.base + path).href) this.#direct = new URL(this.base);
 
     const reader: ReadableStreamDefaultReader<Uint8Array> | undefined = response.body?.getReader();
     // After a garbage collection, Node 20 no longer passes an abort on to the body. The stream would keep the identity.
