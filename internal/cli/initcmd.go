@@ -37,9 +37,11 @@ jwt:
   # Anyone who reads this key can create any token. Keep a copy: a backup does not hold it.
   key_file: [%s]
 
-# Both ports listen on loopback, for a proxy with TLS on this machine.
+# The clients' ports listen on loopback, for a proxy with TLS on this machine.
 # grpc_addr: 127.0.0.1:50051
 # http_addr: 127.0.0.1:8080
+# This port has the metrics and profiles. Do not pass it through the proxy.
+# ops_addr: 127.0.0.1:9464
 http:
   # Callback URLs and agent cards begin with this URL.
   public_url: %s
