@@ -125,8 +125,9 @@ func (c *callsListCmd) Run(p *program) error {
 			return err
 		}
 		if len(calls) == 0 && c.Version != nil && c.To != nil { // the operator may now stop that version's replicas
-			others, err := listCalls(ctx, o, &adminv1.CallFilter{Target: f.GetTarget(), Implementation: f.GetImplementation()}, 1)
-			if err == nil && len(others) == 0 {
+			anyVersion := &adminv1.CallFilter{Target: f.GetTarget(), Implementation: f.GetImplementation()}
+			others, err := once(ctx, o, o.ListCalls, &adminv1.ListCallsRequest{Filter: anyVersion, PageSize: 1})
+			if err == nil && len(others.GetCalls()) == 0 {
 				fmt.Fprintf(p.stderr, "warning: %s has no stored call of any version; check the address\n", *c.To)
 			}
 		}

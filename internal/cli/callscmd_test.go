@@ -68,6 +68,9 @@ func TestCallsAreListedAndCancelledByUserTargetAndState(t *testing.T) {
 			t.Errorf("%q lists %d calls, want %d", filter, len(rows), want)
 		}
 	}
+	if code, _, stderr := command(nil, "", "calls", "list", "--to", "tb::demo::typo", "--version", "0", "--data-dir", dir); code != 0 || strings.Contains(stderr, "is cut") {
+		t.Errorf("the empty list of a version ends with %d, and says %q", code, stderr)
+	}
 	cancel := func(args ...string) []string { return append([]string{"calls", "cancel", "--data-dir", dir}, args...) }
 	failing(t, 2, "this would cancel 2 calls; add --yes", cancel("--user", "ann", "--to", "tb::demo::typo")...)
 	failing(t, 2, "--user is empty", cancel("--user", "", "--yes")...)
