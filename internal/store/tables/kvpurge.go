@@ -7,20 +7,24 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-const (
-	purgeKVOwner = `delete from kv where owner = $1 and owner <> '' and (` + kvColumns + `) in
-		(select ` + kvColumns + ` from kv where owner = $1 and owner <> '' limit $2) returning account, size, expires_at`
-	purgeKVOwnerIn = `delete from kv where owner = $1 and owner <> '' and (` + kvColumns + `) in
-		(select ` + kvColumns + ` from kv where owner = $1 and owner <> '' and workspace = $3 limit $2) returning account, size, expires_at`
-	purgeKVWorkspace = `delete from kv where workspace = $1 and (` + kvColumns + `) in
-		(select ` + kvColumns + ` from kv where workspace = $1 limit $2)
-		and exists (select 1 from workspaces where name = $1 and deleted_at is not null) returning account, size, expires_at`
-	purgeKVPrefix = `delete from kv where ` + inKVSpace + ` and key in
-		(select key from kv where ` + inKVSpace + ` and key >= $6 and key < $7 limit $2) returning account, size, expires_at`
-	inKVSpace = `workspace = $1 and scope = $3 and implementation = $4 and owner = $5`
+var (
+	purgeKVOwner     = deleteSomeKV(`owner = $1 and owner <> ''`, `limit $2`)
+	purgeKVOwnerIn   = deleteSomeKV(`owner = $1 and owner <> '' and workspace = $3`, `limit $2`)
+	purgeKVWorkspace = deleteSomeKV(`workspace = $1 and exists (select 1 from workspaces where name = $1 and deleted_at is not null)`, `limit $2`)
+	purgeKVPrefix    = deleteSomeKV(`workspace = $1 and scope = $3 and implementation = $4 and owner = $5 and key >= $6 and key < $7`, `limit $2`)
 	// expireKV skips locked keys: two gateways would lock them in different orders, and deadlock.
-	expireKV = `delete from kv where expires_at <= $1 and (` + kvColumns + `) in
-		(select ` + kvColumns + ` from kv where expires_at <= $1 order by expires_at limit $2%s) returning account, size, expires_at`
+	expireKV = deleteSomeKV(`expires_at <= $1`, `order by expires_at limit $2%s`)
+)
+
+// deleteSomeKV returns the statement that deletes the first keys which meet a condition. It checks the condition again,
+// because a key may change meanwhile. That check selects no index: PostgreSQL takes a range that is newer than its
+// statistics for one row, and would repeat the selection for each of its keys.
+func deleteSomeKV(condition, bound string) string {
+	selection := `select ` + kvColumns + ` from kv where ` + condition + ` ` + bound
+	return `delete from kv where (` + kvColumns + `) in (` + selection + `) and ` + unplanned(condition) + ` returning account, size, expires_at`
+}
+
+const (
 	dropKVAccounts = `delete from kv_accounts where keys = 0 and bytes = 0`
 
 	// kvBatch is the number of keys that one statement deletes, and expireRounds the number of
