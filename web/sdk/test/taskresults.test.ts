@@ -13,7 +13,7 @@ async function withTask(b: Bench = bench()): Promise<{ b: Bench; s: Session; com
   const task = { taskId: "t", attempt: 1, status: TaskStatus.RUNNING, result: new Uint8Array() };
   b.gateway.answer = (f) => {
     if (f.case === "taskOp") Object.assign(task, { status: TaskStatus.COMPLETED, result: f.value.result });
-    return f.case === "taskOp" || f.case === "taskQuery" ? [{ case: f.case, value: { success: true, task: { ...task } } }] : undefined;
+    return f.case === "taskOp" || f.case === "taskQuery" ? [{ case: f.case, value: { requestId: f.value.requestId, success: true, task: { ...task } } }] : undefined;
   };
   return { b, s, complete: (): void => void Object.assign(task, { status: TaskStatus.COMPLETED, result: new TextEncoder().encode("7") }) };
 }
