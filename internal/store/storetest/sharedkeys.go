@@ -23,7 +23,8 @@ func sharedKeys(t *testing.T, b *fixture) {
 	if found.ID != "first" || created || err != nil {
 		t.Fatalf("a second task with the key: %s, %v, %v", found.ID, created, err)
 	}
-	b.change("first", func(x *store.Task) { x.OtherCreators = "ta::w::p::1 ta::w::p::22" })
+	b.change("first", func(x *store.Task) { x.OtherCreators, x.SharedKey = "ta::w::p::1 ta::w::p::22", "" })
+	b.wantKey("key", true) // an update does not store the key
 	for identity, want := range map[string][]string{"ta::w::p::1": {"first"}, "ta::w::p::22": {"first"}, "ta::w::p::2": nil, "ta::w::p::_": nil} {
 		if got := b.listed(store.TaskFilter{SeenBy: []string{identity}, IDs: []string{"first", "other"}}); !slices.Equal(got, want) {
 			t.Errorf("by their ids, %s finds %q", identity, got)

@@ -142,6 +142,18 @@ func listed(columns []taskColumn, format string, first int) string {
 	return strings.Join(items, ", ")
 }
 
+// assignments is listed for the columns that an update sets, numbered as in updateColumns. It omits shared_key, which the
+// released type has, but which never changes. SQLite would rewrite a random page of that index at each update.
+func assignments(format string) string {
+	var items []string
+	for i, c := range updateColumns {
+		if c.mutable && c.name != "shared_key" {
+			items = append(items, fmt.Sprintf(format, c.name, i+1))
+		}
+	}
+	return strings.Join(items, ", ")
+}
+
 // argsOf returns the values of a task's columns.
 func argsOf(columns []taskColumn, task *store.Task, writeID string) []any {
 	row, args := &taskRow{Task: task, writeID: writeID, kept: task.IsChild()}, make([]any, len(columns))

@@ -14,13 +14,13 @@ import (
 var (
 	insertTaskInto = `insert into tasks (` + listed(taskColumns, "%[1]s", 0) + `, heartbeat_at) `
 
-	updateTaskRow  = `update tasks set ` + listed(updateColumns[2:], "%[1]s = $%[2]d", 3) + `, rev = $2 + 1 where id = $1 and rev = $2`
+	updateTaskRow  = `update tasks set ` + assignments("%[1]s = $%[2]d") + `, rev = $2 + 1 where id = $1 and rev = $2`
 	updateTaskRows = updateTasksFrom("$1")
 )
 
 // updateTasksFrom returns PostgreSQL's update of the tasks in a parameter.
 func updateTasksFrom(parameter string) string {
-	return `update tasks t set ` + listed(updateColumns[2:], "%[1]s = u.%[1]s", 0) + `, rev = u.rev + 1
+	return `update tasks t set ` + assignments("%[1]s = u.%[1]s") + `, rev = u.rev + 1
 		from unnest(` + parameter + `::task_update_v4[]) as u where t.id = u.id and t.rev = u.rev`
 }
 
