@@ -216,14 +216,25 @@ func (f *File) transact(tx *Tx, jobs []*job) error {
 	return fmt.Errorf("sqlitefile: %w", err)
 }
 
-// runJobs runs the jobs' functions, each in a savepoint if there are several. After an error
-// the transaction must be rolled back.
+// runJobs runs the jobs' functions. After an error the transaction must be rolled back.
+//
+// The first job needs no savepoint, because a new transaction undoes its writes. In a savepoint, each statement walks
+// through the undo journal of all earlier ones, so a job with many statements takes quadratic time.
 func runJobs(tx *Tx, jobs []*job) error {
-	if len(jobs) == 1 {
-		jobs[0].result = jobs[0].fn(tx)
-		return jobs[0].result
+	first := jobs[0]
+	if first.result = first.fn(tx); first.result != nil {
+		if len(jobs) == 1 {
+			return first.result
+		}
+		// This fails if a full or failing disk has made SQLite roll back already.
+		if err := tx.run("rollback"); err != nil {
+			return fmt.Errorf("%w (rolled back with another write in its batch: %w)", err, first.result)
+		}
+		if err := tx.run("begin immediate"); err != nil {
+			return err
+		}
 	}
-	for _, j := range jobs {
+	for _, j := range jobs[1:] {
 		if err := tx.run("savepoint job"); err != nil {
 			return err
 		}

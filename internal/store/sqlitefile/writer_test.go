@@ -93,6 +93,27 @@ func TestFailingJobDoesNotAffectItsBatch(t *testing.T) {
 	}
 }
 
+func TestFailingFirstJobDoesNotAffectItsBatch(t *testing.T) {
+	t.Parallel()
+	f, _ := withTable(t)
+	own := errors.New("own")
+	release := hold(t, f)
+	results := make(chan error, 3)
+	fails := func(tx *sqlitefile.Tx) error { return errors.Join(insert(10)(tx), own) }
+	for _, fn := range []func(*sqlitefile.Tx) error{fails, insert(11), fails} {
+		if err := f.Submit(fn, func(err error) { results <- err }); err != nil {
+			t.Fatal(err)
+		}
+	}
+	release()
+	if first, second, third := <-results, <-results, <-results; !errors.Is(first, own) || second != nil || !errors.Is(third, own) {
+		t.Errorf("the results are %v, %v and %v", first, second, third)
+	}
+	if got := values(t, f); !slices.Equal(got, []int64{11}) {
+		t.Errorf("stored %v", got)
+	}
+}
+
 func TestSingleFailingJob(t *testing.T) {
 	t.Parallel()
 	f, _ := withTable(t)
