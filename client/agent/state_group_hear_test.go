@@ -101,3 +101,13 @@ func TestEndsThatAreWrittenEarlyJoinTheirGroupsInOrder(t *testing.T) {
 		s.wantJoins("job.b 20", "job.a 10")
 	})
 }
+
+func TestAnEndIsNotCountedUntilItsWriteSucceeds(t *testing.T) {
+	inScene(t, func(s *scene) {
+		s.start(newCoordinator().Agent)
+		s.fan("job.a", 1, 2)
+		s.failOnce("put", fault{code: client.CodePermissionDenied})
+		s.want("the message", s.await(s.complete(1)), "acked")
+		s.want("the stored ends", len(s.storedEnds()), 1)
+	})
+}
