@@ -111,3 +111,15 @@ func TestAnEndIsNotCountedUntilItsWriteSucceeds(t *testing.T) {
 		s.want("the stored ends", len(s.storedEnds()), 1)
 	})
 }
+
+func TestAHostOffersThePlaceOfAnAgentWhoseJoinWaitsForAQuota(t *testing.T) {
+	inScene(t, func(s *scene) {
+		stop := s.startHost(newCoordinator().Agent)
+		s.fan("job.a", 1)
+		s.failWith("write", atQuota)
+		s.complete(1)
+		time.Sleep(7 * time.Second)
+		s.want("the host offers the place", s.offersPlace(), true)
+		stop()
+	})
+}
