@@ -81,7 +81,7 @@ func (m *meter) Pipeline(steps ...tables.Step) error {
 			}
 			err = eachRow(m.db, s.Bulk.Rows, s.Args, s.Row)
 		} else {
-			_, err = tables.ByRow(s.N, s.Args, func(values []any) (int64, error) { return 0, eachRow(m.db, query, values, s.Row) })
+			_, err = tables.ByRow(s.N, s.Args, func(values []any) (int64, error) { return 0, eachRow(m.db, usingAll(query, values), values, s.Row) })
 		}
 		if err != nil {
 			return err
@@ -101,6 +101,18 @@ func (m *meter) Query(query string, args []any, row func(tables.Scan) error) err
 // Bulk is only for reads on SQLite.
 func (m *meter) Bulk(b *tables.Bulk, n int, row func(tables.Scan) error, args ...any) (int64, error) {
 	return tables.ByRow(n, args, func(values []any) (int64, error) { return 0, m.Query(b.Row, values, row) })
+}
+
+// usingAll adds a true condition for each text that an update of a task does not use, because PostgreSQL, unlike SQLite,
+// rejects an unused parameter.
+func usingAll(query string, values []any) string {
+	const byID = "where id = $1"
+	for i := range values {
+		if parameter := fmt.Sprint("$", i+1); strings.HasPrefix(query, "update tasks") && !strings.Contains(query, parameter) {
+			query = strings.Replace(query, byID, byID+" and cast("+parameter+" as text) is not null", 1)
+		}
+	}
+	return query
 }
 
 func eachRow(db *sql.DB, query string, args []any, row func(tables.Scan) error) error {
