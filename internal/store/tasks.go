@@ -188,8 +188,8 @@ type Task struct {
 	// SilentWorkers lists the workers of a pool whose attempts have failed, oldest first and separated by spaces. The
 	// next assignment prefers others. Package machine marks those that had no report timeout.
 	SilentWorkers string
-	// SharedKey is a digest of the idempotency key, the workspace and the key's owner. It is unique, unless it is empty. It never
-	// changes, and outlasts a completed task; see [TaskKeys]. Release 1.0.0 has stored a digest of the whole request instead.
+	// SharedKey is a digest of the idempotency key, the workspace and the key's owner. It is unique, unless it is empty. An update
+	// does not store it. It outlasts a completed task; see [TaskKeys]. Release 1.0.0 has stored a digest of the whole request instead.
 	SharedKey string
 	// OtherCreators lists the further processes that have made the same request, oldest first and separated by spaces.
 	OtherCreators string

@@ -2,7 +2,7 @@
 // It knows no tables.
 //
 // Every write is a job for one writer goroutine. The writer takes all queued jobs and runs them
-// in one transaction, with one sync of the disk (group commit). Each job has a savepoint, so
+// in one transaction, with one sync of the disk (group commit). Each job can be undone alone, so
 // its failure does not affect the others. Reads use a pool of read-only connections and never
 // wait for the writer.
 //

@@ -142,8 +142,9 @@ func listed(columns []taskColumn, format string, first int) string {
 	return strings.Join(items, ", ")
 }
 
-// assignments is listed for the columns that an update sets, numbered as in updateColumns. It omits shared_key, which the
-// released type has, but which never changes. SQLite would rewrite a random page of that index at each update.
+// assignments returns the list after "set" in an update of a task. In format, %[1]s is a column's name, and %[2]d its
+// position in updateColumns. The list omits shared_key, which only release 1.0.0 changes. If an update set it, SQLite
+// would rewrite a random page of its index, even for an equal value.
 func assignments(format string) string {
 	var items []string
 	for i, c := range updateColumns {
