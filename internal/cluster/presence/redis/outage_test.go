@@ -171,8 +171,8 @@ func TestAbandonedClaim(t *testing.T) {
 }
 
 // While Redis is unreachable, hundreds of claims and heartbeats leak no connections or goroutines.
+// The test is not parallel, because it counts the goroutines of the process.
 func TestOutageLeaksNothing(t *testing.T) {
-	t.Parallel()
 	w := setup(t)
 	proxy := faultproxy.New(t, w.server.Addr())
 	a := w.start("a", through(proxy), realTimeout)
@@ -197,10 +197,9 @@ func TestOutageLeaksNothing(t *testing.T) {
 	if n := a.p.client.PoolStats().TotalConns + a.p.beatClient.PoolStats().TotalConns; n > defaultPool+3 {
 		t.Errorf("%d connections", n)
 	}
-	// The bounds allow for the goroutines of parallel tests.
 	buf := make([]byte, 8<<20)
 	stacks := string(buf[:runtime.Stack(buf, true)])
-	if n := strings.Count(stacks, "presence/redis.(*Presence).Claim"); n > 100 {
+	if n := strings.Count(stacks, "presence/redis.(*Presence).Claim"); n > 0 {
 		t.Errorf("%d goroutines are in Claim", n)
 	}
 	if n := strings.Count(stacks, "go-redis/v9/internal/pool.(*ConnPool)"); n > 200 {
