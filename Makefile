@@ -58,7 +58,7 @@ screenshots: deps ## Retake the screenshots in docs/images
 	@scripts/npm.sh
 	@scripts/python.sh install >/dev/null
 	@BROWSER_PICTURES='$(CURDIR)/docs/images' scripts/go.sh test -tags integration -count=1 -timeout 20m -run TestScenarios ./test/browser
-	@BROWSER_PICTURES='$(CURDIR)/docs/images' scripts/go.sh test -tags integration -count=1 -timeout 20m -run TestInstalledPackages/make_dist/'(shop|app)' ./test/packages
+	@BROWSER_PICTURES='$(CURDIR)/docs/images' scripts/go.sh test -tags integration,release -count=1 -timeout 20m -run TestInstalledPackages/make_dist/'(shop|app)' ./test/packages
 
 .PHONY: fmt
 fmt: ## Format the Go files

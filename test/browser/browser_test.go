@@ -19,6 +19,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 const (
@@ -42,7 +43,7 @@ type outcome struct {
 
 func chromium() string { return cmp.Or(os.Getenv("CHROMIUM"), "/usr/bin/chromium-headless-shell") }
 
-// TestScenarios runs all scenarios in one browser, one after the other.
+// TestScenarios runs scenarios in one browser, one after the other: all of them at full size, and otherwise those of core.mjs.
 func TestScenarios(t *testing.T) {
 	testservices.NeedServers(t)
 	testservices.NeedNode(t)
@@ -143,7 +144,10 @@ func bundle(tb testing.TB) (dir string) {
 // scenarios is runScenarios for the file that the environment selects.
 func scenarios(tb testing.TB, env ...string) (lines <-chan string) {
 	tb.Helper()
-	which := "scenarios/all.mjs"
+	which := testtier.Size("scenarios/core.mjs", "scenarios/all.mjs")
+	if os.Getenv(onlyVariable) != "" {
+		which = "scenarios/all.mjs"
+	}
 	if pictures := os.Getenv(picturesVariable); pictures != "" {
 		which, env = "scenarios/pictures.mjs", append(env, "PICTURES="+pictures)
 	}

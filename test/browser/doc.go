@@ -5,6 +5,6 @@
 // control server to mint tokens, start agents and break the network. harness/control.mjs lists all
 // operations.
 //
-// BROWSER_ONLY=regexp runs only the scenarios with matching names. A failure reports the page's
-// console output, its requests and a screenshot.
+// Below full size, TestScenarios runs those of scenarios/core.mjs. BROWSER_ONLY=regexp selects among all
+// of them by name. A failure reports the page's console output, its requests and a screenshot.
 package browser

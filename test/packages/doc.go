@@ -2,9 +2,11 @@
 // ways that the docs describe, and runs a call with each. It also runs the projects of `gateway new`.
 // Only a run at full size needs the registries, for the dependencies of those projects.
 //
-// These tests run under `make check`:
-//   - road_test.go follows the pages of the guide, by the rules in reader_test.go. So a new command or listing of
-//     the guide needs no test of its own.
+// `make check` runs road_test.go, which follows the pages of the guide by the rules in reader_test.go. So a new command or
+// listing of the guide needs no test of its own.
+//
+// `make release-check PART=packages` adds these tests:
+//   - dist_test.go installs the files of `make dist`, and runs each template.
 //   - week_test.go takes the template app through deploys, outages and a full quota, in Chromium behind HAProxy.
 //     Each fault there belongs to a day in test/browser/scenarios/week.mjs.
 //   - reminder_test.go shows a reminder in the page of the default template, and in that of the manual.

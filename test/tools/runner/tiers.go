@@ -35,6 +35,13 @@ func testTier(root string) tier {
 	}
 }
 
+// concurrentCode are the packages whose unit tests `make check` repeats with the race detector, which makes them ten times
+// as slow. They carry the messages, and the tests of internal/task drive its subpackages. The part race-internal has the others.
+var concurrentCode = []string{
+	"./client/...", "./internal/api/...", "./internal/base/...", "./internal/cli/load", "./internal/cluster/...", "./internal/connector/...",
+	"./internal/orchestrator/...", "./internal/router/...", "./internal/streams/...", "./internal/task",
+}
+
 // checkTier has what `make check` adds to `make test`. integration are the packages with files of that tag.
 func checkTier(root string, integration []string, cores int) tier {
 	build, gateway := buildGateway(root)
@@ -42,7 +49,8 @@ func checkTier(root string, integration []string, cores int) tier {
 	const promptExit = "GORACE=atexit_sleep_ms=10"
 	stages := []stage{
 		pytest("Python", "test", "--ignore=tests/stories"),
-		pytest("Python stories", "test", "tests/stories"),
+		// The part python has the other stories of the adapters.
+		pytest("Python stories", "test", "tests/stories/test_payments.py", "tests/stories/test_approvals.py", "tests/stories/test_guide_excerpts.py"),
 		nodeTest("TypeScript"),
 	}
 	// The suites of test take longest, and the short stages then fill the lanes up to the end.
@@ -50,7 +58,7 @@ func checkTier(root string, integration []string, cores int) tier {
 	for _, dir := range integration {
 		stages = append(stages, goTest{build: "-tags integration", flags: "-count=1 -timeout 30m"}.stage(dir[len("./"):], dir).with(roomy))
 	}
-	race := goTest{build: "-race", flags: "-count=1"}.stage("race detector", "./internal/...", "./client/...", "./proto/...").with(roomy, promptExit)
+	race := goTest{build: "-race", flags: "-count=1"}.stage("race detector", concurrentCode...).with(roomy, promptExit)
 	return tier{
 		command:      []string{"make", "check"},
 		env:          []string{gateway},

@@ -39,6 +39,19 @@ func TestCheckRunsEachPackageWithTheTagIntegration(t *testing.T) {
 	}
 }
 
+func TestCheckRunsEachPackageWithFilesForTheRaceDetector(t *testing.T) {
+	t.Parallel()
+	root := checkoutRoot(t)
+	tagged, err := packagesWithTag(root, `integration \|\| race`)
+	must(t, err)
+	stages := checkTier(root, nil, 2).stages
+	for _, dir := range tagged {
+		if !slices.ContainsFunc(stages, func(s stage) bool { return covers(s, dir) && slices.Contains(s.command, "-race") }) {
+			t.Errorf("no stage runs %s with the race detector", dir)
+		}
+	}
+}
+
 func TestAPartRunsEachPackageWithTheTagRelease(t *testing.T) {
 	t.Parallel()
 	tagged, err := packagesWithTag(checkoutRoot(t), "release")
