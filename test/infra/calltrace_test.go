@@ -31,7 +31,7 @@ await worker.serve(async function lookUp(call) {
   const found = await call.step("fetch", () => call.text);
   if (call.attempt === 1) throw new RangeError(found);
   await call.write(found);
-}, { resumable: true, attempts: 2 });
+}, { resumable: true });
 `
 
 func researcher(ctx context.Context, call *client.Call) error {
@@ -39,7 +39,7 @@ func researcher(ctx context.Context, call *client.Call) error {
 	if err != nil {
 		return err
 	}
-	child, err := call.Call(ctx, "tb::w::librarian", call.Text)
+	child, err := call.Call(ctx, "tb::w::librarian", call.Text, client.WithCallAttempts(2))
 	if err != nil {
 		return err
 	}

@@ -81,7 +81,7 @@ func TestImportIsOneTrace(t *testing.T) {
 			t.Errorf("the span %q has content", s.GetName())
 		}
 	}
-	if slices.Sort(outcomes); !slices.Equal(outcomes, []string{"attempt ", "attempt failed", "queue ", "queue "}) {
+	if slices.Sort(outcomes); !slices.Equal(outcomes, []string{"attempt ", "attempt worker_lost", "queue ", "queue "}) {
 		t.Errorf("the waits and attempts are %q", outcomes)
 	}
 }
