@@ -151,7 +151,7 @@ func (s *session) frame(m *aetherv1.DownstreamMessage) {
 		if f.ConnectionAck.GetResumed() {
 			text = "resumed"
 		}
-		w.rec.note(check.Event{Kind: check.Joined, Who: w.who, Session: s.id, Gateway: s.gateway, Sender: w.source, Text: text})
+		w.rec.note(check.Event{Kind: check.Joined, Who: w.who, Session: s.id, Gateway: s.gateway, Sender: w.source, Text: text, History: f.ConnectionAck.GetHistoryId()})
 	case *aetherv1.DownstreamMessage_Gap:
 		w.rec.note(check.Event{Kind: check.Gap, Who: w.who, Session: s.id, Text: f.Gap.GetTopic()})
 	case *aetherv1.DownstreamMessage_ProgressUpdate:

@@ -129,7 +129,7 @@ func (w *workload) populate() {
 		w.receive(name, r, r.Receiver)
 	}
 	add("steady", agent(ws, "steady"), nil)
-	add("trusting", agent(ws, "trusting"), func(r *receiver) { r.trusting, r.options.MaxUnacked = true, 20 })
+	add("trusting", agent(ws, "trusting"), func(r *receiver) { r.trusting, r.InSDK, r.options.MaxUnacked = true, true, 20 })
 	add("restless", agent(ws, "restless"), func(r *receiver) { r.restless, r.slow = true, 200*time.Millisecond })
 	add("small", uniqueTask("small"), func(r *receiver) { r.options.MaxUnacked, r.slow = 4, 50*time.Millisecond })
 	add("sleeper", agent(ws, "sleeper"), func(r *receiver) { r.restless, r.away = true, 30*time.Second })

@@ -84,6 +84,7 @@ type Event struct {
 	Who     string `json:",omitempty"`
 	Session string `json:",omitempty"`
 	Gateway string `json:",omitempty"` // a process, "gateway/start"; each start has a new name
+	History string `json:",omitempty"` // the history id of a session that has joined
 
 	Sender string `json:",omitempty"` // the source address that receivers see
 	To     string `json:",omitempty"`
@@ -164,6 +165,8 @@ type Receiver struct {
 	Class string
 	// Remembers reports that it deduplicates, so it must process no message twice.
 	Remembers bool
+	// InSDK reports that the SDK does this for it. The SDK forgets its messages when a session has another history id.
+	InSDK bool
 }
 
 // History is a whole run. It ends when every promised message should have arrived.

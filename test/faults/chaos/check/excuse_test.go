@@ -36,6 +36,8 @@ func parseHistory(t *testing.T, lines ...string) History {
 				e.Rollback = true
 			case w == "poison":
 				e.Poison = true
+			case strings.HasPrefix(w, "history="):
+				e.History = w
 			case strings.HasPrefix(w, "at="):
 				e.Position = int64(w[3] - '0')
 			case strings.Contains(w, ">"):
@@ -275,6 +277,32 @@ func TestTimeForANoticeCountsFromTheReturnOfTheBroker(t *testing.T) {
 		}}
 		if got := Judge(h).Tasks.Untold; got != c.untold {
 			t.Errorf("%s, creator left at %v: %d untold, want %d", c.fault, c.left, got, c.untold)
+		}
+	}
+}
+
+func TestOnlyTheSDKRepeatsAMessageAndOnlyOnceInAnotherHistory(t *testing.T) {
+	t.Parallel()
+	const m = "us::x>ag::w::a#1"
+	for _, c := range []struct {
+		inSDK               bool
+		history             string
+		repeats, violations int
+	}{
+		{true, "2", 1, 0},
+		{true, "2", 2, 1},
+		{true, "1", 1, 1},
+		{false, "2", 1, 1},
+	} {
+		lines := []string{
+			"joined a/s1@g0/1 history=1", "attempt " + m, "stored " + m, "delivered a/s1@g0/1 " + m, "processed a " + m,
+			"joined a/s2@g1/1 history=" + c.history, "delivered a/s2@g1/1 " + m,
+		}
+		h := parseHistory(t, append(lines, slices.Repeat([]string{"processed a " + m}, c.repeats)...)...)
+		h.Receivers = slices.Clone(h.Receivers)
+		h.Receivers[0].InSDK = c.inSDK
+		if r := Judge(h); len(r.Violations) != c.violations {
+			t.Errorf("%+v:\n%s", c, report(r))
 		}
 	}
 }

@@ -88,7 +88,7 @@ type reader struct {
 	session   string
 	joined    time.Duration
 	stays     []*span // its sessions, which do not overlap
-	processed map[Message]bool
+	processed map[Message]int
 	position  map[string]int64 // by address, of the session
 	came      map[pair]*seqs   // of the session, shared and workers
 }
@@ -136,6 +136,7 @@ type judge struct {
 	first     map[pair]*seqs // of first deliveries to exclusive addresses
 	joins     map[string]int
 	began     map[string]time.Duration // sessions of readers
+	histories map[string]string        // of those sessions
 	newest    map[string]time.Duration // by session: the send time of its latest message
 	open      map[string]*span         // of readers, by session
 	faults    []*span
@@ -164,8 +165,9 @@ func Judge(h History) *Result {
 	j := &judge{
 		h: h, addresses: map[string]*address{}, readers: map[string]*reader{}, messages: map[Message]*message{},
 		first: map[pair]*seqs{}, joins: map[string]int{}, began: map[string]time.Duration{}, newest: map[string]time.Duration{}, open: map[string]*span{},
-		tasks:  map[string]*taskStory{},
-		result: &Result{Rows: map[string]*Row{}, Faults: map[string]int{}},
+		histories: map[string]string{},
+		tasks:     map[string]*taskStory{},
+		result:    &Result{Rows: map[string]*Row{}, Faults: map[string]int{}},
 	}
 	for _, r := range h.Receivers {
 		j.add(r)
@@ -180,7 +182,7 @@ func Judge(h History) *Result {
 
 func (j *judge) add(r Receiver) {
 	rd := &reader{
-		Receiver: r, processed: map[Message]bool{}, position: map[string]int64{}, came: map[pair]*seqs{},
+		Receiver: r, processed: map[Message]int{}, position: map[string]int64{}, came: map[pair]*seqs{},
 	}
 	j.readers[r.Name] = rd
 	join := func(name string, m mode, class string) {
@@ -286,6 +288,7 @@ func (j *judge) join(e Event) {
 	r.position, r.came = map[string]int64{}, map[pair]*seqs{}
 	s := &span{from: e.At, to: -1, gaps: map[string]bool{}}
 	j.open[e.Session], j.began[e.Session] = s, e.At
+	j.histories[e.Session] = e.History
 	r.stays = append(r.stays, s)
 }
 
@@ -350,11 +353,23 @@ func (j *judge) process(i int, e Event) {
 	if r == nil || m == nil {
 		return // delivered has reported it
 	}
-	if r.processed[m.Message] && r.Remembers {
+	if r.Remembers && r.processed[m.Message] >= j.allowedRuns(r, m) {
 		j.violate(Duplicated, m.Message, e.Who, i, "it was processed before")
 	}
-	r.processed[m.Message] = true
+	r.processed[m.Message]++
 	m.processed = true
+}
+
+// allowedRuns returns how often a receiver that deduplicates may process a message. The SDK may do so once in each
+// history in which the message has arrived.
+func (j *judge) allowedRuns(r *reader, m *message) int {
+	histories := map[string]bool{}
+	for _, d := range m.got {
+		if r.InSDK && d.who == r.Name {
+			histories[j.histories[d.session]] = true
+		}
+	}
+	return max(1, len(histories))
 }
 
 // deadLetter judges a dead letter: only a poison job may become one.
