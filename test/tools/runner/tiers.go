@@ -35,11 +35,11 @@ func testTier(root string) tier {
 	}
 }
 
-// concurrentCode are the packages whose unit tests `make check` repeats with the race detector, which makes them ten times
-// as slow. They carry the messages, and the tests of internal/task drive its subpackages. The part race-internal has the others.
+// concurrentCode are the packages whose unit tests `make check` repeats with the race detector.
+// The part race-internal of the release check has the other packages of internal.
 var concurrentCode = []string{
 	"./client/...", "./internal/api/...", "./internal/base/...", "./internal/cli/load", "./internal/cluster/...", "./internal/connector/...",
-	"./internal/orchestrator/...", "./internal/router/...", "./internal/streams/...", "./internal/task",
+	"./internal/orchestrator/...", "./internal/router/...", "./internal/streams/...", "./internal/task", "./proto/...",
 }
 
 // checkTier has what `make check` adds to `make test`. integration are the packages with files of that tag.
