@@ -87,7 +87,9 @@ func TestServeWorkspaces(t *testing.T) {
 		t.Errorf("the members are\n%s", out)
 	}
 
-	// A workspace that is deleted on one gateway ends on both.
+	// A workspace that is deleted on one gateway ends on both. By default, dial signs a new token each time.
+	oldToken, err := identityToken(t, clerk.flags)
+	check(t, err)
 	b.operate("workspace", "delete", ws, "--yes")
 	for _, p := range agents {
 		if s := p.end(); s.Code() != codes.PermissionDenied {
@@ -97,7 +99,7 @@ func TestServeWorkspaces(t *testing.T) {
 	for _, g := range []*gateway{a, b} {
 		// A gateway learns of the deletion and of the token's end separately.
 		if !testwait.Within(patience, func() bool {
-			_, err = dial(t, g, clerk)
+			_, err = dial(t, g, clerk, credentials(map[string]string{"bearer_token": oldToken}))
 			return statusOf(err).Code() != codes.FailedPrecondition
 		}) || statusOf(err).Code() != codes.Unauthenticated {
 			t.Errorf("an agent with a token from before the deletion: %v", err)
