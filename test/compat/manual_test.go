@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
@@ -57,10 +58,28 @@ func TestReleasedGuideRuns(t *testing.T) {
 	for name, sdk := range sdkChoices() {
 		t.Run(name, func(t *testing.T) {
 			env := []string{"AETHER_TEST_GATEWAY=" + gatewayWithReleasedTemplate(t, sdk), "AETHER_TEST_SETUPS=1"}
-			printed := runOffline(t, filepath.Join(manualTree(t, sdk), "test/packages"), env, reader, "-test.v", "-test.run=^TestTheGuideLeadsToProduction$")
+			tree := manualTree(t, sdk)
+			expectChangedOutput(t, tree)
+			printed := runOffline(t, filepath.Join(tree, "test/packages"), env, reader, "-test.v", "-test.run=^TestTheGuideLeadsToProduction$")
 			expectAllPassed(t, printed, "--- PASS", "--- SKIP")
 		})
 	}
+}
+
+// expectChangedOutput updates the two lines of output in the release's guide that the changelog lists as changed: the
+// position of the first dead letter, and the key in the message about a task's end.
+func expectChangedOutput(t *testing.T, tree string) {
+	t.Helper()
+	path := filepath.Join(tree, "docs/guide/messages.md")
+	page := string(try(os.ReadFile(path)).or(t))
+	for former, current := range map[string]string{
+		"0         …         rejected":      "1         …         rejected",
+		`{"reason":"","status":"completed"`: `{"key":"…","reason":"","status":"completed"`,
+	} {
+		equal(t, "the lines of the guide with "+former, strings.Count(page, former), 1)
+		page = strings.Replace(page, former, current, 1)
+	}
+	check(t, os.WriteFile(path, []byte(page), 0o600))
 }
 
 // gatewayWithReleasedTemplate returns a script that runs the current gateway. Only `gateway new DIR` differs: it writes the

@@ -38,7 +38,10 @@ var eventTriggers = []string{eventload.Queue, eventload.Join}
 // Two triggers run through a rolling upgrade from the newest release. Then gateways and workers are killed, while the sender
 // repeats its events. The long form has 20,000 events for each trigger, and also kills the broker.
 func TestTriggersThroughAnUpgradeAndKills(t *testing.T) {
-	slow(t)
+	needTools(t)
+	if !testtier.Long() { // the long form needs two cores to send a phase's events in time
+		t.Parallel()
+	}
 	s := newServers(t)
 	restartBroker := func() {}
 	if testtier.Long() {

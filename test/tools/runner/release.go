@@ -14,6 +14,8 @@ const (
 	fullSize = "AETHER_TEST_LONG=1"
 	// yearTest takes twenty minutes, and all of two cores.
 	yearTest = "^TestAppHasAGoodYear$"
+	// moveTest times a move, and derives the moments of its kills from that. Other tests would distort the time.
+	moveTest = "^TestMoveSurvivesKills$"
 )
 
 // A part is what `make release-check PART=name` runs. Its stages run one after the other.
@@ -42,7 +44,8 @@ func measured(name, dir, tests string) stage {
 var parts = map[string]part{
 	"internal": {stages: []stage{inRelease("-parallel 4", "./internal/...", "./client/...").with(fullSize)}},
 	"e2e":      {stages: []stage{inRelease("-parallel 4", "./test/e2e/...").with(fullSize)}},
-	"compat":   {stages: []stage{inRelease("", "./test/compat").with(fullSize)}},
+	"compat":   {stages: []stage{inRelease("-skip "+moveTest, "./test/compat").with(fullSize)}},
+	"move":     {stages: []stage{inRelease("-run "+moveTest, "./test/compat").with(fullSize)}},
 	"packages": {stages: []stage{inRelease("-skip "+yearTest, "./test/packages", "./scripts").with(fullSize)}},
 	"sdks": {stages: []stage{
 		inRelease("-parallel 4", "./test/sdk/...", "./test/conformance", "./test/browser").with(fullSize),
