@@ -149,7 +149,7 @@ func (s *shop) begin(t *testing.T) openCalls {
 	for _, sdk := range sdks {
 		for request := range shopAnswers {
 			name := sdk + ": " + request
-			answer := try(s.user.Call(s.user.ctx, agentAddress(sdk), request, s.attachment(t, "order.txt", "ten desks"))).or(t)
+			answer := try(s.user.Call(s.user.ctx(), agentAddress(sdk), request, s.attachment(t, "order.txt", "ten desks"))).or(t)
 			open.IDs[name] = answer.ID
 			if strings.HasSuffix(request, "question") {
 				s.awaitQuestion(t, open, name, answer)
@@ -186,7 +186,7 @@ func (s *shop) awaitQuestion(t *testing.T, open openCalls, name string, answer *
 func (s *shop) finish(t *testing.T, open openCalls) {
 	t.Helper()
 	listed := map[string]uint64{}
-	for question, err := range s.user.Questions(s.user.ctx, "") {
+	for question, err := range s.user.Questions(s.user.ctx(), "") {
 		check(t, err)
 		listed[question.CallID] = question.ID
 	}
@@ -200,7 +200,7 @@ func (s *shop) finish(t *testing.T, open openCalls) {
 			s.expectText(t, name, answer, want)
 			var files []string
 			for _, file := range answer.Files() {
-				files = append(files, file.Name+": "+string(try(file.Bytes(s.user.ctx)).or(t)))
+				files = append(files, file.Name+": "+string(try(file.Bytes(s.user.ctx())).or(t)))
 			}
 			equal(t, "files of "+name, files, []string{"receipt.txt: a receipt"})
 		}
@@ -231,23 +231,23 @@ func (s *shop) expectEffects(t *testing.T, open openCalls, want []string) {
 // has kept.
 func (s *shop) resume(t *testing.T, open openCalls, name, reply string) *client.Answer {
 	t.Helper()
-	answer := try(s.user.Attach(s.user.ctx, open.IDs[name])).or(t)
+	answer := try(s.user.Attach(s.user.ctx(), open.IDs[name])).or(t)
 	if question, asks := open.Questions[name]; asks {
 		equal(t, "code of "+name, read(s.user, answer).Code, client.CodeNeedsInput)
-		check(t, answer.ReplyTo(s.user.ctx, question, reply))
+		check(t, answer.ReplyTo(s.user.ctx(), question, reply))
 	}
 	return answer
 }
 
 func (s *shop) attachment(t *testing.T, name, content string) client.CallOption {
 	t.Helper()
-	return client.WithFiles(try(s.user.Upload(s.user.ctx, client.Upload{Name: name, Content: strings.NewReader(content)})).or(t))
+	return client.WithFiles(try(s.user.Upload(s.user.ctx(), client.Upload{Name: name, Content: strings.NewReader(content)})).or(t))
 }
 
 func (s *shop) chat(t *testing.T, adapter, conversation, text string, options ...client.CallOption) *client.Answer {
 	t.Helper()
 	options = append(options, client.InConversation(adapter+"-"+conversation))
-	return try(s.user.Call(s.user.ctx, "tb::"+workspace+"::"+adapter, text, options...)).or(t)
+	return try(s.user.Call(s.user.ctx(), "tb::"+workspace+"::"+adapter, text, options...)).or(t)
 }
 
 func (s *shop) expectText(t *testing.T, name string, answer *client.Answer, want string) {

@@ -85,33 +85,27 @@ func TestToolGetsItsArgumentsAsSent(t *testing.T) {
 			first, user := deploy(0), try(g.user(t, caller)).or(t)
 			control := try(mcp.NewClient(&mcp.Implementation{Name: "control"}, nil).Connect(t.Context(), &mcp.StreamableClientTransport{Endpoint: url}, nil)).or(t)
 			defer control.Close()
-			renewTimeLimit := func() {
-				ctx, cancel := context.WithTimeout(t.Context(), timeout)
-				t.Cleanup(cancel)
-				user.ctx = ctx
-			}
 			var approvals []func()
 			for seed := range testtier.Size[uint64](3, 60) {
-				renewTimeLimit()
 				arguments := randomObject(rand.New(rand.NewPCG(seed, 0)), 3)
 				if seed == 0 { // larger than a call's metadata
 					arguments = `{"rows":[` + strings.Repeat(`{"b":1,"a":2},`, 3000) + arguments + `]}`
 				}
-				want := try(control.CallTool(user.ctx, &mcp.CallToolParams{Name: "open", Arguments: json.RawMessage(arguments)})).or(t)
+				want := try(control.CallTool(user.ctx(), &mcp.CallToolParams{Name: "open", Arguments: json.RawMessage(arguments)})).or(t)
 				uses.Add(-1)
 				for _, sdk := range sdks {
 					expect := func(answer *client.Answer) {
 						var got mcp.CallToolResult
-						check(t, answer.JSON(user.ctx, &got))
+						check(t, answer.JSON(user.ctx(), &got))
 						if got.IsError || got.Content[0].(*mcp.TextContent).Text != want.Content[0].(*mcp.TextContent).Text {
 							t.Errorf("seed %d, %s: the server got %.200v, want %.200v", seed, sdk, got.Content[0], want.Content[0])
 						}
 					}
-					expect(try(user.Call(user.ctx, poolOf(sdk), "use open "+arguments)).or(t))
-					gated := try(user.Call(user.ctx, poolOf(sdk), "use gated "+arguments)).or(t)
+					expect(try(user.Call(user.ctx(), poolOf(sdk), "use open "+arguments)).or(t))
+					gated := try(user.Call(user.ctx(), poolOf(sdk), "use gated "+arguments)).or(t)
 					equal(t, "code before the approval", read(user, gated).Code, client.CodeNeedsInput)
 					approvals = append(approvals, func() {
-						check(t, gated.Reply(user.ctx, "approve"))
+						check(t, gated.Reply(user.ctx(), "approve"))
 						expect(gated)
 					})
 				}
@@ -121,7 +115,6 @@ func TestToolGetsItsArgumentsAsSent(t *testing.T) {
 			}
 			deploy(1)
 			for _, approve := range approvals {
-				renewTimeLimit()
 				approve()
 			}
 			equal(t, "uses of the tools", int(uses.Load()), 2*len(approvals))

@@ -17,7 +17,7 @@ func TestARetryKeepsToItsAttemptOnTheNewestRelease(t *testing.T) {
 	g := startDev(t, try(newest().gateway()).or(t), t.TempDir())
 	g.program = testservices.Gateway(t)
 	boss := g.agent(t, "boss")
-	id := try(boss.CreateTask(boss.ctx, client.TaskSpec{Pool: "render"})).or(t)
+	id := try(boss.CreateTask(boss.ctx(), client.TaskSpec{Pool: "render"})).or(t)
 	for _, line := range []string{"tasks cancel ", "tasks retry --attempt 1 ", "tasks cancel --attempt 2 "} {
 		g.operate(t, line+id)
 	}
@@ -25,5 +25,5 @@ func TestARetryKeepsToItsAttemptOnTheNewestRelease(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "in attempt 2, not in attempt 1") {
 		t.Errorf("the retry of an earlier attempt returned %v", err)
 	}
-	equal(t, "the status", try(boss.Task(boss.ctx, id)).or(t).Status, client.TaskCancelled)
+	equal(t, "the status", try(boss.Task(boss.ctx(), id)).or(t).Status, client.TaskCancelled)
 }

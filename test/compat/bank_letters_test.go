@@ -61,7 +61,7 @@ func (g *gateway) leaveLetters(t *testing.T, open openCalls) {
 	readers, sender := g.connectLetterReaders(t), g.agent(t, "sender")
 	erin, oscar := try(g.user(t, caller)).or(t), try(g.user(t, "oscar")).or(t)
 	reject := func(reader *peer, subject string) {
-		try(reader.Receive(reader.ctx)).or(t).DeadLetter(letterError)
+		try(reader.Receive(reader.ctx())).or(t).DeadLetter(letterError)
 		testwait.Eventually(t, subject+" is a dead letter", func() bool {
 			row, listed := g.letters(t)[subject]
 			open.IDs["letter "+subject] = fmt.Sprint(row.Position)
@@ -86,7 +86,7 @@ func (g *gateway) leaveLetters(t *testing.T, open openCalls) {
 		{"kept.user", sorter, erin, readers.agent},
 		{"kept.again", sorter, sender, readers.agent},
 	} {
-		try(l.from.Send(l.from.ctx, l.to, []byte(l.subject), client.WithSubject(l.subject), client.WithMetadata(map[string]string{"k": "ü"}))).or(t)
+		try(l.from.Send(l.from.ctx(), l.to, []byte(l.subject), client.WithSubject(l.subject), client.WithMetadata(map[string]string{"k": "ü"}))).or(t)
 		reject(l.reader, l.subject)
 	}
 
@@ -97,7 +97,7 @@ func (g *gateway) leaveLetters(t *testing.T, open openCalls) {
 	g.operate(t, "dead-letters replay "+open.IDs["letter kept.again"])
 	reject(readers.agent, "kept.again")
 	for _, p := range []*peer{readers.agent, readers.worker, readers.service, readers.neighbour, sender, erin, oscar} {
-		check(t, p.Close(p.ctx))
+		check(t, p.Close(p.ctx()))
 	}
 	g.operate(t, "dead-letters replay "+open.IDs["letter replayed.unread"])
 	g.operate(t, "users erase oscar --yes")
@@ -124,7 +124,7 @@ func (g *gateway) replayLetters(t *testing.T, open openCalls) {
 	m := sorter.next(t)
 	equal(t, "fields of a replayed letter", []string{m.Source, m.Subject, m.Metadata["k"], string(m.Payload)}, []string{"us::erin::main", "kept.user", "ü", "kept.user"})
 
-	check(t, readers.worker.Close(readers.worker.ctx))
+	check(t, readers.worker.Close(readers.worker.ctx()))
 	g.operate(t, "dead-letters replay --all")
 	for p, want := range map[*peer][]string{
 		sorter: {"kept.agent", "kept.again"}, readers.service: {"kept.service"}, readers.neighbour: {"kept.neighbour"},

@@ -51,7 +51,7 @@ func keyedTask(owner, name string) client.TaskSpec {
 
 func (p *peer) createKeyed(t *testing.T, owner, name string) string {
 	t.Helper()
-	return try(p.CreateTask(p.ctx, keyedTask(owner, name))).or(t)
+	return try(p.CreateTask(p.ctx(), keyedTask(owner, name))).or(t)
 }
 
 // leaveKeyedTasks has two processes of each owner create tasks with keys.
@@ -64,16 +64,16 @@ func (g *gateway) leaveKeyedTasks(t *testing.T, open openCalls) {
 			return open.IDs[owner+": "+name]
 		}
 		for name, end := range map[string]func(id string) (*client.TaskInfo, error){
-			"completed": func(id string) (*client.TaskInfo, error) { return worker.CompleteTask(worker.ctx, id) },
-			"failed":    func(id string) (*client.TaskInfo, error) { return worker.FailTask(worker.ctx, id, "no paper") },
-			"replaced":  func(id string) (*client.TaskInfo, error) { return worker.FailTask(worker.ctx, id, "no paper") },
-			"cancelled": func(id string) (*client.TaskInfo, error) { return first.CancelTask(first.ctx, id, "not needed") },
+			"completed": func(id string) (*client.TaskInfo, error) { return worker.CompleteTask(worker.ctx(), id) },
+			"failed":    func(id string) (*client.TaskInfo, error) { return worker.FailTask(worker.ctx(), id, "no paper") },
+			"replaced":  func(id string) (*client.TaskInfo, error) { return worker.FailTask(worker.ctx(), id, "no paper") },
+			"cancelled": func(id string) (*client.TaskInfo, error) { return first.CancelTask(first.ctx(), id, "not needed") },
 		} {
 			id := create(first, name)
 			worker.claimNext(t, id)
 			try(end(id)).or(t)
 		}
-		check(t, worker.Close(worker.ctx))
+		check(t, worker.Close(worker.ctx()))
 
 		// The release lets another process create an equal task under the key of one that has failed.
 		open.IDs[owner+": failed and replaced"] = open.IDs[owner+": replaced"]
@@ -84,8 +84,8 @@ func (g *gateway) leaveKeyedTasks(t *testing.T, open openCalls) {
 		create(second, "twin b")
 		equal(t, "the task of a second creator", second.createKeyed(t, owner, "queued"), open.IDs[owner+": queued"])
 		equal(t, "the tasks of the "+owner, len(g.list(t, "tasks list --to "+poolOf("for-"+owner))), 10)
-		check(t, first.Close(first.ctx))
-		check(t, second.Close(second.ctx))
+		check(t, first.Close(first.ctx()))
+		check(t, second.Close(second.ctx()))
 	}
 
 	open.IDs["named"], open.IDs["notifying"], _ = g.createWithUnsharedKeys(t)
@@ -98,7 +98,7 @@ func (g *gateway) createWithUnsharedKeys(t *testing.T) (named, notifying string,
 	service, window := g.service(t, "billing", client.Service("billing", "main")), g.processOf(t, "user", "notified")
 	spec := keyedTask("one-address", "notifying")
 	spec.Notify = true
-	return service.createKeyed(t, "one-address", "named"), try(window.CreateTask(window.ctx, spec)).or(t), window
+	return service.createKeyed(t, "one-address", "named"), try(window.CreateTask(window.ctx(), spec)).or(t), window
 }
 
 // finishKeyedTasks repeats the requests, and expects that each open task runs once.
@@ -125,7 +125,7 @@ func (g *gateway) finishKeyedTasks(t *testing.T, open openCalls) {
 			want[id(name)] = "completed"
 		}
 		equal(t, "the tasks of the "+owner, g.statuses(t, "for-"+owner), want)
-		equal(t, "the start of the late task", time.Until(try(newcomer.Task(newcomer.ctx, id("late"))).or(t).StartAt).Round(time.Hour), 24*time.Hour-upgradeTime)
+		equal(t, "the start of the late task", time.Until(try(newcomer.Task(newcomer.ctx(), id("late"))).or(t).StartAt).Round(time.Hour), 24*time.Hour-upgradeTime)
 	}
 
 	named, notifying, window := g.createWithUnsharedKeys(t)
@@ -165,7 +165,7 @@ func (g *gateway) startTaskWorker(t *testing.T, impl string) *taskWorker {
 }
 
 func (w *taskWorker) serveCalls() {
-	go w.Serve(w.ctx, func(_ context.Context, call *client.Call) error {
+	go w.Serve(w.owner.Context(), func(_ context.Context, call *client.Call) error {
 		w.note(call.Text)
 		_, err := fmt.Fprint(call, "done")
 		return err
@@ -188,7 +188,7 @@ func (w *taskWorker) sortedRuns() []string {
 func (w *taskWorker) expectRuns(t *testing.T, want ...string) {
 	t.Helper()
 	testwait.Eventually(t, fmt.Sprintf("%s runs %q", w.Address(), want), func() bool { return len(w.sortedRuns()) >= len(want) })
-	check(t, w.Close(w.ctx))
+	check(t, w.Close(w.ctx()))
 	equal(t, "the runs of "+w.Address(), w.sortedRuns(), want)
 }
 
@@ -208,10 +208,10 @@ func (g *gateway) leavePoolsPaused(t *testing.T, open openCalls) {
 			line += " --no-tasks"
 		}
 		g.operate(t, line)
-		open.IDs[impl+": call"] = try(creator.Call(creator.ctx, poolOf(impl), "call")).or(t).ID
-		open.IDs[impl+": task"] = try(creator.CreateTask(creator.ctx, client.TaskSpec{Pool: impl, Payload: []byte("task")})).or(t)
+		open.IDs[impl+": call"] = try(creator.Call(creator.ctx(), poolOf(impl), "call")).or(t).ID
+		open.IDs[impl+": task"] = try(creator.CreateTask(creator.ctx(), client.TaskSpec{Pool: impl, Payload: []byte("task")})).or(t)
 	}
-	check(t, creator.Close(creator.ctx))
+	check(t, creator.Close(creator.ctx()))
 }
 
 func (g *gateway) resumePools(t *testing.T, open openCalls) {
@@ -225,13 +225,13 @@ func (g *gateway) resumePools(t *testing.T, open openCalls) {
 			held = append(held, "task")
 		}
 		for _, name := range held {
-			task := try(creator.Task(creator.ctx, open.IDs[impl+": "+name])).or(t)
+			task := try(creator.Task(creator.ctx(), open.IDs[impl+": "+name])).or(t)
 			if task.Status != client.TaskQueued || !strings.Contains(task.QueueReason, pauseReason) {
 				t.Errorf("the %s of %s is %s because of %q, want it queued because of the pause", name, impl, task.Status, task.QueueReason)
 			}
 		}
 		g.operate(t, "agents resume "+poolOf(impl))
-		equal(t, "the answer of "+impl, read(creator, try(creator.Attach(creator.ctx, open.IDs[impl+": call"])).or(t)), outcome{Text: "done"})
+		equal(t, "the answer of "+impl, read(creator, try(creator.Attach(creator.ctx(), open.IDs[impl+": call"])).or(t)), outcome{Text: "done"})
 		worker.expectRuns(t, "call", "task")
 		equal(t, "the work of "+impl, g.statuses(t, impl), map[string]string{open.IDs[impl+": call"]: "completed", open.IDs[impl+": task"]: "completed"})
 	}
@@ -244,7 +244,7 @@ func (g *gateway) leaveTasksOfRemovedMember(t *testing.T, open openCalls) {
 	for _, name := range []string{"queued", "soon"} {
 		open.IDs["mallory: "+name] = mallory.createKeyed(t, "mallory", name)
 	}
-	check(t, mallory.Close(mallory.ctx))
+	check(t, mallory.Close(mallory.ctx()))
 	g.operate(t, "workspace members acme --remove mallory")
 }
 

@@ -133,7 +133,7 @@ func (b bank) beginCalls(t *testing.T, open openCalls) {
 			}
 		}
 		testwait.Eventually(t, "a call of "+sdk+" sleeps, and another has stalled", func() bool {
-			sleeper := try(b.user.Task(b.user.ctx, open.IDs[sdk+": sleep"])).or(t)
+			sleeper := try(b.user.Task(b.user.ctx(), open.IDs[sdk+": sleep"])).or(t)
 			return sleeper.Status == "hibernated" && slices.Contains(b.effects(t), sdk+": crash: stall")
 		})
 	}
@@ -150,7 +150,7 @@ func (b bank) finishCalls(t *testing.T, open openCalls) {
 			answer := b.resume(t, open, name, "yes")
 			// A run that differs from its journal cannot tell that a question without a key is the same, so it may ask again.
 			if request == "renamed" && read(b.user, answer).Code == client.CodeNeedsInput {
-				check(t, answer.ReplyTo(b.user.ctx, answer.Question(), "yes"))
+				check(t, answer.ReplyTo(b.user.ctx(), answer.Question(), "yes"))
 			}
 			b.expectText(t, name, answer, call.answer)
 		}
@@ -171,8 +171,8 @@ func (g *gateway) chatAboutReminders(t *testing.T) reminderChat {
 
 func (c reminderChat) say(t *testing.T, text string) string {
 	t.Helper()
-	answer := try(c.Call(c.ctx, poolOf("go"), text, client.InConversation("reminders"))).or(t)
-	return try(answer.Text(c.ctx)).or(t)
+	answer := try(c.Call(c.ctx(), poolOf("go"), text, client.InConversation("reminders"))).or(t)
+	return try(answer.Text(c.ctx())).or(t)
 }
 
 // expectReminders expects that one reminder has become due during the upgrade, and that the others still wait.
@@ -181,11 +181,11 @@ func (g *gateway) expectReminders(t *testing.T) {
 	chat := g.chatAboutReminders(t)
 	var fired []string
 	testwait.Eventually(t, "a reminder fires", func() bool {
-		calls, _, err := chat.Conversation(chat.ctx, client.ConversationFilter{Workspace: workspace, ContextID: "reminders"})
+		calls, _, err := chat.Conversation(chat.ctx(), client.ConversationFilter{Workspace: workspace, ContextID: "reminders"})
 		check(t, err)
 		for _, call := range calls {
 			if name := call.Task.Metadata["aether.schedule.name"]; name != "" {
-				fired = append(fired, name+": "+read(chat.peer, try(chat.Attach(chat.ctx, call.Task.ID)).or(t)).Text)
+				fired = append(fired, name+": "+read(chat.peer, try(chat.Attach(chat.ctx(), call.Task.ID)).or(t)).Text)
 			}
 		}
 		return len(fired) > 0
@@ -213,7 +213,7 @@ func accountOf(name string) string { return client.Agent(workspace, "account", n
 // deposit returns the balance that an account replies with.
 func (p *peer) deposit(t *testing.T, account, key string, amount int) int {
 	t.Helper()
-	return try(agent.Request[int](p.ctx, p.Client, accountOf(account), "deposit", amount, client.WithRequestKey(key))).or(t)
+	return try(agent.Request[int](p.ctx(), p.Client, accountOf(account), "deposit", amount, client.WithRequestKey(key))).or(t)
 }
 
 // leaveAccountsOpen sets timers and makes two keyed requests. The agent then crashes between storing and sending a transfer.
@@ -222,10 +222,10 @@ func (b bank) leaveAccountsOpen(t *testing.T) {
 	sender := b.gateway.agent(t, "sender")
 	for _, name := range accounts {
 		account, owner := b.startAccount(t, name), try(b.gateway.user(t, name)).or(t)
-		try(agent.Request[bool](owner.ctx, owner.Client, accountOf(name), "open", struct{}{})).or(t)
+		try(agent.Request[bool](owner.ctx(), owner.Client, accountOf(name), "open", struct{}{})).or(t)
 		equal(t, "the balances", []int{owner.deposit(t, name, "first", 100), owner.deposit(t, name, "second", 50)}, []int{100, 150})
-		check(t, owner.Close(owner.ctx))
-		try(sender.Send(sender.ctx, accountOf(name), []byte("29"), client.WithSubject("transfer"))).or(t)
+		check(t, owner.Close(owner.ctx()))
+		try(sender.Send(sender.ctx(), accountOf(name), []byte("29"), client.WithSubject("transfer"))).or(t)
 		check(t, account.Wait())
 	}
 }
@@ -251,7 +251,7 @@ func (b bank) continueAccounts(t *testing.T) {
 			Balance int
 			Hours   map[string]int // until each timer
 		}
-		got := try(agent.Request[summary](owner.ctx, owner.Client, accountOf(name), "summary", struct{}{})).or(t)
+		got := try(agent.Request[summary](owner.ctx(), owner.Client, accountOf(name), "summary", struct{}{})).or(t)
 		equal(t, "the account of "+name, got, summary{Balance: 125, Hours: map[string]int{"statement": 22}})
 
 		account.terminate(t)

@@ -24,7 +24,7 @@ type outcome struct {
 }
 
 func read(p *peer, a *client.Answer) outcome {
-	text, err := a.Text(p.ctx)
+	text, err := a.Text(p.ctx())
 	if e, ok := errors.AsType[*client.Error](err); ok {
 		return outcome{text, e.Code, e.Message}
 	} else if err != nil {
@@ -35,7 +35,7 @@ func read(p *peer, a *client.Answer) outcome {
 
 func (o *opened) attach(t *testing.T, p *peer, name string) *client.Answer {
 	t.Helper()
-	return try(p.Attach(p.ctx, o.IDs["call "+name])).or(t)
+	return try(p.Attach(p.ctx(), o.IDs["call "+name])).or(t)
 }
 
 // shifted returns events that the release read, with the times that they have after the restore.
@@ -50,7 +50,7 @@ func (o *opened) shifted(events []client.AnswerEvent) []client.AnswerEvent {
 // serve answers each call with a description of what its handler got.
 func (p *peer) serve(t *testing.T) *peer {
 	t.Helper()
-	ctx, stop := context.WithCancel(p.ctx)
+	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
@@ -75,7 +75,7 @@ func (o *opened) expectAnswers(t *testing.T) {
 	erin := try(o.user(t, caller)).or(t)
 	for name, stored := range o.Answers {
 		var got []client.AnswerEvent
-		for e, err := range o.attach(t, erin, name).Events(erin.ctx) {
+		for e, err := range o.attach(t, erin, name).Events(erin.ctx()) {
 			if got = append(got, e); err != nil || len(got) == len(stored) {
 				break
 			}
@@ -94,11 +94,11 @@ func (o *opened) expectAnswers(t *testing.T) {
 	} {
 		equal(t, "outcome of the call "+name, read(erin, o.attach(t, erin, name)), want)
 	}
-	again := try(erin.Call(erin.ctx, agentAddress("oracle"), "failed", client.WithCallKey("failed"))).or(t)
+	again := try(erin.Call(erin.ctx(), agentAddress("oracle"), "failed", client.WithCallKey("failed"))).or(t)
 	equal(t, "call of a stored key", again.ID, o.IDs["call failed"])
 
 	dave := try(o.user(t, "dave")).or(t)
-	_, err := dave.Attach(dave.ctx, again.ID)
+	_, err := dave.Attach(dave.ctx(), again.ID)
 	equal(t, "code for another user", client.CodeOf(err), client.CodeNotFound)
 }
 
@@ -123,7 +123,7 @@ func (o *opened) known(events []client.AnswerEvent) []client.AnswerEvent {
 // expectConversation reads the stored conversation.
 func (o *opened) expectConversation(t *testing.T) {
 	erin := try(o.user(t, caller)).or(t)
-	records, _, err := erin.Conversation(erin.ctx, client.ConversationFilter{ContextID: "chat"})
+	records, _, err := erin.Conversation(erin.ctx(), client.ConversationFilter{ContextID: "chat"})
 	check(t, err)
 	var got, want []client.ChatMessage
 	for _, r := range slices.Backward(records) {
@@ -146,7 +146,7 @@ func (o *opened) expectConversation(t *testing.T) {
 
 	// Its next call goes to an agent that has no other calls.
 	o.agent(t, "historian").serve(t)
-	next := try(erin.Call(erin.ctx, agentAddress("historian"), "go on", client.InConversation("chat"))).or(t)
+	next := try(erin.Call(erin.ctx(), agentAddress("historian"), "go on", client.InConversation("chat"))).or(t)
 	equal(t, "history of the next call", history(t, erin, next.ID), "caller: completed|agent: Grüße, 世界\r\n|"+
 		"caller: dialogue|agent: plan;|agent: Read the logs?|caller: approve|agent: read;|agent: Drop the database?|caller: refuse|agent: kept|"+
 		"caller: retried|agent: attempt 2|")
@@ -155,7 +155,7 @@ func (o *opened) expectConversation(t *testing.T) {
 // history returns the history that the handler of [peer.serve] got in a call.
 func history(t *testing.T, p *peer, id string) (text string) {
 	t.Helper()
-	for e, err := range try(p.Attach(p.ctx, id)).or(t).Events(p.ctx) {
+	for e, err := range try(p.Attach(p.ctx(), id)).or(t).Events(p.ctx()) {
 		if check(t, err); e.Name == "history" {
 			text += string(e.Data)
 		}
@@ -172,12 +172,12 @@ func (o *opened) expectOpenCalls(t *testing.T) {
 	for _, name := range []string{"question", "second question"} {
 		a := o.attach(t, erin, name)
 		equal(t, "code of "+name, read(erin, a).Code, client.CodeNeedsInput)
-		check(t, a.Reply(erin.ctx, "no"))
+		check(t, a.Reply(erin.ctx(), "no"))
 	}
 	for _, name := range []string{"paused", "waiting_authority", "hibernated"} {
-		try(erin.ResumeTask(erin.ctx, o.IDs["call "+name])).or(t)
+		try(erin.ResumeTask(erin.ctx(), o.IDs["call "+name])).or(t)
 	}
-	try(erin.RetryTask(erin.ctx, o.IDs["call failed"])).or(t)
+	try(erin.RetryTask(erin.ctx(), o.IDs["call failed"])).or(t)
 
 	for name, want := range map[string]string{
 		"question":                       "plan;[no, attempt 1, resumed true]",
@@ -193,7 +193,7 @@ func (o *opened) expectOpenCalls(t *testing.T) {
 		"waiting_dependency":             "partial[waiting_dependency, attempt 1, resumed false]",
 		"hibernated":                     "partial[hibernated, attempt 1, resumed false]",
 	} {
-		testwait.Eventually(t, "the call "+name+" ends", func() bool { return try(erin.Task(erin.ctx, o.IDs["call "+name])).or(t).Status.Over() })
+		testwait.Eventually(t, "the call "+name+" ends", func() bool { return try(erin.Task(erin.ctx(), o.IDs["call "+name])).or(t).Status.Over() })
 		equal(t, "outcome of the call "+name, read(erin, o.attach(t, erin, name)), outcome{Text: want})
 	}
 	equal(t, "history after the second question", history(t, erin, o.IDs["call second question"]),

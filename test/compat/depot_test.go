@@ -171,7 +171,7 @@ func finishDepot(t *testing.T, g *gateway, open openCalls) {
 			name := sdk + ": " + request
 			answer := s.resume(t, open, name, "yes")
 			if request == "message" {
-				check(t, answer.Send(s.user.ctx, "yes"))
+				check(t, answer.Send(s.user.ctx(), "yes"))
 			}
 			s.expectText(t, name, answer, fmt.Sprintf("version %d: yes", call.version))
 			for _, step := range call.steps {

@@ -70,7 +70,7 @@ func TestRowsExpireOnAQuietCluster(t *testing.T) {
 		return err
 	}
 	check(t, send(sender.Address()))
-	try(sender.Receive(sender.ctx)).or(t).DeadLetter("poison")
+	try(sender.Receive(sender.ctx())).or(t).DeadLetter("poison")
 	testwait.Eventually(t, "the dead letter", func() bool { return len(old.list(t, "dead-letters list")) == 1 })
 
 	// Each user reads a message in one window and closes that. A second window is closed before its message.
@@ -81,7 +81,7 @@ func TestRowsExpireOnAQuietCluster(t *testing.T) {
 		window := try(g.user(t, fmt.Sprint("user", users))).or(t)
 		check(t, send(window.Address()))
 		window.next(t)
-		check(t, window.Close(window.ctx))
+		check(t, window.Close(window.ctx()))
 		err := sendToClosedWindow()
 		if client.CodeOf(err) != client.CodeQuotaExceeded {
 			check(t, err)

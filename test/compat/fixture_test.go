@@ -238,25 +238,25 @@ func (o *opened) expectCredentials(t *testing.T) {
 
 func (o *opened) expectRules(t *testing.T) {
 	boss := o.agent(t, "boss")
-	if _, err := boss.Send(boss.ctx, agentAddress("vault"), nil); !client.IsPermission(err) {
+	if _, err := boss.Send(boss.ctx(), agentAddress("vault"), nil); !client.IsPermission(err) {
 		t.Errorf("sending against a deny rule: got %v, want a permission error", err)
 	}
-	try(boss.Send(boss.ctx, "sv::billing::main", nil)).or(t)
+	try(boss.Send(boss.ctx(), "sv::billing::main", nil)).or(t)
 }
 
 func (o *opened) expectGrants(t *testing.T) {
 	boss, shop := o.agent(t, "boss"), o.agent(t, "shop")
 	for grant, delegate := range map[string]*peer{"grant": boss, "derived grant": o.agent(t, "deputy")} {
-		try(delegate.Send(delegate.ctx, shop.Address(), nil, client.WithGrant(o.IDs[grant]))).or(t)
+		try(delegate.Send(delegate.ctx(), shop.Address(), nil, client.WithGrant(o.IDs[grant]))).or(t)
 		equal(t, "subject of the "+grant, shop.next(t).OnBehalfOf, client.Principal{Type: "user", ID: "carol"})
 	}
-	_, err := boss.Send(boss.ctx, shop.Address(), nil, client.WithGrant(o.IDs["revoked grant"]))
+	_, err := boss.Send(boss.ctx(), shop.Address(), nil, client.WithGrant(o.IDs["revoked grant"]))
 	equal(t, "code of a send under a revoked grant", client.CodeOf(err), client.CodeGrantInvalid)
 }
 
 func (o *opened) expectKeys(t *testing.T) {
 	boss := o.agent(t, "boss")
-	ctx, kv := boss.ctx, boss.Keys(client.KeySpace{})
+	ctx, kv := boss.ctx(), boss.Keys(client.KeySpace{})
 	for scope, want := range map[client.Scope]string{
 		client.ScopeWorkspace: "\x00value\xff", client.ScopeGlobal: "global", client.ScopeExclusive: "exclusive",
 	} {
@@ -273,7 +273,7 @@ func (o *opened) expectKeys(t *testing.T) {
 // expectTasks completes each task that had not ended, and retries a failed one.
 func (o *opened) expectTasks(t *testing.T) {
 	boss, clerk := o.agent(t, "boss"), o.agent(t, "clerk")
-	ctx := boss.ctx
+	ctx := boss.ctx()
 	complete := func(p *peer, state string, attempt int) {
 		t.Helper()
 		info := try(p.CompleteTask(ctx, o.IDs[state])).or(t)
@@ -313,9 +313,9 @@ func (o *opened) expectTasks(t *testing.T) {
 // that the release issued, and that its clean close still completes the launch.
 func (o *opened) expectLaunch(t *testing.T) {
 	lazy := try(o.connect(t, client.Options{Identity: client.Agent(workspace, "lazy", "1"), TaskToken: o.IDs["launch token"]})).or(t)
-	equal(t, "launch parameter", try(lazy.Config(lazy.ctx)).or(t).Task["lp.image"], "lazy:1")
+	equal(t, "launch parameter", try(lazy.Config(lazy.ctx())).or(t).Task["lp.image"], "lazy:1")
 	equal(t, "backlog of the launched agent", string(lazy.next(t).Payload), "wake up")
-	check(t, lazy.Close(lazy.ctx))
+	check(t, lazy.Close(lazy.ctx()))
 	testwait.Eventually(t, "the launch is completed", func() bool {
 		return slices.ContainsFunc(o.list(t, "tasks list --status completed"), func(row map[string]any) bool { return row["task_id"] == o.IDs["starting"] })
 	})
@@ -342,7 +342,7 @@ func (o *opened) expectPools(t *testing.T) {
 func (o *opened) expectRetries(t *testing.T) {
 	const pool = "tb::acme::nightly"
 	boss := o.agent(t, "boss")
-	equal(t, "no consumers of the durable pool", try(boss.Send(boss.ctx, pool, []byte("after the upgrade"))).or(t).NoConsumers, false)
+	equal(t, "no consumers of the durable pool", try(boss.Send(boss.ctx(), pool, []byte("after the upgrade"))).or(t).NoConsumers, false)
 	for address, c := range map[string]struct {
 		consumer *peer
 		attempts map[string]int

@@ -40,9 +40,9 @@ func (g *gateway) takeTurns(t *testing.T, env ...string) {
 			if turn == turns-1 {
 				delete(timers, fmt.Sprint("later", turn))
 			}
-			first := try(agent.Request[int](sender.ctx, sender.Client, to, "ticks.set", timers, key)).or(t)
+			first := try(agent.Request[int](sender.ctx(), sender.Client, to, "ticks.set", timers, key)).or(t)
 			// A second run would set a further timer.
-			equal(t, "the reply to a repeat", try(agent.Request[int](sender.ctx, sender.Client, to, "ticks.set", map[string]int{"surplus": 0}, key)).or(t), first)
+			equal(t, "the reply to a repeat", try(agent.Request[int](sender.ctx(), sender.Client, to, "ticks.set", map[string]int{"surplus": 0}, key)).or(t), first)
 		}
 		if turn == turns-1 {
 			awaitTimers(carts * (2*turns - 1))
@@ -66,11 +66,11 @@ func TestAHostOfTheReleaseLosesNothingThatThisOneHasStored(t *testing.T) {
 	add := func(key int) int {
 		t.Helper()
 		type summary struct{ Hours map[string]int }
-		_, err := agent.Send(sender.ctx, sender.Client, cart, "item.add", "", client.WithRequestKey(fmt.Sprint(key)))
+		_, err := agent.Send(sender.ctx(), sender.Client, cart, "item.add", "", client.WithRequestKey(fmt.Sprint(key)))
 		check(t, err)
-		reply := try(agent.Request[summary](sender.ctx, sender.Client, cart, "item.add", "")).or(t)
+		reply := try(agent.Request[summary](sender.ctx(), sender.Client, cart, "item.add", "")).or(t)
 		equal(t, "the timers", reply.Hours, map[string]int{"soon": 1, "late": 24})
-		return try(agent.Request[int](sender.ctx, sender.Client, cart, "ticks.set", map[string]int{})).or(t) - 1
+		return try(agent.Request[int](sender.ctx(), sender.Client, cart, "ticks.set", map[string]int{})).or(t) - 1
 	}
 	awaitLetter := func(host *process, reason string) (position any) {
 		t.Helper()
@@ -86,10 +86,10 @@ func TestAHostOfTheReleaseLosesNothingThatThisOneHasStored(t *testing.T) {
 
 	host := g.startHost(t, current)
 	for key := range items - 1 {
-		try(agent.Send(sender.ctx, sender.Client, cart, "item.add", "", client.WithRequestKey(fmt.Sprint(key)))).or(t)
+		try(agent.Send(sender.ctx(), sender.Client, cart, "item.add", "", client.WithRequestKey(fmt.Sprint(key)))).or(t)
 	}
 	equal(t, "items", add(items-1), items)
-	try(agent.Request[int](sender.ctx, sender.Client, cart, "gift.send", "ag::elsewhere::cart::bob")).or(t)
+	try(agent.Request[int](sender.ctx(), sender.Client, cart, "gift.send", "ag::elsewhere::cart::bob")).or(t)
 	refused := awaitLetter(host, "is refused")
 	host.terminate(t)
 
@@ -106,7 +106,7 @@ func TestAHostOfTheReleaseLosesNothingThatThisOneHasStored(t *testing.T) {
 	host.terminate(t)
 
 	host = g.startHost(t, newest().version)
-	try(agent.Send(sender.ctx, sender.Client, cart, "item.add", "")).or(t)
+	try(agent.Send(sender.ctx(), sender.Client, cart, "item.add", "")).or(t)
 	check(t, host.Await("the refusal of the marker", func() bool { return strings.Contains(host.Log(), "needs a newer SDK") }))
 	host.terminate(t)
 

@@ -146,8 +146,8 @@ func (g *gateway) letterSubjects(t *testing.T, prefix string) []string {
 func (g *gateway) leaveLetterOf(t *testing.T, name string) (position string) {
 	t.Helper()
 	user, reader := try(g.user(t, name)).or(t), g.agent(t, "sorter"+name)
-	try(user.Send(user.ctx, reader.Address(), []byte("a secret of "+name), client.WithSubject("of."+name))).or(t)
-	try(reader.Receive(reader.ctx)).or(t).DeadLetter(letterError)
+	try(user.Send(user.ctx(), reader.Address(), []byte("a secret of "+name), client.WithSubject("of."+name))).or(t)
+	try(reader.Receive(reader.ctx())).or(t).DeadLetter(letterError)
 	testwait.Eventually(t, "the dead letter of "+name, func() bool {
 		for at, subject := range g.letterRows(t) {
 			if subject == "of."+name {
@@ -156,7 +156,7 @@ func (g *gateway) leaveLetterOf(t *testing.T, name string) (position string) {
 		}
 		return position != ""
 	})
-	check(t, errors.Join(user.Close(user.ctx), reader.Close(reader.ctx)))
+	check(t, errors.Join(user.Close(user.ctx()), reader.Close(reader.ctx())))
 	return position
 }
 

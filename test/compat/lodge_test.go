@@ -132,13 +132,13 @@ func (g *gateway) finishDelayedTasks(t *testing.T, open openCalls) {
 	creator, worker := g.agent(t, "sender"), g.worker(t, "cleaner")
 	complete := func(id string) {
 		worker.claimNext(t, id)
-		try(worker.CompleteTask(worker.ctx, id)).or(t)
+		try(worker.CompleteTask(worker.ctx(), id)).or(t)
 	}
 	complete(open.IDs["soon"])
 	// The worker would get the older task first if that were due.
-	complete(try(creator.CreateTask(creator.ctx, client.TaskSpec{Pool: "cleaner", Type: "undelayed"})).or(t))
+	complete(try(creator.CreateTask(creator.ctx(), client.TaskSpec{Pool: "cleaner", Type: "undelayed"})).or(t))
 
-	late := try(creator.Task(creator.ctx, open.IDs["late"])).or(t)
+	late := try(creator.Task(creator.ctx(), open.IDs["late"])).or(t)
 	equal(t, "the task that is not due", []any{late.Status, late.Type, time.Until(late.StartAt).Round(time.Hour)},
 		[]any{client.TaskQueued, "late", 24*time.Hour - upgradeTime})
 }
@@ -154,7 +154,7 @@ func (g *gateway) continueCart(t *testing.T) {
 		Items []string
 		Hours map[string]int // until each timer
 	}
-	got := try(agent.Request[summary](mailer.ctx, mailer.Client, reminder.Source, "item.add", "milk")).or(t)
+	got := try(agent.Request[summary](mailer.ctx(), mailer.Client, reminder.Source, "item.add", "milk")).or(t)
 	equal(t, "the cart", got, summary{Items: []string{"tea", "milk"}, Hours: map[string]int{"late": 22}})
 	equal(t, "further reminders", mailer.backlog(t, mailer, mailer.Address()), nil)
 	host.terminate(t)
@@ -162,14 +162,14 @@ func (g *gateway) continueCart(t *testing.T) {
 
 func (g *gateway) expectPayrollReserved(t *testing.T) {
 	server := g.agent(t, "payroll")
-	go server.Serve(server.ctx, func(_ context.Context, call *client.Call) error {
+	go server.Serve(t.Context(), func(_ context.Context, call *client.Call) error {
 		_, err := fmt.Fprint(call, call.Roles)
 		return err
 	})
 	call := func(user, role string) (*peer, *client.Answer, error) {
 		options := client.Options{Identity: client.User(user, "main"), Workspace: workspace, Token: g.token(t, roleClaims(user, role))}
 		p := try(g.connect(t, options)).or(t)
-		answer, err := p.Call(p.ctx, payroll, "my salary")
+		answer, err := p.Call(p.ctx(), payroll, "my salary")
 		return p, answer, err
 	}
 	hanna, answer, err := call("hanna", "hr")

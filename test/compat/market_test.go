@@ -57,13 +57,6 @@ func (g *gateway) startMarket(t *testing.T, v version, replica string) market {
 	return m
 }
 
-// beginPhase gives the clients a new time limit, because on a busy machine all phases together can exceed one.
-func (m market) beginPhase(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), timeout)
-	t.Cleanup(cancel)
-	m.user.ctx, m.sender.ctx = ctx, ctx
-}
-
 // joinTill joins an MCP server whose tool needs maria's approval.
 func (m market) joinTill(t *testing.T) {
 	t.Helper()
@@ -83,10 +76,9 @@ func (m market) joinTill(t *testing.T) {
 // addItems sends events for order 7. An item's name is also its message id.
 func (m market) addItems(t *testing.T, items ...string) {
 	t.Helper()
-	m.beginPhase(t)
 	for _, item := range items {
 		payload := fmt.Appendf(nil, `{"order": "7", "item": %q}`, item)
-		try(m.sender.Send(m.sender.ctx, "event::"+workspace, payload, client.WithSubject("order.7"), client.WithMessageID(item))).or(t)
+		try(m.sender.Send(m.sender.ctx(), "event::"+workspace, payload, client.WithSubject("order.7"), client.WithMessageID(item))).or(t)
 	}
 }
 
@@ -116,7 +108,7 @@ func leaveMarketOpen(t *testing.T, r *release, g *gateway) any {
 func (m market) leaveTriggersBehind(t *testing.T) {
 	t.Helper()
 	g := m.gateway
-	try(m.sender.Send(m.sender.ctx, "event::"+workspace, []byte(`{"item": "last"}`), client.WithSubject("order.8"))).or(t)
+	try(m.sender.Send(m.sender.ctx(), "event::"+workspace, []byte(`{"item": "last"}`), client.WithSubject("order.8"))).or(t)
 	m.addItems(t, "tea", "milk")
 	testwait.Eventually(t, "each trigger has a dead letter, and a call that waits for a third event", func() bool {
 		return len(m.effects(t)) == 2*len(sdks) && len(g.list(t, "tasks list --status hibernated")) == len(sdks) &&
@@ -144,8 +136,8 @@ func (g *gateway) awaitLag(t *testing.T, least time.Duration) {
 // expectStopByBudget waits until a call fails. A budget is soft, so the call may ask a question first.
 func (m market) expectStopByBudget(t *testing.T, id string) {
 	t.Helper()
-	testwait.Eventually(t, "the budget fails the call", func() bool { return try(m.user.Task(m.user.ctx, id)).or(t).Status == client.TaskFailed })
-	equal(t, "reason of the failure", try(m.user.Task(m.user.ctx, id)).or(t).Reason,
+	testwait.Eventually(t, "the budget fails the call", func() bool { return try(m.user.Task(m.user.ctx(), id)).or(t).Status == client.TaskFailed })
+	equal(t, "reason of the failure", try(m.user.Task(m.user.ctx(), id)).or(t).Reason,
 		"ERR_BUDGET_EXCEEDED: the request has used 2000 model tokens; its budget is 1500")
 }
 
@@ -196,19 +188,18 @@ func (m market) finishOrders(t *testing.T) {
 // approveRefunds also checks that the replays of the handlers do not send their messages again.
 func (m market) approveRefunds(t *testing.T, open openCalls) {
 	t.Helper()
-	m.beginPhase(t)
 	maria := try(m.gateway.user(t, "maria")).or(t)
 	var approved int
-	for question, err := range maria.Questions(maria.ctx, "") {
+	for question, err := range maria.Questions(maria.ctx(), "") {
 		check(t, err)
-		check(t, question.Reply(maria.ctx, "approve"))
+		check(t, question.Reply(maria.ctx(), "approve"))
 		approved++
 	}
 	equal(t, "open approvals", approved, len(sdks))
 	for _, sdk := range sdks {
 		id := open.IDs[sdk+": refund"]
-		testwait.Eventually(t, "the refund completes", func() bool { return try(m.user.Task(m.user.ctx, id)).or(t).Status == client.TaskCompleted })
-		m.expectText(t, sdk+": refund", try(m.user.Attach(m.user.ctx, id)).or(t), "refunded "+sdk)
+		testwait.Eventually(t, "the refund completes", func() bool { return try(m.user.Task(m.user.ctx(), id)).or(t).Status == client.TaskCompleted })
+		m.expectText(t, sdk+": refund", try(m.user.Attach(m.user.ctx(), id)).or(t), "refunded "+sdk)
 	}
 	ledger := m.gateway.agent(t, "ledger")
 	equal(t, "messages of the handlers", ledger.backlog(t, m.sender, ledger.Address()), sdks)
@@ -217,8 +208,7 @@ func (m market) approveRefunds(t *testing.T, open openCalls) {
 // expectBudgetsHold checks that the model tokens from before the upgrade count, and count once.
 func (m market) expectBudgetsHold(t *testing.T, open openCalls, sdk string) {
 	t.Helper()
-	m.beginPhase(t)
-	ctx, spent := m.user.ctx, open.IDs[sdk+": "+spentCall]
+	ctx, spent := m.user.ctx(), open.IDs[sdk+": "+spentCall]
 	_, err := m.user.Call(ctx, poolOf(sdk), "1")
 	if client.CodeOf(err) != client.CodeBudgetExceeded || !strings.Contains(err.Error(), "3000 model tokens today") {
 		t.Errorf("a new call to %s: got %v, want the daily budget's error with 3000 model tokens", sdk, err)

@@ -56,7 +56,7 @@ func (g *gateway) leaveMessagesOpen(t *testing.T) {
 	for address, consumer := range map[string]*peer{clerk.Address(): clerk, poolOf("printer"): printer} {
 		deliver := func(payload string) *client.Message {
 			sender.send(t, address, payload)
-			return try(consumer.Receive(consumer.ctx)).or(t)
+			return try(consumer.Receive(consumer.ctx())).or(t)
 		}
 		deliver("done").Ack()
 		deliver("malformed").DeadLetter("not an invoice")
@@ -64,8 +64,8 @@ func (g *gateway) leaveMessagesOpen(t *testing.T) {
 		g.awaitLastError(t, address)
 	}
 	sender.send(t, poolOf("printer"), "claimed")
-	try(printer.Receive(printer.ctx)).or(t)
-	check(t, clerk.Close(clerk.ctx))
+	try(printer.Receive(printer.ctx())).or(t)
+	check(t, clerk.Close(clerk.ctx()))
 	sender.send(t, agentAddress("clerk"), "unread 1", "unread 2")
 }
 
@@ -97,9 +97,9 @@ func (g *gateway) leaveOwnTasksOpen(t *testing.T, open openCalls) {
 	t.Helper()
 	author := g.agent(t, "author")
 	for _, name := range []string{"begun", "planned"} {
-		open.IDs[name] = try(author.CreateTask(author.ctx, client.TaskSpec{Type: name, Payload: []byte("chapter 1")})).or(t)
+		open.IDs[name] = try(author.CreateTask(author.ctx(), client.TaskSpec{Type: name, Payload: []byte("chapter 1")})).or(t)
 	}
-	try(author.ClaimTask(author.ctx, open.IDs["begun"])).or(t)
+	try(author.ClaimTask(author.ctx(), open.IDs["begun"])).or(t)
 	author.reportAndWait(t, frameReport(open.IDs["begun"], 1))
 }
 
@@ -109,8 +109,8 @@ func (g *gateway) finishOwnTasks(t *testing.T, open openCalls) {
 	inherited := await[client.TaskInherited](t, author)
 	equal(t, "inherited task", []any{inherited.Task.ID, inherited.Status, string(inherited.Task.Payload)}, []any{open.IDs["begun"], client.TaskRunning, "chapter 1"})
 	for _, name := range []string{"begun", "planned"} {
-		try(author.ClaimTask(author.ctx, open.IDs[name])).or(t)
-		task := try(author.CompleteTask(author.ctx, open.IDs[name])).or(t)
+		try(author.ClaimTask(author.ctx(), open.IDs[name])).or(t)
+		task := try(author.CompleteTask(author.ctx(), open.IDs[name])).or(t)
 		equal(t, "end of the "+name+" task", []any{task.Status, task.Attempt}, []any{client.TaskCompleted, 1})
 	}
 }
@@ -122,12 +122,12 @@ func (g *gateway) leaveViewedTasks(t *testing.T, open openCalls) {
 	viewer, creator, worker := try(g.user(t, "vera")).or(t), g.agent(t, "importer"), g.agent(t, "scanner")
 	for _, name := range []string{"viewed", "cancelled"} {
 		spec := client.TaskSpec{For: worker.Address(), Type: name, Viewer: "vera", Notify: true}
-		open.IDs[name] = try(creator.CreateTask(creator.ctx, spec)).or(t)
+		open.IDs[name] = try(creator.CreateTask(creator.ctx(), spec)).or(t)
 		worker.claimNext(t, open.IDs[name])
 	}
-	check(t, creator.Close(creator.ctx))
+	check(t, creator.Close(creator.ctx()))
 	worker.reportAndWait(t, client.Progress{TaskID: open.IDs["viewed"], Summary: "for Vera only", Recipient: "us::vera"})
-	try(viewer.CancelTask(viewer.ctx, open.IDs["cancelled"], "")).or(t)
+	try(viewer.CancelTask(viewer.ctx(), open.IDs["cancelled"], "")).or(t)
 }
 
 func (g *gateway) finishViewedTasks(t *testing.T, open openCalls) {
@@ -136,15 +136,15 @@ func (g *gateway) finishViewedTasks(t *testing.T, open openCalls) {
 	viewer, stranger, creator := try(g.user(t, "vera")).or(t), try(g.user(t, "oscar")).or(t), g.agent(t, "importer")
 	equal(t, "the end from before the upgrade", creator.awaitEnd(t, open.IDs["cancelled"]), "task.cancelled")
 
-	last := try(viewer.Task(viewer.ctx, id)).or(t).LastReport
+	last := try(viewer.Task(viewer.ctx(), id)).or(t).LastReport
 	if last == nil || last.Summary != "for Vera only" || last.Age < upgradeTime-time.Minute || last.Age > 2*upgradeTime {
 		t.Errorf("the viewer's report: got %+v, want the one from before the upgrade", last)
 	}
-	equal(t, "the creator's report", try(creator.Task(creator.ctx, id)).or(t).LastReport, nil)
-	_, err := stranger.Task(stranger.ctx, id)
+	equal(t, "the creator's report", try(creator.Task(creator.ctx(), id)).or(t).LastReport, nil)
+	_, err := stranger.Task(stranger.ctx(), id)
 	equal(t, "the task for another user", client.CodeOf(err), client.CodeNotFound)
 
 	worker := g.agent(t, "scanner")
-	try(worker.CompleteTask(worker.ctx, id)).or(t)
+	try(worker.CompleteTask(worker.ctx(), id)).or(t)
 	equal(t, "the end after the upgrade", creator.awaitEnd(t, id), "task.completed")
 }

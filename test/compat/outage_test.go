@@ -116,7 +116,7 @@ func (g *gateway) tickThrough(t *testing.T, tickers []ticker, begin, end func(),
 	stopFile := filepath.Join(t.TempDir(), "stop")
 	for _, k := range tickers {
 		check(t, os.WriteFile(k.effectsFile, nil, 0o600))
-		try(receiver.Send(receiver.ctx, k.address, []byte(stopFile))).or(t)
+		try(receiver.Send(receiver.ctx(), k.address, []byte(stopFile))).or(t)
 		testwait.Eventually(t, k.address+" sends", func() bool { return len(received(k)) > 0 })
 	}
 

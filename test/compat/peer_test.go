@@ -50,21 +50,26 @@ func (g *gateway) token(t *testing.T, c claims) string {
 // peer is a client of the current SDK that records its notices.
 type peer struct {
 	*client.Client
-	ctx     context.Context // bounds its calls
+	owner   *testing.T
 	notices chan client.Notice
+}
+
+// ctx bounds one call. A peer can live longer than that limit, on a busy machine or at full size.
+func (p *peer) ctx() context.Context {
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
+	p.owner.Cleanup(cancel)
+	return ctx
 }
 
 func (g *gateway) connect(t *testing.T, o client.Options) (*peer, error) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), timeout)
-	t.Cleanup(cancel)
-	p := &peer{ctx: ctx, notices: make(chan client.Notice, 1024)}
+	p := &peer{owner: t, notices: make(chan client.Notice, 1024)}
 	o.Addr, o.WaitForIdentity = g.grpc, timeout
 	o.OnNotice = func(n client.Notice) { p.notices <- n }
 	var err error
-	p.Client, err = client.Connect(ctx, o)
+	p.Client, err = client.Connect(p.ctx(), o)
 	if err == nil {
-		t.Cleanup(func() { _ = p.Close(ctx) })
+		t.Cleanup(func() { _ = p.Close(p.ctx()) })
 	}
 	return p, err
 }
@@ -89,7 +94,7 @@ func (g *gateway) user(t *testing.T, name string) (*peer, error) {
 // next receives and acknowledges a message.
 func (p *peer) next(t *testing.T) *client.Message {
 	t.Helper()
-	m := try(p.Receive(p.ctx)).or(t)
+	m := try(p.Receive(p.ctx())).or(t)
 	m.Ack()
 	return m
 }
@@ -98,7 +103,7 @@ func (p *peer) next(t *testing.T) *client.Message {
 // payloads that p receives before it.
 func (p *peer) backlog(t *testing.T, sender *peer, address string) (payloads []string) {
 	t.Helper()
-	last := try(sender.Send(sender.ctx, address, []byte("end of the backlog"))).or(t)
+	last := try(sender.Send(sender.ctx(), address, []byte("end of the backlog"))).or(t)
 	for m := p.next(t); m.ID != last.MessageID; m = p.next(t) {
 		payloads = append(payloads, string(m.Payload))
 	}
@@ -121,7 +126,7 @@ func (g *gateway) expectJobs(t *testing.T, impl string, want ...string) {
 	w := g.worker(t, impl)
 	var got []string
 	for range want {
-		m, err := w.Receive(w.ctx)
+		m, err := w.Receive(w.ctx())
 		if err != nil {
 			t.Fatalf("pool %s delivered %q, want %q: %v", impl, got, want, err)
 		}
@@ -131,19 +136,20 @@ func (g *gateway) expectJobs(t *testing.T, impl string, want ...string) {
 	got = append(got, w.backlog(t, w, "tb::"+workspace+"::"+impl)...)
 	slices.Sort(got)
 	equal(t, "jobs of pool "+impl, got, want)
-	check(t, w.Close(w.ctx))
+	check(t, w.Close(w.ctx()))
 }
 
 // await returns the next notice of type N.
 func await[N client.Notice](t *testing.T, p *peer) (notice N) {
 	t.Helper()
+	ctx := p.ctx()
 	for {
 		select {
 		case n := <-p.notices:
 			if n, ok := n.(N); ok {
 				return n
 			}
-		case <-p.ctx.Done():
+		case <-ctx.Done():
 			t.Fatalf("%s got no %T", p.Address(), notice)
 		}
 	}

@@ -55,18 +55,18 @@ func (g *gateway) chatWithAssistant(t *testing.T) assistantChat {
 
 func (c assistantChat) say(t *testing.T, text string) string {
 	t.Helper()
-	answer := try(c.user.Call(c.user.ctx, poolOf("assistant"), text, client.InConversation("chat"))).or(t)
-	return try(answer.Text(c.user.ctx)).or(t)
+	answer := try(c.user.Call(c.user.ctx(), poolOf("assistant"), text, client.InConversation("chat"))).or(t)
+	return try(answer.Text(c.user.ctx())).or(t)
 }
 
 // reminders returns the sorted answers to the reminders in the conversation.
 func (c assistantChat) reminders(t *testing.T) (answers []string) {
 	t.Helper()
-	calls, _, err := c.user.Conversation(c.user.ctx, client.ConversationFilter{Workspace: workspace, ContextID: "chat"})
+	calls, _, err := c.user.Conversation(c.user.ctx(), client.ConversationFilter{Workspace: workspace, ContextID: "chat"})
 	check(t, err)
 	for _, call := range calls {
 		if call.Task.Metadata[schedule.NameKey] != "" {
-			answers = append(answers, try(try(c.user.Attach(c.user.ctx, call.Task.ID)).or(t).Text(c.user.ctx)).or(t))
+			answers = append(answers, try(try(c.user.Attach(c.user.ctx(), call.Task.ID)).or(t).Text(c.user.ctx())).or(t))
 		}
 	}
 	slices.Sort(answers)
@@ -75,8 +75,8 @@ func (c assistantChat) reminders(t *testing.T) (answers []string) {
 
 func (c assistantChat) close(t *testing.T) {
 	t.Helper()
-	check(t, c.assistant.Close(c.assistant.ctx))
-	check(t, c.user.Close(c.user.ctx))
+	check(t, c.assistant.Close(c.assistant.ctx()))
+	check(t, c.user.Close(c.user.ctx()))
 }
 
 // fireSchedules moves the next time of each schedule to the present, and waits until a gateway has dealt with all.

@@ -198,7 +198,7 @@ func (r *rollout) expectErasure(newer, older *gateway, newTables []string) {
 	r.traffic.count(r.traffic.wanted, "chat of "+name)
 	check(r.t, r.traffic.chat(user.Client, "chat of "+name, 0))
 	r.traffic.count(r.traffic.wanted, "approval of "+name)
-	read(user, try(user.Call(user.ctx, busyPool, "approval of "+name)).or(r.t)) // Its question stays open.
+	read(user, try(user.Call(user.ctx(), busyPool, "approval of "+name)).or(r.t)) // Its question stays open.
 	calls := r.column("select id from tasks where owner like '%' || $1 || '%'", name)
 	equal(r.t, "calls of the user", len(calls), 2)
 
@@ -215,11 +215,11 @@ func (r *rollout) expectErasure(newer, older *gateway, newTables []string) {
 func (g *gateway) sendFromAHandler(t *testing.T) error {
 	t.Helper()
 	agent := g.agent(t, "announcer")
-	defer agent.Close(agent.ctx)
-	go agent.Serve(agent.ctx, func(ctx context.Context, call *client.Call) error {
+	defer agent.Close(agent.ctx())
+	go agent.Serve(t.Context(), func(ctx context.Context, call *client.Call) error {
 		return call.Send(ctx, "paid", "event::"+workspace, nil)
 	}, client.ServeResumable())
-	_, err := try(agent.Call(agent.ctx, agent.Address(), "pay")).or(t).Text(agent.ctx)
+	_, err := try(agent.Call(agent.ctx(), agent.Address(), "pay")).or(t).Text(agent.ctx())
 	return err
 }
 
@@ -227,11 +227,11 @@ func (g *gateway) sendFromAHandler(t *testing.T) error {
 func expectTaskOptionsWork(t *testing.T, ofViewer, ofCreator *gateway) {
 	t.Helper()
 	viewer, creator := try(ofViewer.user(t, "vera")).or(t), ofCreator.agent(t, "importer")
-	id := try(creator.CreateTask(creator.ctx, client.TaskSpec{Pool: "absent", Viewer: "vera", Notify: true})).or(t)
-	try(viewer.CancelTask(viewer.ctx, id, "")).or(t)
+	id := try(creator.CreateTask(creator.ctx(), client.TaskSpec{Pool: "absent", Viewer: "vera", Notify: true})).or(t)
+	try(viewer.CancelTask(viewer.ctx(), id, "")).or(t)
 	equal(t, "the subject of the end", creator.awaitEnd(t, id), "task.cancelled")
-	check(t, viewer.Close(viewer.ctx))
-	check(t, creator.Close(creator.ctx))
+	check(t, viewer.Close(viewer.ctx()))
+	check(t, creator.Close(creator.ctx()))
 }
 
 // awaitEnd returns the subject of the message about a task's end. It skips other messages, because an

@@ -52,7 +52,7 @@ func finishOrders(t *testing.T, g *gateway, orders []order) {
 			return false
 		})
 	}
-	check(t, worker.Close(worker.ctx))
+	check(t, worker.Close(worker.ctx()))
 }
 
 // sharesIDs reports whether the second of two replicas' messages with one agent-scoped id is a duplicate.
@@ -60,8 +60,8 @@ func (g *gateway) sharesIDs(t *testing.T, id string) (duplicate bool) {
 	t.Helper()
 	for range 2 {
 		p := g.replica(t)
-		duplicate = try(p.Send(p.ctx, agentAddress("reader"), nil, client.WithMessageID(id), client.WithAgentScopedID())).or(t).Duplicate
-		check(t, p.Close(p.ctx))
+		duplicate = try(p.Send(p.ctx(), agentAddress("reader"), nil, client.WithMessageID(id), client.WithAgentScopedID())).or(t).Duplicate
+		check(t, p.Close(p.ctx()))
 	}
 	return duplicate
 }
@@ -70,9 +70,9 @@ func (g *gateway) sharesIDs(t *testing.T, id string) (duplicate bool) {
 func (g *gateway) createWatched(t *testing.T) error {
 	t.Helper()
 	viewer, creator := try(g.user(t, "vera")).or(t), g.agent(t, "lab")
-	_, err := creator.CreateTask(creator.ctx, client.TaskSpec{Pool: "absent", Type: "watched", Viewer: "vera", Watchers: []string{"role::staff"}})
-	check(t, viewer.Close(viewer.ctx))
-	check(t, creator.Close(creator.ctx))
+	_, err := creator.CreateTask(creator.ctx(), client.TaskSpec{Pool: "absent", Type: "watched", Viewer: "vera", Watchers: []string{"role::staff"}})
+	check(t, viewer.Close(viewer.ctx()))
+	check(t, creator.Close(creator.ctx()))
 	return err
 }
 

@@ -50,16 +50,14 @@ func TestTwoReleasesShareThePools(t *testing.T) {
 	}
 	// work sends jobs to each pool. One gateway tries first for a single job, and both try at once for several.
 	work := func(from *peer, jobs int) {
-		ctx, cancel := context.WithTimeout(t.Context(), timeout)
-		defer cancel()
 		var sends []*client.Pending
 		for n := range pools * jobs {
 			text := fmt.Sprint(len(want))
 			want[text] = 1
-			sends = append(sends, try(from.SendAsync(ctx, fmt.Sprintf("tb::%s::pool%d", workspace, n/jobs), []byte(text))).or(t))
+			sends = append(sends, try(from.SendAsync(from.ctx(), fmt.Sprintf("tb::%s::pool%d", workspace, n/jobs), []byte(text))).or(t))
 		}
 		for _, send := range sends {
-			try(send.Wait(ctx)).or(t)
+			try(send.Wait(from.ctx())).or(t)
 		}
 		testwait.Eventually(t, "each job arrives", func() bool {
 			mu.Lock()
@@ -75,10 +73,8 @@ func TestTwoReleasesShareThePools(t *testing.T) {
 			check(t, db.QueryRow(t.Context(), query).Scan(&done))
 			return done
 		})
-		ctx, cancel := context.WithTimeout(t.Context(), timeout)
-		defer cancel()
 		for _, w := range workers {
-			check(t, w.Close(ctx))
+			check(t, w.Close(w.ctx()))
 		}
 	}
 

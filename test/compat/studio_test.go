@@ -64,7 +64,7 @@ func finishStudio(t *testing.T, g *gateway, open openCalls) {
 func (p *peer) send(t *testing.T, to string, payloads ...string) {
 	t.Helper()
 	for _, payload := range payloads {
-		try(p.Send(p.ctx, to, []byte(payload))).or(t)
+		try(p.Send(p.ctx(), to, []byte(payload))).or(t)
 	}
 }
 
@@ -76,9 +76,9 @@ func (g *gateway) leaveRouteBehind(t *testing.T) {
 	sender, archive := g.agent(t, "sender"), g.agent(t, "archive")
 	sender.send(t, agentAddress("inbox"), "acknowledged", "forwarded")
 	archive.next(t)
-	try(archive.Receive(archive.ctx)).or(t)
-	check(t, archive.Close(archive.ctx))
-	check(t, sender.Close(sender.ctx))
+	try(archive.Receive(archive.ctx())).or(t)
+	check(t, archive.Close(archive.ctx()))
+	check(t, sender.Close(sender.ctx()))
 
 	g.terminate(t)
 	g.host.Env = missing(g.host.Env, []string{studioRoute})
@@ -108,9 +108,9 @@ func frameReport(id string, frames int) client.Progress {
 // reportAndWait sends a report, and waits until the gateway has stored it.
 func (p *peer) reportAndWait(t *testing.T, report client.Progress) {
 	t.Helper()
-	check(t, p.Report(p.ctx, report))
+	check(t, p.Report(p.ctx(), report))
 	testwait.Eventually(t, "the report is stored", func() bool {
-		last := try(p.Task(p.ctx, report.TaskID)).or(t).LastReport
+		last := try(p.Task(p.ctx(), report.TaskID)).or(t).LastReport
 		return last != nil && last.Summary == report.Summary
 	})
 }
@@ -118,7 +118,7 @@ func (p *peer) reportAndWait(t *testing.T, report client.Progress) {
 func (p *peer) claimNext(t *testing.T, id string) {
 	t.Helper()
 	equal(t, "assigned task", await[client.TaskAssigned](t, p).ID, id)
-	try(p.ClaimTask(p.ctx, id)).or(t)
+	try(p.ClaimTask(p.ctx(), id)).or(t)
 }
 
 func (g *gateway) leaveTasksRunning(t *testing.T, open openCalls) {
@@ -127,10 +127,10 @@ func (g *gateway) leaveTasksRunning(t *testing.T, open openCalls) {
 	for impl, task := range runningTasks {
 		worker := g.agent(t, impl)
 		spec := client.TaskSpec{For: worker.Address(), Type: "draw", Attempts: task.attempt, ReportTimeout: task.reportTimeout}
-		id := try(director.CreateTask(director.ctx, spec)).or(t)
+		id := try(director.CreateTask(director.ctx(), spec)).or(t)
 		worker.claimNext(t, id)
 		for range task.attempt - 1 {
-			try(worker.FailTask(worker.ctx, id, "out of paint")).or(t)
+			try(worker.FailTask(worker.ctx(), id, "out of paint")).or(t)
 			worker.claimNext(t, id)
 		}
 		worker.reportAndWait(t, frameReport(id, 1))
@@ -143,7 +143,7 @@ func (g *gateway) finishRunningTasks(t *testing.T, open openCalls) {
 	director := g.agent(t, "director")
 	for impl, want := range runningTasks {
 		id := open.IDs[impl]
-		task := try(director.Task(director.ctx, id)).or(t)
+		task := try(director.Task(director.ctx(), id)).or(t)
 		equal(t, "task of "+impl, []any{task.Status, task.Attempt, task.ReportTimeout}, []any{client.TaskRunning, want.attempt, want.reportTimeout})
 		last := task.LastReport
 		if last == nil || last.Age < upgradeTime-time.Minute || last.Age > 2*upgradeTime {
@@ -156,7 +156,7 @@ func (g *gateway) finishRunningTasks(t *testing.T, open openCalls) {
 
 		worker := g.agent(t, impl)
 		worker.reportAndWait(t, frameReport(id, 2))
-		task = try(worker.CompleteTask(worker.ctx, id)).or(t)
+		task = try(worker.CompleteTask(worker.ctx(), id)).or(t)
 		equal(t, "end of the task of "+impl, []any{task.Status, task.Attempt}, []any{client.TaskCompleted, want.attempt})
 	}
 }
@@ -172,7 +172,7 @@ func (g *gateway) leaveLaunchesWaiting(t *testing.T, open openCalls) {
 	producer.send(t, sandbox("message").Address(), "wake up")
 	for _, way := range []string{"task", "separate"} {
 		spec := client.TaskSpec{For: sandbox(way).Address(), Type: "build", SeparateLaunch: way == "separate"}
-		open.IDs[way] = try(producer.CreateTask(producer.ctx, spec)).or(t)
+		open.IDs[way] = try(producer.CreateTask(producer.ctx(), spec)).or(t)
 	}
 	open.IDs["launch by task"] = open.IDs["task"]
 	for _, way := range []string{"message", "separate"} {
@@ -206,9 +206,9 @@ func (g *gateway) finishLaunches(t *testing.T, open openCalls) {
 			equal(t, "backlog of the launched agent", string(agent.next(t).Payload), "wake up")
 		case "separate":
 			agent.claimNext(t, open.IDs[way])
-			try(agent.CompleteTask(agent.ctx, open.IDs[way])).or(t)
+			try(agent.CompleteTask(agent.ctx(), open.IDs[way])).or(t)
 		}
-		check(t, agent.Close(agent.ctx))
+		check(t, agent.Close(agent.ctx()))
 		testwait.Eventually(t, "the launch by "+way+" is completed", func() bool {
 			return slices.ContainsFunc(g.list(t, "tasks list --status completed"), func(row map[string]any) bool { return row["task_id"] == launch.TaskID })
 		})
@@ -242,7 +242,7 @@ func (g *gateway) leaveCustomerWaiting(t *testing.T) {
 	reception := g.agent(t, "reception")
 	reception.send(t, customer("busy").Address(), "never acknowledged")
 	busy := g.launchCustomer(t, "busy", "0..1")
-	try(busy.Receive(busy.ctx)).or(t)
+	try(busy.Receive(busy.ctx())).or(t)
 	reception.send(t, customer("waiting").Address(), "my turn")
 	time.Sleep(5 * time.Second) // The release indexes the backlog in the background.
 }

@@ -39,10 +39,10 @@ func (k *keyedTasks) race(gateways [2]*gateway, phases []string) {
 		all.Go(func() {
 			for i := range 10 * len(phases) {
 				key := fmt.Sprint(phases[i/10], " ", i%10)
-				id, err := p.CreateTask(p.ctx, client.TaskSpec{Pool: "absent", Key: key, Payload: []byte(key)})
+				id, err := p.CreateTask(p.ctx(), client.TaskSpec{Pool: "absent", Key: key, Payload: []byte(key)})
 				k.note(key, id, err)
 			}
-			_ = p.Close(p.ctx)
+			_ = p.Close(p.ctx())
 		})
 	}
 	all.Wait()
@@ -61,10 +61,10 @@ func (k *keyedTasks) handleJob(g *gateway, send bool) {
 		},
 	})).or(k.t)
 	if send {
-		try(worker.Send(worker.ctx, poolOf("orders"), []byte("order"))).or(k.t)
+		try(worker.Send(worker.ctx(), poolOf("orders"), []byte("order"))).or(k.t)
 	}
 	testwait.Eventually(k.t, "the job runs", func() bool { return len(handled) > 0 })
-	check(k.t, worker.Close(worker.ctx))
+	check(k.t, worker.Close(worker.ctx()))
 }
 
 func TestNoKeyIsLostBesideTheLastReleaseOrByARollback(t *testing.T) {
@@ -88,13 +88,13 @@ func TestNoKeyIsLostBesideTheLastReleaseOrByARollback(t *testing.T) {
 	enter("rolled back", previous, previous)
 	enter("upgraded", next, next)
 	p, reused := gateways[0].replica(t), client.TaskSpec{Pool: "absent", Key: "reused"}
-	first := try(p.CreateTask(p.ctx, reused)).or(t)
+	first := try(p.CreateTask(p.ctx(), reused)).or(t)
 	reused.Payload = []byte("a clock")
-	equal(t, "the task of another payload before the finalisation", try(p.CreateTask(p.ctx, reused)).or(t), first)
+	equal(t, "the task of another payload before the finalisation", try(p.CreateTask(p.ctx(), reused)).or(t), first)
 
 	try(command(t, next, servers.env(), "migrate", "finalize")).or(t)
 	enter("final")
 	equal(t, "the number of tasks", len(gateways[0].list(t, "tasks list --limit 1000")), len(k.ids)+1)
-	_, err := p.CreateTask(p.ctx, reused)
+	_, err := p.CreateTask(p.ctx(), reused)
 	equal(t, "the error of another payload", client.CodeOf(err), client.CodeKeyReused)
 }

@@ -41,10 +41,10 @@ func TestControlsOfTasksStrandNothingAfterARollback(t *testing.T) {
 	failing := startWorker(errors.New("the provider is down"))
 	retried := []string{create(online, client.TaskSpec{Key: "retried"}), create(offline, client.TaskSpec{})}
 	testwait.Eventually(t, "two failed tasks", func() bool { return len(g.list(t, "tasks list --status failed")) == 2 })
-	check(t, failing.Close(failing.ctx))
+	check(t, failing.Close(failing.ctx()))
 	cancelled := create(online, client.TaskSpec{Type: "obsolete"})
 	delayed := create(offline, client.TaskSpec{Type: "obsolete", StartAt: time.Now().Add(time.Hour)})
-	check(t, offline.Close(offline.ctx))
+	check(t, offline.Close(offline.ctx()))
 
 	g.operate(t, "agents pause --no-tasks "+pool)
 	g.operate(t, "agents limit --running 1 "+pool)
@@ -80,7 +80,7 @@ func TestControlsOfTasksStrandNothingAfterARollback(t *testing.T) {
 func (p *peer) awaitMessagesOfEnds(t *testing.T, want ...string) {
 	t.Helper()
 	for len(want) > 0 {
-		m, err := p.Receive(p.ctx)
+		m, err := p.Receive(p.ctx())
 		if err != nil {
 			t.Fatalf("%s lacks the messages %q: %v", p.Address(), want, err)
 		}

@@ -39,7 +39,7 @@ func TestNoTimerIsLostBesideTheLastReleaseOrByARollback(t *testing.T) {
 		host, mailer := gateways[0].startHost(t, sdk), gateways[1].agent(t, "mailer")
 		gateways[0].operate(t, "agents resume "+pool)
 		for len(pending) > 0 {
-			m, err := mailer.Receive(mailer.ctx)
+			m, err := mailer.Receive(mailer.ctx())
 			if err != nil {
 				t.Fatalf("in the phase %s, the timers %q do not fire: %v", phase, slices.Sorted(maps.Keys(pending)), err)
 			}
@@ -54,7 +54,7 @@ func TestNoTimerIsLostBesideTheLastReleaseOrByARollback(t *testing.T) {
 		for cart, delay := range delays {
 			timers := map[string]time.Duration{phase + "1": delay, phase + "2": 2 * delay}
 			request := client.WithRequestKey(phase)
-			fired := try(agent.Request[int](mailer.ctx, mailer.Client, cart, "ticks.set", timers, request)).or(t)
+			fired := try(agent.Request[int](mailer.ctx(), mailer.Client, cart, "ticks.set", timers, request)).or(t)
 			equal(t, fmt.Sprint("the firings of ", cart, " before the phase ", phase), fired, len(timers)*phases)
 			for name := range timers {
 				pending[cart+" tick."+name] = true
@@ -62,7 +62,7 @@ func TestNoTimerIsLostBesideTheLastReleaseOrByARollback(t *testing.T) {
 		}
 		phases++
 		host.terminate(t)
-		check(t, mailer.Close(mailer.ctx))
+		check(t, mailer.Close(mailer.ctx()))
 		equal(t, "the timer tasks that outlast the phase "+phase, len(gateways[1].list(t, timerTasks+"queued")), len(delays))
 	}
 	enter("released", newest().version)
