@@ -16,6 +16,8 @@ const (
 	yearTest = "^TestAppHasAGoodYear$"
 	// moveTest times a move, and derives the moments of its kills from that. Other tests would distort the time.
 	moveTest = "^TestMoveSurvivesKills$"
+	// singleServerTests repeat the conformance scenarios without a cluster, and take longer than all others of that suite.
+	singleServerTests = "^TestConformance$/^(dev|directory|postgres)$"
 )
 
 // A part is what `make release-check PART=name` runs. Its stages run one after the other.
@@ -48,10 +50,13 @@ var parts = map[string]part{
 	"move":     {stages: []stage{inRelease("-run "+moveTest, "./test/compat").with(fullSize)}},
 	"packages": {stages: []stage{inRelease("-skip "+yearTest, "./test/packages", "./scripts").with(fullSize)}},
 	"sdks": {stages: []stage{
-		inRelease("-parallel 4", "./test/sdk/...", "./test/conformance", "./test/browser").with(fullSize),
+		inRelease("-parallel 4", "./test/sdk/...").with(fullSize),
 		nodeTest("TypeScript").with(fullSize),
 	}},
-	"python": {stages: []stage{pytest("Python", "test").with(fullSize)}},
+	"conformance":   {stages: []stage{inRelease("-parallel 4 -skip "+singleServerTests, "./test/conformance").with(fullSize)}},
+	"single-server": {stages: []stage{inRelease("-parallel 4 -run "+singleServerTests, "./test/conformance").with(fullSize)}},
+	"browser":       {stages: []stage{inRelease("-parallel 4", "./test/browser").with(fullSize)}},
+	"python":        {stages: []stage{pytest("Python", "test").with(fullSize)}},
 	"python-versions": {stages: []stage{
 		pytest("lowest versions", "test-lowest", "tests/stories", "tests/test_langgraph.py", "tests/test_pydantic_ai.py", "tests/test_openai_agents.py").with(fullSize),
 		pytest("lowest OpenAI agents", "test-lowest-openai").with(fullSize),
