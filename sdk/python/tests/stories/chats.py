@@ -35,6 +35,8 @@ STOP = Response(stalls=True)
 """The user presses Stop while the model thinks."""
 KILL = Response("Lost", stalls=True)
 """The worker dies in mid-stream. The control skips it."""
+OUTAGE = Response(status=429)
+"""A rate limit that a call waits out, as it does after an approval. The control skips it."""
 
 
 def bank(stage: Stage, framework: str, *tools: Callable[..., Any]) -> Any:
@@ -76,7 +78,7 @@ class Chat:
 
     def _respond(self, _: object) -> Response | str:
         self._last = self._script.pop(0)
-        if self._last is KILL:
+        if self._last is KILL or self._last is OUTAGE:
             self.stage.model.requests.pop()
         return self._last
 
@@ -143,7 +145,7 @@ class Direct(Chat):
         return messages
 
     async def _run(self, script: Any, work: Awaitable[None]) -> None:
-        self._script = [response for response in script if response is not KILL]
+        self._script = [entry for entry in script if entry is not KILL and entry is not OUTAGE]
         with contextlib.suppress(openai.RateLimitError, openai.BadRequestError, ModelHTTPError):
             await self._stalls(work)
         assert not self._script

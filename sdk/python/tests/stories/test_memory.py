@@ -7,7 +7,7 @@ import random
 from typing import Annotated, Any, TypedDict
 
 import pytest
-from chats import KILL, RATE_LIMIT, STOP, Served, bank, compare
+from chats import KILL, OUTAGE, RATE_LIMIT, STOP, Served, bank, compare
 from langchain_core.messages import AIMessage, RemoveMessage
 from langgraph.graph import MessagesState
 from langgraph.types import interrupt
@@ -212,6 +212,8 @@ async def test_disturbed_chat_equals_its_control(stage: Stage, framework: str, s
             end = chance.choice([wire, wire, wire, "Done.", "Done.", RATE_LIMIT, STOP])
             script = [*chance.sample([pay, KILL], chance.choice([0, 0, 1, 2])), end]
             if waits and chance.random() < 0.7:
+                if end is RATE_LIMIT:
+                    script[-1:] = [OUTAGE, "Done."]
                 await chat.reply(Decide(*chance.choice(decisions)[:2]), *script)
             else:
                 edit = number > 0 and chance.random() < 0.25
