@@ -56,7 +56,8 @@ var parts = map[string]part{
 	"conformance":   {stages: []stage{inRelease("-parallel 4 -skip "+singleServerTests, "./test/conformance").with(fullSize)}},
 	"single-server": {stages: []stage{inRelease("-parallel 4 -run "+singleServerTests, "./test/conformance").with(fullSize)}},
 	"browser":       {stages: []stage{inRelease("-parallel 4", "./test/browser").with(fullSize)}},
-	"python":        {stages: []stage{pytest("Python", "test").with(fullSize)}},
+	"python":        {stages: []stage{pytest("Python", "test", "--ignore=tests/stories").with(fullSize)}},
+	"stories":       {stages: []stage{pytest("Python stories", "test", "tests/stories").with(fullSize)}},
 	"python-versions": {stages: []stage{
 		pytest("lowest versions", "test-lowest", "tests/stories", "tests/test_langgraph.py", "tests/test_pydantic_ai.py", "tests/test_openai_agents.py").with(fullSize),
 		pytest("lowest OpenAI agents", "test-lowest-openai").with(fullSize),

@@ -49,7 +49,7 @@ func checkTier(root string, integration []string, cores int) tier {
 	const promptExit = "GORACE=atexit_sleep_ms=10"
 	stages := []stage{
 		pytest("Python", "test", "--ignore=tests/stories"),
-		// The part python has the other stories of the adapters.
+		// The part stories has the other stories of the adapters.
 		pytest("Python stories", "test", "tests/stories/test_payments.py", "tests/stories/test_approvals.py", "tests/stories/test_guide_excerpts.py"),
 		nodeTest("TypeScript"),
 	}
