@@ -16,7 +16,7 @@ const (
 	yearTest = "^TestAppHasAGoodYear$"
 	// moveTest times a move, and derives the moments of its kills from that. Other tests would distort the time.
 	moveTest = "^TestMoveSurvivesKills$"
-	// singleServerTests repeat the conformance scenarios without a cluster, and take longer than all others of that suite.
+	// singleServerTests repeat the conformance scenarios without a cluster.
 	singleServerTests = "^TestConformance$/^(dev|directory|postgres)$"
 )
 
