@@ -98,9 +98,7 @@ func TestStatementsOfRulesAndBudgetsOnPostgres(t *testing.T) {
 	g := startTwoGateways(t, log.url, testtier.HangGuard)[0]
 	serveResumablePool(t, g, func(_ context.Context, call *client.Call) error { return call.Usage("m", 7, 3) })
 	ann := a2atest.Must(g.Connect(client.Options{Identity: client.User("ann", "1"), Token: g.UserToken("ann", "shop")}))(t)
-	turn := func() {
-		a2atest.Must(a2atest.Must(ann.Call(t.Context(), resumablePool, "hi", client.InConversation("c")))(t).Text(t.Context()))(t)
-	}
+	turn := func() string { return completeCall(t, ann, resumablePool, "hi", client.InConversation("c")) }
 	const statements, commits = 8, 2
 	log.wantAtMost(t, "no rule or budget", statements, commits, turn)
 	gatewaytest.AddRule(t, g.Gateway, policytest.Rule{Effect: "allow", Principal: "us::ann::*", Action: "call", Address: resumablePool, Grammar: "strict"})

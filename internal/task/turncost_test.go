@@ -4,13 +4,11 @@ package task_test
 
 import (
 	"bufio"
-	"bytes"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
@@ -21,7 +19,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
-	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // counts are the costs of one call, by name.
@@ -37,24 +34,11 @@ func (l *statementLog) costOf(id, conversation string) (sum exchange) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, e := range l.exchanges {
-		if bytes.Contains(e.arguments, []byte(id)) || bytes.Contains(e.arguments, []byte(conversation)) {
-			sum.statements, sum.commits, sum.trips = sum.statements+e.statements, sum.commits+e.commits, sum.trips+e.trips
+		if e.mentions(id) || e.mentions(conversation) {
+			sum.statements, sum.commits, sum.trips = append(sum.statements, e.statements...), sum.commits+e.commits, sum.trips+e.trips
 		}
 	}
 	return sum
-}
-
-// hasLookedUpDependents reports whether the last exchange of a call is recorded.
-func (l *statementLog) hasLookedUpDependents() bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return slices.ContainsFunc(l.exchanges, func(e exchange) bool { return strings.Contains(e.lastStatement, "where awaited = t.id") })
-}
-
-func (l *statementLog) forget() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.seen, l.exchanges = nil, nil
 }
 
 // turnMeter counts the costs of the calls that testdata/turns.py makes.
@@ -108,17 +92,17 @@ func (m *turnMeter) walBytes() (n int) {
 // converse returns the costs of each call in a conversation with a pool.
 func (m *turnMeter) converse(pool, conversation string, turns int) (calls []counts) {
 	for range turns {
-		m.log.forget()
+		m.log.take()
 		var id string
 		var clientTrips int
 		walBefore := m.walBytes()
 		m.ask(pool+" "+conversation, &id, &clientTrips)
 		toFirstToken := m.log.costOf(id, conversation)
 		m.ask("continue", &id)
-		testwait.Eventually(m.t, "the gateway has looked up the call's dependents", m.log.hasLookedUpDependents)
+		m.log.awaitLastExchange(m.t, id)
 		all := m.log.costOf(id, conversation)
 		calls = append(calls, counts{
-			"statements": all.statements, "commits": all.commits, "database trips": all.trips,
+			"statements": len(all.statements), "commits": all.commits, "database trips": all.trips,
 			"database trips to the first token": toFirstToken.trips, "client trips to the first token": clientTrips,
 			"WAL": m.walBytes() - walBefore,
 		})
