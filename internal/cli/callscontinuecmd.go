@@ -106,15 +106,16 @@ func (c *callsContinueCmd) continueOne(ctx context.Context, o *operator, call *a
 }
 
 // awaitTry returns a call that the gateway has held, once a handler has continued it or has held it too.
+// A handler needs longer than the gateway, so --timeout can only extend the wait.
 func awaitTry(ctx context.Context, o *operator, id string) (*adminv1.Call, error) {
 	const patience, interval = 30 * time.Second, 50 * time.Millisecond
-	for end := time.Now().Add(patience); time.Now().Before(end); delay.Sleep(ctx, interval) {
+	for end := time.Now().Add(max(patience, o.timeout)); time.Now().Before(end); delay.Sleep(ctx, interval) {
 		call, err := callWithDetails(ctx, o, id)
 		if err != nil || call.GetHold() == nil || call.GetHold().GetWorker() != "" {
 			return call, err
 		}
 	}
-	return nil, errors.New("its version is lowered, but no handler has tried it yet; repeat the command if it stays held")
+	return nil, errors.New("its version is lowered, but no handler has tried it yet; repeat the command if it stays held, and raise --timeout to wait longer")
 }
 
 // insertedBy says why a handler may have done more than drop operations, or returns "".
