@@ -17,7 +17,6 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"github.com/aether-gateway/gateway/internal/api/a2a/a2atest"
-	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -148,12 +147,7 @@ func (counted tally) add(e exchange) {
 // call so far. That includes a lookup of rules, but not the periodic jobs, which accompany most calls on a slow machine.
 func (l *statementLog) wantAtMost(t *testing.T, name string, maxStatements, maxCommits int, call func() (id string)) {
 	t.Helper()
-	rounds, callsPerRound := 10, 6
-	if testservices.HasRaceDetector() {
-		// A handler's last output shares the commit of the call's end only if the handler returns before the SDK's sender
-		// wakes. The race detector randomises that order, so an average would measure the scheduler.
-		rounds, callsPerRound = rounds*callsPerRound, 1
-	}
+	const rounds, callsPerRound = 10, 6
 	var ids, statements []string
 	var withEveryCall tally
 	var commits int

@@ -73,7 +73,7 @@ func build(pkg, tags string) (string, error) {
 	program := filepath.Join(dir, path.Base(pkg))
 	// Linking takes half as long without debug information.
 	args := []string{"build", "-ldflags=-w", "-tags=" + tags, "-o", program}
-	if HasRaceDetector() {
+	if hasRaceDetector() {
 		args = append(args, "-race")
 	}
 	if out, err := exec.Command("go", append(args, module+"/"+pkg)...).CombinedOutput(); err != nil {
@@ -82,8 +82,7 @@ func build(pkg, tags string) (string, error) {
 	return program, nil
 }
 
-// HasRaceDetector reports whether the tests were built with -race.
-func HasRaceDetector() bool {
+func hasRaceDetector() bool {
 	info, ok := debug.ReadBuildInfo()
 	return ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"})
 }
