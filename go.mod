@@ -19,7 +19,7 @@ require (
 	github.com/netresearch/go-cron v0.19.0
 	github.com/pressly/goose/v3 v3.29.0
 	github.com/prometheus/client_golang v1.25.0
-	github.com/rabbitmq/rabbitmq-stream-go-client v1.8.3
+	github.com/rabbitmq/rabbitmq-stream-go-client v1.10.1
 	github.com/redis/go-redis/v9 v9.24.1
 	github.com/standard-webhooks/standard-webhooks/libraries v1.4.2
 	github.com/yuin/gopher-lua v1.1.2

@@ -127,13 +127,11 @@ func subscribe(env *environment, part *partition, o *stream.ConsumerOptions, han
 		env.dropDataConnections()
 		return nil, nil, wrapError(op, host, err)
 	}
-	closes := lib.NotifyClose()
-	// NotifyClose misses a connection that has already ended, so probe the consumer's own
-	// connection after it. The response also follows any chunk that was ready.
+	// This request uses the consumer's own connection, so its response follows any chunk that was ready.
 	if _, err := lib.QueryOffset(); err != nil && !errors.Is(err, stream.OffsetNotFoundError) {
 		return nil, nil, wrapError(op, host, err)
 	}
-	return lib, closes, nil
+	return lib, lib.NotifyClose(), nil
 }
 
 func consumerOptions(begin stream.OffsetSpecification) *stream.ConsumerOptions {

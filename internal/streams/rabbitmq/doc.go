@@ -29,7 +29,7 @@
 //
 // The library checks for the broker's heartbeats at their own interval, without any tolerance. In an
 // overloaded process it may therefore close an idle connection that is sound. Its owner then opens a
-// new one. Regular requests would prevent that, but the library keeps each failed query for ever.
+// new one.
 //
 // One leak cannot be fixed outside the library. If a connection ends between two messages of its
 // login, a window of about a millisecond, the goroutine that logs in waits forever. It holds about

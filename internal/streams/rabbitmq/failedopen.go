@@ -10,10 +10,9 @@ import (
 // dropDataConnections closes the environment's connections for producers and consumers. It
 // must follow a failed NewProducer or NewConsumer, on the same goroutine.
 //
-// After a login that timed out, the library keeps the connection. Environment.Close leaves
-// it open but forgets its pending responses, and a late response then panics in a goroutine
-// of the library, which ends the process. The library exports no way to reach such a
-// connection, so this reads its fields. TestLoginThatTimesOutIsDisconnected fails if they change.
+// After a login that timed out, the library keeps the connection, and Environment.Close leaves
+// it open. The library exports no way to reach such a connection, so this reads its fields.
+// TestLoginThatTimesOutIsDisconnected fails if they change.
 func (e *environment) dropDataConnections() {
 	env := reflect.ValueOf(e.Environment).Elem()
 	for _, kind := range []string{"producers", "consumers"} {

@@ -14,7 +14,7 @@ import (
 
 const (
 	// maxInFlight bounds a producer's unconfirmed entries; at the bound, Send blocks. It is below
-	// libraryQueue, because nothing could wake a sender that blocks on the library's full queue.
+	// libraryQueue, so that a sender never waits inside the library, which is slow to close if the broker hangs.
 	maxInFlight  = 256
 	libraryQueue = 500
 )
@@ -33,9 +33,6 @@ type producer struct {
 	done     chan struct{}
 	once     sync.Once
 	released chan struct{} // closed when the library's resources are released
-
-	sending   sync.Mutex // held while an entry is passed to the library
-	releasing bool       // the library's producer is closing; guarded by sending
 
 	mu       sync.Mutex
 	pending  []sent    // in the order of their ids; bounded by maxInFlight
@@ -118,7 +115,7 @@ func (d *Driver) producerAt(env *environment, part *partition, name string) (*pr
 		SetProducerName(name).
 		SetClientProvidedName("aether-producer").
 		SetQueueSize(libraryQueue).
-		SetBatchSize(libraryQueue). // also the size of its queue
+		SetBatchSize(libraryQueue).
 		SetSubEntrySize(1).
 		// After this timeout the library forgets an entry and ignores its confirm. checkProgress
 		// detects missing confirms instead.
@@ -134,15 +131,12 @@ func (d *Driver) producerAt(env *environment, part *partition, name string) (*pr
 	}
 	p := &producer{
 		d: d, part: part, env: env, lib: lib,
-		// Keep this order: NotifyClose takes a lock, which publishes the first channel.
 		confirms: lib.NotifyPublishConfirmation(),
 		closes:   lib.NotifyClose(),
 		done:     make(chan struct{}),
 		released: make(chan struct{}),
 		room:     make(chan struct{}, 1),
 	}
-	// NotifyClose misses a connection that has already ended. This request on the producer's own
-	// connection detects that case.
 	last, err := lib.GetLastPublishingId()
 	if err != nil {
 		return nil, wrapError(op, host, err)
@@ -166,21 +160,11 @@ func (p *producer) Send(id uint64, entry []byte) error {
 	if err := p.addPending(id); err != nil {
 		return err
 	}
-	if err := p.sendToLibrary(id, entry); err != nil {
+	if err := p.lib.Send(newOutgoing(id, entry)); err != nil {
 		p.fail(err)
 		return streams.ErrClosed
 	}
 	return nil
-}
-
-func (p *producer) sendToLibrary(id uint64, entry []byte) error {
-	p.sending.Lock()
-	defer p.sending.Unlock()
-	if p.releasing {
-		return streams.ErrClosed
-	}
-	// The library closes its queue some time after a lost connection, and Send then panics.
-	return protect(func() (struct{}, error) { return struct{}{}, p.lib.Send(newOutgoing(id, entry)) }).err
 }
 
 // addPending waits for room, and adds an id to the pending list.
@@ -261,9 +245,6 @@ func (p *producer) run() {
 			done = nil
 			go func() {
 				defer close(closed)
-				p.sending.Lock()
-				p.releasing = true // the library's Send is not safe during its Close
-				p.sending.Unlock()
 				p.env.release()
 			}()
 		}

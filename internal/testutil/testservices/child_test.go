@@ -29,15 +29,10 @@ func TestGatewayThatExitsDuringItsStartIsExplained(t *testing.T) {
 
 func TestDefectsAreFoundInTheLog(t *testing.T) {
 	t.Parallel()
-	const library = "github.com/rabbitmq/rabbitmq-stream-go-client/pkg/stream.f"
-	race := func(writer, reader string) string {
-		return "==================\nWARNING: DATA RACE\nWrite:\n  " + writer + "()\n\nRead:\n  " + reader + "()\n"
-	}
 	for log, defective := range map[string]bool{
-		"level=INFO msg=ready":  false,
-		"panic: a nil map":      true,
-		race(library, library):  false,
-		race(library, "main.f"): true,
+		"level=INFO msg=ready":                     false,
+		"panic: a nil map":                         true,
+		"==================\nWARNING: DATA RACE\n": true,
 	} {
 		err := endedShell(t, `printf %s "$1" >&2`, log).Defects()
 		if (err != nil) != defective {

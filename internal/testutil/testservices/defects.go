@@ -10,8 +10,10 @@ import (
 func (c *Child) Defects() error {
 	log := c.Log()
 	var found []error
-	for _, report := range races(log) {
-		found = append(found, fmt.Errorf("%s has a data race:\n%s", c.name, report))
+	for report := range strings.SplitSeq(log, "==================\n") {
+		if strings.HasPrefix(report, "WARNING: DATA RACE") {
+			found = append(found, fmt.Errorf("%s has a data race:\n%s", c.name, report))
+		}
 	}
 	for _, sign := range []string{"panic: ", `"panic":`, "fatal error: "} {
 		if at := strings.Index(log, sign); at >= 0 {
@@ -19,35 +21,4 @@ func (c *Child) Defects() error {
 		}
 	}
 	return errors.Join(found...)
-}
-
-// races returns the race detector's reports, except for a known race in the broker's client
-// library. There, a broken connection closes a queue while a sender writes to it, and the panic is
-// recovered.
-func races(log string) []string {
-	const library = "github.com/rabbitmq/rabbitmq-stream-go-client/"
-	var list []string
-	for _, part := range strings.Split(log, "==================\n") {
-		if !strings.HasPrefix(part, "WARNING: DATA RACE") {
-			continue
-		}
-		foreign := 0
-		accesses := strings.Split(part, "\n\n")
-		for _, access := range accesses[:min(2, len(accesses))] {
-			for line := range strings.Lines(access) {
-				call, isCall := strings.CutPrefix(line, "  ")
-				if !isCall || strings.HasPrefix(call, " ") || strings.HasPrefix(call, "runtime.") {
-					continue
-				}
-				if strings.HasPrefix(call, library) {
-					foreign++
-				}
-				break
-			}
-		}
-		if foreign < 2 {
-			list = append(list, part)
-		}
-	}
-	return list
 }
