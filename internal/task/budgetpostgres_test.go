@@ -96,7 +96,7 @@ func TestStatementsOfRulesAndBudgetsOnPostgres(t *testing.T) {
 	t.Parallel()
 	log := logStatements(t, testservices.PostgresLike(t, gatewaytest.MigrateUp).URL())
 	g := startTwoGateways(t, log.url, testtier.HangGuard)[0]
-	serveResumablePool(t, g, func(_ context.Context, call *client.Call) error { return call.Usage("m", 7, 3) })
+	serveResumablePool(t, g, func(_ context.Context, call *client.Call) error { return call.Usage("m", 7, 3) }, outputWithTheEnd)
 	ann := a2atest.Must(g.Connect(client.Options{Identity: client.User("ann", "1"), Token: g.UserToken("ann", "shop")}))(t)
 	turn := func() string { return completeCall(t, ann, resumablePool, "hi", client.InConversation("c")) }
 	const statements, commits = 8, 2

@@ -13,6 +13,8 @@ import (
 	"testing"
 	"time"
 
+	"google.golang.org/grpc"
+
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/api/a2a/a2atest"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
@@ -45,8 +47,9 @@ func serveOn(t *testing.T, g *a2atest.Gateway, o client.Options, handler client.
 const resumablePool = "tb::shop::chat"
 
 // serveResumablePool adds a replica to resumablePool.
-func serveResumablePool(t *testing.T, g *a2atest.Gateway, handler client.CallHandler) {
-	serveOn(t, g, client.Options{Identity: client.AgentReplica("shop", "chat"), Token: g.AgentToken("shop", "chat")}, handler, client.ServeResumable())
+func serveResumablePool(t *testing.T, g *a2atest.Gateway, handler client.CallHandler, dial ...grpc.DialOption) {
+	o := client.Options{Identity: client.AgentReplica("shop", "chat"), Token: g.AgentToken("shop", "chat"), DialOptions: dial}
+	serveOn(t, g, o, handler, client.ServeResumable())
 }
 
 // completeCall makes a call, waits for its answer, and returns its id.
@@ -113,8 +116,8 @@ func TestStatementsOfACallOnPostgres(t *testing.T) {
 		}
 		return err
 	}
-	serveOn(t, gateways[0], client.Options{Card: &client.Card{Description: "It repeats a token."}}, repeatToken)
-	serveResumablePool(t, gateways[0], repeatToken)
+	serveOn(t, gateways[0], client.Options{Card: &client.Card{Description: "It repeats a token."}, DialOptions: []grpc.DialOption{outputWithTheEnd}}, repeatToken)
+	serveResumablePool(t, gateways[0], repeatToken, outputWithTheEnd)
 	for i, g := range gateways {
 		token := g.UserToken("ann", "shop")
 		user := a2atest.Must(g.Connect(client.Options{Identity: client.User("ann", fmt.Sprint(i)), Token: token}))(t)
