@@ -99,6 +99,31 @@ func TestManyCustomersTakeTurns(t *testing.T) {
 	})
 }
 
+// Customer numbers ascend, so the part of the queue that the reads have not reached yet never ends.
+func TestNewCustomersDoNotStarveAWaitingOne(t *testing.T) {
+	withDispatching(t, fairQueues, func(t *testing.T, d *dispatching) {
+		const waiting = 40
+		arrived := 0
+		arrive := func() {
+			arrived++
+			tasktest.CreateTask(t, d.caller(d.a, fmt.Sprintf("user%03d", arrived)).Session, plainTask(echoTasks, "new"))
+			time.Sleep(time.Millisecond)
+		}
+		for range waiting {
+			arrive()
+		}
+		w := d.slotWorker(d.a, echo, 1)
+		d.runNext(w)
+		tasktest.CreateTask(t, d.caller(d.a, "alice").Session, plainTask(echoTasks, "alice"))
+		for ahead := 0; d.runNext(w) != "alice"; ahead++ {
+			if ahead == 2*waiting {
+				t.Fatalf("Alice came after %d customers, and still waits after %d", waiting, ahead)
+			}
+			arrive()
+		}
+	})
+}
+
 // losingPeers lose both tries of the first assignment to another gateway.
 type losingPeers struct {
 	dispatch.Peers
