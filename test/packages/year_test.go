@@ -23,7 +23,7 @@ import (
 
 var (
 	yearCustomers = flag.Int("year.customers", 12000, "the number of customers in TestAppHasAGoodYear")
-	yearLength    = flag.Duration("year.length", shortestYear, "how long TestAppHasAGoodYear lasts")
+	yearLength    = flag.Duration("year.length", 20*time.Minute, "how long TestAppHasAGoodYear lasts")
 )
 
 const (
