@@ -71,7 +71,8 @@ func (x *Index) Flush(ctx context.Context) error {
 
 // step stores the batches that are due, and all that begin before the position upTo. The caller
 // has the turn, here and below. If another gateway has moved the mark since the last step, this one
-// stands by: it lets its batches wait longer, and leaves a rebuild to the other.
+// stands by: it lets its batches wait longer, and leaves a rebuild to the other. If it must store one
+// all the same, it takes over. Otherwise two gateways could both stand by, and each store every batch.
 func (x *Index) step(ctx context.Context, upTo int64) error {
 	for {
 		known, _ := x.Mark()
@@ -80,7 +81,7 @@ func (x *Index) step(ctx context.Context, upTo int64) error {
 			return err
 		}
 		standby := known.Generation == at.mark.Generation && known.Position < at.mark.Position
-		for more := true; more && err == nil; {
+		for more := true; more && err == nil; standby = false {
 			more, err = x.advance(ctx, &at, upTo, standby)
 		}
 		if !errors.Is(err, store.ErrMarkMoved) {

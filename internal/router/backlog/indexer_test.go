@@ -3,6 +3,7 @@ package backlog_test
 import (
 	"log/slog"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -187,6 +188,42 @@ func TestStandbyGatewayStoresOnlyWhatTheOtherLeavesForLong(t *testing.T) {
 			w.wantStored(alice, sent[:i+1]...)
 			pass(2 * time.Second)
 		}
+		w.wantStored(alice, sent...)
+	})
+}
+
+func TestOneOfTwoStandbyGatewaysTakesOver(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		slow, first, second := w.start(), w.start(), w.start()
+		var sent []int64
+		sendFor := func(d time.Duration) {
+			const pause = 500 * time.Millisecond
+			for range d / pause {
+				sent = append(sent, w.send(alice))
+				first.read()
+				second.read()
+				pass(pause)
+			}
+		}
+		first.run()
+		sendFor(time.Second)
+		second.run() // its ticks lie between those of the first
+		for i := range 4 {
+			slow.flushUpTo(sent[i])
+			sendFor(2 * time.Second)
+		}
+		sendFor(20 * time.Second)
+
+		var writes atomic.Int64
+		w.store.SetFault(func(method string, run func() error) error {
+			if method == "AdvanceIndex" {
+				writes.Add(1)
+			}
+			return run()
+		})
+		sendFor(time.Minute)
+		w.want("the writes in 30 ticks", writes.Load(), int64(30))
+		pass(10 * time.Second)
 		w.wantStored(alice, sent...)
 	})
 }
