@@ -3,9 +3,11 @@
 package redis
 
 import (
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
+	"weak"
 )
 
 func FuzzFields(f *testing.F) {
@@ -83,4 +85,19 @@ func TestCutFieldBounds(t *testing.T) {
 			t.Errorf("%q is accepted", bad)
 		}
 	}
+}
+
+// A listener may keep the sender's id, as the key of a cached response for example.
+func TestSenderOfAFrameKeepsNoPayloadInMemory(t *testing.T) {
+	t.Parallel()
+	from, _, payload, err := parseFrame(string(frame("gateway-1", "kind", make([]byte, 64<<10))))
+	if err != nil {
+		t.Fatal(err)
+	}
+	kept := weak.Make(&payload[0])
+	runtime.GC()
+	if kept.Value() != nil {
+		t.Error("the payload is still in memory")
+	}
+	runtime.KeepAlive(from)
 }

@@ -33,8 +33,9 @@ func parseFrame(message string) (from, kind string, payload []byte, err error) {
 	if err == nil {
 		kind, rest, err = cutField(rest)
 	}
-	// Listeners do not change a payload, so a large one needs no copy.
-	return from, kind, unsafe.Slice(unsafe.StringData(rest), len(rest)), err
+	// Listeners do not change a payload, so a large one needs no copy. They may keep the sender's id,
+	// which must not keep the payload in memory.
+	return strings.Clone(from), kind, unsafe.Slice(unsafe.StringData(rest), len(rest)), err
 }
 
 // sender publishes notices in batches, one batch at a time to keep their order. Its goroutine runs
