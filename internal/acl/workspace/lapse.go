@@ -35,15 +35,15 @@ func (m *Members) checkGrace(ctx context.Context) {
 func (m *Members) Lapse(user, workspace string) acl.Lapse {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-	return m.lapseOf(m.users[user][workspace])
+	return m.lapseOf(m.users.get(user, workspace))
 }
 
 // LapseInAny implements [acl.Members].
 func (m *Members) LapseInAny(user string, set acl.WorkspaceSet) (greatest acl.Lapse) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-	for ws, known := range m.users[user] {
-		if set.Covers(ws) {
+	for _, known := range m.users[user] {
+		if set.Covers(known.Workspace) {
 			greatest = max(greatest, m.lapseOf(known))
 		}
 	}
@@ -71,7 +71,7 @@ func (m *Members) HasLeft(identity, workspace string) bool {
 	}
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-	known, found := m.users[window.UserID()][workspace]
+	known, found := m.users.find(window.UserID(), workspace)
 	return found && !known.Member(m.now())
 }
 
@@ -81,13 +81,13 @@ func (m *Members) Awaited(user string, reach acl.WorkspaceSet, own string) (form
 	m.mu.RLock()
 	defer m.mu.RUnlock()
 	now := m.now()
-	for ws, known := range m.users[user] {
+	for _, known := range m.users[user] {
 		switch {
-		case !reach.Covers(ws):
-		case known.Member(now) && m.registry.Exists(ws):
+		case !reach.Covers(known.Workspace):
+		case known.Member(now) && m.registry.Exists(known.Workspace):
 			return nil
 		default:
-			former = append(former, ws)
+			former = append(former, known.Workspace)
 		}
 	}
 	switch {
@@ -96,7 +96,6 @@ func (m *Members) Awaited(user string, reach acl.WorkspaceSet, own string) (form
 	case reach.IsAll(): // any membership admits the message, and a user who reads it has one
 		return nil
 	}
-	slices.Sort(former)
 	return former
 }
 

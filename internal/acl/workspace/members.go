@@ -39,16 +39,6 @@ type Members struct {
 
 var _ acl.Members = (*Members)(nil)
 
-// memberships are keyed by user, then by workspace.
-type memberships map[string]map[string]store.Membership
-
-func (all memberships) set(m store.Membership) {
-	if all[m.User] == nil {
-		all[m.User] = map[string]store.Membership{}
-	}
-	all[m.User][m.Workspace] = m
-}
-
 // SetAnnouncer sets the function that waits until the other gateways have refreshed their caches.
 // It is called before the first [Members.Learn].
 func (m *Members) SetAnnouncer(announce func(context.Context)) { m.announce = announce }
@@ -70,7 +60,7 @@ func (m *Members) Learn(ctx context.Context, user string, workspaces []string, u
 	}
 	m.mu.Lock()
 	for _, ws := range workspaces {
-		known := m.users[user][ws]
+		known := m.users.get(user, ws)
 		if known.Until.Before(until) {
 			known.User, known.Workspace, known.Until, known.ChangedAt = user, ws, until, m.now()
 			m.users.set(known)
@@ -89,7 +79,7 @@ func (m *Members) beginJoin(user string, workspaces []string) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	now := m.now()
-	isNew := func(ws string) bool { return !m.users[user][ws].Until.After(now) }
+	isNew := func(ws string) bool { return !m.users.get(user, ws).Until.After(now) }
 	if m.joining[user] == 0 && !slices.ContainsFunc(workspaces, isNew) {
 		return false
 	}
@@ -152,10 +142,10 @@ func (m *Members) apply(base memberships, changes []store.Membership, next store
 	var lost []Loss
 	m.mu.Lock()
 	for _, c := range changes {
-		if c.Override == store.OverrideOut && m.users[c.User][c.Workspace].Override != store.OverrideOut {
+		if c.Override == store.OverrideOut && m.users.get(c.User, c.Workspace).Override != store.OverrideOut {
 			lost = append(lost, Loss{User: c.User, Workspace: c.Workspace})
 		}
-		if c.Override != m.users[c.User][c.Workspace].Override {
+		if c.Override != m.users.get(c.User, c.Workspace).Override {
 			m.registry.version.Add(1)
 		}
 		base.set(c)
@@ -164,7 +154,7 @@ func (m *Members) apply(base memberships, changes []store.Membership, next store
 		}
 	}
 	m.users, m.cursor = base, next
-	maps.DeleteFunc(m.removals, func(who Loss, _ time.Time) bool { return base[who.User][who.Workspace].Override != store.OverrideOut })
+	maps.DeleteFunc(m.removals, func(who Loss, _ time.Time) bool { return base.get(who.User, who.Workspace).Override != store.OverrideOut })
 	m.mu.Unlock()
 	for _, l := range lost {
 		m.registry.reportLoss(l)
@@ -174,7 +164,7 @@ func (m *Members) apply(base memberships, changes []store.Membership, next store
 // InWorkspace implements [acl.Members].
 func (m *Members) InWorkspace(user, workspace string) bool {
 	m.mu.RLock()
-	known, ok := m.users[user][workspace]
+	known, ok := m.users.find(user, workspace)
 	m.mu.RUnlock()
 	return ok && known.Member(m.now()) && m.registry.Exists(workspace)
 }
@@ -184,22 +174,22 @@ func (m *Members) InAny(user string, set acl.WorkspaceSet) bool {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
 	now := m.now()
-	for ws, known := range m.users[user] {
-		if set.Covers(ws) && known.Member(now) && m.registry.Exists(ws) {
+	for _, known := range m.users[user] {
+		if set.Covers(known.Workspace) && known.Member(now) && m.registry.Exists(known.Workspace) {
 			return true
 		}
 	}
 	return false
 }
 
-// WorkspacesOf returns the workspaces of which a user is a member, in no order.
+// WorkspacesOf returns the workspaces of which a user is a member.
 func (m *Members) WorkspacesOf(user string) (names []string) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
 	now := m.now()
-	for ws, known := range m.users[user] {
-		if known.Member(now) && m.registry.Exists(ws) {
-			names = append(names, ws)
+	for _, known := range m.users[user] {
+		if known.Member(now) && m.registry.Exists(known.Workspace) {
+			names = append(names, known.Workspace)
 		}
 	}
 	return names
@@ -209,14 +199,14 @@ func (m *Members) WorkspacesOf(user string) (names []string) {
 func (m *Members) Added(user, workspace string) bool {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-	return m.users[user][workspace].Override == store.OverrideIn
+	return m.users.get(user, workspace).Override == store.OverrideIn
 }
 
 // Barred implements [acl.Members]. It reports whether an operator has removed a user.
 func (m *Members) Barred(user, workspace string) bool {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-	return m.users[user][workspace].Override == store.OverrideOut
+	return m.users.get(user, workspace).Override == store.OverrideOut
 }
 
 // BarredFromUser reports whether the other user receives the messages of some workspaces, and an operator
@@ -225,12 +215,12 @@ func (m *Members) BarredFromUser(user, other string) (barred bool) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
 	now := m.now()
-	for ws, known := range m.users[other] {
-		receives := known.Member(now) && m.registry.Exists(ws) || m.lapseOf(known) == acl.InGrace
+	for _, known := range m.users[other] {
+		receives := known.Member(now) && m.registry.Exists(known.Workspace) || m.lapseOf(known) == acl.InGrace
 		if !receives {
 			continue
 		}
-		if m.users[user][ws].Override != store.OverrideOut {
+		if m.users.get(user, known.Workspace).Override != store.OverrideOut {
 			return false
 		}
 		barred = true
@@ -242,7 +232,7 @@ func (m *Members) BarredFromUser(user, other string) (barred bool) {
 func (m *Members) EndedOverrides(user, workspace string) int64 {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-	return m.users[user][workspace].EndedOverrides
+	return m.users.get(user, workspace).EndedOverrides
 }
 
 // Removal is a user whom an operator has removed from a workspace.
@@ -260,7 +250,7 @@ func (m *Members) Removals() []Removal {
 	defer m.mu.RUnlock()
 	list := make([]Removal, 0, len(m.removals))
 	for who, seen := range m.removals {
-		list = append(list, Removal{who.User, who.Workspace, seen, m.users[who.User][who.Workspace].CancelsTasks})
+		list = append(list, Removal{who.User, who.Workspace, seen, m.users.get(who.User, who.Workspace).CancelsTasks})
 	}
 	return list
 }
@@ -269,7 +259,8 @@ func (m *Members) Removals() []Removal {
 func (m *Members) removed(user string, workspace []byte) bool {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-	return m.users[user][string(workspace)].Override == store.OverrideOut
+	_, found := m.removals[Loss{User: user, Workspace: string(workspace)}]
+	return found
 }
 
 // MayEnter reports whether a user may enter a workspace with a credential that covers a set of
@@ -283,16 +274,7 @@ func (m *Members) DropExpired() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	oldest := m.now().Add(-m.grace.Period - rememberLapses)
-	for user, in := range m.users {
-		for ws, known := range in {
-			if known.Override == store.NoOverride && !known.Member(oldest) {
-				delete(in, ws)
-			}
-		}
-		if len(in) == 0 {
-			delete(m.users, user)
-		}
-	}
+	m.users.deleteFunc(func(known store.Membership) bool { return known.Override == store.NoOverride && !known.Member(oldest) })
 }
 
 // keepMemberships is how long the store keeps a membership after its last token has expired.
