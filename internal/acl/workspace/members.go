@@ -154,7 +154,9 @@ func (m *Members) apply(base memberships, changes []store.Membership, next store
 		}
 	}
 	m.users, m.cursor = base, next
-	maps.DeleteFunc(m.removals, func(who Loss, _ time.Time) bool { return base.get(who.User, who.Workspace).Override != store.OverrideOut })
+	maps.DeleteFunc(m.removals, func(who Loss, _ time.Time) bool {
+		return base.get(who.User, who.Workspace).Override != store.OverrideOut
+	})
 	m.mu.Unlock()
 	for _, l := range lost {
 		m.registry.reportLoss(l)
