@@ -89,6 +89,12 @@ func (g *gauges) countRows(t *testing.T, values map[string]float64) {
 		values["table "+table] = count
 	}
 	must(t, rows.Err())
+
+	// Each count for the quota adds a row of message ids, and the counts become more frequent as the states fill the quota.
+	// So the rows vary, but the time that they cover must not grow.
+	var oldest int64
+	must(t, g.db.QueryRowContext(t.Context(), "select min(written_at) from message_ids").Scan(&oldest))
+	values["age of the message ids (s)"] = time.Since(time.UnixMilli(oldest)).Seconds()
 }
 
 // countRedis counts the keys of each kind, which is the word after the prefix. A collection counts with its entries.
@@ -169,6 +175,12 @@ func (g *gauges) mean(from time.Time) (customers float64, values map[string]floa
 	return customers, values
 }
 
+// wasEmptied reports whether a gauge was zero at some time in the last window.
+func (g *gauges) wasEmptied(name string) bool {
+	from := g.samples[len(g.samples)-1].at.Add(-window)
+	return slices.ContainsFunc(g.samples, func(s sample) bool { return s.at.After(from) && s.values[name] == 0 })
+}
+
 // growth returns a table of all gauges, and describes those that grow by more than what belongs to the new customers.
 func (g *gauges) growth() (table string, excesses []string) {
 	const noise = 20 // of a small gauge, in its own unit
@@ -180,8 +192,10 @@ func (g *gauges) growth() (table string, excesses []string) {
 		switch own := ofEachCustomer[name]; {
 		case last[name] == 0:
 			continue
-		case name == "table audit":
+		case name == "table audit", name == "table message_ids":
 			verdict = "judged by its age"
+		case name == "table task_event_trash" && g.wasEmptied(name):
+			verdict = "emptied" // it holds a minute's expired tasks for up to three seconds, which a sample may hit
 		case own > 0 && growth <= own*(later-earlier)*(1+levelTolerance):
 			verdict = "belongs to each customer"
 		case own > 0 || growth > first[name]*levelTolerance+noise:
