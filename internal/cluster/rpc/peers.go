@@ -22,7 +22,7 @@ const (
 	// maxHandling bounds the handlers that run at a time. Further requests are dropped, and
 	// their callers resend them.
 	maxHandling = 8
-	// maxCachedResponses bounds the responses that are kept for resent requests.
+	// maxCachedResponses bounds the answered requests that are remembered, so that a resent one does not run again.
 	maxCachedResponses = 256
 	// frequentScale multiplies both bounds for a frequent kind.
 	frequentScale = 32
@@ -47,7 +47,7 @@ type Peers struct {
 type lane struct {
 	limit     int
 	handling  map[requestKey]struct{}
-	responses fifo.Map[requestKey, []byte] // encoded notices
+	responses fifo.Map[requestKey, []byte] // encoded notices; nil once the caller has stopped waiting
 }
 
 func newLane(handlers, responses int) *lane {
@@ -164,9 +164,9 @@ func (p *Peers) onRequest(n presence.Notice) bool {
 	cached, done := l.responses.Get(key)
 	_, running := l.handling[key]
 	switch h := p.byKind[kind]; {
-	case done:
+	case cached != nil:
 		p.respond(n.From, cached)
-	case running || p.closed || len(l.handling) >= l.limit:
+	case done || running || p.closed || len(l.handling) >= l.limit:
 	case h == nil:
 		p.respond(n.From, encodeResponse(id, statusUnsupported, nil))
 	default:
@@ -185,7 +185,17 @@ func (p *Peers) serve(l *lane, key requestKey, h Handler, request []byte) {
 	defer p.mu.Unlock()
 	delete(l.handling, key)
 	l.responses.Put(key, notice)
+	time.AfterFunc(DefaultTimeout, func() { p.expire(l, key) })
 	p.respond(key.from, notice)
+}
+
+// expire frees a response for which no caller waits any longer. The key stays, because a resent request may be delayed.
+func (p *Peers) expire(l *lane, key requestKey) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if _, known := l.responses.Get(key); known {
+		l.responses.Put(key, nil)
+	}
 }
 
 func (p *Peers) respond(to string, notice []byte) {

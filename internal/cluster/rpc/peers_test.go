@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -88,6 +89,62 @@ func TestLostNoticesAreResentAndHandledOnce(t *testing.T) {
 		got, err := a.Call(t.Context(), "b", "count", nil)
 		if err != nil || string(got) != "1" || calls != 1 {
 			t.Errorf("%q, %v after %d calls", got, err, calls)
+		}
+	})
+}
+
+func TestResponseIsKeptOnlyWhileItsCallerMayWait(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		var responses, calls atomic.Int32
+		w := &world{lose: func(_, kind string) bool {
+			if kind == peersProtocol.responseKind {
+				responses.Add(1)
+			}
+			return false
+		}}
+		w.peers(t, "a")
+		b := w.peers(t, "b")
+		b.Handle("count", func(context.Context, []byte) []byte { return fmt.Append(nil, calls.Add(1)) })
+		for _, step := range []struct {
+			after     time.Duration
+			responses int32
+		}{{0, 1}, {DefaultTimeout - time.Nanosecond, 2}, {time.Nanosecond, 2}, {time.Hour, 2}} {
+			time.Sleep(step.after)
+			synctest.Wait()
+			b.onRequest(presence.Notice{From: "a", Payload: encodeRequest(1, "count", nil)})
+			synctest.Wait()
+			if responses.Load() != step.responses || calls.Load() != 1 {
+				t.Errorf("after another %s: %d responses and %d calls, want %d and 1", step.after, responses.Load(), calls.Load(), step.responses)
+			}
+		}
+		for notice := range b.shared.responses.Values() {
+			if notice != nil {
+				t.Errorf("the response %q is still in memory", notice)
+			}
+		}
+	})
+}
+
+func TestExpiredResponseDoesNotEvictANewerOne(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		w := &world{}
+		a, b := w.peers(t, "a"), w.peers(t, "b")
+		b.Handle("greet", greet("b"))
+		for _, calls := range []int{1, maxCachedResponses} {
+			for range calls {
+				if _, err := a.Call(t.Context(), "b", "greet", nil); err != nil {
+					t.Fatal(err)
+				}
+			}
+			time.Sleep(DefaultTimeout / 2)
+		}
+		synctest.Wait()
+		for notice := range b.shared.responses.Values() {
+			if notice == nil {
+				t.Error("a response is missing while its caller may wait")
+			}
 		}
 	})
 }
