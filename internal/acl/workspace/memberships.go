@@ -11,18 +11,19 @@ import (
 // for each user would take a kilobyte.
 type memberships map[string][]store.Membership
 
-func (all memberships) search(user, workspace string) (index int, found bool) {
-	return slices.BinarySearchFunc(all[user], workspace, func(m store.Membership, workspace string) int {
+func searchWorkspace(own []store.Membership, workspace string) (index int, found bool) {
+	return slices.BinarySearchFunc(own, workspace, func(m store.Membership, workspace string) int {
 		return strings.Compare(m.Workspace, workspace)
 	})
 }
 
 func (all memberships) find(user, workspace string) (store.Membership, bool) {
-	i, found := all.search(user, workspace)
+	own := all[user]
+	i, found := searchWorkspace(own, workspace)
 	if !found {
 		return store.Membership{}, false
 	}
-	return all[user][i], true
+	return own[i], true
 }
 
 // get returns the zero value for an unknown membership.
@@ -32,21 +33,20 @@ func (all memberships) get(user, workspace string) store.Membership {
 }
 
 func (all memberships) set(m store.Membership) {
-	if i, found := all.search(m.User, m.Workspace); found {
-		all[m.User][i] = m
+	own := all[m.User]
+	if i, found := searchWorkspace(own, m.Workspace); found {
+		own[i] = m
 	} else {
-		all[m.User] = slices.Insert(all[m.User], i, m)
+		all[m.User] = slices.Insert(own, i, m)
 	}
 }
 
 func (all memberships) deleteFunc(remove func(store.Membership) bool) {
 	for user, own := range all {
-		switch kept := slices.DeleteFunc(own, remove); len(kept) {
-		case 0:
-			delete(all, user)
-		case len(own):
-		default:
+		if kept := slices.DeleteFunc(own, remove); len(kept) > 0 {
 			all[user] = kept
+		} else {
+			delete(all, user)
 		}
 	}
 }
