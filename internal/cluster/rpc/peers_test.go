@@ -192,6 +192,34 @@ func TestPeersBoundTheirStateAndFailAfterClose(t *testing.T) {
 	}
 }
 
+func TestPeersStartNoHandlerBeyondTheLimitOrAfterClose(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		var started atomic.Int32
+		b := (&world{}).peers(t, "b")
+		b.Handle("wait", func(ctx context.Context, _ []byte) []byte {
+			started.Add(1)
+			<-ctx.Done()
+			return nil
+		})
+		request := func(id uint64) {
+			b.onRequest(presence.Notice{From: "a", Payload: encodeRequest(id, "wait", nil)})
+			synctest.Wait()
+		}
+		for id := range uint64(maxHandling + 1) {
+			request(id)
+		}
+		if n := started.Load(); n != maxHandling {
+			t.Errorf("%d handlers run, want %d", n, maxHandling)
+		}
+		b.Close()
+		request(maxHandling + 1)
+		if n := started.Load(); n != maxHandling {
+			t.Errorf("%d handlers have run after Close, want %d", n, maxHandling)
+		}
+	})
+}
+
 func FuzzDecode(f *testing.F) {
 	f.Add(encodeRequest(1, "kind", []byte("q")))
 	f.Add(encodeResponse(1, statusTooLarge, nil))
