@@ -93,6 +93,23 @@ func TestLostNoticesAreResentAndHandledOnce(t *testing.T) {
 	})
 }
 
+func TestRequestResentWhileItRunsIsHandledOnce(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		w := &world{}
+		a, b := w.peers(t, "a"), w.peers(t, "b")
+		var calls atomic.Int32
+		b.Handle("slow", func(context.Context, []byte) []byte {
+			calls.Add(1)
+			time.Sleep(DefaultTimeout - time.Millisecond)
+			return nil
+		})
+		if _, err := a.Call(t.Context(), "b", "slow", nil); err != nil || calls.Load() != 1 {
+			t.Errorf("%v after %d calls", err, calls.Load())
+		}
+	})
+}
+
 func TestResponseIsKeptOnlyWhileItsCallerMayWait(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
