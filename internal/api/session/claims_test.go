@@ -1,8 +1,11 @@
 package session
 
 import (
+	"context"
 	"slices"
 	"testing"
+
+	"github.com/aether-gateway/gateway/internal/wire/budget"
 )
 
 func TestOneSmallRequestWaitsForItsClaim(t *testing.T) {
@@ -24,4 +27,47 @@ func TestOneSmallRequestWaitsForItsClaim(t *testing.T) {
 	if want := []string{"large", "second", "of another task", "first", "late"}; !slices.Equal(started, want) {
 		t.Errorf("started %q, want %q", started, want)
 	}
+}
+
+// measuredStream reports a size for the current frame.
+type measuredStream struct {
+	Stream
+	size int
+}
+
+func (s *measuredStream) FrameSize() int       { return s.size }
+func (*measuredStream) ChargeTo(*budget.Claim) {}
+func (*measuredStream) AfterSent(func())       {}
+
+func TestRequestThatWaitsForAClaimIsChargedForItsOwnFrame(t *testing.T) {
+	withRig(t, func(t *testing.T, r *rig) {
+		const small, beyondTheBudget = 100, 1 << 30
+		s := r.connect(serviceOf("w"))
+		takeFrames(s)
+		stream := &measuredStream{Stream: s.st}
+		s.st, s.memory = stream, budget.New(beyondTheBudget/2).Claim("worker")
+		for _, c := range []struct {
+			name           string
+			own, next      int
+			runs, rejected int
+		}{
+			{name: "before a large frame", own: small, next: beyondTheBudget, runs: 1},
+			{name: "in a large frame", own: beyondTheBudget, next: small, rejected: 1},
+		} {
+			runs := 0
+			s.claims.begin("task")
+			stream.size = c.own
+			s.enqueueAfterClaim("task", "read", small, func(context.Context) { runs++ })
+			rejected := takeFrames(s)
+			if runs > 0 {
+				t.Errorf("%s: the request has run before the end of the claim", c.name)
+			}
+			stream.size = c.next
+			s.claims.end("task")
+			rejected += takeFrames(s)
+			if runs != c.runs || rejected != c.rejected {
+				t.Errorf("%s: %d runs and %d rejections, want %d and %d", c.name, runs, rejected, c.runs, c.rejected)
+			}
+		}
+	})
 }

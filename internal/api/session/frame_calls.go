@@ -62,12 +62,7 @@ func (s *frameHandler) callOp(r callRequest) {
 		}
 	case *aetherv1.CallStateOperation:
 		if r.GetOp() == aetherv1.CallStateOperation_OP_TYPE_GET || r.GetOp() == aetherv1.CallStateOperation_OP_TYPE_LIST {
-			s.claims.after(r.GetTaskId(), size, func() {
-				rejected := s.enqueue(size, do)
-				if rejected != nil {
-					s.reject(id, rejected)
-				}
-			})
+			s.enqueueAfterClaim(r.GetTaskId(), id, size, do)
 		} else {
 			err = s.concurrently(size, true, do)
 		}

@@ -53,9 +53,30 @@ func (s *frameHandler) enqueue(size int, do func(context.Context)) *wireerr.Erro
 
 // enqueueJob is [frameHandler.enqueue] for a job with further options.
 func (s *frameHandler) enqueueJob(j job) *wireerr.Error {
-	size, err := s.charge(j.size)
+	queue, err := s.prepareJob(j)
 	if err != nil {
 		return err
+	}
+	return queue()
+}
+
+// enqueueAfterClaim is [frameHandler.enqueue] for a request that follows the claim of a task; see [claims.after].
+// It rejects the request itself, because the queue may be full only when the claim ends.
+func (s *frameHandler) enqueueAfterClaim(taskID, requestID string, size int, do func(context.Context)) {
+	queue, err := s.prepareJob(job{size: size, do: do, respond: func() {}})
+	if err != nil {
+		s.reject(requestID, err)
+		return
+	}
+	s.claims.after(taskID, size, func() { s.rejectOnError(requestID, queue()) })
+}
+
+// prepareJob charges the current frame for a job, and holds the upload's reply. queue no longer needs the frame,
+// so any goroutine may call it.
+func (s *frameHandler) prepareJob(j job) (queue func() *wireerr.Error, _ *wireerr.Error) {
+	size, err := s.charge(j.size)
+	if err != nil {
+		return nil, err
 	}
 	s.collector.hold()
 	done := func() {
@@ -68,11 +89,13 @@ func (s *frameHandler) enqueueJob(j job) *wireerr.Error {
 		defer done()
 		j.respond()
 	}
-	err = s.Session.enqueue(charged)
-	if err != nil {
-		done()
-	}
-	return err
+	return func() *wireerr.Error {
+		err := s.Session.enqueue(charged)
+		if err != nil {
+			done()
+		}
+		return err
+	}, nil
 }
 
 // send passes a message to the router. If an uploaded send asks for a receipt, the upload's reply
