@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"testing"
+	"testing/synctest"
 
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 )
@@ -68,6 +69,30 @@ func TestRequestThatWaitsForAClaimIsChargedForItsOwnFrame(t *testing.T) {
 			if runs != c.runs || rejected != c.rejected {
 				t.Errorf("%s: %d runs and %d rejections, want %d and %d", c.name, runs, rejected, c.runs, c.rejected)
 			}
+		}
+	})
+}
+
+func TestRequestThatFindsTheQueueFullAfterItsClaimIsRejectedAndFreed(t *testing.T) {
+	withRig(t, func(t *testing.T, r *rig) {
+		const share = 1 << 20
+		s := r.connect(serviceOf("w"))
+		takeFrames(s)
+		s.memory = budget.New(2 * share).Claim("worker")
+		s.claims.begin("task")
+		s.enqueueAfterClaim("task", "read", maxFollowerBytes, func(context.Context) { t.Error("the rejected request has run") })
+		unblock := make(chan struct{})
+		for s.enqueue(0, func(context.Context) { <-unblock }) == nil {
+			synctest.Wait()
+		}
+		s.claims.end("task")
+		if rejections := takeFrames(s); rejections != 1 {
+			t.Errorf("%d rejections, want 1", rejections)
+		}
+		close(unblock)
+		synctest.Wait()
+		if err := s.memory.Grow(share); err != nil {
+			t.Errorf("the rejected request is still charged: %v", err)
 		}
 	})
 }
