@@ -82,12 +82,15 @@ func TestRequestThatFindsTheQueueFullAfterItsClaimIsRejectedAndFreed(t *testing.
 		s.claims.begin("task")
 		s.enqueueAfterClaim("task", "read", maxFollowerBytes, func(context.Context) { t.Error("the rejected request has run") })
 		unblock := make(chan struct{})
-		for s.enqueue(0, func(context.Context) { <-unblock }) == nil {
+		for s.enqueue(1, func(context.Context) { <-unblock }) == nil {
 			synctest.Wait()
 		}
 		s.claims.end("task")
 		if rejections := takeFrames(s); rejections != 1 {
 			t.Errorf("%d rejections, want 1", rejections)
+		}
+		if s.memory.Grow(share) == nil {
+			t.Error("the queued requests are not charged")
 		}
 		close(unblock)
 		synctest.Wait()
